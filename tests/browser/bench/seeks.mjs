@@ -14,10 +14,15 @@ async function times(page, what, method, given) {
         const begin = performance.now();
         dynamo[method](it);
         const { micros } = dynamo.moment();
-        const isPainted = () => Number(document.querySelector(".range").value) === micros;
+        const bar = document.querySelector(".range");
+        // The thumb moves by steps shorter than a pixel.
+        const isPainted = () => Math.abs(bar.value - micros) < bar.max / innerWidth;
         await bench.painted();
         // What is too much for one task is drawn in several.
-        while (!isPainted()) await bench.painted();
+        while (!isPainted()) {
+          await bench.painted();
+          if (performance.now() - begin > 60_000) throw new Error(`the time bar never showed ${micros} µs`);
+        }
         first.push(performance.now() - begin);
         await bench.settled();
         all.push(performance.now() - begin);

@@ -44,7 +44,7 @@ function prepare() {
     });
   // All rooms show what the stage shows.
   const settled = async () => {
-    while (document.querySelector("[data-late], [data-asked]")) {
+    while (document.querySelector("[data-late]")) {
       await frame();
       await painted();
     }

@@ -79,6 +79,8 @@ function played(page) {
 
 export async function visits(given) {
   const all = { lcp: [], play: [], inp: [], cls: [], answer: [], "all answer": [] };
+  // The server packs a file when it is first asked for; a host has done that before anybody comes.
+  await (await freshTab(given)).close();
   for (let visit = 0; visit < VISITS; visit += 1) {
     const first = await freshTab(given, { hash: "", slow: SLOW, mobile: true });
     all.play.push(await played(first.page));
