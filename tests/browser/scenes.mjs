@@ -27,6 +27,7 @@ export const SCENES = {
   "first": { hash: "", go: async () => {} },
   "lessons": (page) => tool(page, "Lessons"),
   "free": { hash: "#free", go: async () => {} },
+  "tools": (page) => page.getByRole("button", { name: "All tools" }).click(),
   "ring": async () => {},
   "hint": (page) => seek(page, 140_000),
   "ladder": async (page) => {

@@ -1,66 +1,32 @@
 //! The stage: the ring, drawn from a view.
 //!
 //! `dynamo-scene` decides what is drawn where. Here its shapes become SVG elements
-//! (`kit/shapes.rs`), and pointer and keyboard events become selections and commands
+//! (`stage/layers.rs`), and pointer and keyboard events become selections and commands
 //! (`stage/pointer.rs`, `stage/hand.rs`).
 
 pub mod captions;
 mod hand;
+mod layers;
 pub mod legend;
 pub mod pair;
 mod pointer;
 
 use std::rc::Rc;
 
-use dynamo_core::{Key, NodeId};
 use dynamo_scene::why::on_the_ring;
-use dynamo_scene::{Item, LAYERS, Layer, Pick, Touch, svg};
+use dynamo_scene::{Item, Pick, Touch, svg};
 use dynamo_sim::{Command, View};
 use dynamo_words as say;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::kit::shapes::{element, runs};
+use crate::kit::shapes::element;
 use crate::run::shared::SharedRun;
 use crate::run::why::Why;
 use hand::{HandBar, use_hand};
+use layers::Layers;
+pub use layers::Sight;
 use pointer::{Press, item_at, place_in};
-
-/// A view of the run, and how it is drawn.
-#[derive(Clone, Debug)]
-pub struct Sight {
-    /// The view.
-    pub view: Rc<View>,
-    /// The key in focus: its versions have colours.
-    pub focus: Option<Key>,
-    /// The selection.
-    pub pick: Option<Pick>,
-    /// The node whose view is shown. Without one, the actual state is shown.
-    pub eyes: Option<NodeId>,
-}
-
-impl PartialEq for Sight {
-    fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.view, &other.view)
-            && self.focus == other.focus
-            && self.pick == other.pick
-            && self.eyes == other.eyes
-    }
-}
-
-impl Sight {
-    fn layers(&self) -> [Rc<Vec<Item>>; 5] {
-        let (focus, pick) = (self.focus.as_ref(), self.pick.as_ref());
-        dynamo_scene::layers(&self.view, self.eyes, focus, pick).map(Rc::new)
-    }
-
-    /// What a press on the item with this id does.
-    fn touch(&self, id: &str) -> Option<Touch> {
-        let layers = self.layers();
-        let item = layers.iter().flat_map(|items| items.iter()).find(|item| item.id == id)?;
-        item.touch.clone()
-    }
-}
 
 /// The props of [`Stage`].
 #[derive(Clone, Properties)]
@@ -231,9 +197,7 @@ pub fn Stage(props: &StageProps) -> Html {
             data-nodes={sight.view.nodes.len().to_string()}
             {onpointerdown} {onpointermove} {onpointerup} {onpointercancel} {onclick} {onkeydown}
         >
-            { for LAYERS.into_iter().zip(sight.layers()).map(|(which, items)| html! {
-                <Shapes key={which as usize} {which} {items} />
-            }) }
+            <Layers sight={sight.clone()} />
             <svg class="stage is-over" viewBox={svg::view_box()} aria-hidden="true">
                 // Screen readers skip this: the explanation beside the stage has the words.
                 <g key="why" class="explains">{ for items.map(|item| element(&item)) }</g>
@@ -242,28 +206,6 @@ pub fn Stage(props: &StageProps) -> Html {
             </svg>
         </div>
         </div>
-    }
-}
-
-#[derive(Clone, PartialEq, Properties)]
-struct ShapesProps {
-    which: Layer,
-    items: Rc<Vec<Item>>,
-}
-
-/// The shapes of a layer, in an SVG element of their own, so that a browser repaints only what has
-/// changed. Screen readers hear only the layer with the tab stops.
-#[component]
-fn Shapes(props: &ShapesProps) -> Html {
-    let ShapesProps { which, items } = props;
-    let is_over = (*which != Layer::Ring).then_some("is-over");
-    let hidden = (*which != Layer::Stops).then_some("true");
-    html! {
-        <svg class={classes!("stage", is_over)} viewBox={svg::view_box()} aria-hidden={hidden}>
-            // Gives the layer a constant size, so that a browser can reuse its surface.
-            <rect class="field" width="100%" height="100%" />
-            { runs(items) }
-        </svg>
     }
 }
 

@@ -49,8 +49,8 @@ pub use pick::Pick;
 pub use shape::{Item, Shape, Touch};
 pub use stage::belief as eyes;
 pub use stage::{
-    Knife, LAYERS, Lasso, Layer, NoCut, Stops, cut_off, in_crowd, is_crowd, knife, lasso, layers,
-    marks, seen, stage,
+    Knife, LAYERS, Lasso, Layer, NoCut, Stops, cut_off, in_crowd, is_crowd, is_same_ring, knife,
+    lasso, layers, marks, seen, stage,
 };
 pub use words::captions::{Caption, caption, latest};
 pub use words::{badges, captions, machines, members};

@@ -59,18 +59,20 @@ pub fn seen(
     focus: Option<&Key>,
     pick: Option<&Pick>,
 ) -> Vec<Item> {
-    layers(view, eyes, focus, pick).into_iter().flatten().collect()
+    layers(LAYERS, view, eyes, focus, pick).into_iter().flatten().collect()
 }
 
 /// The layers, from the back to the front.
-pub const LAYERS: [Layer; 5] =
-    [Layer::Ring, Layer::Waits, Layer::Holds, Layer::Stops, Layer::Messages];
+pub const LAYERS: [Layer; 6] =
+    [Layer::Ring, Layer::Nodes, Layer::Waits, Layer::Holds, Layer::Stops, Layer::Messages];
 
 /// A part of the stage; its parts change together.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Layer {
-    /// The ring, the nodes on it, the ways of messages.
+    /// The ring and the key in focus. It seldom changes: see [`is_same_ring`].
     Ring,
+    /// The nodes, and the cuts and ways between them.
+    Nodes,
     /// What nodes wait for and gather.
     Waits,
     /// What they hold and how they are; and the clients.
@@ -81,21 +83,30 @@ pub enum Layer {
     Messages,
 }
 
-/// What is [`seen`], layer by layer, in the order of [`LAYERS`].
-pub fn layers(
+/// Whether two views have the same [`Layer::Ring`] in their actual state, given one key in focus and
+/// one selection.
+pub fn is_same_ring(one: &View, other: &View) -> bool {
+    one.ring == other.ring
+        && one.founding == other.founding
+        && one.nodes.keys().eq(other.nodes.keys())
+}
+
+/// Some layers of what is [`seen`].
+pub fn layers<const N: usize>(
+    wanted: [Layer; N],
     view: &View,
     eyes: Option<NodeId>,
     focus: Option<&Key>,
     pick: Option<&Pick>,
-) -> [Vec<Item>; 5] {
+) -> [Vec<Item>; N] {
     let Some(eyes) = eyes.filter(|eyes| view.nodes.contains_key(eyes)) else {
         let scene = Scene::of(view, focus, pick);
-        return LAYERS.map(|which| paint(which, &scene));
+        return wanted.map(|which| paint(which, &scene));
     };
     let believed = belief::believed(view, eyes);
     let differences = belief::differences(view, eyes, focus);
     let scene = Scene { eyes: Some(eyes), differences, ..Scene::of(&believed, focus, pick) };
-    LAYERS.map(|which| {
+    wanted.map(|which| {
         let mut items = paint(which, &scene);
         if which == Layer::Messages {
             eyes::paint(&scene, eyes, &mut items);
@@ -107,8 +118,8 @@ pub fn layers(
 fn paint(which: Layer, scene: &Scene<'_>) -> Vec<Item> {
     let mut items = Vec::new();
     match which {
-        Layer::Ring => {
-            ring::paint(scene, &mut items);
+        Layer::Ring => ring::paint(scene, &mut items),
+        Layer::Nodes => {
             cuts::paint(scene, &mut items);
             transfers::paint(scene, &mut items);
             messages::paint_ways(scene, &mut items);

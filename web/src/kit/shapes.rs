@@ -1,8 +1,5 @@
-//! Shapes as keyed SVG elements. Shapes of one kind that follow each other form a `Run`, and Yew
-//! skips a run that has not changed. Each run is a group, because a browser lays out a whole group
-//! again when a shape is added or removed.
+//! Shapes as keyed SVG elements.
 
-use std::ops::Range;
 use std::rc::Rc;
 
 use dynamo_scene::Item;
@@ -10,64 +7,22 @@ use dynamo_scene::badges::badge_of;
 use dynamo_scene::shape::{Shape, number};
 use yew::prelude::*;
 
-/// Renders items in runs.
-pub fn runs(items: &Rc<Vec<Item>>) -> Html {
-    let mut before: Vec<&str> = Vec::new();
-    let runs = stretches(items).into_iter().map(|range| {
-        let sort = sort(&items[range.start]);
-        // Counts runs of the same kind only, so that a new run changes no other key.
-        let key = format!("{sort} {}", before.iter().filter(|other| **other == sort).count());
-        before.push(sort);
-        html! { <Run {key} items={items.clone()} {range} /> }
+/// Renders shapes of which few change at a time. Each is a component, so Yew skips the others.
+pub fn elements(items: &[Rc<Item>]) -> Html {
+    let drawn = items.iter().map(|item| {
+        html! { <Drawn key={item.id.as_str()} {item} /> }
     });
-    html! { <g>{ for runs }</g> }
+    html! { <g>{ for drawn }</g> }
 }
 
-/// What belongs to a node. There are many such shapes, and few change at a time.
-const OF_A_NODE: [&str; 4] = ["node.", "gather.", "chip.", "hint."];
-
-/// The kind of an item: the first part of its id, and the node that it belongs to.
-fn sort(item: &Item) -> &str {
-    let parts = if OF_A_NODE.iter().any(|kind| item.id.starts_with(kind)) { 2 } else { 1 };
-    let dots = item.id.bytes().enumerate().filter(|(_, byte)| *byte == b'.');
-    let end = dots.map(|(at, _)| at).nth(parts - 1).unwrap_or(item.id.len());
-    &item.id[..end]
-}
-
-/// The ranges of items of one kind that follow each other.
-fn stretches(items: &[Item]) -> Vec<Range<usize>> {
-    let mut runs: Vec<Range<usize>> = Vec::new();
-    for index in 0..items.len() {
-        match runs.last_mut() {
-            Some(run) if sort(&items[run.start]) == sort(&items[index]) => run.end = index + 1,
-            _ => runs.push(index..index + 1),
-        }
-    }
-    runs
-}
-
-/// Items of one kind.
-#[derive(Clone, Properties)]
-struct RunProps {
-    items: Rc<Vec<Item>>,
-    range: Range<usize>,
-}
-
-impl RunProps {
-    fn items(&self) -> &[Item] {
-        self.items.get(self.range.clone()).unwrap_or_default()
-    }
-}
-
-impl PartialEq for RunProps {
-    fn eq(&self, other: &Self) -> bool {
-        self.items() == other.items()
-    }
+#[derive(PartialEq, Properties)]
+struct DrawnProps {
+    item: Rc<Item>,
 }
 
 #[component]
-fn Run(props: &RunProps) -> Html {
-    html! { <g>{ for props.items().iter().map(element) }</g> }
+fn Drawn(props: &DrawnProps) -> Html {
+    element(&props.item)
 }
 
 /// Renders one shape.

@@ -1,7 +1,5 @@
 //! Lessons for printing (`?print`): a handout with pictures, or the overview for teachers.
 
-use std::rc::Rc;
-
 use dynamo_core::Key;
 use dynamo_lessons::{Act, Answer, Block, Entry, Lesson, Question, Step, named, syllabus};
 use dynamo_scene::{Item, stage, svg};
@@ -131,7 +129,7 @@ fn picture(run: &Run, moment: Moment, focus: Option<&Key>) -> Html {
     let items = items.filter(|item| !item.is_stop).map(|item| Item { touch: None, ..item });
     html! {
         <figure class="paper-picture">
-            <svg class="stage" viewBox={svg::view_box()} aria-hidden="true">{ shapes::runs(&Rc::new(items.collect())) }</svg>
+            <svg class="stage" viewBox={svg::view_box()} aria-hidden="true">{ for items.map(|item| shapes::element(&item)) }</svg>
             <figcaption>{ for focus.map(|key| versions(&view, key)) }</figcaption>
         </figure>
     }

@@ -45,24 +45,20 @@ pub fn Write(props: &WriteProps) -> Html {
         let (form, shown) = (form.clone(), shown.clone());
         move |_| form.set(OperationForm { key: first_form(&shown).key, ..(*form).clone() })
     });
-    let ask = {
-        let (dispatch, n) = (dispatch.clone(), shown.view.settings.quorum.n());
-        let (client, form, errors) = (*client, form.clone(), errors.clone());
-        Callback::from(move |verb: Verb| {
-            let request = RequestId { client, operation: 0 };
-            match form.command(verb, request, n) {
+    let n = shown.view.settings.quorum.n();
+    let ask = use_callback((*client, form.clone(), n), {
+        let errors = errors.setter();
+        move |verb: Verb, (client, form, n)| {
+            let request = RequestId { client: *client, operation: 0 };
+            match form.command(verb, request, *n) {
                 Ok(command) => {
                     errors.set(OperationErrors::default());
                     dispatch.dispatch(Action::Do(command));
                 }
                 Err(wrong) => errors.set(wrong),
             }
-        })
-    };
-    let button = |name: &'static str, verb: Verb| {
-        let onclick = ask.reform(move |_: MouseEvent| verb);
-        html! { <button type="button" class="button" {onclick}>{ name }</button> }
-    };
+        }
+    });
     let submit = {
         let ask = ask.clone();
         on_submit(move || ask.emit(Verb::Put))
@@ -70,24 +66,8 @@ pub fn Write(props: &WriteProps) -> Html {
     html! {
         <section class="write" aria-label={say::play::WRITE_AND_READ}>
             <form class="form" onsubmit={submit}>
-                <div class="row">
-                    { Field { id: "put-key", label: say::common::KEY, error: errors.key.as_deref(), ..Field::default() }.around(html! { <>
-                        <input id="put-key" class="input" list="known-keys" autocomplete="off" spellcheck="false"
-                            autocapitalize="none" aria-describedby="put-key-more" value={form.key.clone()}
-                            oninput={on_type(change(&form, |form, text| form.key = text))} />
-                        <KnownKeys run={shown.run.clone()} />
-                    </> }) }
-                    { Field { id: "put-value", label: say::play::VALUE, error: errors.value.as_deref(), ..Field::default() }.around(html! {
-                        <input id="put-value" class="input" autocomplete="off" spellcheck="false"
-                            autocapitalize="none" aria-describedby="put-value-more" value={form.value.clone()}
-                            oninput={on_type(change(&form, |form, text| form.value = text))} />
-                    }) }
-                </div>
-                <div class="actions">
-                    <button type="submit" class="button is-main">{ say::play::PUT }</button>
-                    { button(say::play::GET, Verb::Get) }{ button(say::play::DELETE, Verb::Delete) }
-                    <Client run={shown.run.clone()} client={client.clone()} />
-                </div>
+                <Request run={shown.run.clone()} client={client.clone()} form={form.clone()}
+                    errors={errors.clone()} {ask} />
                 <Answer shown={shown.clone()} client={*client} />
                 { props.children.clone() }
                 <details class="more" open={errors.needed.is_some()}>
@@ -112,18 +92,46 @@ fn change(form: &FormState, change: fn(&mut OperationForm, String)) -> impl Fn(S
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct KnownKeysProps {
+struct RequestProps {
     run: SharedRun,
+    client: UseStateHandle<ClientId>,
+    form: FormState,
+    errors: UseStateHandle<OperationErrors>,
+    ask: Callback<Verb>,
 }
 
-/// The keys of the run, for the browser to propose.
+/// Key, value and the buttons. Nothing here depends on the moment, so it rests while time passes.
 #[component]
-fn KnownKeys(props: &KnownKeysProps) -> Html {
-    let keys = props.run.index().keys.iter().map(|key| key.as_str().to_string());
+fn Request(props: &RequestProps) -> Html {
+    let RequestProps { run, client, form, errors, ask } = props;
+    let keys = run.index().keys.iter().map(|key| key.as_str().to_string());
+    let button = |name: &'static str, verb: Verb| {
+        let onclick = ask.reform(move |_: MouseEvent| verb);
+        html! { <button type="button" class="button" {onclick}>{ name }</button> }
+    };
     html! {
-        <datalist id="known-keys">
-            { for keys.map(|key| html! { <option key={key.clone()} value={key} /> }) }
-        </datalist>
+        <>
+            <div class="row">
+                { Field { id: "put-key", label: say::common::KEY, error: errors.key.as_deref(), ..Field::default() }.around(html! { <>
+                    <input id="put-key" class="input" list="known-keys" autocomplete="off" spellcheck="false"
+                        autocapitalize="none" aria-describedby="put-key-more" value={form.key.clone()}
+                        oninput={on_type(change(form, |form, text| form.key = text))} />
+                    <datalist id="known-keys">
+                        { for keys.map(|key| html! { <option key={key.clone()} value={key} /> }) }
+                    </datalist>
+                </> }) }
+                { Field { id: "put-value", label: say::play::VALUE, error: errors.value.as_deref(), ..Field::default() }.around(html! {
+                    <input id="put-value" class="input" autocomplete="off" spellcheck="false"
+                        autocapitalize="none" aria-describedby="put-value-more" value={form.value.clone()}
+                        oninput={on_type(change(form, |form, text| form.value = text))} />
+                }) }
+            </div>
+            <div class="actions">
+                <button type="submit" class="button is-main">{ say::play::PUT }</button>
+                { button(say::play::GET, Verb::Get) }{ button(say::play::DELETE, Verb::Delete) }
+                <Client run={run.clone()} client={client.clone()} />
+            </div>
+        </>
     }
 }
 

@@ -1,14 +1,12 @@
 //! The legend above the stage: the key in focus, and the colours of its versions.
 
-use std::iter::once;
-
 use crate::kit::fields::on_choose;
 use crate::kit::text::text;
 use crate::run::shown::PanelProps;
 use crate::run::store::use_dispatch;
 use crate::run::things::badge;
 use dynamo_core::collections::Set;
-use dynamo_core::{Key, RequestId, Slot, Store};
+use dynamo_core::{Key, RequestId};
 use dynamo_sim::View;
 use dynamo_words as say;
 use yew::prelude::*;
@@ -89,19 +87,20 @@ pub fn versions(view: &View, key: &Key) -> Html {
     html! {
         <ul class="plain" aria-label={say::stage::VERSIONS}>
             if older > 0 { <li class="hint">{ say::stage::older(older) }</li> }
-            { for told.into_iter().skip(older).map(|(index, put)| html! {
+            // A list of its own: Yew goes by keys only where all items have one.
+            <>{ for told.into_iter().skip(older).map(|(index, put)| html! {
                 <li key={put.to_string()}>{ badge(index, true, *put) }<span class="value">{ short(view, *put) }</span></li>
-            }) }
+            }) }</>
         </ul>
     }
 }
 
 /// The versions of a key that some node holds, for itself or as a hint.
 fn held(view: &View, key: &Key) -> Set<RequestId> {
-    let stores = once(Store::Main).chain(view.nodes.keys().map(|owner| Store::Hints(*owner)));
-    let slots: Vec<Slot> = stores.map(|store| Slot { store, key: key.clone() }).collect();
-    let copies =
-        view.nodes.values().flat_map(|node| slots.iter().filter_map(|it| node.disk.get(it)));
+    let copies = view.nodes.values().flat_map(|node| {
+        let hints = node.hints().filter(|(_, of, _)| *of == key);
+        hints.map(|(.., versions)| versions).chain(node.replica(key))
+    });
     copies.flat_map(|versions| versions.siblings()).map(|(_, sibling)| sibling.request).collect()
 }
 

@@ -10,6 +10,7 @@ use dynamo_sim::Time;
 use dynamo_sim::view::NodeView;
 use dynamo_words as say;
 
+use super::crowd::is_crowd;
 use super::scene::Scene;
 use super::walk::Met;
 use crate::layout::{BAND, Spot, arc, polar};
@@ -89,8 +90,12 @@ fn paint_name(
 pub(super) fn paint_ticks(scene: &Scene<'_>, items: &mut Vec<Item>) {
     for (node, view) in &scene.view.nodes {
         let Some(spot) = scene.layout.nodes.get(node) else { continue };
-        paint_disk(scene, *node, view, spot, items);
-        if scene.is_picked(&Pick::Node(*node)) {
+        let is_picked = scene.is_picked(&Pick::Node(*node));
+        // In a crowd, the disks of all nodes would only flicker.
+        if is_picked || !is_crowd(scene.view) {
+            paint_disk(scene, *node, view, spot, items);
+        }
+        if is_picked {
             paint_rounds(scene, *node, view, spot, items);
         }
     }

@@ -81,7 +81,7 @@ pub(super) fn paint(scene: &Scene<'_>, items: &mut Vec<Item>) {
 /// A line from a node to what stands far from it.
 fn paint_tether(scene: &Scene<'_>, node: NodeId, rows: &[Row], items: &mut Vec<Item>) {
     let (Some(spot), Some(row)) = (scene.layout.nodes.get(&node), rows.first()) else { return };
-    if apart(row.at, row.width, row.height, spot.at) > scene.layout.radius + FAR {
+    if !is_near(row.at, row.width, row.height, spot.at, scene.layout.radius + FAR) {
         let length = spot.at.distance(row.at);
         let (x, y) = ((row.at.x - spot.at.x) / length, (row.at.y - spot.at.y) / length);
         let from = spot.at.shifted(x * scene.layout.radius, y * scene.layout.radius);
@@ -114,7 +114,7 @@ fn place(rows: &mut [Row], scene: &Scene<'_>, spot: &Spot, size: f64) {
     let height = rows.iter().map(|row| row.height + gap).sum::<f64>() - gap;
     let (x, y) = (-libm::sin(spot.angle), libm::cos(spot.angle));
     let mut middle = spot.at;
-    while apart(middle, width, height, spot.at) < scene.layout.radius + OFF * size {
+    while is_near(middle, width, height, spot.at, scene.layout.radius + OFF * size) {
         middle = middle.shifted(x * STEP, y * STEP);
     }
     // Below the middle of the ring the node is under its rows.
@@ -168,10 +168,12 @@ fn sidesteps() -> impl Iterator<Item = (i8, i8)> {
     (0..=SLIDE + ASIDE).flat_map(of_length)
 }
 
-/// How far a place is from a box.
-fn apart(middle: Point, width: f64, height: f64, place: Point) -> f64 {
-    let beyond = |far: f64, half: f64| (libm::fabs(far) - half).max(0.0);
-    libm::hypot(beyond(place.x - middle.x, width / 2.0), beyond(place.y - middle.y, height / 2.0))
+/// Whether a place is within reach of a box.
+fn is_near(middle: Point, width: f64, height: f64, place: Point, reach: f64) -> bool {
+    let beyond = |far: f64, half: f64| if far.abs() > half { far.abs() - half } else { 0.0 };
+    let x = beyond(place.x - middle.x, width / 2.0);
+    let y = beyond(place.y - middle.y, height / 2.0);
+    x * x + y * y < reach * reach
 }
 
 fn lies_on_another(
@@ -189,7 +191,7 @@ fn lies_on_another(
             || scene.layout.nodes.iter().any(|(other, spot)| {
                 let off = if *other == node { CLEAR } else { CLEAR * 1.5 };
                 let reach = scene.layout.radius + off;
-                apart(row.at, row.width, row.height, spot.at) < reach
+                is_near(row.at, row.width, row.height, spot.at, reach)
             })
     })
 }
