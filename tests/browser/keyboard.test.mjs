@@ -123,3 +123,14 @@ journey("on paper there are the title, the ring and the open tool, in black on w
     .map((room) => room.className));
   assert.deepEqual(cut, []);
 });
+
+journey("the keyboard is back where it was when a card or the tools close", async ({ page }) => {
+  for (const opener of [onRing(page, "n2"), button(page, "All tools")]) {
+    await opener.focus();
+    await page.keyboard.press("Enter");
+    await button(page, "Close").focus();
+    await page.keyboard.press("Escape");
+    await button(page, "Close").waitFor({ state: "detached" });
+    assert.ok(await opener.evaluate((it) => it === document.activeElement), `${opener}`);
+  }
+});

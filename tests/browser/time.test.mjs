@@ -40,3 +40,14 @@ journey("an act in the past keeps the later acts", async ({ page }) => {
   await card(page).getByRole("button", { name: "Crash n2" }).click();
   assert.match(await text(page), /at 0s crash n3\nat 50ms crash n2\nat 100ms c1\.1 put basket "milk" via n1\nat 1s/);
 });
+
+journey("captions go on when the computer's clock is set back", async ({ page }) => {
+  await page.getByRole("button", { name: "Step forward" }).click();
+  await page.evaluate(() => {
+    const now = Date.now;
+    Date.now = () => now() - 3_600_000;
+  });
+  await page.getByRole("button", { name: "Play", exact: true }).click();
+  await page.locator(".captions").getByText("n4 keeps basket with a hint").waitFor();
+  assert.ok(await page.getByRole("button", { name: "Pause", exact: true }).isVisible(), "only after the run had ended");
+});

@@ -20,19 +20,18 @@ use yew::prelude::*;
 use crate::browser::address::{self, Form};
 use crate::browser::back::use_back_button;
 use crate::browser::{api, files, reload, theme};
-use crate::kit::hooks::use_readable;
+use crate::kit::hooks::use_focus_return;
 use crate::lesson::step::LessonStep;
 use crate::panels::next::NextStep;
 use crate::panels::run_text::RunText;
 use crate::panels::share::Share;
 use crate::panels::write::Write;
-use crate::run::caption;
 use crate::run::playback::{use_playback, use_search};
 use crate::run::session::{Action, Session};
 use crate::run::shown::{Shown, use_shown};
 use crate::run::store::{Dispatch, use_dispatch, use_session};
 use crate::run::tool::Tool;
-use crate::stage::captions::Captions;
+use crate::stage::captions::{Captions, Spoken};
 use crate::stage::legend::Legend;
 use crate::stage::pair::Rings;
 use crate::stage::{Sight, Stage};
@@ -72,7 +71,6 @@ pub fn App() -> Html {
     address::use_lesson_address(&session);
     reload::use_reload(&session, &dispatch);
     api::use_scripts(&dispatch);
-    let spoken = use_readable(vec![spoken(&shown, session.playing)], session.playing);
     let body = match form {
         Form::Page => html! { <Page session={session.clone()} shown={shown.clone()} {open} /> },
         Form::Paper => html! { <Paper study={session.study.clone()} /> },
@@ -82,16 +80,9 @@ pub fn App() -> Html {
         <ContextProvider<Dispatch> context={dispatch}>
             { body }
             <Notices notice={session.notice.clone()} />
-            <p class="hidden" role="status">{ for spoken }</p>
+            <Spoken {shown} playing={session.playing} />
         </ContextProvider<Dispatch>>
     }
-}
-
-/// What a screen reader is told: every event that a person stops at; while time passes only what
-/// the time bar marks.
-fn spoken(shown: &Shown, playing: bool) -> String {
-    let caption = if playing { caption::latest_marked(shown) } else { caption::latest(shown) };
-    caption.map(|told| format!("{} {} {}", told.who, told.text, told.note)).unwrap_or_default()
 }
 
 #[derive(Clone, PartialEq, Properties)]
@@ -115,6 +106,8 @@ fn Page(props: &PageProps) -> Html {
     let open_parts = [shown.why.is_some(), shown.pick.is_some(), session.tool.is_some()];
     let dispatch = use_dispatch();
     use_back_button(open_parts.into_iter().filter(|it| *it).count(), &dispatch);
+    use_focus_return(has_card);
+    use_focus_return(session.tool.is_some());
     let is_over = session.playhead.time >= session.run.horizon();
     let study = session.study.as_ref();
     let (is_free, is_step_over) = match study {

@@ -1,10 +1,10 @@
-//! Hooks for events of the window, media queries and sizes.
+//! Hooks for events of the window, media queries, sizes, reading time and the keyboard focus.
 
 use std::rc::Rc;
 
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use gloo_timers::callback::Timeout;
-use gloo_utils::window;
+use gloo_utils::{document, window};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Event, HtmlElement, ResizeObserver};
@@ -80,26 +80,42 @@ pub fn use_size(node: &NodeRef) -> (f64, f64) {
 
 /// How long a new line of text stays, in milliseconds. The last three captions are shown, so each can
 /// be read for three times as long.
-const STAYS: f64 = 700.0;
+const STAYS: u32 = 700;
 
 /// Lines of text that change faster than anybody reads: while they do, the next ones wait until
 /// those that are shown can have been read. Still frames stay long enough by themselves.
 #[hook]
 pub fn use_readable<T: Clone + PartialEq + 'static>(lines: Vec<T>, is_moving: bool) -> Vec<T> {
     let is_still = use_media(REDUCED_MOTION);
-    let shown = use_mut_ref(|| (lines.clone(), 0.0));
+    let shown = use_mut_ref(|| lines.clone());
+    let is_read = use_mut_ref(|| true);
+    let timer = use_mut_ref(|| None::<Timeout>);
     let again = use_force_update();
-    let now = js_sys::Date::now();
-    let wait = if is_moving && !is_still { (shown.borrow().1 - now).max(0.0) } else { 0.0 };
-    let waits = wait > 0.0 && shown.borrow().0 != lines;
-    use_effect_with(waits, move |waits| {
-        let timer = waits.then(|| Timeout::new(wait as u32, move || again.force_update()));
-        move || drop(timer)
-    });
     let mut shown = shown.borrow_mut();
-    if !waits && shown.0 != lines {
-        let new = lines.iter().filter(|line| !shown.0.contains(line)).count();
-        *shown = (lines, now + new as f64 * STAYS);
+    if *shown != lines && (*is_read.borrow() || !is_moving || is_still) {
+        let new = lines.iter().filter(|line| !shown.contains(line)).count() as u32;
+        *shown = lines;
+        is_read.replace(false);
+        timer.replace(Some(Timeout::new(new * STAYS, move || {
+            is_read.replace(true);
+            again.force_update();
+        })));
     }
-    shown.0.clone()
+    shown.clone()
+}
+
+/// When something closes with the keyboard focus in it, gives the focus back to what opened it, as a
+/// dialog does. Not after a click: Space would then open it again instead of playing.
+#[hook]
+pub fn use_focus_return(is_open: bool) {
+    use_effect_with(is_open, |is_open| {
+        let find = |selector| document().query_selector(selector).ok().flatten();
+        let opener = find(":focus-visible").filter(|_| *is_open);
+        move || {
+            if let Some(opener) = opener.filter(|_| find(":focus:not([hidden] *)").is_none()) {
+                // The shapes of the ring have this method, too.
+                let _ = opener.unchecked_into::<HtmlElement>().focus();
+            }
+        }
+    });
 }
