@@ -125,7 +125,8 @@ journey("on paper there are the title, the ring and the open tool, in black on w
 });
 
 journey("the keyboard is back where it was when a card or the tools close", async ({ page }) => {
-  for (const opener of [onRing(page, "n2"), button(page, "All tools")]) {
+  await seek(page, 200_000);
+  for (const opener of [onRing(page, "n2"), button(page, "Why? c1.1"), button(page, "All tools")]) {
     await opener.focus();
     await page.keyboard.press("Enter");
     await button(page, "Close").focus();

@@ -108,9 +108,11 @@ pub fn use_readable<T: Clone + PartialEq + 'static>(lines: Vec<T>, is_moving: bo
 /// dialog does. Not after a click: Space would then open it again instead of playing.
 #[hook]
 pub fn use_focus_return(is_open: bool) {
-    use_effect_with(is_open, |is_open| {
-        let find = |selector| document().query_selector(selector).ok().flatten();
-        let opener = find(":focus-visible").filter(|_| *is_open);
+    let find = |selector| document().query_selector(selector).ok().flatten();
+    // While rendering: what opens may take the focus in an effect of its own.
+    let opener = use_memo(is_open, |is_open| find(":focus-visible").filter(|_| *is_open));
+    use_effect_with(is_open, move |_| {
+        let opener = (*opener).clone();
         move || {
             if let Some(opener) = opener.filter(|_| find(":focus:not([hidden] *)").is_none()) {
                 // The shapes of the ring have this method, too.
