@@ -74,3 +74,21 @@ for (const [screen, options] of Object.entries(SCREENS)) {
     await fits(page);
   });
 }
+
+const SMALL_PHONE = { ...SCREENS["a phone"], viewport: { width: 360, height: 740 } };
+
+journey("on a small phone the first button is in sight", { hash: "", ...SMALL_PHONE }, async ({ page }) => {
+  const { y, height } = await page.getByRole("button", { name: "See what happens" }).boundingBox();
+  assert.ok(y + height <= (await page.locator(".timebar").boundingBox()).y);
+});
+
+journey("on a small phone the legend covers no node", SMALL_PHONE, async ({ page }) => {
+  await page.evaluate(() => {
+    for (const client of [1, 2, 3, 4, 5]) dynamo.act(`c${client} put basket "milk, eggs and bread" context none`);
+    dynamo.seek(2_000_000);
+  });
+  await page.locator(".legend li").nth(4).waitFor();
+  const legend = await page.locator(".legend").boundingBox();
+  const node = await page.locator(".stage .node").last().boundingBox();
+  assert.ok(legend.x + legend.width <= node.x, `it ends at ${legend.x + legend.width}, n5 begins at ${node.x}`);
+});
