@@ -112,10 +112,10 @@ fn places(shown: &Shown, dispatch: &Dispatch, asked: &RequestView) -> Html {
         })
     });
     html! {
-        <p>
-            if !on.is_empty() { { woven([list(on)], |[nodes]| say::play::on(nodes)) }{ " " } }
-            { for hints.map(|hint| html! { <>{ hint }{ " " }</> }) }
-        </p>
+        <div>
+            if !on.is_empty() { <p>{ woven([list(on)], |[nodes]| say::play::on(nodes)) }</p> }
+            { for hints.map(|hint| html! { <p>{ hint }</p> }) }
+        </div>
     }
 }
 
