@@ -149,7 +149,7 @@ journey("a key shows every version, what is newer and who holds it; a click lead
   await told(page.getByRole("region", { name: "Versions and merging" }));
   await onRing(page, "The key basket").click();
   await told(card(page));
-  await card(page).locator(".graph").getByRole("listitem").nth(2).getByRole("button", { name: / ms$/ }).click();
+  await card(page).locator(".graph").getByRole("listitem").nth(2).getByRole("button", { name: /\d m?s$/ }).click();
   assert.equal((await moment(page)).micros, born[2].moment.time);
   await card(page).getByRole("heading", { name: /^c2\.2 put/ }).waitFor();
 });
@@ -170,7 +170,7 @@ journey("two trees open only where they differ, and their exchange is counted as
   assert.equal(keys, 1);
   assert.match(await card(page).locator(".exchange-facts").textContent(),
     new RegExp(`Hashes sent${hashes}Keys repaired${keys}Bytes sent${bytes}: `));
-  await card(page).locator(".exchange-sent").getByRole("button", { name: / ms$/ }).first().click();
+  await card(page).locator(".exchange-sent").getByRole("button", { name: /\d m?s$/ }).first().click();
   await card(page).getByRole("heading", { name: "Message compare" }).waitFor();
 });
 

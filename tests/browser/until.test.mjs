@@ -16,16 +16,16 @@ journey("time runs on until a hint is stored, until it is delivered, and says wh
   await tool(page, "Time and speed");
   for (const [what, fact, node] of [["hint-kept", "HintKept"], ["hint-delivered", "HintDelivered", "n3"]]) {
     await runUntil(page, what, node);
-    await notice(page).getByText(/^\d+\.\d+ ms: .*hint/).waitFor();
+    await notice(page).getByText(/^[\d.]+ m?s: .*hint/).waitFor();
     await page.waitForFunction((fact) => dynamo.trace().at(-1).event.Noted?.fact[fact], fact);
     const [first, ...others] = await noted(page, fact);
     assert.deepEqual(others, []);
     assert.equal(first.moment.time, (await moment(page)).micros);
   }
   await runUntil(page, "hint-lost", "n3");
-  const said = await notice(page).getByText(/^Not before \d+\.\d+ ms, where this search ends: a hint is lost, with n3\./).textContent();
+  const said = await notice(page).getByText(/^Not before [\d.]+ s, where this search ends: a hint is lost, with n3\./).textContent();
   const { micros } = await moment(page);
-  assert.ok(micros > 60_000_000 && said.includes(`${(micros / 1000).toFixed(3)} ms`), said);
+  assert.ok(micros > 60_000_000 && said.includes(`${Math.round(micros / 1000) / 1000} s`), said);
 });
 
 journey("a search that goes on shows how far it is and is stopped", async ({ page }) => {
@@ -43,7 +43,7 @@ journey("a search that goes on shows how far it is and is stopped", async ({ pag
     }, 1);
   }));
   await runUntil(page, "hint-lost");
-  assert.match(await stopped, /^Nothing up to \d+\.\d+ of 60000\.000 ms$/);
+  assert.match(await stopped, /^Nothing up to [\d.]+ m?s of 60 s$/);
   await form(page).getByRole("button", { name: "Run" }).waitFor();
   const { micros } = await moment(page);
   assert.ok(micros < 60_000_000, `${micros} is the bound`);

@@ -1,7 +1,7 @@
 // Why? From any outcome back to what caused it, lit in every face.
 import assert from "node:assert/strict";
 import { journey } from "./journey.mjs";
-import { answer, card, facts, moment, seek, tool, trace } from "./page.mjs";
+import { answer, card, conflict, facts, moment, onRing, seek, tool, trace } from "./page.mjs";
 
 const why = (page, of) => page.getByRole("button", { name: `Why? ${of}`, exact: true });
 const sentences = async (page) => {
@@ -29,7 +29,8 @@ journey("a stale read is explained back to the cut, in words, on the ring, in th
       const row = card(page).getByRole("listitem").nth(place).getByRole("button");
       await row.click();
       await row.and(page.locator("[aria-current]")).waitFor();
-      assert.equal(((await moment(page)).micros / 1000).toFixed(3), times[place]);
+      const millis = Math.round((await moment(page)).micros / 1000);
+      assert.equal(times[place], millis < 1000 ? `${millis} ms` : `${millis / 1000} s`);
     }
 
     // Its number stands in the other faces.
@@ -59,6 +60,7 @@ journey("answers, replicas and rows of the log can all be asked", async ({ page 
   await seek(page, 1_000_000);
   await why(page, "c1.1").click();
   assert.match((await sentences(page)).at(-1), /c1 has its answer. Stored/);
+  await page.keyboard.press("Escape");
   // What a replica lacks.
   await tool(page, "Nodes");
   await why(page, "n3, basket").click();
@@ -90,3 +92,34 @@ journey("siblings are explained by clients who had not seen each other",
     assert.match(told[0], /c1 writes A = “milk” without having seen B/);
     assert.match(told[1], /c2 writes B = “eggs” without having seen A/);
   });
+
+journey("an explanation shows the moment that it speaks of, and closing it leads back", async ({ page }) => {
+  await seek(page, 2_000_000);
+  for (const close of [() => page.keyboard.press("Escape"), () => card(page).getByRole("button", { name: "Close" }).click()]) {
+    await why(page, "c1.1").click();
+    await sentences(page);
+    assert.equal((await moment(page)).micros, 117_060);
+    await close();
+    assert.equal((await moment(page)).micros, 2_000_000);
+  }
+  // Whoever has gone to one of its causes stays there.
+  await why(page, "c1.1").click();
+  await card(page).getByRole("button", { name: /c1 writes basket/ }).click();
+  await page.keyboard.press("Escape");
+  assert.equal((await moment(page)).micros, 100_000);
+});
+
+journey("explanations, cards and tools say times without microseconds", async ({ page }) => {
+  const isForPeople = async () => assert.doesNotMatch(await page.locator("main").innerText(), /\d\.\d{3}(?! s|\d)/);
+  await conflict(page);
+  for (const name of ["Versions and merging", "Checks", "Branches"]) {
+    await tool(page, name);
+    await isForPeople();
+  }
+  await answer(page).getByRole("button", { name: "Why?" }).click();
+  await sentences(page);
+  await isForPeople();
+  await onRing(page, "n1").press("Enter");
+  await card(page).getByRole("heading", { name: /^Node n1/ }).waitFor();
+  await isForPeople();
+});

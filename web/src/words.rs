@@ -15,9 +15,7 @@ use dynamo_sim::script::MAX_TIME;
 use dynamo_sim::timeline::MAX_BYTES;
 use dynamo_sim::trace::Loss;
 use dynamo_sim::world::MAX_RECORDS;
-use dynamo_sim::{
-    BranchError, EventId, Moment, Place, Time, Trace, TraceEvent, Tree, idle, transcript,
-};
+use dynamo_sim::{BranchError, EventId, Moment, Place, Time, Trace, TraceEvent, Tree, idle};
 use dynamo_words as say;
 pub use forms::*;
 pub use settings::*;
@@ -215,7 +213,7 @@ pub const KEYS: [(&str, &str); 16] = [
 
 /// The question why a replica holds its versions of a key.
 pub fn replica_question(node: NodeId, key: &Key, moment: Moment) -> String {
-    let time = transcript::millis(moment.time);
+    let time = dynamo_scene::words::instant(moment.time);
     say::why::replica_question(node, key, time)
 }
 

@@ -167,7 +167,7 @@ fn what_does_not_happen_is_said_with_the_bound_and_can_be_looked_for_further() {
     }
     assert!(slices > 2, "a minute is more than a slice");
     assert_eq!(page.playhead, Moment::at(Time(60_000_000)));
-    assert!(says(&page).starts_with("Not before 60000.000 ms"), "{}", says(&page));
+    assert!(says(&page).starts_with("Not before 60 s"), "{}", says(&page));
     assert_eq!(
         page.reduce(until("hint-lost", None)).search.expect("goes on").bound,
         Time(120_000_000)

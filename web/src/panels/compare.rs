@@ -1,8 +1,8 @@
 //! The comparison of two runs: their counters, and how their states differ.
 
 use dynamo_scene::compare::Aspect;
+use dynamo_scene::words::instant;
 use dynamo_scene::words::tally::counter;
-use dynamo_sim::transcript::millis;
 use dynamo_words as say;
 use yew::prelude::*;
 
@@ -116,7 +116,7 @@ fn count_row(count: &Count, other_is_first: bool, dispatch: &Dispatch) -> Html {
         None => html! { difference },
         Some(moment) => {
             let dispatch = dispatch.clone();
-            let label = said::since(&difference, &millis(moment.time));
+            let label = said::since(&difference, &instant(moment.time));
             let onclick =
                 Callback::from(move |_: MouseEvent| dispatch.dispatch(Action::Seek(moment)));
             html! { <button type="button" class="link" aria-label={label.clone()} title={label} {onclick}>{ difference }</button> }

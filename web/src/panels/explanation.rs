@@ -1,7 +1,7 @@
 //! The answer to "why?": the chain of causes, a sentence for each. A press goes to its moment.
 
+use dynamo_scene::words::instant;
 use dynamo_sim::explain::Question;
-use dynamo_sim::transcript::millis;
 use dynamo_words as say;
 use yew::prelude::*;
 
@@ -50,7 +50,7 @@ pub fn Explanation(props: &PanelProps) -> Html {
                             <button type="button" class="log-row chain-row" {onclick}
                                 aria-current={(current == Some(place)).then_some("step")}>
                                 { step_number(Some(place + 1)) }{ " " }
-                                <span class="log-time">{ millis(moment(id).time) }</span>{ " " }
+                                <span class="log-time">{ instant(moment(id).time) }</span>{ " " }
                                 <span class="log-what">{ &told.text }</span>
                             </button>
                         </li>

@@ -1,8 +1,8 @@
 //! The results of the checks at the current moment.
 
+use dynamo_scene::words::instant;
 use dynamo_sim::EventId;
 use dynamo_sim::explain::Question;
-use dynamo_sim::transcript::millis;
 use dynamo_words as say;
 use yew::prelude::*;
 
@@ -58,7 +58,7 @@ fn guilty(shown: &Shown, dispatch: &Dispatch, id: EventId) -> Html {
     html! {
         <span key={id.0}>
             <button type="button" class="link" {onclick}>{ time(at) }</button>{ " " }
-            { why(dispatch, Question::Event(id), millis(at)) }{ " " }
+            { why(dispatch, Question::Event(id), instant(at)) }{ " " }
         </span>
     }
 }

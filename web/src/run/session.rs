@@ -2,7 +2,8 @@
 //!
 //! The parts: `session/action.rs` lists the actions, `session/acts.rs` applies commands,
 //! `session/pair.rs` compares two runs, `session/until.rs` runs on until an event happens,
-//! `session/study.rs` plays a lesson, `session/undo.rs` leads back.
+//! `session/study.rs` plays a lesson, `session/undo.rs` leads back, `session/why.rs` opens and closes
+//! an explanation.
 
 mod action;
 mod acts;
@@ -10,6 +11,7 @@ mod pair;
 mod study;
 mod undo;
 mod until;
+mod why;
 
 use std::rc::Rc;
 
@@ -83,6 +85,8 @@ pub struct Session {
     pub opened: u32,
     /// The last notice.
     pub notice: Option<Notice>,
+    /// The moment that was shown before the explanation was opened.
+    before_why: Moment,
     undo: Vec<Step>,
     notices: u32,
 }
@@ -152,6 +156,7 @@ impl Session {
             lit: None,
             opened: 0,
             notice: None,
+            before_why: playhead,
             undo: Vec::new(),
             notices: 0,
         };

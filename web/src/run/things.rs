@@ -4,9 +4,9 @@ use std::fmt::Display;
 
 use dynamo_core::{Key, NodeId, RequestId, Versions};
 use dynamo_scene::Pick;
+use dynamo_scene::words::instant;
 use dynamo_sim::Time;
 use dynamo_sim::explain::Question;
-use dynamo_sim::transcript::millis;
 use dynamo_words as say;
 use itertools::Itertools;
 use yew::prelude::*;
@@ -18,7 +18,7 @@ use crate::run::store::Dispatch;
 
 /// A time in milliseconds.
 pub fn time(time: Time) -> Html {
-    html! { <span class="time">{ millis(time) }<span class="unit">{ say::common::MS }</span></span> }
+    html! { <span class="time">{ instant(time) }</span> }
 }
 
 /// A version: its letter on its colour.

@@ -1,8 +1,8 @@
 //! Texts for running on until an event happens.
 
+use dynamo_scene::words::instant;
 use dynamo_scene::words::until::until;
 use dynamo_sim::Time;
-use dynamo_sim::transcript::millis;
 use dynamo_sim::until::Condition;
 use dynamo_words as say;
 
@@ -21,16 +21,16 @@ fn said(condition: &Condition) -> String {
 
 /// Says how far a search has come.
 pub fn searching(known: Time, bound: Time) -> String {
-    say::run_until::searching(millis(known), millis(bound))
+    say::run_until::searching(instant(known), instant(bound))
 }
 
 /// Says that the event has happened.
 pub fn reached(condition: &Condition, at: Time, row: Option<&LogRow>) -> String {
     let event = row.map(|row| format!(" ({} {})", super::who(&row.row.who), row.row.what));
-    say::run_until::reached(millis(at), said(condition), event.unwrap_or_default())
+    say::run_until::reached(instant(at), said(condition), event.unwrap_or_default())
 }
 
 /// Says that the event did not happen before the end of the search.
 pub fn not_before(condition: &Condition, bound: Time) -> String {
-    say::run_until::not_before(millis(bound), said(condition), say::run_until::RUN)
+    say::run_until::not_before(instant(bound), said(condition), say::run_until::RUN)
 }

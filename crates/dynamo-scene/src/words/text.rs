@@ -1,5 +1,6 @@
 //! Texts of any length in the room that there is.
 
+use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
@@ -37,17 +38,24 @@ pub(crate) fn listed<T: ToString>(names: &[T]) -> String {
     }
 }
 
-/// A moment for people: `0.13 s`.
+/// When something happened, to the millisecond: `104 ms`, `1.004 s`, `5.2 s`.
 pub fn instant(time: Time) -> String {
-    let hundredths = (time.as_micros() + 5_000) / 10_000;
-    say::duration::seconds(hundredths / 100, format_args!("{:02}", hundredths % 100))
+    let millis = (time.as_micros() + 500) / 1_000;
+    match (millis / 1_000, millis % 1_000) {
+        (0, millis) => say::duration::millis(millis),
+        (whole, 0) => say::duration::whole_seconds(whole),
+        (whole, part) => say::duration::seconds(whole, format!("{part:03}").trim_end_matches('0')),
+    }
 }
 
 /// A length of time for people: `8 ms`, `0.13 s`, `12 s`.
 pub fn length(length: Duration) -> String {
     match length.as_micros() {
         micros @ ..100_000 => say::duration::millis((micros + 500) / 1_000),
-        micros @ ..10_000_000 => instant(Time(micros)),
+        micros @ ..10_000_000 => {
+            let hundredths = (micros + 5_000) / 10_000;
+            say::duration::seconds(hundredths / 100, format_args!("{:02}", hundredths % 100))
+        }
         micros => say::duration::whole_seconds((micros + 500_000) / 1_000_000),
     }
 }
@@ -59,8 +67,8 @@ mod tests {
     #[test]
     fn times_have_as_many_digits_as_a_person_reads() {
         assert_eq!(
-            [0, 4_999, 135_771, 3_018_634].map(|it| instant(Time(it))),
-            ["0.00 s", "0.00 s", "0.14 s", "3.02 s"]
+            [0, 4_999, 135_771, 999_600, 3_018_634, 5_200_000].map(|it| instant(Time(it))),
+            ["0 ms", "5 ms", "136 ms", "1 s", "3.019 s", "5.2 s"]
         );
         assert_eq!(
             [400, 8_100, 130_000, 59_600_000].map(|it| length(Duration::micros(it))),

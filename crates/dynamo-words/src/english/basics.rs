@@ -15,7 +15,6 @@ texts! {
     CLOSE = "Close";
     KEY = "Key";
     DELETED = "(deleted)";
-    MS = " ms";
     milliseconds(count) = "{count} ms";
     seconds(count) = "{count} s";
     not_stored(request) = "{request}, not stored";

@@ -48,7 +48,7 @@ texts! {
     /// Times for people.
     mod duration;
 
-    seconds(whole, hundredths) = "{whole}.{hundredths} s";
+    seconds(whole, part) = "{whole}.{part} s";
     whole_seconds(count) = "{count} s";
     millis(count) = "{count} ms";
 }
@@ -396,7 +396,7 @@ texts! {
          diagram and in the log, too.";
     NO_CAUSES = "The trace names no causes for this.";
     replica_question(node, key, time) =
-        "Why does {node} hold this of {key} at {time} ms, and no more?";
+        "Why does {node} hold this of {key} at {time}, and no more?";
     message_with(message, versions) = "{message} with {versions}";
     writes(client, key, value) = "{client} writes {key}{value}.";
     writes_version(client, key, value, version) =

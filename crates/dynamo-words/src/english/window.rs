@@ -271,7 +271,7 @@ texts! {
     ALIKE = "At this moment both are the same.";
     only(name) = "Only in “{name}”";
     more(left_out) = "and {left_out} more";
-    since(difference, moment) = "{difference}: to {moment} ms, since when they differ";
+    since(difference, moment) = "{difference}: to {moment}, since when they differ";
 }
 
 texts! {
@@ -285,10 +285,10 @@ texts! {
     RUN = "Run";
     STOP = "Stop";
     with_node(node) = "with {node}";
-    searching(known, bound) = "Nothing up to {known} of {bound} ms";
-    reached(at, condition, event) = "{at} ms: {condition}{event}.";
+    searching(known, bound) = "Nothing up to {known} of {bound}";
+    reached(at, condition, event) = "{at}: {condition}{event}.";
     not_before(bound, condition, run) =
-        "Not before {bound} ms, where this search ends: {condition}. “{run}” looks further from \
+        "Not before {bound}, where this search ends: {condition}. “{run}” looks further from \
          here.";
 }
 
