@@ -23,6 +23,7 @@
 //! | `compare` | in what two runs differ |
 //! | `chart` | lines with their uncertainty, for the laboratory |
 //! | `inspect` | the versions of a key, an exchange of hashes, what an operation cost |
+//! | `replicas`, `gossip` | the replicas of a key with their clocks; the progress of a membership change |
 //! | `words` | captions, causes and the words for everything else |
 //! | `layout`, `mark`, `letters`, `pick`, `shape`, `svg` | where things stand, what a message looks like, what versions are called, what can be picked, shapes and how they are written |
 #![no_std]
@@ -31,12 +32,15 @@ extern crate alloc;
 
 pub mod chart;
 pub mod compare;
+pub mod gossip;
 pub mod inspect;
 pub mod ladder;
 pub mod layout;
 pub mod letters;
 mod mark;
+mod palette;
 pub mod pick;
+pub mod replicas;
 pub mod shape;
 pub mod stage;
 pub mod svg;
@@ -45,6 +49,7 @@ pub mod words;
 pub use inspect::{cost, exchange, history, rail};
 pub use ladder::Ladder;
 pub use letters::Letters;
+pub use palette::node_class;
 pub use pick::Pick;
 pub use shape::{Item, Shape, Touch};
 pub use stage::belief as eyes;
@@ -54,6 +59,10 @@ pub use stage::{
 };
 pub use words::captions::{Caption, caption, latest};
 pub use words::{badges, captions, machines, members};
+
+fn name(_view: &dynamo_sim::View, node: dynamo_core::NodeId) -> alloc::string::String {
+    alloc::format!("{node}")
+}
 
 /// Why something happened: in words, and on the ring.
 pub mod why {

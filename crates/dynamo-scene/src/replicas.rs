@@ -1,0 +1,235 @@
+//! The replicas of one key: each node's role, what it stores, and whether that is current (4.3 to
+//! 4.6).
+
+mod clocks;
+
+use alloc::string::String;
+use alloc::vec::Vec;
+
+use dynamo_core::{Key, NodeId, PreferenceList, RequestId, Store, Value, Versions};
+use dynamo_sim::View;
+use dynamo_sim::view::{NodeView, RequestView};
+use dynamo_words as say;
+
+use crate::letters::{Letters, hue, letter};
+pub(crate) use clocks::Clocks;
+pub use clocks::{Clock, Entry, clock};
+
+/// One node's part in storing a key.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Row {
+    /// The node.
+    pub node: NodeId,
+    /// Its role for the key.
+    pub role: Role,
+    /// Whether it coordinated the latest request for the key.
+    pub is_coordinator: bool,
+    /// Whether it is running.
+    pub is_up: bool,
+    /// How its data compares with that of all other nodes.
+    pub status: Status,
+    /// The versions of its replica, then those of its hints, each oldest first.
+    pub versions: Vec<Version>,
+}
+
+/// The role of a node for a key.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Role {
+    /// One of the first N nodes of the preference list.
+    Primary {
+        /// Its position in the list, from 1.
+        rank: usize,
+    },
+    /// It stores a hint, or a request in progress uses it in place of a primary.
+    Fallback {
+        /// That primary.
+        owner: NodeId,
+    },
+    /// It stores the key although the current ring does not assign the key to it.
+    NotReplica,
+}
+
+impl Role {
+    /// A short label: `1st replica`, `fallback for n3`.
+    pub fn words(self, view: &View) -> String {
+        match self {
+            Role::Primary { rank } => say::ring_label::primary(say::ring::place(rank)),
+            Role::Fallback { owner } => say::ring_label::fallback(crate::name(view, owner)),
+            Role::NotReplica => say::ring_label::NOT_REPLICA.into(),
+        }
+    }
+}
+
+/// How a node's data compares with the merge of all replicas and hints.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Status {
+    /// It stores the only latest version.
+    Current,
+    /// It stores a version that has been superseded.
+    Stale,
+    /// It stores some or all of several concurrent versions.
+    Sibling,
+    /// It stores the key only as a hint.
+    Hint,
+    /// It does not store the key.
+    Empty,
+}
+
+impl Status {
+    /// A one-word label.
+    pub fn word(self) -> &'static str {
+        match self {
+            Status::Current => say::ring_label::CURRENT,
+            Status::Stale => say::ring_label::STALE,
+            Status::Sibling => say::ring_label::SIBLING,
+            Status::Hint => say::ring_label::HINT,
+            Status::Empty => say::ring_label::EMPTY,
+        }
+    }
+}
+
+/// A stored version.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Version {
+    /// The put that wrote it.
+    pub put: RequestId,
+    /// Its number, as [`Letters`] gives it.
+    pub number: usize,
+    /// Its value; none for a tombstone.
+    pub value: Option<Value>,
+    /// Its clock.
+    pub clock: Clock,
+    /// The intended replica, if this is a hint.
+    pub hint_for: Option<NodeId>,
+    /// Whether some node stores a version that replaces it.
+    pub is_superseded: bool,
+}
+
+impl Version {
+    /// Its letter.
+    pub fn letter(&self) -> String {
+        letter(self.number)
+    }
+
+    /// The CSS class of its colour.
+    pub fn hue(&self) -> &'static str {
+        hue(self.number)
+    }
+}
+
+/// The primaries of a key, its fallbacks in use and every other node that stores it, in the order
+/// of the clockwise walk. Nodes that are not members come last.
+pub fn rows(view: &View, key: &Key) -> Vec<Row> {
+    let (letters, latest) = (Letters::of(view, Some(key)), merged(view, key));
+    let clocks = Clocks::of(view, key);
+    let mut rows = statuses(view, key);
+    for row in &mut rows {
+        let Some(node) = view.nodes.get(&row.node) else { continue };
+        for (hint_for, versions) in stored(node, key) {
+            for (dot, sibling) in versions.siblings() {
+                let (put, value) = (sibling.request, sibling.value.clone());
+                let Some(number) = letters.index(put) else { continue };
+                let order = |it: &Version| (it.hint_for, it.number);
+                // A put that two coordinators stored has two dots, but is one version.
+                if let Err(at) = row.versions.binary_search_by_key(&(hint_for, number), order) {
+                    let clock = clocks.clock(versions, dot);
+                    let is_superseded = latest.dot_of(put).is_none();
+                    let version = Version { put, number, value, clock, hint_for, is_superseded };
+                    row.versions.insert(at, version);
+                }
+            }
+        }
+    }
+    rows
+}
+
+/// The same as [`rows`] without the versions, which is cheaper for a table of many keys.
+pub fn statuses(view: &View, key: &Key) -> Vec<Row> {
+    let list = view.ring.preference(key, view.founding.n());
+    let (request, latest) = (latest_request(view, key), merged(view, key));
+    let members = view.ring.met_from(key).map(|(_, node)| node);
+    let others = view.nodes.keys().copied().filter(|node| view.ring.member(*node).is_none());
+    let row = |node: NodeId| {
+        let state = view.nodes.get(&node)?;
+        Some(Row {
+            node,
+            role: role(node, state, key, &list, request)?,
+            is_coordinator: request.is_some_and(|it| it.coordinator == Some(node)),
+            is_up: state.is_up(),
+            status: status(state, key, &latest),
+            versions: Vec::new(),
+        })
+    };
+    members.chain(others).filter_map(row).collect()
+}
+
+/// The request for a key that started last, among each client's last request and last successful
+/// read and the last stored put. Older ones are not searched, since a run may have thousands.
+pub fn latest_request<'a>(view: &'a View, key: &Key) -> Option<&'a RequestView> {
+    let last = view.clients.keys().filter_map(|client| Some(view.requests.last_of(*client)?.1));
+    let reads = view.clients.values().filter_map(|client| client.answers.get(key));
+    let put = view.minted.get(key).and_then(|puts| puts.last());
+    let all = last.chain(reads.chain(put).filter_map(|id| view.requests.get(id)));
+    all.filter(|it| it.started.key == *key).max_by_key(|it| it.event).map(|it| &**it)
+}
+
+pub(crate) fn role(
+    node: NodeId,
+    state: &NodeView,
+    key: &Key,
+    list: &PreferenceList,
+    request: Option<&RequestView>,
+) -> Option<Role> {
+    if let Some(index) = list.primaries().iter().position(|it| *it == node) {
+        return Some(Role::Primary { rank: index + 1 });
+    }
+    let running = request.filter(|it| it.ended.is_none());
+    let asked = || running?.replicas.iter().find(|it| it.node == node)?.hint();
+    match stored(state, key).find_map(|(owner, _)| owner).or_else(asked) {
+        Some(owner) => Some(Role::Fallback { owner }),
+        None => state.replica(key).map(|_| Role::NotReplica),
+    }
+}
+
+/// The status of a node, given the [`merged`] versions of the key.
+pub(crate) fn status(node: &NodeView, key: &Key, latest: &Versions) -> Status {
+    let mut puts = latest.siblings().map(|(_, it)| it.request);
+    let has_conflict = puts.next().is_some_and(|first| puts.any(|put| put != first));
+    match stored(node, key).next() {
+        None => Status::Empty,
+        Some((Some(_), _)) => Status::Hint,
+        Some((_, own)) if own.siblings().any(|(_, it)| latest.dot_of(it.request).is_none()) => {
+            Status::Stale
+        }
+        Some(_) if has_conflict => Status::Sibling,
+        Some(_) => Status::Current,
+    }
+}
+
+/// What all replicas of a key converge to if no data is lost.
+pub(crate) fn merged(view: &View, key: &Key) -> Versions {
+    let mut all = Versions::default();
+    for node in view.nodes.values() {
+        stored(node, key).for_each(|(_, versions)| all.merge(versions));
+    }
+    all
+}
+
+/// A node's replica of a key, then its hints for the key with their owners.
+pub(crate) fn stored<'a>(
+    node: &'a NodeView,
+    key: &'a Key,
+) -> impl Iterator<Item = (Option<NodeId>, &'a Versions)> {
+    let hints = hints(node).filter(move |(_, of, _)| *of == key);
+    let own = node.replica(key).map(|versions| (None, versions));
+    let all = own.into_iter().chain(hints.map(|(owner, _, versions)| (Some(owner), versions)));
+    all.filter(|(_, versions)| versions.siblings().len() > 0)
+}
+
+/// [`NodeView::hints`] in reverse. Hints sort last on a disk, so this skips all replicas.
+pub(crate) fn hints(node: &NodeView) -> impl Iterator<Item = (NodeId, &Key, &Versions)> {
+    node.disk.iter().rev().map_while(|(slot, versions)| match slot.store {
+        Store::Main => None,
+        Store::Hints(owner) => Some((owner, &slot.key, versions)),
+    })
+}

@@ -1,0 +1,44 @@
+//! Labels in the picture of the ring.
+
+texts! {
+    /// Replicas, the walk, the quorum and membership changes on the ring.
+    mod ring_label;
+
+    primary(rank) = "{rank} replica";
+    fallback(owner) = "fallback for {owner}";
+    NOT_REPLICA = "not a replica";
+    CURRENT = "current";
+    STALE = "stale";
+    SIBLING = "sibling";
+    HINT = "hint";
+    EMPTY = "empty";
+    DELETED = "deleted";
+    siblings(count) = "{count} siblings";
+    hint_for(owner) = "hint for {owner}";
+    timestamp(time) = "t={time}";
+    range(owner) = "A range of {owner}";
+    token(owner) = "A token of {owner}";
+    share(percent) = "owns {percent} of the ring";
+    at(name, position) = "{name} at {position}";
+    other_key(key) = "Key {key}";
+    moved_key(key) = "Key {key}: the membership change gives it different replicas";
+    SKIP = "skip";
+    SKIPPED_ZONE = "skipped, to spread the replicas across zones";
+    SKIPPED_DOWN = "skipped, because it is down";
+    SKIPPED_TOKENS = "Skipped: this node is already in the preference list";
+    PARTITION_END = "The walk starts at the end of the key’s partition";
+    NEXT_FALLBACK = "a possible fallback";
+    acks(count, needed) = "{count} of {needed} acks";
+    responses(count, needed) = "{count} of {needed} replies";
+    reachable(count, needed) = "{count} of {needed} reachable";
+    primaries(count, needed) = "{count} of {needed} primaries";
+    NOT_FOUND = "not found";
+    REJECTED = "rejected";
+    TIMED_OUT = "timed out";
+    MOVING = "ranges to move";
+    MOVED = "moved ranges";
+    MOVED_RANGES = "The membership change gives these ranges different replicas";
+    informed(count, all) = "known to {count} of {all}";
+    INFORMED = "knows the membership change";
+    UNINFORMED = "does not know the membership change yet";
+}
