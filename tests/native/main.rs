@@ -17,5 +17,6 @@ mod replay;
 mod rooms;
 mod tables;
 mod text_form;
+mod textbook;
 mod transcripts;
 mod workload;

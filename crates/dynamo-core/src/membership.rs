@@ -32,7 +32,7 @@ pub use pending::{BadChange, Pending};
 
 use crate::collections::{Map, Set};
 use crate::id::{Key, NodeId};
-use crate::ring::{BadRing, Position, PreferenceList, Ring};
+use crate::ring::{BadRing, PreferenceList, Ring};
 use crate::shared::Shared;
 
 /// A membership history, and the rings that follow from it.
@@ -268,6 +268,11 @@ impl Membership {
         self.ring.member(node).is_none() && self.history.iter().any(|(_, entry)| removed(entry))
     }
 
+    /// The ring before the last change that took effect.
+    pub fn previous_ring(&self) -> &Shared<Ring> {
+        &self.before
+    }
+
     /// The number of changes that the ring includes.
     pub fn age(&self) -> usize {
         self.applied.len()
@@ -348,7 +353,7 @@ impl Membership {
     /// The nodes to which an old owner copies a key by the agreed change.
     pub fn new_owners(&self, source: NodeId, key: &Key) -> Vec<NodeId> {
         let Some(pending) = self.agreed() else { return Vec::new() };
-        let at = Position::of(key);
+        let at = self.ring.position(key);
         let all = moves_at(&self.ring, &pending.next, &pending.removed, self.n, at);
         all.into_iter().filter(|(from, _)| *from == source).map(|(_, to)| to).collect()
     }

@@ -50,7 +50,7 @@ use core::{fmt, mem};
 use serde::{Deserialize, Serialize};
 
 use crate::id::Key;
-use crate::ring::{Position, Range};
+use crate::ring::{Layout, Partition, Position, Range, Ring};
 use crate::shared::Shared;
 use crate::wire::{self, Hash};
 
@@ -137,6 +137,7 @@ pub struct Difference {
 #[derive(Clone, Debug)]
 pub struct Tree {
     range: Range,
+    layout: Shared<Layout>,
     root: Node,
 }
 
@@ -169,9 +170,14 @@ struct Entry {
 }
 
 impl Tree {
-    /// An empty tree.
+    /// An empty tree in which every key is at its hash.
     pub fn new(range: Range) -> Self {
-        Tree { range, root: Node::default() }
+        Tree { range, layout: Shared::default(), root: Node::default() }
+    }
+
+    /// An empty tree for a partition, with the key positions of its ring.
+    pub fn for_partition(ring: &Ring, partition: Partition) -> Self {
+        Tree { range: ring.range(partition), layout: ring.layout().clone(), root: Node::default() }
     }
 
     /// The hash of all keys; zero if there are none.
@@ -192,7 +198,7 @@ impl Tree {
     /// Sets or removes the hash of a key's versions and returns the old one. This updates only the
     /// nodes on the key's path.
     pub fn set(&mut self, key: &Key, hash: Option<Hash>) -> Option<Hash> {
-        self.set_at(Position::of(key), key, hash)
+        self.set_at(self.layout.position(key), key, hash)
     }
 
     /// The same, if the position of the key is known.
@@ -202,7 +208,7 @@ impl Tree {
 
     /// The hash of a key's versions.
     pub fn get(&self, key: &Key) -> Option<Hash> {
-        let digits = self.digits(Position::of(key));
+        let digits = self.digits(self.layout.position(key));
         let (mut node, mut depth) = (&self.root, 0);
         loop {
             match &node.content {
@@ -241,7 +247,7 @@ impl Tree {
             Below::Branches(_) => {}
             Below::Keys(keys) => {
                 let here = |key: &Key| {
-                    let at = Position::of(key);
+                    let at = self.layout.position(key);
                     self.range.contains(at) && path.leads_to(self.digits(at))
                 };
                 for (key, hash) in keys.iter().filter(|(key, _)| here(key)) {

@@ -10,10 +10,12 @@
 //! | 2 | Q equal steps | T random ones for each node |
 //! | 3 | Q equal steps | one at the end of each partition, evenly shared |
 //!
-//! A partition is (previous end, end], so a key exactly at an end belongs to it.
+//! A partition is (previous end, end], so a key exactly at an end belongs to it. A [`Layout`]
+//! replaces hashed positions with chosen ones.
 
 mod build;
 mod copy;
+mod layout;
 mod position;
 mod preference;
 mod shares;
@@ -25,11 +27,14 @@ mod walk;
 use alloc::vec::Vec;
 
 pub use copy::RingCopy;
+pub use layout::Layout;
+use layout::Pinned;
 pub use position::{Partition, Position, Range};
 pub use preference::{PreferenceList, Replica, Role};
 pub use strategy::{BadRing, MAX_RANGES, Member, Strategy};
 
-use crate::id::NodeId;
+use crate::id::{Key, NodeId};
+use crate::shared::Shared;
 use crate::wire::{self, Hash};
 
 /// A position of a node on the ring.
@@ -55,9 +60,32 @@ pub struct Ring {
     tokens: Vec<Token>,
     /// N, if a membership change has set it. Otherwise the configuration of the nodes has it.
     replicas: Option<u8>,
+    layout: Shared<Layout>,
+    /// Kept under every strategy, so that a return to one token per node restores the positions.
+    pinned: Pinned,
 }
 
 impl Ring {
+    /// The chosen positions and display names. All rings of a cluster share them.
+    pub fn layout(&self) -> &Shared<Layout> {
+        &self.layout
+    }
+
+    /// The position of a key: the chosen one, or else its hash.
+    pub fn position(&self, key: &Key) -> Position {
+        self.layout.position(key)
+    }
+
+    /// Whether the position of a key was chosen instead of hashed.
+    pub fn is_key_placed(&self, key: &Key) -> bool {
+        self.layout.keys.iter().any(|(it, _)| it == key)
+    }
+
+    /// The scale for [`Position::on_scale`], if the layout uses one: 100 means 0 to 99.
+    pub fn scale(&self) -> Option<u32> {
+        self.layout.uses_scale().then(|| self.layout.size())
+    }
+
     /// N: as a membership change has set it, or else `usual`, the N of the configuration.
     pub fn replicas(&self, usual: u8) -> u8 {
         self.replicas.unwrap_or(usual)
@@ -75,7 +103,8 @@ impl Ring {
     /// A hash of everything that decides which nodes replicate a key.
     pub fn fingerprint(&self) -> Hash {
         let owners = self.tokens.iter().map(|token| token.member);
-        let owners: Vec<u16> = owners.collect();
+        let mut owners: Vec<u16> = owners.collect();
+        owners.extend(self.encoded_layout());
         match self.replicas {
             None => wire::hash(&(self.strategy, &self.members, owners)),
             Some(n) => wire::hash(&(self.strategy, &self.members, owners, n)),

@@ -208,8 +208,7 @@ fn with_values(template: &Script, values: &[(String, String)]) -> Result<Script,
     // In the order of the table, so that R and W are checked against the given N.
     for field in &FIELDS {
         let Some(value) = value(field.name) else { continue };
-        // Only the names of zones have capital letters.
-        let read = if field.name == "zones" { value.clone() } else { value.to_ascii_lowercase() };
+        let read = if field.keeps_case() { value.clone() } else { value.to_ascii_lowercase() };
         (field.read)(&mut script.setup, &read)
             .map_err(|expected| say::experiment::not_so(field.name, value, expected))?;
     }

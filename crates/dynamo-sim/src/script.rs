@@ -22,8 +22,10 @@
 mod command;
 mod command_table;
 mod error;
+mod layout;
 mod limits;
 mod lists;
+mod names;
 mod parse;
 mod parse_command;
 mod print;
@@ -51,7 +53,7 @@ pub use setup::{Driven, Setup};
 pub use setup_table::{FIELDS, Field};
 pub use source::decode;
 pub(crate) use source::is_space;
-pub(crate) use values::{moment, node};
+pub(crate) use values::{moment, named_node, node};
 pub(crate) use words::Words;
 pub use workload::{MAX_WORKLOAD, Workload};
 
@@ -225,7 +227,7 @@ impl fmt::Display for Script {
             for comment in &line.comments {
                 writeln!(f, "{comment}")?;
             }
-            writeln!(f, "{line}")?;
+            writeln!(f, "{}", self.setup.print_line(line))?;
         }
         if let Some(until) = self.until {
             writeln!(f, "until {until}")?;

@@ -5,6 +5,7 @@ mod by_request;
 mod tree_diff;
 mod trees;
 
+use alloc::string::String;
 use alloc::vec::Vec;
 
 use dynamo_core::collections::{self, Map, Set};
@@ -234,6 +235,11 @@ impl View {
 
     fn node_mut(&mut self, node: &NodeId) -> Option<&mut NodeView> {
         self.nodes.get_mut(node).map(Shared::make_mut)
+    }
+
+    /// The display name of a node, or else its ID, such as `n3`.
+    pub fn name(&self, node: NodeId) -> String {
+        self.ring.layout().name(node)
     }
 
     /// The first N nodes of a key, up or down.

@@ -16,8 +16,8 @@ use dynamo_core::collections::{Map, Set};
 use dynamo_core::merkle::Tree;
 use dynamo_core::node::sync::{Compare, Found, Hashes, Places, Scope};
 use dynamo_core::{
-    Endpoint, Hash, Key, Message, NodeId, Operation, Outcome, Partition, Position, Removal, Ring,
-    Slot, Store, Subject, Task, TaskKind,
+    Endpoint, Hash, Key, Message, NodeId, Operation, Outcome, Partition, Removal, Ring, Slot,
+    Store, Subject, Task, TaskKind,
 };
 use dynamo_sim::disk::DiskFault;
 use dynamo_sim::{EventId, Finding, Setup, TraceEvent};
@@ -82,7 +82,7 @@ impl Merkle {
     }
 
     fn partition_of(&self, key: &Key) -> Partition {
-        self.ring.partition_of(Position::of(key))
+        self.ring.partition_of(self.ring.position(key))
     }
 
     /// A node learns from its disk that a key holds something else.
@@ -155,7 +155,7 @@ impl Merkle {
 
     /// The tree of a range, built anew.
     fn tree(&self, node: NodeId, partition: Partition) -> Tree {
-        let mut tree = Tree::new(self.ring.range(partition));
+        let mut tree = Tree::for_partition(&self.ring, partition);
         for (key, hash) in self.contents(node, partition).iter() {
             tree.set(key, Some(*hash));
         }

@@ -4,15 +4,36 @@ use alloc::collections::BinaryHeap;
 use alloc::vec;
 use alloc::vec::Vec;
 
-use super::{BadRing, Member, Position, Ring, Strategy, Token, shares};
+use super::{BadRing, Layout, Member, Pinned, Position, Ring, Strategy, Token, shares};
 use crate::collections::Map;
 use crate::id::{NodeId, Zone};
+use crate::shared::Shared;
 
 impl Ring {
     /// The first ring of these members, with epoch 0. Their order does not matter (INV-P2). If a
     /// name occurs twice, the later member counts.
     pub fn new(members: &[Member], strategy: Strategy) -> Result<Self, BadRing> {
+        Ring::with_layout(members, strategy, Layout::default())
+    }
+
+    /// The same with chosen positions.
+    pub fn with_layout(
+        members: &[Member],
+        strategy: Strategy,
+        layout: Layout,
+    ) -> Result<Self, BadRing> {
+        Ring::build(members, strategy, Shared::new(layout), &Pinned::new())
+    }
+
+    fn build(
+        members: &[Member],
+        strategy: Strategy,
+        layout: Shared<Layout>,
+        previous: &Pinned,
+    ) -> Result<Self, BadRing> {
         let mut ring = Ring::without_tokens(members, strategy, 0)?;
+        ring.pinned = layout.pin(&ring.members, previous);
+        ring.layout = layout;
         let owners = match strategy {
             Strategy::EqualShares { partitions } => {
                 let (weights, order) = (ring.weights(), ring.alternating_zones());
@@ -52,7 +73,7 @@ impl Ring {
 
     /// The next ring: the same members with another strategy.
     pub fn with_strategy(&self, strategy: Strategy) -> Result<Self, BadRing> {
-        let next = Ring::new(&self.members, strategy)?;
+        let next = Ring::build(&self.members, strategy, self.layout.clone(), &self.pinned)?;
         let epoch = self.epoch.saturating_add(1);
         Ok(Ring { epoch, replicas: self.replicas, ..next })
     }
@@ -67,6 +88,8 @@ impl Ring {
         let epoch = self.epoch.saturating_add(1);
         let mut ring = Ring::without_tokens(members, self.strategy, epoch)?;
         ring.replicas = self.replicas;
+        ring.pinned = self.layout.pin(&ring.members, &self.pinned);
+        ring.layout = self.layout.clone();
         let owners = match self.strategy {
             Strategy::EqualShares { .. } => {
                 let still = |token: &Token| {
@@ -116,6 +139,8 @@ impl Ring {
             ends: Vec::new(),
             tokens: Vec::new(),
             replicas: None,
+            layout: Shared::default(),
+            pinned: Pinned::new(),
         })
     }
 
@@ -146,13 +171,16 @@ impl Ring {
         }
     }
 
-    /// The tokens of all members, as many as T and their weights say: MD5 of the node's name and a
-    /// number.
+    /// The tokens of all members, as many as T and their weights say: first the pinned ones, then
+    /// MD5 of the node's ID and a number.
     fn random_tokens(&self, each: u16) -> Vec<Token> {
         let mut tokens = Vec::new();
         for (index, member) in self.members.iter().enumerate() {
+            let mut pinned = self.pinned.iter().filter(|(node, _)| *node == member.node);
             for number in 0..u32::from(each) * u32::from(member.weight) {
-                let at = Position::of_token(member.node, number);
+                let at = pinned
+                    .next()
+                    .map_or_else(|| Position::of_token(member.node, number), |(_, at)| *at);
                 tokens.push(Token { at, member: index as u16 });
             }
         }

@@ -4,7 +4,9 @@ use alloc::vec::Vec;
 
 use serde::{Deserialize, Serialize};
 
-use super::{BadRing, Member, Ring, Strategy};
+use super::{BadRing, Layout, Member, Ring, Strategy};
+use crate::shared::Shared;
+use crate::wire;
 
 /// The data from which a ring can be rebuilt. The owners of strategy 3 are part of it, since they
 /// depend on earlier rings.
@@ -16,7 +18,8 @@ pub struct RingCopy {
     pub strategy: Strategy,
     /// Sorted by name.
     pub members: Vec<Member>,
-    /// With strategy 3, the owner of each partition, as an index into the members.
+    /// With strategy 3, the owner of each partition, as an index into the members. A ring with a
+    /// [`Layout`] appends its bytes, so other rings keep their released encoding.
     pub owners: Vec<u16>,
     /// N, if a membership change has set it.
     pub replicas: Option<u8>,
@@ -25,13 +28,24 @@ pub struct RingCopy {
 impl RingCopy {
     /// Copies a ring.
     pub fn of(ring: &Ring) -> Self {
-        let owners = match ring.strategy {
+        let mut owners = match ring.strategy {
             Strategy::EqualShares { .. } => ring.tokens.iter().map(|token| token.member).collect(),
             _ => Vec::new(),
         };
+        owners.extend(ring.encoded_layout());
         let (epoch, strategy) = (ring.epoch, ring.strategy);
         let (members, replicas) = (ring.members.clone(), ring.replicas);
         RingCopy { epoch, strategy, members, owners, replicas }
+    }
+}
+
+impl Ring {
+    /// The bytes of the layout and the pinned tokens; none for the default layout.
+    pub(super) fn encoded_layout(&self) -> Vec<u16> {
+        if *self.layout == Layout::default() {
+            return Vec::new();
+        }
+        wire::bytes(&(&*self.layout, &self.pinned)).into_iter().map(u16::from).collect()
     }
 }
 
@@ -47,10 +61,16 @@ impl TryFrom<RingCopy> for Ring {
             _ => 0,
         };
         let known = |owner: &u16| usize::from(*owner) < ring.members.len();
-        if owners.len() != partitions || !owners.iter().all(known) {
+        let (owners, layout) = owners.split_at_checked(partitions).ok_or(BadRing::Nobody)?;
+        if !owners.iter().all(known) {
             return Err(BadRing::Nobody);
         }
-        ring.set_tokens(&owners);
+        if !layout.is_empty() {
+            let bytes: Vec<u8> = layout.iter().map(|byte| *byte as u8).collect();
+            let (layout, pinned) = wire::read(&bytes).ok_or(BadRing::Nobody)?;
+            (ring.layout, ring.pinned) = (Shared::new(layout), pinned);
+        }
+        ring.set_tokens(owners);
         Ok(ring)
     }
 }

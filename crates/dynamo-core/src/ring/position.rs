@@ -13,9 +13,21 @@ use crate::id::{Key, NodeId};
 pub struct Position(pub u128);
 
 impl Position {
-    /// The position of a key: MD5 of its bytes, most significant byte first (4.2).
+    /// The hash of a key: MD5 of its bytes, most significant byte first (4.2).
+    /// [`Ring::position`](super::Ring::position) also respects chosen positions.
     pub fn of(key: &Key) -> Self {
         Position::of_text(key.as_str())
+    }
+
+    /// Position `at` of a ring with the positions 0 to `scale - 1`.
+    pub fn from_scale(at: u32, scale: u32) -> Self {
+        Position(((u128::from(at) << 64) / u128::from(scale.max(1))) << 64)
+    }
+
+    /// This position on a scale from 0 to `scale - 1`. It is rounded up, so a key just past the
+    /// token at 45 reads 46 and the numbers still tell its owner.
+    pub fn on_scale(self, scale: u32) -> u32 {
+        ((self.0 >> 64) * u128::from(scale)).div_ceil(1 << 64) as u32 % scale.max(1)
     }
 
     /// The token of a node with this number, from 0.

@@ -25,7 +25,7 @@ impl Ring {
 
     /// The first token of each node on the walk from a key, in order.
     pub fn met_from(&self, key: &Key) -> impl Iterator<Item = (Position, NodeId)> {
-        let walk = self.walk(self.partition_of(Position::of(key))).into_iter();
+        let walk = self.walk(self.partition_of(self.position(key))).into_iter();
         walk.map(|token| (token.at, self.members[usize::from(token.member)].node))
     }
 
@@ -54,7 +54,7 @@ impl Ring {
 
     /// The preference list of a key with exactly this N, or with all members if there are fewer.
     pub fn preference_with(&self, key: &Key, n: u8) -> PreferenceList {
-        self.list(self.partition_of(Position::of(key)), n)
+        self.list(self.partition_of(self.position(key)), n)
     }
 
     /// The preference list of all keys of a partition. `usual` is as for [`Ring::preference`].

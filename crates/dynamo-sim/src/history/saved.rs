@@ -27,7 +27,7 @@ use super::bookmark::{Bookmark, PickName};
 use super::branches::{Branch, BranchError, Place, Tree};
 use super::recorded::Recorded;
 use crate::script::{
-    Line, ParseError, Quoted, Script, Word, Words, is_space, lines, node, read_branch_line,
+    Line, ParseError, Quoted, Script, Word, Words, is_space, lines, named_node, read_branch_line,
     read_script,
 };
 use crate::trace::transcript::RULE;
@@ -94,7 +94,7 @@ impl Saved {
             writeln!(f, "branch {} at {}{parent}", Quoted(&branch.name), branch.at())?;
             for line in &branch.lines {
                 line.comments.iter().try_for_each(|comment| writeln!(f, "{comment}"))?;
-                writeln!(f, "{line}")?;
+                writeln!(f, "{}", self.tree.trunk().setup.print_line(line))?;
             }
         }
         if let Some(Bookmark { moment, key, pick, eyes }) = &self.bookmark {
@@ -200,7 +200,7 @@ impl Reader {
     }
 
     fn line(&mut self, number: usize, source: &str) -> Result<(), ParseError> {
-        let line = read_branch_line(number, source)?;
+        let line = read_branch_line(&self.saved.tree.trunk().setup, number, source)?;
         if let Some(request) = line.command.request()
             && !self.taken.insert(request)
         {
@@ -229,7 +229,10 @@ impl Reader {
                 Some(("pick", _)) => {
                     PickName::new(token.value()).map(|name| bookmark.pick = Some(name))
                 }
-                Some(("eyes", name)) => node(name).map(|node| bookmark.eyes = Some(node)),
+                Some(("eyes", name)) => {
+                    let names = &self.saved.tree.trunk().setup.layout.names;
+                    named_node(name, names).map(|node| bookmark.eyes = Some(node))
+                }
                 _ => None,
             };
             read.ok_or_else(|| words.error(&token, expected))?;

@@ -12,7 +12,7 @@ use dynamo_words as say;
 use serde::{Deserialize, Serialize};
 
 use super::limits::MAX_NODES;
-use super::values::{endpoint, node, zone};
+use super::values::{endpoint, named_node, zone};
 use crate::latency::Latency;
 
 /// The largest weight of a node.
@@ -72,7 +72,8 @@ fn parts(text: &str) -> Option<Vec<(&str, &str)>> {
 }
 
 /// Reads `n1 n4-n6`.
-pub(super) fn nodes(text: &str) -> Option<Vec<NodeId>> {
+pub(super) fn nodes(text: &str, names: &[String]) -> Option<Vec<NodeId>> {
+    let node = |text| named_node(text, names);
     let mut nodes = Vec::new();
     for word in text.split_whitespace() {
         match word.split_once('-') {
@@ -105,13 +106,13 @@ pub(super) fn show_nodes(nodes: &[NodeId]) -> String {
     words.join(" ")
 }
 
-pub(super) fn weights(text: &str) -> Result<Map<NodeId, u8>, String> {
+pub(super) fn weights(text: &str, names: &[String]) -> Result<Map<NodeId, u8>, String> {
     let wrong = || say::script::weights(MAX_WEIGHT);
     let mut weights = Map::new();
     for (left, right) in parts(text).ok_or_else(wrong)? {
         let weight = right.parse().ok().filter(|weight| (1..=MAX_WEIGHT).contains(weight));
         let weight = weight.ok_or_else(wrong)?;
-        for node in nodes(left).ok_or_else(wrong)? {
+        for node in nodes(left, names).ok_or_else(wrong)? {
             if weights.insert(node, weight).is_some() {
                 return Err(say::script::only_once(node));
             }
@@ -125,7 +126,7 @@ pub(super) fn show_weights(weights: &Map<NodeId, u8>) -> String {
     show_groups(weights, |nodes, weight| format!("{nodes}: {weight}"))
 }
 
-pub(super) fn zones(text: &str) -> Result<Map<NodeId, Zone>, String> {
+pub(super) fn zones(text: &str, names: &[String]) -> Result<Map<NodeId, Zone>, String> {
     let wrong = || say::script::ZONES.to_string();
     let mut zones = Map::new();
     for (left, right) in parts(text).ok_or_else(wrong)? {
@@ -133,7 +134,7 @@ pub(super) fn zones(text: &str) -> Result<Map<NodeId, Zone>, String> {
         if zones.values().any(|other| *other == zone) {
             return Err(say::script::only_once(zone));
         }
-        for node in nodes(right).ok_or_else(wrong)? {
+        for node in nodes(right, names).ok_or_else(wrong)? {
             if zones.insert(node, zone.clone()).is_some() {
                 return Err(say::script::only_once(node));
             }
@@ -160,21 +161,22 @@ fn show_groups<V: PartialEq>(all: &Map<NodeId, V>, show: impl Fn(&str, &V) -> St
     shown
 }
 
-pub(super) fn rules(text: &str) -> Result<Vec<LatencyRule>, String> {
+pub(super) fn rules(text: &str, names: &[String]) -> Result<Vec<LatencyRule>, String> {
     let wrong = || say::script::LATENCIES.to_string();
     let read = |(left, right): (&str, &str)| {
         let mut words: Vec<&str> = left.split_whitespace().collect();
-        let kind = MessageKind::ALL
-            .into_iter()
-            .find(|kind| words.first().is_some_and(|word| *word == kind.name()));
+        // In `put to n2`, `put` is a display name.
+        let first = words.first().filter(|_| words.len() != 3);
+        let kind = MessageKind::ALL.into_iter().find(|kind| first == Some(&kind.name()));
         if kind.is_some() {
             words.remove(0);
         }
         let link = match words[..] {
             [] if kind.is_some() => None,
-            [from, "to", to] => {
-                Some((endpoint(from).ok_or_else(wrong)?, endpoint(to).ok_or_else(wrong)?))
-            }
+            [from, "to", to] => Some((
+                endpoint(from, names).ok_or_else(wrong)?,
+                endpoint(to, names).ok_or_else(wrong)?,
+            )),
             _ => return Err(wrong()),
         };
         Ok(LatencyRule { kind, link, latency: right.parse()? })
@@ -219,7 +221,7 @@ mod tests {
     fn nodes_in_a_row_are_written_as_a_range() {
         let all = [1, 3, 4, 5, 6, 8, 9].map(NodeId);
         assert_eq!(show_nodes(&all), "n1 n3-n6 n8 n9");
-        assert_eq!(nodes("n1 n3-n6 n8 n9").unwrap(), all);
-        assert_eq!(nodes("n5-n99999"), None);
+        assert_eq!(nodes("n1 n3-n6 n8 n9", &[]).unwrap(), all);
+        assert_eq!(nodes("n5-n99999", &[]), None);
     }
 }

@@ -14,12 +14,13 @@ use super::command::{Command, OperationCommand};
 use super::command_table::{self, COMMANDS};
 use super::error::ParseError;
 use super::limits::{MAX_COMMANDS, MAX_TEXT_BYTES};
+use super::names::NODE_FIELDS;
 use super::parse_command::{OPERATIONS, operation};
 use super::setup::Setup;
 use super::setup_table::{FIELDS, Field};
 use super::source::{self, is_space};
 use super::token::Token;
-use super::values::{client, request};
+use super::values::{client, named_node, node, request};
 use super::words::Words;
 use super::{Expectation, Line, Pattern, Script, Trigger};
 
@@ -56,7 +57,9 @@ fn pattern(words: &mut Words) -> Result<Pattern, ParseError> {
             Some((_, value)) if name != "key" => value,
             _ => token.value(),
         };
-        fields.push((name.to_string(), value.to_string()));
+        let is_name = NODE_FIELDS.contains(&name) && node(value).is_none();
+        let named = named_node(value, &words.names).filter(|_| is_name);
+        fields.push((name.to_string(), named.map_or(value.to_string(), |it| it.to_string())));
     }
     let after = match words.peek() {
         Some("after") => {
@@ -86,13 +89,16 @@ fn read_setup(words: &mut Words) -> Result<Setup, ParseError> {
     // In the order of the table, so that R and W are checked against the given N.
     let named = |field: &Field| given.iter().find(|(_, it)| it.name == field.name);
     for (token, field) in FIELDS.iter().filter_map(named) {
-        // Only the names of zones have capital letters.
-        let value = match field.name {
-            "zones" => token.value().to_string(),
-            _ => token.text.split_once('=').unwrap_or_default().1.to_ascii_lowercase(),
+        let value = match field.keeps_case() {
+            true => token.value().to_string(),
+            false => token.text.split_once('=').unwrap_or_default().1.to_ascii_lowercase(),
         };
         (field.read)(&mut setup, &value)
             .map_err(|expected| words.error(token, say::script::to_be(field.name, expected)))?;
+    }
+    // The list may include nodes that join later, so it does not tell the size of the cluster.
+    if !setup.layout.tokens.is_empty() && given.iter().all(|(_, field)| field.name != "nodes") {
+        return Err(words.error_at(words.end, "", say::layout::NODES));
     }
     if let Some((name, expected)) = setup.contradiction() {
         let blamed = given.iter().find(|(_, field)| field.name == name);
@@ -165,6 +171,7 @@ pub(crate) fn read_script(lines: &[&str]) -> Result<Script, ParseError> {
         if words.tokens.peek().is_none() {
             continue;
         }
+        words.names.clone_from(&script.setup.layout.names);
         comments.extend(words.comment.take());
         let before = core::mem::take(&mut comments);
         part = read_line(&mut script, &mut taken, part, before, &mut words)?;
@@ -186,7 +193,15 @@ impl FromStr for Command {
 
     /// Reads one command without its time. An operation without a number has the number 0.
     fn from_str(text: &str) -> Result<Command, ParseError> {
+        Setup::default().parse_command(text)
+    }
+}
+
+impl Setup {
+    /// Reads one command without its time, accepting this setup's display names: `crash B`.
+    pub fn parse_command(&self, text: &str) -> Result<Command, ParseError> {
         let mut words = Words::read(1, text)?;
+        words.names.clone_from(&self.layout.names);
         let command = command(&mut words)?;
         words.finish()?;
         Ok(command)
@@ -194,8 +209,13 @@ impl FromStr for Command {
 }
 
 /// Reads a line of a branch in a file. Its operations have their numbers.
-pub(crate) fn read_branch_line(line: usize, source: &str) -> Result<Line, ParseError> {
+pub(crate) fn read_branch_line(
+    setup: &Setup,
+    line: usize,
+    source: &str,
+) -> Result<Line, ParseError> {
     let mut words = Words::read(line, source)?;
+    words.names.clone_from(&setup.layout.names);
     words.exactly("at")?;
     let trigger = Trigger::At(words.moment()?);
     let command = command(&mut words)?;

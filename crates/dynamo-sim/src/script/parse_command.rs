@@ -117,8 +117,14 @@ pub(super) fn join(words: &mut Words) -> Result<Command, ParseError> {
                 let expected = say::script::ZONE;
                 member.zone = zone(token.value()).ok_or_else(|| words.error(&token, expected))?;
             }
+            Some(("at" | "position" | "token", _)) => {
+                return Err(words.error(&token, say::layout::JOIN_POSITION));
+            }
             _ => return Err(words.unknown(&token, ["weight", "zone"], say::script::JOIN)),
         }
+    }
+    if let Some(token) = words.tokens.next_if(|token| token.text == "at") {
+        return Err(words.error(&token, say::layout::JOIN_POSITION));
     }
     let change = Change::Join(member);
     Ok(Command::Membership { change, via: words.via()? })

@@ -6,6 +6,7 @@ use alloc::vec::Vec;
 use core::fmt;
 
 use dynamo_core::collections::Map;
+use dynamo_core::ring::Layout;
 use dynamo_core::{
     BadRing, Config, Duration, Endpoint, Member, MessageName, NodeId, NotFound, Quorum, Ring,
     Strategy, Strictness, Zone,
@@ -92,6 +93,9 @@ pub struct Setup {
     pub retries: u8,
     /// The configuration of every node; its `replicas` is N above.
     pub config: Config,
+    /// Chosen token and key positions, and display names.
+    #[serde(default)]
+    pub layout: Layout,
 }
 
 impl Default for Setup {
@@ -121,11 +125,24 @@ impl Default for Setup {
             client_timeout: Duration::millis(250),
             retries: 0,
             config: Config::default(),
+            layout: Layout::default(),
         }
     }
 }
 
 impl Setup {
+    /// The same setup with one token per node, node i of S at i/S of the ring: `positions=even`.
+    pub fn evenly_spaced(mut self) -> Setup {
+        self.layout.even = true;
+        self.layout.tokens.clear();
+        Setup { strategy: 1, tokens: 1, ..self }
+    }
+
+    /// The display name of a node, or else its ID, such as `n3`.
+    pub fn name(&self, node: NodeId) -> String {
+        self.layout.name(node)
+    }
+
     /// The first field that contradicts another, and what it should be instead.
     pub fn contradiction(&self) -> Option<(&'static str, String)> {
         if u16::from(self.quorum.n()) > self.nodes {
@@ -156,6 +173,11 @@ impl Setup {
     }
 
     fn placement_contradiction(&self) -> Option<(&'static str, String)> {
+        let tokens = self.layout.tokens.iter().map(|(_, at)| *at);
+        let last = tokens.chain(self.layout.keys.iter().map(|(_, at)| *at)).max();
+        if let Some(last) = last.filter(|last| *last >= self.layout.size()) {
+            return Some(("scale", say::layout::scale_above(last)));
+        }
         let known = |node: &NodeId| node.0 <= self.nodes;
         if !self.weights.keys().all(known) {
             return Some(("weights", say::script::nodes(self.nodes)));
@@ -208,7 +230,8 @@ impl Setup {
     /// The ring that a run starts with. A setup that was parsed always has one. One that a program
     /// made may contradict itself; it gets equal shares.
     pub fn ring(&self) -> Ring {
-        Ring::new(&self.members(), self.placement()).unwrap_or_else(|_| {
+        let ring = Ring::with_layout(&self.members(), self.placement(), self.layout.clone());
+        ring.unwrap_or_else(|_| {
             let equal: Vec<Member> =
                 (1..=self.nodes.max(1)).map(|node| NodeId(node).into()).collect();
             let widest = Strategy::EqualShares { partitions: 1 << 15 };

@@ -7,10 +7,10 @@ use dynamo_core::{CoordinatorChoice, Detector, EngineKind, NotFound, Quorum, Ver
 use dynamo_words as say;
 
 use super::limits::MAX_NODES;
-use super::lists;
 use super::print::Word;
 use super::setup::{Driven, Setup};
 use super::values::{interval, number, one_of, period, strictness};
+use super::{layout, lists};
 use crate::chance::Seed;
 use crate::latency::Latency;
 use crate::rate::Rate;
@@ -26,6 +26,13 @@ pub struct Field {
     pub read: fn(&mut Setup, &str) -> Result<(), String>,
     /// Whether it is printed even when it has its default.
     pub always: bool,
+}
+
+impl Field {
+    /// Whether its value contains names or keys, which keep their capital letters.
+    pub fn keeps_case(&self) -> bool {
+        matches!(self.name, "zones" | "names" | "positions" | "key-positions")
+    }
 }
 
 /// A field that is printed only when it differs from its default.
@@ -65,7 +72,7 @@ macro_rules! disk {
 }
 
 /// Every field in the order in which it is printed and checked: N before R and W.
-pub static FIELDS: [Field; 44] = [
+pub static FIELDS: [Field; 48] = [
     Field {
         name: "nodes",
         show: |setup| setup.nodes.to_string(),
@@ -121,6 +128,34 @@ pub static FIELDS: [Field; 44] = [
         },
         always: true,
     },
+    Field {
+        name: "names",
+        show: |setup| setup.layout.names.join(" "),
+        read: layout::read_names,
+        always: false,
+    },
+    Field {
+        name: "scale",
+        show: |setup| setup.layout.scale.map_or("auto".to_string(), |it| it.to_string()),
+        read: |setup, text| {
+            let scale = (text != "auto").then(|| number(text, 2, 1_000_000));
+            setup.layout.scale = scale.transpose()?;
+            Ok(())
+        },
+        always: false,
+    },
+    Field {
+        name: "positions",
+        show: layout::show_positions,
+        read: layout::read_positions,
+        always: false,
+    },
+    Field {
+        name: "key-positions",
+        show: layout::show_keys,
+        read: layout::read_keys,
+        always: false,
+    },
     field!("strategy", strategy, text => number(text, 1, 3)?),
     field!("tokens", tokens, text => number(text, 1, 256)?),
     field!("partitions", partitions, text => {
@@ -131,7 +166,7 @@ pub static FIELDS: [Field; 44] = [
         name: "weights",
         show: |setup| lists::show_weights(&setup.weights),
         read: |setup, text| {
-            setup.weights = lists::weights(text)?;
+            setup.weights = lists::weights(text, &setup.layout.names)?;
             Ok(())
         },
         always: false,
@@ -140,7 +175,7 @@ pub static FIELDS: [Field; 44] = [
         name: "zones",
         show: |setup| lists::show_zones(&setup.zones),
         read: |setup, text| {
-            setup.zones = lists::zones(text)?;
+            setup.zones = lists::zones(text, &setup.layout.names)?;
             Ok(())
         },
         always: false,
@@ -159,7 +194,7 @@ pub static FIELDS: [Field; 44] = [
         name: "latencies",
         show: |setup| lists::show_rules(&setup.latencies),
         read: |setup, text| {
-            setup.latencies = lists::rules(text)?;
+            setup.latencies = lists::rules(text, &setup.layout.names)?;
             Ok(())
         },
         always: false,
@@ -226,7 +261,7 @@ pub static FIELDS: [Field; 44] = [
         name: "seeds",
         show: |setup| lists::show_nodes(&setup.config.seeds),
         read: |setup, text| {
-            let seeds = lists::nodes(text).filter(|seeds| seeds.len() <= 8);
+            let seeds = lists::nodes(text, &setup.layout.names).filter(|seeds| seeds.len() <= 8);
             setup.config.seeds = seeds.ok_or(say::script::SEEDS)?;
             Ok(())
         },
@@ -242,7 +277,12 @@ fn set_quorum(setup: &mut Setup, n: u8, r: u8, w: u8) -> Result<(), String> {
 
 impl fmt::Display for Setup {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let default = Setup::default();
+        let mut default = Setup::default();
+        // `positions` changes the defaults of `strategy` and `tokens`.
+        if self.layout.places_tokens() {
+            let first_node = self.layout.tokens.chunk_by(|a, b| a.0 == b.0).next();
+            (default.strategy, default.tokens) = (1, first_node.map_or(1, |it| it.len() as u16));
+        }
         let mut space = "";
         for field in &FIELDS {
             let shown = (field.show)(self);

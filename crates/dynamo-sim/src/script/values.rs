@@ -68,14 +68,20 @@ pub(crate) fn node(text: &str) -> Option<NodeId> {
     numbered(text, 'n').map(NodeId)
 }
 
+/// Reads `n3` or a display name.
+pub(crate) fn named_node(text: &str, names: &[String]) -> Option<NodeId> {
+    let named = names.iter().position(|name| name.eq_ignore_ascii_case(text));
+    named.map(|index| NodeId(index as u16 + 1)).or_else(|| node(text))
+}
+
 /// Reads `c1`.
 pub(super) fn client(text: &str) -> Option<ClientId> {
     numbered(text, 'c').filter(|number| *number <= MAX_CLIENTS).map(ClientId)
 }
 
 /// Reads a node or a client.
-pub(super) fn endpoint(text: &str) -> Option<Endpoint> {
-    node(text).map(Endpoint::Node).or_else(|| client(text).map(Endpoint::Client))
+pub(super) fn endpoint(text: &str, names: &[String]) -> Option<Endpoint> {
+    named_node(text, names).map(Endpoint::Node).or_else(|| client(text).map(Endpoint::Client))
 }
 
 /// Reads `c1.2`.

@@ -13,7 +13,7 @@ use super::error::{ParseError, nearest};
 use super::limits::MAX_TIME;
 use super::setting::{self, Setting};
 use super::token::{Token, is_gap, read_token};
-use super::values::{any_moment, count, endpoint, node, request, zone};
+use super::values::{any_moment, count, endpoint, named_node, request, zone};
 use crate::machine::{Drift, MAX_DRIFT, MAX_SKEW, MAX_SLOWNESS};
 use crate::time::{Moment, duration, unit};
 
@@ -26,6 +26,8 @@ pub(crate) struct Words {
     pub(crate) comment: Option<String>,
     /// The column behind the last word.
     pub(super) end: usize,
+    /// The display names that may be used for nodes.
+    pub(super) names: Vec<String>,
 }
 
 impl Words {
@@ -49,7 +51,7 @@ impl Words {
         let comment: String = characters[at..].iter().collect();
         let comment = (!comment.is_empty()).then(|| comment.trim_end().to_string());
         let end = if comment.is_some() { at } else { characters.len() } + 1;
-        Ok(Words { line, tokens: tokens.into_iter().peekable(), comment, end })
+        Ok(Words { line, tokens: tokens.into_iter().peekable(), comment, end, names: Vec::new() })
     }
 
     /// The next word. A field is one word however it is spaced: `n = 3`, `loss=10 %`.
@@ -168,17 +170,32 @@ impl Words {
         read(&token.text).ok_or_else(|| self.error(&token, expected))
     }
 
+    /// The same for a word that may be a display name.
+    fn read_named<T>(
+        &mut self,
+        expected: &str,
+        read: impl FnOnce(&str, &[String]) -> Option<T>,
+    ) -> Result<T, ParseError> {
+        let token = self.take(expected)?;
+        read(&token.text, &self.names).ok_or_else(|| match self.names.is_empty() {
+            true => self.error(&token, expected),
+            false => self.error(&token, say::layout::or_name(expected, self.names.join(", "))),
+        })
+    }
+
     /// Fails if the next word is another one.
     pub(crate) fn exactly(&mut self, word: &str) -> Result<(), ParseError> {
         self.read_as(word, |text| (text == word).then_some(()))
     }
 
     pub(super) fn node(&mut self) -> Result<NodeId, ParseError> {
-        self.read_as(say::script::NODE, node)
+        self.read_named(say::script::NODE, named_node)
     }
 
     pub(super) fn other_node(&mut self, than: NodeId) -> Result<NodeId, ParseError> {
-        self.read_as(say::script::OTHER_NODE, |text| node(text).filter(|it| *it != than))
+        self.read_named(say::script::OTHER_NODE, |text, names| {
+            named_node(text, names).filter(|it| *it != than)
+        })
     }
 
     /// A zone behind the word `zone`, if that follows.
@@ -202,7 +219,7 @@ impl Words {
     }
 
     pub(super) fn endpoint(&mut self) -> Result<Endpoint, ParseError> {
-        self.read_as(say::script::ENDPOINT, endpoint)
+        self.read_named(say::script::ENDPOINT, endpoint)
     }
 
     pub(super) fn request(&mut self) -> Result<RequestId, ParseError> {

@@ -4,7 +4,7 @@ use alloc::vec::Vec;
 
 use dynamo_core::collections::Map;
 use dynamo_core::merkle::{Below, FAN_OUT, Path, Tree};
-use dynamo_core::{Hash, Key, NodeId, Partition, Position, Store, wire};
+use dynamo_core::{Hash, Key, NodeId, Partition, Store, wire};
 
 use super::View;
 
@@ -84,7 +84,7 @@ impl View {
             if !keep || found.iter().all(Option::is_none) {
                 continue;
             }
-            let empty = Tree::new(self.ring.range(partition));
+            let empty = Tree::for_partition(&self.ring, partition);
             let found = found.map(|tree| tree.unwrap_or(&empty));
             ranges.push(RangeDiff {
                 partition,
@@ -101,7 +101,7 @@ impl View {
         let disk = self.nodes.get(&node).into_iter().flat_map(|node| node.disk.iter());
         let held = disk.filter(|(slot, _)| {
             slot.store == Store::Main
-                && self.ring.partition_of(Position::of(&slot.key)) == partition
+                && self.ring.partition_of(self.ring.position(&slot.key)) == partition
         });
         held.map(|(slot, versions)| wire::bytes(&(&slot.key, versions)).len()).sum()
     }

@@ -5,7 +5,7 @@ use alloc::vec::Vec;
 use dynamo_core::collections::Map;
 
 use dynamo_core::merkle::Tree;
-use dynamo_core::{Hash, NodeId, Partition, Position, Store};
+use dynamo_core::{Hash, NodeId, Partition, Store};
 
 use super::View;
 
@@ -45,12 +45,12 @@ impl View {
     }
 
     /// A tree for each range in which a node holds something.
-    pub(super) fn trees_of(&self, node: NodeId) -> Map<Partition, Tree> {
+    pub fn trees_of(&self, node: NodeId) -> Map<Partition, Tree> {
         let mut trees: Map<Partition, Tree> = Map::new();
         for (slot, versions) in self.nodes.get(&node).into_iter().flat_map(|it| it.disk.iter()) {
             if slot.store == Store::Main {
-                let partition = self.ring.partition_of(Position::of(&slot.key));
-                let empty = || Tree::new(self.ring.range(partition));
+                let partition = self.ring.partition_of(self.ring.position(&slot.key));
+                let empty = || Tree::for_partition(&self.ring, partition);
                 let tree = trees.entry(partition).or_insert_with(empty);
                 tree.set(&slot.key, Some(versions.fingerprint()));
             }

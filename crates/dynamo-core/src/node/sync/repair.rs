@@ -7,7 +7,6 @@ use crate::node::Node;
 use crate::node::buffer::Durability;
 use crate::node::disk::Continuation;
 use crate::node::sync::REPAIRS_AT_ONCE;
-use crate::ring::Position;
 use crate::storage::{Operation, Outcome, Slot, Store};
 use crate::versions::Versions;
 
@@ -35,7 +34,7 @@ impl Node {
     }
 
     fn has_versions(&self, key: &Key) -> bool {
-        let partition = self.membership.ring.partition_of(Position::of(key));
+        let partition = self.membership.ring.partition_of(self.membership.ring.position(key));
         self.sync.trees.of(partition).is_some_and(|tree| tree.get(key).is_some())
     }
 

@@ -15,7 +15,7 @@ use crate::merkle::Tree;
 use crate::message::Scope;
 use crate::node::Node;
 use crate::node::disk::Continuation;
-use crate::ring::{Partition, Position, Ring};
+use crate::ring::{Partition, Ring};
 use crate::shared::Shared;
 use crate::storage::{Operation, Outcome, Removal, Store};
 use crate::wire::Hash;
@@ -190,7 +190,7 @@ impl Node {
         if self.sync.trees.stage == Stage::Unbuilt {
             return;
         }
-        let at = Position::of(key);
+        let at = self.membership.ring.position(key);
         let partition = self.membership.ring.partition_of(at);
         if self.sync.trees.of(partition).is_none() {
             let list = self.membership.ring.preference_of(partition, self.config.replicas);
@@ -198,7 +198,7 @@ impl Node {
             if hash.is_none() || !primaries.contains(&self.id()) {
                 return;
             }
-            let tree = Tree::new(self.membership.ring.range(partition));
+            let tree = Tree::for_partition(&self.membership.ring, partition);
             self.sync.trees.held.insert(partition, Held { primaries, tree });
         }
         let Some(held) = self.sync.trees.held.get_mut(&partition) else { return };

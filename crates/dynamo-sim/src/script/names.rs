@@ -1,0 +1,60 @@
+//! Prints commands with display names instead of node IDs.
+
+use alloc::format;
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+
+use super::values::node;
+use super::{Command, Cut, Line, Setup, Trigger};
+
+/// The fields of protocol events whose value is a node.
+pub(super) const NODE_FIELDS: [&str; 6] = ["by", "node", "for", "to", "from", "with"];
+
+impl Setup {
+    /// A command with this setup's display names: `crash B`. [`Setup::parse_command`] reads it.
+    pub fn print_command(&self, command: &Command) -> String {
+        let text = command.to_string();
+        if self.layout.names.is_empty() {
+            return text;
+        }
+        let mut words: Vec<String> = text.split(' ').map(str::to_string).collect();
+        // Keys, values and zones may look like node IDs.
+        let nodes = match command {
+            Command::Operation(operation) => {
+                let via = operation.via.and(words.iter().rposition(|word| word == "via"));
+                via.map_or(0..0, |via| via..words.len())
+            }
+            Command::Rot(..) | Command::Misplace(..) => 1..2,
+            Command::CrashZone(_)
+            | Command::RestartZone(_)
+            | Command::Cut(Cut::Zones(_))
+            | Command::Clog(Cut::Zones(_))
+            | Command::HealLinks(Cut::Zones(_)) => 0..0,
+            _ => 0..words.len(),
+        };
+        words[nodes].iter_mut().for_each(|word| self.rename(word));
+        words.join(" ")
+    }
+
+    /// A line with this setup's display names.
+    pub fn print_line(&self, line: &Line) -> String {
+        let command = self.print_command(&line.command);
+        match line.trigger.clone() {
+            Trigger::At(moment) => format!("at {moment} {command}"),
+            Trigger::When(mut pattern) => {
+                for (field, value) in &mut pattern.fields {
+                    if NODE_FIELDS.contains(&field.as_str()) {
+                        self.rename(value);
+                    }
+                }
+                format!("when {pattern} {command}")
+            }
+        }
+    }
+
+    fn rename(&self, word: &mut String) {
+        if let Some(node) = node(word).filter(|node| node.to_string() == *word) {
+            *word = self.name(node);
+        }
+    }
+}
