@@ -1,75 +1,166 @@
-// What a released version gave away opens in the page of today: links, names, addresses of frames,
-// saved files, and the functions that other pages call. What they mean is asserted natively.
+// Links, names, URLs, files and stored state of released versions open in today's page. The tests
+// rely on data and CSS classes, never on wording. The native tests check what the scripts mean.
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
 import { journey } from "./journey.mjs";
-import { branches, moment, notice, text } from "./page.mjs";
-import { opened, openTab } from "./support.mjs";
+import { branches, moment, text } from "./page.mjs";
+import { fields, hosted, json, lines, results, sample, scormHost, spliceHost } from "./released.mjs";
+import { BASE, begun, opened, openTab } from "./support.mjs";
 
-const sample = (name) => readFileSync(new URL(`../released/0.1.0/${name}`, import.meta.url), "utf8");
-const lines = (name) => sample(name).trimEnd().split("\n");
+const VERSIONS = ["0.1.0", "0.2.0"];
+const LESSON = "the-hint-that-comes-home";
+const POLL = { polling: 50 };
 
-// What stands behind `t=`, in microseconds.
+// The distinct lines of a sample over all versions.
+const released = (name) => [...new Set(VERSIONS.flatMap((version) => lines(`${version}/${name}`)))];
+const missing = (wanted, present) => wanted.filter((item) => !present.includes(item));
+const has = async (page, selector) => await page.locator(selector).count() > 0;
+// A saved file without the line that names the version that wrote it.
+const content = (file) => file.split("----")[0];
+const file = async (page) => content(await page.evaluate(() => dynamo.file()));
+
+// The value of `t=`, in microseconds.
 function micros(address) {
   const [, number, unit] = address.match(/[#&]t=([\d.]+)(ms|s)/) ?? [null, "0", "s"];
   return Math.round(number * { ms: 1_000, s: 1_000_000 }[unit]);
 }
 
-// Puts another fragment into the address of the open page, and waits until it is looked at.
+// Changes the fragment of the open page and waits for the simulation time that it names.
 async function follow(page, fragment) {
   await page.evaluate((hash) => { location.hash = hash; }, fragment);
   await page.waitForFunction((micros) => dynamo.moment().micros === micros, micros(`#${fragment}`));
 }
 
-journey("every link of 0.1.0 opens its run", async ({ page }) => {
-  for (const line of lines("links.txt")) {
-    const [name, fragment] = line.split(" ");
-    await follow(page, fragment);
-    const run = await text(page);
-    if (name.startsWith("every-")) {
-      const written = lines(`runs/${name}.txt`);
-      const acts = (all) => all.filter((line) => /^(at|when) /.test(line)).length;
-      assert.equal(acts(run.split("\n")), acts(written), name);
-    } else {
-      assert.match(run, /\n# The write that survives\n/, name);
+for (const version of VERSIONS) {
+  journey(`links and saved files of ${version} open whole`, async ({ page }) => {
+    const commands = (script) => script.split("\n").filter((line) => /^(setup|at|when) /.test(line));
+    for (const line of lines(`${version}/links.txt`)) {
+      const [name, fragment] = line.split(" ");
+      await follow(page, fragment);
+      const script = await text(page);
+      // These titles are part of the links.
+      if (name.startsWith("a-")) assert.match(script, /\n# (The write that survives|Two carts, changed)\n/, name);
+      else assert.deepEqual(commands(script), commands(sample(`${version}/runs/${name}.txt`)), name);
     }
-  }
-});
+    const saved = sample(`${version}/saved/nested-branches.txt`);
+    await page.evaluate((saved) => dynamo.open(saved), saved);
+    assert.deepEqual(await branches(page), ["n2 dies, \"too\"", "cut n1 n2 from n3 n4 n5", "wipe n4", "pause n5"]);
+    assert.deepEqual(await moment(page), { micros: 965_224, after: 1 });
+    assert.equal(await file(page), content(saved));
+    // Only a file with a recording may be reported to run differently today.
+    assert.equal(await has(page, saved.includes("\nrecorded ") ? ".notice.is-error" : ".notice"), false);
+  });
+}
 
-journey("every famous run of 0.1.0 opens by its name", async ({ page }) => {
-  const texts = new Set();
-  for (const [index, name] of lines("famous-runs.txt").entries()) {
+journey("released examples, lessons and glossary terms open by name", async ({ page }) => {
+  const scripts = new Set();
+  for (const [index, name] of released("famous-runs.txt").entries()) {
     await follow(page, `open=${name}&t=${400 + index}ms`);
-    texts.add(await text(page));
+    scripts.add(await text(page));
   }
-  assert.equal(texts.size, 12);
+  assert.equal(scripts.size, 12);
+
+  const lessons = lines("0.2.0/lesson-steps.txt").map((line) => `lesson=${line.split(" ")[0]}`);
+  const terms = lines("0.2.0/terms.txt").map((term) => `term=${term}`);
+  for (const fragment of [...lessons, ...terms]) {
+    await page.evaluate(() => dynamo.open("dynamo 1\n# Unchanged\nuntil 1ms\n"));
+    await page.evaluate((hash) => { location.hash = hash; }, fragment);
+    await assert.doesNotReject(page.waitForFunction(() => !dynamo.text().includes("# Unchanged")), fragment);
+  }
 });
 
-journey("every form of address of 0.1.0 shows what it asks for", { hash: "" }, async ({ browser, origin, url }) => {
-  for (const address of lines("addresses.txt")) {
+journey("released URLs show what they ask for", async ({ browser, origin }) => {
+  for (const address of released("addresses.txt")) {
     const { context, page, problems } = await openTab(browser, origin);
-    await opened(page, url + address);
-    const isEmbedded = await page.getByRole("link", { name: "Open in the playground" }).count() === 1;
-    assert.equal(isEmbedded, address.startsWith("?embed"), address);
+    await opened(page, origin + BASE + address);
+    assert.equal(await has(page, ".page.is-embed"), address.startsWith("?embed"), address);
     const theme = address.match(/theme=(\w+)/)?.[1] ?? "system";
     await page.locator(`html[data-theme=${theme}]`).waitFor();
-    if (address.includes("&t=")) {
-      assert.equal((await moment(page)).micros, micros(address), address);
+    if (address.includes("&t=")) assert.equal((await moment(page)).micros, micros(address), address);
+    // The page writes the step that it shows into the URL.
+    if (address.includes("#lesson=")) assert.ok(await has(page, ".lesson") && page.url().includes(address), address);
+    if (address.includes("controls=")) {
+      assert.equal(await has(page, ".timebar"), !address.includes("controls=none"), address);
+      assert.equal(await has(page, "#put-value"), address.includes("controls=all"), address);
     }
+    assert.equal(await has(page, ".notice.is-error"), false, address);
     assert.deepEqual(problems, [], address);
     await context.close();
   }
 });
 
-journey("a saved file of 0.1.0 opens with its branches, where somebody looked, and without a claim", async ({ page }) => {
-  await page.evaluate((saved) => dynamo.open(saved), sample("saved/nested-branches.txt"));
-  assert.deepEqual(await branches(page), ["n2 dies, \"too\"", "cut n1 n2 from n3 n4 n5", "wipe n4", "pause n5"]);
-  assert.deepEqual(await moment(page), { micros: 965_224, after: 1 });
-  assert.equal(await notice(page).count(), 0);
+journey("window.dynamo keeps its functions and the fields of their results", async ({ page }) => {
+  const names = released("window-dynamo.txt");
+  assert.deepEqual(await page.evaluate((names) => names.filter((name) => typeof dynamo[name] !== "function"), names), []);
+  const now = fields(await results(page, sample("0.2.0/saved/nested-branches.txt")));
+  assert.deepEqual(missing(lines("0.2.0/window-dynamo-fields.txt"), now), []);
+  await page.evaluate(() => {
+    dynamo.switch("pause n5");
+    dynamo.seek(1_900_000, 0);
+    dynamo.act("crash n1");
+  });
+  assert.match(await text(page), /^at 300ms pause n5$.*^at 1\.9s crash n1$/ms);
 });
 
-journey("window.dynamo has every function of 0.1.0", async ({ page }) => {
-  const names = lines("window-dynamo.txt");
-  const missing = await page.evaluate((names) => names.filter((name) => typeof dynamo[name] !== "function"), names);
-  assert.deepEqual(missing, []);
+journey("progress, theme and last run stored by 0.2.0 are restored", async ({ page, origin }) => {
+  const stored = json("0.2.0/browser/local-storage.json");
+  await page.addInitScript((stored) => Object.assign(localStorage, stored), stored);
+  await opened(page, origin + BASE);
+  await page.waitForURL(/#lesson=n-r-and-w&step=3/);
+  await page.locator("html[data-theme=dark]").waitFor();
+  assert.equal(await page.evaluate(() => localStorage.getItem("dynamo.lessons")), stored["dynamo.lessons"]);
+  // The last run is the first entry of the examples, whichever header button opens them.
+  for (const opener of await page.locator(".header button[aria-expanded]").all()) {
+    if (!await has(page, "button.famous")) await opener.click();
+  }
+  await page.locator("button.famous").first().click();
+  assert.equal(await file(page), content(stored["dynamo.last-run"]));
+});
+
+journey("a tab of 0.2.0 keeps its run and typed text when it reloads into this version", async ({ page }) => {
+  const stored = json("0.2.0/browser/session-storage.json");
+  await page.addInitScript((stored) => Object.assign(sessionStorage, stored), stored);
+  await page.reload();
+  await begun(page);
+  assert.equal(await file(page), content(stored["dynamo.run"].replace(/^.*\n/, "")));
+  await page.waitForFunction(() => document.querySelector("#put-value").value === "half typed");
+});
+
+journey("an embed restores SPLICE state of 0.2.0 and sends the same messages", async (visit) => {
+  const sent = json("0.2.0/browser/messages.json");
+  const { subject, state, score } = sent["SPLICE.reportScoreAndState"];
+  await hosted(visit, spliceHost(`${visit.origin}${BASE}?embed#lesson=${LESSON}`, state), async (page) => {
+    const reported = (step) => page.waitForFunction((step) => window.messages.some((it) => it.state?.step === step), step);
+    await reported(state.step);
+    await page.waitForFunction(() => window.messages.some((it) => it.height));
+    const now = Object.fromEntries((await page.evaluate(() => window.messages)).map((it) => [it.subject, it]));
+    assert.deepEqual(missing(fields(sent), fields(now)), []);
+    assert.deepEqual([now[subject].state, now[subject].score], [state, score]);
+    await page.evaluate(() => frames[0].postMessage({ subject: "dynamo.set", step: 2 }, "*"));
+    await reported(2);
+  });
+});
+
+journey("a SCORM package restores the score and completion stored by 0.2.0", async (visit) => {
+  const stored = json("0.2.0/browser/scorm.json");
+  await hosted(visit, scormHost(LESSON, stored), async (page) => {
+    await page.waitForFunction(() => window.written["cmi.core.lesson_status"] === "completed");
+    assert.deepEqual(await page.evaluate(() => window.written), stored);
+  });
+});
+
+journey("a site that bundled embed.js of 0.2.0 shows, resizes and controls its embed", async (visit) => {
+  const html = `<script src="embed.js"></script>
+    <dynamo-playground home="${visit.origin}${BASE}" open="the-write-that-survives" t="1s" theme="dark"></dynamo-playground>`;
+  await hosted(visit, { html, files: { "embed.js": sample("0.2.0/browser/embed.js") } }, async (page, frame) => {
+    assert.equal((await moment(frame)).micros, 1_000_000);
+    await frame.locator("html[data-theme=dark]").waitFor();
+    await page.waitForFunction(() => document.querySelector("iframe").style.height !== "560px");
+    const post = (message) => page.evaluate((message) => frames[0].postMessage(message, "*"), message);
+    for (const play of [{ subject: "dynamo.set", play: true }, "slide:start"]) {
+      await post({ subject: "dynamo.set", t: "2s", play: false });
+      await frame.waitForFunction(() => dynamo.moment().micros === 2_000_000, null, POLL);
+      await post(play);
+      await frame.waitForFunction(() => dynamo.moment().micros > 2_000_000, null, POLL);
+    }
+  });
 });

@@ -2,10 +2,14 @@
 //! written by that version and is never written again.
 //!
 //! What only the page can show stands in `tests/browser/released.test.mjs` and `web/tests/released.rs`.
+//! The command-line programs have their own `tests/released.rs`.
 
 #[expect(deprecated, reason = "names of an earlier release")]
 #[path = "../released/0.1.0/dynamo_core.rs"]
 mod dynamo_core_0_1_0;
+
+mod api;
+mod v0_2_0;
 
 use std::fs;
 use std::path::Path;
@@ -26,7 +30,11 @@ use dynamo_sim::script::{
 use dynamo_sim::{Bookmark, Moment, PickName, Place, Saved, Script, Seed, Setup, Time};
 
 fn sample(name: &str) -> String {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("released/0.1.0").join(name);
+    sample_of("0.1.0", name)
+}
+
+fn sample_of(version: &str, name: &str) -> String {
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("released").join(version).join(name);
     fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
 }
 
@@ -365,7 +373,8 @@ fn every_field_and_every_setting_mean_what_they_meant() {
 #[test]
 fn a_field_that_a_run_does_not_name_is_what_it_was() {
     let usual = Setup::default();
-    for line in sample("usual-setup.txt").lines() {
+    let released = ["0.1.0", "0.2.0"].map(|version| sample_of(version, "usual-setup.txt"));
+    for line in released.concat().lines() {
         let (name, value) = line.split_once('=').expect("NAME=VALUE");
         let field = FIELDS.iter().find(|field| field.name == name).expect(name);
         assert_eq!((field.show)(&usual), value, "{name}");

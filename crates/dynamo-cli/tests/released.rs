@@ -1,0 +1,115 @@
+//! Flags, JSON fields, exit codes and sweep results of 0.2.0 keep working.
+#![allow(clippy::disallowed_methods, reason = "starts the program")]
+
+use std::collections::BTreeSet;
+use std::fs;
+use std::path::Path;
+use std::process::Command;
+
+use dynamo_lab::{CellResult, Measure};
+use serde_json::Value;
+
+const SAMPLES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/released/0.2.0");
+const PASSING: &str = "transcripts/a-write-and-a-read.txt";
+const FAILING: &str = "transcripts/a-violation.txt";
+
+fn sample(name: &str) -> String {
+    fs::read_to_string(Path::new(SAMPLES).join(name)).expect(name)
+}
+
+/// Runs `dynamo` in the folder of the samples, checks its exit code and returns its output.
+fn dynamo(arguments: &[&str], code: i32) -> String {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_dynamo"));
+    let output = command.current_dir(SAMPLES).args(arguments).output().expect("it starts");
+    let errors = String::from_utf8_lossy(&output.stderr);
+    assert_eq!(output.status.code(), Some(code), "{arguments:?}: {errors}");
+    String::from_utf8(output.stdout).expect("text")
+}
+
+fn json(text: &str) -> Value {
+    serde_json::from_str(text).expect("JSON")
+}
+
+/// Every field with its type, such as `.events[].micros: number`. Names of checks count as fields.
+fn fields(value: &Value, path: &str) -> BTreeSet<String> {
+    let kind = match value {
+        Value::Array(items) => {
+            return items.iter().flat_map(|item| fields(item, &format!("{path}[]"))).collect();
+        }
+        Value::Object(items) => {
+            let inner = |(name, item)| fields(item, &format!("{path}.{name}"));
+            return items.iter().flat_map(inner).collect();
+        }
+        Value::String(name) if path.ends_with(".check") => name,
+        Value::String(_) => "string",
+        Value::Number(_) => "number",
+        Value::Bool(_) => "boolean",
+        Value::Null => "null",
+    };
+    BTreeSet::from([format!("{path}: {kind}")])
+}
+
+#[test]
+fn subcommands_keep_their_flags() {
+    for line in sample("cli/flags.txt").lines() {
+        let (subcommand, flags) = line.split_once(' ').expect("a subcommand and flags");
+        let help = dynamo(&[subcommand, "--help"], 0);
+        let declared: Vec<_> = help.lines().flat_map(|it| it.split_whitespace().take(2)).collect();
+        for flag in flags.split(' ') {
+            assert!(declared.contains(&flag), "dynamo {subcommand} {flag}");
+        }
+    }
+}
+
+#[test]
+fn json_output_keeps_its_fields() {
+    for (subcommand, file) in [("run", PASSING), ("check", PASSING), ("shrink", FAILING)] {
+        let released = fields(&json(&sample(&format!("cli/{subcommand}.json"))), "");
+        let now = fields(&json(&dynamo(&[subcommand, file, "--json"], 0)), "");
+        assert_eq!(&released - &now, BTreeSet::new(), "missing from dynamo {subcommand}");
+    }
+}
+
+#[test]
+fn exit_codes_keep_their_meaning() {
+    assert!(dynamo(&["run", "saved/nested-branches.txt", "pause n5"], 0).contains("pause n5"));
+    dynamo(&["check", FAILING], 1);
+    dynamo(&["check", "saved/nested-branches.txt", "no such branch"], 2);
+}
+
+fn cells(lines: &str) -> Vec<CellResult> {
+    lines.lines().map(|line| serde_json::from_str(line).expect("a cell")).collect()
+}
+
+#[test]
+fn released_sweep_results_merge_without_loss() {
+    let now = dynamo(&["merge", "sweeps/part-1.jsonl", "sweeps/part-2.jsonl", "--output", "-"], 0);
+    let released = sample("sweeps/merged.jsonl");
+    assert_eq!(now.lines().count(), released.lines().count());
+    for (now, released) in now.lines().map(json).zip(released.lines().map(json)) {
+        for (field, value) in released.as_object().expect("a cell") {
+            assert_eq!(&now[field], value, "{field}");
+        }
+    }
+}
+
+#[test]
+fn a_released_shard_merges_with_a_new_one() {
+    let new = concat!(env!("CARGO_TARGET_TMPDIR"), "/released-part-2.jsonl");
+    dynamo(&["sweep", PASSING, "--vary=r=1..2", "--seeds=0..8", "--shard=2/2", "--output", new], 0);
+    let merged = cells(&dynamo(&["merge", "sweeps/part-1.jsonl", new, "--output", "-"], 0));
+    assert_eq!(merged.len(), 2);
+    for cell in merged {
+        assert_eq!((cell.of(Measure::Put).total(), cell.seeds), (8, vec![(0, 8)]));
+    }
+}
+
+#[test]
+fn a_released_sweep_resumes_at_its_next_seed() {
+    let folder = concat!(env!("CARGO_TARGET_TMPDIR"), "/released-sweep");
+    let next = Path::new(folder).join("next.txt");
+    fs::create_dir_all(folder).expect("a folder");
+    fs::write(&next, sample("sweeps/next.txt")).expect("a copy");
+    dynamo(&["sweep", "--count", "1", "--folder", folder], 0);
+    assert_eq!(fs::read_to_string(next).expect("the next seed").trim(), "4");
+}

@@ -1,0 +1,42 @@
+//! The subcommands, flags and step names of 0.2.0 still exist.
+#![allow(clippy::disallowed_methods, reason = "starts the program")]
+
+use std::process::Command;
+
+const HELP: &str = include_str!("../../../tests/released/0.2.0/cli/xtask-help.txt");
+const STEPS: &str = include_str!("../../../tests/released/0.2.0/cli/xtask-steps.txt");
+
+fn xtask(arguments: &[&str]) -> String {
+    let output = Command::new(env!("CARGO_BIN_EXE_xtask")).args(arguments).output();
+    let output = output.expect("it starts");
+    String::from_utf8([output.stdout, output.stderr].concat()).expect("text")
+}
+
+/// Names and flags, without the placeholders in capitals.
+fn words(text: &str) -> Vec<&str> {
+    text.split(|c: char| !c.is_ascii_lowercase() && c != '-').filter(|it| !it.is_empty()).collect()
+}
+
+/// Each subcommand, followed by its flags and keywords.
+fn usages(help: &str) -> impl Iterator<Item = Vec<&str>> {
+    help.lines().filter(|line| line.starts_with("  ") && !line.starts_with("   ")).map(words)
+}
+
+#[test]
+fn subcommands_keep_their_flags() {
+    let help = xtask(&["help"]);
+    assert_eq!(usages(HELP).count(), 14);
+    for released in usages(HELP) {
+        let now = usages(&help).find(|now| now[0] == released[0]).expect(released[0]);
+        assert!(released.iter().all(|word| now.contains(word)), "{released:?} became {now:?}");
+    }
+}
+
+#[test]
+fn steps_keep_their_names() {
+    // The error lists the steps without running any.
+    let error = xtask(&["test", "unknown"]);
+    for step in STEPS.lines() {
+        assert!(words(&error).contains(&step), "{step}: {error}");
+    }
+}
