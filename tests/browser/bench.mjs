@@ -1,24 +1,54 @@
-// How fast the release page is. Arguments: the file of a long run, the engine's loads as a program,
-// the folder with the same as wasm, then places in the run, microseconds. One line for each thing
-// measured: its name, then numbers; or a name and a sentence.
-import { readFileSync } from "node:fs";
-import { chapter } from "./bench/chapter.mjs";
-import { engine } from "./bench/engine.mjs";
-import { frames } from "./bench/frames.mjs";
-import { memory } from "./bench/memory.mjs";
-import { seeks } from "./bench/seeks.mjs";
-import { visits } from "./bench/visits.mjs";
+// Compares two builds of the page in alternating rounds. Exits with 1 if a median of the candidate
+// is over budget, and with 2 if the arguments are wrong.
+import { existsSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { parseArgs } from "node:util";
+import { crowd, usual } from "./bench/frames.mjs";
+import { click, memory, paint, seek } from "./bench/measures.mjs";
+import { alternate, BUDGET, compare, ROUNDS } from "./bench/rounds.mjs";
 import { launch, serve } from "./support.mjs";
 
-const [file, native, speed, ...places] = process.argv.slice(2);
-const longRun = readFileSync(file, "utf8");
-const site = await serve({ packed: true });
-// As on a desk: the frames of another site have a process of their own.
-const browser = await launch(["--site-per-process"]);
-const given = { browser, site, longRun, native, speed, places: places.map(Number) };
+const MEASURES = { paint, usual, crowd, click, seek, memory };
+const USAGE = `Usage: node bench.mjs BASELINE_DIST CANDIDATE_DIST [--rounds N] [--measure ${Object.keys(MEASURES).join("|")}]`;
+
+function options() {
+  try {
+    const { positionals, values: { rounds = ROUNDS, measure = Object.keys(MEASURES) } } = parseArgs({
+      allowPositionals: true,
+      options: { rounds: { type: "string" }, measure: { type: "string", multiple: true } },
+    });
+    if (positionals.length !== 2) throw new Error(`Expected two folders, found ${positionals.length}.`);
+    for (const folder of positionals) {
+      if (!existsSync(join(folder, "index.html"))) throw new Error(`${folder} has no index.html. Name a folder built by \`cargo xtask dist\`.`);
+    }
+    if (!/^[1-9]\d*$/.test(rounds)) throw new Error(`--rounds must be a positive integer, found "${rounds}".`);
+    for (const name of measure) {
+      if (!Object.hasOwn(MEASURES, name)) throw new Error(`Unknown measure "${name}".`);
+    }
+    return { folders: positionals.map((folder) => resolve(folder)), rounds: Number(rounds), names: measure };
+  } catch (error) {
+    console.error(`${error.message}\n${USAGE}`);
+    process.exit(2);
+  }
+}
+
+const print = (name, ...cells) => console.log(`  ${name.padEnd(34)}${cells.map((cell) => cell.padEnd(28)).join("")}`.trimEnd());
+const spread = ({ median, min, max }) => `${median.toFixed(1)} (${min.toFixed(1)} to ${max.toFixed(1)})`;
+
+const { folders, rounds, names } = options();
+const sites = await Promise.all(folders.map((folder) => serve({ folder, packed: true })));
+const browser = await launch();
 try {
-  for (const measure of [visits, frames, chapter, seeks, engine, memory]) await measure(given);
+  print(`median of ${rounds} (min to max)`, "baseline", "candidate", `ratio, at most ${BUDGET}`);
+  for (const name of names) {
+    const samples = await alternate(sites, rounds, (site) => MEASURES[name]({ browser, site }));
+    for (const { label, baseline, candidate, ratio, passes } of compare(...samples)) {
+      print(label, spread(baseline), spread(candidate), `${ratio.toFixed(2)} ${passes ? "ok" : "OVER BUDGET"}`);
+      if (!passes) process.exitCode = 1;
+    }
+  }
+  if (rounds < ROUNDS) console.log(`  This is only an estimate: the budgets require at least ${ROUNDS} rounds.`);
 } finally {
   await browser.close();
-  site.stop();
+  for (const site of sites) site.stop();
 }

@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import { delimiter, extname, join, normalize, sep } from "node:path";
-import { brotliCompressSync } from "node:zlib";
+import { gzipSync } from "node:zlib";
 import { chromium } from "playwright-core";
 
 // What `cargo xtask dist` makes; `PAGE` names another folder, such as one by `trunk build --dist`.
@@ -20,11 +20,11 @@ const TYPES = {
   ".wasm": "application/wasm",
 };
 
-// Serves a folder under a path, on this machine only. Everything else is not found. With `packed`, files are sent with brotli, as public hosts do.
+// Serves a folder under a path, on this machine only. Everything else is not found. With `packed`, files are sent with gzip, as GitHub Pages does.
 export async function serve({ folder = DIST, base = BASE, packed = false } = {}) {
   if (!existsSync(folder)) throw new Error("There is no dist/: run `cargo xtask dist` first.");
   const sent = new Map();
-  const pack = (path, bytes) => sent.get(path) ?? sent.set(path, brotliCompressSync(bytes)).get(path);
+  const pack = (path, bytes) => sent.get(path) ?? sent.set(path, gzipSync(bytes)).get(path);
   const server = createServer(async (request, response) => {
     const { pathname } = new URL(request.url, "http://localhost");
     const name = pathname.endsWith("/") ? `${pathname}index.html` : pathname;
@@ -35,7 +35,7 @@ export async function serve({ folder = DIST, base = BASE, packed = false } = {})
     const type = TYPES[extname(path)] ?? "application/octet-stream";
     // No header that a plain server would not send.
     const headers = { "content-type": type, "cache-control": "no-store" };
-    if (packed && bytes) headers["content-encoding"] = "br";
+    if (packed && bytes) headers["content-encoding"] = "gzip";
     response.writeHead(bytes ? 200 : 404, headers);
     response.end(packed && bytes ? pack(path, bytes) : bytes);
   });

@@ -2,7 +2,7 @@
 //! asserted in a test: they belong to a machine. The page has budgets, and the verb fails where one
 //! is missed.
 //!
-//! A bench is one line in [`BENCHES`] and one function that returns rows.
+//! An engine bench is one line in [`BENCHES`] and one function that returns rows.
 
 mod engines;
 mod page;
@@ -22,29 +22,22 @@ const BENCHES: &[Bench] = &[
     Bench { name: "engines", rows: engines::rows },
     Bench { name: "scale", rows: scale::rows },
     Bench { name: "native", rows: native },
-    Bench { name: "page", rows: page::rows },
 ];
 
-/// One line of the table: what, how fast, how fast it has to be, and whether it is.
+/// One line of the table: what, how fast, and how fast it has to be.
 pub struct Row {
     what: String,
     figure: String,
     bar: String,
-    holds: Option<bool>,
 }
 
 impl Row {
     fn new(what: impl Into<String>, figure: impl Into<String>) -> Self {
-        Row { what: what.into(), figure: figure.into(), bar: String::new(), holds: None }
+        Row { what: what.into(), figure: figure.into(), bar: String::new() }
     }
 
     fn with_bar(self, bar: &'static str) -> Self {
         Row { bar: bar.to_owned(), ..self }
-    }
-
-    /// With a bar, and whether the figure clears it.
-    fn against(self, bar: String, holds: bool) -> Self {
-        Row { bar, holds: Some(holds), ..self }
     }
 }
 
@@ -63,29 +56,26 @@ fn native() -> Outcome<Vec<Row>> {
     Ok(rows.lines().filter_map(|row| row.split_once(": ")).map(|(a, b)| Row::new(a, b)).collect())
 }
 
-/// Measures all, or only what is named, and prints the table.
-pub fn run(names: &[String]) -> Outcome {
-    let is_known = |name: &&String| BENCHES.iter().any(|bench| bench.name == **name);
-    if let Some(unknown) = names.iter().find(|name| !is_known(name)) {
-        let known: Vec<_> = BENCHES.iter().map(|bench| bench.name).collect();
+/// Runs the named benchmarks, or all of them.
+pub fn run(args: &[String]) -> Outcome {
+    let (options, names) = page::Options::parse(args)?;
+    let known: Vec<_> = BENCHES.iter().map(|bench| bench.name).chain(["page"]).collect();
+    if let Some(unknown) = names.iter().find(|name| !known.contains(name)) {
         return Err(format!("There is no bench `{unknown}`; there are: {}.", known.join(" ")));
     }
-    let mut missed = Vec::new();
-    for bench in BENCHES.iter().filter(|it| names.is_empty() || names.iter().any(|n| n == it.name))
-    {
+    let is_chosen = |name| names.is_empty() || names.contains(&name);
+    if !is_chosen("page") && names.len() < args.len() {
+        return Err("The options apply only to `cargo xtask bench page`.".into());
+    }
+    for bench in BENCHES.iter().filter(|bench| is_chosen(bench.name)) {
         println!("{}", bench.name);
-        for Row { what, figure, bar, holds } in (bench.rows)()? {
-            let verdict = match holds {
-                None => "",
-                Some(true) => "holds",
-                Some(false) => "MISSED",
-            };
-            println!("{}", format!("  {what:<40} {figure:<44} {bar:<16} {verdict}").trim_end());
-            missed.extend((holds == Some(false)).then_some(what));
+        for Row { what, figure, bar } in (bench.rows)()? {
+            println!("{}", format!("  {what:<40} {figure:<44} {bar}").trim_end());
         }
     }
-    if missed.is_empty() {
-        return Ok(());
+    if is_chosen("page") {
+        println!("page");
+        page::run(options)?;
     }
-    Err(format!("Missed: {}.", missed.join("; ")))
+    Ok(())
 }

@@ -50,15 +50,15 @@ const VERBS: &[Verb] = &[
     Verb {
         name: "lint",
         args: "[--from STEP] [STEP ...]",
-        help: "everything that checks style: format, warnings, docs, layers, licences",
+        help: "everything that checks style: format, warnings, docs, layers, licences, JavaScript",
         run: test::lint,
     },
     Verb { name: "dist", args: "", help: "build the release page into dist/", run: page::dist },
     Verb {
         name: "bench",
-        args: "[engines] [scale] [native] [page]",
-        help: "how fast: the engine natively and as wasm, a long run, the page against its budgets; \
-               fails where a budget is missed",
+        args: "[engines] [scale] [native] [page] [--baseline DIST] [--rounds N] [--measure NAME]",
+        help: "benchmark the engine, a long run and the page; fails if the page is over budget. The \
+               page is compared with release 0.2.0, built from git unless --baseline names a build",
         run: bench::run,
     },
     Verb {
@@ -121,7 +121,7 @@ const VERBS: &[Verb] = &[
 /// Verbs of old that something else does now.
 const GONE: &[(&str, &str)] = &[(
     "sizes",
-    "`cargo xtask dist` weighs the page: it may take 900 KB with brotli, and no table of sizes is \
+    "`cargo xtask dist` weighs the page: it may take 1,200 KB with gzip, and no table of sizes is \
      kept.",
 )];
 

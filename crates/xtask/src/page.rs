@@ -8,8 +8,8 @@ use crate::shell::{self, capture, cargo_home, command, command_with, root};
 use crate::tools::{self, Tool};
 use crate::{Outcome, browser};
 
-/// What everything that the page loads may take, in bytes with brotli.
-const BAR: u64 = 900_000;
+/// The budget for the download before the page is interactive, in bytes with gzip.
+const BAR: u64 = 1_200_000;
 
 /// The verb `serve`.
 pub fn serve(args: &[String]) -> Outcome {
@@ -33,7 +33,7 @@ pub fn serve(args: &[String]) -> Outcome {
 pub fn dist(_: &[String]) -> Outcome {
     build()?;
     println!("{}", root().join("dist").display());
-    println!("{} bytes with brotli, of at most {BAR}", weigh()?);
+    println!("{} bytes with gzip, of at most {BAR}", weigh()?);
     Ok(())
 }
 
@@ -55,11 +55,11 @@ pub fn build() -> Outcome {
 pub fn check_size() -> Outcome {
     match weigh()? {
         size if size <= BAR => Ok(()),
-        size => Err(format!("The page takes {size} bytes with brotli, more than {BAR}.")),
+        size => Err(format!("The page takes {size} bytes with gzip, more than {BAR}.")),
     }
 }
 
-/// Node brings brotli along; compiling it would slow every verb down.
+/// Node brings gzip along; compiling it would slow every verb down.
 fn weigh() -> Outcome<u64> {
     let said = capture(&mut browser::publish("size.mjs"))?.ok()?.stdout;
     said.trim().parse().map_err(|_| format!("size.mjs said no number: {said}"))

@@ -1,12 +1,11 @@
 //! Playing, seeking, judging and acting in a run of 100,000 records: a line for each, its name and
-//! its figure. With `places`: some moments of that run in microseconds, then its text.
+//! its figure.
 #![allow(
     clippy::disallowed_methods,
     clippy::disallowed_types,
     reason = "this program measures time"
 )]
 
-use std::env;
 use std::hint::black_box;
 use std::time::Instant;
 
@@ -45,11 +44,6 @@ fn main() {
     let script = dynamo_tests::long_run(ACTS);
     let run = Run::new(script.clone());
     let places = places(&run);
-    if env::args().nth(1).as_deref() == Some("places") {
-        let micros: Vec<_> = places.iter().map(|at| at.time.as_micros().to_string()).collect();
-        println!("{}\n{}", micros.join(" "), run.script());
-        return;
-    }
     let records = run.trace().len() as f64;
     let rate = |millis: f64| records / millis * 1e3;
     println!("a run: {records} records");

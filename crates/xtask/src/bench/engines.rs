@@ -138,7 +138,7 @@ fn program(name: &str) -> String {
 }
 
 /// Our loads as wasm, optimised, not yet bound to anything.
-pub fn wasm() -> Outcome {
+fn wasm() -> Outcome {
     tools::ensure(&[Tool::Targets, Tool::WasmBindgen])?;
     let mut build = command("cargo");
     build.args(["build", "--release", "--locked", "--quiet", "--package", "dynamo-speed"]);

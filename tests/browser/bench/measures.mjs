@@ -1,0 +1,78 @@
+// One round of each measure but the frame times. Each returns `{ label: figure }`.
+import { quantile } from "./rounds.mjs";
+import { inTab } from "./tools.mjs";
+
+// A phone's network: round trip in milliseconds, throughput in bytes per second.
+const MOBILE = { offline: false, latency: 150, downloadThroughput: 200_000, uploadThroughput: 94_000 };
+// Both builds get the same cluster, whatever their free play starts with.
+const IDLE = "dynamo 1\nsetup nodes=5 n=3 r=2 w=2 seed=7\n";
+// About 100,000 events.
+const LONG = `dynamo 1
+# A long run
+setup nodes=7 n=3 r=2 w=2 seed=3 loss=0.02
+at 0s workload clients=4 rate=100 reads=0.5 keys=10 length=30s
+at 5s crash n3
+at 12s restart n3
+until 30s
+`;
+// Times in microseconds that jump back and forth over the whole long run.
+const TARGETS = Array.from({ length: 60 }, (_, index) => ((index + 1) * 37 % 61) * 490_000);
+
+export async function paint(build) {
+  // The server compresses a file on its first request, which must not count.
+  build.site.warm ??= inTab(build, IDLE, () => {});
+  await build.site.warm;
+  return inTab(build, null, async ({ page, devtools, throttle }) => {
+    await throttle();
+    await devtools.send("Network.emulateNetworkConditions", MOBILE);
+    await page.goto(build.site.url, { waitUntil: "commit" });
+    const entry = () => performance.getEntriesByName("first-contentful-paint")[0]?.startTime;
+    // Polling from the start would compete with the page for the CPU.
+    await page.waitForLoadState("domcontentloaded");
+    return { "first paint, ms": await (await page.waitForFunction(entry, null, { polling: 100 })).jsonValue() };
+  });
+}
+
+export const click = (build) => inTab(build, IDLE, async ({ page, throttle }) => {
+  const put = await page.getByRole("button", { name: "Put", exact: true }).elementHandle();
+  await throttle();
+  const { result, feedback } = await put.evaluate(async (put) => {
+    const { time } = window.bench;
+    const hasSucceeded = () => document.querySelector(".answer .is-ok");
+    const response = () => document.querySelector(".answer")?.textContent;
+    // This includes the animation of the request, which would hide a slow click handler.
+    const result = await time(() => put.click(), hasSucceeded);
+    const feedback = [];
+    for (let second = 1; second <= 15; second += 1) {
+      await time(() => dynamo.seek(second * 1e6), hasSucceeded);
+      const before = response();
+      feedback.push(await time(() => put.click(), () => response() !== before));
+    }
+    return { result, feedback };
+  });
+  return { "click to first feedback, ms": quantile(feedback, 0.5), "click to result, ms": result };
+});
+
+const seekTimes = (page) => page.evaluate(async (targets) => {
+  const slider = document.querySelector(".timebar input[type=range]");
+  const times = [];
+  for (const micros of targets) {
+    // The slider rounds to less than a pixel.
+    const isShown = () => Math.abs(slider.value - micros) < slider.max / innerWidth;
+    times.push(await window.bench.time(() => dynamo.seek(micros), isShown));
+  }
+  return times;
+}, TARGETS);
+
+export const seek = (build) => inTab(build, LONG, async ({ page }) => (
+  { "seek, p95, ms": quantile(await seekTimes(page), 0.95) }
+));
+
+// Wasm memory never shrinks, so its size is its peak.
+export const memory = (build) => inTab(build, LONG, async ({ page, devtools }) => {
+  await seekTimes(page);
+  await devtools.send("HeapProfiler.collectGarbage");
+  const { usedSize } = await devtools.send("Runtime.getHeapUsage");
+  const wasm = await page.evaluate(() => window.bench.memories.map(({ buffer }) => buffer.byteLength).reduce((a, b) => a + b));
+  return { "memory, MB": (wasm + usedSize) / 1e6 };
+});

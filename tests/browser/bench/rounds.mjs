@@ -1,0 +1,35 @@
+// The order of the benchmark's rounds and its verdict.
+
+// The highest allowed ratio of the candidate's median to the baseline's.
+export const BUDGET = 1.2;
+export const ROUNDS = 5;
+
+// Interpolates between the two nearest values. Returns NaN for an empty list.
+export function quantile(numbers, share) {
+  const sorted = numbers.toSorted((a, b) => a - b);
+  const at = (sorted.length - 1) * share;
+  const [low, high] = [sorted[Math.floor(at)], sorted[Math.ceil(at)]];
+  return low + (high - low) * (at % 1);
+}
+
+// Measures two builds in each round. They take turns going first, so that drift affects both alike.
+export async function alternate(builds, rounds, measure) {
+  const samples = [[], []];
+  for (let round = 0; round < rounds; round += 1) {
+    for (const side of round % 2 === 0 ? [0, 1] : [1, 0]) samples[side].push(await measure(builds[side]));
+  }
+  return samples;
+}
+
+// Takes the samples of the baseline and the candidate, `{ label: figure }` per round, and returns a row per label.
+export function compare(...sides) {
+  return Object.keys(sides[0][0]).map((label) => {
+    const [baseline, candidate] = sides.map((samples) => {
+      const figures = samples.map((sample) => sample[label]);
+      if (!figures.every((figure) => figure > 0)) throw new Error(`A round measured nothing for "${label}": ${figures}`);
+      return { median: quantile(figures, 0.5), min: Math.min(...figures), max: Math.max(...figures) };
+    });
+    const ratio = candidate.median / baseline.median;
+    return { label, baseline, candidate, ratio, passes: ratio <= BUDGET };
+  });
+}
