@@ -14,6 +14,7 @@ use crate::tools::{self, Tool};
 use crate::{Outcome, browser, page};
 
 mod foreign;
+mod javascript;
 mod layers;
 
 /// What checks only style.
@@ -21,6 +22,7 @@ pub const LINT: &[Step] = &[
     Step { name: "format", needs: None, run: |_| cargo("fmt --all --check").into() },
     Step { name: "layers", needs: None, run: |_| layers::check().into() },
     Step { name: "foreign", needs: None, run: |_| foreign::check().into() },
+    Step { name: "javascript", needs: None, run: |_| javascript::check().into() },
     Step { name: "deny", needs: None, run: |_| deny().into() },
     Step { name: "clippy", needs: None, run: |_| clippy().into() },
     Step { name: "docs", needs: None, run: |_| docs().into() },
