@@ -1,5 +1,5 @@
 // Frame time during playback: the main thread's CPU time from the start of one frame to the start of
-// the next. Only tasks count, because CPU throttling keeps an idle thread's clock running.
+// the next. The CPU is not throttled: throttling would make that time depend on the machine's load.
 import { quantile } from "./rounds.mjs";
 import { inTab } from "./tools.mjs";
 
@@ -26,10 +26,9 @@ export const usual = async (build) => ({ "frame, usual load, p95, ms": await fra
 export const crowd = async (build) => ({ "frame, crowd, p95, ms": await frameTime(build, CROWD) });
 
 const frameTime = (build, script) => inTab(build, script, async (tab) => {
-  const { page, throttle } = tab;
+  const { page } = tab;
   await page.evaluate((begin) => dynamo.seek(begin), BEGIN);
   await page.locator(".timebar .is-play").click();
-  await throttle();
   const events = await trace(tab, async () => {
     await page.evaluate(() => performance.mark("begin"));
     await page.waitForTimeout(PLAY_MS);

@@ -6,7 +6,7 @@ import { inTab } from "./tools.mjs";
 const MOBILE = { offline: false, latency: 150, downloadThroughput: 200_000, uploadThroughput: 94_000 };
 // Both builds get the same cluster, whatever their free play starts with.
 const IDLE = "dynamo 1\nsetup nodes=5 n=3 r=2 w=2 seed=7\n";
-// About 100,000 events.
+// About 120,000 events.
 const LONG = `dynamo 1
 # A long run
 setup nodes=7 n=3 r=2 w=2 seed=3 loss=0.02
