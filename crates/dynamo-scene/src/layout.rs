@@ -1,12 +1,14 @@
-//! Where everything stands: the nodes on their circle, the key space around them, the clients in a
-//! row below, and the ways that messages take.
+//! Where everything is: the ring, the nodes, the clients in a row below, and the paths of messages.
 //!
-//! Two circles, because they mean two things. On the inner one stand the machines, evenly, in the
-//! order of their names. The outer one is the ring of the paper (4.2): the positions of keys, cut
-//! into the partitions that the machines own. Angles run clockwise from the top.
+//! With one token each, nodes sit on the ring at their tokens (4.2). With virtual nodes or fixed
+//! partitions they are boxes in rows inside it. Angles run clockwise from the top.
+
+mod grid;
+mod tokens;
 
 use alloc::format;
 use alloc::string::String;
+use alloc::vec::Vec;
 use core::f64::consts::TAU;
 use dynamo_core::collections::Map;
 
@@ -19,22 +21,19 @@ use crate::shape::{Point, number, place};
 pub const WIDTH: f64 = 700.0;
 /// The height of every scene. With the width it fills the upper part of a phone.
 pub const HEIGHT: f64 = 620.0;
-/// The middle of both circles.
+/// The middle of the ring.
 pub const CENTRE: Point = Point::new(350.0, 290.0);
-/// The radius of the ring of partitions.
-pub const BAND: f64 = 252.0;
+/// The radius of a ring that has the nodes inside it. See [`Layout::band`].
+pub const BAND: f64 = 246.0;
 /// The height at which clients stand.
 pub const CLIENTS: f64 = 592.0;
 
-/// The radius of the circle of nodes while there are few, and when there are many: small nodes have
-/// their names outside.
-const ORBIT: (f64, f64) = (205.0, 212.0);
-/// From where to where the count of nodes goes from few to many.
-const MANY: (f64, f64) = (12.0, 40.0);
-/// The radius of a node where there is room: a finger hits it on a phone.
-const NODE_RADIUS: f64 = 36.0;
-/// The part of the distance between two neighbours that a node's radius may take.
-const NODE_SHARE: f64 = 0.34;
+/// The radius of a ring that has the nodes on it.
+const TOKEN_BAND: f64 = 224.0;
+/// Half the side of a node's box, as a fraction of its radius.
+pub(crate) const BOX: f64 = 0.86;
+/// Up to this many nodes, everything at a node has its full size.
+const FEW: f64 = 12.0;
 /// A node of this radius has room for its name.
 const HOLDS_NAME: f64 = 14.0;
 /// Below this size of a node details are left out.
@@ -45,9 +44,18 @@ const MARGIN: f64 = 10.0;
 /// The size of a client's plate.
 pub(crate) const CLIENT: (f64, f64) = (54.0, 34.0);
 /// Half the angle of the arc that a message flies: how much its way bends to the right.
-const BEND: f64 = 0.24;
-const SIN_BEND: f64 = 0.237_702_626_427_134_58;
-const COS_BEND: f64 = 0.971_337_974_852_029_6;
+const BEND: Bend =
+    Bend { angle: 0.24, sin: 0.237_702_626_427_134_58, cos: 0.971_337_974_852_029_6 };
+/// The same for a message that has to pass a node in the same row or column.
+const DETOUR: Bend =
+    Bend { angle: 0.9, sin: 0.783_326_909_627_483_4, cos: 0.621_609_968_270_664_4 };
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+struct Bend {
+    angle: f64,
+    sin: f64,
+    cos: f64,
+}
 
 /// A place at an angle and a distance from the middle.
 pub fn polar(angle: f64, radius: f64) -> Point {
@@ -58,6 +66,32 @@ pub fn polar(angle: f64, radius: f64) -> Point {
 pub fn angle_of(position: Position) -> f64 {
     // The top 53 bits are all that an angle can hold.
     (position.0 >> 75) as f64 / (1u64 << 53) as f64 * TAU
+}
+
+/// The angle of a point as seen from the centre.
+pub(crate) fn bearing(at: Point) -> f64 {
+    clockwise(0.0, libm::atan2(at.x - CENTRE.x, CENTRE.y - at.y))
+}
+
+/// The clockwise turn from one angle to another, less than a full one.
+pub(crate) fn clockwise(from: f64, to: f64) -> f64 {
+    if to < from { to - from + TAU } else { to - from }
+}
+
+/// Moves ascending angles apart to at least a gap, in the same order and within one turn.
+pub(crate) fn spread(angles: &[f64], gap: f64) -> Vec<f64> {
+    let gap = gap.min(TAU / angles.len() as f64);
+    // With the gaps subtracted, the angles only have to ascend.
+    let packed = |index: usize| angles[index] - gap * index as f64;
+    let level = |index: usize| {
+        let before = (0..=index).map(packed).fold(f64::MIN, f64::max);
+        (before + (index..angles.len()).map(packed).fold(f64::MAX, f64::min)) / 2.0
+    };
+    let Some(last) = angles.len().checked_sub(1) else { return Vec::new() };
+    let (middle, slack) = ((level(0) + level(last)) / 2.0, (TAU - gap * angles.len() as f64) / 2.0);
+    (0..=last)
+        .map(|it| level(it).max(middle - slack).min(middle + slack) + gap * it as f64)
+        .collect()
 }
 
 /// An arc around any centre, clockwise, as path commands. A full turn is drawn as two halves.
@@ -78,7 +112,7 @@ pub fn arc(centre: Point, radius: f64, from: f64, to: f64) -> String {
 pub struct Spot {
     /// Its place.
     pub at: Point,
-    /// Its angle on the circle of nodes.
+    /// The angle of its token if nodes are on the ring, or else of its place.
     pub angle: f64,
 }
 
@@ -89,7 +123,7 @@ pub struct Layout {
     pub nodes: Map<NodeId, Spot>,
     /// The places of the clients.
     pub clients: Map<ClientId, Point>,
-    /// The radius of the circle of nodes.
+    /// The distance of the outermost node from the centre.
     pub orbit: f64,
     /// The radius of a node.
     pub radius: f64,
@@ -99,20 +133,15 @@ pub struct Layout {
     pub client_step: f64,
     /// The size of everything at a client, 1 where there is room.
     pub client_scale: f64,
+    is_on_ring: bool,
 }
 
 impl Layout {
     /// The places for what a view holds.
     pub fn of(view: &View) -> Self {
-        let count = view.nodes.len().max(1) as f64;
-        let many = ((count - MANY.0) / (MANY.1 - MANY.0)).clamp(0.0, 1.0);
-        let orbit = ORBIT.0 + (ORBIT.1 - ORBIT.0) * many;
-        let radius = (TAU * orbit / count * NODE_SHARE).min(NODE_RADIUS);
-        let spot = |(index, node): (usize, &NodeId)| {
-            let angle = TAU * index as f64 / count;
-            (*node, Spot { at: polar(angle, orbit), angle })
-        };
-        let nodes = dynamo_core::collections::map(view.nodes.keys().enumerate().map(spot));
+        let is_on_ring = tokens::applies(&view.ring);
+        let (nodes, radius) = if is_on_ring { tokens::place(view) } else { grid::place(view) };
+        let orbit = nodes.values().map(|spot| spot.at.distance(CENTRE)).fold(0.0, f64::max);
         // Clients come one by one: the first few stay where they are.
         let step = CLIENT_STEP.min((WIDTH - 2.0 * MARGIN) / view.clients.len().max(1) as f64);
         let client_scale = (step / (CLIENT.0 + 6.0)).min(1.0);
@@ -121,8 +150,23 @@ impl Layout {
             (*client, Point::new(left + step * index as f64, CLIENTS))
         };
         let clients = view.clients.keys().enumerate().map(client).collect();
-        let scale = radius / NODE_RADIUS;
-        Layout { nodes, clients, orbit, radius, scale, client_step: step, client_scale }
+        let scale = (FEW / view.nodes.len() as f64).min(1.0);
+        Layout { nodes, clients, orbit, radius, scale, client_step: step, client_scale, is_on_ring }
+    }
+
+    /// Whether nodes are drawn at their tokens and not in rows.
+    pub fn is_on_ring(&self) -> bool {
+        self.is_on_ring
+    }
+
+    /// The radius of the ring.
+    pub fn band(&self) -> f64 {
+        if self.is_on_ring { TOKEN_BAND } else { BAND }
+    }
+
+    /// The radius of the focused key's walk.
+    pub(crate) fn walk(&self) -> f64 {
+        self.band() + if self.is_on_ring { self.radius.max(20.0) + 17.0 } else { 17.0 }
     }
 
     /// Whether the nodes stand so close that details are left out.
@@ -153,6 +197,13 @@ impl Layout {
             return None;
         }
         let along = Point::new((to.x - from.x) / length, (to.y - from.y) / length);
+        let is_between = |spot: &Spot| {
+            let (x, y) = (spot.at.x - from.x, spot.at.y - from.y);
+            (x * along.y - y * along.x).abs() < 1.0
+                && (near..length - far).contains(&(x * along.x + y * along.y))
+        };
+        let is_blocked =
+            !self.is_on_ring && !self.is_crowded() && self.nodes.values().any(is_between);
         // Where the two all but touch, the way is a point between them.
         let (near, far) = if near + far + 2.0 < length {
             (near, far)
@@ -161,7 +212,7 @@ impl Layout {
         };
         let from = from.shifted(along.x * near, along.y * near);
         let to = to.shifted(-along.x * far, -along.y * far);
-        Some(Way::new(from, to, along))
+        Some(Way::new(from, to, along, if is_blocked { DETOUR } else { BEND }))
     }
 }
 
@@ -174,12 +225,13 @@ pub struct Way {
     along: Point,
     /// The radius of the arc.
     curve: f64,
+    bend: Bend,
 }
 
 impl Way {
-    fn new(from: Point, to: Point, along: Point) -> Self {
+    fn new(from: Point, to: Point, along: Point, bend: Bend) -> Self {
         let length = (to.x - from.x) * along.x + (to.y - from.y) * along.y;
-        Way { from, to, along, curve: length / (2.0 * SIN_BEND) }
+        Way { from, to, along, curve: length / (2.0 * bend.sin), bend }
     }
 
     /// The place at this part of the way, measured along the arc: 0 is the start, 1 the end.
@@ -187,8 +239,8 @@ impl Way {
         let part = part.clamp(0.0, 1.0);
         let right = Point::new(-self.along.y, self.along.x);
         let middle = Point::new((self.from.x + self.to.x) / 2.0, (self.from.y + self.to.y) / 2.0);
-        let turn = BEND * (2.0 * part - 1.0);
-        let out = self.curve * (libm::cos(turn) - COS_BEND);
+        let turn = self.bend.angle * (2.0 * part - 1.0);
+        let out = self.curve * (libm::cos(turn) - self.bend.cos);
         let on = self.curve * libm::sin(turn);
         middle.shifted(right.x * out + self.along.x * on, right.y * out + self.along.y * on)
     }
@@ -202,7 +254,7 @@ impl Way {
     /// A small arrow head at this part of the way, as path commands.
     pub fn arrow(&self, part: f64, size: f64) -> String {
         let tip = self.at(part);
-        let turn = BEND * (2.0 * part - 1.0);
+        let turn = self.bend.angle * (2.0 * part - 1.0);
         let right = Point::new(-self.along.y, self.along.x);
         let (cos, sin) = (libm::cos(turn), libm::sin(turn));
         let on = Point::new(self.along.x * cos - right.x * sin, self.along.y * cos - right.y * sin);
@@ -222,15 +274,16 @@ mod tests {
 
     fn way() -> Way {
         let (from, to) = (Point::new(100.0, 100.0), Point::new(300.0, 100.0));
-        Way::new(from, to, Point::new(1.0, 0.0))
+        Way::new(from, to, Point::new(1.0, 0.0), BEND)
     }
 
     #[test]
     fn a_message_stands_at_its_part_of_the_way() {
-        assert!(
-            (SIN_BEND - libm::sin(BEND)).abs() < 1e-15
-                && (COS_BEND - libm::cos(BEND)).abs() < 1e-15
-        );
+        for Bend { angle, sin, cos } in [BEND, DETOUR] {
+            assert!(
+                (sin - libm::sin(angle)).abs() < 1e-15 && (cos - libm::cos(angle)).abs() < 1e-15
+            );
+        }
         let near = |a: Point, b: Point| a.distance(b) < 1e-9;
         assert!(near(way().at(0.0), Point::new(100.0, 100.0)));
         assert!(near(way().at(1.0), Point::new(300.0, 100.0)));
@@ -244,7 +297,7 @@ mod tests {
     #[test]
     fn ways_bend_to_the_right_so_question_and_answer_do_not_meet() {
         assert!(way().at(0.5).y > 100.0);
-        let back = Way::new(way().to, way().from, Point::new(-1.0, 0.0));
+        let back = Way::new(way().to, way().from, Point::new(-1.0, 0.0), BEND);
         assert!(back.at(0.5).y < 100.0);
     }
 

@@ -60,10 +60,6 @@ pub use stage::{
 pub use words::captions::{Caption, caption, latest};
 pub use words::{badges, captions, machines, members};
 
-fn name(_view: &dynamo_sim::View, node: dynamo_core::NodeId) -> alloc::string::String {
-    alloc::format!("{node}")
-}
-
 /// Why something happened: in words, and on the ring.
 pub mod why {
     pub use crate::stage::on_the_ring;

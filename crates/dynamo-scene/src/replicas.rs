@@ -54,7 +54,7 @@ impl Role {
     pub fn words(self, view: &View) -> String {
         match self {
             Role::Primary { rank } => say::ring_label::primary(say::ring::place(rank)),
-            Role::Fallback { owner } => say::ring_label::fallback(crate::name(view, owner)),
+            Role::Fallback { owner } => say::ring_label::fallback(view.name(owner)),
             Role::NotReplica => say::ring_label::NOT_REPLICA.into(),
         }
     }

@@ -3,32 +3,40 @@
 //!
 //! | what | file |
 //! |---|---|
-//! | the ring, the key in focus, its walk | `ring.rs`, `walk.rs` |
+//! | ranges, keys, the walk from the focused key | `ring.rs`, `keys.rs`, `walk.rs` |
 //! | machines | `nodes.rs` |
-//! | what stands beside them: words, copies, hints | `shelves.rs`, `chip.rs` |
+//! | their labels: replicas, hints, conditions | `labels.rs`, `card.rs`, `chip.rs` |
+//! | label placement and text widths | `space.rs`, `text.rs` |
 //! | messages on their way, losses; hundreds of them | `messages.rs`, `crowd.rs` |
-//! | answers being gathered | `requests.rs` |
+//! | quorums | `requests.rs`, `quorum.rs` |
 //! | clients | `clients.rs` |
-//! | cuts, and cuts being drawn by hand | `cuts.rs`, `knife.rs`, `lasso.rs` |
-//! | ranges on their way to new owners | `transfers.rs` |
+//! | cuts, and cuts being drawn by hand | `cuts.rs`, `borders.rs`, `knife.rs`, `lasso.rs` |
+//! | membership changes and their transfers | `changes.rs`, `transfers.rs` |
 //! | the world as one node believes it to be | `belief.rs`, `eyes.rs` |
 //! | the numbers of an explanation | `causes.rs` |
 
 pub mod belief;
+mod borders;
+mod card;
 mod causes;
+mod changes;
 mod chip;
 mod clients;
 mod crowd;
 mod cuts;
 mod eyes;
+mod keys;
 mod knife;
+mod labels;
 mod lasso;
 mod messages;
 mod nodes;
+mod quorum;
 mod requests;
 mod ring;
 mod scene;
-mod shelves;
+mod space;
+mod text;
 mod transfers;
 mod walk;
 
@@ -39,6 +47,7 @@ use dynamo_sim::View;
 
 use crate::pick::Pick;
 use crate::shape::Item;
+use changes::Moves;
 use scene::Scene;
 
 pub use causes::on_the_ring;
@@ -69,7 +78,7 @@ pub const LAYERS: [Layer; 6] =
 /// A part of the stage; its parts change together.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Layer {
-    /// The ring and the key in focus. It seldom changes: see [`is_same_ring`].
+    /// The ranges, shares and keys, and the line of the walk. It seldom changes: see [`is_same_ring`].
     Ring,
     /// The nodes, and the cuts and ways between them.
     Nodes,
@@ -89,6 +98,8 @@ pub fn is_same_ring(one: &View, other: &View) -> bool {
     one.ring == other.ring
         && one.founding == other.founding
         && one.nodes.keys().eq(other.nodes.keys())
+        && keys::drawn(one).eq(keys::drawn(other))
+        && Moves::of(one) == Moves::of(other)
 }
 
 /// Some layers of what is [`seen`].
@@ -100,12 +111,12 @@ pub fn layers<const N: usize>(
     pick: Option<&Pick>,
 ) -> [Vec<Item>; N] {
     let Some(eyes) = eyes.filter(|eyes| view.nodes.contains_key(eyes)) else {
-        let scene = Scene::of(view, focus, pick);
+        let scene = Scene::of(view, None, focus, pick);
         return wanted.map(|which| paint(which, &scene));
     };
     let believed = belief::believed(view, eyes);
     let differences = belief::differences(view, eyes, focus);
-    let scene = Scene { eyes: Some(eyes), differences, ..Scene::of(&believed, focus, pick) };
+    let scene = Scene { differences, ..Scene::of(&believed, Some(eyes), focus, pick) };
     wanted.map(|which| {
         let mut items = paint(which, &scene);
         if which == Layer::Messages {
@@ -118,23 +129,33 @@ pub fn layers<const N: usize>(
 fn paint(which: Layer, scene: &Scene<'_>) -> Vec<Item> {
     let mut items = Vec::new();
     match which {
-        Layer::Ring => ring::paint(scene, &mut items),
+        Layer::Ring => {
+            let moves = Moves::of(scene.view);
+            ring::paint(scene, &mut items);
+            if let Some(moves) = &moves {
+                moves.paint(scene, &mut items);
+            }
+            walk::paint_line(scene, &mut items);
+            keys::paint_dots(scene, moves.as_ref(), &mut items);
+        }
         Layer::Nodes => {
             cuts::paint(scene, &mut items);
             transfers::paint(scene, &mut items);
             messages::paint_ways(scene, &mut items);
+            walk::paint_ranks(scene, &mut items);
             nodes::paint(scene, &mut items);
+            keys::paint(scene, &mut items);
         }
         Layer::Waits => {
             nodes::paint_ticks(scene, &mut items);
             requests::paint(scene, &mut items);
         }
         Layer::Holds => {
-            shelves::paint(scene, &mut items);
+            labels::paint(scene, &mut items);
             clients::paint(scene, &mut items);
         }
         Layer::Stops => {
-            ring::paint_stops(scene, &mut items);
+            keys::paint_stops(scene, &mut items);
             nodes::paint_stops(scene, &mut items);
             clients::paint_stops(scene, &mut items);
             cuts::paint_stops(scene, &mut items);

@@ -141,7 +141,8 @@ fn thousands_of_tokens_do_not_flood_the_picture() {
     let pick = Pick::Node(NodeId(9));
     let items = drawn("nodes=64 n=3 r=2 w=2 seed=7 strategy=1 tokens=256", Some(&pick));
     assert!(arcs(&items).len() <= 3, "only where the key and its primaries lie");
-    assert!(items.len() < 300, "{}", items.len());
+    // Each of the 64 nodes has a box, a name, a plate, a share, a tab stop and one path of ranges.
+    assert!(items.len() < 64 * 6 + 60, "{}", items.len());
     assert!(items.iter().any(|item| item.id == "vnodes"), "what the picked node owns is lit");
 }
 
@@ -166,7 +167,8 @@ fn sixty_four_nodes_and_hundreds_of_messages_can_be_drawn() {
     });
     let (flights, items) = most.max().expect("the run is not empty");
     assert!(flights > 300, "{flights} messages at once");
-    assert!(items < 1_200, "{items} items");
+    // Owner labels, plates and shares add three items a node, in the layer that is rarely redrawn.
+    assert!(items < 1_200 + 3 * 64, "{items} items");
 }
 
 #[test]
@@ -319,7 +321,7 @@ fn a_node_says_its_state_in_words() {
         .collect();
     expect![[r#"
         The key cart lies here. Clockwise from it: n4, n5 and n1
-        n1: up; 3rd in the preference list of cart; holds version A; suspects n5
+        n1: up; 3rd in the preference list of cart; holds version A; suspects n5; 2 of 2 acks ✓
         n2: up; not a primary of cart, may be its fallback; keeps hints for n5
         n3: up; not a primary of cart, may be its fallback
         n4: up; 1st in the preference list of cart; holds version A

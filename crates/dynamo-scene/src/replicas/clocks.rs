@@ -146,7 +146,7 @@ impl<'a> Clocks<'a> {
         for (index, actor) in actors.iter().enumerate().filter(|(_, it)| context.highest(it) > 0) {
             let earlier = actors[..index].iter().filter(|it| it.node() == actor.node()).count();
             let beyond = context.loose().filter(|dot| dot.actor == *actor);
-            let name = crate::name(self.view, actor.node());
+            let name = self.view.name(actor.node());
             let entry = Entry {
                 actor: *actor,
                 name: if earlier == 0 { name } else { format!("{name}'{}", earlier + 1) },

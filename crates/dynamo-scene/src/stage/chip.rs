@@ -5,9 +5,9 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use dynamo_core::NodeId;
 use dynamo_words as say;
 
+use super::text::text_width;
 use crate::letters::{hue, letter};
 use crate::pick::Pick;
 use crate::shape::{Anchor, Item, Point, Shape};
@@ -22,14 +22,6 @@ const FRAMED: f64 = 0.7;
 const OWNER: f64 = 0.53;
 const MARGIN: f64 = 0.15;
 
-/// About how wide a letter is, as a part of its type size.
-pub(super) const LETTER: f64 = 0.58;
-
-/// About how wide a text is.
-pub(super) fn text_width(text: &str, size: f64) -> f64 {
-    text.chars().count() as f64 * size * LETTER
-}
-
 /// The versions of one copy, side by side.
 #[derive(Clone, Copy)]
 pub(super) struct Copies<'a> {
@@ -39,6 +31,8 @@ pub(super) struct Copies<'a> {
     pub side: f64,
     /// The most squares.
     most: usize,
+    /// The number in the id of the first square.
+    first: usize,
 }
 
 /// The classes of a copy, and what happens when it is pressed.
@@ -53,7 +47,11 @@ pub(super) struct Look<'a> {
 
 impl<'a> Copies<'a> {
     pub fn new(numbers: &'a [usize], side: f64) -> Self {
-        Copies { numbers, side, most: MOST.0 }
+        Copies { numbers, side, most: MOST.0, first: 0 }
+    }
+
+    pub fn numbered_from(self, first: usize) -> Self {
+        Copies { first, ..self }
     }
 
     fn step(&self) -> f64 {
@@ -87,10 +85,10 @@ impl<'a> Copies<'a> {
                 true => (format!("+{}", all - place), "plain"),
                 false => (letter(*version), hue(*version)),
             };
-            let id = format!("{id}.{place}");
+            let id = format!("{id}.{}", self.first + place);
             let state = (look.state)(*version);
             items.push(item(id.clone(), format!("{shape} {hued}{state}"), at));
-            let size = side * if text.chars().count() > 1 { 0.48 } else { 0.62 };
+            let size = side * if text.chars().count() > 1 { 0.52 } else { 0.72 };
             let shape = Shape::Text { at, text, size, anchor: Anchor::Middle };
             let class = format!("{letters} {hued}{state}");
             items.push(Item::new(format!("{id}.letter"), class, shape));
@@ -100,7 +98,7 @@ impl<'a> Copies<'a> {
 
 /// A hint: a copy with its owner's name.
 pub(super) struct Hint<'a> {
-    pub owner: NodeId,
+    pub owner: &'a str,
     pub numbers: &'a [usize],
     /// Its height.
     pub side: f64,

@@ -13,6 +13,7 @@ use dynamo_words as say;
 use super::chip::{Copies, Look};
 use super::requests;
 use super::scene::Scene;
+use super::text::{REGULAR, fitted};
 use crate::layout::{CLIENT, WIDTH};
 use crate::letters::spelled;
 use crate::mark::{cross, question, tick};
@@ -23,8 +24,6 @@ use crate::words::{self, Tone, shortened};
 /// The type size of a name, and of the last operation.
 const NAME: f64 = 22.0;
 const LAST: f64 = 16.0;
-/// Small letters are about as wide, as a part of their type size.
-const NARROW: f64 = 0.54;
 /// The side of a version that a client has seen.
 const SEEN: f64 = 21.0;
 /// Between a client and what stands beside it.
@@ -87,9 +86,8 @@ fn paint_words(
         seen.paint(&id, at.shifted(seen.width() / 2.0, 0.0), &look, items);
         at.x += seen.width() + GAP;
     }
-    let most = ((end - at.x) / (LAST * NARROW)) as usize;
-    if let Some((request, view)) = last.filter(|_| most > 6) {
-        let text = shortened(&brief(view), most);
+    if let Some((request, view)) = last.filter(|_| end - at.x > 4.0 * LAST) {
+        let text = fitted(&brief(view), LAST * REGULAR, end - at.x);
         let shape = Shape::Text { at, text, size: LAST, anchor: Anchor::Start };
         let item = Item::new(format!("client.{client}.last"), "client-last", shape);
         items.push(item.titled(sentence(request, view)).picking(Pick::Request(request)));

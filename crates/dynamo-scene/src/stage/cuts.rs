@@ -4,19 +4,19 @@
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
-use core::f64::consts::TAU;
 use dynamo_core::collections::{Map, Set};
 
-use dynamo_core::{ClientId, Endpoint, NodeId, Position};
+use dynamo_core::{ClientId, Endpoint, NodeId};
 use dynamo_words as say;
 
+use super::borders::{Border, borders};
 use super::scene::Scene;
-use crate::layout::{BAND, CENTRE, CLIENT, WIDTH, angle_of, polar};
+use crate::layout::CLIENT;
 use crate::shape::{Anchor, Item, Point, Shape, Touch, number, place};
 use crate::words::listed;
 
 /// The size of the button that heals.
-const HEAL: (f64, f64) = (76.0, 40.0);
+pub(super) const HEAL: (f64, f64) = (76.0, 40.0);
 /// The most broken links that are drawn one by one.
 const LINKS_DRAWN: usize = 24;
 /// The most broken links that are drawn at one client.
@@ -41,10 +41,11 @@ pub(super) fn paint(scene: &Scene<'_>, items: &mut Vec<Item>) {
     let groups = groups(scene);
     let of = |node: &NodeId| groups.iter().position(|group| group.contains(node));
     if groups.len() > 1 {
-        for (index, d) in tears(scene, &groups).into_iter().enumerate() {
-            items.push(Item::new(format!("cut.tear.{index}"), "tear", Shape::Path { d }));
-        }
-        paint_one_way(scene, &groups, items);
+        let nodes = scene.layout.nodes.iter().filter_map(|(node, spot)| Some((of(node)?, spot.at)));
+        let borders = borders(&nodes.collect::<Vec<_>>(), scene.layout.band() + 16.0);
+        let d = borders.iter().map(|border| jagged(border.from, border.to)).collect();
+        items.push(Item::new("cut.tear.0", "tear", Shape::Path { d }));
+        paint_one_way(scene, &groups, &borders, items);
     }
     let told = |from: Endpoint, to: Endpoint| match (from, to) {
         (Endpoint::Node(from), Endpoint::Node(to)) => match (of(&from), of(&to)) {
@@ -91,11 +92,11 @@ fn paint_shut(scene: &Scene<'_>, client: ClientId, nodes: &Set<NodeId>, items: &
     let bar = |y: f64| format!("M{}h{}", place(at.shifted(-11.0 * scale, y)), number(22.0 * scale));
     let d = format!("{}{}", bar(0.0), bar(6.0 * scale));
     let nodes: Vec<NodeId> = nodes.iter().copied().collect();
-    let title = say::cut::client(client, listed(&nodes));
+    let title = say::cut::client(client, scene.names(&nodes));
     let id = format!("cut.client.{client}");
     items.push(Item::new(id.clone(), "broken-bar", Shape::Path { d }).titled(title));
     if scale >= 1.0 && nodes.len() <= NODES_NAMED {
-        let names: Vec<String> = nodes.iter().map(|node| format!("{node}")).collect();
+        let names: Vec<String> = nodes.iter().map(|node| scene.view.name(*node)).collect();
         let shape = Shape::Text {
             at: at.shifted(17.0, 3.0),
             text: names.join(" "),
@@ -163,56 +164,23 @@ fn torn(scene: &Scene<'_>, a: &Set<NodeId>, b: &Set<NodeId>) -> Torn {
     }
 }
 
-/// The angles halfway between neighbours of different groups.
-fn borders(scene: &Scene<'_>, groups: &[Set<NodeId>]) -> Vec<f64> {
-    let of = |node: &NodeId| groups.iter().position(|group| group.contains(node));
-    let nodes: Vec<(usize, f64)> = scene
-        .layout
-        .nodes
-        .iter()
-        .filter_map(|(node, spot)| Some((of(node)?, spot.angle)))
-        .collect();
-    let next = |index: usize| nodes[(index + 1) % nodes.len()];
-    let half = |from: f64, to: f64| if to > from { to - from } else { to - from + TAU } / 2.0;
-    let border = |(index, (group, angle)): (usize, &(usize, f64))| {
-        let (other, end) = next(index);
-        (*group != other).then(|| angle + half(*angle, end))
-    };
-    nodes.iter().enumerate().filter_map(border).collect()
-}
-
-/// The torn lines: straight across where two borders part the circle in two groups, else from
-/// every border to the middle.
-fn tears(scene: &Scene<'_>, groups: &[Set<NodeId>]) -> Vec<String> {
-    let ends: Vec<Point> =
-        borders(scene, groups).iter().map(|angle| polar(*angle, BAND + 6.0)).collect();
-    match ends.as_slice() {
-        [from, to] => Vec::from([jagged(*from, *to)]),
-        ends => ends.iter().map(|end| jagged(*end, CENTRE)).collect(),
-    }
-}
-
 /// Where only one direction between two groups is cut: an arrow that ends at the torn line.
-fn paint_one_way(scene: &Scene<'_>, groups: &[Set<NodeId>], items: &mut Vec<Item>) {
+fn paint_one_way(
+    scene: &Scene<'_>,
+    groups: &[Set<NodeId>],
+    borders: &[Border],
+    items: &mut Vec<Item>,
+) {
     let [a, b] = groups else { return };
-    let from = match torn(scene, a, b) {
-        Torn::OnlyForth => a,
-        Torn::OnlyBack => b,
+    let sign = match torn(scene, a, b) {
+        Torn::OnlyForth => 1.0,
+        Torn::OnlyBack => -1.0,
         Torn::Both | Torn::InPart => return,
     };
-    let ends: Vec<Point> =
-        borders(scene, groups).iter().map(|angle| polar(*angle, BAND + 6.0)).collect();
-    let tip = match ends.as_slice() {
-        [one, other] => Point::new((one.x + other.x) / 2.0, (one.y + other.y) / 2.0),
-        _ => CENTRE,
-    };
-    let spots: Vec<Point> =
-        from.iter().filter_map(|node| Some(scene.layout.nodes.get(node)?.at)).collect();
-    let count = spots.len().max(1) as f64;
-    let sum = spots.iter().fold(Point::default(), |sum, at| sum.shifted(at.x, at.y));
-    let source = Point::new(sum.x / count, sum.y / count);
-    let length = source.distance(tip).max(1.0);
-    let (ux, uy) = ((tip.x - source.x) / length, (tip.y - source.y) / length);
+    let longest = borders.iter().max_by_key(|it| it.from.distance(it.to) as u32);
+    let Some(Border { from, to, across }) = longest else { return };
+    let tip = Point::new((from.x + to.x) / 2.0, (from.y + to.y) / 2.0);
+    let (ux, uy) = (across.x * sign, across.y * sign);
     let tip = tip.shifted(-ux * 12.0, -uy * 12.0);
     let wing = |side: f64| {
         let back = tip.shifted(-ux * 14.0, -uy * 14.0);
@@ -277,14 +245,11 @@ fn paint_link(scene: &Scene<'_>, from: Endpoint, to: Endpoint, items: &mut Vec<I
 
 /// Draws the mark that says what is cut and heals it.
 pub(super) fn paint_stops(scene: &Scene<'_>, items: &mut Vec<Item>) {
-    if scene.view.links.cuts.is_empty() {
-        return;
-    }
+    let Some(at) = scene.heal.map(|area| area.at) else { return };
     let groups = groups(scene);
     let named: usize = groups.iter().map(Set::len).sum();
     let others = if named < scene.view.nodes.len() { say::cut::THE_OTHERS_REACH_ALL } else { "" };
     let title = say::cut::press_to_heal(sentence(scene, &groups), others);
-    let at = mark_place(scene, &groups);
     let (width, height) = HEAL;
     let shape = Shape::Rectangle { at, width, height, corner: height / 2.0 };
     let item = Item::new("stop.cut", "heal", shape).titled(title).stopping();
@@ -293,29 +258,10 @@ pub(super) fn paint_stops(scene: &Scene<'_>, items: &mut Vec<Item>) {
     items.push(Item::new("stop.cut.word", "heal-word", shape));
 }
 
-/// Outside the ring at the end of a torn line, where there is most room and no key; or else above
-/// the ring on the right, where no legend stands.
-fn mark_place(scene: &Scene<'_>, groups: &[Set<NodeId>]) -> Point {
-    let corner = Point::new(WIDTH - HEAL.0 / 2.0 - 8.0, HEAL.1 / 2.0 + 8.0);
-    let key = scene.focus.map(|key| angle_of(Position::of(key)));
-    let borders = if groups.len() > 1 { borders(scene, groups) } else { Vec::new() };
-    let room = |angle: &f64| {
-        let apart = key.map_or(1.0, |key| 1.0 - libm::cos(angle - key));
-        libm::fabs(libm::sin(*angle)) + 2.0 * apart.min(0.3)
-    };
-    let best = borders.iter().max_by(|a, b| room(a).total_cmp(&room(b)));
-    best.map_or(corner, |angle| {
-        let half =
-            (libm::fabs(libm::sin(*angle)) * HEAL.0 + libm::fabs(libm::cos(*angle)) * HEAL.1) / 2.0;
-        let at = polar(*angle, BAND + 12.0 + half);
-        Point::new(at.x.max(corner.x).min(WIDTH - corner.x), at.y.max(corner.y))
-    })
-}
-
 fn sentence(scene: &Scene<'_>, groups: &[Set<NodeId>]) -> String {
     let names = |group: &Set<NodeId>| {
         let names: Vec<NodeId> = group.iter().copied().collect();
-        listed(&names)
+        scene.names(&names)
     };
     match groups {
         [a, b] => {

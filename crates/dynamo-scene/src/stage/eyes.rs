@@ -1,5 +1,5 @@
 //! Whose eyes the picture is seen with, and in how much they are wrong. What is wrong about a node
-//! stands beside it (`shelves.rs`).
+//! stands beside it (`labels.rs`).
 
 use alloc::format;
 use alloc::string::ToString;
@@ -10,6 +10,7 @@ use dynamo_words as say;
 
 use super::belief::Difference;
 use super::scene::Scene;
+use super::space::Area;
 use crate::layout::{HEIGHT, WIDTH};
 use crate::letters::spelled;
 use crate::shape::{Anchor, Item, Point, Shape};
@@ -17,6 +18,9 @@ use crate::shape::{Anchor, Item, Point, Shape};
 /// The type size of the note, and from line to line.
 const NOTE: f64 = 20.0;
 const NOTE_STEP: f64 = 25.0;
+/// The corner that other labels leave free for the note.
+pub(super) const NOTE_AREA: Area =
+    Area { at: Point::new(WIDTH - 110.0, HEIGHT - 40.0), width: 220.0, height: 80.0, corner: 0.0 };
 
 /// Marks whose eyes these are, and whom they see otherwise than they are.
 pub(super) fn paint(scene: &Scene<'_>, eyes: NodeId, items: &mut Vec<Item>) {
@@ -24,7 +28,7 @@ pub(super) fn paint(scene: &Scene<'_>, eyes: NodeId, items: &mut Vec<Item>) {
     let radius = scene.layout.radius + 6.0 * scale;
     if let Some(spot) = scene.layout.nodes.get(&eyes) {
         let shape = Shape::Circle { at: spot.at, radius };
-        let title = say::eyes::belief(eyes);
+        let title = say::eyes::belief(scene.view.name(eyes));
         items.push(Item::new(format!("eyes.{eyes}"), "eyes", shape).titled(title));
     }
     for (node, spot) in &scene.layout.nodes {
@@ -40,7 +44,7 @@ pub(super) fn paint(scene: &Scene<'_>, eyes: NodeId, items: &mut Vec<Item>) {
 /// versions they lack.
 fn paint_note(scene: &Scene<'_>, eyes: NodeId, items: &mut Vec<Item>) {
     let all = &scene.differences;
-    let mut lines = Vec::from([(say::eyes::as_sees_it(eyes), "eyes-note")]);
+    let mut lines = Vec::from([(say::eyes::as_sees_it(scene.view.name(eyes)), "eyes-note")]);
     lines.push(match all.len() {
         0 => (say::eyes::ALL_TRUE.to_string(), "eyes-note"),
         1 => (say::eyes::ONE_DIFFERENCE.to_string(), "differs-word"),

@@ -85,9 +85,10 @@ mod tests {
     use dynamo_sim::{Moment, Run, Script};
 
     fn view() -> View {
-        let script: Script = "dynamo 1\nsetup nodes=5 n=3 r=2 w=2 seed=1\nuntil 1s\n"
-            .parse()
-            .expect("the script is well formed");
+        let script: Script =
+            "dynamo 1\nsetup nodes=5 positions=even n=3 r=2 w=2 seed=1\nuntil 1s\n"
+                .parse()
+                .expect("the script is well formed");
         Run::new(script).view_at(Moment::default())
     }
 
@@ -95,9 +96,18 @@ mod tests {
     fn a_stroke_across_the_ring_parts_the_nodes_on_both_sides() {
         let (from, to) = (CENTRE.shifted(-400.0, -120.0), CENTRE.shifted(400.0, -120.0));
         let cut = knife(&view(), from, to).expect("the stroke crosses the ring");
-        assert_eq!(cut.sides, [vec![NodeId(1)], [2, 3, 4, 5].map(NodeId).to_vec()]);
+        assert_eq!(cut.sides, [[1, 2, 3, 4].map(NodeId).to_vec(), vec![NodeId(5)]]);
         let back = knife(&view(), to, from).expect("the stroke crosses the ring");
-        assert_eq!(format!("{}", back.command()), "cut n1 from n2 n3 n4 n5");
+        assert_eq!(format!("{}", back.command()), "cut n1 n2 n3 n4 from n5");
+    }
+
+    #[test]
+    fn a_stroke_between_two_rows_of_nodes_parts_them() {
+        let view = Run::new("dynamo 1\nsetup nodes=5\n".parse().expect("a valid script"))
+            .view_at(Moment::default());
+        let cut =
+            knife(&view, CENTRE, CENTRE.shifted(200.0, 0.0)).expect("the stroke crosses the ring");
+        assert_eq!(format!("{}", cut.command()), "cut n1 n2 n3 from n4 n5");
     }
 
     #[test]

@@ -136,7 +136,7 @@ mod tests {
     use crate::layout::{CENTRE, polar};
 
     fn view() -> View {
-        let text = "dynamo 1\nsetup nodes=5 n=3 r=2 w=2 seed=1\nat 0s c1 get cart\nuntil 1s\n";
+        let text = "dynamo 1\nsetup nodes=5 positions=even n=3 r=2 w=2 seed=1\nat 0s c1 get cart\nuntil 1s\n";
         let script: Script = text.parse().expect("the script is well formed");
         Run::new(script).view_at(Moment::end_of(Time(500_000)))
     }

@@ -10,9 +10,10 @@ use dynamo_sim::view::{Flight, LostFlight};
 use dynamo_sim::{EventId, Time};
 use dynamo_words as say;
 
-use super::chip::{CHIP, Copies, Hint, Look, text_width};
+use super::chip::{CHIP, Copies, Hint, Look};
 use super::crowd::{Crowd, is_countless, is_crowd, paint_counts};
 use super::scene::Scene;
+use super::text::text_width;
 use crate::mark::{cross, hint_owner, outline, sign};
 use crate::pick::Pick;
 use crate::shape::{Anchor, Item, Shape};
@@ -142,7 +143,12 @@ fn paint_flight(
     if let Some(owner) = hint_owner(message) {
         // The same thing as where it rests.
         let is_named = !scene.layout.is_crowded();
-        let hint = Hint { owner, numbers: &carried, side: CHIP * scale, is_named };
+        let hint = Hint {
+            owner: &scene.view.name(owner),
+            numbers: &carried,
+            side: CHIP * scale,
+            is_named,
+        };
         return hint.paint(&item_id, at, &format!(" flying{picked}"), title, pick, items);
     }
     let direction = direction(message);

@@ -5,6 +5,7 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::f64::consts::TAU;
 
+use dynamo_core::collections::{Map, map};
 use dynamo_core::{NodeId, Timer};
 use dynamo_sim::Time;
 use dynamo_sim::view::NodeView;
@@ -12,78 +13,134 @@ use dynamo_words as say;
 
 use super::crowd::is_crowd;
 use super::scene::Scene;
-use super::walk::Met;
-use crate::layout::{BAND, Spot, arc, polar};
+use super::space::Area;
+use super::text::{centred, fitted_name};
+use super::walk::OTHERS;
+use super::{changes, quorum, ring};
+use crate::layout::{Spot, arc, polar};
 use crate::letters::spelled;
 use crate::mark::cross;
+use crate::node_class;
 use crate::pick::Pick;
-use crate::shape::{Anchor, Item, Point, Shape};
-use crate::words::{listed, machines, members};
+use crate::replicas::{self, Status};
+use crate::shape::{Item, Point, Shape};
+use crate::words::{machines, members};
 
-/// The type size of a node's name where there is room, and where there is none.
-const NAME: f64 = 25.0;
-const SMALLEST_NAME: f64 = 11.0;
+/// The smallest and the largest font size of a node's name.
+const NAME: (f64, f64) = (14.0, 24.0);
+/// A node of this radius has room for a second line.
+const TWO_LINES: f64 = 24.0;
 /// How far the end of an arc that shrinks moves at once.
 const DIAL_STEP: f64 = 0.75;
 /// The least radius of the area that takes a press.
 const LEAST_STOP: f64 = 10.0;
 
-/// Draws the machines with their names.
+/// Draws the nodes with their names.
 pub(super) fn paint(scene: &Scene<'_>, items: &mut Vec<Item>) {
+    let mut subtitles = subtitles(scene);
+    if scene.layout.is_on_ring() {
+        scene.layout.nodes.iter().for_each(|(node, spot)| paint_token(scene, *node, spot, items));
+    }
     for (node, view) in &scene.view.nodes {
         let Some(spot) = scene.layout.nodes.get(node) else { continue };
-        paint_disc(scene, *node, view, spot, items);
-        paint_name(scene, *node, view, spot, items);
+        let mut at = paint_body(scene, *node, view, spot, items);
+        let (name, mut size) = name_label(scene, *node);
+        let class = if view.is_up() { "name" } else { "name down" };
+        if let Some(text) = subtitles.remove(node) {
+            let radius = scene.layout.radius;
+            let (text, small) = fitted_name(&text, (6.0, radius * 0.58), radius * 1.3);
+            let shape = centred(at.shifted(0.0, radius * 0.42), text, small);
+            items.push(Item::new(
+                format!("node.{node}.subtitle"),
+                format!("{class} subtitle"),
+                shape,
+            ));
+            (at.y, size) = (at.y - radius * 0.27, size.min(radius * 0.76));
+        }
+        items.push(Item::new(format!("node.{node}.name"), class, centred(at, name, size)));
     }
     paint_beliefs(scene, items);
 }
 
-fn paint_disc(
-    scene: &Scene<'_>,
-    node: NodeId,
-    view: &NodeView,
-    spot: &Spot,
-    items: &mut Vec<Item>,
-) {
+/// The name inside a node, and its font size.
+pub(super) fn name_label(scene: &Scene<'_>, node: NodeId) -> (String, f64) {
     let radius = scene.layout.radius;
-    let state = if view.is_up() { "up" } else { "down" };
-    let role = if scene.met(node).is_some_and(|met| met.is_primary) { " primary" } else { "" };
-    let standing = members::standing(scene.view, node);
-    let outside = if scene.view.ring.member(node).is_none() { " outside" } else { "" };
-    let class = format!("node {state}{role}{outside}{}", scene.mark(&Pick::Node(node)));
-    let disc = Item::new(format!("node.{node}"), class, Shape::Circle { at: spot.at, radius });
-    items.push(match standing {
-        Some(standing) => disc.titled(format!("{node}: {standing}")),
-        None => disc,
-    });
-    if !view.is_up() {
-        let d = cross(spot.at, radius * 0.68);
-        items.push(Item::new(format!("node.{node}.cross"), "cross", Shape::Path { d }));
-    }
+    let largest =
+        if scene.layout.holds_names() { (radius * 0.76).max(NAME.0) } else { radius * 1.3 };
+    fitted_name(
+        &scene.view.name(node),
+        (NAME.0, largest.min(NAME.1)),
+        radius * if scene.layout.is_on_ring() { 1.7 } else { 1.55 },
+    )
 }
 
-fn paint_name(
+/// The second lines of nodes on the ring: positions if it has a scale, or else shares if they differ.
+fn subtitles(scene: &Scene<'_>) -> Map<NodeId, String> {
+    let ring = &scene.view.ring;
+    if !scene.layout.is_on_ring() || scene.layout.radius < TWO_LINES {
+        return Map::new();
+    }
+    let Some(scale) = ring.scale() else {
+        let shares = ring::shares(ring);
+        return if shares.values().min() == shares.values().max() { Map::new() } else { shares };
+    };
+    let next = scene.view.newest().pending.as_ref().map_or(ring, |pending| &pending.next);
+    let token = |node: NodeId| ring.marks_of(node).chain(next.marks_of(node)).next();
+    let position = |node: &NodeId| Some((*node, token(*node)?.on_scale(scale).to_string()));
+    map(scene.view.nodes.keys().filter_map(position))
+}
+
+/// For a node that is drawn inside the ring, its present or future token and a line to it.
+fn paint_token(scene: &Scene<'_>, node: NodeId, spot: &Spot, items: &mut Vec<Item>) {
+    let at = polar(spot.angle, scene.layout.band());
+    let is_joining =
+        || scene.view.newest().pending.as_ref().is_some_and(|it| it.next.member(node).is_some());
+    let state = match scene.view.ring.member(node) {
+        Some(_) if at != spot.at => "",
+        None if is_joining() => " joining",
+        _ => return,
+    };
+    let class = format!("tether token {}{state}", node_class(node));
+    items.push(Item::new(
+        format!("stalk.{node}"),
+        class.clone(),
+        Shape::Line { from: spot.at, to: at },
+    ));
+    let shape = Shape::Circle { at, radius: (scene.layout.radius * 0.3).max(3.5) };
+    let title = say::ring_label::token(scene.view.name(node));
+    items.push(Item::new(format!("token.{node}"), class, shape).titled(title));
+}
+
+/// Draws a disc, or the part of a box above the node's share. Returns its centre.
+fn paint_body(
     scene: &Scene<'_>,
     node: NodeId,
     view: &NodeView,
     spot: &Spot,
     items: &mut Vec<Item>,
-) {
-    let layout = &scene.layout;
-    let text = node.to_string();
-    let letters = text.chars().count() as f64;
-    // Three letters are to fit into a small disc, too.
-    let size = (NAME * layout.scale.max(0.6)).min(layout.radius * 3.0 / letters);
-    let (at, size) = match layout.holds_names() {
-        true => (spot.at, size.max(SMALLEST_NAME)),
-        // Between a small node and the ring.
-        false => {
-            (polar(spot.angle, (layout.orbit + layout.radius + BAND) / 2.0 - 2.0), SMALLEST_NAME)
-        }
+) -> Point {
+    let radius = scene.layout.radius;
+    let (at, shape, form) = if scene.layout.is_on_ring() {
+        (spot.at, Shape::Circle { at: spot.at, radius }, " disc")
+    } else {
+        let Area { at, width, height, corner } = Area::node(&scene.layout, spot.at);
+        let at = at.shifted(0.0, -height * 0.2);
+        (at, Area::new(at, (width - 2.0, height * 0.6 - 2.0)).shape(corner - 1.0), "")
     };
-    let class = if view.is_up() { "name" } else { "name down" };
-    let shape = Shape::Text { at, text, size, anchor: Anchor::Middle };
-    items.push(Item::new(format!("node.{node}.name"), class, shape));
+    let form = if scene.layout.is_crowded() { " small" } else { form };
+    let state = if view.is_up() { "up" } else { "down" };
+    let role = if scene.rank(node).is_some() { " primary" } else { "" };
+    let outside = if scene.view.ring.member(node).is_none() { " outside" } else { "" };
+    let (colour, mark) = (node_class(node), scene.mark(&Pick::Node(node)));
+    let class = format!("node {state}{role}{outside}{form} {colour}{mark}");
+    let standing = members::standing(scene.view, node);
+    let title = standing.map(|standing| format!("{}: {standing}", scene.view.name(node)));
+    items.push(Item { title, ..Item::new(format!("node.{node}"), class, shape) });
+    if !view.is_up() {
+        let d = cross(at, radius * if scene.layout.is_on_ring() { 0.68 } else { 0.46 });
+        items.push(Item::new(format!("node.{node}.cross"), "cross", Shape::Path { d }));
+    }
+    at
 }
 
 /// Draws whether a node waits for its disk, and at a picked one what comes round again.
@@ -113,9 +170,9 @@ fn paint_disk(
     }
     let radius = scene.layout.radius;
     let (width, height) = (radius * 0.6, (radius * 0.12).max(2.0));
-    let at = spot.at.shifted(0.0, radius * 0.66);
+    let at = spot.at.shifted(0.0, radius * if scene.layout.is_on_ring() { 0.76 } else { -0.74 });
     let shape = Shape::Rectangle { at, width, height, corner: height / 2.0 };
-    let title = say::ring::waits_for_its_disk(node);
+    let title = say::ring::waits_for_its_disk(scene.view.name(node));
     items.push(Item::new(format!("node.{node}.disk"), "disk", shape).titled(title));
 }
 
@@ -143,7 +200,7 @@ fn paint_rounds(
     for (timer, name, does, is_shown) in ticks {
         let Some((armed, due)) = view.timers.get(&timer).filter(|_| is_shown) else { continue };
         let d = dial(scene, spot.at, radius, (*armed, *due));
-        let title = say::ring::timer(node, does);
+        let title = say::ring::timer(scene.view.name(node), does);
         let class = format!("timer {name}");
         let item = Item::new(format!("node.{node}.{name}"), class, Shape::Path { d });
         items.push(item.titled(title));
@@ -166,19 +223,12 @@ pub(super) fn believers(scene: &Scene<'_>, node: NodeId) -> Vec<NodeId> {
     scene.view.nodes.iter().filter(|(_, view)| holds(view)).map(|(by, _)| *by).collect()
 }
 
-/// Who suspects a node, in a few words.
-pub(super) fn belief_words(believers: &[NodeId]) -> String {
+/// Who suspects a node, in a sentence.
+pub(super) fn belief_sentence(scene: &Scene<'_>, believers: &[NodeId], node: NodeId) -> String {
+    let (names, node) = (scene.names(believers), scene.view.name(node));
     match believers {
-        [only] => say::ring::suspected_by(only),
-        all => say::ring::suspected_by(say::number::nodes(all.len())),
-    }
-}
-
-/// The same in a sentence.
-pub(super) fn belief_sentence(believers: &[NodeId], node: NodeId) -> String {
-    match believers {
-        [only] => say::ring::suspicion(only, node),
-        all => say::ring::suspicions(listed(all), node),
+        [_] => say::ring::suspicion(names, node),
+        _ => say::ring::suspicions(names, node),
     }
 }
 
@@ -202,25 +252,26 @@ pub(super) fn paint_stops(scene: &Scene<'_>, items: &mut Vec<Item>) {
         let class = format!("stop{}", scene.mark(&pick));
         let shape = Shape::Circle { at: spot.at, radius };
         let item = Item::new(format!("stop.{node}"), class, shape);
-        let title = state(scene, *node, view, scene.met(*node));
+        let title = state(scene, *node, view);
         items.push(item.titled(title).picking(pick).stopping());
     }
 }
 
 /// What a node is at this moment, in words.
-fn state(scene: &Scene<'_>, node: NodeId, view: &NodeView, met: Option<&Met>) -> String {
+fn state(scene: &Scene<'_>, node: NodeId, view: &NodeView) -> String {
     let mut parts: Vec<String> = Vec::new();
     parts.push(if view.is_up() { say::common::UP.into() } else { say::ring::DOWN.into() });
-    if let (Some(key), Some(met)) = (scene.focus, met) {
-        parts.push(match met.is_primary {
-            true => say::ring::primary(say::ring::place(met.place), key),
-            false => say::ring::not_primary(key),
-        });
+    if let (Some(key), Some(walk)) = (scene.focus, &scene.walk) {
+        if let Some(rank) = walk.rank(node) {
+            parts.push(say::ring::primary(say::ring::place(rank), key));
+        } else if walk.list.others().iter().take(OTHERS).any(|other| *other == node) {
+            parts.push(say::ring::not_primary(key));
+        }
     }
     if let Some(key) = scene.focus.filter(|_| scene.sees_into(node)) {
         let held = view.replica(key).map(|held| scene.letters.versions(held)).unwrap_or_default();
         match held.as_slice() {
-            [] if met.is_some_and(|met| met.is_primary) => {
+            [] if scene.rank(node).is_some() => {
                 parts.push(say::ring::holds_nothing_of(key));
             }
             [] => {}
@@ -229,18 +280,30 @@ fn state(scene: &Scene<'_>, node: NodeId, view: &NodeView, met: Option<&Met>) ->
         }
     }
     parts.extend(machines::signs(view).into_iter().map(|sign| sign.said));
-    let mut owners: Vec<NodeId> = view.hints().map(|(owner, ..)| owner).collect();
+    let mut owners: Vec<NodeId> = replicas::hints(view).map(|(owner, ..)| owner).collect();
     owners.dedup();
+    owners.reverse();
     if !owners.is_empty() {
-        parts.push(say::ring::keeps_hints_for(listed(&owners)));
+        parts.push(say::ring::keeps_hints_for(scene.names(&owners)));
     }
     let suspects: Vec<NodeId> = view.suspects.keys().copied().collect();
     if !suspects.is_empty() {
-        parts.push(say::ring::suspects(listed(&suspects)));
+        parts.push(say::ring::suspects(scene.names(&suspects)));
     }
     let believers = believers(scene, node);
     if !believers.is_empty() {
-        parts.push(say::ring::suspected_by(listed(&believers)));
+        parts.push(say::ring::suspected_by(scene.names(&believers)));
     }
-    format!("{node}: {}", parts.join("; "))
+    if scene.status(node) == Some(Status::Stale) {
+        parts.push(Status::Stale.word().into());
+    }
+    if let Some(request) = scene.request.filter(|it| it.coordinator == Some(node)) {
+        parts.extend(quorum::label(scene.view, request).map(|(text, _)| text));
+    }
+    if let Some(knows) = changes::knows(scene, node) {
+        parts.push(
+            if knows { say::ring_label::INFORMED } else { say::ring_label::UNINFORMED }.into(),
+        );
+    }
+    format!("{}: {}", scene.view.name(node), parts.join("; "))
 }

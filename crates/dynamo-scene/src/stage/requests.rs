@@ -14,6 +14,7 @@ use dynamo_words as say;
 
 use super::crowd::is_crowd;
 use super::nodes::dial;
+use super::quorum::counted;
 use super::scene::Scene;
 use crate::layout::arc;
 use crate::pick::Pick;
@@ -47,7 +48,8 @@ pub(super) fn paint(scene: &Scene<'_>, items: &mut Vec<Item>) {
         for (number, (request, faded)) in rings.into_iter().take(most).enumerate() {
             let scale = scene.layout.scale.max(0.4);
             let radius = scene.layout.radius + (5.5 + 6.0 * number as f64) * scale;
-            let ring = Ring { node, at: spot.at, number, radius };
+            let ring =
+                Ring { node, at: spot.at, number, radius, counted: counted(scene.view, request) };
             let id = request.started.request;
             if is_crowd(scene.view) && !scene.is_picked(&Pick::Request(id)) {
                 crowd.add(&ring, request);
@@ -68,7 +70,7 @@ struct Crowd(Map<&'static str, (String, String)>);
 
 impl Crowd {
     fn add(&mut self, ring: &Ring, request: &RequestView) {
-        let (open, filled) = self.0.entry(look(request)).or_default();
+        let (open, filled) = self.0.entry(look(request, ring.counted)).or_default();
         let (parts, answers) = ring.parts(request);
         open.push_str(&parts);
         filled.push_str(&answers);
@@ -84,18 +86,13 @@ impl Crowd {
     }
 }
 
-/// The places of the preference list that are answered for: a primary and its fallback fill one.
-fn places(request: &RequestView) -> usize {
-    let answered = request.replicas.iter().filter(|it| request.answered.contains(&it.node));
-    answered.map(|replica| replica.place()).collect::<Set<NodeId>>().len()
-}
-
 /// How a request stands, as a class.
-fn look(request: &RequestView) -> &'static str {
+fn look(request: &RequestView, counted: u8) -> &'static str {
     match &request.ended {
         Some((_, Ended::Failed(_), _)) => "failed",
         Some((_, Ended::Unknown(_), _)) => "unknown",
-        _ if places(request) >= usize::from(request.started.needed) => "met",
+        Some(_) => "met",
+        _ if counted >= request.started.needed => "met",
         _ => "waiting",
     }
 }
@@ -107,6 +104,8 @@ struct Ring {
     /// How many are within it.
     number: usize,
     radius: f64,
+    /// The responses that count toward the quorum.
+    counted: u8,
 }
 
 impl Ring {
@@ -116,10 +115,11 @@ impl Ring {
 
     fn paint(&self, scene: &Scene<'_>, request: &RequestView, faded: u8, items: &mut Vec<Item>) {
         let id = request.started.request;
-        let (places, needed, look) = (places(request), request.started.needed, look(request));
+        let (places, needed, look) =
+            (self.counted, request.started.needed, look(request, self.counted));
         let picked = scene.mark(&Pick::Request(id));
         let (parts, answers) = self.parts(request);
-        let title = say::ring::coordinates(self.node, id, places, needed);
+        let title = say::ring::coordinates(scene.view.name(self.node), id, places, needed);
         let class = format!("gather {look}{picked}");
         let item = Item::new(self.id(), class, Shape::Path { d: parts });
         items.push(Item { faded, ..item.titled(title).picking(Pick::Request(id)) });
@@ -139,7 +139,7 @@ impl Ring {
         for part in 0..needed {
             let from = length * part as f64;
             let d = arc(self.at, self.radius, from + gap / 2.0, from + length - gap / 2.0);
-            if part < places(request) { &mut filled } else { &mut open }.push_str(&d);
+            if part < usize::from(self.counted) { &mut filled } else { &mut open }.push_str(&d);
         }
         (open, filled)
     }
@@ -151,7 +151,7 @@ impl Ring {
             return;
         };
         let d = dial(scene, self.at, self.radius + 4.5, span);
-        let title = say::ring::deadline(self.node, id);
+        let title = say::ring::deadline(scene.view.name(self.node), id);
         let item = Item::new(format!("{}.deadline", self.id()), "timer", Shape::Path { d });
         items.push(item.titled(title));
     }

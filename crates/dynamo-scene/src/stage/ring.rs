@@ -1,171 +1,146 @@
-//! The ring: the space of keys, cut into partitions, and where the key in focus lies on it (4.2,
-//! 4.3, 6.2). Every partition is a virtual node of its owner.
+//! The ring: every range in its owner's colour, and each node's share (4.2, 6.2).
 
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 use core::f64::consts::TAU;
 
-use dynamo_core::{Key, NodeId, Position, Range};
+use dynamo_core::collections::Map;
+use dynamo_core::{NodeId, Position, Range, Ring, Strategy};
 use dynamo_words as say;
 
-use super::chip::{LETTER, text_width};
 use super::scene::Scene;
-use crate::layout::{BAND, CENTRE, WIDTH, angle_of, arc, polar};
+use super::space::Area;
+use super::text::{centred, fitted_name, text_width};
+use crate::layout::{CENTRE, angle_of, arc, clockwise, polar};
+use crate::node_class;
 use crate::pick::Pick;
-use crate::shape::{Anchor, Item, Point, Shape};
-use crate::words::{listed, shortened};
+use crate::shape::{Item, Shape};
 
-/// The most partitions that are drawn one by one.
-const PARTITIONS_DRAWN: usize = 128;
-/// The space between two partitions, in length along the ring.
-const GAP: f64 = 3.0;
-/// The least length along the ring that a partition is drawn with.
-const THINNEST: f64 = 1.5;
-/// The type size of the key's name: where there is room, and at least.
-const KEY_NAME: (f64, f64) = (23.0, 15.0);
-/// Around the ring nothing stands nearer than this.
-const CLEAR: f64 = BAND + 10.0;
-/// The least size of the area that takes a press.
-const LEAST_STOP: f64 = 76.0;
+/// The most ranges or tokens that are separate items.
+pub(super) const MOST_ITEMS: usize = 256;
+/// Beyond this many ranges each is about a pixel long, so the ring is sampled instead.
+pub(super) const SAMPLES: usize = 1024;
+/// The space between two ranges, and the length that a range needs for a label.
+const GAP: f64 = 2.0;
+pub(super) const LABELLED: f64 = 15.0;
 
-/// Draws the ring and the key in focus.
 pub(super) fn paint(scene: &Scene<'_>, items: &mut Vec<Item>) {
-    paint_partitions(scene, items);
-    if let Some(key) = scene.focus {
-        if scene.tells_places() {
-            paint_walk(scene, items);
-        }
-        paint_key(scene, key, items);
+    match scene.view.ring.partitions().len() {
+        ..=MOST_ITEMS => paint_ranges(scene, items),
+        _ => paint_samples(scene, items),
+    }
+    if !scene.layout.is_on_ring() {
+        paint_tokens(scene, items);
+        paint_shares(scene, items);
     }
 }
 
-fn paint_partitions(scene: &Scene<'_>, items: &mut Vec<Item>) {
-    let ring = &scene.view.ring;
-    let each = ring.partitions().len() <= PARTITIONS_DRAWN;
-    if !each {
-        items.push(Item::new("band", "vnode", Shape::Circle { at: CENTRE, radius: BAND }));
-    }
-    let home = scene.focus.map(|key| ring.partition_of(Position::of(key)));
-    let met: Vec<_> = match scene.tells_places() {
-        true => scene.list.iter().filter(|it| it.is_primary).collect(),
-        false => Vec::new(),
-    };
-    let mut lit = String::new();
+fn paint_ranges(scene: &Scene<'_>, items: &mut Vec<Item>) {
+    let (ring, band) = (&scene.view.ring, scene.layout.band());
+    let home = scene.focus.map(|key| ring.partition_of(ring.position(key)));
     for (partition, owner) in ring.partitions() {
-        let is_lit = scene.is_picked(&Pick::Node(owner));
-        let is_home = home == Some(partition);
-        let is_met = met.iter().any(|it| it.node == owner && ring.partition_of(it.at) == partition);
-        if !each && !is_home && !is_met {
-            if is_lit {
-                lit.push_str(&range_arc(ring.range(partition)));
-            }
-            continue;
-        }
-        let d = range_arc(ring.range(partition));
+        let (from, sweep) = extent(ring.range(partition));
+        let gap = (GAP / band).min(sweep / 3.0) / 2.0;
+        let d = arc(CENTRE, band, from + gap, from + sweep - gap);
         let class = format!(
-            "vnode{}{}{}",
-            if is_home { " home" } else { "" },
-            if is_met { " met" } else { "" },
-            if is_lit { " lit" } else { "" },
+            "vnode {}{}{}{}",
+            node_class(owner),
+            if scene.layout.is_on_ring() { " single" } else { "" },
+            if home == Some(partition) { " home" } else { "" },
+            if scene.is_picked(&Pick::Node(owner)) { " lit" } else { "" },
         );
-        let title = say::ring::a_virtual_node_of(owner);
+        let name = scene.view.name(owner);
         let item = Item::new(format!("vnode.{}", partition.0), class, Shape::Path { d });
+        items.push(item.titled(say::ring_label::range(&name)).picking(Pick::Node(owner)));
+        if !scene.layout.is_on_ring() && sweep * band >= LABELLED {
+            let (text, size) = fitted_name(&name, (14.5, 17.0), (sweep * band - GAP).min(22.0));
+            // An initial says more than an ellipsis.
+            let text = if text.ends_with('…') { name.chars().take(1).collect() } else { text };
+            let shape = centred(polar(from + sweep / 2.0, band), text, size);
+            items.push(Item::new(format!("owner.{}", partition.0), "name owner", shape));
+        }
+    }
+}
+
+/// Many ranges, as one path for each node.
+fn paint_samples(scene: &Scene<'_>, items: &mut Vec<Item>) {
+    let ring = &scene.view.ring;
+    let owners: Vec<NodeId> = ring.partitions().map(|(_, owner)| owner).collect();
+    let mut paths: Map<NodeId, String> = Map::new();
+    for range in samples() {
+        let (from, sweep) = extent(range);
+        let path = paths.entry(owners[usize::from(ring.partition_of(range.end).0)]).or_default();
+        path.push_str(&arc(CENTRE, scene.layout.band(), from, from + sweep));
+    }
+    for (owner, d) in paths {
+        let (id, lit) = match scene.is_picked(&Pick::Node(owner)) {
+            true => ("vnodes".into(), " lit"),
+            false => (format!("vnodes.{owner}"), ""),
+        };
+        let item = Item::new(id, format!("vnode {}{lit}", node_class(owner)), Shape::Path { d });
+        let title = say::ring_label::range(scene.view.name(owner));
         items.push(item.titled(title).picking(Pick::Node(owner)));
     }
-    if !lit.is_empty() {
-        items.push(Item::new("vnodes", "vnode lit", Shape::Path { d: lit }));
+}
+
+/// The ring in [`SAMPLES`] equal ranges.
+pub(super) fn samples() -> impl Iterator<Item = Range> {
+    let at = |index: usize| Position((u128::MAX / SAMPLES as u128 + 1).wrapping_mul(index as u128));
+    (0..SAMPLES).map(move |index| Range { start: at(index), end: at(index + 1) })
+}
+
+/// The angle at which a range starts, and its sweep.
+pub(super) fn extent(range: Range) -> (f64, f64) {
+    let from = angle_of(range.start);
+    (from, if range.start == range.end { TAU } else { clockwise(from, angle_of(range.end)) })
+}
+
+/// Whether tokens lie anywhere within the ranges (strategy 2) and not at their ends.
+pub(super) fn has_free_tokens(ring: &Ring) -> bool {
+    matches!(ring.strategy(), Strategy::RandomOwners { .. })
+}
+
+fn paint_tokens(scene: &Scene<'_>, items: &mut Vec<Item>) {
+    let (ring, band) = (&scene.view.ring, scene.layout.band());
+    let Strategy::RandomOwners { tokens, .. } = ring.strategy() else { return };
+    let weights: usize = ring.members().iter().map(|member| usize::from(member.weight)).sum();
+    if weights * usize::from(tokens) > MOST_ITEMS {
+        return;
+    }
+    for node in ring.members().iter().map(|member| member.node) {
+        for (index, angle) in ring.marks_of(node).map(angle_of).enumerate() {
+            let shape = Shape::Circle { at: polar(angle, band + 12.0), radius: 4.0 };
+            let class = format!("walk token {}", node_class(node));
+            let item = Item::new(format!("token.{node}.{index}"), class, shape);
+            items.push(item.titled(say::ring_label::token(scene.view.name(node))));
+        }
     }
 }
 
-/// A range on the ring, a little short at both ends, but never too thin to be seen.
-fn range_arc(range: Range) -> String {
-    let (from, to) = ends(range);
-    let gap = (GAP / BAND).min((to - from) / 3.0);
-    let half = ((to - from - gap) / 2.0).max(THINNEST / BAND / 2.0);
-    arc(CENTRE, BAND, middle(range) - half, middle(range) + half)
-}
-
-/// The angles at which a range begins and ends.
-fn ends(range: Range) -> (f64, f64) {
-    let (from, to) = (angle_of(range.start), angle_of(range.end));
-    (if from < to { from } else { from - TAU }, to)
-}
-
-fn middle(range: Range) -> f64 {
-    let (from, to) = ends(range);
-    (from + to) / 2.0
-}
-
-/// Lines from where the walk meets the primaries to where they stand.
-fn paint_walk(scene: &Scene<'_>, items: &mut Vec<Item>) {
-    for met in scene.list.iter().filter(|met| met.is_primary) {
-        let Some(spot) = scene.layout.nodes.get(&met.node) else { continue };
-        let range = scene.view.ring.range(scene.view.ring.partition_of(met.at));
-        let from = polar(middle(range), BAND - 6.0);
-        let length = from.distance(spot.at).max(1.0);
-        let part = (length - scene.layout.radius).max(0.0) / length;
-        let to = from.shifted((spot.at.x - from.x) * part, (spot.at.y - from.y) * part);
-        let line = Shape::Line { from, to };
-        items.push(Item::new(format!("walk.{}", met.place), "walk", line));
+/// Each owner's share of the ring as a percentage, in one pass over the ranges.
+pub(super) fn shares(ring: &Ring) -> Map<NodeId, String> {
+    let mut sweeps: Map<NodeId, f64> = Map::new();
+    for (partition, owner) in ring.partitions() {
+        *sweeps.entry(owner).or_default() += extent(ring.range(partition)).1;
     }
-}
-
-fn paint_key(scene: &Scene<'_>, key: &Key, items: &mut Vec<Item>) {
-    let angle = angle_of(Position::of(key));
-    let mark = scene.mark(&Pick::Key(key.clone()));
-    let dot = Shape::Circle { at: polar(angle, BAND), radius: 7.5 };
-    items.push(Item::new("key.mark", format!("key-mark{mark}"), dot));
-    let KeyName { at, text, size, .. } = key_name(key);
-    let shape = Shape::Text { at, text, size, anchor: Anchor::Middle };
-    items.push(Item::new("key.name", format!("key-name{mark}"), shape));
-}
-
-/// The name of a key beside its place on the ring.
-struct KeyName {
-    at: Point,
-    text: String,
-    size: f64,
-    width: f64,
-}
-
-/// Outside the ring, as near to the key as it can be.
-fn key_name(key: &Key) -> KeyName {
-    let angle = angle_of(Position::of(key));
-    let (sin, cos) = (libm::sin(angle), -libm::cos(angle));
-    // On the left and on the right there is the least room.
-    let room = match libm::fabs(sin) {
-        side if side > 0.8 => WIDTH / 2.0 - CLEAR * side - 4.0,
-        _ => 130.0,
+    let percent = |sweep: f64| match libm::round(sweep / TAU * 100.0) as u32 {
+        0 => "<1%".into(),
+        percent => format!("{percent}%"),
     };
-    let letters = key.as_str().chars().count().max(1) as f64;
-    let size = (room / (letters * LETTER)).clamp(KEY_NAME.1, KEY_NAME.0);
-    let text = shortened(key.as_str(), ((room / (size * LETTER)) as usize).max(4));
-    let (width, height) = (text_width(&text, size), size);
-    // The corner or side that looks at the key lies on a circle around the ring.
-    let near = |at: Point| {
-        let beyond = |far: f64, half: f64| (libm::fabs(far) - half).max(0.0);
-        libm::hypot(beyond(at.x - CENTRE.x, width / 2.0), beyond(at.y - CENTRE.y, height / 2.0))
-    };
-    let dot = polar(angle, CLEAR);
-    let reach = |part: f64, half: f64| half * (part * 2.5).clamp(-1.0, 1.0);
-    let mut at = dot.shifted(reach(sin, width / 2.0), reach(cos, height / 2.0));
-    while near(at) < CLEAR {
-        at = at.shifted(sin, cos);
-    }
-    let x = at.x.min(WIDTH - width / 2.0 - 3.0).max(width / 2.0 + 3.0);
-    KeyName { at: Point::new(x, at.y), text, size, width }
+    dynamo_core::collections::map(sweeps.iter().map(|(node, sweep)| (*node, percent(*sweep))))
 }
 
-/// Draws, over the name of the key in focus, the area that takes clicks and stops the keyboard.
-pub(super) fn paint_stops(scene: &Scene<'_>, items: &mut Vec<Item>) {
-    let Some(key) = scene.focus else { return };
-    let KeyName { at, width, .. } = key_name(key);
-    let width = (width + 14.0).max(LEAST_STOP);
-    let shape = Shape::Rectangle { at, width, height: LEAST_STOP * 0.7, corner: 8.0 };
-    let names: Vec<NodeId> = scene.view.primaries(key);
-    let title = say::ring::key(key, listed(&names));
-    let pick = Pick::Key(key.clone());
-    let class = format!("stop{}", scene.mark(&pick));
-    items.push(Item::new("stop.key", class, shape).titled(title).picking(pick).stopping());
+/// The lower part of each node's box. It belongs to this layer because it changes with the ring.
+fn paint_shares(scene: &Scene<'_>, items: &mut Vec<Item>) {
+    let mut shares = shares(&scene.view.ring);
+    for (node, spot) in &scene.layout.nodes {
+        let area = Area::node(&scene.layout, spot.at);
+        let text = shares.remove(node).unwrap_or_else(|| "0%".into());
+        let class = format!("name plate {}", node_class(*node));
+        items.push(Item::new(format!("share.{node}.plate"), class, area.shape(area.corner)));
+        let size = (area.height * 0.32).min(area.width * 0.9 / text_width(&text, 1.0));
+        let shape = centred(spot.at.shifted(0.0, area.height * 0.31), text, size);
+        items.push(Item::new(format!("share.{node}"), "name percent", shape));
+    }
 }

@@ -1,15 +1,21 @@
 //! What every part of the picture needs to know.
 
+use alloc::string::String;
 use alloc::vec::Vec;
 
-use dynamo_core::{Duration, Key, NodeId};
+use dynamo_core::{Duration, Key, NodeId, Versions};
+use dynamo_sim::view::RequestView;
 use dynamo_sim::{Time, View};
 
 use super::belief::Difference;
-use super::walk::{Met, walk};
+use super::space::{Area, Space};
+use super::walk::Walk;
+use crate::gossip::{self, Phase, Spread};
 use crate::layout::Layout;
 use crate::letters::Letters;
 use crate::pick::Pick;
+use crate::replicas::{self, Status};
+use crate::words::listed;
 
 /// In how many steps something fades.
 const FADES: u64 = 20;
@@ -20,8 +26,16 @@ pub(super) struct Scene<'a> {
     pub pick: Option<&'a Pick>,
     pub layout: Layout,
     pub letters: Letters,
-    /// The preference list of the key in focus, as far as it is told.
-    pub list: Vec<Met>,
+    /// The walk from the focused key, the latest request for it, and the merge of its replicas.
+    pub walk: Option<Walk>,
+    pub request: Option<&'a RequestView>,
+    pub latest: Versions,
+    /// The membership change that is not complete yet.
+    pub spread: Option<Spread>,
+    /// The button that heals a network partition, if there is one.
+    pub heal: Option<Area>,
+    /// What is taken before the nodes get their labels.
+    pub space: Space,
     /// Whose view it is; nobody's is how things stand.
     pub eyes: Option<NodeId>,
     /// In what that view is wrong.
@@ -29,10 +43,36 @@ pub(super) struct Scene<'a> {
 }
 
 impl<'a> Scene<'a> {
-    pub fn of(view: &'a View, focus: Option<&'a Key>, pick: Option<&'a Pick>) -> Self {
+    pub fn of(
+        view: &'a View,
+        eyes: Option<NodeId>,
+        focus: Option<&'a Key>,
+        pick: Option<&'a Pick>,
+    ) -> Self {
         let (layout, letters) = (Layout::of(view), Letters::of(view, focus));
-        let list = focus.map(|key| walk(view, key)).unwrap_or_default();
-        Scene { view, focus, pick, layout, letters, list, eyes: None, differences: Vec::new() }
+        let mut space = Space::of(&layout);
+        if eyes.is_some() {
+            space.take(super::eyes::NOTE_AREA);
+        }
+        let request = focus.and_then(|key| replicas::latest_request(view, key));
+        let is_selected = matches!(pick, Some(Pick::Key(key)) if focus == Some(key));
+        let walk = focus.map(|key| Walk::of(view, key, request, is_selected, &layout, &mut space));
+        Scene {
+            view,
+            focus,
+            pick,
+            layout,
+            letters,
+            walk,
+            request,
+            latest: focus.map(|key| replicas::merged(view, key)).unwrap_or_default(),
+            // One node cannot see what the others know.
+            spread: gossip::latest(view).filter(|it| eyes.is_none() && it.phase != Phase::Complete),
+            heal: (!view.links.cuts.is_empty()).then(|| space.place_in_corner(super::cuts::HEAL)),
+            space,
+            eyes,
+            differences: Vec::new(),
+        }
     }
 
     /// Whether what a node holds can be seen.
@@ -40,9 +80,20 @@ impl<'a> Scene<'a> {
         self.eyes.is_none_or(|eyes| eyes == node)
     }
 
-    /// Where a node stands in the preference list.
-    pub fn met(&self, node: NodeId) -> Option<&Met> {
-        self.list.iter().find(|met| met.node == node)
+    /// The rank of a primary of the focused key, from 1.
+    pub fn rank(&self, node: NodeId) -> Option<usize> {
+        self.walk.as_ref()?.rank(node)
+    }
+
+    /// The status of a node's replica of the focused key, once any node stores that key.
+    pub fn status(&self, node: NodeId) -> Option<Status> {
+        let key = self.focus.filter(|_| self.sees_into(node) && !self.latest.is_empty())?;
+        Some(replicas::status(self.view.nodes.get(&node)?, key, &self.latest))
+    }
+
+    /// Display names as part of a sentence.
+    pub fn names(&self, nodes: &[NodeId]) -> String {
+        listed(&nodes.iter().map(|node| self.view.name(*node)).collect::<Vec<_>>())
     }
 
     pub fn is_picked(&self, pick: &Pick) -> bool {
@@ -59,10 +110,5 @@ impl<'a> Scene<'a> {
     /// The class that marks what is picked.
     pub fn mark(&self, pick: &Pick) -> &'static str {
         if self.is_picked(pick) { " picked" } else { "" }
-    }
-
-    /// Whether the key in focus is picked: then its preference list is told place by place.
-    pub fn tells_places(&self) -> bool {
-        matches!(self.pick, Some(Pick::Key(key)) if self.focus == Some(key))
     }
 }

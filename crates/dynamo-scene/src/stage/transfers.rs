@@ -17,9 +17,10 @@ pub(super) fn paint(scene: &Scene<'_>, items: &mut Vec<Item>) {
         let Some(way) = scene.layout.way((*from).into(), (*to).into()) else { continue };
         let is_done = pending.given.contains(from);
         let moved = say::number::ranges(*ranges);
+        let (source, target) = (scene.view.name(*from), scene.view.name(*to));
         let title = match is_done {
-            true => say::ring::transfer_done(from, moved, to),
-            false => say::ring::transfer(from, moved, to),
+            true => say::ring::transfer_done(source, moved, target),
+            false => say::ring::transfer(source, moved, target),
         };
         let state = if is_done { " given" } else { "" };
         let id = format!("transfer.{from}.{to}");

@@ -18,7 +18,6 @@ texts! {
     timestamp(time) = "t={time}";
     range(owner) = "A range of {owner}";
     token(owner) = "A token of {owner}";
-    share(percent) = "owns {percent} of the ring";
     at(name, position) = "{name} at {position}";
     other_key(key) = "Key {key}";
     moved_key(key) = "Key {key}: the membership change gives it different replicas";

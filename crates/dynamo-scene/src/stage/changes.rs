@@ -1,0 +1,133 @@
+//! A membership change on the ring: the ranges that it moves, and the nodes that know it (4.8.1,
+//! 4.9).
+
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+use dynamo_core::collections::Set;
+use dynamo_core::{NodeId, Position, Range, Ring};
+use dynamo_sim::View;
+use dynamo_words as say;
+
+use super::ring::{SAMPLES, extent, samples};
+use super::scene::Scene;
+use super::space::{Area, Space};
+use super::text::text_width;
+use crate::layout::{CENTRE, arc};
+use crate::mark::{question, tick};
+use crate::shape::{Anchor, Item, Point, Shape};
+
+/// The font size of the notes that explain the marks, and the room for the mark before each.
+const NOTE: f64 = 19.0;
+const SYMBOL: f64 = 28.0;
+
+/// The rings before and after the highlighted change.
+#[derive(PartialEq)]
+pub(super) struct Moves<'a> {
+    rings: [&'a dynamo_core::Shared<Ring>; 2],
+    n: u8,
+    is_done: bool,
+}
+
+impl<'a> Moves<'a> {
+    /// The change in progress, or else the last one until a client starts another request.
+    pub fn of(view: &'a View) -> Option<Self> {
+        let (known, n) = (view.newest(), view.founding.n());
+        if let Some(pending) = known.pending.as_ref().filter(|it| it.next != known.ring) {
+            return Some(Moves { rings: [&known.ring, &pending.next], n, is_done: false });
+        }
+        let (stamp, _) = known.history.iter().next_back()?;
+        let mut requests = view.clients.keys().filter_map(|client| view.requests.last_of(*client));
+        let is_latest = requests.all(|(_, request)| request.at.as_micros() <= stamp.time);
+        let rings = [known.previous_ring(), &known.ring];
+        let is_shown = (is_latest || known.pending.is_some()) && rings[0] != rings[1];
+        is_shown.then_some(Moves { rings, n, is_done: true })
+    }
+
+    /// Whether keys at this position get different replicas.
+    pub fn includes(&self, at: Position) -> bool {
+        let [old, new] = self.rings.map(|ring| ring.preference_of(ring.partition_of(at), self.n));
+        !old.has_primaries_of(&new)
+    }
+
+    /// The ring, cut wherever a range ends before or after the change.
+    fn pieces(&self) -> Vec<Range> {
+        if self.rings.iter().any(|ring| ring.partitions().len() > SAMPLES) {
+            return samples().collect();
+        }
+        let mut ends = Set::new();
+        for ring in self.rings {
+            ends.extend(ring.partitions().map(|(partition, _)| ring.token(partition)));
+        }
+        let ends = Vec::from(ends);
+        let piece =
+            |index: usize| Range { start: ends[index], end: ends[(index + 1) % ends.len()] };
+        (0..ends.len()).map(piece).collect()
+    }
+
+    /// Outlines the moving ranges on both sides of the band.
+    pub fn paint(&self, scene: &Scene<'_>, items: &mut Vec<Item>) {
+        let half = if scene.layout.is_on_ring() { 10.0 } else { 11.5 };
+        let mut d = String::new();
+        for (from, sweep) in
+            self.pieces().into_iter().filter(|it| self.includes(it.end)).map(extent)
+        {
+            for side in [-half, half] {
+                d.push_str(&arc(CENTRE, scene.layout.band() + side, from, from + sweep));
+            }
+        }
+        let item = Item::new("moved", "transfer-word moved-range", Shape::Path { d });
+        items.push(item.titled(say::ring_label::MOVED_RANGES));
+    }
+}
+
+/// Whether a node knows the change that is spreading; none if it is not concerned.
+pub(super) fn knows(scene: &Scene<'_>, node: NodeId) -> Option<bool> {
+    let spread = scene.spread.as_ref()?;
+    let knows = spread.informed.contains(&node);
+    (knows || spread.uninformed.contains(&node)).then_some(knows)
+}
+
+/// Marks the nodes that know the change and those that do not, and explains the marks in a corner.
+pub(super) fn paint_marks(scene: &Scene<'_>, space: &mut Space, items: &mut Vec<Item>) {
+    let radius = (scene.layout.radius * 0.38).max(5.5);
+    for (node, spot) in &scene.layout.nodes {
+        let Some(knows) = knows(scene, *node) else { continue };
+        let offset = scene.layout.radius * 0.82;
+        let area = space.take(Area::circle(spot.at.shifted(offset, -offset), radius));
+        paint_mark(&format!("gossip.{node}"), knows, area.at, radius, items);
+    }
+    let known = scene.spread.as_ref().map(|it| {
+        say::ring_label::informed(it.informed.len(), it.informed.len() + it.uninformed.len())
+    });
+    let moved = Moves::of(scene.view).map(|moves| {
+        String::from(if moves.is_done { say::ring_label::MOVED } else { say::ring_label::MOVING })
+    });
+    let widths = || known.iter().chain(&moved).map(|text| SYMBOL + text_width(text, NOTE));
+    let Some(width) = widths().reduce(f64::max) else { return };
+    let step = NOTE + 5.0;
+    let area = space.place_in_corner((width, step * widths().count() as f64));
+    let mut at = area.at.shifted(SYMBOL - width / 2.0, (step - area.height) / 2.0);
+    let note = |at, text| Shape::Text { at, text, size: NOTE, anchor: Anchor::Start };
+    if let Some(text) = moved {
+        let line = |y| Shape::Line { from: at.shifted(-SYMBOL, y), to: at.shifted(-8.0, y) }.path();
+        let d = line(-5.0) + &line(5.0);
+        items.push(Item::new("moved.key", "transfer-word moved-range", Shape::Path { d }));
+        items.push(Item::new("moved.note", "note plain", note(at, text)));
+        at.y += step;
+    }
+    if let Some(text) = known {
+        paint_mark("gossip.key", true, at.shifted(-18.0, 0.0), 10.0, items);
+        items.push(Item::new("gossip.note", "note plain", note(at, text)));
+    }
+}
+
+fn paint_mark(id: &str, knows: bool, at: Point, radius: f64, items: &mut Vec<Item>) {
+    let (class, d) = match knows {
+        true => ("sign informed", tick(at, radius)),
+        false => ("sign uninformed", question(at, radius)),
+    };
+    items.push(Item::new(id, class, Shape::Circle { at, radius }));
+    items.push(Item::new(format!("{id}.sign"), class, Shape::Path { d }));
+}

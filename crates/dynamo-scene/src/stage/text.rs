@@ -1,0 +1,73 @@
+//! Text on the stage. Scenes are computed without fonts, so widths are estimates for a wide
+//! sans-serif face.
+
+use alloc::string::String;
+
+use crate::shape::{Anchor, Point, Shape};
+
+/// Widths are for bold text; this factor gives those of regular text.
+pub(super) const REGULAR: f64 = 0.9;
+
+/// The width of a character as a fraction of the font size.
+fn advance(c: char) -> f64 {
+    match c {
+        ' ' | ',' | '.' | '\'' | 'i' | 'j' | 'l' | 'I' => 0.34,
+        ':' | ';' | '[' | ']' | '(' | ')' | '-' | '·' | 'f' | 'r' | 't' => 0.47,
+        'm' | 'w' | 'M' | 'W' | '%' | '@' | '…' => 1.04,
+        'a'..='z' | '0'..='9' | 'à'..='ÿ' | '{' | '}' | '"' | '–' => 0.7,
+        '\u{300}'..='\u{36f}' | '\u{200b}'..='\u{200f}' => 0.0,
+        '\0'..='\u{7ff}' | '✓' | '✗' => 0.82,
+        // Symbols and emoji.
+        '\u{2190}'..='\u{2bff}' | '\u{10000}'.. => 1.4,
+        _ => 1.12,
+    }
+}
+
+pub(super) fn text_width(text: &str, size: f64) -> f64 {
+    text.chars().map(advance).sum::<f64>() * size
+}
+
+/// As much of a text as fits a width, on one line, with an ellipsis if it is cut.
+pub(super) fn fitted(text: &str, size: f64, width: f64) -> String {
+    let (mut line, mut left, mut cut) = (String::new(), width / size + 1e-9, 0);
+    for c in text.chars().map(|c| if c.is_control() { ' ' } else { c }) {
+        left -= advance(c);
+        if left < 0.0 {
+            line.truncate(cut);
+            line.push('…');
+            break;
+        }
+        line.push(c);
+        if left >= advance('…') {
+            cut = line.len();
+        }
+    }
+    line
+}
+
+/// A node's name and its font size within a width. Where `n12` would be too small it becomes `12`.
+pub(super) fn fitted_name(name: &str, (least, most): (f64, f64), width: f64) -> (String, f64) {
+    let size = |text: &str| (width / text_width(text, 1.0)).min(most);
+    let number = name.strip_prefix('n').filter(|rest| rest.parse::<u16>().is_ok());
+    match number {
+        _ if size(name) >= least => (name.into(), size(name)),
+        Some(number) => (number.into(), size(number)),
+        None => (fitted(name, least, width), least),
+    }
+}
+
+pub(super) fn centred(at: Point, text: String, size: f64) -> Shape {
+    Shape::Text { at, text, size, anchor: Anchor::Middle }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn text_is_cut_by_width_and_not_by_length() {
+        assert_eq!(fitted("cart", 10.0, 40.0), "cart");
+        assert_eq!(fitted("🛒购物车", 10.0, 40.0), "🛒购…");
+        assert_eq!(fitted("a\nb", 10.0, 40.0), "a b");
+    }
+}
