@@ -163,3 +163,40 @@ fn random_runs_on_textbook_rings_violate_no_check() {
         assert_eq!(dynamo_lab::judge(&script).violation(), None, "seed {seed}");
     }
 }
+
+fn example(name: &str) -> Run {
+    let all = dynamo_tests::transcripts();
+    Run::new(all.iter().find(|it| it.name.starts_with(name)).unwrap().script())
+}
+
+#[test]
+fn figure_2_has_the_replicas_of_the_paper() {
+    assert_eq!(holders(&example("figure-2-a-key"), "K", 8_000), "BCD");
+    let join = example("figure-2-a-node");
+    let at = |millis| ["shoes", "milk", "tea"].map(|key| holders(&join, key, millis));
+    assert_eq!(
+        (at(900).join(" "), at(40_000).join(" ")),
+        ("ABG ABC BCD".into(), "AGX ABX BCX".into())
+    );
+}
+
+#[test]
+fn figure_3_has_the_clocks_of_the_paper() {
+    let run = example("figure-3");
+    let rows = dynamo_sim::transcript::rows(run.trace(), run.known_until());
+    let on_disk = rows.iter().filter(|row| row.who.ends_with("  ="));
+    let mut clocks: Vec<_> =
+        on_disk.filter_map(|row| Some(&row.what[row.what.find('[')?..])).collect();
+    clocks.sort();
+    assert_eq!(clocks, ["[Sx:1]", "[Sx:2 Sy:1]", "[Sx:2 Sz:1]", "[Sx:2]", "[Sx:3 Sy:1 Sz:1]"]);
+}
+
+#[test]
+fn transcripts_use_display_names_and_leave_user_text_alone() {
+    let run = Run::new(script(ABCD, "at 0s c1 put n1 n1\nat 1s join D\nuntil 200s"));
+    let run = run.with_act(Moment::at(Time(190_000_000)), "crash n2".parse().unwrap());
+    let text = dynamo_sim::transcript::transcript(run.script(), run.trace(), run.known_until());
+    let (_, rows) = text.split_once("----").unwrap();
+    assert!(rows.contains("put n1 \"n1\"") && rows.contains("join D"), "{rows}");
+    assert!(!rows.contains("n2") && !rows.contains("n3") && !rows.contains("n4"), "{rows}");
+}

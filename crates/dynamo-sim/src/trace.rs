@@ -12,10 +12,11 @@ mod weight;
 
 use alloc::vec::Vec;
 
-use dynamo_core::{Message, MessageName, Operation, wire};
+use dynamo_core::{Message, MessageName, Operation, Shared, wire};
 use serde::ser::SerializeSeq;
 use serde::{Serialize, Serializer};
 
+use crate::script::Setup;
 use crate::time::Moment;
 pub use event::{
     Access, DiskFault, Doubt, Ended, EventId, Loss, Record, Refused, Started, TraceEvent,
@@ -49,9 +50,17 @@ pub struct Trace {
     open: Vec<Record>,
     /// Their weight.
     open_weight: usize,
+    /// The setup, if it has display names for the transcript.
+    named: Option<Shared<Setup>>,
 }
 
 impl Trace {
+    /// An empty trace whose transcript uses the display names of this setup.
+    pub fn for_setup(setup: &Setup) -> Self {
+        let named = (!setup.layout.names.is_empty()).then(|| Shared::new(setup.clone()));
+        Trace { named, ..Trace::default() }
+    }
+
     /// Every record with its id, in order.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = (EventId, &Record)> {
         self.iter_from(0)
@@ -187,7 +196,7 @@ impl Trace {
         let whole = &self.full[..(count / SEGMENT).min(self.full.len())];
         let full: Vec<Segment> = whole.iter().take_while(is_same).cloned().collect();
         let kept_weight = full.iter().map(|segment| segment.weight).sum();
-        let mut trace = Trace { full, kept_weight, ..Trace::default() };
+        let mut trace = Trace { full, kept_weight, named: self.named.clone(), ..Trace::default() };
         trace.close_oldest();
         self.show(trace.len(), count, |id, record| {
             let mut record = record.clone();

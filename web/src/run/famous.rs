@@ -29,7 +29,7 @@ macro_rules! famous {
 }
 
 /// Every run of the gallery. Links contain these names, so none may be removed or changed.
-pub const RUNS: [Famous; 12] = [
+pub const RUNS: [Famous; 14] = [
     famous!("the-write-that-survives", "a-write-survives-a-dead-primary"),
     famous!("two-carts-merged-by-hand", "two-writers-leave-siblings-that-a-client-merges-by-hand"),
     famous!(
@@ -43,6 +43,8 @@ pub const RUNS: [Famous; 12] = [
     ),
     famous!("two-halves-of-a-cluster", "writes-on-both-sides-of-a-partition-become-siblings"),
     famous!("the-node-that-forgot", "a-coordinator-that-lost-its-disk-never-reuses-a-dot"),
+    famous!("figure-2", "figure-2-a-key-between-a-and-b-is-stored-on-b-c-and-d"),
+    famous!("figure-3", "figure-3-version-evolution-of-an-object"),
     famous!("a-newcomer-moves-in", "figure-2-a-node-joins-and-three-nodes-give-it-their-ranges"),
     famous!(
         "strict-refuses-sloppy-accepts",

@@ -40,7 +40,7 @@ impl Run {
     }
 
     fn with_checkpoints(script: Script, every: usize) -> Run {
-        let mut trace = Trace::default();
+        let mut trace = Trace::for_setup(&script.setup);
         let world = World::new(&script, &mut trace);
         let ring = world.ring().clone();
         let checkpoints = Checkpoints::new(every);

@@ -52,6 +52,19 @@ impl Setup {
         }
     }
 
+    /// Replaces the node IDs in a text that contains no keys or values.
+    pub(crate) fn with_names(&self, text: &str) -> String {
+        let is_separator = |c: char| !c.is_alphanumeric();
+        let mut named = String::new();
+        for piece in text.split_inclusive(is_separator) {
+            let mut word = piece.trim_end_matches(is_separator).to_string();
+            let separator = &piece[word.len()..];
+            self.rename(&mut word);
+            named = named + &word + separator;
+        }
+        named
+    }
+
     fn rename(&self, word: &mut String) {
         if let Some(node) = node(word).filter(|node| node.to_string() == *word) {
             *word = self.name(node);

@@ -112,6 +112,8 @@ mod tests {
     use alloc::format;
     use alloc::string::{String, ToString};
 
+    use dynamo_core::Position;
+
     use super::*;
     use crate::history::Run;
     use crate::time::{Moment, Time};

@@ -3,13 +3,15 @@
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
+use core::fmt::Display;
 
 use dynamo_core::collections::Map;
 use dynamo_core::{
-    Actor, CausalContext, Dot, Key, Mark, NodeId, Operation, Outcome, Sibling, VectorClock,
+    Actor, CausalContext, Dot, Key, Mark, NodeId, Operation, Outcome, Shared, Sibling, VectorClock,
     Versions,
 };
 
+use crate::script::{Command, Setup};
 use crate::time::{Time, millis};
 use crate::trace::{Record, Trace, TraceEvent};
 
@@ -19,6 +21,7 @@ use crate::trace::{Record, Trace, TraceEvent};
 #[derive(Clone, Debug, Default)]
 pub struct DotNames {
     known: Map<(Key, NodeId), Vec<Actor>>,
+    named: Option<Shared<Setup>>,
 }
 
 impl DotNames {
@@ -32,6 +35,7 @@ impl DotNames {
 
     /// Reads the next record of a trace: it may make a dot.
     pub fn see(&mut self, trace: &Trace, record: &Record) {
+        self.named.clone_from(&trace.named);
         if let TraceEvent::DiskCompleted { asked, outcome: Outcome::Updated { dot, .. }, .. } =
             &record.event
             && let Some(Operation::Update { slot, .. }) = trace.operation(*asked)
@@ -40,12 +44,24 @@ impl DotNames {
         }
     }
 
+    /// Prints something that mentions nodes, but no keys or values, with display names.
+    pub(super) fn nodes(&self, it: &dyn Display) -> String {
+        match &self.named {
+            Some(setup) => setup.with_names(&it.to_string()),
+            None => it.to_string(),
+        }
+    }
+
+    pub(super) fn command(&self, command: &Command) -> String {
+        self.named.as_ref().map_or_else(|| command.to_string(), |it| it.print_command(command))
+    }
+
     /// The name of an actor of a key.
     pub fn actor(&self, key: &Key, actor: &Actor) -> String {
         let actors = self.known.get(&(key.clone(), actor.node()));
         match actors.and_then(|actors| actors.iter().position(|known| known == actor)) {
-            None | Some(0) => actor.node().to_string(),
-            Some(index) => format!("{}'{}", actor.node(), index + 1),
+            None | Some(0) => self.nodes(&actor.node()),
+            Some(index) => format!("{}'{}", self.nodes(&actor.node()), index + 1),
         }
     }
 

@@ -25,29 +25,31 @@ pub(super) struct RowWriter<'a> {
 
 type Cells = (String, String, String);
 
-fn arrow(from: Endpoint, to: Endpoint) -> String {
-    format!("{from:<2} -> {to}")
-}
-
-fn mark(node: NodeId, mark: char) -> String {
-    format!("{node:<2}  {mark}")
-}
-
 impl RowWriter<'_> {
+    fn arrow(&self, from: Endpoint, to: Endpoint) -> String {
+        format!("{:<2} -> {}", self.names.nodes(&from), self.names.nodes(&to))
+    }
+
+    fn mark(&self, node: NodeId, mark: char) -> String {
+        format!("{:<2}  {mark}", self.names.nodes(&node))
+    }
+
     /// Who, what and the note.
     pub fn cells(&self, id: EventId, record: &Record) -> Option<Cells> {
         Some(match &record.event {
             TraceEvent::CommandApplied { command, .. } => {
-                (">".into(), command.to_string(), String::new())
+                (">".into(), self.names.command(command), String::new())
             }
-            TraceEvent::CommandRefused { command, why, .. } => {
-                (">".into(), command.to_string(), say::row::refused(refused(why)))
-            }
+            TraceEvent::CommandRefused { command, why, .. } => (
+                ">".into(),
+                self.names.command(command),
+                say::row::refused(self.names.nodes(&refused(why))),
+            ),
             TraceEvent::NodeStarted { boot } => {
-                (mark(boot.node, '+'), say::row::STARTS.into(), String::new())
+                (self.mark(boot.node, '+'), say::row::STARTS.into(), String::new())
             }
             TraceEvent::NodeCrashed { node } => {
-                (mark(*node, 'x'), say::row::CRASHES.into(), String::new())
+                (self.mark(*node, 'x'), say::row::CRASHES.into(), String::new())
             }
             TraceEvent::OperationStarted(started) => {
                 let what = match &started.access {
@@ -70,38 +72,40 @@ impl RowWriter<'_> {
                 (request.client.to_string(), say::row::again(request, attempt), String::new())
             }
             TraceEvent::MessageSent { name, message, due } => {
-                (arrow(name.from, name.to), self.message(message), self.arrival(id, *due))
+                (self.arrow(name.from, name.to), self.message(message), self.arrival(id, *due))
             }
             TraceEvent::MessageCopied { original, due } => {
                 let (name, message) = self.trace.message(*original)?;
                 let what = say::row::copy(self.message(message));
-                (arrow(name.from, name.to), what, self.arrival(id, *due))
+                (self.arrow(name.from, name.to), what, self.arrival(id, *due))
             }
             TraceEvent::MessageAltered { sent, message } => {
                 let (name, _) = self.trace.message(*sent)?;
                 let what = say::row::altered(self.message(message));
-                (arrow(name.from, name.to), what, say::row::BIT_TURNED.to_string())
+                (self.arrow(name.from, name.to), what, say::row::BIT_TURNED.to_string())
             }
             TraceEvent::MessageDelayed { sent, due } => {
                 let (name, message) = self.trace.message(*sent)?;
                 let what = say::row::delayed(self.message(message));
-                (arrow(name.from, name.to), what, say::row::arrives(millis(*due)))
+                (self.arrow(name.from, name.to), what, say::row::arrives(millis(*due)))
             }
             TraceEvent::DiskCompleted { asked, node, outcome } => {
                 return self.completed(*asked, *node, outcome);
             }
-            TraceEvent::ClientNoted { client, fact } => {
-                (format!("{client:<2}  !"), fact_words((*client).into(), fact), section(fact))
-            }
+            TraceEvent::ClientNoted { client, fact } => (
+                format!("{client:<2}  !"),
+                fact_words(self.names, (*client).into(), fact),
+                section(fact),
+            ),
             TraceEvent::Noted { node, fact } => {
-                (mark(*node, '!'), fact_words((*node).into(), fact), section(fact))
+                (self.mark(*node, '!'), fact_words(self.names, (*node).into(), fact), section(fact))
             }
             TraceEvent::DiskChanged { node, fault, slots } => {
                 let (what, note) = self.changed(*fault, slots);
-                (mark(*node, '='), what, note)
+                (self.mark(*node, '='), what, note)
             }
             TraceEvent::DiskRecovered { node, found } => {
-                (mark(*node, '='), recovered(found), broken(found))
+                (self.mark(*node, '='), recovered(found), broken(self.names, found))
             }
             _ => return None,
         })
@@ -134,33 +138,34 @@ impl RowWriter<'_> {
             (Operation::Update { slot, .. }, Outcome::Updated { dot, versions }) => {
                 let name = self.names.mark(&slot.key, versions.mark(dot));
                 let holds = self.names.versions(&slot.key, versions);
-                (say::row::writes(place(slot), name), say::row::holds(holds))
+                (say::row::writes(place(self.names, slot), name), say::row::holds(holds))
             }
             (Operation::Update { slot, .. }, Outcome::Rejected(why)) => {
-                (say::row::rejected(place(slot)), bad_context(*why).to_string())
+                (say::row::rejected(place(self.names, slot)), bad_context(*why).to_string())
             }
             (Operation::Merge { slot, .. }, Outcome::Merged { versions, changed }) => {
                 let holds = self.names.versions(&slot.key, versions);
-                let place = place(slot);
+                let place = place(self.names, slot);
                 let what =
                     if *changed { say::row::merges(place) } else { say::row::has_already(place) };
                 (what, say::row::holds(holds))
             }
             (Operation::Remove { slot, .. }, Outcome::Removal(Removal::Removed)) => {
-                (say::row::forgotten(place(slot)), String::new())
+                (say::row::forgotten(place(self.names, slot)), String::new())
             }
             _ => return None,
         };
-        Some((mark(node, '='), what, note))
+        Some((self.mark(node, '='), what, note))
     }
 
     /// What a fault did to a disk, and what is in its slots now.
     fn changed(&self, fault: DiskFault, slots: &[Content]) -> (String, String) {
         let holds = |(slot, content): &Content| match content {
-            None => say::row::gone(place(slot)),
-            Some(versions) => {
-                say::row::place_holds(place(slot), self.names.versions(&slot.key, versions))
-            }
+            None => say::row::gone(place(self.names, slot)),
+            Some(versions) => say::row::place_holds(
+                place(self.names, slot),
+                self.names.versions(&slot.key, versions),
+            ),
         };
         let what = match fault {
             DiskFault::BufferLost => say::row::LOSES_BUFFER,
@@ -189,9 +194,9 @@ fn recovered(found: &Recovery) -> String {
     }
 }
 
-fn broken(found: &Recovery) -> String {
+fn broken(names: &DotNames, found: &Recovery) -> String {
     let mut all: Vec<String> =
-        found.broken.iter().map(|slot| say::row::is_broken(place(slot))).collect();
+        found.broken.iter().map(|slot| say::row::is_broken(place(names, slot))).collect();
     if found.nameless > 0 {
         all.push(say::row::unreadable(found.nameless));
     }

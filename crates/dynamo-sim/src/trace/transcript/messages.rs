@@ -21,6 +21,7 @@ use super::reasons::refusal;
 impl RowWriter<'_> {
     pub fn message(&self, message: &Message) -> String {
         let names = self.names;
+        let fastest = |token| names.nodes(&fastest(token));
         match message {
             Message::Put(put) | Message::PutAgain(put) => {
                 let seen = put.context.open(&put.key).unwrap_or_default();
@@ -91,10 +92,10 @@ impl RowWriter<'_> {
                     },
                     Subject::Request(_) | Subject::Poll(_) => "",
                 };
-                format!("{kind} {} {holds}{errand}", place(&write.slot))
+                format!("{kind} {} {holds}{errand}", place(names, &write.slot))
             }
             Message::WriteAck(ack) | Message::BufferedAck(ack) => {
-                format!("{} {}", message.kind(), place(&ack.slot))
+                format!("{} {}", message.kind(), place(names, &ack.slot))
             }
             Message::Read(read) => format!("read {} {}", read.request, read.slot.key),
             Message::ReadReply(reply) => {
@@ -123,9 +124,9 @@ impl RowWriter<'_> {
                     }
                 }
             },
-            Message::NotMine(answer) => format!("not-mine {}", place(&answer.slot)),
+            Message::NotMine(answer) => format!("not-mine {}", place(names, &answer.slot)),
             Message::Gossip(digest) => format!("gossip {}", digest.history),
-            Message::History(news) => format!("history {}", known(&news.history)),
+            Message::History(news) => format!("history {}", names.nodes(&known(&news.history))),
             Message::RangeOffer(offer) => {
                 format!("range-offer {}", say::number::ranges(offer.ranges))
             }
