@@ -4,10 +4,10 @@ import assert from "node:assert/strict";
 import { journey } from "./journey.mjs";
 import { answer, ask, clean, conflict, fits, notice, onRing, tool } from "./page.mjs";
 
-const TOOLS = ["Faults and partitions", "Settings", "Load", "New cluster", "Message diagram", "Log", "Nodes",
+const TOOLS = ["Faults and partitions", "Settings", "Workload", "New cluster", "Message diagram", "Log", "Nodes",
   "Versions and merging", "Checks", "Time and speed", "Branches", "Compare two runs", "Find a counterexample",
-  "Runs to watch", "Lessons", "Glossary"];
-const DIALOGS = ["Share", "Run text", "Help and keys"];
+  "Examples", "Lessons", "Glossary"];
+const DIALOGS = ["Share", "Script", "Help and shortcuts"];
 const PHONE = { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true };
 
 // `look` gets the name of what is open, and the part of the page that is new.
@@ -15,7 +15,7 @@ async function everywhere(page, look) {
   await look("the first screen");
   await conflict(page);
   await ask(page, "Get", { client: "c3", key: "basket" });
-  await answer(page).getByText(/^2 values in conflict/).waitFor();
+  await answer(page).getByText(/^Get returned 2 siblings/).waitFor();
   await look("an answer", ".desk");
   for (const name of TOOLS) {
     await tool(page, name);
@@ -25,9 +25,9 @@ async function everywhere(page, look) {
     await page.getByLabel("As a table").check();
     await look("the diagram as a table", ".tool");
   }
-  await page.getByRole("button", { name: "‹ All tools" }).click();
-  await look("All tools", ".tool");
-  await page.getByRole("region", { name: "All tools" }).getByRole("button", { name: "Close" }).click();
+  await page.getByRole("button", { name: "‹ Tools" }).click();
+  await look("Tools", ".tool");
+  await page.getByRole("region", { name: "Tools" }).getByRole("button", { name: "Close" }).click();
   await onRing(page, "n1").click();
   await look("a node", ".card-room");
   await page.getByRole("button", { name: "Close", exact: true }).click();

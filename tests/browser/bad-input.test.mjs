@@ -14,9 +14,9 @@ journey("a wrong field says what is wrong and what to do, and keeps what was typ
   const alerts = page.getByRole("alert");
   await alerts.first().waitFor();
   assert.deepEqual(await alerts.allTextContents(), [
-    "A key is missing: type one, such as cart.",
+    "Enter a key, such as cart.",
     "The value has 4098 bytes, at most 4096 are accepted.",
-    "W must be a whole number from 1 to 3, as N is 3.",
+    "W must be a whole number from 1 to N = 3.",
   ]);
   assert.equal((await field(page, "Value").inputValue()).length, 2049);
   assert.equal(await text(page), before);
@@ -26,9 +26,9 @@ journey("markup and every script of the world are shown as typed", async ({ page
   await seek(page, 5_000_000);
   const value = '<img src=x onerror="window.hit=1"> 🛒 שלום\u202e"\\';
   await ask(page, "Put", { key: "<b>cart</b>", value });
-  await answer(page).getByText(/^Stored/).waitFor();
+  await answer(page).getByText(/^Put succeeded/).waitFor();
   await ask(page, "Get");
-  await answer(page).getByText(/^Found/).waitFor();
+  await answer(page).getByText(/^Get succeeded/).waitFor();
   assert.equal(await answer(page).locator(".value").textContent(), value);
   assert.equal(await page.locator("img, b:text-is('cart')").count(), 0);
   assert.equal(await page.evaluate(() => window.hit), undefined);
@@ -52,9 +52,9 @@ journey("a new cluster that cannot be says so at its field", async ({ page }) =>
 journey("a wrong setting stays typed and says what was expected", async ({ page }) => {
   await tool(page, "Settings");
   for (const [name, typed, said] of [
-    ["R", "0", "R must be a whole number from 1 to 3, as N is 3."],
+    ["R", "0", "R must be a whole number from 1 to N = 3."],
     ["Latency", "fast", "Expected constant-5ms, uniform-1ms-9ms"],
-    ["Loss", "2", "Expected a rate from 0 to 0.9, such as 0.05."],
+    ["Loss rate", "2", "Expected a rate from 0 to 0.9, such as 0.05."],
   ]) {
     await field(page, name).fill(typed);
     await page.getByRole("button", { name: `Set ${name}`, exact: true }).click();
@@ -65,17 +65,17 @@ journey("a wrong setting stays typed and says what was expected", async ({ page 
 });
 
 journey("a wrong run text shows line and column, selects the place and stays typed", async ({ page }) => {
-  await tool(page, "Run text");
-  const area = field(page, "Text of the run");
+  await tool(page, "Script");
+  const area = field(page, "Script of this run");
   const wrong = "dynamo 1\nsetup nodes=5\nat 1s c1 put cart \"x\" vai n1\n";
   await area.fill(wrong);
   await page.getByRole("button", { name: "Apply" }).click();
   await page.getByRole("alert").getByText(/^Line 3, column 23:/).waitFor();
-  await page.getByRole("alert").getByText("vai is not known here, did you mean `via`?").waitFor();
+  await page.getByRole("alert").getByText("vai is not recognized, did you mean `via`?").waitFor();
   const selected = await area.evaluate((area) => area.value.slice(area.selectionStart, area.selectionEnd));
   assert.equal(selected, "vai");
   await page.keyboard.press("Escape");
-  await tool(page, "Run text");
+  await tool(page, "Script");
   assert.equal(await area.inputValue(), wrong);
   await area.fill(wrong.replace("vai", "via"));
   await page.getByRole("button", { name: "Apply" }).click();
@@ -95,12 +95,12 @@ journey("window.dynamo refuses what it does not understand, in words", async ({ 
       attempt(() => dynamo.act("heal\nheal")),
     ];
   });
-  assert.match(said[0], /^line 1, column 8: expected 1, the version/);
-  assert.match(said[1], /“crash n9” was refused: there is no n9/);
+  assert.match(said[0], /^line 1, column 8: expected 1, the script format version/);
+  assert.match(said[1], /“crash n9” was rejected: there is no n9/);
   assert.match(said[2], /^line 1, column 1: expected one of/);
   assert.match(said[3], /^micros: expected a whole number/);
   assert.match(said[4], /^micros: expected a whole number/);
-  assert.equal(said[5], "expected one act on one line");
+  assert.equal(said[5], "expected one action on one line");
 });
 
 journey("blocked storage changes nothing", async ({ page, url }) => {
@@ -109,7 +109,7 @@ journey("blocked storage changes nothing", async ({ page, url }) => {
   });
   await page.goto(url);
   await begun(page);
-  await page.getByRole("button", { name: "All tools" }).click();
+  await page.getByRole("button", { name: "Tools" }).click();
   await page.getByLabel("Theme").selectOption("dark");
   assert.equal(await page.locator("html").getAttribute("data-theme"), "dark");
 });
@@ -118,7 +118,7 @@ journey("after a trap a plain card hands over the text of the run", async ({ pag
   const script = await text(page);
   await page.evaluate(() => { try { dynamo.trap(); } catch { /* it has to */ } });
   const card = page.getByRole("alertdialog", { name: "The playground has stopped" });
-  assert.equal(await card.getByLabel("Text of the run").inputValue(), script);
+  assert.equal(await card.getByLabel("Script of this run").inputValue(), script);
   await card.getByRole("link", { name: "Reload" }).click();
   await begun(page);
   assert.equal(await page.getByRole("alertdialog").count(), 0);

@@ -3,12 +3,12 @@ import assert from "node:assert/strict";
 import { journey } from "./journey.mjs";
 import { branches, card, clean, fits, moment, notice, rested, seek, settled, text, tool, trace } from "./page.mjs";
 
-const COUNTS = "Counted so far";
-const DIFFERENCES = "How they differ at this moment";
+const COUNTS = "Totals so far";
+const DIFFERENCES = "Current differences";
 
 const rings = (page) => page.getByRole("group", { name: /^The ring of/ });
 // The run that acts go to, by the button over its ring.
-const head = (page, name) => page.getByRole("group", { name: "Acts go to" }).getByRole("button", { name, exact: true });
+const head = (page, name) => page.getByRole("group", { name: "Apply actions to" }).getByRole("button", { name, exact: true });
 const table = (page, name) => page.getByRole("table", { name });
 const rows = (page, name) =>
   table(page, name).locator("tbody tr").evaluateAll((rows) => rows.map((row) => [...row.children].map((it) => it.textContent)));
@@ -24,7 +24,7 @@ async function counted(page) {
     "failed": count(ended, (it) => it.Failed),
     "unknown": count(ended, (it) => it.Unknown),
     "reads with siblings": count(ended, (it) => it.Found?.siblings.length > 1),
-    "hints kept": count(facts, (it) => it === "HintKept"),
+    "hints stored": count(facts, (it) => it === "HintKept"),
     "hints delivered": count(facts, (it) => it === "HintDelivered"),
     "read repairs": count(facts, (it) => it === "ReadRepair"),
     "suspicions": count(facts, (it) => it === "SeemsDown"),
@@ -37,16 +37,16 @@ journey("a copy, one change, and both go on together: counts and marks differ as
   await seek(page, 50_000);
   await tool(page, "Compare two runs");
   await page.getByRole("button", { name: "Compare with a copy" }).click();
-  await notice(page).getByText("Two runs, still the same.").waitFor();
+  await notice(page).getByText("The two runs are identical so far.").waitFor();
   assert.equal(await rings(page).count(), 2);
-  assert.deepEqual(await rows(page, DIFFERENCES), [["At this moment both are the same."]]);
+  assert.deepEqual(await rows(page, DIFFERENCES), [["Both runs are in the same state."]]);
   assert.ok((await rows(page, COUNTS)).every((row) => row.at(-1) === "="));
   assert.equal(await rings(page).getByText("≠").count(), 0);
 
   // One change: a second node of the key dies.
   await tool(page, "Faults and partitions");
   await page.getByRole("button", { name: "Crash n2" }).click();
-  await page.getByRole("group", { name: "Acts go to" }).getByRole("button", { name: "crash n2", pressed: true }).waitFor();
+  await page.getByRole("group", { name: "Apply actions to" }).getByRole("button", { name: "crash n2", pressed: true }).waitFor();
   await rested(page);
   await seek(page, 50_000);
   await tool(page, "Compare two runs");
@@ -70,7 +70,7 @@ journey("a copy, one change, and both go on together: counts and marks differ as
     assert.deepEqual(counts[name].slice(0, 2), [original[name], changed[name]], name);
     assert.equal(counts[name][2] === "=", original[name] === changed[name], name);
   }
-  assert.notEqual(changed["hints kept"], original["hints kept"], "two fallbacks instead of one");
+  assert.notEqual(changed["hints stored"], original["hints stored"], "two fallbacks instead of one");
   assert.ok(Number(counts.bytes[0]) > 0 && counts.bytes[0] !== counts.bytes[1]);
   // Every node and client of the table is marked, on both rings.
   const places = new Set((await rows(page, DIFFERENCES)).map(([what]) => what.match(/(?<= on |^)[nc]\d+/)[0]));
@@ -78,10 +78,10 @@ journey("a copy, one change, and both go on together: counts and marks differ as
   assert.equal(await rings(page).getByText("≠").count(), 2 * places.size);
 
   // A difference leads to the moment that made it, a row to what it is about.
-  await table(page, COUNTS).getByRole("row", { name: /^hints kept/ }).getByRole("button").click();
+  await table(page, COUNTS).getByRole("row", { name: /^hints stored/ }).getByRole("button").click();
   const { micros } = await moment(page);
   assert.ok(micros > 100_000 && micros < 900_000, `${micros}`);
-  const hints = async () => (await rows(page, COUNTS)).find(([name]) => name === "hints kept");
+  const hints = async () => (await rows(page, COUNTS)).find(([name]) => name === "hints stored");
   assert.notEqual((await hints())[3], "=");
   await seek(page, micros - 1);
   assert.equal((await hints())[3], "=");

@@ -12,7 +12,7 @@ const ring = (page) => page.getByRole("group", { name: /^The ring/ });
 journey("in a frame there are the ring and the controls, and nothing hangs over", EMBED, async ({ page }) => {
   await ring(page).waitFor();
   await page.getByRole("button", { name: "Play" }).waitFor();
-  for (const absent of ["Share", "Undo", "Put", "All tools"]) {
+  for (const absent of ["Share", "Undo", "Put", "Tools"]) {
     assert.equal(await page.getByRole("button", { name: absent, exact: true }).count(), 0, absent);
   }
   for (const [width, height] of [[720, 560], [480, 400], [320, 480], [280, 400], [1200, 800]]) {
@@ -112,7 +112,7 @@ journey("“Open in the playground” opens the run as it is now", EMBED, async 
   await page.getByRole("link", { name: "Open in the playground" }).click();
   const other = await opening;
   await begun(other);
-  await other.getByRole("button", { name: "All tools" }).waitFor();
+  await other.getByRole("button", { name: "Tools" }).waitFor();
   assert.deepEqual(await other.evaluate(now), left);
   assert.equal(await other.evaluate(() => opener), null);
 });

@@ -16,13 +16,13 @@ const size = (png) => [png.readUInt32BE(16), png.readUInt32BE(20)];
 journey("the ring at this moment is a picture, and the run a transcript and a log", async ({ page }) => {
   await seek(page, 1_000_000);
   await page.getByRole("button", { name: "Share" }).click();
-  const svg = await exported(page, "Picture (SVG)");
+  const svg = await exported(page, "Image (SVG)");
   assert.equal(svg.name, "the-write-that-survives.svg");
   assert.match(svg.bytes.toString(), /^<svg[^]*<title>The write that survives<\/title>[^]*n3[^]*<\/svg>\s*$/);
   // Its looks are written out: other programs know nothing of the page's style sheets.
   assert.doesNotMatch(svg.bytes.toString(), /<style|class=|var\(/);
   assert.match(svg.bytes.toString(), /<circle id="node\.n3[^>]*fill="rgb\(\d+, \d+, \d+\)"/);
-  const png = await exported(page, "Picture (PNG)");
+  const png = await exported(page, "Image (PNG)");
   assert.equal(png.name, "the-write-that-survives.png");
   assert.equal(png.bytes.subarray(1, 4).toString(), "PNG");
   const [width, height] = size(png.bytes);
@@ -37,19 +37,19 @@ journey("the ring at this moment is a picture, and the run a transcript and a lo
   const events = [...lines.join("\n").matchAll(new RegExp(parser.replace("{.*}", "\\{.*\\}"), "g"))];
   assert.equal(events.length, Math.floor(lines.length / 2));
   assert.deepEqual(JSON.parse(events[0].groups.clock), { [events[0].groups.host]: 1 });
-  assert.match(log, /n4 \{[^}]*"n4":\d+[^}]*\}\n[\d.]+m?s keeps basket for n3|n4 \{.*\}\n.*hint/);
+  assert.match(log, /n4 \{[^}]*"n4":\d+[^}]*\}\n[\d.]+m?s stores basket as a hint for n3|n4 \{.*\}\n.*hint/);
 });
 
 journey("a picture has the message diagram below the ring while that is open", async ({ page }) => {
   await seek(page, 140_000);
   await page.getByRole("button", { name: "Share" }).click();
-  const [width, height] = size((await exported(page, "Picture (PNG)")).bytes);
+  const [width, height] = size((await exported(page, "Image (PNG)")).bytes);
   await page.keyboard.press("Escape");
   await tool(page, "Message diagram");
   await page.getByRole("button", { name: "Share" }).click();
-  const svg = (await exported(page, "Picture (SVG)")).bytes.toString();
+  const svg = (await exported(page, "Image (SVG)")).bytes.toString();
   assert.ok(/<svg y="\d+" [^]*id="line\.n1[^]*>0\.140<[^]*<\/svg>\n<\/svg>/.test(svg));
-  const both = size((await exported(page, "Picture (PNG)")).bytes);
+  const both = size((await exported(page, "Image (PNG)")).bytes);
   assert.equal(both[0], width);
   assert.ok(both[1] > height, `${both[1]} instead of more than ${height}`);
 });

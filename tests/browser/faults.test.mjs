@@ -20,7 +20,7 @@ journey("a node's menu has what can befall it now, and each act is a line of the
   await seek(page, 1_000_000);
   await tool(page, FAULTS);
   await page.getByRole("button", { name: "More for n1" }).click();
-  const more = page.getByRole("group", { name: "What can be done to n1" });
+  const more = page.getByRole("group", { name: "Actions for n1" });
   await more.getByRole("button", { name: "Pause: n1" }).click();
   await more.getByRole("button", { name: "Slow 10: n1" }).click();
   assert.match(await text(page), /at 1s.* pause n1\n.*at 1.* slow n1 10/s);
@@ -34,9 +34,9 @@ journey("a node's menu has what can befall it now, and each act is a line of the
 journey("a cut separates and healing joins", async ({ page }) => {
   await seek(page, 1_000_000);
   await tool(page, FAULTS);
-  const cut = page.getByRole("group", { name: "Cut these off from the other nodes" });
+  const cut = page.getByRole("group", { name: "Isolate from the other nodes" });
   for (const name of ["n4", "n5"]) await cut.getByLabel(name).check();
-  await page.getByRole("button", { name: "Cut", exact: true }).click();
+  await page.getByRole("button", { name: "Partition", exact: true }).click();
   await page.getByText(/^12 one-way links/).waitFor();
   await page.getByRole("button", { name: "Heal all", exact: true }).click();
   await page.getByText(/^12 one-way links/).waitFor({ state: "detached" });
@@ -48,19 +48,19 @@ journey("one link gets its own latency, loss and copies, is cut, healed, and as 
   await tool(page, FAULTS);
   await page.getByRole("combobox", { name: "From", exact: true }).selectOption("n1");
   await page.getByRole("combobox", { name: "To", exact: true }).selectOption("n3");
-  await page.getByRole("textbox", { name: "Latency of the link" }).fill("constant-50ms");
-  await page.getByRole("textbox", { name: "Loss on the link" }).fill("2");
+  await page.getByRole("textbox", { name: "Link latency" }).fill("constant-50ms");
+  await page.getByRole("textbox", { name: "Link loss rate" }).fill("2");
   await page.getByRole("button", { name: "Change this link" }).click();
   await page.getByRole("alert").getByText("Expected a rate from 0 to 0.9, such as 0.05.").waitFor();
-  await page.getByRole("textbox", { name: "Loss on the link" }).fill("0.5");
-  await page.getByRole("textbox", { name: "Copies on the link" }).fill("0.25");
+  await page.getByRole("textbox", { name: "Link loss rate" }).fill("0.5");
+  await page.getByRole("textbox", { name: "Link duplication rate" }).fill("0.25");
   await page.getByRole("button", { name: "Change this link" }).click();
   await page.getByText("link n1 to n3 latency=constant-50ms loss=0.5 copies=0.25.", { exact: true }).waitFor();
-  await page.getByRole("button", { name: "Cut it", exact: true }).click();
-  await page.getByText(/^link n1 to n3 .* It is cut\.$/).waitFor();
-  await page.getByRole("button", { name: "Heal it", exact: true }).click();
-  await page.getByRole("button", { name: "As all links", exact: true }).click();
-  await page.getByText("n1 to n3 is as all links.", { exact: true }).waitFor();
+  await page.getByRole("button", { name: "Block link", exact: true }).click();
+  await page.getByText(/^link n1 to n3 .* It is blocked\.$/).waitFor();
+  await page.getByRole("button", { name: "Heal link", exact: true }).click();
+  await page.getByRole("button", { name: "Reset link", exact: true }).click();
+  await page.getByText("n1 to n3 uses the network settings.", { exact: true }).waitFor();
   assert.match(await text(page), /link n1 to n3 latency=constant-50ms loss=0.5 copies=0.25\n.*cut n1 to n3\n.*heal n1 to n3\n.*link n1 to n3\n/);
 });
 
@@ -88,8 +88,8 @@ journey("every command can be typed, and what is wrong with it is said", async (
   await chosen.selectOption("clog");
   const rest = page.getByLabel("Arguments");
   await rest.fill("n1 from");
-  await page.getByRole("button", { name: "Do it" }).click();
-  await page.getByRole("alert").getByText(/^Expected .*found nothing more\.$/).waitFor();
+  await page.getByRole("button", { name: "Execute" }).click();
+  await page.getByRole("alert").getByText(/^Expected .*found the end of the input\.$/).waitFor();
   assert.equal(await rest.inputValue(), "n1 from", "nothing typed is lost");
   await rest.fill("n1 from n2 n3");
   await rest.press("Enter");
@@ -99,12 +99,12 @@ journey("every command can be typed, and what is wrong with it is said", async (
 
 journey("a load of clients fills the run, and a wrong field is named", async ({ page }) => {
   await seek(page, 5_000_000);
-  await tool(page, "Load");
-  await page.getByLabel("Share of reads").fill("2");
+  await tool(page, "Workload");
+  await page.getByLabel("Read fraction").fill("2");
   await page.getByRole("button", { name: "Start", exact: true }).click();
-  await page.getByRole("alert").getByText("Expected a share from 0 to 1, such as 0.5.").waitFor();
-  await page.getByLabel("Share of reads").fill("0.8");
-  await page.getByLabel("Operations a second").fill("50");
+  await page.getByRole("alert").getByText("Expected a fraction from 0 to 1, such as 0.5.").waitFor();
+  await page.getByLabel("Read fraction").fill("0.8");
+  await page.getByLabel("Operations per second").fill("50");
   await page.getByRole("button", { name: "Start", exact: true }).click();
   await page.getByRole("alert").waitFor({ state: "detached" });
   assert.match(await text(page), /workload clients=3 rate=50 reads=0.8 keys=5 skew=1 length=10s/);

@@ -52,21 +52,21 @@ for (const [screen, options] of Object.entries(SCREENS)) {
     decisions += 1;
     await page.getByLabel("Value", { exact: true }).fill("bread");
     await press(put);
-    await answer(page).getByText(/^Stored/).waitFor();
+    await answer(page).getByText(/^Put succeeded/).waitFor();
 
-    const takeAway = await page.getByText(/^Now take a node away: press n\d on the ring, then Crash/).textContent();
+    const takeAway = await page.getByText(/^Now crash a replica: select n\d on the ring, then press Crash/).textContent();
     const [node] = takeAway.match(/n\d/);
     await press(onRing(page, node));
     await press(card(page).getByRole("button", { name: /^Crash/ }));
 
-    await page.getByText(`${node} is down. Write again: does anybody notice?`).waitFor();
+    await page.getByText(`${node} is down. Put again: does the write still succeed?`).waitFor();
     await press(put);
-    await answer(page).getByText(/^Stored/).waitFor();
-    await answer(page).getByText(new RegExp(`n\\d keeps a hint for ${node}\\.`)).waitFor();
+    await answer(page).getByText(/^Put succeeded/).waitFor();
+    await answer(page).getByText(new RegExp(`n\\d stores a hint for ${node}\\.`)).waitFor();
 
-    await page.getByText(`Bring ${node} back and watch the hint go home.`).waitFor();
+    await page.getByText(`Restart ${node} to see the hinted handoff.`).waitFor();
     await press(page.getByRole("button", { name: `Restart ${node}` }).first());
-    await page.getByText("The hint is home.").waitFor();
+    await page.getByText("The hint was delivered.").waitFor();
 
     const seconds = decisions * A_DECISION + await page.evaluate(() => performance.now()) / 1000;
     assert.ok(seconds < A_MINUTE, `${seconds.toFixed()} s with ${decisions} decisions`);

@@ -161,10 +161,10 @@ hosted("of ten frames only those that somebody looks at load the program", async
 
 journey("what is no option of a frame is named in the console, and an unknown run by what there is", { hash: RUN }, async ({ page, url, problems }) => {
   await page.goto(`${url.split("?")[0]}?embed&colour=red&controls=some#open=the-write-that-survivse`);
-  await notice(page).getByText(/There is no run “the-write-that-survivse”. There are: the-write-that-survives, /).waitFor();
+  await notice(page).getByText(/There is no example “the-write-that-survivse”. Available examples: the-write-that-survives, /).waitFor();
   const said = problems.splice(0);
   assert.equal(said.length, 2, said.join());
-  assert.match(said.join(), /“colour=red” is no option[^]*“controls=some” is no option/);
+  assert.match(said.join(), /“colour=red” is not an embed option[^]*“controls=some” is not an embed option/);
 });
 
 journey("a frame with controls=none is the picture alone", { hash: "?embed&controls=none#open=the-write-that-survives" }, async ({ page }) => {
@@ -235,7 +235,7 @@ hosted("a slide that comes before the program is there plays its run", async (vi
 async function study(frame) {
   const steps = Number((await frame.locator(".lesson-place").innerText()).match(/of (\d+)$/)[1]);
   for (let count = 0; count < steps; count += 1) await step(frame);
-  await frame.getByRole("heading", { name: "Can you answer these?" }).waitFor();
+  await frame.getByRole("heading", { name: "Review questions" }).waitFor();
 }
 
 hosted("a lesson in a frame reports its score, and goes on where its reader was", async (visit) => {
@@ -249,7 +249,7 @@ hosted("a lesson in a frame reports its score, and goes on where its reader was"
     // The reader returns.
     await page.evaluate(() => { const frame = document.querySelector("iframe"); frame.replaceWith(frame.cloneNode()); });
     const again = await inside();
-    await again.getByRole("heading", { name: "Can you answer these?" }).waitFor();
+    await again.getByRole("heading", { name: "Review questions" }).waitFor();
   });
 });
 
@@ -324,7 +324,7 @@ journey("the whole page is one file that opens from a disk", { hash: RUN }, asyn
   await page.goto(`file://${join(DIST, "playground.html")}#free`);
   await page.waitForFunction(() => globalThis.dynamo);
   await ask(page, "Put", { key: "cart", value: "tea" });
-  await answer(page).getByText(/^Stored/).waitFor();
+  await answer(page).getByText(/^Put succeeded/).waitFor();
   assert.deepEqual(wrong, []);
   await context.close();
 });
@@ -336,9 +336,9 @@ hosted("where a browser may keep no files, Save says so", async (visit) => {
     await (await inside()).getByRole("link", { name: "Open in the playground" }).click();
     const page = await opening;
     await page.waitForFunction(() => globalThis.dynamo);
-    await page.getByRole("button", { name: "All tools" }).click();
+    await page.getByRole("button", { name: "Tools" }).click();
     await page.getByRole("button", { name: "Save", exact: false }).first().click();
-    await notice(page).getByText(/may keep no files/).waitFor();
+    await notice(page).getByText(/may be blocked/).waitFor();
   });
 });
 
@@ -348,7 +348,7 @@ hosted("a tab that was opened from a sandboxed frame can save files", async (vis
     await (await inside()).getByRole("link", { name: "Open in the playground" }).click();
     const page = await opening;
     await page.waitForFunction(() => globalThis.dynamo);
-    await page.getByRole("button", { name: "All tools" }).click();
+    await page.getByRole("button", { name: "Tools" }).click();
     const download = page.waitForEvent("download");
     await page.getByRole("button", { name: "Save", exact: false }).first().click();
     assert.match((await download).suggestedFilename(), /\.txt$/);

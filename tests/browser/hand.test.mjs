@@ -59,7 +59,7 @@ async function across(page) {
 // Takes the hand out that marks and cuts.
 async function takeOut(page) {
   await tool(page, "Faults and partitions");
-  await page.getByRole("button", { name: "Cut by hand" }).click();
+  await page.getByRole("button", { name: "Draw a partition" }).click();
 }
 
 journey("a line across the ring cuts the network, a press on its mark heals it", async ({ page }) => {
@@ -67,7 +67,7 @@ journey("a line across the ring cuts the network, a press on its mark heals it",
   await drawWithMouse(page, await across(page));
   await page.mouse.up();
   assert.match(await text(page), /at 50ms cut n1 n2 n5 from n3 n4\n/);
-  await onRing(page, "The network is cut").click();
+  await onRing(page, "Network partition").click();
   assert.match(await text(page), /cut n1 n2 n5 from n3 n4\nat 5.* heal\n/);
 });
 
@@ -93,7 +93,7 @@ journey("a line around nobody or around all says so and cuts nothing", async ({ 
   await drawWithMouse(page, ring(one.size * 1.2));
   assert.equal(await page.locator(".stage-field path.lasso.idle").count(), 1);
   await page.mouse.up();
-  await page.getByText("No node is inside: draw around those to cut off.").waitFor();
+  await page.getByText("No node is inside: draw around the nodes to isolate.").waitFor();
   await drawWithMouse(page, await around(page, ["n1", "n2", "n3", "n4", "n5"]));
   await page.mouse.up();
   await page.getByText("All nodes are inside: leave one out.").waitFor();
@@ -112,18 +112,18 @@ journey("Escape lets go of a line before it cuts", async ({ page }) => {
 journey("with the hand out a cut can be one way, and presses mark", async ({ page }) => {
   await seek(page, 50_000);
   await takeOut(page);
-  const which = page.getByRole("combobox", { name: "Which messages are cut" });
-  await which.selectOption("only what they send");
+  const which = page.getByRole("combobox", { name: "Direction to block" });
+  await which.selectOption("outgoing only");
   await drawWithMouse(page, await around(page, ["n3", "n4"]));
   await page.mouse.up();
   assert.match(await text(page), /at 50ms cut n3 n4 to n1 n2 n5\n/);
   await which.waitFor({ state: "detached" });
   await page.evaluate(() => dynamo.act("heal"));
   await takeOut(page);
-  await which.selectOption("only what is sent to them");
+  await which.selectOption("incoming only");
   for (const { x, y } of await places(page, ["n1", "n5"])) await page.mouse.click(x, y);
   await page.getByText("Marked: n1, n5.").waitFor();
-  await page.getByRole("button", { name: "Cut off n1, n5" }).click();
+  await page.getByRole("button", { name: "Isolate n1, n5" }).click();
   assert.match(await text(page), /cut n2 n3 n4 to n1 n5\n/);
 });
 
@@ -161,7 +161,7 @@ journey("on a phone a finger draws a line across the ring", PHONE, async ({ page
 journey("on a phone a finger draws in every direction with the hand out", PHONE, async ({ page }) => {
   await seek(page, 50_000);
   await tool(page, "Faults and partitions");
-  await page.getByRole("button", { name: "Cut by hand" }).tap();
+  await page.getByRole("button", { name: "Draw a partition" }).tap();
   await fits(page);
   const line = await around(page, ["n3", "n4"]);
   // From above downwards: without the hand this would scroll.
@@ -173,9 +173,9 @@ journey("on a phone a finger draws in every direction with the hand out", PHONE,
 journey("on a phone taps mark, and the ring stays where it is meanwhile", PHONE, async ({ page }) => {
   await seek(page, 50_000);
   await tool(page, "Faults and partitions");
-  await page.getByRole("button", { name: "Cut by hand" }).tap();
-  await page.getByRole("combobox", { name: "Which messages are cut" }).waitFor();
+  await page.getByRole("button", { name: "Draw a partition" }).tap();
+  await page.getByRole("combobox", { name: "Direction to block" }).waitFor();
   for (const { x, y } of await places(page, ["n1", "n2"])) await page.touchscreen.tap(x, y);
-  await page.getByRole("button", { name: "Cut off n1, n2" }).tap();
+  await page.getByRole("button", { name: "Isolate n1, n2" }).tap();
   assert.match(await text(page), /at 50ms cut n3 n4 n5 from n1 n2\n/);
 });

@@ -38,7 +38,7 @@ journey("a message says what became of it, and can be lost or delivered at once"
   await tool(page, "Log");
   await write.click();
   await card(page).getByRole("heading", { name: "Message write" }).waitFor();
-  await card(page).getByText("on its way, due at").waitFor();
+  await card(page).getByText("in flight, due at").waitFor();
   const { micros } = await moment(page);
   await card(page).getByRole("button", { name: "Deliver it now" }).click();
   await card(page).getByText(/^arrived/).waitFor();
@@ -50,13 +50,13 @@ journey("a message says what became of it, and can be lost or delivered at once"
   await page.getByRole("button", { name: "Undo" }).click();
   await write.click();
   await card(page).getByRole("button", { name: "Drop it" }).click();
-  await card(page).getByText("lost: an act dropped it").waitFor();
+  await card(page).getByText("lost: dropped by a command").waitFor();
 });
 
 journey("the log tells what happened up to this moment; a row leads to its own", async ({ page }) => {
   await seek(page, 8_000_000);
   await tool(page, "Log");
-  const kept = page.locator(".log-row", { hasText: "keeps basket for n3" });
+  const kept = page.locator(".log-row", { hasText: "stores basket as a hint for n3" });
   assert.equal(await kept.count(), 0);
   await page.getByRole("button", { name: "Earlier" }).click();
   await kept.click();
@@ -91,7 +91,7 @@ at 0s workload clients=16 rate=1000 reads=0.5 keys=9 length=2s
 until 2s
 `);
   await seek(page, 2_000_000);
-  await page.getByRole("button", { name: "All tools" }).click();
+  await page.getByRole("button", { name: "Tools" }).click();
   const frames = await page.evaluate(async () => {
     const frame = () => new Promise(requestAnimationFrame);
     [...document.querySelectorAll(".tool-list button")].find(({ textContent }) => textContent === "Checks").click();
@@ -127,8 +127,8 @@ journey("a node says how it stands to the ring once members have changed", async
   await page.evaluate(() => dynamo.act("join n6"));
   await seek(page, 14_000_000);
   await pick(page, "n6");
-  await card(page).getByText("ring 1 of 6 members").waitFor();
-  await card(page).getByText(/^join n6, told to n\d: in effect$/).waitFor();
+  await card(page).getByText("epoch 1, 6 members").waitFor();
+  await card(page).getByText(/^join n6, submitted to n\d: applied$/).waitFor();
 });
 
 journey("a key shows every version, what is newer and who holds it; a click leads to its birth", async ({ page }) => {
@@ -140,14 +140,14 @@ journey("a key shows every version, what is newer and who holds it; a click lead
   const told = async (room) => {
     const rows = await room.locator(".graph").getByRole("listitem").allTextContents();
     assert.match(rows[0], /Version A: milkc1\.1 at n1 n1:1/);
-    assert.ok(rows.some((row) => /milk, eggs.*newer than A/.test(row)), rows.join("\n"));
-    assert.ok(rows.some((row) => /bread.*in conflict with A/.test(row)), rows.join("\n"));
-    assert.match(rows[3], /tombstone.*newer than BC.*held by n1, n2, n3/);
-    assert.match(rows[0], /On no node any more/);
+    assert.ok(rows.some((row) => /milk, eggs.*descends from A/.test(row)), rows.join("\n"));
+    assert.ok(rows.some((row) => /bread.*concurrent with A/.test(row)), rows.join("\n"));
+    assert.match(rows[3], /tombstone.*descends from BC.*stored on n1, n2, n3/);
+    assert.match(rows[0], /No longer stored on any node/);
   };
   await tool(page, "Versions and merging");
   await told(page.getByRole("region", { name: "Versions and merging" }));
-  await onRing(page, "The key basket").click();
+  await onRing(page, "Position of the key basket").click();
   await told(card(page));
   await card(page).locator(".graph").getByRole("listitem").nth(2).getByRole("button", { name: /\d m?s$/ }).click();
   assert.equal((await moment(page)).micros, born[2].moment.time);
@@ -163,9 +163,9 @@ journey("two trees open only where they differ, and their exchange is counted as
   assert.match(told, /22 keys.*22 keys/);
   assert.match(told, /15 subtrees are equal/);
   assert.deepEqual(await range.getByRole("button").allTextContents(), ["fig"]);
-  await card(page).getByText("The two have not compared their trees so far.").waitFor();
+  await card(page).getByText("These nodes have not compared their trees yet.").waitFor();
   await seek(page, 2_000_000);
-  await card(page).getByText("All roots are equal").waitFor();
+  await card(page).getByText("All root hashes match").waitFor();
   const [{ hashes, bytes, keys }] = (await facts(page, "ExchangeEnded")).slice(-1);
   assert.equal(keys, 1);
   assert.match(await card(page).locator(".exchange-facts").textContent(),
@@ -180,23 +180,23 @@ journey("through the eyes of a node its ring and its errors are seen, until goss
   await seek(page, 1_010_000);
   assert.equal((await trace(page)).some(({ event }) => event.Noted?.node === 4 && event.Noted.fact.ChangeHeard), false);
   await pick(page, "n4");
-  await card(page).getByText("n4 believes that n5 is up, but it is down.", { exact: true }).waitFor();
-  await card(page).getByText("n4 has not heard of the join of n9.", { exact: true }).waitFor();
-  await card(page).getByRole("button", { name: "See the ring as it does" }).click();
-  await page.getByRole("status").getByText("n4 believes that n5 is up, but it is down. And 1 more.").waitFor();
-  await page.getByText("2 things are wrong").waitFor();
+  await card(page).getByText("n4 has not detected that n5 is down.", { exact: true }).waitFor();
+  await card(page).getByText("n4 has not learned of the addition of n9.", { exact: true }).waitFor();
+  await card(page).getByRole("button", { name: "Show its local view" }).click();
+  await page.getByRole("status").getByText("n4 has not detected that n5 is down. (1 more)").waitFor();
+  await page.getByText("2 discrepancies").waitFor();
   assert.equal(await page.locator(".stage-field .differs").count(), 2);
   await seek(page, 29_000_000);
-  await page.getByText("n4 sees it as it is.").waitFor();
+  await page.getByText("n4's local view is up to date.").waitFor();
   assert.equal(await page.locator(".stage-field .differs").count(), 0);
-  await page.getByRole("region", { name: "Stage" }).getByRole("button", { name: "See the ring as it is" }).click();
-  await page.getByText("n4 sees it as it is.").waitFor({ state: "detached" });
+  await page.getByRole("region", { name: "Cluster" }).getByRole("button", { name: "Show the actual state" }).click();
+  await page.getByText("n4's local view is up to date.").waitFor({ state: "detached" });
 });
 
 journey("a request says what it cost and for whom it waited; the run has its percentiles", async ({ page }) => {
   await seek(page, 2_000_000);
   await onRing(page, "c1").click();
-  await page.getByRole("img", { name: /^Half took at most .* the paper’s target\.$/ }).first().waitFor();
+  await page.getByRole("img", { name: /^p50 .* the paper’s 300 ms SLA\.$/ }).first().waitFor();
   await card(page).getByRole("button", { name: "c1.1", exact: true }).first().click();
   await card(page).getByRole("heading", { name: /^c1\.1 put/ }).waitFor();
   const records = await trace(page);
@@ -215,14 +215,14 @@ journey("a machine that is not well says so, and help says where things come fro
     "at 50ms slow n1 10\nat 50ms fill n3\nat 100ms c1.1 put basket \"milk\" via n1\nuntil 20s\n");
   await seek(page, 2_000_000);
   await pick(page, "n1");
-  await card(page).locator("dd", { hasText: /10 times as long.*1 entry is only in its write buffer/ }).waitFor();
-  await card(page).getByText("only in the write buffer: a crash loses it").waitFor();
+  await card(page).locator("dd", { hasText: /10 times slower.*1 entry is not yet flushed/ }).waitFor();
+  await card(page).getByText("not flushed: lost if the node crashes").waitFor();
   await page.getByText("slow ×10").waitFor();
-  assert.match(await page.locator(".stage-field .chip.unflushed title").first().textContent(), /write buffer · paper 6\.1$/);
-  await tool(page, "Help and keys");
+  assert.match(await page.locator(".stage-field .chip.unflushed title").first().textContent(), /not flushed · paper 6\.1$/);
+  await tool(page, "Help and shortcuts");
   const rows = await page.locator(".badges li").allTextContents();
   assert.ok(rows.some((row) => /hint.*paper 4\.6$/.test(row)), rows.join("\n"));
-  assert.ok(rows.some((row) => /our choice$/.test(row)) && rows.some((row) => /only drawn$/.test(row)));
+  assert.ok(rows.some((row) => /not in the paper$/.test(row)) && rows.some((row) => /visual aid$/.test(row)));
 });
 
 const PHONE = { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true };
@@ -237,10 +237,10 @@ for (const colorScheme of ["light", "dark"]) {
     await open(page, script("a-descent-finds-the-one-key-that-differs"));
     await seek(page, 1_000_000);
     await pick(page, "n1");
-    await card(page).getByRole("button", { name: "See the ring as it does" }).click();
+    await card(page).getByRole("button", { name: "Show its local view" }).click();
     await isWell("a node");
     await seek(page, 1_800_000);
-    await isWell("an exchange");
+    await isWell("anti-entropy");
     await tool(page, "Log");
     await page.getByRole("button", { name: /c1\.23 put fig/ }).first().click();
     await card(page).getByRole("heading", { name: /^c1\.23 put/ }).waitFor();

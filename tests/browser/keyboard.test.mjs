@@ -38,19 +38,19 @@ journey("Enter in a field puts, and the answer comes", async ({ page }) => {
   await seek(page, 5_000_000);
   await page.getByLabel("Value", { exact: true }).fill("tea");
   await page.keyboard.press("Enter");
-  await answer(page).getByText(/^Stored/).waitFor();
+  await answer(page).getByText(/^Put succeeded/).waitFor();
   await rested(page);
-  await page.getByRole("list", { name: "Versions of the key in focus" }).getByText("tea").waitFor();
+  await page.getByRole("list", { name: "Versions of the selected key" }).getByText("tea").waitFor();
 });
 
 journey("? opens the help with every key, Escape closes it and gives the keyboard back", async ({ page }) => {
-  await button(page, "Runs").focus();
+  await button(page, "Examples").focus();
   await page.keyboard.press("?");
   const help = page.getByRole("dialog", { name: "Help" });
   await help.getByText("play or pause").waitFor();
   await page.keyboard.press("Escape");
   await help.waitFor({ state: "detached" });
-  assert.ok(await button(page, "Runs").evaluate((it) => it === document.activeElement));
+  assert.ok(await button(page, "Examples").evaluate((it) => it === document.activeElement));
 });
 
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
@@ -81,7 +81,7 @@ journey("a phone's Back button closes the card, then the tool, and stays on the 
 
 journey("what happened is spoken, politely", async ({ page }) => {
   await seek(page, 140_000);
-  await page.getByRole("status").getByText("n4 keeps basket with a hint").waitFor();
+  await page.getByRole("status").getByText("n4 stores basket as a hint").waitFor();
 });
 
 journey("whoever asked for less motion sees still frames", { reducedMotion: "reduce" }, async ({ page }) => {
@@ -105,11 +105,11 @@ journey("on paper there are the title, the ring and the open tool, in black on w
   for (const shown of [
     page.getByRole("heading", { name: "The write that survives" }),
     page.getByRole("group", { name: /^The ring/ }),
-    page.getByRole("list", { name: "What happens" }),
+    page.getByRole("list", { name: "Recent events" }),
     page.getByRole("region", { name: "Nodes" }).getByRole("table"),
     page.getByText("0.14 s", { exact: true }),
   ]) assert.ok(await shown.isVisible(), `${shown}`);
-  for (const hidden of ["Play", "Put", "Share", "All tools", "Close"]) {
+  for (const hidden of ["Play", "Put", "Share", "Tools", "Close"]) {
     assert.ok(!await button(page, hidden).isVisible(), hidden);
   }
   const [ink, paper] = await page.evaluate(() => {
@@ -126,7 +126,7 @@ journey("on paper there are the title, the ring and the open tool, in black on w
 
 journey("the keyboard is back where it was when a card or the tools close", async ({ page }) => {
   await seek(page, 200_000);
-  for (const opener of [onRing(page, "n2"), button(page, "Why? c1.1"), button(page, "All tools")]) {
+  for (const opener of [onRing(page, "n2"), button(page, "Why? c1.1"), button(page, "Tools")]) {
     await opener.focus();
     await page.keyboard.press("Enter");
     await button(page, "Close").focus();

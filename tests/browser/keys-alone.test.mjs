@@ -40,10 +40,10 @@ journey("with the keyboard alone: a message, a link, a node, the members, a cut"
   // One link, one way.
   await choose(page, "From", "n4");
   await choose(page, "To", "n1");
-  await type(page, "Latency of the link", "constant-50ms");
-  await type(page, "Loss on the link", "0.5");
-  await type(page, "Copies on the link", "0.25", { enter: true });
-  await push(page, "button", "Cut it");
+  await type(page, "Link latency", "constant-50ms");
+  await type(page, "Link loss rate", "0.5");
+  await type(page, "Link duplication rate", "0.25", { enter: true });
+  await push(page, "button", "Block link");
 
   // A newcomer takes the place of a dead member.
   await push(page, "button", "Join n6");
@@ -84,19 +84,19 @@ journey("with the keyboard alone: settings, a load of clients, and a new run fro
   await type(page, "W", "3", { enter: true });
   await choose(page, "Failure detector", "phi");
   await type(page, "Latency", "constant-5ms", { enter: true });
-  await type(page, "Hint handoff", "300ms", { enter: true });
+  await type(page, "Hinted handoff", "300ms", { enter: true });
   await choose(page, "Strategy", "1");
   await type(page, "Tokens", "4", { enter: true });
   assert.match(await text(page), new RegExp(["replicas 4", "set r=1", "set w=3", "set detector=phi",
     "set latency=constant-5ms", "set hint-scan-every=300ms", "strategy 1 tokens=4"].join("\\n.*")));
-  await openTool(page, "Load");
-  await type(page, "Operations a second", "50");
-  await type(page, "For how long", "2s", { enter: true });
+  await openTool(page, "Workload");
+  await type(page, "Operations per second", "50");
+  await type(page, "Duration", "2s", { enter: true });
   assert.match(await text(page), /workload clients=3 rate=50 .* length=2s/);
   await openTool(page, "Settings");
   await choose(page, "Storage engine", "log");
   await choose(page, "Reconciliation", "lww");
-  await push(page, "button", "Same acts from the start");
+  await push(page, "button", "Replay the same actions");
   assert.match(await text(page), /^dynamo 1\n[^]*\nsetup .*engine=log versions=lww\n[^]*workload clients=3/);
 });
 
@@ -108,7 +108,7 @@ journey("with the keyboard alone: time, branches and two runs", async ({ page })
   assert.equal(await micros(page), 0);
 
   await openTool(page, "Time and speed");
-  await choose(page, "What happens", "a hint is delivered");
+  await choose(page, "Event", "a hint is delivered");
   await push(page, "button", "Run");
   await page.waitForFunction(() => dynamo.trace().at(-1).event.Noted?.fact.HintDelivered);
   const home = await micros(page);
@@ -133,21 +133,21 @@ journey("with the keyboard alone: time, branches and two runs", async ({ page })
   await page.keyboard.press("]");
   assert.notEqual(await text(page), original);
   await openTool(page, "Branches");
-  await type(page, "Name of the branch “crash n2”", "two are dead", { enter: true });
+  await type(page, "Branch name “crash n2”", "two are dead", { enter: true });
   assert.deepEqual(await branches(page), ["two are dead"]);
   await push(page, "button", "Compare with “Original run”");
   await page.getByRole("group", { name: "The ring of “Original run”" }).waitFor();
   await openTool(page, "Compare two runs");
   await push(page, "button", "Stop comparing");
   await openTool(page, "Branches");
-  await push(page, "button", "Drop");
+  await push(page, "button", "Delete branch");
   assert.deepEqual(await branches(page), []);
   await page.keyboard.press("Control+z");
   assert.deepEqual(await branches(page), ["two are dead"]);
 
   // Two runs: a copy, one change, play both.
   await page.keyboard.press("f");
-  await page.getByRole("group", { name: "The ring of “Copy, not changed yet”" }).waitFor();
+  await page.getByRole("group", { name: "The ring of “Unmodified copy”" }).waitFor();
   await openTool(page, "Faults and partitions");
   await push(page, "button", "Crash n1");
   await openTool(page, "Compare two runs");

@@ -46,10 +46,10 @@ export async function choose(page, name, option, within = page) {
 
 // Opens a tool, from the header or from the tool that is open.
 export async function openTool(page, name) {
-  const back = page.getByRole("button", { name: "‹ All tools" });
-  if (await back.count() > 0) await push(page, "button", "‹ All tools");
-  else await push(page, "button", "All tools");
-  await push(page, "button", name, page.getByRole("region", { name: "All tools" }));
+  const back = page.getByRole("button", { name: "‹ Tools" });
+  if (await back.count() > 0) await push(page, "button", "‹ Tools");
+  else await push(page, "button", "Tools");
+  await push(page, "button", name, page.getByRole("region", { name: "Tools" }));
   await page.getByRole("heading", { level: 2, name, exact: true }).waitFor();
   await settled(page);
 }

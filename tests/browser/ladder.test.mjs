@@ -112,7 +112,7 @@ journey("with the keyboard: event by event, scrolled, zoomed, and as a table", a
   await rows.first().waitFor();
   assert.ok((await rows.count()) > 3);
   await seek(page, 1_400_000);
-  const row = rows.filter({ hasText: "has its hint of basket" }).first();
+  const row = rows.filter({ hasText: "hint delivered to n3: basket" }).first();
   await row.getByRole("button").click();
   const [{ moment: at }] = (await trace(page)).filter(({ event }) => event.Noted?.fact.HintDelivered);
   assert.equal((await moment(page)).micros, at.time);
@@ -122,7 +122,7 @@ journey("with the keyboard: event by event, scrolled, zoomed, and as a table", a
 journey("what is folded can be seen, and who is hidden leaves a dashed edge", async ({ page }) => {
   await seek(page, 700_000);
   await diagram(page);
-  await page.getByText(/background messages? folded/).waitFor();
+  await page.getByText(/background messages? collapsed/).waitFor();
   await page.getByText("Show", { exact: true }).click();
   await page.getByLabel("Background messages").check();
   await picture(page).locator(".rung.background").first().waitFor({ state: "attached" });

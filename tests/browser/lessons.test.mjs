@@ -18,7 +18,7 @@ for (const name of NAMES) {
   journey(`“${name}” is played to its questions`, { hash: `#lesson=${name}` }, async ({ page }) => {
     const steps = Number((await lesson(page).locator(".lesson-place").innerText()).match(/of (\d+)$/)[1]);
     for (let count = 0; count < steps; count += 1) await step(page);
-    await page.getByRole("heading", { name: "Can you answer these?" }).waitFor();
+    await page.getByRole("heading", { name: "Review questions" }).waitFor();
     await page.getByText("Answer", { exact: true }).first().click();
   });
 }
@@ -26,7 +26,7 @@ for (const name of NAMES) {
 journey("every lesson turns back from its questions to its first step", { hash: "#free" }, async ({ page }) => {
   for (const name of NAMES) {
     await page.evaluate((hash) => { location.hash = hash; }, `lesson=${name}&step=99`);
-    await page.getByRole("heading", { name: "Can you answer these?" }).waitFor();
+    await page.getByRole("heading", { name: "Review questions" }).waitFor();
     const steps = Number((await lesson(page).locator(".lesson-place").innerText()).match(/\d+$/)[0]);
     for (let count = steps; count > 0; count -= 1) {
       await button(page, "Back").click();
@@ -47,7 +47,7 @@ journey("who comes for the first time meets the first lesson, and can go on to f
   await page.goto(`${url}#free`);
   await page.reload();
   await ask(page, "Put");
-  await answer(page).getByText(/^Stored after/).waitFor();
+  await answer(page).getByText(/^Put succeeded in/).waitFor();
   await tool(page, "Lessons");
   await page.getByRole("button", { name: /A write while a node is dead/ }).getByText("step 2").waitFor();
 });
@@ -56,7 +56,7 @@ journey("a reader tries something in between, and comes back to the step", { has
   await page.getByRole("heading", { name: "A machine dies" }).waitFor();
   await button(page, "Try it yourself").click();
   await ask(page, "Put", { value: "tea" });
-  await answer(page).getByText(/^Stored after/).waitFor();
+  await answer(page).getByText(/^Put succeeded in/).waitFor();
   await button(page, "Back to the lesson, step 2").click();
   await page.getByRole("heading", { name: "A machine dies" }).waitFor();
   assert.ok(!(await page.evaluate(() => dynamo.text())).includes("tea"));
@@ -74,28 +74,28 @@ journey("what a text speaks of is lit on the ring, and a term explains itself", 
   await page.evaluate((end) => dynamo.seek(end), END);
   await button(page, "hint").click();
   const note = page.getByRole("note");
-  const [run] = await Promise.all([page.waitForEvent("popup"), note.getByRole("link", { name: "See it in a run" }).click()]);
+  const [run] = await Promise.all([page.waitForEvent("popup"), note.getByRole("link", { name: "See an example" }).click()]);
   await run.getByRole("heading", { name: "hint" }).waitFor();
   await run.close();
 });
 
 journey("a lesson from a file is played, and markup in it stays text", { hash: "#free" }, async ({ page }) => {
   const text = readFileSync(join(FOLDER, "gossip.md"), "utf8").replace("# Gossip", "# My own <img src=x onerror=alert(1)>");
-  await tool(page, "Run text");
-  await page.getByLabel("Text of the run").fill(text);
+  await tool(page, "Script");
+  await page.getByLabel("Script of this run").fill(text);
   await button(page, "Apply").click();
   await lesson(page).getByText(/^My own <img/).waitFor();
   // It is still there after a reload, and to be written on.
   await page.reload();
   await lesson(page).getByText(/^My own <img/).waitFor();
-  await button(page, "All tools").click();
-  await page.locator(".tool-list").getByRole("button", { name: "Run text" }).click();
-  assert.equal(await page.getByLabel("Text of the run").inputValue(), text);
+  await button(page, "Tools").click();
+  await page.locator(".tool-list").getByRole("button", { name: "Script" }).click();
+  assert.equal(await page.getByLabel("Script of this run").inputValue(), text);
   for (const [event, wrong] of [
     ["change-herd by=n1", /^line \d+: change-herd is no event, did you mean `change-heard`\?/],
     ["hint-kept", /^line \d+: its event never happens in this run/],
   ]) {
-    await page.getByLabel("Text of the run").fill(text.replace("until change-heard by=n1\n", `until ${event}\n`));
+    await page.getByLabel("Script of this run").fill(text.replace("until change-heard by=n1\n", `until ${event}\n`));
     await button(page, "Apply").click();
     await page.getByRole("alert").getByText(wrong).waitFor();
   }
@@ -120,7 +120,7 @@ journey("on a phone the next thing to read is in sight", { hash: "", viewport: {
 journey("a link to a lesson leads to its step", { hash: "#lesson=gossip&step=2" }, async ({ page, url }) => {
   await button(page, "Share").click();
   assert.equal(await page.getByLabel("Link to this run").inputValue(), url);
-  assert.match(await page.getByLabel("Line of HTML").inputValue(), /embed#lesson=gossip&amp;step=2" title="Gossip"/);
+  assert.match(await page.getByLabel("Embed code").inputValue(), /embed#lesson=gossip&amp;step=2" title="Gossip"/);
 });
 
 journey("a handout says what its letters stand for, and keeps the answers for its last page", { hash: "?print#lesson=a-write-while-a-node-is-dead" }, async ({ page }) => {
@@ -135,7 +135,7 @@ journey("a handout says what its letters stand for, and keeps the answers for it
 journey("the list of lessons leads to the page for teachers", { hash: "#free" }, async ({ page, context }) => {
   await tool(page, "Lessons");
   const opening = context.waitForEvent("page");
-  await page.getByRole("link", { name: "For teachers: handouts, packages, frames" }).click();
+  await page.getByRole("link", { name: "For teachers: handouts, SCORM packages, embeds" }).click();
   await (await opening).getByRole("heading", { name: /for teachers$/ }).waitFor();
 });
 

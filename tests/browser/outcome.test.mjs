@@ -1,5 +1,5 @@
 // The main job, as a person would do it: a write survives a dead node, its hint travels home, clients
-// write without having seen each other, and somebody merges what they wrote by hand.
+// write without having read each other, and somebody merges what they wrote by hand.
 import assert from "node:assert/strict";
 import { journey } from "./journey.mjs";
 import { choose, mark, openTool, push, stepUntil, type } from "./keys.mjs";
@@ -42,30 +42,30 @@ journey("with the mouse: a write survives, a hint comes home, a conflict is merg
 
   // The write survives the dead n3: n4 keeps a hint, and after the restart brings it home.
   await play.click();
-  await answer(page).getByText(/^Stored after/).waitFor(LONG);
-  await answer(page).getByText("n4 keeps a hint for n3.").waitFor(LONG);
+  await answer(page).getByText(/^Put succeeded in/).waitFor(LONG);
+  await answer(page).getByText("n4 stores a hint for n3.").waitFor(LONG);
   await pause.click();
   await onRing(page, "n3: down").waitFor();
   await play.click();
-  await answer(page).getByText("It is on n1, n2, n3.").waitFor(LONG);
+  await answer(page).getByText("Stored on n1, n2, n3.").waitFor(LONG);
   await page.waitForFunction(() => dynamo.trace().some(({ event }) => event.Noted?.fact.HintForgotten), null, LONG);
   await pause.click();
   assert.deepEqual([...(await replicas(page, "basket")).keys()].sort(), ["n1 own", "n2 own", "n3 own"]);
 
-  // Two clients write without having seen anything, so all three values stand side by side.
+  // Two clients write without having read anything, so all three values stand side by side.
   for (const [client, value] of [["c2", "eggs"], ["c3", "bread"]]) {
     await ask(page, "Put", { client, value });
-    await answer(page).getByText(/^Stored after/).waitFor(LONG);
+    await answer(page).getByText(/^Put succeeded in/).waitFor(LONG);
     await rested(page);
   }
   await ask(page, "Get", { client: "c1" });
-  await answer(page).getByText(/^3 values in conflict/).waitFor(LONG);
+  await answer(page).getByText(/^Get returned 3 siblings/).waitFor(LONG);
   await rested(page);
-  await answer(page).getByRole("button", { name: "Merge them" }).click();
-  await page.getByText("c1 read 3 values of basket").waitFor();
-  await page.getByLabel("The merged value").fill("milk, eggs, bread");
-  await page.getByRole("button", { name: "Put the merge back" }).click();
-  await answer(page).getByText(/^Stored after/).waitFor(LONG);
+  await answer(page).getByRole("button", { name: "Merge siblings" }).click();
+  await page.getByText("c1 read 3 concurrent versions of basket").waitFor();
+  await page.getByLabel("Merged value").fill("milk, eggs, bread");
+  await page.getByRole("button", { name: "Put merged value" }).click();
+  await answer(page).getByText(/^Put succeeded in/).waitFor(LONG);
   await rested(page);
   await tool(page, "Checks");
   await allReplicasAgree(page, "milk, eggs, bread");
@@ -80,26 +80,26 @@ journey("with the keyboard alone: the same, from the dead node to the merge", as
   for (const [client, value] of [["c2", "eggs"], ["c3", "bread"]]) {
     await choose(page, "Client", client);
     await type(page, "Value", value, { enter: true });
-    await answer(page).getByText(/^Stored after/).waitFor(LONG);
+    await answer(page).getByText(/^Put succeeded in/).waitFor(LONG);
     await rested(page);
   }
   await choose(page, "Client", "c1");
   await push(page, "button", "Get");
-  await answer(page).getByText(/^3 values in conflict/).waitFor(LONG);
+  await answer(page).getByText(/^Get returned 3 siblings/).waitFor(LONG);
   await rested(page);
 
   // What each way would cost is said before one is taken.
-  await push(page, "button", "Merge them");
-  await page.getByText("c1 read 3 values of basket").waitFor();
+  await push(page, "button", "Merge siblings");
+  await page.getByText("c1 read 3 concurrent versions of basket").waitFor();
   const cost = (way) => page.getByRole("row", { name: new RegExp(`^${way}`) }).textContent();
   await mark(page, /milk/);
   assert.match(await cost("This merge"), /loses .*eggs/);
   assert.match(await cost("Last write wins"), /loses .*milk/);
-  await mark(page, /^Combine all as sets/);
+  await mark(page, /^Union of all items/);
   assert.doesNotMatch(await cost("This merge"), /loses/);
-  await type(page, "The merged value", "milk, eggs, bread");
-  await push(page, "button", "Put the merge back");
-  await answer(page).getByText(/^Stored after/).waitFor(LONG);
+  await type(page, "Merged value", "milk, eggs, bread");
+  await push(page, "button", "Put merged value");
+  await answer(page).getByText(/^Put succeeded in/).waitFor(LONG);
   await rested(page);
   await openTool(page, "Checks");
   await allReplicasAgree(page, "milk, eggs, bread");

@@ -5,8 +5,8 @@ import AxeBuilder from "@axe-core/playwright";
 // Opens a tool by its name.
 export async function tool(page, name) {
   const list = page.locator(".tool-list");
-  const back = page.getByRole("button", { name: "‹ All tools" });
-  if (!await list.isVisible()) await ((await back.count()) > 0 ? back : page.getByRole("button", { name: "All tools" })).click();
+  const back = page.getByRole("button", { name: "‹ Tools" });
+  if (!await list.isVisible()) await ((await back.count()) > 0 ? back : page.getByRole("button", { name: "Tools" })).click();
   await list.getByRole("button", { name, exact: true }).click();
   await settled(page);
 }
@@ -78,7 +78,7 @@ export async function ask(page, verb, { client, key, value } = {}) {
 }
 
 // What the client was told.
-export const answer = (page) => page.getByRole("status", { name: "Answer" });
+export const answer = (page) => page.getByRole("status", { name: "Response" });
 
 // Something on the ring, by the beginning of its name.
 export const onRing = (page, name) =>
@@ -103,7 +103,7 @@ export async function step(page) {
   const prediction = page.getByRole("list", { name: "What do you think?" });
   if (await prediction.count() > 0) {
     await prediction.getByRole("button").first().click();
-    await prediction.getByText(/^(Right|No)$/).first().waitFor();
+    await prediction.getByText(/^(Correct|Incorrect)$/).first().waitFor();
   }
   const next = button(page, "Next");
   if (await button(page, "See what happens").count() > 0) {
@@ -113,7 +113,7 @@ export async function step(page) {
     while (await button(page, "Give me a hint").count() > 0) await button(page, "Give me a hint").click();
     await button(page, "Show me").click();
     await page.evaluate((end) => dynamo.seek(end), END);
-    await page.getByText("You did it.").waitFor();
+    await page.getByText("Goal reached.").waitFor();
   }
   await next.click();
 }

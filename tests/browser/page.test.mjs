@@ -26,7 +26,7 @@ async function visitBefore(context, page, address) {
   });
   await page.goto("about:blank");
   await page.goto(address, { waitUntil: "commit" });
-  await page.getByText("Loading. The buttons work in a moment.").waitFor();
+  await page.getByText("Loading the simulator …").waitFor();
   return comes;
 }
 

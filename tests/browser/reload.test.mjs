@@ -26,23 +26,23 @@ journey("run, branches, moment and what was typed are there again after a reload
   const left = await change(page);
   await value(page).fill("half typed");
   await page.getByText("More options").click();
-  await page.getByLabel("Ask", { exact: true }).selectOption("n4");
+  await page.getByLabel("Send to", { exact: true }).selectOption("n4");
   await tool(page, "New cluster");
   await page.getByLabel("Seed").fill("4711");
-  await tool(page, "Run text");
-  await page.getByLabel("Text of the run").fill("dynamo 1\nhalf");
+  await tool(page, "Script");
+  await page.getByLabel("Script of this run").fill("dynamo 1\nhalf");
   await page.keyboard.press("Escape");
   for (const again of ["once", "twice"]) {
     await reload(page);
-    await notice(page).getByText("Your last run is back.").waitFor();
+    await notice(page).getByText("Your last run was restored.").waitFor();
     assert.deepEqual(await run(page), left, again);
     await page.waitForFunction((value) => value.value === "half typed", await value(page).elementHandle());
   }
   // The form has heard of it, too.
   await ask(page, "Put");
   assert.match(await text(page), /put \S+ "half typed" via n4/);
-  await tool(page, "Run text");
-  assert.equal(await page.getByLabel("Text of the run").inputValue(), "dynamo 1\nhalf");
+  await tool(page, "Script");
+  assert.equal(await page.getByLabel("Script of this run").inputValue(), "dynamo 1\nhalf");
   await page.keyboard.press("Escape");
   await tool(page, "New cluster");
   assert.equal(await page.getByLabel("Seed").inputValue(), "4711");
@@ -122,13 +122,13 @@ journey("a run is there again after the program has stopped, unless it stops it 
 
 journey("who comes back another day finds the last run", { hash: "#free" }, async ({ page, url }) => {
   await ask(page, "Put", { key: "list", value: "nails" });
-  await answer(page).getByText(/^Stored after/).waitFor();
+  await answer(page).getByText(/^Put succeeded in/).waitFor();
   const left = await text(page);
   await page.goto("about:blank");
   await page.goto(url);
   await begun(page);
   assert.notEqual(await text(page), left);
-  await tool(page, "Runs to watch");
+  await tool(page, "Examples");
   await page.getByRole("button", { name: /^Your last run/ }).click();
   assert.equal(await text(page), left);
 });

@@ -88,27 +88,27 @@ journey("a branch is dragged along to another time, and across to another run", 
 journey("a branch is renamed and dropped, shown or not, and Undo brings it back", async ({ page }) => {
   await crashInThePast(page);
   await tool(page, "Branches");
-  const name = page.getByRole("textbox", { name: /^Name of the branch/ });
+  const name = page.getByRole("textbox", { name: /^Branch name/ });
   await name.fill("Original run");
   await button(page, "Rename").click();
-  await notice(page).getByText(/that no other branch has/).waitFor();
+  await notice(page).getByText(/a unique branch name/).waitFor();
   await name.fill("two are dead");
   await button(page, "Rename").click();
   assert.deepEqual(await branches(page), ["two are dead"]);
   await name.fill(" ");
   await button(page, "Rename").click();
-  await notice(page).getByText(/a name of 1 to 60 characters/).waitFor();
-  await button(page, "Drop").click();
+  await notice(page).getByText(/name of 1 to 60 characters/).waitFor();
+  await button(page, "Delete branch").click();
   assert.deepEqual(await branches(page), []);
   await button(page, "Undo").click();
   assert.deepEqual(await branches(page), ["two are dead"]);
 
   await tracks(page).getByRole("button", { name: "Original run" }).click();
-  await page.getByText("Rename or drop").click();
+  await page.getByText("Rename or delete").click();
   await name.fill("n2 as well");
   await button(page, "Rename").click();
   assert.deepEqual(await branches(page), ["n2 as well"]);
-  await button(page, "Drop").click();
+  await button(page, "Delete branch").click();
   assert.deepEqual(await branches(page), []);
 });
 
@@ -117,12 +117,12 @@ journey("what no longer applies in a branch is shown with its reason", async ({ 
     dynamo.seek(500_000);
     dynamo.act("restart n3");
   });
-  await notice(page).getByText("1 later act in this branch no longer applies: “restart n3”: n3 is up.").waitFor();
+  await notice(page).getByText("1 later action in this branch no longer applies: “restart n3”: n3 is up.").waitFor();
   await tool(page, "Branches");
   await page.getByText("“restart n3” does not apply: n3 is up.").waitFor();
   await seek(page, 1_200_000);
   await tool(page, "Log");
-  await page.getByText("refused: n3 is up").waitFor();
+  await page.getByText("rejected: n3 is up").waitFor();
 });
 
 // Chromium without windows asks nobody whether a page may copy.
@@ -136,7 +136,7 @@ journey("a shared link opens the same run at the same place for somebody else", 
     dynamo.act('c2 put cart "tea"');
   });
   await seek(page, 650_000);
-  await page.getByRole("region", { name: "Stage" }).getByRole("button", { name: /^n4/ }).first().click();
+  await page.getByRole("region", { name: "Cluster" }).getByRole("button", { name: /^n4/ }).first().click();
   await page.getByRole("heading", { name: "Node n4" }).waitFor();
   await button(page, "Share").click();
   const link = await page.getByLabel("Link to this run").inputValue();
@@ -146,8 +146,8 @@ journey("a shared link opens the same run at the same place for somebody else", 
     assert.equal(await hash(other), whole);
     assert.equal(await trace(other), seen);
     assert.deepEqual(await moment(other), place);
-    assert.equal(await text(other), script.replace(/^(#.*)\n#.*\n/m, "$1, changed\n"), "with a title of its own");
-    const stage = other.getByRole("region", { name: "Stage" });
+    assert.equal(await text(other), script.replace(/^(#.*)\n#.*\n/m, "$1 (modified)\n"), "with a title of its own");
+    const stage = other.getByRole("region", { name: "Cluster" });
     assert.equal(await stage.getByRole("combobox", { name: "Key" }).inputValue(), "cart");
     await other.getByRole("heading", { name: "Node n4" }).waitFor();
     assert.equal(await notice(other).count(), 0);
@@ -159,9 +159,9 @@ journey("through whose eyes one looks is in the link", { hash: "" }, async (visi
   const { page, url } = visit;
   await page.evaluate(() => { location.hash = "open=the-write-that-survives&t=300ms"; });
   await onRing(page, "n1").click();
-  await card(page).getByRole("button", { name: "See the ring as it does" }).click();
+  await card(page).getByRole("button", { name: "Show its local view" }).click();
   await fresh(visit, `${url}#${await page.evaluate(() => dynamo.link())}`, async (other) => {
-    await other.getByRole("status").filter({ hasText: /^n1 .*See the ring as it is$/ }).waitFor();
+    await other.getByRole("status").filter({ hasText: /^n1\b.*Show the actual state$/ }).waitFor();
   });
 });
 
@@ -180,11 +180,11 @@ journey("a broken link says what is wrong with it, and a healthy cluster stands 
   const link = await page.evaluate(() => dynamo.link());
   const packed = link.split("&")[0];
   for (const [hash, said] of [
-    [packed.slice(0, packed.length / 2), /damaged: part of it is missing or changed; copy it again/],
-    [link.replace("run=1.", "run=9."), /version "9", this playground reads version 1/],
-    [link.replace(/&t=[^&]*/, "&t=soon"), /wrong part: t, a place in time/],
-    [`run=1.${"A".repeat(9000)}`, /9006 characters, at most 8000/],
-    ["open=the-write-that-flies", /There is no run “the-write-that-flies”. There are: the-write-that-survives, /],
+    [packed.slice(0, packed.length / 2), /truncated or corrupted; copy it again/],
+    [link.replace("run=1.", "run=9."), /version "9", but this playground reads version 1/],
+    [link.replace(/&t=[^&]*/, "&t=soon"), /invalid parameter: t \(simulation time\)/],
+    [`run=1.${"A".repeat(9000)}`, /9006 characters and the limit is 8000/],
+    ["open=the-write-that-flies", /There is no example “the-write-that-flies”. Available examples: the-write-that-survives, /],
   ]) {
     await fresh(visit, `${url}#${hash}`, async (other) => {
       assert.match(await notice(other).getByRole("alert").textContent(), said);
@@ -199,7 +199,7 @@ journey("a run that an older version played differently says since when, and sta
   assert.notEqual(older, link);
   await fresh(visit, `${visit.url}#${older}`, async (page) => {
     const said = await notice(page).getByRole("status").textContent();
-    assert.match(said, /^This run was recorded with version 0\.1\.9\. From \d+\.\d\d s on it goes differently in this version\.$/);
+    assert.match(said, /^This run was recorded with version 0\.1\.9\. In this version it diverges after \d+\.\d\d s\.$/);
     await notice(page).waitFor({ state: "detached" });
   });
 });
@@ -213,7 +213,7 @@ journey("a run that is too long for a link is offered as a file", async ({ page 
   await button(page, "Share").click();
   const dialog = page.getByRole("dialog", { name: "Share" });
   const said = await dialog.getByRole("alert").first().textContent();
-  assert.match(said, /No link: this run takes \d+ characters and a link has at most 8000; save it as a file instead/);
+  assert.match(said, /Cannot create a link: this run needs \d+ characters and the limit for a link is 8000; save it as a file instead/);
   const download = page.waitForEvent("download");
   await dialog.getByRole("button", { name: "Save as a file" }).click();
   assert.equal((await download).suggestedFilename(), "long.txt");
@@ -268,7 +268,7 @@ journey("a file that is no run says what is wrong and where, and nothing is lost
   const value = page.getByRole("textbox", { name: "Value" });
   await value.fill("half typed");
   for (const [content, said] of [
-    ["a".repeat(10_000_000), /wrong\.txt cannot be opened: it has 10000000 bytes, and a run has at most 1000000/],
+    ["a".repeat(10_000_000), /wrong\.txt cannot be opened: it has 10000000 bytes and the limit is 1000000/],
     ["dynamo 1\nsetup nodes=5\nat 1s explode\n", /line 3, column 7: expected one of/],
     ["", /line 1, column 1: expected dynamo 1/],
     ["\u0000\ufffd\u0001", /line 1, column 1/],
@@ -281,12 +281,12 @@ journey("a file that is no run says what is wrong and where, and nothing is lost
 });
 
 journey("every run to watch is one click away, breaks no promise, and leads to the next", async ({ page }) => {
-  await button(page, "Runs").click();
-  const cards = page.getByRole("region", { name: "Runs to watch" }).getByRole("listitem").getByRole("button");
+  await button(page, "Examples").click();
+  const cards = page.getByRole("region", { name: "Examples" }).getByRole("listitem").getByRole("button");
   const titles = await cards.locator("b").allTextContents();
   assert.ok(titles.length >= 12);
   for (const [index, title] of titles.entries()) {
-    await tool(page, "Runs to watch");
+    await tool(page, "Examples");
     await cards.nth(index).click();
     await page.getByRole("heading", { name: title }).waitFor();
     await seek(page, 60_000_000);
@@ -302,10 +302,10 @@ journey("every run to watch is one click away, breaks no promise, and leads to t
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 journey("on a phone: a run to watch, a branch and a link, all by touch", PHONE, async ({ page }) => {
   const open = async (name) => {
-    await page.getByRole("button", { name: /All tools$/ }).first().tap();
-    await page.getByRole("region", { name: "All tools" }).getByRole("button", { name, exact: true }).tap();
+    await page.getByRole("button", { name: /Tools$/ }).first().tap();
+    await page.getByRole("region", { name: "Tools" }).getByRole("button", { name, exact: true }).tap();
   };
-  await open("Runs to watch");
+  await open("Examples");
   await page.getByRole("button", { name: /^Two halves of a cluster/ }).tap();
   const original = await hash(page);
   await open("Faults and partitions");

@@ -18,7 +18,7 @@ async function pick(page, thing) {
 
 // A dialog opens from the list of tools.
 async function dialog(page, name) {
-  await page.getByRole("button", { name: "All tools" }).click();
+  await page.getByRole("button", { name: "Tools" }).click();
   await page.locator(".tool-list").getByRole("button", { name, exact: true }).click();
   await page.getByRole("dialog").waitFor();
 }
@@ -27,7 +27,7 @@ export const SCENES = {
   "first": { hash: "", go: async () => {} },
   "lessons": (page) => tool(page, "Lessons"),
   "free": { hash: "#free", go: async () => {} },
-  "tools": (page) => page.getByRole("button", { name: "All tools" }).click(),
+  "tools": (page) => page.getByRole("button", { name: "Tools" }).click(),
   "ring": async () => {},
   "hint": (page) => seek(page, 140_000),
   "ladder": async (page) => {
@@ -70,15 +70,15 @@ export const SCENES = {
   },
   "faults": (page) => tool(page, "Faults and partitions"),
   "settings": (page) => tool(page, "Settings"),
-  "load": (page) => tool(page, "Load"),
+  "load": (page) => tool(page, "Workload"),
   "counterexample": (page) => tool(page, "Find a counterexample"),
   "laboratory": async (page) => {
     await tool(page, "Laboratory");
     await page.getByRole("combobox", { name: "Question" }).selectOption({ label: "How long does a read take?" });
-    await page.getByText(/^Drawn from/).waitFor();
+    await page.getByText(/^Based on/).waitFor();
   },
   "new-run": (page) => tool(page, "New cluster"),
-  "runs": (page) => tool(page, "Runs to watch"),
+  "runs": (page) => tool(page, "Examples"),
   "branches": async (page) => {
     for (const [at, act] of [[500_000, "crash n2"], [200_000, "crash n4"], [2_000_000, "c2 put basket eggs"]]) {
       await seek(page, at);
@@ -100,7 +100,7 @@ export const SCENES = {
   "eyes": async (page) => {
     await seek(page, 300_000);
     await pick(page, "n5");
-    await page.getByRole("button", { name: "See the ring as it does" }).click();
+    await page.getByRole("button", { name: "Show its local view" }).click();
   },
   "nodes": async (page) => {
     await seek(page, 200_000);
@@ -112,10 +112,10 @@ export const SCENES = {
     await seek(page, 400_000);
   },
   "share": (page) => dialog(page, "Share"),
-  "run-text": (page) => dialog(page, "Run text"),
-  "help": (page) => dialog(page, "Help and keys"),
+  "run-text": (page) => dialog(page, "Script"),
+  "help": (page) => dialog(page, "Help and shortcuts"),
   "error": async (page) => {
-    await dialog(page, "Run text");
+    await dialog(page, "Script");
     await page.getByRole("dialog").getByRole("textbox").fill("dynamo 1\nsetup nodes=5 n=7 r=2 w=2 seed=7\nat 0s crash n3\n");
     await page.getByRole("dialog").locator("button[type=submit], .button.is-main").first().click();
   },

@@ -19,7 +19,7 @@ journey("a stale read is found, and opens as a run whose link is the whole scrip
   await page.keyboard.press("ArrowUp");
   await room(page).locator("summary").focus();
   await page.keyboard.press("Enter");
-  await page.getByLabel("Runs at most").focus();
+  await page.getByLabel("Maximum runs").focus();
   await page.keyboard.press("Enter");
   await page.getByRole("heading", { name: /^A stale read although R \+ W > N/ }).waitFor();
   await said(page).getByText(/^Found in run [\d,]+\./).waitFor();
@@ -53,19 +53,19 @@ journey("what cannot be is not found within the bound, and that is what is said"
   await tool(page, "Find a counterexample");
   await room(page).locator("summary").click();
   for (const name of [/^Crashes/, /^Links/, /^Single messages/]) await page.getByRole("checkbox", { name }).uncheck();
-  await page.getByLabel("Runs at most").fill("300");
+  await page.getByLabel("Maximum runs").fill("300");
   await search(page).click();
-  await said(page).getByText(/^Not found in 300 runs\. That is no proof/).waitFor();
+  await said(page).getByText(/^Not found in 300 runs\. It may still be possible/).waitFor();
   assert.equal(await text(page), before);
 
   // A bound that is none, and a goal that means nothing here.
-  await page.getByLabel("Runs at most").fill("many");
+  await page.getByLabel("Maximum runs").fill("many");
   await search(page).click();
   await page.getByRole("alert").getByText("Expected a whole number from 1 to 100000.").waitFor();
-  await page.getByLabel("Runs at most").fill("10");
+  await page.getByLabel("Maximum runs").fill("10");
   await page.evaluate(() => dynamo.act("set r=1"));
   await search(page).click();
-  await said(page).getByText("Here R + W = 3 is not more than N = 3").waitFor();
+  await said(page).getByText("R + W = 3 does not exceed N = 3").waitFor();
 });
 
 journey("a long search shows how far it is, leaves the page usable, and stops", async ({ page }) => {
@@ -73,15 +73,15 @@ journey("a long search shows how far it is, leaves the page usable, and stops", 
   await tool(page, "Find a counterexample");
   await page.getByRole("radio", { name: /^Three siblings/ }).check();
   await room(page).locator("summary").click();
-  await page.getByLabel("Runs at most").fill("100000");
+  await page.getByLabel("Maximum runs").fill("100000");
   await search(page).press("Enter");
   const bar = page.getByRole("progressbar", { name: "Runs tried" });
   await page.waitForFunction(() => Number(document.querySelector("progress")?.value) > 20);
   assert.equal(await bar.getAttribute("max"), "100000");
-  await page.getByText(/^\d+ of 100,000 runs, [\d,]+ a second$/).waitFor();
+  await page.getByText(/^\d+ of 100,000 runs, [\d,]+ per second$/).waitFor();
   await seek(page, 2_000_000);
   await ask(page, "Put", { key: "basket", value: "tea" });
-  await answer(page).getByText(/^Stored after/).waitFor();
+  await answer(page).getByText(/^Put succeeded in/).waitFor();
   // It goes on behind another tool, too.
   await tool(page, "Log");
   await tool(page, "Find a counterexample");

@@ -32,11 +32,11 @@ journey("W changes from this moment on, clients feel it, and undo takes it back"
 journey("intervals, the detector and the patience of clients change, and nodes follow", async ({ page, url, origin, browser }) => {
   await seek(page, 1_000_000);
   await tool(page, "Settings");
-  await page.getByRole("textbox", { name: "Hint handoff" }).fill("200ms");
-  await page.getByRole("textbox", { name: "Hint handoff" }).press("Enter");
+  await page.getByRole("textbox", { name: "Hinted handoff" }).fill("200ms");
+  await page.getByRole("textbox", { name: "Hinted handoff" }).press("Enter");
   await page.getByRole("combobox", { name: "Failure detector" }).selectOption("phi");
   await set(page, "Probe", "100ms");
-  await set(page, "Client waits", "1s");
+  await set(page, "Client timeout", "1s");
   assert.match(await text(page),
     /at 1s set hint-scan-every=200ms\n.*set detector=phi\n.*set probe-every=100ms\n.*set client-timeout=1s\n/);
   await seek(page, 3_000_000);
@@ -71,11 +71,11 @@ journey("a wrong value is told what it can be, and nothing typed is lost", async
   const gossip = page.getByRole("textbox", { name: "Gossip" });
   await gossip.fill("often");
   await gossip.press("Enter");
-  await page.getByRole("alert").getByText("Expected a length of time from 1us to 60s, such as 25ms.").waitFor();
+  await page.getByRole("alert").getByText("Expected a duration from 1us to 60s, such as 25ms.").waitFor();
   assert.equal(await gossip.inputValue(), "often");
   assert.doesNotMatch(await text(page), /set /);
   await page.getByRole("combobox", { name: "Checksums" }).selectOption("off");
-  await set(page, "Corrupted messages", "0.3");
+  await set(page, "Corruption rate", "0.3");
   await set(page, "Link capacity", "none");
   await page.getByRole("alert").getByText("Expected any, or a number of messages from 1 to 65535.").waitFor();
   assert.match(await text(page), /set checksums=off\n.*set corruption=0.3/);
@@ -85,14 +85,14 @@ journey("every setting has a word and says what the paper has", async ({ page })
   await tool(page, "Settings");
   const hints = await page.locator("[id^=set-] .hint, [id^=whole-] .hint").allTextContents();
   assert.ok(hints.length >= 28, `${hints.length}`);
-  for (const hint of hints) assert.match(hint, /aper|[Oo]urs/, hint);
+  for (const hint of hints) assert.match(hint, /aper|[Dd]efault/, hint);
 });
 
 journey("N and the strategy change while the run goes on: told by gossip, drawn once in effect", async ({ page }) => {
   await seek(page, 8_000_000);
   await tool(page, "Settings");
   await set(page, "N", "4");
-  await page.getByRole("combobox", { name: "Strategy" }).selectOption("1: tokens cut the ring");
+  await page.getByRole("combobox", { name: "Strategy" }).selectOption("1: T tokens, partition by token");
   await page.getByRole("textbox", { name: "Tokens" }).fill("0");
   await page.getByRole("button", { name: "Change the strategy" }).click();
   await page.getByRole("alert").getByText("Expected a number from 1 to 256.").waitFor();
@@ -108,11 +108,11 @@ journey("N and the strategy change while the run goes on: told by gossip, drawn 
 journey("what holds for a whole run begins a new one, without the acts or with them", async ({ page }) => {
   await seek(page, 2_000_000);
   await tool(page, "Settings");
-  await set(page, "Loss", "0.1");
+  await set(page, "Loss rate", "0.1");
   const acts = await text(page);
   await page.getByRole("combobox", { name: "Storage engine" }).selectOption("log");
   await page.getByRole("combobox", { name: "Reconciliation" }).selectOption("lww");
-  await page.getByRole("button", { name: "Same acts from the start" }).click();
+  await page.getByRole("button", { name: "Replay the same actions" }).click();
   const same = await text(page);
   assert.match(same, /engine=log versions=lww\n/);
   const lines = (text) => text.split("\n").filter((line) => /^(at|when) /.test(line));

@@ -7,7 +7,7 @@ const form = (page) => page.getByRole("form", { name: "Run until" });
 const noted = async (page, fact) => (await trace(page)).filter(({ event }) => event.Noted?.fact[fact]);
 
 async function runUntil(page, what, node = "") {
-  await form(page).getByLabel("What happens").selectOption(what);
+  await form(page).getByLabel("Event").selectOption(what);
   await form(page).getByLabel("Node").selectOption(node);
   await form(page).getByRole("button", { name: "Run" }).click();
 }
@@ -23,7 +23,7 @@ journey("time runs on until a hint is stored, until it is delivered, and says wh
     assert.equal(first.moment.time, (await moment(page)).micros);
   }
   await runUntil(page, "hint-lost", "n3");
-  const said = await notice(page).getByText(/^Not before [\d.]+ s, where this search ends: a hint is lost, with n3\./).textContent();
+  const said = await notice(page).getByText(/^No match for “a hint is lost, involving n3” up to [\d.]+ s\./).textContent();
   const { micros } = await moment(page);
   assert.ok(micros > 60_000_000 && said.includes(`${Math.round(micros / 1000) / 1000} s`), said);
 });
@@ -43,7 +43,7 @@ journey("a search that goes on shows how far it is and is stopped", async ({ pag
     }, 1);
   }));
   await runUntil(page, "hint-lost");
-  assert.match(await stopped, /^Nothing up to [\d.]+ m?s of 60 s$/);
+  assert.match(await stopped, /^No match up to [\d.]+ m?s of 60 s$/);
   await form(page).getByRole("button", { name: "Run" }).waitFor();
   const { micros } = await moment(page);
   assert.ok(micros < 60_000_000, `${micros} is the bound`);

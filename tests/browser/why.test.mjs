@@ -15,10 +15,10 @@ journey("a stale read is explained back to the cut, in words, on the ring, in th
     await page.getByRole("combobox", { name: "Client" }).selectOption("c2");
     await answer(page).getByRole("button", { name: "Why?" }).click();
     const told = await sentences(page);
-    assert.match(told[0], /network is cut/);
-    assert.ok(told.some((it) => /c1\.2 has stored A.*c2\.1 does not find it/.test(it)), told.join("\n"));
-    assert.ok(told.some((it) => /n2 answers: it holds nothing/.test(it)), told.join("\n"));
-    assert.match(told.at(-1), /c2 has its answer/);
+    assert.match(told[0], /network partition/);
+    assert.ok(told.some((it) => /c1\.2 \(version A\).*c2\.1 began, but the get did not return it/.test(it)), told.join("\n"));
+    assert.ok(told.some((it) => /n2 responds that it has no version/.test(it)), told.join("\n"));
+    assert.match(told.at(-1), /^c2: Not found/);
     // Whoever is said to hold nothing has said so.
     const replies = (await trace(page)).flatMap(({ event }) => event.MessageSent?.message.ReadReply ?? []);
     assert.ok(replies.some(({ request }) => request.client === 2));
@@ -53,25 +53,25 @@ journey("what a check has counted can be asked", { hash: "#open=the-read-that-mi
   await seek(page, 1_030_000);
   await tool(page, "Checks");
   await page.locator(".finding", { hasText: "linearizability" }).getByRole("button", { name: /^Why\?/ }).click();
-  assert.ok((await sentences(page)).some((it) => /c2\.1 does not find it/.test(it)));
+  assert.ok((await sentences(page)).some((it) => /c2\.1 began, but the get did not return it/.test(it)));
 });
 
 journey("answers, replicas and rows of the log can all be asked", async ({ page }) => {
   await seek(page, 1_000_000);
   await why(page, "c1.1").click();
-  assert.match((await sentences(page)).at(-1), /c1 has its answer. Stored/);
+  assert.match((await sentences(page)).at(-1), /^c1: Put succeeded/);
   await page.keyboard.press("Escape");
   // What a replica lacks.
   await tool(page, "Nodes");
   await why(page, "n3, basket").click();
-  await card(page).getByText(/^Why does n3 hold this of basket/).waitFor();
+  await card(page).getByText(/^Why is n3's replica of basket/).waitFor();
   const lacks = await sentences(page);
   assert.ok(lacks.some((it) => /never reaches n3/.test(it)), lacks.join("\n"));
-  assert.ok(lacks.some((it) => /n4 keeps basket/.test(it)), lacks.join("\n"));
+  assert.ok(lacks.some((it) => /n4 stores basket as a hint/.test(it)), lacks.join("\n"));
   // A row of the log, by keyboard.
   await seek(page, 1_500_000);
   await tool(page, "Log");
-  const row = page.locator(".log-rows li", { hasText: "forgets the hint of basket" });
+  const row = page.locator(".log-rows li", { hasText: "deletes the hint for n3: basket" });
   await row.getByRole("button", { name: /^Why\?/ }).focus();
   await page.keyboard.press("Enter");
   await page.waitForFunction(() => document.activeElement.textContent === "Why?" && document.activeElement.tagName === "H2");
@@ -89,8 +89,8 @@ journey("siblings are explained by clients who had not seen each other",
     await seek(page, 530_000);
     await answer(page).getByRole("button", { name: "Why?" }).click();
     const told = await sentences(page);
-    assert.match(told[0], /c1 writes A = “milk” without having seen B/);
-    assert.match(told[1], /c2 writes B = “eggs” without having seen A/);
+    assert.match(told[0], /c1 writes A = “milk” without having read B/);
+    assert.match(told[1], /c2 writes B = “eggs” without having read A/);
   });
 
 journey("an explanation shows the moment that it speaks of, and closing it leads back", async ({ page }) => {

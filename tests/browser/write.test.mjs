@@ -8,18 +8,18 @@ const ends = async (page) => (await trace(page)).map(({ event }) => event.Operat
 journey("a first visitor writes, reads and deletes, and is told where it went", { hash: "" }, async ({ page }) => {
   await page.getByRole("button", { name: "Skip to free play" }).click();
   await ask(page, "Put");
-  await answer(page).getByText(/^Stored after \d+ ms\./).waitFor();
-  await answer(page).getByText("It is on n1, n2, n3.").waitFor();
+  await answer(page).getByText(/^Put succeeded in \d+ ms\./).waitFor();
+  await answer(page).getByText("Stored on n1, n2, n3.").waitFor();
   await rested(page);
   await ask(page, "Get", { client: "c2" });
-  await answer(page).getByText(/^Found after \d+ ms\./).waitFor();
+  await answer(page).getByText(/^Get succeeded in \d+ ms\./).waitFor();
   await answer(page).getByText("milk", { exact: true }).waitFor();
   await rested(page);
   await ask(page, "Delete", { client: "c2" });
-  await answer(page).getByText(/^Deleted after \d+ ms\./).waitFor();
+  await answer(page).getByText(/^Delete succeeded in \d+ ms\./).waitFor();
   await rested(page);
   await ask(page, "Get", { client: "c1" });
-  await answer(page).getByText(/^Deleted, says the answer after \d+ ms\./).waitFor();
+  await answer(page).getByText(/^Get returned a tombstone in \d+ ms:/).waitFor();
   // The mark of the deletion goes, too, once nobody needs it any more.
   await seek(page, 60_000_000);
   const reaped = (await trace(page)).filter(({ event }) => event.Noted?.fact.TombstoneReaped);
@@ -29,14 +29,14 @@ journey("a first visitor writes, reads and deletes, and is told where it went", 
 journey("what a client has seen is kept for its next write, and each request is an act of the run", async ({ page }) => {
   await seek(page, 5_000_000);
   await ask(page, "Put", { key: "basket", value: "milk, eggs" });
-  await answer(page).getByText("Waiting for an answer").waitFor();
-  await answer(page).getByText(/^Stored after/).waitFor();
+  await answer(page).getByText("Waiting for a response").waitFor();
+  await answer(page).getByText(/^Put succeeded in/).waitFor();
   await rested(page);
   await ask(page, "Get", { client: "c2" });
   await answer(page).getByText("milk, eggs", { exact: true }).waitFor();
   await onRing(page, "c2").click();
   await card(page).getByRole("heading", { name: "Client c2" }).waitFor();
-  await card(page).locator(".slot", { hasText: "basket" }).getByText("saw B").waitFor();
+  await card(page).locator(".slot", { hasText: "basket" }).getByText("covers B").waitFor();
   assert.deepEqual((await ends(page)).map(({ request }) => `c${request.client}.${request.operation}`),
     ["c1.1", "c2.1", "c1.2", "c2.2"]);
   assert.match(await text(page), /at 5s c1\.2 put basket "milk, eggs"/);
@@ -45,11 +45,11 @@ journey("what a client has seen is kept for its next write, and each request is 
 journey("of two impatient presses the second waits for the answer to the first", { hash: "#free" }, async ({ page }) => {
   await ask(page, "Put", { value: "milk" });
   await ask(page, "Put", { value: "milk, eggs" });
-  await answer(page).getByText("1 more request waits its turn.").waitFor();
+  await answer(page).getByText("1 more request is queued.").waitFor();
   await page.waitForFunction(() => /c1\.2 put basket "milk, eggs"/.test(dynamo.text()));
   await rested(page);
   await ask(page, "Get", { client: "c2" });
-  await answer(page).getByText(/^Found after/).waitFor();
+  await answer(page).getByText(/^Get succeeded in/).waitFor();
   assert.equal((await ends(page)).at(-1).ended.Found.siblings.length, 1);
 });
 
@@ -60,12 +60,12 @@ journey("a client that has seen nothing of a key is told why it cannot delete it
 
 journey("letters over the ring name the versions of one key, and another key can be chosen", async ({ page }) => {
   await seek(page, 3_000_000);
-  const versions = page.getByRole("list", { name: "Versions of the key in focus" });
+  const versions = page.getByRole("list", { name: "Versions of the selected key" });
   assert.equal(await versions.textContent(), "Amilk");
   await page.evaluate(() => dynamo.act('c2 put "<i>" "x"'));
   await seek(page, 3_500_000);
   assert.equal(await versions.textContent(), "Ax");
-  await page.getByRole("region", { name: "Stage" }).getByRole("combobox", { name: "Key" }).selectOption("basket");
+  await page.getByRole("region", { name: "Cluster" }).getByRole("combobox", { name: "Key" }).selectOption("basket");
   assert.equal(await versions.textContent(), "Amilk");
 });
 
@@ -79,7 +79,7 @@ journey("an answer with many values shows them all, and the list of what a clien
     dynamo.act("c1 get cart");
   });
   await seek(page, 8_000_000);
-  await answer(page).getByText(/^10 values in conflict, found after/).waitFor();
+  await answer(page).getByText(/^Get returned 10 siblings in/).waitFor();
   assert.equal(await answer(page).getByRole("listitem").count(), 10);
   await onRing(page, "c1").click();
   await card(page).getByText(/^and 2 more;/).waitFor();
@@ -91,20 +91,20 @@ journey("an answer with many values shows them all, and the list of what a clien
 journey("values in conflict lie side by side, and the merge that is put back replaces both", async ({ page }) => {
   await conflict(page);
   await ask(page, "Get", { client: "c3" });
-  await answer(page).getByText(/^2 values in conflict/).waitFor();
+  await answer(page).getByText(/^Get returned 2 siblings/).waitFor();
   await rested(page);
-  await answer(page).getByRole("button", { name: "Merge them" }).click();
-  await page.getByText("c3 read 2 values of basket").waitFor();
-  const costs = await page.getByRole("table", { name: "What each way would cost" }).getByRole("row").allTextContents();
+  await answer(page).getByRole("button", { name: "Merge siblings" }).click();
+  await page.getByText("c3 read 2 concurrent versions of basket").waitFor();
+  const costs = await page.getByRole("table", { name: "Comparison of merge strategies" }).getByRole("row").allTextContents();
   assert.deepEqual(costs.slice(1), [
     "Last write winsbreadloses eggs, milk",
     "Set unionmilk, eggs, breadnothing",
     "This mergemilk, eggs, breadnothing",
   ]);
-  await page.getByLabel("The merged value").fill("eggs, bread");
+  await page.getByLabel("Merged value").fill("eggs, bread");
   await page.getByText("loses milk", { exact: true }).waitFor();
-  await page.getByRole("button", { name: "Put the merge back" }).click();
-  await page.getByText(/^The clock that covers/).waitFor();
+  await page.getByRole("button", { name: "Put merged value" }).click();
+  await page.getByText(/^Merged vector clock/).waitFor();
   const { event } = (await trace(page)).findLast(({ event }) => event.OperationStarted);
   assert.equal(event.OperationStarted.access.Put.value, "eggs, bread");
   assert.equal(event.OperationStarted.access.Put.replaces.length, 2);

@@ -160,7 +160,7 @@ fn told(text: &str) -> Vec<String> {
     let is_end = |row: &dynamo_sim::transcript::Row| {
         row.who.ends_with('=') && row.who.starts_with('c') && !row.what.contains("failed")
     };
-    let ends = rows.into_iter().filter(|row| is_end(row) || row.note.contains("refused"));
+    let ends = rows.into_iter().filter(|row| is_end(row) || row.note.contains("rejected"));
     ends.map(|row| format!("{} {}", row.what, row.note)).collect()
 }
 
@@ -198,7 +198,10 @@ fn a_join_that_failed_can_be_tried_again_and_does_not_count_as_a_member() {
     let below_n = told(&format!(
         "dynamo 1\nsetup nodes=3 n=3 r=2 w=2 seed=7\n{failed}at 30s remove n2 via n1\nuntil 40s\n"
     ));
-    assert_eq!(below_n, ["remove n2 via n1 refused: fewer than n=3 members would be left"]);
+    assert_eq!(
+        below_n,
+        ["remove n2 via n1 rejected: the cluster would have fewer than n=3 members"]
+    );
 }
 
 /// Nobody gossips before there is news; the first must not pay for it.

@@ -55,7 +55,7 @@ fn a_coordinator_outside_the_list_keeps_a_hint_for_the_first_who_is_not_asked() 
     );
     let coordinates = ["n5  ! coordinates c1.2: n1 n4(for n2) n3, 3 needed, sloppy"];
     assert_eq!(rows(&run, "coordinates c1.2"), coordinates);
-    assert_eq!(rows(&run, "n5  = cart (hint for n2) writes").len(), 1);
+    assert_eq!(rows(&run, "n5  = writes cart (hint for n2)").len(), 1);
 }
 
 /// n1 was away while n5 left, which says so.

@@ -13,7 +13,7 @@ fn p43_a_detector_that_flaps_makes_hints_and_never_another_ring() {
         })
         .collect();
     let run = play("nodes=5 n=3 r=1 w=1 seed=7 detector=erratic", &lines);
-    assert!(rows(&run, "keeps basket").len() > 3);
+    assert!(rows(&run, "stores basket as a hint").len() > 3);
     // Whom nodes hand on to and ask are members of the one ring that a library is told at the end.
     let asked = play(
         "nodes=5 n=3 r=1 w=1 seed=7 detector=erratic driven=client",
@@ -60,10 +60,10 @@ fn phi_convicts_a_dead_node_and_a_probe_acquits_it_without_any_client() {
         "at 2s crash n3\nat 8s restart n3\n",
     );
     // INV-F2: each of the four others finds out by itself, both times.
-    assert_eq!(rows(&run, "n3 seems down").len(), 4);
-    assert_eq!(rows(&run, "n3 seems up").len(), 4);
+    assert_eq!(rows(&run, "suspects n3:").len(), 4);
+    assert_eq!(rows(&run, "no longer suspects n3").len(), 4);
     assert_eq!(rows(&run, "phi of n3 is 8").len(), 4);
-    assert!(rows(&run, "seems down").iter().all(|row| row.contains("n3 seems")));
+    assert!(rows(&run, ": timeout on").iter().all(|row| row.contains("suspects n3:")));
 }
 
 /// How long after its last sign of life each of the others believes that n3 is down, in periods.

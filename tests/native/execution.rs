@@ -115,7 +115,7 @@ fn p16_a_sloppy_quorum_takes_a_write_that_a_read_with_r_plus_w_above_n_misses() 
          at 2s heal\nat 8s c1.4 get cart via n1\n",
     );
     let ends = ends(&run);
-    assert_eq!(ends[1..], ["c1.2 ok", "c1.3 ok, nothing found", "c1.4 ok, \"milk\""]);
+    assert_eq!(ends[1..], ["c1.2 ok", "c1.3 ok, not found", "c1.4 ok, \"milk\""]);
     assert_eq!(status(&run, "sessions"), Status::Counted(1));
     assert_eq!(status(&run, "register"), Status::Counted(1));
     assert_safe(&run);
@@ -130,7 +130,7 @@ fn p17_a_node_that_lost_its_disk_leaves_fewer_than_w_copies() {
          at 2s c1.2 get basket via n2\nat 4s heal\nat 8s c2.1 get basket via n1\n\
          at 9s c2.2 get basket via n2\n",
     );
-    assert_eq!(ends(&run)[..2], ["c1.1 ok", "c1.2 ok, nothing found"]);
+    assert_eq!(ends(&run)[..2], ["c1.1 ok", "c1.2 ok, not found"]);
     assert_eq!(ends(&run)[3], "c2.2 ok, \"milk\"");
     assert_eq!(status(&run, "sessions"), Status::Counted(1));
     assert_safe(&run);
@@ -153,7 +153,7 @@ fn p19_an_empty_answer_makes_a_key_not_found_unless_it_does_not_count() {
         assert_safe(&run);
         ends(&run).pop().unwrap()
     };
-    assert_eq!(ended(""), "c2.2 ok, nothing found");
+    assert_eq!(ended(""), "c2.2 ok, not found");
     // n5 stands in and keeps no hint: it is no witness.
     assert_eq!(ended("not-found=majority"), "c2.2 ok, \"milk\"");
     assert_eq!(ended("not-found=waits"), "c2.2 ok, \"milk\"");
@@ -167,7 +167,7 @@ fn p20_the_copy_of_a_coordinator_outside_the_list_is_a_hint_and_does_not_count()
         "at 0s cut n1 from n5\nat 100ms c1.1 get basket via n5\nat 200ms heal\n\
          at 200ms c1.2 put basket \"milk\" via n5\n",
     );
-    assert_eq!(rows(&run, "hands c1.2 on").len(), 1);
+    assert_eq!(rows(&run, "is not a replica, forwards c1.2").len(), 1);
     assert_eq!(
         rows(&run, "coordinates c1.2"),
         ["n4  ! coordinates c1.2: n1 n2 n3, 3 needed, sloppy"]
@@ -175,11 +175,11 @@ fn p20_the_copy_of_a_coordinator_outside_the_list_is_a_hint_and_does_not_count()
     assert_eq!(rows(&run, "quorum met for c1.2"), ["n4  ! quorum met for c1.2: 3"]);
     for node in ["n1", "n2", "n3"] {
         assert_eq!(
-            rows(&run, "basket merges").iter().filter(|row| row.starts_with(node)).count(),
+            rows(&run, "merges basket").iter().filter(|row| row.starts_with(node)).count(),
             1
         );
     }
-    assert_eq!(rows(&run, "n4  = basket (hint for n1) writes").len(), 1);
+    assert_eq!(rows(&run, "n4  = writes basket (hint for n1)").len(), 1);
     assert_safe(&run);
 }
 
@@ -195,7 +195,7 @@ fn one_put_is_handed_on_at_most_once_whoever_is_to_coordinate_it() {
                      at 200ms c1.2 put basket \"milk\" via n{via}\n"
                 ),
             );
-            let handed = rows(&run, "hands c1.2 on").len() + rows(&run, "leaves c1.2 to").len();
+            let handed = rows(&run, "forwards c1.2 to").len();
             assert!(handed <= 1, "{choice} n{via}");
             assert_eq!(rows(&run, "coordinates c1.2").len(), 1, "{choice} n{via}");
             assert_eq!(ends(&run)[1], "c1.2 ok");
@@ -213,7 +213,7 @@ fn p44_a_link_that_carries_one_way_only_loses_and_doubles_nothing() {
          at 600ms restart n1\nat 9s heal\n",
     );
     let view = run.view_at(Moment::end_of(Time(19_000_000)));
-    assert!(rows(&run, "offers n1").len() > 1);
+    assert!(rows(&run, "hands off basket to n1").len() > 1);
     assert!(view.nodes.values().all(|node| node.hints().next().is_none()));
     assert_eq!(status(&run, "convergence"), Status::Holds);
     assert_safe(&run);
@@ -239,7 +239,7 @@ fn a_client_driven_read_is_two_hops_shorter_and_a_write_one() {
 #[test]
 fn a_library_polls_every_ten_seconds_and_at_once_when_somebody_is_silent() {
     let polls = |lines: &str| {
-        rows(&play(&format!("{USUAL} driven=client"), lines), "goes by the ring").len()
+        rows(&play(&format!("{USUAL} driven=client"), lines), "fetches the ring").len()
     };
     assert_eq!(polls("at 1s c1.1 get basket\n"), 2);
     assert_eq!(polls("at 500ms crash n1\nat 1s c1.1 put list \"x\"\nat 3s c1.2 get basket\n"), 3);
@@ -254,8 +254,8 @@ fn p37_however_often_a_client_asks_one_coordinator_makes_one_dot() {
         &format!("{lose}at 100ms c1.1 put basket \"milk\"\nat 3s c2.1 get basket\n"),
     );
     assert_eq!(ends(&run), ["c1.1 ok", "c2.1 ok, \"milk\""]);
-    assert!(rows(&run, "answers c1.1 again").len() > 1);
-    assert_eq!(rows(&run, "basket writes").len(), 1);
+    assert!(rows(&run, "resends the response to c1.1").len() > 1);
+    assert_eq!(rows(&run, "writes basket").len(), 1);
     assert_safe(&run);
 }
 
@@ -285,8 +285,8 @@ fn a_tombstone_is_something_to_a_read_to_which_nothing_does_not_count() {
              at 2s c2.1 get basket via n4\nat 3s c2.2 get list via n4\n",
         );
         let ends = ends(&run);
-        assert_eq!(rows(&run, "nothing is there for c2.1"), [""; 0]);
-        assert_eq!(rows(&run, "nothing is there for c2.2").len(), 1);
+        assert_eq!(rows(&run, "not found for c2.1"), [""; 0]);
+        assert_eq!(rows(&run, "not found for c2.2").len(), 1);
         assert!(ends[2].starts_with("c2.1 ok"), "{}", ends[2]);
         assert_safe(&run);
     }
@@ -302,10 +302,10 @@ fn a_library_is_told_of_a_join_by_whoever_is_no_owner_any_more() {
     assert_eq!(ends(&run), ["c1.1 ok", "c1.2 ok, \"red\"", "c1.3 ok, \"red\""]);
     assert_eq!(rows(&run, "not-mine shoes"), ["n5 -> c1 not-mine shoes"]);
     // The first ring, the one that is fetched at once, and those that are due.
-    let learned = rows(&run, "goes by the ring");
+    let learned = rows(&run, "fetches the ring");
     assert!(learned[0].ends_with("epoch 0") && learned[1].ends_with("epoch 1"), "{learned:?}");
     assert_eq!(rows(&run, "coordinates c1.3: n3 n1 n9").len(), 1);
-    assert!(rows(&run, "seems down").is_empty());
+    assert!(rows(&run, ": timeout on").is_empty());
     assert_safe(&run);
 }
 
@@ -330,7 +330,7 @@ fn a_retry_sends_the_context_of_the_first_attempt() {
          at 1s c1.1 put basket \"milk\" via n1\nat 1s c1.2 get basket via n2\nat 1100ms heal\n\
          at 3s c2.2 get basket via n1\n",
     );
-    assert_eq!(rows(&run, "c1.1 again").len(), 1);
+    assert_eq!(rows(&run, "retries c1.1").len(), 1);
     assert_eq!(ends(&run).pop().unwrap(), "c2.2 ok, \"beer\" | \"milk\"");
     assert_safe(&run);
 }
@@ -343,9 +343,9 @@ fn a_read_is_done_again_and_a_client_gives_up_in_the_end() {
          at 2s c1.2 get basket via n2\nat 3s c1.3 put basket \"milk\" via n2\n",
     );
     let ends = ends(&run);
-    assert_eq!(ends[0], "c1.1 ok, nothing found");
-    assert_eq!(ends[1..], ["c1.2 certainly failed: no answer", "c1.3 unknown: no answer"]);
-    assert_eq!(rows(&run, "c1.3 again").len(), 2);
+    assert_eq!(ends[0], "c1.1 ok, not found");
+    assert_eq!(ends[1..], ["c1.2 failed: no response", "c1.3 unknown: no response"]);
+    assert_eq!(rows(&run, "retries c1.3").len(), 2);
     assert_safe(&run);
 }
 
@@ -360,8 +360,8 @@ fn a_read_that_lacks_primaries_fails_at_once_and_repairs_whoever_was_behind() {
         let rows = dynamo_sim::transcript::rows(run.trace(), Time(20_000_000));
         let end = rows.iter().find(|row| row.who == "c2 =").expect("it ends");
         assert!(end.moment.time < Time(3_010_000), "r={needed}: {end:?}");
-        assert_eq!(end.what, "c2.1 certainly failed: 1 of 2 answered");
-        let repaired = rows.iter().filter(|row| row.what.contains("was behind in c2.1"));
+        assert_eq!(end.what, "c2.1 failed: 1 of 2 responded");
+        let repaired = rows.iter().filter(|row| row.what.contains("after c2.1"));
         assert_eq!(repaired.count(), 2, "r={needed}");
     }
 }

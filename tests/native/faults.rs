@@ -211,7 +211,7 @@ fn f16_a_write_that_the_disk_only_said_it_had_stored_is_served_in_its_older_form
     let wrong = "misplace n2 k over k".parse::<Command>().expect_err("one record, one place");
     assert_eq!(wrong.expected, "another key");
     let memory = play(USUAL, lost);
-    assert_eq!(refusals(&memory), ["only engine=log knows this"]);
+    assert_eq!(refusals(&memory), ["this requires engine=log"]);
 }
 
 #[test]
@@ -382,11 +382,11 @@ fn what_cannot_befall_a_machine_is_refused_with_a_reason() {
         refusals(&run),
         [
             "there is no n9",
-            "n1 is in that state already",
+            "n1 is already in that state",
             "n2 is down",
-            "n3 is in that state already",
+            "n3 is already in that state",
             "there is no backup of n3: take a snapshot first",
-            "n3 is in that state already",
+            "n3 is already in that state",
         ]
     );
 }

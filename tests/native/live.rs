@@ -90,11 +90,11 @@ fn a_setting_has_one_name_and_one_form_in_setup_and_in_set() {
     for name in whole_run {
         let wrong = format!("set {name}=1").parse::<Command>().expect_err("not live");
         if ["n", "strategy", "tokens", "partitions"].contains(&name) {
-            assert!(wrong.expected.contains("by the command"), "{}", wrong.expected);
+            assert!(wrong.expected.contains("command to change"), "{}", wrong.expected);
             continue;
         }
         assert!(
-            wrong.expected.contains(&format!("{name} holds for a whole")),
+            wrong.expected.contains(&format!("{name} is fixed at setup")),
             "{}",
             wrong.expected
         );
@@ -102,7 +102,7 @@ fn a_setting_has_one_name_and_one_form_in_setup_and_in_set() {
     let wrong = "set detektor=phi".parse::<Command>().expect_err("no such name");
     assert!(wrong.expected.contains("detector=phi"), "{}", wrong.expected);
     let wrong = "set gossip-every=never".parse::<Command>().expect_err("no such length");
-    assert_eq!(wrong.expected, "a length of time from 1us to 60s, such as 25ms");
+    assert_eq!(wrong.expected, "a duration from 1us to 60s, such as 25ms");
     assert!(COMMANDS.iter().any(|spec| spec.name == "set" && spec.args.contains("detector")));
 }
 
@@ -188,8 +188,8 @@ fn phi_that_is_set_live_convicts_a_dead_node_and_heartbeats_end_with_it() {
     let lines = "at 1s set detector=phi\nat 1s set probe-every=100ms\nat 3s crash n3\n\
                  at 9s restart n3\nat 12s set detector=timeouts\n";
     let run = play(USUAL, lines);
-    assert_eq!(rows(&run, "n3 seems down").len(), 4);
-    assert_eq!(rows(&run, "n3 seems up").len(), 4);
+    assert_eq!(rows(&run, "suspects n3:").len(), 4);
+    assert_eq!(rows(&run, "no longer suspects n3").len(), 4);
     // Four are up all the time; n3 starts with what was set while it was down.
     assert!(wakes(&run, Timer::Heartbeat, 10, 12) > 5 * 18);
     assert_eq!(wakes(&run, Timer::Heartbeat, 12, 20), 0);
@@ -221,9 +221,9 @@ fn gossip_and_transfers_follow_their_periods() {
     let slow = format!("{USUAL} gossip-every=60s transfer-retry=60s");
     let lines = "at 1s join n6\nat 2s set gossip-every=200ms\nat 2s set transfer-retry=200ms\n";
     let run = play(&slow, lines);
-    assert!(rows(&run, "in effect: join n6").len() >= 6, "{:?}", rows(&run, "join n6"));
+    assert!(rows(&run, "applies: join n6").len() >= 6, "{:?}", rows(&run, "join n6"));
     let run = play(&slow, "at 1s join n6\n");
-    assert!(rows(&run, "in effect: join n6").len() < 6, "without it, nobody hears in time");
+    assert!(rows(&run, "applies: join n6").len() < 6, "without it, nobody hears in time");
 }
 
 #[test]
@@ -348,9 +348,12 @@ fn another_strategy_is_a_change_of_the_ring_that_gossip_tells_and_that_moves_wha
         .collect();
     let run = play(USUAL, &format!("{writes}{changes}{reads}"));
     assert_eq!(believed(&run), ["3 partitions=16"; 5]);
-    assert_eq!(rows(&run, "in effect: strategy 1 tokens=8").len(), 5);
-    assert_eq!(rows(&run, "in effect: strategy 2 tokens=8 partitions=32").len(), 5);
-    assert!(!rows(&run, "has given").is_empty() || !rows(&run, "gave").is_empty());
+    assert_eq!(rows(&run, "applies: strategy 1 tokens=8").len(), 5);
+    assert_eq!(rows(&run, "applies: strategy 2 tokens=8 partitions=32").len(), 5);
+    assert!(
+        !rows(&run, "range transfer complete").is_empty()
+            || !rows(&run, "transferred by").is_empty()
+    );
     let found = rows(&run, "c2.").into_iter().filter(|row| row.contains("found")).count();
     assert_eq!(found, 30, "{:#?}", rows(&run, "c2."));
     assert_safe(&run);
@@ -360,10 +363,15 @@ fn another_strategy_is_a_change_of_the_ring_that_gossip_tells_and_that_moves_wha
 fn a_strategy_that_cannot_be_is_refused_with_its_reason() {
     let refused = |line: &str| {
         let run = play(USUAL, &format!("at 1s {line}\n"));
-        rows(&run, "refused")
+        rows(&run, "rejected")
     };
-    assert!(refused("strategy 3")[0].contains("the ring is partitioned like this already"));
-    assert!(refused("strategy 3 partitions=2")[0].contains("the ring has no room for it"));
+    assert!(
+        refused("strategy 3")[0].contains("that configuration is already in effect or pending")
+    );
+    assert!(
+        refused("strategy 3 partitions=2")[0]
+            .contains("the ring is too small for these nodes and weights")
+    );
     let wrong = "strategy 1 partitions=64".parse::<Command>().expect_err("Q is not of strategy 1");
     assert_eq!(wrong.expected, "tokens=NUMBER or via NODE");
     let wrong = "strategy 4".parse::<Command>().expect_err("there are three");
@@ -393,22 +401,23 @@ fn another_n_is_a_change_of_the_ring_and_whoever_becomes_an_owner_gets_what_it_l
     assert_eq!(holders(0), (0, 3, 3));
     assert_eq!(holders(7), (4, 4, 4), "the fourth has got it");
     assert_eq!(holders(14), (2, 2, 2), "who is no owner any more has given it back");
-    assert_eq!(rows(&run, "in effect: replicas 4").len(), 5);
+    assert_eq!(rows(&run, "applies: replicas 4").len(), 5);
     assert!(rows(&run, "c1.3")[0].contains("get basket"));
     assert_safe(&run);
 }
 
 #[test]
 fn an_n_that_cannot_be_is_refused_with_its_reason() {
-    let refused = |line: &str| rows(&play(USUAL, &format!("at 1s {line}\n")), "refused")[0].clone();
-    assert!(refused("replicas 3").contains("the ring is partitioned like this already"));
+    let refused =
+        |line: &str| rows(&play(USUAL, &format!("at 1s {line}\n")), "rejected")[0].clone();
+    assert!(refused("replicas 3").contains("that configuration is already in effect or pending"));
     assert!(refused("replicas 6").contains("fewer than n=6 members"));
     assert!(refused("replicas 1").contains('2'), "{}", refused("replicas 1"));
     let wrong = "replicas 0".parse::<Command>().expect_err("none keeps it");
     assert_eq!(wrong.expected, "N, a number from 1 to 64");
     // R and W are judged by the N that is ordered.
     let run = play(USUAL, "at 1s replicas 5\nat 2s set r=5\nat 3s set w=6\n");
-    assert_eq!(rows(&run, "refused").len(), 1);
+    assert_eq!(rows(&run, "rejected").len(), 1);
 }
 
 /// Random worlds in which the strategy and N change while nodes crash, join and leave.
@@ -439,8 +448,8 @@ fn a_strategy_and_an_n_that_change_in_a_random_world_break_no_promise() {
         }
         if seed < 40 {
             let run = Run::new(script);
-            reached += rows_until(&run, "in effect: strategy").min(1)
-                + rows_until(&run, "in effect: replicas").min(1);
+            reached += rows_until(&run, "applies: strategy").min(1)
+                + rows_until(&run, "applies: replicas").min(1);
         }
     }
     assert!(reached > 10, "{reached} of 40");

@@ -84,7 +84,7 @@ fn what_a_workload_may_be_is_told() {
     for (line, told) in [
         ("workload rate=0", "a whole number from 1 to 1000"),
         ("workload rate=1000", "rate x length of at most 5000 operations"),
-        ("workload reads=1.5", "a share from 0 to 1, such as 0.5"),
+        ("workload reads=1.5", "a fraction from 0 to 1, such as 0.5"),
         ("workload skew=2", "a whole number from 0 to 1"),
         ("workload length=18446744073709551615us", "rate x length of at most 5000 operations"),
         ("workload rate=5 rate=6", "each field once"),

@@ -81,7 +81,7 @@ mod tests {
         let usual = "dynamo 1\nsetup nodes=5\nat 1s c1 get cart\n";
         assert_eq!(
             said(usual, &["r=1..3"]),
-            "5 nodes, N = 3, W = 2, sloppy quorum, latency 4 ms (1 in 100 takes 15 ms), no faults"
+            "5 nodes, N = 3, W = 2, sloppy quorum, latency 4 ms (p99 15 ms), no faults"
         );
         let own = "dynamo 1\nsetup nodes=4 loss=1%\nat 0s set latency=constant-5ms\nat 0s set w=1\n\
                    at 1s crash n3\nat 1s workload\nat 2s set w=3\n";

@@ -355,11 +355,11 @@ mod tests {
     fn numbers_have_two_digits_that_count() {
         assert_eq!(
             [0.0, 55.0, 8_040.0, 123_456.0, 1_364_000.0].map(time),
-            ["at once", "at once", "8 ms", "123 ms", "1.4 s"]
+            ["immediately", "immediately", "8 ms", "123 ms", "1.4 s"]
         );
         assert_eq!(
             [0.0, 0.000_1, 0.0123, 0.5, 1.0].map(percent),
-            ["0 %", "0.01 %", "1.2 %", "50 %", "100 %"]
+            ["0%", "0.01%", "1.2%", "50%", "100%"]
         );
     }
 }

@@ -109,7 +109,7 @@ fn parts_in_any_order_add_up_to_the_whole() {
     }
     assert_eq!(sum, whole);
     assert_eq!(whole[0].seeds, [(0, 60)]);
-    let twice = merge(&mut sum, played(&experiment, 59..61)).expect_err("59 was played");
+    let twice = merge(&mut sum, played(&experiment, 59..61)).expect_err("59 appears");
     assert!(twice.starts_with("seed 59"), "{twice}");
 }
 

@@ -66,7 +66,7 @@ fn a_chart_of_what_succeeded_says_how_much_failed() {
     let mut study = Study::new(experiment);
     study.step(1_000_000, 2);
     let took = picture(Shows::Percentiles(Measure::Put), study.results(), &[]);
-    let says = "Writes that fail or end unknown: 100 % with w=3.";
+    let says = "Failed or timed-out writes: 100% with w=3.";
     assert_eq!(took.failed.as_deref(), Some(says));
     let failed = picture(Shows::Failed(Measure::Put), study.results(), &[]).chart;
     assert_eq!(failed.lines[0].marks.iter().map(|mark| mark.y).collect::<Vec<_>>(), [0.0, 1.0]);

@@ -361,7 +361,7 @@ mod tests {
         let rows = rows(&at(&one, 1_900), &at(&other, 1_900));
         assert_eq!(rows[0], ("Setting".into(), "w=2".into(), "w=3".into()));
         assert_eq!(rows[1].0, "Links");
-        assert_eq!((rows[1].1.as_str(), rows[1].2.as_str()), ("as usual", "12 cut"));
+        assert_eq!((rows[1].1.as_str(), rows[1].2.as_str()), ("normal", "12 blocked"));
         let last = rows.last().expect("the put");
         assert_eq!(last.0, "c1.1 put cart “milk”");
         assert_ne!(last.1, last.2);
@@ -374,7 +374,7 @@ mod tests {
         let (one, other) = (run(SCRIPT), run(&more));
         let rows = rows(&at(&one, 4_000), &at(&other, 4_000));
         let of = |name: &str| rows.iter().find(|row| row.0 == name).cloned().expect("a row");
-        assert_eq!(of("c2.1 put cart “tea”").1, "not begun");
+        assert_eq!(of("c2.1 put cart “tea”").1, "not started");
         let get = of("c1.2 get cart");
         assert_eq!(get.1, "ok: A “milk”");
         assert!(get.2.contains("“milk”") && get.2.contains("“tea”"), "{get:?}");

@@ -21,6 +21,7 @@ pub use crate::words::{Life, Source};
 
 use crate::pick::Pick;
 use crate::shape::{Anchor, Item, Point, Shape};
+use crate::words::Names;
 use axis::Axis;
 use read::Reading;
 
@@ -167,8 +168,13 @@ pub struct Ladder {
 
 /// Draws a window of a run.
 pub fn ladder(source: &Source<'_>, window: &Window) -> Ladder {
+    ladder_named(source, window, Names::default())
+}
+
+/// Like [`ladder()`], with display names.
+pub fn ladder_named(source: &Source<'_>, window: &Window, names: Names<'_>) -> Ladder {
     let reading = Reading::of(source, window);
-    paint::paint(source, window, reading)
+    paint::paint(source, window, reading, names)
 }
 
 impl Ladder {

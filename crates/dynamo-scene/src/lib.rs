@@ -63,5 +63,5 @@ pub use words::{badges, captions, machines, members};
 /// Why something happened: in words, and on the ring.
 pub mod why {
     pub use crate::stage::on_the_ring;
-    pub use crate::words::causes::{Told, numbered, told};
+    pub use crate::words::causes::{Told, numbered, told, told_named};
 }

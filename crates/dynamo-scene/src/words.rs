@@ -12,17 +12,19 @@ mod faults;
 pub mod machines;
 pub mod members;
 mod messages;
+mod names;
 mod source;
 pub mod tally;
 mod text;
 pub mod until;
 
 pub use checks::{CheckWords, check, settled, status};
-pub use commands::{command_help, refused, workload};
-pub use ends::{Tone, ended, ended_after, refusal, tone};
-pub use facts::fact;
+pub use commands::{command_help, refused, refused_named, workload};
+pub use ends::{Tone, ended, ended_after, ended_after_named, refusal, tone};
+pub use facts::{fact, fact_named};
 pub use faults::{disk_fault, fault_section, machine_fault, recovery, recovery_found};
 pub use messages::{KindWords, kind, loss};
+pub use names::Names;
 pub use source::{Life, Source};
 
 pub use text::{instant, length};

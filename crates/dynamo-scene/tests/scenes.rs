@@ -320,13 +320,13 @@ fn a_node_says_its_state_in_words() {
         .map(|item| item.title.as_deref().unwrap_or_default())
         .collect();
     expect![[r#"
-        The key cart lies here. Clockwise from it: n4, n5 and n1
-        n1: up; 3rd in the preference list of cart; holds version A; suspects n5; 2 of 2 acks ✓
-        n2: up; not a primary of cart, may be its fallback; keeps hints for n5
-        n3: up; not a primary of cart, may be its fallback
-        n4: up; 1st in the preference list of cart; holds version A
-        n5: up; 2nd in the preference list of cart; holds no copy of cart; suspected by n1
-        c1: a client. c1.1 writes cart = "milk". Stored: enough nodes have acknowledged it."#]]
+        Position of the key cart. Clockwise from it: n4, n5 and n1
+        n1: up; 3rd in the preference list of cart; stores version A; suspects n5; 2 of 2 acks ✓
+        n2: up; not a primary replica of cart, possible fallback; stores hints for n5
+        n3: up; not a primary replica of cart, possible fallback
+        n4: up; 1st in the preference list of cart; stores version A
+        n5: up; 2nd in the preference list of cart; stores no version of cart; suspected by n1
+        c1: a client. c1.1 writes cart = "milk". Put succeeded: a write quorum acknowledged it."#]]
     .assert_eq(&told.join("\n"));
 }
 
@@ -341,28 +341,28 @@ fn the_story_of_a_hint_in_captions() {
         .map(|caption| format!("{} ({})", caption.text, caption.section))
         .collect();
     expect![[r#"
-        n5 crashes. Nobody is told: the others only notice its silence. (4.6)
+        n5 crashes. Other nodes can detect this only by timeout. (4.6)
         c1 asks n1 to store cart = “milk”. (5)
-        n1 coordinates c1's request for cart: 2 of n4, n5 and n1 must answer. (4.5)
-        n1 has version A of cart on disk: “milk”. (4.4)
-        n4 has version A of cart on disk. (4.4)
-        Lost: write of cart with A, n1 to n5. The receiver is down. The sender only hears silence. ()
-        Quorum reached: n1 has 2 answers for c1. (4.5)
-        c1 has its answer. Stored: enough nodes have acknowledged it. (4.5)
-        n1 suspects that n5 is down: no answer to c1's request. (4.8.3)
-        n1 hands n5's copy to n2 (hinted handoff). (4.6)
-        n2 gets a copy of cart that belongs to n5. (4.6)
-        n2 has version A of cart for n5 on disk. (4.4)
-        n2 keeps cart with a hint: it belongs to n5. (4.6)
+        n1 coordinates c1's request for cart: 2 of n4, n5 and n1 must respond. (4.5)
+        n1 stores version A of cart on disk: “milk”. (4.4)
+        n4 stores version A of cart on disk. (4.4)
+        The write of cart from n1 to n5 is lost. The receiver is down. ()
+        Quorum reached: n1 has 2 responses for c1's request. (4.5)
+        c1: Put succeeded: 2 replicas acknowledged it (W = 2). (4.5)
+        n1 suspects that n5 is down: no response to c1's request. (4.8.3)
+        n1 writes to fallback n2 instead of n5 (sloppy quorum). (4.6)
+        n2 receives a hinted replica of cart intended for n5. (4.6)
+        n2 stores version A of cart (hint for n5) on disk. (4.4)
+        n2 stores cart as a hint for n5. (4.6)
         n5 starts. (4.6)
-        n1 hears from n5 again and no longer suspects it. (4.8.3)
-        n5 has version A of cart on disk. (4.4)
-        n4 and n5 now hold the same of cart. (4.7)
-        n4 and n5 differed in 1 key: 1 hash and 125 bytes repaired it. (4.7)
-        n2 delivers n5's hint: cart. (4.6)
-        The hint is home: n5 gets its copy of cart. (4.6)
-        n5 has its copy of cart: n2 need not keep it. (4.6)
-        n2 deletes the hint: n5 has cart. (4.6)"#]].assert_eq(&told.join("\n"));
+        n1 receives a message from n5 and no longer suspects it. (4.8.3)
+        n5 stores version A of cart on disk. (4.4)
+        Anti-entropy synchronized cart between n4 and n5. (4.7)
+        Anti-entropy between n4 and n5 repaired 1 key (1 hash, 125 bytes sent). (4.7)
+        n2 sends its hinted replica of cart to n5 (hinted handoff). (4.6)
+        Hinted handoff: n5 receives its replica of cart. (4.6)
+        Hint delivered: n5 acknowledges cart to n2. (4.6)
+        n2 deletes the hint for n5: cart has been handed off. (4.6)"#]].assert_eq(&told.join("\n"));
 }
 
 #[test]
@@ -371,8 +371,8 @@ fn a_cut_is_one_torn_line_that_heals_at_a_touch() {
     let cut = stage(&run.view_at(Moment::at(Time(2_400_000))), None, None);
     assert_eq!(cut.iter().filter(|item| item.class == "tear").count(), 1);
     let heal = cut.iter().find(|item| item.touch == Some(Touch::Heal)).expect("it can be healed");
-    let words = "The network is cut: n1 and n2 on one side, n3, n4 and n5 on the other. \
-                 Press to heal all cuts.";
+    let words = "Network partition: n1 and n2 on one side, n3, n4 and n5 on the other. \
+                 Press to heal the network.";
     assert_eq!(heal.title.as_deref(), Some(words));
     let healed = stage(&run.view_at(Moment::at(Time(4_000_000))), None, None);
     assert!(healed.iter().all(|item| item.touch != Some(Touch::Heal) && item.class != "tear"));

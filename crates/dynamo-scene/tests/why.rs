@@ -66,11 +66,11 @@ fn a_write_that_succeeds_rests_on_the_disks_that_have_it() {
         &Question::Event(ended(&run, "c1.1")),
         expect![[r#"
             100.000 c1 writes basket = “milk”: version A.
-            103.614 n1 coordinates c1's request for basket: 2 of n1, n2 and n3 must answer.
-            104.614 n1 has version A of basket on disk: “milk”.
-            109.231 n2 has version A of basket on disk.
-            113.261 Quorum reached: n1 has 2 answers for c1.
-            117.060 c1 has its answer. Stored: enough nodes have acknowledged it.
+            103.614 n1 coordinates c1's request for basket: 2 of n1, n2 and n3 must respond.
+            104.614 n1 stores version A of basket on disk: “milk”.
+            109.231 n2 stores version A of basket on disk.
+            113.261 Quorum reached: n1 has 2 responses for c1's request.
+            117.060 c1: Put succeeded: 2 replicas acknowledged it (W = 2).
         "#]],
     );
 }
@@ -83,20 +83,20 @@ fn a_stale_read_goes_back_to_the_cut_and_to_those_who_keep_the_write() {
         "cart",
         &Question::Event(ended(&run, "c2.1")),
         expect![[r#"
-            0.000 The network is cut: n1, n2, n3 and c2 from n4, n5, n6 and c1.
+            0.000 A network partition separates n1, n2, n3 and c2 from n4, n5, n6 and c1.
             100.000 c1 reads cart.
-            109.423 The read from n4 never reaches n2. The link is cut. The sender only hears silence.
-            111.387 The read from n4 never reaches n3. The link is cut. The sender only hears silence.
-            128.942 n4 suspects that n2 is down: no answer to c1's request.
-            128.942 n4 suspects that n3 is down: no answer to c1's request.
-            504.921 n4 has version A of cart for n1 on disk: “milk”.
-            511.446 n5 has version A of cart for n2 on disk.
-            517.659 c1.2 has stored A: its client was told so before c2.1 began, and c2.1 does not find it.
+            109.423 The read from n4 never reaches n2. A network partition blocked it.
+            111.387 The read from n4 never reaches n3. A network partition blocked it.
+            128.942 n4 suspects that n2 is down: no response to c1's request.
+            128.942 n4 suspects that n3 is down: no response to c1's request.
+            504.921 n4 stores version A of cart (hint for n1) on disk: “milk”.
+            511.446 n5 stores version A of cart (hint for n2) on disk.
+            517.659 Put c1.2 (version A) was acknowledged before get c2.1 began, but the get did not return it.
             1000.000 c2 reads cart.
-            1004.307 n1 itself holds nothing of cart.
-            1009.427 n2 answers: it holds nothing of cart.
-            1016.108 Quorum reached: n1 has 2 answers for c2.
-            1022.901 c2 has its answer. Not found on the nodes asked.
+            1004.307 n1 reads cart locally and finds nothing.
+            1009.427 n2 responds that it has no version of cart.
+            1016.108 Quorum reached: n1 has 2 responses for c2's request.
+            1022.901 c2: Not found on the replicas that responded.
         "#]],
     );
 }
@@ -109,14 +109,14 @@ fn siblings_go_back_to_two_clients_who_had_not_seen_each_other() {
         "basket",
         &Question::Event(ended(&run, "c1.2")),
         expect![[r#"
-            100.000 c1 writes A = “milk” without having seen B: neither replaces the other.
-            110.000 c2 writes B = “eggs” without having seen A: neither replaces the other.
+            100.000 c1 writes A = “milk” without having read B, so they are concurrent.
+            110.000 c2 writes B = “eggs” without having read A, so they are concurrent.
             500.000 c1 reads basket.
-            503.072 n4 coordinates c1's request for basket: 2 of n1, n2 and n3 must answer.
-            505.610 n2 answers: it holds A and B of basket.
-            506.411 n1 answers: it holds A and B of basket.
-            510.704 n4 finds 2 versions in conflict: c1 gets them all.
-            522.727 c1 has its answer: A and B.
+            503.072 n4 coordinates c1's request for basket: 2 of n1, n2 and n3 must respond.
+            505.610 n2 responds with versions A and B of basket.
+            506.411 n1 responds with versions A and B of basket.
+            510.704 n4 finds 2 concurrent versions (siblings) and returns them to c1.
+            522.727 c1's get returns A and B.
         "#]],
     );
 }
@@ -129,17 +129,17 @@ fn a_refused_put_goes_back_to_two_crashes() {
         "basket",
         &Question::Event(ended(&run, "c2.1")),
         expect![[r#"
-            0.000 n2 crashes. Nobody is told: the others only notice its silence.
-            0.000 n3 crashes. Nobody is told: the others only notice its silence.
+            0.000 n2 crashes. Other nodes can detect this only by timeout.
+            0.000 n3 crashes. Other nodes can detect this only by timeout.
             100.000 c1 writes basket = “milk”: version A.
-            103.614 n1 coordinates c1's request for basket: 2 of n1, n2 and n3 must answer.
-            108.231 The write with A from n1 never reaches n2. The receiver is down. The sender only hears silence.
-            110.508 The write with A from n1 never reaches n3. The receiver is down. The sender only hears silence.
-            129.614 n1 suspects that n2 is down: no answer to c1's request.
-            129.614 n1 suspects that n3 is down: no answer to c1's request.
+            103.614 n1 coordinates c1's request for basket: 2 of n1, n2 and n3 must respond.
+            108.231 The write with version A from n1 never reaches n2. The receiver is down.
+            110.508 The write with version A from n1 never reaches n3. The receiver is down.
+            129.614 n1 suspects that n2 is down: no response to c1's request.
+            129.614 n1 suspects that n3 is down: no response to c1's request.
             200.000 c2 writes basket = “eggs”.
-            205.722 n1 refuses c2's request: 2 of the nodes that may answer must be up, but only 1 seems to be.
-            209.844 c2 has its answer. Failed, nothing was changed: 2 of the nodes that may answer must be up, but only 1 seems to be.
+            205.722 n1 rejects c2's request: only 1 of 2 required replicas appeared reachable.
+            209.844 c2: Failed with no effect: only 1 of 2 required replicas appeared reachable.
         "#]],
     );
 }
@@ -154,14 +154,14 @@ fn a_replica_lacks_what_its_hint_has_taken_along() {
         "basket",
         &Question::Replica { node: NodeId(3), key, at },
         expect![[r#"
-            0.000 n3 crashes. Nobody is told: the others only notice its silence.
+            0.000 n3 crashes. Other nodes can detect this only by timeout.
             100.000 c1 writes basket = “milk”: version A.
-            103.614 n1 coordinates c1's request for basket: 2 of n1, n2 and n3 must answer.
-            110.508 The write with A from n1 never reaches n3. The receiver is down. The sender only hears silence.
-            129.614 n1 suspects that n3 is down: no answer to c1's request.
-            129.614 n1 hands n3's copy to n4 (hinted handoff).
-            135.771 n4 keeps basket with a hint: it belongs to n3.
-            1000.000 n4 loses its disk and 1 entry. It is still n4, but signs its writes with a new name.
+            103.614 n1 coordinates c1's request for basket: 2 of n1, n2 and n3 must respond.
+            110.508 The write with version A from n1 never reaches n3. The receiver is down.
+            129.614 n1 suspects that n3 is down: no response to c1's request.
+            129.614 n1 writes to fallback n4 instead of n3 (sloppy quorum).
+            135.771 n4 stores basket as a hint for n3.
+            1000.000 n4's disk is wiped (1 entry lost). The node keeps its ID.
         "#]],
     );
 }
@@ -176,9 +176,9 @@ fn a_replica_that_was_mended_says_by_whom() {
         "basket",
         &Question::Replica { node: NodeId(3), key, at },
         expect![[r#"
-            2196.124 n3 compares its Merkle tree with that of n2: they differ.
-            2200.300 n2 sends n3 what it lacks of basket: A.
-            2207.188 n3 has version A of basket on disk.
+            2196.124 n3 finds that its Merkle tree differs from n2's.
+            2200.300 n2 sends version A of basket to n3 (anti-entropy).
+            2207.188 n3 stores version A of basket on disk.
         "#]],
     );
 }
@@ -191,18 +191,18 @@ fn a_hint_that_came_home_goes_back_to_the_silence_that_made_it() {
         "basket",
         &Question::Event(noted(&run, 4, "hint-forgotten")),
         expect![[r#"
-            0.000 n3 crashes. Nobody is told: the others only notice its silence.
+            0.000 n3 crashes. Other nodes can detect this only by timeout.
             100.000 c1 writes basket = “milk”: version A.
-            103.614 n1 coordinates c1's request for basket: 2 of n1, n2 and n3 must answer.
-            110.508 The write with A from n1 never reaches n3. The receiver is down. The sender only hears silence.
-            129.614 n1 suspects that n3 is down: no answer to c1's request.
-            129.614 n1 hands n3's copy to n4 (hinted handoff).
-            135.771 n4 keeps basket with a hint: it belongs to n3.
+            103.614 n1 coordinates c1's request for basket: 2 of n1, n2 and n3 must respond.
+            110.508 The write with version A from n1 never reaches n3. The receiver is down.
+            129.614 n1 suspects that n3 is down: no response to c1's request.
+            129.614 n1 writes to fallback n4 instead of n3 (sloppy quorum).
+            135.771 n4 stores basket as a hint for n3.
             1000.000 n3 starts.
-            1172.861 n4 delivers n3's hint: basket.
-            1175.620 n3 has version A of basket on disk.
-            1177.594 n3 has its copy of basket: n4 need not keep it.
-            1178.594 n4 deletes the hint: n3 has basket.
+            1172.861 n4 sends its hinted replica of basket to n3 (hinted handoff).
+            1175.620 n3 stores version A of basket on disk.
+            1177.594 Hint delivered: n3 acknowledges basket to n4.
+            1178.594 n4 deletes the hint for n3: basket has been handed off.
         "#]],
     );
 }
@@ -216,10 +216,10 @@ fn an_unknown_end_goes_back_to_the_coordinator_that_died() {
         &Question::Event(ended(&run, "c1.1")),
         expect![[r#"
             100.000 c1 writes basket = “milk”: version A.
-            103.614 n1 coordinates c1's request for basket: 2 of n1, n2 and n3 must answer.
-            104.614 n1 has version A of basket on disk: “milk”.
-            104.614 n1 crashes. Nobody is told: the others only notice its silence.
-            350.000 c1 stops waiting. Timed out: n1 never answered. The write may or may not be stored.
+            103.614 n1 coordinates c1's request for basket: 2 of n1, n2 and n3 must respond.
+            104.614 n1 stores version A of basket on disk: “milk”.
+            104.614 n1 crashes. Other nodes can detect this only by timeout.
+            350.000 c1: Timed out: n1 did not respond. The write may or may not be stored.
         "#]],
     );
 }
@@ -294,13 +294,13 @@ fn a_write_that_nobody_holds_is_explained_by_who_was_told_and_all_that_lost_it()
         &Question::Event(last_loss(&run)),
         expect![[r#"
             14.000 c4 writes cart = “v0”: version A.
-            17.794 n3 is not in the key's preference list and hands c4's request on to n4.
-            19.906 n4 coordinates c4's request for cart: 2 of n4, n5 and n1 must answer.
-            25.564 n5 has version A of cart on disk.
-            31.200 c4 has its answer. Stored: enough nodes have acknowledged it.
-            200.000 n4 loses its disk and 1 entry. It is still n4, but signs its writes with a new name.
-            300.000 n1 loses its disk and 1 entry. It is still n1, but signs its writes with a new name.
-            600.000 n5 loses its disk and 1 entry. It is still n5, but signs its writes with a new name.
+            17.794 n3 is not a replica of the key and forwards c4's request to n4.
+            19.906 n4 coordinates c4's request for cart: 2 of n4, n5 and n1 must respond.
+            25.564 n5 stores version A of cart on disk.
+            31.200 c4: Put succeeded: 2 replicas acknowledged it (W = 2).
+            200.000 n4's disk is wiped (1 entry lost). The node keeps its ID.
+            300.000 n1's disk is wiped (1 entry lost). The node keeps its ID.
+            600.000 n5's disk is wiped (1 entry lost). The node keeps its ID.
         "#]],
     );
 }
@@ -313,15 +313,15 @@ fn a_hint_that_dies_is_explained_by_why_it_was_kept() {
         "basket",
         &Question::Event(last_loss(&run)),
         expect![[r#"
-            0.000 n3 crashes. Nobody is told: the others only notice its silence.
+            0.000 n3 crashes. Other nodes can detect this only by timeout.
             100.000 c1 writes basket = “milk”: version A.
-            103.614 n1 coordinates c1's request for basket: 2 of n1, n2 and n3 must answer.
-            110.508 The write with A from n1 never reaches n3. The receiver is down. The sender only hears silence.
-            117.060 c1 has its answer. Stored: enough nodes have acknowledged it.
-            129.614 n1 suspects that n3 is down: no answer to c1's request.
-            129.614 n1 hands n3's copy to n4 (hinted handoff).
-            135.771 n4 has version A of basket for n3 on disk.
-            1000.000 n4 loses its disk and 1 entry. It is still n4, but signs its writes with a new name.
+            103.614 n1 coordinates c1's request for basket: 2 of n1, n2 and n3 must respond.
+            110.508 The write with version A from n1 never reaches n3. The receiver is down.
+            117.060 c1: Put succeeded: 2 replicas acknowledged it (W = 2).
+            129.614 n1 suspects that n3 is down: no response to c1's request.
+            129.614 n1 writes to fallback n4 instead of n3 (sloppy quorum).
+            135.771 n4 stores version A of basket (hint for n3) on disk.
+            1000.000 n4's disk is wiped (1 entry lost). The node keeps its ID.
         "#]],
     );
 }

@@ -8,7 +8,7 @@ fn idle(lines: &str) -> Vec<String> {
     let text = format!("dynamo 1\nsetup nodes=5 n=3 r=2 w=2 seed=7\n{lines}\n");
     let run = Run::new(text.parse().expect("a script"));
     let told = transcript(run.script(), run.trace(), run.script().horizon());
-    told.lines().filter(|line| line.contains("did nothing")).map(String::from).collect()
+    told.lines().filter(|line| line.contains("had no effect")).map(String::from).collect()
 }
 
 #[test]
@@ -16,14 +16,17 @@ fn a_line_that_did_nothing_is_told_in_the_transcript() {
     let put = "at 0s crash n3\nat 1s c1.1 put basket \"milk\" via n1";
     assert_eq!(
         idle(&format!("{put}\nwhen hint-kept for=n4 restart n3\nuntil 4s")),
-        ["“when hint-kept for=n4 restart n3” did nothing: until 4s no node noted such a fact."]
+        [
+            "“when hint-kept for=n4 restart n3” had no effect: no matching protocol event occurred by 4s."
+        ]
     );
     assert_eq!(
         idle(&format!("{put}\nat 5s restart n3\nuntil 4s")),
-        ["“at 5s restart n3” did nothing: the run ends before, at 4s."]
+        ["“at 5s restart n3” had no effect: the run ends earlier, at 4s."]
     );
     for late in ["at 1s lose write c1.2 n1 n3", "at 3s delay put c1.1 c1 n1 by 1s"] {
-        let said = format!("“{late}” did nothing: no such message was under way then or later.");
+        let said =
+            format!("“{late}” had no effect: no matching message was in flight then or later.");
         assert_eq!(idle(&format!("{put}\n{late}\nuntil 4s")), [said]);
     }
     // Before the message is sent, and while it is under way.
@@ -37,7 +40,9 @@ fn a_line_that_did_nothing_is_told_in_the_transcript() {
 fn a_field_that_a_fact_never_has_is_named() {
     assert_eq!(
         idle("when hint-kept owner=n3 by=n4 restart n3\nuntil 4s"),
-        ["“when hint-kept owner=n3 by=n4 restart n3” did nothing: hint-kept has no field owner. \
-          It has: for, key."]
+        [
+            "“when hint-kept owner=n3 by=n4 restart n3” had no effect: hint-kept has no field owner. \
+          Its fields are: for, key."
+        ]
     );
 }

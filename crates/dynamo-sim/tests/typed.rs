@@ -56,7 +56,7 @@ fn a_code_page_is_not_guessed() {
     let windows: Vec<u8> = CLEAN.chars().map(|c| u8::try_from(c).unwrap_or(b'?')).collect();
     let half = &utf16(CLEAN, u16::to_le_bytes)[..21];
     let said = [windows.as_slice(), half].map(|bytes| decode(bytes).unwrap_err().to_string());
-    let expected = "expected text in UTF-8: choose this encoding where the file is saved";
+    let expected = "expected UTF-8 text (save the file with this encoding)";
     assert_eq!(said[0], format!("line 2, column 4: {expected}, found byte 0xe4"));
     assert_eq!(said[1], format!("line 2, column 2: {expected}, found byte 0x20"));
 }
@@ -111,34 +111,31 @@ fn what_can_mean_one_thing_only_is_read_and_printed_clean() {
 #[test]
 fn what_is_wrong_gets_the_nearest_right_form() {
     for (typed, said) in [
-        ("at 1s crahs n3", "line 3, column 7: crahs is not known here, did you mean `crash`?"),
+        ("at 1s crahs n3", "line 3, column 7: crahs is not recognized, did you mean `crash`?"),
         (
             "at 1s clok n3 1s",
-            "line 3, column 7: clok is not known here, did you mean `clog` or `clock`?",
+            "line 3, column 7: clok is not recognized, did you mean `clog` or `clock`?",
         ),
-        ("at 1s put cart \"x\"", "line 3, column 7: put is not known here, did you mean `c1 put`?"),
+        ("at 1s put cart \"x\"", "line 3, column 7: put is not recognized, did you mean `c1 put`?"),
         (
             "at 1s c1 put cart \"x\" vai n1",
-            "line 3, column 23: vai is not known here, did you mean `via`?",
+            "line 3, column 23: vai is not recognized, did you mean `via`?",
         ),
-        ("at 1s set los=10%", "line 3, column 11: los is not known here, did you mean `loss`?"),
+        ("at 1s set los=10%", "line 3, column 11: los is not recognized, did you mean `loss`?"),
         (
             "at 1s lose wirte c1.1 n1 n2",
-            "line 3, column 12: wirte is not known here, did you mean `write`?",
+            "line 3, column 12: wirte is not recognized, did you mean `write`?",
         ),
         (
             "whne hint-kept restart n3",
-            "line 3, column 1: whne is not known here, did you mean `when`?",
+            "line 3, column 1: whne is not recognized, did you mean `when`?",
         ),
         (
             "when hint-kpet restart n3",
-            "line 3, column 6: hint-kpet is not known here, did you mean `hint-kept`?",
+            "line 3, column 6: hint-kpet is not recognized, did you mean `hint-kept`?",
         ),
-        (
-            "at 1s set loss=0,05",
-            "line 3, column 17: expected a point before decimals, as in 0.05, found ,",
-        ),
-        ("at 1s set loss 0.1", "line 3, column 11: loss is not known here, did you mean `loss=`?"),
+        ("at 1s set loss=0,05", "line 3, column 17: expected a decimal point, as in 0.05, found ,"),
+        ("at 1s set loss 0.1", "line 3, column 11: loss is not recognized, did you mean `loss=`?"),
         (
             "at 1s c1 get a=b w=2",
             "line 3, column 18: expected via NODE, r=2, mode=strict or not-found=waits, found w=2",
@@ -149,17 +146,17 @@ fn what_is_wrong_gets_the_nearest_right_form() {
         ),
         (
             "at 1s c1 put cart=milk vai n1",
-            "line 3, column 24: vai is not known here, did you mean `via`?",
+            "line 3, column 24: vai is not recognized, did you mean `via`?",
         ),
         (
             "at 2 crash n3",
-            "line 3, column 4: expected a place in time, such as 2s or 2.0004s+3, found 2",
+            "line 3, column 4: expected a simulation time, such as 2s or 2.0004s+3, found 2",
         ),
     ] {
         assert_eq!(line(typed), said);
     }
     assert_eq!(
         setup("node=5"),
-        "line 2, column 7: node is not known here, did you mean `nodes` or `mode`?"
+        "line 2, column 7: node is not recognized, did you mean `nodes` or `mode`?"
     );
 }

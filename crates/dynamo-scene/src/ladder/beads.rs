@@ -59,7 +59,7 @@ impl Painter<'_> {
         let bad = if bead.iter().any(|(_, is_bad)| *is_bad) { " bad" } else { "" };
         let radius = if bead.len() > 1 { 7.5 } else { 4.0 };
         let class = format!("bead{bad}{}", self.because(&events));
-        let told = events.iter().map(|id| self.source.words(*id));
+        let told = events.iter().map(|id| self.source.words_named(*id, self.names));
         let title = told.collect::<Vec<String>>().join(" ");
         let shape = Shape::Circle { at, radius };
         self.items.push(Item::new(id.clone(), class, shape).titled(title));
@@ -75,7 +75,7 @@ impl Painter<'_> {
 
     fn local(&mut self, local: &Local<'_>, at: Point) {
         let id = local.id;
-        let title = self.source.words(id);
+        let title = self.source.words_named(id, self.names);
         let name = format!("local.{}", id.0);
         let because = self.because(&[id]);
         let mut pick = endpoint_pick(local.at);

@@ -13,14 +13,21 @@ use super::read::Reading;
 use super::{FARTHEST, HEAD, Ladder, Source, TIMES, Thing, Window};
 use crate::pick::Pick;
 use crate::shape::{Anchor, Item, Point, Shape};
-use crate::words::{length, shortened};
+use crate::words::{Names, length, shortened};
 
 /// Times nearer than this are not both written.
 const TIMES_APART: f64 = 17.0;
+/// The approximate width of a character in a lifeline's name.
+const NAME_CHAR_WIDTH: f64 = 8.5;
 
-pub(super) fn paint(source: &Source<'_>, window: &Window, reading: Reading<'_>) -> Ladder {
+pub(super) fn paint(
+    source: &Source<'_>,
+    window: &Window,
+    reading: Reading<'_>,
+    names: Names<'_>,
+) -> Ladder {
     let mut painter =
-        Painter { source, window, reading: &reading, items: Vec::new(), things: Vec::new() };
+        Painter { source, names, window, reading: &reading, items: Vec::new(), things: Vec::new() };
     painter.times();
     painter.silences();
     painter.lifelines();
@@ -48,6 +55,7 @@ pub(super) fn paint(source: &Source<'_>, window: &Window, reading: Reading<'_>) 
 
 pub(super) struct Painter<'a> {
     pub(super) source: &'a Source<'a>,
+    pub(super) names: Names<'a>,
     pub(super) window: &'a Window,
     pub(super) reading: &'a Reading<'a>,
     pub(super) items: Vec<Item>,
@@ -190,10 +198,11 @@ impl Painter<'_> {
         for (index, end) in self.window.lines.iter().enumerate() {
             let at = Point::new(self.x_of(index), HEAD / 2.0);
             let picked = if self.is_picked(&endpoint_pick(*end)) { " picked" } else { "" };
-            let shape =
-                Shape::Text { at, text: end.to_string(), size: 14.0, anchor: Anchor::Middle };
+            let name = self.names.endpoint(*end);
+            let text = shortened(&name, (self.step() / NAME_CHAR_WIDTH) as usize);
+            let shape = Shape::Text { at, text, size: 14.0, anchor: Anchor::Middle };
             let class = format!("line-name{picked}");
-            let item = Item::new(format!("name.{end}"), class, shape);
+            let item = Item::new(format!("name.{end}"), class, shape).titled(name);
             items.push(item.picking(endpoint_pick(*end)));
         }
         let (text, at) = (String::from(say::ladder::SECONDS), Point::new(TIMES - 8.0, HEAD / 2.0));
@@ -209,7 +218,7 @@ impl Painter<'_> {
             let y = self.reading.axis.y(*time);
             let name = format!("act.{}", id.0);
             let (from, to) = (Point::new(TIMES, y), Point::new(right, y));
-            let title = self.source.words(*id);
+            let title = self.source.words_named(*id, self.names);
             let because = self.because(&[*id]);
             let item = Item::new(name.clone(), format!("act{because}"), Shape::Line { from, to });
             self.items.push(item.titled(title.clone()));

@@ -1,7 +1,7 @@
 //! Messages as arrows, with the same marks as on the stage.
 
 use alloc::format;
-use alloc::string::{String, ToString};
+use alloc::string::String;
 use alloc::vec::Vec;
 
 use dynamo_core::Subject;
@@ -58,7 +58,7 @@ impl Painter<'_> {
         let d = format!("M{}L{}{arrow}", place(start), place(end));
         let class = format!("rung {hued}{look}{background}{picked}{because}");
         let is_copy = matches!(self.source.trace.get(*id), Some(record) if matches!(record.event, TraceEvent::MessageCopied { .. }));
-        let mut words = message_title(name, message, is_copy, &carried);
+        let mut words = message_title(name, message, is_copy, &carried, self.names);
         if let Some(why) = lost {
             words = say::ladder::lost(words, words::loss(why));
         }
@@ -75,8 +75,12 @@ impl Painter<'_> {
         if from.is_none() || to.is_none() {
             let (hidden, at) = if to.is_none() { (name.to, end) } else { (name.from, start) };
             let at = at.shifted(0.0, -9.0);
-            let shape =
-                Shape::Text { at, text: hidden.to_string(), size: 11.0, anchor: Anchor::Middle };
+            let shape = Shape::Text {
+                at,
+                text: self.names.endpoint(hidden),
+                size: 11.0,
+                anchor: Anchor::Middle,
+            };
             self.items.push(Item::new(format!("rung.{}.hidden", id.0), "ladder-time", shape));
         }
         self.mark(way, middle, &carried, &format!("{picked}{because}"), words);

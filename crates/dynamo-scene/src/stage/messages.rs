@@ -136,7 +136,15 @@ fn paint_flight(
     }
     // In a crowd nobody can point at one; the words would cost more than the shapes.
     let told = !is_one_of_many;
-    let title = told.then(|| message_title(name, message, flight.copy_of.is_some(), &carried));
+    let title = told.then(|| {
+        message_title(
+            name,
+            message,
+            flight.copy_of.is_some(),
+            &carried,
+            words::Names::of(scene.view),
+        )
+    });
     let pick = Pick::Message(id);
     let picked = if is_picked { " picked" } else { "" };
     let item_id = format!("message.{}", id.0);
@@ -197,7 +205,13 @@ fn paint_loss(scene: &Scene<'_>, lost: &LostFlight, items: &mut Vec<Item>) {
     let at = way.at(part(flight, lost.at));
     let d = cross(at, 8.0 * scene.layout.scale.max(0.6));
     let carried = scene.letters.carried(&flight.message);
-    let title = message_title(&flight.name, &flight.message, flight.copy_of.is_some(), &carried);
+    let title = message_title(
+        &flight.name,
+        &flight.message,
+        flight.copy_of.is_some(),
+        &carried,
+        words::Names::of(scene.view),
+    );
     let title = say::ladder::lost(title, words::loss(lost.why));
     let item = Item::new(format!("lost.{}", lost.id.0), "lost", Shape::Path { d });
     items.push(Item { faded, ..item.titled(title).picking(Pick::Message(lost.id)) });

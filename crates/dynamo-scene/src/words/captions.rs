@@ -5,18 +5,18 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use dynamo_core::{
-    Endpoint, EngineKind, Fact, Key, Message, MessageName, NodeId, Operation, Outcome, RequestId,
-    Slot, Store, Strictness,
+    Endpoint, EngineKind, Fact, Key, NodeId, Operation, Outcome, RequestId, Slot, Store,
+    Strictness, Subject, TaskKind,
 };
-use dynamo_sim::script::{Command, Cut};
 use dynamo_sim::trace::{Access, Ended, Record, Started};
 use dynamo_sim::{EventId, Time, Trace, TraceEvent, View};
 use dynamo_words as say;
 
-use super::commands::{refused, workload};
-use super::faults::{disk_fault, fault_section, machine_fault, recovery};
+use super::Names;
+use super::commands::{command_words, refused_named};
+use super::faults::{disk_fault_named, fault_section, recovery_found};
 use super::messages::loss;
-use super::text::{listed, shortened};
+use super::text::{key_words, listed, shortened};
 use super::{ends, facts};
 use crate::letters::{Letters, letter, spelled};
 use crate::mark::hint_owner;
@@ -51,7 +51,7 @@ pub fn latest(trace: &Trace, view: &View) -> Option<Caption> {
 pub fn caption(trace: &Trace, view: &View, id: EventId) -> Option<Caption> {
     let record = trace.get(id)?;
     let letters = |key: Option<&Key>| Letters::of(view, key);
-    let teller = Teller { trace, engine: view.engine, letters: &letters };
+    let teller = Teller { trace, engine: view.engine, letters: &letters, names: Names::of(view) };
     let (text, section) = tell(&teller, id, record)?;
     Some(Caption { id, at: record.moment.time, text, section })
 }
@@ -62,6 +62,7 @@ pub(crate) struct Teller<'a> {
     pub engine: EngineKind,
     /// The letters of a key.
     pub letters: &'a dyn Fn(Option<&Key>) -> Letters,
+    pub names: Names<'a>,
 }
 
 impl Teller<'_> {
@@ -70,34 +71,35 @@ impl Teller<'_> {
     pub fn words(&self, id: EventId) -> String {
         let Some(record) = self.trace.get(id) else { return String::new() };
         match &record.event {
-            TraceEvent::Noted { node, fact } => decision(self.trace, id, *node, fact),
-            TraceEvent::ClientNoted { client, fact } => decision(self.trace, id, *client, fact),
-            TraceEvent::CommandApplied { command, .. } => {
-                command_words(command).unwrap_or_else(|| format!("\u{201c}{command}\u{201d}"))
-            }
+            TraceEvent::Noted { node, fact } => decision(self, id, *node, fact),
+            TraceEvent::ClientNoted { client, fact } => decision(self, id, *client, fact),
+            TraceEvent::CommandApplied { command, .. } => command_words(command, self.names)
+                .unwrap_or_else(|| format!("\u{201c}{}\u{201d}", self.names.command(command))),
             _ => tell(self, id, record).map(|(text, _)| text).unwrap_or_default(),
         }
     }
 }
 
 fn tell(teller: &Teller<'_>, id: EventId, record: &Record) -> Option<(String, &'static str)> {
-    let trace = teller.trace;
+    let Teller { trace, names, .. } = *teller;
     match &record.event {
-        TraceEvent::CommandApplied { command, .. } => Some((command_words(command)?, "")),
+        TraceEvent::CommandApplied { command, .. } => Some((command_words(command, names)?, "")),
         TraceEvent::CommandRefused { command, why, .. } => {
-            Some((say::caption::refused(command, refused(why)), ""))
+            Some((say::caption::refused(names.command(command), refused_named(why, names)), ""))
         }
         TraceEvent::NodeStarted { boot } if record.moment.time > Time::ZERO => {
-            Some((say::caption::node_starts(boot.node), "4.6"))
+            Some((say::caption::node_starts(names.node(boot.node)), "4.6"))
         }
-        TraceEvent::NodeCrashed { node } => Some((say::caption::node_down(node), "4.6")),
+        TraceEvent::NodeCrashed { node } => {
+            Some((say::caption::node_down(names.node(*node)), "4.6"))
+        }
         TraceEvent::OperationStarted(started) => {
             let key = shortened(started.key.as_str(), 40);
-            let (client, via) = (started.request.client, started.via);
+            let (client, via) = (started.request.client, started.via.map(|via| names.node(via)));
             let whom = match (via, started.strictness) {
                 (None, _) => say::caption::ITS_OWN_LIBRARY.into(),
                 (Some(via), Strictness::Strict) => say::caption::strictly(via),
-                (Some(via), _) => format!("{via}"),
+                (Some(via), _) => via,
             };
             let text = match &started.access {
                 Access::Get { .. } => say::caption::asks_to_get(client, whom, key),
@@ -110,7 +112,7 @@ fn tell(teller: &Teller<'_>, id: EventId, record: &Record) -> Option<(String, &'
             Some((text, "5"))
         }
         TraceEvent::OperationEnded { request, ended } => {
-            Some((end_words(trace, id, *request, ended), "4.5"))
+            Some((end_words(trace, id, *request, ended, names), "4.5"))
         }
         TraceEvent::OperationRetried { request, .. } => {
             Some((say::caption::asks_again(request.client), "4.5"))
@@ -122,17 +124,26 @@ fn tell(teller: &Teller<'_>, id: EventId, record: &Record) -> Option<(String, &'
             if message.is_background() {
                 return None;
             }
-            let what = message_words(teller, name, message);
-            Some((say::ladder::lost(what, loss(*why)), ""))
+            let about = message.key().map(key_words).map(say::flight::of).unwrap_or_default();
+            let (from, to) = (names.endpoint(name.from), names.endpoint(name.to));
+            Some((say::caption::message_lost(name.kind, about, from, to, loss(*why)), ""))
         }
         TraceEvent::MessageArrived { sent } => {
             let (name, message) = trace.message(*sent)?;
-            let owner = hint_owner(message)?;
+            let owner = names.node(hint_owner(message)?);
             let write = message.as_write()?;
             let key = shortened(write.slot.key.as_str(), 40);
+            let is_handoff = match &write.subject {
+                Subject::Task(task) => matches!(task.kind, TaskKind::Handoff { .. }),
+                _ => false,
+            };
             let text = match write.slot.store {
+                Store::Main if !is_handoff => {
+                    let from = names.endpoint(name.from);
+                    return Some((say::caption::key_transferred(from, key, owner), "4.9"));
+                }
                 Store::Main => say::caption::hint_home(key, owner),
-                Store::Hints(_) => say::caption::hint_arrives(name.to, key, owner),
+                Store::Hints(_) => say::caption::hint_arrives(names.endpoint(name.to), key, owner),
             };
             Some((text, "4.6"))
         }
@@ -144,15 +155,17 @@ fn tell(teller: &Teller<'_>, id: EventId, record: &Record) -> Option<(String, &'
         TraceEvent::ClientNoted { fact: Fact::LateAnswer { .. }, .. } => None,
         TraceEvent::Noted { fact, .. } if fact.is_background() => None,
         TraceEvent::Noted { node, fact } => {
-            Some((decision(trace, id, *node, fact), fact.section()))
+            Some((decision(teller, id, *node, fact), fact.section()))
         }
         TraceEvent::ClientNoted { client, fact } => {
-            Some((decision(trace, id, *client, fact), fact.section()))
+            Some((decision(teller, id, *client, fact), fact.section()))
         }
         TraceEvent::DiskChanged { node, fault, slots } => {
-            Some((disk_fault(*node, *fault, slots.len()), fault_section(*fault)))
+            Some((disk_fault_named(*node, *fault, slots.len(), names), fault_section(*fault)))
         }
-        TraceEvent::DiskRecovered { node, found } => recovery(*node, found).map(|text| (text, "5")),
+        TraceEvent::DiskRecovered { node, found } => {
+            Some((say::recovery::found(names.node(*node), recovery_found(found)?), "5"))
+        }
         TraceEvent::NodeStarted { .. }
         | TraceEvent::MessageSent { .. }
         | TraceEvent::MessageCopied { .. }
@@ -168,34 +181,61 @@ fn tell(teller: &Teller<'_>, id: EventId, record: &Record) -> Option<(String, &'
 }
 
 /// What a node or a client's library decided. A read has no copies that a fallback could keep.
-fn decision(trace: &Trace, id: EventId, by: impl Into<Endpoint>, fact: &Fact) -> String {
+fn decision(teller: &Teller<'_>, id: EventId, by: impl Into<Endpoint>, fact: &Fact) -> String {
+    let Teller { trace, names, .. } = *teller;
     let by = by.into();
     let is_read = |request| {
         begun(trace, id, request).is_some_and(|(it, _)| matches!(it.access, Access::Get { .. }))
     };
     match fact {
         Fact::StandsIn { request, fallback, missing } if is_read(*request) => {
+            let missing = names.node(*missing);
             if by == (*fallback).into() {
-                say::fact::looks_itself(by, missing)
+                say::fact::looks_itself(names.endpoint(by), missing)
             } else {
-                say::fact::asks_fallback(by, fallback, missing)
+                say::fact::asks_fallback(names.endpoint(by), names.node(*fallback), missing)
             }
         }
-        _ => facts::fact(by, fact),
+        _ => facts::fact_named(by, fact, names),
     }
 }
 
 /// How an operation ended, and for whom.
-pub(super) fn end_words(trace: &Trace, id: EventId, request: RequestId, ended: &Ended) -> String {
+pub(super) fn end_words(
+    trace: &Trace,
+    id: EventId,
+    request: RequestId,
+    ended: &Ended,
+    names: Names<'_>,
+) -> String {
     let (client, is_silence) = (request.client, ends::is_silence(ended));
     let begun = if is_silence { begun(trace, id, request) } else { None };
     let asked = begun.filter(|(_, is_retried)| !is_retried).and_then(|(it, _)| it.via);
-    let told = ends::ended_after(ended, asked);
+    let quorum = if *ended == Ended::Stored { write_quorum(trace, id, request) } else { None };
+    let told = quorum.unwrap_or_else(|| ends::ended_after_named(ended, asked, names));
     match ended {
         _ if is_silence => say::caption::stops_waiting(client, told),
         Ended::Unknown(_) => say::caption::unconfirmed(client, told),
         _ => say::caption::answered(client, told),
     }
+}
+
+/// Says how many replicas had acknowledged a successful write when its coordinator responded.
+fn write_quorum(trace: &Trace, end: EventId, request: RequestId) -> Option<String> {
+    let (started, _) = begun(trace, end, request)?;
+    let mut earlier = (end.0.saturating_sub(MOST_READ)..end.0).rev();
+    let replicas = earlier.find_map(|id| match &trace.get(EventId(id))?.event {
+        TraceEvent::Noted { fact: Fact::QuorumMet { request: it, answers }, .. }
+            if *it == request =>
+        {
+            Some(say::number::replicas(*answers))
+        }
+        _ => None,
+    })?;
+    Some(match started.access {
+        Access::Put { value: None, .. } => say::ended::delete_succeeded(replicas, started.needed),
+        _ => say::ended::put_succeeded(replicas, started.needed),
+    })
 }
 
 /// How a request had begun before an event, and whether it was sent again since.
@@ -213,68 +253,18 @@ fn begun(trace: &Trace, before: EventId, request: RequestId) -> Option<(&Started
     None
 }
 
-/// A message in words that go on in a sentence.
-fn message_words(teller: &Teller<'_>, name: &MessageName, message: &Message) -> String {
-    let letters = (teller.letters)(message.key());
-    let carried = match letters.carried(message).as_slice() {
-        [] => String::new(),
-        carried => say::flight::with(spelled(carried)),
-    };
-    let about = match message.key() {
-        Some(key) => say::flight::of(shortened(key.as_str(), 40)),
-        None => String::new(),
-    };
-    say::flight::message(name.kind, about, carried, name.from, name.to)
-}
-
-fn command_words(command: &Command) -> Option<String> {
-    let groups = |cut: &Cut| match cut {
-        Cut::Groups(groups) => {
-            let groups: Vec<String> = groups.iter().map(|group| listed(group)).collect();
-            say::caption::cut_into_groups(groups.join(say::caption::CUT_FROM))
-        }
-        Cut::OneWay(from, to) => say::caption::cut_one_way(listed(from), listed(to)),
-        Cut::Zones(zones) => say::caption::cut_between_zones(listed(zones)),
-    };
-    match command {
-        // What it does is told by what follows.
-        Command::Operation(_)
-        | Command::Crash(_)
-        | Command::Restart(_)
-        | Command::Wipe(_)
-        | Command::Rot(..)
-        | Command::Misplace(..)
-        | Command::Tear(..) => None,
-        Command::Machine(node, fault) => machine_fault(*node, *fault),
-        Command::CrashZone(zone) => Some(say::caption::zone_lost(zone)),
-        Command::RestartZone(zone) => Some(say::caption::zone_back(zone)),
-        Command::Cut(cut) => Some(groups(cut)),
-        Command::Clog(links) => Some(say::caption::links_clogged(links)),
-        Command::HealLinks(links) => Some(say::caption::links_cleared(links)),
-        Command::Workload(it) => Some(workload(it)),
-        Command::Link(_) => Some(say::caption::link_changed(command)),
-        Command::Membership { change, via } => {
-            let told = via.map_or_else(String::new, say::caption::member_change);
-            Some(format!("{told}{change}."))
-        }
-        Command::Gossip(node, peer) => Some(say::caption::told_to_gossip(node, peer)),
-        Command::Heal => Some(say::caption::HEALED.into()),
-        Command::Set(setting) => Some(say::caption::setting_changed(setting)),
-        Command::Message(message, _) => Some(say::caption::message_touched(message)),
-    }
-}
-
 fn disk_words(
     teller: &Teller<'_>,
     node: NodeId,
     operation: &Operation,
     outcome: &Outcome,
 ) -> Option<String> {
+    let node = teller.names.node(node);
     let place = |slot: &Slot| {
         let key = shortened(slot.key.as_str(), 40);
         match slot.store {
             Store::Main => key,
-            Store::Hints(owner) => say::caption::kept_for(key, owner),
+            Store::Hints(owner) => say::caption::kept_for(key, teller.names.node(owner)),
         }
     };
     let kept = match teller.engine {

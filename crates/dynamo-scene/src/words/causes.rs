@@ -10,11 +10,12 @@ use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::{EventId, TraceEvent};
 use dynamo_words as say;
 
+use super::Names;
 use super::captions::end_words;
 use super::messages::loss;
 use super::source::Source;
 use super::text::{instant, key_words, listed, shortened};
-use crate::letters::spelled;
+use crate::letters::letter;
 use crate::pick::Pick;
 
 /// A link in words.
@@ -34,8 +35,13 @@ pub struct Told {
 
 /// The links of a chain in words.
 pub fn told(source: &Source<'_>, chain: &[Step]) -> Vec<Told> {
+    told_named(source, chain, Names::default())
+}
+
+/// Like [`told()`], with display names.
+pub fn told_named(source: &Source<'_>, chain: &[Step], names: Names<'_>) -> Vec<Told> {
     let tell = |link: &Step| {
-        let text = sentence(source, link)?;
+        let text = sentence(source, link, names)?;
         let (who, pick) = about(source, link.id)?;
         Some(Told { id: link.id, ways: link.messages.clone(), who, pick, text })
     };
@@ -92,7 +98,7 @@ pub fn numbered(told: &[Told]) -> Vec<(EventId, Option<usize>)> {
     all
 }
 
-fn sentence(source: &Source<'_>, link: &Step) -> Option<String> {
+fn sentence(source: &Source<'_>, link: &Step, names: Names<'_>) -> Option<String> {
     let record = source.trace.get(link.id)?;
     let text = match (&link.role, &record.event) {
         (Role::Answered, TraceEvent::MessageSent { name, message, .. })
@@ -100,8 +106,8 @@ fn sentence(source: &Source<'_>, link: &Step) -> Option<String> {
         {
             let key = key_words(&reply.key);
             match holds(source, &reply.key, &reply.versions) {
-                None => say::why::answers_nothing(name.from, key),
-                Some(held) => say::why::answers_holding(name.from, held, key),
+                None => say::why::answers_nothing(names.endpoint(name.from), key),
+                Some(held) => say::why::answers_holding(names.endpoint(name.from), held, key),
             }
         }
         (
@@ -110,14 +116,14 @@ fn sentence(source: &Source<'_>, link: &Step) -> Option<String> {
         ) => {
             let Some(Operation::Read { key }) = source.trace.operation(*asked) else { return None };
             let held = holds(source, key, versions).unwrap_or_else(|| say::common::NOTHING.into());
-            say::why::itself_holds(node, held, key_words(key))
+            say::why::itself_holds(names.node(*node), held, key_words(key))
         }
         (Role::Missed { by }, TraceEvent::OperationEnded { request, .. }) => {
             say::why::was_told_before(stored(source, *request), by)
         }
         (Role::Unseen { others }, TraceEvent::OperationStarted(started)) => {
             let (own, value) = version(source, &started.key, started.request);
-            let others = names(source, &started.key, others);
+            let others = version_list(source, &started.key, others);
             let client = started.request.client;
             say::why::writes_unseen(client, own, value, others)
         }
@@ -137,25 +143,35 @@ fn sentence(source: &Source<'_>, link: &Step) -> Option<String> {
         }
         (Role::UnderWay, TraceEvent::MessageSent { name, message, due }) => {
             let what = what(source, name.kind, message);
-            say::why::not_yet_there(what, name.from, name.to, instant(*due))
+            say::why::not_yet_there(
+                what,
+                names.endpoint(name.from),
+                names.endpoint(name.to),
+                instant(*due),
+            )
         }
         (_, TraceEvent::MessageLost { sent, why }) => {
             let (name, message) = source.trace.message(*sent)?;
             let what = what(source, name.kind, message);
-            say::why::never_reaches(what, name.from, name.to, loss(*why))
+            say::why::never_reaches(
+                what,
+                names.endpoint(name.from),
+                names.endpoint(name.to),
+                loss(*why),
+            )
         }
         (_, TraceEvent::DiskCompleted { node, outcome: Outcome::Removal(_), .. }) => {
-            say::why::erased(node)
+            say::why::erased(names.node(*node))
         }
         (_, TraceEvent::MessageSent { name, message, .. })
             if let Message::Mend(write) = &**message =>
         {
             let key = key_words(&write.slot.key);
             let held = holds(source, &write.slot.key, &write.versions).unwrap_or_default();
-            say::why::sends_missing(name.from, name.to, key, held)
+            say::why::sends_missing(names.endpoint(name.from), names.endpoint(name.to), key, held)
         }
         (_, TraceEvent::MessageSent { name, .. }) if name.kind == MessageKind::Hashes => {
-            say::why::trees_differ(name.from, name.to)
+            say::why::trees_differ(names.endpoint(name.from), names.endpoint(name.to))
         }
         (_, TraceEvent::OperationEnded { request, ended: Ended::Found { siblings } })
             if !siblings.is_empty() =>
@@ -165,15 +181,17 @@ fn sentence(source: &Source<'_>, link: &Step) -> Option<String> {
                 _ => None,
             })?;
             let found: Vec<RequestId> = siblings.iter().map(|it| it.request).collect();
-            say::why::ends_finding(request.client, names(source, started, &found))
+            say::why::ends_finding(request.client, version_list(source, started, &found))
         }
         (_, TraceEvent::OperationEnded { request, ended }) => {
-            end_words(source.trace, link.id, *request, ended)
+            end_words(source.trace, link.id, *request, ended, names)
         }
-        (_, TraceEvent::MessageSent { name, message, .. }) => {
-            say::why::sends(name.from, what(source, name.kind, message), name.to)
-        }
-        _ => source.words(link.id),
+        (_, TraceEvent::MessageSent { name, message, .. }) => say::why::sends(
+            names.endpoint(name.from),
+            what(source, name.kind, message),
+            names.endpoint(name.to),
+        ),
+        _ => source.words_named(link.id, names),
     };
     (!text.is_empty()).then_some(text)
 }
@@ -195,8 +213,12 @@ fn holds(source: &Source<'_>, key: &Key, versions: &dynamo_core::Versions) -> Op
     let count = versions.siblings().count();
     if source.letters.is_about(key) {
         let numbers = source.letters.versions(versions);
-        if !numbers.is_empty() {
-            return Some(spelled(&numbers).replace(' ', say::common::AND));
+        let letters: Vec<String> = numbers.into_iter().map(letter).collect();
+        // A bare letter could be mistaken for a node's display name.
+        match letters.as_slice() {
+            [] => {}
+            [only] => return Some(say::why::version(only)),
+            all => return Some(say::why::versions(listed(all))),
         }
     }
     (count > 0).then(|| say::number::versions(count))
@@ -209,7 +231,7 @@ fn name(source: &Source<'_>, key: &Key, put: RequestId) -> String {
 }
 
 /// The first few versions by name, and how many more there are.
-fn names(source: &Source<'_>, key: &Key, puts: &[RequestId]) -> String {
+fn version_list(source: &Source<'_>, key: &Key, puts: &[RequestId]) -> String {
     const MOST: usize = 4;
     let shown = puts.iter().take(MOST).map(|put| name(source, key, *put));
     let mut names: Vec<String> = shown.collect();

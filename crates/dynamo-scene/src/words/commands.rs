@@ -1,32 +1,96 @@
 //! Commands in words: what each does, and why one cannot be carried out.
 
 use alloc::string::String;
+use alloc::vec::Vec;
 
-use dynamo_sim::script::{Rate, Workload};
+use dynamo_sim::script::{Command, Cut, Rate, Workload};
 use dynamo_sim::trace::Refused;
 use dynamo_words as say;
 
+use super::Names;
+use super::faults::machine_fault_named;
 use super::members;
+use super::text::listed;
 
 /// Why a command could not be carried out.
 pub fn refused(why: &Refused) -> String {
+    refused_named(why, Names::default())
+}
+
+/// Like [`refused()`], with display names.
+pub fn refused_named(why: &Refused, names: Names<'_>) -> String {
     match why {
-        Refused::NoSuchNode(node) => say::refused::no_such_node(node),
-        Refused::AlreadyDown(node) => say::refused::already_down(node),
-        Refused::AlreadyUp(node) => say::refused::already_up(node),
+        Refused::NoSuchNode(node) => say::refused::no_such_node(names.node(*node)),
+        Refused::AlreadyDown(node) => say::refused::already_down(names.node(*node)),
+        Refused::AlreadyUp(node) => say::refused::already_up(names.node(*node)),
         Refused::OutsideN { given, n } => say::refused::outside_n(given, n),
-        Refused::InTwoGroups(endpoint) => say::refused::in_two_groups(endpoint),
+        Refused::InTwoGroups(endpoint) => say::refused::in_two_groups(names.endpoint(*endpoint)),
         Refused::NoContext(request) => say::refused::no_context(request),
         Refused::NothingSeen => say::refused::NOTHING_SEEN.into(),
         Refused::NumberTaken(request) => say::refused::number_taken(request),
         Refused::TooManyPuts => say::refused::TOO_MANY_PUTS.into(),
         Refused::OnlyEngine(engine) => say::refused::only_engine(engine),
-        Refused::NothingStored(node) => say::refused::nothing_stored(node),
-        Refused::NothingUnderWay(node) => say::refused::nothing_under_way(node),
-        Refused::Membership(why) => members::bad_change(*why),
+        Refused::NothingStored(node) => say::refused::nothing_stored(names.node(*node)),
+        Refused::NothingUnderWay(node) => say::refused::nothing_under_way(names.node(*node)),
+        Refused::Membership(why) => members::bad_change_named(*why, names),
         Refused::NoSuchZone(zone) => say::refused::no_such_zone(zone),
-        Refused::AlreadySo(node) => say::refused::already_so(node),
-        Refused::NoBackup(node) => say::refused::no_backup(node),
+        Refused::AlreadySo(node) => say::refused::already_so(names.node(*node)),
+        Refused::NoBackup(node) => say::refused::no_backup(names.node(*node)),
+    }
+}
+
+/// The caption of a command; none if the events that follow describe it.
+pub(super) fn command_words(command: &Command, names: Names<'_>) -> Option<String> {
+    let groups = |cut: &Cut| match cut {
+        Cut::Groups(groups) => {
+            let groups: Vec<String> = groups.iter().map(|group| names.list(group)).collect();
+            say::caption::cut_into_groups(groups.join(say::caption::CUT_FROM))
+        }
+        Cut::OneWay(from, to) => say::caption::cut_one_way(names.list(from), names.list(to)),
+        Cut::Zones(zones) => say::caption::cut_between_zones(listed(zones)),
+    };
+    match command {
+        // What it does is told by what follows.
+        Command::Operation(_)
+        | Command::Crash(_)
+        | Command::Restart(_)
+        | Command::Wipe(_)
+        | Command::Rot(..)
+        | Command::Misplace(..)
+        | Command::Tear(..) => None,
+        Command::Machine(node, fault) => machine_fault_named(*node, *fault, names),
+        Command::CrashZone(zone) => Some(say::caption::zone_lost(zone)),
+        Command::RestartZone(zone) => Some(say::caption::zone_back(zone)),
+        Command::Cut(cut) => Some(groups(cut)),
+        Command::Clog(links) => Some(say::caption::links_clogged(link_list(links, names))),
+        Command::HealLinks(links) => Some(say::caption::links_cleared(link_list(links, names))),
+        Command::Workload(it) => Some(workload(it)),
+        Command::Link(_) => Some(say::caption::link_changed(names.command(command))),
+        Command::Membership { change, via } => {
+            let change = members::change_named(change, names);
+            Some(match via {
+                Some(via) => say::caption::change_requested_at(change, names.node(*via)),
+                None => say::caption::change_requested(change),
+            })
+        }
+        Command::Gossip(node, peer) => {
+            Some(say::caption::told_to_gossip(names.node(*node), names.node(*peer)))
+        }
+        Command::Heal => Some(say::caption::HEALED.into()),
+        Command::Set(setting) => Some(say::caption::setting_changed(setting)),
+        Command::Message(..) => Some(say::caption::message_touched(names.command(command))),
+    }
+}
+
+/// The affected links: `from n1 to n2`, `connecting n1 with n2 and n3`.
+fn link_list(links: &Cut, names: Names<'_>) -> String {
+    match links {
+        Cut::Groups(groups) => {
+            let groups: Vec<String> = groups.iter().map(|group| names.list(group)).collect();
+            say::caption::links_connecting(groups.join(say::caption::LINKED_WITH))
+        }
+        Cut::OneWay(from, to) => say::cut::from_to(names.list(from), names.list(to)),
+        Cut::Zones(zones) => say::caption::links_between_zones(listed(zones)),
     }
 }
 

@@ -6,6 +6,8 @@ use dynamo_core::{BadContext, NodeId, Refusal};
 use dynamo_sim::trace::{Doubt, Ended};
 use dynamo_words as say;
 
+use super::Names;
+
 /// Which of the three ends an operation had.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tone {
@@ -62,8 +64,13 @@ pub fn ended(ended: &Ended) -> String {
 
 /// How an operation ended. If nobody answered, the node that was asked is named.
 pub fn ended_after(ended: &Ended, asked: Option<NodeId>) -> String {
+    ended_after_named(ended, asked, Names::default())
+}
+
+/// Like [`ended_after()`], with display names.
+pub fn ended_after_named(ended: &Ended, asked: Option<NodeId>, names: Names<'_>) -> String {
     let silence = || match asked {
-        Some(node) => say::ended::never_answered(node),
+        Some(node) => say::ended::never_answered(names.node(node)),
         None => say::ended::NO_ANSWER.into(),
     };
     match ended {

@@ -8,8 +8,21 @@ use dynamo_sim::disk::DiskFault;
 use dynamo_sim::machine::{Drift, MachineFault};
 use dynamo_words as say;
 
+use super::Names;
+
 /// What a fault did to a node's disk.
 pub fn disk_fault(node: NodeId, fault: DiskFault, slots: usize) -> String {
+    disk_fault_named(node, fault, slots, Names::default())
+}
+
+/// Like [`disk_fault()`], with display names.
+pub(super) fn disk_fault_named(
+    node: NodeId,
+    fault: DiskFault,
+    slots: usize,
+    names: Names<'_>,
+) -> String {
+    let node = names.node(node);
     match fault {
         DiskFault::BufferLost => say::disk::buffer_lost(node, say::number::entries(slots)),
         DiskFault::Finished => say::disk::finished(node),
@@ -31,6 +44,16 @@ pub fn fault_section(fault: DiskFault) -> &'static str {
 
 /// What befalls a machine; nothing if what follows tells it.
 pub fn machine_fault(node: NodeId, fault: MachineFault) -> Option<String> {
+    machine_fault_named(node, fault, Names::default())
+}
+
+/// Like [`machine_fault()`], with display names.
+pub(super) fn machine_fault_named(
+    node: NodeId,
+    fault: MachineFault,
+    names: Names<'_>,
+) -> Option<String> {
+    let node = names.node(node);
     Some(match fault {
         MachineFault::Pause => say::machine::pause(node),
         MachineFault::Resume => say::machine::resume(node),

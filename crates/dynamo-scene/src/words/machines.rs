@@ -90,7 +90,7 @@ mod tests {
     fn what_only_a_buffer_holds_is_counted_until_it_is_stored() {
         let script = "dynamo 1\nsetup nodes=3 n=3 r=2 w=2 seed=7 engine=buffered flush-every=1s\n\
             at 100ms c1.1 put cart \"a\" via n1\nuntil 4s\n";
-        assert_eq!(words(script, 300), "1 unsaved");
+        assert_eq!(words(script, 300), "1 unflushed");
         assert_eq!(words(script, 3_000), "");
     }
 }

@@ -2,18 +2,24 @@
 
 use alloc::string::{String, ToString};
 
-use dynamo_core::{BadChange, Change, Endpoint, Fact, NodeId, Stage};
+use dynamo_core::{BadChange, Change, Fact, NodeId, Stage};
 use dynamo_sim::View;
 use dynamo_words as say;
 
+use super::Names;
 use super::text::key_words;
 
-/// What is ordered, as the middle of a sentence: `the joining of n6`.
+/// A membership change as a noun phrase: `the addition of n6`.
 pub fn change(change: &Change) -> String {
+    change_named(change, Names::default())
+}
+
+/// Like [`change()`], with display names.
+pub fn change_named(change: &Change, names: Names<'_>) -> String {
     match change {
-        Change::Join(member) => say::change::join(member.node),
-        Change::Leave(node) => say::change::leave(node),
-        Change::Remove(node) => say::change::remove(node),
+        Change::Join(member) => say::change::join(names.node(member.node)),
+        Change::Leave(node) => say::change::leave(names.node(*node)),
+        Change::Remove(node) => say::change::remove(names.node(*node)),
         Change::Replicas(n) => say::change::replicas(n),
         Change::Strategy(strategy) => say::change::strategy(strategy),
     }
@@ -21,9 +27,14 @@ pub fn change(change: &Change) -> String {
 
 /// Why a change cannot be.
 pub fn bad_change(why: BadChange) -> String {
+    bad_change_named(why, Names::default())
+}
+
+/// Like [`bad_change()`], with display names.
+pub fn bad_change_named(why: BadChange, names: Names<'_>) -> String {
     match why {
-        BadChange::Member(node) => say::refused::member(node),
-        BadChange::NoMember(node) => say::refused::no_member(node),
+        BadChange::Member(node) => say::refused::member(names.node(node)),
+        BadChange::NoMember(node) => say::refused::no_member(names.node(node)),
         BadChange::TooFewLeft(n) => say::refused::too_few_left(n),
         BadChange::Same => say::refused::SAME.into(),
         BadChange::NoRing => say::refused::NO_RING.into(),
@@ -31,24 +42,28 @@ pub fn bad_change(why: BadChange) -> String {
 }
 
 /// A decision about members and ranges.
-pub(crate) fn fact(by: Endpoint, fact: &Fact) -> String {
+pub(crate) fn fact(by: &str, fact: &Fact, names: Names<'_>) -> String {
     match fact {
-        Fact::ChangeHeard { change: it } => say::fact::change_heard(by, change(it)),
-        Fact::ChangeAgreed { change: it } => say::fact::change_agreed(by, change(it)),
-        Fact::ChangeInEffect { change: it, .. } => say::fact::change_in_effect(by, change(it)),
+        Fact::ChangeHeard { change: it } => say::fact::change_heard(by, change_named(it, names)),
+        Fact::ChangeAgreed { change: it } => say::fact::change_agreed(by, change_named(it, names)),
+        Fact::ChangeInEffect { change: it, .. } => {
+            say::fact::change_in_effect(by, change_named(it, names))
+        }
         Fact::ChangeRefused { change: it, why } => {
-            say::fact::change_refused(by, change(it), bad_change(*why))
+            say::fact::change_refused(by, change_named(it, names), bad_change_named(*why, names))
         }
         Fact::RangesOffered { to, ranges } => {
-            say::fact::ranges_offered(by, say::number::ranges(*ranges), to)
+            say::fact::ranges_offered(by, say::number::ranges(*ranges), names.node(*to))
         }
         Fact::RangesConfirmed { from, ranges } => {
-            say::fact::ranges_confirmed(by, say::number::ranges(*ranges), from)
+            say::fact::ranges_confirmed(by, say::number::ranges(*ranges), names.node(*from))
         }
         Fact::RangesGiven { keys } => say::fact::ranges_given(by, say::number::keys(*keys)),
         Fact::NotMine { key, .. } => say::fact::not_mine(by, key_words(key)),
         Fact::ReplicaDropped { key } => say::fact::replica_dropped(by, key_words(key)),
-        Fact::HintRerouted { owner, key } => say::fact::hint_rerouted(by, key_words(key), owner),
+        Fact::HintRerouted { owner, key } => {
+            say::fact::hint_rerouted(by, key_words(key), names.node(*owner))
+        }
         Fact::Emptied => say::fact::emptied(by),
         _ => fact.name().to_string(),
     }

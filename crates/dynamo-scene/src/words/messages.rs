@@ -7,6 +7,7 @@ use dynamo_core::{Message, MessageKind, MessageName};
 use dynamo_sim::trace::Loss;
 use dynamo_words as say;
 
+use super::Names;
 use crate::letters::spelled;
 
 /// What a kind of message is called and what it is for.
@@ -60,6 +61,7 @@ pub(crate) fn message_title(
     message: &Message,
     is_copy: bool,
     carried: &[usize],
+    names: Names<'_>,
 ) -> String {
     let what = kind(name.kind).name;
     let about = match (message, message.key()) {
@@ -74,7 +76,8 @@ pub(crate) fn message_title(
         [] => String::new(),
         carried => say::flight::with(spelled(carried)),
     };
-    let message = say::flight::message(what, about, with, name.from, name.to);
+    let message =
+        say::flight::message(what, about, with, names.endpoint(name.from), names.endpoint(name.to));
     if is_copy { say::flight::copy(message) } else { message }
 }
 

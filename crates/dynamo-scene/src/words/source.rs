@@ -5,6 +5,7 @@ use alloc::string::String;
 use dynamo_core::{EngineKind, Key, NodeId};
 use dynamo_sim::{EventId, Record, Time, Trace, TraceEvent};
 
+use super::Names;
 use super::captions::Teller;
 use crate::letters::Letters;
 use crate::pick::Pick;
@@ -53,10 +54,15 @@ impl Life {
 impl Source<'_> {
     /// What a record tells a reader; empty if it tells nothing.
     pub fn words(&self, id: EventId) -> String {
+        self.words_named(id, Names::default())
+    }
+
+    /// Like [`Source::words`], with display names.
+    pub fn words_named(&self, id: EventId, names: Names<'_>) -> String {
         let letters = |key: Option<&Key>| match key {
             Some(key) if self.letters.is_about(key) => self.letters.clone(),
             _ => Letters::default(),
         };
-        Teller { trace: self.trace, engine: self.engine, letters: &letters }.words(id)
+        Teller { trace: self.trace, engine: self.engine, letters: &letters, names }.words(id)
     }
 }

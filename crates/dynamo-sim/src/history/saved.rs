@@ -337,7 +337,7 @@ mod tests {
     fn a_wrong_file_is_refused_with_its_line() {
         let wrong = |rest: &str| format!("{TEXT}{rest}").parse::<Saved>().unwrap_err().to_string();
         for (rest, expected) in [
-            ("branch a at 2s\n", "line 7, column 1: expected at least one act in branch a"),
+            ("branch a at 2s\n", "line 7, column 1: expected at least one action in branch a"),
             (
                 "branch a at 2s of b\nat 2s heal\n",
                 "line 6, column 1: expected the name of a branch",
@@ -347,13 +347,13 @@ mod tests {
             ("branch at\n", "line 6, column 10: expected at"),
             (
                 "branch a at 2s\nat 2s heal\nbranch a at 2s\nat 3s heal\n",
-                "line 8, column 1: expected a name of 1 to 60",
+                "line 8, column 1: expected a unique branch name of 1 to 60",
             ),
             ("show at 2s of b\n", "line 6, column 1: expected the name of a branch"),
             ("show at 2s pick=<b>\n", "line 6, column 17: expected a word of letters"),
             ("show at 2s eyes=m4\n", "line 6, column 12: expected key=KEY, pick=NAME, such as"),
             ("show at 2s pick=\n", "line 6, column 12: expected key=KEY, pick=NAME"),
-            ("show at 2s\nat 3s heal\n", "line 7, column 1: expected nothing behind show"),
+            ("show at 2s\nat 3s heal\n", "line 7, column 1: expected nothing after the show line"),
         ] {
             assert!(wrong(rest).starts_with(expected), "{}", wrong(rest));
         }

@@ -7,7 +7,7 @@ texts! {
     UP = "up";
     DOWN = "down";
     NOTHING = "nothing";
-    NOBODY = "nobody";
+    NOBODY = "none";
     NONE = "none";
     AND = " and ";
     and(others, last) = "{others} and {last}";
@@ -28,7 +28,8 @@ texts! {
     clients(count) = { 1 => "1 client", _ => "{count} clients" };
     keys(count) = { 1 => "1 key", _ => "{count} keys" };
     records(count) = { 1 => "1 record", _ => "{count} records" };
-    answers(count) = { 1 => "1 answer", _ => "{count} answers" };
+    answers(count) = { 1 => "1 response", _ => "{count} responses" };
+    replicas(count) = { 1 => "1 replica", _ => "{count} replicas" };
     slices(count) = { 1 => "1 slice", _ => "{count} slices" };
     ranges(count) = { 1 => "1 range", _ => "{count} ranges" };
     changes(count) = { 1 => "1 change", _ => "{count} changes" };
@@ -36,7 +37,7 @@ texts! {
     background_messages(count) = { 1 => "1 background message", _ => "{count} background messages" };
     lifelines(count) = { 1 => "1 lifeline", _ => "{count} lifelines" };
     roots(count) = { 1 => "1 root", _ => "{count} roots" };
-    hashes_that_differ(count) = { 1 => "1 hash that differs", _ => "{count} hashes that differ" };
+    hashes_that_differ(count) = { 1 => "1 differing hash", _ => "{count} differing hashes" };
     hashes(count) = { 1 => "1 hash", _ => "{count} hashes" };
     one_way_links(count) = { 1 => "1 one-way link", _ => "{count} one-way links" };
     times(count) = { 1 => "1 time", _ => "{count} times" };
@@ -52,10 +53,10 @@ texts! {
     /// The same in a few words.
     mod fate;
 
-    DROPPED = "lost: the network dropped it";
-    TAKEN = "lost: an act dropped it";
-    CUT = "lost: the link is cut";
+    DROPPED = "lost: dropped by the network";
+    TAKEN = "lost: dropped by a command";
+    CUT = "lost: network partition";
     RECEIVER_DOWN = "lost: the receiver is down";
-    CORRUPT = "lost: a bit was turned on its way";
-    OVERFLOW = "lost: the link was full";
+    CORRUPT = "lost: corrupted in transit";
+    OVERFLOW = "lost: the link was at capacity";
 }

@@ -5,18 +5,18 @@ texts! {
     mod finding;
 
     settled(took, bound) =
-        " It was at rest {took} ms after the last act; judged after {bound} ms of quiet.";
+        " Settled {took} ms after the last action; checked after a quiet period of {bound} ms.";
     judged_once_healed(promise) =
-        "{promise} Judged once all nodes and links are up and nothing is lost.";
+        "{promise} Checked once all nodes and links are up and message loss has stopped.";
     judged_after(promise, more) =
-        "{promise} Judged after {more} ms more without faults and writes.";
-    seen_times(promise, times, rest) = "{promise} Seen {times}×.{rest}";
-    READING = "The checks are reading the run …";
-    broken_at(events) = "Broken at {events}";
+        "{promise} Checked after another {more} ms without faults or writes.";
+    seen_times(promise, times, rest) = "{promise} Anomalies: {times}.{rest}";
+    READING = "Checking the run …";
+    broken_at(events) = "Violated at {events}";
     key(key) = "key {key}";
     missed_by(get) = "missed by {get}";
-    waits_for(node) = "waits for {node}";
-    concerns(promise, what, rest) = "{promise} Concerns {what}.{rest}";
+    waits_for(node) = "waiting for {node}";
+    concerns(promise, what, rest) = "{promise} Affected: {what}.{rest}";
 }
 
 texts! {
@@ -25,64 +25,65 @@ texts! {
 
     DURABILITY = "No acknowledged write is lost";
     DURABILITY_ABOUT =
-        "A write whose client was told “stored” stays on some disk until a newer one replaces \
-         it.";
-    OVERLAP = "Reads find what was stored before";
+        "An acknowledged write remains on at least one disk until a newer version supersedes it.";
+    OVERLAP = "Read and write quorums overlap";
     OVERLAP_ABOUT =
-        "With R + W > N a read finds every write that was acknowledged before it, unless \
-         fallbacks took part in one of the two. That holds while nodes join and leave, too.";
-    ANSWERS = "What clients are told is true";
-    ANSWERS_ABOUT = "A write that failed is on no disk, then or later.";
+        "With R + W > N, a read sees every write acknowledged before it, unless either used \
+         fallback nodes. This also holds during membership changes.";
+    ANSWERS = "Failed writes have no effect";
+    ANSWERS_ABOUT = "A write that is reported as failed never appears on any disk.";
     CONVERGENCE = "Replicas converge";
     CONVERGENCE_ABOUT =
-        "Some time after the last fault and the last write all replicas of a key are the same.";
-    RESURRECTION = "What is deleted stays deleted";
-    RESURRECTION_ABOUT = "Once a tombstone is gone, no value that it covered comes back.";
-    DOMINATION = "No conflict is dropped silently";
-    DOMINATION_ABOUT = "A node replaces a value only with one that was written knowing it.";
-    CONCURRENCY = "No overwritten value comes back";
-    CONCURRENCY_ABOUT = "No node holds a value beside one that was written knowing it.";
-    PROVENANCE = "Nothing is made up";
+        "Once faults and writes stop, all replicas of a key eventually become identical.";
+    RESURRECTION = "Deleted values stay deleted";
+    RESURRECTION_ABOUT =
+        "After a tombstone is garbage-collected, no value that it superseded reappears.";
+    DOMINATION = "No concurrent version is discarded";
+    DOMINATION_ABOUT = "A node replaces a version only with one that descends from it.";
+    CONCURRENCY = "Siblings are concurrent";
+    CONCURRENCY_ABOUT = "No node stores a version alongside one that descends from it.";
+    PROVENANCE = "Every value comes from a put";
     PROVENANCE_ABOUT = "Every value that is read or stored was written by some client.";
-    QUORUM = "Success means enough copies";
-    QUORUM_ABOUT = "A write that succeeds is on W nodes, a read that succeeds has heard R.";
-    IDENTITY = "Every version has a name of its own";
+    QUORUM = "Success implies a quorum";
+    QUORUM_ABOUT = "A successful write is stored on W nodes; a successful read has R responses.";
+    IDENTITY = "Version IDs are unique";
     IDENTITY_ABOUT =
-        "No process gives two writes of a key the same name, and none uses the name of another.";
-    REPAIR = "Read repair touches only old copies";
+        "No process assigns the same dot to two writes of a key or uses another process's \
+         identity.";
+    REPAIR = "Read repair updates only stale replicas";
     REPAIR_ABOUT =
-        "A read writes only to nodes whose answers were old, and only what others had answered.";
-    HINTS = "Every hint reaches its owner";
-    HINTS_ABOUT = "A hint stays with its fallback until its owner has it.";
-    SESSIONS = "Clients see what they saw";
+        "Read repair writes only to stale replicas, and only versions that other replicas \
+         returned.";
+    HINTS = "Every hint is delivered";
+    HINTS_ABOUT = "A fallback node keeps a hint until the intended replica has stored it.";
+    SESSIONS = "Read-your-writes and monotonic reads";
     SESSIONS_ABOUT =
-        "A client finds its own writes and what it read before. Promised only to strict requests \
-         with R + W > N; otherwise counted.";
-    REGISTER = "As if there were one copy";
+        "A client sees its own writes and what it has read before. Guaranteed only for strict \
+         quorums with R + W > N; otherwise anomalies are counted.";
+    REGISTER = "Linearizability";
     REGISTER_ABOUT =
-        "Whoever reads later reads nothing older (linearizability). Dynamo does not promise it, \
-         even with R + W > N; it is counted, for keys that never answer with siblings.";
-    LIVENESS = "Every operation ends";
-    LIVENESS_ABOUT = "Every operation of a client ends within its time.";
-    STORAGE = "Disks give back what they took";
-    STORAGE_ABOUT =
-        "What a node reads is what its disk stored last, or the disk says that it is damaged.";
+        "A later read never returns an older value. Dynamo does not guarantee this, even with R + \
+         W > N; anomalies are counted for keys that never return siblings.";
+    LIVENESS = "Every operation terminates";
+    LIVENESS_ABOUT = "Every client operation completes or times out by its deadline.";
+    STORAGE = "Storage integrity";
+    STORAGE_ABOUT = "A disk read returns the data last written or reports corruption.";
     METADATA = "Clocks grow with nodes, not with clients";
     METADATA_ABOUT =
-        "What is kept beside a value names only processes that coordinated a write of its key.";
-    MERKLE = "Merkle trees match the disks";
+        "A vector clock has entries only for processes that coordinated a write of its key.";
+    MERKLE = "Merkle trees match the stored data";
     MERKLE_ABOUT =
-        "Every hash that a node sends is that of a tree built anew from its disk; trees are \
-         equal where keys are, and only what differs is repaired.";
-    DETERMINISM = "The run is what its text gives";
-    DETERMINISM_ABOUT = "Played again from the start, the text gives the same events, one by one.";
-    RING = "One ring for everybody";
+        "Every hash that a node sends matches a tree rebuilt from its disk. Equal data has equal \
+         hashes, and only differing keys are repaired.";
+    DETERMINISM = "The run is deterministic";
+    DETERMINISM_ABOUT = "Replaying the script produces the same sequence of events.";
+    RING = "All members agree on the ring";
     RING_ABOUT =
-        "Every range of the ring has N nodes, and all members learn of the same changes.";
+        "Every range has N replicas, and all members learn of the same membership changes.";
     MEMBERSHIP = "Every membership change takes effect";
     MEMBERSHIP_ABOUT =
-        "A join, a departure or a removal that was accepted takes effect once the nodes that it \
-         waits for are well, and none is refused for a wrong reason.";
+        "An accepted join, departure or removal takes effect once the nodes involved are healthy, \
+         and no valid change is rejected.";
 }
 
 texts! {
@@ -90,15 +91,17 @@ texts! {
     mod status;
 
     OK_HOLDS = "holds so far";
-    OK_HOLDS_ABOUT = "Nothing up to now speaks against it.";
-    NOT_YET_DUE = "not yet due";
-    NOT_YET_DUE_ABOUT = "It cannot be judged yet: the run must go on first.";
-    COUNTED = "counted";
-    COUNTED_ABOUT = "It happens with these settings and is allowed; we only count how often.";
-    EXCUSED = "excused";
-    EXCUSED_ABOUT = "It broke, but the last good copy was destroyed: no protocol could help.";
+    OK_HOLDS_ABOUT = "No violation up to the current time.";
+    NOT_YET_DUE = "pending";
+    NOT_YET_DUE_ABOUT = "The simulation must run longer before this can be checked.";
+    COUNTED = "not guaranteed";
+    COUNTED_ABOUT = "These settings allow anomalies, so they are only counted.";
+    EXCUSED = "unavoidable";
+    EXCUSED_ABOUT =
+        "Violated because a fault destroyed the last intact replica, which no protocol can \
+         survive.";
     VIOLATED = "violated";
-    VIOLATED_ABOUT = "It broke although it had to hold. See the marked events.";
+    VIOLATED_ABOUT = "This guarantee should hold but does not. See the marked events.";
 }
 
 texts! {
@@ -107,19 +110,19 @@ texts! {
 
     SETTING = "Setting";
     LINKS = "Links";
-    machine_of(node) = "Machine of {node}";
+    machine_of(node) = "Faults on {node}";
     suspects(node) = "{node} suspects";
-    has_heard_of(node) = "{node} has heard of";
+    has_heard_of(node) = "{node} knows of";
     hint(key, node, owner) = "Hint on {node} for {owner}: {key}";
-    NOT_THERE = "not there";
-    AS_USUAL = "as usual";
+    NOT_THERE = "absent";
+    AS_USUAL = "normal";
     in_effect(heard, age) = "{heard}, {age} in effect";
-    NOT_BEGUN = "not begun";
-    OWN_RULES = "some have rules of their own";
-    cut_and_clogged(cut, slow) = "{cut} cut, {slow} clogged";
-    GOING_ON = "going on";
+    NOT_BEGUN = "not started";
+    OWN_RULES = "some have custom settings";
+    cut_and_clogged(cut, slow) = "{cut} blocked, {slow} clogged";
+    GOING_ON = "in progress";
     replica(key, node) = "{key} on {node}";
-    cut(count) = "{count} cut";
+    cut(count) = "{count} blocked";
     clogged(count) = "{count} clogged";
     DELETED = "deleted";
 }
@@ -129,30 +132,30 @@ texts! {
     mod tally;
 
     OK_ABOUT = "Operations that succeeded.";
-    FAILED_ABOUT = "Operations that failed and changed nothing.";
+    FAILED_ABOUT = "Operations that failed with no effect.";
     UNKNOWN_ABOUT = "Puts that timed out: they may or may not be stored.";
     STALE = "stale reads";
-    STALE_ABOUT = "Reads that missed a write which was acknowledged before they began.";
+    STALE_ABOUT = "Reads that missed a write acknowledged before they began.";
     SIBLINGS = "reads with siblings";
-    SIBLINGS_ABOUT = "Reads that found versions in conflict.";
-    HINTS_KEPT = "hints kept";
-    HINTS_KEPT_ABOUT = "Copies that a fallback took for another node.";
+    SIBLINGS_ABOUT = "Reads that returned concurrent versions.";
+    HINTS_KEPT = "hints stored";
+    HINTS_KEPT_ABOUT = "Writes that a fallback node stored for an unreachable replica.";
     HINTS_HOME = "hints delivered";
-    HINTS_HOME_ABOUT = "Hints that their owners have acknowledged.";
+    HINTS_HOME_ABOUT = "Hints acknowledged by the intended replica.";
     HINTS_LOST = "hints lost";
-    HINTS_LOST_ABOUT = "Hints that were lost with a fallback's disk.";
+    HINTS_LOST_ABOUT = "Hints lost with a fallback node's disk.";
     READ_REPAIRS = "read repairs";
-    READ_REPAIRS_ABOUT = "Old replicas that a read found and updated.";
+    READ_REPAIRS_ABOUT = "Stale replicas updated after a read.";
     KEYS_MENDED = "keys repaired";
-    KEYS_MENDED_ABOUT = "Keys that a comparison of Merkle trees repaired.";
+    KEYS_MENDED_ABOUT = "Keys repaired by anti-entropy.";
     SUSPICIONS = "suspicions";
     SUSPICIONS_ABOUT = "How often a node began to suspect another.";
     MESSAGES = "messages";
-    MESSAGES_ABOUT = "All that were sent, with duplicates and background messages.";
+    MESSAGES_ABOUT = "All messages sent, including duplicates and background messages.";
     LOST = "messages lost";
-    LOST_ABOUT = "Those that never arrived, without background messages.";
+    LOST_ABOUT = "Messages that never arrived, excluding background messages.";
     BYTES = "bytes";
-    BYTES_ABOUT = "The bytes of all messages that were sent.";
+    BYTES_ABOUT = "Total size of all messages sent.";
     OK = "ok";
     FAILED = "failed";
     UNKNOWN = "unknown";

@@ -6,9 +6,9 @@ texts! {
     mod top;
 
     ABOUT = "Amazon’s Dynamo, running in your browser";
-    RUNS = "Runs";
+    RUNS = "Examples";
     SHARE = "Share";
-    TOOLS = "All tools";
+    TOOLS = "Tools";
     UNDO = "Undo";
 }
 
@@ -23,42 +23,43 @@ texts! {
     PUT = "Put";
     GET = "Get";
     DELETE = "Delete";
-    ANSWER = "Answer";
-    WAITING = "Waiting for an answer …";
-    stored(length) = "Stored after {length}.";
-    deleted(length) = "Deleted after {length}.";
-    found(length) = "Found after {length}.";
-    found_deleted(length) = "Deleted, says the answer after {length}.";
-    in_conflict(count, length) = "{count} values in conflict, found after {length}.";
-    on(nodes) = "It is on {nodes}.";
-    hint(keeper, owner) = "{keeper} keeps a hint for {owner}.";
-    MERGE = "Merge them";
-    waits(count) = { 1 => "1 more request waits its turn.", _ => "{count} more requests wait their turn." };
+    ANSWER = "Response";
+    WAITING = "Waiting for a response …";
+    stored(length) = "Put succeeded in {length}.";
+    deleted(length) = "Delete succeeded in {length}.";
+    found(length) = "Get succeeded in {length}.";
+    found_deleted(length) = "Get returned a tombstone in {length}: the key was deleted.";
+    in_conflict(count, length) = "Get returned {count} siblings in {length}.";
+    on(nodes) = "Stored on {nodes}.";
+    hint(keeper, owner) = "{keeper} stores a hint for {owner}.";
+    MERGE = "Merge siblings";
+    waits(count) = { 1 => "1 more request is queued.", _ => "{count} more requests are queued." };
 }
 
 texts! {
     /// What to try next.
     mod next;
 
-    write(copies) = "Press Put: {copies} of these nodes will keep the basket.";
-    take_away(node) = "Now take a node away: press {node} on the ring, then Crash.";
-    write_again(node) = "{node} is down. Write again: does anybody notice?";
+    write(copies) = "Press Put: the key will be replicated on {copies} of these nodes.";
+    take_away(node) = "Now crash a replica: select {node} on the ring, then press Crash.";
+    write_again(node) = "{node} is down. Put again: does the write still succeed?";
     bring_back(keeper, owner) =
-        "{keeper} keeps {owner}’s copy and a note that it belongs there: a hint. Bring {owner} \
-         back and watch the hint go home.";
+        "{keeper} stores the write as a hint for {owner}. Restart {owner} to see the hinted \
+         handoff.";
     restart(node) = "Restart {node}";
     heal(keeper, owner) =
-        "{keeper} keeps {owner}’s copy as a hint, but cannot reach {owner}. Heal the network.";
-    WAIT = "The hint goes home in a moment: press Play.";
+        "{keeper} stores a hint for {owner} but cannot reach it. Heal the network.";
+    WAIT = "The hint will be handed off shortly: press Play.";
     HOME =
-        "The hint is home. Next, drag a line across the ring to cut the network, or watch a run.";
+        "The hint was delivered. Next, drag a line across the ring to partition the network, or \
+         open an example.";
 }
 
 texts! {
     /// A run that tells a story.
     mod watch;
 
-    SEEN = "What you have seen";
+    SEEN = "Summary";
     next(title) = "Next: {title}";
 }
 
@@ -67,11 +68,11 @@ texts! {
     mod tool;
 
     CHANGE = "Change the cluster";
-    LOOK = "Look closer";
+    LOOK = "Inspect";
     RUN = "This run";
     FAULTS = "Faults and partitions";
     SETTINGS = "Settings";
-    LOAD = "Load";
+    LOAD = "Workload";
     SEARCH = "Find a counterexample";
     DIAGRAM = "Message diagram";
     LOG = "Log";
@@ -80,14 +81,14 @@ texts! {
     CHECKS = "Checks";
     COMPARE = "Compare two runs";
     TIME = "Time and speed";
-    TEXT = "Run text";
+    TEXT = "Script";
     BRANCHES = "Branches";
     OPEN = "Open a file";
     SAVE = "Save as a file";
     NEW = "New cluster";
-    RUNS = "Runs to watch";
-    HELP = "Help and keys";
-    BACK = "All tools";
+    RUNS = "Examples";
+    HELP = "Help and shortcuts";
+    BACK = "Tools";
 }
 
 texts! {
@@ -96,7 +97,8 @@ texts! {
 
     LESSONS = "Lessons";
     similar(name, near) = "There is no lesson “{name}”. Did you mean {near}?";
-    unknown(name) = "There is no lesson “{name}”. The page for teachers (?print) names them all.";
+    unknown(name) =
+        "There is no lesson “{name}”. The page for teachers (?print) lists all lessons.";
     place(step, steps) = "{step} of {steps}";
     back_to(step) = "Back to the lesson, step {step}";
     BACK = "Back";
@@ -104,20 +106,20 @@ texts! {
     GO_ON = "See what happens";
     FREE = "Try it yourself";
     SKIP = "Skip to free play";
-    AIMS = "After each of them you can do what stands below its title.";
+    AIMS = "Each lesson's learning objective appears below its title.";
     PREDICT = "What do you think?";
-    RIGHT = "Right";
-    WRONG = "No";
+    RIGHT = "Correct";
+    WRONG = "Incorrect";
     HINT = "Give me a hint";
     SHOW = "Show me";
-    REACHED = "You did it.";
-    QUESTIONS = "Can you answer these?";
+    REACHED = "Goal reached.";
+    QUESTIONS = "Review questions";
     ANSWER = "Answer";
     at_step(step) = "step {step}";
     DONE = "done";
-    DONE_TITLE = "That is all.";
-    SEE = "See it in a run";
-    FORGET = "Begin all lessons anew";
+    DONE_TITLE = "Lesson complete.";
+    SEE = "See an example";
+    FORGET = "Reset lesson progress";
 }
 
 texts! {
@@ -125,14 +127,15 @@ texts! {
     mod paper;
 
     PRINT = "Print";
-    LINK = "For teachers: handouts, packages, frames";
+    LINK = "For teachers: handouts, SCORM packages, embeds";
     ANSWERS = "Answers";
     TEACHERS = "Dynamo in an afternoon: for teachers";
     TEACHERS_ABOUT =
-        "Each lesson takes about five minutes and stands alone. Students open it with its link. For \
-         Moodle, Canvas and other learning platforms, its package (SCORM 1.2) is an activity with a \
-         grade. To show a lesson in your own page, paste this line with its name:";
-    aim(aim) = "Aim: {aim}";
+        "Each lesson is self-contained and takes about five minutes. Share its link with \
+         students, or import its SCORM 1.2 package into Moodle, Canvas or another learning \
+         platform as a graded activity. To embed a lesson in your own page, paste this line with \
+         the lesson's name:";
+    aim(aim) = "Objective: {aim}";
     PLAY = "Play";
     HANDOUT = "Handout";
     PACKAGE = "Package";

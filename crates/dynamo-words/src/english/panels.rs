@@ -7,7 +7,7 @@ texts! {
     disk(name) = "{name} disk";
     EARLIER = "Earlier";
     LATER = "Later";
-    ROWS = "Rows up to this moment, the newest last";
+    ROWS = "Events up to the current time, newest last";
     EMPTY = "Nothing has happened yet. Press Play.";
     only(key) = "Only {key}";
 }
@@ -16,12 +16,12 @@ texts! {
     /// The table of nodes.
     mod nodes;
 
-    TABLE = "Table of the nodes";
-    CAPTION = "The nodes at this moment";
+    TABLE = "Node table";
+    CAPTION = "Current state of the nodes";
     NODE = "Node";
     PROCESS = "Process";
-    HOLDS = "Holds";
-    holds_of(key) = "Holds of {key}";
+    HOLDS = "Stores";
+    holds_of(key) = "Versions of {key}";
     KEEPS_FOR = "Hints for";
     SUSPECTS = "Suspects";
     primary(place) = " replica {place}";
@@ -33,29 +33,29 @@ texts! {
 
     MACHINE = "Machine";
     NEXT_PEER = "Next peer";
-    BY_CHANCE = "by chance";
-    UNSAVED = "only in the write buffer: a crash loses it";
+    BY_CHANCE = "random";
+    UNSAVED = "not flushed: lost if the node crashes";
     unknown(id) = "This run has no {id}.";
     title(id) = "Node {id}";
     STARTED = "Started";
     STORAGE = "Storage";
     NOT_USUAL = "Faults";
     partitions_owned(owned, partitions) = "{owned} of {partitions}";
-    share(whole, tenths) = "{whole}.{tenths} % of the ring";
+    share(whole, tenths) = "{whole}.{tenths}% of the ring";
     OWNS = "Owns";
     WEIGHT = "Weight";
     ZONE = "Zone";
     MEMBERSHIP = "Membership";
-    BELIEVES_IN = "Its ring";
-    ring(epoch, members) = "ring {epoch} of {members}";
+    BELIEVES_IN = "Ring view";
+    ring(epoch, members) = "epoch {epoch}, {members}";
     seen_by(seen) = "known to {seen}";
-    agreed_given_by(given) = "all know of it, data sent by {given}";
-    IN_EFFECT = "in effect";
+    agreed_given_by(given) = "known to all, data transferred by {given}";
+    IN_EFFECT = "applied";
     CHANGES_OF_THE_MEMBERS = "Membership changes";
-    change(by, stage) = ", told to {by}: {stage}";
-    MEMORY_WRITTEN_THROUGH = "memory, written through";
-    only_in_its_write_buffer(waiting) = "{waiting} only in its write buffer";
-    recovered(found) = "; when it started it {found}";
+    change(by, stage) = ", submitted to {by}: {stage}";
+    MEMORY_WRITTEN_THROUGH = "memory, write-through";
+    only_in_its_write_buffer(waiting) = "{waiting} not yet flushed";
+    recovered(found) = "; recovery {found}";
     log(records, found) = "log of {records}{found}";
     BREAK = "Corrupt";
     break_on(key, id) = "Corrupt {key} on {id}";
@@ -63,20 +63,20 @@ texts! {
     NOTHING_STORED = "Nothing.";
     HINTS_IT_KEEPS = "Hints for other nodes";
     NONE = "None.";
-    WHOM_IT_BELIEVES_DOWN = "Suspects to be down";
-    NOBODY = "Nobody.";
+    WHOM_IT_BELIEVES_DOWN = "Suspected nodes";
+    NOBODY = "None.";
     WHAT_IT_WAITS_FOR = "Timers and disk";
     NOTHING = "Nothing.";
-    LOOK_THROUGH_THE_HINTS = "read its hints";
-    LOOK_THROUGH_ITS_KEYS = "read its keys";
-    LOOK_THROUGH_ALL = "read everything";
-    KEEP_WHAT_IT_KNOWS = "store its view of the members";
+    LOOK_THROUGH_THE_HINTS = "scan hints";
+    LOOK_THROUGH_ITS_KEYS = "scan keys";
+    LOOK_THROUGH_ALL = "scan all data";
+    KEEP_WHAT_IT_KNOWS = "persist the membership history";
     STORE_THE_WRITE_BUFFER = "flush the write buffer";
-    GOES_ON_GIVING_RANGES = "continues to transfer ranges";
-    JUDGES_SILENCE = "checks the heartbeats of all others";
-    ASKS_FOR_THE_RING = "asks for the ring";
-    ASKS_ABOUT_TOMBSTONES = "asks about its tombstones";
-    COMPARES_TREES = "compares trees with the next peer";
+    GOES_ON_GIVING_RANGES = "resumes range transfers";
+    JUDGES_SILENCE = "checks heartbeats";
+    ASKS_FOR_THE_RING = "polls the ring";
+    ASKS_ABOUT_TOMBSTONES = "checks tombstones for garbage collection";
+    COMPARES_TREES = "starts anti-entropy";
     since(node, time) = "{node} since {time}";
     disk_does(operation, time) = "disk: {operation}, done at {time}";
     timer_at(what, time) = "{what} at {time}";
@@ -85,11 +85,11 @@ texts! {
     read(key) = "read {key}";
     examine(key) = "check for a tombstone of {key}";
     forget(key) = "delete {key}";
-    silence(request) = "suspects who has not answered {request}";
+    silence(request) = "replica timeout for {request}";
     deadline(request) = "{request} times out";
     stragglers(request) = "read repair after {request}";
-    handover(request) = "{request} was handed on and is late";
-    probe(node) = "asks whether {node} is back";
+    handover(request) = "forwarding timeout for {request}";
+    probe(node) = "probes {node}";
 }
 
 texts! {
@@ -97,21 +97,21 @@ texts! {
     mod message_card;
 
     UNKNOWN = "This run has no such message.";
-    A_COPY = " (a copy)";
+    A_COPY = " (duplicate)";
     title(kind, is_copy) = "Message {kind}{is_copy}";
-    FROM_TO = "From, to";
-    SAYS = "Says";
+    FROM_TO = "Route";
+    SAYS = "Content";
     ON_BEHALF_OF = "On behalf of";
     SENT = "Sent";
     FATE = "Status";
     CAUSE = "Cause";
     NOT_SENT = "not sent yet";
-    ITS_OWN_TIMER = "its own timer";
+    ITS_OWN_TIMER = "a local timer";
     DELIVER = "Deliver it now";
     LOSE = "Drop it";
     DELAY = "Delay it by 50 ms";
     COPY = "Duplicate it";
-    on_its_way(time) = "on its way, due at {time}";
+    on_its_way(time) = "in flight, due at {time}";
     ARRIVED = "arrived";
     ended_at(what, time) = "{what} at {time}";
     due_at(time) = "due at {time}";
@@ -122,24 +122,24 @@ texts! {
     mod operation_card;
 
     stands_in(missing) = "fallback for {missing}";
-    sloppy_with_primaries(count) = "sloppy, {count} of them primaries";
+    sloppy_with_primaries(count) = "sloppy, primary replicas required: {count}";
     NOT_FOUND_COUNTS = "counts toward R";
     NOT_FOUND_WAITS = "does not count toward R";
     NOT_FOUND_MAJORITY = "does not count toward R; a majority of N ends the read";
     title(id) = "Request {id}";
-    NOT_BEGUN = "It has not begun yet.";
-    NO_CONTEXT = "nothing: a write without context";
-    NOBODY_ASKED = "Nobody was asked so far.";
-    NO_ANSWER = "no answer so far";
+    NOT_BEGUN = "Not started yet.";
+    NO_CONTEXT = "nothing (blind write)";
+    NOBODY_ASKED = "No replica contacted yet.";
+    NO_ANSWER = "no response yet";
     CLIENT = "Client";
     VALUE = "Value";
-    IN_PLACE_OF = "Replaces";
+    IN_PLACE_OF = "Supersedes";
     ATTEMPTS = "Attempts";
-    BEGAN = "Began";
-    ASKED = "Asked";
-    NOBODY_YET = "nobody yet";
+    BEGAN = "Started";
+    ASKED = "Sent to";
+    NOBODY_YET = "none yet";
     REPLICAS = "Replicas";
-    ANSWERED = "answered";
+    ANSWERED = "responded";
 }
 
 texts! {
@@ -152,10 +152,10 @@ texts! {
     PARTITION = "Partition";
     PREFERENCE_LIST = "Preference list";
     walk(primaries) =
-        "The walk clockwise from its position; the first {primaries} are its replicas.";
+        "Nodes in clockwise order from the key; the first {primaries} are its primary replicas.";
     PRIMARY = "replica";
     CAN_STAND_IN = "possible fallback";
-    PUTS = "Its puts, newest first";
+    PUTS = "Puts, newest first";
     NEVER_WRITTEN = "Not written yet.";
     title(key) = "Key {key}";
     hint_for(owner) = "hint for {owner}";
@@ -166,56 +166,55 @@ texts! {
     mod client_card;
 
     title(id) = "Client {id}";
-    CONTEXTS = "The contexts it holds";
-    NO_CONTEXTS = "None: it has read and written nothing yet.";
-    SAW_NOTHING = "read that it does not exist";
-    LIBRARY = "Its library";
-    saw(versions) = "saw {versions}";
+    CONTEXTS = "Contexts";
+    NO_CONTEXTS = "None: this client has not read or written yet.";
+    SAW_NOTHING = "key not found";
+    LIBRARY = "Client library";
+    saw(versions) = "covers {versions}";
     goes_by_ring(node, epoch, time) =
-        "It uses the ring of {node}, epoch {epoch}, since {time}.";
+        "Uses the ring fetched from {node} at {time} (epoch {epoch}).";
 }
 
 texts! {
     /// The graph of a key's versions.
     mod graph;
 
-    TITLE = "History of its versions";
-    NEWER = "newer than what is above it";
-    CONFLICT = "in conflict";
-    GO = "Go to when it was first stored";
-    NOBODY_HOLDS = "On no node any more.";
+    TITLE = "Version history";
+    NEWER = "descends from the version above";
+    CONFLICT = "concurrent";
+    GO = "Go to its first write";
+    NOBODY_HOLDS = "No longer stored on any node.";
     TOMBSTONE = "tombstone";
     as_hint(owner) = " (hint for {owner})";
-    BUFFERED = " (only in its write buffer)";
+    BUFFERED = " (not flushed)";
     DOWN = " (down)";
     show_older(older) = "Show {older} before these";
     version(number) = "Version {number}: ";
     born_at(node, dot) = " at {node} {dot}";
-    newer_than(others) = "newer than {others}";
-    in_conflict_with(others) = "in conflict with {others}";
-    held_by(holders) = "held by {holders}";
+    newer_than(others) = "descends from {others}";
+    in_conflict_with(others) = "concurrent with {others}";
+    held_by(holders) = "stored on {holders}";
 }
 
 texts! {
     /// Merkle trees.
     mod trees;
 
-    TITLE = "Its Merkle trees";
-    NO_TREES = "None: it holds nothing of its own.";
-    BESIDE = "Side by side with";
-    ALL_EQUAL = "All roots are equal: a comparison ends here.";
-    NO_EXCHANGE = "The two have not compared their trees so far.";
-    asks_with(hashes) = "asks with {hashes}";
-    asks_below(things) = "asks for the hashes below {things}";
-    NOTHING_DIFFERS = "answers: nothing differs";
-    answers_with(hashes) = "answers with {hashes}";
-    OFFERS = "offers what it holds of a key";
-    SENDS_BACK = "sends back all that it holds of it";
-    AGREED = "agreed";
-    ENDED_SILENT = "ended: the peer was silent";
-    ENDED_OTHER_RING = "ended: the peer has another ring";
-    against_copy(whole, tenths, copy) =
-        "{whole}.{tenths} % of a full copy of {copy} bytes";
+    TITLE = "Merkle trees";
+    NO_TREES = "None: this node stores no keys as a primary replica.";
+    BESIDE = "Compare with";
+    ALL_EQUAL = "All root hashes match: the replicas are in sync.";
+    NO_EXCHANGE = "These nodes have not compared their trees yet.";
+    asks_with(hashes) = "sends {hashes}";
+    asks_below(things) = "requests the children of {things}";
+    NOTHING_DIFFERS = "responds: no differences";
+    answers_with(hashes) = "responds with {hashes}";
+    OFFERS = "sends its versions of a key";
+    SENDS_BACK = "returns the merged versions";
+    AGREED = "completed";
+    ENDED_SILENT = "aborted: the peer timed out";
+    ENDED_OTHER_RING = "aborted: the peer uses a different ring";
+    against_copy(whole, tenths, copy) = "{whole}.{tenths}% of a full transfer of {copy} bytes";
     partition(partition) = "Partition {partition}";
     in_partition(partition) = "partition {partition}";
     and_more(more) = "and {more} more";
@@ -226,7 +225,7 @@ texts! {
     KEYS_REPAIRED = "Keys repaired";
     BYTES_SENT = "Bytes sent";
     bytes(bytes) = " {bytes} bytes";
-    compares(peer, time) = "Compares them with {peer} since {time}";
+    compares(peer, time) = "Comparing with {peer} since {time}";
     tree(partition, keys, root) = "Partition {partition}: {keys}, root {root}";
     is_equal(peer) = "{peer} equal ";
     differs(peer) = "{peer} differs ";
@@ -247,32 +246,31 @@ texts! {
     /// What operations cost.
     mod meter;
 
-    TITLE = "How long operations took in this run";
+    TITLE = "Request latency in this run";
     SORT = "Request";
     OVER_TARGET = " (over 300 ms)";
-    COST = "What it cost";
-    WAITS = "What it waited for";
+    COST = "Cost";
+    WAITS = "Latency breakdown";
     millis(time) = "{time} ms";
-    ended(ended) = "{ended} ended";
-    of_them_failed(failed) = ", {failed} of them failed or unknown";
+    ended(ended) = "{ended} completed";
+    of_them_failed(failed) = ", {failed} of them failed or timed out";
     NONE_TOOK = "None took";
     some_took(missed) = "{missed} took";
     percentiles(p50, p99, p999, missed) =
-        "Half took at most {p50}, 99 % at most {p99}, 99.9 % at most {p999}. {missed} longer \
-         than 300 ms, the paper’s target.";
-    messages_after(messages, after) = "{messages}, {after} of them after the answer";
+        "p50 {p50}, p99 {p99}, p99.9 {p999}. {missed} longer than the paper’s 300 ms SLA.";
+    messages_after(messages, after) = "{messages}, {after} of them after the response";
     OVER = "over";
     WITHIN = "within";
-    against_target(length, within) = "{length}, {within} the paper’s 300 ms";
-    waits_for_message(kind, from, to) = "{kind} on its way from {from} to {to}";
-    waits_for_disk(node) = "the disk of {node}";
-    waits_for_silent(node) = "{node} waits for a node that does not answer";
-    waits_for_deadline(node) = "{node} waits until its deadline";
-    waits_for_timer(node) = "a timer of {node}";
-    waits_for_answer(client) = "{client} waits for an answer that does not come";
+    against_target(length, within) = "{length}, {within} the paper’s 300 ms SLA";
+    waits_for_message(kind, from, to) = "{kind} in flight from {from} to {to}";
+    waits_for_disk(node) = "disk I/O on {node}";
+    waits_for_silent(node) = "replica timeout on {node}";
+    waits_for_deadline(node) = "quorum timeout on {node}";
+    waits_for_timer(node) = "a timer on {node}";
+    waits_for_answer(client) = "client timeout on {client}";
     ONE_MS = "1 ms";
     MESSAGES = "Messages";
     BYTES = "Bytes";
-    TOOK = "Took";
+    TOOK = "Latency";
     LONGEST_WAIT = "Longest wait";
 }

@@ -5,64 +5,65 @@ texts! {
     mod link;
 
     differs(version, seconds) =
-        "This run was recorded with version {version}. From {seconds} s on it goes differently in this version.";
+        "This run was recorded with version {version}. In this version it diverges after \
+         {seconds} s.";
     may_differ(version) =
-        "This run was recorded with version {version}. It may go differently in this version.";
-    too_long(long) = "No link: {long}.";
-    no_such_run(name, names) = "There is no run “{name}”. There are: {names}.";
-    not_opened(wrong) = "This link cannot be opened: {wrong}. The run that is shown stays.";
-    T_PART = "t, a place in time";
-    EYES_PART = "eyes, a node";
-    BY_PART = "by, the recording";
+        "This run was recorded with version {version}. It may differ in this version.";
+    too_long(long) = "Cannot create a link: {long}.";
+    no_such_run(name, names) = "There is no example “{name}”. Available examples: {names}.";
+    not_opened(wrong) = "This link cannot be opened: {wrong}. The current run is unchanged.";
+    T_PART = "t (simulation time)";
+    EYES_PART = "eyes (a node)";
+    BY_PART = "by (recording information)";
     run_too_long(characters, most) =
-        "this run takes {characters} characters and a link has at most {most}; save it as a file \
-         instead";
+        "this run needs {characters} characters and the limit for a link is {most}; save it as a \
+         file instead";
     link_too_long(characters, most) =
-        "the link has {characters} characters, at most {most} are read";
+        "the link has {characters} characters and the limit is {most}";
     other_version(version, ours) =
-        "the link is of version {version}, this playground reads version {ours}";
-    too_large(most) = "the link unpacks to more than {most} bytes";
-    no_run(error) = "the link holds no run: {error}";
-    wrong_part(part) = "the link has a wrong part: {part}";
-    DAMAGED =
-        "the link is damaged: part of it is missing or changed; copy it again";
+        "the link has format version {version}, but this playground reads version {ours}";
+    too_large(most) = "the link decompresses to more than {most} bytes";
+    no_run(error) = "the link contains no valid script: {error}";
+    wrong_part(part) = "the link has an invalid parameter: {part}";
+    DAMAGED = "the link is truncated or corrupted; copy it again";
 }
 
 texts! {
-    /// Why a line was refused, behind “refused:”.
+    /// Why a line was rejected; follows “rejected:”.
     mod refused_row;
 
     no_such_node(node) = "there is no {node}";
     is_down(node) = "{node} is down";
     is_up(node) = "{node} is up";
-    outside_n(given, n) = "{given} is more than n={n}";
-    in_two_groups(endpoint) = "{endpoint} stands in two groups";
+    outside_n(given, n) = "{given} exceeds n={n}";
+    in_two_groups(endpoint) = "{endpoint} is in two groups";
     no_context(request) = "{request} has returned no context";
     NOTHING_SEEN = "the client has not read the key: get it first";
-    number_taken(request) = "{request} was begun before";
-    TOO_MANY_PUTS = "the key has had 2000 puts";
-    only_engine(engine) = "only engine={engine} knows this";
-    nothing_stored(node) = "{node} has no whole copy of it";
-    nothing_under_way(node) = "{node} is not writing at this moment";
+    number_taken(request) = "{request} is already in use";
+    TOO_MANY_PUTS = "the key has reached the limit of 2000 puts";
+    only_engine(engine) = "this requires engine={engine}";
+    nothing_stored(node) = "{node} has no intact replica of the key";
+    nothing_under_way(node) = "{node} has no write in progress";
     no_such_zone(zone) = "there is no zone {zone}";
-    already_so(node) = "{node} is in that state already";
+    already_so(node) = "{node} is already in that state";
     no_backup(node) = "there is no backup of {node}: take a snapshot first";
-    member(node) = "{node} is a member, or is joining";
+    member(node) = "{node} is already a member, or is joining";
     no_member(node) = "{node} is not a member, or is leaving";
-    too_few_left(n) = "fewer than n={n} members would be left";
-    NO_RING = "the ring has no room for it";
-    SAME = "the ring is partitioned like this already";
+    too_few_left(n) = "the cluster would have fewer than n={n} members";
+    NO_RING = "the ring is too small for these nodes and weights";
+    SAME = "that configuration is already in effect or pending";
 }
 
 texts! {
     /// Lines of a run that did nothing.
     mod idle;
 
-    no_fact(line, until) = "“{line}” did nothing: until {until} no node noted such a fact.";
+    no_fact(line, until) =
+        "“{line}” had no effect: no matching protocol event occurred by {until}.";
     no_field(line, fact, name, known) =
-        "“{line}” did nothing: {fact} has no field {name}. It has: {known}.";
-    no_message(line) = "“{line}” did nothing: no such message was under way then or later.";
-    behind_the_end(line, until) = "“{line}” did nothing: the run ends before, at {until}.";
+        "“{line}” had no effect: {fact} has no field {name}. Its fields are: {known}.";
+    no_message(line) = "“{line}” had no effect: no matching message was in flight then or later.";
+    behind_the_end(line, until) = "“{line}” had no effect: the run ends earlier, at {until}.";
 }
 
 texts! {
@@ -70,9 +71,9 @@ texts! {
     mod script;
 
     END_OF_LINE = "the end of the line";
-    NOTHING = "an empty text";
+    NOTHING = "empty input";
     WHOLE_MICROSECONDS = "a time in whole microseconds";
-    NOTHING_MORE = "nothing more on this line";
+    NOTHING_MORE = "the end of the line";
     NODE = "a node, such as n3";
     OTHER_NODE = "another node, such as n3";
     ZONE = "the name of a zone, such as east";
@@ -81,29 +82,28 @@ texts! {
     BYTES = "a number of bytes, such as 12";
     TIME = "a time, such as 25ms";
     at_most(most) = "at most {most}";
-    slowness(most) = "how many times as slow, from 1 to {most}";
-    CLOCK = "how far a clock is ahead or behind, such as +2s or -25ms, at most a day";
+    slowness(most) = "a slowdown factor from 1 to {most}";
+    CLOCK = "a clock offset of at most a day, such as +2s or -25ms";
     drift(most) = "drift=PPM, from -{most} to {most}";
-    PLACE_IN_TIME = "a place in time, such as 2s or 2.0004s+3";
+    PLACE_IN_TIME = "a simulation time, such as 2s or 2.0004s+3";
     KEY = "a key, such as cart or \"shopping list\"";
     key_within(most) = "a key of at most {most} bytes";
     VALUE = "a value in quotes, such as \"milk\"";
     value_within(most) = "a value of at most {most} bytes";
-    message_kind(kinds) = "a kind of message: {kinds}";
+    message_kind(kinds) = "a message type: {kinds}";
     CLOSING_QUOTE = "a closing quote";
     ESCAPE = "a JSON escape, such as \\n or \\u00e9";
     WORD = "a word of letters, digits and _.+=-, or text in quotes";
-    DECIMAL_POINT = "a point before decimals, as in 0.05";
-    ENCODING = "text in UTF-8: choose this encoding where the file is saved";
+    DECIMAL_POINT = "a decimal point, as in 0.05";
+    ENCODING = "UTF-8 text (save the file with this encoding)";
     OR = " or ";
-    did_you_mean(found, meant) = "{found} is not known here, did you mean {meant}?";
+    did_you_mean(found, meant) = "{found} is not recognized, did you mean {meant}?";
     at(line, column, said) = "line {line}, column {column}: {said}";
-    weights(most) =
-        "nodes and their shares from 1 to {most}, such as \"n1: 2, n4-n6: 3\"";
+    weights(most) = "nodes and their weights from 1 to {most}, such as \"n1: 2, n4-n6: 3\"";
     only_once(what) = "{what} only once";
     LATENCIES =
-        "kinds of messages or links and how long they travel, such as \"write: exponential-6ms, \
-         n1 to n3: constant-40ms, read n1 to n2: constant-9ms\"";
+        "message types or links and their latencies, such as \"write: exponential-6ms, n1 to n3: \
+         constant-40ms, read n1 to n2: constant-9ms\"";
     SERVER_OR_CLIENT = "server or client";
     NOT_FOUND = "counts, waits or majority";
     COORDINATOR = "any, first, fastest or asked";
@@ -121,10 +121,10 @@ texts! {
          foreground-target, health-window";
     ON_OR_OFF = "on or off";
     CAPACITY = "any, or a number of messages from 1 to 65535";
-    not_n(expected) = "R or W, as N changes by the command replicas: {expected}";
-    not_ring(expected) = "a setting, as the ring changes by the command strategy: {expected}";
+    not_n(expected) = "a setting other than N (use the replicas command to change N): {expected}";
+    not_ring(expected) = "a setting (use the strategy command to change the ring): {expected}";
     not_changing(name, expected) =
-        "a setting that can change during a run, as {name} holds for a whole one: {expected}";
+        "a setting that can change during a run ({name} is fixed at setup): {expected}";
     number(from, to) = "a number from {from} to {to}";
     SEEDS = "up to 8 nodes, such as \"n1 n2\"";
     number_to_n(n) = "a number from 1 to n={n}";
@@ -132,7 +132,7 @@ texts! {
     at_most_n_primaries(n) = "at most n={n} primaries";
     nodes(nodes) = "nodes from n1 to n{nodes}";
     every_node(nodes) = "every node from n1 to n{nodes}";
-    of_nodes(nodes) = "of nodes from n1 to n{nodes}";
+    of_nodes(nodes) = "limited to nodes from n1 to n{nodes}";
     at_least_nodes(nodes) = "at least nodes={nodes}";
     at_least_weights(weights) = "at least {weights}, the sum of the weights";
     ANOTHER_KEY = "another key";
@@ -147,49 +147,49 @@ texts! {
     GET_OPTION = "via NODE, r=2, mode=strict or not-found=waits";
     CONTEXT = "none, forged, or of REQUEST";
     one_of(names) = "one of: {names}";
-    fact(facts) = "a fact: {facts}";
-    fact_field(names) = "NAME=VALUE with a name of: {names}";
+    fact(facts) = "a protocol event: {facts}";
+    fact_field(names) = "NAME=VALUE, where NAME is one of: {names}";
     to_be(field, expected) = "{field} to be {expected}";
     check(known) = "CHECK or CHECK=STATUS: {known}";
-    run_within(most) = "a run text of at most {most} bytes";
-    NUMBERED_OPERATION = "an operation with its number, such as c1.2";
+    run_within(most) = "a script of at most {most} bytes";
+    NUMBERED_OPERATION = "an operation with a request ID, such as c1.2";
     SETUP = "setup nodes=5 ... or at TIME COMMAND";
-    LINE = "at TIME COMMAND, when FACT COMMAND, until TIME or expect CHECK";
-    EXPECT = "expect CHECK, or nothing more (commands stand above the line `until`)";
-    VERSION = "1, the version of the text form that this playground reads";
+    LINE = "at TIME COMMAND, when EVENT COMMAND, until TIME or expect CHECK";
+    EXPECT = "an `expect` line or the end of the script (commands go before the `until` line)";
+    VERSION = "1, the script format version that this playground reads";
     at_most_commands(most) = "at most {most} commands";
-    FREE_NUMBER = "a request number that is not taken";
+    FREE_NUMBER = "an unused request number";
     LATENCY =
-        "constant-5ms, uniform-1ms-9ms (low, high), lognormal-4ms-15ms (median, 99th \
-         percentile), exponential-6ms (mean) or pareto-1ms-2.5 (least, shape from 0.5 to 100), \
-         each time from 1us to 60s; a tail follows with its share, as in \
+        "constant-5ms, uniform-1ms-9ms (minimum, maximum), lognormal-4ms-15ms (median, 99th \
+         percentile), exponential-6ms (mean) or pareto-1ms-2.5 (minimum, shape from 0.5 to 100), \
+         with durations from 1us to 60s; optionally a tail and its probability, as in \
          pareto-235us-10+0.0878-exponential-602us";
-    LOW_END = "a low end that is not above the high end";
-    MEDIAN = "a median that is not above the 99th percentile";
-    P99 = "a model whose 99th percentile is at most 60s";
-    TAIL_SHARE = "a share of the tail between 0 and 1, such as 0.0878";
-    NOTHING_BEHIND_SHOW = "nothing behind show";
+    LOW_END = "a minimum that does not exceed the maximum";
+    MEDIAN = "a median that does not exceed the 99th percentile";
+    P99 = "a distribution whose 99th percentile is at most 60s";
+    TAIL_SHARE = "a tail probability between 0 and 1, such as 0.0878";
+    NOTHING_BEHIND_SHOW = "nothing after the show line";
     NAME = "a name";
     BRANCH = "the name of a branch";
-    BRANCH_ABOVE = "the name of a branch that stands above";
-    FREE_NUMBER_IN_BRANCH = "a request number that is not taken in this branch";
+    BRANCH_ABOVE = "the name of a branch defined earlier";
+    FREE_NUMBER_IN_BRANCH = "a request number that is unused in this branch";
     ONE_MORE = "one more";
     SHOW_PART = "key=KEY, pick=NAME, such as pick=n3, or eyes=NODE, such as eyes=n3";
-    at_least_one_act(branch) = "at least one act in branch {branch}";
+    at_least_one_act(branch) = "at least one action in branch {branch}";
     wrong(line, column, expected, found) =
         "line {line}, column {column}: expected {expected}, found {found}";
     CLIENT_COMMAND = "a client's put, get or delete (c1 put cart \"milk\")";
     ZONES = "zones and their nodes, such as \"east: n1-n3, west: n4 n5\"";
     AT_MOST_60S = "at most 60s";
-    SHARE = "a share from 0 to 1, such as 0.5";
+    SHARE = "a fraction from 0 to 1, such as 0.5";
     RATE = "a rate from 0 to 0.9, such as 0.05";
-    LENGTH = "a length of time from 1us to 60s, such as 25ms";
-    length_or(latency) = "a length of time, such as 1ms, or a distribution: {latency}";
-    PERIOD = "never or a length of time from 100ms to 60s, such as 5s";
+    LENGTH = "a duration from 1us to 60s, such as 25ms";
+    length_or(latency) = "a duration, such as 1ms, or a distribution: {latency}";
+    PERIOD = "never or a duration from 100ms to 60s, such as 5s";
     POWER_OF_TWO = "a power of two from 2 to 1024";
     ENGINE = "memory, buffered or log";
     VERSIONS = "dotted, clocks or lww";
     STRICTNESS = "sloppy, strict or primaries-2";
     DURATION = "a time with its unit, such as 2s, 25ms or 300us";
-    NUMBER_OF_NODES = "a number of nodes from 1 up";
+    NUMBER_OF_NODES = "a node count of at least 1";
 }

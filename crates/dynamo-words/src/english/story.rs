@@ -4,44 +4,51 @@ texts! {
     /// What just happened, in the caption and the log.
     mod caption;
 
-    refused(command, why) = "“{command}” is not possible. {why}";
+    refused(command, why) = "“{command}” was rejected. {why}";
     node_starts(node) = "{node} starts.";
-    node_down(node) = "{node} crashes. Nobody is told: the others only notice its silence.";
-    ITS_OWN_LIBRARY = "its own library";
-    strictly(via) = "{via} strictly";
+    node_down(node) = "{node} crashes. Other nodes can detect this only by timeout.";
+    ITS_OWN_LIBRARY = "its client library";
+    strictly(via) = "{via} (strict quorum)";
     asks_to_get(client, whom, key) = "{client} asks {whom} for {key}.";
     asks_to_delete(client, whom, key) = "{client} asks {whom} to delete {key}.";
     asks_to_store(client, whom, key, value) = "{client} asks {whom} to store {key} = “{value}”.";
-    asks_again(client) = "{client} has heard nothing and asks again.";
-    hint_home(key, owner) = "The hint is home: {owner} gets its copy of {key}.";
-    hint_arrives(to, key, owner) = "{to} gets a copy of {key} that belongs to {owner}.";
-    cut_into_groups(groups) = "The network is cut: {groups}.";
-    cut_one_way(from, listed) =
-        "Nothing gets from {from} to {listed} any more; the way back works.";
-    cut_between_zones(zones) = "The network is cut between the zones {zones}.";
-    zone_lost(zone) = "The whole zone {zone} goes down.";
-    zone_back(zone) = "The zone {zone} is back.";
-    links_clogged(links) = "These links hold their messages back: {links}.";
-    links_cleared(links) = "These links deliver again: {links}.";
-    link_changed(command) = "One link now has a rule of its own: {command}.";
-    member_change(via) = "{via} is told: ";
+    asks_again(client) = "{client} times out and retries its request.";
+    hint_home(key, owner) = "Hinted handoff: {owner} receives its replica of {key}.";
+    key_transferred(from, key, to) = "Rebalancing: {to} receives a replica of {key} from {from}.";
+    message_lost(kind, about, from, to, why) =
+        "The {kind}{about} from {from} to {to} is lost. {why}";
+    hint_arrives(to, key, owner) = "{to} receives a hinted replica of {key} intended for {owner}.";
+    cut_into_groups(groups) = "A network partition separates {groups}.";
+    cut_one_way(from, listed) = "One-way partition: messages from {from} to {listed} are dropped.";
+    cut_between_zones(zones) = "A network partition separates zones {zones}.";
+    zone_lost(zone) = "All nodes in zone {zone} crash.";
+    zone_back(zone) = "The nodes in zone {zone} restart.";
+    links_clogged(links) = "The links {links} queue messages until they are healed.";
+    links_cleared(links) = "The links {links} are healed.";
+    links_connecting(groups) = "connecting {groups}";
+    links_between_zones(zones) = "between zones {zones}";
+    LINKED_WITH = " with ";
+    link_changed(command) = "Link settings changed: {command}.";
+    member_change(via) = "Submitted to {via}: ";
+    change_requested(change) = "An administrator requests {change}.";
+    change_requested_at(change, via) = "An administrator requests {change} through {via}.";
     told_to_gossip(node, peer) = "{node} will gossip with {peer} next.";
-    HEALED = "All links work again.";
-    setting_changed(setting) = "From now on {setting}.";
-    message_touched(message) = "One message is changed by hand: {message}.";
+    HEALED = "The network is healed: all links deliver messages again.";
+    setting_changed(setting) = "Setting changed: {setting}.";
+    message_touched(message) = "Message fault injected: {message}.";
     IN_ITS_WRITE_BUFFER = "in its write buffer";
     ON_DISK = "on disk";
     A_TOMBSTONE = "a tombstone";
     holds_one_value(node, letter, place, kept, what) =
-        "{node} has version {letter} of {place} {kept}: {what}.";
-    holds_one(node, held, place, kept) = "{node} has version {held} of {place} {kept}.";
+        "{node} stores version {letter} of {place} {kept}: {what}.";
+    holds_one(node, held, place, kept) = "{node} stores version {held} of {place} {kept}.";
     holds_conflict(node, held, place, kept) =
-        "{node} has versions {held} of {place} {kept}: they are in conflict.";
-    answered(client, ended) = "{client} has its answer. {ended}";
-    unconfirmed(client, ended) = "{client} gets no confirmation. {ended}";
-    stops_waiting(client, ended) = "{client} stops waiting. {ended}";
+        "{node} stores concurrent versions {held} of {place} {kept}.";
+    answered(client, ended) = "{client}: {ended}";
+    unconfirmed(client, ended) = "{client}: {ended}";
+    stops_waiting(client, ended) = "{client}: {ended}";
     CUT_FROM = " from ";
-    kept_for(key, owner) = "{key} for {owner}";
+    kept_for(key, owner) = "{key} (hint for {owner})";
 }
 
 texts! {
@@ -57,42 +64,42 @@ texts! {
     /// What commands do.
     mod command;
 
-    READ_AND_WRITE = "read and write";
-    WRITE = "write";
+    READ_AND_WRITE = "read/write";
+    WRITE = "write-only";
     workload_begins(clients, what, rate, length, keys) =
-        "{clients} begin to {what}: {rate} operations a second for {length}, on {keys}.";
-    CRASH = "Kills a process, or all in a zone. Disks stay; nobody is told.";
-    RESTART = "Starts dead processes again with what is on their disks.";
-    CUT = "Cuts links: between groups or zones, or one way only. All nodes stay up.";
-    HEAL = "Lets all links carry messages again.";
-    SET = "Changes a setting from now on.";
-    LOSE = "Drops one message. The sender is not told.";
-    DELAY = "Lets one message arrive later.";
-    COPY = "Lets one message arrive twice.";
-    DELIVER = "Lets one message arrive at once.";
-    STRATEGY = "Partitions the ring in another way, and moves what gets new owners.";
-    REPLICAS = "Changes N, the number of nodes that keep each key. New owners get their copies.";
-    WIPE = "Takes a node's disk away, and its process with it. The name stays.";
-    MISPLACE =
-        "Cuts a node's power; its last write of a key was never where the disk said it was.";
-    ROT = "Damages what a node stores of a key. The node notices when it reads it.";
-    CLOG = "Lets links hold back their messages until they are healed.";
-    LINK = "Gives one link, in one direction, a rule of its own; without a rule it is as all others.";
-    WORKLOAD = "Lets clients read and write at random for a while.";
-    PAUSE = "Freezes a process, as a long garbage collection does.";
-    RESUME = "Lets a paused process go on; its timers are late.";
-    SLOW = "Makes a machine this many times as slow with data; 1 is normal.";
-    CLOCK = "Sets a machine's clock wrong by this; +0s sets it right.";
-    FILL = "Fills a node's disk: it can store nothing more.";
-    FREE = "Gives a full disk room again.";
-    SNAPSHOT = "Makes a backup of what a node's disk has stored.";
-    RESTORE = "Sets a node's disk back to its backup. Its process dies.";
-    REUSE = "Gives a node's next process the identity of its last, as a cloned machine has it.";
-    JOIN = "Lets a node join: a new machine, or one that has left. One node is told.";
-    GOSSIP = "Chooses whom a node gossips with next. Nodes gossip once the membership changes.";
-    LEAVE = "Lets a member leave, once others have its data. One node is told.";
-    REMOVE = "Gives up on a dead member: nobody waits for it any more.";
-    TEAR = "Kills a process in the middle of an append to its log.";
+        "A {what} workload starts: {clients}, {keys}, {rate} requests/s for {length}.";
+    CRASH = "Crashes a node or a whole zone. Data on disk survives; other nodes are not notified.";
+    RESTART = "Restarts crashed nodes from the data on their disks.";
+    CUT = "Partitions the network between groups or zones, or in one direction. All nodes stay up.";
+    HEAL = "Heals network partitions and clogged links.";
+    SET = "Changes a setting from the current time on.";
+    LOSE = "Drops one message. The sender is not notified.";
+    DELAY = "Delays one message.";
+    COPY = "Duplicates one message.";
+    DELIVER = "Delivers one message immediately.";
+    STRATEGY = "Changes the partitioning strategy and transfers keys to their new replicas.";
+    REPLICAS = "Changes the replication factor N and transfers keys to any new replicas.";
+    WIPE = "Crashes a node and wipes its disk. The node keeps its ID.";
+    MISPLACE = "Crashes a node and loses or misdirects its last write of a key.";
+    ROT = "Corrupts a node's replica of a key. The node detects this when it reads the key.";
+    CLOG = "Makes links queue their messages until they are healed.";
+    LINK = "Overrides the network settings of one link in one direction. Omit them to reset it.";
+    WORKLOAD = "Generates random gets and puts for a given duration.";
+    PAUSE = "Pauses a process, like a long garbage collection pause.";
+    RESUME = "Resumes a paused process. Its overdue timers fire late.";
+    SLOW = "Slows down a node's data operations by this factor; 1 is normal speed.";
+    CLOCK = "Skews a node's clock by this offset; +0s removes the skew.";
+    FILL = "Fills a node's disk, so that its writes fail.";
+    FREE = "Frees space on a full disk.";
+    SNAPSHOT = "Backs up a node's disk.";
+    RESTORE = "Crashes a node and restores its disk from the backup.";
+    REUSE =
+        "Makes a node reuse its process identity after the next restart, like a cloned machine.";
+    JOIN = "Adds a new node or a former member to the ring. The change spreads by gossip.";
+    GOSSIP = "Chooses a node's next gossip peer. Nodes start gossiping when membership changes.";
+    LEAVE = "Decommissions a member after transferring its data. The change spreads by gossip.";
+    REMOVE = "Removes a permanently failed member without waiting for it.";
+    TEAR = "Crashes a node in the middle of a log append (a torn write).";
 }
 
 texts! {
@@ -101,118 +108,115 @@ texts! {
 
     coordinates(by, client, key, needed, replicas, fallbacks) =
         "{by} coordinates {client}'s request for {key}: {needed} of {replicas} must \
-         answer{fallbacks}.";
+         respond{fallbacks}.";
     fallback_for(node, missing) = "{node} is the fallback for {missing}";
     hands_on(by, client, to) =
-        "{by} is not in the key's preference list and hands {client}'s request on to {to}.";
-    knows_already(by, client) = "{by} has {client}'s request already and ignores the second copy.";
-    refuses(by, client, why) = "{by} refuses {client}'s request: {why}.";
-    quorum_met(by, answers, client) = "Quorum reached: {by} has {answers} for {client}.";
+        "{by} is not a replica of the key and forwards {client}'s request to {to}.";
+    knows_already(by, client) = "{by} ignores a duplicate of {client}'s request.";
+    refuses(by, client, why) = "{by} rejects {client}'s request: {why}.";
+    quorum_met(by, answers, client) = "Quorum reached: {by} has {answers} for {client}'s request.";
     quorum_missed(by, client, answers, needed) =
-        "No quorum in time: {by} has {answers} of {needed} answers for {client}.";
-    late_answer(from, client) = "{from} answers late: {client} has its answer already.";
-    late_own_answer(by, client) =
-        "The disk of {by} answers late: {client} has its answer already.";
+        "Quorum not reached in time: {by} has {answers} of {needed} responses for {client}'s \
+         request.";
+    late_answer(from, client) = "{from} responds after the result was sent to {client}.";
+    late_own_answer(by, client) = "{by}'s disk responds after the result was sent to {client}.";
     leaves_behind(by, primary, key) =
-        "{by} is done without {primary}: {primary} may lack this write of {key} for now.";
-    seems_down(by, node, because) =
-        "{by} suspects that {node} is down: no answer to {because}.";
-    seems_up(by, node) = "{by} hears from {node} again and no longer suspects it.";
+        "{by} got no acknowledgement from {primary}, whose replica of {key} may be stale.";
+    seems_down(by, node, because) = "{by} suspects that {node} is down: no response to {because}.";
+    seems_up(by, node) = "{by} receives a message from {node} and no longer suspects it.";
     hands_to_fallback(by, fallback, missing) =
-        "{by} hands {missing}'s copy to {fallback} (hinted handoff).";
-    is_fallback(by, missing) = "{by} keeps {missing}'s copy itself (hinted handoff).";
+        "{by} writes to fallback {fallback} instead of {missing} (sloppy quorum).";
+    is_fallback(by, missing) = "{by} acts as the fallback for {missing} (sloppy quorum).";
     asks_fallback(by, fallback, missing) =
-        "{by} asks {fallback} in place of {missing} (sloppy quorum).";
-    looks_itself(by, missing) = "{by} looks itself, in place of {missing} (sloppy quorum).";
-    hint_kept(by, key, owner) = "{by} keeps {key} with a hint: it belongs to {owner}.";
-    hint_offered(by, owner, key) = "{by} delivers {owner}'s hint: {key}.";
-    hint_delivered(owner, key, by) = "{owner} has its copy of {key}: {by} need not keep it.";
-    hint_forgotten(by, key, owner) = "{by} deletes the hint: {owner} has {key}.";
+        "{by} reads from fallback {fallback} instead of {missing} (sloppy quorum).";
+    looks_itself(by, missing) = "{by} reads locally as the fallback for {missing} (sloppy quorum).";
+    hint_kept(by, key, owner) = "{by} stores {key} as a hint for {owner}.";
+    hint_offered(by, owner, key) =
+        "{by} sends its hinted replica of {key} to {owner} (hinted handoff).";
+    hint_delivered(owner, key, by) = "Hint delivered: {owner} acknowledges {key} to {by}.";
+    hint_forgotten(by, key, owner) =
+        "{by} deletes the hint for {owner}: {key} has been handed off.";
     hint_grew(key, owner, by) =
-        "The hint of {key} for {owner} has changed since it was sent: {by} keeps it for now.";
+        "{by} keeps its hint for {owner}: {key} was updated during the handoff.";
     conflict(by, siblings, client) =
-        "{by} finds {siblings} versions in conflict: {client} gets them all.";
-    read_repair(by, node, key) =
-        "{by} saw that {node} lacks a version of {key}, and sends it (read repair).";
-    read_repair_own(by, key) = "{by} lacked a version of {key} itself, and stores it (read repair).";
+        "{by} finds {siblings} concurrent versions (siblings) and returns them to {client}.";
+    read_repair(by, node, key) = "Read repair: {by} updates {node}'s stale replica of {key}.";
+    read_repair_own(by, key) = "Read repair: {by} updates its own stale replica of {key}.";
     asks_durably(node, client) =
-        "{node} must have {client}'s write on disk before it answers; the others may buffer it.";
-    buffer_flushed(by, entries) =
-        "{by} writes its buffer to disk: a crash can no longer lose {entries}.";
+        "{node} is chosen to store {client}'s write durably; the other replicas may buffer it.";
+    buffer_flushed(by, entries) = "{by} flushes {entries} from its write buffer to disk.";
     clock_truncated(by, node, counter) =
-        "The vector clock is too long: {by} drops its oldest pair, {node}:{counter}.";
+        "{by} truncates the vector clock, dropping its oldest entry, {node}:{counter}.";
     overruled(by, client) =
-        "{by} drops {client}'s write: it has one with a later timestamp. Nobody is told.";
+        "Last write wins: {by} silently discards {client}'s write for one with a later timestamp.";
     chooses_fastest(by, client, to) =
-        "{by} lets {to} coordinate {client}'s write: it answered the client's last read first.";
+        "{by} forwards {client}'s put to {to}, which responded fastest to the previous get.";
     chooses(by, client, to) =
-        "{by} lets {to} coordinate {client}'s write: it is first in the preference list.";
+        "{by} forwards {client}'s put to {to}, the first reachable node in the preference list.";
     phi_crossed(by, node, mean, phi, tenths) =
-        "{by} has not heard from {node} for much longer than usual (every {mean}): its \
-         suspicion phi is {phi}.{tenths}.";
+        "{node}'s heartbeat is overdue at {by}: phi = {phi}.{tenths} (mean interval {mean}).";
     answers_again(by, client) =
-        "{by} has carried out {client}'s request before and repeats its answer.";
-    drives(by, to) = "{by} sends its request straight to {to}, a node of the preference list.";
+        "{by} has already processed {client}'s request and resends the response.";
+    drives(by, to) = "{by} sends its request directly to {to}, a node in the preference list.";
     learns_ring(by, from, epoch) =
-        "{by} gets the ring from {from}, epoch {epoch}: now it finds a key's nodes itself.";
+        "{by} fetches the ring (epoch {epoch}) from {from} to route its own requests.";
     nothing_there(by, client, places) =
-        "{by} tells {client} that nothing is there: {places} nodes say so.";
+        "{by} returns “not found” to {client}: the key is absent from {places} of the replicas.";
     out_of_reach(by, client, answers, needed) =
-        "{by} gives up {client}'s read: {answers} of {needed} needed nodes had something, and too \
-         few others can have it.";
+        "{by} fails {client}'s get: too few replicas have the key ({answers} so far, R = \
+         {needed}).";
     tombstone_stays(by, key, node) =
-        "{by} keeps the tombstone of {key}: {node} does not agree to delete it, or is silent.";
+        "{by} keeps the tombstone of {key}: {node} has not agreed to garbage-collect it.";
     tombstone_stays_itself(by, key) =
-        "{by} keeps the tombstone of {key}: its own disk does not agree to delete it.";
+        "{by} keeps the tombstone of {key}: its local garbage collection check failed.";
     tombstone_reaped(by, key) =
-        "{by} deletes its tombstone of {key}: nothing older is left on any node.";
+        "{by} garbage-collects the tombstone of {key}: no node has an older version.";
     background_slows(by, slices) =
-        "Clients wait for the disk of {by}: background work gets only {slices} a second.";
+        "Disk latency is high: {by} throttles background tasks to {slices} per second.";
     background_recovers(by, slices) =
-        "The disk of {by} is fast enough: background work gets {slices} a second.";
-    no_room(by) = "The disk of {by} is full: it stores nothing and does not answer.";
-    sector_broken(by, key) =
-        "{by} finds its copy of {key} damaged and goes on without it until it is repaired.";
-    trees_built(by, keys) = "{by} builds its Merkle trees from its disk: {keys}.";
+        "Disk latency is on target: {by} gives background tasks {slices} per second.";
+    no_room(by) = "{by}'s disk is full: it cannot store or acknowledge the write.";
+    sector_broken(by, key) = "{by} finds its replica of {key} corrupted and treats it as missing.";
+    trees_built(by, keys) = "{by} builds its Merkle trees ({keys}).";
     exchange_begun(by, with, ranges) =
-        "{by} compares its Merkle trees with those of {with}: {ranges} with data.";
-    key_repaired(by, with, key) = "{by} and {with} now hold the same of {key}.";
+        "Anti-entropy: {by} and {with} compare Merkle trees for {ranges}.";
+    key_repaired(by, with, key) = "Anti-entropy synchronized {key} between {by} and {with}.";
     trees_equal(by, with, bytes) =
-        "{by} and {with} have equal Merkle trees: {bytes} bytes were enough to see it.";
+        "{by} and {with} are in sync: their Merkle trees match ({bytes} bytes sent).";
     trees_mended(by, with, keys, hashes, bytes) =
-        "{by} and {with} differed in {keys}: {hashes} and {bytes} bytes repaired it.";
-    exchange_silent(by, with) = "{by} stops comparing Merkle trees with {with}: no answer.";
-    exchange_other_scope(with, by) =
-        "{with} has another ring or another N: {by} cannot compare Merkle trees with it.";
-    change_heard(by, change) = "{by} hears of {change}.";
-    change_agreed(by, change) = "{by} learns that all members know of {change}: data may move.";
-    change_in_effect(by, change) = "{by} switches to the new ring: {change} is in effect.";
-    change_refused(by, change, why) = "{by} refuses {change}. {why}";
-    ranges_offered(by, ranges, to) = "{by} loses {ranges} to {to} and offers the data.";
+        "Anti-entropy between {by} and {with} repaired {keys} ({hashes}, {bytes} bytes sent).";
+    exchange_silent(by, with) = "{by} aborts anti-entropy: {with} did not respond.";
+    exchange_other_scope(with, by) = "{by} skips anti-entropy: {with} uses a different ring or N.";
+    change_heard(by, change) = "{by} learns of {change}.";
+    change_agreed(by, change) =
+        "{by} learns that all members know of {change}: data transfer can start.";
+    change_in_effect(by, change) = "{by} applies {change} to its own view of the ring.";
+    change_refused(by, change, why) = "{by} rejects {change}. {why}";
+    ranges_offered(by, ranges, to) = "{by} offers to transfer {ranges} to {to}.";
     ranges_confirmed(by, ranges, from) = "{by} accepts {ranges} from {from}.";
-    ranges_given(by, keys) =
-        "{by} has handed over all that it no longer owns: {keys}.";
-    not_mine(by, key) = "{by} is asked for {key} and does not own it any more.";
-    replica_dropped(by, key) = "{by} deletes its misplaced replica of {key}: all owners have it.";
+    ranges_given(by, keys) = "{by} has finished transferring its ranges ({keys}).";
+    not_mine(by, key) = "{by} rejects a request for {key}: it is not a replica of that key.";
+    replica_dropped(by, key) =
+        "{by} deletes {key} locally: the key's current replicas all store it.";
     hint_rerouted(by, key, owner) =
-        "{by} sends its hint for {owner} to those who own {key} now.";
-    emptied(by) = "{by} has left the ring and holds no data any more.";
+        "{by} redirects its hint for {owner} to the current replicas of {key}.";
+    emptied(by) = "{by} has left the ring and no longer stores any data.";
 }
 
 texts! {
-    /// What somebody did not answer, behind “no answer to”.
+    /// What timed out; follows “no response to”.
     mod silence;
 
     request(client) = "{client}'s request";
-    POLL = "a question about its ring";
+    POLL = "a membership poll";
     PROBE = "a ping";
     HEARTBEAT = "heartbeats";
-    reap(key) = "a question about the tombstone of {key}";
+    reap(key) = "a tombstone check for {key}";
     GOSSIP = "gossip";
-    transfer(key) = "a replica of {key}";
-    returned(key) = "a replica of {key}";
-    handoff(key) = "a hint with {key}";
-    EXCHANGE = "a comparison of Merkle trees";
+    transfer(key) = "the transfer of {key}";
+    returned(key) = "the transfer of {key}";
+    handoff(key) = "the hinted handoff of {key}";
+    EXCHANGE = "an anti-entropy request";
     repair(key) = "a repair of {key}";
 }
 
@@ -220,7 +224,7 @@ texts! {
     /// Changes of the members, as part of a sentence.
     mod change;
 
-    join(node) = "the join of {node}";
+    join(node) = "the addition of {node}";
     leave(node) = "the departure of {node}";
     remove(node) = "the removal of {node}";
     replicas(n) = "the change to N = {n}";
@@ -241,69 +245,67 @@ texts! {
     /// What a fault does to a disk.
     mod disk;
 
-    buffer_lost(node, slots) = "{node} loses what was only in its write buffer: {slots}.";
-    finished(node) = "The record that {node} was appending is complete all the same.";
-    wiped(node, slots) =
-        "{node} loses its disk and {slots}. It is still {node}, but signs its writes with a new name.";
-    rotten(node) = "A sector goes bad on the disk of {node}. It only notices when it reads there.";
-    restored(node, slots) = "The disk of {node} is set back to an old backup: {slots}.";
-    outdated(node) =
-        "The last write of {node} never reached its place: it will serve the old version.";
+    buffer_lost(node, slots) = "{node} loses its unflushed write buffer ({slots}).";
+    finished(node) = "{node}'s last log append reached the disk despite the crash.";
+    wiped(node, slots) = "{node}'s disk is wiped ({slots} lost). The node keeps its ID.";
+    rotten(node) = "A sector of {node}'s disk is corrupted. This goes undetected until it is read.";
+    restored(node, slots) = "{node}'s disk is restored from a backup ({slots} affected).";
+    outdated(node) = "{node}'s disk silently lost a write: the node will serve stale data.";
 }
 
 texts! {
     /// What a process finds in its log.
     mod recovery;
 
-    found(node, found) = "{node} reads its log and {found}.";
-    torn(torn_bytes) = "drops {torn_bytes} bytes of a record that the crash cut short";
-    broken(broken) = "finds {broken} damaged";
+    found(node, found) = "{node} replays its log and {found}.";
+    torn(torn_bytes) = "discards a torn write ({torn_bytes} bytes)";
+    broken(broken) = "finds {broken} corrupted";
 }
 
 texts! {
     /// What messages are for.
     mod message;
 
-    PUT = "A client's write, on its way to a coordinator.";
-    PUT_REPLY = "The result of a write, on its way to the client.";
-    GET = "A client's read, on its way to a coordinator.";
-    GET_REPLY = "The result of a read: all versions that are in conflict.";
-    TAKEN = "“I coordinate your request”, to the node that handed it on.";
-    WRITE = "A copy for a replica to store.";
-    WRITE_ACK = "“It is on my disk”, from a replica.";
-    READ = "A question to a replica: what do you hold?";
-    READ_REPLY = "What a replica holds of the key.";
-    PING = "“Are you there?”, to a suspected node; with the phi detector, to every node.";
-    NOT_MINE = "“I do not own this key”, from a node that was asked as an owner.";
-    GOSSIP = "“Do you know the same members as I do?”, to a random peer.";
-    HISTORY = "All joins and departures that a node knows of.";
-    RANGE_OFFER = "“Shall I give you these ranges?”";
-    RANGE_CONFIRM = "“Yes, give them to me.”";
-    PONG = "“I am here.”";
-    REAP_QUERY = "To every node: is this tombstone all that you have of the key?";
-    REAP_VOTE = "“Yes” or “not yet”.";
-    REAP = "All have agreed twice: delete the tombstone.";
-    DURABLE_WRITE = "A copy for a replica to store, which answers once it is on disk.";
-    PUT_AGAIN = "A client's write once more, under the same name: no answer came.";
-    GET_AGAIN = "A client's read once more, under the same name: no answer came.";
-    RING_POLL = "A client's library asks a node for the members and what they own.";
-    RING_REPLY = "A node's ring, for a client's library.";
-    BUFFERED_ACK = "“It is in my write buffer”, from a replica: a crash would lose it.";
-    COMPARE = "The hashes of one Merkle tree, to a node with the same ranges: is yours equal?";
-    HASHES = "What lies below the parts of a Merkle tree that differ.";
-    MEND = "A key that differs: store this, and send back what you have beyond it.";
+    PUT = "A client's write request to a coordinator.";
+    PUT_REPLY = "The result of a put, returned to the client.";
+    GET = "A client's read request to a coordinator.";
+    GET_REPLY = "The result of a get: all concurrent versions and their context.";
+    TAKEN = "Tells the node that forwarded a request that the coordinator has accepted it.";
+    WRITE = "Asks a replica to store versions of a key.";
+    WRITE_ACK = "A replica acknowledges that a write is on its disk.";
+    READ = "Asks a replica for its versions of a key.";
+    READ_REPLY = "The versions of a key that a replica stores.";
+    PING = "Probes a suspected node. With the phi accrual detector, it is sent to every node.";
+    NOT_MINE = "Rejects a request because this node is not a replica of the key.";
+    GOSSIP = "Compares membership histories with a random peer.";
+    HISTORY = "All membership changes that a node knows of.";
+    RANGE_OFFER = "Offers to transfer key ranges to a new replica.";
+    RANGE_CONFIRM = "Accepts a transfer of key ranges.";
+    PONG = "The response to a ping.";
+    REAP_QUERY = "Asks every node whether a tombstone is safe to garbage-collect.";
+    REAP_VOTE = "A node's vote on garbage-collecting a tombstone.";
+    REAP = "Tells a node to garbage-collect a tombstone after two unanimous votes.";
+    DURABLE_WRITE = "A write that the replica acknowledges only once it is on disk.";
+    PUT_AGAIN = "A put retried after a timeout, with the same request ID.";
+    GET_AGAIN = "A get retried after a timeout, with the same request ID.";
+    RING_POLL = "A client library polls a node for the ring membership.";
+    RING_REPLY = "A node's view of the ring, returned to a client library.";
+    BUFFERED_ACK = "A replica acknowledges a write that is buffered but not yet durable.";
+    COMPARE = "Asks a peer to compare Merkle trees for the ranges that both replicate.";
+    HASHES = "The child hashes of the Merkle tree nodes that differ.";
+    MEND = "Sends the versions of a differing key; the peer returns any that the sender lacks.";
 }
 
 texts! {
     /// Why a message did not arrive, in a sentence.
     mod loss;
 
-    DROPPED = "The network dropped it. The sender is not told.";
-    TAKEN = "You dropped it. The sender is not told.";
-    CUT = "The link is cut. The sender only hears silence.";
-    RECEIVER_DOWN = "The receiver is down. The sender only hears silence.";
-    CORRUPT = "A bit was flipped on its way; the receiver drops it. The sender is not told.";
-    OVERFLOW = "The link was full. The sender is not told.";
+    DROPPED = "The network silently dropped it.";
+    TAKEN = "A command dropped it.";
+    CUT = "A network partition blocked it.";
+    RECEIVER_DOWN = "The receiver is down.";
+    CORRUPT = "It was corrupted in transit and discarded.";
+    OVERFLOW = "The link was at capacity.";
 }
 
 texts! {
@@ -311,18 +313,21 @@ texts! {
     mod ended;
 
     CERTAINLY_FAILED = "failed";
-    STORED = "Stored: enough nodes have acknowledged it.";
-    FOUND_NOTHING = "Not found on the nodes asked.";
-    FOUND_TOMBSTONE = "Deleted: the nodes asked hold a tombstone.";
-    FOUND_ONE = "Found one value.";
+    STORED = "Put succeeded: a write quorum acknowledged it.";
+    put_succeeded(replicas, w) = "Put succeeded: {replicas} acknowledged it (W = {w}).";
+    delete_succeeded(replicas, w) =
+        "Delete succeeded: {replicas} acknowledged the tombstone (W = {w}).";
+    FOUND_NOTHING = "Not found on the replicas that responded.";
+    FOUND_TOMBSTONE = "Get returned a tombstone: the key was deleted.";
+    FOUND_ONE = "Get returned one version.";
     found_conflict(many) =
-        "Found {many} values in conflict: none was written knowing another. The client decides.";
-    failed(why) = "Failed, nothing was changed: {why}.";
+        "Get returned {many} concurrent versions (siblings) for the client to merge.";
+    failed(why) = "Failed with no effect: {why}.";
     timed_out(doubt) = "Timed out: {doubt}. The write may or may not be stored.";
     read_timed_out(doubt) = "Timed out: {doubt}.";
-    too_few_acks(answers, needed) = "only {answers} of {needed} needed nodes acknowledged it";
-    NO_ANSWER = "no answer came";
-    never_answered(node) = "{node} never answered";
+    too_few_acks(answers, needed) = "{answers} of {needed} acknowledgements";
+    NO_ANSWER = "no response";
+    never_answered(node) = "{node} did not respond";
 }
 
 texts! {
@@ -330,14 +335,14 @@ texts! {
     mod refusal;
 
     too_few_reachable(reachable, needed) =
-        "{needed} of the nodes that may answer must be up, but only {reachable} seems to be";
-    too_few_answers(answers, needed) = "only {answers} of {needed} needed nodes answered in time";
-    BAD_CONTEXT_DAMAGED = "the context sent along is damaged";
-    BAD_CONTEXT_OTHER_KEY = "the context sent along belongs to another key";
-    BAD_CONTEXT_AHEAD = "the context names writes that this node never made";
+        "only {reachable} of {needed} required replicas appeared reachable";
+    too_few_answers(answers, needed) = "the read quorum was not reached ({answers} of {needed})";
+    BAD_CONTEXT_DAMAGED = "the context is corrupted";
+    BAD_CONTEXT_OTHER_KEY = "the context belongs to another key";
+    BAD_CONTEXT_AHEAD = "the context refers to writes that this node never made";
     too_few_primaries(reachable, needed) =
-        "only {reachable} of {needed} needed primaries seem to be up, so nobody was asked";
-    NO_ROOM = "the coordinator's disk is full, so nobody was asked";
+        "only {reachable} of {needed} required primary replicas appeared reachable";
+    NO_ROOM = "the coordinator's disk is full";
 }
 
 texts! {
@@ -345,58 +350,57 @@ texts! {
     mod refused;
 
     no_such_node(node) = "There is no {node} in this cluster.";
-    already_down(node) = "{node} is down already.";
-    already_up(node) = "{node} is up already.";
-    outside_n(given, n) = "R and W run from 1 to N: {given} does not fit N = {n}.";
-    in_two_groups(endpoint) = "{endpoint} stands in two groups of the cut.";
-    no_context(request) = "{request} has returned no context for this key so far.";
-    NOTHING_SEEN =
-        "A deletion covers what its client has read of the key, and this client has read \
-         nothing: get the key first.";
-    number_taken(request) = "There is an operation {request} already.";
-    TOO_MANY_PUTS = "The key has had as many puts as a run may have.";
-    only_engine(engine) = "This needs a run with engine={engine}.";
-    nothing_stored(node) = "{node} stores nothing of this key that is whole.";
-    nothing_under_way(node) = "{node} is not appending anything to its log at this moment.";
+    already_down(node) = "{node} is already down.";
+    already_up(node) = "{node} is already up.";
+    outside_n(given, n) = "R and W must be between 1 and N = {n}; got {given}.";
+    in_two_groups(endpoint) = "{endpoint} is on more than one side of the partition.";
+    no_context(request) = "{request} has not returned a context for this key.";
+    NOTHING_SEEN = "A delete needs the context of an earlier read: get the key first.";
+    number_taken(request) = "The request ID {request} is already in use.";
+    TOO_MANY_PUTS = "This key has reached the maximum number of puts per run.";
+    only_engine(engine) = "This command requires engine={engine}.";
+    nothing_stored(node) = "{node} has no intact replica of this key.";
+    nothing_under_way(node) = "{node} has no log append in progress.";
     no_such_zone(zone) = "There is no zone {zone} in this cluster.";
-    already_so(node) = "{node} is in that state already.";
+    already_so(node) = "{node} is already in that state.";
     no_backup(node) = "There is no backup of {node}'s disk: take a snapshot first.";
-    member(node) = "{node} is a member already, or is joining.";
+    member(node) = "{node} is already a member, or is joining.";
     no_member(node) = "{node} is not a member, or is leaving.";
-    too_few_left(n) = "Fewer members than replicas would be left: N is {n}.";
-    SAME = "The ring is partitioned like this already, or is about to be.";
-    NO_RING = "The ring has no room for so many shares.";
+    too_few_left(n) = "The cluster would have fewer than N = {n} members.";
+    SAME = "That configuration is already in effect or pending.";
+    NO_RING = "The ring is too small for these nodes and weights.";
 }
 
 texts! {
     /// Chains of causes.
     mod why;
 
-    answers_nothing(from, key) = "{from} answers: it holds nothing of {key}.";
-    answers_holding(from, held, key) = "{from} answers: it holds {held} of {key}.";
-    itself_holds(node, held, key) = "{node} itself holds {held} of {key}.";
+    answers_nothing(from, key) = "{from} responds that it has no version of {key}.";
+    answers_holding(from, held, key) = "{from} responds with {held} of {key}.";
+    itself_holds(node, held, key) = "{node} reads {key} locally and finds {held}.";
     was_told_before(request, by) =
-        "{request}: its client was told so before {by} began, and {by} does not find it.";
+        "{request} was acknowledged before get {by} began, but the get did not return it.";
     writes_unseen(client, own, value, others) =
-        "{client} writes {own}{value} without having seen {others}: neither replaces the other.";
+        "{client} writes {own}{value} without having read {others}, so they are concurrent.";
     not_yet_there(what, from, to, due) =
-        "{what} from {from} is still on its way to {to}: it is due at {due}.";
+        "The {what} from {from} to {to} is still in flight, due at {due}.";
     never_reaches(what, from, to, why) = "The {what} from {from} never reaches {to}. {why}";
     erased(node) = "{node} deletes it from its disk.";
-    sends_missing(from, to, key, held) = "{from} sends {to} what it lacks of {key}: {held}.";
-    trees_differ(from, to) = "{from} compares its Merkle tree with that of {to}: they differ.";
-    ends_finding(client, found) = "{client} has its answer: {found}.";
+    sends_missing(from, to, key, held) = "{from} sends {held} of {key} to {to} (anti-entropy).";
+    trees_differ(from, to) = "{from} finds that its Merkle tree differs from {to}'s.";
+    ends_finding(client, found) = "{client}'s get returns {found}.";
     sends(from, message, to) = "{from} sends the {message} to {to}.";
-    A_DELETION = ", a deletion,";
-    has_stored(put, letter) = "{put} has stored {letter}";
-    is_stored(put) = "{put} is stored";
+    A_DELETION = " (a tombstone)";
+    has_stored(put, letter) = "Put {put} (version {letter})";
+    is_stored(put) = "Put {put}";
+    version(letter) = "version {letter}";
+    versions(letters) = "versions {letters}";
     WHY = "Why?";
     ABOUT =
-        "What led to this, in order of time. The numbers stand on the ring, in the message \
-         diagram and in the log, too.";
-    NO_CAUSES = "The trace names no causes for this.";
-    replica_question(node, key, time) =
-        "Why does {node} hold this of {key} at {time}, and no more?";
+        "The events that caused this, in order. Their numbers also appear on the ring, in the \
+         message diagram and in the log.";
+    NO_CAUSES = "The trace records no causes for this.";
+    replica_question(node, key, time) = "Why is {node}'s replica of {key} in this state at {time}?";
     message_with(message, versions) = "{message} with {versions}";
     writes(client, key, value) = "{client} writes {key}{value}.";
     writes_version(client, key, value, version) =
@@ -411,66 +415,66 @@ texts! {
 
     TITLE_OPERATIONS = "Operations";
     TITLE_HINTS = "Hints";
-    TITLE_FAILURES = "Failures and suspicions";
+    TITLE_FAILURES = "Failures and failure detection";
     TITLE_REPAIR = "Repair";
     TITLE_MEMBERS = "Membership";
-    TITLE_STORAGE = "Storage and background";
+    TITLE_STORAGE = "Storage and background tasks";
     ENDED_UNKNOWN = "a put times out";
     HINT_KEPT = "a hint is stored";
     CRASHED = "a node crashes";
     STARTED = "a node starts";
-    ENDED = "an operation ends";
-    LEARNS_RING = "a client learns the ring";
-    LATE_ANSWER = "an answer comes too late";
-    CHANGE_HEARD = "a node hears of a membership change";
-    EXCHANGE_ENDED = "a comparison of Merkle trees ends";
-    BACKGROUND_SLOWS = "background work slows down";
-    KNOWS_ALREADY = "a request arrives a second time";
+    ENDED = "an operation completes";
+    LEARNS_RING = "a client fetches the ring";
+    LATE_ANSWER = "a response arrives late";
+    CHANGE_HEARD = "a node learns of a membership change";
+    EXCHANGE_ENDED = "an anti-entropy round ends";
+    BACKGROUND_SLOWS = "background tasks are throttled";
+    KNOWS_ALREADY = "a duplicate request arrives";
     COORDINATES = "a node coordinates a request";
-    EXCHANGE_BEGUN = "two nodes begin to compare Merkle trees";
-    TOMBSTONE_STAYS = "a tombstone must stay";
-    STANDS_IN = "a fallback takes a copy";
-    RANGES_CONFIRMED = "ranges are accepted";
-    DRIVES = "a client sends to a replica itself";
+    EXCHANGE_BEGUN = "an anti-entropy round starts";
+    TOMBSTONE_STAYS = "a tombstone is retained";
+    STANDS_IN = "a fallback node is chosen";
+    RANGES_CONFIRMED = "a range transfer is accepted";
+    DRIVES = "a client contacts a replica directly";
     HINT_FORGOTTEN = "a hint is deleted";
     READ_REPAIR = "a read repair is sent";
-    CHANGE_REFUSED = "a membership change is refused";
-    EMPTIED = "a node that left is empty";
-    TOMBSTONE_REAPED = "a tombstone is deleted";
-    NOT_MINE = "a node is asked that is not an owner";
-    REFUSES = "a node refuses a request";
-    CHOOSES = "a node is chosen to coordinate a write";
-    CHANGE_IN_EFFECT = "a membership change takes effect";
+    CHANGE_REFUSED = "a membership change is rejected";
+    EMPTIED = "a departed node has no data left";
+    TOMBSTONE_REAPED = "a tombstone is garbage-collected";
+    NOT_MINE = "a request reaches a non-replica";
+    REFUSES = "a node rejects a request";
+    CHOOSES = "a write coordinator is chosen";
+    CHANGE_IN_EFFECT = "a node applies a membership change";
     CHANGE_AGREED = "all members know of a change";
     HINT_DELIVERED = "a hint is delivered";
     HINT_LOST = "a hint is lost";
-    KEY_REPAIRED = "a comparison repairs a key";
-    HINT_OFFERED = "a hint is sent to its owner";
-    ASKS_DURABLY = "a replica must write to disk at once";
-    HINT_GREW = "a hint changes on its way";
-    HINT_REROUTED = "a hint goes to new owners";
-    ANSWERS_AGAIN = "a repeated put is answered as before";
+    KEY_REPAIRED = "anti-entropy repairs a key";
+    HINT_OFFERED = "a hinted handoff starts";
+    ASKS_DURABLY = "a durable write is requested";
+    HINT_GREW = "a hint is updated during handoff";
+    HINT_REROUTED = "a hint is redirected";
+    ANSWERS_AGAIN = "a put's response is resent";
     QUORUM_MISSED = "a quorum is missed";
-    REPLICA_DROPPED = "a misplaced replica is deleted";
+    REPLICA_DROPPED = "a former replica deletes a key";
     QUORUM_MET = "a quorum is reached";
     PHI_CROSSED = "phi crosses its threshold";
     NO_ROOM = "a disk is full";
-    OUT_OF_REACH = "a read cannot reach R any more";
-    OVERRULED = "a write is dropped: a later timestamp wins";
+    OUT_OF_REACH = "a read can no longer reach R";
+    OVERRULED = "last-write-wins discards a write";
     BUFFER_FLUSHED = "a write buffer is flushed";
     CONFLICT = "a read finds siblings";
-    SEEMS_UP = "a suspicion ends";
+    SEEMS_UP = "a node is no longer suspected";
     SEEMS_DOWN = "a node is suspected";
-    LEAVES_BEHIND = "a write leaves a replica behind";
-    RANGES_GIVEN = "ranges are handed over";
+    LEAVES_BEHIND = "a write misses a replica";
+    RANGES_GIVEN = "a range transfer completes";
     ENDED_OK = "an operation succeeds";
     SECTOR_BROKEN = "a bad sector is found";
-    RANGES_OFFERED = "ranges are offered";
-    BACKGROUND_RECOVERS = "background work speeds up";
-    HANDS_ON = "a write is handed on";
+    RANGES_OFFERED = "a range transfer is offered";
+    BACKGROUND_RECOVERS = "background tasks speed up";
+    HANDS_ON = "a write is forwarded";
     CLOCK_TRUNCATED = "a vector clock is truncated";
     TREES_BUILT = "Merkle trees are built";
     MESSAGE_LOST = "a message is lost";
-    NOTHING_THERE = "a read finds nothing";
+    NOTHING_THERE = "a read returns “not found”";
     ENDED_FAILED = "an operation fails";
 }

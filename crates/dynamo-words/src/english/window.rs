@@ -6,14 +6,14 @@ texts! {
 
     LANGUAGE = "en";
     DESCRIPTION =
-        "Amazon's Dynamo, running in your browser: write, read, break the network, and watch \
+        "Amazon's Dynamo, running in your browser: write, read, partition the network, and watch \
          every message.";
-    LOADING = "Loading. The buttons work in a moment.";
+    LOADING = "Loading the simulator …";
     BROKEN =
-        "The playground could not start. It needs a browser from the last two years; a reload \
-         may help too.";
+        "The playground could not start. Reload the page, or use a browser released in the last \
+         two years.";
     NO_SCRIPT =
-        "The Dynamo Playground runs a simulation in your browser: please allow JavaScript.";
+        "The Dynamo Playground runs a simulation in your browser: please enable JavaScript.";
 }
 
 texts! {
@@ -21,15 +21,13 @@ texts! {
     mod page;
 
     NAME = "Dynamo Playground";
-    RESUMED =
-        "Your last run is back.";
-    changed(title) = "{title}, changed";
+    RESUMED = "Your last run was restored.";
+    changed(title) = "{title} (modified)";
     OPEN_HERE = "Open in the playground";
-    run_is_long(most) =
-        "The run ends here: a run lasts at most {most}. Start a new run, or go back.";
+    run_is_long(most) = "The run has reached the time limit of {most}. Start a new run, or rewind.";
     run_is_full(records, megabytes, known_until) =
-        "The run is full: it may have {records} events, or {megabytes} MB of them, and \
-         ends at {known_until}. Start a new run, or go back and act earlier.";
+        "The run reached the limit of {records} events or {megabytes} MB at {known_until}. Start \
+         a new run, or rewind.";
     NOTICE = "Notice";
 }
 
@@ -38,7 +36,7 @@ texts! {
     mod frame;
 
     no_option(option) =
-        "Dynamo Playground: “{option}” is no option of a frame. There are: embed, theme=light, \
+        "Dynamo Playground: “{option}” is not an embed option. Valid options: embed, theme=light, \
          theme=dark, controls=all, controls=time, controls=none.";
 }
 
@@ -47,8 +45,8 @@ texts! {
     mod room;
 
     SELECTED = "Selected";
-    STAGE = "Stage";
-    STORY = "What happens";
+    STAGE = "Cluster";
+    STORY = "Recent events";
     DISMISS = "Dismiss";
 }
 
@@ -57,10 +55,10 @@ texts! {
     mod header;
 
     SHARE = "Share";
-    RUN_TEXT = "Run text";
+    RUN_TEXT = "Script";
     HELP = "Help";
     THEME = "Theme";
-    KEYS = "Keys";
+    KEYS = "Keyboard shortcuts";
     SYSTEM = "system";
     LIGHT = "light";
     DARK = "dark";
@@ -71,26 +69,26 @@ texts! {
     mod help;
 
     WHAT =
-        "A cluster as in the Dynamo paper (DeCandia and others, SOSP 2007) runs in this page: \
-         real protocol code on simulated machines. Nothing is drawn that it did not do.";
+        "This page runs a cluster as described in the Dynamo paper (DeCandia et al., SOSP 2007): \
+         real protocol code on simulated machines. Everything you see comes from that simulation.";
     PLAY =
-        "Press Play, or step from event to event. What you do, a put, a crash, a cut, happens \
-         at the moment that is shown, in the past as well. An act in the past makes a branch: the \
-         same run with one act more, beside the first. “Branches” lists them. “Compare two runs” \
-         puts a second run beside this one: change one thing, play, and see how they differ.";
-    RUN_UNTIL = "“Time and speed” also plays on to the next event of a kind, such as a hint that is stored.";
+        "Press Play, or step through the events. An action, such as a put, a crash or a \
+         partition, happens at the current simulation time. If you rewind first, it creates a \
+         branch; “Branches” lists them. “Compare two runs” shows two runs side by side, so you \
+         can see the effect of one change.";
+    RUN_UNTIL = "“Time and speed” can also run until a chosen event, such as a hint being stored.";
     SHARE =
-        "Share copies a link that holds the whole run. “Save as a file” writes it with its branches; \
-         “Open a file” reads one, and so does dropping it on the page. A reload keeps the run as it \
-         is.";
+        "Share copies a link that contains the whole run. “Save as a file” also saves its \
+         branches. To load a file, use “Open a file” or drop it on the page. Reloading the page \
+         keeps the run.";
     DARE =
-        "“Find a counterexample” plays random runs with your settings until one goes wrong in the \
-         way that you choose.";
-    HUES =
-        "A colour and its letter (A, B, C) stand for one version of the key that is shown.";
+        "“Find a counterexample” simulates random runs with your settings until one shows the \
+         anomaly that you choose.";
+    HUES = "Each version of the selected key has its own letter (A, B, C) and colour.";
     TIME =
-        "Messages take milliseconds and hints seconds. Automatic speed slows down near events, \
-         and hurries through silence and long loads; “Time and speed” says how fast it runs.";
+        "Messages take milliseconds, while hinted handoff takes seconds. Automatic speed slows \
+         down near events and fast-forwards through idle periods and long workloads. “Time and \
+         speed” shows the current speed.";
 }
 
 texts! {
@@ -99,31 +97,31 @@ texts! {
 
     SPACE = "Space";
     PLAY_OR_PAUSE = "play or pause";
-    NEXT = "to the next event";
-    BEFORE = "to the event before";
+    NEXT = "next event";
+    BEFORE = "previous event";
     SHIFT_RIGHT = "Shift →";
-    NEXT_INTERESTING = "to the next interesting event";
+    NEXT_INTERESTING = "next timeline marker";
     SHIFT_LEFT = "Shift ←";
-    INTERESTING_BEFORE = "to the interesting event before";
-    TO_START = "to the start";
+    INTERESTING_BEFORE = "previous timeline marker";
+    TO_START = "go to the start";
     BRACKETS = "[ and ]";
-    TO_BRANCH = "to the branch above, to the one below";
-    FORK = "compare: a second run beside this one, from here on";
+    TO_BRANCH = "previous or next branch";
+    FORK = "fork the run and compare side by side";
     CTRL_Z = "Ctrl Z";
-    UNDO = "undo your last act";
-    HELP = "this help";
+    UNDO = "undo the last action";
+    HELP = "show this help";
     ESC = "Esc";
-    CLOSE = "close what is open";
+    CLOSE = "close the open panel";
     TAB = "Tab";
-    NEXT_CONTROL = "to the next control";
+    NEXT_CONTROL = "next control";
     X_THEN_C = "X, then C";
-    MARK_AND_CUT = "on the ring: mark a node or client, cut the marked ones off";
+    MARK_AND_CUT = "on the ring: mark nodes or clients, then isolate them";
     UP_DOWN = "↑ and ↓";
-    IN_LADDER = "in the message diagram: to the event above, to the one below";
+    IN_LADDER = "in the message diagram: previous or next event";
     PAGES = "Page Up, Page Down";
-    SCROLL = "in the message diagram: scroll; the wheel does, too";
+    SCROLL = "in the message diagram: scroll (or use the mouse wheel)";
     PLUS_MINUS = "+ and −";
-    ZOOM = "in the message diagram: zoom; Shift with the wheel does, too";
+    ZOOM = "in the message diagram: zoom (or use Shift and the mouse wheel)";
     HOME = "Home";
     PAGE_UP = "Page Up";
     PAGE_DOWN = "Page Down";
@@ -133,20 +131,19 @@ texts! {
     /// Files that are opened and saved.
     mod file;
 
-    NOT_TAKEN = "The browser did not take the file.";
-    NOT_DRAWN = "The browser did not draw the picture: take the SVG instead.";
+    NOT_TAKEN = "The browser could not save the file.";
+    NOT_DRAWN = "The browser could not render the PNG: export the SVG instead.";
     DROP_HERE = "Drop the file to open its run";
     saved_with_branches(name) = "Saved as {name}, with its branches.";
-    NOT_SAVED = "The browser did not take the file: open “Run text” and copy the run from there.";
+    NOT_SAVED = "The browser could not save the file: open “Script” and copy the script instead.";
     saved(name) = "Saved as {name}.";
-    too_large(bytes, most) =
-        "it has {bytes} bytes, and a run has at most {most}";
+    too_large(bytes, most) = "it has {bytes} bytes and the limit is {most}";
     perhaps_saved(name) =
-        "{name} was handed to your browser, which may keep no files from this page: another page \
-         has locked it into a sandbox. If there is no file, copy the text under “Run text”.";
-    not_opened(name, why) = "{name} cannot be opened: {why}. The run that is shown stays.";
-    PICTURE_SVG = "Picture (SVG)";
-    PICTURE_PNG = "Picture (PNG)";
+        "The download of {name} may be blocked because this page is in a sandboxed iframe. If no \
+         file appears, open “Script” and copy the script instead.";
+    not_opened(name, why) = "{name} cannot be opened: {why}. The current run is unchanged.";
+    PICTURE_SVG = "Image (SVG)";
+    PICTURE_PNG = "Image (PNG)";
     TRANSCRIPT = "Transcript";
     LOG_FOR_SHIVIZ = "Log for ShiViz";
     UNREADABLE = "the browser could not read it";
@@ -157,30 +154,30 @@ texts! {
     mod share;
 
     LINK_ABOUT =
-        "It carries the whole run that is shown, up to the last act, and opens it at the same \
-         place. Nothing is stored anywhere.";
-    EMBED_ABOUT = "The stage and the controls alone, in a frame of any size.";
+        "The link contains the whole run and opens it at the current simulation time. Nothing is \
+         uploaded.";
+    EMBED_ABOUT = "Shows only the cluster and its controls, in an iframe of any size.";
     FILE_ABOUT =
-        "The run as text, with all its branches. It opens here again, and “dynamo run” \
-         plays it in a terminal.";
+        "The script with all its branches. Open it here, or run it in a terminal with “dynamo \
+         run”.";
     EXPORTS_ABOUT =
-        "The stage at this moment as a picture; all that happens as text, in the form of \
-         tests/transcripts; every event with a vector clock, for ShiViz.";
+        "An image of the cluster at the current time, a text transcript of the run, or an event \
+         log with vector clocks for ShiViz.";
     long_link(characters) =
-        "This link has {characters} characters. Some programs, on Windows above all, cut links \
-         after 2,000: where it does not open, send the file.";
+        "This link has {characters} characters. Some applications, especially on Windows, \
+         truncate links after 2,000. If it does not open, send the file instead.";
     COPIED = "Copied.";
     NOT_COPIED = "The browser did not allow copying: select the text and copy it.";
     LAST_RUN = "Your last run";
     LAST_RUN_ABOUT = "As you left it in this browser, with its branches.";
-    OPEN_ABOUT = "“Open” takes a saved run; so does a file dropped anywhere on this page.";
+    OPEN_ABOUT = "To load a saved run, use “Open a file” or drop the file on this page.";
     LINK = "Link";
     LINK_TO_THIS_RUN = "Link to this run";
-    EMBED = "Picture for your own page";
-    LINE_OF_HTML = "Line of HTML";
+    EMBED = "Embed in your page";
+    LINE_OF_HTML = "Embed code";
     FILE = "File";
     SAVE_AS_A_FILE = "Save as a file";
-    PICTURES_AND_LOGS = "Pictures and logs";
+    PICTURES_AND_LOGS = "Images and logs";
     COPY = "Copy";
 }
 
@@ -190,9 +187,8 @@ texts! {
 
     TITLE = "The playground has stopped";
     SENTENCE =
-        "A fault in the program, not in your run, has stopped it. Your run is the text below: \
-         copy it, reload, and open it again under “Run text”. A report with this text and the \
-         line under it lets us repeat the fault.";
+        "An internal error occurred. To keep your run, copy the script below, reload, and paste \
+         it under “Script”. Please include the script and the error message in a bug report.";
     RELOAD = "Reload";
 }
 
@@ -204,8 +200,8 @@ texts! {
         "{name}: expected a whole number from 0 to {most}, found {found}";
     no_branch(name) = "there is no branch {name}; branches() lists them";
     AFTER_TOO_LARGE = "after: too large";
-    NOT_ONE_ACT = "expected one act on one line";
-    NO_ACT = "expected an act";
+    NOT_ONE_ACT = "expected one action on one line";
+    NO_ACT = "expected an action";
 }
 
 texts! {
@@ -214,22 +210,22 @@ texts! {
 
     TIME = "Time";
     time_runs_at(rate) = "Slow motion: time runs at {rate}.";
-    TIME_STANDS_STILL = "Time stands still.";
-    TRANSPORT = "Transport";
+    TIME_STANDS_STILL = "Paused.";
+    TRANSPORT = "Playback controls";
     STEP_BACK = "Step back";
     PAUSE = "Pause";
     PLAY = "Play";
     STEP_FORWARD = "Step forward";
     SPEED = "Speed";
-    PLACE_IN_TIME = "Moment";
-    NOW = "This moment";
+    PLACE_IN_TIME = "Simulation time";
+    NOW = "Current time";
     exactly(time) = "{time} ms after the start";
     STEPS = "Step";
-    EVENT_BACK = "Event before";
+    EVENT_BACK = "Previous event";
     EVENT_ON = "Next event";
-    MARK_BACK = "Mark before";
-    MARK_ON = "Next mark";
-    TO_START = "To the start";
+    MARK_BACK = "Previous marker";
+    MARK_ON = "Next marker";
+    TO_START = "Go to start";
     AUTOMATIC = "automatic";
 }
 
@@ -237,11 +233,11 @@ texts! {
     /// The marks of the time bar.
     mod mark;
 
-    ACT = "act";
+    ACT = "action";
     STORED = "a put succeeds";
     FOUND = "a get succeeds";
     FAILED = "an operation fails";
-    CONFLICT = "versions in conflict";
+    CONFLICT = "a read finds siblings";
     QUORUM_MISSED = "quorum missed";
     HINT_DELIVERED = "a hint is delivered";
     READ_REPAIR = "read repair";
@@ -253,25 +249,25 @@ texts! {
     mod compare;
 
     ABOUT =
-        "Two runs side by side, at the same moment. Change one thing in one of them, play, and see \
-         how they differ.";
+        "Two runs side by side at the same simulation time. Change one of them, press Play, and \
+         see how they differ.";
     FORK = "Compare with a copy";
     with(name) = "Compare with “{name}”";
-    FORKED = "Two runs, still the same. Change one thing, then play: both go on together.";
-    NOT_YET = "Copy, not changed yet";
-    ACTS_GO_TO = "Acts go to";
+    FORKED = "The two runs are identical so far. Change one, then press Play to advance both.";
+    NOT_YET = "Unmodified copy";
+    ACTS_GO_TO = "Apply actions to";
     PART = "Stop comparing";
-    PART_HINT = "Both stay under “Branches”.";
+    PART_HINT = "Both runs remain under “Branches”.";
     COMPARE = "Compare";
-    COUNTED = "Counted so far";
-    DIFFERS = "How they differ at this moment";
-    COUNTER = "Count";
+    COUNTED = "Totals so far";
+    DIFFERS = "Current differences";
+    COUNTER = "Metric";
     DIFFERENCE = "Difference";
-    WHAT = "What";
-    ALIKE = "At this moment both are the same.";
+    WHAT = "Item";
+    ALIKE = "Both runs are in the same state.";
     only(name) = "Only in “{name}”";
     more(left_out) = "and {left_out} more";
-    since(difference, moment) = "{difference}: to {moment}, since when they differ";
+    since(difference, moment) = "{difference}: go to {moment}, where the runs diverge";
 }
 
 texts! {
@@ -279,35 +275,34 @@ texts! {
     mod run_until;
 
     RUN_UNTIL = "Run until";
-    WHAT = "What happens";
+    WHAT = "Event";
     WHOSE = "Node";
     ANY_NODE = "at any node";
     RUN = "Run";
     STOP = "Stop";
-    with_node(node) = "with {node}";
-    searching(known, bound) = "Nothing up to {known} of {bound}";
+    with_node(node) = "involving {node}";
+    searching(known, bound) = "No match up to {known} of {bound}";
     reached(at, condition, event) = "{at}: {condition}{event}.";
     not_before(bound, condition, run) =
-        "Not before {bound}, where this search ends: {condition}. “{run}” looks further from \
-         here.";
+        "No match for “{condition}” up to {bound}. Press “{run}” to search further.";
 }
 
 texts! {
     /// What becomes of somebody's acts.
     mod act;
 
-    NOTHING_TO_UNDO = "There is no act of yours to undo.";
-    UNDONE = "Undone: back to before your last act.";
-    refused(act, why) = "“{act}” was refused: {why}. Nothing has changed.";
+    NOTHING_TO_UNDO = "Nothing to undo.";
+    UNDONE = "Last action undone.";
+    refused(act, why) = "“{act}” was rejected: {why}. Nothing has changed.";
     does_not_apply(act, why) = "“{act}” does not apply: {why}.";
-    unfit(unfit) = "Not done: enter {unfit}.";
-    branch_dropped(name) = "Dropped “{name}”. Undo (Ctrl Z) brings it back.";
-    too_many_branches(most) = "at most {most} branches: drop one first";
-    too_many_acts(most) = "at most {most} acts in a run";
-    branch_name(most) = "a name of 1 to {most} characters that no other branch has";
+    unfit(unfit) = "Not applied: expected {unfit}.";
+    branch_dropped(name) = "Deleted “{name}”. Undo (Ctrl Z) restores it.";
+    too_many_branches(most) = "at most {most} branches (delete one first)";
+    too_many_acts(most) = "at most {most} actions in a run";
+    branch_name(most) = "a unique branch name of 1 to {most} characters";
     no_longer_apply(count) = {
-        1 => "1 later act in this branch no longer applies",
-        _ => "{count} later acts in this branch no longer apply",
+        1 => "1 later action in this branch no longer applies",
+        _ => "{count} later actions in this branch no longer apply",
     };
 }
 
@@ -315,13 +310,13 @@ texts! {
     /// Branches and the gallery.
     mod runs;
 
-    BRANCH_NAME = "Name of the branch";
-    BRANCH_EDIT = "Rename or drop";
+    BRANCH_NAME = "Branch name";
+    BRANCH_EDIT = "Rename or delete";
     BRANCHES = "Branches";
     BRANCHES_ABOUT = "This run and its branches";
     with(twins, name) = "{twins} with “{name}”";
     RENAME = "Rename";
-    DROP = "Drop";
+    DROP = "Delete branch";
     from(time) = "from {time}";
     ORIGINAL = "Original run";
 }

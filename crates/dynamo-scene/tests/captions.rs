@@ -1,0 +1,113 @@
+//! Captions, explanations and the message diagram: display names, quorums and membership changes.
+
+use dynamo_core::{Endpoint, NodeId};
+use dynamo_scene::ladder::{Source, USUAL, Window, ladder_named};
+use dynamo_scene::words::Names;
+use dynamo_scene::{Letters, Shape, caption, why};
+use dynamo_sim::explain::{Question, explain};
+use dynamo_sim::{Moment, Run, Script, Time, TraceEvent};
+
+/// Every caption, the explanation of every result, and the text of a message diagram.
+fn texts(script: Script) -> Vec<String> {
+    let run = Run::new(script);
+    let (trace, view) = (run.trace(), run.view_at(Moment::end_of(run.known_until())));
+    let (letters, engine) = (Letters::of(&view, view.minted.keys().next()), view.engine);
+    let source = Source { trace, lives: &[], engine, letters: &letters, pick: None, because: &[] };
+    let names = Names::of_setup(&run.script().setup);
+    let mut texts = Vec::new();
+    for (id, record) in trace.iter().take(3_000) {
+        texts.extend(caption(trace, &view, id).map(|it| it.text));
+        texts.push(source.words_named(id, names));
+        if matches!(record.event, TraceEvent::OperationEnded { .. }) {
+            let chain = explain(trace, &Question::Event(id));
+            texts.extend(why::told_named(&source, &chain, names).into_iter().map(|it| it.text));
+        }
+    }
+    let window = Window {
+        top: Time::ZERO,
+        above: 0.0,
+        level: USUAL,
+        width: 900.0,
+        height: 900.0,
+        lines: (1..=3).map(|it| Endpoint::Node(NodeId(it))).collect(),
+        with_background: true,
+    };
+    let diagram = ladder_named(&source, &window, names);
+    for item in diagram.head.into_iter().chain(diagram.items) {
+        texts.extend(item.title);
+        if let Shape::Text { text, .. } = item.shape {
+            texts.push(text);
+        }
+    }
+    texts
+}
+
+fn assert_says(script: &str, expected: &[&str]) {
+    let texts = texts(format!("dynamo 1\n{script}").parse().expect("a valid script"));
+    for sentence in expected {
+        assert!(texts.iter().any(|it| it == sentence), "{sentence} is not in {texts:#?}");
+    }
+}
+
+#[test]
+fn no_node_id_appears_when_all_nodes_have_display_names() {
+    let is_id = |word: &str| word.strip_prefix('n').is_some_and(|it| it.parse::<u16>().is_ok());
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/transcripts");
+    for file in std::fs::read_dir(folder).expect("the transcripts") {
+        let path = file.expect("a file").path();
+        let mut script: Script = std::fs::read_to_string(&path).unwrap().parse().unwrap();
+        script.setup.layout.names = (1..=64).map(|it| format!("S{it}")).collect();
+        for text in texts(script) {
+            assert!(!text.split(|c: char| !c.is_alphanumeric()).any(is_id), "{path:?}: {text}");
+        }
+    }
+}
+
+#[test]
+fn keys_and_values_that_look_like_node_ids_are_not_renamed() {
+    assert_says(
+        "setup nodes=3 names=\"Sx Sy Sz\"\nat 0s rot Sy n1\nat 0s c1 put n1 \"via n2\" via Sx\n\
+         at 1s clog Sx from Sy Sz\nuntil 2s\n",
+        &[
+            "“rot Sy n1” was rejected. This command requires engine=log.",
+            "c1 asks Sx to store n1 = “via n2”.",
+            "Sz stores version A of n1 on disk.",
+            "c1 writes n1 = “via n2”: version A.",
+            "put n1 = \"via n2\" with A, c1 to Sx",
+            "The links connecting Sx with Sy and Sz queue messages until they are healed.",
+        ],
+    );
+}
+
+#[test]
+fn a_successful_write_states_its_own_quorum() {
+    assert_says(
+        "setup nodes=3\nat 0s c1 put cart milk w=3\nat 0s c2 put list tea w=1\n\
+         at 1s c1 delete cart\nuntil 2s\n",
+        &[
+            "c1: Put succeeded: 3 replicas acknowledged it (W = 3).",
+            "c2: Put succeeded: 1 replica acknowledged it (W = 1).",
+            "c1: Delete succeeded: 2 replicas acknowledged the tombstone (W = 2).",
+        ],
+    );
+}
+
+#[test]
+fn a_change_of_n_is_reported_node_by_node() {
+    assert_says(
+        "setup nodes=4\nat 0s replicas 4 via n2\nuntil 20s\n",
+        &[
+            "An administrator requests the change to N = 4 through n2.",
+            "n1 applies the change to N = 4 to its own view of the ring.",
+            "n4 applies the change to N = 4 to its own view of the ring.",
+        ],
+    );
+}
+
+#[test]
+fn a_range_transfer_is_not_called_a_hinted_handoff() {
+    let script = "dynamo 1\nsetup nodes=4\nat 0s c1 put cart milk\nat 1s replicas 4\nuntil 20s\n";
+    let texts = texts(script.parse().expect("a valid script"));
+    assert!(texts.iter().any(|it| it.starts_with("Rebalancing:")));
+    assert!(!texts.iter().any(|it| it.to_lowercase().contains("hint")));
+}
