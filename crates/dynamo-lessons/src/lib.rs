@@ -13,11 +13,13 @@
 //! | Markdown as blocks of text, and nothing else | `markdown.rs` |
 //! | blocks as a lesson | `read.rs` |
 //! | events that a step waits for, goals that a reader reaches | `event.rs` |
+//! | the view that a step selects | `live_view.rs` |
 //! | what a lesson is held to | `check.rs` |
 //! | the lessons of the playground and their order | `syllabus.rs` |
 
 mod check;
 mod event;
+mod live_view;
 mod markdown;
 mod read;
 mod syllabus;
@@ -26,6 +28,7 @@ use dynamo_sim::Script;
 
 pub use check::{MOST_WORDS, obstacles, problems, terms};
 pub use event::{Event, Goal, Target};
+pub use live_view::LiveView;
 pub use markdown::{Block, Inline, plain};
 pub use syllabus::{Chapter, Entry, Term, glossary, named, read_glossary, syllabus, term};
 

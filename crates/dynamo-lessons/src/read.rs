@@ -7,7 +7,7 @@ use dynamo_sim::{Moment, ParseError, Script, Time};
 
 use crate::event::{Event, Goal, Target};
 use crate::markdown::{Block, Inline, Placed, blocks, plain};
-use crate::{Act, Answer, Lesson, MAX_BYTES, MAX_STEPS, Problem, Question, Step};
+use crate::{Act, Answer, Lesson, LiveView, MAX_BYTES, MAX_STEPS, Problem, Question, Step};
 
 /// The heading over the questions.
 const QUESTIONS: &str = "Questions";
@@ -36,6 +36,12 @@ impl FromStr for Lesson {
             match block {
                 Block::Code(language, code) if language == "dynamo" && script.is_none() => {
                     script = Some(run(line, &code)?);
+                }
+                Block::Code(language, _) if language == LiveView::BLOCK => {
+                    return Err(problem(
+                        line,
+                        "a view belongs to a step: move it below a `##` heading",
+                    ));
                 }
                 block => about.push(block),
             }
@@ -92,6 +98,12 @@ fn step(line: usize, title: String, blocks: Vec<Placed>) -> Result<Step, Problem
                     return Err(problem(line, "a step has one block: begin another step"));
                 }
                 step.act = act(line, &code)?;
+            }
+            Block::Code(language, name)
+                if language == LiveView::BLOCK && LiveView::named(&name).is_none() =>
+            {
+                let names = LiveView::ALL.map(LiveView::name).join(", ");
+                return Err(problem(line + 1, format!("expected a view: {names}")));
             }
             Block::List { items, .. } if items.iter().any(|(ticked, _)| ticked.is_some()) => {
                 step.prediction = items.into_iter().map(answer).collect();
