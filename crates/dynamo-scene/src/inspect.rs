@@ -2,6 +2,7 @@
 //! hashes, what an operation cost.
 
 pub mod cost;
+pub mod descent;
 pub mod exchange;
 pub mod history;
 pub mod rail;

@@ -362,7 +362,8 @@ fn the_story_of_a_hint_in_captions() {
         n2 sends its hinted replica of cart to n5 (hinted handoff). (4.6)
         Hinted handoff: n5 receives its replica of cart. (4.6)
         Hint delivered: n5 acknowledges cart to n2. (4.6)
-        n2 deletes the hint for n5: cart has been handed off. (4.6)"#]].assert_eq(&told.join("\n"));
+        n2 deletes the hint for n5: cart has been handed off. (4.6)"#]]
+    .assert_eq(&told.join("\n"));
 }
 
 #[test]
