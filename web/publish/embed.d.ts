@@ -16,6 +16,8 @@ export interface DynamoPlaygroundAttributes {
   t?: string;
   /** The key in focus. */
   key?: string;
+  /** The live view beside the ring. */
+  view?: "replicas" | "versions" | "merkle" | "gossip";
   /** Without it, the system's. */
   theme?: "light" | "dark";
   /** What a reader can do: everything, play and go to a moment, or look. `time` without it. */

@@ -1,24 +1,25 @@
 //! The playground page. Everything that it shows is a function of a run and a moment.
 //!
-//! | room | what is in it |
+//! Imports point down this table only, and the modules of one row do not import each other.
+//!
+//! | module | contents |
 //! |---|---|
-//! | `run/` | the state of the page and its reducer; the run index |
-//! | `page/` | the layout of the page, the keyboard, the tools |
-//! | `lesson/` | lessons: their text beside the ring |
-//! | `stage/` | the ring |
-//! | `timeline/` | the time bar, branches, the message diagram |
-//! | `panels/` | writing and reading, and every tool |
-//! | `browser/` | address, files, storage, `window.dynamo` |
-//! | `kit/` | fields, dialogs, hooks |
-//! | `words/` | how values become texts |
-pub mod browser;
+//! | `page` | layout, header, keyboard |
+//! | `lesson`, `stage`, `timeline`, `panels`, `views` | lesson text, ring, time bar, forms and tools, live views |
+//! | `adapters` | URL, files, reload, animation clock, `window.dynamo` |
+//! | `run` | state and reducers |
+//! | `platform`, `words` | storage, theme, iframe messages; values as text |
+//! | `kit` | fields, dialogs, hooks |
+pub mod adapters;
 pub mod kit;
 pub mod lesson;
 pub mod page;
 pub mod panels;
+pub mod platform;
 pub mod run;
 pub mod stage;
 pub mod timeline;
+pub mod views;
 pub mod words;
 
 pub use page::App;

@@ -1,5 +1,5 @@
 //! Starts the page.
 fn main() {
-    dynamo_web::browser::trap::set();
+    dynamo_web::adapters::trap::set();
     yew::Renderer::<dynamo_web::App>::new().render();
 }

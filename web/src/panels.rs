@@ -1,12 +1,12 @@
 //! The panels: forms that change the run, and tools that look into it.
 
 pub mod answer;
+pub mod cluster;
 pub mod commands;
 pub mod compare;
 pub mod explanation;
 pub mod faults;
 pub mod findings;
-pub mod graph;
 pub mod inspector;
 pub mod laboratory;
 pub mod link;
@@ -16,13 +16,11 @@ pub mod merge;
 pub mod meter;
 pub mod new_run;
 pub mod next;
-pub mod nodes;
 pub mod operations;
 pub mod run_text;
 pub mod runs;
 pub mod search;
 pub mod settings;
 pub mod share;
-pub mod siblings;
 pub mod strategy;
 pub mod write;

@@ -2,6 +2,8 @@
 //! and its reducer, `store` makes both available to the components.
 
 pub mod caption;
+pub mod cluster;
+pub mod document;
 pub mod famous;
 pub mod findings;
 pub mod forms;
@@ -9,10 +11,15 @@ pub mod index;
 pub mod outcome;
 pub mod pair;
 pub mod playback;
+pub mod presets;
+pub mod problems;
+pub mod selection;
 pub mod session;
 pub mod shared;
 pub mod shown;
 pub mod store;
+pub mod study;
 pub mod things;
 pub mod tool;
+mod value;
 pub mod why;

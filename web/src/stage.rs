@@ -82,9 +82,9 @@ pub fn Stage(props: &StageProps) -> Html {
     let is_drawn_on = props.is_drawn_on || hand.is_out;
     let act = {
         let (on_pick, on_command) = (on_pick.clone(), on_command.clone());
-        let hand = hand.clone();
+        let (hand, view) = (hand.clone(), sight.view.clone());
         move |touched: Option<Touch>| {
-            if hand.is_out && hand.mark(touched.as_ref()) {
+            if hand.is_out && hand.mark(&view, touched.as_ref()) {
                 return;
             }
             match touched {
@@ -168,7 +168,7 @@ pub fn Stage(props: &StageProps) -> Html {
                     act(touched(id));
                 }),
                 "x" | "X" => item.iter().for_each(|id| {
-                    hand.mark(touched(id).as_ref());
+                    hand.mark(&sight.view, touched(id).as_ref());
                 }),
                 "c" | "C" if hand.is_out => hand.cut_marked(&sight.view),
                 "Escape" if press.borrow_mut().take().is_some() => hand.rest(),

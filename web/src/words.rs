@@ -8,52 +8,15 @@ pub mod search;
 mod settings;
 pub mod until;
 
-use dynamo_core::{Key, NodeId, NotFound, RequestId, Role, Strictness};
+use dynamo_core::{Key, NotFound, RequestId, Role, Strictness};
+use dynamo_scene::words::Names;
 use dynamo_sim::link::TooLong;
 use dynamo_sim::recorded::Difference;
-use dynamo_sim::script::MAX_TIME;
-use dynamo_sim::timeline::MAX_BYTES;
 use dynamo_sim::trace::Loss;
-use dynamo_sim::world::MAX_RECORDS;
-use dynamo_sim::{BranchError, EventId, Moment, Place, Time, Trace, TraceEvent, Tree, idle};
+use dynamo_sim::{BranchError, EventId, Moment, Place, Trace, TraceEvent, Tree};
 use dynamo_words as say;
 pub use forms::*;
 pub use settings::*;
-
-use crate::browser::theme::Theme;
-use crate::run::index::MarkKind;
-use crate::run::session::RefusedLine;
-use crate::run::shared::SharedRun;
-
-/// Says why a command was refused.
-pub fn refused(refused: &RefusedLine) -> String {
-    let RefusedLine { act, why, .. } = refused;
-    say::act::refused(act, why)
-}
-
-/// Says why a command of a branch cannot be applied.
-pub fn does_not_apply(refused: &RefusedLine) -> String {
-    let RefusedLine { act, why, .. } = refused;
-    say::act::does_not_apply(act, why)
-}
-
-/// Lists the commands that are refused because of an earlier one.
-pub fn no_longer_apply(acts: &[RefusedLine]) -> String {
-    const MOST: usize = 3;
-    let act = |RefusedLine { act, why, .. }: &RefusedLine| format!("“{act}”: {why}");
-    let told = acts.iter().take(MOST).map(act).collect::<Vec<_>>().join("; ");
-    let end = if acts.len() > MOST { "; …" } else { "." };
-    format!("{}: {told}{end}", say::act::no_longer_apply(acts.len()))
-}
-
-/// Lists the lines of a run that did nothing up to its horizon.
-pub fn did_nothing(run: &SharedRun) -> Option<String> {
-    const MOST: usize = 3;
-    let run = run.get();
-    let told = idle::idle(run.script(), run.trace(), run.script().horizon());
-    let end = if told.len() > MOST { " …" } else { "" };
-    (!told.is_empty()).then(|| told[..told.len().min(MOST)].join(" ") + end)
-}
 
 /// Says why a change of the branches is refused.
 pub fn unfit(unfit: BranchError) -> String {
@@ -95,40 +58,6 @@ pub fn too_long(long: &TooLong) -> String {
     say::link::too_long(long)
 }
 
-/// Says why a run goes no further, and what to do.
-pub fn run_ends(run: &SharedRun) -> String {
-    if run.index().full { run_is_full(run.known_until()) } else { run_is_long() }
-}
-
-fn run_is_long() -> String {
-    say::page::run_is_long(MAX_TIME)
-}
-
-/// Says that a run has the maximum size, and where it ends.
-fn run_is_full(known_until: Time) -> String {
-    let records = search::thousands(MAX_RECORDS);
-    say::page::run_is_full(records, MAX_BYTES >> 20, known_until)
-}
-
-/// The name of a mark on the time bar.
-pub fn mark(kind: MarkKind) -> &'static str {
-    match kind {
-        MarkKind::Act => say::mark::ACT,
-        MarkKind::Crash => say::until::CRASHED,
-        MarkKind::Restart => say::until::STARTED,
-        MarkKind::Stored => say::mark::STORED,
-        MarkKind::Found => say::mark::FOUND,
-        MarkKind::Failed => say::mark::FAILED,
-        MarkKind::Unknown => say::until::ENDED_UNKNOWN,
-        MarkKind::Conflict => say::mark::CONFLICT,
-        MarkKind::QuorumMissed => say::mark::QUORUM_MISSED,
-        MarkKind::HintKept => say::until::HINT_KEPT,
-        MarkKind::HintDelivered => say::mark::HINT_DELIVERED,
-        MarkKind::ReadRepair => say::mark::READ_REPAIR,
-        MarkKind::KeyRepaired => say::mark::KEY_REPAIRED,
-    }
-}
-
 /// Says how many more versions an operation found than are listed.
 pub fn more(versions: usize, request: RequestId) -> String {
     say::operations::more_versions(versions, request)
@@ -146,20 +75,11 @@ pub fn loss(why: Loss) -> &'static str {
     }
 }
 
-/// The name of a theme.
-pub fn theme(theme: Theme) -> &'static str {
-    match theme {
-        Theme::System => say::header::SYSTEM,
-        Theme::Light => say::header::LIGHT,
-        Theme::Dark => say::header::DARK,
-    }
-}
-
 /// The role of a node in a request.
-pub fn role(role: Role) -> String {
+pub fn role(role: Role, names: Names<'_>) -> String {
     match role {
         Role::Primary => say::key_card::PRIMARY.to_string(),
-        Role::Fallback { missing } => say::operation_card::stands_in(missing),
+        Role::Fallback { missing } => say::operation_card::stands_in(names.node(missing)),
     }
 }
 
@@ -190,7 +110,7 @@ pub fn capital(text: &str) -> String {
 }
 
 /// The keys of the keyboard and what they do.
-pub const KEYS: [(&str, &str); 16] = [
+pub const KEYS: [(&str, &str); 17] = [
     (say::keyboard::SPACE, say::keyboard::PLAY_OR_PAUSE),
     ("→", say::keyboard::NEXT),
     ("←", say::keyboard::BEFORE),
@@ -200,6 +120,7 @@ pub const KEYS: [(&str, &str); 16] = [
     (say::keyboard::BRACKETS, say::keyboard::TO_BRANCH),
     ("F", say::keyboard::FORK),
     (say::keyboard::CTRL_Z, say::keyboard::UNDO),
+    (say::controls::REDO_KEYS, say::controls::REDO_HELP),
     ("?", say::keyboard::HELP),
     (say::keyboard::ESC, say::keyboard::CLOSE),
     (say::keyboard::TAB, say::keyboard::NEXT_CONTROL),
@@ -212,7 +133,7 @@ pub const KEYS: [(&str, &str); 16] = [
 // Explanations.
 
 /// The question why a replica holds its versions of a key.
-pub fn replica_question(node: NodeId, key: &Key, moment: Moment) -> String {
+pub fn replica_question(node: &str, key: &Key, moment: Moment) -> String {
     let time = dynamo_scene::words::instant(moment.time);
     say::why::replica_question(node, key, time)
 }
@@ -237,14 +158,17 @@ pub fn left_out(hidden: usize, folded: u32, is_full: bool) -> String {
 }
 
 /// The end of a message: its sender and receiver, and whether it arrived or was lost.
-pub fn end_of_message(trace: &Trace, event: EventId) -> Option<(String, String)> {
+pub fn end_of_message(trace: &Trace, event: EventId, names: Names<'_>) -> Option<(String, String)> {
     let (sent, what) = match &trace.get(event)?.event {
         TraceEvent::MessageArrived { sent } => (*sent, say::ladder::ARRIVES.to_string()),
         TraceEvent::MessageLost { sent, why } => (*sent, loss(*why).to_string()),
         _ => return None,
     };
     let (name, _) = trace.message(sent)?;
-    Some((format!("{} → {}", name.from, name.to), format!("{} {what}", name.kind)))
+    Some((
+        format!("{} → {}", names.endpoint(name.from), names.endpoint(name.to)),
+        format!("{} {what}", name.kind),
+    ))
 }
 
 /// The sentences of the help.
@@ -260,10 +184,11 @@ pub const HELP: [&str; 7] = [
 
 /// Who a log row is about. Turns the mark of the transcript into words.
 pub fn who(who: &str) -> String {
+    let is_client = |name: &str| name.strip_prefix('c').is_some_and(|it| it.parse::<u16>().is_ok());
     let name = who.split_whitespace().next().unwrap_or_default();
     match who.split_whitespace().last() {
         Some(">") => say::mark::ACT.to_string(),
-        Some("=") if name.starts_with('n') => say::log::disk(name),
+        Some("=") if !is_client(name) => say::log::disk(name),
         Some("!" | "=" | "x" | "+") => name.to_string(),
         _ => who.replace("->", "→").split_whitespace().collect::<Vec<_>>().join(" "),
     }
@@ -271,30 +196,7 @@ pub fn who(who: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{did_nothing, run_is_full, who};
-    use crate::run::shared::SharedRun;
-    use dynamo_sim::Time;
-
-    #[test]
-    fn a_run_tells_of_the_first_lines_that_did_nothing() {
-        let told = |lines: &str| {
-            let text = format!("dynamo 1\nsetup nodes=5\n{lines}until 1s\n");
-            did_nothing(&SharedRun::play(text.parse().expect("a script")))
-        };
-        assert_eq!(told("at 0s crash n3\n"), None);
-        let said = "“at 2s heal” did nothing: the run ends before, at 1s.";
-        assert_eq!(told("at 2s heal\n").as_deref(), Some(said));
-        assert_eq!(told(&"at 2s heal\n".repeat(4)), Some([said, said, said, "…"].join(" ")));
-    }
-
-    #[test]
-    fn a_full_run_says_its_caps_where_it_ends_and_what_to_do() {
-        assert_eq!(
-            run_is_full(Time(83_200_000)),
-            "The run is full: it may have 1,000,000 events, or 96 MB of them, and ends at 83.2s. \
-             Start a new run, or go back and act earlier."
-        );
-    }
+    use super::who;
 
     #[test]
     fn the_marks_of_a_transcript_become_words() {
@@ -302,7 +204,7 @@ mod tests {
         assert_eq!(who("n1  !"), "n1");
         assert_eq!(who("n12 ="), "n12 disk");
         assert_eq!(who("c1 ="), "c1");
-        assert_eq!(who(">"), "act");
+        assert_eq!(who(">"), "action");
         assert_eq!(who("c1"), "c1");
     }
 }

@@ -4,7 +4,7 @@
 use dynamo_sim::link::Link;
 use dynamo_sim::recorded::Recorded;
 use dynamo_sim::{Moment, Saved, Time};
-use dynamo_web::browser::address::asked;
+use dynamo_web::adapters::address::asked;
 use dynamo_web::run::famous;
 use dynamo_web::run::session::{Action, Session};
 
@@ -62,14 +62,16 @@ fn a_run_that_goes_otherwise_today_says_since_when_and_by_which_version() {
     let told = link(&recorded);
     let told = said(&told).expect("a sentence");
     let seconds = told
-        .strip_prefix("This run was recorded with version 0.1.9. From ")
-        .and_then(|rest| rest.strip_suffix(" s on it goes differently in this version."))
+        .strip_prefix(
+            "This run was recorded with version 0.1.9. In this version it diverges after ",
+        )
+        .and_then(|rest| rest.strip_suffix(" s."))
         .unwrap_or_else(|| panic!("{told}"));
     assert!((1.0..8.0).contains(&seconds.parse::<f64>().expect("seconds")), "{told}");
     assert_eq!(said(&file(&recorded)), Some(told));
 
     recorded.marks[0] ^= 1;
-    let told = "This run was recorded with version 0.1.9. It may go differently in this version.";
+    let told = "This run was recorded with version 0.1.9. It may differ in this version.";
     assert_eq!(said(&link(&recorded)), Some(told));
 }
 
@@ -78,8 +80,8 @@ fn a_file_of_0_1_0_opens_where_somebody_looked_and_claims_nothing() {
     let saved: Saved = BRANCHES.parse().expect("a saved file");
     let page = open(Action::Open(Box::new(saved.clone())));
     assert_eq!(said(&page), None);
-    assert_eq!((&*page.tree, page.place), (&saved.tree, saved.shown));
-    assert_eq!(page.playhead, saved.bookmark.expect("a place").moment);
+    assert_eq!((&*page.document.tree, page.document.place), (&saved.tree, saved.shown));
+    assert_eq!(page.playback.playhead, saved.bookmark.expect("a place").moment);
 }
 
 #[test]
@@ -88,7 +90,7 @@ fn a_link_of_0_1_0_opens_its_run() {
         let (name, fragment) = line.split_once(' ').expect("a name and a link");
         let Some(Action::OpenLink(link)) = asked(fragment) else { panic!("{name} does not open") };
         let page = open(Action::OpenLink(link.clone()));
-        assert_eq!(*page.run.get().script(), link.script, "{name}");
+        assert_eq!(*page.document.run.get().script(), link.script, "{name}");
         // Whether it goes otherwise today is for the run to say.
         if let Some(said) = said(&page) {
             assert!(said.starts_with("This run was recorded with version 0.1.0. "), "{said}");

@@ -3,6 +3,7 @@
 mod basics;
 mod findings;
 mod first_minute;
+mod free_play;
 mod laboratory;
 mod panels;
 mod pictures;
@@ -17,6 +18,7 @@ mod window;
 pub use basics::*;
 pub use findings::*;
 pub use first_minute::*;
+pub use free_play::*;
 pub use laboratory::*;
 pub use panels::*;
 pub use pictures::*;

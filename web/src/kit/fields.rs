@@ -92,27 +92,7 @@ pub struct ChoiceProps {
 #[component]
 pub fn Choice(props: &ChoiceProps) -> Html {
     let ChoiceProps { id, label, of, now, on_choose: chosen } = props;
-    let node = use_node_ref();
-    // Once a person has chosen, browsers ignore the `selected` attributes of the options.
-    let show = {
-        let node = node.clone();
-        move |now: &str| {
-            if let Some(select) = node.cast::<HtmlSelectElement>() {
-                select.set_value(now);
-            }
-        }
-    };
-    use_effect_with((now.clone(), of.clone()), {
-        let show = show.clone();
-        move |(now, _)| show(now)
-    });
-    let onchange = {
-        let (now, chosen) = (now.clone(), chosen.clone());
-        on_choose(move |value| {
-            show(&now);
-            chosen.emit(value);
-        })
-    };
+    let (node, onchange) = use_select(now.clone(), chosen.clone());
     let more = label.is_none().then(|| format!("{id}-more"));
     html! {
         <select ref={node} id={id.clone()} class="input" aria-label={*label} aria-describedby={more} {onchange}>
@@ -120,5 +100,77 @@ pub fn Choice(props: &ChoiceProps) -> Html {
                 <option key={*value} value={*value} selected={value == now}>{ *name }</option>
             }) }
         </select>
+    }
+}
+
+/// Keeps a `<select>` at a value. Once the user has chosen, browsers ignore `selected` attributes.
+#[hook]
+pub fn use_select(now: String, chosen: Callback<String>) -> (NodeRef, Callback<Event>) {
+    let node = use_node_ref();
+    let show = {
+        let node = node.clone();
+        move || {
+            if let Some(select) = node.cast::<HtmlSelectElement>().filter(|it| it.value() != now) {
+                select.set_value(&now);
+            }
+        }
+    };
+    use_effect(show.clone());
+    let onchange = on_choose(move |value| {
+        show();
+        chosen.emit(value);
+    });
+    (node, onchange)
+}
+
+/// The props of [`NumberChoice`].
+#[derive(PartialEq, Properties)]
+pub struct NumberChoiceProps {
+    /// Its visible label.
+    pub label: &'static str,
+    /// What the label stands for.
+    pub about: &'static str,
+    /// The current number.
+    pub now: u8,
+    /// The highest number.
+    pub most: u8,
+    /// Called with the chosen number.
+    pub on_choose: Callback<u8>,
+}
+
+/// A list of the numbers from 1.
+#[component]
+pub fn NumberChoice(props: &NumberChoiceProps) -> Html {
+    let chosen = props.on_choose.filter_reform(|text: String| text.parse().ok());
+    let (node, onchange) =
+        use_select(props.now.to_string(), Callback::from(move |text| _ = chosen.emit(text)));
+    html! {
+        <label class="labelled" title={props.about}>
+            { props.label }
+            <select ref={node} class="input" aria-label={props.about} {onchange}>
+                { for (1..=props.most).map(|it| html! { <option selected={it == props.now}>{ it }</option> }) }
+            </select>
+        </label>
+    }
+}
+
+/// The props of [`Switch`].
+#[derive(PartialEq, Properties)]
+pub struct SwitchProps {
+    /// Its label.
+    pub label: &'static str,
+    /// Whether it is on.
+    pub on: bool,
+    /// Called with the requested state.
+    pub on_change: Callback<bool>,
+}
+
+/// An on/off switch. Unlike a checkbox, it keeps its state if a change is rejected.
+#[component]
+pub fn Switch(props: &SwitchProps) -> Html {
+    let on = props.on;
+    html! {
+        <button type="button" class="switch" role="switch" aria-checked={on.to_string()}
+            onclick={props.on_change.reform(move |_: MouseEvent| !on)}>{ props.label }</button>
     }
 }

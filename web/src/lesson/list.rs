@@ -4,7 +4,7 @@ use dynamo_lessons::{Entry, syllabus};
 use dynamo_words as say;
 use yew::prelude::*;
 
-use crate::browser::progress::{self, Progress};
+use crate::platform::progress::{self, Progress};
 use crate::run::session::{Action, Study};
 use crate::run::store::{Dispatch, use_dispatch};
 

@@ -9,7 +9,7 @@ use js_sys::Array;
 use wasm_bindgen::{JsCast, JsValue};
 use yew::prelude::*;
 
-use crate::browser::frame::{field, message_id, number, object, tell};
+use crate::platform::frame::{field, message_id, number, object, tell};
 use crate::run::session::Session;
 
 /// How far a reader is, and what came of each task.
@@ -69,13 +69,13 @@ impl Results {
 
     /// Notes where the lesson stands.
     fn follow(&mut self, session: &Session) -> Option<()> {
-        let study = session.study.as_ref()?;
+        let study = session.document.study.as_ref()?;
         self.step = study.step + 1;
         self.is_done |= self.step > study.lesson.steps.len();
         let step = study.lesson.steps.get(study.step)?;
         if let Some(answer) = study.prediction.and_then(|chosen| step.prediction.get(chosen)) {
             self.note(answer.is_right);
-        } else if matches!(step.act, Act::Goal(_)) && study.is_over(session) {
+        } else if matches!(step.act, Act::Goal(_)) && session.is_step_over() {
             self.note(!study.has_given_up);
         }
         Some(())
@@ -87,7 +87,7 @@ impl Results {
 #[hook]
 pub fn use_results(session: &Session) -> Rc<RefCell<Results>> {
     let results = use_mut_ref(Results::default);
-    let lesson = session.study.as_ref().map(|study| study.lesson.clone());
+    let lesson = session.document.study.as_ref().map(|study| study.lesson.clone());
     use_effect_with(lesson.is_some(), |is_lesson| {
         if *is_lesson {
             tell(&[("subject", "SPLICE.getState".into()), ("message_id", message_id())]);

@@ -7,8 +7,8 @@ use dynamo_words as say;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::browser::progress;
 use crate::lesson::text::{Text, inlines};
+use crate::platform::progress;
 use crate::run::session::{Action, Reader, Study};
 use crate::run::store::{Dispatch, use_dispatch};
 use crate::run::tool::Tool;

@@ -1,4 +1,4 @@
-//! The card over the edge of the stage, with the selection or an explanation.
+//! The card with the selection or an explanation.
 
 use dynamo_words as say;
 use yew::prelude::*;

@@ -14,23 +14,22 @@ use wasm_bindgen::prelude::*;
 use web_sys::{HtmlAnchorElement, HtmlElement, IntersectionObserver, IntersectionObserverEntry};
 use yew::prelude::*;
 
-use super::Ring;
 use super::card::Card;
+use super::ring::RingArea;
 use super::tools::{self, Tools};
-use crate::browser::address::{self, Form};
-use crate::browser::files::use_no_drops;
-use crate::browser::frame::{Controls, field, number, tell, use_messages};
-use crate::browser::theme::use_theme;
+use crate::adapters::address::{self, Form};
+use crate::adapters::files::use_no_drops;
 use crate::kit::hooks::use_size;
 use crate::lesson::score::{Results, use_results};
 use crate::lesson::step::LessonStep;
 use crate::panels::write::Write;
+use crate::platform::frame::{Controls, field, number, tell, use_messages};
+use crate::platform::theme::use_theme;
 use crate::run::session::{Action, Reader, Session};
 use crate::run::shown::Shown;
 use crate::run::store::{Dispatch, use_dispatch};
-use crate::stage::captions::Captions;
-use crate::stage::legend::Legend;
 use crate::timeline::bar::TimeBar;
+use crate::views::Views;
 use crate::words;
 
 /// The stage asks for no more than this, in pixels.
@@ -55,8 +54,9 @@ pub fn Embed(props: &EmbedProps) -> Html {
     let (node, dispatch, theme) = (use_node_ref(), use_dispatch(), use_theme());
     let controls = *use_memo((), |()| Controls::of_the_address());
     use_no_drops();
-    use_height(&node);
-    use_ring_in_view(&node, session.playing);
+    let view = session.selection.view;
+    use_height(&node, view.is_some());
+    use_ring_in_view(&node, session.playback.playing);
     let results = use_results(session);
     use_messages({
         let dispatch = dispatch.clone();
@@ -85,53 +85,53 @@ pub fn Embed(props: &EmbedProps) -> Html {
         }
     });
     // The goals of a lesson are reached by what a reader does.
-    let is_lesson = session.study.is_some();
+    let is_lesson = session.document.study.is_some();
     let (is_all, is_timed) = (controls == Controls::All || is_lesson, controls != Controls::None);
-    let has_card = is_all && (shown.why.is_some() || shown.pick.is_some());
-    let class = classes!("embed", is_all.then_some("has-text"));
+    let has_card = shown.why.is_some() || (is_all && shown.pick.is_some());
+    let class = classes!("embed", is_all.then_some("has-text"), view.map(|_| "has-views"));
     html! {
         <div class="page is-embed">
             <main {class} ref={node}>
                 if is_timed {
                     <header class="embed-head">
-                        <h1 class="title">{ session.title().unwrap_or_else(|| say::page::NAME.to_string()) }</h1>
+                        <h1 class="title">{ session.document.title().unwrap_or_else(|| say::page::NAME.to_string()) }</h1>
                         if session.can_undo() {
                             <button type="button" class="button is-small" onclick={dispatch.callback::<MouseEvent>(Action::Undo)}>{ say::top::UNDO }</button>
                         }
                         <OpenLink />
                     </header>
                 }
-                if let Some(study) = session.study.clone() {
-                    <LessonStep is_over={study.is_over(session)} is_playing={session.playing} {study}>
+                if let Some(study) = session.document.study.clone() {
+                    <LessonStep is_over={session.is_step_over()} is_playing={session.playback.playing} {study}>
                         <Write shown={shown.clone()} />
                     </LessonStep>
                 }
-                <section class="stage-room" aria-label={say::room::STAGE}>
-                    <Legend shown={shown.clone()} />
-                    <Ring session={session.clone()} shown={shown.clone()} is_drawn_on={false} />
-                    <Captions shown={shown.clone()} playing={session.playing} />
-                </section>
+                <RingArea session={session.clone()} shown={shown.clone()} is_drawn_on={false} />
                 if is_all && !is_lesson { <Write shown={shown.clone()} /> }
-                if has_card { <Card shown={shown.clone()} tool={session.tool} /> }
-                if is_lesson { <Tools tool={session.tool} shown={shown.clone()} now={tools::now(session)} {theme} on_open={Callback::noop()} /> }
+                if let Some(view) = view { <Views shown={shown.clone()} {view} /> }
+                if has_card { <Card shown={shown.clone()} tool={session.selection.tool} /> }
+                if is_lesson { <Tools tool={session.selection.tool} shown={shown.clone()} now={tools::now(session)} {theme} on_open={Callback::noop()} /> }
                 if is_timed { <TimeBar session={session.clone()} /> }
             </main>
         </div>
     }
 }
 
-/// Does what the page around this one asks for: `{ play, t, step }`, each of which may be missing.
+/// Does what the page around this one asks for: `{ play, t, step, view }`, each of which may be missing.
 fn set(dispatch: &Dispatch, asked: &JsValue) {
     if let Some(step) = number(asked, "step") {
         dispatch.dispatch(Action::Read(Reader::Turns(step.saturating_sub(1))));
     }
     if let Some(t) = field(asked, "t").as_string() {
         // As in the address.
-        let script = dispatch.session().run.get().script().clone();
+        let script = dispatch.session().document.run.get().script().clone();
         let link = Link::of(script, &format!("t={t}")).ok();
         if let Some(bookmark) = link.and_then(|link| link.bookmark) {
             dispatch.dispatch(Action::Seek(bookmark.moment));
         }
+    }
+    if let Some(name) = field(asked, "view").as_string() {
+        dispatch.dispatch(address::view(&name));
     }
     if let Some(play) = field(asked, "play").as_bool() {
         set_playing(dispatch, play);
@@ -139,16 +139,16 @@ fn set(dispatch: &Dispatch, asked: &JsValue) {
 }
 
 fn set_playing(dispatch: &Dispatch, play: bool) {
-    if play != dispatch.session().playing {
+    if play != dispatch.session().playback.playing {
         dispatch.dispatch(Action::Toggle);
     }
 }
 
 /// The page around hears, now and whenever the width changes, how high the frame should be.
 #[hook]
-fn use_height(node: &NodeRef) {
+fn use_height(node: &NodeRef, has_views: bool) {
     let size = use_size(node);
-    use_effect_with((size, node.clone()), |(_, node)| {
+    use_effect_with((size, has_views, node.clone()), |(.., node)| {
         let embed = node.cast::<HtmlElement>();
         if let Some(height) = embed.and_then(|embed| wanted_height(&embed)) {
             tell(&[

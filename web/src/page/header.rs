@@ -3,7 +3,7 @@
 use dynamo_words as say;
 use yew::prelude::*;
 
-use crate::page::Open;
+use super::dialogs::Open;
 use crate::run::session::Action;
 use crate::run::store::use_dispatch;
 use crate::run::tool::Tool;
@@ -13,6 +13,10 @@ use crate::run::tool::Tool;
 pub struct HeaderProps {
     /// Whether there is something to undo.
     pub can_undo: bool,
+    /// Whether there is something to redo.
+    pub can_redo: bool,
+    /// Whether the user is in free play, where undo and redo are always shown.
+    pub is_free: bool,
     /// The open tool.
     pub tool: Option<Tool>,
     /// Opens a dialog.
@@ -22,7 +26,7 @@ pub struct HeaderProps {
 /// The header.
 #[component]
 pub fn Header(props: &HeaderProps) -> Html {
-    let HeaderProps { can_undo, tool, on_open } = props;
+    let HeaderProps { can_undo, can_redo, is_free, tool, on_open } = props;
     let dispatch = use_dispatch();
     let opener = |name: &'static str, of: Tool| {
         let is_open = *tool == Some(of);
@@ -31,17 +35,27 @@ pub fn Header(props: &HeaderProps) -> Html {
         let class = classes!("button", (of == Tool::Runs).then_some("is-wide"));
         html! { <button type="button" {class} aria-expanded={is_open.to_string()} {onclick}>{ name }</button> }
     };
+    let history = |name: &'static str,
+                   symbol: &'static str,
+                   keys: &'static str,
+                   action,
+                   is_possible: bool| {
+        html! {
+            <button type="button" class="button" title={keys} aria-label={name} disabled={!is_possible}
+                onclick={dispatch.callback::<MouseEvent>(action)}>
+                <span class="is-wide">{ name }</span><span class="is-narrow">{ symbol }</span>
+            </button>
+        }
+    };
     let (name, rest) = say::page::NAME.split_once(' ').unwrap_or((say::page::NAME, ""));
     html! {
         <header class="header">
             <h1 class="brand">{ name }<span class="is-wide">{ " " }{ rest }</span></h1>
             <p class="about">{ say::top::ABOUT }</p>
             <nav class="nav">
-                if *can_undo {
-                    <button type="button" class="button" title={say::keyboard::CTRL_Z} aria-label={say::top::UNDO}
-                        onclick={dispatch.callback::<MouseEvent>(Action::Undo)}>
-                        <span class="is-wide">{ say::top::UNDO }</span><span class="is-narrow">{ "↶" }</span>
-                    </button>
+                if *is_free || *can_undo || *can_redo {
+                    { history(say::top::UNDO, "↶", say::keyboard::CTRL_Z, Action::Undo, *can_undo) }
+                    { history(say::controls::REDO, "↷", say::controls::REDO_KEYS, Action::Redo, *can_redo) }
                 }
                 { opener(say::lesson::LESSONS, Tool::Lessons) }
                 { opener(say::top::RUNS, Tool::Runs) }

@@ -5,8 +5,9 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
 use yew::prelude::*;
 
-use super::{Open, embed};
-use crate::browser::address::Form;
+use super::dialogs::Open;
+use super::embed;
+use crate::adapters::address::Form;
 use crate::kit::hooks::use_window_event;
 use crate::run::session::{Action, Way};
 use crate::run::store::Dispatch;
@@ -32,8 +33,12 @@ fn asked(event: &KeyboardEvent) -> Option<Asked> {
     }
     let act = |action: Action| Some(Asked::Act(action));
     if event.ctrl_key() || event.meta_key() {
-        let is_undo = event.key().eq_ignore_ascii_case("z") && !event.shift_key();
-        return if is_undo { act(Action::Undo) } else { None };
+        return match (event.key().to_ascii_lowercase().as_str(), event.shift_key()) {
+            ("z", false) => act(Action::Undo),
+            ("z", true) => act(Action::Redo),
+            ("y", false) if event.ctrl_key() => act(Action::Redo),
+            _ => None,
+        };
     }
     match (event.key().as_str(), event.shift_key()) {
         (" ", false) if !within(KEEPS_SPACE) => act(Action::Toggle),

@@ -8,10 +8,10 @@ use dynamo_words as say;
 use gloo_utils::window;
 use yew::prelude::*;
 
-use crate::browser::address;
-use crate::browser::theme::use_theme;
+use crate::adapters::address;
 use crate::kit::shapes;
 use crate::lesson::text::{Text, inlines};
+use crate::platform::theme::use_theme;
 use crate::run::session::{Study, first_key};
 use crate::run::store::{Dispatch, use_dispatch};
 use crate::stage::legend::versions;

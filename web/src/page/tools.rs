@@ -4,14 +4,14 @@ use dynamo_sim::Moment;
 use dynamo_words as say;
 use yew::prelude::*;
 
-use crate::browser::files;
-use crate::browser::theme::Theme;
+use super::dialogs::Open;
+use crate::adapters::files;
 use crate::kit::fields::on_choose;
 use crate::lesson::glossary::Glossary;
 use crate::lesson::list::Lessons;
-use crate::page::Open;
-use crate::panels::{compare, faults, findings, laboratory, load, log, new_run, nodes, runs};
-use crate::panels::{search, settings, siblings};
+use crate::panels::{compare, faults, findings, laboratory, load, log, new_run, runs};
+use crate::panels::{search, settings};
+use crate::platform::theme::Theme;
 use crate::run::session::{Action, Session};
 use crate::run::shown::Shown;
 use crate::run::store::use_dispatch;
@@ -19,15 +19,16 @@ use crate::run::tool::{PLACES, Tool};
 use crate::timeline::branches::Branches;
 use crate::timeline::diagram::Diagram;
 use crate::timeline::tools::TimeTools;
-use crate::words;
 
 /// Where time stands, whether it passes, and whether it runs on to something.
 pub type Now = (Moment, bool, bool);
 
 /// The same at every moment while no tool is open, so that none is drawn again.
 pub fn now(session: &Session) -> Now {
-    match session.tool {
-        Some(_) => (session.playhead, session.playing, session.search.is_some()),
+    match session.selection.tool {
+        Some(_) => {
+            (session.playback.playhead, session.playback.playing, session.playback.search.is_some())
+        }
         None => Now::default(),
     }
 }
@@ -109,8 +110,6 @@ fn Kept(props: &KeptProps) -> Html {
         Tool::New => html! { <new_run::NewRun {shown} /> },
         Tool::Diagram => html! { <Diagram {shown} {moment} {playing} /> },
         Tool::Log => html! { <log::Log {shown} /> },
-        Tool::Nodes => html! { <nodes::Nodes {shown} /> },
-        Tool::Versions => html! { <siblings::Siblings {shown} /> },
         Tool::Checks => html! { <findings::Checks {shown} /> },
         Tool::Time => html! { <TimeTools {shown} now={props.now} /> },
         Tool::Lessons => html! { <Lessons /> },
@@ -175,7 +174,7 @@ fn List(props: &ListProps) -> Html {
                 <span>{ say::header::THEME }</span>
                 <select class="input" onchange={wear}>
                     { for Theme::ALL.iter().map(|it| html! {
-                        <option value={it.name()} selected={*it == **theme}>{ words::theme(*it) }</option>
+                        <option value={it.name()} selected={*it == **theme}>{ it.label() }</option>
                     }) }
                 </select>
             </label>

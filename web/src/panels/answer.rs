@@ -1,7 +1,7 @@
 //! The answer to a client's last request, and which nodes hold its value.
 
 use dynamo_core::{ClientId, NodeId, RequestId, Store};
-use dynamo_scene::words::{Tone, ended as sentence, tone};
+use dynamo_scene::words::{Tone, ended_after_named, tone};
 use dynamo_sim::explain::Question;
 use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::view::RequestView;
@@ -9,12 +9,11 @@ use dynamo_words as say;
 use itertools::Itertools;
 use yew::prelude::*;
 
-use crate::kit::text::{length, list, text, value, woven};
-use crate::run::session::Action;
+use crate::kit::text::{length, list, text, woven};
+use crate::run::playback::Queued;
 use crate::run::shown::Shown;
 use crate::run::store::{Dispatch, use_dispatch};
-use crate::run::things::{node, version, why};
-use crate::run::tool::Tool;
+use crate::run::things::{node, stored_value, version, why};
 
 /// The props of [`Answer`].
 #[derive(Clone, PartialEq, Properties)]
@@ -31,7 +30,9 @@ pub fn Answer(props: &AnswerProps) -> Html {
     let AnswerProps { shown, client } = props;
     let dispatch = use_dispatch();
     let Some((_, last)) = shown.view.requests.last_of(*client) else { return html! {} };
-    let waiting = dispatch.session().queue.len();
+    let session = dispatch.session();
+    let waiting =
+        session.playback.queue.iter().filter(|it| matches!(it, Queued::Request(_))).count();
     html! {
         <div class="answer" role="status" aria-label={say::play::ANSWER}>
             { answer(shown, &dispatch, last) }
@@ -52,12 +53,12 @@ fn answer(shown: &Shown, dispatch: &Dispatch, asked: &RequestView) -> Html {
         Ended::Stored if is_deletion => say::play::deleted(took),
         Ended::Stored => say::play::stored(took),
         Ended::Found { siblings } => match siblings.as_slice() {
-            [] => sentence(ended),
+            [] => ended_after_named(ended, None, shown.names()),
             [one] if one.text().is_none() => say::play::found_deleted(took),
             [_] => say::play::found(took),
             more => say::play::in_conflict(more.len(), took),
         },
-        Ended::Failed(_) | Ended::Unknown(_) => sentence(ended),
+        Ended::Failed(_) | Ended::Unknown(_) => ended_after_named(ended, None, shown.names()),
     };
     let class = match tone(ended) {
         Tone::Good => "is-ok",
@@ -69,7 +70,6 @@ fn answer(shown: &Shown, dispatch: &Dispatch, asked: &RequestView) -> Html {
         _ => &[],
     };
     let values = values.iter().sorted_by_key(|it| shown.version(key, it.request));
-    let in_conflict = matches!(ended, Ended::Found { siblings } if siblings.len() > 1);
     html! {
         <>
             <p class={classes!("ending", class)}>
@@ -79,14 +79,11 @@ fn answer(shown: &Shown, dispatch: &Dispatch, asked: &RequestView) -> Html {
             </p>
             <ul class="versions">
                 { for values.map(|sibling| html! {
-                    <li key={sibling.request.to_string()}>
-                        { version(shown, key, sibling.request) }<span class="value">{ value(sibling.text()) }</span>
+                    <li>
+                        { version(shown, key, sibling.request) }{ stored_value(sibling.text()) }
                     </li>
                 }) }
             </ul>
-            if in_conflict {
-                <button type="button" class="button" onclick={dispatch.callback(Action::Tool(Some(Tool::Versions)))}>{ say::play::MERGE }</button>
-            }
             if matches!(ended, Ended::Stored) { { places(shown, dispatch, asked) } }
         </>
     }

@@ -10,10 +10,10 @@ use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::fields::{Field, on_choose, on_submit, on_type};
-use crate::panels::faults::act_button;
-use crate::run::session::Action;
+use crate::run::session::{Action, Session};
 use crate::run::shown::Shown;
 use crate::run::store::Dispatch;
+use crate::run::things::act_button;
 use crate::words;
 
 /// A button that opens a menu with the commands for this node. One menu is open at a time.
@@ -108,7 +108,11 @@ pub fn AnyCommand() -> Html {
     let spec: &CommandSpec = COMMANDS.get(*chosen).unwrap_or(&COMMANDS[0]);
     let act = {
         let (dispatch, typed, error) = (dispatch.clone(), typed.clone(), error.clone());
-        move || match format!("{} {}", spec.name, typed.trim()).parse::<Command>() {
+        let parse = move |session: &Session| {
+            let line = format!("{} {}", spec.name, typed.trim());
+            session.document.run.get().script().setup.parse_command(&line)
+        };
+        move || match parse(&dispatch.session()) {
             Ok(command) => {
                 error.set(None);
                 dispatch.dispatch(Action::Do(command));

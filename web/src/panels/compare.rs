@@ -7,8 +7,9 @@ use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::text::fact;
-use crate::run::pair::{Beside, Count, sides};
+use crate::run::pair::{Beside, Count};
 use crate::run::session::Action;
+use crate::run::shown::sides;
 use crate::run::shown::{PanelProps, Shown};
 use crate::run::store::{Dispatch, use_dispatch};
 use crate::run::things::link;

@@ -27,7 +27,9 @@ pub fn Explanation(props: &PanelProps) -> Html {
     let moment = |id| run.trace().get(id).map(|record| record.moment).unwrap_or_default();
     let question = match &why.question {
         Question::Event(_) => why.told.last().map(|last| last.text.clone()).unwrap_or_default(),
-        Question::Replica { node, key, at } => words::replica_question(*node, key, *at),
+        Question::Replica { node, key, at } => {
+            words::replica_question(&shown.view.name(*node), key, *at)
+        }
     };
     let current = why.told.iter().rposition(|told| moment(told.id) <= shown.view.moment);
     html! {

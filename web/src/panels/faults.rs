@@ -4,7 +4,7 @@ use crate::kit::fields::{Field, on_choose, on_submit};
 use crate::run::shown::PanelProps;
 use crate::run::store::Dispatch;
 use crate::run::store::use_dispatch;
-use crate::run::things::node;
+use crate::run::things::{act_button, node, process_button};
 use dynamo_core::{Change, Endpoint, NodeId, Zone};
 use dynamo_scene::members::standing;
 use dynamo_scene::{NoCut, Stops, cut_off};
@@ -69,7 +69,8 @@ pub fn Faults(props: &PanelProps) -> Html {
 fn members(shown: &Shown, dispatch: &Dispatch) -> Html {
     let next = shown.view.nodes.keys().map(|node| node.0).max().unwrap_or(0) + 1;
     let change = |name: &str, change: Change| {
-        let label = format!("{name}{}", change.to_string().trim_start_matches(change.word()));
+        let label =
+            format!("{name} {}", change.node().map(|it| shown.view.name(it)).unwrap_or_default());
         act_button(dispatch, name, label, Command::Membership { change, via: None })
     };
     html! {
@@ -91,7 +92,7 @@ fn members(shown: &Shown, dispatch: &Dispatch) -> Html {
                 }) }
                 if next <= MAX_NODES {
                     <li key={next}>
-                        <span>{ NodeId(next).to_string() }</span>
+                        <span>{ shown.view.name(NodeId(next)) }</span>
                         <span>{ say::faults::NEW_MACHINE }</span>
                         { change(say::faults::JOIN, Change::Join(NodeId(next).into())) }
                     </li>
@@ -110,24 +111,6 @@ fn zones(shown: &Shown) -> Vec<Zone> {
         }
     }
     if zones.len() > 1 { zones } else { Vec::new() }
-}
-
-/// A button that crashes or restarts a node.
-pub fn process_button(dispatch: &Dispatch, node: NodeId, is_up: bool) -> Html {
-    let (name, command) = match is_up {
-        true => (say::faults::CRASH, Command::Crash(node)),
-        false => (say::faults::RESTART, Command::Restart(node)),
-    };
-    act_button(dispatch, name, format!("{name} {node}"), command)
-}
-
-/// A small button that applies a command at the current moment.
-pub fn act_button(dispatch: &Dispatch, name: &str, label: String, command: Command) -> Html {
-    let (dispatch, name) = (dispatch.clone(), name.to_string());
-    let onclick = Callback::from(move |_| dispatch.dispatch(Action::Do(command.clone())));
-    html! {
-        <button type="button" class="button is-small" aria-label={label} {onclick}>{ name }</button>
-    }
 }
 
 #[component]
@@ -179,7 +162,7 @@ fn CutForm(props: &PanelProps) -> Html {
                         });
                         html! {
                             <label key={endpoint.to_string()} class={classes!("choice", is_chosen.then_some("is-chosen"))}>
-                                <input type="checkbox" checked={is_chosen} {onchange} />{ endpoint.to_string() }
+                                <input type="checkbox" checked={is_chosen} {onchange} />{ shown.names().endpoint(endpoint) }
                             </label>
                         }
                     }) }

@@ -68,8 +68,8 @@ pub fn LinkForm(props: &LinkFormProps) -> Html {
             <h3>{ say::one_link::TITLE }</h3>
             <form class="form" onsubmit={on_submit(change)}>
                 <div class="grid">
-                    { end("link-from", say::one_link::FROM, ends, from, &form, |form, end| form.from = Some(end)) }
-                    { end("link-to", say::one_link::TO, ends, to, &form, |form, end| form.to = Some(end)) }
+                    { end(shown, "link-from", say::one_link::FROM, ends, from, &form, |form, end| form.from = Some(end)) }
+                    { end(shown, "link-to", say::one_link::TO, ends, to, &form, |form, end| form.to = Some(end)) }
                 </div>
                 { for words::LINK_FIELDS.iter().enumerate().map(|(index, (name, label, hint))| {
                     let id = format!("link-{name}");
@@ -102,6 +102,7 @@ pub fn LinkForm(props: &LinkFormProps) -> Html {
 
 /// The choice of one end of the link.
 fn end(
+    shown: &Shown,
     id: &'static str,
     label: &'static str,
     ends: &[Endpoint],
@@ -120,7 +121,7 @@ fn end(
     Field { id, label, ..Field::default() }.around(html! {
         <select {id} class="input" aria-describedby={format!("{id}-more")} onchange={choose}>
             { for ends.iter().map(|end| html! {
-                <option key={end.to_string()} value={end.to_string()} selected={*end == chosen}>{ end.to_string() }</option>
+                <option key={end.to_string()} value={end.to_string()} selected={*end == chosen}>{ shown.names().endpoint(*end) }</option>
             }) }
         </select>
     })

@@ -102,7 +102,7 @@ mod tests {
         assert_eq!(typed(None), Ok(Workload::default().to_string()));
         assert_eq!(
             typed(Some((2, "2"))),
-            Err((2, "Expected a share from 0 to 1, such as 0.5.".into()))
+            Err((2, "Expected a fraction from 0 to 1, such as 0.5.".into()))
         );
         assert_eq!(typed(Some((1, "2 keys=3"))).map_err(|(at, _)| at), Err(1));
         let too_many = "Expected rate x length of at most 5000 operations.";

@@ -1,101 +1,85 @@
-//! Merging values by hand. A value is read as a set of items, separated by commas.
+//! Offers to merge the siblings that a client has read (4.4).
 
-use std::collections::BTreeSet;
+mod form;
+mod json;
+mod lists;
 
+use dynamo_core::{ClientId, Key, RequestId, Sibling};
+use dynamo_lessons::LiveView;
+use dynamo_sim::trace::Ended;
+use dynamo_words as say;
 use itertools::Itertools;
+use yew::prelude::*;
 
-/// The items of a value, sorted.
-pub fn items(value: &str) -> Vec<&str> {
-    value.split(',').map(str::trim).filter(|item| !item.is_empty()).sorted().dedup().collect()
+use crate::run::session::Action;
+use crate::run::shown::Shown;
+use crate::run::store::use_dispatch;
+use form::MergeForm;
+
+/// The props of [`Merge`].
+#[derive(PartialEq, Properties)]
+pub struct MergeProps {
+    /// The run at the current moment.
+    pub shown: Shown,
+    /// The selected client. If it holds no siblings, another client's are offered.
+    pub client: ClientId,
+    /// Called with the client that is going to merge.
+    pub on_open: Callback<ClientId>,
 }
 
-/// All items of all values, in the order in which they appear.
-pub fn union(values: &[String]) -> String {
-    let mut met = Vec::new();
-    for item in values.iter().flat_map(|value| value.split(',')) {
-        let item = item.trim();
-        if !item.is_empty() && !met.contains(&item) {
-            met.push(item);
-        }
-    }
-    met.join(", ")
+/// A client's last read of a key, if it returned siblings and the client has not written since.
+fn unmerged<'a>(
+    shown: &'a Shown,
+    key: &Key,
+    client: ClientId,
+) -> Option<(RequestId, &'a [Sibling])> {
+    let state = shown.view.clients.get(&client)?;
+    let (read, held) = (*state.answers.get(key)?, state.held.get(key)?);
+    let (_, Ended::Found { siblings }, _) = shown.view.requests.get(&read)?.ended.as_ref()? else {
+        return None;
+    };
+    let is_held = siblings.iter().all(|it| held.contains(&it.request));
+    let is_idle = shown.view.under_way.iter().all(|request| request.client != client);
+    (siblings.len() > 1 && is_held && is_idle).then_some((read, siblings))
 }
 
-/// What a merge loses and what it brings back.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct Price {
-    /// Items that a sibling has and the merge drops.
-    pub loses: Vec<String>,
-    /// Items that a sibling had removed and the merge brings back.
-    pub revives: Vec<String>,
+/// Whether all of these siblings are still stored somewhere.
+fn are_stored(shown: &Shown, key: &Key, siblings: &[Sibling]) -> bool {
+    let stored =
+        || shown.view.nodes.values().filter_map(|it| it.replica(key)).flat_map(|it| it.siblings());
+    siblings.iter().all(|sibling| stored().any(|(_, it)| it.request == sibling.request))
 }
 
-/// A sibling, and the values that its writer had seen and replaced.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct Branch {
-    /// The value.
-    pub value: String,
-    /// The values that it replaced.
-    pub replaced: Vec<String>,
-}
-
-/// What a merge of these siblings loses and brings back.
-pub fn price(merge: &str, branches: &[Branch]) -> Price {
-    let merged = items(merge);
-    let (mut written, mut removed) = (BTreeSet::new(), BTreeSet::new());
-    for Branch { value, replaced } in branches {
-        let kept = items(value);
-        let old = replaced.iter().flat_map(|old| items(old));
-        removed.extend(old.filter(|it| !kept.contains(it)));
-        written.extend(kept);
+/// A button that opens the merge form, while there are siblings to merge.
+#[component]
+pub fn Merge(MergeProps { shown, client, on_open }: &MergeProps) -> Html {
+    let dispatch = use_dispatch();
+    let opened = use_state_eq(|| None::<RequestId>);
+    let Some(key) = &shown.focus else { return html! {} };
+    let mut others = shown.view.clients.keys().filter_map(|id| unmerged(shown, key, *id));
+    // The clients of a workload reconcile by themselves.
+    let other = || {
+        others.find(|(read, it)| shown.run.index().is_scripted(*read) && are_stored(shown, key, it))
+    };
+    let Some((read, siblings)) = unmerged(shown, key, *client).or_else(other) else {
+        return html! {};
+    };
+    if *opened == Some(read) {
+        let siblings = siblings
+            .iter()
+            .cloned()
+            .sorted_by_key(|it| shown.version(key, it.request))
+            .collect_vec();
+        // Choices apply to one set of values only, and other branches reuse request IDs.
+        let identity = siblings.iter().map(|it| it.text().unwrap_or("\u{1}")).join("\0");
+        let on_close = Callback::from(move |()| opened.set(None));
+        return html! { <MergeForm key={identity} shown={shown.clone()} client={read.client} of={key.clone()} {siblings} {on_close} /> };
     }
-    let owned = |item: &str| item.to_string();
-    // Leaving out an item that one side removed on purpose loses nothing.
-    written.retain(|it| !merged.contains(it) && !removed.contains(it));
-    removed.retain(|it| merged.contains(it));
-    Price {
-        loses: written.into_iter().map(owned).collect(),
-        revives: removed.into_iter().map(owned).collect(),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn values(texts: &[&str]) -> Vec<String> {
-        texts.iter().map(|text| text.to_string()).collect()
-    }
-
-    fn branch(value: &str, replaced: &[&str]) -> Branch {
-        Branch { value: value.to_string(), replaced: values(replaced) }
-    }
-
-    #[test]
-    fn a_union_keeps_every_item_once_in_the_order_met() {
-        assert_eq!(union(&values(&["milk, eggs", "bread,milk", " "])), "milk, eggs, bread");
-    }
-
-    #[test]
-    fn last_write_wins_loses_what_the_other_side_added() {
-        let branches = [branch("milk, eggs", &["milk"]), branch("milk, bread", &["milk"])];
-        let price = price("milk, bread", &branches);
-        assert_eq!(price, Price { loses: values(&["eggs"]), revives: vec![] });
-    }
-
-    #[test]
-    fn a_union_brings_the_deleted_item_back() {
-        let branches =
-            [branch("milk", &["milk, eggs"]), branch("milk, eggs, bread", &["milk, eggs"])];
-        let price = price("milk, eggs, bread", &branches);
-        assert_eq!(price, Price { loses: vec![], revives: values(&["eggs"]) });
-    }
-
-    #[test]
-    fn who_never_saw_an_item_has_not_removed_it() {
-        let branches = [branch("milk, eggs", &["milk"]), branch("bread", &[])];
-        let lost = price("bread", &branches);
-        assert_eq!(lost, Price { loses: values(&["eggs", "milk"]), revives: vec![] });
-        assert_eq!(price("milk, eggs, bread", &branches), Price::default());
-    }
+    let on_open = on_open.clone();
+    let onclick = Callback::from(move |_: MouseEvent| {
+        opened.set(Some(read));
+        on_open.emit(read.client);
+        dispatch.dispatch(Action::View(LiveView::Versions));
+    });
+    html! { <button type="button" class="button is-main" {onclick}>{ say::merge::NAME }</button> }
 }

@@ -89,7 +89,9 @@ pub fn NewRun(props: &PanelProps) -> Html {
     let errors = use_state_eq(Vec::<forms::SetupError>::new);
     let start = {
         let (dispatch, fields, errors) = (dispatch.clone(), fields.clone(), errors.clone());
-        move || match forms::setup(Setup::default(), &fields) {
+        let base =
+            Setup { layout: shown.run.get().script().setup.layout.clone(), ..Setup::default() };
+        move || match forms::setup(base.clone(), &fields) {
             Ok(setup) => {
                 errors.set(Vec::new());
                 dispatch.dispatch(Action::NewRun(Box::new(setup)));

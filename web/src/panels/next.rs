@@ -1,25 +1,22 @@
 //! Suggests what to try next. The suggestion depends on the state of the cluster.
 
 use dynamo_core::NodeId;
-use dynamo_sim::Command;
 use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::run::index::MarkKind;
-use crate::run::session::Action;
 use crate::run::shown::{PanelProps, Shown};
-use crate::run::store::use_dispatch;
 
 /// A suggestion.
 #[derive(Debug, PartialEq)]
 enum Next {
     Write,
-    TakeAway(NodeId),
+    Crash,
     WriteAgain(NodeId),
     BringBack { keeper: NodeId, owner: NodeId },
     Heal { keeper: NodeId, owner: NodeId },
-    Wait,
-    Home,
+    Conflict,
+    Nothing,
 }
 
 fn next(shown: &Shown) -> Next {
@@ -36,50 +33,37 @@ fn next(shown: &Shown) -> Next {
         } else if is_cut {
             Next::Heal { keeper, owner }
         } else {
-            Next::Wait
+            Next::Nothing
         };
     }
     let now = view.moment;
     let marks = shown.run.index().marks.iter().take_while(|mark| mark.moment <= now);
     let has_been = |kind: MarkKind| marks.clone().any(|mark| mark.kind == kind);
+    if has_been(MarkKind::Conflict) {
+        return Next::Nothing;
+    }
     if has_been(MarkKind::HintDelivered) {
-        return Next::Home;
+        return Next::Conflict;
     }
     if let Some(down) = view.nodes.keys().find(|id| !is_up(id)) {
         return Next::WriteAgain(*down);
     }
-    let owners = shown.focus.as_ref().map(|key| view.primaries(key)).unwrap_or_default();
-    match owners.last() {
-        Some(node) if has_been(MarkKind::Stored) => Next::TakeAway(*node),
-        _ => Next::Write,
-    }
+    if has_been(MarkKind::Stored) { Next::Crash } else { Next::Write }
 }
 
-/// The suggestion under the answer, in some cases with a button.
+/// The suggestion under the answer.
 #[component]
 pub fn NextStep(props: &PanelProps) -> Html {
     let shown = &props.shown;
-    let dispatch = use_dispatch();
-    let next = next(shown);
-    let act = match next {
-        Next::BringBack { owner, .. } => {
-            let onclick = dispatch.callback::<MouseEvent>(Action::Do(Command::Restart(owner)));
-            html! { <button type="button" class="button" {onclick}>{ say::next::restart(owner) }</button> }
-        }
-        Next::Heal { .. } => {
-            let onclick = dispatch.callback::<MouseEvent>(Action::Do(Command::Heal));
-            html! { <button type="button" class="button" {onclick}>{ say::cut::HEAL }</button> }
-        }
-        _ => html! {},
-    };
-    let text = match next {
+    let name = |node| shown.view.name(node);
+    let text = match next(shown) {
         Next::Write => say::next::write(shown.view.settings.quorum.n()),
-        Next::TakeAway(node) => say::next::take_away(node),
-        Next::WriteAgain(node) => say::next::write_again(node),
-        Next::BringBack { keeper, owner } => say::next::bring_back(keeper, owner),
-        Next::Heal { keeper, owner } => say::next::heal(keeper, owner),
-        Next::Wait => say::next::WAIT.to_string(),
-        Next::Home => say::next::HOME.to_string(),
+        Next::Crash => say::controls::TRY_CRASH.to_string(),
+        Next::WriteAgain(node) => say::next::write_again(name(node)),
+        Next::BringBack { keeper, owner } => say::next::bring_back(name(keeper), name(owner)),
+        Next::Heal { keeper, owner } => say::next::heal(name(keeper), name(owner)),
+        Next::Conflict => say::controls::TRY_CONFLICT.to_string(),
+        Next::Nothing => return html! {},
     };
-    html! { <div class="next"><p>{ text }</p>{ act }</div> }
+    html! { <p class="next">{ text }</p> }
 }

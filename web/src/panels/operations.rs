@@ -3,7 +3,7 @@
 
 use dynamo_core::ClientId;
 use dynamo_scene::Pick;
-use dynamo_scene::words::{Tone, ended as sentence, tone};
+use dynamo_scene::words::{Tone, ended_after_named, tone};
 use dynamo_sim::explain::Question;
 use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::view::RequestView;
@@ -12,11 +12,11 @@ use itertools::Itertools;
 use yew::prelude::*;
 
 use super::meter::meter;
-use crate::kit::text::{text, value, woven};
+use crate::kit::text::{text, woven};
 use crate::run::session::Action;
 use crate::run::shown::Shown;
 use crate::run::store::Dispatch;
-use crate::run::things::{request, time, version, why};
+use crate::run::things::{request, stored_value, time, version, why};
 use crate::words;
 
 /// How many operations are listed.
@@ -95,9 +95,9 @@ pub fn outcome(shown: &Shown, dispatch: &Dispatch, view: &RequestView, most: usi
         Ended::Found { siblings } if !siblings.is_empty() => html! {
             <ul class="versions">
                 { for siblings.iter().sorted_by_key(|it| shown.version(key, it.request)).take(most).map(|sibling| html! {
-                    <li key={sibling.request.to_string()}>
+                    <li>
                         { version(shown, key, sibling.request) }
-                        <span class="value">{ value(sibling.text()) }</span>
+                        { stored_value(sibling.text()) }
                     </li>
                 }) }
                 if siblings.len() > most {
@@ -115,7 +115,7 @@ pub fn outcome(shown: &Shown, dispatch: &Dispatch, view: &RequestView, most: usi
     html! {
         <>
             <p class={classes!("ending", look)}>
-                <b>{ word }</b>{ " " }{ sentence(ended) }{ " " }
+                <b>{ word }</b>{ " " }{ ended_after_named(ended, None, shown.names()) }{ " " }
                 <button type="button" class="link" onclick={show} title={say::operations::GO_THERE}>{ time(*at) }</button>
                 { " " }{ why(dispatch, Question::Event(*event), view.started.request) }
             </p>

@@ -1,6 +1,6 @@
 //! A dialog with the text of the run, which can be read, changed and opened again.
 
-use crate::browser::files::{Unreadable, opening};
+use crate::adapters::files::{Unreadable, opening};
 use crate::kit::dialog::Dialog;
 use crate::kit::fields::{on_submit, on_type};
 use crate::run::store::use_dispatch;

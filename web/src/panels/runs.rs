@@ -4,7 +4,7 @@ use dynamo_sim::Saved;
 use dynamo_words as say;
 use yew::prelude::*;
 
-use crate::browser::reload::last_run;
+use crate::adapters::reload::last_run;
 use crate::run::famous::{Famous, RUNS};
 use crate::run::session::Action;
 use crate::run::shown::{PanelProps, Shown};

@@ -2,15 +2,17 @@
 
 use std::rc::Rc;
 
+use dynamo_scene::svg::Picture;
 use dynamo_sim::link::TooLong;
 use dynamo_words as say;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::browser::address::{self, Form};
-use crate::browser::files;
-use crate::browser::pictures::{EXPORTS, Export, take_along};
+use crate::adapters::address::{self, Form};
+use crate::adapters::files;
+use crate::adapters::pictures::{EXPORTS, Export, take_along};
 use crate::kit::dialog::Dialog;
+use crate::platform::clipboard;
 use crate::run::session::Session;
 use crate::run::store::use_dispatch;
 use crate::words;
@@ -20,6 +22,8 @@ use crate::words;
 pub struct ShareProps {
     /// The session that was shown when the dialog opened.
     pub session: Rc<Session>,
+    /// Draws the message diagram, if it is open.
+    pub diagram: fn() -> Option<Picture>,
     /// Called when the dialog closes.
     pub on_close: Callback<()>,
 }
@@ -42,7 +46,7 @@ pub fn Share(props: &ShareProps) -> Html {
         let (link, copied) = (link.clone(), copied.clone());
         move |()| {
             if let Ok(link) = &*link {
-                files::copy(link, move |is_done| copied.set(Some((LINK, is_done))));
+                clipboard::copy(link, move |is_done| copied.set(Some((LINK, is_done))));
             }
         }
     });
@@ -51,9 +55,12 @@ pub fn Share(props: &ShareProps) -> Html {
         let session = session.clone();
         Callback::from(move |_: MouseEvent| dispatch.dispatch(files::save(&session)))
     };
+    let diagram = props.diagram;
     let export = |what: Export| {
         let (dispatch, session) = (dispatch.clone(), session.clone());
-        Callback::from(move |_: MouseEvent| take_along(&session, what, &dispatch))
+        Callback::from(move |_: MouseEvent| {
+            take_along(&session, what, diagram().as_ref(), &dispatch)
+        })
     };
     html! {
         <Dialog id="share" title={say::header::SHARE} on_close={props.on_close.clone()}>
@@ -115,7 +122,7 @@ fn line(
         let (text, copied) = (text.clone(), copied.clone());
         Callback::from(move |_: MouseEvent| {
             let copied = copied.clone();
-            files::copy(&text, move |is_done| copied.set(Some((id, is_done))));
+            clipboard::copy(&text, move |is_done| copied.set(Some((id, is_done))));
         })
     };
     let told = (**copied).filter(|(copied, _)| *copied == id).map(|(_, is_done)| is_done);

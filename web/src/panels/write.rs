@@ -5,10 +5,11 @@ use dynamo_sim::View;
 use dynamo_words as say;
 use yew::prelude::*;
 
-use crate::kit::fields::{Field, on_choose, on_submit, on_type};
+use crate::kit::fields::{Field, on_choose, on_submit, on_type, use_select};
 use crate::panels::answer::Answer;
+use crate::panels::merge::Merge;
 use crate::run::forms::{OperationErrors, OperationForm, Verb};
-use crate::run::index::{clients, nodes};
+use crate::run::index::clients;
 use crate::run::session::Action;
 use crate::run::shared::SharedRun;
 use crate::run::shown::Shown;
@@ -40,10 +41,16 @@ pub fn Write(props: &WriteProps) -> Html {
     let client = use_state_eq(|| ClientId(1));
     let form = use_state_eq(|| first_form(shown));
     let errors = use_state_eq(OperationErrors::default);
-    // Another run has other keys.
-    use_effect_with(dispatch.session().opened, {
+    // The form follows the focused key, which is the one that the ring shows.
+    use_effect_with((dispatch.session().document.opened, shown.focus.clone()), {
         let (form, shown) = (form.clone(), shown.clone());
-        move |_| form.set(OperationForm { key: first_form(&shown).key, ..(*form).clone() })
+        let is_playing = dispatch.session().playback.playing;
+        move |_| {
+            // A queued request moves the focus, too, perhaps while the user types the next key.
+            if !is_playing {
+                form.set(OperationForm { key: first_form(&shown).key, ..(*form).clone() });
+            }
+        }
     });
     let n = shown.view.settings.quorum.n();
     let ask = use_callback((*client, form.clone(), n), {
@@ -59,6 +66,7 @@ pub fn Write(props: &WriteProps) -> Html {
             }
         }
     });
+    let select_client = use_callback(client.setter(), |id, client| client.set(id));
     let submit = {
         let ask = ask.clone();
         on_submit(move || ask.emit(Verb::Put))
@@ -68,14 +76,15 @@ pub fn Write(props: &WriteProps) -> Html {
             <form class="form" onsubmit={submit}>
                 <Request run={shown.run.clone()} client={client.clone()} form={form.clone()}
                     errors={errors.clone()} {ask} />
-                <Answer shown={shown.clone()} client={*client} />
-                { props.children.clone() }
                 <details class="more" open={errors.needed.is_some()}>
                     <summary>{ say::play::MORE }</summary>
-                    <Options run={shown.run.clone()} quorum={shown.view.settings.quorum}
-                        down={down(&shown.view)} form={form.clone()} errors={errors.clone()} />
+                    <Options quorum={shown.view.settings.quorum}
+                        nodes={node_labels(&shown.view)} form={form.clone()} errors={errors.clone()} />
                 </details>
             </form>
+            <Answer shown={shown.clone()} client={*client} />
+            <Merge shown={shown.clone()} client={*client} on_open={select_client} />
+            { props.children.clone() }
         </section>
     }
 }
@@ -127,9 +136,9 @@ fn Request(props: &RequestProps) -> Html {
                 }) }
             </div>
             <div class="actions">
+                <Client run={run.clone()} client={client.clone()} />
                 <button type="submit" class="button is-main">{ say::play::PUT }</button>
                 { button(say::play::GET, Verb::Get) }{ button(say::play::DELETE, Verb::Delete) }
-                <Client run={run.clone()} client={client.clone()} />
             </div>
         </>
     }
@@ -148,30 +157,33 @@ fn Client(props: &ClientProps) -> Html {
     let all = clients(&run.get());
     let choose = {
         let (client, all) = (client.clone(), all.clone());
-        on_choose(move |name| {
+        Callback::from(move |name: String| {
             let chosen = all.iter().find(|it| it.to_string() == name);
             client.set(chosen.copied().unwrap_or(ClientId(1)));
         })
     };
+    let (node, onchange) = use_select(client.to_string(), choose);
     html! {
-        <select class="input is-client" aria-label={say::play::CLIENT} onchange={choose}>
-            { for all.into_iter().map(|id| html! {
-                <option key={id.0} value={id.to_string()} selected={id == **client}>{ id.to_string() }</option>
-            }) }
-        </select>
+        <label class="labelled is-client">
+            { say::play::CLIENT }
+            <select ref={node} class="input" {onchange}>
+                { for all.into_iter().map(|id| html! {
+                    <option key={id.0} value={id.to_string()} selected={id == **client}>{ id.to_string() }</option>
+                }) }
+            </select>
+        </label>
     }
 }
 
-fn down(view: &View) -> Vec<NodeId> {
-    view.nodes.iter().filter(|(_, node)| !node.is_up()).map(|(id, _)| *id).collect()
+fn node_labels(view: &View) -> Vec<(NodeId, String)> {
+    let label = |name, is_up| if is_up { name } else { say::client::is_down(name) };
+    view.nodes.iter().map(|(id, node)| (*id, label(view.name(*id), node.is_up()))).collect()
 }
 
 #[derive(Clone, PartialEq, Properties)]
 struct OptionsProps {
-    run: SharedRun,
     quorum: Quorum,
-    /// The nodes that are down.
-    down: Vec<NodeId>,
+    nodes: Vec<(NodeId, String)>,
     form: FormState,
     errors: UseStateHandle<OperationErrors>,
 }
@@ -179,7 +191,7 @@ struct OptionsProps {
 /// The node to ask, R and W, and whether to write without the context.
 #[component]
 fn Options(props: &OptionsProps) -> Html {
-    let OptionsProps { run, quorum, down, form, errors } = props;
+    let OptionsProps { quorum, nodes, form, errors } = props;
     let number = |id: &'static str,
                   label: &'static str,
                   value: &str,
@@ -196,18 +208,14 @@ fn Options(props: &OptionsProps) -> Html {
             form.set(OperationForm { forgets: !form.forgets, ..(*form).clone() });
         })
     };
-    let name = |node| match down.contains(&node) {
-        true => say::client::is_down(node),
-        false => node.to_string(),
-    };
     html! {
         <>
             <div class="row">
                 { Field { id: "put-via", label: say::client::VIA, ..Field::default() }.around(html! {
                     <select id="put-via" class="input" onchange={on_choose(change(form, |form, text| form.via = text))}>
                         <option value="" selected={form.via.is_empty()}>{ say::client::ANY_NODE }</option>
-                        { for nodes(&run.get()).into_iter().map(|node| html! {
-                            <option key={node.0} value={node.to_string()} selected={form.via == node.to_string()}>{ name(node) }</option>
+                        { for nodes.iter().map(|(node, label)| html! {
+                            <option key={node.0} value={node.to_string()} selected={form.via == node.to_string()}>{ label }</option>
                         }) }
                     </select>
                 }) }

@@ -201,15 +201,12 @@ mod tests {
             ..OperationForm::default()
         };
         let errors = command(wrong, Verb::Put).unwrap_err();
-        assert_eq!(errors.key.as_deref(), Some("A key is missing: type one, such as cart."));
+        assert_eq!(errors.key.as_deref(), Some("Enter a key, such as cart."));
         assert_eq!(
             errors.value.as_deref(),
             Some("The value has 5000 bytes, at most 4096 are accepted.")
         );
-        assert_eq!(
-            errors.needed.as_deref(),
-            Some("W must be a whole number from 1 to 3, as N is 3.")
-        );
+        assert_eq!(errors.needed.as_deref(), Some("W must be a whole number from 1 to N = 3."));
     }
 
     #[test]
@@ -228,11 +225,11 @@ mod tests {
             assert_eq!(line(name, text), Err(expected.to_string()));
         };
         wrong("capacity", "0", "Expected any, or a number of messages from 1 to 65535.");
-        wrong("gossip-every", "", "Expected a length of time from 1us to 60s, such as 25ms.");
-        wrong("r", "", "R is missing: type a number from 1 to 3.");
-        wrong("mode", "primaries-4", "Only 3 nodes are the key's own, as N is 3.");
+        wrong("gossip-every", "", "Expected a duration from 1us to 60s, such as 25ms.");
+        wrong("r", "", "R is required: enter a number from 1 to 3.");
+        wrong("mode", "primaries-4", "A quorum cannot require more than N = 3 primary replicas.");
         wrong("n", "0", "Expected N, a number from 1 to 64.");
-        wrong("n", "9", "N can be at most 5: there are 5 nodes.");
+        wrong("n", "9", "N can be at most 5: the cluster has 5 nodes.");
         assert!(line("corruption", "0.1 late=2s").is_err());
     }
 
@@ -250,7 +247,7 @@ mod tests {
                 let value = now.split_once('=').expect("a value").1;
                 assert!(words.choices.is_empty() || words.choices.contains(&value), "{now}");
                 let ours = words.paper.rsplit(": ").next().unwrap_or_default();
-                let is_ours = words.paper.contains("urs: ") || words.paper.contains("ours is");
+                let is_ours = words.paper.contains("efault: ");
                 assert!(!is_ours || ours.contains(value), "{now}: {}", words.paper);
                 now.clone()
             })

@@ -88,7 +88,7 @@ pub enum Look {
 
 /// What a mark of the time bar stands for, the most important kind first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[expect(missing_docs, reason = "the names in `words::mark` say it")]
+#[expect(missing_docs, reason = "the names say it")]
 pub enum MarkKind {
     Crash,
     Failed,
@@ -221,7 +221,12 @@ impl RunIndex {
             }
             _ => return false,
         };
-        about.is_none_or(|request| self.own.binary_search(&request).is_ok())
+        about.is_none_or(|request| self.is_scripted(request))
+    }
+
+    /// Whether a request has its own line in the script, unlike those of a workload.
+    pub fn is_scripted(&self, request: RequestId) -> bool {
+        self.own.binary_search(&request).is_ok()
     }
 
     fn see(&mut self, trace: &Trace, record: &Record) {

@@ -1,82 +1,190 @@
-//! How far time runs on after a command: to the answer, and until the effects of the command are
-//! over.
+//! How far playback runs after a command, so that the user sees its whole result.
 
-use dynamo_core::Duration;
+use dynamo_core::{Duration, RequestId, Subject};
+use dynamo_sim::machine::MachineFault;
 use dynamo_sim::trace::TraceEvent;
-use dynamo_sim::{Command, Moment};
+use dynamo_sim::{Command, Moment, View};
 
-use crate::run::index::MarkKind;
+use crate::run::cluster;
 use crate::run::shared::SharedRun;
 
-/// The moments to which playback runs after a command.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Outcome {
-    /// When the client has its answer. For other commands, the moment of the command.
-    pub answer: Moment,
-    /// When the effects are over: late copies are stored, hints are delivered.
-    pub rest: Moment,
+/// The effects of a command are over after this long without another one.
+const QUIET: Duration = Duration::seconds(1);
+/// The longest wait for hinted handoff and the failure detector after a recovery.
+const RECOVERY: Duration = Duration::seconds(15);
+/// The longest wait for a response or a membership change.
+const LONGEST: Duration = Duration::seconds(60);
+/// The interval at which the state of the cluster is examined.
+const POLL: Duration = Duration::millis(20);
+/// A membership change plays in about the time that it takes to read this many captions.
+const CHANGE_CAPTIONS: f64 = 3.0;
+/// How many times faster than a single request the stages of a compound action play.
+const COMPOUND_PACE: f64 = 3.0;
+
+/// The results that playback waits for.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Awaited {
+    requests: Vec<RequestId>,
+    /// Whether nodes have become reachable again.
+    recovery: bool,
+    /// The number of membership changes that must have completed.
+    changes: Option<usize>,
 }
 
-/// The effects are over after this long without a new caption.
-const REST: Duration = Duration::seconds(1);
-/// Once an owner can be reached again, its hints are delivered within this time.
-const HINTS: Duration = Duration::seconds(15);
-/// The longest time to play on for an answer.
-const LONGEST: Duration = Duration::seconds(60);
+impl Awaited {
+    /// Adds the result of a command that is given in this state. False for faults and settings,
+    /// which take effect at once.
+    pub fn add(&mut self, view: &View, command: &Command) -> bool {
+        use Command::{Heal, HealLinks, Machine, Restart, RestartZone};
+        let changes = view.newest().history.len();
+        match command {
+            Command::Operation(operation) => self.requests.push(operation.request),
+            Command::Membership { .. } => self.changes = Some(changes + 1),
+            Restart(_)
+            | RestartZone(_)
+            | Heal
+            | HealLinks(_)
+            | Machine(_, MachineFault::Resume | MachineFault::Free) => {
+                self.recovery = true;
+                // A membership change may have been waiting for these nodes.
+                self.changes = self.changes.or(cluster::is_changing(view).then_some(changes));
+            }
+            _ => return false,
+        }
+        true
+    }
+
+    /// Whether there is nothing to wait for.
+    pub fn is_empty(&self) -> bool {
+        *self == Awaited::default()
+    }
+}
+
+/// The moments to which playback runs.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Outcome {
+    /// What it waits for.
+    pub awaited: Awaited,
+    /// When all requests have their response.
+    pub response: Moment,
+    /// When all effects are over: replicas are written, hints are delivered, keys have moved.
+    pub end: Moment,
+    /// How many times faster than usual it plays.
+    pub pace: f64,
+}
 
 impl Outcome {
-    /// Whether time runs on after this command. Faults and settings take effect at once, and often
-    /// prepare the next command.
-    pub fn is_waited_for(command: &Command) -> bool {
-        matches!(command, Command::Operation(_)) || brings_back(command)
+    /// Playback to a given moment.
+    pub fn at(moment: Moment) -> Outcome {
+        Outcome { awaited: Awaited::default(), response: moment, end: moment, pace: 1.0 }
     }
 
-    /// The outcome of a command that was given at `from`. Plays the run on as far as needed.
-    pub fn of(run: SharedRun, from: Moment, command: &Command) -> (SharedRun, Outcome) {
-        let (mut run, answer) = answer(run, from, command);
-        let mut rest = answer;
-        if brings_back(command) {
-            run = run.known_to(from.time + HINTS);
-            let is_home = |kind| matches!(kind, MarkKind::HintDelivered);
-            let marks =
-                run.index().marks.iter().take_while(|it| it.moment.time <= from.time + HINTS);
-            let home = marks.filter(|it| is_home(it.kind)).map(|it| it.moment).last();
-            rest = home.unwrap_or(answer).max(answer);
+    /// Finds the awaited results after `from`. Simulates as far as needed.
+    pub fn of(run: &mut SharedRun, from: Moment, awaited: Awaited) -> Outcome {
+        let (response, mut end) = follow_requests(run, from, &awaited.requests);
+        if awaited.recovery {
+            end = end.max(first(run, from, RECOVERY, &|view| !cluster::is_recovering(view)));
         }
-        loop {
-            run = run.known_to(rest.time + REST);
-            let story = &run.index().story;
-            match story.get(story.partition_point(|(moment, _)| *moment <= rest)) {
-                Some((next, _)) if next.time <= rest.time + REST => rest = *next,
-                _ => return (run, Outcome { answer, rest }),
-            }
+        if let Some(changes) = awaited.changes {
+            let is_over = |view: &View| {
+                let is_complete = !cluster::is_changing(view) && !cluster::has_moved_keys(view);
+                view.newest().history.len() >= changes
+                    && (is_complete || !cluster::unreachable(view).is_empty())
+            };
+            end = end.max(first(run, from, LONGEST, &is_over));
         }
+        end = last_caption(run, end);
+        let captions = |until| run.index().story.partition_point(|(moment, _)| *moment <= until);
+        let captions = (captions(end) - captions(from)) as f64;
+        let pace = awaited.changes.map_or(1.0, |_| (captions / CHANGE_CAPTIONS).max(1.0));
+        Outcome { awaited, response, end, pace }
+    }
+
+    /// The same as a stage of a compound action.
+    pub fn hurried(self) -> Outcome {
+        Outcome { pace: self.pace.max(COMPOUND_PACE), ..self }
+    }
+
+    /// Whether it includes a membership change.
+    pub fn changes_membership(&self) -> bool {
+        self.awaited.changes.is_some()
     }
 }
 
-/// Whether the command makes nodes reachable again, so that hints are delivered.
-fn brings_back(command: &Command) -> bool {
-    use Command::{Heal, HealLinks, Restart, RestartZone};
-    matches!(command, Restart(_) | RestartZone(_) | Heal | HealLinks(_))
+/// The first moment at which a condition holds; `from` if it does not within the given time.
+fn first(
+    run: &mut SharedRun,
+    from: Moment,
+    within: Duration,
+    holds: &dyn Fn(&View) -> bool,
+) -> Moment {
+    let (mut cursor, mut now) = (run.get().cursor(), from);
+    while now.time <= (from.time + within).min(run.limit()) {
+        cursor.seek(&run.get(), now);
+        if holds(cursor.view()) {
+            return now;
+        }
+        now = Moment::at(now.time + POLL);
+        *run = run.clone().known_to(now.time);
+    }
+    from
 }
 
-/// The moment at which the client has the answer to this command.
-fn answer(run: SharedRun, from: Moment, command: &Command) -> (SharedRun, Moment) {
-    let Command::Operation(operation) = command else { return (run, from) };
-    let last = from.time + LONGEST;
-    let mut run = run;
+/// When the requests have their responses, and when the last of their messages has been handled.
+fn follow_requests(run: &mut SharedRun, from: Moment, requests: &[RequestId]) -> (Moment, Moment) {
+    let (mut response, mut end) = (from, from);
+    let view = run.get().view_at(from);
+    let mut open = requests.iter().filter(|it| view.under_way.contains(it)).count();
+    let is_awaited = |it: &Subject| matches!(it, Subject::Request(it) if requests.contains(it));
+    let flights = view.flights.values().filter(|it| is_awaited(&it.name.subject));
+    // The time until which something is known to be in flight or in a disk queue.
+    let mut busy = flights.fold(from.time, |latest, it| latest.max(it.due));
+    let (mut read, mut effects) = (run.events_at(from), Vec::new());
     loop {
-        let is_its_end = |id| {
-            let run = run.get();
-            let event = run.trace().get(id).map(|record| &record.event);
-            matches!(event, Some(TraceEvent::OperationEnded { request, .. }) if *request == operation.request)
-        };
-        let marks = run.index().marks.iter().filter(|mark| mark.moment >= from);
-        let end = marks.clone().find(|mark| is_its_end(mark.id)).map(|mark| mark.moment);
-        let known = run.known_until();
-        if end.is_some() || known >= last.min(run.limit()) {
-            return (run, end.unwrap_or(Moment::at(last)));
+        let simulated = run.get();
+        let trace = simulated.trace();
+        let is_over =
+            |time, open, busy| time > from.time + LONGEST || (open == 0 && time > busy + QUIET);
+        for (id, record) in trace.iter_from(read) {
+            if is_over(record.moment.time, open, busy) {
+                return (response, end);
+            }
+            let is_ours = |sent| trace.message(sent).is_some_and(|it| is_awaited(&it.0.subject));
+            let follows = |cause| effects.binary_search(&cause).is_ok();
+            match &record.event {
+                TraceEvent::OperationEnded { request, .. } if requests.contains(request) => {
+                    (response, open) = (record.moment, open.saturating_sub(1));
+                }
+                TraceEvent::MessageSent { due, .. } if is_ours(id) => busy = busy.max(*due),
+                TraceEvent::MessageArrived { sent } | TraceEvent::MessageLost { sent, .. }
+                    if is_ours(*sent) => {}
+                TraceEvent::DiskAsked { due, .. } if record.cause.is_some_and(follows) => {
+                    busy = busy.max(*due);
+                }
+                TraceEvent::DiskCompleted { asked, .. } if follows(*asked) => {}
+                _ => continue,
+            }
+            effects.push(id);
+            (end, busy) = (record.moment, busy.max(record.moment.time));
         }
-        run = run.known_to(known + Duration::micros(1));
+        read = trace.len();
+        drop(simulated);
+        let known = run.known_until();
+        if known >= run.limit() || is_over(known, open, busy) {
+            return (response, end);
+        }
+        *run = run.clone().known_to(known + Duration::micros(1));
+    }
+}
+
+/// The last of the captions that follow a moment without a pause.
+fn last_caption(run: &mut SharedRun, mut end: Moment) -> Moment {
+    loop {
+        *run = run.clone().known_to(end.time + QUIET);
+        let story = &run.index().story;
+        match story.get(story.partition_point(|(moment, _)| *moment <= end)) {
+            Some((next, _)) if next.time <= end.time + QUIET => end = *next,
+            _ => return end,
+        }
     }
 }

@@ -8,13 +8,11 @@ use dynamo_scene::Letters;
 use dynamo_scene::compare::{Aspect, differences};
 use dynamo_sim::tally::{Counter, Tallies, differs_since};
 use dynamo_sim::{Cursor, Moment, Place, View};
-use dynamo_words as say;
 use yew::prelude::*;
 
-use crate::run::session::{Comparison, Session};
+use crate::run::document::Comparison;
+use crate::run::session::Session;
 use crate::run::shared::SharedRun;
-use crate::run::shown::Shown;
-use crate::words;
 
 /// The second run at the current moment.
 #[derive(Debug)]
@@ -74,7 +72,7 @@ struct Cache {
 pub fn use_beside(session: &Session, shown: &Rc<View>, events: usize) -> Option<Rc<Beside>> {
     let cache: Rc<RefCell<Cache>> = use_mut_ref(Cache::default);
     let mut cache = cache.borrow_mut();
-    let Some(Comparison { place, run, is_first }) = session.comparison.clone() else {
+    let Some(Comparison { place, run, is_first }) = session.document.comparison.clone() else {
         *cache = Cache::default();
         return None;
     };
@@ -82,13 +80,13 @@ pub fn use_beside(session: &Session, shown: &Rc<View>, events: usize) -> Option<
         Some((of, cursor)) if of.is_same_run(&run) => cursor,
         _ => run.get().cursor(),
     };
-    cursor.seek(&run.get(), session.playhead);
+    cursor.seek(&run.get(), session.playback.playhead);
     let mut view = cursor.view().clone();
     cache.cursor = Some((run.clone(), cursor));
     let of = Inputs {
-        events: [events, run.events_at(session.playhead)],
-        runs: [session.run.clone(), run],
-        focus: session.focus.clone(),
+        events: [events, run.events_at(session.playback.playhead)],
+        runs: [session.document.run.clone(), run],
+        focus: session.selection.focus.clone(),
     };
     let last = cache.last.take();
     let same_puts = |last: &&Rc<Beside>| last.of.runs == of.runs && last.of.focus == of.focus;
@@ -141,24 +139,4 @@ fn counts(kept: &mut Vec<(SharedRun, Tallies)>, of: &Inputs) -> Vec<Count> {
         since: differs_since(what, sides),
     };
     Counter::ALL.map(count).to_vec()
-}
-
-/// One of the two runs.
-pub struct Side {
-    /// Its name.
-    pub name: String,
-    /// Its view.
-    pub view: Rc<View>,
-    /// Whether commands go to it.
-    pub is_shown: bool,
-}
-
-/// Both runs, in the order in which they are drawn.
-pub fn sides(shown: &Shown, beside: &Beside) -> [Side; 2] {
-    let name = words::run_name(&shown.tree, shown.place);
-    let name = if beside.place == shown.place { say::compare::NOT_YET.to_string() } else { name };
-    let here = Side { name, view: shown.view.clone(), is_shown: true };
-    let name = words::run_name(&shown.tree, beside.place);
-    let there = Side { name, view: beside.view.clone(), is_shown: false };
-    if beside.is_first { [there, here] } else { [here, there] }
 }

@@ -5,8 +5,11 @@ use std::rc::Rc;
 
 use dynamo_core::{Key, NodeId, RequestId};
 use dynamo_scene::Pick;
+pub use dynamo_scene::letters::letter;
+use dynamo_scene::words::Names;
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{Cursor, EventId, Place, Tree, View};
+use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::run::pair::{Beside, use_beside};
@@ -14,6 +17,7 @@ use crate::run::session::Session;
 use crate::run::shared::SharedRun;
 pub use crate::run::store::Dispatch;
 use crate::run::why::{Why, use_why};
+use crate::words;
 
 /// The run at the current moment, with the selection and the key in focus.
 #[derive(Clone, Debug)]
@@ -45,27 +49,27 @@ pub struct Shown {
 #[hook]
 pub fn use_shown(session: &Session) -> Shown {
     let cursor = use_mut_ref(|| None::<(SharedRun, Cursor)>);
-    let run = &session.run;
+    let run = &session.document.run;
     let last = cursor.borrow_mut().take();
     let mut now = match last {
         Some((of, cursor)) if of.is_same_run(run) => cursor,
         _ => run.get().cursor(),
     };
-    now.seek(&run.get(), session.playhead);
+    now.seek(&run.get(), session.playback.playhead);
     let view = Rc::new(now.view().clone());
     cursor.replace(Some((run.clone(), now)));
-    let events = run.events_at(session.playhead);
+    let events = run.events_at(session.playback.playhead);
     let comparison = use_beside(session, &view, events);
     let why = use_why(session);
     Shown {
-        tree: session.tree.clone(),
-        place: session.place,
+        tree: session.document.tree.clone(),
+        place: session.document.place,
         run: run.clone(),
         view,
         events,
-        focus: session.focus.clone(),
-        pick: session.pick.clone(),
-        eyes: session.eyes,
+        focus: session.selection.focus.clone(),
+        pick: session.selection.pick.clone(),
+        eyes: session.selection.eyes,
         why,
         comparison,
     }
@@ -136,6 +140,11 @@ impl Shown {
         written(&self.view, request)
     }
 
+    /// The display names of the nodes.
+    pub fn names(&self) -> Names<'_> {
+        Names::of(&self.view)
+    }
+
     /// The nodes, in order.
     pub fn nodes(&self) -> Vec<NodeId> {
         self.view.nodes.keys().copied().collect()
@@ -157,27 +166,22 @@ pub fn is_put(request: &RequestView) -> bool {
     matches!(request.started.access, dynamo_sim::trace::Access::Put { .. })
 }
 
-/// The letters of a version: `A`, `B`, ... `Z`, `AA`, ...
-pub fn letter(index: usize) -> String {
-    let mut index = index;
-    let mut letters = Vec::new();
-    loop {
-        letters.push(char::from(b'A' + (index % 26) as u8));
-        if index < 26 {
-            break;
-        }
-        index = index / 26 - 1;
-    }
-    letters.iter().rev().collect()
+/// One of the two runs.
+pub struct Side {
+    /// Its name.
+    pub name: String,
+    /// Its view.
+    pub view: Rc<View>,
+    /// Whether commands go to it.
+    pub is_shown: bool,
 }
 
-#[cfg(test)]
-mod tests {
-    use super::letter;
-
-    #[test]
-    fn versions_are_named_by_letters_that_go_on_after_z() {
-        let names: Vec<String> = [0, 1, 25, 26, 27, 701, 702].into_iter().map(letter).collect();
-        assert_eq!(names, ["A", "B", "Z", "AA", "AB", "ZZ", "AAA"]);
-    }
+/// Both runs, in the order in which they are drawn.
+pub fn sides(shown: &Shown, beside: &Beside) -> [Side; 2] {
+    let name = words::run_name(&shown.tree, shown.place);
+    let name = if beside.place == shown.place { say::compare::NOT_YET.to_string() } else { name };
+    let here = Side { name, view: shown.view.clone(), is_shown: true };
+    let name = words::run_name(&shown.tree, beside.place);
+    let there = Side { name, view: beside.view.clone(), is_shown: false };
+    if beside.is_first { [there, here] } else { [here, there] }
 }

@@ -26,6 +26,7 @@ impl PartialEq for Dispatch {
 impl Dispatch {
     /// Applies an action to the session.
     pub fn dispatch(&self, action: Action) {
+        // Not in place: after a panic in a reducer, the last state must still be readable.
         let next = self.session().reduce(action);
         self.replace(next);
     }

@@ -3,18 +3,20 @@
 use std::fmt::Display;
 
 use dynamo_core::{Key, NodeId, RequestId, Versions};
-use dynamo_scene::Pick;
+use dynamo_scene::replicas::clock;
 use dynamo_scene::words::instant;
-use dynamo_sim::Time;
+use dynamo_scene::{Pick, node_class};
 use dynamo_sim::explain::Question;
+use dynamo_sim::{Command, Time};
 use dynamo_words as say;
 use itertools::Itertools;
 use yew::prelude::*;
 
-use crate::kit::text::{text, value};
+use crate::kit::text::text;
 use crate::run::session::Action;
 use crate::run::shown::{Shown, letter};
 use crate::run::store::Dispatch;
+pub use crate::run::value::stored_value;
 
 /// A time in milliseconds.
 pub fn time(time: Time) -> Html {
@@ -39,16 +41,16 @@ pub fn badge(index: usize, is_in_focus: bool, request: RequestId) -> Html {
     }
 }
 
-/// The siblings of a key, each with its value and its dot.
+/// The siblings of a key, each with its value and its clock.
 pub fn versions(shown: &Shown, key: &Key, set: &Versions) -> Html {
     let siblings = set.siblings().sorted_by_key(|(_, sibling)| shown.version(key, sibling.request));
     html! {
         <ul class="versions">
             { for siblings.map(|(dot, sibling)| html! {
-                <li key={sibling.request.to_string()}>
+                <li>
                     { version(shown, key, sibling.request) }
-                    <span class="value">{ value(sibling.text()) }</span>
-                    <code class="dot">{ shown.run.index().names.mark(key, set.mark(dot)) }</code>
+                    { stored_value(sibling.text()) }
+                    <code class="dot">{ clock(&shown.view, key, set, dot).to_string() }</code>
                 </li>
             }) }
         </ul>
@@ -82,7 +84,22 @@ pub fn link(dispatch: &Dispatch, pick: Pick, name: impl Display) -> Html {
 
 /// A button that selects a node.
 pub fn node(dispatch: &Dispatch, node: NodeId) -> Html {
-    link(dispatch, Pick::Node(node), node)
+    link(dispatch, Pick::Node(node), node_name(dispatch, node))
+}
+
+/// The display name of a node.
+pub fn node_name(dispatch: &Dispatch, node: NodeId) -> String {
+    dispatch.session().document.run.get().script().setup.name(node)
+}
+
+/// The same, with the colour that the node has on the ring.
+pub fn coloured_node(dispatch: &Dispatch, id: NodeId) -> Html {
+    html! { <span class={classes!("coloured-node", node_class(id))}>{ node(dispatch, id) }</span> }
+}
+
+/// The label of a node that is down.
+pub fn down(is_up: bool) -> Html {
+    html! { if !is_up { <span class="state is-down">{ say::common::DOWN }</span> } }
 }
 
 /// A button that selects a request.
@@ -93,4 +110,22 @@ pub fn request(dispatch: &Dispatch, request: RequestId) -> Html {
 /// A button that selects a key.
 pub fn key(dispatch: &Dispatch, key: &Key) -> Html {
     link(dispatch, Pick::Key(key.clone()), text(key.as_str()))
+}
+
+/// A button that crashes or restarts a node.
+pub fn process_button(dispatch: &Dispatch, node: NodeId, is_up: bool) -> Html {
+    let (name, command) = match is_up {
+        true => (say::faults::CRASH, Command::Crash(node)),
+        false => (say::faults::RESTART, Command::Restart(node)),
+    };
+    act_button(dispatch, name, format!("{name} {}", node_name(dispatch, node)), command)
+}
+
+/// A small button that applies a command at the current moment.
+pub fn act_button(dispatch: &Dispatch, name: &str, label: String, command: Command) -> Html {
+    let (dispatch, name) = (dispatch.clone(), name.to_string());
+    let onclick = Callback::from(move |_| dispatch.dispatch(Action::Do(command.clone())));
+    html! {
+        <button type="button" class="button is-small" aria-label={label} {onclick}>{ name }</button>
+    }
 }

@@ -14,8 +14,6 @@ pub enum Tool {
     New,
     Diagram,
     Log,
-    Nodes,
-    Versions,
     Checks,
     Time,
     Lessons,
@@ -30,10 +28,7 @@ pub enum Tool {
 /// The tools in their three places.
 pub const PLACES: [(&str, &[Tool]); 3] = [
     (say::tool::CHANGE, &[Tool::Faults, Tool::Settings, Tool::Load, Tool::New]),
-    (
-        say::tool::LOOK,
-        &[Tool::Diagram, Tool::Log, Tool::Nodes, Tool::Versions, Tool::Checks, Tool::Time],
-    ),
+    (say::tool::LOOK, &[Tool::Diagram, Tool::Log, Tool::Checks, Tool::Time]),
     (
         say::tool::RUN,
         &[
@@ -59,8 +54,6 @@ impl Tool {
             Tool::New => say::tool::NEW,
             Tool::Diagram => say::tool::DIAGRAM,
             Tool::Log => say::tool::LOG,
-            Tool::Nodes => say::tool::NODES,
-            Tool::Versions => say::tool::VERSIONS,
             Tool::Checks => say::tool::CHECKS,
             Tool::Time => say::tool::TIME,
             Tool::Lessons => say::lesson::LESSONS,

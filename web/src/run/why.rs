@@ -4,7 +4,8 @@ use std::rc::Rc;
 
 use dynamo_core::Key;
 use dynamo_scene::ladder::Source;
-use dynamo_scene::why::{Told, numbered, told};
+use dynamo_scene::why::{Told, numbered, told_named};
+use dynamo_scene::words::Names;
 use dynamo_sim::EventId;
 use dynamo_sim::explain::{Question, explain};
 use yew::prelude::*;
@@ -28,9 +29,11 @@ pub struct Why {
 #[hook]
 pub fn use_why(session: &Session) -> Option<Rc<Why>> {
     let kept = use_mut_ref(|| None::<Rc<Why>>);
-    let question = session.why.as_ref()?;
+    let question = session.selection.why.as_ref()?;
     let is_it = |why: &&Rc<Why>| {
-        why.question == *question && why.of.0.is_same_run(&session.run) && why.of.1 == session.focus
+        why.question == *question
+            && why.of.0.is_same_run(&session.document.run)
+            && why.of.1 == session.selection.focus
     };
     let known = kept.borrow().as_ref().filter(is_it).cloned();
     let why = known.unwrap_or_else(|| Rc::new(find(session, question)));
@@ -39,9 +42,9 @@ pub fn use_why(session: &Session) -> Option<Rc<Why>> {
 }
 
 fn find(session: &Session, question: &Question) -> Why {
-    let run = session.run.get();
-    let index = session.run.index();
-    let letters = index.letters(session.focus.as_ref());
+    let run = session.document.run.get();
+    let index = session.document.run.index();
+    let letters = index.letters(session.selection.focus.as_ref());
     let source = Source {
         trace: run.trace(),
         lives: &index.lives,
@@ -50,8 +53,9 @@ fn find(session: &Session, question: &Question) -> Why {
         pick: None,
         because: &[],
     };
-    let told = told(&source, &explain(run.trace(), question));
+    let told =
+        told_named(&source, &explain(run.trace(), question), Names::of_setup(&run.script().setup));
     let events = numbered(&told);
-    let of = (session.run.clone(), session.focus.clone());
+    let of = (session.document.run.clone(), session.selection.focus.clone());
     Why { question: question.clone(), told, events, of }
 }

@@ -80,7 +80,7 @@ impl Hand {
     }
 
     /// Marks a node or client, or removes the mark. Returns false for anything else.
-    pub fn mark(&self, touch: Option<&Touch>) -> bool {
+    pub fn mark(&self, view: &View, touch: Option<&Touch>) -> bool {
         let pressed = match touch {
             Some(Touch::Pick(Pick::Node(node))) => Endpoint::Node(*node),
             Some(Touch::Pick(Pick::Client(client))) => Endpoint::Client(*client),
@@ -93,7 +93,7 @@ impl Hand {
             marked.sort_unstable();
         }
         self.on_cutting.emit(true);
-        self.said.set(words::marked(&marked));
+        self.said.set(words::marked(view, &marked));
         self.marked.set(marked);
         true
     }
@@ -101,7 +101,7 @@ impl Hand {
     /// Cuts off the marked nodes and clients.
     pub fn cut_marked(&self, view: &View) {
         match self.marked.is_empty() {
-            true => self.said.set(words::marked(&[])),
+            true => self.said.set(words::marked(view, &[])),
             false => self.cut(view, &self.marked),
         }
     }
@@ -192,7 +192,7 @@ pub fn HandBar(props: &HandBarProps) -> Html {
                 of={words::STOPS.iter().map(|(_, name)| (*name, *name)).collect::<Vec<_>>()} />
             // Shown even without marks, so that the ring does not move at the first one.
             <button type="button" class="button is-main" disabled={hand.marked.is_empty()} onclick={cut}>
-                { if hand.marked.is_empty() { say::faults::CUT.to_string() } else { words::cut_off(&hand.marked) } }
+                { if hand.marked.is_empty() { say::faults::CUT.to_string() } else { words::cut_off(&props.view, &hand.marked) } }
             </button>
             <button type="button" class="button" onclick={close}>{ say::common::CLOSE }</button>
         </div>

@@ -1,6 +1,6 @@
 //! The legend above the stage: the key in focus, and the colours of its versions.
 
-use crate::kit::fields::on_choose;
+use crate::kit::fields::use_select;
 use crate::kit::text::text;
 use crate::run::shown::PanelProps;
 use crate::run::store::use_dispatch;
@@ -33,7 +33,7 @@ pub fn Legend(props: &PanelProps) -> Html {
             { for shown.focus.iter().map(|key| versions(&shown.view, key)) }
             if let Some(node) = shown.eyes {
                 <p class="eyes-said" role="status">
-                    { inspect::eyes(shown, node) }{ " " }
+                    { inspect::eyes(&shown.view, shown.focus.as_ref(), node) }{ " " }
                     <button type="button" class="link" onclick={dispatch.callback::<MouseEvent>(Action::Eyes(None))}>{ say::eyes::SEE_ALL }</button>
                 </p>
             }
@@ -54,18 +54,20 @@ fn KeyInFocus(props: &KeyInFocusProps) -> Html {
     let dispatch = use_dispatch();
     let mut keys = run.index().keys.clone();
     keys.extend(focus.clone().filter(|focus| !keys.contains(focus)));
-    if keys.len() < 2 {
-        return html! {};
-    }
-    let choose = on_choose(move |name| {
+    let choose = Callback::from(move |name: String| {
         if let Ok(key) = Key::new(name) {
             dispatch.dispatch(Action::Focus(key));
         }
     });
+    let now = focus.as_ref().map(|key| key.as_str().to_string());
+    let (node, onchange) = use_select(now.unwrap_or_default(), choose);
+    if keys.len() < 2 {
+        return html! {};
+    }
     html! {
         <label class="focus">
             <span>{ say::common::KEY }</span>
-            <select class="input" onchange={choose}>
+            <select ref={node} class="input" {onchange}>
                 { for keys.iter().map(|key| html! {
                     <option key={key.as_str().to_string()} value={key.as_str().to_string()}
                         selected={focus.as_ref() == Some(key)}>{ text(key.as_str()) }</option>

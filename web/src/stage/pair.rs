@@ -9,9 +9,10 @@ use dynamo_sim::Command;
 use dynamo_words as say;
 use yew::prelude::*;
 
-use crate::run::pair::{Beside, Side, sides};
+use crate::run::pair::Beside;
 use crate::run::session::Action;
 use crate::run::shown::Shown;
+use crate::run::shown::{Side, sides};
 use crate::run::store::use_dispatch;
 use crate::stage::{Sight, Stage};
 

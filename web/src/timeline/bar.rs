@@ -13,7 +13,6 @@ use crate::run::index::{Mark, MarkKind, RunIndex};
 use crate::run::session::{Action, Session, Way};
 use crate::run::shared::SharedRun;
 use crate::run::store::use_dispatch;
-use crate::words;
 
 /// The props of [`TimeBar`].
 #[derive(Clone, PartialEq, Properties)]
@@ -27,9 +26,9 @@ pub struct TimeBarProps {
 pub fn TimeBar(props: &TimeBarProps) -> Html {
     let session = &props.session;
     let dispatch = use_dispatch();
-    let now = session.playhead;
+    let now = session.playback.playhead;
     // The end changes in large steps, so that playback does not rescale the bar all the time.
-    let end = span(&session.run, session.title().is_none(), now.time);
+    let end = span(&session.document.run, session.document.title().is_none(), now.time);
     let seek = {
         let dispatch = dispatch.clone();
         on_type(move |text| {
@@ -43,9 +42,9 @@ pub fn TimeBar(props: &TimeBarProps) -> Html {
     let nearest = MARK / width.max(MARK) * 100.0;
     html! {
         <section class="timebar" aria-label={say::time::TIME}>
-            <Transport playing={session.playing} />
+            <Transport playing={session.playback.playing} />
             <div class="scrubber" ref={scrubber}>
-                <Marks index={session.run.index().clone()} {end} {nearest} />
+                <Marks index={session.document.run.index().clone()} {end} {nearest} />
                 <input type="range" class="range" min="0" max={end.as_micros().to_string()} step="any"
                     value={thumb(now.time, end).to_string()} aria-label={say::time::PLACE_IN_TIME}
                     aria-valuetext={said.clone()} oninput={seek} />
@@ -173,7 +172,7 @@ fn Marks(props: &MarksProps) -> Html {
         <svg class="marks" aria-hidden="true">
             { for merged(marks, props.nearest).into_iter().enumerate().map(|(index, (x, kinds))| {
                 let (class, path) = shape(kinds[0]);
-                let names = kinds.into_iter().map(words::mark).collect::<Vec<_>>().join(", ");
+                let names = kinds.into_iter().map(mark_name).collect::<Vec<_>>().join(", ");
                 html! {
                     <svg key={index} x={per_cent(x)} width="1" height="16" class="mark-at">
                         <path class={classes!("mark", class)} d={path}><title>{ names }</title></path>
@@ -181,6 +180,25 @@ fn Marks(props: &MarksProps) -> Html {
                 }
             }) }
         </svg>
+    }
+}
+
+/// The name of a mark on the time bar.
+fn mark_name(kind: MarkKind) -> &'static str {
+    match kind {
+        MarkKind::Act => say::mark::ACT,
+        MarkKind::Crash => say::until::CRASHED,
+        MarkKind::Restart => say::until::STARTED,
+        MarkKind::Stored => say::mark::STORED,
+        MarkKind::Found => say::mark::FOUND,
+        MarkKind::Failed => say::mark::FAILED,
+        MarkKind::Unknown => say::until::ENDED_UNKNOWN,
+        MarkKind::Conflict => say::mark::CONFLICT,
+        MarkKind::QuorumMissed => say::mark::QUORUM_MISSED,
+        MarkKind::HintKept => say::until::HINT_KEPT,
+        MarkKind::HintDelivered => say::mark::HINT_DELIVERED,
+        MarkKind::ReadRepair => say::mark::READ_REPAIR,
+        MarkKind::KeyRepaired => say::mark::KEY_REPAIRED,
     }
 }
 

@@ -6,7 +6,8 @@ use yew::prelude::*;
 
 use crate::kit::fields::{on_submit, on_type};
 use crate::kit::text::woven;
-use crate::run::session::{Action, refusals};
+use crate::run::problems::{does_not_apply, refusals};
+use crate::run::session::Action;
 use crate::run::shown::{PanelProps, Shown};
 use crate::run::store::{Dispatch, use_dispatch};
 use crate::run::things::time;
@@ -70,7 +71,7 @@ fn row(shown: &Shown, dispatch: &Dispatch, place: Place, depth: usize) -> Html {
             if !refused.is_empty() {
                 <ul class="plain branch-refused">
                     { for refused.iter().map(|refused| html! {
-                        <li key={refused.line} class="error">{ words::does_not_apply(refused) }</li>
+                        <li key={refused.line} class="error">{ does_not_apply(refused) }</li>
                     }) }
                 </ul>
             }

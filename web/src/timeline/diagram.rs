@@ -12,7 +12,7 @@ use std::rc::Rc;
 
 use dynamo_core::{Endpoint, Key};
 use dynamo_scene::Pick;
-use dynamo_scene::ladder::{Ladder, Source, USUAL, Window, ladder};
+use dynamo_scene::ladder::{Ladder, Source, USUAL, Window, ladder_named};
 use dynamo_scene::shape::number;
 use dynamo_scene::svg::Picture;
 use dynamo_sim::{EventId, Moment, Time};
@@ -226,7 +226,7 @@ impl DiagramProps {
                     Some((before, ladder)) if *before == asked => (asked.window, ladder.clone()),
                     _ => {
                         let fitting = asked.window.clone().fitting(source);
-                        let ladder = Rc::new(ladder(source, &fitting));
+                        let ladder = Rc::new(ladder_named(source, &fitting, shown.names()));
                         let window = asked.window.clone();
                         keeps.last = Some((asked, ladder.clone()));
                         (window, ladder)
@@ -268,7 +268,7 @@ impl DiagramProps {
                     { turn(say::ladder::ZOOM_IN, "+", ("+", "+")) }
                     { turn(say::ladder::ZOOM_OUT, "\u{2212}", ("-", "\u{2212}")) }
                 </span>
-                <Shows ends={self.ends()} looks={looks.clone()} />
+                <Shows ends={self.ends().into_iter().map(|end| (end, self.shown.names().endpoint(end))).collect::<Vec<_>>()} looks={looks.clone()} />
                 <span class="hint">{ words::left_out(hand.window.lines.len() - ladder.count(), ladder.folded, ladder.is_full) }</span>
             </div>
         }
@@ -278,7 +278,7 @@ impl DiagramProps {
 /// The props of [`Shows`].
 #[derive(Clone, Properties)]
 struct ShowsProps {
-    ends: Vec<Endpoint>,
+    ends: Vec<(Endpoint, String)>,
     looks: Looks,
 }
 
@@ -330,10 +330,10 @@ impl ShowsProps {
             <fieldset class="lifelines">
                 <legend>{ say::ladder::LIFELINES }</legend>
                 <div class="lifelines-list">
-                    { for self.ends.iter().copied().map(|end| html! {
+                    { for self.ends.iter().cloned().map(|(end, name)| html! {
                         <label key={end.to_string()} class="check">
                             <input type="checkbox" checked={!self.looks.hidden.contains(&end)} onchange={toggle(end)} />
-                            <span>{ end.to_string() }</span>
+                            <span>{ name }</span>
                         </label>
                     }) }
                 </div>

@@ -38,20 +38,20 @@ pub fn TimeTools(props: &TimeToolsProps) -> Html {
         let onclick = dispatch.callback::<MouseEvent>(action);
         html! { <button type="button" class="button" title={keys} {onclick}>{ name }</button> }
     };
-    let search = session.search.map(|search| (search, session.run.known_until()));
+    let search = session.playback.search.map(|search| (search, session.document.run.known_until()));
     html! {
         <>
             <section>
                 <h3>{ say::time::NOW }</h3>
-                <p class="exact">{ say::time::exactly(millis(session.playhead.time)) }</p>
+                <p class="exact">{ say::time::exactly(millis(session.playback.playhead.time)) }</p>
                 <p class="hint">
-                    if session.playing { { say::time::time_runs_at(session.rate.name()) } } else { { say::time::TIME_STANDS_STILL } }
+                    if session.playback.playing { { say::time::time_runs_at(session.playback.rate.name()) } } else { { say::time::TIME_STANDS_STILL } }
                 </p>
                 <label class="speed">
                     <span>{ say::time::SPEED }</span>
                     <select class="input" onchange={choose}>
                         { for Speed::ALL.iter().map(|choice| html! {
-                            <option value={choice.name()} selected={*choice == session.speed}>{ choice.name() }</option>
+                            <option value={choice.name()} selected={*choice == session.playback.speed}>{ choice.name() }</option>
                         }) }
                     </select>
                 </label>

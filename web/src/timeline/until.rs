@@ -8,8 +8,10 @@ use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::fields::{on_choose, on_submit};
-use crate::run::session::{Action, Search};
+use crate::run::playback::Search;
+use crate::run::session::Action;
 use crate::run::store::use_dispatch;
+use crate::run::things::node_name;
 use crate::words::until as said;
 
 /// The condition that is chosen at first.
@@ -63,7 +65,7 @@ pub fn RunUntil(props: &RunUntilProps) -> Html {
             <select class="input until-node" aria-label={say::run_until::WHOSE} onchange={choose_node}>
                 <option value="" selected={node.is_none()}>{ say::run_until::ANY_NODE }</option>
                 { for props.nodes.iter().map(|it| html! {
-                    <option key={it.0} value={it.to_string()} selected={*node == Some(*it)}>{ said::with_node(it) }</option>
+                    <option key={it.0} value={it.to_string()} selected={*node == Some(*it)}>{ said::with_node(node_name(&dispatch, *it)) }</option>
                 }) }
             </select>
             if let Some((search, known)) = &props.search {

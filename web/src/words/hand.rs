@@ -2,6 +2,8 @@
 
 use dynamo_core::Endpoint;
 use dynamo_scene::Stops;
+use dynamo_scene::words::Names;
+use dynamo_sim::View;
 use dynamo_sim::script::LinkCommand;
 use dynamo_words as say;
 
@@ -12,23 +14,23 @@ pub const STOPS: [(Stops, &str); 3] = [
     (Stops::Received, say::hand::ONLY_WHAT_IS_SENT),
 ];
 
-fn names(these: &[Endpoint]) -> String {
-    these.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ")
+fn names(view: &View, these: &[Endpoint]) -> String {
+    these.iter().map(|it| Names::of(view).endpoint(*it)).collect::<Vec<_>>().join(", ")
 }
 
 /// Says which nodes and clients are marked.
-pub fn marked(these: &[Endpoint]) -> String {
+pub fn marked(view: &View, these: &[Endpoint]) -> String {
     match these {
         [] => say::hand::NOBODY_MARKED.to_string(),
-        these => say::hand::marked(names(these)),
+        these => say::hand::marked(names(view, these)),
     }
 }
 
 /// The label of the button that cuts off the marked ones.
-pub fn cut_off(these: &[Endpoint]) -> String {
+pub fn cut_off(view: &View, these: &[Endpoint]) -> String {
     const MOST: usize = 4;
     match these.len() {
-        ..=MOST => say::hand::cut_off(names(these)),
+        ..=MOST => say::hand::cut_off(names(view, these)),
         count => say::hand::cut_off_many(count),
     }
 }

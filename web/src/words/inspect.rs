@@ -1,22 +1,21 @@
 //! Texts for version graphs, Merkle trees, costs, and the views of single nodes.
 
 use dynamo_core::node::sync::ExchangeEnd;
-use dynamo_core::{Duration, MessageKind, NodeId, RequestId, Timer};
+use dynamo_core::{Duration, Key, MessageKind, NodeId, RequestId, Timer};
 use dynamo_scene::cost::{Awaited, Cost, Percentiles, Wait};
 use dynamo_scene::exchange::Sent;
 use dynamo_scene::eyes;
 use dynamo_scene::history::Holder;
-
-use dynamo_sim::Time;
+use dynamo_scene::letters::{Letters, letter};
 use dynamo_sim::transcript;
+use dynamo_sim::{Time, View};
 use dynamo_words as say;
 
 use crate::kit::text::length;
-use crate::run::shown::{Shown, letter};
 
 /// How a node holds a version, as the end of `n3 ...`.
-pub fn holder(holder: &Holder) -> String {
-    let mut text = holder.owner.map(say::graph::as_hint).unwrap_or_default();
+pub fn holder(view: &View, holder: &Holder) -> String {
+    let mut text = holder.owner.map(|it| say::graph::as_hint(view.name(it))).unwrap_or_default();
     if !holder.is_durable {
         text.push_str(say::graph::BUFFERED);
     }
@@ -64,22 +63,22 @@ pub fn against_copy(bytes: usize, copy: usize) -> String {
 }
 
 /// How the view of a node differs from the actual state, a sentence for each difference.
-pub fn differences(shown: &Shown, node: NodeId) -> Vec<String> {
-    let focus = shown.focus.as_ref();
+pub fn differences(view: &View, focus: Option<&Key>, node: NodeId) -> Vec<String> {
+    let versions = Letters::of(view, focus);
     let letters = |puts: &[RequestId]| {
-        let number = |put: &RequestId| focus.and_then(|key| shown.version(key, *put));
+        let number = |put: &RequestId| versions.index(*put);
         let letters: Vec<String> = puts.iter().filter_map(number).map(letter).collect();
         letters.join(" ")
     };
-    let all = eyes::differences(&shown.view, node, focus);
+    let all = eyes::differences(view, node, focus);
     all.iter().map(|it| eyes::said(it, node, &letters)).collect()
 }
 
 /// The same in one sentence.
-pub fn eyes(shown: &Shown, node: NodeId) -> String {
-    let all = differences(shown, node);
+pub fn eyes(view: &View, focus: Option<&Key>, node: NodeId) -> String {
+    let all = differences(view, focus, node);
     match all.as_slice() {
-        [] => say::eyes::sees_all(node),
+        [] => say::eyes::sees_all(view.name(node)),
         [only] => only.clone(),
         [first, rest @ ..] => say::eyes::and_more(first, rest.len()),
     }

@@ -96,10 +96,10 @@ mod tests {
 
     #[test]
     fn what_a_search_says_is_exact() {
-        assert_eq!(progress(0, 100_000, 1_234), "0 of 100,000 runs, 1,234 a second");
+        assert_eq!(progress(0, 100_000, 1_234), "0 of 100,000 runs, 1,234 per second");
         assert_eq!(
             not_found(1_000),
-            "Not found in 1,000 runs. That is no proof: try more runs, or allow more faults."
+            "Not found in 1,000 runs. It may still be possible: try more runs or more faults."
         );
         assert_eq!(stopped(1), "Stopped after 1 run: not found.");
     }

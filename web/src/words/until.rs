@@ -3,10 +3,9 @@
 use dynamo_scene::words::instant;
 use dynamo_scene::words::until::until;
 use dynamo_sim::Time;
+use dynamo_sim::transcript::Row;
 use dynamo_sim::until::Condition;
 use dynamo_words as say;
-
-use crate::run::index::LogRow;
 
 /// Says that the event must involve this node.
 pub fn with_node(node: impl std::fmt::Display) -> String {
@@ -25,8 +24,8 @@ pub fn searching(known: Time, bound: Time) -> String {
 }
 
 /// Says that the event has happened.
-pub fn reached(condition: &Condition, at: Time, row: Option<&LogRow>) -> String {
-    let event = row.map(|row| format!(" ({} {})", super::who(&row.row.who), row.row.what));
+pub fn reached(condition: &Condition, at: Time, row: Option<&Row>) -> String {
+    let event = row.map(|row| format!(" ({} {})", super::who(&row.who), row.what));
     say::run_until::reached(instant(at), said(condition), event.unwrap_or_default())
 }
 

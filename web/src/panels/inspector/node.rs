@@ -10,12 +10,11 @@ use dynamo_sim::view::NodeView;
 use dynamo_words as say;
 use yew::prelude::*;
 
-use super::trees;
 use crate::panels::commands::node_menu;
-use crate::panels::faults::{act_button, process_button};
 use crate::run::forms;
 use crate::run::session::Action;
 use crate::run::shown::Shown;
+use crate::run::things::{act_button, process_button};
 use crate::words::inspect;
 
 pub fn inspect(
@@ -27,12 +26,15 @@ pub fn inspect(
     let Some(view) = shown.view.nodes.get(&id) else {
         return html! { <><h2>{ id.to_string() }</h2><p class="nothing">{ say::node_card::unknown(id) }</p></> };
     };
+    // Scripts and the log use the ID, so the card gives both.
+    let name = shown.view.name(id);
+    let name = if name == id.to_string() { name } else { format!("{name} ({id})") };
     let signs = dynamo_scene::machines::signs(view).into_iter().map(|sign| sign.said);
     let signs = signs.collect::<Vec<_>>();
     html! {
         <>
             <div class="inspector-head">
-                <h2>{ say::node_card::title(id) }</h2>
+                <h2>{ say::node_card::title(name) }</h2>
                 <span class={if view.is_up() { "state is-up" } else { "state is-down" }}>
                     { if view.is_up() { say::common::UP } else { say::common::DOWN } }
                 </span>
@@ -54,7 +56,6 @@ pub fn inspect(
             </section>
             { beliefs(shown, dispatch, id) }
             { members(shown, dispatch, id) }
-            { trees::trees(shown, dispatch, id, view) }
             { waits(shown, dispatch, id, view) }
         </>
     }
@@ -62,7 +63,7 @@ pub fn inspect(
 
 /// How the view of the node differs from the actual state, and a button that shows this view.
 fn beliefs(shown: &Shown, dispatch: &Dispatch, id: NodeId) -> Html {
-    let differences = inspect::differences(shown, id);
+    let differences = inspect::differences(&shown.view, shown.focus.as_ref(), id);
     let sees = shown.eyes == Some(id);
     let onclick = {
         let dispatch = dispatch.clone();
@@ -148,7 +149,7 @@ fn members(shown: &Shown, dispatch: &Dispatch, id: NodeId) -> Html {
                             Some(of) => html! { <>{ format!("{} ", entry.change.word()) }{ node(dispatch, of) }</> },
                             None => html! { entry.change.to_string() },
                         } }
-                        { say::node_card::change(stamp.by, stage(&entry.stage)) }
+                        { say::node_card::change(shown.view.name(stamp.by), stage(&entry.stage)) }
                     </li>
                 }) }
                 if let Some(pending) = known.agreed() {
@@ -274,7 +275,7 @@ fn next_peer(shown: &Shown, dispatch: &Dispatch, id: NodeId, view: &NodeView) ->
             <select class="input" onchange={name}>
                 <option value="" disabled={true} selected={view.named_peer.is_none()}>{ say::node_card::BY_CHANCE }</option>
                 { for peers.map(|peer| html! {
-                    <option key={peer.0} selected={view.named_peer == Some(peer)}>{ peer.to_string() }</option>
+                    <option key={peer.0} value={peer.to_string()} selected={view.named_peer == Some(peer)}>{ shown.view.name(peer) }</option>
                 }) }
             </select>
         </label>

@@ -1,8 +1,8 @@
 //! Details of a request: who was asked, who answered, how it ended, and what it cost.
 
-use crate::kit::text::{fact, text, value};
+use crate::kit::text::{fact, text};
 use crate::run::store::Dispatch;
-use crate::run::things::{key, link, node, time, version};
+use crate::run::things::{key, link, node, stored_value, time, version};
 use dynamo_core::RequestId;
 use dynamo_scene::Pick;
 use dynamo_sim::trace::Access;
@@ -37,7 +37,7 @@ pub fn inspect(shown: &Shown, dispatch: &Dispatch, id: RequestId) -> Html {
                 { fact(say::operation_card::CLIENT, link(dispatch, Pick::Client(id.client), id.client)) }
                 { fact(say::common::KEY, key(dispatch, &started.key)) }
                 if let Access::Put { value: written, replaces, .. } = &started.access {
-                    { fact(say::operation_card::VALUE, html! { <><span class="value">{ value(written.as_ref().map(|it| it.as_str())) }</span>{ " " }{ version(shown, &started.key, id) }</> }) }
+                    { fact(say::operation_card::VALUE, html! { <>{ stored_value(written.as_ref().map(|it| it.as_str())) }{ " " }{ version(shown, &started.key, id) }</> }) }
                     { fact(say::operation_card::IN_PLACE_OF, if replaces.is_empty() {
                         html! { say::operation_card::NO_CONTEXT }
                     } else {
@@ -69,7 +69,7 @@ pub fn inspect(shown: &Shown, dispatch: &Dispatch, id: RequestId) -> Html {
                         let answered = view.answered.contains(&replica.node);
                         html! {
                             <li key={replica.node.0}>
-                                { node(dispatch, replica.node) }{ " " }<span class="hint">{ words::role(replica.role) }</span>{ " " }
+                                { node(dispatch, replica.node) }{ " " }<span class="hint">{ words::role(replica.role, shown.names()) }</span>{ " " }
                                 <span class={if answered { "state is-up" } else { "state is-open" }}>
                                     { if answered { say::operation_card::ANSWERED } else { say::operation_card::NO_ANSWER } }
                                 </span>

@@ -1,14 +1,17 @@
 //! The actions: everything that can change the session.
 
 use dynamo_core::{Key, NodeId};
+use dynamo_lessons::LiveView;
 use dynamo_scene::Pick;
 use dynamo_sim::explain::Question;
 use dynamo_sim::link::Link;
 use dynamo_sim::until::Condition;
 use dynamo_sim::{Command, EventId, Moment, Place, Saved, Setup};
 
-use super::{Reader, Session, Study};
-use crate::run::playback::{self, Speed};
+use super::{Session, pacing};
+use crate::run::playback::Speed;
+use crate::run::presets::Preset;
+use crate::run::study::{Reader, Study};
 use crate::run::tool::Tool;
 
 /// A direction in time.
@@ -25,6 +28,8 @@ pub enum Way {
 pub enum Action {
     /// Applies a command, then lets time run on until its outcome is there.
     Do(Command),
+    /// Performs a one-click action on the focused key, and plays it to its result.
+    Preset(Preset),
     /// Applies a command at the current moment; time stands still.
     Act(Command),
     /// Opens a run at its bookmark or at its start.
@@ -89,6 +94,12 @@ pub enum Action {
     Drop(usize),
     /// Undoes the last change.
     Undo,
+    /// Restores what was undone last.
+    Redo,
+    /// Starts over with the default cluster.
+    Reset,
+    /// Shows a live view in place of the open tool.
+    View(LiveView),
     /// Shows a notice.
     Say(String),
     /// Shows a notice about a failure.
@@ -109,67 +120,78 @@ pub enum Action {
 
 impl Session {
     /// Applies an action. The second run of a comparison follows afterwards.
-    pub(super) fn reduced(&self, action: Action) -> Session {
+    pub(super) fn apply(&mut self, action: Action) {
         match action {
-            Action::Do(command) => {
-                self.act_and_play(command).unwrap_or_else(|why| self.say(why, true))
-            }
-            Action::Act(command) => self.act(command).unwrap_or_else(|why| self.say(why, true)),
+            Action::Do(command) => self.attempt(|it| it.submit(command)),
+            Action::Preset(preset) => self.attempt(|it| it.submit_preset(preset)),
+            Action::Act(command) => self.attempt(|it| it.act(command)),
             Action::Open(saved) => self.open(*saved),
-            Action::OpenLink(link) => self.open_link(*link),
+            Action::OpenLink(link) => {
+                let Link { script, bookmark, recorded } = *link;
+                self.open(Saved { bookmark, recorded, ..script.into() });
+            }
             Action::NewRun(setup) => self.begin(*setup),
+            Action::Reset => self.reset(),
+            Action::Undo => self.undo(),
+            Action::Redo => self.redo(),
+
             Action::Switch(place) => self.switch(place),
             Action::Visit(place, moment) => {
-                let next = self.switch(place);
-                let moment = moment.max(next.run.start());
-                Session { playing: false, ..next.seek(moment) }
+                self.switch(place);
+                self.pause_at(moment);
             }
             Action::SwitchBy(rows) => self.switch_by(rows),
-            Action::Fork => self.forked(),
-            Action::Compare(place) => self.compared(place),
-            Action::Swap => self.swapped(),
-            Action::Part => self.parted(),
+            Action::Fork => self.fork(),
+            Action::Compare(place) => self.compare(place),
+            Action::Swap => self.swap(),
+            Action::Part => self.document_mut().comparison = None,
+            Action::Rename(index, name) => self.attempt(|it| it.rename(index, &name)),
+            Action::Drop(index) => self.drop_branch(index),
+
             Action::RunUntil(condition) => self.run_until(condition),
             Action::SearchOn => self.search_on(),
-            Action::Rename(index, name) => self.rename(index, &name),
-            Action::Drop(index) => self.drop_branch(index),
-            Action::Seek(moment) => {
-                Session { playing: false, ..self.seek(moment.max(self.run.start())) }
-            }
+            Action::Seek(moment) => self.pause_at(moment),
             Action::Show(id, pick) => self.show(id, pick),
             Action::Step(way) => self.step(way, |index| index.told.clone()),
             Action::Caption(way) => {
-                self.step(way, |index| index.story.iter().map(|(moment, _)| *moment).collect())
+                self.step(way, |index| index.story.iter().map(|(moment, _)| *moment).collect());
             }
             Action::Jump(way) => {
-                self.step(way, |index| index.marks.iter().map(|mark| mark.moment).collect())
+                self.step(way, |index| index.marks.iter().map(|mark| mark.moment).collect());
             }
-            Action::Rewind => Session { playing: false, ..self.seek(self.run.start()) },
+            Action::Rewind => self.pause_at(Moment::default()),
             Action::Toggle => self.toggle(),
-            Action::Pause => Session { playing: false, ..self.clone() },
-            Action::Speed(speed) => Session { speed, ..self.clone() },
-            Action::Tick(millis) => playback::tick(self, millis),
-            Action::Still => playback::still(self),
-            Action::Pick(pick) => self.picked(pick),
-            Action::Close if self.why.is_some() => self.without_why(),
-            Action::Close if self.pick.is_some() => Session { pick: None, ..self.clone() },
-            Action::Close => Session { tool: None, cutting: false, ..self.clone() },
+            Action::Pause => self.playback.playing = false,
+            Action::Speed(speed) => self.playback.speed = speed,
+            Action::Tick(millis) => pacing::tick(self, millis),
+            Action::Still => pacing::still(self),
+
+            Action::Pick(pick) => self.selection_mut().select(pick),
+            Action::Close if self.selection.why.is_some() => self.close_why(),
+            Action::Close => self.selection_mut().close(),
             Action::Why(Some(question)) => self.ask_why(question),
-            Action::Why(None) => Session { playing: false, ..self.without_why() },
-            Action::Focus(key) => Session { focus: Some(key), ..self.clone() },
-            Action::Eyes(eyes) => Session { eyes, ..self.clone() },
-            Action::Undo => self.undone(),
+            Action::Why(None) => self.close_why(),
+            Action::Focus(key) => self.selection_mut().focus = Some(key),
+            Action::Eyes(eyes) => self.selection_mut().eyes = eyes,
+            Action::Light(lit) => self.selection_mut().lit = lit,
+            Action::Tool(tool) => self.selection_mut().tool = tool,
+            Action::View(view) => self.selection_mut().show_view(view),
+            Action::Cutting(cutting) => self.selection_mut().cutting = cutting,
+
             Action::Say(text) => self.say(text, false),
             Action::Fail(text) => self.say(text, true),
-            Action::Quiet(number) => {
-                let notice = self.notice.clone().filter(|notice| notice.number != number);
-                Session { notice, ..self.clone() }
-            }
-            Action::Study(study, step) => self.study(*study, step),
+            Action::Quiet(number) => drop(self.notice.take_if(|it| it.number == number)),
+            Action::Study(study, step) => self.open_lesson(*study, step),
             Action::Read(reader) => self.read(reader),
-            Action::Light(lit) => Session { lit, ..self.clone() },
-            Action::Tool(tool) => Session { tool, ..self.clone() },
-            Action::Cutting(cutting) => Session { cutting, ..self.clone() },
+        }
+    }
+
+    /// Applies a change completely, or reports why it fails and changes nothing.
+    pub(super) fn attempt(&mut self, change: impl FnOnce(&mut Session) -> Result<(), String>) {
+        let mut next = self.clone();
+        match change(&mut next) {
+            Ok(()) => *self = next,
+            Err(why) => self.say(why, true),
         }
     }
 }

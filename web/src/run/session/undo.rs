@@ -1,89 +1,112 @@
-//! Undo: what a change has replaced, and the way back.
+//! Undo and redo.
 
 use std::rc::Rc;
 
 use dynamo_core::Key;
-use dynamo_sim::{Moment, Place, Time, Tree};
+use dynamo_sim::{Place, Time, Tree};
 use dynamo_words as say;
 
-use super::{Comparison, Session, Study};
+use super::Session;
+use crate::run::document::{Comparison, Document};
+use crate::run::playback::Playback;
 use crate::run::shared::SharedRun;
+use crate::run::study::Study;
 
-/// A state that undo restores.
-#[derive(Clone, Debug, PartialEq)]
-pub(super) struct Step {
+/// The maximum number of changes that can be undone.
+const UNDO_STEPS: usize = 100;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct History {
+    undo: Vec<Rc<Snapshot>>,
+    redo: Vec<Rc<Snapshot>>,
+}
+
+/// A state without its runs: traces are large, and the scripts reproduce them.
+#[derive(Debug, PartialEq)]
+struct Snapshot {
     tree: Rc<Tree>,
     place: Place,
-    playhead: Moment,
     known_until: Time,
-    focus: Option<Key>,
     comparison: Option<(Place, bool)>,
     study: Option<Study>,
     opened: u32,
+    playback: Playback,
+    focus: Option<Key>,
 }
 
-/// The maximum number of steps that can be undone.
-const UNDO_STEPS: usize = 100;
+// With `Eq`, `Rc` compares pointers first.
+impl Eq for Snapshot {}
 
 impl Session {
     /// Whether there is something to undo.
     pub fn can_undo(&self) -> bool {
-        !self.undo.is_empty()
+        !self.history.undo.is_empty()
     }
 
-    /// The page with a changed tree, and a step to undo the change.
-    pub(super) fn changed(&self, tree: Tree, place: Place, run: SharedRun) -> Session {
-        // Event ids are valid in one run only.
-        let (tree, why, notice) = (Rc::new(tree), None, None);
-        let mut next = Session { tree, place, run, why, notice, ..self.clone() }.at_rest();
-        next.undo.push(Step {
-            tree: self.tree.clone(),
-            place: self.place,
-            playhead: self.playhead,
-            known_until: self.run.known_until(),
-            focus: self.focus.clone(),
-            comparison: self
-                .comparison
-                .as_ref()
-                .map(|comparison| (comparison.place, comparison.is_first)),
-            study: self.study.clone(),
-            opened: self.opened,
-        });
-        if next.undo.len() > UNDO_STEPS {
-            next.undo.remove(0);
+    /// Whether there is something to redo.
+    pub fn can_redo(&self) -> bool {
+        !self.history.redo.is_empty()
+    }
+
+    /// Records the state before a change of the document.
+    pub(super) fn checkpoint(&mut self) {
+        let mut snapshot = self.snapshot();
+        // Otherwise undo would send requests that were made after the one that it undoes.
+        snapshot.playback.queue.clear();
+        let History { undo, redo } = Rc::make_mut(&mut self.history);
+        redo.clear();
+        undo.push(Rc::new(snapshot));
+        if undo.len() > UNDO_STEPS {
+            undo.remove(0);
         }
-        next
+        self.notice = None;
     }
 
-    /// The page before its last change.
-    pub(super) fn undone(&self) -> Session {
-        let mut next = self.clone();
-        let Some(step) = next.undo.pop() else {
-            return self.say(say::act::NOTHING_TO_UNDO.to_string(), false);
-        };
-        let Step { tree, place, playhead, known_until, focus, comparison, study, opened } = step;
-        // Forms take their fields from a run that was opened: from that before, too.
-        let opened = self.opened + u32::from(opened != self.opened);
-        let run = SharedRun::play_beyond(tree.script(place), known_until);
-        let (pick, why, playing) = (None, None, false);
-        let comparison = comparison.map(|(at, is_first)| match at == place {
-            true => Comparison { place, run: run.clone(), is_first },
-            false => Comparison { place: at, run: SharedRun::play(tree.script(at)), is_first },
+    pub(super) fn undo(&mut self) {
+        let is_done = self.travel(|it| [&mut it.undo, &mut it.redo]);
+        self.say(if is_done { say::act::UNDONE } else { say::act::NOTHING_TO_UNDO }.into(), false);
+    }
+
+    pub(super) fn redo(&mut self) {
+        let is_done = self.travel(|it| [&mut it.redo, &mut it.undo]);
+        let text = if is_done { say::controls::REDONE } else { say::controls::NOTHING_TO_REDO };
+        self.say(text.into(), false);
+    }
+
+    /// Restores the top of one stack, and pushes the current state onto the other.
+    fn travel(&mut self, stacks: fn(&mut History) -> [&mut Vec<Rc<Snapshot>>; 2]) -> bool {
+        let current = self.snapshot();
+        let [from, to] = stacks(Rc::make_mut(&mut self.history));
+        let Some(snapshot) = from.pop() else { return false };
+        to.push(Rc::new(current));
+        self.restore(&snapshot);
+        true
+    }
+
+    fn snapshot(&self) -> Snapshot {
+        let Document { tree, place, run, comparison, study, opened } =
+            Document::clone(&self.document);
+        let (playback, focus) = (self.playback.clone(), self.selection.focus.clone());
+        let comparison = comparison.map(|it| (it.place, it.is_first));
+        let known_until = run.known_until();
+        Snapshot { tree, place, known_until, comparison, study, opened, playback, focus }
+    }
+
+    fn restore(&mut self, snapshot: &Snapshot) {
+        let (tree, place) = (snapshot.tree.clone(), snapshot.place);
+        let run = SharedRun::play_beyond(tree.script(place), snapshot.known_until);
+        let comparison = snapshot.comparison.map(|(other, is_first)| {
+            let run =
+                if other == place { run.clone() } else { SharedRun::play(tree.script(other)) };
+            Comparison { place: other, run, is_first }
         });
-        let next = Session {
-            tree,
-            place,
-            run,
-            playhead,
-            focus,
-            pick,
-            why,
-            comparison,
-            playing,
-            study,
-            opened,
-            ..next
-        };
-        next.say(say::act::UNDONE.to_string(), false)
+        let (study, opened) = (snapshot.study.clone(), snapshot.opened);
+        self.document = Rc::new(Document { tree, place, run, comparison, study, opened });
+        // An action that was still playing runs on to its result.
+        let playing = snapshot.playback.playing && snapshot.playback.outcome.is_some();
+        self.playback =
+            Playback { playing, speed: self.playback.speed, ..snapshot.playback.clone() };
+        let selection = self.selection_mut();
+        (selection.focus, selection.pick, selection.why) = (snapshot.focus.clone(), None, None);
     }
 }

@@ -7,25 +7,30 @@ use super::Session;
 
 impl Session {
     /// Opens an explanation at its moment.
-    pub(super) fn ask_why(&self, question: Question) -> Session {
-        let before_why = self.without_why().playhead;
-        let playhead = self.moment_of(&question).unwrap_or(self.playhead);
-        Session { why: Some(question), before_why, playhead, playing: false, ..self.clone() }
+    pub(super) fn ask_why(&mut self, question: Question) {
+        self.close_why();
+        let now = self.playback.playhead;
+        self.playback.playhead = self.moment_of(&question).unwrap_or(now);
+        self.playback.playing = false;
+        let selection = self.selection_mut();
+        (selection.why, selection.before_why) = (Some(question), now);
     }
 
-    /// Closes the explanation. Time goes back to where it was, unless the person has moved it.
-    pub(super) fn without_why(&self) -> Session {
-        let explained = self.why.as_ref().and_then(|question| self.moment_of(question));
-        let playhead =
-            if explained == Some(self.playhead) { self.before_why } else { self.playhead };
-        Session { why: None, playhead, ..self.clone() }
+    /// Closes the explanation. Unless the user has moved the playhead, it returns to where it was,
+    /// and an interrupted action runs on to its result.
+    pub(super) fn close_why(&mut self) {
+        let Some(question) = self.selection_mut().why.take() else { return };
+        if self.moment_of(&question) == Some(self.playback.playhead) {
+            self.playback.playhead = self.selection.before_why;
+            self.playback.playing = self.playback.outcome.is_some();
+        }
     }
 
     fn moment_of(&self, question: &Question) -> Option<Moment> {
         let moment = match question {
-            Question::Event(id) => self.run.get().trace().get(*id)?.moment,
+            Question::Event(id) => self.document.run.get().trace().get(*id)?.moment,
             Question::Replica { at, .. } => *at,
         };
-        Some(moment.max(self.run.start()))
+        Some(moment.max(self.document.run.start()))
     }
 }

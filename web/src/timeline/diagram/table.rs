@@ -69,7 +69,7 @@ fn told(shown: &Shown, event: EventId) -> Option<(String, String)> {
         ));
     }
     let run = shown.run.get();
-    let (who, what) = words::end_of_message(run.trace(), event)?;
-    let more = with_source(shown, |source| source.words(event));
+    let (who, what) = words::end_of_message(run.trace(), event, shown.names())?;
+    let more = with_source(shown, |source| source.words_named(event, shown.names()));
     Some((who, if more.is_empty() { what } else { more }))
 }

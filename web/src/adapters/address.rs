@@ -1,54 +1,21 @@
 //! The address of the page: which run or lesson it opens, and in which form.
 
-use dynamo_sim::link::{BadLink, Link, TooLong};
+use dynamo_lessons::LiveView;
+use dynamo_sim::link::{BadLink, Link, MAX_CHARACTERS, TooLong};
 use dynamo_sim::script::nearest;
 use dynamo_words as say;
 use wasm_bindgen::JsValue;
-use web_sys::Location;
 use yew::prelude::*;
 
-use crate::browser::progress;
-use crate::browser::reload;
-use crate::browser::theme::Theme;
+use crate::adapters::reload;
 use crate::kit::hooks::use_window_event;
+use crate::kit::text::text;
+use crate::platform::location::{base, hash, is_embedded, parameter};
+use crate::platform::progress;
 use crate::run::famous;
 use crate::run::session::{Action, Session, Study};
 use crate::run::store::Dispatch;
 use crate::words;
-
-fn location() -> Option<Location> {
-    Some(web_sys::window()?.location())
-}
-
-/// The options after the `?`, each with its value; empty if it has none.
-pub fn parameters() -> Vec<(String, String)> {
-    let query = location().and_then(|it| it.search().ok()).unwrap_or_default();
-    let parts = query.trim_start_matches('?').split('&').filter(|part| !part.is_empty());
-    let pair = |part: &str| {
-        let (name, value) = part.split_once('=').unwrap_or((part, ""));
-        (name.to_string(), value.to_string())
-    };
-    parts.map(pair).collect()
-}
-
-fn parameter(name: &str) -> Option<String> {
-    parameters().into_iter().find(|(other, _)| other == name).map(|(_, value)| value)
-}
-
-/// Whether the page is in a frame of another page: `?embed`.
-pub fn is_embedded() -> bool {
-    parameter("embed").is_some()
-}
-
-/// The theme that the address asks for: `?theme=dark`.
-pub fn theme() -> Option<Theme> {
-    parameter("theme").and_then(|name| Theme::named(&name))
-}
-
-/// The part of the address from the `#` on.
-pub fn hash() -> String {
-    location().and_then(|location| location.hash().ok()).unwrap_or_default()
-}
 
 /// A run of the gallery, optionally at a moment: `#open=the-write-that-survives&t=2s`.
 fn of_the_gallery(hash: &str) -> Option<Action> {
@@ -111,7 +78,7 @@ fn current_lesson() -> Option<Action> {
 /// Puts the lesson into the address, so that a reload and a copied address lead to the same step.
 #[hook]
 pub fn use_lesson_address(session: &Session) {
-    let study = session.study.as_ref().filter(|study| !study.is_free);
+    let study = session.document.study.as_ref().filter(|study| !study.is_free);
     use_effect_with(study.and_then(of_lesson), |place| {
         let fragment = match place {
             Some(place) => format!("#{place}"),
@@ -131,13 +98,22 @@ pub fn asked(hash: &str) -> Option<Action> {
     lesson().or_else(|| of_the_gallery(hash)).or_else(|| Link::read(hash).map(opened))
 }
 
+/// The action that selects a live view by its name.
+pub fn view(name: &str) -> Action {
+    let names = || LiveView::ALL.map(LiveView::name).join(", ");
+    let unknown = || Action::Fail(say::views::unknown(text(name), names()));
+    LiveView::named(name).map_or_else(unknown, Action::View)
+}
+
+/// The view that the URL selects: `#free&view=merkle`.
+fn asked_view() -> Option<Action> {
+    hash().split(['#', '&']).find_map(|part| part.strip_prefix("view=")).map(view)
+}
+
 /// The session that the page begins with.
 pub fn session() -> Session {
-    let session = Session::default();
-    reload::resumed(match asked(&hash()).or_else(current_lesson) {
-        None => session,
-        Some(action) => session.begun_by(action),
-    })
+    let actions = asked(&hash()).or_else(current_lesson).into_iter().chain(asked_view());
+    reload::resumed(actions.fold(Session::default(), |session, action| session.begun_by(action)))
 }
 
 /// Opens a link that is put into the address while the page is open.
@@ -145,7 +121,7 @@ pub fn session() -> Session {
 pub fn use_links(dispatch: &Dispatch) {
     let dispatch = dispatch.clone();
     use_window_event("hashchange", move |_| {
-        if let Some(action) = asked(&hash()) {
+        for action in asked(&hash()).into_iter().chain(asked_view()) {
             dispatch.dispatch(action);
         }
     });
@@ -175,11 +151,13 @@ impl Form {
 
 /// The address of the open lesson at its step, or that of the shown run.
 pub fn of(session: &Session, form: Form) -> Result<String, TooLong> {
-    let fragment = match session.lesson().and_then(of_lesson) {
+    let fragment = match session.document.lesson().and_then(of_lesson) {
         Some(lesson) => lesson,
         None => session.link().fragment()?,
     };
-    Ok(with_fragment(form, &fragment))
+    let view = session.selection.view.map(|view| format!("&view={}", view.name()));
+    let with_view = fragment.clone() + &view.unwrap_or_default();
+    Ok(with_fragment(form, if with_view.len() <= MAX_CHARACTERS { &with_view } else { &fragment }))
 }
 
 /// Where a reader is in a lesson of the syllabus.
@@ -188,16 +166,12 @@ fn of_lesson(study: &Study) -> Option<String> {
 }
 
 fn with_fragment(form: Form, fragment: &str) -> String {
-    let here = location().map(|location| {
-        let text = |part: Result<String, _>| part.unwrap_or_default();
-        format!("{}{}", text(location.origin()), text(location.pathname()))
-    });
     let query = match form {
         Form::Page => "",
         Form::Embed => "?embed",
         Form::Paper => "?print",
     };
-    format!("{}{query}#{fragment}", here.unwrap_or_default())
+    format!("{}{query}#{fragment}", base())
 }
 
 /// The line of HTML that embeds a lesson in another page.
@@ -207,8 +181,8 @@ pub fn lesson_frame(name: &str, title: &str) -> String {
 
 /// The line of HTML that embeds the shown run in another page.
 pub fn embed_line(session: &Session) -> Result<String, TooLong> {
-    let lesson = session.lesson().map(|study| study.lesson.title.as_str());
-    let title = lesson.or(session.tree.trunk().title()).unwrap_or(say::page::NAME);
+    let lesson = session.document.lesson().map(|study| study.lesson.title.as_str());
+    let title = lesson.or(session.document.tree.trunk().title()).unwrap_or(say::page::NAME);
     Ok(frame(&of(session, Form::Embed)?, title))
 }
 

@@ -29,10 +29,10 @@ fn is_locked_in() -> bool {
 
 /// Saves the run and its branches as a file, or the lesson that was brought along.
 pub fn save(session: &Session) -> Action {
-    let lesson = session.lesson().filter(|study| study.text.is_some());
+    let lesson = session.document.lesson().filter(|study| study.text.is_some());
     let name = match lesson {
         Some(study) => file_name(&study.lesson.title, "md"),
-        None => file_name(session.tree.trunk().title().unwrap_or_default(), "txt"),
+        None => file_name(session.document.tree.trunk().title().unwrap_or_default(), "txt"),
     };
     match text(&session.text()).and_then(|blob| download(&name, &blob)) {
         Ok(()) if is_locked_in() => Action::Fail(say::file::perhaps_saved(name)),
@@ -52,7 +52,7 @@ fn file_name(title: &str, ending: &str) -> String {
 
 /// Saves an export of the run as a file.
 pub fn export(session: &Session, ending: &str, content: &Blob) -> Action {
-    let name = file_name(session.run.get().script().title().unwrap_or_default(), ending);
+    let name = file_name(session.document.run.get().script().title().unwrap_or_default(), ending);
     match download(&name, content) {
         Ok(()) if is_locked_in() => Action::Fail(say::file::perhaps_saved(name)),
         Ok(()) => Action::Say(say::file::saved(name)),
@@ -186,18 +186,6 @@ pub fn use_dropped_files() -> bool {
 pub fn use_no_drops() {
     use_window_event("dragover", Event::prevent_default);
     use_window_event("drop", Event::prevent_default);
-}
-
-/// Copies a text to the clipboard, and reports whether the browser allowed it.
-pub fn copy(text: &str, then: impl FnOnce(bool) + 'static) {
-    let clipboard = web_sys::window().and_then(|window| {
-        // Missing if the page was loaded over plain http.
-        let clipboard = js_sys::Reflect::get(&window.navigator(), &"clipboard".into()).ok()?;
-        clipboard.dyn_into::<web_sys::Clipboard>().ok()
-    });
-    let Some(clipboard) = clipboard else { return then(false) };
-    let promise = clipboard.write_text(text);
-    spawn_local(async move { then(JsFuture::from(promise).await.is_ok()) });
 }
 
 #[cfg(test)]

@@ -1,9 +1,10 @@
 //! The colours of the page: light, dark, or as the system has them.
 
+use dynamo_words as say;
 use yew::prelude::*;
 
-use crate::browser::address;
-use crate::browser::storage;
+use crate::platform::location;
+use crate::platform::storage;
 
 /// A colour theme.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -36,6 +37,20 @@ impl Theme {
         Theme::ALL.into_iter().find(|theme| theme.name() == name)
     }
 
+    /// Its label in the list of themes.
+    pub fn label(self) -> &'static str {
+        match self {
+            Theme::System => say::header::SYSTEM,
+            Theme::Light => say::header::LIGHT,
+            Theme::Dark => say::header::DARK,
+        }
+    }
+
+    /// The theme that the URL asks for: `?theme=dark`.
+    fn from_url() -> Option<Theme> {
+        location::parameter("theme").and_then(|name| Theme::named(&name))
+    }
+
     fn apply(self) {
         let root = web_sys::window()
             .and_then(|window| window.document())
@@ -52,11 +67,11 @@ impl Theme {
 #[hook]
 pub fn use_theme() -> UseStateHandle<Theme> {
     let remembered = || storage::read(NAME).and_then(|name| Theme::named(&name));
-    let theme = use_state_eq(|| address::theme().or_else(remembered).unwrap_or(Theme::System));
+    let theme = use_state_eq(|| Theme::from_url().or_else(remembered).unwrap_or(Theme::System));
     use_effect_with(*theme, |chosen| {
         chosen.apply();
         // A theme from the address applies to that page only.
-        if address::theme().is_none() {
+        if Theme::from_url().is_none() {
             storage::keep(NAME, chosen.name());
         }
     });

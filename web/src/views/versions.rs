@@ -1,18 +1,23 @@
-//! The version graph of a key. Versions stand below each other, the newest last. A line leads from
-//! a version to those that are newer, a broken line joins versions in conflict.
+//! The Versions view: the causal graph of the focused key, newest version last. A solid line leads
+//! to a descendant, and a dashed line joins concurrent versions.
 
-use dynamo_core::Key;
+mod comparison;
+
+use dynamo_core::{Key, RequestId};
 use dynamo_scene::Pick;
 use dynamo_scene::history::{Birth, History, Version};
+use dynamo_scene::letters::hue;
 use dynamo_scene::rail::{Rail, Row, rail};
+use dynamo_scene::replicas::clock;
 use dynamo_words as say;
+use itertools::Itertools;
 use yew::prelude::*;
 
-use crate::kit::text::{list, value, woven};
+use crate::kit::text::{list, text, woven};
 use crate::run::session::Action;
-use crate::run::shown::{Shown, letter};
-use crate::run::store::Dispatch;
-use crate::run::things::{node, request, time, version};
+use crate::run::shown::{PanelProps, Shown, letter};
+use crate::run::store::{Dispatch, use_dispatch};
+use crate::run::things::{node, request, stored_value, time, version};
 use crate::words::inspect;
 
 /// How many versions are shown at first.
@@ -23,32 +28,45 @@ const TRACK: usize = 9;
 /// The maximum width of all lanes, so that the text has enough room on a phone.
 const LANES: usize = 150;
 
-/// The graph of a key.
-pub fn graph(shown: &Shown, dispatch: &Dispatch, key: &Key) -> Html {
-    let (shown, dispatch, of) = (shown.clone(), dispatch.clone(), key.clone());
-    html! { <Graph key={key.as_str().to_string()} {shown} {dispatch} {of} /> }
-}
-
-#[derive(Clone, PartialEq, Properties)]
-struct GraphProps {
-    shown: Shown,
-    dispatch: Dispatch,
-    of: Key,
-}
-
 #[component]
-fn Graph(props: &GraphProps) -> Html {
-    let GraphProps { shown, dispatch, of } = props;
+pub fn Versions(PanelProps { shown }: &PanelProps) -> Html {
+    let dispatch = &use_dispatch();
     let most = use_state_eq(|| FIRST);
+    let chosen = use_state_eq(|| None::<Vec<RequestId>>);
+    let Some(of) = &shown.focus else { return html! {} };
     let history = History::of(shown.run.get().trace(), &shown.view, of, *most);
     if history.versions.is_empty() {
-        return html! {};
+        return html! { <p class="nothing">{ say::views::not_written(text(of.as_str())) }</p> };
     }
+    // Until the user chooses, the two newest versions are compared.
+    let newest = || history.versions.iter().rev().take(2).map(|it| it.put).collect();
+    let selected = (*chosen).clone().unwrap_or_else(newest);
+    let checkbox = |it: &Version| {
+        let checked = selected.contains(&it.put);
+        let kept = selected.iter().copied().rfind(|other| *other != it.put);
+        let next: Vec<_> = kept.into_iter().chain((!checked).then_some(it.put)).collect();
+        let chosen = chosen.setter();
+        html! {
+            <label class="graph-select">
+                <input type="checkbox" {checked} aria-label={say::views::compare_version(letter(it.number))}
+                    onchange={move |_| chosen.set(Some(next.clone()))} />
+            </label>
+        }
+    };
+    let compared =
+        history.versions.iter().filter(|it| selected.contains(&it.put)).filter_map(|it| {
+            let birth = it.births.first()?;
+            Some((letter(it.number), clock(&shown.view, of, &birth.versions, &birth.dot)))
+        });
+    let comparison = match compared.collect_tuple() {
+        Some(((a, left), (b, right))) => comparison::comparison(&[a, b], &[left, right]),
+        None => html! {},
+    };
     let rail = rail(&history);
     let has_conflict = rail.tracks > 0;
     html! {
-        <section class="graph">
-            <h3>{ say::graph::TITLE }</h3>
+        <>
+            <h2>{ say::views::versions_of(text(of.as_str())) }</h2>
             <p class="graph-key hint">
                 <span><svg class="rail-sample" aria-hidden="true"><line x2="100%" y1="50%" y2="50%" /></svg>{ say::graph::NEWER }</span>
                 if has_conflict {
@@ -61,13 +79,16 @@ fn Graph(props: &GraphProps) -> Html {
             }
             <ol class="plain graph-rows">
                 { for history.versions.iter().zip(&rail.rows).map(|(it, row)| html! {
-                    <li key={it.put.to_string()} class={classes!("graph-row", it.holders.is_empty().then_some("is-gone"))}>
-                        { lines(shown, dispatch, of, &rail, row, it) }
+                    <li key={it.put.to_string()} class={classes!("graph-row", (shown.pick == Some(Pick::Request(it.put))).then_some("is-selected"))}>
+                        { lines(dispatch, &rail, row, it) }
                         { said(shown, dispatch, of, &history, it) }
+                        { checkbox(it) }
                     </li>
                 }) }
             </ol>
-        </section>
+            <p class="hint">{ say::views::SELECT_TWO }</p>
+            { comparison }
+        </>
     }
 }
 
@@ -79,14 +100,7 @@ fn go(dispatch: &Dispatch, it: &Version) -> Option<impl Fn() + 'static> {
 }
 
 /// The lines of a row, and the letter of its version.
-fn lines(
-    shown: &Shown,
-    dispatch: &Dispatch,
-    of: &Key,
-    rail: &Rail,
-    row: &Row,
-    it: &Version,
-) -> Html {
+fn lines(dispatch: &Dispatch, rail: &Rail, row: &Row, it: &Version) -> Html {
     let step = LANE.min(LANES / rail.lanes.max(1)).max(TRACK);
     let lane = |lane: usize| lane * step + LANE / 2;
     let lanes = lane(rail.lanes.saturating_sub(1)) + LANE / 2;
@@ -112,17 +126,12 @@ fn lines(
             { for row.above.iter().map(|it| line(lane(*it), lane(*it), "0", "50%", None)) }
             { for row.below.iter().map(|it| line(lane(*it), lane(*it), "50%", "100%", None)) }
             { for row.across.iter().map(|it| line(at, lane(*it), "50%", "50%", None)) }
-            <svg class={classes!("rail-mark", hue(shown, of, it))} x={at.to_string()} y="50%">
+            <svg class={classes!("rail-mark", hue(it.number))} x={at.to_string()} y="50%">
                 <rect x="-12" y="-12" width="24" height="24" rx={if it.is_tombstone { "12" } else { "5" }} />
                 <text y="5" text-anchor="middle">{ letter(it.number) }</text>
             </svg>
         </svg>
     }
-}
-
-/// The colour of a version. Only the versions of the key in focus have one.
-fn hue(shown: &Shown, of: &Key, it: &Version) -> Option<&'static str> {
-    (shown.focus.as_ref() == Some(of)).then(|| dynamo_scene::letters::hue(it.number))
 }
 
 /// A version in words: its value, who wrote it, when, and who holds it.
@@ -131,28 +140,25 @@ fn said(shown: &Shown, dispatch: &Dispatch, of: &Key, history: &History, it: &Ve
         let others = places.iter().filter_map(|at| history.versions.get(*at));
         others.map(|other| version(shown, of, other.put)).collect::<Html>()
     };
-    let names = &shown.run.index().names;
-    let mark = |birth: &Birth| names.mark(of, birth.versions.mark(&birth.dot));
+    let mark = |birth: &Birth| clock(&shown.view, of, &birth.versions, &birth.dot).to_string();
     let go = go(dispatch, it).map(|go| Callback::from(move |_: MouseEvent| go()));
     html! {
         <div class="graph-said">
             <p>
                 <span class="hidden">{ say::graph::version(letter(it.number)) }</span>
                 if it.is_tombstone { <span class="pill">{ say::graph::TOMBSTONE }</span> }
-                else { <span class="value">{ value(shown.value(it.put).as_deref()) }</span> }
+                else { { stored_value(shown.value(it.put).as_deref()) } }
+                { for it.births.iter().map(|birth| html! { <>{ " " }<code class="dot">{ mark(birth) }</code></> }) }
             </p>
             <p class="graph-line">
                 { request(dispatch, it.put) }
-                { for it.births.iter().map(|birth| {
-                    let dot = html! { <code class="dot">{ mark(birth) }</code> };
-                    woven([node(dispatch, birth.node), dot], |[node, dot]| say::graph::born_at(node, dot))
-                }) }
+                { for it.births.iter().map(|birth| woven([node(dispatch, birth.node)], |[node]| say::views::coordinated_by(node))) }
                 if let (Some(birth), Some(onclick)) = (it.births.first(), go) {
                     { " " }<button type="button" class="link" {onclick} title={say::graph::GO}>{ time(birth.at) }</button>
                 }
             </p>
             if !it.newer_than.is_empty() {
-                <p class="graph-line">{ woven([letters(&it.newer_than)], |[others]| say::graph::newer_than(others)) }</p>
+                <p class="hidden">{ woven([letters(&it.newer_than)], |[others]| say::graph::newer_than(others)) }</p>
             }
             if !it.in_conflict.is_empty() {
                 <p class="graph-line is-conflict">{ woven([letters(&it.in_conflict)], |[others]| say::graph::in_conflict_with(others)) }</p>
@@ -160,7 +166,7 @@ fn said(shown: &Shown, dispatch: &Dispatch, of: &Key, history: &History, it: &Ve
             <p class="graph-line">
                 if it.holders.is_empty() { { say::graph::NOBODY_HOLDS } } else {
                     { woven([list(it.holders.iter().map(|holder| html! {
-                        <>{ node(dispatch, holder.node) }{ inspect::holder(holder) }</>
+                        <>{ node(dispatch, holder.node) }{ inspect::holder(&shown.view, holder) }</>
                     }).collect())], |[holders]| say::graph::held_by(holders)) }
                 }
             </p>

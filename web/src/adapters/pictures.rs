@@ -11,10 +11,9 @@ use web_sys::{
     Blob, CanvasRenderingContext2d, Element, HtmlCanvasElement, HtmlImageElement, window,
 };
 
-use crate::browser::files;
+use crate::adapters::files;
 use crate::run::session::{Action, Session};
 use crate::run::store::Dispatch;
-use crate::timeline::diagram;
 
 /// Dots of a PNG for a unit of the stage.
 const FINENESS: f64 = 2.0;
@@ -41,11 +40,9 @@ pub const EXPORTS: [(Export, &str); 4] = [
 ];
 
 /// Makes it and hands it to the browser as a file.
-pub fn take_along(session: &Session, what: Export, dispatch: &Dispatch) {
-    let diagram = diagram::picture();
-    let diagram = diagram.as_ref();
-    let run = session.run.get();
-    let until = run.script().horizon().max(session.playhead.time).min(run.known_until());
+pub fn take_along(session: &Session, what: Export, diagram: Option<&Picture>, dispatch: &Dispatch) {
+    let run = session.document.run.get();
+    let until = run.script().horizon().max(session.playback.playhead.time).min(run.known_until());
     let (ending, text) = match what {
         Export::Png => return png(session.clone(), diagram, dispatch.clone()),
         Export::Svg => ("svg", picture(session, diagram)),
@@ -61,9 +58,14 @@ pub fn take_along(session: &Session, what: Export, dispatch: &Dispatch) {
 /// The stage at this moment as a file of its own, with the message diagram below if that is open.
 /// It has the colours that the page wears.
 pub fn picture(session: &Session, diagram: Option<&Picture>) -> String {
-    let run = session.run.get();
-    let view = run.view_at(session.playhead);
-    let items = seen(&view, session.eyes, session.focus.as_ref(), session.pick.as_ref());
+    let run = session.document.run.get();
+    let view = run.view_at(session.playback.playhead);
+    let items = seen(
+        &view,
+        session.selection.eyes,
+        session.selection.focus.as_ref(),
+        session.selection.pick.as_ref(),
+    );
     let title = run.script().title().unwrap_or_default();
     let drawn = svg::document_above(&items, diagram, title, "");
     written_out(&drawn).unwrap_or(drawn)

@@ -12,9 +12,9 @@ use web_sys::{
 };
 use yew::prelude::*;
 
-use crate::browser::files::opening;
-use crate::browser::{address, storage, trap};
+use crate::adapters::files::opening;
 use crate::kit::hooks::use_window_event;
+use crate::platform::{location, storage};
 use crate::run::session::{Action, Session};
 use crate::run::store::Dispatch;
 
@@ -44,9 +44,9 @@ thread_local! {
 fn text() -> Option<String> {
     let by = web_sys::window()?.performance()?.navigation().type_();
     let is_again = by != BY_ADDRESS || IS_AFTER_STOP.get();
-    let kept = storage::read_here(RUN).filter(|_| is_again && !address::is_embedded())?;
+    let kept = storage::read_here(RUN).filter(|_| is_again && !location::is_embedded())?;
     let (hash, run) = kept.split_once('\n')?;
-    (hash == address::hash()).then(|| run.to_string())
+    (hash == location::hash()).then(|| run.to_string())
 }
 
 /// Stores the run after the program has stopped, so that a reload restores it. If the program
@@ -56,7 +56,7 @@ pub fn keep_after_stop(run: &str) {
     if IS_AFTER_STOP.get() {
         storage::keep_here(RUN, "");
     } else {
-        storage::keep_here(RUN, &format!("{}\n{run}", address::hash()));
+        storage::keep_here(RUN, &format!("{}\n{run}", location::hash()));
         storage::keep_here(STOPPED, "yes");
     }
 }
@@ -71,7 +71,7 @@ pub fn resumed(begun: Session) -> Session {
     IS_AFTER_STOP.set(storage::read_here(STOPPED).is_some_and(|it| !it.is_empty()));
     storage::keep_here(STOPPED, "");
     // A lesson of the syllabus starts again at its step, by its address.
-    match text().filter(|_| begun.study.is_none()).and_then(|text| opening(&text).ok()) {
+    match text().filter(|_| begun.document.study.is_none()).and_then(|text| opening(&text).ok()) {
         Some(Action::Open(saved)) => begun.resumed(*saved),
         Some(lesson) => begun.begun_by(lesson),
         None => begun,
@@ -103,7 +103,7 @@ pub fn use_reload(session: &Rc<Session>, dispatch: &Dispatch) {
         let typed = storage::read_here(TYPED).filter(|_| is_resumed()).unwrap_or_default();
         typed.lines().map(String::from).collect::<Vec<_>>()
     });
-    use_effect_with(session.tool, {
+    use_effect_with(session.selection.tool, {
         let waiting = waiting.clone();
         move |_| {
             let lines = waiting.take();
@@ -112,8 +112,6 @@ pub fn use_reload(session: &Rc<Session>, dispatch: &Dispatch) {
             fill(Vec::into_iter(there));
         }
     });
-    // Before anything is rendered from the run: if it stops the program, it is the one to report.
-    let _ = use_memo(session.run.clone(), |run| trap::remember(run.get().script().to_string()));
     let dispatch = dispatch.clone();
     use_window_event("pagehide", move |_| {
         if HAS_STOPPED.get() {
@@ -121,10 +119,10 @@ pub fn use_reload(session: &Rc<Session>, dispatch: &Dispatch) {
         }
         let session = dispatch.session();
         let text = session.text();
-        if session.study.is_none() && session.can_undo() {
+        if session.document.study.is_none() && session.can_undo() {
             storage::keep(LAST, &text);
         }
-        storage::keep_here(RUN, &format!("{}\n{text}", address::hash()));
+        storage::keep_here(RUN, &format!("{}\n{text}", location::hash()));
         let later: String = waiting.borrow().iter().map(|line| format!("{line}\n")).collect();
         storage::keep_here(TYPED, &(typed().unwrap_or_default() + &later));
     });

@@ -11,9 +11,10 @@ use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::prelude::*;
 use yew::prelude::*;
 
-use crate::browser::frame::object;
-use crate::browser::pictures;
+use crate::adapters::pictures;
+use crate::platform::frame::object;
 use crate::run::famous;
+use crate::run::session::Action;
 use crate::run::store::Dispatch;
 
 /// The page as scripts see it.
@@ -54,7 +55,7 @@ impl Dynamo {
     /// Opens a run from its text, with its branches if it has some.
     pub fn open(&self, text: &str) -> Result<(), JsValue> {
         let saved: Saved = parse(text)?;
-        self.page.replace(self.page.session().open(saved));
+        self.page.dispatch(Action::Open(Box::new(saved)));
         Ok(())
     }
 
@@ -70,7 +71,14 @@ impl Dynamo {
 
     /// The names of the branches; the run that was opened has none.
     pub fn branches(&self) -> Vec<String> {
-        self.page.session().tree.branches().iter().map(|branch| branch.name.clone()).collect()
+        self.page
+            .session()
+            .document
+            .tree
+            .branches()
+            .iter()
+            .map(|branch| branch.name.clone())
+            .collect()
     }
 
     /// Shows the branch of this name; without a name, the run that was opened.
@@ -79,22 +87,23 @@ impl Dynamo {
         let place = match name {
             None => Place::Trunk,
             Some(name) => session
+                .document
                 .tree
                 .named(&name)
                 .ok_or_else(|| error(say::api::no_branch(format_args!("{name:?}"))))?,
         };
-        self.page.replace(session.switch(place));
+        self.page.dispatch(Action::Switch(place));
         Ok(())
     }
 
     /// The text of the shown run.
     pub fn text(&self) -> String {
-        self.page.session().run.get().script().to_string()
+        self.page.session().document.run.get().script().to_string()
     }
 
     /// The current moment: `{ micros, after }`.
     pub fn moment(&self) -> JsValue {
-        let moment = self.page.session().playhead;
+        let moment = self.page.session().playback.playhead;
         let micros = moment.time.as_micros() as f64;
         object(&[("micros", micros.into()), ("after", moment.after.into())])
     }
@@ -105,17 +114,15 @@ impl Dynamo {
         let time = Time(whole(micros, "micros", most)?);
         let after = whole(after.unwrap_or(0.0), "after", f64::from(u32::MAX))?;
         let after = u32::try_from(after).map_err(|_| error(say::api::AFTER_TOO_LARGE))?;
-        let mut next = self.page.session().seek(Moment { time, after });
-        next.playing = false;
-        self.page.replace(next);
+        self.page.replace(self.page.session().paused_at(Moment { time, after }));
         Ok(())
     }
 
     /// The records up to the current moment, as plain values.
     pub fn trace(&self) -> Result<JsValue, JsValue> {
         let session = self.page.session();
-        let run = session.run.get();
-        let count = run.trace().count_until(session.playhead);
+        let run = session.document.run.get();
+        let count = run.trace().count_until(session.playback.playhead);
         let serializer = Serializer::new().serialize_large_number_types_as_bigints(true);
         let value = run.trace().records()[..count].serialize(&serializer)?;
         plain(value)
@@ -124,7 +131,7 @@ impl Dynamo {
     /// A hash of every record of the run up to its horizon.
     #[wasm_bindgen(js_name = traceHash)]
     pub fn trace_hash(&self) -> String {
-        let script = self.page.session().run.get().script().clone();
+        let script = self.page.session().document.run.get().script().clone();
         hash(&Run::new(script))
     }
 
@@ -136,7 +143,7 @@ impl Dynamo {
     /// The script and its recorded events, up to its horizon.
     pub fn transcript(&self) -> String {
         let session = self.page.session();
-        let run = session.run.get();
+        let run = session.document.run.get();
         transcript::transcript(run.script(), run.trace(), run.script().horizon())
     }
 
@@ -156,8 +163,8 @@ impl Dynamo {
     /// Applies a command at the current moment, written as in a script: `crash n3`.
     pub fn act(&self, line: &str) -> Result<(), JsValue> {
         let session = self.page.session();
-        let command = read_act(session.run.get().script(), line).map_err(error)?;
-        self.page.replace(session.act(command).map_err(error)?);
+        let command = read_act(session.document.run.get().script(), line).map_err(error)?;
+        self.page.replace(session.with_command(command).map_err(error)?);
         Ok(())
     }
 
@@ -176,17 +183,10 @@ fn hash(run: &Run) -> String {
 
 /// Reads one command. An operation without a number gets the next one of its client.
 fn read_act(script: &Script, line: &str) -> Result<Command, String> {
-    const BEFORE: &str = "at 0s ";
     if line.contains(['\n', '\r']) {
         return Err(say::api::NOT_ONE_ACT.to_string());
     }
-    let text = format!("dynamo 1\nsetup nodes=1 n=1\n{BEFORE}{line}\n");
-    let one: Script = text.parse().map_err(|wrong: ParseError| {
-        let column = wrong.column.saturating_sub(BEFORE.len());
-        let wrong = ParseError { line: 1, column, ..wrong };
-        wrong.to_string()
-    })?;
-    let mut command = one.lines.into_iter().next().ok_or(say::api::NO_ACT)?.command;
+    let mut command = script.setup.parse_command(line).map_err(|wrong| wrong.to_string())?;
     if let Command::Operation(operation) = &mut command {
         let name = line.split_whitespace().next().unwrap_or_default();
         if !name.contains('.') {

@@ -3,18 +3,18 @@
 
 use web_sys::Storage;
 
-use crate::browser::address;
+use crate::platform::location;
 
 const PREFIX: &str = "dynamo.";
 
 fn store() -> Option<Storage> {
-    let window = web_sys::window().filter(|_| !address::is_embedded())?;
+    let window = web_sys::window().filter(|_| !location::is_embedded())?;
     window.local_storage().ok().flatten()
 }
 
 /// The storage of this tab, which lasts as long as the tab.
 fn here() -> Option<Storage> {
-    let window = web_sys::window().filter(|_| !address::is_embedded())?;
+    let window = web_sys::window().filter(|_| !location::is_embedded())?;
     window.session_storage().ok().flatten()
 }
 

@@ -10,9 +10,9 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::MessageEvent;
 use yew::prelude::*;
 
-use crate::browser::address::parameters;
-use crate::browser::theme::Theme;
 use crate::kit::hooks::use_window_event;
+use crate::platform::location::parameters;
+use crate::platform::theme::Theme;
 
 /// What a reader can do in a frame.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

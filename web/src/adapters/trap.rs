@@ -6,20 +6,20 @@ use std::cell::RefCell;
 
 use wasm_bindgen::prelude::*;
 use web_sys::{Document, Element};
+use yew::{hook, use_memo};
 
-use crate::browser::reload;
+use crate::adapters::reload;
+use crate::run::shared::SharedRun;
 
 thread_local! {
     static RUN_TEXT: RefCell<String> = const { RefCell::new(String::new()) };
 }
 
-/// Stores the text for the card.
-pub fn remember(text: String) {
-    RUN_TEXT.with(|kept| {
-        if let Ok(mut kept) = kept.try_borrow_mut() {
-            *kept = text;
-        }
-    });
+/// Remembers the script for the card. Call it before anything is rendered from the run: if the run
+/// causes a panic, it is the one to report.
+#[hook]
+pub fn use_script(run: &SharedRun) {
+    let _ = use_memo(run.clone(), |run| RUN_TEXT.set(run.get().script().to_string()));
 }
 
 /// Shows the card if the program panics from now on.

@@ -2,7 +2,7 @@
 
 use dynamo_lessons::{Entry, syllabus};
 
-use crate::browser::storage;
+use crate::platform::storage;
 
 /// The name in storage. Each line is `NAME STEP`, or `NAME done` for a finished lesson.
 const NAME: &str = "lessons";

@@ -1,0 +1,142 @@
+//! The cluster controls, the live views and the merge form.
+
+texts! {
+    /// The cluster controls.
+    mod controls;
+
+    NAME = "Main controls";
+    QUORUM = "Quorum";
+    N = "N: replicas per key";
+    R = "R: responses per get";
+    W = "W: acknowledgements per put";
+    SLOPPY = "Sloppy quorum";
+    OVERLAP = "R + W > N: read and write quorums overlap.";
+    OVERLAP_SLOPPY = "R + W > N: read and write quorums overlap unless fallback nodes are used.";
+    NO_OVERLAP = "R + W ≤ N: a get can miss the latest put.";
+    CLUSTER = "Cluster";
+    VIRTUAL_NODES = "Virtual nodes";
+    ADD_NODE = "Add node";
+    CRASH = "Crash a replica";
+    PARTITION = "Partition";
+    HEAL = "Heal";
+    CONFLICT = "Create a conflict";
+    RESET = "Reset";
+    REDO = "Redo";
+    REDO_KEYS = "Ctrl Shift Z";
+    REDO_HELP = "redo the last undone change";
+    REDONE = "Redone.";
+    NOTHING_TO_REDO = "There is nothing to redo.";
+    is_down(node) = "{node} is down.";
+    in_progress(change) = "In progress: {change}.";
+    blocked(change, nodes) =
+        "{change} is waiting for {nodes}. Every member must be reachable, or be removed.";
+    n_is_pending(requested, n) =
+        "N = {requested} is not in effect on all nodes yet. Until it is, choose at most {n}.";
+    too_many_nodes(most) = "A cluster can have at most {most} nodes.";
+    NO_REPLICA_UP = "All primary replicas of this key are down. Restart one first.";
+    ONE_NODE = "A network partition needs at least two nodes. Add a node first.";
+    NO_SIBLINGS_WITH_LWW =
+        "This cluster uses last write wins, which never keeps siblings. Reset it, or choose \
+         another versioning scheme under Settings.";
+    NEEDS_TWO_COORDINATORS =
+        "With plain vector clocks, a conflict needs two connected primary replicas as \
+         coordinators. Restart nodes, heal the network or raise N.";
+    TRY_CRASH = "Next, crash a replica and put another value.";
+    TRY_CONFLICT = "The hint was handed off. Next, create a conflict.";
+}
+
+texts! {
+    /// The live views beside the ring.
+    mod views;
+
+    NAME = "Live views";
+    REPLICAS = "Replicas";
+    VERSIONS = "Versions";
+    MERKLE = "Merkle";
+    GOSSIP = "Gossip";
+    unknown(name, names) = "There is no view “{name}”. In the link, set view to one of: {names}.";
+    not_written(key) = "{key} has not been written yet.";
+
+    ALL_KEYS = "All keys";
+    NODE = "Node";
+    VALUE_AND_CLOCK = "Value and clock";
+    STATUS = "Status";
+    COORDINATOR = "coordinator";
+    replicas_of(key) = "Replicas of {key}";
+    current(current, all) = "Up to date: {current} of {all} replicas.";
+    CONCURRENT = "The key has concurrent versions (siblings).";
+    hints(count) = { 1 => "1 hint is waiting for handoff.", _ => "{count} hints are waiting for handoff." };
+    KEYS_BY_NODES = "Keys by nodes";
+    NO_KEYS = "No key has been written yet.";
+    more_keys(count) = "Show more keys ({count} left)";
+
+    versions_of(key) = "Versions of {key}";
+    coordinated_by(node) = " via {node},";
+    compare_version(letter) = "Compare version {letter}";
+    SELECT_TWO = "Select two versions to compare their clocks.";
+    COMPARISON = "Clock comparison";
+    ENTRY = "Entry";
+    RELATION = "Relation";
+    TIMESTAMP = "timestamp";
+    descends(new, old) =
+        "{new} descends from {old}: its clock includes every entry of {old}’s, so {new} replaces {old}.";
+    concurrent(one, other, ones, others) =
+        "{one} and {other} are concurrent: {one} has a write at {ones} that {other} has not seen, \
+         and {other} has one at {others} that {one} has not seen.";
+    same_clock(one, other) = "{one} and {other} have the same clock, so it cannot order them.";
+    later(new, old) = "{new} has the later timestamp, so it replaces {old} (last write wins).";
+    GAPS = "Braces list single counters: this version has not seen the writes in between.";
+    PRIMES = "A prime (′) marks a new counter of the same node, as after a restart.";
+
+    LEFT_TREE = "Left replica";
+    RIGHT_TREE = "Right replica";
+    ONE_REPLICA = "With N = 1 there is no second replica to compare with.";
+    trees_of(key) = "Trees of the range that contains {key}";
+    BOTH_EMPTY = "Neither node stores a key in this range.";
+    ROOTS_EQUAL = "The root hashes are equal, so the comparison stops at the root.";
+    ROOTS_DIFFER = "The root hashes differ.";
+    subtrees_differ(count, all) = "Differing subtrees: {count} of {all}.";
+    keys_differ(keys) = "Keys that differ between the two nodes: {keys}";
+    MISSING = "missing";
+    EMPTY = "empty";
+    ANTI_ENTROPY_OFF = "Anti-entropy is off, so the nodes do not exchange these trees.";
+    MESSAGES = "Messages of this comparison";
+
+    NO_CHANGE = "Membership has not changed. When a node joins or leaves, gossip spreads the update.";
+    change(change, by) = "{change}, issued at {by}";
+    known_by(count, all) = "Known to {count} of {all} nodes.";
+    SPREADING = "Gossip is spreading it.";
+    TRANSFERRING = "Keys are being transferred.";
+    SWITCHING = "Nodes are switching to the new ring.";
+    COMPLETE = "It is in effect.";
+    KNOWLEDGE = "What each node knows";
+    KNOWS_CHANGE = "Knows the change";
+    KNOWS = "✓ yes";
+    NOT_YET = "not yet";
+    SUSPECTS = "Suspects";
+    IS_UP = " (is up)";
+    SUSPICION = "Failure detection is local: a node suspects a peer that does not respond to it.";
+}
+
+texts! {
+    /// Merging siblings, and reading long values.
+    mod merge;
+
+    NAME = "Merge siblings";
+    HOW = "Keep one value, or combine them";
+    UNION = "Union of the lists";
+    BY_FIELD = "Merge by field";
+    EDIT = "Edit";
+    field(path) = "Field {path}";
+    AS_UNION = " (union)";
+    CANCEL = "Cancel";
+    loses(items) = "This merge loses {items}.";
+    revives(items) = "This merge brings back {items}, which a client had removed.";
+    OMIT = "omit this field";
+    CHOOSE = "Choose a value to keep, or a way to combine them.";
+    choose_field(path) = "The siblings disagree on {path}. Choose a value for it.";
+    DELETES = "Keeping the tombstone deletes the key.";
+    not_json(why) = "The siblings are JSON, but this text is not: {why}.";
+    SHOW_ALL = "Show all";
+    FULL_VALUE = "Full value";
+}

@@ -1,0 +1,79 @@
+//! The middle of the page: legend, ring and captions.
+
+use std::rc::Rc;
+
+use dynamo_scene::Pick;
+use dynamo_sim::Command;
+use dynamo_words as say;
+use yew::prelude::*;
+
+use super::notices::Notices;
+use crate::run::session::{Action, Session};
+use crate::run::shown::Shown;
+use crate::stage::captions::Captions;
+use crate::stage::legend::Legend;
+use crate::stage::pair::Rings;
+use crate::stage::{Sight, Stage};
+
+/// What the ring is drawn from.
+#[derive(Clone, PartialEq, Properties)]
+pub struct RingProps {
+    /// The state of the page.
+    pub session: Rc<Session>,
+    /// The run at its place.
+    pub shown: Shown,
+    /// Whether a line across the ring cuts it at once.
+    #[prop_or(true)]
+    pub is_drawn_on: bool,
+}
+
+/// The ring with what belongs to it. A notice takes the place of the captions, where it covers no
+/// control.
+#[component]
+pub fn RingArea(props: &RingProps) -> Html {
+    let RingProps { session, shown, .. } = props;
+    html! {
+        <section class="stage-room" aria-label={say::room::STAGE}>
+            <Legend shown={shown.clone()} />
+            <Ring ..props.clone() />
+            <Captions shown={shown.clone()} playing={session.playback.playing} />
+            <Notices notice={session.notice.clone()} />
+        </section>
+    }
+}
+
+/// The ring, or two of them; a press on it selects and acts.
+#[component]
+fn Ring(props: &RingProps) -> Html {
+    let RingProps { session, shown, is_drawn_on } = props;
+    let dispatch = crate::run::store::use_dispatch();
+    let on_pick = {
+        let dispatch = dispatch.clone();
+        Callback::from(move |pick: Pick| dispatch.dispatch(Action::Pick(Some(pick))))
+    };
+    let on_command = {
+        let dispatch = dispatch.clone();
+        Callback::from(move |command: Command| dispatch.dispatch(Action::Do(command)))
+    };
+    let on_cutting = Callback::from(move |cutting| dispatch.dispatch(Action::Cutting(cutting)));
+    let cutting = session.selection.cutting;
+    if let Some(beside) = shown.comparison.clone() {
+        return html! { <Rings shown={shown.clone()} {beside} {cutting} {on_cutting} {on_pick} {on_command} /> };
+    }
+    let sight = Sight {
+        view: shown.view.clone(),
+        focus: shown.focus.clone(),
+        pick: lit(session, shown),
+        eyes: shown.eyes,
+    };
+    let is_event = session.selection.lit.is_none() && shown.pick.is_none();
+    let why = shown.why.clone().map(|why| (why, shown.run.clone()));
+    html! { <Stage {sight} {why} {is_event} {cutting} {is_drawn_on} {on_cutting} {on_pick} {on_command} /> }
+}
+
+/// What is marked on the ring: what a text speaks of, what its step has led to, or what is picked.
+fn lit(session: &Session, shown: &Shown) -> Option<Pick> {
+    let event = session.document.lesson().and_then(|study| study.event(session.playback.playhead));
+    let event = || event.and_then(|event| session.document.run.row_of(event)?.pick);
+    session.selection.lit.clone().or_else(|| shown.pick.clone()).or_else(event)
+}

@@ -1,0 +1,128 @@
+//! The main controls of free play: N, R, W, membership and the most common faults.
+
+use dynamo_core::{Change, NodeId, Quorum, Strategy, Strictness};
+use dynamo_scene::members::change_named;
+use dynamo_scene::words::Names;
+use dynamo_sim::script::Setting;
+use dynamo_sim::{Command, View};
+use dynamo_words as say;
+use itertools::Itertools;
+use yew::prelude::*;
+
+use crate::kit::fields::{NumberChoice, Switch};
+use crate::run::cluster::{is_changing, unreachable};
+use crate::run::presets::Preset;
+use crate::run::session::Action;
+use crate::run::shown::PanelProps;
+use crate::run::store::use_dispatch;
+use crate::run::things::process_button;
+use crate::words;
+
+/// The controls. They are rendered again only when what they show changes.
+#[component]
+pub fn ClusterControls(PanelProps { shown }: &PanelProps) -> Html {
+    let view = &shown.view;
+    let down = view.nodes.iter().filter(|(_, node)| !node.is_up());
+    let props = ControlsProps {
+        quorum: view.settings.quorum,
+        is_sloppy: view.settings.strictness != Strictness::Strict,
+        members: u8::try_from(view.ring.members().len()).unwrap_or(u8::MAX),
+        has_virtual_nodes: requested_strategy(view) != Strategy::RandomRanges { tokens: 1 },
+        is_partitioned: !view.links.cuts.is_empty(),
+        down: down.map(|(id, _)| (*id, view.name(*id))).collect(),
+        change: change_status(view),
+    };
+    html! { <Controls ..props /> }
+}
+
+/// The partitioning strategy once all membership changes are complete.
+fn requested_strategy(view: &View) -> Strategy {
+    let last = view.newest().history.iter().rev().find_map(|(_, entry)| match entry.change {
+        Change::Strategy(strategy) => Some(strategy),
+        _ => None,
+    });
+    last.unwrap_or(view.ring.strategy())
+}
+
+/// The membership change in progress, and what blocks it.
+fn change_status(view: &View) -> Option<String> {
+    let newest = view.newest();
+    let (_, last) = newest.history.iter().next_back().filter(|_| is_changing(view))?;
+    let change = change_named(
+        newest.pending.as_ref().map_or(&last.change, |it| &it.change),
+        Names::of(view),
+    );
+    let missing = unreachable(view).into_iter().map(|node| view.name(node)).join(", ");
+    Some(match missing.is_empty() {
+        true => say::controls::in_progress(change),
+        false => say::controls::blocked(words::capital(&change), missing),
+    })
+}
+
+#[derive(PartialEq, Properties)]
+struct ControlsProps {
+    quorum: Quorum,
+    is_sloppy: bool,
+    members: u8,
+    has_virtual_nodes: bool,
+    is_partitioned: bool,
+    down: Vec<(NodeId, String)>,
+    change: Option<String>,
+}
+
+#[component]
+fn Controls(props: &ControlsProps) -> Html {
+    let dispatch = use_dispatch();
+    let send = {
+        let dispatch = dispatch.clone();
+        Callback::from(move |action| dispatch.dispatch(action))
+    };
+    let set = send.reform(|setting| Action::Do(Command::Set(setting)));
+    let preset = send.reform(Action::Preset);
+    let button = |name: &'static str, action: Action| {
+        html! {
+            <button type="button" class="button" onclick={dispatch.callback::<MouseEvent>(action)}>{ name }</button>
+        }
+    };
+    let (n, r, w) = props.quorum.into();
+    let overlap = match (r + w > n, props.is_sloppy) {
+        (false, _) => say::controls::NO_OVERLAP,
+        (true, true) => say::controls::OVERLAP_SLOPPY,
+        (true, false) => say::controls::OVERLAP,
+    };
+    let mode =
+        |is_sloppy| Setting::Mode(if is_sloppy { Strictness::Sloppy } else { Strictness::Strict });
+    let network = match props.is_partitioned {
+        true => button(say::controls::HEAL, Action::Do(Command::Heal)),
+        false => button(say::controls::PARTITION, Action::Preset(Preset::Partition)),
+    };
+    html! {
+        <section class="cluster" aria-label={say::controls::NAME}>
+            <p class="cluster-status" role="status">{ for props.change.clone() }</p>
+            <ul class="plain cluster-down">{ for props.down.iter().map(|(id, name)| html! {
+                <li key={id.0}>{ say::controls::is_down(name) }{ process_button(&dispatch, *id, false) }</li>
+            }) }</ul>
+            <div class="cluster-head">
+                <h2>{ say::controls::QUORUM }</h2>
+                <Switch label={say::controls::SLOPPY} on={props.is_sloppy} on_change={set.reform(mode)} />
+            </div>
+            <div class="quorum-numbers">
+                <NumberChoice label="N" about={say::controls::N} now={n} most={props.members.max(n)} on_choose={preset.reform(Preset::Replicas)} />
+                <NumberChoice label="R" about={say::controls::R} now={r} most={n} on_choose={set.reform(Setting::R)} />
+                <NumberChoice label="W" about={say::controls::W} now={w} most={n} on_choose={set.reform(Setting::W)} />
+            </div>
+            <p class="hint overlap">{ overlap }</p>
+            <div class="cluster-head">
+                <h2>{ say::controls::CLUSTER }</h2>
+                <Switch label={say::controls::VIRTUAL_NODES} on={props.has_virtual_nodes} on_change={preset.reform(Preset::VirtualNodes)} />
+            </div>
+            <div class="cluster-actions">
+                { button(say::controls::CRASH, Action::Preset(Preset::CrashReplica)) }
+                { button(say::controls::CONFLICT, Action::Preset(Preset::Conflict)) }
+                { button(say::controls::ADD_NODE, Action::Preset(Preset::AddNode)) }
+                { network }
+                { button(say::controls::RESET, Action::Reset) }
+            </div>
+        </section>
+    }
+}

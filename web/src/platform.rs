@@ -1,0 +1,8 @@
+//! Browser services that know nothing about the application state.
+
+pub mod clipboard;
+pub mod frame;
+pub mod location;
+pub mod progress;
+pub mod storage;
+pub mod theme;

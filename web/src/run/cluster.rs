@@ -1,0 +1,89 @@
+//! Whether the cluster has finished reacting to a membership change or a recovery.
+
+use dynamo_core::{NodeId, Store};
+use dynamo_sim::script::Setting;
+use dynamo_sim::{Command, View};
+use dynamo_words as say;
+
+/// Whether a node is up and processes messages.
+pub fn is_running(view: &View, node: NodeId) -> bool {
+    view.nodes.get(&node).is_some_and(|it| it.is_up() && !it.machine.paused)
+}
+
+/// Whether two nodes can exchange messages.
+pub fn are_connected(view: &View, one: NodeId, other: NodeId) -> bool {
+    let is_cut = |from: NodeId, to: NodeId| view.links.cuts.holds_back(from.into(), to.into());
+    is_running(view, one) && is_running(view, other) && !is_cut(one, other) && !is_cut(other, one)
+}
+
+/// Whether a running member has yet to complete a membership change.
+pub fn is_changing(view: &View) -> bool {
+    let newest = view.newest();
+    let lags = |node: NodeId| {
+        let known = view.membership(node);
+        known.pending.is_some() || known.history.len() < newest.history.len()
+    };
+    newest.ring.members().iter().any(|it| is_running(view, it.node) && lags(it.node))
+}
+
+/// The nodes that a membership change needs, but that are down, paused or partitioned off.
+pub fn unreachable(view: &View) -> Vec<NodeId> {
+    let newest = view.newest();
+    let mut missing: Vec<NodeId> = newest.audience().iter().copied().collect();
+    let origin = newest.history.iter().next_back().map(|(stamp, _)| stamp.by);
+    let mut candidates = origin.into_iter().chain(missing.iter().copied());
+    let mut reached: Vec<NodeId> =
+        candidates.find(|it| is_running(view, *it)).into_iter().collect();
+    // Gossip also takes indirect routes.
+    while let Some(node) = reached.pop() {
+        reached.extend(missing.extract_if(.., |other| are_connected(view, node, *other)));
+    }
+    missing
+}
+
+/// Whether a running node still stores a key that has moved to other nodes.
+pub fn has_moved_keys(view: &View) -> bool {
+    view.nodes.iter().filter(|(id, _)| is_running(view, **id)).any(|(id, node)| {
+        let mut replicas = node.disk.keys().filter(|slot| slot.store == Store::Main);
+        replicas.any(|slot| !view.membership(*id).keeps(*id, &slot.key))
+    })
+}
+
+/// Whether a node still suspects a reachable node, or has a hint for one.
+pub fn is_recovering(view: &View) -> bool {
+    view.nodes.iter().any(|(id, node)| {
+        let mut peers = node.hints().map(|(owner, ..)| owner).chain(node.suspects.keys().copied());
+        peers.any(|peer| are_connected(view, *id, peer))
+    })
+}
+
+/// Whether a command is meant to follow the membership change that is in progress.
+pub fn depends_on_membership(command: &Command) -> bool {
+    matches!(command, Command::Membership { .. }) || required_replicas(command).is_some()
+}
+
+fn required_replicas(command: &Command) -> Option<u8> {
+    match command {
+        Command::Set(Setting::R(count) | Setting::W(count)) => Some(*count),
+        Command::Set(Setting::Mode(mode)) => Some(mode.primaries(1)),
+        Command::Operation(operation) => operation.needed,
+        _ => None,
+    }
+}
+
+/// Checks that a command does not rely on an N that has been requested but is not in effect.
+///
+/// # Errors
+///
+/// A message that says which N still applies.
+pub fn check_quorum(view: &View, command: &Command) -> Result<(), String> {
+    let requested = view.settings.quorum.n();
+    let members = view.ring.members().iter().filter(|it| is_running(view, it.node));
+    let in_effect = members.map(|it| view.membership(it.node).ring.replicas(view.founding.n()));
+    match (required_replicas(command), in_effect.min()) {
+        (Some(required), Some(n)) if n < required && required <= requested => {
+            Err(say::controls::n_is_pending(requested, n))
+        }
+        _ => Ok(()),
+    }
+}

@@ -1,0 +1,58 @@
+//! The document: the open script with its branches, and the lesson that it belongs to.
+
+use std::rc::Rc;
+
+use dynamo_sim::{Place, Tree};
+use dynamo_words as say;
+
+use crate::run::shared::SharedRun;
+use crate::run::study::Study;
+
+/// What the user has opened and changed. Undo restores it.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Document {
+    /// The script with its branches.
+    pub tree: Rc<Tree>,
+    /// The branch that is shown.
+    pub place: Place,
+    /// The run of that branch.
+    pub run: SharedRun,
+    /// The second run, if two runs are compared.
+    pub comparison: Option<Comparison>,
+    /// The open lesson.
+    pub study: Option<Study>,
+    /// Counts the scripts that were opened, so that forms know when to reset.
+    pub opened: u32,
+}
+
+/// The second run of a comparison.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Comparison {
+    /// Its branch. That is the shown one until the next command starts a new branch.
+    pub place: Place,
+    /// The run of that branch.
+    pub run: SharedRun,
+    /// Whether it is drawn before the shown run.
+    pub is_first: bool,
+}
+
+impl Document {
+    /// The title of the run. The title of a branch says that the run was changed.
+    pub fn title(&self) -> Option<String> {
+        let own = self.tree.trunk().title()?;
+        Some(match self.place {
+            Place::Trunk => own.to_string(),
+            Place::Branch(_) => say::page::changed(own),
+        })
+    }
+
+    /// The open lesson, unless the reader is in free play or on a branch.
+    pub fn lesson(&self) -> Option<&Study> {
+        self.study.as_ref().filter(|study| !study.is_free && self.place == Place::Trunk)
+    }
+
+    /// Whether the next command starts a branch, so that the two compared runs differ.
+    pub fn is_about_to_fork(&self) -> bool {
+        self.comparison.as_ref().is_some_and(|comparison| comparison.place == self.place)
+    }
+}

@@ -1,0 +1,144 @@
+//! The commands behind the one-click actions of free play.
+
+use dynamo_core::{
+    Change, ClientId, Endpoint, Key, Member, NodeId, RequestId, Strategy, Strictness, Value,
+    Versioning,
+};
+use dynamo_sim::script::{ContextChoice, Cut, MAX_NODES, OperationCommand, OperationKind, Setting};
+use dynamo_sim::{Command, View};
+use dynamo_words as say;
+
+use crate::run::cluster::{are_connected, is_running};
+
+/// The tokens per node when virtual nodes are switched on.
+const VIRTUAL_NODES: u16 = 8;
+/// What the two clients of a conflict add to a shopping list.
+const GROCERIES: [&str; 10] =
+    ["eggs", "bread", "tea", "jam", "rice", "figs", "salt", "oats", "nuts", "milk"];
+
+/// An action whose commands depend on the state of the cluster.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Preset {
+    /// Changes N, and lowers R and W if they would exceed it.
+    Replicas(u8),
+    /// Switches between one token and several tokens per node.
+    VirtualNodes(bool),
+    /// Lets a new node join.
+    AddNode,
+    /// Crashes the last primary replica of the key that is up.
+    CrashReplica,
+    /// Partitions off a minority that contains the key's last primary replica.
+    Partition,
+    /// Has two clients write the key concurrently, and then reads the siblings.
+    Conflict,
+}
+
+impl Preset {
+    /// Its commands, in stages. The commands of a stage are simultaneous.
+    ///
+    /// # Errors
+    ///
+    /// Why the action is impossible in this state, and what to do about it.
+    pub fn stages(self, view: &View, key: &Key) -> Result<Vec<Vec<Command>>, String> {
+        let command = match self {
+            Preset::Replicas(n) => return Ok(vec![replicas(view, n)]),
+            Preset::Conflict => return conflict(view, key),
+            Preset::VirtualNodes(on) => {
+                let tokens = if on { VIRTUAL_NODES } else { 1 };
+                membership(Change::Strategy(Strategy::RandomRanges { tokens }))
+            }
+            Preset::AddNode => membership(Change::Join(new_member(view)?)),
+            Preset::CrashReplica => {
+                let is_up = |node: &NodeId| view.nodes.get(node).is_some_and(|it| it.is_up());
+                let last = view.primaries(key).into_iter().rfind(is_up);
+                Command::Crash(last.ok_or(say::controls::NO_REPLICA_UP)?)
+            }
+            Preset::Partition => partition(view, key)?,
+        };
+        Ok(vec![vec![command]])
+    }
+}
+
+fn membership(change: Change) -> Command {
+    Command::Membership { change, via: None }
+}
+
+fn replicas(view: &View, n: u8) -> Vec<Command> {
+    let settings = &view.settings;
+    let lowered = [
+        (settings.quorum.r(), Setting::R(n)),
+        (settings.quorum.w(), Setting::W(n)),
+        (settings.strictness.primaries(1), Setting::Mode(Strictness::Primaries(n))),
+    ];
+    let lowered = lowered.into_iter().filter(|(now, _)| *now > n).map(|it| Command::Set(it.1));
+    lowered.chain([membership(Change::Replicas(n))]).collect()
+}
+
+/// The first unused node, in the zone with the fewest members.
+fn new_member(view: &View) -> Result<Member, String> {
+    let node = (1..=MAX_NODES).map(NodeId).find(|node| !view.nodes.contains_key(node));
+    let node = node.ok_or_else(|| say::controls::too_many_nodes(MAX_NODES))?;
+    let zones = || view.ring.members().iter().map(|member| &member.zone);
+    let zone = zones().min_by_key(|zone| zones().filter(|other| other == zone).count());
+    Ok(Member { node, weight: 1, zone: zone.cloned().unwrap_or_default() })
+}
+
+fn partition(view: &View, key: &Key) -> Result<Command, String> {
+    let list = view.ring.preference(key, view.founding.n());
+    let size = (view.ring.members().len().saturating_sub(1) / 2).max(1);
+    let minority = || list.primaries().last().into_iter().chain(list.others()).take(size);
+    let side = |is_minority: bool| -> Vec<Endpoint> {
+        let nodes =
+            view.nodes.keys().filter(|node| minority().any(|it| it == *node) == is_minority);
+        nodes.map(|node| Endpoint::Node(*node)).collect()
+    };
+    if side(false).is_empty() {
+        return Err(say::controls::ONE_NODE.into());
+    }
+    Ok(Command::Cut(Cut::Groups(vec![side(false), side(true)])))
+}
+
+fn conflict(view: &View, key: &Key) -> Result<Vec<Vec<Command>>, String> {
+    let primaries = view.primaries(key);
+    let peers =
+        |node: &NodeId| view.nodes.keys().filter(|it| are_connected(view, *node, **it)).count();
+    // Both writes go to the larger side of a partition, so that the read finds both.
+    let first =
+        primaries.iter().copied().rev().filter(|it| is_running(view, *it)).max_by_key(peers);
+    let first = first.ok_or(say::controls::NO_REPLICA_UP)?;
+    let second = primaries.into_iter().find(|it| *it != first && are_connected(view, first, *it));
+    let second = match view.settings.config.versions {
+        Versioning::Dotted => second.unwrap_or(first),
+        Versioning::Clocks => second.ok_or(say::controls::NEEDS_TWO_COORDINATORS)?,
+        _ => return Err(say::controls::NO_SIBLINGS_WITH_LWW.into()),
+    };
+    let request = |client: usize, kind| {
+        Command::Operation(OperationCommand {
+            request: RequestId { client: ClientId(client as u16 + 1), operation: 0 },
+            kind,
+            key: key.clone(),
+            via: Some([first, second][client]),
+            needed: None,
+            strictness: None,
+        })
+    };
+    let get = |client| request(client, OperationKind::Get { not_found: None });
+    let stored = view.nodes.get(&first).and_then(|node| node.replica(key));
+    let stored = stored.and_then(|it| it.siblings().find_map(|(_, sibling)| sibling.text()));
+    let puts = two_edits(stored).enumerate().map(|(client, text)| {
+        let value = Value::new(text).ok();
+        request(client, OperationKind::Put { value, context: ContextChoice::Held })
+    });
+    // With the same context, both writes descend from the current version.
+    let reads = view.minted.contains_key(key).then(|| vec![get(0), get(1)]);
+    Ok(reads.into_iter().chain([puts.collect(), vec![get(0)]]).collect())
+}
+
+/// Two different extensions of the stored value if it is a short list, or else of a new list.
+fn two_edits(stored: Option<&str>) -> impl Iterator<Item = String> {
+    let is_plain = |c: char| c.is_alphabetic() || c == ' ' || c == ',';
+    let is_short_list = |text: &&str| (1..=24).contains(&text.len()) && text.chars().all(is_plain);
+    let list = stored.filter(is_short_list).unwrap_or("milk");
+    let new = GROCERIES.into_iter().filter(move |item| !list.contains(item));
+    new.take(2).map(move |item| format!("{list}, {item}"))
+}

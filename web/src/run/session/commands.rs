@@ -1,0 +1,202 @@
+//! Applies the user's commands at the current moment, and plays them to their result.
+
+use std::rc::Rc;
+
+use dynamo_sim::script::{Line, Trigger};
+use dynamo_sim::trace::{Record, TraceEvent};
+use dynamo_sim::{Command, Moment, Tree};
+
+use super::Session;
+use crate::run::cluster;
+use crate::run::outcome::Outcome;
+use crate::run::playback::Queued;
+use crate::run::presets::Preset;
+use crate::run::problems::{self, refusals};
+use crate::run::shared::SharedRun;
+use crate::words;
+
+impl Session {
+    /// The state after a command, without any time passing.
+    ///
+    /// # Errors
+    ///
+    /// The reason why the command is rejected.
+    pub fn with_command(&self, command: Command) -> Result<Session, String> {
+        let mut next = self.clone();
+        next.act(command)?;
+        Ok(next)
+    }
+
+    pub(super) fn act(&mut self, command: Command) -> Result<(), String> {
+        self.checkpoint();
+        self.insert(command)?;
+        self.playback.jump(self.playback.playhead);
+        Ok(())
+    }
+
+    /// Starts a command. A request waits until earlier ones have their response, so that a client
+    /// does not conflict with itself.
+    pub(super) fn submit(&mut self, command: Command) -> Result<(), String> {
+        let is_changing = self.playback.outcome.as_ref().is_some_and(Outcome::changes_membership);
+        if is_changing && cluster::depends_on_membership(&command) {
+            self.skip_to_result();
+        }
+        let now = self.playback.playhead;
+        if command.request().is_some() && self.is_busy() {
+            self.playback.queue.push_back(Queued::Request(command));
+            self.playback.playing = true;
+            return Ok(());
+        }
+        // Used with the keyboard, a list may report one choice twice.
+        let is_repeated = matches!(command, Command::Set(_)) && {
+            let run = self.document.run.get();
+            let last = run.script().lines.iter().rfind(|line| line.trigger == Trigger::At(now));
+            last.is_some_and(|line| line.command == command)
+        };
+        if is_repeated { Ok(()) } else { self.submit_all(vec![vec![command]]) }
+    }
+
+    /// Starts a one-click action. It applies to the result of the previous action, so playback
+    /// skips there first. A fault may interrupt, which is its purpose.
+    pub(super) fn submit_preset(&mut self, preset: Preset) -> Result<(), String> {
+        if !matches!(preset, Preset::CrashReplica | Preset::Partition) {
+            self.skip_to_result();
+        }
+        let Some(key) = &self.selection.focus else { return Ok(()) };
+        let view = self.document.run.get().view_at(self.playback.playhead);
+        if preset == Preset::Replicas(view.settings.quorum.n()) {
+            return Ok(());
+        }
+        self.submit_all(preset.stages(&view, key)?)
+    }
+
+    /// Starts stages of commands, which are undone as a whole.
+    fn submit_all(&mut self, stages: Vec<Vec<Command>>) -> Result<(), String> {
+        self.checkpoint();
+        let mut stages = stages.into_iter();
+        let first = stages.next().unwrap_or_default();
+        self.playback.queue.extend(stages.map(Queued::Stage));
+        self.start(first)
+    }
+
+    fn is_busy(&self) -> bool {
+        let is_waiting = |outcome: &Outcome| self.playback.playhead < outcome.response;
+        !self.playback.queue.is_empty() || self.playback.outcome.as_ref().is_some_and(is_waiting)
+    }
+
+    fn skip_to_result(&mut self) {
+        while let Some(stop) = self.playback.next_stop() {
+            self.playback.playhead = self.playback.playhead.max(stop);
+            self.settle();
+        }
+    }
+
+    /// Starts the next queued commands when they are due, or pauses at the result.
+    pub(super) fn settle(&mut self) {
+        if self.playback.next_stop().is_none_or(|stop| self.playback.playhead < stop) {
+            return;
+        }
+        match self.playback.queue.pop_front() {
+            Some(Queued::Request(command)) => self.attempt(|it| it.submit_all(vec![vec![command]])),
+            Some(Queued::Stage(commands)) => self.attempt(|it| it.start(commands)),
+            None => (self.playback.outcome, self.playback.playing) = (None, false),
+        }
+    }
+
+    fn start(&mut self, commands: Vec<Command>) -> Result<(), String> {
+        let is_compound = matches!(self.playback.queue.front(), Some(Queued::Stage(_)));
+        let previous = self.playback.outcome.clone();
+        let mut runs_freely = self.playback.playing && previous.is_none() && !is_compound;
+        let mut awaited = previous.map(|it| it.awaited).unwrap_or_default();
+        for mut command in commands {
+            {
+                let (run, now) = (self.document.run.get(), self.playback.playhead);
+                if let Command::Operation(it) = &mut command {
+                    it.request.operation = run.script().next_operation(it.request.client);
+                }
+                let view = run.view_at(now);
+                cluster::check_quorum(&view, &command)?;
+                self.playback.playing |= awaited.add(&view, &command);
+            }
+            if matches!(command, Command::Workload(_)) {
+                // A workload has no single result: it is there to be watched.
+                self.playback.playing = true;
+                runs_freely = self.playback.queue.is_empty();
+            }
+            self.insert(command)?;
+        }
+        self.playback.reading = 0.0;
+        if runs_freely {
+            self.playback.outcome = None;
+        } else if !awaited.is_empty() {
+            // Every command changes the future, and with it the result of those before it.
+            let mut run = self.document.run.clone();
+            let outcome = Outcome::of(&mut run, self.playback.playhead, awaited);
+            self.playback.outcome = Some(if is_compound { outcome.hurried() } else { outcome });
+            self.extend(run);
+        }
+        Ok(())
+    }
+
+    /// Adds a command to the script at the current moment. In the past, this starts a branch.
+    fn insert(&mut self, command: Command) -> Result<(), String> {
+        let (at, old) = (self.playback.playhead, self.document.clone());
+        let mut tree = Tree::clone(&old.tree);
+        let acted = match old.is_about_to_fork() {
+            true => tree.fork(old.place, at, command.clone()),
+            false => tree.act(old.place, at, command.clone()),
+        };
+        let place = acted.map_err(words::unfit)?;
+        let run = SharedRun::new(old.run.get().with_act(at, command.clone()));
+        let is_new = |line: &Line| line.trigger == Trigger::At(at) && line.command == command;
+        let line = run.get().script().lines.iter().rposition(is_new);
+        let mut refused = refusals(&run);
+        if let Some(refused) = refused.iter().find(|refused| Some(refused.line) == line) {
+            return Err(problems::refused(refused));
+        }
+        self.playback.playhead = line.map_or(at, |line| consequences(&run, line, at));
+        let document = self.document_mut();
+        (document.tree, document.place, document.run) = (Rc::new(tree), place, run);
+        // Event IDs are valid in one run only.
+        self.selection_mut().why = None;
+        if let Command::Operation(operation) = &command {
+            self.selection_mut().focus = Some(operation.key.clone());
+        }
+        // The new line moves those after it on by one.
+        let before = refusals(&old.run);
+        let moved = |index: usize| index + usize::from(line.is_some_and(|line| index >= line));
+        refused.retain(|it| before.iter().all(|other| moved(other.line) != it.line));
+        if !refused.is_empty() {
+            self.say(problems::no_longer_apply(&refused), false);
+        }
+        Ok(())
+    }
+}
+
+/// The moment after everything that follows from a line at the same instant, so that a person who
+/// acts while time stands still sees the effects.
+fn consequences(run: &SharedRun, line: usize, at: Moment) -> Moment {
+    let (acts, run) = (&run.index().acts, run.get());
+    let trace = run.trace();
+    let applied = acts.iter().find_map(|id| match trace.get(*id)? {
+        Record { event: TraceEvent::CommandApplied { line: index, .. }, moment, .. }
+            if *index as usize == line =>
+        {
+            Some((*id, *moment))
+        }
+        _ => None,
+    });
+    let Some((first, moment)) = applied else { return at };
+    let mut followers = vec![first];
+    let mut place = at.max(moment);
+    for (id, record) in trace.iter_from(first.0 as usize + 1) {
+        if record.moment.time != at.time {
+            break;
+        }
+        if record.cause.is_some_and(|cause| followers.contains(&cause)) {
+            followers.push(id);
+            place = place.max(record.moment);
+        }
+    }
+    place
+}

@@ -1,0 +1,159 @@
+//! Opens and saves documents.
+
+use std::rc::Rc;
+
+use dynamo_core::Key;
+use dynamo_scene::Pick;
+use dynamo_sim::link::Link;
+use dynamo_sim::recorded::Recorded;
+use dynamo_sim::{Bookmark, Command, Place, Saved, Script, Setup, Time, Tree};
+use dynamo_words as say;
+
+use super::{Action, Session};
+use crate::run::document::Document;
+use crate::run::playback::Playback;
+use crate::run::problems;
+use crate::run::selection::Selection;
+use crate::run::shared::SharedRun;
+use crate::words;
+
+/// The horizon of a new run.
+const FRESH_RUN: Time = Time(10_000_000);
+
+/// The focused key of a new cluster.
+const FIRST_KEY: &str = "basket";
+
+/// A run without commands. Later commands are added to it instead of making branches.
+fn fresh(setup: Setup) -> Saved {
+    let script = Script { until: Some(FRESH_RUN), ..Script::new(setup) };
+    Saved { tree: Tree::begin(script.clone()), ..script.into() }
+}
+
+fn free_play() -> Saved {
+    fresh(Setup::default().evenly_spaced())
+}
+
+impl Default for Session {
+    /// A healthy, empty cluster.
+    fn default() -> Self {
+        Session::of(free_play())
+    }
+}
+
+impl Session {
+    fn of(saved: Saved) -> Self {
+        let run = SharedRun::play(saved.script());
+        let Saved { tree, shown: place, bookmark, .. } = saved;
+        let Bookmark { moment, key, pick, eyes } = bookmark.unwrap_or_default();
+        let run = run.known_to(moment.time);
+        // The keys of a workload are known only after it has been played.
+        let focus = key.or_else(|| first_key(run.get().script()));
+        let focus = focus.or_else(|| run.index().keys.first().cloned());
+        let focus = focus.or_else(|| Key::new(FIRST_KEY).ok());
+        let pick = pick.and_then(|name| Pick::named(&name, focus.as_ref()));
+        let tree = Rc::new(tree);
+        let document = Document { tree, place, run, comparison: None, study: None, opened: 0 };
+        let mut session = Session {
+            document: Rc::new(document),
+            playback: Playback::default(),
+            selection: Rc::new(Selection { focus, pick, eyes, ..Selection::default() }),
+            notice: None,
+            notices: 0,
+            history: Rc::default(),
+        };
+        session.pause_at(moment);
+        session
+    }
+
+    /// The state after an initial action, which cannot be undone.
+    pub fn begun_by(&self, action: Action) -> Session {
+        Session { history: Rc::default(), ..self.reduce(action) }
+    }
+
+    /// The state after a reload. If the URL asks for another run than the saved one, undo leads to
+    /// that run.
+    pub fn resumed(&self, saved: Saved) -> Session {
+        let is_same = saved.tree == *self.document.tree && saved.shown == self.document.place;
+        let mut next = self.clone();
+        next.open(saved);
+        if is_same {
+            next.notice = self.notice.clone();
+        } else {
+            next.say(say::page::RESUMED.to_string(), false);
+        }
+        // An empty cluster is nothing to go back to.
+        if is_same || self.document.run.get().script().lines.is_empty() {
+            next.history = Rc::default();
+        }
+        next
+    }
+
+    /// Opens a cluster without commands. The key stays focused, so it is the next to be written.
+    pub(super) fn begin(&mut self, setup: Setup) {
+        let focus = self.selection.focus.clone();
+        self.open(fresh(setup));
+        self.selection_mut().focus = focus;
+    }
+
+    pub(super) fn reset(&mut self) {
+        self.open(free_play());
+    }
+
+    /// Replaces the document. Shows a notice if the run differs from its recording.
+    pub(super) fn open(&mut self, saved: Saved) {
+        let recorded = saved.recorded.clone();
+        let mut next = Session::of(saved);
+        self.checkpoint();
+        next.document_mut().opened = self.document.opened + 1;
+        next.playback.speed = self.playback.speed;
+        let selection = next.selection_mut();
+        (selection.tool, selection.view) = (self.selection.tool, self.selection.view);
+        *self = Session { history: self.history.clone(), notices: self.notices, ..next };
+        let run = &self.document.run;
+        // The author of a recorded run has seen which lines do nothing.
+        let notice = match recorded {
+            None => problems::did_nothing(run).map(|text| (text, true)),
+            Some(it) => it.difference(&run.get()).map(|it| (words::differs(&it), false)),
+        };
+        if let Some((text, is_error)) = notice {
+            self.say(text, is_error);
+        }
+    }
+
+    /// What a saved file contains.
+    pub fn saved(&self) -> Saved {
+        let Document { tree, place, run, .. } = &*self.document;
+        let recorded = Some(Recorded::of(&run.get()));
+        Saved { tree: Tree::clone(tree), shown: *place, bookmark: Some(self.bookmark()), recorded }
+    }
+
+    /// The text to save: that of a custom lesson, or else the script with its branches.
+    pub fn text(&self) -> String {
+        let lesson = self.document.lesson().and_then(|study| study.text.as_deref());
+        lesson.map_or_else(|| self.saved().to_string(), String::from)
+    }
+
+    /// What a link contains: only the shown run.
+    pub fn link(&self) -> Link {
+        let run = self.document.run.get();
+        let mut script = run.script().clone();
+        if let (Place::Branch(_), Some(title)) = (self.document.place, self.document.title()) {
+            script.about = vec![format!("# {title}")];
+        }
+        Link { script, bookmark: Some(self.bookmark()), recorded: Some(Recorded::of(&run)) }
+    }
+
+    fn bookmark(&self) -> Bookmark {
+        let Selection { focus, pick, eyes, .. } = &*self.selection;
+        let pick = pick.as_ref().and_then(|pick| pick.name(focus.as_ref()));
+        Bookmark { moment: self.playback.playhead, key: focus.clone(), pick, eyes: *eyes }
+    }
+}
+
+/// The key that the script reads or writes first.
+pub fn first_key(script: &Script) -> Option<Key> {
+    script.lines.iter().find_map(|line| match &line.command {
+        Command::Operation(operation) => Some(operation.key.clone()),
+        _ => None,
+    })
+}

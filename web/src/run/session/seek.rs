@@ -1,0 +1,91 @@
+//! Moves the playhead on request.
+
+use dynamo_core::Duration;
+use dynamo_scene::Pick;
+use dynamo_sim::{EventId, Moment, Time};
+
+use super::{Session, Way};
+use crate::run::index::RunIndex;
+use crate::run::shared::SharedRun;
+
+impl Session {
+    /// The state at exactly this moment, even if that is before the nodes have started.
+    pub fn paused_at(&self, moment: Moment) -> Session {
+        let mut next = self.clone();
+        next.seek(moment);
+        next.playback.playing = false;
+        next.sync_comparison();
+        next
+    }
+
+    /// Adopts a handle of the shown run that has been simulated further.
+    pub(super) fn extend(&mut self, run: SharedRun) {
+        if run != self.document.run {
+            self.document_mut().run = run;
+        }
+    }
+
+    pub(super) fn simulate_to(&mut self, time: Time) {
+        self.extend(self.document.run.clone().known_to(time));
+    }
+
+    pub(super) fn seek(&mut self, moment: Moment) {
+        self.simulate_to(moment.time);
+        // Only now is it known whether the run goes that far.
+        let limit = self.document.run.limit();
+        self.playback.jump(if limit < moment.time { Moment::at(limit) } else { moment });
+    }
+
+    pub(super) fn pause_at(&mut self, moment: Moment) {
+        self.seek(moment.max(self.document.run.start()));
+        self.playback.playing = false;
+    }
+
+    /// Whether the current moment is the last that can be played.
+    pub(super) fn is_at_limit(&self) -> bool {
+        self.playback.playhead.time >= self.document.run.limit()
+    }
+
+    /// Goes to the nearest stop in either of the compared runs.
+    pub(super) fn step(&mut self, way: Way, stops: fn(&RunIndex) -> Vec<Moment>) {
+        let find = |session: &Session| {
+            let (run, now) = (&session.document.run, session.playback.playhead);
+            let mut all = stops(run.index());
+            if let Some(other) = &session.document.comparison {
+                all.extend(stops(other.run.clone().known_to(run.known_until()).index()));
+            }
+            match way {
+                Way::Forward => all.into_iter().filter(|stop| *stop > now).min(),
+                Way::Back => all.into_iter().filter(|stop| *stop < now).max(),
+            }
+        };
+        let mut found = find(self);
+        // Something may happen after the played part, such as the delivery of a hint.
+        if found.is_none() && way == Way::Forward {
+            self.simulate_to(self.document.run.known_until() + Duration::micros(1));
+            found = find(self).or(Some(Moment::at(self.document.run.known_until())));
+        }
+        self.pause_at(found.unwrap_or_default());
+    }
+
+    pub(super) fn toggle(&mut self) {
+        if self.playback.playing {
+            self.playback.playing = false;
+        } else if !self.play_step() && !self.is_at_limit() {
+            self.playback.playing = true;
+            // Play continues past the result of the last action, unless commands wait for it.
+            self.playback.outcome.take_if(|_| self.playback.queue.is_empty());
+        }
+    }
+
+    pub(super) fn show(&mut self, id: EventId, pick: Option<Pick>) {
+        let moment = self.document.run.get().trace().get(id).map(|record| record.moment);
+        if let Some(moment) = moment {
+            self.seek(moment);
+        }
+        self.playback.playing = false;
+        if pick.is_some() {
+            self.selection_mut().pick = pick;
+        }
+    }
+}

@@ -1,0 +1,115 @@
+//! An open lesson: its step, and what the reader has done in it.
+
+use std::rc::Rc;
+
+use dynamo_lessons::{Act, Lesson};
+use dynamo_sim::{EventId, Moment, Run};
+
+use crate::run::shared::SharedRun;
+
+/// The progress in an open lesson.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Study {
+    /// Its name in links. Lessons from files and terms of the glossary have none.
+    pub name: Option<String>,
+    /// The lesson.
+    pub lesson: Rc<Lesson>,
+    /// The text of a lesson that somebody brought along.
+    pub text: Option<Rc<str>>,
+    /// For each step, the moment at which it is over and the event that it waits for.
+    places: Rc<Vec<(Moment, Option<EventId>)>>,
+    /// The step, from 0. After the last one come the questions.
+    pub step: usize,
+    /// The answer that the reader predicted.
+    pub prediction: Option<usize>,
+    /// How many hints are shown.
+    pub hints: usize,
+    /// Whether the reader has asked for the solution of this step.
+    pub has_given_up: bool,
+    /// Whether the reader has left the text to play freely.
+    pub is_free: bool,
+}
+
+/// What the reader does in a lesson.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Reader {
+    /// Predicts an answer.
+    Predicts(usize),
+    /// Lets the run go on to the event of the step.
+    GoesOn,
+    /// Turns to a step.
+    Turns(usize),
+    /// Asks for a hint.
+    AsksForHint,
+    /// Asks for the solution of a goal.
+    GivesUp,
+    /// Leaves the text to play freely, or returns to it.
+    PlaysFreely(bool),
+    /// Leaves the lesson for a new cluster.
+    Leaves,
+}
+
+impl Study {
+    /// A lesson at its first step.
+    pub fn new(name: Option<String>, lesson: Lesson) -> Self {
+        let shared = SharedRun::new(Run::new(lesson.script.clone()));
+        let (mut count, mut last) = (0, shared.start());
+        let run = shared.get();
+        let places = lesson.steps.iter().map(|step| match &step.act {
+            Act::Until(event) => {
+                let id = event.first(run.trace(), count);
+                if let Some((id, record)) = id.and_then(|id| Some((id, run.trace().get(id)?))) {
+                    (count, last) = (id.0 as usize + 1, record.moment.max(last));
+                }
+                (last, id)
+            }
+            Act::Goal(goal) => (goal.from.max(last), None),
+            Act::Read => (last, None),
+        });
+        let places = Rc::new(places.collect());
+        let lesson = Rc::new(lesson);
+        Study {
+            name,
+            lesson,
+            text: None,
+            places,
+            step: 0,
+            prediction: None,
+            hints: 0,
+            has_given_up: false,
+            is_free: false,
+        }
+    }
+
+    /// The moment at which a step is over.
+    pub fn ends(&self, step: usize) -> Moment {
+        self.places.get(step).map_or(Moment::default(), |(moment, _)| *moment)
+    }
+
+    /// The moment at which a step begins.
+    pub(super) fn begins(&self, step: usize) -> Moment {
+        match self.lesson.steps.get(step).map(|step| &step.act) {
+            Some(Act::Goal(_)) => self.places[step].0,
+            _ => step
+                .checked_sub(1)
+                .and_then(|before| self.places.get(before))
+                .map_or(Moment::default(), |it| it.0),
+        }
+    }
+
+    /// Whether the step is over: its event has happened, its goal is reached.
+    pub fn is_over(&self, run: &SharedRun, now: Moment) -> bool {
+        let Some(step) = self.lesson.steps.get(self.step) else { return true };
+        match &step.act {
+            Act::Read => true,
+            Act::Until(_) => now >= self.places[self.step].0,
+            Act::Goal(goal) => goal.reached(&run.get(), now).is_some(),
+        }
+    }
+
+    /// The event of the step, while the run stands at it.
+    pub fn event(&self, now: Moment) -> Option<EventId> {
+        let (moment, event) = self.places.get(self.step)?;
+        event.filter(|_| now == *moment)
+    }
+}

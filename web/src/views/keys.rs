@@ -1,0 +1,79 @@
+//! The status of every key on every node.
+
+use dynamo_core::Key;
+use dynamo_scene::replicas::{Status, statuses};
+use dynamo_words as say;
+use yew::prelude::*;
+
+use crate::kit::text::text;
+use crate::run::session::Action;
+use crate::run::shown::PanelProps;
+use crate::run::store::use_dispatch;
+use crate::run::things::{coloured_node, down};
+
+/// How many keys are listed at first.
+const FIRST: usize = 25;
+const STATUSES: [Status; 5] =
+    [Status::Current, Status::Stale, Status::Sibling, Status::Hint, Status::Empty];
+
+pub fn status_class(status: Status) -> &'static str {
+    look(status).0
+}
+
+/// The CSS class and the symbol of a status.
+fn look(status: Status) -> (&'static str, &'static str) {
+    match status {
+        Status::Current => ("is-current", "✓"),
+        Status::Stale => ("is-stale", "!"),
+        Status::Sibling => ("is-sibling", "≠"),
+        Status::Hint => ("is-hint", "→"),
+        Status::Empty => ("is-empty", "–"),
+    }
+}
+
+fn symbol(status: Status) -> Html {
+    let (class, symbol) = look(status);
+    html! { <span class={classes!("state", class)} role="img" aria-label={status.word()}>{ symbol }</span> }
+}
+
+#[component]
+pub fn AllKeys(PanelProps { shown }: &PanelProps) -> Html {
+    let (dispatch, most, view) = (use_dispatch(), use_state_eq(|| FIRST), &shown.view);
+    if view.minted.is_empty() {
+        return html! { <p class="nothing">{ say::views::NO_KEYS }</p> };
+    }
+    let row = |key: &Key| {
+        let rows = statuses(view, key);
+        let status = |node| rows.iter().find(|row| row.node == node).map(|row| symbol(row.status));
+        html! {
+            <tr key={key.as_str()} class={(shown.focus.as_ref() == Some(key)).then_some("is-selected")}>
+                <th scope="row">
+                    <button type="button" class="link" onclick={dispatch.callback::<MouseEvent>(Action::Focus(key.clone()))}>{ text(key.as_str()) }</button>
+                </th>
+                { for view.nodes.keys().map(|node| html! { <td>{ for status(*node) }</td> }) }
+            </tr>
+        }
+    };
+    let left = view.minted.len().saturating_sub(*most);
+    html! {
+        <>
+            <p class="key-legend hint" aria-hidden="true">
+                { for STATUSES.map(|status| html! { <span>{ symbol(status) }{ " " }{ status.word() }</span> }) }
+            </p>
+            <div class="scroll-x">
+                <table class="table all-keys" aria-label={say::views::KEYS_BY_NODES}>
+                    <thead><tr>
+                        <th scope="col">{ say::common::KEY }</th>
+                        { for view.nodes.iter().map(|(id, node)| html! {
+                            <th scope="col">{ coloured_node(&dispatch, *id) }{ down(node.is_up()) }</th>
+                        }) }
+                    </tr></thead>
+                    <tbody>{ for view.minted.keys().take(*most).map(row) }</tbody>
+                </table>
+            </div>
+            if left > 0 {
+                <button type="button" class="button" onclick={move |_| most.set(*most * 4)}>{ say::views::more_keys(left) }</button>
+            }
+        </>
+    }
+}

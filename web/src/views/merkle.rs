@@ -1,0 +1,160 @@
+//! The Merkle view: the trees of two replicas, compared down to a key that differs, and what their
+//! last anti-entropy exchange sent (4.7).
+
+mod drawing;
+
+use dynamo_core::{Key, NodeId};
+use dynamo_scene::Pick;
+use dynamo_scene::exchange::Exchange;
+use dynamo_scene::inspect::descent::{Descent, differing_keys};
+use dynamo_sim::View;
+use dynamo_words as say;
+use itertools::Itertools;
+use yew::prelude::*;
+
+use crate::kit::fields::use_select;
+use crate::kit::text::{fact, list, text, woven};
+use crate::run::forms;
+use crate::run::session::Action;
+use crate::run::shown::PanelProps;
+use crate::run::store::{Dispatch, use_dispatch};
+use crate::run::things::{key, node, time};
+use crate::words::inspect;
+
+/// How many differing keys, and how many messages of an exchange, are listed.
+const MOST: usize = 12;
+
+/// Two of these replicas whose trees differ, if possible in this key.
+fn differing_pair(view: &View, replicas: &[NodeId], key: &Key) -> Option<[NodeId; 2]> {
+    let (first, others) = replicas.split_first()?;
+    let stored = |node| view.nodes.get(node).and_then(|it| it.replica(key));
+    let elsewhere = || {
+        let differs =
+            |it: &&NodeId| view.compare_trees([*first, **it]).iter().any(|it| !it.root.is_equal());
+        others.iter().find(differs)
+    };
+    let other = others.iter().find(|it| stored(it) != stored(first)).or_else(elsewhere)?;
+    Some([*first, *other])
+}
+
+#[component]
+pub fn Merkle(PanelProps { shown }: &PanelProps) -> Html {
+    let (dispatch, view) = (use_dispatch(), &shown.view);
+    let chosen = use_state_eq(|| None::<[NodeId; 2]>);
+    // The last pair that differed stays, so that its repair can be seen.
+    let last = use_mut_ref(|| None::<[NodeId; 2]>);
+    let Some(focus) = &shown.focus else { return html! {} };
+    let replicas = view.primaries(focus);
+    let Some(first) = replicas.first_chunk().copied() else {
+        return html! { <p class="nothing">{ say::views::ONE_REPLICA }</p> };
+    };
+    let is_valid = |pair: &[NodeId; 2]| pair.iter().all(|node| replicas.contains(node));
+    let pair = chosen.filter(is_valid).or_else(|| differing_pair(view, &replicas, focus));
+    let pair = pair.or(last.take().filter(is_valid)).unwrap_or(first);
+    last.replace(Some(pair));
+
+    let ranges = view.compare_trees(pair);
+    let differing = ranges.iter().flat_map(|range| differing_keys(&range.root)).collect_vec();
+    let target = differing.first().filter(|_| !differing.contains(focus)).unwrap_or(focus);
+    let descent = Descent::to(view, pair, target);
+    let [left, right] = [0, 1].map(|side| ranges.iter().map(|it| it.bytes[side]).sum::<usize>());
+    let exchange =
+        Exchange::last(shown.run.get().trace(), &shown.run.index().exchanges, shown.events, pair);
+    let selector = |side: usize, label: &'static str| {
+        let chosen = chosen.setter();
+        let on_choose = Callback::from(move |id: String| {
+            let mut next = pair;
+            next[side] = forms::node(&id).unwrap_or(pair[side]);
+            chosen.set(Some(if next[0] == next[1] { [pair[1], pair[0]] } else { next }));
+        });
+        let of = replicas.iter().map(|node| (*node, view.name(*node))).collect_vec();
+        html! { <ReplicaChoice {label} {of} now={pair[side]} {on_choose} /> }
+    };
+    let mut named = differing.iter().take(MOST).map(|it| key(&dispatch, it)).collect_vec();
+    named.extend(
+        (differing.len() > MOST).then(|| say::trees::and_more(differing.len() - MOST).into()),
+    );
+    html! {
+        <>
+            <h2>{ say::views::trees_of(text(target.as_str())) }</h2>
+            <div class="tree-owners">{ selector(0, say::views::LEFT_TREE) }{ selector(1, say::views::RIGHT_TREE) }</div>
+            { drawing::trees(&descent) }
+            <p>{ summary(&descent) }</p>
+            if !named.is_empty() { <p>{ woven([list(named)], |[keys]| say::views::keys_differ(keys)) }</p> }
+            if view.settings.config.exchange_every.is_some() {
+                { last_exchange(&dispatch, exchange.as_ref(), left.max(right)) }
+            } else {
+                <p class="hint">{ say::views::ANTI_ENTROPY_OFF }</p>
+            }
+        </>
+    }
+}
+
+fn summary(descent: &Descent) -> String {
+    if descent.keys.is_empty() {
+        return say::views::BOTH_EMPTY.into();
+    }
+    if descent.roots[0] == descent.roots[1] {
+        return say::views::ROOTS_EQUAL.into();
+    }
+    let levels = descent.levels.iter().map(|level| {
+        let differing = level.children.iter().filter(|[left, right]| left != right).count();
+        say::views::subtrees_differ(differing, level.children.len())
+    });
+    [say::views::ROOTS_DIFFER.into()].into_iter().chain(levels).join(" ")
+}
+
+#[derive(PartialEq, Properties)]
+struct ReplicaChoiceProps {
+    label: &'static str,
+    of: Vec<(NodeId, String)>,
+    now: NodeId,
+    on_choose: Callback<String>,
+}
+
+#[component]
+fn ReplicaChoice(props: &ReplicaChoiceProps) -> Html {
+    let (node, onchange) = use_select(props.now.to_string(), props.on_choose.clone());
+    html! {
+        <select ref={node} class="input" aria-label={props.label} {onchange}>
+            { for props.of.iter().map(|(id, name)| html! { <option value={id.to_string()}>{ name }</option> }) }
+        </select>
+    }
+}
+
+/// What the last exchange sent, compared with a full copy.
+fn last_exchange(dispatch: &Dispatch, exchange: Option<&Exchange>, copy: usize) -> Html {
+    let Some(it) = exchange else {
+        return html! { <p class="hint">{ say::trees::NO_EXCHANGE }</p> };
+    };
+    let more = it.sent.len().saturating_sub(MOST);
+    let go = |event, label: Html| {
+        let dispatch = dispatch.clone();
+        let pick = Some(Pick::Message(event));
+        let onclick = Callback::from(move |_| dispatch.dispatch(Action::Show(event, pick.clone())));
+        html! { <button type="button" class="link" {onclick}>{ label }</button> }
+    };
+    let ended = it.ended.map(|(_, end)| end);
+    html! {
+        <>
+            <dl class="facts exchange-facts">
+                { fact(say::trees::LAST_EXCHANGE, woven([node(dispatch, it.by), node(dispatch, it.with), time(it.at)], |[by, with, time]| {
+                    say::trees::last_exchange(by, with, time, inspect::exchange_end(ended))
+                })) }
+                { fact(say::trees::HASHES_SENT, html! { it.hashes() }) }
+                { fact(say::trees::KEYS_REPAIRED, html! { it.repairs() }) }
+                { fact(say::trees::BYTES_SENT, html! { <>{ it.bytes() }{ ": " }{ inspect::against_copy(it.bytes(), copy) }</> }) }
+            </dl>
+            <h3>{ say::views::MESSAGES }</h3>
+            <ol class="plain exchange-sent">
+                { for it.sent.iter().take(MOST).map(|sent| html! {
+                    <li key={sent.event.0}>
+                        { go(sent.event, time(sent.at)) }{ " " }{ node(dispatch, sent.from) }{ " " }{ inspect::sent(sent) }
+                        <span class="hint">{ say::trees::bytes(sent.bytes) }</span>
+                    </li>
+                }) }
+            </ol>
+            if more > 0 { <p class="hint">{ say::trees::and_more(more) }</p> }
+        </>
+    }
+}

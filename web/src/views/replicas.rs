@@ -1,0 +1,116 @@
+//! The Replicas view: the role, value, clock and status of each node for the focused key.
+
+use dynamo_core::Key;
+use dynamo_scene::Pick;
+use dynamo_scene::replicas::{Role, Row, Status, rows};
+use dynamo_sim::explain::Question;
+use dynamo_words as say;
+use yew::prelude::*;
+
+use super::keys::{AllKeys, status_class};
+use crate::kit::fields::Switch;
+use crate::kit::text::text;
+use crate::run::session::Action;
+use crate::run::shown::PanelProps;
+use crate::run::store::use_dispatch;
+use crate::run::things::{badge, coloured_node, down, stored_value};
+
+#[component]
+pub fn Replicas(PanelProps { shown }: &PanelProps) -> Html {
+    let all_keys = use_state_eq(|| false);
+    let on_change = use_callback(all_keys.setter(), |on, all_keys| all_keys.set(on));
+    let Some(key) = &shown.focus else { return html! {} };
+    let rows = rows(&shown.view, key);
+    let title = match *all_keys {
+        true => say::views::KEYS_BY_NODES.to_string(),
+        false => say::views::replicas_of(text(key.as_str())),
+    };
+    let summary = match shown.view.minted.contains_key(key) {
+        true => summary(&rows),
+        false => say::views::not_written(text(key.as_str())),
+    };
+    html! {
+        <>
+            <div class="view-head">
+                <h2 id="replicas-title">{ title }</h2>
+                <Switch label={say::views::ALL_KEYS} on={*all_keys} {on_change} />
+            </div>
+            if *all_keys {
+                <AllKeys shown={shown.clone()} />
+            } else {
+                <table class="table replicas" aria-labelledby="replicas-title">
+                    <thead><tr>
+                        <th scope="col">{ say::views::NODE }</th>
+                        <th scope="col">{ say::views::VALUE_AND_CLOCK }</th>
+                        <th scope="col">{ say::views::STATUS }</th>
+                    </tr></thead>
+                    <tbody>{ for rows.into_iter().map(|row| {
+                        let (node, role) = (row.node, row.role.words(&shown.view));
+                        let is_selected = shown.pick == Some(Pick::Node(node));
+                        html! { <Replica key={node.0} of={key.clone()} name={shown.view.name(node)} {role} {row} {is_selected} /> }
+                    }) }</tbody>
+                </table>
+                <p class="hint">{ summary }</p>
+            }
+        </>
+    }
+}
+
+fn summary(rows: &[Row]) -> String {
+    let primaries = || rows.iter().filter(|row| matches!(row.role, Role::Primary { .. }));
+    let current = primaries().filter(|row| row.status == Status::Current).count();
+    let state = match rows.iter().any(|row| row.status == Status::Sibling) {
+        true => say::views::CONCURRENT.to_string(),
+        false => say::views::current(current, primaries().count()),
+    };
+    match rows.iter().filter(|row| row.versions.iter().any(|it| it.hint_for.is_some())).count() {
+        0 => state,
+        hints => format!("{state} {}", say::views::hints(hints)),
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct ReplicaProps {
+    of: Key,
+    name: String,
+    role: String,
+    row: Row,
+    is_selected: bool,
+}
+
+/// A component of its own, so that a row is rendered only when it changes.
+#[component]
+fn Replica(ReplicaProps { of, name, role, row, is_selected }: &ReplicaProps) -> Html {
+    let dispatch = use_dispatch();
+    let ask = {
+        let (dispatch, node, key) = (dispatch.clone(), row.node, of.clone());
+        Callback::from(move |_: MouseEvent| {
+            let at = dispatch.session().playback.playhead;
+            dispatch.dispatch(Action::Why(Some(Question::Replica { node, key: key.clone(), at })));
+        })
+    };
+    html! {
+        <tr class={is_selected.then_some("is-selected")}>
+            <th scope="row">
+                { coloured_node(&dispatch, row.node) }
+                <span class="hint">{ role }</span>
+                if row.is_coordinator { <span class="hint">{ say::views::COORDINATOR }</span> }
+            </th>
+            <td>
+                if row.versions.is_empty() { { "–" } }
+                { for row.versions.iter().map(|it| html! {
+                    <div class="stored">
+                        { badge(it.number, true, it.put) }{ " " }
+                        { stored_value(it.value.as_ref().map(|value| value.as_str())) }
+                        <code class="dot">{ it.clock.to_string() }</code>
+                    </div>
+                }) }
+            </td>
+            <td><div class="statuses">
+                { down(row.is_up) }
+                <span class={classes!("state", status_class(row.status))}>{ row.status.word() }</span>
+                <button type="button" class="link why" aria-label={say::why::about(format!("{name}, {of}"))} onclick={ask}>{ say::why::WHY }</button>
+            </div></td>
+        </tr>
+    }
+}

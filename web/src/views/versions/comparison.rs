@@ -1,0 +1,77 @@
+//! Two clocks compared entry by entry (4.4).
+
+use dynamo_scene::replicas::{Clock, Entry};
+use dynamo_words as say;
+use itertools::Itertools;
+use yew::prelude::*;
+
+/// Whether one entry includes another. A missing entry counts as zero.
+fn includes(one: Option<&Entry>, other: Option<&Entry>) -> bool {
+    other.is_none_or(|other| one.is_some_and(|one| one.includes(other)))
+}
+
+fn row(name: &str, [left, right]: [String; 2], includes: [bool; 2]) -> Html {
+    let relation = match includes {
+        [true, true] => "=",
+        [true, false] => ">",
+        [false, true] => "<",
+        [false, false] => "≠",
+    };
+    let ahead = |is_included: bool| (!is_included).then_some("is-ahead");
+    html! {
+        <tr>
+            <th scope="row">{ name }</th>
+            <td class={ahead(includes[1])}>{ left }</td><td>{ relation }</td><td class={ahead(includes[0])}>{ right }</td>
+        </tr>
+    }
+}
+
+fn verdict([a, b]: &[String; 2], [left, right]: &[Clock; 2]) -> String {
+    let ahead = |one: &Clock, other: &Clock| {
+        let unseen = one.entries.iter().filter(|it| !includes(other.entry(&it.actor), Some(it)));
+        unseen.map(|it| &it.name).join(", ")
+    };
+    let replaces = |new, old| match left.timestamp {
+        Some(_) => say::views::later(new, old),
+        None => say::views::descends(new, old),
+    };
+    match (left.includes(right), right.includes(left)) {
+        (true, true) => say::views::same_clock(a, b),
+        (true, false) => replaces(a, b),
+        (false, true) => replaces(b, a),
+        (false, false) => say::views::concurrent(a, b, ahead(left, right), ahead(right, left)),
+    }
+}
+
+/// The entries of two versions' clocks, and what follows from them.
+pub fn comparison(letters: &[String; 2], clocks: &[Clock; 2]) -> Html {
+    let [left, right] = clocks;
+    let all = || left.entries.iter().chain(&right.entries);
+    let only_right = right.entries.iter().filter(|it| left.entry(&it.actor).is_none());
+    let rows = left.entries.iter().chain(only_right).map(|entry| {
+        let [one, other] = clocks.each_ref().map(|clock| clock.entry(&entry.actor));
+        let counters = [one, other].map(|it| it.map_or_else(|| "0".to_string(), Entry::events));
+        row(&entry.name, counters, [includes(one, other), includes(other, one)])
+    });
+    html! {
+        <section class="clock-comparison" aria-label={say::views::COMPARISON}>
+            <table class="table">
+                <thead><tr>
+                    <th scope="col">{ say::views::ENTRY }</th>
+                    <th scope="col">{ &letters[0] }</th>
+                    <th scope="col"><span class="hidden">{ say::views::RELATION }</span></th>
+                    <th scope="col">{ &letters[1] }</th>
+                </tr></thead>
+                <tbody>
+                    { for rows }
+                    if left.timestamp.is_some() {
+                        { row(say::views::TIMESTAMP, clocks.each_ref().map(Clock::to_string), [left.includes(right), right.includes(left)]) }
+                    }
+                </tbody>
+            </table>
+            <p>{ verdict(letters, clocks) }</p>
+            if all().any(|it| !it.beyond.is_empty()) { <p class="hint">{ say::views::GAPS }</p> }
+            if all().any(|it| it.name.contains('′')) { <p class="hint">{ say::views::PRIMES }</p> }
+        </section>
+    }
+}
