@@ -1,0 +1,84 @@
+// The controls of free play. No test here presses Play: every action runs to its result.
+import assert from "node:assert/strict";
+import { journey } from "./journey.mjs";
+import { answer, ask, button, notice, rested, text } from "./page.mjs";
+import { FREE, perform, rows, view } from "./views.mjs";
+
+const statuses = (page) => page.locator(".replicas .state").allTextContents();
+const quorum = (page, letter) => page.getByRole("combobox", { name: new RegExp(`^${letter}:`) });
+const CURRENT = ["current", "current", "current"];
+
+journey("the main job: put, crash a replica, put, hand off the hint, create siblings, merge them", FREE, async ({ page }) => {
+  await perform(page, "Put");
+  assert.deepEqual(await statuses(page), CURRENT);
+  assert.match(await page.locator("text.quorum.met").textContent(), /2 of 2 acks/);
+
+  await perform(page, "Crash a replica");
+  await ask(page, "Put", { value: "milk, tea" });
+  await rested(page);
+  const [, , crashed, fallback] = await rows(page);
+  assert.match(crashed, /^n3 .* A milk \[n\d:1\] down stale$/);
+  assert.match(fallback, /^n4 fallback for n3 B milk, tea \[.+\] hint$/);
+
+  await perform(page, "Restart n3");
+  assert.deepEqual(await statuses(page), CURRENT);
+
+  await perform(page, "Create a conflict");
+  assert.deepEqual(await statuses(page), ["sibling", "sibling", "sibling"]);
+  await button(page, "Merge siblings").click();
+  await page.getByRole("tabpanel", { name: "Versions" }).getByText(/^C and D are concurrent/).waitFor();
+  await page.getByRole("radio", { name: "Union of the lists" }).check();
+  await perform(page, "Put merged value");
+  await view(page, "Replicas");
+  assert.deepEqual(await statuses(page), CURRENT);
+  for (const row of await rows(page)) assert.match(row, /E milk, tea, (eggs, bread|bread, eggs) \[/);
+});
+
+journey("a put succeeds right after N, R and W are set to 5, 4 and 4", FREE, async ({ page }) => {
+  for (const [letter, value] of [["N", "5"], ["R", "4"], ["W", "4"]]) await quorum(page, letter).selectOption(value);
+  await perform(page, "Put");
+  await answer(page).getByText("Stored on n1, n2, n3, n4, n5.").waitFor();
+  assert.match(await page.locator("text.quorum.met").textContent(), /4 of 4 acks/);
+});
+
+journey("a change of N that waits for a crashed node says so, and W cannot outrun it", FREE, async ({ page }) => {
+  await perform(page, "Crash a replica");
+  await quorum(page, "N").selectOption("5");
+  await quorum(page, "W").selectOption("4");
+  await notice(page).getByText("choose at most 3").waitFor();
+  await page.locator(".cluster-status").getByText("is waiting for n3").waitFor();
+  assert.equal(await quorum(page, "W").inputValue(), "2");
+});
+
+journey("a node joins, and virtual nodes can be switched on and off", FREE, async ({ page }) => {
+  const gossip = await view(page, "Gossip");
+  await perform(page, "Add node");
+  await gossip.getByText("Known to 6 of 6 nodes. It is in effect.").waitFor();
+  assert.ok(await page.locator(".moved-range").count() > 0);
+  for (const shares of [6, 0]) {
+    await page.getByRole("switch", { name: "Virtual nodes" }).click();
+    await rested(page);
+    assert.equal(await page.locator(".stage .percent").count(), shares);
+  }
+});
+
+journey("a strict quorum fails in a partition and succeeds after healing; reset can be undone and redone", FREE, async ({ page }) => {
+  const sloppy = page.getByRole("switch", { name: "Sloppy quorum" });
+  await sloppy.click();
+  await quorum(page, "W").selectOption("3");
+  await perform(page, "Partition");
+  await perform(page, "Put");
+  assert.match(await page.locator("text.quorum.failed").textContent(), /2 of 3 acks/);
+  await perform(page, "Heal");
+  await perform(page, "Put");
+  await answer(page).getByText(/^Put succeeded/).waitFor();
+
+  const state = async () => [await sloppy.isChecked(), await quorum(page, "W").inputValue(), /put/.test(await text(page))];
+  await perform(page, "Reset");
+  assert.deepEqual(await state(), [true, "2", false]);
+  await perform(page, "Undo");
+  assert.deepEqual(await state(), [false, "3", true]);
+  await page.keyboard.press("Control+Shift+Z");
+  assert.deepEqual(await state(), [true, "2", false]);
+  assert.ok(await button(page, "Redo").isDisabled());
+});

@@ -1,0 +1,118 @@
+// The four live views show what the engine did.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { journey } from "./journey.mjs";
+import { button, card, clean, facts, moment, notice, seek, trace } from "./page.mjs";
+import { opened } from "./support.mjs";
+import { openAt, rows, view } from "./views.mjs";
+
+const read = (path) => readFileSync(new URL(path, import.meta.url), "utf8");
+const selected = (page) => page.getByRole("tab", { selected: true }).textContent();
+const FORK = "at 0s c1 put cart a via n1\nat 100ms c2 get cart\nat 200ms c1 put cart b via n2\nat 300ms c2 put cart c via n3";
+
+journey("Replicas answers the textbook question of the manual, with display names", async ({ page }) => {
+  const [, script] = read("../../docs/formats.md").match(/### Textbook rings[^`]*```\s*dynamo 1([^`]*)/);
+  const nodes = async () => (await rows(page)).map((row) => row[0]);
+  await openAt(page, script, 500_000);
+  assert.deepEqual(await nodes(), ["C", "A"]);
+  await seek(page, 30_000_000);
+  assert.deepEqual(await nodes(), ["D", "C"]);
+  await page.evaluate(() => dynamo.act("crash D"));
+  await button(page, "Restart D").waitFor();
+});
+
+journey("Replicas lists all keys by all nodes, and a click focuses a key", async ({ page }) => {
+  await openAt(page, 'setup nodes=4 n=2 positions="A: 10, B: 30, C: 60, D: 80" key-positions="x: 5, y: 50"\n'
+    + "at 0s c1 put x 1\nat 0s c2 put y 1\nat 1s crash B\nat 1s c1 put x 2", 2_000_000);
+  await page.getByRole("switch", { name: "All keys" }).click();
+  const cells = await page.locator(".all-keys td").evaluateAll((all) => all.map((it) => it.firstElementChild?.ariaLabel ?? ""));
+  assert.deepEqual(cells, ["current", "stale", "hint", "", "", "", "current", "current"]);
+  await clean(page);
+  await button(page.getByRole("tabpanel"), "y").click();
+  assert.equal(await page.locator("#put-key").inputValue(), "y");
+});
+
+journey("Versions compares two clocks entry by entry", async ({ page }) => {
+  const panel = await view(page, "Versions");
+  for (const mode of ["dotted", "clocks"]) {
+    await openAt(page, `setup nodes=3 versions=${mode}\n${FORK}`, 1_000_000);
+    await panel.getByText(/^B and C are concurrent: B has a write at n2 .* C has one at n3/).waitFor();
+    assert.deepEqual(await rows(page), ["n1 1 = 1", "n2 1 > 0", "n3 0 < 1"]);
+    await panel.getByLabel("Compare version A").check();
+    await panel.getByText(/^B descends from A/).waitFor();
+    assert.deepEqual(await rows(page), ["n1 1 = 1", "n2 0 < 1"]);
+  }
+  await openAt(page, `setup nodes=3\n${FORK.replace(/n[23]/g, "n1")}`, 1_000_000);
+  await panel.getByText(/^B and C are concurrent/).waitFor();
+  assert.deepEqual(await rows(page), ["n1 2 ≠ {1,3}"]);
+  await openAt(page, `setup nodes=3 versions=lww\n${FORK}`, 1_000_000);
+  await panel.getByText(/^C has the later timestamp/).waitFor();
+});
+
+journey("Versions says who stores each version, and leads to its first write", async ({ page }) => {
+  await openAt(page, `setup nodes=3\n${FORK}\nat 400ms c3 get cart\nat 500ms c3 delete cart`, 1_000_000);
+  const versions = (await view(page, "Versions")).getByRole("listitem");
+  const [first, second, , last] = await versions.allTextContents();
+  assert.match(first, /Version A: a \[n1:1\].*No longer stored/);
+  assert.match(second, /descends from A.*concurrent with C/);
+  assert.match(last, /tombstone.*descends from BC.*stored on n1, n2, n3/);
+  const writes = (await trace(page)).filter(({ event }) => event.DiskCompleted?.outcome.Updated);
+  await versions.nth(2).getByRole("button", { name: /\d m?s$/ }).click();
+  assert.equal((await moment(page)).micros, writes[2].moment.time);
+  await card(page).getByRole("heading", { name: /^c2\.2 put/ }).waitFor();
+});
+
+journey("Merkle follows the comparison down to the differing key, and counts as the engine does", async ({ page }) => {
+  await openAt(page, read("../transcripts/a-descent-finds-the-one-key-that-differs.txt").replace("dynamo 1", ""), 1_000_000);
+  const panel = await view(page, "Merkle");
+  await panel.getByText("The root hashes differ. Differing subtrees: 1 of 16.").waitFor();
+  assert.equal(await panel.locator(".subtree.is-different").count(), 2);
+  assert.deepEqual(await panel.locator(".leaf .is-different span").allTextContents(), ["fig", "fig"]);
+  await seek(page, 2_000_000);
+  await panel.getByText(/^The root hashes are equal/).waitFor();
+  const { hashes, bytes } = (await facts(page, "ExchangeEnded")).at(-1);
+  assert.match(await panel.locator(".exchange-facts").textContent(), new RegExp(`Hashes sent${hashes}Keys repaired1Bytes sent${bytes}: `));
+  await panel.locator(".exchange-sent").getByRole("button", { name: /\d m?s$/ }).first().click();
+  await card(page).getByRole("heading", { name: "Message compare" }).waitFor();
+});
+
+journey("Gossip shows who knows a change and who suspects whom", async ({ page }) => {
+  await openAt(page, "setup nodes=3\nat 0s cut n1 n2 from n3\nat 0s c1 put cart a via n1\nat 1s replicas 2 via n1", 10_000_000);
+  const panel = await view(page, "Gossip");
+  await panel.getByText("Known to 2 of 3 nodes.").waitFor();
+  const [first, , third] = await rows(page);
+  assert.equal(first, "n1 ✓ yes n3 (is up)");
+  assert.match(third, /^n3 not yet/);
+  assert.equal(await page.locator(".stage circle.uninformed").count(), 1);
+});
+
+journey("a link, an embed, a lesson step and the keyboard select a view", { hash: "#free&view=Gossip" }, async ({ page, url }) => {
+  const visit = async (address) => {
+    await page.goto("about:blank");
+    await opened(page, new URL(address, url).href);
+  };
+  assert.equal(await selected(page), "Gossip");
+  await page.getByRole("tab", { name: "Gossip" }).press("ArrowLeft");
+  await button(page, "Share").click();
+  const link = await page.locator("#share-link").inputValue();
+  const embed = (await page.locator("#share-embed").inputValue()).match(/src="(.*?)"/)[1].replaceAll("&amp;", "&");
+  for (const address of [link, "#lesson=one-difference-among-many-keys&step=3", embed]) {
+    await visit(address);
+    assert.equal(await selected(page), "Merkle", address);
+  }
+  await page.evaluate(() => postMessage({ subject: "dynamo.set", view: "versions" }, "*"));
+  await page.getByRole("tabpanel", { name: "Versions" }).waitFor();
+  await visit("#free&view=trees");
+  await notice(page).getByText(/“trees”.*replicas, versions, merkle, gossip/).waitFor();
+});
+
+for (const colorScheme of ["light", "dark"]) {
+  journey(`every view is accessible and fits a phone, ${colorScheme}`, { colorScheme, viewport: { width: 360, height: 740 }, hasTouch: true }, async ({ page }) => {
+    await openAt(page, `setup nodes=5\nat 0s crash n4\n${FORK}\nat 400ms join n6`, 500_000);
+    for (const name of ["Replicas", "Versions", "Merkle", "Gossip"]) {
+      const panel = await view(page, name);
+      await clean(page, name, { part: ".views" });
+      assert.ok(await panel.evaluate((it) => it.scrollWidth <= it.clientWidth), name);
+    }
+  });
+}
