@@ -13,7 +13,7 @@ use dynamo_sim::View;
 use dynamo_sim::view::NodeView;
 use dynamo_words as say;
 
-use crate::words::members;
+use crate::words::{Names, members};
 
 /// In what the belief of a node differs from how things stand.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -134,11 +134,24 @@ pub fn said(
     eyes: NodeId,
     letters: &dyn Fn(&[RequestId]) -> String,
 ) -> String {
+    said_named(difference, eyes, letters, Names::default())
+}
+
+/// The same as [`said`], with display names.
+pub fn said_named(
+    difference: &Difference,
+    eyes: NodeId,
+    letters: &dyn Fn(&[RequestId]) -> String,
+    names: Names<'_>,
+) -> String {
+    let eyes = names.node(eyes);
     match difference {
-        Difference::TakenForDead(node) => say::eyes::takes_for_dead(eyes, node),
-        Difference::TakenForAlive(node) => say::eyes::takes_for_alive(eyes, node),
-        Difference::NotHeard(it) => say::eyes::has_not_heard_of(eyes, members::change(it)),
-        Difference::Behind(it) => say::eyes::behind(eyes, members::change(it)),
+        Difference::TakenForDead(node) => say::eyes::takes_for_dead(eyes, names.node(*node)),
+        Difference::TakenForAlive(node) => say::eyes::takes_for_alive(eyes, names.node(*node)),
+        Difference::NotHeard(it) => {
+            say::eyes::has_not_heard_of(eyes, members::change_named(it, names))
+        }
+        Difference::Behind(it) => say::eyes::behind(eyes, members::change_named(it, names)),
         Difference::Lacks(puts) => say::eyes::has_not_heard_of_puts(eyes, letters(puts)),
         Difference::Cut => say::eyes::LINKS_CUT.into(),
     }

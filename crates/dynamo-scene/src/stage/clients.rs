@@ -48,7 +48,7 @@ pub(super) fn paint(scene: &Scene<'_>, items: &mut Vec<Item>) {
         items.push(Item::new(format!("{id}.name"), "client-name", shape));
         if let Some((request, view)) = last {
             let corner = at.shifted(width / 2.0, -height / 2.0);
-            paint_outcome(&id, (request, view), corner, scale, items);
+            paint_outcome(scene, &id, (request, view), corner, scale, items);
         }
         if scale >= 1.0 {
             paint_words(scene, *client, view, at, items);
@@ -90,12 +90,13 @@ fn paint_words(
         let text = fitted(&brief(view), LAST * REGULAR, end - at.x);
         let shape = Shape::Text { at, text, size: LAST, anchor: Anchor::Start };
         let item = Item::new(format!("client.{client}.last"), "client-last", shape);
-        items.push(item.titled(sentence(request, view)).picking(Pick::Request(request)));
+        items.push(item.titled(sentence(scene, request, view)).picking(Pick::Request(request)));
     }
 }
 
 /// How it ended: the three outcomes differ in sign and colour.
 fn paint_outcome(
+    scene: &Scene<'_>,
     id: &str,
     (request, view): (RequestId, &RequestView),
     at: Point,
@@ -107,7 +108,7 @@ fn paint_outcome(
     let disc = Shape::Circle { at, radius: half };
     let class = format!("outcome {}", tone.class());
     let item = Item::new(format!("{id}.outcome"), class, disc);
-    items.push(item.titled(sentence(request, view)).picking(Pick::Request(request)));
+    items.push(item.titled(sentence(scene, request, view)).picking(Pick::Request(request)));
     let d = match tone {
         Tone::Good => tick(at, half),
         Tone::Bad => cross(at, half * 0.36),
@@ -127,7 +128,7 @@ fn brief(view: &RequestView) -> String {
     }
 }
 
-fn sentence(request: RequestId, view: &RequestView) -> String {
+fn sentence(scene: &Scene<'_>, request: RequestId, view: &RequestView) -> String {
     let key = &view.started.key;
     let what = match &view.started.access {
         Access::Get { .. } => say::ring::reads(request, key),
@@ -137,10 +138,13 @@ fn sentence(request: RequestId, view: &RequestView) -> String {
         }
     };
     match &view.ended {
-        None => say::ring::answers_so_far(what, requests::answered(view)),
+        None => say::ring::answers_so_far(what, requests::answered(scene, view)),
         Some((_, ended, _)) => {
             let asked = view.started.via.filter(|_| view.attempts == 1);
-            format!("{what}. {}", words::ended_after(ended, asked))
+            format!(
+                "{what}. {}",
+                words::ended_after_named(ended, asked, words::Names::of(scene.view))
+            )
         }
     }
 }
@@ -156,7 +160,7 @@ pub(super) fn paint_stops(scene: &Scene<'_>, items: &mut Vec<Item>) {
         let title = match scene.view.requests.last_of(*client) {
             None => say::ring::client(client),
             Some((request, view)) => {
-                say::ring::client_with_request(client, sentence(request, view))
+                say::ring::client_with_request(client, sentence(scene, request, view))
             }
         };
         let item = Item::new(format!("stop.{client}"), class, shape);

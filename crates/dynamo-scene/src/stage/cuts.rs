@@ -11,9 +11,9 @@ use dynamo_words as say;
 
 use super::borders::{Border, borders};
 use super::scene::Scene;
-use crate::layout::CLIENT;
+use crate::layout::{CENTRE, CLIENT};
 use crate::shape::{Anchor, Item, Point, Shape, Touch, number, place};
-use crate::words::listed;
+use crate::words::{Names, listed};
 
 /// The size of the button that heals.
 pub(super) const HEAL: (f64, f64) = (76.0, 40.0);
@@ -42,7 +42,7 @@ pub(super) fn paint(scene: &Scene<'_>, items: &mut Vec<Item>) {
     let of = |node: &NodeId| groups.iter().position(|group| group.contains(node));
     if groups.len() > 1 {
         let nodes = scene.layout.nodes.iter().filter_map(|(node, spot)| Some((of(node)?, spot.at)));
-        let borders = borders(&nodes.collect::<Vec<_>>(), scene.layout.band() + 16.0);
+        let borders = borders(&nodes.collect::<Vec<_>>(), scene.layout.band() + 22.0);
         let d = borders.iter().map(|border| jagged(border.from, border.to)).collect();
         items.push(Item::new("cut.tear.0", "tear", Shape::Path { d }));
         paint_one_way(scene, &groups, &borders, items);
@@ -177,9 +177,9 @@ fn paint_one_way(
         Torn::OnlyBack => -1.0,
         Torn::Both | Torn::InPart => return,
     };
-    let longest = borders.iter().max_by_key(|it| it.from.distance(it.to) as u32);
-    let Some(Border { from, to, across }) = longest else { return };
-    let tip = Point::new((from.x + to.x) / 2.0, (from.y + to.y) / 2.0);
+    // At the outer end of the line, no label covers the arrow.
+    let ends = borders.iter().flat_map(|it| [(it.from, it.across), (it.to, it.across)]);
+    let Some((tip, across)) = ends.max_by_key(|(at, _)| at.distance(CENTRE) as u32) else { return };
     let (ux, uy) = (across.x * sign, across.y * sign);
     let tip = tip.shifted(-ux * 12.0, -uy * 12.0);
     let wing = |side: f64| {
@@ -282,11 +282,12 @@ fn sentence(scene: &Scene<'_>, groups: &[Set<NodeId>]) -> String {
 }
 
 fn links(scene: &Scene<'_>) -> String {
-    let mut targets: Map<Endpoint, Vec<Endpoint>> = Map::new();
+    let name = |endpoint| Names::of(scene.view).endpoint(endpoint);
+    let mut targets: Map<Endpoint, Vec<String>> = Map::new();
     for (from, to) in scene.view.links.cuts.iter().take(LINKS_DRAWN) {
-        targets.entry(from).or_default().push(to);
+        targets.entry(from).or_default().push(name(to));
     }
     let told: Vec<String> =
-        targets.iter().map(|(from, to)| say::cut::from_to(from, listed(to))).collect();
+        targets.iter().map(|(from, to)| say::cut::from_to(name(*from), listed(to))).collect();
     say::cut::nothing_passes(told.join(", "))
 }

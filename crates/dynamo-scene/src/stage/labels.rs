@@ -11,7 +11,7 @@ use dynamo_core::{Endpoint, Key, NodeId};
 use dynamo_sim::view::NodeView;
 use dynamo_words as say;
 
-use super::belief::said;
+use super::belief::said_named;
 use super::card::{self, Card, Detail};
 use super::chip::Hint;
 use super::nodes::{belief_sentence, believers, name_label};
@@ -24,7 +24,7 @@ use crate::node_class;
 use crate::pick::Pick;
 use crate::replicas::{self, Clocks, Status};
 use crate::shape::{Item, Point};
-use crate::words::{machines, members, shortened};
+use crate::words::{Names, machines, members, shortened};
 
 /// From the most detail to the least. All cards use the first at which they all fit.
 const DETAILS: [Detail; 7] = [
@@ -161,8 +161,15 @@ impl Labels<'_> {
                 let mut gaps =
                     [near, NEAR, FAR].into_iter().take(if detail.is_named { 3 } else { 1 });
                 match gaps.find_map(|gaps| self.space.place(size, &subject, toward, gaps)) {
-                    Some(area) => placed.push((lines, area)),
-                    None => break,
+                    // In rows, a card without a name has to be in its node's column.
+                    Some(area)
+                        if is_on_ring
+                            || detail.is_named
+                            || (area.at.x - subject.at.x).abs() < subject.width =>
+                    {
+                        placed.push((lines, area))
+                    }
+                    _ => break,
                 }
             }
             if placed.len() == cards.len().min(CARDS) {
@@ -286,7 +293,7 @@ impl Labels<'_> {
         for difference in scene.differences.iter().filter(|it| it.node() == Some(node)) {
             if let (Some(truth), Some(eyes)) = (difference.truth(), scene.eyes) {
                 let letters = |puts: &[_]| spelled(&scene.letters.numbers(puts.iter().copied()));
-                let title = said(difference, eyes, &letters);
+                let title = said_named(difference, eyes, &letters, Names::of(scene.view));
                 self.word(node, &format!("differs.{truth}"), "differs-word", truth, Some(title));
             }
         }

@@ -19,7 +19,6 @@ use super::scene::Scene;
 use crate::layout::arc;
 use crate::pick::Pick;
 use crate::shape::{Item, Point, Shape};
-use crate::words::listed;
 
 /// The most rings drawn around one coordinator.
 const RINGS: usize = 2;
@@ -126,7 +125,7 @@ impl Ring {
         if !answers.is_empty() {
             let shape = Shape::Path { d: answers };
             let item = Item::new(format!("{}.acks", self.id()), format!("ack {look}"), shape);
-            let title = say::ring::is_answered_by(id, answered(request));
+            let title = say::ring::is_answered_by(id, answered(scene, request));
             items.push(Item { faded, ..item.titled(title) });
         }
     }
@@ -158,7 +157,7 @@ impl Ring {
 }
 
 /// Who answered, in words.
-pub(super) fn answered(request: &RequestView) -> String {
+pub(super) fn answered(scene: &Scene<'_>, request: &RequestView) -> String {
     let names: Vec<NodeId> = request.answered.iter().copied().collect();
-    listed(&names)
+    scene.names(&names)
 }

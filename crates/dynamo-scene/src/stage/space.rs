@@ -159,10 +159,10 @@ impl Space {
         None
     }
 
-    /// The same at any distance. On a full stage the label overlaps others.
+    /// The same at any distance. On a full stage the label goes into a corner.
     pub fn place_anywhere(&mut self, size: (f64, f64), subject: &Area, toward: Point) -> Area {
         let free = [NEAR, FAR].iter().find_map(|gaps| self.place(size, subject, toward, gaps));
-        free.unwrap_or_else(|| subject.beside(size, toward, NEAR[0]))
+        free.unwrap_or_else(|| self.place_in_corner(size))
     }
 
     /// Takes a free corner of the stage.
