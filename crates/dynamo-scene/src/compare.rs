@@ -350,7 +350,7 @@ mod tests {
         };
         has("n5", "up", "down");
         has("cart on n5", "A “milk”", "nothing");
-        has("n1 suspects", "nobody", "n5");
+        has("n1 suspects", "none", "n5");
         assert!(rows.iter().any(|(name, ..)| name.starts_with("Hint on n")), "{rows:?}");
     }
 

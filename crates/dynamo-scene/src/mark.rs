@@ -113,3 +113,15 @@ pub(crate) fn hint_owner(message: &Message) -> Option<NodeId> {
         (Store::Main, Subject::Request(_) | Subject::Poll(_)) => None,
     }
 }
+
+/// The same without range transfers, which the stage draws as ordinary writes.
+pub(crate) fn drawn_hint(message: &Message) -> Option<NodeId> {
+    match &message.as_write()?.subject {
+        Subject::Task(task)
+            if matches!(task.kind, TaskKind::Transfer { .. } | TaskKind::Return { .. }) =>
+        {
+            None
+        }
+        _ => hint_owner(message),
+    }
+}

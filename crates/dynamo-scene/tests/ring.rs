@@ -326,3 +326,13 @@ fn a_textbook_ring_shows_names_and_positions() {
     assert_eq!(texts, ["k at 50", "D", "60", "[C:1]"].map(Some));
     assert_eq!(colour(find(&items, "rank.1").unwrap()), NodeId(4));
 }
+
+#[test]
+fn a_range_transfer_is_not_drawn_as_a_hint() {
+    let run = run("nodes=5 positions=even", "at 0s c1 put basket milk\nat 1s join n6");
+    let frames =
+        (1_000..3_000).step_by(2).map(|it| stage(&at(&run, it), Some(&key("basket")), None));
+    let carried: Vec<Item> =
+        frames.flatten().filter(|it| it.id.starts_with("message.") && has(it, "v0")).collect();
+    assert!(!carried.is_empty() && carried.iter().all(|it| !has(it, "hint-chip")));
+}

@@ -14,7 +14,7 @@ use super::messages::{REPLIED, SMALL, WRITTEN, direction, part};
 use super::scene::Scene;
 use crate::layout::{CENTRE, Layout};
 use crate::letters::hue;
-use crate::mark::{hint_owner, outline};
+use crate::mark::{drawn_hint, outline};
 use crate::pick::Pick;
 use crate::shape::{Anchor, Item, Point, Shape, push_place};
 
@@ -80,7 +80,7 @@ impl Crowd {
     /// Adds a message at a place, with the number of the version that it carries.
     pub fn add(&mut self, message: &Message, at: Point, version: Option<usize>) {
         let form = match outline(message.kind(), at, 1.0) {
-            _ if hint_owner(message).is_some() => Form::Hint,
+            _ if drawn_hint(message).is_some() => Form::Hint,
             Shape::Rectangle { .. } => Form::Square,
             _ if message.is_background() => Form::Point,
             _ => Form::Disc,

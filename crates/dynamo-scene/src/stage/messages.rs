@@ -14,7 +14,7 @@ use super::chip::{CHIP, Copies, Hint, Look};
 use super::crowd::{Crowd, is_countless, is_crowd, paint_counts};
 use super::scene::Scene;
 use super::text::text_width;
-use crate::mark::{cross, hint_owner, outline, sign};
+use crate::mark::{cross, drawn_hint, outline, sign};
 use crate::pick::Pick;
 use crate::shape::{Anchor, Item, Shape};
 use crate::words::{self, message_title, shortened};
@@ -148,7 +148,7 @@ fn paint_flight(
     let pick = Pick::Message(id);
     let picked = if is_picked { " picked" } else { "" };
     let item_id = format!("message.{}", id.0);
-    if let Some(owner) = hint_owner(message) {
+    if let Some(owner) = drawn_hint(message) {
         // The same thing as where it rests.
         let is_named = !scene.layout.is_crowded();
         let hint = Hint {
