@@ -55,10 +55,11 @@ journey("a node joins, and virtual nodes can be switched on and off", FREE, asyn
   await perform(page, "Add node");
   await gossip.getByText("Known to 6 of 6 nodes. It is in effect.").waitFor();
   assert.ok(await page.locator(".moved-range").count() > 0);
-  for (const shares of [6, 0]) {
+  for (const ranges of [48, 6]) {
     await page.getByRole("switch", { name: "Virtual nodes" }).click();
     await rested(page);
-    assert.equal(await page.locator(".stage .percent").count(), shares);
+    assert.equal(await page.locator(".stage .vnode").count(), ranges);
+    assert.equal(await page.locator(".stage .percent").count(), 6);
   }
 });
 

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { journey } from "./journey.mjs";
-import { card, clean, conflict, facts, fits, moment, onRing, seek, text, tool, trace } from "./page.mjs";
+import { card, clean, fits, moment, onRing, seek, text, tool, trace } from "./page.mjs";
 
 const open = (page, text) => page.evaluate((text) => dynamo.open(text), text);
 
@@ -131,49 +131,6 @@ journey("a node says how it stands to the ring once members have changed", async
   await card(page).getByText(/^join n6, submitted to n\d: applied$/).waitFor();
 });
 
-journey("a key shows every version, what is newer and who holds it; a click leads to its birth", async ({ page }) => {
-  await conflict(page);
-  await page.evaluate(() => dynamo.act("c3 delete basket"));
-  await seek(page, 7_000_000);
-  const born = (await trace(page)).filter(({ event }) => event.DiskCompleted?.outcome.Updated);
-  assert.equal(born.length, 4);
-  const told = async (room) => {
-    const rows = await room.locator(".graph").getByRole("listitem").allTextContents();
-    assert.match(rows[0], /Version A: milkc1\.1 at n1 n1:1/);
-    assert.ok(rows.some((row) => /milk, eggs.*descends from A/.test(row)), rows.join("\n"));
-    assert.ok(rows.some((row) => /bread.*concurrent with A/.test(row)), rows.join("\n"));
-    assert.match(rows[3], /tombstone.*descends from BC.*stored on n1, n2, n3/);
-    assert.match(rows[0], /No longer stored on any node/);
-  };
-  await tool(page, "Versions and merging");
-  await told(page.getByRole("region", { name: "Versions and merging" }));
-  await onRing(page, "Position of the key basket").click();
-  await told(card(page));
-  await card(page).locator(".graph").getByRole("listitem").nth(2).getByRole("button", { name: /\d m?s$/ }).click();
-  assert.equal((await moment(page)).micros, born[2].moment.time);
-  await card(page).getByRole("heading", { name: /^c2\.2 put/ }).waitFor();
-});
-
-journey("two trees open only where they differ, and their exchange is counted as the engine counts it", async ({ page }) => {
-  await open(page, script("a-descent-finds-the-one-key-that-differs"));
-  await seek(page, 1_000_000);
-  await pick(page, "n1");
-  const range = card(page).getByRole("group", { name: "Partition 1" });
-  const told = await range.textContent();
-  assert.match(told, /22 keys.*22 keys/);
-  assert.match(told, /15 subtrees are equal/);
-  assert.deepEqual(await range.getByRole("button").allTextContents(), ["fig"]);
-  await card(page).getByText("These nodes have not compared their trees yet.").waitFor();
-  await seek(page, 2_000_000);
-  await card(page).getByText("All root hashes match").waitFor();
-  const [{ hashes, bytes, keys }] = (await facts(page, "ExchangeEnded")).slice(-1);
-  assert.equal(keys, 1);
-  assert.match(await card(page).locator(".exchange-facts").textContent(),
-    new RegExp(`Hashes sent${hashes}Keys repaired${keys}Bytes sent${bytes}: `));
-  await card(page).locator(".exchange-sent").getByRole("button", { name: /\d m?s$/ }).first().click();
-  await card(page).getByRole("heading", { name: "Message compare" }).waitFor();
-});
-
 journey("through the eyes of a node its ring and its errors are seen, until gossip arrives", async ({ page }) => {
   await open(page, "dynamo 1\nsetup nodes=6 n=3 r=2 w=2 seed=7 gossip-every=300ms seeds=n1\n" +
     "at 900ms crash n5\nat 1s join n9 via n2\nat 3s restart n5\nuntil 30s\n");
@@ -246,7 +203,7 @@ for (const colorScheme of ["light", "dark"]) {
     await card(page).getByRole("heading", { name: /^c1\.23 put/ }).waitFor();
     await isWell("a request");
     await card(page).locator(".facts").getByRole("button", { name: "fig" }).click();
-    await card(page).locator(".graph").waitFor();
+    await card(page).getByRole("heading", { name: "Key fig" }).waitFor();
     await isWell("a key");
   });
 }

@@ -3,6 +3,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { conflict, seek, tool } from "./page.mjs";
+import { view } from "./views.mjs";
 
 const open = (page, text) => page.evaluate((text) => dynamo.open(text), text);
 
@@ -45,14 +46,13 @@ export const SCENES = {
   },
   "workbench": async (page) => {
     await conflict(page);
-    await tool(page, "Versions and merging");
+    await page.getByRole("button", { name: "Merge siblings" }).click();
   },
   "versions": async (page) => {
     await conflict(page);
     await page.evaluate(() => dynamo.act("c3 delete basket"));
     await seek(page, 7_000_000);
-    await tool(page, "Versions and merging");
-    await page.locator(".graph").scrollIntoViewIfNeeded();
+    await view(page, "Versions");
   },
   "node": async (page) => {
     await seek(page, 1_000_000);
@@ -61,8 +61,12 @@ export const SCENES = {
   "merkle": async (page) => {
     await open(page, script("a-descent-finds-the-one-key-that-differs"));
     await seek(page, 1_000_000);
-    await pick(page, "n1");
-    await page.getByText(/subtrees are equal/).scrollIntoViewIfNeeded();
+    await view(page, "Merkle");
+  },
+  "gossip": async (page) => {
+    await open(page, "dynamo 1\nsetup nodes=8 positions=even\nat 0s join n9\n");
+    await seek(page, 100_000);
+    await view(page, "Gossip");
   },
   "cost": async (page) => {
     await seek(page, 3_100_000);
@@ -104,7 +108,7 @@ export const SCENES = {
   },
   "nodes": async (page) => {
     await seek(page, 200_000);
-    await tool(page, "Nodes");
+    await view(page, "Replicas");
   },
   "crowd": async (page) => {
     await open(page, "dynamo 1\n# A crowd\nsetup nodes=32 n=3 r=2 w=2 seed=5 latency=uniform-10ms-12ms\n" +

@@ -1,7 +1,7 @@
 // Writing and reading: what a client asks for, what it is told, and what it does about a conflict.
 import assert from "node:assert/strict";
 import { journey } from "./journey.mjs";
-import { answer, ask, card, conflict, onRing, rested, seek, text, trace } from "./page.mjs";
+import { answer, ask, card, onRing, rested, seek, text, trace } from "./page.mjs";
 
 const ends = async (page) => (await trace(page)).map(({ event }) => event.OperationEnded).filter(Boolean);
 
@@ -86,26 +86,4 @@ journey("an answer with many values shows them all, and the list of what a clien
   await card(page).getByRole("button", { name: "c1.12", exact: true }).click();
   await card(page).getByRole("heading", { name: "c1.12 get cart" }).waitFor();
   for (const value of "0123456789") await card(page).getByText(value, { exact: true }).first().waitFor();
-});
-
-journey("values in conflict lie side by side, and the merge that is put back replaces both", async ({ page }) => {
-  await conflict(page);
-  await ask(page, "Get", { client: "c3" });
-  await answer(page).getByText(/^Get returned 2 siblings/).waitFor();
-  await rested(page);
-  await answer(page).getByRole("button", { name: "Merge siblings" }).click();
-  await page.getByText("c3 read 2 concurrent versions of basket").waitFor();
-  const costs = await page.getByRole("table", { name: "Comparison of merge strategies" }).getByRole("row").allTextContents();
-  assert.deepEqual(costs.slice(1), [
-    "Last write winsbreadloses eggs, milk",
-    "Set unionmilk, eggs, breadnothing",
-    "This mergemilk, eggs, breadnothing",
-  ]);
-  await page.getByLabel("Merged value").fill("eggs, bread");
-  await page.getByText("loses milk", { exact: true }).waitFor();
-  await page.getByRole("button", { name: "Put merged value" }).click();
-  await page.getByText(/^Merged vector clock/).waitFor();
-  const { event } = (await trace(page)).findLast(({ event }) => event.OperationStarted);
-  assert.equal(event.OperationStarted.access.Put.value, "eggs, bread");
-  assert.equal(event.OperationStarted.access.Put.replaces.length, 2);
 });

@@ -122,6 +122,7 @@ fn Page(props: &PageProps) -> Html {
                     if let Some(study) = session.document.study.clone() {
                         <LessonStep {study} is_over={session.is_step_over()} is_playing={session.playback.playing}>
                             <Write shown={shown.clone()} />
+                            <ClusterControls shown={shown.clone()} can_reset=false />
                         </LessonStep>
                     }
                     if is_free {
@@ -133,7 +134,7 @@ fn Page(props: &PageProps) -> Html {
                         </Write>
                     }
                     if !is_wide { { for views.clone() } }
-                    if is_free { <ClusterControls shown={shown.clone()} /> }
+                    if is_free { <ClusterControls shown={shown.clone()} can_reset=true /> }
                 </div>
                 <RingArea session={session.clone()} shown={shown.clone()} />
                 if is_wide { { for views } }

@@ -168,7 +168,6 @@ fn goal(dispatch: &Dispatch, step: &Step, study: &Study, controls: Html) -> Html
     let has_more = study.hints < step.hints.len();
     html! {
         <div class="lesson-goal">
-            { controls }
             <ul class="plain lesson-hints">
                 { for step.hints.iter().take(study.hints).enumerate().map(|(index, hint)| html! {
                     <li key={index}>{ inlines(dispatch, hint) }</li>
@@ -182,6 +181,7 @@ fn goal(dispatch: &Dispatch, step: &Step, study: &Study, controls: Html) -> Html
                     <button type="button" class="button" onclick={reader(Reader::GivesUp)}>{ say::lesson::SHOW }</button>
                 }
             </p>
+            { controls }
         </div>
     }
 }

@@ -22,6 +22,7 @@ use crate::adapters::files::use_no_drops;
 use crate::kit::hooks::use_size;
 use crate::lesson::score::{Results, use_results};
 use crate::lesson::step::LessonStep;
+use crate::panels::cluster::ClusterControls;
 use crate::panels::write::Write;
 use crate::platform::frame::{Controls, field, number, tell, use_messages};
 use crate::platform::theme::use_theme;
@@ -104,6 +105,7 @@ pub fn Embed(props: &EmbedProps) -> Html {
                 if let Some(study) = session.document.study.clone() {
                     <LessonStep is_over={session.is_step_over()} is_playing={session.playback.playing} {study}>
                         <Write shown={shown.clone()} />
+                        <ClusterControls shown={shown.clone()} can_reset=false />
                     </LessonStep>
                 }
                 <RingArea session={session.clone()} shown={shown.clone()} is_drawn_on={false} />

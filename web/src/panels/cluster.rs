@@ -13,14 +13,23 @@ use crate::kit::fields::{NumberChoice, Switch};
 use crate::run::cluster::{is_changing, unreachable};
 use crate::run::presets::Preset;
 use crate::run::session::Action;
-use crate::run::shown::PanelProps;
+use crate::run::shown::Shown;
 use crate::run::store::use_dispatch;
 use crate::run::things::process_button;
 use crate::words;
 
+/// The props of [`ClusterControls`].
+#[derive(PartialEq, Properties)]
+pub struct ClusterProps {
+    /// The run at the current moment.
+    pub shown: Shown,
+    /// Whether Reset is offered. In an exercise, it would close the lesson.
+    pub can_reset: bool,
+}
+
 /// The controls. They are rendered again only when what they show changes.
 #[component]
-pub fn ClusterControls(PanelProps { shown }: &PanelProps) -> Html {
+pub fn ClusterControls(ClusterProps { shown, can_reset }: &ClusterProps) -> Html {
     let view = &shown.view;
     let down = view.nodes.iter().filter(|(_, node)| !node.is_up());
     let props = ControlsProps {
@@ -31,6 +40,7 @@ pub fn ClusterControls(PanelProps { shown }: &PanelProps) -> Html {
         is_partitioned: !view.links.cuts.is_empty(),
         down: down.map(|(id, _)| (*id, view.name(*id))).collect(),
         change: change_status(view),
+        can_reset: *can_reset,
     };
     html! { <Controls ..props /> }
 }
@@ -68,6 +78,7 @@ struct ControlsProps {
     is_partitioned: bool,
     down: Vec<(NodeId, String)>,
     change: Option<String>,
+    can_reset: bool,
 }
 
 #[component]
@@ -121,7 +132,7 @@ fn Controls(props: &ControlsProps) -> Html {
                 { button(say::controls::CONFLICT, Action::Preset(Preset::Conflict)) }
                 { button(say::controls::ADD_NODE, Action::Preset(Preset::AddNode)) }
                 { network }
-                { button(say::controls::RESET, Action::Reset) }
+                if props.can_reset { { button(say::controls::RESET, Action::Reset) } }
             </div>
         </section>
     }
