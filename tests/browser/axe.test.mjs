@@ -4,8 +4,8 @@ import assert from "node:assert/strict";
 import { journey } from "./journey.mjs";
 import { answer, ask, clean, conflict, fits, notice, onRing, tool } from "./page.mjs";
 
-const TOOLS = ["Faults and partitions", "Settings", "Workload", "New cluster", "Message diagram", "Log", "Nodes",
-  "Versions and merging", "Checks", "Time and speed", "Branches", "Compare two runs", "Find a counterexample",
+const TOOLS = ["Faults and partitions", "Settings", "Workload", "New cluster", "Message diagram", "Log",
+  "Checks", "Time and speed", "Branches", "Compare two runs", "Find a counterexample",
   "Examples", "Lessons", "Glossary"];
 const DIALOGS = ["Share", "Script", "Help and shortcuts"];
 const PHONE = { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true };

@@ -28,7 +28,7 @@ for (const hash of [EMBED.hash, LESSON, "?embed&controls=all#open=the-write-that
     for (const [width, height] of [[300, 300], [320, 480], [360, 560], [480, 400], [700, 400], [700, 560], [1000, 600]]) {
       await page.setViewportSize({ width, height });
       const across = await page.evaluate(() => {
-        const arcs = [...document.querySelectorAll(".vnode")].map((it) => it.getBoundingClientRect());
+        const arcs = [...document.querySelectorAll(".vnode, .node")].map((it) => it.getBoundingClientRect());
         return Math.max(...arcs.map((it) => it.right)) - Math.min(...arcs.map((it) => it.left));
       });
       assert.ok(across >= 210, `${width} by ${height}: the ring is ${across} px wide`);

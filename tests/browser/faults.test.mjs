@@ -10,7 +10,7 @@ journey("a process is ended and started again", async ({ page }) => {
   await tool(page, FAULTS);
   await page.getByRole("button", { name: "Crash n2" }).click();
   await onRing(page, "n2: down").waitFor();
-  await page.getByRole("button", { name: "Restart n2" }).click();
+  await page.locator(".tool").getByRole("button", { name: "Restart n2" }).click();
   await page.getByRole("button", { name: "Crash n2" }).waitFor();
   await onRing(page, "n2: down").waitFor({ state: "detached" });
   assert.match(await text(page), /crash n2\n.*restart n2/);
@@ -36,7 +36,7 @@ journey("a cut separates and healing joins", async ({ page }) => {
   await tool(page, FAULTS);
   const cut = page.getByRole("group", { name: "Isolate from the other nodes" });
   for (const name of ["n4", "n5"]) await cut.getByLabel(name).check();
-  await page.getByRole("button", { name: "Partition", exact: true }).click();
+  await page.locator(".tool").getByRole("button", { name: "Partition", exact: true }).click();
   await page.getByText(/^12 one-way links/).waitFor();
   await page.getByRole("button", { name: "Heal all", exact: true }).click();
   await page.getByText(/^12 one-way links/).waitFor({ state: "detached" });

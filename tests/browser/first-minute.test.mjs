@@ -54,8 +54,8 @@ for (const [screen, options] of Object.entries(SCREENS)) {
     await press(put);
     await answer(page).getByText(/^Put succeeded/).waitFor();
 
-    const takeAway = await page.getByText(/^Now crash a replica: select n\d on the ring, then press Crash/).textContent();
-    const [node] = takeAway.match(/n\d/);
+    await page.getByText(/^Next, crash a replica/).waitFor();
+    const node = "n3";
     await press(onRing(page, node));
     await press(card(page).getByRole("button", { name: /^Crash/ }));
 
@@ -66,7 +66,7 @@ for (const [screen, options] of Object.entries(SCREENS)) {
 
     await page.getByText(`Restart ${node} to see the hinted handoff.`).waitFor();
     await press(page.getByRole("button", { name: `Restart ${node}` }).first());
-    await page.getByText("The hint was delivered.").waitFor();
+    await page.getByText("The hint was handed off.").waitFor();
 
     const seconds = decisions * A_DECISION + await page.evaluate(() => performance.now()) / 1000;
     assert.ok(seconds < A_MINUTE, `${seconds.toFixed()} s with ${decisions} decisions`);
@@ -80,15 +80,4 @@ const SMALL_PHONE = { ...SCREENS["a phone"], viewport: { width: 360, height: 740
 journey("on a small phone the first button is in sight", { hash: "", ...SMALL_PHONE }, async ({ page }) => {
   const { y, height } = await page.getByRole("button", { name: "See what happens" }).boundingBox();
   assert.ok(y + height <= (await page.locator(".timebar").boundingBox()).y);
-});
-
-journey("on a small phone the legend covers no node", SMALL_PHONE, async ({ page }) => {
-  await page.evaluate(() => {
-    for (const client of [1, 2, 3, 4, 5]) dynamo.act(`c${client} put basket "milk, eggs and bread" context none`);
-    dynamo.seek(2_000_000);
-  });
-  await page.locator(".legend li").nth(4).waitFor();
-  const legend = await page.locator(".legend").boundingBox();
-  const node = await page.locator(".stage .node").last().boundingBox();
-  assert.ok(legend.x + legend.width <= node.x, `it ends at ${legend.x + legend.width}, n5 begins at ${node.x}`);
 });

@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { journey } from "./journey.mjs";
 import { answer, ask, button, notice, rested, text } from "./page.mjs";
-import { FREE, perform, rows, view } from "./views.mjs";
+import { FREE, perform, rendered, rows, view } from "./views.mjs";
 
-const statuses = (page) => page.locator(".replicas .state").allTextContents();
+const statuses = async (page) => (await rendered(page)).locator(".replicas .state").allTextContents();
 const quorum = (page, letter) => page.getByRole("combobox", { name: new RegExp(`^${letter}:`) });
 const CURRENT = ["current", "current", "current"];
 
@@ -57,9 +57,10 @@ journey("a node joins, and virtual nodes can be switched on and off", FREE, asyn
   assert.ok(await page.locator(".moved-range").count() > 0);
   for (const ranges of [48, 6]) {
     await page.getByRole("switch", { name: "Virtual nodes" }).click();
-    await rested(page);
+    await rested(await rendered(page));
+    await rendered(page);
     assert.equal(await page.locator(".stage .vnode").count(), ranges);
-    assert.equal(await page.locator(".stage .percent").count(), 6);
+    assert.equal(await page.locator(".stage text", { hasText: /^\d+%$/ }).count(), 6);
   }
 });
 
@@ -80,6 +81,7 @@ journey("a strict quorum fails in a partition and succeeds after healing; reset 
   await perform(page, "Undo");
   assert.deepEqual(await state(), [false, "3", true]);
   await page.keyboard.press("Control+Shift+Z");
+  await rendered(page);
   assert.deepEqual(await state(), [true, "2", false]);
   assert.ok(await button(page, "Redo").isDisabled());
 });

@@ -3,8 +3,12 @@
 import assert from "node:assert/strict";
 import { journey } from "./journey.mjs";
 import { fits, onRing, seek, text, tool } from "./page.mjs";
+import { openAt } from "./views.mjs";
 
 const PHONE = { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true };
+
+// Five nodes on the ring, with n1 at the top.
+const openRing = (page) => openAt(page, 'setup nodes=5 positions="n1: 0, n2: 20, n3: 40, n4: 60, n5: 80"', 50_000);
 
 // Where some stand on the screen.
 async function places(page, names) {
@@ -63,7 +67,7 @@ async function takeOut(page) {
 }
 
 journey("a line across the ring cuts the network, a press on its mark heals it", async ({ page }) => {
-  await seek(page, 50_000);
+  await openRing(page);
   await drawWithMouse(page, await across(page));
   await page.mouse.up();
   assert.match(await text(page), /at 50ms cut n1 n2 n5 from n3 n4\n/);
@@ -71,8 +75,15 @@ journey("a line across the ring cuts the network, a press on its mark heals it",
   assert.match(await text(page), /cut n1 n2 n5 from n3 n4\nat 5.* heal\n/);
 });
 
-journey("a line around nodes cuts them off from the rest; while it is drawn they are marked", async ({ page }) => {
+journey("a line between two rows of nodes partitions them", async ({ page }) => {
   await seek(page, 50_000);
+  await drawWithMouse(page, await across(page));
+  await page.mouse.up();
+  assert.match(await text(page), /at 50ms cut n1 n2 n3 from n4 n5\n/);
+});
+
+journey("a line around nodes cuts them off from the rest; while it is drawn they are marked", async ({ page }) => {
+  await openRing(page);
   await drawWithMouse(page, await around(page, ["n3", "n4"]));
   assert.equal(await page.locator(".stage-field path.lasso:not(.idle)").count(), 1);
   assert.equal(await page.locator(".stage-field .knife-side").count(), 2);
@@ -84,7 +95,7 @@ journey("a line around nodes cuts them off from the rest; while it is drawn they
 });
 
 journey("a line around nobody or around all says so and cuts nothing", async ({ page }) => {
-  await seek(page, 50_000);
+  await openRing(page);
   const before = await text(page);
   const [one, other] = await places(page, ["n1", "n3"]);
   const middle = { x: one.x, y: (one.y + other.y) / 2 };
@@ -101,7 +112,7 @@ journey("a line around nobody or around all says so and cuts nothing", async ({ 
 });
 
 journey("Escape lets go of a line before it cuts", async ({ page }) => {
-  await seek(page, 50_000);
+  await openRing(page);
   const before = await text(page);
   await drawWithMouse(page, await around(page, ["n3", "n4"]));
   await page.keyboard.press("Escape");
@@ -110,7 +121,7 @@ journey("Escape lets go of a line before it cuts", async ({ page }) => {
 });
 
 journey("with the hand out a cut can be one way, and presses mark", async ({ page }) => {
-  await seek(page, 50_000);
+  await openRing(page);
   await takeOut(page);
   const which = page.getByRole("combobox", { name: "Direction to block" });
   await which.selectOption("outgoing only");
@@ -128,7 +139,7 @@ journey("with the hand out a cut can be one way, and presses mark", async ({ pag
 });
 
 journey("the keyboard marks and cuts, and Escape puts the hand away", async ({ page }) => {
-  await seek(page, 50_000);
+  await openRing(page);
   await onRing(page, "n4").focus();
   await page.keyboard.press("x");
   await onRing(page, "n5").focus();
@@ -147,19 +158,19 @@ journey("the keyboard marks and cuts, and Escape puts the hand away", async ({ p
 });
 
 journey("a pen draws a line that cuts", async ({ page }) => {
-  await seek(page, 50_000);
+  await openRing(page);
   await drawWith(page, await around(page, ["n3", "n4"]), "pen");
   assert.match(await text(page), /at 50ms cut n1 n2 n5 from n3 n4\n/);
 });
 
 journey("on a phone a finger draws a line across the ring", PHONE, async ({ page }) => {
-  await seek(page, 50_000);
+  await openRing(page);
   await drawWith(page, await across(page), "touch");
   assert.match(await text(page), /at 50ms cut n1 n2 n5 from n3 n4\n/);
 });
 
 journey("on a phone a finger draws in every direction with the hand out", PHONE, async ({ page }) => {
-  await seek(page, 50_000);
+  await openRing(page);
   await tool(page, "Faults and partitions");
   await page.getByRole("button", { name: "Draw a partition" }).tap();
   await fits(page);
@@ -171,7 +182,7 @@ journey("on a phone a finger draws in every direction with the hand out", PHONE,
 });
 
 journey("on a phone taps mark, and the ring stays where it is meanwhile", PHONE, async ({ page }) => {
-  await seek(page, 50_000);
+  await openRing(page);
   await tool(page, "Faults and partitions");
   await page.getByRole("button", { name: "Draw a partition" }).tap();
   await page.getByRole("combobox", { name: "Direction to block" }).waitFor();

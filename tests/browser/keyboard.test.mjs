@@ -98,15 +98,14 @@ journey("whoever asked for less motion sees still frames", { reducedMotion: "red
   assert.ok(took > 1_000, `3 changes in ${took} ms are a motion`);
 });
 
-journey("on paper there are the title, the ring and the open tool, in black on white", { colorScheme: "dark" }, async ({ page }) => {
+journey("on paper there are the title, the ring and the open view, in black on white", { colorScheme: "dark" }, async ({ page }) => {
   await seek(page, 140_000);
-  await tool(page, "Nodes");
   await page.emulateMedia({ media: "print" });
   for (const shown of [
     page.getByRole("heading", { name: "The write that survives" }),
     page.getByRole("group", { name: /^The ring/ }),
     page.getByRole("list", { name: "Recent events" }),
-    page.getByRole("region", { name: "Nodes" }).getByRole("table"),
+    page.getByRole("tabpanel").getByRole("table"),
     page.getByText("0.14 s", { exact: true }),
   ]) assert.ok(await shown.isVisible(), `${shown}`);
   for (const hidden of ["Play", "Put", "Share", "Tools", "Close"]) {

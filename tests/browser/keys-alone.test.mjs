@@ -88,7 +88,7 @@ journey("with the keyboard alone: settings, a load of clients, and a new run fro
   await choose(page, "Strategy", "1");
   await type(page, "Tokens", "4", { enter: true });
   assert.match(await text(page), new RegExp(["replicas 4", "set r=1", "set w=3", "set detector=phi",
-    "set latency=constant-5ms", "set hint-scan-every=300ms", "strategy 1 tokens=4"].join("\\n.*")));
+    "set latency=constant-5ms", "set hint-scan-every=300ms", "strategy 1 tokens=4"].join("\\n.*"), "s"));
   await openTool(page, "Workload");
   await type(page, "Operations per second", "50");
   await type(page, "Duration", "2s", { enter: true });

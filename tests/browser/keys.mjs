@@ -58,7 +58,9 @@ export async function openTool(page, name) {
 export async function mark(page, name) {
   const one = page.getByRole("radio", { name });
   const group = page.locator(`[name="${await one.getAttribute("name")}"]`);
-  await reach(page, group.and(page.locator(":checked")));
+  const checked = group.and(page.locator(":checked"));
+  await reach(page, await checked.count() > 0 ? checked : group.first());
+  await page.keyboard.press("Space");
   for (let presses = 0; presses < 20; presses += 1) {
     if (await isThere(one)) return;
     await page.keyboard.press("ArrowDown");

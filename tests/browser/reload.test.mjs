@@ -61,10 +61,10 @@ journey("run, branches, moment and what was typed are there again after a reload
 journey("a merge that was being typed is there again after a reload", { hash: "#free" }, async ({ page }) => {
   await conflict(page);
   const merge = page.locator("#merge-text");
-  await tool(page, "Versions and merging");
+  await page.getByRole("button", { name: "Merge siblings" }).click();
   await merge.fill("milk, eggs,\nbread = 2 %");
   await reload(page);
-  await tool(page, "Versions and merging");
+  await page.getByRole("button", { name: "Merge siblings" }).click();
   await page.waitForFunction((merge) => merge.value === "milk, eggs,\nbread = 2 %", await merge.elementHandle());
 });
 

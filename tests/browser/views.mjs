@@ -3,6 +3,14 @@ import { button, rested } from "./page.mjs";
 
 export const FREE = { hash: "#free" };
 
+// Yew renders in time slices, so a large update may not be in the document at once.
+export async function rendered(page) {
+  await page.evaluate(async () => {
+    for (let turn = 0; turn < 10; turn += 1) await new Promise((next) => setTimeout(next));
+  });
+  return page;
+}
+
 // Selects a view and returns its panel.
 export async function view(page, name) {
   await page.getByRole("tab", { name }).click();
@@ -11,6 +19,7 @@ export async function view(page, name) {
 
 // The rows of the table in the open view, each as one line of text.
 export async function rows(page) {
+  await rendered(page);
   const texts = await page.getByRole("tabpanel").locator("tbody tr").allInnerTexts();
   return texts.map((text) => text.replace("Why?", "").replace(/\s+/g, " ").trim());
 }
@@ -18,11 +27,12 @@ export async function rows(page) {
 // Clicks a button and waits until playback has paused at the result.
 export async function perform(page, name) {
   await button(page, name).click();
-  await rested(page);
+  await rested(await rendered(page));
+  await rendered(page);
 }
 
 // Opens a script at a time in microseconds.
 export const openAt = (page, script, micros) => page.evaluate(([script, micros]) => {
   dynamo.open(`dynamo 1\n${script}\n`);
   dynamo.seek(micros);
-}, [script, micros]);
+}, [script, micros]).then(() => rendered(page));

@@ -62,7 +62,6 @@ journey("answers, replicas and rows of the log can all be asked", async ({ page 
   assert.match((await sentences(page)).at(-1), /^c1: Put succeeded/);
   await page.keyboard.press("Escape");
   // What a replica lacks.
-  await tool(page, "Nodes");
   await why(page, "n3, basket").click();
   await card(page).getByText(/^Why is n3's replica of basket/).waitFor();
   const lacks = await sentences(page);
@@ -112,7 +111,9 @@ journey("an explanation shows the moment that it speaks of, and closing it leads
 journey("explanations, cards and tools say times without microseconds", async ({ page }) => {
   const isForPeople = async () => assert.doesNotMatch(await page.locator("main").innerText(), /\d\.\d{3}(?! s|\d)/);
   await conflict(page);
-  for (const name of ["Versions and merging", "Checks", "Branches"]) {
+  await page.getByRole("tab", { name: "Versions" }).click();
+  await isForPeople();
+  for (const name of ["Checks", "Branches"]) {
     await tool(page, name);
     await isForPeople();
   }

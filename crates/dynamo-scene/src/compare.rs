@@ -141,16 +141,18 @@ impl Aspect {
         match self {
             Aspect::Setting(_) => say::difference::SETTING.into(),
             Aspect::Links => say::difference::LINKS.into(),
-            Aspect::Process(node) => format!("{node}"),
-            Aspect::Machine(node) => say::difference::machine_of(node),
-            Aspect::Opinions(node) => say::difference::suspects(node),
-            Aspect::Members(node) => say::difference::has_heard_of(node),
+            Aspect::Process(node) => one.name(*node),
+            Aspect::Machine(node) => say::difference::machine_of(one.name(*node)),
+            Aspect::Opinions(node) => say::difference::suspects(one.name(*node)),
+            Aspect::Members(node) => say::difference::has_heard_of(one.name(*node)),
             Aspect::Replica(node, key) => {
-                say::difference::replica(shortened(key.as_str(), VALUE), node)
+                say::difference::replica(shortened(key.as_str(), VALUE), one.name(*node))
             }
-            Aspect::Hint(node, owner, key) => {
-                say::difference::hint(shortened(key.as_str(), VALUE), node, owner)
-            }
+            Aspect::Hint(node, owner, key) => say::difference::hint(
+                shortened(key.as_str(), VALUE),
+                one.name(*node),
+                one.name(*owner),
+            ),
             Aspect::Operation(request) => {
                 let begun = one.requests.get(request).or_else(|| other.requests.get(request));
                 let what = begun.map(|it| what(&it.started)).unwrap_or_default();

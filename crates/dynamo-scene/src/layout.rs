@@ -123,7 +123,7 @@ pub struct Layout {
     pub nodes: Map<NodeId, Spot>,
     /// The places of the clients.
     pub clients: Map<ClientId, Point>,
-    /// The distance of the outermost node from the centre.
+    /// The radius of the circle of nodes. Nodes in rows lie within a smaller one.
     pub orbit: f64,
     /// The radius of a node.
     pub radius: f64,
@@ -133,7 +133,6 @@ pub struct Layout {
     pub client_step: f64,
     /// The size of everything at a client, 1 where there is room.
     pub client_scale: f64,
-    is_on_ring: bool,
 }
 
 impl Layout {
@@ -142,6 +141,7 @@ impl Layout {
         let is_on_ring = tokens::applies(&view.ring);
         let (nodes, radius) = if is_on_ring { tokens::place(view) } else { grid::place(view) };
         let orbit = nodes.values().map(|spot| spot.at.distance(CENTRE)).fold(0.0, f64::max);
+        let orbit = if is_on_ring { TOKEN_BAND } else { orbit.min(TOKEN_BAND - 1.0) };
         // Clients come one by one: the first few stay where they are.
         let step = CLIENT_STEP.min((WIDTH - 2.0 * MARGIN) / view.clients.len().max(1) as f64);
         let client_scale = (step / (CLIENT.0 + 6.0)).min(1.0);
@@ -151,22 +151,22 @@ impl Layout {
         };
         let clients = view.clients.keys().enumerate().map(client).collect();
         let scale = (FEW / view.nodes.len() as f64).min(1.0);
-        Layout { nodes, clients, orbit, radius, scale, client_step: step, client_scale, is_on_ring }
+        Layout { nodes, clients, orbit, radius, scale, client_step: step, client_scale }
     }
 
     /// Whether nodes are drawn at their tokens and not in rows.
     pub fn is_on_ring(&self) -> bool {
-        self.is_on_ring
+        self.orbit >= TOKEN_BAND
     }
 
     /// The radius of the ring.
     pub fn band(&self) -> f64 {
-        if self.is_on_ring { TOKEN_BAND } else { BAND }
+        if self.is_on_ring() { TOKEN_BAND } else { BAND }
     }
 
     /// The radius of the focused key's walk.
     pub(crate) fn walk(&self) -> f64 {
-        self.band() + if self.is_on_ring { self.radius.max(20.0) + 17.0 } else { 17.0 }
+        self.band() + if self.is_on_ring() { self.radius.max(20.0) + 17.0 } else { 17.0 }
     }
 
     /// Whether the nodes stand so close that details are left out.
@@ -203,7 +203,7 @@ impl Layout {
                 && (near..length - far).contains(&(x * along.x + y * along.y))
         };
         let is_blocked =
-            !self.is_on_ring && !self.is_crowded() && self.nodes.values().any(is_between);
+            !self.is_on_ring() && !self.is_crowded() && self.nodes.values().any(is_between);
         // Where the two all but touch, the way is a point between them.
         let (near, far) = if near + far + 2.0 < length {
             (near, far)

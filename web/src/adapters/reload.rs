@@ -98,12 +98,12 @@ pub fn use_draft() -> UseStateHandle<Option<String>> {
 /// Restores the typed fields, and stores run and fields when the page closes.
 #[hook]
 pub fn use_reload(session: &Rc<Session>, dispatch: &Dispatch) {
-    // The fields of a tool exist once it is open.
+    // The fields of a tool or of the merge form exist once it is open, which renews the selection.
     let waiting = use_mut_ref(|| {
         let typed = storage::read_here(TYPED).filter(|_| is_resumed()).unwrap_or_default();
         typed.lines().map(String::from).collect::<Vec<_>>()
     });
-    use_effect_with(session.selection.tool, {
+    use_effect_with(Rc::as_ptr(&session.selection), {
         let waiting = waiting.clone();
         move |_| {
             let lines = waiting.take();

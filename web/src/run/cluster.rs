@@ -58,8 +58,8 @@ pub fn is_recovering(view: &View) -> bool {
 }
 
 /// Whether a command is meant to follow the membership change that is in progress.
-pub fn depends_on_membership(command: &Command) -> bool {
-    matches!(command, Command::Membership { .. }) || required_replicas(command).is_some()
+pub fn depends_on_membership(view: &View, command: &Command) -> bool {
+    matches!(command, Command::Membership { .. }) || check_quorum(view, command).is_err()
 }
 
 fn required_replicas(command: &Command) -> Option<u8> {

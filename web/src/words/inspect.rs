@@ -7,6 +7,7 @@ use dynamo_scene::exchange::Sent;
 use dynamo_scene::eyes;
 use dynamo_scene::history::Holder;
 use dynamo_scene::letters::{Letters, letter};
+use dynamo_scene::words::Names;
 use dynamo_sim::transcript;
 use dynamo_sim::{Time, View};
 use dynamo_words as say;
@@ -71,7 +72,7 @@ pub fn differences(view: &View, focus: Option<&Key>, node: NodeId) -> Vec<String
         letters.join(" ")
     };
     let all = eyes::differences(view, node, focus);
-    all.iter().map(|it| eyes::said(it, node, &letters)).collect()
+    all.iter().map(|it| eyes::said_named(it, node, &letters, Names::of(view))).collect()
 }
 
 /// The same in one sentence.

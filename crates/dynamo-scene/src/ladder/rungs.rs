@@ -12,7 +12,7 @@ use super::paint::Painter;
 use super::read::{Fate, Way};
 use super::{HEAD, Thing};
 use crate::letters::{hue, letter};
-use crate::mark::{cross, hint_owner, outline, sign};
+use crate::mark::{cross, drawn_hint, outline, sign};
 use crate::pick::Pick;
 use crate::shape::{Anchor, Item, Point, Shape, place};
 use crate::words::{self, message_title};
@@ -108,7 +108,7 @@ impl Painter<'_> {
         let id = format!("mark.{}", way.id.0);
         let half = if carried.is_empty() { HALF.1 } else { HALF.0 };
         let kind = message.kind();
-        let hint = if hint_owner(message).is_some() { " is-hint" } else { "" };
+        let hint = if drawn_hint(message).is_some() { " is-hint" } else { "" };
         let class = format!("message {} {side} {hued}{hint}{state}", kind.name());
         self.items.push(Item::new(id.clone(), class, outline(kind, at, half)).titled(title));
         if carried.is_empty() {

@@ -38,7 +38,8 @@ impl Session {
     /// does not conflict with itself.
     pub(super) fn submit(&mut self, command: Command) -> Result<(), String> {
         let is_changing = self.playback.outcome.as_ref().is_some_and(Outcome::changes_membership);
-        if is_changing && cluster::depends_on_membership(&command) {
+        let view = || self.document.run.get().view_at(self.playback.playhead);
+        if is_changing && cluster::depends_on_membership(&view(), &command) {
             self.skip_to_result();
         }
         let now = self.playback.playhead;
