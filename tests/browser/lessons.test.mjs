@@ -37,9 +37,9 @@ journey("every lesson turns back from its questions to its first step", { hash: 
 });
 
 journey("who comes for the first time meets the first lesson, and can go on to free play", { hash: "" }, async ({ page, url }) => {
-  await page.getByRole("heading", { name: "A customer takes milk" }).waitFor();
+  await page.getByRole("heading", { name: "A replicated write" }).waitFor();
   await button(page, "Play").click();
-  await page.getByText(/^The milk is stored three times/).waitFor();
+  await page.getByText(/^The key has three replicas/).waitFor();
   // Time stands still where the step is over.
   await button(page, "Play").waitFor();
   await button(page, "Next").click();
@@ -49,16 +49,16 @@ journey("who comes for the first time meets the first lesson, and can go on to f
   await ask(page, "Put");
   await answer(page).getByText(/^Put succeeded in/).waitFor();
   await tool(page, "Lessons");
-  await page.getByRole("button", { name: /A write while a node is dead/ }).getByText("step 2").waitFor();
+  await page.getByRole("button", { name: /Write availability/ }).getByText("step 2").waitFor();
 });
 
 journey("a reader tries something in between, and comes back to the step", { hash: "#lesson=a-write-while-a-node-is-dead&step=2" }, async ({ page }) => {
-  await page.getByRole("heading", { name: "A machine dies" }).waitFor();
+  await page.getByRole("heading", { name: "A node crashes" }).waitFor();
   await button(page, "Try it yourself").click();
   await ask(page, "Put", { value: "tea" });
   await answer(page).getByText(/^Put succeeded in/).waitFor();
   await button(page, "Back to the lesson, step 2").click();
-  await page.getByRole("heading", { name: "A machine dies" }).waitFor();
+  await page.getByRole("heading", { name: "A node crashes" }).waitFor();
   assert.ok(!(await page.evaluate(() => dynamo.text())).includes("tea"));
   assert.equal((await page.evaluate(() => dynamo.branches())).length, 1, "what was done is a branch");
 });
@@ -92,8 +92,8 @@ journey("a lesson from a file is played, and markup in it stays text", { hash: "
   await page.locator(".tool-list").getByRole("button", { name: "Script" }).click();
   assert.equal(await page.getByLabel("Script of this run").inputValue(), text);
   for (const [event, wrong] of [
-    ["change-herd by=n1", /^line \d+: change-herd is no event, did you mean `change-heard`\?/],
-    ["hint-kept", /^line \d+: its event never happens in this run/],
+    ["change-herd by=n1", /^line \d+: change-herd is not an event; did you mean `change-heard`\?/],
+    ["hint-kept", /^line \d+: this step's event never occurs in this run/],
   ]) {
     await page.getByLabel("Script of this run").fill(text.replace("until change-heard by=n1\n", `until ${event}\n`));
     await button(page, "Apply").click();
@@ -108,12 +108,12 @@ journey("on a phone the next thing to read is in sight", { hash: "", viewport: {
     return it.contains(seen);
   });
   await button(page, "See what happens").tap();
-  for (const heading of ["A machine dies", "What does the shop say now?"]) {
+  for (const heading of ["A node crashes", "Does the next write succeed?"]) {
     await button(page, "Next").waitFor();
     assert.ok(await inSight(button(page, "Next")), `Next, before ${heading}`);
     await button(page, "Next").tap();
     assert.ok(await inSight(page.getByRole("heading", { name: heading })), heading);
-    if (heading === "A machine dies") await button(page, "See what happens").tap();
+    if (heading === "A node crashes") await button(page, "See what happens").tap();
   }
 });
 
@@ -126,7 +126,7 @@ journey("a link to a lesson leads to its step", { hash: "#lesson=gossip&step=2" 
 journey("a handout says what its letters stand for, and keeps the answers for its last page", { hash: "?print#lesson=a-write-while-a-node-is-dead" }, async ({ page }) => {
   const text = await page.getByRole("article").innerText();
   const [questions, answers] = text.split(/^Answers$/m);
-  for (const answer of ["after 24 ms", "Four of five", "It sounds careful", "Nothing at all"]) {
+  for (const answer of ["after 24 ms", "Four of five", "Rejecting the put", "Nothing at all"]) {
     assert.ok(!questions.includes(answer) && answers.includes(answer), answer);
   }
   assert.match(await page.locator("figcaption").first().innerText(), /^A\s*milk$/);
@@ -150,4 +150,14 @@ journey("a lesson prints as a handout with pictures, and teachers have a page", 
 journey("a frame shows a lesson with its ring", { hash: "?embed#lesson=gossip", viewport: { width: 720, height: 560 } }, async ({ page }) => {
   await page.getByRole("heading", { name: "One node knows" }).waitFor();
   assert.ok(await onRing(page, "n1").isVisible());
+});
+
+journey("an exercise rejects a put when it asks for a get, and hides its requirements", { hash: "#lesson=a-busy-friday&step=7" }, async ({ page }) => {
+  await ask(page, "Put", { value: "tea" });
+  await answer(page).getByText(/^Put succeeded in/).waitFor();
+  assert.equal(await page.getByText("Goal reached.").count(), 0);
+  await page.evaluate(() => dynamo.act("c1 get basket via n1 r=2"));
+  await page.evaluate((end) => dynamo.seek(end), END);
+  await page.getByText("Goal reached.").waitFor();
+  assert.equal(await lesson(page).locator("pre").count(), 0);
 });

@@ -21,16 +21,16 @@ pub fn obstacles(lesson: &Lesson) -> Vec<Problem> {
         if !step.prediction.is_empty() {
             let right = step.prediction.iter().filter(|answer| answer.is_right).count();
             if right == 0 || right == step.prediction.len() {
-                tell("a prediction needs a right answer, marked `[x]`, and a wrong one");
+                tell("a prediction needs a correct option, marked `[x]`, and an incorrect one");
             }
         }
         let Act::Until(event) = &step.act else { continue };
         match event.first(run.trace(), count) {
             Some(id) => count = id.0 as usize + 1,
             None if event.first(run.trace(), 0).is_some() => {
-                tell("its event happens before that of an earlier step, and not again");
+                tell("this step's event occurs only before the event of an earlier step");
             }
-            None => tell("its event never happens in this run"),
+            None => tell("this step's event never occurs in this run"),
         }
     }
     problems
@@ -44,27 +44,27 @@ pub fn problems(lesson: &Lesson) -> Vec<Problem> {
         let mut tell = |text: String| problems.push(Problem { line: step.line, text });
         let words = step.text.iter().chain(&step.after).map(words).sum::<usize>();
         if words > MOST_WORDS {
-            tell(format!("the step has {words} words, of at most {MOST_WORDS}"));
+            tell(format!("the step has {words} words; the limit is {MOST_WORDS}"));
         }
         for name in names(step) {
             if !is_known(&lesson.script, &run, &name) {
-                tell(format!("`{name}` is nothing in this run"));
+                tell(format!("`{name}` does not exist in this run"));
             }
         }
         if let Act::Goal(goal) = &step.act {
-            if goal.reached(&run, run_end(&run)).is_some() {
-                tell("its goal is reached without any act".into());
+            if step.goal_reached(&run, run_end(&run)).is_some() {
+                tell("the goal is reached without any action".into());
             }
             if goal.solution.is_empty() {
-                tell("expected a way there: `solution at 2s wipe n4`".into());
-            } else if !is_solved(goal, lesson) {
-                tell("its solution does not reach the goal".into());
+                tell("expected a solution, such as `solution at 2s wipe n4`".into());
+            } else if !is_solved(step, goal, lesson) {
+                tell("the solution does not reach the goal".into());
             }
         }
     }
     if lesson.questions.len() < 2 || lesson.questions.iter().any(|it| it.answer.is_empty()) {
         let line = lesson.steps.last().map_or(1, |step| step.line);
-        let text = "expected two questions with answers under `## Questions`".into();
+        let text = "expected at least two questions with answers under `## Questions`".into();
         problems.push(Problem { line, text });
     }
     problems
@@ -75,9 +75,9 @@ fn run_end(run: &Run) -> Moment {
     Moment::end_of(run.script().horizon())
 }
 
-fn is_solved(goal: &Goal, lesson: &Lesson) -> bool {
+fn is_solved(step: &Step, goal: &Goal, lesson: &Lesson) -> bool {
     let run = Run::new(goal.solved(&lesson.script));
-    goal.reached(&run, run_end(&run)).is_some()
+    step.goal_reached(&run, run_end(&run)).is_some()
 }
 
 fn inlines(block: &Block) -> Vec<&Inline> {

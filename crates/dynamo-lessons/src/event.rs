@@ -24,7 +24,7 @@ impl Event {
             return fact(text);
         }
         let known = || match nearest(name, until::names()) {
-            Some(near) => format!("{name} is no event, did you mean {near}?"),
+            Some(near) => format!("{name} is not an event; did you mean {near}?"),
             None => {
                 let names = until::names().collect::<Vec<_>>().join(", ");
                 format!("expected an event, one of: {names}")
@@ -34,7 +34,7 @@ impl Event {
         let mut condition = Condition { name, node: None };
         for field in text.split_whitespace().skip(1) {
             let node = field.strip_prefix("node=n").and_then(|number| number.parse().ok());
-            let expected = || format!("expected node=n1, found {field}");
+            let expected = || format!("expected a field such as node=n1, found {field}");
             condition.node = Some(NodeId(node.ok_or_else(expected)?));
         }
         Ok(Event::Other(condition))
@@ -72,7 +72,7 @@ fn fact(text: &str) -> Result<Event, String> {
         None => Ok(Event::Fact(pattern)),
         Some(field) => {
             let known = Fact::field_names(&pattern.fact).join(", ");
-            Err(format!("{} has no field {field}, but: {known}, by", pattern.fact))
+            Err(format!("{} has no field {field}; its fields are: {known}, by", pattern.fact))
         }
     }
 }
@@ -110,8 +110,8 @@ impl Target {
 }
 
 impl Goal {
-    /// Where a run that is looked at until then reaches the goal: at the event, or at the end of the
-    /// run, when the checks judge it.
+    /// When the run reaches the target, up to `until`: at the event, or for a check at the end of
+    /// the run. [`Step::goal_reached`](crate::Step::goal_reached) also applies the requirements.
     pub fn reached(&self, run: &Run, until: Moment) -> Option<Moment> {
         match &self.target {
             Target::Event(event) => {

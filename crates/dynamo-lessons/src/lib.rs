@@ -3,7 +3,7 @@
 //!
 //! ```
 //! let lesson = dynamo_lessons::named("the-hint-that-comes-home").expect("a lesson")?;
-//! assert_eq!(lesson.title, "The hint that comes home");
+//! assert_eq!(lesson.title, "Hinted handoff");
 //! assert_eq!(dynamo_lessons::problems(&lesson), []);
 //! # Ok::<(), dynamo_lessons::Problem>(())
 //! ```
@@ -13,6 +13,7 @@
 //! | Markdown as blocks of text, and nothing else | `markdown.rs` |
 //! | blocks as a lesson | `read.rs` |
 //! | events that a step waits for, goals that a reader reaches | `event.rs` |
+//! | the requirements of a goal | `requirement.rs` |
 //! | the view that a step selects | `live_view.rs` |
 //! | what a lesson is held to | `check.rs` |
 //! | the lessons of the playground and their order | `syllabus.rs` |
@@ -22,6 +23,7 @@ mod event;
 mod live_view;
 mod markdown;
 mod read;
+mod requirement;
 mod syllabus;
 
 use dynamo_sim::Script;

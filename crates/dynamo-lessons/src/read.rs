@@ -7,10 +7,13 @@ use dynamo_sim::{Moment, ParseError, Script, Time};
 
 use crate::event::{Event, Goal, Target};
 use crate::markdown::{Block, Inline, Placed, blocks, plain};
+use crate::requirement;
 use crate::{Act, Answer, Lesson, LiveView, MAX_BYTES, MAX_STEPS, Problem, Question, Step};
 
 /// The heading over the questions.
 const QUESTIONS: &str = "Questions";
+
+const NO_GOAL: &str = "requirements need a goal: move them below a block with a `goal` line";
 
 pub fn problem(line: usize, text: impl Into<String>) -> Problem {
     Problem { line, text: text.into() }
@@ -21,14 +24,14 @@ impl FromStr for Lesson {
 
     fn from_str(text: &str) -> Result<Lesson, Problem> {
         if text.len() > MAX_BYTES {
-            return Err(problem(1, format!("a lesson has at most {MAX_BYTES} bytes")));
+            return Err(problem(1, format!("the lesson exceeds the limit of {MAX_BYTES} bytes")));
         }
         // An editor may have put a mark before the text.
         let text = text.trim_start_matches('\u{feff}');
         let mut blocks = blocks(text).into_iter().peekable();
         let title = match blocks.next() {
             Some((_, Block::Heading(1, title))) => plain(&title),
-            _ => return Err(problem(1, "expected a title: `# The hint that comes home`")),
+            _ => return Err(problem(1, "expected a title, such as `# Hinted handoff`")),
         };
         let mut about = Vec::new();
         let mut script = None;
@@ -43,10 +46,13 @@ impl FromStr for Lesson {
                         "a view belongs to a step: move it below a `##` heading",
                     ));
                 }
+                Block::Code(language, _) if language == Step::REQUIREMENTS => {
+                    return Err(problem(line, NO_GOAL));
+                }
                 block => about.push(block),
             }
         }
-        let missing = "expected a run before the first step: a code block marked `dynamo`";
+        let missing = "expected a script before the first step: a code block marked `dynamo`";
         let script = script.ok_or_else(|| problem(1, missing))?;
         let (mut steps, mut questions) = (Vec::new(), Vec::new());
         while let Some((line, heading)) = blocks.next() {
@@ -95,7 +101,10 @@ fn step(line: usize, title: String, blocks: Vec<Placed>) -> Result<Step, Problem
         match block {
             Block::Code(language, code) if language == "dynamo" => {
                 if step.act != Act::Read {
-                    return Err(problem(line, "a step has one block: begin another step"));
+                    return Err(problem(
+                        line,
+                        "a step can have only one `dynamo` block: start a new step",
+                    ));
                 }
                 step.act = act(line, &code)?;
             }
@@ -104,6 +113,13 @@ fn step(line: usize, title: String, blocks: Vec<Placed>) -> Result<Step, Problem
             {
                 let names = LiveView::ALL.map(LiveView::name).join(", ");
                 return Err(problem(line + 1, format!("expected a view: {names}")));
+            }
+            Block::Code(language, code) if language == Step::REQUIREMENTS => {
+                if !matches!(step.act, Act::Goal(_)) {
+                    return Err(problem(line, NO_GOAL));
+                }
+                requirement::parse(line, &code)?;
+                step.after.push(Block::Code(language, code));
             }
             Block::List { items, .. } if items.iter().any(|(ticked, _)| ticked.is_some()) => {
                 step.prediction = items.into_iter().map(answer).collect();
@@ -188,7 +204,7 @@ pub fn act(first: usize, code: &str) -> Result<Act, Problem> {
             ("solution", Some(goal)) => goal.solution.push(solution(line, rest)?),
             _ => {
                 let expected = "expected `until EVENT`, or `goal EVENT` with `from TIME` and \
-                                `solution at TIME ACT` below it";
+                                `solution at TIME COMMAND` below it";
                 return Err(problem(line, expected));
             }
         }
@@ -201,10 +217,10 @@ fn solution(line: usize, text: &str) -> Result<Line, Problem> {
     let script = run(line, &format!("dynamo 1\nsetup nodes=64\n{text}\n"));
     let script = script.map_err(|wrong| problem(line, wrong.text))?;
     let found = script.lines.into_iter().next();
-    found.ok_or_else(|| problem(line, "expected an act, such as `at 2s wipe n4`"))
+    found.ok_or_else(|| problem(line, "expected an action, such as `at 2s wipe n4`"))
 }
 
-fn moment(line: usize, text: &str) -> Result<Moment, Problem> {
+pub fn moment(line: usize, text: &str) -> Result<Moment, Problem> {
     match solution(line, &format!("at {text} heal"))?.trigger {
         Trigger::At(moment) => Ok(moment),
         Trigger::When(_) => Ok(Moment::at(Time::ZERO)),

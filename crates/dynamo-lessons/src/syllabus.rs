@@ -154,7 +154,10 @@ pub fn read_glossary(text: &str) -> Result<Vec<Term>, Problem> {
             }
         }
         let (Some(script), Some(event)) = (script, event) else {
-            return Err(read::problem(line, "expected a run and `until EVENT`, each in a block"));
+            return Err(read::problem(
+                line,
+                "expected a script and `until EVENT`, each in a block",
+            ));
         };
         terms.push(Term { name: plain(&name), text, script, event });
     }
