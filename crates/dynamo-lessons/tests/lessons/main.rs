@@ -1,13 +1,37 @@
 //! Every lesson plays to its end and says what the engine does.
 
+mod claims;
+mod goals;
+mod quizzes;
+
 use std::fs;
 use std::path::{Path, PathBuf};
 
 use dynamo_lessons::{Lesson, Problem, glossary, problems, read_glossary, syllabus, term, terms};
-use dynamo_sim::Run;
+use dynamo_sim::{Run, Script};
 
 fn folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("lessons")
+}
+
+fn source(name: &str) -> String {
+    fs::read_to_string(folder().join(format!("{name}.md"))).expect(name)
+}
+
+fn lesson(name: &str) -> Lesson {
+    source(name).parse().expect(name)
+}
+
+fn all_lessons() -> impl Iterator<Item = (String, Lesson)> {
+    let entries = syllabus().into_iter().flat_map(|chapter| chapter.lessons);
+    entries.map(|entry| (entry.name.clone(), lesson(&entry.name)))
+}
+
+/// Runs a script with further actions, written as `2s crash n1; 3s restart n1`.
+fn run_with(script: &Script, actions: &str) -> Run {
+    let lines: String = actions.split_terminator(';').map(|it| format!("\nat {it}")).collect();
+    let text = script.to_string().replace("\nuntil", &format!("{lines}\nuntil"));
+    Run::new(text.parse().expect(actions))
 }
 
 /// Files are read here, so that a writer needs no new build: `LESSON=name` tries one alone.
@@ -36,7 +60,7 @@ fn every_lesson_is_borne_out_by_its_run() {
                 let unknown = terms(&lesson).into_iter().filter(|(_, term)| is_unknown(term));
                 let unknown = unknown.map(|(line, term)| Problem {
                     line,
-                    text: format!("**{term}** is no term of the glossary; stress it with *stars*"),
+                    text: format!("**{term}** is not in the glossary; use *italics* for emphasis"),
                 });
                 problems(&lesson).into_iter().chain(unknown).collect()
             }
