@@ -61,7 +61,7 @@ for (const [width, height] of [[320, 480], [480, 400], [700, 400]]) {
     assert.ok(await seen(ring(page)) > 0.5);
     assert.equal(await seen(button(page, "Next")), 1);
     await button(page, "Next").click();
-    await page.getByRole("heading", { name: "A machine dies" }).waitFor();
+    await page.getByRole("heading", { name: "A node crashes" }).waitFor();
     assert.equal(await seen(heading), 1);
   });
 

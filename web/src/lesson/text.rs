@@ -2,7 +2,7 @@
 //! press opens it, as on the ring. A press on a term explains it.
 
 use dynamo_core::{ClientId, Key, NodeId};
-use dynamo_lessons::{Block, Inline, LiveView};
+use dynamo_lessons::{Block, Inline, LiveView, Step};
 use dynamo_scene::Pick;
 use dynamo_words as say;
 use yew::prelude::*;
@@ -34,6 +34,7 @@ fn block(dispatch: &Dispatch, block: &Block) -> Html {
         Block::Paragraph(text) => html! { <p>{ inlines(dispatch, text) }</p> },
         Block::Quote(blocks) => html! { <blockquote>{ inner(blocks) }</blockquote> },
         Block::Code(language, _) if language == LiveView::BLOCK => html! {},
+        Block::Code(language, _) if language == Step::REQUIREMENTS => html! {},
         Block::Code(_, text) => html! { <pre><code>{ text }</code></pre> },
         Block::List { is_numbered, items } => {
             let items = items.iter().map(|(_, blocks)| html! { <li>{ inner(blocks) }</li> });

@@ -80,13 +80,13 @@ impl Session {
             Reader::GivesUp => {
                 if let Some(Act::Goal(goal)) = lesson.steps.get(step).map(|it| &it.act) {
                     study.has_given_up = true;
-                    self.play_solution(goal);
+                    self.play_solution(&lesson.steps[step], goal);
                 }
             }
         }
     }
 
-    fn play_solution(&mut self, goal: &Goal) {
+    fn play_solution(&mut self, step: &Step, goal: &Goal) {
         self.switch(Place::Trunk);
         for line in &goal.solution {
             if let Trigger::At(at) = line.trigger {
@@ -98,7 +98,7 @@ impl Session {
             }
         }
         let run = &self.document.run;
-        let reached = goal.reached(&run.get(), Moment::end_of(run.horizon()));
+        let reached = step.goal_reached(&run.get(), Moment::end_of(run.horizon()));
         let reached = reached.unwrap_or(self.playback.playhead);
         self.pause_at(goal.from);
         self.play_to(reached);
