@@ -31,12 +31,12 @@ use dynamo_sim::Script;
 pub use check::{MOST_WORDS, obstacles, problems, terms};
 pub use event::{Event, Goal, Target};
 pub use live_view::LiveView;
-pub use markdown::{Block, Inline, plain};
-pub use syllabus::{Chapter, Entry, Term, glossary, named, read_glossary, syllabus, term};
+pub use markdown::{Block, Extension, Inline, plain};
+pub use syllabus::{Chapter, Entry, Term, glossary, named, read_glossary, source, syllabus, term};
 
 /// Whether a text is meant as a lesson and not as a run: only a lesson has blocks of code.
 pub fn is_lesson(text: &str) -> bool {
-    text.lines().any(|line| line.trim_start().starts_with("```"))
+    text.lines().any(|line| ["```", "~~~"].iter().any(|it| line.trim_start().starts_with(it)))
 }
 
 /// A lesson has at most so many bytes.

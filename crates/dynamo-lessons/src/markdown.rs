@@ -1,12 +1,11 @@
 //! Markdown as blocks of text. What is no text here, such as raw HTML, stays text: nothing in a lesson
 //! becomes markup of the page.
 
-use std::ops::Range;
+mod extension;
+mod reader;
+mod urls;
 
-use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Options, Parser, Tag, TagEnd};
-
-/// A text that is nested deeper than this is shown as it stands.
-const DEEPEST: usize = 30;
+pub use extension::Extension;
 
 /// A piece of a line.
 #[derive(Clone, Debug, PartialEq)]
@@ -55,35 +54,13 @@ pub type Placed = (usize, Block);
 
 /// The blocks of a text.
 pub fn blocks(text: &str) -> Vec<Placed> {
-    let options = Options::ENABLE_TASKLISTS | Options::ENABLE_SMART_PUNCTUATION;
-    if depth(Parser::new_ext(text, options)) > DEEPEST {
-        return vec![(1, Block::Paragraph(vec![Inline::Text(text.to_string())]))];
-    }
-    let mut reader = Reader { text, events: Parser::new_ext(text, options).into_offset_iter() };
-    let mut blocks = Vec::new();
-    while let Some((event, range)) = reader.events.next() {
-        blocks.extend(reader.block(event, &range).map(|block| (line_of(text, range.start), block)));
+    let mut blocks = reader::read(text, false);
+    let (mut line, mut counted) = (1, 0);
+    for (place, _) in &mut blocks {
+        line += text[counted..*place].matches('\n').count();
+        (counted, *place) = (*place, line);
     }
     blocks
-}
-
-/// How deep blocks stand in each other.
-fn depth<'a>(events: impl Iterator<Item = Event<'a>>) -> usize {
-    let (mut depth, mut deepest) = (0_usize, 0);
-    for event in events {
-        match event {
-            Event::Start(_) => depth += 1,
-            Event::End(_) => depth -= 1,
-            _ => {}
-        }
-        deepest = deepest.max(depth);
-    }
-    deepest
-}
-
-/// The line of a place in a text, from 1.
-fn line_of(text: &str, at: usize) -> usize {
-    text[..at.min(text.len())].matches('\n').count() + 1
 }
 
 /// Blocks as plain text.
@@ -99,128 +76,6 @@ pub fn plain(inlines: &[Inline]) -> String {
         }
     }
     text
-}
-
-struct Reader<'a, I> {
-    text: &'a str,
-    events: I,
-}
-
-impl<'a, I: Iterator<Item = (Event<'a>, Range<usize>)>> Reader<'a, I> {
-    fn block(&mut self, event: Event<'a>, range: &Range<usize>) -> Option<Block> {
-        Some(match event {
-            Event::Start(Tag::Heading { level, .. }) => {
-                let level = match level {
-                    HeadingLevel::H1 => 1,
-                    HeadingLevel::H2 => 2,
-                    _ => 3,
-                };
-                Block::Heading(level, self.inlines())
-            }
-            Event::Start(Tag::Paragraph) => Block::Paragraph(self.inlines()),
-            Event::Start(Tag::BlockQuote(_)) => Block::Quote(self.inner()),
-            Event::Start(Tag::CodeBlock(kind)) => {
-                let language = match kind {
-                    CodeBlockKind::Fenced(language) => language.to_string(),
-                    CodeBlockKind::Indented => String::new(),
-                };
-                Block::Code(language, plain(&self.inlines()))
-            }
-            Event::Start(Tag::HtmlBlock) => {
-                let html = plain(&self.inlines());
-                // An answer that unfolds on other pages; its text is Markdown again.
-                let text = ["<details>", "</details>", "<summary>", "</summary>"]
-                    .iter()
-                    .fold(html.clone(), |text, tag| text.replace(tag, " "));
-                if text == html {
-                    return Some(Block::Paragraph(vec![Inline::Text(html)]));
-                }
-                Block::Quote(blocks(text.trim()).into_iter().map(|(_, block)| block).collect())
-            }
-            Event::Start(Tag::List(first)) => {
-                let mut items = Vec::new();
-                while let Some((event, _)) = self.events.next() {
-                    match event {
-                        Event::Start(Tag::Item) => items.push(self.item()),
-                        _ => break,
-                    }
-                }
-                Block::List { is_numbered: first.is_some(), items }
-            }
-            Event::End(_) | Event::Rule => return None,
-            _ => Block::Paragraph(vec![Inline::Text(self.text[range.clone()].to_string())]),
-        })
-    }
-
-    /// The blocks up to the end of the one that holds them.
-    fn inner(&mut self) -> Vec<Block> {
-        let mut inner = Vec::new();
-        while let Some((event, range)) = self.events.next() {
-            if matches!(event, Event::End(_)) {
-                break;
-            }
-            inner.extend(self.block(event, &range));
-        }
-        inner
-    }
-
-    /// An item of a list. In a tight list its text stands there without a paragraph.
-    fn item(&mut self) -> (Option<bool>, Vec<Block>) {
-        let (mut is_ticked, mut inner, mut loose) = (None, Vec::new(), Vec::new());
-        while let Some((event, range)) = self.events.next() {
-            match event {
-                Event::End(TagEnd::Item) => break,
-                Event::TaskListMarker(ticked) => is_ticked = Some(ticked),
-                Event::Start(
-                    Tag::Paragraph
-                    | Tag::List(_)
-                    | Tag::BlockQuote(_)
-                    | Tag::CodeBlock(_)
-                    | Tag::HtmlBlock
-                    | Tag::Heading { .. },
-                ) => {
-                    if !loose.is_empty() {
-                        inner.push(Block::Paragraph(std::mem::take(&mut loose)));
-                    }
-                    inner.extend(self.block(event, &range));
-                }
-                event => loose.extend(self.inline(event)),
-            }
-        }
-        if !loose.is_empty() {
-            inner.push(Block::Paragraph(loose));
-        }
-        (is_ticked, inner)
-    }
-
-    /// The pieces up to the end of what holds them.
-    fn inlines(&mut self) -> Vec<Inline> {
-        let mut inlines = Vec::new();
-        while let Some((event, _)) = self.events.next() {
-            if matches!(event, Event::End(_)) {
-                break;
-            }
-            inlines.extend(self.inline(event));
-        }
-        inlines
-    }
-
-    fn inline(&mut self, event: Event<'a>) -> Option<Inline> {
-        Some(match event {
-            Event::Text(text) | Event::Html(text) | Event::InlineHtml(text) => {
-                Inline::Text(text.to_string())
-            }
-            Event::Code(text) => Inline::Code(text.to_string()),
-            Event::SoftBreak | Event::HardBreak => Inline::Break,
-            Event::Start(Tag::Strong) => Inline::Strong(self.inlines()),
-            Event::Start(Tag::Emphasis) => Inline::Emphasis(self.inlines()),
-            Event::Start(Tag::Link { dest_url, .. } | Tag::Image { dest_url, .. }) => {
-                Inline::Link { to: dest_url.to_string(), text: self.inlines() }
-            }
-            Event::Start(_) => Inline::Emphasis(self.inlines()),
-            _ => return None,
-        })
-    }
 }
 
 #[cfg(test)]

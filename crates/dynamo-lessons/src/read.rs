@@ -6,7 +6,7 @@ use dynamo_sim::script::{Line, Trigger};
 use dynamo_sim::{Moment, ParseError, Script, Time};
 
 use crate::event::{Event, Goal, Target};
-use crate::markdown::{Block, Inline, Placed, blocks, plain};
+use crate::markdown::{Block, Extension, Inline, Placed, blocks, plain};
 use crate::requirement;
 use crate::{Act, Answer, Lesson, LiveView, MAX_BYTES, MAX_STEPS, Problem, Question, Step};
 
@@ -26,11 +26,13 @@ impl FromStr for Lesson {
         if text.len() > MAX_BYTES {
             return Err(problem(1, format!("the lesson exceeds the limit of {MAX_BYTES} bytes")));
         }
-        // An editor may have put a mark before the text.
-        let text = text.trim_start_matches('\u{feff}');
-        let mut blocks = blocks(text).into_iter().peekable();
-        let title = match blocks.next() {
-            Some((_, Block::Heading(1, title))) => plain(&title),
+        let (metadata, text) = split_front_matter(text.trim_start_matches('\u{feff}'));
+        let skipped = "\n".repeat(metadata.lines().count());
+        let mut blocks = blocks(&(skipped + text)).into_iter().peekable();
+        let declared = metadata.lines().find_map(|line| line.strip_prefix("title:"));
+        let title = match (blocks.next_if(|(_, it)| matches!(it, Block::Heading(1, _))), declared) {
+            (Some((_, Block::Heading(_, title))), _) => plain(&title),
+            (_, Some(title)) => title.trim().trim_matches(['"', '\'']).to_string(),
             _ => return Err(problem(1, "expected a title, such as `# Hinted handoff`")),
         };
         let mut about = Vec::new();
@@ -75,6 +77,23 @@ impl FromStr for Lesson {
     }
 }
 
+/// The YAML or TOML front matter with its delimiters, and the text after it.
+fn split_front_matter(text: &str) -> (&str, &str) {
+    let mut lines = text.split_inclusive('\n');
+    let Some(first) = lines.next().filter(|it| matches!(it.trim_end(), "---" | "+++")) else {
+        return ("", text);
+    };
+    let mut length = first.len();
+    // A code block means that the first line was a horizontal rule.
+    for line in lines.take_while(|line| !line.starts_with("```")) {
+        length += line.len();
+        if line.trim_end() == first.trim_end() {
+            return text.split_at(length);
+        }
+    }
+    ("", text)
+}
+
 fn is_step(block: &Block) -> bool {
     matches!(block, Block::Heading(2, _))
 }
@@ -97,7 +116,12 @@ fn step(line: usize, title: String, blocks: Vec<Placed>) -> Result<Step, Problem
         hints: Vec::new(),
         after: Vec::new(),
     };
+    let is_exercise = blocks.iter().any(|(line, block)| {
+        matches!(block, Block::Code(language, code)
+            if language == "dynamo" && matches!(act(*line, code), Ok(Act::Goal(_))))
+    });
     for (line, block) in blocks {
+        let is_hint = is_exercise && block.extension().is_none();
         match block {
             Block::Code(language, code) if language == "dynamo" => {
                 if step.act != Act::Read {
@@ -124,7 +148,7 @@ fn step(line: usize, title: String, blocks: Vec<Placed>) -> Result<Step, Problem
             Block::List { items, .. } if items.iter().any(|(ticked, _)| ticked.is_some()) => {
                 step.prediction = items.into_iter().map(answer).collect();
             }
-            Block::Quote(quoted) => {
+            Block::Quote(quoted) if is_hint => {
                 for block in quoted {
                     if let Block::Paragraph(text) = block {
                         let lines = text.split(|inline| *inline == Inline::Break);
@@ -153,35 +177,43 @@ fn answer((ticked, blocks): (Option<bool>, Vec<Block>)) -> Answer {
     Answer { text, is_right: ticked == Some(true), why: why.collect() }
 }
 
+/// Review questions: list items whose answers are in `<details>` or quoted. Other text stays with the
+/// next question, or else with the last.
 fn read_questions(blocks: Vec<Placed>) -> Vec<Question> {
-    let items = blocks.into_iter().flat_map(|(_, block)| match block {
-        Block::List { items, .. } => items,
-        _ => Vec::new(),
-    });
-    let question = |(_, blocks): (Option<bool>, Vec<Block>)| {
-        let (mut text, mut answer) = (Vec::new(), Vec::new());
-        for block in blocks {
-            match block {
-                Block::Quote(unfolds) => answer.extend(unfolds.into_iter().map(without_label)),
-                block => text.push(block),
+    let (mut questions, mut text) = (Vec::new(), Vec::new());
+    for (_, block) in blocks {
+        let items = match (block.extension(), block.items()) {
+            (_, Some(items)) => items,
+            (Some(Extension::Details(_, body)), _)
+                if text.is_empty()
+                    && let Some(Question { answer, .. }) = questions.last_mut() =>
+            {
+                answer.extend_from_slice(body);
+                continue;
             }
-        }
-        Question { text, answer }
-    };
-    items.map(question).collect()
-}
-
-/// What unfolds begins with the word that is pressed.
-fn without_label(block: Block) -> Block {
-    match block {
-        Block::Paragraph(mut text) => {
-            if let Some(Inline::Text(first)) = text.first_mut() {
-                *first = first.trim_start().trim_start_matches("Answer").trim_start().to_string();
+            _ => {
+                text.push(block);
+                continue;
             }
-            Block::Paragraph(text)
+        };
+        for item in items {
+            let mut answer = Vec::new();
+            for block in item {
+                match (block.extension(), block) {
+                    (Some(Extension::Details(_, body)), _) => answer.extend_from_slice(body),
+                    (None, Block::Quote(body)) => answer.extend_from_slice(body),
+                    _ => text.push(block.clone()),
+                }
+            }
+            questions.push(Question { text: std::mem::take(&mut text), answer });
         }
-        block => block,
     }
+    match questions.last_mut() {
+        Some(last) => last.text.extend(text),
+        None if text.is_empty() => {}
+        None => questions.push(Question { text, answer: Vec::new() }),
+    }
+    questions
 }
 
 /// The lines of a block: an event, or a goal with its beginning and its solution.

@@ -47,8 +47,8 @@ pub fn syllabus() -> Vec<Chapter> {
             Block::Heading(2, title) => {
                 chapters.push(Chapter { title: plain(&title), lessons: Vec::new() });
             }
-            Block::List { items, .. } => {
-                let entries = items.iter().filter_map(|(_, blocks)| entry(blocks));
+            list if let Some(items) = list.items() => {
+                let entries = items.into_iter().filter_map(entry);
                 if let Some(chapter) = chapters.last_mut() {
                     chapter.lessons.extend(entries);
                 }
@@ -69,8 +69,13 @@ fn entry(blocks: &[Block]) -> Option<Entry> {
 
 /// A lesson by its name.
 pub fn named(name: &str) -> Option<Result<Lesson, Problem>> {
+    source(name).map(str::parse)
+}
+
+/// The Markdown of a lesson.
+pub fn source(name: &str) -> Option<&'static str> {
     let is_name = name != "README" && name != "glossary";
-    text(&format!("{name}.md")).filter(|_| is_name).map(str::parse)
+    text(&format!("{name}.md")).filter(|_| is_name)
 }
 
 /// A term of the field, in a sentence and in a tiny run.

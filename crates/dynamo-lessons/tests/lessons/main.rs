@@ -2,6 +2,7 @@
 
 mod claims;
 mod goals;
+mod markdown;
 mod quizzes;
 
 use std::fs;

@@ -1,0 +1,78 @@
+//! Ordinary Markdown works in a lesson.
+
+use dynamo_lessons::{Block, Extension, Inline, Lesson, Step};
+
+const START: &str = "```dynamo\ndynamo 1\nsetup nodes=3\n```\n## Step\n";
+
+fn step(text: &str) -> Step {
+    let parse = |text: String| text.parse::<Lesson>().expect("a lesson").steps.remove(0);
+    let text = format!("# Title\n{START}{text}\n");
+    assert_eq!(parse(text.replace('\n', "\r\n")), parse(text.clone()));
+    parse(text)
+}
+
+fn paragraph(text: &str) -> Block {
+    Block::Paragraph(vec![Inline::Text(text.into())])
+}
+
+#[test]
+fn front_matter_can_give_the_title_and_keeps_line_numbers() {
+    let lesson: Lesson =
+        format!("\u{feff}---\r\ntitle: \"Übung\"\r\n---\r\n{START}").parse().unwrap();
+    assert_eq!((lesson.title.as_str(), lesson.steps[0].line), ("Übung", 8));
+}
+
+#[test]
+fn comments_are_hidden_everywhere_but_in_code() {
+    for text in [
+        "a <!-- secret --> b",
+        "<!-- one\n\n## secret\n--> b",
+        "### a <!-- secret -->",
+        "*a <!-- secret -->*",
+        "- [x] a <!-- secret -->\n- [ ] b",
+        "| a <!-- secret --> |\n|-|",
+        "<details><summary>a</summary><!-- secret --></details>",
+        "<!-- secret, never closed",
+    ] {
+        assert!(!format!("{:?}", step(text)).contains("secret"), "{text}");
+    }
+    assert!(format!("{:?}", step("`<!-- shown -->`")).contains("shown"));
+}
+
+#[test]
+fn details_work_in_every_layout() {
+    for text in [
+        "<details><summary>Antwort</summary>Ja</details>",
+        "<DETAILS open>\n<summary>Antwort</summary>\n\nJa\n\n</details>",
+        "Warum? <details><summary>Antwort</summary>Ja</details>",
+        "<details><summary>Antwort</summary>\n\nJa\n\n## Next step",
+    ] {
+        let last = step(text).text.pop().expect(text);
+        assert_eq!(
+            last.extension(),
+            Some(Extension::Details("Antwort", &[paragraph("Ja")])),
+            "{text}"
+        );
+    }
+}
+
+#[test]
+fn a_list_keeps_its_first_number_and_options_may_have_blank_lines() {
+    assert!(matches!(step("3. a").text[0].extension(), Some(Extension::Numbered("3", _))));
+    let options = step("- [ ] a\n\n- [x] b").prediction;
+    assert_eq!(options.iter().map(|it| it.is_right).collect::<Vec<_>>(), [false, true]);
+}
+
+#[test]
+fn a_link_cannot_run_a_script() {
+    for url in ["javascript:x", "JavaScript:x", "< java&#9;script:x>", "data:text/html,x"] {
+        assert_eq!(step(&format!("[a]({url})")).text, [paragraph("a")], "{url}");
+    }
+}
+
+#[test]
+fn deeply_nested_html_is_read_without_overflowing_the_stack() {
+    for tag in ["<details>", "<!<!---->--", "<details>> "] {
+        assert_eq!(step(&tag.repeat(8_000)).title, "Step");
+    }
+}
