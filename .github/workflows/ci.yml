@@ -34,6 +34,7 @@ jobs:
             target
           key: ${{ runner.os }}-${{ hashFiles('Cargo.lock', 'rust-toolchain.toml', 'crates/xtask/src/tools.rs') }}
           restore-keys: ${{ runner.os }}-
+      - run: sudo apt-get update && sudo apt-get install --yes webkit2gtk-driver xvfb xauth dbus-x11
       - run: bash .ci/run
       - run: cargo deny check advisories
       - name: Fetch earlier releases, which stay in their folders

@@ -20,8 +20,14 @@ const HEADLESS: &str = "chromium-headless-shell";
 
 /// Installs it from Debian's packages, or says what a person has to install.
 pub fn install() -> Outcome {
-    let is_root = || capture(command("id").arg("-u")).is_ok_and(|said| said.stdout.trim() == "0");
     let wanted = "The browser tests need Chromium or Chrome: install one, or name it in CHROME.";
+    // Without a font of its own a bare machine would show boxes for letters.
+    apt_install(&[HEADLESS, "fonts-dejavu-core"], wanted)
+}
+
+/// Installs Debian packages if run as root; otherwise fails with the advice in `wanted`.
+pub fn apt_install(packages: &[&str], wanted: &str) -> Outcome {
+    let is_root = || capture(command("id").arg("-u")).is_ok_and(|said| said.stdout.trim() == "0");
     if find("apt-get").is_none() || !is_root() {
         return Err(wanted.to_owned());
     }
@@ -31,9 +37,7 @@ pub fn install() -> Outcome {
         capture(apt.args(args)).and_then(shell::Finished::ok)
     };
     apt(&["update"])?;
-    // Without a font of its own a bare machine would show boxes for letters.
-    let packages = [HEADLESS, "fonts-dejavu-core"];
-    apt(&[&["install", "-y", "--no-install-recommends"], &packages[..]].concat())
+    apt(&[&["install", "-y", "--no-install-recommends"], packages].concat())
         .map(drop)
         .map_err(|error| format!("{error}\n{wanted}"))
 }

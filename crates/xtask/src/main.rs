@@ -42,9 +42,9 @@ const VERBS: &[Verb] = &[
     },
     Verb {
         name: "test",
-        args: "[--full] [--lint] [--from STEP] [STEP ...]",
+        args: "[--full] [--lint] [--browsers] [--from STEP] [STEP ...]",
         help: "every test, or the steps named, or all from one on; --full tries many more random \
-               runs, --lint checks the style first",
+               runs, --lint checks the style first, --browsers adds Firefox and WebKit",
         run: test::test,
     },
     Verb {

@@ -13,6 +13,7 @@ use crate::test::{Effort, Report, Step};
 use crate::tools::{self, Tool};
 use crate::{Outcome, browser, page};
 
+mod browsers;
 mod foreign;
 mod javascript;
 mod layers;
@@ -40,6 +41,7 @@ pub const TEST: &[Step] = &[
         run: |_| page::build().and_then(|()| page::check_size()).into(),
     },
     Step { name: "journeys", needs: Some("dist"), run: journeys },
+    Step { name: "browsers", needs: Some("dist"), run: |_| report(browsers::run(), tap) },
 ];
 
 /// Steps of old, and what does their work now.

@@ -68,6 +68,7 @@ struct Chosen {
 /// by name or with `--lint`.
 fn parse(own: &'static [Step], other: &'static [Step], args: &[String]) -> Outcome<Chosen> {
     let (mut effort, mut lints, mut from) = (Effort::Usual, false, None);
+    let mut browsers = false;
     let mut names = BTreeSet::new();
     let known = |name: &String| -> Outcome<&'static str> {
         if let Some((_, instead)) = GONE.iter().find(|(gone, _)| gone == name) {
@@ -84,6 +85,7 @@ fn parse(own: &'static [Step], other: &'static [Step], args: &[String]) -> Outco
         match arg.as_str() {
             "--full" => effort = Effort::Full,
             "--lint" if !other.is_empty() => lints = true,
+            "--browsers" if !other.is_empty() => browsers = true,
             "--from" => from = Some(known(args.next().ok_or("--from needs the name of a step.")?)?),
             flag if flag.starts_with('-') => return Err(format!("There is no option {flag}.")),
             _ => drop(names.insert(known(arg)?)),
@@ -93,6 +95,7 @@ fn parse(own: &'static [Step], other: &'static [Step], args: &[String]) -> Outco
     let mut steps: Vec<&Step> = other.iter().chain(own).collect();
     if names.is_empty() {
         steps.retain(|step| other_too || own.iter().any(|own| own.name == step.name));
+        steps.retain(|step| step.name != "browsers" || browsers || from == Some(step.name));
         let is_before = |step: &&&Step| from.is_some_and(|from| step.name != from);
         let skipped = steps.iter().take_while(is_before).count();
         steps.drain(..skipped);
@@ -205,6 +208,14 @@ mod tests {
         assert_eq!(chosen("--from build").unwrap(), ["build", "journeys"]);
         assert_eq!(chosen("--lint --from build").unwrap(), ["build", "journeys"]);
         assert_eq!(chosen("journeys format").unwrap(), ["format", "build", "journeys"]);
+    }
+
+    #[test]
+    fn firefox_and_webkit_are_needed_only_on_request() {
+        let has_browsers = |args: &[String]| {
+            parse(super::TEST, OTHER, args).unwrap().steps.iter().any(|it| it.name == "browsers")
+        };
+        assert!(!has_browsers(&[]) && has_browsers(&["--browsers".into()]));
     }
 
     #[test]

@@ -196,10 +196,10 @@ fn add_targets() -> Outcome {
 
 /// Takes a program from conda-forge and puts it where `cargo install` would. False if this machine
 /// cannot.
-fn conda_install(program: &str, version: &str) -> bool {
+pub fn conda_install(program: &str, version: &str) -> bool {
     let names = ["micromamba", "mamba", "conda"];
     let Some(conda) = names.into_iter().find(|name| find(name).is_some()) else { return false };
-    let folder = shell::root().join("target").join("tools").join("conda");
+    let folder = shell::root().join("target").join("tools").join(format!("conda-{program}"));
     let mut create = command(conda);
     create.args(["create", "--yes", "--override-channels", "--channel=conda-forge", "--prefix"]);
     create.arg(&folder).arg(format!("{program}={version}"));

@@ -1,0 +1,114 @@
+// The main job, the documented embed and trace hashes in Firefox and WebKit, over WebDriver.
+// `cargo xtask test browsers` runs this file.
+import assert from "node:assert/strict";
+import { spawn } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { after, before, describe, test } from "node:test";
+import { Builder, By, Key, until } from "selenium-webdriver";
+import { waitForServer } from "selenium-webdriver/http/util.js";
+import { findFreePort } from "selenium-webdriver/net/portprober.js";
+import { serve, serveText } from "./support.mjs";
+
+const PATIENCE = 60_000;
+const read = (path) => readFileSync(new URL(path, import.meta.url), "utf8");
+
+// Firefox must not contact its vendor's services.
+const prefs = {
+  "app.update.enabled": false,
+  "network.captive-portal-service.enabled": false,
+  "network.connectivity-service.enabled": false,
+  "network.dns.disabled": true,
+  "toolkit.telemetry.enabled": false,
+};
+const BROWSERS = {
+  Firefox: [["geckodriver"], { browserName: "firefox", "moz:firefoxOptions": { args: ["-headless"], prefs } }],
+  WebKit: [["xvfb-run", "--auto-servernum", "--server-args=-screen 0 1400x1000x24", "WebKitWebDriver"], { browserName: "MiniBrowser" }],
+};
+
+for (const [name, [[program, ...args], capabilities]] of Object.entries(BROWSERS)) {
+  describe(name, { timeout: 600_000 }, () => {
+    let site, server, driver;
+    before(async () => {
+      site = await serve();
+      const port = await findFreePort("127.0.0.1");
+      server = spawn(program, [...args, `--port=${port}`], { detached: true, stdio: "ignore" });
+      await waitForServer(`http://127.0.0.1:${port}`, PATIENCE);
+      driver = await new Builder().disableEnvironmentOverrides().usingServer(`http://127.0.0.1:${port}`).withCapabilities(capabilities).build();
+      await driver.manage().window().setRect({ width: 1280, height: 900 });
+    });
+    after(async () => {
+      await driver?.quit().catch(() => {});
+      if (server?.pid) process.kill(-server.pid);
+      site?.stop();
+    });
+
+    const find = (locator) => driver.wait(until.elementLocated(locator), PATIENCE);
+    const control = (label) => find(By.xpath(`//*[self::button or self::label][normalize-space()="${label}" or @aria-label="${label}"]`));
+    const click = async (label) => {
+      const element = await control(label);
+      await driver.executeScript((it) => it.scrollIntoView({ block: "center" }), element);
+      await element.click();
+    };
+    // Waits for a text, and then for playback to pause.
+    const shows = async (text) => {
+      await find(By.xpath(`//main[contains(., "${text}")]`));
+      await control("Play");
+    };
+    const visit = async (fragment) => {
+      await driver.get("about:blank");
+      await driver.get(site.url + fragment);
+      await driver.wait(() => driver.executeScript(() => Boolean(window.dynamo)), PATIENCE);
+    };
+    const sharedLine = async (fragment) => {
+      await visit(fragment);
+      await click("Share");
+      return (await find(By.id("share-embed"))).getProperty("value");
+    };
+    const embed = async (line) => {
+      const host = await serveText(`<!doctype html><title>Course</title>${line}`);
+      await driver.get(host.origin.replace("localhost", "127.0.0.1")).finally(host.stop);
+      await driver.switchTo().frame(await find(By.css("iframe")));
+      await find(By.css("main.embed"));
+    };
+
+    async function mainJob() {
+      await click("Put");
+      await shows("Stored on n1, n2, n3.");
+      await click("Crash a replica");
+      await (await find(By.id("put-value"))).sendKeys(Key.END, ", tea", Key.ENTER);
+      await shows("n4 stores a hint for n3.");
+      await click("Restart n3");
+      await shows("Stored on n1, n2, n3.");
+      await click("Create a conflict");
+      await shows("Get returned 2 siblings");
+      for (const label of ["Merge siblings", "Union of the lists", "Put merged value"]) await click(label);
+      await shows("E descends from D");
+    }
+
+    test("the main job works", async () => {
+      await visit("#free");
+      await mainJob();
+    });
+
+    test("the iframe line of the manual plays", async () => {
+      await embed(read("../../docs/embedding.md").match(/<iframe.*/)[0].replace("https://HOST/", site.url));
+      await click("Play");
+      await find(By.css("text.quorum.met"));
+    });
+
+    test("the main job and an exercise work inside the line that Share produces", async () => {
+      await embed(await sharedLine("#free"));
+      await mainJob();
+      await embed(await sharedLine("#lesson=the-hint-that-comes-home&step=5"));
+      for (const label of ["Crash a replica", "Crash a replica", "Put"]) await click(label);
+      await shows("Goal reached.");
+    });
+
+    test("every transcript has the same trace hash as natively", async () => {
+      await visit("#free");
+      for (const [transcript, hash] of read("../trace-hashes.txt").trim().split("\n").map((line) => line.split(" "))) {
+        assert.equal(await driver.executeScript((text) => window.dynamo.play(text), read(`../transcripts/${transcript}.txt`)), hash, transcript);
+      }
+    });
+  });
+}
