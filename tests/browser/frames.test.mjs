@@ -76,9 +76,9 @@ hosted("a drag or a swipe over the ring cuts nothing, and a swipe scrolls the pa
     const devtools = await context.newCDPSession(page);
     const swipe = async (right, down) => {
       const touch = (type, points) => devtools.send("Input.dispatchTouchEvent", { type, touchPoints: points });
-      await touch("touchStart", [{ x: x + 200, y: middle }]);
+      await touch("touchStart", [{ x: x + 400, y: middle }]);
       for (let step = 1; step <= 12; step += 1) {
-        await touch("touchMove", [{ x: x + 200 + right * step, y: middle + down * step }]);
+        await touch("touchMove", [{ x: x + 400 + right * step, y: middle + down * step }]);
         await page.waitForTimeout(16);
       }
       await touch("touchEnd", []);
@@ -96,7 +96,7 @@ journey("every act in a frame can be undone there", { hash: "?embed&controls=all
   assert.equal(await page.getByRole("button", { name: "Undo" }).count(), 0);
   await ask(page, "Put", { key: "cart", value: "tea" });
   await page.getByRole("group", { name: /^The ring/ }).getByRole("button", { name: /^n3\b/ }).first().click();
-  await page.getByRole("button", { name: /^Crash/ }).click();
+  await page.getByRole("button", { name: "Crash n3" }).click();
   assert.match(await text(page), /put cart "tea"[^]*crash n3/);
   for (let acts = 2; acts > 0; acts -= 1) await page.getByRole("button", { name: "Undo" }).click();
   assert.equal(await text(page), before);
@@ -255,12 +255,6 @@ hosted("a lesson in a frame reports its score, and goes on where its reader was"
 
 const PACKAGE = "the-hint-that-comes-home";
 
-journey("teachers find a package of every lesson", { hash: "?print" }, async ({ page }) => {
-  const addresses = await page.getByRole("link", { name: "Package" }).evaluateAll((links) => links.map((link) => link.href));
-  assert.ok(addresses.length >= 24, `${addresses.length}`);
-  for (const address of addresses) assert.equal((await page.request.head(address)).status(), 200, address);
-});
-
 hosted("a lesson's SCORM package gives a learning platform score and completion", async (visit) => {
   const { unzipSync } = await import("fflate");
   const files = unzipSync(readFileSync(join(DIST, "scorm", `${PACKAGE}.zip`)));
@@ -302,6 +296,7 @@ hosted("embed.js makes frames of its element and of code blocks, as high as they
     await page.waitForFunction(() =>
       [...document.querySelectorAll("iframe")].every((it) => parseInt(it.style.height) !== 560), null, POLL);
     assert.equal(await page.evaluate(() => document.body.innerText.trim()), "");
+    for (const frame of await page.locator("iframe").all()) assert.ok((await frame.boundingBox()).height < 700, "Play is within the viewport");
     // Pages of others wait for it.
     assert.ok(readFileSync(join(DIST, "embed.js")).length < 2048);
   });

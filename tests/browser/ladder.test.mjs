@@ -72,7 +72,7 @@ journey("it draws what the trace says, and a click leads to its moment and picks
   await picture(page).locator(".rung.picked").waitFor();
 
   // The head picks a lifeline.
-  await page.mouse.click(...await middle(page, "text.line-name:text('n2')"));
+  await page.mouse.click(...await middle(page, "text.line-name:has-text('n2')"));
   await card(page).getByRole("heading", { name: "Node n2" }).waitFor();
 });
 

@@ -25,7 +25,7 @@ for (const [width, height] of [[360, 740], [1024, 768], [1280, 720], [1920, 1080
     const isWide = width >= 1024;
     if (isWide) assert.deepEqual(await covered(page, { scroll: false }), [], "free play needs no scrolling");
     for (const nodes of [3, 12, 64]) {
-      await openAt(page, `setup nodes=${nodes} positions=even\nat 0s c1 put "🛒购物车" "牛奶和鸡蛋"\nat 0s c2 put other x\nat 1s restart n1`, 500_000);
+      await openAt(page, `setup nodes=${nodes} positions=even\nat 0s c1 put "🛒购物车" "牛奶和鸡蛋"\nat 0s c2 put other x\nat 2s heal\nuntil 1s`, 500_000);
       await notice(page).waitFor();
       assert.deepEqual(await covered(page), []);
       await tool(page, "Message diagram");

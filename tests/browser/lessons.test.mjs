@@ -90,12 +90,12 @@ journey("a lesson from a file is played, and markup in it stays text", { hash: "
   await lesson(page).getByText(/^My own <img/).waitFor();
   await button(page, "Tools").click();
   await page.locator(".tool-list").getByRole("button", { name: "Script" }).click();
-  assert.equal(await page.getByLabel("Script of this run").inputValue(), text);
+  assert.equal(await page.getByLabel("Lesson in Markdown").inputValue(), text);
   for (const [event, wrong] of [
     ["change-herd by=n1", /^line \d+: change-herd is not an event; did you mean `change-heard`\?/],
     ["hint-kept", /^line \d+: this step's event never occurs in this run/],
   ]) {
-    await page.getByLabel("Script of this run").fill(text.replace("until change-heard by=n1\n", `until ${event}\n`));
+    await page.getByLabel("Lesson in Markdown").fill(text.replace("until change-heard by=n1\n", `until ${event}\n`));
     await button(page, "Apply").click();
     await page.getByRole("alert").getByText(wrong).waitFor();
   }
@@ -160,4 +160,12 @@ journey("an exercise rejects a put when it asks for a get, and hides its require
   await page.evaluate((end) => dynamo.seek(end), END);
   await page.getByText("Goal reached.").waitFor();
   assert.equal(await lesson(page).locator("pre").count(), 0);
+});
+
+journey("an exercise shows the form that its solution needs", { hash: "#lesson=a-busy-friday&step=5" }, async ({ page }) => {
+  const setting = lesson(page).getByRole("textbox", { name: "Anti-entropy" });
+  await setting.fill("1s");
+  await setting.press("Enter");
+  await page.evaluate((end) => dynamo.seek(end), END);
+  await page.getByText("Goal reached.").waitFor();
 });

@@ -82,9 +82,11 @@ journey("who follows a link never sees another run first", FIRST_VISIT, async ({
   await page.getByRole("heading", { name: "Two carts, merged by hand" }).waitFor();
 });
 
-journey("no script stands inside the page itself", FIRST_VISIT, async ({ page, url }) => {
+journey("the only inline script is the first one, which sets the policy", FIRST_VISIT, async ({ page, url }) => {
   const html = await (await page.request.get(url)).text();
-  assert.doesNotMatch(html, /<script(?![^>]*\ssrc=)/);
+  const [first, ...others] = html.match(/<script[^>]*>/g);
+  assert.equal(first, '<script id="policy">');
+  for (const tag of others) assert.match(tag, /\ssrc=/);
   assert.doesNotMatch(html, /\son[a-z]+=/);
 });
 

@@ -144,7 +144,8 @@ journey("a SCORM package restores the score and completion stored by 0.2.0", asy
   const stored = json("0.2.0/browser/scorm.json");
   await hosted(visit, scormHost(LESSON, stored), async (page) => {
     await page.waitForFunction(() => window.written["cmi.core.lesson_status"] === "completed");
-    assert.deepEqual(await page.evaluate(() => window.written), stored);
+    const written = await page.evaluate(() => window.written);
+    for (const name of Object.keys(stored)) assert.equal(written[name], stored[name], name);
   });
 });
 

@@ -146,7 +146,7 @@ journey("a shared link opens the same run at the same place for somebody else", 
     assert.equal(await hash(other), whole);
     assert.equal(await trace(other), seen);
     assert.deepEqual(await moment(other), place);
-    assert.equal(await text(other), script.replace(/^(#.*)\n#.*\n/m, "$1 (modified)\n"), "with a title of its own");
+    assert.equal(await text(other), script.replace(/^(#.*)\n(#.*\n)+/m, "$1 (modified)\n"), "with a title of its own");
     const stage = other.getByRole("region", { name: "Cluster" });
     assert.equal(await stage.getByRole("combobox", { name: "Key" }).inputValue(), "cart");
     await other.getByRole("heading", { name: "Node n4" }).waitFor();
@@ -295,7 +295,7 @@ journey("every run to watch is one click away, breaks no promise, and leads to t
     await tool(page, "Checks");
     const checks = page.getByRole("region", { name: "Checks" }).getByRole("listitem");
     assert.ok(await checks.count() > 5);
-    assert.equal(await checks.filter({ hasText: "violated" }).count(), 0, title);
+    assert.equal(await page.locator(".finding[data-status=violated]").count(), 0, title);
   }
 });
 

@@ -10,7 +10,7 @@
       this.attachShadow({ mode: "open" }).innerHTML = "<slot name=frame>";
       const value = (part, name) => (this.hasAttribute(name) ? `${part}=${this.getAttribute(name)}` : "");
       this.append(Object.assign(document.createElement("iframe"), {
-        src: new URL("./?embed&theme&controls#&open&lesson&run&step&t&key&view".replace(/&(\w+)/g, value), this.getAttribute("home") || home),
+        src: new URL("./?embed&theme&controls#&open&lesson&md&run&step&t&key&view".replace(/&(\w+)/g, value), this.getAttribute("home") || home),
         title: this.title || "Dynamo",
         loading: "lazy",
         slot: "frame",
@@ -19,10 +19,11 @@
     }
   });
 
-  // Every frame of ours on the page, however it came there, is as high as it wants to be.
+  // Every frame of ours on the page, however it came there, gets the height that it asks for, as far as
+  // Play stays within the viewport.
   addEventListener("message", ({ source, data }) => {
     const frame = [...document.querySelectorAll("iframe")].find((it) => it.contentWindow === source);
-    if (frame && data?.type === "dynamo-playground-height" && data.height < 3e3) frame.style.height = `${data.height}px`;
+    if (frame && data?.type === "dynamo-playground-height") frame.style.height = `${Math.min(data.height, innerHeight * 0.9)}px`;
   });
 
   const blocks = ".language-dynamo, .highlight-dynamo, pre.dynamo";

@@ -14,7 +14,7 @@
     const element = document.createElement("script");
     element.src = new URL(name, document.baseURI);
     element.onload = loaded;
-    element.onerror = () => failed(new Error(`${name} did not come`));
+    element.onerror = () => failed(new Error(`${name} could not be loaded`));
     document.head.append(element);
   });
 

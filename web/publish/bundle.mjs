@@ -3,10 +3,8 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
+import "../assets/package.js";
 import { DIST } from "./browser.mjs";
-
-// Nothing in the file asks for another one.
-const POLICY = "default-src 'none'; script-src 'unsafe-inline' 'wasm-unsafe-eval'; style-src 'unsafe-inline'; img-src data: blob:";
 
 const read = (name) => readFileSync(join(DIST, name), "utf8");
 const inline = (text) => `<script>${text.replaceAll("</script", "<\\/script")}</script>`;
@@ -19,13 +17,15 @@ export function bundle() {
   const program = `globalThis.packedProgram = "${packed}";\n`;
   writeFileSync(join(DIST, `${wasm}.js`), program);
   const one = page
-    .replace(/(Content-Security-Policy" content=)"[^"]*"/, `$1"${POLICY}"`)
+    .replace(/<script id="policy">.*?<\/script>/s, `<meta http-equiv="Content-Security-Policy" content="${dynamoPackage.POLICY}" />`)
+    // Before scripts are inlined: they may contain these tags as text.
+    .replace("</head>", `<script src="./${js}"></script></head>`)
+    .replace("</body>", () => `${inline(program)}\n</body>`)
     .replace(names, 'data-js="" data-wasm=""')
     .replace(/<noscript class="stills">.*?<\/noscript>/, "")
     .replaceAll(/<link rel="stylesheet" href="\.\/([^"]+)"[^>]*>/g, (_, name) => `<style>${read(name)}</style>`)
     .replace(/href="?\.\/(icon[^" >]+)"?/, (_, name) => `href="${icon(name)}"`)
-    .replaceAll(/<script src="?\.\/([^" >]+)"?[^>]*><\/script>/g, (_, name) => inline(read(name)))
-    .replace("</body>", () => `${inline(read(js))}\n${inline(program)}\n</body>`);
+    .replaceAll(/<script (?:defer )?src="?\.\/([^" >]+)"?[^>]*><\/script>/g, (_, name) => inline(read(name)));
   const missed = one.match(/(src|href)="?\.\/[^" >]+\.(css|js|svg)/);
   if (missed) throw new Error(`playground.html would ask for another file: ${missed[0]}`);
   writeFileSync(join(DIST, "playground.html"), one);

@@ -10,6 +10,8 @@ export interface DynamoPlaygroundAttributes {
   run?: string;
   /** A lesson, such as `the-hint-that-comes-home`. */
   lesson?: string;
+  /** A custom lesson, as Share writes it after `md=`. */
+  md?: string;
   /** A step of the lesson, from 1. */
   step?: string | number;
   /** The moment, such as `2s`. */

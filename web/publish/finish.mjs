@@ -13,6 +13,14 @@ import { packLessons } from "./scorm.mjs";
 const POLICY = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; connect-src 'self'; "
   + "img-src 'self' data:; base-uri 'none'; form-action 'none'";
 
+// Runs before anything else in the page. In a sandboxed iframe, WebKit matches nothing against 'self',
+// so the policy must name the origin, which is known only then.
+function applyPolicy(policy) {
+  const isSandboxed = origin === "null" && location.protocol.startsWith("http");
+  const content = isSandboxed ? policy.replaceAll("'self'", `'self' ${location.origin}`) : policy;
+  document.head.append(Object.assign(document.createElement("meta"), { httpEquiv: "Content-Security-Policy", content }));
+}
+
 const index = join(DIST, "index.html");
 const insert = (mark, text) => {
   const page = readFileSync(index, "utf8");
@@ -35,7 +43,7 @@ function joinStyles() {
 }
 
 joinStyles();
-insert('<meta charset="?utf-8"?( /)?>', `$&<meta http-equiv="Content-Security-Policy" content="${POLICY}" />`);
+insert('<meta charset="?utf-8"?( /)?>', `$&<script id="policy">(${applyPolicy})("${POLICY}")</script>`);
 if (executable()) {
   const drawn = await draw();
   insert("</body>", () => `${drawn}</body>`);
@@ -44,7 +52,7 @@ if (executable()) {
 }
 // Pages of others download this one: it goes without comments and indentation.
 const embed = join(DIST, "embed.js");
-writeFileSync(embed, readFileSync(embed, "utf8").replace(/^ +(\/\/.*\n)?/gm, ""));
+writeFileSync(embed, readFileSync(embed, "utf8").replace(/^ *(\/\/.*\n)?/gm, ""));
 bundle();
 await packLessons();
 release();

@@ -5,6 +5,8 @@ pub mod api;
 pub mod back;
 pub mod clock;
 pub mod files;
+mod lesson_link;
+pub mod package;
 pub mod pictures;
 pub mod reload;
 pub mod trap;

@@ -1,7 +1,8 @@
 //! Lessons: their text beside the ring, one step at a time.
 
 pub mod glossary;
+pub mod grading;
 pub mod list;
-pub mod score;
+mod score;
 pub mod step;
 pub mod text;

@@ -22,9 +22,11 @@ use crate::adapters::address::{self, Form};
 use crate::adapters::back::use_back_button;
 use crate::adapters::clock::{use_playback, use_search};
 use crate::adapters::{api, files, reload, trap};
-use crate::kit::hooks::{WIDE, use_focus_return, use_media};
+use crate::kit::fields::submit_on_click;
+use crate::kit::hooks::{WIDE, use_focus_return, use_media, use_window_event};
 use crate::lesson::step::LessonStep;
 use crate::panels::cluster::ClusterControls;
+use crate::panels::exercise;
 use crate::panels::next::NextStep;
 use crate::panels::write::Write;
 use crate::platform::theme;
@@ -56,6 +58,7 @@ pub fn App() -> Html {
     use_playback(session.playback.playing && is_seen, &dispatch);
     use_search(session.playback.search.is_some(), &dispatch);
     keyboard::use_keys(&dispatch, open.setter(), form);
+    use_window_event("click", |click| _ = submit_on_click(click));
     address::use_links(&dispatch);
     address::use_lesson_address(&session);
     reload::use_reload(&session, &dispatch);
@@ -121,8 +124,7 @@ fn Page(props: &PageProps) -> Html {
                 <div class="desk">
                     if let Some(study) = session.document.study.clone() {
                         <LessonStep {study} is_over={session.is_step_over()} is_playing={session.playback.playing}>
-                            <Write shown={shown.clone()} />
-                            <ClusterControls shown={shown.clone()} can_reset=false />
+                            { exercise::controls(session, shown) }
                         </LessonStep>
                     }
                     if is_free {

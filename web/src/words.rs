@@ -10,7 +10,6 @@ pub mod until;
 
 use dynamo_core::{Key, NotFound, RequestId, Role, Strictness};
 use dynamo_scene::words::Names;
-use dynamo_sim::link::TooLong;
 use dynamo_sim::recorded::Difference;
 use dynamo_sim::trace::Loss;
 use dynamo_sim::{BranchError, EventId, Moment, Place, Trace, TraceEvent, Tree};
@@ -51,11 +50,6 @@ pub fn slug(title: &str) -> String {
     let letters = |c: char| if c.is_alphanumeric() { c.to_ascii_lowercase() } else { ' ' };
     let spaced: String = title.chars().map(letters).take(MOST).collect();
     spaced.split_whitespace().collect::<Vec<_>>().join("-")
-}
-
-/// Says that a run does not fit into a link.
-pub fn too_long(long: &TooLong) -> String {
-    say::link::too_long(long)
 }
 
 /// Says how many more versions an operation found than are listed.

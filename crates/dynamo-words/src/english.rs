@@ -1,5 +1,6 @@
 //! English.
 
+mod authoring;
 mod basics;
 mod findings;
 mod first_minute;
@@ -15,6 +16,7 @@ mod tools;
 mod transcripts;
 mod window;
 
+pub use authoring::*;
 pub use basics::*;
 pub use findings::*;
 pub use first_minute::*;

@@ -1,13 +1,13 @@
 //! The address of the page: which run or lesson it opens, and in which form.
 
 use dynamo_lessons::LiveView;
-use dynamo_sim::link::{BadLink, Link, MAX_CHARACTERS, TooLong};
+use dynamo_sim::link::{BadLink, Link, MAX_CHARACTERS};
 use dynamo_sim::script::nearest;
 use dynamo_words as say;
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
-use crate::adapters::reload;
+use crate::adapters::{files, lesson_link, package, reload};
 use crate::kit::hooks::use_window_event;
 use crate::kit::text::text;
 use crate::platform::location::{base, hash, is_embedded, parameter};
@@ -48,12 +48,21 @@ fn of_the_glossary(hash: &str) -> Option<Action> {
     Some(Action::Study(Box::new(Study::new(None, term.lesson())), 0))
 }
 
-/// A lesson, optionally at one of its steps: `#lesson=the-hint-that-comes-home&step=3`.
+/// A lesson by its name (`#lesson=gossip&step=3`), in the URL (`#md=...`), or packaged with the page.
 fn of_the_syllabus(hash: &str) -> Option<Action> {
-    let parts = || hash.trim_start_matches('#').split('&');
-    let name = parts().find_map(|part| part.strip_prefix("lesson="))?;
-    let step = parts().find_map(|part| part.strip_prefix("step=")?.parse::<usize>().ok());
-    Some(lesson(name, step.unwrap_or(1).saturating_sub(1)))
+    let part = |prefix: &str| hash.split(['#', '&']).find_map(|part| part.strip_prefix(prefix));
+    let step = part("step=").and_then(|it| it.parse().ok()).unwrap_or(1_usize).saturating_sub(1);
+    let text = match (part("lesson="), part("md=")) {
+        (Some(name), _) => return Some(lesson(name, step)),
+        (_, Some(packed)) => lesson_link::decode(packed).map_err(|wrong| wrong.to_string()),
+        _ if hash.is_empty() => Ok(package::packaged_lesson()?),
+        _ => return None,
+    };
+    Some(match text.and_then(|text| files::opening(&text).map_err(|wrong| wrong.to_string())) {
+        Ok(Action::Study(study, _)) => Action::Study(study, step),
+        Ok(script) => script,
+        Err(wrong) => Action::Fail(say::link::not_opened(wrong)),
+    })
 }
 
 fn lesson(name: &str, step: usize) -> Action {
@@ -79,17 +88,23 @@ fn current_lesson() -> Option<Action> {
 #[hook]
 pub fn use_lesson_address(session: &Session) {
     let study = session.document.study.as_ref().filter(|study| !study.is_free);
-    use_effect_with(study.and_then(of_lesson), |place| {
-        let fragment = match place {
-            Some(place) => format!("#{place}"),
-            None if hash().starts_with("#lesson=") => "#free".to_string(),
-            None => return,
-        };
-        // A page in a sandbox may not change its address. Everything else works there, too.
-        let _ = gloo_utils::window().history().and_then(|history| {
-            history.replace_state_with_url(&JsValue::NULL, "", Some(&fragment))
-        });
-    });
+    let study = study.cloned();
+    use_effect_with(
+        study.as_ref().map(|it| (it.name.clone(), it.text.clone(), it.step)),
+        move |_| {
+            let fragment = match study.as_ref().and_then(|it| of_lesson(it)?.ok()) {
+                Some(place) => format!("#{place}"),
+                None if hash().starts_with("#lesson=") || hash().starts_with("#md=") => {
+                    "#free".to_string()
+                }
+                None => return,
+            };
+            // A page in a sandbox may not change its address. Everything else works there, too.
+            let _ = gloo_utils::window().history().and_then(|history| {
+                history.replace_state_with_url(&JsValue::NULL, "", Some(&fragment))
+            });
+        },
+    );
 }
 
 /// The action for a hash; `None` if it names neither a run nor a lesson.
@@ -150,19 +165,23 @@ impl Form {
 }
 
 /// The address of the open lesson at its step, or that of the shown run.
-pub fn of(session: &Session, form: Form) -> Result<String, TooLong> {
-    let fragment = match session.document.lesson().and_then(of_lesson) {
-        Some(lesson) => lesson,
-        None => session.link().fragment()?,
+pub fn of(session: &Session, form: Form) -> Result<String, String> {
+    let fragment = match session.document.shared_lesson().and_then(of_lesson) {
+        Some(lesson) => lesson?,
+        None => session.link().fragment().map_err(say::link::too_long)?,
     };
     let view = session.selection.view.map(|view| format!("&view={}", view.name()));
     let with_view = fragment.clone() + &view.unwrap_or_default();
     Ok(with_fragment(form, if with_view.len() <= MAX_CHARACTERS { &with_view } else { &fragment }))
 }
 
-/// Where a reader is in a lesson of the syllabus.
-fn of_lesson(study: &Study) -> Option<String> {
-    Some(format!("lesson={}&step={}", study.name.as_ref()?, study.step + 1))
+/// The fragment that opens a lesson at its current step. A term of the glossary has none.
+fn of_lesson(study: &Study) -> Option<Result<String, String>> {
+    let lesson = match &study.name {
+        Some(name) => Ok(format!("lesson={name}")),
+        None => lesson_link::encode(study.text.as_ref()?).map(|it| format!("md={it}")),
+    };
+    Some(lesson.map(|lesson| format!("{lesson}&step={}", study.step + 1)))
 }
 
 fn with_fragment(form: Form, fragment: &str) -> String {
@@ -180,10 +199,13 @@ pub fn lesson_frame(name: &str, title: &str) -> String {
 }
 
 /// The line of HTML that embeds the shown run in another page.
-pub fn embed_line(session: &Session) -> Result<String, TooLong> {
-    let lesson = session.document.lesson().map(|study| study.lesson.title.as_str());
+pub fn embed_line(session: &Session) -> Result<String, String> {
+    let lesson = session.document.shared_lesson().map(|study| study.lesson.title.as_str());
     let title = lesson.or(session.document.tree.trunk().title()).unwrap_or(say::page::NAME);
-    Ok(frame(&of(session, Form::Embed)?, title))
+    // Free play has no story to watch, so its embed has all controls.
+    let is_free = session.document.study.is_none() && session.document.title().is_none();
+    let options = if is_free { "?embed&controls=all#" } else { "?embed#" };
+    Ok(frame(&of(session, Form::Embed)?.replacen("?embed#", options, 1), title))
 }
 
 /// What the frame may do: run scripts, save files, and open tabs that have no such limits.

@@ -29,7 +29,7 @@ fn is_locked_in() -> bool {
 
 /// Saves the run and its branches as a file, or the lesson that was brought along.
 pub fn save(session: &Session) -> Action {
-    let lesson = session.document.lesson().filter(|study| study.text.is_some());
+    let lesson = session.document.custom_lesson();
     let name = match lesson {
         Some(study) => file_name(&study.lesson.title, "md"),
         None => file_name(session.document.tree.trunk().title().unwrap_or_default(), "txt"),
@@ -52,7 +52,12 @@ fn file_name(title: &str, ending: &str) -> String {
 
 /// Saves an export of the run as a file.
 pub fn export(session: &Session, ending: &str, content: &Blob) -> Action {
-    let name = file_name(session.document.run.get().script().title().unwrap_or_default(), ending);
+    save_as(session.document.run.get().script().title().unwrap_or_default(), ending, content)
+}
+
+/// Saves a file under a name that is derived from a title.
+pub fn save_as(title: &str, ending: &str, content: &Blob) -> Action {
+    let name = file_name(title, ending);
     match download(&name, content) {
         Ok(()) if is_locked_in() => Action::Fail(say::file::perhaps_saved(name)),
         Ok(()) => Action::Say(say::file::saved(name)),

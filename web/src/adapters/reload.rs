@@ -70,8 +70,11 @@ pub fn is_resumed() -> bool {
 pub fn resumed(begun: Session) -> Session {
     IS_AFTER_STOP.set(storage::read_here(STOPPED).is_some_and(|it| !it.is_empty()));
     storage::keep_here(STOPPED, "");
-    // A lesson of the syllabus starts again at its step, by its address.
-    match text().filter(|_| begun.document.study.is_none()).and_then(|text| opening(&text).ok()) {
+    // A lesson in the URL starts again at its step.
+    match text()
+        .filter(|_| begun.document.study.is_none() || location::hash().is_empty())
+        .and_then(|text| opening(&text).ok())
+    {
         Some(Action::Open(saved)) => begun.resumed(*saved),
         Some(lesson) => begun.begun_by(lesson),
         None => begun,

@@ -1,6 +1,8 @@
 //! Fields of forms.
 
-use web_sys::{HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
+use web_sys::{
+    Element, EventInit, HtmlButtonElement, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement,
+};
 use yew::prelude::*;
 
 /// A handler for submitted forms. It keeps the browser from sending the form.
@@ -9,6 +11,18 @@ pub fn on_submit(then: impl Fn() + 'static) -> Callback<SubmitEvent> {
         event.prevent_default();
         then();
     })
+}
+
+/// Submits the form of a clicked submit button; Enter in a field clicks it, too. In a sandboxed iframe
+/// without `allow-forms`, browsers do not fire `submit` themselves.
+pub fn submit_on_click(click: &Event) -> Option<bool> {
+    let button = click.target_dyn_into::<Element>()?.closest("button[type=submit]").ok()??;
+    let form = wasm_bindgen::JsCast::dyn_ref::<HtmlButtonElement>(&button)?.form()?;
+    click.prevent_default();
+    let options = EventInit::new();
+    options.set_bubbles(true);
+    options.set_cancelable(true);
+    form.dispatch_event(&Event::new_with_event_init_dict("submit", &options).ok()?).ok()
 }
 
 /// The text of the input, select or text area that has changed.

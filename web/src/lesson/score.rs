@@ -1,15 +1,11 @@
 //! What a reader has reached in a lesson, told to the page around a frame: a learning platform
 //! grades by it, and hands it back when the reader returns.
 
-use std::cell::RefCell;
-use std::rc::Rc;
-
 use dynamo_lessons::{Act, Lesson};
 use js_sys::Array;
 use wasm_bindgen::{JsCast, JsValue};
-use yew::prelude::*;
 
-use crate::platform::frame::{field, message_id, number, object, tell};
+use crate::platform::frame::{field, number, object};
 use crate::run::session::Session;
 
 /// How far a reader is, and what came of each task.
@@ -27,7 +23,7 @@ pub struct Results {
 
 impl Results {
     /// The results as a plain object, for the page around a frame to keep.
-    fn to_object(&self) -> JsValue {
+    pub fn to_object(&self) -> JsValue {
         let steps =
             |steps: &[usize]| steps.iter().map(|step| JsValue::from(*step)).collect::<Array>();
         object(&[
@@ -60,56 +56,32 @@ impl Results {
     }
 
     /// Notes what came of a task; the first try counts.
-    fn note(&mut self, is_right: bool) {
-        if !self.right.contains(&self.step) && !self.wrong.contains(&self.step) {
+    fn note(&mut self, step: usize, is_right: bool) {
+        if !self.right.contains(&step) && !self.wrong.contains(&step) {
             let these = if is_right { &mut self.right } else { &mut self.wrong };
-            these.push(self.step);
+            these.push(step);
         }
     }
 
+    /// Adds the results of an earlier visit, whose attempts came first.
+    pub fn restore(&mut self, mut earlier: Results) {
+        for step in self.right.iter().chain(&self.wrong) {
+            earlier.note(*step, self.right.contains(step));
+        }
+        *self = Results { step: self.step, is_done: self.is_done || earlier.is_done, ..earlier };
+    }
+
     /// Notes where the lesson stands.
-    fn follow(&mut self, session: &Session) -> Option<()> {
+    pub fn follow(&mut self, session: &Session) -> Option<()> {
         let study = session.document.study.as_ref()?;
         self.step = study.step + 1;
         self.is_done |= self.step > study.lesson.steps.len();
         let step = study.lesson.steps.get(study.step)?;
         if let Some(answer) = study.prediction.and_then(|chosen| step.prediction.get(chosen)) {
-            self.note(answer.is_right);
+            self.note(self.step, answer.is_right);
         } else if matches!(step.act, Act::Goal(_)) && session.is_step_over() {
-            self.note(!study.has_given_up);
+            self.note(self.step, !study.has_given_up);
         }
         Some(())
     }
-}
-
-/// Tells the page around the frame whenever something was reached, and asks once for what it was
-/// told before. Gives what is known of the reader, so that an answer can take its place.
-#[hook]
-pub fn use_results(session: &Session) -> Rc<RefCell<Results>> {
-    let results = use_mut_ref(Results::default);
-    let lesson = session.document.study.as_ref().map(|study| study.lesson.clone());
-    use_effect_with(lesson.is_some(), |is_lesson| {
-        if *is_lesson {
-            tell(&[("subject", "SPLICE.getState".into()), ("message_id", message_id())]);
-        }
-    });
-    results.borrow_mut().follow(session);
-    let now = results.borrow().clone();
-    use_effect_with((lesson.is_some(), now), move |(_, now)| {
-        let Some(lesson) = lesson else { return };
-        let state = now.to_object();
-        tell(&[
-            ("subject", "SPLICE.sendEvent".into()),
-            ("message_id", message_id()),
-            ("name", "step".into()),
-            ("data", state.clone()),
-        ]);
-        tell(&[
-            ("subject", "SPLICE.reportScoreAndState".into()),
-            ("message_id", message_id()),
-            ("score", now.score(&lesson).into()),
-            ("state", state),
-        ]);
-    });
-    results
 }

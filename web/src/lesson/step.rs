@@ -67,7 +67,8 @@ pub fn LessonStep(props: &StepProps) -> Html {
             { head }
             <h2>{ &step.title }</h2>
             if study.step == 0 { <Text blocks={lesson.about.clone()} /> }
-            <Text blocks={step.text.clone()} />
+            // Keyed, so that an opened `<details>` does not stay open in the next step.
+            <><Text key={study.step} blocks={step.text.clone()} /></>
             { predictions(&dispatch, &step.prediction, study) }
             if matches!(step.act, Act::Goal(_)) && !is_over { { goal(&dispatch, step, study, children.clone()) } }
             if *is_over {
@@ -201,7 +202,9 @@ fn ending(dispatch: &Dispatch, study: &Study) -> Html {
                 { for questions.iter().map(|question| html! {
                     <li>
                         <Text blocks={question.text.clone()} />
-                        <details><summary>{ say::lesson::ANSWER }</summary><Text blocks={question.answer.clone()} /></details>
+                        if !question.answer.is_empty() {
+                            <details><summary>{ say::lesson::ANSWER }</summary><Text blocks={question.answer.clone()} /></details>
+                        }
                     </li>
                 }) }
             </ol>

@@ -2,7 +2,7 @@
 //! press opens it, as on the ring. A press on a term explains it.
 
 use dynamo_core::{ClientId, Key, NodeId};
-use dynamo_lessons::{Block, Inline, LiveView, Step};
+use dynamo_lessons::{Block, Extension, Inline, LiveView, Step};
 use dynamo_scene::Pick;
 use dynamo_words as say;
 use yew::prelude::*;
@@ -29,6 +29,23 @@ pub fn Text(props: &TextProps) -> Html {
 fn block(dispatch: &Dispatch, block: &Block) -> Html {
     let inner =
         |blocks: &[Block]| -> Html { blocks.iter().map(|it| self::block(dispatch, it)).collect() };
+    match block.extension() {
+        Some(Extension::Details(summary, body)) => {
+            let summary = if summary.is_empty() { say::lesson::ANSWER } else { summary };
+            return html! { <details><summary>{ summary }</summary>{ inner(body) }</details> };
+        }
+        Some(Extension::Numbered(start, items)) => {
+            let items = items.into_iter().map(|it| html! { <li>{ inner(it) }</li> });
+            return html! { <ol start={start.to_string()}>{ for items }</ol> };
+        }
+        Some(Extension::Table(rows)) => {
+            let rows = rows.into_iter().enumerate().map(|(row, cells)| html! {
+                <tr>{ for cells.chunks(1).map(|it| html! { if row == 0 { <th>{ inner(it) }</th> } else { <td>{ inner(it) }</td> } }) }</tr>
+            });
+            return html! { <table class="table"><tbody>{ for rows }</tbody></table> };
+        }
+        _ => {}
+    }
     match block {
         Block::Heading(_, text) => html! { <h3>{ inlines(dispatch, text) }</h3> },
         Block::Paragraph(text) => html! { <p>{ inlines(dispatch, text) }</p> },
@@ -54,6 +71,7 @@ pub fn inlines(dispatch: &Dispatch, text: &[Inline]) -> Html {
 
 fn inline(dispatch: &Dispatch, inline: &Inline) -> Html {
     match inline {
+        _ if let Some((url, alt)) = inline.image() => html! { <img src={url.to_string()} {alt} /> },
         Inline::Text(text) => html! { text },
         Inline::Break => html! { " " },
         Inline::Emphasis(inner) => html! { <em>{ inlines(dispatch, inner) }</em> },

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::help::Help;
+use super::paper::Preview;
 use crate::panels::run_text::RunText;
 use crate::panels::share::Share;
 use crate::run::session::Session;
@@ -17,6 +18,8 @@ pub enum Open {
     Share,
     /// The script.
     Text,
+    /// The open lesson in Markdown, or else the first one as a template.
+    Lesson,
     /// The help.
     Help,
 }
@@ -31,16 +34,28 @@ pub fn dialog(
         let open = open.setter();
         Callback::from(move |()| open.set(None))
     };
+    let on_edit = {
+        let open = open.setter();
+        Callback::from(move |_| open.set(Some(Open::Lesson)))
+    };
     match **open {
         None => html! {},
         Some(Open::Share) => {
-            html! { <Share session={session.clone()} diagram={diagram::picture as fn() -> _} {on_close} /> }
+            html! { <Share session={session.clone()} diagram={diagram::picture as fn() -> _} {on_edit} {on_close} /> }
         }
-        Some(Open::Text) => {
-            let lesson = session.document.lesson().and_then(|study| study.text.as_deref());
-            let run = || session.document.run.get().script().to_string();
-            let script = lesson.map_or_else(run, String::from);
-            html! { <RunText {script} {draft} {on_close} /> }
+        Some(which @ (Open::Text | Open::Lesson)) => {
+            let document = &session.document;
+            let template = || {
+                dynamo_lessons::source(&dynamo_lessons::syllabus().first()?.lessons.first()?.name)
+            };
+            let lesson = match which {
+                Open::Lesson => document.study.as_ref().and_then(|it| it.source()).or(template()),
+                _ => document.custom_lesson().and_then(|it| it.source()),
+            };
+            let script =
+                lesson.map_or_else(|| document.run.get().script().to_string(), String::from);
+            let preview = Callback::from(|text: String| html! { <Preview {text} /> });
+            html! { <RunText {script} {draft} {preview} {on_close} /> }
         }
         Some(Open::Help) => html! { <Help {on_close} /> },
     }

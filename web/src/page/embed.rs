@@ -20,9 +20,10 @@ use super::tools::{self, Tools};
 use crate::adapters::address::{self, Form};
 use crate::adapters::files::use_no_drops;
 use crate::kit::hooks::use_size;
-use crate::lesson::score::{Results, use_results};
+use crate::lesson::grading::use_grading;
 use crate::lesson::step::LessonStep;
 use crate::panels::cluster::ClusterControls;
+use crate::panels::exercise;
 use crate::panels::write::Write;
 use crate::platform::frame::{Controls, field, number, tell, use_messages};
 use crate::platform::theme::use_theme;
@@ -31,7 +32,6 @@ use crate::run::shown::Shown;
 use crate::run::store::{Dispatch, use_dispatch};
 use crate::timeline::bar::TimeBar;
 use crate::views::Views;
-use crate::words;
 
 /// The stage asks for no more than this, in pixels.
 const HIGHEST_STAGE: f64 = 640.0;
@@ -58,19 +58,11 @@ pub fn Embed(props: &EmbedProps) -> Html {
     let view = session.selection.view;
     use_height(&node, view.is_some());
     use_ring_in_view(&node, session.playback.playing);
-    let results = use_results(session);
+    use_grading(session);
     use_messages({
         let dispatch = dispatch.clone();
         move |message| match field(&message, "subject").as_string().as_deref() {
             Some("dynamo.set") => set(&dispatch, &message),
-            // What a lesson has reported before.
-            Some("SPLICE.getState.response") => {
-                if let Some(kept) = Results::of_object(&field(&message, "state")) {
-                    let step = kept.step.saturating_sub(1);
-                    *results.borrow_mut() = kept;
-                    dispatch.dispatch(Action::Read(Reader::Turns(step)));
-                }
-            }
             // What reveal.js says when a slide comes and goes.
             _ if message == "slide:start" => set_playing(&dispatch, true),
             _ if message == "slide:stop" => set_playing(&dispatch, false),
@@ -104,12 +96,13 @@ pub fn Embed(props: &EmbedProps) -> Html {
                 }
                 if let Some(study) = session.document.study.clone() {
                     <LessonStep is_over={session.is_step_over()} is_playing={session.playback.playing} {study}>
-                        <Write shown={shown.clone()} />
-                        <ClusterControls shown={shown.clone()} can_reset=false />
+                        { exercise::controls(session, shown) }
                     </LessonStep>
                 }
                 <RingArea session={session.clone()} shown={shown.clone()} is_drawn_on={false} />
-                if is_all && !is_lesson { <Write shown={shown.clone()} /> }
+                if is_all && !is_lesson {
+                    <Write shown={shown.clone()}><ClusterControls shown={shown.clone()} can_reset=false /></Write>
+                }
                 if let Some(view) = view { <Views shown={shown.clone()} {view} /> }
                 if has_card { <Card shown={shown.clone()} tool={session.selection.tool} /> }
                 if is_lesson { <Tools tool={session.selection.tool} shown={shown.clone()} now={tools::now(session)} {theme} on_open={Callback::noop()} /> }
@@ -196,7 +189,7 @@ fn OpenLink() -> Html {
                 Ok(address) => anchor.set_href(&address),
                 Err(long) => {
                     event.prevent_default();
-                    dispatch.dispatch(Action::Fail(words::too_long(&long)));
+                    dispatch.dispatch(Action::Fail(long));
                 }
             }
         })

@@ -1,18 +1,20 @@
 //! Lessons for printing (`?print`): a handout with pictures, or the overview for teachers.
 
 use dynamo_core::Key;
-use dynamo_lessons::{Act, Answer, Block, Entry, Lesson, Question, Step, named, syllabus};
+use dynamo_lessons::{Act, Answer, Block, Entry, Lesson, Question, Step, named, source, syllabus};
 use dynamo_scene::{Item, stage, svg};
 use dynamo_sim::{Moment, Run};
 use dynamo_words as say;
+use gloo_timers::callback::Timeout;
 use gloo_utils::window;
 use yew::prelude::*;
 
-use crate::adapters::address;
+use crate::adapters::package::Package;
+use crate::adapters::{address, files};
 use crate::kit::shapes;
 use crate::lesson::text::{Text, inlines};
 use crate::platform::theme::use_theme;
-use crate::run::session::{Study, first_key};
+use crate::run::session::{Action, Study, first_key};
 use crate::run::store::{Dispatch, use_dispatch};
 use crate::stage::legend::versions;
 
@@ -39,6 +41,32 @@ pub fn Paper(props: &PaperProps) -> Html {
     }
 }
 
+/// The pause in typing after which the preview is updated, in milliseconds.
+const TYPING_PAUSE: u32 = 400;
+
+#[derive(PartialEq, Properties)]
+pub struct PreviewProps {
+    pub text: String,
+}
+
+/// The handout of a lesson that is being edited, or its first error.
+#[component]
+pub fn Preview(PreviewProps { text }: &PreviewProps) -> Html {
+    let settled = use_state_eq(|| text.clone());
+    let set = settled.setter();
+    use_effect_with(text.clone(), move |text| {
+        let text = text.clone();
+        let timer = Timeout::new(TYPING_PAUSE, move || set.set(text));
+        move || drop(timer)
+    });
+    let body = match &*use_memo((*settled).clone(), |text| files::opening(text)) {
+        Ok(Action::Study(study, _)) => html! { <Handout study={Study::clone(study)} /> },
+        Ok(_) => html! {},
+        Err(wrong) => html! { <p class="error">{ wrong.to_string() }</p> },
+    };
+    html! { <section class="paper-page preview" tabindex="0" aria-label={say::author::PREVIEW}>{ body }</section> }
+}
+
 #[derive(Clone, PartialEq, Properties)]
 struct HandoutProps {
     study: Study,
@@ -50,7 +78,7 @@ struct HandoutProps {
 fn Handout(props: &HandoutProps) -> Html {
     let dispatch = use_dispatch();
     let (study, lesson) = (&props.study, &props.study.lesson);
-    let run = use_memo((), |()| Run::new(lesson.script.clone()));
+    let run = use_memo(lesson.script.clone(), |script| Run::new(script.clone()));
     let focus = first_key(&lesson.script);
     let end = |index: usize, step: &Step| {
         html! {
@@ -90,12 +118,12 @@ fn Handout(props: &HandoutProps) -> Html {
             <h1>{ &lesson.title }</h1>
             <Text blocks={lesson.about.clone()} />
             { for steps }
-            <h2>{ say::lesson::QUESTIONS }</h2>
+            if !lesson.questions.is_empty() { <h2>{ say::lesson::QUESTIONS }</h2> }
             { questions(|it| &it.text) }
             <section class="paper-answers">
                 <h2>{ say::paper::ANSWERS }</h2>
                 { for answers }
-                <h3>{ say::lesson::QUESTIONS }</h3>
+                if !lesson.questions.is_empty() { <h3>{ say::lesson::QUESTIONS }</h3> }
                 { questions(|it| &it.answer) }
             </section>
         </article>
@@ -138,6 +166,7 @@ fn picture(run: &Run, moment: Moment, focus: Option<&Key>) -> Html {
 /// All lessons with their aims, questions and answers, and the line of HTML that embeds one.
 #[component]
 fn Teachers() -> Html {
+    let dispatch = use_dispatch();
     html! {
         <article>
             <h1>{ say::paper::TEACHERS }</h1>
@@ -146,16 +175,17 @@ fn Teachers() -> Html {
             { for syllabus().into_iter().map(|chapter| html! {
                 <section key={chapter.title.clone()}>
                     <h2>{ chapter.title }</h2>
-                    { for chapter.lessons.into_iter().map(taught) }
+                    { for chapter.lessons.into_iter().map(|entry| taught(&dispatch, entry)) }
                 </section>
             }) }
         </article>
     }
 }
 
-fn taught(entry: Entry) -> Html {
+fn taught(dispatch: &Dispatch, entry: Entry) -> Html {
     let Entry { name, title, aim } = entry;
     let Some(Ok(Lesson { questions, .. })) = named(&name) else { return html! {} };
+    let package = Package::Scorm.download(&title, source(&name).unwrap_or_default(), dispatch);
     let question = |Question { text, answer }: &Question| {
         html! { <li><Text blocks={text.clone()} /><Text blocks={answer.clone()} /></li> }
     };
@@ -168,7 +198,7 @@ fn taught(entry: Entry) -> Html {
                 <code>{ &name }</code>{ " · " }
                 <a href={format!("./#lesson={name}")}>{ say::paper::PLAY }</a>{ " · " }
                 <a href={format!("./?print#lesson={name}")} target="_blank" rel="noopener">{ say::paper::HANDOUT }</a>{ " · " }
-                <a href={format!("./scorm/{name}.zip")} download="">{ say::paper::PACKAGE }</a>
+                <button type="button" class="link" onclick={package}>{ say::paper::PACKAGE }</button>
             </p>
         </section>
     }

@@ -163,6 +163,7 @@ fn List(props: &ListProps) -> Html {
                         if *place == say::tool::RUN {
                             { item(say::top::SHARE, open(Open::Share)) }
                             { item(say::tool::TEXT, open(Open::Text)) }
+                            { item(say::author::EDIT, open(Open::Lesson)) }
                             { item(say::tool::OPEN, choose_file.clone()) }
                             { item(say::tool::SAVE, save.clone()) }
                             { item(say::tool::HELP, open(Open::Help)) }

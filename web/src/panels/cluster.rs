@@ -23,7 +23,7 @@ use crate::words;
 pub struct ClusterProps {
     /// The run at the current moment.
     pub shown: Shown,
-    /// Whether Reset is offered. In an exercise, it would close the lesson.
+    /// Whether Reset is offered. In a lesson or an embed, it would discard the author's setup.
     pub can_reset: bool,
 }
 

@@ -46,7 +46,9 @@ fn next(shown: &Shown) -> Next {
         return Next::Conflict;
     }
     if let Some(down) = view.nodes.keys().find(|id| !is_up(id)) {
-        return Next::WriteAgain(*down);
+        let last = marks.filter(|it| matches!(it.kind, MarkKind::Crash | MarkKind::Stored)).last();
+        let has_written = last.is_some_and(|it| it.kind == MarkKind::Stored);
+        return if has_written { Next::Nothing } else { Next::WriteAgain(*down) };
     }
     if has_been(MarkKind::Stored) { Next::Crash } else { Next::Write }
 }

@@ -1,4 +1,4 @@
-//! A dialog with the text of the run, which can be read, changed and opened again.
+//! A dialog for editing a script or a lesson.
 
 use crate::adapters::files::{Unreadable, opening};
 use crate::kit::dialog::Dialog;
@@ -15,6 +15,8 @@ pub struct RunTextProps {
     pub script: String,
     /// What was typed and not applied.
     pub draft: UseStateHandle<Option<String>>,
+    /// Renders the preview of a lesson.
+    pub preview: Callback<String, Html>,
     /// Called when the dialog closes.
     pub on_close: Callback<()>,
 }
@@ -59,11 +61,16 @@ pub fn RunText(props: &RunTextProps) -> Html {
         let draft = draft.clone();
         move |text| draft.set(Some(text))
     });
+    let preview = dynamo_lessons::is_lesson(&text).then(|| props.preview.emit(text.clone()));
+    let (title, about, label) = match preview {
+        Some(_) => (say::author::EDIT, say::author::ABOUT, say::author::SOURCE),
+        None => (say::header::RUN_TEXT, say::run_text::ABOUT, say::run_text::TEXT_OF_THE_RUN),
+    };
     html! {
-        <Dialog id="run-text" title={say::header::RUN_TEXT} on_close={props.on_close.clone()}>
-            <p>{ say::run_text::ABOUT }</p>
+        <Dialog id="run-text" {title} on_close={props.on_close.clone()}>
+            <p>{ about }</p>
             <form class="form" onsubmit={on_submit(apply)}>
-                <label for="run-text-area">{ say::run_text::TEXT_OF_THE_RUN }</label>
+                <label for="run-text-area">{ label }</label>
                 <textarea id="run-text-area" ref={area} class="input mono" rows="14" spellcheck="false" autocapitalize="none"
                     aria-describedby="run-text-error" aria-invalid={error.is_some().to_string()} value={text} {oninput} />
                 <div id="run-text-error">
@@ -76,6 +83,7 @@ pub fn RunText(props: &RunTextProps) -> Html {
                     }
                 </div>
             </form>
+            if let Some(preview) = preview { { preview } }
         </Dialog>
     }
 }

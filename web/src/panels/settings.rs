@@ -16,9 +16,19 @@ use crate::run::session::Action;
 use crate::run::shown::Shown;
 use crate::words::{SETTINGS, SettingWords, WHOLE};
 
+/// The props of [`Settings`].
+#[derive(PartialEq, Properties)]
+pub struct SettingsProps {
+    /// The run at the current moment.
+    pub shown: Shown,
+    /// The name of the only setting to show.
+    #[prop_or_default]
+    pub only: Option<String>,
+}
+
 /// All settings.
 #[component]
-pub fn Settings(props: &PanelProps) -> Html {
+pub fn Settings(props: &SettingsProps) -> Html {
     let shown = &props.shown;
     let dispatch = &use_dispatch();
     let settings = &shown.view.settings;
@@ -31,16 +41,20 @@ pub fn Settings(props: &PanelProps) -> Html {
             .collect::<String>()
     };
     let (n, members) = (settings.quorum.n(), shown.view.newest().ring.members().len());
+    let row = |words: &'static SettingWords| {
+        let (now, dispatch) = (value(words.name), dispatch.clone());
+        html! { <SettingRow key={words.name} {words} {now} {n} {members} {dispatch} /> }
+    };
+    if let Some(only) = &props.only {
+        return SETTINGS.iter().flat_map(|it| it.1).filter(|it| it.name == only).map(row).collect();
+    }
     html! {
         <>
             <p class="hint">{ say::settings::ABOUT }</p>
             { for SETTINGS.iter().map(|(group, settings)| html! {
                 <section key={*group}>
                     <h3>{ *group }</h3>
-                    { for settings.iter().map(|words| {
-                        let (now, dispatch) = (value(words.name), dispatch.clone());
-                        html! { <SettingRow key={words.name} {words} {now} {n} {members} {dispatch} /> }
-                    }) }
+                    { for settings.iter().map(row) }
                 </section>
             }) }
             <section>

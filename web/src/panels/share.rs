@@ -3,19 +3,18 @@
 use std::rc::Rc;
 
 use dynamo_scene::svg::Picture;
-use dynamo_sim::link::TooLong;
 use dynamo_words as say;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::adapters::address::{self, Form};
 use crate::adapters::files;
+use crate::adapters::package::Package;
 use crate::adapters::pictures::{EXPORTS, Export, take_along};
 use crate::kit::dialog::Dialog;
 use crate::platform::clipboard;
 use crate::run::session::Session;
 use crate::run::store::use_dispatch;
-use crate::words;
 
 /// The props of [`Share`].
 #[derive(Clone, Properties)]
@@ -24,6 +23,8 @@ pub struct ShareProps {
     pub session: Rc<Session>,
     /// Draws the message diagram, if it is open.
     pub diagram: fn() -> Option<Picture>,
+    /// Opens the lesson editor.
+    pub on_edit: Callback<MouseEvent>,
     /// Called when the dialog closes.
     pub on_close: Callback<()>,
 }
@@ -55,6 +56,10 @@ pub fn Share(props: &ShareProps) -> Html {
         let session = session.clone();
         Callback::from(move |_: MouseEvent| dispatch.dispatch(files::save(&session)))
     };
+    let study = session.document.study.as_ref();
+    let lesson = study.and_then(|study| Some((&study.lesson.title, study.source()?)));
+    let is_lesson = lesson.is_some() && session.document.shared_lesson().is_some();
+    let is_markdown = session.document.custom_lesson().is_some();
     let diagram = props.diagram;
     let export = |what: Export| {
         let (dispatch, session) = (dispatch.clone(), session.clone());
@@ -67,7 +72,7 @@ pub fn Share(props: &ShareProps) -> Html {
         <div class="share">
             <section>
                 <h3>{ say::share::LINK }</h3>
-                <p class="hint">{ say::share::LINK_ABOUT }</p>
+                <p class="hint">{ if is_lesson { say::author::LINK_ABOUT } else { say::share::LINK_ABOUT } }</p>
                 { line(LINK, say::share::LINK_TO_THIS_RUN, &link, &copied) }
                 if let Some(long) = link.as_ref().ok().map(String::len).filter(|it| *it > SAFE) {
                     <p class="hint">{ say::share::long_link(long) }</p>
@@ -75,12 +80,25 @@ pub fn Share(props: &ShareProps) -> Html {
             </section>
             <section>
                 <h3>{ say::share::EMBED }</h3>
-                <p class="hint">{ say::share::EMBED_ABOUT }</p>
+                if !is_lesson { <p class="hint">{ say::share::EMBED_ABOUT }</p> }
                 { line(EMBED, say::share::LINE_OF_HTML, &embed, &copied) }
             </section>
+            if let Some((title, source)) = lesson {
+                <section>
+                    <h3>{ say::author::LESSON }</h3>
+                    <p class="hint">{ say::author::LESSON_ABOUT }</p>
+                    <div class="actions">
+                        { for [
+                            (say::author::HTML, Package::Html.download(title, source, &dispatch)),
+                            (say::author::SCORM, Package::Scorm.download(title, source, &dispatch)),
+                            (say::author::EDIT, props.on_edit.clone()),
+                        ].map(|(name, onclick)| html! { <button type="button" class="button" {onclick}>{ name }</button> }) }
+                    </div>
+                </section>
+            }
             <section>
                 <h3>{ say::share::FILE }</h3>
-                <p class="hint">{ say::share::FILE_ABOUT }</p>
+                <p class="hint">{ if is_markdown { say::author::SOURCE } else { say::share::FILE_ABOUT } }</p>
                 <button type="button" class="button" onclick={save}>{ say::share::SAVE_AS_A_FILE }</button>
             </section>
             <section>
@@ -106,12 +124,12 @@ const EMBED: &str = "share-embed";
 fn line(
     id: &'static str,
     label: &'static str,
-    text: &Result<String, TooLong>,
+    text: &Result<String, String>,
     copied: &UseStateHandle<Option<(&'static str, bool)>>,
 ) -> Html {
     let text = match text {
         Ok(text) => text.clone(),
-        Err(long) => return html! { <p class="error" role="alert">{ words::too_long(long) }</p> },
+        Err(long) => return html! { <p class="error" role="alert">{ long }</p> },
     };
     let select = Callback::from(|event: FocusEvent| {
         if let Some(input) = event.target_dyn_into::<HtmlInputElement>() {

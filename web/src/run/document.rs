@@ -51,6 +51,16 @@ impl Document {
         self.study.as_ref().filter(|study| !study.is_free && self.place == Place::Trunk)
     }
 
+    /// The open lesson if it exists only as text, which must not be lost on a branch either.
+    pub fn custom_lesson(&self) -> Option<&Study> {
+        self.study.as_ref().filter(|study| !study.is_free && study.text.is_some())
+    }
+
+    /// The lesson that a link opens in place of the run.
+    pub fn shared_lesson(&self) -> Option<&Study> {
+        self.custom_lesson().or(self.lesson())
+    }
+
     /// Whether the next command starts a branch, so that the two compared runs differ.
     pub fn is_about_to_fork(&self) -> bool {
         self.comparison.as_ref().is_some_and(|comparison| comparison.place == self.place)

@@ -81,6 +81,11 @@ impl Study {
         }
     }
 
+    /// Its Markdown. A term of the glossary has none.
+    pub fn source(&self) -> Option<&str> {
+        self.text.as_deref().or_else(|| dynamo_lessons::source(self.name.as_ref()?))
+    }
+
     /// The moment at which a step is over.
     pub fn ends(&self, step: usize) -> Moment {
         self.places.get(step).map_or(Moment::default(), |(moment, _)| *moment)

@@ -129,7 +129,7 @@ impl Session {
 
     /// The text to save: that of a custom lesson, or else the script with its branches.
     pub fn text(&self) -> String {
-        let lesson = self.document.lesson().and_then(|study| study.text.as_deref());
+        let lesson = self.document.custom_lesson().and_then(|study| study.text.as_deref());
         lesson.map_or_else(|| self.saved().to_string(), String::from)
     }
 

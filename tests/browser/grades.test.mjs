@@ -1,0 +1,94 @@
+// Navigation, reloads and slow or failed reads never lower a grade.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { journey } from "./journey.mjs";
+import { button, step } from "./page.mjs";
+import { hosted } from "./released.mjs";
+import { platform, recorded } from "./scorm.mjs";
+import { BASE, DIST } from "./support.mjs";
+
+const LESSON = "the-hint-that-comes-home";
+const ZIP = readFileSync(join(DIST, "scorm", `${LESSON}.zip`));
+const FINISHED = { step: 6, is_done: true, right: [3, 5], wrong: [] };
+const STORED = { core: { lesson_status: "completed", score: { raw: "100" } }, suspend_data: JSON.stringify(FINISHED) };
+
+// Goes through steps with wrong answers.
+async function fail(frame, steps) {
+  for (let count = 0; count < steps; count += 1) await step(frame);
+}
+
+async function isStillPerfect(page) {
+  const { core } = await recorded(page);
+  assert.deepEqual([core.score.raw, core.lesson_status], ["100", "completed"]);
+  assert.deepEqual(await page.evaluate(() => window.scores.filter((it) => it !== "100")), []);
+}
+
+journey("SCORM: reopening and the next lesson keep the score, and leaving records exit and time", async (visit) => {
+  await hosted(visit, platform(ZIP, STORED), async (page, frame) => {
+    await frame.getByRole("button", { name: /^Next: / }).click();
+    await fail(frame, 3);
+    await page.evaluate(() => { document.querySelector("iframe").src = "about:blank"; });
+    await page.waitForFunction(() => window.API.isTerminated());
+    await isStillPerfect(page);
+    const { core, suspend_data: state } = await recorded(page);
+    assert.deepEqual([core.exit, JSON.parse(state)], ["suspend", FINISHED]);
+    assert.ok(core.session_time > "00:00:00", core.session_time);
+  });
+});
+
+journey("SCORM: damaged or unreadable progress does not lower the score", async (visit) => {
+  const failing = 'API.LMSGetValue = () => ""; API.LMSGetLastError = () => "101";';
+  for (const host of [platform(ZIP, { ...STORED, suspend_data: "{broken" }), platform(ZIP, STORED, failing)]) {
+    await hosted(visit, host, async (page, frame) => {
+      await fail(frame, 5);
+      await frame.getByRole("heading", { name: "Review questions" }).waitFor();
+      await isStillPerfect(page);
+    });
+  }
+});
+
+journey("SCORM: a package in an iframe of a popup finds the API", async (visit) => {
+  const { html, files } = platform(ZIP);
+  const [scripts, frame] = html.split(/(?=<iframe)/);
+  const other = `<iframe src="${visit.origin}${BASE}?embed"></iframe>`;
+  await hosted(visit, { html: scripts + other, files: { ...files, "popup.html": frame } }, async (page) => {
+    await page.evaluate(() => { open("popup.html"); });
+    await page.waitForFunction(() => window.API.cmi.core.lesson_status === "incomplete", null, { polling: 50 });
+  });
+});
+
+// A SPLICE host that responds only when the test says so.
+const slowHost = ({ origin }) => ({
+  html: `<script>
+    var reports = [];
+    addEventListener("message", ({ data }) => data.subject === "SPLICE.reportScoreAndState" && reports.push(data));
+    var respond = (fields) => frames[0].postMessage({ subject: "SPLICE.getState.response", ...fields }, "*");
+  </script><iframe src="${origin}${BASE}?embed#lesson=${LESSON}" width="1000" height="700"></iframe>`,
+});
+
+journey("SPLICE: nothing is reported until the stored state has arrived, and both visits count", async (visit) => {
+  await hosted(visit, slowHost(visit), async (page, frame) => {
+    await page.evaluate(() => window.respond({ error: { message: "unavailable" } }));
+    await fail(frame, 3);
+    await page.evaluate((state) => window.respond({ state }), FINISHED);
+    await page.waitForFunction(() => window.reports.length > 0);
+    assert.deepEqual(await page.evaluate(() => window.reports.map(({ score, state }) => [score, state])), [[1, { ...FINISHED, step: 4 }]]);
+  });
+});
+
+journey("SPLICE: a host that stores no state gets the final score", async (visit) => {
+  await hosted(visit, slowHost(visit), async (page) => {
+    // The retries run a hundred times faster.
+    await page.addInitScript(() => {
+      const { setInterval } = window;
+      window.setInterval = (then, delay) => setInterval(then, delay / 100);
+    });
+    await page.reload();
+    const frame = await (await page.waitForSelector("iframe")).contentFrame();
+    await button(frame, "See what happens").waitFor();
+    await fail(frame, 5);
+    await page.waitForFunction(() => window.reports.length > 0);
+    assert.deepEqual(await page.evaluate(() => window.reports.map(({ state }) => state.is_done)), [true]);
+  });
+});

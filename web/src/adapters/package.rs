@@ -1,0 +1,60 @@
+//! Downloads a lesson together with the page. `web/assets/package.js` builds the files.
+
+use dynamo_words as say;
+use gloo_utils::document;
+use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+use crate::adapters::files;
+use crate::run::session::Action;
+use crate::run::store::Dispatch;
+
+#[wasm_bindgen(js_namespace = dynamoPackage)]
+extern "C" {
+    #[wasm_bindgen(catch)]
+    async fn html(lesson: &str) -> Result<JsValue, JsValue>;
+
+    #[wasm_bindgen(catch)]
+    async fn scorm(title: &str, page: JsValue, adapter: &str) -> Result<JsValue, JsValue>;
+}
+
+/// A file that plays a lesson without this site.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Package {
+    /// One HTML file.
+    Html,
+    /// A SCORM 1.2 package around that file.
+    Scorm,
+}
+
+impl Package {
+    async fn build(self, title: &str, lesson: &str) -> Result<(&'static str, JsValue), JsValue> {
+        let page = html(lesson).await?;
+        Ok(match self {
+            Package::Html => ("html", page),
+            Package::Scorm => {
+                ("zip", scorm(title, page, include_str!("../../assets/scorm.js")).await?)
+            }
+        })
+    }
+
+    /// A click handler that downloads a lesson in this format.
+    pub fn download(self, title: &str, lesson: &str, dispatch: &Dispatch) -> Callback<MouseEvent> {
+        let captured = (title.to_string(), lesson.to_string(), dispatch.clone());
+        Callback::from(move |_| {
+            let (title, lesson, dispatch) = captured.clone();
+            spawn_local(async move {
+                dispatch.dispatch(match self.build(&title, &lesson).await {
+                    Ok((ending, file)) => files::save_as(&title, ending, file.unchecked_ref()),
+                    Err(_) => Action::Fail(say::author::NOT_PACKAGED.into()),
+                });
+            });
+        })
+    }
+}
+
+/// The lesson that this page was packaged with.
+pub fn packaged_lesson() -> Option<String> {
+    document().query_selector("meta[name=lesson]").ok()??.get_attribute("content")
+}
