@@ -47,7 +47,7 @@ pub fn syllabus() -> Vec<Chapter> {
             Block::Heading(2, title) => {
                 chapters.push(Chapter { title: plain(&title), lessons: Vec::new() });
             }
-            list if let Some(items) = list.items() => {
+            _ if let Some(items) = block.items() => {
                 let entries = items.into_iter().filter_map(entry);
                 if let Some(chapter) = chapters.last_mut() {
                     chapter.lessons.extend(entries);

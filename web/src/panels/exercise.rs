@@ -3,13 +3,11 @@
 use dynamo_core::Change;
 use dynamo_lessons::Act;
 use dynamo_sim::Command;
-use dynamo_sim::script::{Cut, Setting};
+use dynamo_sim::script::Setting;
 use yew::prelude::*;
 
 use super::cluster::ClusterControls;
 use super::commands::AnyCommand;
-use super::faults::endpoints;
-use super::link::LinkForm;
 use super::settings::Settings;
 use super::strategy::StrategyForm;
 use super::write::Write;
@@ -44,10 +42,6 @@ fn form_for(command: &Command, shown: Shown) -> Option<Html> {
         }
         Command::Membership { change: Change::Join(it), .. } if it.weight != 1 => {
             html! { <AnyCommand /> }
-        }
-        Command::Cut(Cut::OneWay(..)) | Command::Link(_) => {
-            let ends = endpoints(&shown);
-            html! { <LinkForm {shown} {ends} /> }
         }
         _ => return None,
     })

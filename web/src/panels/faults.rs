@@ -189,7 +189,7 @@ fn CutForm(props: &PanelProps) -> Html {
     }
 }
 
-pub(super) fn endpoints(shown: &Shown) -> Vec<Endpoint> {
+fn endpoints(shown: &Shown) -> Vec<Endpoint> {
     let nodes = shown.nodes().into_iter().map(Endpoint::Node);
     nodes.chain(clients(&shown.run.get()).into_iter().map(Endpoint::Client)).collect()
 }

@@ -68,7 +68,7 @@ pub fn Versions(PanelProps { shown }: &PanelProps) -> Html {
         <>
             <h2>{ say::views::versions_of(text(of.as_str())) }</h2>
             <p class="graph-key hint">
-                <span><svg class="rail-sample" aria-hidden="true"><line x2="100%" y1="50%" y2="50%" /></svg>{ say::graph::NEWER }</span>
+                <span><svg class="rail-sample" aria-hidden="true"><line x2="100%" y1="50%" y2="50%" /></svg>{ say::views::SUPERSEDES }</span>
                 if has_conflict {
                     <span><svg class="rail-sample is-conflict" aria-hidden="true"><line x2="100%" y1="50%" y2="50%" /></svg>{ say::graph::CONFLICT }</span>
                 }

@@ -65,7 +65,7 @@ texts! {
     replicas_of(key) = "Replicas of {key}";
     current(current, all) = "Up to date: {current} of {all} replicas.";
     CONCURRENT = "The key has concurrent versions (siblings).";
-    hints(count) = { 1 => "1 hint is waiting for handoff.", _ => "{count} hints are waiting for handoff." };
+    hints(count) = { 1 => "1 node stores a hint.", _ => "{count} nodes store hints." };
     KEYS_BY_NODES = "Keys by nodes";
     NO_KEYS = "No key has been written yet.";
     more_keys(count) = "Show more keys ({count} left)";
@@ -77,7 +77,8 @@ texts! {
     COMPARISON = "Clock comparison";
     ENTRY = "Entry";
     RELATION = "Relation";
-    TIMESTAMP = "timestamp";
+    TIMESTAMP = "time";
+    SUPERSEDES = "supersedes";
     descends(new, old) =
         "{new} descends from {old}: its clock includes every entry of {old}’s, so {new} replaces {old}.";
     concurrent(one, other, ones, others) =
