@@ -145,3 +145,17 @@ fn node_colours_have_text_contrast_in_both_themes() {
         }
     }
 }
+
+#[test]
+fn a_put_that_was_coordinated_twice_leaves_no_gap_in_later_clocks() {
+    let script = "dynamo 1\nsetup nodes=3 retries=1\nat 0s lose put-reply c1.1 n1 c1\n\
+        at 0s c1.1 put cart a via n1\nat 1s c1 get cart\nat 1s c2 get cart\n\
+        at 2s c1 put cart b via n1\nat 3s c2 put cart c via n1\nuntil 4s\n";
+    let run = dynamo_sim::Run::new(script.parse().expect("a script"));
+    let view = run.view_at(dynamo_sim::Moment::at(run.known_until()));
+    let key = dynamo_core::Key::new("cart").expect("a key");
+    assert_eq!(view.dot_events[&key].len(), 4);
+    let versions = dynamo_scene::replicas::rows(&view, &key).remove(0).versions;
+    let of_n1: Vec<_> = versions.iter().map(|it| it.clock.entries[0].events()).collect();
+    assert_eq!(of_n1, ["2", "{1,3}"]);
+}

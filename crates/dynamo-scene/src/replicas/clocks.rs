@@ -7,9 +7,10 @@
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
+use core::cell::RefCell;
 use core::fmt;
 
-use dynamo_core::collections::Set;
+use dynamo_core::collections::{Map, Set};
 use dynamo_core::versions::Mark;
 use dynamo_core::{Actor, CausalContext, Dot, Key, RequestId, Versions};
 use dynamo_sim::trace::Access;
@@ -18,6 +19,9 @@ use dynamo_sim::{Time, View};
 use dynamo_words as say;
 
 use crate::words::instant;
+
+/// The most writes that are listed after a gap. A forged context can claim billions.
+const MOST_LISTED: usize = 10_000;
 
 /// The clock of one version. It displays as `[n1:2, n3:1]`, or as a timestamp.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -44,14 +48,15 @@ pub struct Entry {
 impl Entry {
     /// The included writes: `2`, or `{1–3,5}` if there is a gap.
     pub fn events(&self) -> String {
-        let start = match self.counter {
-            counter if self.beyond.is_empty() => return counter.to_string(),
-            0 => String::new(),
-            1 => "1,".into(),
-            counter => format!("1–{counter},"),
+        if self.beyond.is_empty() {
+            return self.counter.to_string();
+        }
+        let start = (self.counter > 0).then_some((1, self.counter));
+        let runs = self.beyond.chunk_by(|a, b| a + 1 == *b).map(|run| (run[0], run[run.len() - 1]));
+        let range = |(from, to): (u64, u64)| {
+            if from == to { to.to_string() } else { format!("{from}–{to}") }
         };
-        let beyond: Vec<String> = self.beyond.iter().map(u64::to_string).collect();
-        format!("{{{start}{}}}", beyond.join(","))
+        format!("{{{}}}", start.into_iter().chain(runs).map(range).collect::<Vec<_>>().join(","))
     }
 
     /// Whether it includes every write of another entry of the same actor.
@@ -96,6 +101,8 @@ pub(crate) struct Clocks<'a> {
     puts: Vec<&'a RequestView>,
     /// Their actors in order of first use, so that a name never changes.
     actors: Vec<Actor>,
+    /// The clocks of dotted siblings, which are costly and the same on every replica.
+    siblings: RefCell<Map<Dot, Clock>>,
 }
 
 impl<'a> Clocks<'a> {
@@ -106,52 +113,64 @@ impl<'a> Clocks<'a> {
             puts.push(&**put);
             actors.extend(put.dot.map(|dot| dot.actor).filter(|it| !actors.contains(it)));
         }
-        Clocks { view, puts, actors }
+        Clocks { view, puts, actors, siblings: RefCell::default() }
     }
 
     pub fn clock(&self, versions: &Versions, dot: &Dot) -> Clock {
         match versions.mark(dot) {
             Mark::Stamp(dot) => Clock { entries: Vec::new(), timestamp: Some(Time(dot.counter)) },
-            Mark::Clock(clock) => self.labelled(&clock.clone().into()),
-            Mark::Dot(_) if versions.siblings().len() == 1 => self.labelled(versions.context()),
-            Mark::Dot(dot) => self.labelled(&self.ancestry(versions, dot)),
-        }
-    }
-
-    /// Dotted siblings share one context. The part of it that belongs to one of them is its dot and
-    /// the dots of the puts that it replaced, transitively.
-    fn ancestry(&self, versions: &Versions, dot: &Dot) -> CausalContext {
-        let own = versions.siblings().filter(|(it, _)| *it == dot);
-        let mut open: Set<RequestId> = own.map(|(_, sibling)| sibling.request).collect();
-        let is_replaced = |dot: &Dot| {
-            versions.context().covers(dot) && versions.siblings().all(|(it, _)| it != dot)
-        };
-        let mut dots = Vec::from([*dot]);
-        for put in self.puts.iter().rev() {
-            if let Access::Put { replaces, .. } = &put.started.access
-                && open.remove(&put.started.request)
-            {
-                open.extend(replaces.iter().copied());
-                dots.extend(put.dot.filter(is_replaced));
+            Mark::Clock(clock) => self.labelled(&clock.clone().into(), &[]),
+            Mark::Dot(_) if versions.siblings().len() == 1 => {
+                self.labelled(versions.context(), &[])
+            }
+            Mark::Dot(dot) => {
+                let compute = || self.labelled(versions.context(), &self.unseen(versions, dot));
+                self.siblings.borrow_mut().entry(*dot).or_insert_with(compute).clone()
             }
         }
-        dots.into_iter().rev().collect()
     }
 
-    fn labelled(&self, context: &CausalContext) -> Clock {
+    /// Dotted siblings share one context. One of them has seen all of it, except for the other
+    /// siblings and the puts that it did not replace, directly or transitively.
+    fn unseen(&self, versions: &Versions, dot: &Dot) -> Vec<Dot> {
+        let own = versions.siblings().filter(|(it, _)| *it == dot);
+        let mut open: Set<RequestId> = own.map(|(_, sibling)| sibling.request).collect();
+        let mut unseen: Vec<Dot> =
+            versions.siblings().map(|(it, _)| *it).filter(|it| it != dot).collect();
+        for put in self.puts.iter().rev() {
+            match &put.started.access {
+                Access::Put { replaces, .. } if open.remove(&put.started.request) => {
+                    open.extend(replaces.iter().copied());
+                }
+                _ => unseen.extend(put.dot),
+            }
+        }
+        unseen
+    }
+
+    fn labelled(&self, context: &CausalContext, unseen: &[Dot]) -> Clock {
         let mut entries: Vec<Entry> = Vec::new();
         // A view records only the last dot of a retried put, so an actor may be missing.
         let mut actors = self.actors.clone();
         actors.extend(context.actors().into_iter().filter(|it| !self.actors.contains(it)));
         for (index, actor) in actors.iter().enumerate().filter(|(_, it)| context.highest(it) > 0) {
             let earlier = actors[..index].iter().filter(|it| it.node() == actor.node()).count();
-            let beyond = context.loose().filter(|dot| dot.actor == *actor);
+            let own = |dot: Dot| (dot.actor == *actor).then_some(dot.counter);
+            let gaps: Set<u64> = unseen.iter().copied().filter_map(own).collect();
+            let contiguous = context.vector().counter(actor);
+            let counter = gaps.iter().fold(contiguous, |least, gap| least.min(gap - 1));
+            let after_gap = (counter..contiguous).map(|it| it + 1).take(MOST_LISTED);
+            let later = after_gap.chain(context.loose().copied().filter_map(own));
+            let beyond: Vec<u64> = later.filter(|it| !gaps.contains(it)).collect();
+            if counter == 0 && beyond.is_empty() {
+                continue;
+            }
             let name = self.view.name(actor.node());
             let entry = Entry {
                 actor: *actor,
                 name: if earlier == 0 { name } else { format!("{name}'{}", earlier + 1) },
-                counter: context.vector().counter(actor),
-                beyond: beyond.map(|dot| dot.counter).collect(),
+                counter,
+                beyond,
             };
             entries.insert(entries.partition_point(|it| it.actor.node() <= actor.node()), entry);
         }
