@@ -23,7 +23,7 @@ use crate::adapters::back::use_back_button;
 use crate::adapters::clock::{use_playback, use_search};
 use crate::adapters::{api, files, reload, trap};
 use crate::kit::fields::submit_on_click;
-use crate::kit::hooks::{WIDE, use_focus_return, use_media, use_window_event};
+use crate::kit::hooks::{WIDE, use_focus_return, use_media, use_readable, use_window_event};
 use crate::lesson::step::LessonStep;
 use crate::panels::cluster::ClusterControls;
 use crate::panels::exercise;
@@ -108,7 +108,10 @@ fn Page(props: &PageProps) -> Html {
     let view = session.selection.view.or((!is_minimal).then(LiveView::default));
     // A tool takes the place of the views, and so does the second ring of a comparison.
     let view = view.filter(|_| session.selection.tool.is_none() && shown.comparison.is_none());
-    let views = view.map(|view| html! { <Views shown={shown.clone()} {view} /> });
+    // With hundreds of messages in flight, a view would change faster than anyone can read it.
+    let is_busy = session.playback.playing && dynamo_scene::is_crowd(&shown.view);
+    let readable = use_readable(vec![shown.clone()], is_busy).pop();
+    let views = view.zip(readable).map(|(view, shown)| html! { <Views {shown} {view} /> });
     let is_wide = use_media(WIDE);
     let classes = classes!(
         "rooms",

@@ -27,7 +27,7 @@ fn Drawn(props: &DrawnProps) -> Html {
 
 /// Renders one shape.
 pub fn element(item: &Item) -> Html {
-    let class = item.class.clone();
+    let class = wasm_bindgen::intern(&item.class).to_string();
     let key = item.id.clone();
     let opacity = item.opacity();
     let id = item.touch.is_some().then(|| item.id.clone());

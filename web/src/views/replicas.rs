@@ -13,7 +13,10 @@ use crate::kit::text::text;
 use crate::run::session::Action;
 use crate::run::shown::PanelProps;
 use crate::run::store::use_dispatch;
-use crate::run::things::{badge, coloured_node, down, stored_value};
+use crate::run::things::{badge, clock_label, coloured_node, down, stored_value};
+
+/// How many versions of a node are listed at first.
+const FIRST: usize = 3;
 
 #[component]
 pub fn Replicas(PanelProps { shown }: &PanelProps) -> Html {
@@ -82,6 +85,8 @@ struct ReplicaProps {
 #[component]
 fn Replica(ReplicaProps { of, name, role, row, is_selected }: &ReplicaProps) -> Html {
     let dispatch = use_dispatch();
+    let shows_all = use_state_eq(|| false);
+    let hidden = if *shows_all { 0 } else { row.versions.len().saturating_sub(FIRST) };
     let ask = {
         let (dispatch, node, key) = (dispatch.clone(), row.node, of.clone());
         Callback::from(move |_: MouseEvent| {
@@ -98,11 +103,14 @@ fn Replica(ReplicaProps { of, name, role, row, is_selected }: &ReplicaProps) -> 
             </th>
             <td>
                 if row.versions.is_empty() { { "–" } }
-                { for row.versions.iter().map(|it| html! {
+                if hidden > 0 {
+                    <button type="button" class="link" onclick={move |_| shows_all.set(true)}>{ say::views::show_more(hidden) }</button>
+                }
+                { for row.versions.iter().skip(hidden).map(|it| html! {
                     <div class="stored">
                         { badge(it.number, true, it.put) }{ " " }
                         { stored_value(it.value.as_ref().map(|value| value.as_str())) }
-                        <code class="dot">{ it.clock.to_string() }</code>
+                        { clock_label(&it.clock) }
                     </div>
                 }) }
             </td>

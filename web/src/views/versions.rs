@@ -17,7 +17,7 @@ use crate::kit::text::{list, text, woven};
 use crate::run::session::Action;
 use crate::run::shown::{PanelProps, Shown, letter};
 use crate::run::store::{Dispatch, use_dispatch};
-use crate::run::things::{node, request, stored_value, time, version};
+use crate::run::things::{clock_label, node, request, stored_value, time, version};
 use crate::words::inspect;
 
 /// How many versions are shown at first.
@@ -140,7 +140,7 @@ fn said(shown: &Shown, dispatch: &Dispatch, of: &Key, history: &History, it: &Ve
         let others = places.iter().filter_map(|at| history.versions.get(*at));
         others.map(|other| version(shown, of, other.put)).collect::<Html>()
     };
-    let mark = |birth: &Birth| clock(&shown.view, of, &birth.versions, &birth.dot).to_string();
+    let mark = |birth: &Birth| clock(&shown.view, of, &birth.versions, &birth.dot);
     let go = go(dispatch, it).map(|go| Callback::from(move |_: MouseEvent| go()));
     html! {
         <div class="graph-said">
@@ -148,7 +148,7 @@ fn said(shown: &Shown, dispatch: &Dispatch, of: &Key, history: &History, it: &Ve
                 <span class="hidden">{ say::graph::version(letter(it.number)) }</span>
                 if it.is_tombstone { <span class="pill">{ say::graph::TOMBSTONE }</span> }
                 else { { stored_value(shown.value(it.put).as_deref()) } }
-                { for it.births.iter().map(|birth| html! { <>{ " " }<code class="dot">{ mark(birth) }</code></> }) }
+                { for it.births.iter().map(|birth| html! { <>{ " " }{ clock_label(&mark(birth)) }</> }) }
             </p>
             <p class="graph-line">
                 { request(dispatch, it.put) }

@@ -85,8 +85,10 @@ pub const BADGES: [Badge; 23] = [
 
 /// The kind of a shape with these classes.
 pub fn badge_of(class: &str) -> Option<&'static Badge> {
-    let has = |word: &str| class.split(' ').any(|other| other == word);
-    let fits = |kind: &&str| kind.split(' ').all(has);
+    let words: alloc::vec::Vec<&str> = class.split(' ').collect();
+    // This runs for every shape, and the first test rules out most kinds cheaply.
+    let may_fit = |kind: &str| words.iter().any(|word| kind.starts_with(word));
+    let fits = |kind: &&str| may_fit(kind) && kind.split(' ').all(|word| words.contains(&word));
     BADGES.iter().find(|badge| badge.classes.iter().any(fits))
 }
 

@@ -66,6 +66,7 @@ texts! {
     current(current, all) = "Up to date: {current} of {all} replicas.";
     CONCURRENT = "The key has concurrent versions (siblings).";
     hints(count) = { 1 => "1 node stores a hint.", _ => "{count} nodes store hints." };
+    show_more(count) = "Show {count} more";
     KEYS_BY_NODES = "Keys by nodes";
     NO_KEYS = "No key has been written yet.";
     more_keys(count) = "Show more keys ({count} left)";
@@ -86,8 +87,8 @@ texts! {
          and {other} has one at {others} that {one} has not seen.";
     same_clock(one, other) = "{one} and {other} have the same clock, so it cannot order them.";
     later(new, old) = "{new} has the later timestamp, so it replaces {old} (last write wins).";
-    GAPS = "Braces list single counters: this version has not seen the writes in between.";
-    PRIMES = "A prime (′) marks a new counter of the same node, as after a restart.";
+    GAPS = "Braces list the writes that a version has seen when there are gaps between them.";
+    PRIMES = "A suffix such as '2 marks a new counter of the same node, as after a restart.";
 
     LEFT_TREE = "Left replica";
     RIGHT_TREE = "Right replica";

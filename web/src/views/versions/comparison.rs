@@ -71,7 +71,7 @@ pub fn comparison(letters: &[String; 2], clocks: &[Clock; 2]) -> Html {
             </table>
             <p>{ verdict(letters, clocks) }</p>
             if all().any(|it| !it.beyond.is_empty()) { <p class="hint">{ say::views::GAPS }</p> }
-            if all().any(|it| it.name.contains('′')) { <p class="hint">{ say::views::PRIMES }</p> }
+            if all().any(|it| it.name.contains('\'')) { <p class="hint">{ say::views::PRIMES }</p> }
         </section>
     }
 }
