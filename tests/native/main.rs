@@ -19,4 +19,5 @@ mod tables;
 mod text_form;
 mod textbook;
 mod transcripts;
+mod truncation;
 mod workload;

@@ -88,6 +88,7 @@ fn what_a_run_says_that_it_weighs_is_true_within_a_factor_of_two() {
     }
     // A run of a thousand siblings stops at the bytes, long before it has all its records.
     let run = Run::new(puts(2_000, 1, "a value", " context none"));
+    assert_eq!(run.truncation().map(|it| it.limit.name()), Some("bytes"));
     assert!(run.is_full() && run.trace().len() < MAX_RECORDS as usize / 4, "{}", run.trace().len());
     assert!(run.trace().weight() < MAX_BYTES + (16 << 20));
     assert!(run.known_until() < run.script().horizon());

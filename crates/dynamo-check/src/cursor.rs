@@ -5,6 +5,7 @@ use alloc::vec;
 use alloc::vec::Vec;
 
 use dynamo_core::Node;
+use dynamo_sim::script::MAX_TIME;
 use dynamo_sim::{Finding, Moment, Run, Script};
 
 use crate::checks::Checks;
@@ -43,7 +44,7 @@ impl CheckCursor {
     pub fn findings(&mut self, run: &Run, at: Moment) -> Vec<Finding> {
         self.approach(run, at, usize::MAX);
         // Nothing is missing after the end of a run that was stopped at its limits.
-        self.now.checks.findings(at.time.min(run.known_until()))
+        self.now.checks.findings(at.time.min(run.known_until()).min(MAX_TIME))
     }
 
     /// Goes towards a moment, by so many records at most. Returns whether it is there.

@@ -92,16 +92,23 @@ pub use checks::{Checks, NAMES};
 pub use cursor::CheckCursor;
 pub use known::Known;
 
-/// What all checks find at the horizon of a run.
+/// What all checks find at the horizon of a run. None is `ok` if the run reached a limit before.
 pub fn findings(run: &Run) -> Vec<Finding> {
     let end = Moment::end_of(run.script().horizon());
-    CheckCursor::new(run.script()).findings(run, end)
+    let mut findings = CheckCursor::new(run.script()).findings(run, end);
+    if let Some(truncation) = run.truncation() {
+        truncation.qualify(&mut findings);
+    }
+    findings
 }
 
 /// The transcript of a run up to its horizon, and what all checks find there.
 pub fn report(run: &Run) -> String {
     let until = run.script().horizon();
     let mut text = transcript(run.script(), run.trace(), until);
+    if let Some(truncation) = run.truncation() {
+        let _ = writeln!(text, "{truncation}");
+    }
     for finding in findings(run) {
         let _ = writeln!(text, "{finding}");
     }
@@ -110,6 +117,7 @@ pub fn report(run: &Run) -> String {
 
 /// An expectation of a script that was not met.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[allow(clippy::large_enum_variant, reason = "boxing would change a released type")]
 pub enum Unmet {
     /// There is no check of this name.
     NoSuchCheck(String),

@@ -3,7 +3,7 @@
 //! written.
 
 use std::fs;
-use std::io::{self, IsTerminal};
+use std::io::{self, BufRead, BufReader, IsTerminal, Read};
 use std::ops::Range;
 use std::path::PathBuf;
 use std::sync::Mutex;
@@ -19,6 +19,8 @@ use crate::{Outcome, Source, Verdict, print, write};
 
 /// Seeds that a core plays at a time.
 const CHUNK: u64 = 256;
+/// More than the longest script and all histograms take as JSON.
+const MAX_LINE_BYTES: u64 = 16 << 20;
 
 #[derive(clap::Args)]
 #[group(skip)]
@@ -132,14 +134,29 @@ pub fn merge(arguments: &MergeArguments) -> Outcome<Verdict> {
     let mut all = Vec::new();
     for file in &arguments.files {
         let name = file.display();
-        let text = fs::read_to_string(file).map_err(|error| format!("{name}: {error}"))?;
-        let lines = text.lines().zip(1..).map(|(line, number)| {
-            serde_json::from_str(line).map_err(|error| format!("{name}, line {number}: {error}"))
-        });
-        let more = lines.collect::<Outcome<Vec<CellResult>>>()?;
+        let input = fs::File::open(file).map_err(|error| format!("{name}: {error}"))?;
+        let more =
+            read_results(BufReader::new(input)).map_err(|error| format!("{name}, {error}"))?;
         result::merge(&mut all, more).map_err(|error| format!("{name}: {error}"))?;
     }
     put_out(&all, arguments.output.as_ref())
+}
+
+/// Reads one result per line, and stops at the first line that is none.
+fn read_results(mut input: impl BufRead) -> Outcome<Vec<CellResult>> {
+    let mut results = Vec::new();
+    loop {
+        let mut line = String::new();
+        let result = match input.by_ref().take(MAX_LINE_BYTES).read_line(&mut line) {
+            Ok(0) => return Ok(results),
+            Ok(bytes) if bytes as u64 == MAX_LINE_BYTES => {
+                Err("too long for a sweep result".into())
+            }
+            Ok(_) => serde_json::from_str(&line).map_err(|error| error.to_string()),
+            Err(error) => Err(error.to_string()),
+        };
+        results.push(result.map_err(|error| format!("line {}: {error}", results.len() + 1))?);
+    }
 }
 
 /// Writes the results down, one cell a line, or shows them as a table.
@@ -156,5 +173,7 @@ fn put_out(results: &[CellResult], output: Option<&PathBuf>) -> Outcome<Verdict>
             eprintln!("written to {}", path.display());
         }
     }
-    Ok(Verdict::Holds)
+    let Some(warning) = result::truncation_warning(results) else { return Ok(Verdict::Holds) };
+    eprintln!("{warning} `dynamo check` with that seed names the limit.");
+    Ok(Verdict::Truncated)
 }

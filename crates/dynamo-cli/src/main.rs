@@ -17,7 +17,7 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::{Parser, Subcommand};
-use dynamo_sim::script::decode;
+use dynamo_sim::script::{MAX_TEXT_BYTES, decode};
 use dynamo_sim::{ParseError, Saved, Script};
 
 mod experiment;
@@ -31,7 +31,8 @@ mod table;
 #[command(
     version,
     after_help = "Exit code: 0 if every check holds, 1 if one is violated or an expectation of \
-                  the run is not met, 2 if the arguments or the run's text are wrong."
+                  the run is not met, 2 if the arguments or the run's text are wrong, 3 if a \
+                  run reached a limit before its end."
 )]
 struct Arguments {
     #[command(subcommand)]
@@ -76,6 +77,8 @@ struct Source {
 enum Verdict {
     Holds = 0,
     Violated = 1,
+    /// A run reached a limit, so the rest of it is unchecked.
+    Truncated = 3,
 }
 
 /// Wrong arguments or a wrong text, in a sentence. Clap, too, exits with this code.
@@ -115,16 +118,26 @@ impl Source {
     }
 
     fn read(&self) -> Outcome<Script> {
-        let mut bytes = Vec::new();
         let read = match self.is_standard_input() {
-            true => io::stdin().read_to_end(&mut bytes).map(|_| ()),
-            false => fs::read(&self.file).map(|it| bytes = it),
+            true => read_script(io::stdin()),
+            false => fs::File::open(&self.file).and_then(read_script),
         };
         read.map_err(|error| error.to_string())
-            .and_then(|()| decode(&bytes).map_err(|error| error.to_string()))
+            .and_then(|bytes| decode(&bytes).map_err(|error| error.to_string()))
             .and_then(|text| choose(&text, self.branch.as_deref()))
             .map_err(|error| format!("{}: {error}", self.name()))
     }
+}
+
+/// Reads no more than the longest script takes in UTF-16.
+fn read_script(input: impl Read) -> io::Result<Vec<u8>> {
+    let (mut bytes, most) = (Vec::new(), 2 * MAX_TEXT_BYTES + 2);
+    if input.take(most as u64 + 1).read_to_end(&mut bytes)? > most {
+        return Err(io::Error::other(format!(
+            "too large: a script has at most {MAX_TEXT_BYTES} bytes"
+        )));
+    }
+    Ok(bytes)
 }
 
 /// The branch of this name, or the run that was shown when the file was saved.

@@ -53,12 +53,26 @@ fn print_json(run: &Run, found: &[Finding], mut object: Value) -> Outcome<()> {
         })
     });
     object["findings"] = each.collect();
-    object["holds"] = complaint(run, found).is_none().into();
+    object["holds"] = (complaint(run, found).is_none() && run.truncation().is_none()).into();
+    if let Some(truncation) = run.truncation() {
+        object["truncated"] = json!({
+            "micros": truncation.at.as_micros(),
+            "limit": truncation.limit.name(),
+            "text": truncation.to_string(),
+        });
+    }
     print(&format!("{object}\n"))
 }
 
 fn judge(arguments: &RunArguments, run: &Run, found: &[Finding]) -> Verdict {
+    if let Some(truncation) = run.truncation() {
+        eprintln!("{}: {truncation}", arguments.source.name());
+        if found.iter().all(|finding| finding.status != Status::Violated) {
+            return Verdict::Truncated;
+        }
+    }
     match complaint(run, found) {
+        None if run.truncation().is_some() => Verdict::Truncated,
         None => Verdict::Holds,
         Some(complaint) => {
             eprintln!("{}: {complaint}", arguments.source.name());

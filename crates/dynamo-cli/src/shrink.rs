@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use dynamo_lab::failure;
+use dynamo_lab::{failure, judge};
 use serde_json::json;
 
 use crate::{Outcome, Source, Verdict, print, write};
@@ -25,7 +25,12 @@ pub struct Arguments {
 /// A small run is what was asked for, so finding one is a success.
 pub fn shrink(arguments: &Arguments) -> Outcome<Verdict> {
     let name = arguments.source.name();
-    let Some(failure) = failure(arguments.source.read()?, &name, MOST_TRIES) else {
+    let script = arguments.source.read()?;
+    let Some(failure) = failure(script.clone(), &name, MOST_TRIES) else {
+        if let Some(truncation) = judge(&script).truncation {
+            eprintln!("{name}: {truncation} No check was violated before that.");
+            return Ok(Verdict::Truncated);
+        }
         return Err(format!("{name} violates no check, so there is nothing to make smaller."));
     };
     let small = failure.small.to_string();

@@ -49,7 +49,7 @@ pub fn sweep(arguments: &Arguments) -> Outcome<Verdict> {
     if let Some(seed) = arguments.seed {
         if arguments.print {
             print(&swarm::script(seed).to_string())?;
-        } else if judge_until_violation(&swarm::script(seed)).violation().is_some() {
+        } else if fails(&judge_until_violation(&swarm::script(seed))) {
             return explain(arguments, seed);
         } else {
             println!("seed {seed}: no check is violated");
@@ -72,6 +72,10 @@ pub fn sweep(arguments: &Arguments) -> Outcome<Verdict> {
     }
     eprintln!("never came up in {} seeds: {}", arguments.count, missed.join(", "));
     Ok(Verdict::Violated)
+}
+
+fn fails(verdict: &dynamo_lab::Verdict) -> bool {
+    verdict.violation().is_some() || verdict.truncation.is_some()
 }
 
 struct Played {
@@ -100,7 +104,7 @@ fn play(from: u64, to: u64, note: &dyn Fn(u64) -> Outcome<()>) -> Outcome<Played
             coverage.add(&verdict.coverage);
             records.fetch_add(verdict.records.into(), Ordering::Relaxed);
             done.fetch_add(1, Ordering::Relaxed);
-            if verdict.violation().is_some() {
+            if fails(&verdict) {
                 stop.store(true, Ordering::Relaxed);
                 failed = Some(seed);
             }
@@ -155,6 +159,11 @@ fn table(coverage: &Coverage) -> String {
 /// Makes a failing run small, writes it down and says how to play it again.
 fn explain(arguments: &Arguments, seed: u64) -> Outcome<Verdict> {
     let name = format!("seed {seed}");
+    let verdict = judge_until_violation(&swarm::script(seed));
+    if let (None, Some(truncation)) = (verdict.violation(), verdict.truncation) {
+        eprintln!("{name}: {truncation}");
+        return Ok(Verdict::Truncated);
+    }
     eprintln!("{name} violates a check; making the run smaller");
     let failure = failure(swarm::script(seed), &name, MOST_TRIES)
         .ok_or_else(|| format!("{name} failed once and does not again: that must not happen."))?;

@@ -27,7 +27,11 @@ fn percent(part: u64, of: u64) -> String {
 /// A column: its head, and what it says of a cell. It is left out if it says nothing of any cell.
 type Column = (&'static str, fn(&CellResult) -> String);
 
-const COLUMNS: [Column; 16] = [
+const COLUMNS: [Column; 17] = [
+    ("truncated", |it| match it.of(Measure::Truncated).total() {
+        0 => "-".into(),
+        runs => runs.to_string(),
+    }),
     ("gets", |it| ended(it, Measure::Get)),
     ("p50 ms", |it| percentile(&it.of(Measure::Get), 500)),
     ("p99", |it| percentile(&it.of(Measure::Get), 990)),

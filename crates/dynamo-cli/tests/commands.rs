@@ -154,3 +154,39 @@ fn what_cannot_be_swept_is_said_in_a_sentence() {
     assert!(wrong(&["--seeds", "9..3"]).contains("FROM..TO"));
     assert!(wrong(&["--shard", "0/4"]).contains("from 1/16 to 16/16"));
 }
+
+/// Its workload continues past the limit of one hour.
+const TOO_LONG: &str =
+    "dynamo 1\nsetup nodes=1 n=1\nat 3599s workload length=10s\nexpect durability\n";
+
+#[test]
+fn a_truncated_run_says_so_and_is_exit_code_3() {
+    for command in ["run", "check", "shrink"] {
+        let (code, said, complaint) = dynamo(&[command, "-"], TOO_LONG);
+        assert_eq!(code, 3, "{command}: {complaint}");
+        assert!(complaint.contains("stopped at 3600s of 3619s"), "{complaint}");
+        assert!(!said.lines().any(|line| line.starts_with("ok ")), "{said}");
+    }
+    let said: Value = serde_json::from_str(&dynamo(&["check", "-", "--json"], TOO_LONG).1).unwrap();
+    assert!(said["holds"] == false && said["truncated"]["limit"] == "time", "{said}");
+}
+
+#[test]
+fn statistics_announce_truncated_runs_also_after_a_merge() {
+    let file = concat!(env!("CARGO_TARGET_TMPDIR"), "/truncated.jsonl");
+    assert_eq!(dynamo(&["sweep", "-", "--seeds=0..2", "--output", file], TOO_LONG).0, 3);
+    let (code, said, complaint) = dynamo(&["merge", file], "");
+    assert!(code == 3 && said.contains("truncated"), "{said}");
+    assert!(complaint.contains("2 incomplete runs of 2"), "{complaint}");
+}
+
+#[test]
+fn oversized_input_is_rejected_before_it_is_read_in_full() {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_dynamo"));
+    let mut child =
+        command.args(["run", "-"]).stdin(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
+    let written = child.stdin.take().unwrap().write_all(&b"y\n".repeat(10_000_000));
+    let output = child.wait_with_output().unwrap();
+    assert!(written.is_err() && output.status.code() == Some(2));
+    assert!(String::from_utf8_lossy(&output.stderr).contains("at most 1000000 bytes"));
+}

@@ -4,9 +4,8 @@ use alloc::vec::Vec;
 
 use dynamo_check::Checks;
 use dynamo_core::Node;
-use dynamo_sim::{
-    Actor, EventId, Finding, Progress, Record, Recorder, Script, Status, Time, World,
-};
+use dynamo_sim::world::Truncation;
+use dynamo_sim::{Actor, EventId, Finding, Progress, Record, Recorder, Script, Status, World};
 
 use crate::coverage::Coverage;
 
@@ -19,6 +18,8 @@ pub struct Verdict {
     pub records: u32,
     /// What happened in it.
     pub coverage: Coverage,
+    /// The limit that it reached, if any. No finding is `ok` then.
+    pub truncation: Option<Truncation>,
 }
 
 impl Verdict {
@@ -33,7 +34,6 @@ struct Judge {
     checks: Checks,
     coverage: Coverage,
     records: u32,
-    now: Time,
 }
 
 impl Recorder for Judge {
@@ -41,22 +41,23 @@ impl Recorder for Judge {
         self.checks.see(id, &record);
         self.coverage.see(id, &record);
         self.records += 1;
-        self.now = record.moment.time;
     }
 }
 
 fn play<A: Actor + Clone + 'static>(script: &Script, checks: Checks, stops_early: bool) -> Verdict {
-    let mut judge = Judge { checks, coverage: Coverage::default(), records: 0, now: Time::ZERO };
+    let mut judge = Judge { checks, coverage: Coverage::default(), records: 0 };
     let mut world = World::<A>::with_actors(script, &mut judge);
-    let mut now = script.horizon();
     while world.step(script.horizon(), &mut judge) == Progress::Stepped {
         if stops_early && judge.checks.is_violated() {
-            now = judge.now;
             break;
         }
     }
-    let findings = judge.checks.findings(now);
-    Verdict { findings, records: judge.records, coverage: judge.coverage }
+    let mut findings = judge.checks.findings(world.moment().time);
+    let truncation = world.truncation(script.horizon());
+    if let Some(truncation) = truncation {
+        truncation.qualify(&mut findings);
+    }
+    Verdict { findings, records: judge.records, coverage: judge.coverage, truncation }
 }
 
 /// Plays a script up to its horizon, under all checks.

@@ -36,6 +36,8 @@ pub enum Measure {
     News,
     /// The load of the average node in thousandths of that of the busiest one.
     Balance,
+    /// When a run reached a limit of the simulator. Its other measures are incomplete.
+    Truncated,
 }
 
 /// One thing that was measured in a run.
@@ -249,6 +251,15 @@ impl Meter {
         }
     }
 
+    /// [`Meter::finish`], with a sample that says so if this world reached a limit.
+    pub fn finish_in(mut self, world: &World) -> Vec<Sample> {
+        // Requests in flight at the end are played past it.
+        if let Some(truncation) = world.truncation(self.limit()) {
+            self.note(Measure::Truncated, Some(truncation.at.as_micros()), self.loaded);
+        }
+        self.finish()
+    }
+
     /// What was measured, when the run is over.
     pub fn finish(mut self) -> Vec<Sample> {
         for (.., event) in core::mem::take(&mut self.spreading).values() {
@@ -276,5 +287,5 @@ pub fn measure(script: &Script) -> Vec<Sample> {
     let mut meter = Meter::new(script);
     let mut world = World::new(script, &mut meter);
     while world.step(meter.limit(), &mut meter) == Progress::Stepped {}
-    meter.finish()
+    meter.finish_in(&world)
 }

@@ -36,7 +36,8 @@ pub struct Picture {
     pub chart: Chart,
     /// As the chart has its points.
     pub places: Vec<Vec<Place>>,
-    /// How many requests failed, if the chart shows only those that succeeded.
+    /// How many requests failed, if the chart shows only those that succeeded, and a warning if
+    /// runs were truncated.
     pub failed: Option<String>,
 }
 
@@ -50,6 +51,17 @@ struct Dot {
 
 /// Draws these results.
 pub fn picture(shows: Shows, results: &[CellResult], published: &[Published]) -> Picture {
+    let mut picture = chart(shows, results, published);
+    if let Some(warning) = crate::result::truncation_warning(results) {
+        picture.failed = Some(match picture.failed {
+            Some(failed) => warning + " " + &failed,
+            None => warning,
+        });
+    }
+    picture
+}
+
+fn chart(shows: Shows, results: &[CellResult], published: &[Published]) -> Picture {
     match shows {
         Shows::Staleness => {
             let failed = Some(failed(Measure::Get, results));

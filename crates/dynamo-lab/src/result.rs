@@ -6,7 +6,7 @@ use alloc::vec::Vec;
 use core::ops::Range;
 
 use dynamo_core::collections::Map;
-use dynamo_sim::{ParseError, Script, Seed};
+use dynamo_sim::{ParseError, Script, Seed, Time};
 use dynamo_words as say;
 use serde::{Deserialize, Serialize};
 
@@ -125,6 +125,16 @@ impl CellResult {
         }
         Ok(())
     }
+}
+
+/// A warning if these results include runs that reached a limit.
+pub fn truncation_warning(results: &[CellResult]) -> Option<String> {
+    let mut truncated = Histogram::default();
+    results.iter().for_each(|result| truncated.add(&result.of(Measure::Truncated)));
+    let (first, _) = truncated.points().next()?;
+    let all: u64 = results.iter().map(CellResult::runs).sum();
+    let at = Time(first.value?.next_multiple_of(100_000));
+    Some(say::truncation::runs(truncated.total(), all, first.example.seed, at))
 }
 
 /// Results of all cells before any run.

@@ -196,7 +196,9 @@ impl Play {
     fn new(goal: Goal, script: Script) -> Self {
         let watcher = GoalWatcher::new(goal, &script.setup);
         let mut watched = Watched { watcher, reached: None };
-        let world = World::new(&script, &mut watched);
+        let mut world = World::new(&script, &mut watched);
+        // A truncated run would count as one that cannot reach the goal.
+        world.lift_limits();
         Play { script, world, watched, has_begun: false }
     }
 

@@ -60,7 +60,7 @@ impl Study {
             while left > 0 {
                 left -= 1;
                 if play.world.step(play.meter.limit(), &mut play.meter) != Progress::Stepped {
-                    let samples = self.play.take().map(|play| play.meter.finish());
+                    let samples = self.play.take().map(|play| play.meter.finish_in(&play.world));
                     self.results[self.cell].add_run(seed, &samples.unwrap_or_default());
                     self.cell += 1;
                     if self.cell == self.experiment.cells.len() {

@@ -17,6 +17,7 @@ pub mod network;
 mod operations;
 mod processes;
 mod table;
+mod truncation;
 mod workloads;
 
 use alloc::collections::VecDeque;
@@ -31,7 +32,7 @@ use dynamo_core::{
 use crate::script::{Command, Line, MAX_TIME, Script, Setup, Trigger};
 use crate::settings::Settings;
 use crate::time::{Moment, Time};
-use crate::trace::{EventId, Loss, Record, Recorder, TraceEvent};
+use crate::trace::{EventId, Loss, Record, Recorder, Refused, TraceEvent};
 use clients::Clients;
 use event_queue::EventQueue;
 use flights::{FlightId, Flights};
@@ -39,6 +40,7 @@ use hosts::Host;
 use libraries::LibraryHost;
 use network::Network;
 use table::Table;
+pub use truncation::{Limit, Truncation};
 use workloads::RunningWorkload;
 
 /// The most records that a run may have, unless nobody keeps them.
@@ -88,6 +90,7 @@ pub struct World<A = Node> {
     waiting: Vec<(u32, Line)>,
     records: u32,
     most_records: u32,
+    first_dropped_put: Option<Time>,
 }
 
 /// An effect, who asked for it, and the input that it answers.
@@ -172,6 +175,7 @@ impl<A: Actor> World<A> {
             waiting,
             records: 0,
             most_records: MAX_RECORDS,
+            first_dropped_put: None,
         };
         for number in 1..=world.setup.nodes {
             let node = NodeId(number);
@@ -312,6 +316,9 @@ impl<A: Actor> World<A> {
     ) -> EventId {
         if event.counts() {
             self.moment.after += 1;
+        }
+        if let TraceEvent::CommandRefused { why: Refused::TooManyPuts, .. } = event {
+            self.first_dropped_put.get_or_insert(self.moment.time);
         }
         let id = EventId(self.records);
         self.records += 1;

@@ -14,6 +14,7 @@ mod run_texts;
 mod story;
 mod tools;
 mod transcripts;
+mod verdicts;
 mod window;
 
 pub use authoring::*;
@@ -30,6 +31,7 @@ pub use run_texts::*;
 pub use story::*;
 pub use tools::*;
 pub use transcripts::*;
+pub use verdicts::*;
 pub use window::*;
 
 /// The title and the story of a famous run, by the title in its script; none where they are told as

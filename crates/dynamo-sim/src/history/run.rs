@@ -7,7 +7,7 @@ use crate::script::{Command, MAX_TIME, Script};
 use crate::time::{Moment, Time};
 use crate::trace::{Ended, EventId, Record, Refused, Trace, TraceEvent};
 use crate::view::View;
-use crate::world::{Progress, World};
+use crate::world::{Limit, Progress, Truncation, World};
 
 /// The most that the records of a run may weigh, in bytes (see [`Trace::weight`]). With what the page
 /// keeps beside them, this stays under 512 MB.
@@ -187,6 +187,13 @@ impl Run {
     /// [`MAX_RECORDS`]: crate::world::MAX_RECORDS
     pub fn is_full(&self) -> bool {
         self.full
+    }
+
+    /// Where and why the run reached a limit before the end of its script, if it did.
+    pub fn truncation(&self) -> Option<Truncation> {
+        let (at, horizon) = (self.known_until, self.script.horizon());
+        let too_large = Truncation { at, horizon, limit: Limit::Bytes(MAX_BYTES) };
+        self.world.truncation(horizon).or((self.full && at <= horizon).then_some(too_large))
     }
 
     /// A cursor before the first event.

@@ -1,5 +1,6 @@
 //! The result of a check.
 
+use alloc::string::String;
 use alloc::vec::Vec;
 use core::fmt;
 
@@ -65,6 +66,8 @@ pub struct Finding {
     pub node: Option<NodeId>,
     /// How fast the replicas converged, if the check is about that.
     pub settled: Option<Settled>,
+    /// The reason for the status, in words.
+    pub detail: Option<String>,
 }
 
 /// How long the disks went on changing after the last disturbance.
@@ -89,6 +92,7 @@ impl Finding {
             key: None,
             node: None,
             settled: None,
+            detail: None,
         }
     }
 }
@@ -97,6 +101,7 @@ impl fmt::Display for Finding {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} {}", self.status.name(), self.check)?;
         match self.status {
+            Status::NotYetDue(_) if self.detail.is_some() => {}
             Status::NotYetDue(Wait::Mending) => {
                 f.write_str(": waits until all nodes and links are up and nothing is lost")?;
             }
@@ -116,6 +121,9 @@ impl fmt::Display for Finding {
         .flatten()
         {
             f.write_str(&part)?;
+        }
+        if let Some(detail) = &self.detail {
+            return write!(f, ": {detail}");
         }
         match self.settled {
             Some(Settled { took, bound }) => {

@@ -1,0 +1,84 @@
+//! Runs that reach a limit of the simulator before their script ends.
+
+use core::fmt;
+
+use dynamo_words::truncation as say;
+
+use super::clients::MAX_PUTS_PER_KEY;
+use super::{Actor, World};
+use crate::script::MAX_TIME;
+use crate::time::Time;
+use crate::trace::{Finding, Status, Wait};
+
+/// A limit of the simulator.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Limit {
+    /// This many events.
+    Events(u32),
+    /// A stored trace of this many bytes.
+    Bytes(usize),
+    /// [`MAX_TIME`].
+    Time,
+    /// [`MAX_PUTS_PER_KEY`]. The run continues without the further puts.
+    Puts,
+}
+
+/// Where and why a run stopped following its script.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Truncation {
+    /// When the limit was reached.
+    pub at: Time,
+    /// Where the script ends.
+    pub horizon: Time,
+    /// The limit.
+    pub limit: Limit,
+}
+
+impl Limit {
+    /// Its name in JSON.
+    pub fn name(self) -> &'static str {
+        match self {
+            Limit::Events(_) => "events",
+            Limit::Bytes(_) => "bytes",
+            Limit::Time => "time",
+            Limit::Puts => "puts",
+        }
+    }
+}
+
+impl Truncation {
+    /// Withdraws every `ok`, which would claim that the whole run was checked.
+    pub fn qualify(&self, findings: &mut [Finding]) {
+        for finding in findings.iter_mut().filter(|it| it.status == Status::Holds) {
+            *finding = Finding::plain(finding.check, Status::NotYetDue(Wait::Mending));
+            finding.detail = Some(say::checked_until(self.at));
+        }
+    }
+}
+
+impl fmt::Display for Truncation {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Truncation { at, horizon, limit } = *self;
+        f.write_str(&match limit {
+            Limit::Events(most) => say::events(at, horizon, most),
+            Limit::Bytes(most) => say::bytes(at, horizon, most >> 20),
+            Limit::Time => say::time(at, horizon),
+            Limit::Puts => say::puts(at, MAX_PUTS_PER_KEY),
+        })
+    }
+}
+
+impl<A: Actor> World<A> {
+    /// The first limit that this world has reached on its way to `horizon`.
+    pub fn truncation(&self, horizon: Time) -> Option<Truncation> {
+        let now = self.moment.time;
+        let (at, limit) = match self.first_dropped_put {
+            Some(at) => (at, Limit::Puts),
+            None if self.records >= self.most_records => (now, Limit::Events(self.most_records)),
+            None if now >= MAX_TIME && horizon > MAX_TIME => (now, Limit::Time),
+            None => return None,
+        };
+        (at <= horizon).then_some(Truncation { at, horizon, limit })
+    }
+}
