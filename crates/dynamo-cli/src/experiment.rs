@@ -12,8 +12,10 @@ use std::thread;
 use std::time::Duration;
 
 use dynamo_lab::result::none_played;
-use dynamo_lab::{Axis, CellResult, Experiment, result};
+use dynamo_lab::{Axis, CellResult, Experiment, measure, result};
+use dynamo_sim::Seed;
 
+use crate::panics::with_seed;
 use crate::table::table;
 use crate::{Outcome, Source, Verdict, print, write};
 
@@ -103,7 +105,7 @@ fn play(experiment: &Experiment, seeds: &Range<u64>) -> Outcome<Vec<CellResult>>
     let worker = || -> Outcome<()> {
         // Runs share memory without locks, so that each thread reads its own.
         let scripts = blank.iter().map(|it| it.script(0).map_err(|error| error.to_string()));
-        let scripts = scripts.collect::<Outcome<Vec<_>>>()?;
+        let mut scripts = scripts.collect::<Outcome<Vec<_>>>()?;
         loop {
             let chunk = next.fetch_add(1, Ordering::Relaxed);
             if chunk >= chunks {
@@ -111,7 +113,10 @@ fn play(experiment: &Experiment, seeds: &Range<u64>) -> Outcome<Vec<CellResult>>
             }
             let (cell, from) = ((chunk % cells) as usize, seeds.start + chunk / cells * CHUNK);
             let mut played = blank[cell].clone();
-            played.play(&scripts[cell], from..seeds.end.min(from + CHUNK))?;
+            for seed in from..seeds.end.min(from.saturating_add(CHUNK)) {
+                scripts[cell].setup.seed = Seed(seed);
+                played.add_run(seed, &with_seed(seed, || measure(&scripts[cell])));
+            }
             let mut results = results.lock().map_err(|_| "A run panicked.")?;
             results[cell].add(&played)?;
         }

@@ -16,11 +16,12 @@ use std::io::{self, Read, Write};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-use clap::{Parser, Subcommand};
+use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 use dynamo_sim::script::{MAX_TEXT_BYTES, decode};
 use dynamo_sim::{ParseError, Saved, Script};
 
 mod experiment;
+mod panics;
 mod play;
 mod shrink;
 mod sweep;
@@ -87,7 +88,13 @@ const WRONG_USE: u8 = 2;
 type Outcome<T> = Result<T, String>;
 
 fn main() -> ExitCode {
-    let verdict = match Arguments::parse().command {
+    panics::install_hook();
+    let matches = Arguments::command().get_matches();
+    let arguments = Arguments::from_arg_matches(&matches).unwrap_or_else(|error| error.exit());
+    if let Some(matches) = matches.subcommand_matches("sweep") {
+        sweep::warn_about_ignored_flags(matches);
+    }
+    let verdict = match arguments.command {
         Command::Run(arguments) => play::run(&arguments),
         Command::Check(arguments) => play::check(&arguments),
         Command::Shrink(arguments) => shrink::shrink(&arguments),

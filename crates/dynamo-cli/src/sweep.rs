@@ -1,6 +1,7 @@
 //! `dynamo sweep`: random runs on all cores. A seed becomes a run, so a seed is all that a failure
 //! needs to be played again. With a file, see `experiment.rs`.
 
+use std::collections::BTreeSet;
 use std::env;
 use std::fs;
 use std::io::{self, IsTerminal, Write};
@@ -10,9 +11,12 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::thread;
 use std::time::{Duration, Instant};
 
+use clap::ArgMatches;
+use clap::parser::ValueSource;
 use dynamo_lab::{Coverage, failure, judge_until_violation};
 use dynamo_sim::swarm;
 
+use crate::panics::with_seed;
 use crate::shrink::MOST_TRIES;
 use crate::{Outcome, Verdict, experiment, print, write};
 
@@ -42,6 +46,21 @@ pub struct Arguments {
     folder: PathBuf,
 }
 
+/// Each mode of `sweep` uses only some of its flags.
+pub fn warn_about_ignored_flags(matches: &ArgMatches) {
+    let is_given = |flag: &str| matches.value_source(flag) == Some(ValueSource::CommandLine);
+    let (mode, ignored): (_, &[&str]) = if is_given("file") {
+        ("with a file; use --seeds and --output", &["count", "from", "seed", "print", "folder"])
+    } else if is_given("seed") {
+        ("with --seed", &["count", "from", "seeds", "shard"])
+    } else {
+        ("without a file; use --from and --count", &["seeds", "shard"])
+    };
+    for flag in ignored.iter().filter(|flag| is_given(flag)) {
+        eprintln!("warning: --{flag} has no effect {mode}");
+    }
+}
+
 pub fn sweep(arguments: &Arguments) -> Outcome<Verdict> {
     if let Some(source) = arguments.experiment.source() {
         return experiment::sweep(&source, &arguments.experiment);
@@ -49,7 +68,7 @@ pub fn sweep(arguments: &Arguments) -> Outcome<Verdict> {
     if let Some(seed) = arguments.seed {
         if arguments.print {
             print(&swarm::script(seed).to_string())?;
-        } else if fails(&judge_until_violation(&swarm::script(seed))) {
+        } else if fails(&check_seed(seed)) {
             return explain(arguments, seed);
         } else {
             println!("seed {seed}: no check is violated");
@@ -74,6 +93,27 @@ pub fn sweep(arguments: &Arguments) -> Outcome<Verdict> {
     Ok(Verdict::Violated)
 }
 
+fn check_seed(seed: u64) -> dynamo_lab::Verdict {
+    with_seed(seed, || judge_until_violation(&swarm::script(seed)))
+}
+
+/// Where a sweep can resume. Seeds finish out of order, so their count does not tell.
+struct Resume {
+    /// The lowest seed that has not passed.
+    next: u64,
+    /// Higher seeds that have.
+    passed: BTreeSet<u64>,
+}
+
+impl Resume {
+    fn pass(&mut self, seed: u64) {
+        self.passed.insert(seed);
+        while self.passed.remove(&self.next) {
+            self.next += 1;
+        }
+    }
+}
+
 fn fails(verdict: &dynamo_lab::Verdict) -> bool {
     verdict.violation().is_some() || verdict.truncation.is_some()
 }
@@ -91,6 +131,10 @@ fn play(from: u64, to: u64, note: &dyn Fn(u64) -> Outcome<()>) -> Outcome<Played
     let (done, records) = (AtomicU64::new(0), AtomicU64::new(0));
     let stop = AtomicBool::new(false);
     let shared = Mutex::new(Played { failed: None, coverage: Coverage::default() });
+    let resume = Mutex::new(Resume { next: from, passed: BTreeSet::new() });
+    let save = || note(resume.lock().map_or(from, |resume| resume.next));
+    // An earlier sweep may have left a later seed.
+    save()?;
     let began = Instant::now();
     let worker = || {
         let mut coverage = Coverage::default();
@@ -100,13 +144,15 @@ fn play(from: u64, to: u64, note: &dyn Fn(u64) -> Outcome<()>) -> Outcome<Played
             if seed >= to {
                 break;
             }
-            let verdict = judge_until_violation(&swarm::script(seed));
+            let verdict = check_seed(seed);
             coverage.add(&verdict.coverage);
             records.fetch_add(verdict.records.into(), Ordering::Relaxed);
             done.fetch_add(1, Ordering::Relaxed);
             if fails(&verdict) {
                 stop.store(true, Ordering::Relaxed);
                 failed = Some(seed);
+            } else if let Ok(mut resume) = resume.lock() {
+                resume.pass(seed);
             }
         }
         if let Ok(mut shared) = shared.lock() {
@@ -122,8 +168,7 @@ fn play(from: u64, to: u64, note: &dyn Fn(u64) -> Outcome<()>) -> Outcome<Played
             let done = done.load(Ordering::Relaxed);
             if done >= noted + NOTE_EVERY {
                 noted = done;
-                // Up to `cores` seeds may still be under way: they are played again.
-                note(from + done.saturating_sub(cores))?;
+                save()?;
                 progress(done, to - from, began);
             }
         }
@@ -137,7 +182,7 @@ fn play(from: u64, to: u64, note: &dyn Fn(u64) -> Outcome<()>) -> Outcome<Played
         records.into_inner() as f64 / seconds
     );
     let played = shared.into_inner().map_err(|_| "A run panicked.".to_owned())?;
-    note(played.failed.unwrap_or(from + done))?;
+    save()?;
     Ok(played)
 }
 
@@ -159,13 +204,13 @@ fn table(coverage: &Coverage) -> String {
 /// Makes a failing run small, writes it down and says how to play it again.
 fn explain(arguments: &Arguments, seed: u64) -> Outcome<Verdict> {
     let name = format!("seed {seed}");
-    let verdict = judge_until_violation(&swarm::script(seed));
+    let verdict = check_seed(seed);
     if let (None, Some(truncation)) = (verdict.violation(), verdict.truncation) {
         eprintln!("{name}: {truncation}");
         return Ok(Verdict::Truncated);
     }
     eprintln!("{name} violates a check; making the run smaller");
-    let failure = failure(swarm::script(seed), &name, MOST_TRIES)
+    let failure = with_seed(seed, || failure(swarm::script(seed), &name, MOST_TRIES))
         .ok_or_else(|| format!("{name} failed once and does not again: that must not happen."))?;
     let file = arguments.folder.join(format!("seed-{seed}.txt"));
     write(&file, &failure.small.to_string())?;
@@ -173,4 +218,18 @@ fn explain(arguments: &Arguments, seed: u64) -> Outcome<Verdict> {
     let play = format!("{program} run {}", file.display());
     println!("{}", failure.explain(&name, &play, &format!("{program} sweep --seed {seed}")));
     Ok(Verdict::Violated)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_slow_seed_is_not_skipped_however_many_later_ones_pass() {
+        let mut resume = Resume { next: 5, passed: BTreeSet::new() };
+        (5..2_000).filter(|seed| *seed != 7).for_each(|seed| resume.pass(seed));
+        assert_eq!(resume.next, 7);
+        resume.pass(7);
+        assert_eq!(resume.next, 2_000);
+    }
 }

@@ -190,3 +190,17 @@ fn oversized_input_is_rejected_before_it_is_read_in_full() {
     assert!(written.is_err() && output.status.code() == Some(2));
     assert!(String::from_utf8_lossy(&output.stderr).contains("at most 1000000 bytes"));
 }
+
+#[test]
+fn a_sweep_warns_about_flags_that_its_mode_ignores() {
+    let folder = concat!("--folder=", env!("CARGO_TARGET_TMPDIR"), "/ignored-flags");
+    for (mode, flag, value) in [
+        (["-", "--seeds=0..1"], "--count", "5"),
+        (["--seed=1", "--print"], "--from", "5"),
+        (["--count=0", folder], "--shard", "1/2"),
+    ] {
+        assert_eq!(dynamo(&["sweep", mode[0], mode[1]], HOLDS).2, "");
+        let (code, _, warning) = dynamo(&["sweep", mode[0], mode[1], flag, value], HOLDS);
+        assert!(code == 0 && warning.contains(&format!("{flag} has no effect")), "{warning}");
+    }
+}

@@ -60,7 +60,7 @@ impl CellResult {
     }
 
     /// Adds what the run with the next seed has shown.
-    pub(crate) fn add_run(&mut self, seed: u64, samples: &[Sample]) {
+    pub fn add_run(&mut self, seed: u64, samples: &[Sample]) {
         match self.seeds.last_mut() {
             Some((_, end)) if *end == seed => *end += 1,
             _ => self.seeds.push((seed, seed.saturating_add(1))),
