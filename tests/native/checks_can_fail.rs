@@ -158,13 +158,16 @@ until 20s
 ";
 
 #[test]
-fn overlap_notices_owners_that_disown_a_key_and_those_that_answer_before_they_have_it() {
-    let disowned = judge::<Wrapped<DisownsItsKeys>>(READ_BY_ANOTHER);
-    let unread = judge::<Wrapped<AnswersNothing>>(READ_BY_ANOTHER);
-    for found in [disowned, unread] {
-        assert_eq!(found["overlap"], Status::Violated);
-        assert_eq!(found["durability"], Status::Holds, "it is only out of reach");
-    }
+fn a_read_of_a_key_that_its_owners_disown_fails_instead_of_finding_nothing() {
+    let found = judge::<Wrapped<DisownsItsKeys>>(READ_BY_ANOTHER);
+    assert_eq!([found["overlap"], found["register"]], [Status::Holds; 2]);
+}
+
+#[test]
+fn overlap_notices_owners_that_answer_before_they_have_a_key() {
+    let found = judge::<Wrapped<AnswersNothing>>(READ_BY_ANOTHER);
+    assert_eq!(found["overlap"], Status::Violated);
+    assert_eq!(found["durability"], Status::Holds, "it is only out of reach");
     assert_eq!(judge::<Node>(READ_BY_ANOTHER)["overlap"], Status::Holds);
 }
 

@@ -8,6 +8,7 @@ mod detectors;
 mod execution;
 mod faults;
 mod hostile_worlds;
+mod incidents;
 mod live;
 mod membership;
 mod pitfalls;

@@ -139,10 +139,13 @@ impl Round {
         }
     }
 
-    /// No other replica will answer, so the fallbacks that have nothing count now.
+    /// No other replica will answer, so the fallbacks that have nothing count now. Not so for a
+    /// primary that has declined: its data is on a new owner, not in a hint.
     pub fn wait_no_longer(&mut self) {
         for replica in core::mem::take(&mut self.empty_fallbacks) {
-            self.tally.answered_nothing(replica);
+            if self.declined().all(|it| it.node != replica.place()) {
+                self.tally.answered_nothing(replica);
+            }
         }
     }
 

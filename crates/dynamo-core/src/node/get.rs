@@ -310,12 +310,14 @@ impl Node {
         }
     }
 
-    /// Another ring became known. Reads that some node has declined continue with its owners.
+    /// A library has another ring. Waiting reads continue with its owners and a new deadline.
     pub(super) fn replan_reads(&mut self, effects: &mut Effects) {
-        let is_declined = |it: &Reading| it.round.declined().next().is_some();
-        let declined = self.reads.iter().filter(|(_, reading)| is_declined(reading));
-        for request in declined.map(|(request, _)| *request).collect::<Vec<_>>() {
-            self.replan_read(request, effects);
+        for request in self.reads.keys().copied().collect::<Vec<_>>() {
+            if self.replan_read(request, effects)
+                && self.reads.get(&request).is_some_and(|it| it.stage == Stage::Waiting)
+            {
+                effects.arm(Timer::Deadline(request), self.config.deadline);
+            }
         }
     }
 

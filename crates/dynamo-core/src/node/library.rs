@@ -18,6 +18,7 @@ use alloc::vec::Vec;
 
 pub use crate::message::RingReply;
 
+use crate::collections::Map;
 use crate::config::{Config, CoordinatorChoice, Detector};
 use crate::effect::{Effect, Effects, Fact, Input, Timer};
 use crate::id::{Boot, ClientId, Endpoint, NodeId, Poll, RequestId, Subject};
@@ -31,7 +32,7 @@ use crate::node::retry::Attempt;
 use crate::quorum::{Demand, NotFound};
 use crate::ring::{Ring, RingCopy};
 use crate::shared::Shared;
-use crate::time::LocalTime;
+use crate::time::{Duration, LocalTime};
 
 /// An event that a library reacts to.
 #[derive(Clone, Debug)]
@@ -54,10 +55,16 @@ pub struct Library {
     client: ClientId,
     coordinator: Node,
     contacts: Vec<NodeId>,
+    /// The nodes that service discovery lists, if they differ from the founding ones.
+    discovered: Vec<NodeId>,
+    /// Puts without a response, and the nodes that got them.
+    unanswered: Map<RequestId, (NodeId, Put)>,
     /// Whether the library has a ring. Requests wait until then.
     is_ready: bool,
     waiting: Vec<Message>,
     polls: u32,
+    /// Replies up to this poll number do not answer the open poll.
+    closed_polls: u32,
     /// The time of the next regular poll.
     due: LocalTime,
     /// The node that is being polled, and whether this is a regular poll.
@@ -80,6 +87,9 @@ impl Library {
             client,
             coordinator: Node::new(boot, config, contacts),
             contacts: nodes,
+            discovered: Vec::new(),
+            unanswered: Map::new(),
+            closed_polls: 0,
             is_ready: false,
             waiting: Vec::new(),
             polls: 0,
@@ -87,6 +97,12 @@ impl Library {
             asked: None,
             silent_polls: 0,
         }
+    }
+
+    /// Sets the nodes that service discovery lists now. The library asks them for its first ring,
+    /// and when the members that it knows do not respond.
+    pub fn discover(&mut self, nodes: Vec<NodeId>) {
+        self.discovered = nodes;
     }
 
     /// Takes one event and adds the effects that it has. A message to the library's own client is
@@ -105,22 +121,27 @@ impl Library {
                     self.poll(chance, true, effects);
                 }
             }
-            Call::Silent(node, request) => {
-                let mut wanted = Effects::default();
-                self.coordinator.suspect(node, Subject::Request(request), &mut wanted);
-                self.pass_on(wanted, chance, effects);
-            }
-            Call::Received(_, Message::RingReply(reply)) => {
-                self.on_ring_reply(now, reply, chance, effects);
+            Call::Silent(node, request) => self.timed_out(node, request, chance, effects),
+            Call::Received(Endpoint::Node(from), Message::RingReply(reply)) => {
+                self.on_ring_reply(now, from, reply, chance, effects);
             }
             Call::Received(from, message) => {
-                if matches!(message, Message::NotMine(_)) {
-                    self.poll_early(chance, effects);
+                match &message {
+                    Message::NotMine(_) => self.poll_early(chance, effects),
+                    Message::PutReply(reply) => self.forget_put(reply.request, effects),
+                    _ => {}
                 }
                 self.read(now, Input::Received { from, message }, chance, effects);
             }
             Call::Turned(knob) => self.reconfigure(now, knob, effects),
             Call::Fired(Timer::RingPoll) => self.poll(chance, true, effects),
+            Call::Fired(Timer::Probe(node)) => self.probe(node, effects),
+            Call::Fired(Timer::Handover(request)) => {
+                if let Some((node, put)) = self.unanswered.remove(&request) {
+                    self.timed_out(node, request, chance, effects);
+                    self.send_put(put, Attempt::Again, chance, effects);
+                }
+            }
             Call::Fired(timer) => {
                 self.read(now, Input::Fired { timer, chance }, chance, effects);
             }
@@ -161,14 +182,35 @@ impl Library {
             Ok(rounds) => {
                 let to = self.choose_node(&put, &rounds, chance);
                 effects.note(Fact::Drives { request, to });
+                if attempt == Attempt::First {
+                    // No load balancer steers around dead nodes here, so the put fails over once.
+                    let wait = Duration::micros(2 * self.coordinator.config.deadline.as_micros());
+                    self.unanswered.insert(request, (to, put.clone()));
+                    effects.arm(Timer::Handover(request), wait);
+                }
                 effects.send(to, attempt.put(put));
             }
             Err(why) => Node::refuse_put(request, put.key, needed, why, attempt, effects),
         }
     }
 
+    fn forget_put(&mut self, request: RequestId, effects: &mut Effects) {
+        if self.unanswered.remove(&request).is_some() {
+            effects.disarm(Timer::Handover(request));
+        }
+    }
+
+    fn timed_out(&mut self, node: NodeId, request: RequestId, chance: u64, effects: &mut Effects) {
+        self.forget_put(request, effects);
+        let mut wanted = Effects::default();
+        self.coordinator.suspect(node, Subject::Request(request), &mut wanted);
+        self.pass_on(wanted, chance, effects);
+    }
+
     fn choose_node(&self, put: &Put, rounds: &Rounds, chance: u64) -> NodeId {
-        if self.coordinator.config.coordinator == CoordinatorChoice::Any {
+        if let CoordinatorChoice::Any | CoordinatorChoice::Asked =
+            self.coordinator.config.coordinator
+        {
             let all: Vec<NodeId> = rounds.replicas().map(|it| it.node).collect();
             return all[(chance % all.len() as u64) as usize];
         }
@@ -182,12 +224,12 @@ impl Library {
         self.pass_on(wanted, chance, effects);
     }
 
-    /// Passes effects on. A library has no disk, and it polls instead of probing.
+    /// Passes effects on. A library has no disk.
     fn pass_on(&mut self, mut wanted: Effects, chance: u64, effects: &mut Effects) {
         let mut suspects_any = false;
         for effect in wanted.drain() {
             match effect {
-                Effect::Disk { .. } | Effect::Arm { timer: Timer::Probe(_), .. } => {}
+                Effect::Disk { .. } => {}
                 Effect::Note(Fact::SeemsDown { .. }) => {
                     suspects_any = true;
                     effects.push(effect);
@@ -212,39 +254,67 @@ impl Library {
         let silent = self.asked.map(|(node, _)| node);
         self.silent_polls += u32::from(silent.is_some());
         let is_due = is_due && self.asked.is_none_or(|(_, was_due)| was_due);
-        let others = self.contacts.iter().filter(|node| Some(**node) != silent);
+        let is_lost = (!self.is_ready || self.silent_polls > 0) && !self.discovered.is_empty();
+        let contacts = if is_lost { &self.discovered } else { &self.contacts };
+        let others = contacts.iter().filter(|node| Some(**node) != silent);
         let others: Vec<NodeId> = others.copied().collect();
-        let among = if others.is_empty() { &self.contacts } else { &others };
+        let among = if others.is_empty() { contacts } else { &others };
         let Some(node) = among.get((chance % among.len().max(1) as u64) as usize).copied() else {
             return;
         };
-        self.polls += 1;
         self.asked = Some((node, is_due));
-        effects.send(node, Message::RingPoll(Poll { client: self.client, number: self.polls }));
+        self.send_poll(node, effects);
         effects.arm(Timer::RingPoll, self.coordinator.config.answer_within);
     }
 
+    fn send_poll(&mut self, node: NodeId, effects: &mut Effects) {
+        self.polls += 1;
+        effects.send(node, Message::RingPoll(Poll { client: self.client, number: self.polls }));
+    }
+
+    /// Polls a suspected member, where a node would ping it.
+    fn probe(&mut self, node: NodeId, effects: &mut Effects) {
+        if self.coordinator.detector.is_suspect(node) && self.contacts.contains(&node) {
+            self.send_poll(node, effects);
+            effects.arm(Timer::Probe(node), self.coordinator.config.probe_every);
+        }
+    }
+
+    /// A reply counts however late it is: the round trip may be longer than `answer_within`.
     fn on_ring_reply(
         &mut self,
         now: LocalTime,
+        from: NodeId,
         reply: RingReply,
         chance: u64,
         effects: &mut Effects,
     ) {
-        let Some((from, was_due)) = self.asked.filter(|_| reply.poll.number == self.polls) else {
-            return;
-        };
         let Ok(ring) = Ring::try_from(*reply.ring) else { return };
-        self.asked = None;
-        // If two nodes in a row were silent, the client itself was probably cut off.
-        let was_cut_off = core::mem::take(&mut self.silent_polls) > 1;
+        let mut wanted = Effects::default();
+        self.coordinator.believe_up(from, &mut wanted);
+        let open = self.asked.take_if(|_| reply.poll.number > self.closed_polls);
         // This node may have an older ring than the one before.
-        let epoch = ring.epoch();
-        if !self.is_ready || epoch >= self.coordinator.membership.ring.epoch() {
+        let (epoch, known) = (ring.epoch(), self.coordinator.membership.ring.epoch());
+        if !self.is_ready || epoch > known || epoch == known && open.is_some() {
             effects.note(Fact::LearnsRing { from, epoch });
             self.contacts = ring.members().iter().map(|member| member.node).collect();
             self.coordinator.set_ring(Shared::new(ring));
         }
+        if let Some((_, was_due)) = open {
+            self.close_poll(now, was_due, effects);
+        }
+        self.is_ready = true;
+        self.coordinator.replan_reads(&mut wanted);
+        self.pass_on(wanted, chance, effects);
+        for request in core::mem::take(&mut self.waiting) {
+            self.begin(now, request, chance, effects);
+        }
+    }
+
+    fn close_poll(&mut self, now: LocalTime, was_due: bool, effects: &mut Effects) {
+        self.closed_polls = self.polls;
+        // If two nodes in a row were silent, the client itself was probably cut off.
+        let was_cut_off = core::mem::take(&mut self.silent_polls) > 1;
         if was_due || was_cut_off {
             // Suspected nodes get another chance (4.8.3: "periodically retries").
             self.coordinator.detector = FailureDetector::new(NO_NODE, Detector::Timeouts);
@@ -252,14 +322,7 @@ impl Library {
         if was_due {
             self.due = now + self.coordinator.config.ring_poll_every;
         }
-        self.is_ready = true;
-        let mut wanted = Effects::default();
-        self.coordinator.replan_reads(&mut wanted);
-        self.pass_on(wanted, chance, effects);
         effects.arm(Timer::RingPoll, self.due.since(now));
-        for request in core::mem::take(&mut self.waiting) {
-            self.begin(now, request, chance, effects);
-        }
     }
 }
 

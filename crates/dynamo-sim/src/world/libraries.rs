@@ -31,6 +31,21 @@ impl<A: Actor> World<A> {
             calls: 0,
             asked: Map::new(),
         });
+        if !self.retired.is_empty() {
+            // Service discovery lists what the load balancer does.
+            let is_listed = |node: &NodeId| {
+                let has_history =
+                    self.nodes.get(*node).is_some_and(|it| it.disk.history().is_some());
+                (node.0 <= self.setup.nodes || has_history) && !self.retired.contains(node)
+            };
+            host.library.discover(self.nodes.names().filter(is_listed).collect());
+        }
+        // A failover is another attempt, but uses up none of the client's retries.
+        if let Call::Fired(Timer::Handover(request)) = call
+            && let Some(open) = self.clients.open_of(request)
+        {
+            (open.attempt, open.attempts) = (open.attempt + 1, open.attempts + 1);
+        }
         host.calls += 1;
         let chance = self.setup.seed.draw("library", &(client, host.calls)).bits();
         let mut effects = Effects::default();

@@ -1,0 +1,60 @@
+//! Client-driven coordination succeeds where server-driven coordination does.
+
+use super::{play, results};
+
+fn assert_both(text: &str, expected: &[&str]) {
+    for driven in ["server", "client"] {
+        for seed in 0..5 {
+            let run = play(&format!("driven={driven} seed={seed} {text}"));
+            assert_eq!(results(&run), expected, "{}", run.script());
+        }
+    }
+}
+
+#[test]
+fn a_late_ring_reply_is_used() {
+    for millis in [12, 13, 20, 24] {
+        let text = format!("latency=constant-{millis}ms; at 0s c1 put k v; at 5s c1 get k");
+        assert_both(&text, &["ok", "v"]);
+    }
+}
+
+#[test]
+fn a_stale_ring_never_hides_an_acknowledged_write() {
+    let stale = |latencies: &str, millis: u32| {
+        format!(
+            "nodes=12 {latencies}; at 0s c1 put k19 v; at 100ms strategy 1 tokens=16; \
+             at 8.9s set latency=constant-{millis}ms; at 9s c1 get k19; until 10s"
+        )
+    };
+    assert_both(&stale("", 3), &["ok", "v"]);
+    assert_both(&stale("", 13), &["ok", "v"]);
+    let too_late = stale("driven=client latencies=\"ring-reply: constant-80ms\"", 3);
+    assert_eq!(results(&play(&too_late)), ["ok", "failed"]);
+}
+
+#[test]
+fn old_and_new_libraries_connect_after_all_founders_are_replaced() {
+    let text = "nodes=2 n=1 ring-poll-every=60s; at 0s c1 put k v; at 1s join n3; at 5s leave n1; \
+                at 5s leave n2; at 20s crash n1; at 20s crash n2; at 30s c2 get k; \
+                at 31s c1 get other; at 32s c1 get k; until 33s";
+    for seed in 0..5 {
+        let found = results(&play(&format!("driven=client seed={seed} {text}")));
+        assert_eq!([&found[1], &found[3]], ["v", "v"]);
+    }
+}
+
+#[test]
+fn a_put_fails_over_from_a_dead_node() {
+    assert_both(
+        "coordinator=first; at 0s c1 get basket; at 1s crash n1; at 2s c1 put basket v",
+        &["", "ok"],
+    );
+}
+
+#[test]
+fn a_restarted_node_is_used_again_before_the_next_poll() {
+    let text = "nodes=3; at 0s c1 put k v; at 1s crash n1; at 2s c1 get k r=3; at 3s restart n1; \
+                at 4s c1 get k r=3";
+    assert_both(text, &["ok", "failed", "v"]);
+}
