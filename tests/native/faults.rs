@@ -336,7 +336,7 @@ fn f17_a_full_disk_stores_nothing_and_nobody_is_told_otherwise() {
     let ends = ends(&run);
     let failed = ends.iter().filter(|(_, ended)| matches!(ended, Ended::Failed(_))).count();
     let stored = ends.iter().filter(|(_, ended)| matches!(ended, Ended::Stored)).count();
-    assert_eq!((failed, stored), (1, 1), "its own writes fail, those of others find their W");
+    assert_eq!((failed, stored), (0, 2), "the other two nodes meet W");
     assert_safe(&run);
     assert_eq!(status(&run, "convergence"), Status::Holds, "what it missed comes once it has room");
     assert!(held(39_000_000).is_some());

@@ -1,5 +1,6 @@
 //! Situations from operators' incident reports, one module per class of fault.
 
+mod availability;
 mod libraries;
 
 use dynamo_sim::trace::Ended;

@@ -147,7 +147,8 @@ impl Node {
             Message::PutAgain(put) => self.on_put_again(put, effects),
             Message::Get(get) => self.on_get(get, effects),
             Message::GetAgain(get) => self.on_get_again(get, effects),
-            Message::Taken(request) => self.on_taken(request, effects),
+            Message::Taken(request) => self.on_taken(from, request, effects),
+            Message::PutReply(reply) => self.on_forward_failed(from, reply, effects),
             Message::Write(write) if write.subject.is_repair() => {
                 self.on_repair_reply(write, effects);
             }
@@ -176,7 +177,7 @@ impl Node {
             Message::ReapVote(vote) => self.on_reap_vote(from, vote),
             Message::Reap(reap) => self.on_reap(reap, effects),
             // These go to clients only.
-            Message::PutReply(_) | Message::GetReply(_) | Message::RingReply(_) => {}
+            Message::GetReply(_) | Message::RingReply(_) => {}
         }
     }
 

@@ -163,7 +163,7 @@ fn a_put_that_is_handed_on() {
     let config = Config { coordinator: CoordinatorChoice::First, ..all_keep_all() };
     let faults = Faults { crashes: 1, losses: 0, copies: 0, timers: 1 };
     let more = Faults { losses: 1, ..faults };
-    explore(&config, &[&[Put("a", 3)]], [(faults, 217_333), (more, 773_238)]);
+    explore(&config, &[&[Put("a", 3)]], [(faults, 281_787), (more, 986_110)]);
 }
 
 #[test]

@@ -32,6 +32,6 @@ pub enum Refusal {
         /// How many primaries must answer.
         needed: u8,
     },
-    /// The coordinator's own disk is full. No other replica was asked.
+    /// The coordinator's own disk is full, and too few other nodes seem up. No other replica was asked.
     NoRoom,
 }

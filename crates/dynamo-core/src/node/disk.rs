@@ -119,8 +119,8 @@ impl Node {
         self.resume(then, outcome, effects);
     }
 
-    /// The disk was full. The sender of the write hears nothing, as from a node that is down. Only
-    /// the client of a write that this node coordinates gets an answer.
+    /// The disk was full. The sender of the write hears nothing, as from a node that is down. A
+    /// write that this node coordinates goes to another coordinator.
     fn not_stored(&mut self, then: Continuation, effects: &mut Effects) {
         match then {
             Continuation::OwnWrite(request) => {

@@ -9,18 +9,23 @@
 //!
 //! A node that is in the list also forwards a write if the setting names another coordinator: the
 //! first primary, or the node that was the fastest to answer the client's last read. The context of
-//! that read names it.
+//! that read names it. So does a node whose disk is full.
+//!
+//! A coordinator that fails replies to the forwarder instead of the client.
 
 use alloc::vec::Vec;
 
 use crate::config::CoordinatorChoice;
 use crate::effect::{Effects, Fact, Timer};
-use crate::id::{NodeId, RequestId, Subject};
-use crate::message::{Hop, Put};
+use crate::id::{Endpoint, NodeId, RequestId, Subject};
+use crate::message::{Hop, Message, Put, PutOutcome, PutReply};
 use crate::node::Node;
 use crate::node::coordinator::Rounds;
 use crate::node::retry::Attempt;
-use crate::time::Duration;
+use crate::time::{Duration, LocalTime};
+
+/// For this many deadlines a forwarder can try another coordinator.
+const DEADLINES_KEPT: u64 = 4;
 
 /// A write that this node has forwarded.
 #[derive(Clone, Debug)]
@@ -28,6 +33,23 @@ pub(super) struct Forwarded {
     put: Put,
     /// The nodes that got it, the latest last.
     to: Vec<NodeId>,
+    /// When the latest got it. Nobody reports a success, so the entry expires.
+    sent: LocalTime,
+    stage: Stage,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Stage {
+    Sent,
+    Taken,
+    /// The coordinator was slow to confirm, and is asked once more at its deadline.
+    Rechecking,
+}
+
+impl Forwarded {
+    fn is_at(&self, node: Endpoint) -> bool {
+        self.to.last().is_some_and(|last| node == (*last).into())
+    }
 }
 
 impl Node {
@@ -53,47 +75,95 @@ impl Node {
         fastest.filter(|_| self.config.coordinator == CoordinatorChoice::Fastest)
     }
 
-    /// Forwards a write. The `silent` nodes got it before and did not answer.
+    /// Forwards a write. The `tried` nodes failed to coordinate it before.
     pub(super) fn forward(
         &mut self,
         put: Put,
         attempt: Attempt,
         to: NodeId,
-        silent: &[NodeId],
+        tried: &[NodeId],
         rounds: &Rounds,
         effects: &mut Effects,
     ) {
         let request = put.request;
         let is_outside = rounds.replica(self.id()).is_none();
-        effects.note(if is_outside && to == rounds.first() {
+        effects.note(if tried.contains(&self.id()) {
+            Fact::Chooses { request, to, choice: CoordinatorChoice::First }
+        } else if is_outside && to == rounds.first() {
             Fact::HandsOn { request, to }
         } else {
             Fact::Chooses { request, to, choice: self.config.coordinator }
         });
         let hop = Hop::HandedOn { by: self.id() };
         effects.send(to, attempt.put(Put { hop, ..put.clone() }));
-        let to = silent.iter().copied().chain([to]).collect();
-        self.forwarded.insert(request, Forwarded { put, to });
+        let to = tried.iter().copied().chain([to]).collect();
+        let (now, kept) = (self.now, DEADLINES_KEPT * self.config.deadline.as_micros());
+        self.forwarded
+            .retain(|_, it| it.stage != Stage::Taken || now.0.abs_diff(it.sent.0) <= kept);
+        self.forwarded.insert(request, Forwarded { put, to, sent: now, stage: Stage::Sent });
+        self.await_taken(request, effects);
+    }
+
+    fn await_taken(&self, request: RequestId, effects: &mut Effects) {
         // Two coordinators make two versions of one write, so this waits longer than for a replica.
         let wait = Duration::micros(2 * self.config.answer_within.as_micros());
         effects.arm(Timer::Handover(request), wait);
     }
 
-    pub(super) fn on_taken(&mut self, request: RequestId, effects: &mut Effects) {
-        if self.forwarded.remove(&request).is_some() {
-            effects.disarm(Timer::Handover(request));
+    pub(super) fn on_taken(&mut self, from: Endpoint, request: RequestId, effects: &mut Effects) {
+        let Some(forwarded) = self.forwarded.get_mut(&request) else { return };
+        // An earlier node's confirmation counts too, or a slow network would make every node coordinate.
+        let is_late =
+            forwarded.is_at(from) && self.now.since(forwarded.sent) > self.config.answer_within;
+        match core::mem::replace(&mut forwarded.stage, Stage::Taken) {
+            // A node this slow may also report its failure too late for the client.
+            Stage::Sent if is_late => effects.arm(Timer::Handover(request), self.config.deadline),
+            Stage::Sent | Stage::Rechecking => effects.disarm(Timer::Handover(request)),
+            Stage::Taken => {}
         }
+    }
+
+    /// The coordinator rejected the write or missed W. It may be the one bad node, so another tries.
+    pub(super) fn on_forward_failed(
+        &mut self,
+        from: Endpoint,
+        reply: PutReply,
+        effects: &mut Effects,
+    ) {
+        let request = reply.request;
+        if !self.forwarded.get(&request).is_some_and(|it| it.is_at(from)) {
+            return;
+        }
+        let Some(Forwarded { put, to, .. }) = self.forwarded.remove(&request) else { return };
+        effects.disarm(Timer::Handover(request));
+        // Every coordinator that stores the write adds a version, so a missed quorum is retried once.
+        let stored_nothing = matches!(reply.outcome, PutOutcome::Failed(_));
+        if (stored_nothing || to.len() == 1) && self.plan_put(&put, &to).is_ok() {
+            return self.begin_put(put, Attempt::Again, &to, effects);
+        }
+        // An earlier attempt may have stored it.
+        let unknown = PutOutcome::Unknown { answers: 0, needed: put.needed };
+        let outcome = if stored_nothing { unknown } else { reply.outcome };
+        Self::reply_put(request, put.key, outcome, Hop::Direct, effects);
     }
 
     /// The node that got the write is silent. The next node gets it, or this one coordinates. If the
     /// silent node coordinates it all the same, the write has two versions, as after a client's
     /// retry (see `node/retry.rs`).
     pub(super) fn forward_timeout(&mut self, request: RequestId, effects: &mut Effects) {
-        let Some(Forwarded { put, mut to }) = self.forwarded.remove(&request) else { return };
+        let hop = Hop::HandedOn { by: self.id() };
+        if let Some(Forwarded { put, to, stage: stage @ Stage::Taken, .. }) =
+            self.forwarded.get_mut(&request)
+            && let Some(last) = to.last()
+        {
+            *stage = Stage::Rechecking;
+            effects.send(*last, Message::PutAgain(Put { hop, ..put.clone() }));
+            return self.await_taken(request, effects);
+        }
+        let Some(Forwarded { put, to, .. }) = self.forwarded.remove(&request) else { return };
         if let Some(last) = to.last() {
             self.suspect(*last, Subject::Request(request), effects);
         }
-        to.retain(|node| *node != self.id());
         self.begin_put(put, Attempt::Again, &to, effects);
     }
 }

@@ -190,7 +190,7 @@ impl Library {
                 }
                 effects.send(to, attempt.put(put));
             }
-            Err(why) => Node::refuse_put(request, put.key, needed, why, attempt, effects),
+            Err(why) => Node::refuse_put(put, why, attempt, effects),
         }
     }
 

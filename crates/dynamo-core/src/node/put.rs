@@ -36,8 +36,10 @@ use crate::wire::ContextToken;
 #[derive(Clone, Debug)]
 pub struct Writing {
     rounds: Rounds,
-    key: Key,
+    put: Put,
     attempt: Attempt,
+    /// The nodes that failed to coordinate it before.
+    tried: Vec<NodeId>,
     /// The context for the client's answer.
     seen: CausalContext,
     /// The node that was the fastest to answer the client's last read.
@@ -84,40 +86,46 @@ impl Node {
         self.begin_put(put, attempt, &[], effects);
     }
 
-    /// Chooses the replicas and the coordinator. The write was forwarded to the `silent` nodes
-    /// before, and they did not answer.
+    /// Chooses the replicas and the coordinator, without the nodes that were `tried` before.
     pub(super) fn begin_put(
         &mut self,
         put: Put,
         attempt: Attempt,
-        silent: &[NodeId],
+        tried: &[NodeId],
         effects: &mut Effects,
     ) {
-        let Put { request, needed, strictness, .. } = put;
         let seen = match put.context.open(&put.key) {
             Ok(seen) => seen,
             // No node accepts this context, so no earlier attempt has stored the write.
             Err(why) => {
                 let (why, first) = (Refusal::BadContext(why), Attempt::First);
-                return Self::refuse_put(request, put.key, needed, why, first, effects);
+                return Self::refuse_put(put, why, first, effects);
             }
         };
-        let demand = Demand { needed, strictness, not_found: NotFound::Counts };
-        let seems_down = |node| self.detector.seems_down(node) || silent.contains(&node);
-        let mut lists = self.membership.write_lists(&put.key).into_iter();
-        let Some(first) = lists.next() else { return };
-        let rounds = match Rounds::plan(first, lists, demand, seems_down) {
+        // This node is only among them if its disk is full.
+        let is_full = tried.contains(&self.id());
+        let rounds = match self.plan_put(&put, tried) {
             Ok(rounds) => rounds,
-            Err(why) => {
-                return Self::refuse_put(request, put.key, needed, why, attempt, effects);
-            }
+            Err(_) if is_full => return Self::refuse_put(put, Refusal::NoRoom, attempt, effects),
+            Err(why) => return Self::refuse_put(put, why, attempt, effects),
         };
-        let coordinator = self.choose_coordinator(put.context.fastest(), &rounds);
+        let coordinator = match is_full {
+            true => rounds.first(),
+            false => self.choose_coordinator(put.context.fastest(), &rounds),
+        };
         if put.hop == Hop::Direct && coordinator != self.id() {
-            return self.forward(put, attempt, coordinator, silent, &rounds, effects);
+            return self.forward(put, attempt, coordinator, tried, &rounds, effects);
         }
-        let own = rounds.replica(self.id()).unwrap_or_else(|| self.outside_replica(&rounds));
-        self.coordinate_put(put, attempt, seen, rounds, own, effects);
+        self.coordinate_put(put, attempt, seen, rounds, tried, effects);
+    }
+
+    pub(super) fn plan_put(&self, put: &Put, tried: &[NodeId]) -> Result<Rounds, Refusal> {
+        let Put { needed, strictness, .. } = *put;
+        let demand = Demand { needed, strictness, not_found: NotFound::Counts };
+        let seems_down = |node| self.detector.seems_down(node) || tried.contains(&node);
+        let mut lists = self.membership.write_lists(&put.key).into_iter();
+        let first = lists.next().ok_or(Refusal::TooFewReachable { reachable: 0, needed })?;
+        Rounds::plan(first, lists, demand, seems_down)
     }
 
     /// The role of a coordinator that is not in the preference list: it keeps a hint for the first
@@ -140,11 +148,13 @@ impl Node {
         attempt: Attempt,
         seen: CausalContext,
         rounds: Rounds,
-        own: Replica,
+        tried: &[NodeId],
         effects: &mut Effects,
     ) {
         let fastest = self.for_context(put.context.fastest());
-        let Put { request, key, value, needed, strictness, .. } = put;
+        let Put { request, key, value, needed, strictness, .. } = put.clone();
+        self.forwarded.remove(&request);
+        let own = rounds.replica(self.id()).unwrap_or_else(|| self.outside_replica(&rounds));
         let replicas = rounds.replicas().collect();
         effects.note(Fact::Coordinates { request, key: key.clone(), replicas, needed, strictness });
         let durable = self.durable_place(&rounds);
@@ -155,7 +165,8 @@ impl Node {
         let context = seen.clone();
         let operation = Operation::Update { slot, context, value, request };
         let stage = Stage::Own;
-        let writing = Writing { rounds, key, attempt, seen, fastest, stage, durable };
+        let writing =
+            Writing { rounds, put, attempt, tried: tried.to_vec(), seen, fastest, stage, durable };
         self.writes.insert(request, writing);
         if durable == Some(self.id()) {
             self.ask_disk_durably(operation, Continuation::OwnWrite(request), effects);
@@ -184,12 +195,15 @@ impl Node {
                     _ => return,
                 };
                 effects.disarm(Timer::Deadline(request));
-                let Some(Writing { rounds, key, attempt, .. }) = self.writes.remove(&request)
+                let Some(Writing { put, attempt, mut tried, .. }) = self.writes.remove(&request)
                 else {
                     return;
                 };
-                let needed = rounds.demand().needed;
-                return Self::refuse_put(request, key, needed, why, attempt, effects);
+                if why == Refusal::NoRoom && put.hop == Hop::Direct {
+                    tried.push(me);
+                    return self.begin_put(put, attempt, &tried, effects);
+                }
+                return Self::refuse_put(put, why, attempt, effects);
             }
         };
         for pair in versions.truncated(&writing.seen, &dot) {
@@ -199,7 +213,7 @@ impl Node {
         if versions.overrules(request) {
             effects.note(Fact::Overruled { request });
         }
-        let key = writing.key.clone();
+        let key = writing.put.key.clone();
         writing.seen = versions.seen_by_writer(&writing.seen, dot);
         writing.stage = Stage::Others { versions: versions.clone() };
         let others: Vec<Replica> =
@@ -224,7 +238,7 @@ impl Node {
         };
         let write = Write {
             subject: Subject::Request(request),
-            slot: slot_for(replica, &writing.key),
+            slot: slot_for(replica, &writing.put.key),
             versions: versions.clone(),
         };
         let is_durable = writing.durable == Some(replica.place());
@@ -279,7 +293,7 @@ impl Node {
             && writing.rounds.standing() == Standing::Met
         {
             writing.stage = Stage::Answered { versions: versions.clone() };
-            let key = writing.key.clone();
+            let key = writing.put.key.clone();
             let context = ContextToken::seal(&key, &writing.seen, writing.fastest);
             effects.note(Fact::QuorumMet { request, answers: writing.rounds.answers() });
             self.end_put(request, key, PutOutcome::Stored(context), effects);
@@ -294,20 +308,17 @@ impl Node {
 
     /// Refuses a write that no replica has got from this node. After an earlier attempt the result
     /// is unknown, since that attempt may have stored the write.
-    pub(super) fn refuse_put(
-        request: RequestId,
-        key: Key,
-        needed: u8,
-        why: Refusal,
-        attempt: Attempt,
-        effects: &mut Effects,
-    ) {
+    pub(super) fn refuse_put(put: Put, why: Refusal, attempt: Attempt, effects: &mut Effects) {
+        let Put { request, key, needed, hop, .. } = put;
+        // Another coordinator would not make a context valid.
+        let hop = if matches!(why, Refusal::BadContext(_)) { Hop::Direct } else { hop };
         effects.note(Fact::Refuses { request, why });
         let outcome = match attempt {
-            Attempt::First => PutOutcome::Failed(why),
-            Attempt::Again => PutOutcome::Unknown { answers: 0, needed },
+            Attempt::Again if hop == Hop::Direct => PutOutcome::Unknown { answers: 0, needed },
+            // A forwarder is only told about this attempt.
+            Attempt::First | Attempt::Again => PutOutcome::Failed(why),
         };
-        Self::reply_put(request, key, outcome, effects);
+        Self::reply_put(request, key, outcome, hop, effects);
     }
 
     /// Answers the client, and remembers the answer for a retry.
@@ -319,16 +330,26 @@ impl Node {
         effects: &mut Effects,
     ) {
         self.recent.set_outcome(request, &outcome);
-        Self::reply_put(request, key, outcome, effects);
+        let hop = self.writes.get(&request).map_or(Hop::Direct, |writing| writing.put.hop);
+        Self::reply_put(request, key, outcome, hop, effects);
     }
 
+    /// A forwarded write that no other replica has acknowledged goes back to its forwarder.
     pub(super) fn reply_put(
         request: RequestId,
         key: Key,
         outcome: PutOutcome,
+        hop: Hop,
         effects: &mut Effects,
     ) {
-        effects.send(request.client, Message::PutReply(PutReply { request, key, outcome }));
+        let to: Endpoint = match (hop, &outcome) {
+            (
+                Hop::HandedOn { by },
+                PutOutcome::Failed(_) | PutOutcome::Unknown { answers: 0 | 1, .. },
+            ) => by.into(),
+            _ => request.client.into(),
+        };
+        effects.send(to, Message::PutReply(PutReply { request, key, outcome }));
     }
 }
 
@@ -394,11 +415,12 @@ impl Node {
             if matches!(writing.stage, Stage::Answered { .. }) {
                 continue;
             }
-            let lists = self.membership.write_lists(&writing.key);
+            let lists = self.membership.write_lists(&writing.put.key);
             let more = writing.rounds.widen(lists, |node| detector.seems_down(node));
             if !more.is_empty() {
                 let Demand { needed, strictness, .. } = writing.rounds.demand();
-                let (key, replicas) = (writing.key.clone(), writing.rounds.replicas().collect());
+                let (key, replicas) =
+                    (writing.put.key.clone(), writing.rounds.replicas().collect());
                 effects.note(Fact::Coordinates { request, key, replicas, needed, strictness });
                 effects.arm(Timer::Silence(request), self.config.answer_within);
             }
@@ -412,7 +434,7 @@ impl Node {
         let Some(writing) = self.writes.get(&request) else { return };
         if !matches!(writing.stage, Stage::Answered { .. }) {
             let (answers, needed) = writing.rounds.shortfall();
-            let key = writing.key.clone();
+            let key = writing.put.key.clone();
             effects.note(Fact::QuorumMissed { request, answers, needed });
             self.end_put(request, key, PutOutcome::Unknown { answers, needed }, effects);
         }
@@ -424,7 +446,7 @@ impl Node {
         effects.disarm(Timer::Deadline(request));
         let Some(writing) = self.writes.remove(&request) else { return };
         for primary in writing.rounds.open_places() {
-            effects.note(Fact::LeavesBehind { request, key: writing.key.clone(), primary });
+            effects.note(Fact::LeavesBehind { request, key: writing.put.key.clone(), primary });
         }
     }
 }

@@ -86,7 +86,7 @@ impl Node {
         }
         if let Some(outcome) = self.recent.outcome(request) {
             effects.note(Fact::AnswersAgain { request });
-            return Self::reply_put(request, put.key, outcome, effects);
+            return Self::reply_put(request, put.key, outcome, put.hop, effects);
         }
         if self.writes.contains_key(&request) {
             return effects.note(Fact::KnowsAlready { request });

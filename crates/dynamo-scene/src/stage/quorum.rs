@@ -66,6 +66,8 @@ fn verdict(view: &View, request: &RequestView) -> Option<Ended> {
     let lost = view.losses.iter().map(|it| &it.flight).filter(|_| request.attempts == 1);
     ended.or_else(|| {
         view.flights.values().chain(lost).find_map(|flight| match &*flight.message {
+            // A failure reported to a forwarder is not final.
+            _ if flight.name.to != id.client.into() => None,
             Message::PutReply(reply) if reply.request == id => Some(match reply.outcome {
                 PutOutcome::Stored(_) => Ended::Stored,
                 PutOutcome::Failed(why) => Ended::Failed(why),
