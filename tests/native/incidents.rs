@@ -2,9 +2,10 @@
 
 mod availability;
 mod libraries;
+mod verdicts;
 
 use dynamo_sim::trace::Ended;
-use dynamo_sim::{Run, TraceEvent};
+use dynamo_sim::{Finding, Run, TraceEvent};
 
 /// Plays a script whose lines are separated by `;`.
 fn play(text: &str) -> Run {
@@ -26,4 +27,8 @@ fn results(run: &Run) -> Vec<String> {
         _ => None,
     });
     ends.collect()
+}
+
+fn finding(run: &Run, check: &str) -> Finding {
+    dynamo_check::findings(run).into_iter().find(|it| it.check == check).expect("a check")
 }

@@ -132,10 +132,28 @@ impl Cluster {
 
     /// Whether all members are up and well, all links whole, and no message is lost by chance.
     pub fn is_healthy(&self) -> bool {
-        let members = self.memberships.newest().participants();
-        let is_well = |node: &NodeId| self.machines.get(node).is_none_or(MachineState::is_well);
-        let is_up = |node: &NodeId| !self.down.contains(node) && is_well(node);
-        members.iter().all(is_up) && self.links.are_well() && self.settings.loses_nothing()
+        self.impaired().is_none() && self.links.are_well() && self.settings.loses_nothing()
+    }
+
+    /// The members and joining nodes.
+    pub fn members(&self) -> Set<NodeId> {
+        self.memberships.required(&self.down)
+    }
+
+    /// A member or joining node that is down or has a machine fault.
+    fn impaired(&self) -> Option<NodeId> {
+        self.members().into_iter().find(|node| !self.works(*node))
+    }
+
+    fn works(&self, node: NodeId) -> bool {
+        !self.is_down(node) && self.machines.get(&node).is_none_or(MachineState::is_well)
+    }
+
+    /// Whether a node outside the ring can tell the cluster anything: it only knows the seeds.
+    pub(crate) fn reaches_a_seed(&self, node: NodeId) -> bool {
+        let known = self.memberships.newest().everybody();
+        let is_there = |seed: &NodeId| *seed != node && known.contains(seed) && self.works(*seed);
+        self.works(node) && self.setup.config.seeds.iter().any(is_there)
     }
 
     /// The last command, reads aside.

@@ -81,6 +81,21 @@ impl Memberships {
         owners
     }
 
+    /// Every node that has stored a history, with its membership.
+    pub(crate) fn stored(&self) -> impl Iterator<Item = (NodeId, &Membership)> {
+        self.kept.iter().map(|(node, membership)| (*node, &**membership))
+    }
+
+    /// The nodes that a change has to wait for: members, and nodes that are still joining.
+    pub(crate) fn required(&self, down: &Set<NodeId>) -> Set<NodeId> {
+        let mut required = self.newest.participants();
+        for membership in self.up(down).into_iter().map(|node| self.of(node)) {
+            let participants = membership.participants().into_iter();
+            required.extend(participants.filter(|node| membership.ring.member(*node).is_none()));
+        }
+        required
+    }
+
     /// The nodes that are up and take part or were removed.
     pub fn up(&self, down: &Set<NodeId>) -> Vec<NodeId> {
         self.newest.audience().into_iter().filter(|node| !down.contains(node)).collect()

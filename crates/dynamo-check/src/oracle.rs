@@ -262,6 +262,15 @@ impl Oracle {
         self.places(key).flat_map(|(_, versions)| puts_in(versions)).collect()
     }
 
+    /// The acknowledged puts of a key that survive, but on none of these nodes.
+    pub fn stranded(&self, key: &Key, members: &Set<NodeId>) -> Vec<RequestId> {
+        let places = self.places(key).filter(|((node, _), _)| members.contains(node));
+        let held = places.flat_map(|(_, versions)| puts_in(versions)).collect();
+        let mut missing = self.puts.missing_from(&held, key);
+        missing.retain(|put| !self.nodes_with(*put, key).is_empty());
+        missing
+    }
+
     /// The nodes whose disks cover a put.
     pub fn nodes_with(&self, put: RequestId, key: &Key) -> Set<NodeId> {
         let covers = |versions| self.puts.is_covered(put, &puts_in(versions));

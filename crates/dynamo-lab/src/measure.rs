@@ -2,11 +2,12 @@
 
 use alloc::vec::Vec;
 
+use dynamo_check::cluster::Cluster;
 use dynamo_check::oracle::{Oracle, puts_in};
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{Change, Fact, Key, NodeId, RequestId, Store};
 use dynamo_sim::trace::{Access, Ended, Started};
-use dynamo_sim::{EventId, Progress, Record, Recorder, Script, Time, TraceEvent, World};
+use dynamo_sim::{Command, EventId, Progress, Record, Recorder, Script, Time, TraceEvent, World};
 use serde::{Deserialize, Serialize};
 
 /// Something that is measured. Values are microseconds, but for the balance.
@@ -26,7 +27,7 @@ pub enum Measure {
     /// The same of those reads that did not return that write, nor a later one.
     StaleRead,
     /// How long after its success a write was on no disk any more, and neither was one that had seen
-    /// it.
+    /// it. A write that ends up only on former members is lost, too.
     Lost,
     /// How long after its success a write was on all N replicas.
     Spread,
@@ -82,6 +83,8 @@ pub struct Meter {
     n: usize,
     nodes: u16,
     oracle: Oracle,
+    /// Only followed if the script takes nodes out of the ring.
+    cluster: Option<Cluster>,
     open: Map<RequestId, Open>,
     newest: Map<Key, (RequestId, Time)>,
     /// Writes that succeeded and are not on all replicas.
@@ -97,6 +100,9 @@ pub struct Meter {
 impl Recorder for Meter {
     fn record(&mut self, id: EventId, record: Record) {
         let now = record.moment.time;
+        if let Some(cluster) = &mut self.cluster {
+            cluster.see(id, &record, &[]);
+        }
         for change in self.oracle.see(id, &record) {
             self.changed(id, now, &change.key);
         }
@@ -121,12 +127,19 @@ impl Meter {
     /// For this run.
     pub fn new(script: &Script) -> Self {
         let setup = &script.setup;
+        let shrinks = script.lines.iter().any(|line| {
+            matches!(
+                line.command,
+                Command::Membership { change: Change::Leave(_) | Change::Remove(_), .. }
+            )
+        });
         Meter {
             samples: Vec::new(),
             end: script.horizon(),
             n: setup.quorum.n().into(),
             nodes: setup.nodes,
             oracle: Oracle::default(),
+            cluster: shrinks.then(|| Cluster::new(setup)),
             open: Map::new(),
             newest: Map::new(),
             spreading: Map::new(),
@@ -262,6 +275,13 @@ impl Meter {
 
     /// What was measured, when the run is over.
     pub fn finish(mut self) -> Vec<Sample> {
+        if let Some(members) = self.cluster.as_ref().map(Cluster::members) {
+            let stranded = self.oracle.keys().flat_map(|key| self.oracle.stranded(key, &members));
+            for put in stranded.filter(|put| !self.lost.contains(put)) {
+                let event = self.oracle.puts.acknowledged(put).unwrap_or(self.loaded);
+                self.samples.push(Sample { measure: Measure::Lost, value: None, event });
+            }
+        }
         for (.., event) in core::mem::take(&mut self.spreading).values() {
             self.note(Measure::Spread, None, *event);
         }

@@ -14,7 +14,8 @@ use alloc::vec::Vec;
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{Change, Duration, Fact, Key, NodeId, Store, Versions};
 use dynamo_sim::trace::Ended;
-use dynamo_sim::{Command, EventId, Finding, Settled, Setup, Status, Time, TraceEvent};
+use dynamo_sim::{Command, EventId, Finding, Settled, Setup, Status, Time, TraceEvent, Wait};
+use dynamo_words as say;
 
 use crate::check::{Check, Step};
 use crate::known::Known;
@@ -150,7 +151,7 @@ impl Check for Convergence {
         if let Some(status) = cluster.replicas_not_yet_due(quiet, usual) {
             return Some(Finding::plain(NAME, status));
         }
-        let mut counted = 0;
+        let (mut counted, mut is_repairing) = (0, false);
         let mut not_yet_due = None;
         let bound = cluster.exchange_bound(oracle.keys().count());
         let took = since.since(cluster.last_command().max(self.last_end));
@@ -158,6 +159,8 @@ impl Check for Convergence {
         for key in oracle.keys() {
             let Some(node) = self.odd_node(key, known) else { continue };
             if bound.is_none() && self.left_behind.contains(key) {
+                // Exchanges work, but so many keys have no bound.
+                is_repairing |= cluster.exchange_bound(0).is_some();
                 counted += 1;
                 continue;
             }
@@ -172,6 +175,13 @@ impl Check for Convergence {
                 node: Some(node),
                 settled,
                 ..Finding::plain(NAME, Status::Violated)
+            });
+        }
+        if is_repairing {
+            let detail = Some(say::reason::REPAIRING.into());
+            return Some(Finding {
+                detail,
+                ..Finding::plain(NAME, Status::NotYetDue(Wait::Mending))
             });
         }
         let counted = (counted > 0).then_some(Status::Counted(counted));

@@ -2,14 +2,19 @@
 //!
 //! Always: some disk holds every put that its client saw succeed, or a put that had seen it. Judged
 //! when a disk drops a value, and when a put succeeds.
+//!
+//! A put that survives only on former members is not durable: it is excused while they are down,
+//! and not yet due while one of them can still hand it off.
 
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{Key, RequestId};
 use dynamo_sim::disk::DiskFault;
 use dynamo_sim::trace::Ended;
-use dynamo_sim::{Finding, TraceEvent};
+use dynamo_sim::{Finding, Status, Time, TraceEvent, Wait};
+use dynamo_words as say;
 
 use crate::check::{Check, Step};
+use crate::known::Known;
 use crate::oracle::{Cause, Change, Oracle};
 use crate::severity::{Exception, FORGED_CONTEXT, Fault, VERSIONS_WITHOUT_DOTS};
 
@@ -73,6 +78,30 @@ impl Check for Durability {
 
     fn exceptions(&self) -> &'static [Exception] {
         EXCEPTIONS
+    }
+
+    fn eventually(&self, _: Time, known: &Known) -> Option<Finding> {
+        let Known { oracle, cluster, .. } = known;
+        let members = cluster.members();
+        let mut found = None;
+        for key in oracle.keys() {
+            for put in oracle.stranded(key, &members) {
+                let is_lost = oracle.nodes_with(put, key).iter().all(|node| cluster.is_down(*node));
+                let status =
+                    if is_lost { Status::Excused } else { Status::NotYetDue(Wait::Mending) };
+                found = Some(Finding {
+                    guilty: oracle.puts.acknowledged(put).into_iter().collect(),
+                    request: Some(put),
+                    key: Some(key.clone()),
+                    detail: Some(say::reason::STRANDED.into()),
+                    ..Finding::plain(NAME, status)
+                });
+                if is_lost {
+                    return found;
+                }
+            }
+        }
+        found
     }
 
     fn see(&mut self, step: &mut Step) {

@@ -7,6 +7,8 @@
 //!
 //! Eventually: nobody keeps a hint. Judged after a quiet time (`quiescence.rs`).
 
+use alloc::vec::Vec;
+
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{Key, NodeId, RequestId, Store, Versions};
 use dynamo_sim::disk::DiskFault;
@@ -31,38 +33,44 @@ const EXCEPTIONS: &[Exception] = &[
 /// The check.
 #[derive(Clone, Debug, Default)]
 pub struct Hints {
-    /// The last fault of a key in a node's own store.
-    faults: Map<(NodeId, Key), DiskFault>,
+    /// What disk faults took from each place, and the last such fault.
+    destroyed: Map<(Key, Place), (DiskFault, Set<RequestId>)>,
 }
 
 impl Hints {
-    fn judge_removal(&mut self, keeper: NodeId, owner: NodeId, change: &Change, step: &mut Step) {
+    fn judge_removal(&self, keeper: NodeId, owner: NodeId, change: &Change, step: &mut Step) {
         let (oracle, key) = (&step.known.oracle, &change.key);
-        let owned = oracle.puts_at(key, &(owner, Store::Main));
         let membership = step.known.cluster.memberships.of(keeper);
-        let elsewhere: Set<RequestId> = if membership.keeps(owner, key) {
+        let destroyed = || self.destroyed.iter().filter(|((of, _), _)| of == key);
+        let is_delivered = |places: &[Place]| {
+            let has = |node: &NodeId| places.contains(&(*node, Store::Main));
+            if !membership.keeps(owner, key) {
+                return has(&owner) || membership.owners(key).iter().all(has);
+            }
             // A keeper that leaves passes its hints on.
-            let has_left = membership.ring.member(keeper).is_none();
-            let is_hint = |((_, store), _): &(&Place, &Versions)| *store == Store::Hints(owner);
-            let hints = oracle.places(key).filter(|place| has_left && is_hint(place));
-            hints.flat_map(|(_, versions)| puts_in(versions)).collect()
-        } else {
-            let owners = membership.owners(key);
-            let is_with_all = |put: &RequestId| {
-                let at = |owner: &NodeId| oracle.puts_at(key, &(*owner, Store::Main));
-                owners.iter().all(|owner| oracle.puts.is_covered(*put, &at(owner)))
-            };
-            change.offered.iter().copied().filter(is_with_all).collect()
+            let is_passed_on =
+                |(node, store): &Place| *node != keeper && *store == Store::Hints(owner);
+            has(&owner)
+                || membership.ring.member(keeper).is_none() && places.iter().any(is_passed_on)
         };
-        let is_home = |put: &RequestId| {
-            oracle.puts.is_erased(*put)
-                || oracle.puts.is_covered(*put, &owned)
-                || oracle.puts.is_covered(*put, &elsewhere)
-        };
-        if let Some(put) = change.offered.iter().find(|put| !is_home(put)) {
-            let fault = self.faults.get(&(owner, key.clone())).copied().map(Fault::Disk);
+        for put in change.offered.iter().filter(|put| !oracle.puts.is_erased(**put)) {
+            let holding =
+                oracle.places(key).filter(|(_, it)| oracle.puts.is_covered(*put, &puts_in(it)));
+            let mut places: Vec<Place> = holding.map(|(place, _)| *place).collect();
+            if is_delivered(&places) {
+                continue;
+            }
+            // A receiver may lose its disk while its acknowledgement is in flight.
+            let mut fault = None;
+            for ((_, place), (kind, puts)) in destroyed() {
+                if oracle.puts.is_covered(*put, puts) {
+                    places.push(*place);
+                    fault = Some(Fault::Disk(*kind));
+                }
+            }
             let (request, key, node) = (Some(*put), Some(key.clone()), Some(keeper));
-            step.report(fault, Finding { request, key, node, ..step.breach() });
+            let fault = fault.filter(|_| is_delivered(&places));
+            return step.report(fault, Finding { request, key, node, ..step.breach() });
         }
     }
 }
@@ -93,8 +101,11 @@ impl Check for Hints {
                 ((keeper, Store::Hints(owner)), Cause::Removal) => {
                     self.judge_removal(keeper, owner, change, step);
                 }
-                ((node, Store::Main), Cause::Fault(fault)) => {
-                    self.faults.insert((node, change.key.clone()), fault);
+                (place, Cause::Fault(fault)) => {
+                    let entry = self.destroyed.entry((change.key.clone(), place));
+                    let (last, puts) = entry.or_insert((fault, Set::new()));
+                    *last = fault;
+                    puts.extend(change.offered.iter().copied());
                 }
                 _ => {}
             }

@@ -2,7 +2,8 @@
 //!
 //! Eventually: a join, a leave, a removal, another strategy or another N is in effect. Judged once
 //! all who take part have been up, well and linked, without news of the membership, for the bounds
-//! of gossip and of hints (`quiescence.rs`). Clients may write all the while.
+//! of gossip and of hints (`quiescence.rs`). Clients may write all the while. A change that a crash
+//! or wipe destroyed before it spread is counted until it is issued again.
 //!
 //! Always: a ring shows the last change in effect of every node, of the strategy and of N. Two
 //! changes may exclude each other if one was ordered without knowledge of the other; then this is
@@ -17,7 +18,8 @@ use core::mem::{Discriminant, discriminant};
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{BadChange, Change, Duration, Fact, Membership, NodeId, Stage, Stamp};
 use dynamo_sim::trace::Refused;
-use dynamo_sim::{Command, EventId, Finding, Status, Time, TraceEvent};
+use dynamo_sim::{Command, EventId, Finding, Status, Time, TraceEvent, Wait};
+use dynamo_words as say;
 
 use crate::check::{Check, Step};
 use crate::known::Known;
@@ -30,6 +32,8 @@ pub const NAME: &str = "membership";
 pub struct MembershipCheck {
     /// The last order of every change.
     orders: Map<Change, EventId>,
+    /// Accepted changes, and their stamps once a node has stored them.
+    accepted: Map<Change, Option<Stamp>>,
     /// Orders that no node has taken up or refused.
     unheard: Vec<Change>,
     /// How many earlier changes the node knew that issued a change.
@@ -50,9 +54,10 @@ impl MembershipCheck {
 
     /// A node goes by another membership.
     fn judge(&mut self, node: NodeId, membership: &Membership, step: &mut Step) {
-        for (earlier, (stamp, _)) in membership.history.iter().enumerate() {
+        for (earlier, (stamp, entry)) in membership.history.iter().enumerate() {
             if stamp.by == node && !self.issued.contains_key(stamp) {
                 self.issued.insert(*stamp, earlier);
+                self.accepted.insert(entry.change.clone(), Some(*stamp));
             }
             self.has_crossed |= self.issued.get(stamp).is_some_and(|then| *then != earlier);
         }
@@ -65,11 +70,29 @@ impl MembershipCheck {
         }
     }
 
+    /// An accepted change that no running member knows, and a node that has stored it.
+    fn unspread(&self, known: &Known) -> Option<(&Change, Option<NodeId>)> {
+        let up = known.cluster.up();
+        let newest = &known.cluster.memberships.newest().history;
+        let unspread = self.accepted.iter().filter_map(|(change, stamp)| {
+            if stamp.and_then(|it| newest.get(&it)).is_some_and(|it| it.stage == Stage::InEffect) {
+                return None;
+            }
+            let knows =
+                |it: &Membership| stamp.is_some_and(|stamp| it.history.get(&stamp).is_some());
+            let stored = known.cluster.memberships.stored().filter(|(_, it)| knows(it));
+            let holders: Vec<NodeId> = stored.map(|(node, _)| node).collect();
+            (!holders.iter().any(|node| up.contains(node)))
+                .then(|| (change, holders.first().copied()))
+        });
+        unspread.max_by_key(|(_, holder)| *holder)
+    }
+
     /// The node that a change waits for: one that takes part and is down, one that transfers
     /// ranges, or one that has not heard of the change.
     fn awaited(&self, stamp: &Stamp, known: &Known) -> Option<NodeId> {
         let memberships = &known.cluster.memberships;
-        let all: Vec<NodeId> = memberships.newest().participants().into_iter().collect();
+        let all: Vec<NodeId> = known.cluster.members().into_iter().collect();
         let has_heard = |node: NodeId| memberships.of(node).history.get(stamp).is_some();
         let down = all.iter().find(|node| known.cluster.is_down(**node));
         let giver = || all.iter().find(|node| self.givers.contains(node));
@@ -134,6 +157,7 @@ impl Check for MembershipCheck {
         match &step.record.event {
             TraceEvent::CommandApplied { command: Command::Membership { change, .. }, .. } => {
                 self.orders.insert(change.clone(), step.id);
+                self.accepted.insert(change.clone(), None);
                 self.unheard.push(change.clone());
             }
             TraceEvent::CommandRefused {
@@ -151,6 +175,9 @@ impl Check for MembershipCheck {
             TraceEvent::Noted { node, fact } => match fact {
                 Fact::ChangeHeard { change } | Fact::ChangeRefused { change, .. } => {
                     self.unheard.retain(|ordered| ordered != change);
+                    if matches!(fact, Fact::ChangeRefused { .. }) {
+                        self.accepted.remove(change);
+                    }
                 }
                 Fact::RangesOffered { .. } => {
                     self.givers.insert(*node);
@@ -170,7 +197,20 @@ impl Check for MembershipCheck {
             cluster.up().into_iter().find_map(|node| cluster.memberships.of(node).pending.as_ref());
         let (change, node) = match pending {
             Some(pending) => (&pending.change, self.awaited(&pending.stamp, known)),
-            None => (self.unheard.first()?, None),
+            None if !self.unheard.is_empty() => (self.unheard.first()?, None),
+            None => match self.unspread(known)? {
+                (change, Some(holder)) if cluster.reaches_a_seed(holder) => (change, Some(holder)),
+                (change, holder) => {
+                    let (status, detail) = match holder {
+                        Some(node) => {
+                            (Status::NotYetDue(Wait::Mending), say::reason::only_known_to(node))
+                        }
+                        None => (Status::Counted(1), say::reason::CHANGE_LOST.into()),
+                    };
+                    let finding = Finding { detail: Some(detail), ..Finding::plain(NAME, status) };
+                    return Some(self.blame_order(change, finding));
+                }
+            },
         };
         let gossip = cluster.membership_bound(known.oracle.puts.keys().count()).as_micros();
         let bound = Duration::micros(gossip + cluster.handoff_bound().as_micros());

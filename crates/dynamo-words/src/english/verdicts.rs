@@ -10,3 +10,12 @@ texts! {
     checked_until(at) = "no violation up to {at}, where the run reached a limit";
     runs(count, all, seed, at) = "These results include {count} incomplete runs of {all}, which reached the limit on events, simulated time or puts per key (seed {seed} at about {at}).";
 }
+
+texts! {
+    /// The reason for the status of a check.
+    mod reason;
+    STRANDED = "the write survives only on nodes that are no longer members";
+    REPAIRING = "anti-entropy has not repaired every key yet";
+    CHANGE_LOST = "the change was lost in a crash or wipe before it spread; issue it again";
+    only_known_to(node) = "only {node} knows of the change, and it is down or can reach no seed";
+}
