@@ -2,6 +2,7 @@
 
 mod availability;
 mod libraries;
+mod messages;
 mod verdicts;
 
 use dynamo_sim::trace::Ended;

@@ -8,6 +8,7 @@ use dynamo_core::Key;
 use dynamo_sim::{EventId, Finding, Record, Status, Time};
 
 use crate::known::Known;
+use crate::reasons::reason;
 use crate::severity::{Exception, Fault, Severity};
 
 /// A check of one property.
@@ -148,7 +149,9 @@ impl Running {
     pub(crate) fn finding(&self, now: Time, known: &Known) -> Finding {
         let eventually = if self.is_violated() { None } else { self.check.eventually(now, known) };
         let found = eventually.or_else(|| self.breaches.worst());
-        found.unwrap_or_else(|| Finding::plain(self.breaches.check, Status::Holds))
+        let mut found = found.unwrap_or_else(|| Finding::plain(self.breaches.check, Status::Holds));
+        found.detail = found.detail.take().or_else(|| reason(&found, &known.cluster));
+        found
     }
 
     pub(crate) fn is_violated(&self) -> bool {

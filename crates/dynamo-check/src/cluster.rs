@@ -1,6 +1,7 @@
 //! The state of the cluster: who is up, what is broken, which membership every node goes by, and
 //! since when nothing has disturbed it.
 
+use alloc::string::String;
 use alloc::vec::Vec;
 
 use dynamo_core::collections::{Map, Set};
@@ -10,6 +11,7 @@ use dynamo_sim::network::Links;
 use dynamo_sim::script::OperationKind;
 use dynamo_sim::view::Settings;
 use dynamo_sim::{Command, EventId, Record, Setup, Status, Time, TraceEvent, Wait};
+use dynamo_words::reason;
 
 use crate::memberships::Memberships;
 use crate::oracle::{Cause, Change};
@@ -133,6 +135,19 @@ impl Cluster {
     /// Whether all members are up and well, all links whole, and no message is lost by chance.
     pub fn is_healthy(&self) -> bool {
         self.impaired().is_none() && self.links.are_well() && self.settings.loses_nothing()
+    }
+
+    /// What keeps the cluster from settling, in words.
+    pub(crate) fn obstacle(&self) -> Option<String> {
+        Some(match self.impaired() {
+            Some(node) if self.is_down(node) => reason::down(self.setup.name(node)),
+            Some(node) => reason::impaired(self.setup.name(node)),
+            None if !self.links.are_well() => reason::LINKS.into(),
+            None if !self.settings.loses_nothing() => reason::LOSS.into(),
+            None if self.unsettled().is_some() => reason::MEMBERSHIP.into(),
+            None if !self.writes.is_empty() => reason::WRITES.into(),
+            None => return None,
+        })
     }
 
     /// The members and joining nodes.

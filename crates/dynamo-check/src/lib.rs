@@ -77,6 +77,7 @@ pub mod known;
 pub mod memberships;
 pub mod oracle;
 pub mod quiescence;
+mod reasons;
 pub mod severity;
 
 use alloc::string::String;

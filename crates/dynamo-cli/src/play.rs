@@ -2,6 +2,7 @@
 
 use dynamo_check::{findings, report, unmet};
 use dynamo_lab::CellResult;
+use dynamo_sim::trace::timeouts;
 use dynamo_sim::transcript::rows;
 use dynamo_sim::{Finding, Run, Status};
 use serde_json::{Value, json};
@@ -39,8 +40,13 @@ pub fn check(arguments: &RunArguments) -> Outcome<Verdict> {
     } else {
         print(&found.iter().map(|finding| format!("{finding}\n")).collect::<String>())?;
         print(&latencies(&CellResult::of_run(run.script())))?;
+        warnings(&run).into_iter().try_for_each(|warning| print(&(warning + "\n")))?;
     }
     Ok(judge(arguments, &run, &found))
+}
+
+fn warnings(run: &Run) -> Vec<String> {
+    timeouts::warnings(run.script(), run.trace(), run.script().horizon())
 }
 
 /// Adds whether the run holds, and every finding.
@@ -53,6 +59,7 @@ fn print_json(run: &Run, found: &[Finding], mut object: Value) -> Outcome<()> {
         })
     });
     object["findings"] = each.collect();
+    object["warnings"] = warnings(run).into();
     object["holds"] = (complaint(run, found).is_none() && run.truncation().is_none()).into();
     if let Some(truncation) = run.truncation() {
         object["truncated"] = json!({

@@ -6,6 +6,7 @@ pub mod idle;
 mod segment;
 pub mod shiviz;
 pub mod tally;
+pub mod timeouts;
 pub mod transcript;
 pub mod until;
 mod weight;

@@ -13,6 +13,7 @@ use alloc::vec::Vec;
 use core::fmt::{self, Write};
 
 use super::idle::idle;
+use super::timeouts::warnings;
 use super::{EventId, Trace};
 use crate::script::Script;
 pub use crate::time::millis;
@@ -55,7 +56,7 @@ pub fn transcript(script: &Script, trace: &Trace, until: Time) -> String {
     for row in rows(trace, until) {
         let _ = writeln!(text, "{row}");
     }
-    for sentence in idle(script, trace, until) {
+    for sentence in idle(script, trace, until).into_iter().chain(warnings(script, trace, until)) {
         let _ = writeln!(text, "{sentence}");
     }
     text

@@ -14,8 +14,50 @@ texts! {
 texts! {
     /// The reason for the status of a check.
     mod reason;
+    down(node) = "{node} is down";
+    impaired(node) = "{node} is paused, slow or full";
+    LINKS = "waits until all links are healed";
+    LOSS = "waits until loss, corruption and capacity limits are switched off";
+    WRITES = "waits for writes in flight";
+    MEMBERSHIP = "waits for a membership change to complete";
+    quiet(more) = "can be checked after {more} more without writes or faults";
+    NO_BOUND = "still in progress; the worst case is longer than a run can last";
     STRANDED = "the write survives only on nodes that are no longer members";
     REPAIRING = "anti-entropy has not repaired every key yet";
     CHANGE_LOST = "the change was lost in a crash or wipe before it spread; issue it again";
     only_known_to(node) = "only {node} knows of the change, and it is down or can reach no seed";
+}
+
+texts! {
+    /// What a violation of each check means.
+    mod violation;
+    DURABILITY = "an acknowledged write is on no disk";
+    OVERLAP = "a read missed a write that R + W > N guarantees it";
+    ANSWERS = "a write that was reported as failed was stored";
+    CONVERGENCE = "the replicas still differ although the cluster is healthy";
+    DOMINATION = "a disk dropped a write that nothing supersedes";
+    RESURRECTION = "a deleted value reappeared";
+    CONCURRENCY = "a version is kept as a sibling of its own descendant";
+    PROVENANCE = "a version matches no put, or two puts share a dot";
+    IDENTITY = "a node issued a dot that is not new or not its own";
+    QUORUM = "a request succeeded with fewer responses than R or W";
+    REPAIR = "read repair wrote to a current replica, or wrote what no replica returned";
+    HINTS = "a hint was deleted before delivery, or never delivered";
+    RING = "this node has an invalid ring or has not converged on the membership";
+    MEMBERSHIP = "a change did not take effect, or was rejected without a reason";
+    SESSIONS = "a client did not read its own write";
+    LIVENESS = "an operation outlasted its client timeout";
+    MERKLE = "a Merkle tree or repair does not match the disk";
+    STORAGE = "a disk did not return what was stored";
+    METADATA = "a context has more entries than there were coordinators";
+    DETERMINISM = "a replay produced different events";
+}
+
+texts! {
+    /// Settings that do not fit each other.
+    mod mismatch;
+    quorum(given, n) = "R, W and required primaries must be at most N = {n}, but one is {given}";
+    replica_timeout(short, trip, answer_within, deadline) = "Most round trips to replicas take longer than {short} (about {trip}), so nodes that are up time out. Try answer-within={answer_within} deadline={deadline}.";
+    client_timeout(short, trip, better) = "Most requests take longer than client-timeout={short} (about {trip}). Try client-timeout={better}.";
+    both(first, second) = "{first} and {second}";
 }

@@ -70,7 +70,7 @@ pub fn refused(why: &Refused) -> String {
         Refused::NoSuchNode(node) => say::refused_row::no_such_node(node),
         Refused::AlreadyDown(node) => say::refused_row::is_down(node),
         Refused::AlreadyUp(node) => say::refused_row::is_up(node),
-        Refused::OutsideN { given, n } => say::refused_row::outside_n(given, n),
+        Refused::OutsideN { given, n } => say::mismatch::quorum(given, n),
         Refused::InTwoGroups(endpoint) => say::refused_row::in_two_groups(endpoint),
         Refused::NoContext(request) => say::refused_row::no_context(request),
         Refused::NothingSeen => say::refused_row::NOTHING_SEEN.to_string(),

@@ -1,0 +1,96 @@
+//! Warns about timeouts that are shorter than the round trips measured in a run.
+
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+use dynamo_core::collections::Map;
+use dynamo_core::{Duration, Endpoint, MessageKind, Subject};
+use dynamo_words::mismatch as say;
+
+use super::{Trace, TraceEvent};
+use crate::script::Script;
+use crate::settings::Settings;
+use crate::time::{Moment, Time};
+
+/// Round trips of one kind.
+#[derive(Default)]
+struct Trips {
+    all: u64,
+    late: u64,
+    late_micros: u64,
+    /// The timeout that the last late one exceeded.
+    timeout: Duration,
+}
+
+impl Trips {
+    fn add(&mut self, trip: Duration, timeout: Duration) {
+        self.all += 1;
+        if trip > timeout {
+            self.late += 1;
+            self.late_micros += trip.as_micros();
+            self.timeout = timeout;
+        }
+    }
+
+    /// The mean of the late ones in milliseconds, if most were late.
+    fn typical(&self) -> Option<u64> {
+        (2 * self.late > self.all).then(|| (self.late_micros / self.late).div_ceil(1_000))
+    }
+}
+
+/// One sentence, with better values, for each timeout that most round trips up to a time exceeded.
+pub fn warnings(script: &Script, trace: &Trace, until: Time) -> Vec<String> {
+    use MessageKind::{
+        BufferedAck, DurableWrite, Get, GetAgain, GetReply, Put, PutAgain, PutReply, Read,
+        ReadReply, Write, WriteAck,
+    };
+    let mut settings = Settings::of(&script.setup);
+    let (mut replicas, mut clients) = (Trips::default(), Trips::default());
+    let mut sent = Map::new();
+    trace.show(0, trace.count_until(Moment::end_of(until)), |_, record| {
+        if let TraceEvent::CommandApplied { command, .. } = &record.event {
+            settings.apply(command);
+        }
+        let TraceEvent::MessageSent { name, due, .. } = &record.event else { return };
+        let Subject::Request(request) = name.subject else { return };
+        let (client, now) = (Endpoint::Client(request.client), record.moment.time);
+        match name.kind {
+            Read | Write | DurableWrite => {
+                sent.insert((request, name.from, name.to), now);
+            }
+            // Any node may respond to a client.
+            Get | GetAgain | Put | PutAgain if name.from == client => {
+                sent.insert((request, client, client), now);
+            }
+            ReadReply | WriteAck | BufferedAck => {
+                if let Some(at) = sent.remove(&(request, name.to, name.from)) {
+                    replicas.add(
+                        due.since(at),
+                        settings.config.answer_within.min(settings.config.deadline),
+                    );
+                }
+            }
+            GetReply | PutReply => {
+                if let Some(at) = sent.remove(&(request, name.to, client)) {
+                    clients.add(due.since(at), settings.client_timeout);
+                }
+            }
+            _ => {}
+        }
+    });
+    let (ms, deadline) = (Duration::millis, settings.config.deadline);
+    let of_replicas = replicas.typical().map(|trip| {
+        let (first, second) =
+            (format!("answer-within={}", replicas.timeout), format!("deadline={deadline}"));
+        let short = match deadline {
+            _ if deadline == replicas.timeout => second,
+            _ if deadline < ms(trip) => say::both(first, second),
+            _ => first,
+        };
+        say::replica_timeout(short, ms(trip), ms(2 * trip), ms(5 * trip))
+    });
+    let of_clients =
+        clients.typical().map(|trip| say::client_timeout(clients.timeout, ms(trip), ms(3 * trip)));
+    of_replicas.into_iter().chain(of_clients).collect()
+}
