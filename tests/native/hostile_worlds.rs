@@ -49,6 +49,8 @@ fn no_check_is_broken_in_random_worlds() {
                 (_, Status::Counted(_) | Status::Excused)
                     if config.versions != Versioning::Dotted || lies => {}
                 ("durability", Status::Counted(_)) if config.engine == EngineKind::Buffered => {}
+                // A put that was coordinated twice.
+                ("concurrency", Status::Counted(_)) if finding.detail.is_some() => {}
                 ("convergence", Status::Holds) => converged += 1,
                 // Where nodes compare trees (4.7), nobody is left behind.
                 ("convergence", Status::Counted(_)) if config.exchange_every.is_none() => {

@@ -1,6 +1,7 @@
 //! Situations from operators' incident reports, one module per class of fault.
 
 mod availability;
+mod duplicates;
 mod libraries;
 mod messages;
 mod verdicts;

@@ -46,7 +46,8 @@ pub fn explain(trace: &Trace, question: &Question) -> Vec<Step> {
         Question::Replica { at, .. } => trace.count_until(*at),
     };
     let (steps, followed) = (Vec::new(), Vec::new());
-    let mut chain = Chain { trace, end: end.min(trace.len()), steps, followed };
+    let mut chain =
+        Chain { trace, end: end.min(trace.len()), steps, followed, essential: Vec::new() };
     match question {
         Question::Event(id) => {
             chain.follow(*id);

@@ -2,12 +2,14 @@
 //!
 //! Always: of two siblings, on a disk or in an answer, neither had seen the other. Judged at every
 //! change of a disk and every answer. A put that was sent again may have two dots; each is judged by
-//! itself, on disks only.
+//! itself, on disks only. A read that returns such a put although it was replaced is counted:
+//! at-least-once delivery cannot prevent that.
 
 use dynamo_core::collections::Set;
 use dynamo_core::{RequestId, Versioning};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Finding, TraceEvent};
+use dynamo_words as say;
 
 use crate::check::{Check, Step};
 use crate::oracle::{Change, Oracle};
@@ -35,6 +37,15 @@ fn outdated(siblings: &Set<RequestId>, oracle: &Oracle) -> Option<RequestId> {
         oracle.puts.is_covered(**put, &others)
     });
     outdated.copied()
+}
+
+/// A put with two dots that a sibling or a collected tombstone has replaced.
+fn outdated_duplicate(siblings: &Set<RequestId>, oracle: &Oracle) -> Option<RequestId> {
+    let mut duplicates = siblings.iter().copied().filter(|put| oracle.puts.has_two_dots(*put));
+    duplicates.find(|put| {
+        let others = siblings.iter().copied().filter(|other| other != put).collect();
+        oracle.puts.is_erased(*put) || oracle.puts.is_covered(*put, &others)
+    })
 }
 
 /// A put with two dots, held with one that a sibling had seen.
@@ -71,6 +82,11 @@ impl Check for Concurrency {
         {
             let siblings = siblings.iter().map(|sibling| sibling.request).collect();
             report(step, outdated(&siblings, oracle));
+            if let Some(put) = outdated_duplicate(&siblings, oracle) {
+                let (key, detail) =
+                    (oracle.puts.key_of(put).cloned(), Some(say::reason::COORDINATED_TWICE.into()));
+                step.count(Finding { request: Some(put), key, detail, ..step.breach() });
+            }
         }
     }
 }

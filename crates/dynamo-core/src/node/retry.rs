@@ -18,8 +18,8 @@ use crate::id::{ClientId, RequestId};
 use crate::message::{Get, Hop, Message, Put, PutOutcome};
 use crate::node::Node;
 
-/// The number of requests that a node remembers of each client.
-const REQUESTS_REMEMBERED: usize = 128;
+/// The number of write results that a node remembers for each client.
+const OUTCOMES_REMEMBERED: usize = 128;
 
 /// Whether a client or another node has tried a request before.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -40,42 +40,52 @@ impl Attempt {
     }
 }
 
-/// The last requests of every client, with the results of the writes that this node coordinated.
+/// A set of requests, one bit each. A duplicate can be arbitrarily late, so none is ever dropped.
+#[derive(Clone, Debug, Default)]
+struct RequestSet(Map<(u32, ClientId), u64>);
+
+impl RequestSet {
+    fn insert(&mut self, RequestId { client, operation }: RequestId) -> bool {
+        let (word, bit) =
+            (self.0.entry((operation / 64, client)).or_default(), 1 << (operation % 64));
+        let is_new = *word & bit == 0;
+        *word |= bit;
+        is_new
+    }
+
+    fn contains(&self, RequestId { client, operation }: RequestId) -> bool {
+        self.0.get(&(operation / 64, client)).is_some_and(|word| word >> (operation % 64) & 1 == 1)
+    }
+}
+
+/// The requests that this process has seen, and the results of the last writes that it coordinated.
 #[derive(Clone, Debug, Default)]
 pub(super) struct RecentRequests {
-    /// Sorted by the client's number for the request.
-    by_client: Map<ClientId, VecDeque<(u32, Option<PutOutcome>)>>,
+    seen: RequestSet,
+    coordinated: RequestSet,
+    /// Oldest first.
+    outcomes: Map<ClientId, VecDeque<(u32, PutOutcome)>>,
 }
 
 impl RecentRequests {
     /// Adds a request; false if it is known.
     pub(super) fn add(&mut self, request: RequestId) -> bool {
-        let recent = self.by_client.entry(request.client).or_default();
-        let Err(place) = find(recent, request) else { return false };
-        recent.insert(place, (request.operation, None));
-        if recent.len() > REQUESTS_REMEMBERED {
-            recent.pop_front();
-        }
-        true
+        self.seen.insert(request)
     }
 
     pub(super) fn set_outcome(&mut self, request: RequestId, outcome: &PutOutcome) {
-        if let Some(recent) = self.by_client.get_mut(&request.client)
-            && let Ok(place) = find(recent, request)
-        {
-            recent[place].1 = Some(outcome.clone());
+        self.coordinated.insert(request);
+        let outcomes = self.outcomes.entry(request.client).or_default();
+        if outcomes.len() == OUTCOMES_REMEMBERED {
+            outcomes.pop_front();
         }
+        outcomes.push_back((request.operation, outcome.clone()));
     }
 
     fn outcome(&self, request: RequestId) -> Option<PutOutcome> {
-        let recent = self.by_client.get(&request.client)?;
-        recent[find(recent, request).ok()?].1.clone()
+        let mut outcomes = self.outcomes.get(&request.client)?.iter();
+        outcomes.rfind(|(it, _)| *it == request.operation).map(|(_, outcome)| outcome.clone())
     }
-}
-
-/// The index of a request, or the index at which to insert it.
-fn find(recent: &VecDeque<(u32, Option<PutOutcome>)>, request: RequestId) -> Result<usize, usize> {
-    recent.binary_search_by_key(&request.operation, |(operation, _)| *operation)
 }
 
 impl Node {
@@ -87,6 +97,11 @@ impl Node {
         if let Some(outcome) = self.recent.outcome(request) {
             effects.note(Fact::AnswersAgain { request });
             return Self::reply_put(request, put.key, outcome, put.hop, effects);
+        }
+        if self.recent.coordinated.contains(request) {
+            effects.note(Fact::KnowsAlready { request });
+            let forgotten = PutOutcome::Unknown { answers: 0, needed: put.needed };
+            return Self::reply_put(request, put.key, forgotten, Hop::Direct, effects);
         }
         if self.writes.contains_key(&request) {
             return effects.note(Fact::KnowsAlready { request });
@@ -112,13 +127,16 @@ mod tests {
     use super::*;
 
     #[test]
-    fn so_many_requests_of_a_client_are_remembered_and_not_one_more() {
+    fn old_outcomes_are_dropped_but_their_requests_stay_known() {
         let request = |operation| RequestId { client: ClientId(1), operation };
-        let most = REQUESTS_REMEMBERED as u32;
         let mut recent = RecentRequests::default();
-        assert!((1..=most).all(|operation| recent.add(request(operation))));
-        assert!(!recent.add(request(1)), "the first of so many is known");
-        assert!(recent.add(request(most + 1)));
-        assert!(!recent.add(request(2)) && recent.add(request(1)), "only the first was forgotten");
+        for operation in 1..=OUTCOMES_REMEMBERED as u32 + 1 {
+            assert!(
+                !recent.coordinated.contains(request(operation)) && recent.add(request(operation))
+            );
+            recent.set_outcome(request(operation), &PutOutcome::Unknown { answers: 1, needed: 2 });
+        }
+        assert!(recent.outcome(request(1)).is_none() && recent.outcome(request(2)).is_some());
+        assert!(!recent.add(request(1)) && recent.coordinated.contains(request(1)));
     }
 }

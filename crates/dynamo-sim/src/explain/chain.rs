@@ -52,6 +52,8 @@ pub(super) struct Chain<'a> {
     pub steps: Vec<Step>,
     /// The events from which causes were already followed.
     pub followed: Vec<EventId>,
+    /// Causes that stay when the explanation is shortened.
+    pub essential: Vec<EventId>,
 }
 
 impl<'a> Chain<'a> {
@@ -107,6 +109,7 @@ impl<'a> Chain<'a> {
     fn importance(&self, step: &Step) -> u8 {
         match (&step.role, self.trace.get(step.id).map(|record| &record.event)) {
             (Role::Outcome, _) => 9,
+            _ if self.essential.contains(&step.id) => 8,
             (Role::Missed { .. } | Role::Unseen { .. }, _) => 8,
             (Role::UnderWay, _) | (_, Some(TraceEvent::MessageLost { .. })) => 5,
             (_, Some(TraceEvent::NodeCrashed { .. } | TraceEvent::CommandApplied { .. })) => 7,

@@ -38,6 +38,54 @@ impl Chain<'_> {
                 found.iter().copied().filter(|other| !covered.contains(other)).collect();
             let role = if others.is_empty() { Role::Cause } else { Role::Unseen { others } };
             self.add(put.started, role, &[]);
+            self.duplicates(put);
+        }
+    }
+
+    /// If a put was coordinated twice, adds both coordinators and what made the second one try.
+    fn duplicates(&mut self, put: &Put) {
+        let (mut causes, mut first_dot) = (Vec::new(), None);
+        let is_about = |sent: &EventId| {
+            self.trace.message(*sent).is_some_and(|(name, _)| {
+                name.subject == Subject::Request(put.request)
+                    && matches!(
+                        name.kind,
+                        MessageKind::Taken | MessageKind::PutReply | MessageKind::Put
+                    )
+            })
+        };
+        for (id, record) in self.from(put.started) {
+            match &record.event {
+                TraceEvent::Noted {
+                    fact:
+                        Fact::Coordinates { request, .. }
+                        | Fact::QuorumMissed { request, .. }
+                        | Fact::SeemsDown { because: Subject::Request(request), .. },
+                    ..
+                }
+                | TraceEvent::OperationRetried { request, .. }
+                    if *request == put.request =>
+                {
+                    causes.push(id)
+                }
+                TraceEvent::MessageLost { sent, .. }
+                | TraceEvent::MessageCopied { original: sent, .. }
+                    if is_about(sent) =>
+                {
+                    causes.push(id)
+                }
+                TraceEvent::DiskCompleted {
+                    asked, outcome: Outcome::Updated { dot, .. }, ..
+                } => {
+                    let own = matches!(self.trace.operation(*asked),
+                        Some(Operation::Update { request, .. }) if *request == put.request);
+                    if own && *first_dot.get_or_insert(dot) != dot {
+                        causes.iter().for_each(|cause| self.add(*cause, Role::Cause, &[]));
+                        return self.essential.append(&mut causes);
+                    }
+                }
+                _ => {}
+            }
         }
     }
 

@@ -22,6 +22,7 @@ texts! {
     MEMBERSHIP = "waits for a membership change to complete";
     quiet(more) = "can be checked after {more} more without writes or faults";
     NO_BOUND = "still in progress; the worst case is longer than a run can last";
+    COORDINATED_TWICE = "the put was coordinated twice, and its second version outlived the write that replaced it";
     STRANDED = "the write survives only on nodes that are no longer members";
     REPAIRING = "anti-entropy has not repaired every key yet";
     CHANGE_LOST = "the change was lost in a crash or wipe before it spread; issue it again";
