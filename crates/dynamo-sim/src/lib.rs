@@ -30,7 +30,7 @@
 //! .parse()?;
 //! let run = Run::new(script);
 //! let text = transcript::transcript(run.script(), run.trace(), run.known_until());
-//! assert!(text.contains("keeps basket for n3"), "{text}");
+//! assert!(text.contains("stores basket as a hint for n3"), "{text}");
 //! # Ok::<(), dynamo_sim::ParseError>(())
 //! ```
 //!
