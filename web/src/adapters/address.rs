@@ -170,7 +170,12 @@ pub fn of(session: &Session, form: Form) -> Result<String, String> {
         Some(lesson) => lesson?,
         None => session.link().fragment().map_err(say::link::too_long)?,
     };
-    let view = session.selection.view.map(|view| format!("&view={}", view.name()));
+    let implied = session.document.shared_lesson().and_then(|it| it.lesson.view_at(it.step));
+    let view = session
+        .selection
+        .view
+        .filter(|view| Some(*view) != implied)
+        .map(|view| format!("&view={}", view.name()));
     let with_view = fragment.clone() + &view.unwrap_or_default();
     Ok(with_fragment(form, if with_view.len() <= MAX_CHARACTERS { &with_view } else { &fragment }))
 }

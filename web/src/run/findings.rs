@@ -73,8 +73,12 @@ fn sentence(finding: &Finding, promise: &str) -> String {
         finding.missed_by.map(say::finding::missed_by),
     ];
     let about: Vec<String> = about.into_iter().flatten().collect();
-    let rest = finding.settled.map_or_else(String::new, words::settled);
+    let rest = match &finding.detail {
+        Some(reason) => say::views::reason(reason),
+        None => finding.settled.map_or_else(String::new, words::settled),
+    };
     match finding.status {
+        Status::NotYetDue(_) if finding.detail.is_some() => format!("{promise}{rest}"),
         Status::NotYetDue(Wait::Mending) => say::finding::judged_once_healed(promise),
         Status::NotYetDue(Wait::Quiet(more)) => {
             let more = more.as_micros().div_ceil(1_000);
@@ -91,6 +95,16 @@ fn sentence(finding: &Finding, promise: &str) -> String {
 #[cfg(test)]
 mod tests {
     use dynamo_scene::words;
+
+    #[test]
+    fn a_finding_gives_the_reason_that_the_check_found() {
+        use super::{Finding, Status, Wait, row};
+        for status in [Status::Violated, Status::NotYetDue(Wait::Mending)] {
+            let finding =
+                Finding { detail: Some("n3 is down".into()), ..Finding::plain("ring", status) };
+            assert!(row(finding).sentence.ends_with(" Reason: n3 is down."));
+        }
+    }
 
     #[test]
     fn every_check_says_what_it_promises() {

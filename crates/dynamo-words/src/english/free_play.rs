@@ -55,6 +55,7 @@ texts! {
     MERKLE = "Merkle";
     GOSSIP = "Gossip";
     unknown(name, names) = "There is no view “{name}”. In the link, set view to one of: {names}.";
+    reason(why) = " Reason: {why}.";
     not_written(key) = "{key} has not been written yet.";
 
     ALL_KEYS = "All keys";
