@@ -453,6 +453,6 @@ fn a_run_that_was_changed_has_a_title_of_its_own() {
     let page = page();
     assert_eq!(page.document.title().as_deref(), Some("The write that survives"));
     let page = page.reduce(at(500_000)).reduce(Action::Act(Command::Crash(NodeId(2))));
-    assert_eq!(page.document.title().as_deref(), Some("The write that survives, changed"));
-    assert_eq!(page.link().script.title(), Some("The write that survives, changed"));
+    assert_eq!(page.document.title().as_deref(), Some("The write that survives (modified)"));
+    assert_eq!(page.link().script.title(), Some("The write that survives (modified)"));
 }
