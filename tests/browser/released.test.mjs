@@ -5,6 +5,7 @@ import { journey } from "./journey.mjs";
 import { branches, moment, text } from "./page.mjs";
 import { fields, hosted, json, lines, results, sample, scormHost, spliceHost } from "./released.mjs";
 import { BASE, begun, opened, openTab } from "./support.mjs";
+import { rendered } from "./views.mjs";
 
 const VERSIONS = ["0.1.0", "0.2.0"];
 const LESSON = "the-hint-that-comes-home";
@@ -63,6 +64,9 @@ journey("released examples, lessons and glossary terms open by name", async ({ p
   const terms = lines("0.2.0/terms.txt").map((term) => `term=${term}`);
   for (const fragment of [...lessons, ...terms]) {
     await page.evaluate(() => dynamo.open("dynamo 1\n# Unchanged\nuntil 1ms\n"));
+    // Closing a lesson rewrites the URL, which must not overwrite the next fragment.
+    await page.locator(".lesson").waitFor({ state: "detached" });
+    await rendered(page);
     await page.evaluate((hash) => { location.hash = hash; }, fragment);
     await assert.doesNotReject(page.waitForFunction(() => !dynamo.text().includes("# Unchanged")), fragment);
   }

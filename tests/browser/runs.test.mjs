@@ -151,7 +151,7 @@ journey("a shared link opens the same run at the same place for somebody else", 
     assert.equal(await stage.getByRole("combobox", { name: "Key" }).inputValue(), "cart");
     await other.getByRole("heading", { name: "Node n4" }).waitFor();
     assert.equal(await notice(other).count(), 0);
-    assert.equal(await button(other, "Undo").count(), 0, "there is nothing to undo");
+    assert.ok(await button(other, "Undo").isDisabled(), "there is nothing to undo");
   });
 });
 

@@ -16,6 +16,9 @@ pub fn on_submit(then: impl Fn() + 'static) -> Callback<SubmitEvent> {
 /// Submits the form of a clicked submit button; Enter in a field clicks it, too. In a sandboxed iframe
 /// without `allow-forms`, browsers do not fire `submit` themselves.
 pub fn submit_on_click(click: &Event) -> Option<bool> {
+    if click.default_prevented() {
+        return None;
+    }
     let button = click.target_dyn_into::<Element>()?.closest("button[type=submit]").ok()??;
     let form = wasm_bindgen::JsCast::dyn_ref::<HtmlButtonElement>(&button)?.form()?;
     click.prevent_default();
