@@ -1,6 +1,7 @@
 //! Requirements that narrow a goal to what its text asks for.
 
 use dynamo_core::NodeId;
+use dynamo_sim::script::node;
 use dynamo_sim::trace::{Access, Ended, Started, TraceEvent};
 use dynamo_sim::{Command, EventId, Moment, Run, Time, Trace};
 
@@ -49,7 +50,6 @@ fn first_word(text: &str) -> (&str, &str) {
 }
 
 fn condition(text: &str) -> Option<Condition<'_>> {
-    let node = |name: &str| name.strip_prefix(['n', 'N'])?.parse().ok().map(NodeId);
     let (keyword, rest) = first_word(text);
     Some(match (keyword.to_ascii_lowercase().as_str(), rest) {
         ("failed", "") => Condition::Failed,

@@ -53,7 +53,8 @@ pub use setup::{Driven, Setup};
 pub use setup_table::{FIELDS, Field};
 pub use source::decode;
 pub(crate) use source::is_space;
-pub(crate) use values::{moment, named_node, node};
+pub use values::node;
+pub(crate) use values::{moment, named_node};
 pub(crate) use words::Words;
 pub use workload::{MAX_WORKLOAD, Workload};
 

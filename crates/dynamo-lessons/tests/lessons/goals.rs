@@ -56,7 +56,16 @@ fn a_goal_is_reached_at_the_first_event_that_meets_the_requirements() {
 #[test]
 fn an_invalid_requirement_is_rejected_with_its_line() {
     let error = |text: String| text.parse::<Lesson>().expect_err(&text).to_string();
-    for line in ["alive n3", "not", "down x", "within soon", "stores n1", "action", "failed n1"] {
+    for line in [
+        "alive n3",
+        "not",
+        "down x",
+        "not down n0",
+        "within soon",
+        "stores n1",
+        "action",
+        "failed n1",
+    ] {
         let error = error(exercise("goal crashed", line));
         assert!(error.starts_with("line 12: expected a requirement"), "{error}");
     }

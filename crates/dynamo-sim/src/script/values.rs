@@ -64,7 +64,7 @@ fn numbered(text: &str, letter: char) -> Option<u16> {
 }
 
 /// Reads `n3`.
-pub(crate) fn node(text: &str) -> Option<NodeId> {
+pub fn node(text: &str) -> Option<NodeId> {
     numbered(text, 'n').map(NodeId)
 }
 
