@@ -1,15 +1,11 @@
 //! A custom lesson in a URL: `md=1.<Markdown, deflated, base64url>`.
 
-use base64::Engine;
-use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use dynamo_sim::link::{BadLink, MAX_CHARACTERS};
+use dynamo_sim::link::{BadLink, MAX_CHARACTERS, pack, unpack};
 use dynamo_words as say;
-use miniz_oxide::deflate::compress_to_vec;
-use miniz_oxide::inflate::decompress_to_vec_with_limit;
 
 /// The value of `md`, or a message that the lesson is too long.
 pub(super) fn encode(text: &str) -> Result<String, String> {
-    let packed = format!("1.{}", URL_SAFE_NO_PAD.encode(compress_to_vec(text.as_bytes(), 10)));
+    let packed = format!("1.{}", pack(text));
     match packed.len() {
         ..=MAX_CHARACTERS => Ok(packed),
         length => Err(say::author::too_long(length, MAX_CHARACTERS)),
@@ -20,12 +16,9 @@ pub(super) fn decode(value: &str) -> Result<String, BadLink> {
     if value.len() > MAX_CHARACTERS {
         return Err(BadLink::TooLong(value.len()));
     }
-    let text = || {
-        let deflated = URL_SAFE_NO_PAD.decode(value.strip_prefix("1.")?).ok()?;
-        let bytes = decompress_to_vec_with_limit(&deflated, dynamo_lessons::MAX_BYTES).ok()?;
-        String::from_utf8(bytes).ok()
-    };
-    text().ok_or(BadLink::Damaged)
+    let packed = value.strip_prefix("1.").ok_or(BadLink::Damaged)?;
+    // `TooLarge` would describe a script, and the page never links to an oversized lesson.
+    unpack(packed, dynamo_lessons::MAX_BYTES).or(Err(BadLink::Damaged))
 }
 
 #[cfg(test)]

@@ -88,7 +88,7 @@ impl Link {
     /// The text behind the `#`.
     pub fn fragment(&self) -> Result<String, TooLong> {
         let text = self.script.without_comments().to_string();
-        let packed = URL_SAFE_NO_PAD.encode(compress_to_vec(text.as_bytes(), LEVEL));
+        let packed = pack(&text);
         let mut fragment = format!("run={VERSION}.{packed}");
         if let Some(Bookmark { moment, key, pick, eyes }) = &self.bookmark {
             fragment.push_str(&format!("&t={moment}"));
@@ -126,7 +126,7 @@ impl Link {
         if version != VERSION {
             return Err(BadLink::Version(version.chars().take(8).collect()));
         }
-        Self::of(unpack(packed)?.parse().map_err(BadLink::Script)?, fragment)
+        Self::of(unpack(packed, MAX_TEXT_BYTES)?.parse().map_err(BadLink::Script)?, fragment)
     }
 
     /// A link to this run, with the other parts of a fragment.
@@ -166,14 +166,22 @@ impl Link {
     }
 }
 
-fn unpack(packed: &str) -> Result<String, BadLink> {
+/// Compresses a text for a URL: deflate, then base64url.
+pub fn pack(text: &str) -> String {
+    URL_SAFE_NO_PAD.encode(compress_to_vec(text.as_bytes(), LEVEL))
+}
+
+/// Reverses [`pack`].
+///
+/// # Errors
+///
+/// The input is damaged, or its text is longer than `max_bytes`.
+pub fn unpack(packed: &str, max_bytes: usize) -> Result<String, BadLink> {
     let deflated = URL_SAFE_NO_PAD.decode(packed).map_err(|_| BadLink::Damaged)?;
     let bytes =
-        decompress_to_vec_with_limit(&deflated, MAX_TEXT_BYTES).map_err(|error| {
-            match error.status {
-                miniz_oxide::inflate::TINFLStatus::HasMoreOutput => BadLink::TooLarge,
-                _ => BadLink::Damaged,
-            }
+        decompress_to_vec_with_limit(&deflated, max_bytes).map_err(|error| match error.status {
+            miniz_oxide::inflate::TINFLStatus::HasMoreOutput => BadLink::TooLarge,
+            _ => BadLink::Damaged,
         })?;
     String::from_utf8(bytes).map_err(|_| BadLink::Damaged)
 }
