@@ -1,5 +1,6 @@
 //! Reports a lesson's score to the host of an embed, by the SPLICE protocol. A report replaces what
-//! the host has stored, so none is sent before that has been read and merged.
+//! the host has stored, so it waits until that has been read and merged. The exceptions are a
+//! perfect score, and the final score for a host that never responds.
 
 use std::rc::Rc;
 
@@ -16,7 +17,7 @@ use crate::run::store::use_dispatch;
 /// The time between two requests for the stored state, in milliseconds.
 const RETRY: u32 = 5_000;
 /// A host that has ignored this many retries is taken to store no state.
-const PATIENCE: u32 = 12;
+const STATELESS_AFTER: u32 = 12;
 
 #[derive(Default)]
 struct Grade {
@@ -39,10 +40,10 @@ impl Grade {
         self.results == Results { step, ..Results::default() }
     }
 
-    /// The score, if reporting it cannot lower a stored one.
+    /// The score, if it may be reported now.
     fn reportable(&self) -> Option<f64> {
         let score = self.results.score(&self.assigned.as_ref()?.0);
-        let is_stateless = !self.has_failed && self.retries >= PATIENCE;
+        let is_stateless = !self.has_failed && self.retries >= STATELESS_AFTER;
         let is_final = self.results.is_done && (is_stateless || score >= 1.0);
         ((self.is_loaded && !self.is_untouched()) || is_final).then_some(score)
     }

@@ -14,7 +14,7 @@ pub struct Study {
     pub name: Option<String>,
     /// The lesson.
     pub lesson: Rc<Lesson>,
-    /// The text of a lesson that somebody brought along.
+    /// The text of a custom lesson.
     pub text: Option<Rc<str>>,
     /// For each step, the moment at which it is over and the event that it waits for.
     places: Rc<Vec<(Moment, Option<EventId>)>>,
@@ -112,7 +112,7 @@ impl Study {
         }
     }
 
-    /// The event of the step, while the run stands at it.
+    /// The event of the step, while the playhead is at it.
     pub fn event(&self, now: Moment) -> Option<EventId> {
         let (moment, event) = self.places.get(self.step)?;
         event.filter(|_| now == *moment)

@@ -48,7 +48,7 @@ pub fn MergeForm(
     let fields = FieldMerge::of(&values).filter(|_| values.len() > 1);
     let by_field = fields
         .as_ref()
-        .map(|it| Method::ByField(it.conflicts.iter().map(Conflict::default).collect()));
+        .map(|it| Method::ByField(it.conflicts.iter().map(Conflict::preselected).collect()));
     let method = use_state_eq(|| by_field.clone().unwrap_or(Method::Undecided));
     let error = use_state_eq(|| None::<String>);
     use_effect_with((), |()| focus("merge-form"));
@@ -191,11 +191,11 @@ fn consequences(shown: &Shown, siblings: &[Sibling], lists: Lists, merged: &str)
         };
         Branch { value: sibling.text().unwrap_or_default().to_string(), replaced }
     };
-    let price = lists.price(merged, &siblings.iter().map(branch).collect::<Vec<_>>());
+    let effects = lists.effects(merged, &siblings.iter().map(branch).collect::<Vec<_>>());
     html! {
         <>
-            if !price.loses.is_empty() { <p class="cost is-loss">{ say::merge::loses(price.loses.join(", ")) }</p> }
-            if !price.revives.is_empty() { <p class="cost is-revived">{ say::merge::revives(price.revives.join(", ")) }</p> }
+            if !effects.loses.is_empty() { <p class="cost is-loss">{ say::merge::loses(effects.loses.join(", ")) }</p> }
+            if !effects.revives.is_empty() { <p class="cost is-revived">{ say::merge::revives(effects.revives.join(", ")) }</p> }
         </>
     }
 }

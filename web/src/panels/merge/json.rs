@@ -49,7 +49,7 @@ pub enum Resolution {
 
 impl Conflict {
     /// The option that applies without a choice: a field that has only one value is kept.
-    pub fn default(&self) -> Option<usize> {
+    pub fn preselected(&self) -> Option<usize> {
         matches!(self.options[..], [_, Resolution::Omit]).then_some(0)
     }
 }
@@ -160,7 +160,7 @@ mod tests {
     #[test]
     fn conflicting_fields_must_be_chosen_and_only_arrays_have_a_union() {
         let merge = FieldMerge::of(&[r#"{"a":1,"b":[1,2]}"#, r#"{"a":2,"b":[1,3]}"#]).unwrap();
-        let options = merge.conflicts.iter().map(|it| (it.options.len(), it.default()));
+        let options = merge.conflicts.iter().map(|it| (it.options.len(), it.preselected()));
         assert_eq!(options.collect_vec(), [(2, None), (3, None)]);
         assert_eq!(merge.text(&[Some(0), None]).unwrap_err().path, "b");
         assert_eq!(merge.text(&[Some(1), Some(2)]).unwrap(), r#"{"a":2,"b":[1,2,3]}"#);
@@ -171,7 +171,7 @@ mod tests {
         let one = r#"{"z":12345678901234567890123, "q\"":{"x":1.50,"s":"a,\u00e9"}}"#;
         let other = r#" {"q\"":{"x":1.50,"y":null},"z":12345678901234567890123}"#;
         let merge = FieldMerge::of(&[one, other]).unwrap();
-        let defaults = merge.conflicts.iter().map(Conflict::default).collect_vec();
+        let defaults = merge.conflicts.iter().map(Conflict::preselected).collect_vec();
         let all = r#"{"z":12345678901234567890123,"q\"":{"x":1.50,"s":"a,\u00e9","y":null}}"#;
         assert_eq!(merge.text(&defaults).unwrap(), all);
         assert!(merge.text(&[Some(1), Some(1)]).unwrap().ends_with(r#"{"x":1.50}}"#));

@@ -18,7 +18,7 @@ pub enum Lists {
 
 /// What a merge loses and what it brings back.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Price {
+pub struct Effects {
     /// Items that a sibling has and the merge drops.
     pub loses: Vec<String>,
     /// Items that a sibling had removed and the merge brings back.
@@ -77,8 +77,8 @@ impl Lists {
     }
 
     /// What a merge of these siblings loses and brings back; nothing if the merge is not a list.
-    pub fn price(self, merge: &str, branches: &[Branch]) -> Price {
-        let Some(merged) = self.items(merge) else { return Price::default() };
+    pub fn effects(self, merge: &str, branches: &[Branch]) -> Effects {
+        let Some(merged) = self.items(merge) else { return Effects::default() };
         let (mut written, mut removed) = (BTreeSet::new(), BTreeSet::new());
         for Branch { value, replaced } in branches {
             let kept = self.items(value).unwrap_or_default();
@@ -91,7 +91,7 @@ impl Lists {
         removed.retain(|it| merged.contains(it));
         let [loses, revives] =
             [written, removed].map(|it| it.into_iter().map(String::from).collect());
-        Price { loses, revives }
+        Effects { loses, revives }
     }
 }
 
@@ -140,23 +140,23 @@ mod tests {
     #[test]
     fn last_write_wins_loses_what_the_other_side_added() {
         let branches = [branch("milk, eggs", &["milk"]), branch("milk, bread", &["milk"])];
-        let price = Lists::Commas.price("milk, bread", &branches);
-        assert_eq!(price, Price { loses: values(&["eggs"]), revives: vec![] });
+        let effects = Lists::Commas.effects("milk, bread", &branches);
+        assert_eq!(effects, Effects { loses: values(&["eggs"]), revives: vec![] });
     }
 
     #[test]
     fn a_union_brings_the_deleted_item_back() {
         let branches =
             [branch("milk", &["milk, eggs"]), branch("milk, eggs, bread", &["milk, eggs"])];
-        let price = Lists::Commas.price("milk, eggs, bread", &branches);
-        assert_eq!(price, Price { loses: vec![], revives: values(&["eggs"]) });
+        let effects = Lists::Commas.effects("milk, eggs, bread", &branches);
+        assert_eq!(effects, Effects { loses: vec![], revives: values(&["eggs"]) });
     }
 
     #[test]
     fn who_never_saw_an_item_has_not_removed_it() {
         let branches = [branch("milk, eggs", &["milk"]), branch("bread", &[])];
-        let lost = Lists::Commas.price("bread", &branches);
-        assert_eq!(lost, Price { loses: values(&["eggs", "milk"]), revives: vec![] });
-        assert_eq!(Lists::Commas.price("milk, eggs, bread", &branches), Price::default());
+        let lost = Lists::Commas.effects("bread", &branches);
+        assert_eq!(lost, Effects { loses: values(&["eggs", "milk"]), revives: vec![] });
+        assert_eq!(Lists::Commas.effects("milk, eggs, bread", &branches), Effects::default());
     }
 }

@@ -175,7 +175,7 @@ impl Session {
 }
 
 /// The moment after everything that follows from a line at the same instant, so that a person who
-/// acts while time stands still sees the effects.
+/// acts while playback is paused sees the effects.
 fn consequences(run: &SharedRun, line: usize, at: Moment) -> Moment {
     let (acts, run) = (&run.index().acts, run.get());
     let trace = run.trace();

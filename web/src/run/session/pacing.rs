@@ -12,16 +12,16 @@ use crate::run::shared::SharedRun;
 const DOUBLES_EVERY: f64 = 2.5;
 /// The highest rate while no further event is known.
 const IDLE: f64 = 2.0;
-/// About how long the silence at the end of a run lasts, in milliseconds.
-const LAST_SILENCE: f64 = 500.0;
+/// About how long the idle time at the end of a run takes to play, in milliseconds.
+const IDLE_TAIL: f64 = 500.0;
 /// The time to read a caption before the next one appears, in milliseconds. The last three stay
 /// visible, so each can be read for three times as long.
 const READING: f64 = 900.0;
 /// Up to this many captions within 50 ms of the run get their full reading time.
 const READABLE: f64 = 8.0;
-/// After this many events without a new line of the script, automatic speed rises: a load of clients
-/// repeats itself. No famous run has as many.
-const NEWS: f64 = 250.0;
+/// After this many events without a new line of the script, automatic speed rises: a workload
+/// repeats itself. No example has as many.
+const SPEED_UP_AFTER: f64 = 250.0;
 /// If events at more instants than this fall into one frame, they are shown together.
 const MOST_IN_A_FRAME: usize = 3;
 /// No more captions than this are counted.
@@ -63,7 +63,7 @@ fn around(runs: &[SharedRun], time: Time) -> (Option<Moment>, Option<Moment>) {
 
 /// How many times faster than usual automatic speed is, because nothing new has begun for long.
 fn hurry(run: &SharedRun, now: Moment) -> f64 {
-    (run.index().told_since_act(now) as f64 / NEWS).max(1.0)
+    (run.index().told_since_act(now) as f64 / SPEED_UP_AFTER).max(1.0)
 }
 
 /// The number of instants at which something happens in this stretch of time.
@@ -102,7 +102,7 @@ pub(super) fn tick(session: &mut Session, millis: f64) {
         // Nothing more happens until the run ends. Behind its end there is no reason to speed up.
         let left =
             run.horizon().min(run.known_until()).since(now.time).as_micros() as f64 / 1_000.0;
-        rate = rate.min(IDLE.max(left / LAST_SILENCE));
+        rate = rate.min(IDLE.max(left / IDLE_TAIL));
     }
     let story = &run.index().story;
     let story = &story[story.partition_point(|(moment, _)| *moment <= now)..];
