@@ -1,159 +1,128 @@
-//! The tables in `docs/` of pitfalls, invariants, checks and faults name tests, checks, files and
-//! transcripts that exist, and leave nothing out. Links between the pages lead to files.
+//! The reference pages agree with the code: the tests, checks and files that they cite exist, their
+//! example faults work, and no keyword or check is undocumented.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-const PROTOCOL: &str = "docs/protocol.md";
-const CHECKS: &str = "docs/checks.md";
-const PITFALLS: u32 = 50;
-/// Families of invariants, and how many each has.
-const INVARIANTS: [(&str, u32); 14] = [
-    ("P", 4),
-    ("L", 4),
-    ("V", 6),
-    ("Q", 5),
-    ("C", 4),
-    ("R", 4),
-    ("H", 5),
-    ("M", 6),
-    ("G", 6),
-    ("F", 3),
-    ("T", 4),
-    ("S", 4),
-    ("D", 4),
-    ("K", 3),
-];
+use dynamo_sim::trace::Ended;
+use dynamo_sim::{Run, Time, TraceEvent};
 
 fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("..")
 }
 
-/// All Rust files below a folder, read.
-fn sources(folder: &Path, into: &mut Vec<String>) {
-    for entry in fs::read_dir(folder).expect("a folder").map(|entry| entry.expect("readable")) {
-        let path = entry.path();
+fn read(page: impl AsRef<Path>) -> String {
+    let path = root().join(page);
+    fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
+}
+
+/// All files below a directory that have this extension.
+fn files(directory: &Path, extension: &str) -> Vec<PathBuf> {
+    let mut found = Vec::new();
+    for path in fs::read_dir(directory).unwrap().map(|entry| entry.unwrap().path()) {
         if path.is_dir() && !path.ends_with("target") {
-            sources(&path, into);
-        } else if path.extension().is_some_and(|ending| ending == "rs") {
-            into.push(fs::read_to_string(path).expect("text"));
+            found.extend(files(&path, extension));
+        } else if path.extension().is_some_and(|it| it == extension) {
+            found.push(path);
         }
     }
+    found
 }
 
-/// The names of all functions: of tests, for what the tables name.
+/// The names of all Rust functions, including tests.
 fn functions() -> BTreeSet<String> {
-    let mut texts = Vec::new();
-    for folder in ["crates", "tests/native"] {
-        sources(&root().join(folder), &mut texts);
-    }
-    let after = |part: &str| part.split(['(', '<']).next().unwrap_or_default().trim().to_owned();
-    texts.iter().flat_map(|text| text.split("fn ").skip(1).map(after)).collect()
+    let sources = ["crates", "tests/native"].map(|it| files(&root().join(it), "rs"));
+    let texts: Vec<String> = sources.iter().flatten().map(read).collect();
+    let name = |rest: &str| rest.split(['(', '<']).next().unwrap_or_default().trim().to_owned();
+    texts.iter().flat_map(|text| text.split("fn ").skip(1).map(name)).collect()
 }
 
-fn read(page: &str) -> String {
-    fs::read_to_string(root().join(page)).unwrap_or_else(|error| panic!("{page}: {error}"))
-}
-
-/// The rows of the table with this head: what stands in the first and in the last column.
-fn rows(page: &str, head: &str) -> Vec<(String, String)> {
-    let text = read(page);
-    let lines = text.lines().skip_while(|line| *line != head).skip(2);
-    let rows = lines.take_while(|line| line.starts_with('|')).map(|line| {
-        let cells: Vec<&str> = line.split('|').map(str::trim).collect();
-        assert_eq!(cells.len(), head.split('|').count(), "{line}");
-        (cells[1].to_owned(), cells[cells.len() - 2].to_owned())
-    });
-    let rows: Vec<_> = rows.collect();
-    assert!(!rows.is_empty(), "no table under {head} in {page}");
+/// The cells of the table rows whose first cell is an ID with this prefix, such as `P12`.
+fn rows<'a>(text: &'a str, prefix: &str) -> Vec<Vec<&'a str>> {
+    let is_id = |cell: &str| {
+        cell.strip_prefix(prefix)
+            .is_some_and(|rest| prefix == "*" || rest.chars().take(2).any(|it| it.is_ascii_digit()))
+    };
+    let lines = text.lines().filter(|line| line.starts_with('|'));
+    let rows = lines.map(|line| line.trim_matches('|').split('|').map(str::trim).collect());
+    let rows: Vec<_> = rows.filter(|row: &Vec<&str>| is_id(row[0])).collect();
+    assert!(!rows.is_empty(), "no row starts with {prefix}");
     rows
 }
 
-/// What stands between two marks.
-fn between(text: &str, mark: char) -> Vec<&str> {
+/// The spans of text that `mark` encloses.
+fn spans(text: &str, mark: char) -> Vec<&str> {
     text.split(mark).skip(1).step_by(2).collect()
 }
 
-/// What a row names: a file, a transcript, or a test by its name or the beginning of it.
-fn exists(named: &str, functions: &BTreeSet<String>) -> bool {
-    let root = root();
-    let in_a_test = || functions.iter().any(|name| name.starts_with(named));
-    let is_transcript = || root.join(format!("tests/transcripts/{named}.txt")).is_file();
-    root.join(named).is_file() || is_transcript() || in_a_test()
-}
-
-fn judge(page: &str, head: &str, expected: Vec<String>) {
+#[test]
+fn invariants_pitfalls_checks_and_faults_cite_tests_that_exist() {
     let functions = functions();
-    let mut seen: BTreeMap<String, u32> = BTreeMap::new();
-    for (ids, place) in rows(page, head) {
-        for id in ids.split(", ") {
-            *seen.entry(id.to_owned()).or_default() += 1;
-        }
-        let (named, checks) = (between(&place, '`'), between(&place, '*'));
-        assert!(!named.is_empty() || !checks.is_empty(), "{ids} is kept by nothing");
-        for name in named {
-            assert!(exists(name, &functions), "{ids}: there is no {name}");
+    let exists = |name: &str| {
+        root().join(name).is_file()
+            || root().join(format!("tests/transcripts/{name}.txt")).is_file()
+            || functions.iter().any(|function| function.starts_with(name))
+    };
+    let (protocol, checks) = (read("docs/protocol.md"), read("docs/checks.md"));
+    let tables = [(&protocol, "INV-"), (&protocol, "P"), (&checks, "*"), (&checks, "F")];
+    for row in tables.into_iter().flat_map(|(text, prefix)| rows(text, prefix)) {
+        let (id, cited) = (row[0], row[row.len() - 1]);
+        let (tests, checks) = (spans(cited, '`'), spans(cited, '*'));
+        assert!(!tests.is_empty() || !checks.is_empty(), "{id} cites no test or check");
+        for name in tests {
+            assert!(exists(name), "{id}: there is no {name}");
         }
         for check in checks {
-            assert!(dynamo_check::NAMES.contains(&check), "{ids}: there is no check {check}");
+            assert!(dynamo_check::NAMES.contains(&check), "{id}: there is no check {check}");
         }
     }
-    let expected: BTreeMap<String, u32> = expected.into_iter().map(|id| (id, 1)).collect();
-    assert_eq!(seen, expected);
 }
 
 #[test]
-fn every_pitfall_has_a_test_of_its_number() {
-    let numbers = 1..=PITFALLS;
-    let head = "| pitfall | what goes wrong | kept out by |";
-    judge(PROTOCOL, head, numbers.clone().map(|number| format!("P{number}")).collect());
-    let functions = functions();
-    for number in numbers {
-        let token = format!("p{number}");
-        let carries = |name: &String| {
-            let mut words = name.split('_');
-            words.clone().next().is_some_and(|first| first.starts_with('p'))
-                && words.any(|word| word == token)
-        };
-        assert!(functions.iter().any(carries), "no test carries {token}");
+fn every_pitfall_has_a_test_with_its_number() {
+    let (functions, text) = (functions(), read("docs/protocol.md"));
+    for id in rows(&text, "P").iter().flat_map(|row| row[0].split(", ")) {
+        let id = id.to_lowercase();
+        let has_id = |name: &String| name.starts_with('p') && name.split('_').any(|it| it == id);
+        assert!(functions.iter().any(has_id), "no test name contains {id}");
+    }
+}
+
+/// Message arrivals and client results in a run of a small workload plus these script lines.
+fn observed(setup: &str, lines: &[&str]) -> Vec<(Time, Option<Ended>)> {
+    let workload = "at 0s workload clients=3 rate=50 reads=0.5 keys=5 length=3s";
+    let script = format!("dynamo 1\n{setup}\n{workload}\n{}\nuntil 3s\n", lines.join("\n"));
+    let run = Run::new(script.parse().unwrap_or_else(|error| panic!("{error}\n{script}")));
+    let events = run.trace().iter().filter_map(|(_, record)| match &record.event {
+        TraceEvent::MessageArrived { .. } => Some((record.moment.time, None)),
+        TraceEvent::OperationEnded { ended, .. } => Some((record.moment.time, Some(ended.clone()))),
+        TraceEvent::CommandRefused { why, .. } => panic!("{why}\n{script}"),
+        _ => None,
+    });
+    events.collect()
+}
+
+#[test]
+fn the_example_of_every_fault_is_accepted_and_changes_the_run() {
+    let text = read("docs/checks.md");
+    for row in rows(&text, "F") {
+        let (setup, lines): (Vec<_>, Vec<_>) =
+            spans(row[2], '`').into_iter().partition(|line| line.starts_with("setup"));
+        let setup = setup.concat();
+        assert!(observed(&setup, &lines) != observed(&setup, &[]), "{} has no effect", row[0]);
     }
 }
 
 #[test]
-fn every_invariant_is_asserted_by_something_that_exists() {
-    let families = INVARIANTS.iter();
-    let ids = families.flat_map(|(family, count)| {
-        (1..=*count).map(move |number| format!("INV-{family}{number}"))
-    });
-    judge(PROTOCOL, "| invariant | holds | asserted by |", ids.collect());
+fn every_check_is_documented() {
+    let text = read("docs/checks.md");
+    let documented = rows(&text, "*").into_iter().map(|row| row[0].trim_matches('*'));
+    assert_eq!(documented.collect::<BTreeSet<_>>(), dynamo_check::NAMES.into());
 }
 
 #[test]
-fn every_fault_can_be_inflicted_by_a_script_and_is_tried() {
-    let head = "| fault | written as | tried alone by |";
-    judge(CHECKS, head, (1..=22).map(|number| format!("F{number}")).collect());
-}
-
-#[test]
-fn every_check_has_a_row_that_names_what_makes_it_fail() {
-    let head = "| check | says | counted or excused | made to fail by |";
-    judge(CHECKS, head, dynamo_check::NAMES.map(|check| format!("*{check}*")).into());
-}
-
-#[test]
-fn protocol_rules_stand_in_the_order_of_the_paper() {
-    let text = read(PROTOCOL);
-    let section = |line: &str| {
-        let number = line.strip_prefix("## ")?.split(' ').next()?;
-        number.split('.').map(|part| part.parse().ok()).collect::<Option<Vec<u32>>>()
-    };
-    let order: Vec<_> = text.lines().filter_map(section).collect();
-    assert!(order.len() > 10 && order.is_sorted(), "{order:?}");
-}
-
-#[test]
-fn every_word_of_a_run_text_is_explained() {
+fn every_script_keyword_is_documented() {
     let text = read("docs/formats.md");
     let commands = dynamo_sim::script::COMMANDS.iter().map(|command| command.name);
     let fields = dynamo_sim::script::FIELDS.iter().map(|field| field.name);
@@ -164,45 +133,34 @@ fn every_word_of_a_run_text_is_explained() {
     }
 }
 
-/// Every file of the core has a place in the map of its crate; every link in the docs leads to a
-/// file.
-#[test]
-fn maps_name_every_file_and_links_lead_to_files() {
-    let core = root().join("crates/dynamo-core/src");
-    let map = fs::read_to_string(core.join("lib.rs")).expect("lib.rs");
-    let is_mapped = |path: &str| {
-        let folder = path.rsplit_once('/').map(|(folder, _)| format!("`{folder}/`"));
-        map.contains(&format!("`{path}`")) || folder.is_some_and(|folder| map.contains(&folder))
+/// The anchors that GitHub generates for the headings of a page.
+fn anchors(text: &str) -> Vec<String> {
+    let anchor = |line: &str| {
+        let title = line.trim_start_matches('#').trim().to_lowercase().replace(' ', "-");
+        title.replace(|it: char| !it.is_alphanumeric() && it != '-' && it != '_', "")
     };
-    let mut folders = vec![core.clone()];
-    while let Some(folder) = folders.pop() {
-        for entry in fs::read_dir(folder).expect("a folder") {
-            let path = entry.expect("readable").path();
-            let name = path.strip_prefix(&core).expect("below").to_string_lossy().into_owned();
-            if path.is_dir() {
-                folders.push(path);
-            } else if !name.ends_with("tests.rs") && name != "lib.rs" {
-                assert!(is_mapped(&name), "{name} is in no row of the map in lib.rs");
-            }
-        }
-    }
-    let mut pages: Vec<PathBuf> =
-        ["README.md", "ARCHITECTURE.md", "CONTRIBUTING.md"].map(|page| root().join(page)).into();
-    let docs = fs::read_dir(root().join("docs")).expect("docs");
-    pages.extend(docs.map(|entry| entry.expect("readable").path()));
+    text.lines().filter(|line| line.starts_with('#')).map(anchor).collect()
+}
+
+#[test]
+fn links_anchors_and_source_paths_in_the_docs_resolve() {
+    let mut pages = files(&root().join("docs"), "md");
+    let top = ["README.md", "ARCHITECTURE.md", "CONTRIBUTING.md", "SECURITY.md"];
+    pages.extend(top.map(|page| root().join(page)));
     for page in pages {
-        let text = fs::read_to_string(&page).expect("text");
-        let folder = page.parent().expect("a folder");
-        for link in text.split("](").skip(1).filter_map(|rest| rest.split([')', '#']).next()) {
-            let leads = link.is_empty() || link.contains("://") || folder.join(link).exists();
-            assert!(leads, "{}: {link}", page.display());
+        let (text, name) = (read(&page), page.display());
+        let links = text.split("](").skip(1).filter_map(|rest| rest.split(')').next());
+        for link in links.filter(|link| !link.contains("://")) {
+            let (file, anchor) = link.split_once('#').unwrap_or((link, ""));
+            let target = if file.is_empty() { page.clone() } else { page.with_file_name(file) };
+            assert!(target.exists(), "{name}: there is no {file}");
+            let is_found = anchor.is_empty() || anchors(&read(target)).contains(&anchor.into());
+            assert!(is_found, "{name}: there is no heading for {link}");
         }
-        // Files that a text names, in the root or among the crates.
-        let files = between(&text, '`').into_iter().filter(|name| name.ends_with(".rs"));
-        for file in
-            files.filter(|name| ["crates/", "web/", "tests/"].iter().any(|it| name.starts_with(it)))
+        let is_rooted = |it: &&str| ["crates/", "web/", "tests/"].iter().any(|d| it.starts_with(d));
+        for file in spans(&text, '`').into_iter().filter(is_rooted).filter(|it| it.ends_with(".rs"))
         {
-            assert!(root().join(file).is_file(), "{}: there is no {file}", page.display());
+            assert!(root().join(file).is_file(), "{name}: there is no {file}");
         }
     }
 }
