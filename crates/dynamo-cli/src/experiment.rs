@@ -3,24 +3,21 @@
 //! written.
 
 use std::fs;
-use std::io::{self, BufRead, BufReader, IsTerminal, Read};
+use std::io::{BufRead, BufReader, Read};
 use std::ops::Range;
 use std::path::PathBuf;
-use std::sync::Mutex;
-use std::sync::atomic::{AtomicU64, Ordering};
-use std::thread;
-use std::time::Duration;
 
 use dynamo_lab::result::none_played;
 use dynamo_lab::{Axis, CellResult, Experiment, measure, result};
 use dynamo_sim::Seed;
+use rayon::prelude::*;
 
 use crate::panics::with_seed;
 use crate::table::table;
-use crate::{Outcome, Source, Verdict, print, write};
+use crate::{Outcome, Source, Verdict, print, progress, write};
 
-/// Seeds that a core plays at a time.
-const CHUNK: u64 = 256;
+/// The most seeds that a thread runs at a time.
+const MAX_BATCH: u64 = 256;
 /// More than the longest script and all histograms take as JSON.
 const MAX_LINE_BYTES: u64 = 16 << 20;
 
@@ -94,45 +91,31 @@ pub fn sweep(source: &Source, arguments: &Arguments) -> Outcome<Verdict> {
     put_out(&results, arguments.output.as_ref())
 }
 
-/// Plays these seeds of every cell on all cores.
+/// Runs these seeds of every cell on all cores.
 fn play(experiment: &Experiment, seeds: &Range<u64>) -> Outcome<Vec<CellResult>> {
     let blank = none_played(experiment);
-    let cells = blank.len() as u64;
-    let chunks = (seeds.end - seeds.start).div_ceil(CHUNK) * cells;
-    let cores = thread::available_parallelism().map_or(1, usize::from);
-    let next = AtomicU64::new(0);
-    let results = Mutex::new(blank.clone());
-    let worker = || -> Outcome<()> {
-        // Runs share memory without locks, so that each thread reads its own.
-        let scripts = blank.iter().map(|it| it.script(0).map_err(|error| error.to_string()));
-        let mut scripts = scripts.collect::<Outcome<Vec<_>>>()?;
-        loop {
-            let chunk = next.fetch_add(1, Ordering::Relaxed);
-            if chunk >= chunks {
-                return Ok(());
+    let count = seeds.end - seeds.start;
+    let runs = count.saturating_mul(blank.len() as u64);
+    // Small sweeps need small batches to keep every core busy.
+    let size = (runs / (16 * rayon::current_num_threads() as u64)).clamp(1, MAX_BATCH);
+    let bar = progress::bar(runs);
+    let cell = |blank: &CellResult| {
+        let batch = |index: u64| -> Outcome<CellResult> {
+            // A script is not `Send`, so each batch parses its own.
+            let mut script = blank.script(0).map_err(|error| error.to_string())?;
+            let mut result = blank.clone();
+            let from = seeds.start + index * size;
+            for seed in from..seeds.end.min(from.saturating_add(size)) {
+                script.setup.seed = Seed(seed);
+                result.add_run(seed, &with_seed(seed, || measure(&script)));
             }
-            let (cell, from) = ((chunk % cells) as usize, seeds.start + chunk / cells * CHUNK);
-            let mut played = blank[cell].clone();
-            for seed in from..seeds.end.min(from.saturating_add(CHUNK)) {
-                scripts[cell].setup.seed = Seed(seed);
-                played.add_run(seed, &with_seed(seed, || measure(&scripts[cell])));
-            }
-            let mut results = results.lock().map_err(|_| "A run panicked.")?;
-            results[cell].add(&played)?;
-        }
+            bar.inc(result.runs());
+            Ok(result)
+        };
+        let batches = (0..count.div_ceil(size)).into_par_iter().map(batch);
+        batches.try_reduce(|| blank.clone(), |mut sum, more| sum.add(&more).map(|()| sum))
     };
-    thread::scope(|scope| {
-        let workers: Vec<_> = (0..cores).map(|_| scope.spawn(worker)).collect();
-        while workers.iter().any(|worker| !worker.is_finished()) {
-            thread::sleep(Duration::from_millis(20));
-            if io::stderr().is_terminal() {
-                eprint!("{} of {chunks}\r", next.load(Ordering::Relaxed).min(chunks));
-            }
-        }
-        let mut ends = workers.into_iter().map(|worker| worker.join());
-        ends.try_for_each(|end| end.unwrap_or_else(|_| Err("A run panicked.".into())))
-    })?;
-    results.into_inner().map_err(|_| "A run panicked.".into())
+    blank.par_iter().map(cell).collect()
 }
 
 pub fn merge(arguments: &MergeArguments) -> Outcome<Verdict> {

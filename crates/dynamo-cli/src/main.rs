@@ -23,6 +23,7 @@ use dynamo_sim::{ParseError, Saved, Script};
 mod experiment;
 mod panics;
 mod play;
+mod progress;
 mod shrink;
 mod sweep;
 mod table;

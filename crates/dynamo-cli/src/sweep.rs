@@ -1,47 +1,46 @@
-//! `dynamo sweep`: random runs on all cores. A seed becomes a run, so a seed is all that a failure
-//! needs to be played again. With a file, see `experiment.rs`.
+//! `dynamo sweep` without a file: checks random scripts on all cores. Each script is derived from a
+//! seed, so the seed is enough to reproduce a failure. With a file, see `experiment.rs`.
 
 use std::collections::BTreeSet;
 use std::env;
 use std::fs;
-use std::io::{self, IsTerminal, Write};
+use std::ops::Range;
 use std::path::PathBuf;
-use std::sync::Mutex;
-use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
-use std::thread;
-use std::time::{Duration, Instant};
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Mutex, PoisonError};
 
 use clap::ArgMatches;
 use clap::parser::ValueSource;
 use dynamo_lab::{Coverage, failure, judge_until_violation};
 use dynamo_sim::swarm;
+use rayon::prelude::*;
 
 use crate::panics::with_seed;
 use crate::shrink::MOST_TRIES;
-use crate::{Outcome, Verdict, experiment, print, write};
+use crate::{Outcome, Verdict, experiment, print, progress, write};
 
-/// Runs between two notes of how far a sweep is.
-const NOTE_EVERY: u64 = 1_000;
-/// In so many runs everything in the table of `Coverage` must have come up.
+/// Runs between two saves of the seed to resume at.
+const SAVE_EVERY: u64 = 1_000;
+/// A sweep of this many runs must hit every entry of `Coverage`.
 const WHOLE_SWEEP: u64 = 10_000;
 
 #[derive(clap::Args)]
 pub struct Arguments {
     #[command(flatten)]
     experiment: experiment::Arguments,
-    /// How many random runs to play
+    /// Number of random scripts to check
     #[arg(long, default_value_t = 10_000)]
     count: u64,
-    /// The first seed [default: where the last sweep in the folder stopped, or 0]
+    /// First seed [default: where the last sweep in --folder stopped, or 0]
     #[arg(long, value_name = "SEED")]
     from: Option<u64>,
-    /// Play only this seed
+    /// Check only the random script with this seed
     #[arg(long)]
     seed: Option<u64>,
-    /// Print the text of the run that --seed names, and play nothing
+    /// Print the script for --seed instead of running it
     #[arg(long, requires = "seed")]
     print: bool,
-    /// Where small runs are written, and how far the sweep is
+    /// Directory for minimized failing scripts and the seed to resume at
     #[arg(long, default_value = "dynamo-sweep")]
     folder: PathBuf,
 }
@@ -79,8 +78,8 @@ pub fn sweep(arguments: &Arguments) -> Outcome<Verdict> {
     let noted = || fs::read_to_string(&note).ok()?.trim().parse().ok();
     let from = arguments.from.or_else(noted).unwrap_or(0);
     let to = from.saturating_add(arguments.count);
-    println!("seeds {from} to {}: stop at any time, the next sweep goes on", to.saturating_sub(1));
-    let played = play(from, to, &|next| write(&note, &next.to_string()))?;
+    println!("seeds {from} to {}; if interrupted, the next sweep resumes", to.saturating_sub(1));
+    let played = play(from..to, check_seed, |next| write(&note, &next.to_string()))?;
     print(&table(&played.coverage))?;
     if let Some(seed) = played.failed {
         return explain(arguments, seed);
@@ -89,7 +88,7 @@ pub fn sweep(arguments: &Arguments) -> Outcome<Verdict> {
     if arguments.count < WHOLE_SWEEP || missed.is_empty() {
         return Ok(Verdict::Holds);
     }
-    eprintln!("never came up in {} seeds: {}", arguments.count, missed.join(", "));
+    eprintln!("not covered by {} seeds: {}", arguments.count, missed.join(", "));
     Ok(Verdict::Violated)
 }
 
@@ -118,90 +117,72 @@ fn fails(verdict: &dynamo_lab::Verdict) -> bool {
     verdict.violation().is_some() || verdict.truncation.is_some()
 }
 
+#[derive(Default)]
 struct Played {
-    /// The lowest failing seed that was met.
+    /// The lowest failing seed.
     failed: Option<u64>,
     coverage: Coverage,
+    records: u64,
 }
 
-/// Plays seeds on all cores until one fails; `note` is told from time to time where to go on.
-fn play(from: u64, to: u64, note: &dyn Fn(u64) -> Outcome<()>) -> Outcome<Played> {
-    let cores = thread::available_parallelism().map_or(1, usize::from) as u64;
-    let next = AtomicU64::new(from);
-    let (done, records) = (AtomicU64::new(0), AtomicU64::new(0));
-    let stop = AtomicBool::new(false);
-    let shared = Mutex::new(Played { failed: None, coverage: Coverage::default() });
-    let resume = Mutex::new(Resume { next: from, passed: BTreeSet::new() });
-    let save = || note(resume.lock().map_or(from, |resume| resume.next));
+/// Checks seeds on all cores until one fails. `save` regularly receives the seed to resume at.
+fn play(
+    seeds: Range<u64>,
+    check: impl Fn(u64) -> dynamo_lab::Verdict + Sync,
+    save: impl Fn(u64) -> Outcome<()> + Sync,
+) -> Outcome<Played> {
     // An earlier sweep may have left a later seed.
-    save()?;
-    let began = Instant::now();
-    let worker = || {
-        let mut coverage = Coverage::default();
-        let mut failed = None;
-        while !stop.load(Ordering::Relaxed) {
-            let seed = next.fetch_add(1, Ordering::Relaxed);
-            if seed >= to {
-                break;
-            }
-            let verdict = check_seed(seed);
-            coverage.add(&verdict.coverage);
-            records.fetch_add(verdict.records.into(), Ordering::Relaxed);
-            done.fetch_add(1, Ordering::Relaxed);
-            if fails(&verdict) {
-                stop.store(true, Ordering::Relaxed);
-                failed = Some(seed);
-            } else if let Ok(mut resume) = resume.lock() {
-                resume.pass(seed);
-            }
+    save(seeds.start)?;
+    let total = seeds.end - seeds.start;
+    let bar = progress::bar(total);
+    let resume = Resume { next: seeds.start, passed: BTreeSet::new() };
+    let shared = Mutex::new((Played::default(), resume));
+    let stop = AtomicBool::new(false);
+    // A bridge hands out seeds in order. Splitting the range would leave gaps that a resumed sweep
+    // has to repeat, and could miss a lower failing seed.
+    let in_order = seeds.take_while(|_| !stop.load(Ordering::Relaxed)).par_bridge();
+    in_order.try_for_each(|seed| -> Outcome<()> {
+        let verdict = check(seed);
+        let (played, resume) = &mut *shared.lock().unwrap_or_else(PoisonError::into_inner);
+        played.coverage.add(&verdict.coverage);
+        played.records += u64::from(verdict.records);
+        if fails(&verdict) {
+            stop.store(true, Ordering::Relaxed);
+            played.failed = Some(played.failed.map_or(seed, |other| other.min(seed)));
+        } else {
+            resume.pass(seed);
         }
-        if let Ok(mut shared) = shared.lock() {
-            shared.coverage.add(&coverage);
-            shared.failed = shared.failed.into_iter().chain(failed).min();
-        }
-    };
-    thread::scope(|scope| {
-        let workers: Vec<_> = (0..cores).map(|_| scope.spawn(worker)).collect();
-        let mut noted = 0;
-        while workers.iter().any(|worker| !worker.is_finished()) {
-            thread::sleep(Duration::from_millis(50));
-            let done = done.load(Ordering::Relaxed);
-            if done >= noted + NOTE_EVERY {
-                noted = done;
-                save()?;
-                progress(done, to - from, began);
+        bar.inc(1);
+        if bar.position().is_multiple_of(SAVE_EVERY) {
+            save(resume.next)?;
+            // A log has no bar, but should show that the sweep is alive.
+            if bar.is_hidden() {
+                print(&format!("{} of {total} runs\n", bar.position()))?;
             }
         }
-        Ok::<(), String>(())
+        Ok(())
     })?;
-    let done = done.into_inner();
-    let seconds = began.elapsed().as_secs_f64().max(0.001);
-    println!(
-        "{done} seeds in {seconds:.1} s, {:.0} a second, {:.0} records a second on {cores} cores",
+    let (done, seconds) = (bar.position(), bar.elapsed().as_secs_f64().max(0.001));
+    drop(bar);
+    let (played, resume) = shared.into_inner().unwrap_or_else(PoisonError::into_inner);
+    save(resume.next)?;
+    print(&format!(
+        "{done} seeds in {seconds:.1} s: {:.0} runs/s, {:.0} records/s on {} threads\n",
         done as f64 / seconds,
-        records.into_inner() as f64 / seconds
-    );
-    let played = shared.into_inner().map_err(|_| "A run panicked.".to_owned())?;
-    save()?;
+        played.records as f64 / seconds,
+        rayon::current_num_threads()
+    ))?;
     Ok(played)
 }
 
-fn progress(done: u64, of: u64, began: Instant) {
-    let rate = done as f64 / began.elapsed().as_secs_f64().max(0.001);
-    let left = (of - done) as f64 / rate.max(0.001);
-    let end = if io::stdout().is_terminal() { "\r" } else { "\n" };
-    print!("{done} of {of}, {rate:.0} a second, {left:.0} s left   {end}");
-    let _ = io::stdout().flush();
-}
-
-/// How often each thing came up that has to, three in a row.
+/// The coverage counts in three columns.
 fn table(coverage: &Coverage) -> String {
     let cells: Vec<String> =
         coverage.counts().iter().map(|(name, count)| format!("{name:<28}{count:>9}")).collect();
     cells.chunks(3).map(|row| format!("{}\n", row.join("   "))).collect()
 }
 
-/// Makes a failing run small, writes it down and says how to play it again.
+/// Minimizes a failing script, saves it and prints how to reproduce it.
 fn explain(arguments: &Arguments, seed: u64) -> Outcome<Verdict> {
     let name = format!("seed {seed}");
     let verdict = check_seed(seed);
@@ -209,9 +190,11 @@ fn explain(arguments: &Arguments, seed: u64) -> Outcome<Verdict> {
         eprintln!("{name}: {truncation}");
         return Ok(Verdict::Truncated);
     }
-    eprintln!("{name} violates a check; making the run smaller");
-    let failure = with_seed(seed, || failure(swarm::script(seed), &name, MOST_TRIES))
-        .ok_or_else(|| format!("{name} failed once and does not again: that must not happen."))?;
+    eprintln!("{name} violates a check; minimizing the script");
+    let failure =
+        with_seed(seed, || failure(swarm::script(seed), &name, MOST_TRIES)).ok_or_else(|| {
+            format!("{name} failed but is not reproducible. This is a bug in the simulator.")
+        })?;
     let file = arguments.folder.join(format!("seed-{seed}.txt"));
     write(&file, &failure.small.to_string())?;
     let program = env::args().next().unwrap_or_else(|| "dynamo".into());
@@ -231,5 +214,23 @@ mod tests {
         assert_eq!(resume.next, 7);
         resume.pass(7);
         assert_eq!(resume.next, 2_000);
+    }
+
+    #[test]
+    fn a_sweep_stops_at_the_lowest_failing_seed_and_resumes_there() {
+        let passing = "dynamo 1\nsetup nodes=1 n=1\nuntil 1ms\n";
+        let truncated = "dynamo 1\nsetup nodes=1 n=1\nat 3599s workload length=10s\n";
+        let check = |seed| {
+            let script = if seed == 1_500 || seed > 1_501 { truncated } else { passing };
+            judge_until_violation(&script.parse().expect("a script"))
+        };
+        let saved = Mutex::new(Vec::new());
+        let save = |next| {
+            saved.lock().expect("no panic").push(next);
+            Ok(())
+        };
+        assert_eq!(play(10..u64::MAX, check, save).expect("a sweep").failed, Some(1_500));
+        let saved = saved.into_inner().expect("no panic");
+        assert!(matches!(saved[..], [10, 10..=1_010, 1_500]), "{saved:?}");
     }
 }
