@@ -104,6 +104,72 @@ impl Default for Config {
     }
 }
 
+/// Why a [`Config`] cannot be used. Each variant holds the name of the field.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[non_exhaustive]
+pub enum BadConfig {
+    /// A count is zero.
+    #[error("{0} must be at least 1")]
+    ZeroCount(&'static str),
+    /// A timeout or an interval is zero, so its timer would fire without time passing.
+    #[error("{0} must be at least 1us")]
+    ZeroDuration(&'static str),
+}
+
+impl BadConfig {
+    /// The name of the invalid field of [`Config`].
+    pub fn field(&self) -> &'static str {
+        match self {
+            BadConfig::ZeroCount(field) | BadConfig::ZeroDuration(field) => field,
+        }
+    }
+}
+
+impl Config {
+    /// Checks that a node can run with these settings.
+    ///
+    /// ```
+    /// use dynamo_core::{Config, Duration};
+    ///
+    /// assert_eq!(Config::default().validate(), Ok(()));
+    /// let config = Config { gossip_every: Duration::ZERO, ..Config::default() };
+    /// assert_eq!(config.validate().unwrap_err().to_string(), "gossip_every must be at least 1us");
+    /// ```
+    ///
+    /// # Errors
+    ///
+    /// Names the first count, timeout or interval that is zero. Only `stragglers` may be zero.
+    pub fn validate(&self) -> Result<(), BadConfig> {
+        let counts = [
+            ("replicas", self.replicas.into()),
+            ("hint_batch", self.hint_batch),
+            ("clock_pairs", self.clock_pairs),
+            ("background_slices", self.background_slices),
+        ];
+        if let Some((field, _)) = counts.iter().find(|(_, count)| *count == 0) {
+            return Err(BadConfig::ZeroCount(field));
+        }
+        let durations = [
+            ("answer_within", Some(self.answer_within)),
+            ("deadline", Some(self.deadline)),
+            ("probe_every", Some(self.probe_every)),
+            ("hint_scan_every", Some(self.hint_scan_every)),
+            ("exchange_every", self.exchange_every),
+            ("flush_every", Some(self.flush_every)),
+            ("ring_poll_every", Some(self.ring_poll_every)),
+            ("tombstone_life", Some(self.tombstone_life)),
+            ("foreground_target", Some(self.foreground_target)),
+            ("health_window", Some(self.health_window)),
+            ("gossip_every", Some(self.gossip_every)),
+            ("transfer_retry", Some(self.transfer_retry)),
+        ];
+        match durations.iter().find(|(_, duration)| *duration == Some(Duration::ZERO)) {
+            Some((field, _)) => Err(BadConfig::ZeroDuration(field)),
+            None => Ok(()),
+        }
+    }
+}
+
 /// Which node of a key's preference list coordinates a write.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum CoordinatorChoice {

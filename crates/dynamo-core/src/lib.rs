@@ -130,7 +130,7 @@ pub mod versions;
 pub mod wire;
 
 pub use clock::{Actor, CausalContext, Causality, Dot, VectorClock};
-pub use config::{Config, CoordinatorChoice, Detector};
+pub use config::{BadConfig, Config, CoordinatorChoice, Detector};
 pub use effect::{Effect, Effects, Input, Ticket, Timer};
 pub use fact::Fact;
 pub use id::{
