@@ -84,7 +84,7 @@ journey("with the keyboard alone: settings, a load of clients, and a new run fro
   await type(page, "W", "3", { enter: true });
   await choose(page, "Failure detector", "phi");
   await type(page, "Latency", "constant-5ms", { enter: true });
-  await type(page, "Hinted handoff", "300ms", { enter: true });
+  await type(page, "Hint delivery", "300ms", { enter: true });
   await choose(page, "Strategy", "1");
   await type(page, "Tokens", "4", { enter: true });
   assert.match(await text(page), new RegExp(["replicas 4", "set r=1", "set w=3", "set detector=phi",

@@ -32,8 +32,8 @@ journey("W changes from this moment on, clients feel it, and undo takes it back"
 journey("intervals, the detector and the patience of clients change, and nodes follow", async ({ page, url, origin, browser }) => {
   await seek(page, 1_000_000);
   await tool(page, "Settings");
-  await page.getByRole("textbox", { name: "Hinted handoff" }).fill("200ms");
-  await page.getByRole("textbox", { name: "Hinted handoff" }).press("Enter");
+  await page.getByRole("textbox", { name: "Hint delivery" }).fill("200ms");
+  await page.getByRole("textbox", { name: "Hint delivery" }).press("Enter");
   await page.getByRole("combobox", { name: "Failure detector" }).selectOption("phi");
   await set(page, "Probe", "100ms");
   await set(page, "Client timeout", "1s");

@@ -1,6 +1,7 @@
 //! The text form of a run: what is written is read back, and what is wrong is named.
 
 mod drawn;
+mod settings;
 
 use dynamo_sim::{Script, Setup};
 use expect_test::expect;
@@ -167,7 +168,7 @@ fn a_setup_that_cannot_be_is_refused() {
         line 2, column 7: expected zones to be zones and their nodes, such as "east: n1-n3, west: n4 n5", found zones=9: n1-n5
         line 2, column 7: expected zones to be zones and their nodes, such as "east: n1-n3, west: n4 n5", found zones=east: n3-n1
         line 2, column 15: expected zones to be every node from n1 to n3, found zones=east: n1-n3, west: n4
-        line 2, column 7: expected zone-latency to be constant-5ms, uniform-1ms-9ms (minimum, maximum), lognormal-4ms-15ms (median, 99th percentile), exponential-6ms (mean) or pareto-1ms-2.5 (minimum, shape from 0.5 to 100), with durations from 1us to 60s; optionally a tail and its probability, as in pareto-235us-10+0.0878-exponential-602us, found zone-latency=far
+        line 2, column 7: expected zone-latency to be same or constant-5ms, uniform-1ms-9ms (minimum, maximum), lognormal-4ms-15ms (median, 99th percentile), exponential-6ms (mean) or pareto-1ms-2.5 (minimum, shape from 0.5 to 100), with durations from 1us to 60s; optionally a tail and its probability, as in pareto-235us-10+0.0878-exponential-602us, found zone-latency=far
         line 2, column 7: expected latencies to be message types or links and their latencies, such as "write: exponential-6ms, n1 to n3: constant-40ms, read n1 to n2: constant-9ms", found latencies=shout: constant-1ms
         line 2, column 7: expected latencies to be limited to nodes from n1 to n5, found latencies=n1 to n9: constant-1ms
         line 2, column 7: expected latencies to be constant-5ms, uniform-1ms-9ms (minimum, maximum), lognormal-4ms-15ms (median, 99th percentile), exponential-6ms (mean) or pareto-1ms-2.5 (minimum, shape from 0.5 to 100), with durations from 1us to 60s; optionally a tail and its probability, as in pareto-235us-10+0.0878-exponential-602us, found latencies=write: constant"#]].assert_eq(&errors.join("\n"));

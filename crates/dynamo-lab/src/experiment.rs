@@ -16,7 +16,7 @@ use core::fmt;
 use core::str::FromStr;
 
 use dynamo_core::Change;
-use dynamo_sim::script::{FIELDS, Line, OperationKind, Trigger, nearest};
+use dynamo_sim::script::{FIELDS, Line, OperationKind, SETTINGS, Trigger, nearest};
 use dynamo_sim::settings::Settings;
 use dynamo_sim::{Command, Moment, Script, Seed, Setup};
 use dynamo_words as say;
@@ -26,9 +26,6 @@ pub const MAX_CELLS: usize = 1_000;
 
 /// Fields of the command `workload` that can vary, too.
 const LOAD: [&str; 6] = ["clients", "rate", "reads", "keys", "skew", "length"];
-
-/// Settings that only the command `set` knows.
-const SET: [&str; 4] = ["late", "corruption", "checksums", "capacity"];
 
 /// What varies, and its values.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -41,8 +38,7 @@ pub struct Axis {
 
 /// What can vary, in the order in which forms list it.
 pub fn names() -> impl Iterator<Item = &'static str> {
-    let fields = FIELDS.iter().map(|field| field.name).filter(|name| *name != "seed");
-    fields.chain(SET).chain(LOAD)
+    SETTINGS.iter().map(|spec| spec.name).filter(|name| *name != "seed").chain(LOAD)
 }
 
 impl FromStr for Axis {
@@ -171,9 +167,7 @@ pub(crate) fn setup_of_requests(script: &Script) -> Setup {
 /// Whether a command changes what has this name.
 pub(crate) fn changes(command: &Command, name: &str) -> bool {
     match command {
-        Command::Set(setting) => {
-            setting.to_string().split_once('=').is_some_and(|(it, _)| it == name)
-        }
+        Command::Set(setting) => setting.describe().0.name == name,
         Command::Membership { change: Change::Replicas(_), .. } => name == "n",
         Command::Membership { change: Change::Strategy(_), .. } => {
             ["strategy", "tokens", "partitions"].contains(&name)
@@ -208,14 +202,14 @@ fn with_values(template: &Script, values: &[(String, String)]) -> Result<Script,
     // In the order of the table, so that R and W are checked against the given N.
     for field in &FIELDS {
         let Some(value) = value(field.name) else { continue };
-        let read = if field.keeps_case() { value.clone() } else { value.to_ascii_lowercase() };
-        (field.read)(&mut script.setup, &read)
+        field
+            .enter(&mut script.setup, value)
             .map_err(|expected| say::experiment::not_so(field.name, value, expected))?;
     }
     if let Some((name, expected)) = script.setup.contradiction() {
         return Err(say::experiment::contradicts(self::name(values), name, expected));
     }
-    for name in SET {
+    for name in SETTINGS.iter().filter(|spec| spec.field.is_none()).map(|spec| spec.name) {
         let Some(value) = value(name) else { continue };
         let command = read(&format!("set {name}={value}"))?;
         script.lines.insert(0, at_start(command));

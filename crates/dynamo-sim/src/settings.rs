@@ -2,10 +2,10 @@
 
 use alloc::vec::Vec;
 
-use dynamo_core::{Change, Config, Duration, Interval, Knob, NotFound, Quorum, Shared, Strictness};
+use dynamo_core::{Change, Config, Duration, NotFound, Quorum, Shared, Strictness};
 
 use crate::latency::Latency;
-use crate::script::{Command, Rate, Setting, Setup};
+use crate::script::{Command, Rate, SETTINGS, Setting, Setup};
 
 /// What `set` and `replicas` can change during a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -78,32 +78,9 @@ impl Settings {
         }
     }
 
-    /// All of them, in one order.
+    /// All of them, in the order of [`SETTINGS`].
     pub fn all(&self) -> Vec<Setting> {
-        let mut config = (*self.config).clone();
-        let intervals = Interval::ALL.map(|it| Knob::Interval(it, *it.of(&mut config)));
-        let mut all = Vec::from([
-            Setting::R(self.quorum.r()),
-            Setting::W(self.quorum.w()),
-            Setting::Mode(self.strictness),
-            Setting::NotFound(self.not_found),
-            Setting::Latency(self.latency),
-            Setting::ZoneLatency(self.zone_latency),
-            Setting::Loss(self.loss),
-            Setting::Copies(self.copies),
-            Setting::Late(self.late),
-            Setting::Corruption(self.corruption),
-            Setting::Checksums(self.checksums),
-            Setting::Capacity(self.capacity),
-            Setting::ClientTimeout(self.client_timeout),
-            Setting::Retries(self.retries),
-            Setting::Knob(Knob::Detector(config.detector)),
-            Setting::Knob(Knob::Coordinator(config.coordinator)),
-            Setting::Knob(Knob::ExchangeEvery(config.exchange_every)),
-            Setting::Knob(Knob::BackgroundSlices(config.background_slices)),
-        ]);
-        all.extend(intervals.map(Setting::Knob));
-        all
+        SETTINGS.iter().filter_map(|spec| spec.current(self)).collect()
     }
 
     /// Whether chance loses no message.

@@ -40,3 +40,10 @@ pub use window::*;
 pub fn famous(_title: &str) -> Option<(&'static str, &'static str)> {
     None
 }
+
+/// The translated label and help of a setting, by its name in scripts. `None` selects the text in
+/// the setting's declaration.
+#[must_use]
+pub fn setting(_name: &str) -> Option<(&'static str, &'static str)> {
+    None
+}

@@ -7,12 +7,12 @@ use alloc::vec::Vec;
 use core::fmt;
 
 use dynamo_core::collections::Map;
-use dynamo_core::{Endpoint, MessageKind, MessageName, NodeId, Zone};
+use dynamo_core::{ClientId, Endpoint, MessageKind, MessageName, NodeId, Zone};
 use dynamo_words as say;
 use serde::{Deserialize, Serialize};
 
 use super::limits::MAX_NODES;
-use super::values::{endpoint, named_node, zone};
+use super::values::{client, endpoint, named_node, zone};
 use crate::latency::Latency;
 
 /// The largest weight of a node.
@@ -71,39 +71,84 @@ fn parts(text: &str) -> Option<Vec<(&str, &str)>> {
     Some(parts)
 }
 
-/// Reads `n1 n4-n6`.
-pub(super) fn nodes(text: &str, names: &[String]) -> Option<Vec<NodeId>> {
-    let node = |text| named_node(text, names);
-    let mut nodes = Vec::new();
+/// A node or a client in a list.
+pub(super) trait Listed: Copy + Ord + fmt::Display {
+    /// What a list of zones is expected to be.
+    const ZONES: &str;
+
+    fn read(text: &str, names: &[String]) -> Option<Self>;
+
+    fn number(self) -> u16;
+
+    fn numbered(number: u16) -> Self;
+}
+
+impl Listed for NodeId {
+    const ZONES: &str = say::script::ZONES;
+
+    fn read(text: &str, names: &[String]) -> Option<Self> {
+        named_node(text, names)
+    }
+
+    fn number(self) -> u16 {
+        self.0
+    }
+
+    fn numbered(number: u16) -> Self {
+        NodeId(number)
+    }
+}
+
+impl Listed for ClientId {
+    const ZONES: &str = say::script::CLIENT_ZONES;
+
+    fn read(text: &str, _: &[String]) -> Option<Self> {
+        client(text)
+    }
+
+    fn number(self) -> u16 {
+        self.0
+    }
+
+    fn numbered(number: u16) -> Self {
+        ClientId(number)
+    }
+}
+
+/// Reads `n1 n4-n6` or `c1 c4-c6`.
+fn ids<T: Listed>(text: &str, names: &[String]) -> Option<Vec<T>> {
+    let id = |text| T::read(text, names);
+    let mut ids = Vec::new();
     for word in text.split_whitespace() {
         match word.split_once('-') {
-            None => nodes.push(node(word)?),
+            None => ids.push(id(word)?),
             Some((first, last)) => {
-                let (first, last) = (node(first)?.0, node(last)?.0);
+                let (first, last) = (id(first)?.number(), id(last)?.number());
                 if first >= last || last > MAX_NODES {
                     return None;
                 }
-                nodes.extend((first..=last).map(NodeId));
+                ids.extend((first..=last).map(T::numbered));
             }
         }
     }
-    (!nodes.is_empty()).then_some(nodes)
+    (!ids.is_empty()).then_some(ids)
 }
 
-/// Prints what [`nodes`] reads; three or more in a row as a range.
-pub(super) fn show_nodes(nodes: &[NodeId]) -> String {
+/// Prints what [`ids`] reads; three or more in a row as a range.
+pub(super) fn show_ids<T: Listed>(ids: &[T]) -> String {
     let mut words: Vec<String> = Vec::new();
-    let mut at = 0;
-    while at < nodes.len() {
-        let follows = |two: &[NodeId]| two[0].0 + 1 == two[1].0;
-        let more = nodes[at..].windows(2).take_while(|two| follows(two)).count();
-        match more {
-            0 | 1 => words.push(nodes[at].to_string()),
-            _ => words.push(format!("{}-{}", nodes[at], nodes[at + more])),
+    for run in ids.chunk_by(|a, b| a.number().checked_add(1) == Some(b.number())) {
+        match run {
+            [first, _, .., last] => words.push(format!("{first}-{last}")),
+            _ => words.extend(run.iter().map(T::to_string)),
         }
-        at += if more > 1 { more + 1 } else { 1 };
     }
     words.join(" ")
+}
+
+pub(super) fn seeds(text: &str, names: &[String]) -> Result<Vec<NodeId>, String> {
+    let seeds = ids(text, names).filter(|seeds| seeds.len() <= 8);
+    seeds.ok_or_else(|| say::script::SEEDS.to_string())
 }
 
 pub(super) fn weights(text: &str, names: &[String]) -> Result<Map<NodeId, u8>, String> {
@@ -112,7 +157,7 @@ pub(super) fn weights(text: &str, names: &[String]) -> Result<Map<NodeId, u8>, S
     for (left, right) in parts(text).ok_or_else(wrong)? {
         let weight = right.parse().ok().filter(|weight| (1..=MAX_WEIGHT).contains(weight));
         let weight = weight.ok_or_else(wrong)?;
-        for node in nodes(left, names).ok_or_else(wrong)? {
+        for node in ids::<NodeId>(left, names).ok_or_else(wrong)? {
             if weights.insert(node, weight).is_some() {
                 return Err(say::script::only_once(node));
             }
@@ -126,15 +171,15 @@ pub(super) fn show_weights(weights: &Map<NodeId, u8>) -> String {
     show_groups(weights, |nodes, weight| format!("{nodes}: {weight}"))
 }
 
-pub(super) fn zones(text: &str, names: &[String]) -> Result<Map<NodeId, Zone>, String> {
-    let wrong = || say::script::ZONES.to_string();
+pub(super) fn zones<T: Listed>(text: &str, names: &[String]) -> Result<Map<T, Zone>, String> {
+    let wrong = || T::ZONES.to_string();
     let mut zones = Map::new();
     for (left, right) in parts(text).ok_or_else(wrong)? {
         let zone = zone(left).ok_or_else(wrong)?;
         if zones.values().any(|other| *other == zone) {
             return Err(say::script::only_once(zone));
         }
-        for node in nodes(right, names).ok_or_else(wrong)? {
+        for node in ids::<T>(right, names).ok_or_else(wrong)? {
             if zones.insert(node, zone.clone()).is_some() {
                 return Err(say::script::only_once(node));
             }
@@ -143,19 +188,22 @@ pub(super) fn zones(text: &str, names: &[String]) -> Result<Map<NodeId, Zone>, S
     Ok(zones)
 }
 
-pub(super) fn show_zones(zones: &Map<NodeId, Zone>) -> String {
+pub(super) fn show_zones<T: Listed>(zones: &Map<T, Zone>) -> String {
     show_groups(zones, |nodes, zone| format!("{zone}: {nodes}"))
 }
 
 /// Groups nodes by their value, in the order of each group's first node.
-fn show_groups<V: PartialEq>(all: &Map<NodeId, V>, show: impl Fn(&str, &V) -> String) -> String {
+fn show_groups<T: Listed, V: PartialEq>(
+    all: &Map<T, V>,
+    show: impl Fn(&str, &V) -> String,
+) -> String {
     let mut shown = String::new();
     for (first, value) in all.iter() {
         let same = all.iter().filter(|(_, other)| *other == value);
-        let nodes: Vec<NodeId> = same.map(|(node, _)| *node).collect();
+        let nodes: Vec<T> = same.map(|(node, _)| *node).collect();
         if nodes.first() == Some(first) {
             shown.push_str(if shown.is_empty() { "" } else { ", " });
-            shown.push_str(&show(&show_nodes(&nodes), value));
+            shown.push_str(&show(&show_ids(&nodes), value));
         }
     }
     shown
@@ -193,7 +241,7 @@ pub(super) fn show_rules(rules: &[LatencyRule]) -> String {
 mod tests {
     use super::*;
     use crate::script::Script;
-    use dynamo_core::{ClientId, Duration, RequestId, Subject};
+    use dynamo_core::{Duration, RequestId, Subject};
 
     #[test]
     fn a_rule_goes_before_zone_latency_and_that_before_latency() {
@@ -220,8 +268,16 @@ mod tests {
     #[test]
     fn nodes_in_a_row_are_written_as_a_range() {
         let all = [1, 3, 4, 5, 6, 8, 9].map(NodeId);
-        assert_eq!(show_nodes(&all), "n1 n3-n6 n8 n9");
-        assert_eq!(nodes("n1 n3-n6 n8 n9", &[]).unwrap(), all);
-        assert_eq!(nodes("n5-n99999", &[]), None);
+        assert_eq!(show_ids(&all), "n1 n3-n6 n8 n9");
+        assert_eq!(ids::<NodeId>("n1 n3-n6 n8 n9", &[]).unwrap(), all);
+        assert_eq!(ids::<NodeId>("n5-n99999", &[]), None);
+    }
+
+    #[test]
+    fn zones_can_list_clients() {
+        let read = |text| zones::<ClientId>(text, &[]).map(|zones| show_zones(&zones));
+        assert_eq!(read("east: c1 c2 c3, West: c5").unwrap(), "east: c1-c3, West: c5");
+        assert_eq!(read("east: c1, west: c1").unwrap_err(), "c1 only once");
+        assert!(read("east: n1").unwrap_err().contains("their clients"));
     }
 }

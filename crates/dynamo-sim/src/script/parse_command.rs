@@ -10,8 +10,8 @@ use dynamo_words as say;
 use super::command::{Command, ContextChoice, Cut, LinkCommand, OperationCommand, OperationKind};
 use super::error::ParseError;
 use super::lists::MAX_WEIGHT;
+use super::setting_spec::FIELDS;
 use super::setup::Setup;
-use super::setup_table::FIELDS;
 use super::token::Token;
 use super::values::{number, one_of, quorum_number, strictness, zone};
 use super::words::Words;
@@ -223,8 +223,8 @@ fn operation_as_written(
                 operation.strictness = Some(mode);
             }
             Some(("not-found", choice)) if !is_write => {
-                let choice = one_of(&NotFound::ALL, choice, say::script::NOT_FOUND)
-                    .map_err(|it| words.error(&token, it))?;
+                let choice =
+                    one_of(&NotFound::ALL, choice).map_err(|it| words.error(&token, it))?;
                 not_found = Some(choice);
             }
             _ => return Err(words.unknown(&token, names, expected)),

@@ -6,15 +6,14 @@
 use alloc::string::{String, ToString};
 use core::fmt;
 
-use dynamo_core::{CoordinatorChoice, Detector, Duration, Interval, Knob, NotFound, Strictness};
+use dynamo_core::{Duration, Knob, NotFound, Strictness};
 use dynamo_words as say;
 use serde::{Deserialize, Serialize};
 
-use super::setup_table::FIELDS;
-use super::values::{count, interval, number, one_of, period, quorum_number, strictness};
+use super::setting_spec::SettingSpec;
+use super::setting_table::SETTINGS;
 use crate::latency::Latency;
 use crate::rate::Rate;
-use crate::time::duration;
 
 /// What can change during a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -51,90 +50,68 @@ pub enum Setting {
     Knob(Knob),
 }
 
-/// The form of a setting, for error messages.
-pub(super) const EXPECTED: &str = say::script::SETTING;
+impl Setting {
+    /// Its declaration and its value as text.
+    pub fn describe(&self) -> (&'static SettingSpec, String) {
+        let found = SETTINGS.iter().find_map(|spec| Some((spec, (spec.live?.show)(self)?)));
+        found.expect("every variant has a row in SETTINGS")
+    }
+}
+
+/// An example of everything that `set` accepts: `r=1, w=3, ...`.
+pub(super) const EXPECTED: &str = {
+    const BYTES: [u8; write_examples(&mut [])] = {
+        let mut bytes = [0; _];
+        write_examples(&mut bytes);
+        bytes
+    };
+    match str::from_utf8(&BYTES) {
+        Ok(text) => text,
+        Err(_) => unreachable!(),
+    }
+};
+
+/// Writes as much of [`EXPECTED`] as fits, and returns its full length. It is a constant because
+/// the table of commands is.
+const fn write_examples(bytes: &mut [u8]) -> usize {
+    let (mut row, mut length) = (0, 0);
+    while row < SETTINGS.len() {
+        let spec = &SETTINGS[row];
+        let parts = [if length == 0 { "" } else { ", " }, spec.name, "=", spec.example];
+        let mut part = 0;
+        while spec.is_live() && part < parts.len() {
+            let text = parts[part].as_bytes();
+            if length + text.len() <= bytes.len() {
+                bytes.split_at_mut(length).1.split_at_mut(text.len()).0.copy_from_slice(text);
+            }
+            (length, part) = (length + text.len(), part + 1);
+        }
+        row += 1;
+    }
+    length
+}
 
 /// Names to suggest for a misspelled one. Those of the setup that cannot change are among them:
 /// their errors say why.
 pub(super) fn names() -> impl Iterator<Item = &'static str> {
-    let others = ["late", "corruption", "checksums", "capacity"];
-    FIELDS.iter().map(|field| field.name).chain(others)
+    SETTINGS.iter().map(|spec| spec.name)
 }
 
 /// Reads NAME=VALUE.
 pub(super) fn read(text: &str) -> Result<Setting, String> {
     let (name, value) = text.split_once('=').ok_or(EXPECTED)?;
-    if let Some(length) = Interval::ALL.into_iter().find(|it| it.name() == name) {
-        return interval(value).map(|value| Setting::Knob(Knob::Interval(length, value)));
-    }
-    match name {
-        "r" => quorum_number(value).map(Setting::R),
-        "w" => quorum_number(value).map(Setting::W),
-        "mode" => strictness(value).map(Setting::Mode),
-        "latency" => value.parse().map(Setting::Latency),
-        "zone-latency" if value == "same" => Ok(Setting::ZoneLatency(None)),
-        "zone-latency" => value.parse().map(Some).map(Setting::ZoneLatency),
-        "loss" => Rate::parse(value).map(Setting::Loss),
-        "copies" => Rate::parse(value).map(Setting::Copies),
-        "late" => {
-            let length = duration(value)?;
-            let fits = length.as_micros() <= 60_000_000;
-            fits.then_some(Setting::Late(length))
-                .ok_or_else(|| say::script::AT_MOST_60S.to_string())
-        }
-        "corruption" => Rate::parse(value).map(Setting::Corruption),
-        "checksums" => match value {
-            "on" => Ok(Setting::Checksums(true)),
-            "off" => Ok(Setting::Checksums(false)),
-            _ => Err(say::script::ON_OR_OFF.to_string()),
-        },
-        "capacity" if value == "any" => Ok(Setting::Capacity(0)),
-        "capacity" => {
-            let most = count(value).and_then(|it| u16::try_from(it).ok()).filter(|it| *it > 0);
-            let expected = say::script::CAPACITY;
-            most.map(Setting::Capacity).ok_or_else(|| expected.to_string())
-        }
-        "not-found" => one_of(&NotFound::ALL, value, say::script::NOT_FOUND).map(Setting::NotFound),
-        "client-timeout" => interval(value).map(Setting::ClientTimeout),
-        "retries" => number(value, 0, 5).map(Setting::Retries),
-        "coordinator" => one_of(&CoordinatorChoice::ALL, value, say::script::COORDINATOR)
-            .map(|it| Setting::Knob(Knob::Coordinator(it))),
-        "detector" => one_of(&Detector::ALL, value, say::script::DETECTOR)
-            .map(|it| Setting::Knob(Knob::Detector(it))),
-        "exchange-every" => period(value).map(|it| Setting::Knob(Knob::ExchangeEvery(it))),
-        "background-slices" => {
-            number(value, 1, 10_000).map(|slices| Setting::Knob(Knob::BackgroundSlices(slices)))
-        }
-        "n" => Err(say::script::not_n(EXPECTED)),
-        "strategy" | "tokens" | "partitions" => Err(say::script::not_ring(EXPECTED)),
-        _ if FIELDS.iter().any(|field| field.name == name) => {
-            Err(say::script::not_changing(name, EXPECTED))
-        }
-        _ => Err(EXPECTED.to_string()),
+    match (SettingSpec::find(name).map(|spec| spec.live), name) {
+        (None, _) => Err(EXPECTED.to_string()),
+        (Some(Some(live)), _) => (live.read)(value),
+        (_, "n") => Err(say::script::not_n(EXPECTED)),
+        (_, "strategy" | "tokens" | "partitions") => Err(say::script::not_ring(EXPECTED)),
+        _ => Err(say::script::not_changing(name, EXPECTED)),
     }
 }
 
 impl fmt::Display for Setting {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Setting::R(r) => write!(f, "r={r}"),
-            Setting::W(w) => write!(f, "w={w}"),
-            Setting::Mode(strictness) => write!(f, "mode={strictness}"),
-            Setting::Latency(latency) => write!(f, "latency={latency}"),
-            Setting::Loss(rate) => write!(f, "loss={rate}"),
-            Setting::Copies(rate) => write!(f, "copies={rate}"),
-            Setting::Late(length) => write!(f, "late={length}"),
-            Setting::Corruption(rate) => write!(f, "corruption={rate}"),
-            Setting::Checksums(true) => f.write_str("checksums=on"),
-            Setting::Checksums(false) => f.write_str("checksums=off"),
-            Setting::Capacity(0) => f.write_str("capacity=any"),
-            Setting::Capacity(most) => write!(f, "capacity={most}"),
-            Setting::ZoneLatency(None) => f.write_str("zone-latency=same"),
-            Setting::ZoneLatency(Some(latency)) => write!(f, "zone-latency={latency}"),
-            Setting::NotFound(choice) => write!(f, "not-found={choice}"),
-            Setting::ClientTimeout(length) => write!(f, "client-timeout={length}"),
-            Setting::Retries(times) => write!(f, "retries={times}"),
-            Setting::Knob(knob) => knob.fmt(f),
-        }
+        let (spec, value) = self.describe();
+        write!(f, "{}={value}", spec.name)
     }
 }

@@ -1,6 +1,5 @@
 //! What the world starts with.
 
-use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 use core::fmt;
@@ -8,13 +7,15 @@ use core::fmt;
 use dynamo_core::collections::Map;
 use dynamo_core::ring::Layout;
 use dynamo_core::{
-    BadRing, Config, Duration, Endpoint, Member, MessageName, NodeId, NotFound, Quorum, Ring,
-    Strategy, Strictness, Zone,
+    Config, Duration, Endpoint, Member, MessageName, NodeId, NotFound, Quorum, Ring, Strategy,
+    Strictness, Zone,
 };
 use dynamo_words as say;
 use serde::{Deserialize, Serialize};
 
 use super::lists::LatencyRule;
+use super::setting_spec::SettingSpec;
+use super::setting_table::CONSTRAINTS;
 use crate::chance::Seed;
 use crate::latency::{Latency, Model};
 use crate::rate::Rate;
@@ -145,14 +146,14 @@ impl Setup {
 
     /// The first field that contradicts another, and what it should be instead.
     pub fn contradiction(&self) -> Option<(&'static str, String)> {
-        if u16::from(self.quorum.n()) > self.nodes {
-            return Some(("n", say::script::number_to_nodes(self.nodes)));
+        if let Err(bad) = self.config.validate() {
+            let spec = SettingSpec::find(&bad.field().replace('_', "-"));
+            return Some((
+                spec.map_or(bad.field(), |spec| spec.name),
+                say::script::POSITIVE.into(),
+            ));
         }
-        if self.strictness.primaries(1) > self.quorum.n() {
-            let expected = say::script::at_most_n_primaries(self.quorum.n());
-            return Some(("mode", expected));
-        }
-        self.placement_contradiction()
+        CONSTRAINTS.iter().find_map(|(name, check)| Some((*name, check(self)?)))
     }
 
     /// Requests and messages that were under way when all nodes agreed to erase a tombstone have
@@ -170,36 +171,6 @@ impl Setup {
     pub fn slowest_disk(&self) -> Duration {
         let (read, write) = (self.disk_read.slowest(), self.disk_write.slowest());
         Duration::micros(read.as_micros() + write.as_micros())
-    }
-
-    fn placement_contradiction(&self) -> Option<(&'static str, String)> {
-        let tokens = self.layout.tokens.iter().map(|(_, at)| *at);
-        let last = tokens.chain(self.layout.keys.iter().map(|(_, at)| *at)).max();
-        if let Some(last) = last.filter(|last| *last >= self.layout.size()) {
-            return Some(("scale", say::layout::scale_above(last)));
-        }
-        let known = |node: &NodeId| node.0 <= self.nodes;
-        if !self.weights.keys().all(known) {
-            return Some(("weights", say::script::nodes(self.nodes)));
-        }
-        let named = self.zones.keys().filter(|node| known(node)).count();
-        let all = if self.zones.is_empty() { 0 } else { usize::from(self.nodes) };
-        if self.zones.len() != named || named != all {
-            return Some(("zones", say::script::every_node(self.nodes)));
-        }
-        if !self.latencies.iter().all(|rule| rule.nodes().iter().all(known)) {
-            return Some(("latencies", say::script::of_nodes(self.nodes)));
-        }
-        match self.placement().judge(self.members().iter().map(|it| u32::from(it.weight)).sum()) {
-            Ok(()) => None,
-            Err(BadRing::TooFewPartitions { .. }) if self.weights.is_empty() => {
-                Some(("partitions", say::script::at_least_nodes(self.nodes)))
-            }
-            Err(BadRing::TooFewPartitions { weights, .. }) => {
-                Some(("partitions", say::script::at_least_weights(weights)))
-            }
-            Err(bad) => Some(("tokens", format!("fewer: {bad}"))),
-        }
     }
 
     /// The partitioning strategy with its numbers.

@@ -2,6 +2,7 @@
 //! was expected.
 
 use alloc::string::{String, ToString};
+use alloc::vec::Vec;
 use core::fmt::Display;
 
 use dynamo_core::{ClientId, Duration, Endpoint, NodeId, RequestId, Strictness, Zone};
@@ -34,13 +35,6 @@ pub(super) fn quorum_number(text: &str) -> Result<u8, String> {
 pub(super) fn interval(text: &str) -> Result<Duration, String> {
     let length = duration(text).ok().filter(|it| (1..=60_000_000).contains(&it.as_micros()));
     length.ok_or_else(|| say::script::LENGTH.to_string())
-}
-
-/// Reads `never` or how often something is done: every 100ms to 60s.
-pub(super) fn period(text: &str) -> Result<Option<Duration>, String> {
-    let length = interval(text).ok().filter(|it| it.as_micros() >= 100_000);
-    let expected = || say::script::PERIOD.to_string();
-    if text == "never" { Ok(None) } else { length.map(Some).ok_or_else(expected) }
 }
 
 /// Reads a place in time: `2s`, or `2.0004s+3` for after the third event of that microsecond.
@@ -98,25 +92,26 @@ pub(super) fn zone(text: &str) -> Option<Zone> {
     is_name.then(|| Zone::new(text).ok()).flatten()
 }
 
-/// Reads `sloppy`, `strict` or `primaries-2`.
+/// The quorum modes without a number.
+pub(super) const MODES: &[Strictness] = &[Strictness::Sloppy, Strictness::Strict];
+
+/// Reads one of [`MODES`], or `primaries-2`.
 pub(super) fn strictness(text: &str) -> Result<Strictness, String> {
-    match text {
-        "sloppy" => Ok(Strictness::Sloppy),
-        "strict" => Ok(Strictness::Strict),
-        _ => {
-            let count = text.strip_prefix("primaries-").and_then(|it| number(it, 1, 64).ok());
-            let count = count.map(Strictness::Primaries);
-            count.ok_or_else(|| say::script::STRICTNESS.to_string())
-        }
+    match text.strip_prefix("primaries-").and_then(|it| number(it, 1, 64).ok()) {
+        Some(count) => Ok(Strictness::Primaries(count)),
+        None => one_of(&[MODES, &[Strictness::Primaries(2)]].concat(), text),
     }
 }
 
 /// Reads one of these by its printed name.
-pub(super) fn one_of<T: Copy + Display>(
-    all: &[T],
-    text: &str,
-    expected: &str,
-) -> Result<T, String> {
-    let found = all.iter().find(|choice| choice.to_string() == text);
-    found.copied().ok_or_else(|| expected.to_string())
+pub(super) fn one_of<T: Copy + Display>(all: &[T], text: &str) -> Result<T, String> {
+    position(all.iter().map(T::to_string).collect(), text).map(|index| all[index])
+}
+
+/// The index of a name. The error lists them all: `a, b or c`.
+fn position(mut names: Vec<String>, text: &str) -> Result<usize, String> {
+    names.iter().position(|name| name == text).ok_or_else(|| {
+        let last = names.pop().unwrap_or_default();
+        [&names.join(", "), say::script::OR, &last].concat()
+    })
 }

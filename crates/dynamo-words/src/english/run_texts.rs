@@ -180,6 +180,9 @@ texts! {
         "line {line}, column {column}: expected {expected}, found {found}";
     CLIENT_COMMAND = "a client's put, get or delete (c1 put cart \"milk\")";
     ZONES = "zones and their nodes, such as \"east: n1-n3, west: n4 n5\"";
+    CLIENT_ZONES = "zones and their clients, such as \"east: c1 c2, west: c3\"";
+    POSITIVE = "greater than zero";
+    duration_within(from, to, example) = "a duration from {from} to {to}, such as {example}";
     AT_MOST_60S = "at most 60s";
     SHARE = "a fraction from 0 to 1, such as 0.5";
     RATE = "a rate from 0 to 0.9, such as 0.05";

@@ -163,6 +163,7 @@ texts! {
     ABOUT =
         "Changes apply to all nodes immediately, unless they spread by gossip. Requests in flight \
          keep the old settings.";
+    CLUSTER = "Cluster";
     REQUESTS = "Requests";
     NETWORK = "Network";
     WHO_SEEMS_DOWN = "Failure detection";
@@ -244,7 +245,7 @@ texts! {
         "Interval between pings to a suspected node. With phi, also the heartbeat interval: a \
          failed node is suspected after 18 to 20 intervals.";
     PROBE_EVERY_PAPER = "Paper: periodically (4.8.3); default: 500ms, so phi takes about 9.5s.";
-    HINT_SCAN_EVERY = "Hinted handoff";
+    HINT_SCAN_EVERY = "Hint delivery";
     HINT_SCAN_EVERY_ABOUT = "Interval between attempts to deliver hints.";
     HINT_SCAN_EVERY_PAPER = "Paper: periodically (4.6); default: 2s.";
     EXCHANGE_EVERY = "Anti-entropy";
@@ -439,6 +440,8 @@ texts! {
     PRESET_ABOUT = "Configurations from section 6 of the paper.";
     AS_BELOW = "custom";
     WHERE_KEYS_LIE = "Partitioning";
+    MORE = "More settings";
+    MORE_ABOUT = "These start from their defaults, not from the current run.";
     START = "Start new run";
     SAME_ACTS_NEXT_SEED = "Replay with the next seed";
     UNDO_ABOUT = "Undo (Ctrl Z) returns to the previous run.";
@@ -468,6 +471,7 @@ texts! {
     expected(expected) = "Expected {expected}.";
     too_few_nodes(most, nodes) = "N can be at most {most}: the cluster has {nodes}.";
     too_many_primaries(n) = "A quorum cannot require more than N = {n} primary replicas.";
+    labelled(label, error) = "{label}: {error}";
     N_IS = "N = ";
     N_IS_NODES = "the number of nodes, ";
 }
