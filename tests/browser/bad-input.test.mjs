@@ -44,7 +44,7 @@ journey("a new cluster that cannot be says so at its field", async ({ page }) =>
   ]) {
     await field(page, "Nodes").fill(nodes);
     await page.getByRole("button", { name: "Start new run" }).click();
-    await page.getByText(said).waitFor();
+    await page.getByRole("alert").getByText(said).waitFor();
   }
   assert.match(await text(page), /nodes=5/);
 });

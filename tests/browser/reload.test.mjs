@@ -28,7 +28,7 @@ journey("run, branches, moment and what was typed are there again after a reload
   await page.getByText("More options").click();
   await page.getByLabel("Send to", { exact: true }).selectOption("n4");
   await tool(page, "New cluster");
-  await page.getByLabel("Seed").fill("4711");
+  await page.getByLabel("Seed", { exact: true }).fill("4711");
   await tool(page, "Script");
   await page.getByLabel("Script of this run").fill("dynamo 1\nhalf");
   await page.keyboard.press("Escape");
@@ -45,7 +45,7 @@ journey("run, branches, moment and what was typed are there again after a reload
   assert.equal(await page.getByLabel("Script of this run").inputValue(), "dynamo 1\nhalf");
   await page.keyboard.press("Escape");
   await tool(page, "New cluster");
-  assert.equal(await page.getByLabel("Seed").inputValue(), "4711");
+  assert.equal(await page.getByLabel("Seed", { exact: true }).inputValue(), "4711");
   await page.getByRole("button", { name: "Undo" }).click();
   await page.getByRole("button", { name: "Undo" }).click();
   assert.equal(await text(page), opened);

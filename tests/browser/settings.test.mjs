@@ -146,3 +146,46 @@ journey("a tool is found as it was left, behind another one and after it was clo
   await tool(page, "New cluster");
   assert.equal(await page.getByLabel("Nodes", { exact: true }).inputValue(), "9");
 });
+
+// The parser's error messages list the settings that `setup` and `set` accept.
+const declared = (page) => page.evaluate(() => {
+  const error = (script) => {
+    try { dynamo.open(`dynamo 1\n${script}`); } catch (error) { return String(error.message ?? error); }
+  };
+  return {
+    setup: error("setup zzzzzzzz=1").match(/one of: (.*), found/)[1].split(", "),
+    set: [...error("at 0s set").matchAll(/([a-z-]+)=/g)].map((match) => match[1]),
+  };
+});
+
+journey("every declared setting has a form field with a label and help", async ({ page }) => {
+  const { setup, set } = await declared(page);
+  assert.ok(setup.includes("read-repair") && set.includes("capacity"));
+  for (const [name, prefix, settings] of [["New cluster", "new", setup], ["Settings", "set", set]]) {
+    await tool(page, name);
+    const incomplete = await page.evaluate((ids) => ids.filter((id) => {
+      const field = document.getElementById(id);
+      const help = document.getElementById(field?.getAttribute("aria-describedby"));
+      return !field?.labels[0]?.textContent || !help?.textContent;
+    }), settings.map((setting) => `${prefix}-${setting}`));
+    assert.deepEqual(incomplete, []);
+  }
+});
+
+journey("settings in the closed sections of a new cluster take effect, and their errors are shown", async ({ page }) => {
+  await tool(page, "New cluster");
+  const start = page.getByRole("button", { name: "Start new run" });
+  for (const section of ["Partitioning", "More settings"]) await page.locator("summary", { hasText: section }).click();
+  await page.getByRole("textbox", { name: "Token positions" }).fill("even");
+  await page.getByRole("combobox", { name: "Read repair" }).selectOption("off");
+  await page.getByRole("textbox", { name: "Disk write time" }).fill("slow");
+  await page.locator("summary", { hasText: "More settings" }).click();
+  await start.click();
+  await page.getByRole("alert").getByText(/^Expected a duration, such as 1ms/).waitFor();
+  await page.getByRole("textbox", { name: "Disk write time" }).fill("5MS");
+  await start.click();
+  assert.match(await text(page), /^dynamo 1\nsetup nodes=5 n=3 r=2 w=2 seed=\d+ positions=even disk-write=5ms read-repair=off\n/);
+  await page.getByRole("textbox", { name: "N", exact: true }).fill("1");
+  await start.click();
+  await page.getByText("R: Expected a number from 1 to N = 1.").waitFor();
+});

@@ -21,6 +21,7 @@ pub mod operations;
 pub mod run_text;
 pub mod runs;
 pub mod search;
+mod setting_fields;
 pub mod settings;
 pub mod share;
 pub mod strategy;

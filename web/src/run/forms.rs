@@ -144,6 +144,11 @@ pub fn setting(name: &str, text: &str, n: u8, members: usize) -> Result<Command,
 /// The name of a wrong field of the setup, and an error message.
 pub type SetupError = (&'static str, String);
 
+/// A field of a setup as text.
+pub fn value(setup: &Setup, name: &str) -> String {
+    FIELDS.iter().find(|it| it.name == name).map(|it| (it.show)(setup)).unwrap_or_default()
+}
+
 /// Applies typed fields to a setup. They are checked like the fields of a script.
 pub fn setup(
     mut setup: Setup,
@@ -154,7 +159,7 @@ pub fn setup(
         let Some((name, text)) = fields.iter().find(|(name, _)| *name == field.name) else {
             continue;
         };
-        if let Err(expected) = (field.read)(&mut setup, text.trim()) {
+        if let Err(expected) = field.enter(&mut setup, text) {
             errors.push((*name, say::form::expected(readable(&expected))));
         }
     }
@@ -231,33 +236,6 @@ mod tests {
         wrong("n", "0", "Expected N, a number from 1 to 64.");
         wrong("n", "9", "N can be at most 5: the cluster has 5 nodes.");
         assert!(line("corruption", "0.1 late=2s").is_err());
-    }
-
-    #[test]
-    fn every_setting_has_words_and_every_field_of_the_forms_is_in_the_table() {
-        let settings = dynamo_sim::view::Settings::of(&Setup::default());
-        let mut live: Vec<String> = settings.all().iter().map(|it| it.to_string()).collect();
-        live.push("n=3".to_string());
-        live.sort_unstable();
-        let words = || crate::words::SETTINGS.iter().flat_map(|(_, group)| group.iter());
-        let mut told: Vec<String> = words()
-            .map(|words| {
-                let now = live.iter().find(|it| it.split('=').next() == Some(words.name));
-                let now = now.unwrap_or_else(|| panic!("{} is no setting", words.name));
-                let value = now.split_once('=').expect("a value").1;
-                assert!(words.choices.is_empty() || words.choices.contains(&value), "{now}");
-                let ours = words.paper.rsplit(": ").next().unwrap_or_default();
-                let is_ours = words.paper.contains("efault: ");
-                assert!(!is_ours || ours.contains(value), "{now}: {}", words.paper);
-                now.clone()
-            })
-            .collect();
-        told.sort_unstable();
-        assert_eq!(told, live);
-        for words in &crate::words::WHOLE {
-            assert!(FIELDS.iter().any(|field| field.name == words.name), "{}", words.name);
-            assert!(live.iter().all(|it| it.split('=').next() != Some(words.name)));
-        }
     }
 
     #[test]

@@ -2,9 +2,6 @@
 
 use dynamo_words as say;
 
-/// The quorum modes that forms offer.
-pub const MODES: [&str; 4] = ["sloppy", "strict", "primaries-1", "primaries-2"];
-
 /// The fields of a workload, in the order of a script: name, label, hint.
 pub const LOAD_FIELDS: [(&str, &str, &str); 6] = [
     ("clients", say::load::CLIENTS, say::load::CLIENTS_ABOUT),
