@@ -25,4 +25,5 @@ mod setting_fields;
 pub mod settings;
 pub mod share;
 pub mod strategy;
+mod timeout_hint;
 pub mod write;

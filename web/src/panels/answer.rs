@@ -10,6 +10,7 @@ use itertools::Itertools;
 use yew::prelude::*;
 
 use crate::kit::text::{length, list, text, woven};
+use crate::panels::timeout_hint::TimeoutHint;
 use crate::run::playback::Queued;
 use crate::run::shown::Shown;
 use crate::run::store::{Dispatch, use_dispatch};
@@ -85,6 +86,9 @@ fn answer(shown: &Shown, dispatch: &Dispatch, asked: &RequestView) -> Html {
                 }) }
             </ul>
             if matches!(ended, Ended::Stored) { { places(shown, dispatch, asked) } }
+            if matches!(ended, Ended::Failed(_) | Ended::Unknown(_)) {
+                <TimeoutHint shown={shown.clone()} started={asked.event} />
+            }
         </>
     }
 }

@@ -8,6 +8,7 @@ use yew::prelude::*;
 
 use crate::kit::text::woven;
 use crate::run::findings::Findings;
+use crate::run::problems;
 use crate::run::session::Action;
 use crate::run::shown::PanelProps;
 use crate::run::shown::Shown;
@@ -32,6 +33,7 @@ pub fn Checks(props: &PanelProps) -> Html {
     });
     html! {
         <>
+            if let Some(text) = problems::cut_short(&shown.run) { <p class="error">{ text }</p> }
             if reads { <p class="nothing" data-late="">{ say::finding::READING }</p> }
             <ul class="plain findings">
                 { for rows.iter().flatten().map(|row| html! {

@@ -64,6 +64,14 @@ pub fn did_nothing(run: &SharedRun) -> Option<String> {
     (!told.is_empty()).then(|| told[..told.len().min(MOST)].join(" ") + end)
 }
 
+/// Says where and why a run stopped, if it did not reach the end of its script.
+pub fn cut_short(run: &SharedRun) -> Option<String> {
+    let (stopped, end) = (run.known_until(), run.horizon());
+    (run.index().full && stopped < end).then(|| {
+        say::page::run_cut_short(stopped, end, search::thousands(MAX_RECORDS), MAX_BYTES >> 20)
+    })
+}
+
 /// Says why a run goes no further, and what to do.
 pub fn run_ends(run: &SharedRun) -> String {
     if run.index().full { run_is_full(run.known_until()) } else { run_is_long() }

@@ -5,10 +5,10 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use dynamo_core::collections::Map;
-use dynamo_core::{Duration, Endpoint, MessageKind, Subject};
+use dynamo_core::{Duration, Endpoint, MessageKind, RequestId, Subject};
 use dynamo_words::mismatch as say;
 
-use super::{Trace, TraceEvent};
+use super::{EventId, Trace, TraceEvent};
 use crate::script::Script;
 use crate::settings::Settings;
 use crate::time::{Moment, Time};
@@ -41,19 +41,42 @@ impl Trips {
 
 /// One sentence, with better values, for each timeout that most round trips up to a time exceeded.
 pub fn warnings(script: &Script, trace: &Trace, until: Time) -> Vec<String> {
+    measure(Settings::of(&script.setup), trace, 0, until, None)
+}
+
+/// How long after the start of a request its late responses are looked for.
+const LATE_RESPONSES: Duration = Duration::seconds(5);
+
+/// Like [`warnings`], for the round trips of the one request that this event started.
+pub fn request_warnings(settings: &Settings, trace: &Trace, started: EventId) -> Vec<String> {
+    let Some(record) = trace.get(started) else { return Vec::new() };
+    let TraceEvent::OperationStarted(operation) = &record.event else { return Vec::new() };
+    let until = record.moment.time + settings.client_timeout + LATE_RESPONSES;
+    measure(settings.clone(), trace, started.0 as usize, until, Some(operation.request))
+}
+
+fn measure(
+    mut settings: Settings,
+    trace: &Trace,
+    first_record: usize,
+    until: Time,
+    only: Option<RequestId>,
+) -> Vec<String> {
     use MessageKind::{
         BufferedAck, DurableWrite, Get, GetAgain, GetReply, Put, PutAgain, PutReply, Read,
         ReadReply, Write, WriteAck,
     };
-    let mut settings = Settings::of(&script.setup);
     let (mut replicas, mut clients) = (Trips::default(), Trips::default());
     let mut sent = Map::new();
-    trace.show(0, trace.count_until(Moment::end_of(until)), |_, record| {
+    trace.show(first_record, trace.count_until(Moment::end_of(until)), |_, record| {
         if let TraceEvent::CommandApplied { command, .. } = &record.event {
             settings.apply(command);
         }
         let TraceEvent::MessageSent { name, due, .. } = &record.event else { return };
         let Subject::Request(request) = name.subject else { return };
+        if only.is_some_and(|only| only != request) {
+            return;
+        }
         let (client, now) = (Endpoint::Client(request.client), record.moment.time);
         match name.kind {
             Read | Write | DurableWrite => {

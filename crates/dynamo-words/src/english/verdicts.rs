@@ -60,5 +60,7 @@ texts! {
     quorum(given, n) = "R, W and required primaries must be at most N = {n}, but one is {given}";
     replica_timeout(short, trip, answer_within, deadline) = "Most round trips to replicas take longer than {short} (about {trip}), so nodes that are up time out. Try answer-within={answer_within} deadline={deadline}.";
     client_timeout(short, trip, better) = "Most requests take longer than client-timeout={short} (about {trip}). Try client-timeout={better}.";
+    labelled(label, name) = "“{label}” ({name})";
+    in_settings(labels) = "See Tools › Settings: {labels}.";
     both(first, second) = "{first} and {second}";
 }

@@ -28,6 +28,10 @@ texts! {
     run_is_full(records, megabytes, known_until) =
         "The run reached the limit of {records} events or {megabytes} MB at {known_until}. Start \
          a new run, or rewind.";
+    run_cut_short(stopped, end, records, megabytes) =
+        "The run stopped at {stopped} instead of {end}: it reached the limit of {records} events \
+         or {megabytes} MB. Nothing after that was played or checked. Use fewer nodes, fewer \
+         requests or a shorter run.";
     NOTICE = "Notice";
 }
 

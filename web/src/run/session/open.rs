@@ -115,7 +115,7 @@ impl Session {
             None => problems::did_nothing(run).map(|text| (text, true)),
             Some(it) => it.difference(&run.get()).map(|it| (words::differs(&it), false)),
         };
-        if let Some((text, is_error)) = notice {
+        if let Some((text, is_error)) = problems::cut_short(run).map(|it| (it, true)).or(notice) {
             self.say(text, is_error);
         }
     }

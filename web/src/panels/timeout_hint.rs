@@ -1,0 +1,35 @@
+//! Explains a failed request whose timeouts are shorter than its round trips.
+
+use dynamo_sim::EventId;
+use dynamo_sim::script::SettingSpec;
+use dynamo_sim::trace::timeouts;
+use dynamo_words as say;
+use itertools::Itertools;
+use yew::prelude::*;
+
+use crate::run::shown::Shown;
+
+/// The props of [`TimeoutHint`].
+#[derive(PartialEq, Properties)]
+pub struct TimeoutHintProps {
+    /// The run at the current moment.
+    pub shown: Shown,
+    /// The event that started the request.
+    pub started: EventId,
+}
+
+/// The timeouts that are too short for a request, with better values.
+#[component]
+pub fn TimeoutHint(TimeoutHintProps { shown, started }: &TimeoutHintProps) -> Html {
+    let inputs = (shown.run.clone(), shown.view.settings.clone(), *started);
+    let warnings = use_memo(inputs, |(run, settings, started)| {
+        timeouts::request_warnings(settings, run.get().trace(), *started)
+    });
+    let hint = |warning: &String| {
+        let names = warning.split(' ').filter_map(|word| Some(word.split_once('=')?.0));
+        let specs = names.sorted().dedup().filter_map(SettingSpec::find);
+        let labels = specs.map(|spec| say::mismatch::labelled(spec.label(), spec.name)).join(", ");
+        html! { <p class="hint">{ warning }{ " " }{ say::mismatch::in_settings(labels) }</p> }
+    };
+    warnings.iter().map(hint).collect()
+}
