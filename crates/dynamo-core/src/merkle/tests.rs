@@ -114,16 +114,24 @@ proptest! {
         prop_assert_eq!(descend(&mine, &theirs), (BTreeSet::new(), 1, 0));
     }
 
+    /// A peer can send any path, and any number of hashes.
     #[test]
-    fn what_nobody_would_send_changes_nothing(
+    fn malformed_requests_yield_only_known_keys_and_at_most_sixteen_children(
         digits in any::<u32>(),
-        depth in any::<u8>(),
+        depth in prop_oneof![0..=MAX_DEPTH, any::<u8>()],
         hashes in proptest::collection::vec(any::<u64>(), 0..40),
     ) {
         let full = tree(whole(), &(0..100).map(|number| (number, 1)).collect());
         let path = Path { depth, digits };
-        full.below(path);
-        full.difference(path, &Below::Branches(hashes.into_iter().map(Hash).collect()));
+        match full.below(path) {
+            Below::Branches(children) => prop_assert_eq!(children.len(), FAN_OUT),
+            Below::Keys(keys) => {
+                prop_assert!(keys.iter().all(|(key, hash)| full.get(key) == Some(*hash)));
+            }
+        }
+        let found = full.difference(path, &Below::Branches(hashes.into_iter().map(Hash).collect()));
+        prop_assert!(found.keys.is_empty() && found.paths.len() <= FAN_OUT);
+        prop_assert!(found.paths.iter().all(|it| it.depth == depth + 1 && it.depth <= MAX_DEPTH));
     }
 }
 
