@@ -5,6 +5,7 @@ mod checks_can_fail;
 mod conversations;
 mod deletes;
 mod detectors;
+mod errors;
 mod execution;
 mod faults;
 mod hostile_worlds;

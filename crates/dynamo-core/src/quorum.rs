@@ -18,7 +18,8 @@ pub struct Quorum {
 }
 
 /// N is 0, or R or W is not between 1 and N.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("{which} is {given}, expected a number from 1 to {most}")]
 pub struct BadQuorum {
     /// `n`, `r` or `w`.
     pub which: &'static str,
@@ -27,15 +28,6 @@ pub struct BadQuorum {
     /// The largest accepted value.
     pub most: u8,
 }
-
-impl fmt::Display for BadQuorum {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let BadQuorum { which, given, most } = self;
-        write!(f, "{which} is {given}, expected a number from 1 to {most}")
-    }
-}
-
-impl core::error::Error for BadQuorum {}
 
 impl Quorum {
     /// The paper's usual choice (6): 3, 2, 2.

@@ -69,7 +69,8 @@ impl fmt::Display for EngineKind {
 }
 
 /// This slot has versions that cannot be read.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("the stored versions of {} are unreadable", .0.key)]
 pub struct Broken(pub Slot);
 
 /// A slot and its versions; none if it is empty.

@@ -110,18 +110,11 @@ pub struct Question {
 }
 
 /// What is wrong with a lesson, where, and what is expected.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("line {line}: {text}")]
 pub struct Problem {
     /// The line, from 1.
     pub line: usize,
     /// A sentence.
     pub text: String,
 }
-
-impl std::fmt::Display for Problem {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "line {}: {}", self.line, self.text)
-    }
-}
-
-impl std::error::Error for Problem {}

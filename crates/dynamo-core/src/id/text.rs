@@ -84,7 +84,8 @@ impl Default for Zone {
 }
 
 /// A key, value or zone that is too long.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("the {what} has {bytes} bytes, at most {most} are accepted")]
 pub struct TooLong {
     /// `key`, `value` or `zone`.
     pub what: &'static str,
@@ -93,15 +94,6 @@ pub struct TooLong {
     /// The most bytes that are accepted.
     pub most: usize,
 }
-
-impl fmt::Display for TooLong {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let TooLong { what, bytes, most } = self;
-        write!(f, "the {what} has {bytes} bytes, at most {most} are accepted")
-    }
-}
-
-impl core::error::Error for TooLong {}
 
 macro_rules! bounded_text {
     ($name:ident, $what:literal, $most:ident) => {

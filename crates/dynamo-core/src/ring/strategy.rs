@@ -51,19 +51,25 @@ pub enum Strategy {
 pub const MAX_RANGES: u32 = 32_768;
 
 /// Why a ring is not possible.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum BadRing {
     /// Q is not a power of two from 2 to [`MAX_RANGES`].
+    #[error("{0} partitions, expected a power of two from 2 to {MAX_RANGES}")]
     Partitions(u16),
     /// There are no members.
+    #[error("no node, expected at least one")]
     Nobody,
     /// This member has weight 0.
+    #[error("{0} has weight 0, expected at least 1")]
     Weightless(NodeId),
     /// This node is not a member.
+    #[error("{0} is no member of the ring")]
     NoMember(NodeId),
     /// There are no tokens, or more than [`MAX_RANGES`] in all.
+    #[error("{0} tokens of all nodes together, expected from 1 to {MAX_RANGES}")]
     Tokens(u32),
     /// Strategy 3 needs at least one partition for each unit of weight.
+    #[error("{partitions} partitions, expected at least the sum of weights, {weights}")]
     TooFewPartitions {
         /// Q.
         partitions: u16,
@@ -71,30 +77,6 @@ pub enum BadRing {
         weights: u32,
     },
 }
-
-impl fmt::Display for BadRing {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            BadRing::Partitions(q) => {
-                write!(f, "{q} partitions, expected a power of two from 2 to {MAX_RANGES}")
-            }
-            BadRing::Nobody => f.write_str("no node, expected at least one"),
-            BadRing::Weightless(node) => write!(f, "{node} has weight 0, expected at least 1"),
-            BadRing::NoMember(node) => write!(f, "{node} is no member of the ring"),
-            BadRing::Tokens(all) => {
-                write!(f, "{all} tokens of all nodes together, expected from 1 to {MAX_RANGES}")
-            }
-            BadRing::TooFewPartitions { partitions, weights } => {
-                write!(
-                    f,
-                    "{partitions} partitions, expected at least the sum of weights, {weights}"
-                )
-            }
-        }
-    }
-}
-
-impl core::error::Error for BadRing {}
 
 impl fmt::Display for Strategy {
     /// As in scripts: `2 tokens=16 partitions=64`.

@@ -31,14 +31,19 @@ impl<'de> Deserialize<'de> for ContextToken {
 }
 
 /// Why a context is refused.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, thiserror::Error,
+)]
 pub enum BadContext {
     /// Its checksum is wrong.
+    #[error("the context is corrupted")]
     Damaged,
     /// It belongs to another key.
+    #[error("the context belongs to another key")]
     OtherKey,
     /// It covers writes that its coordinator never made, or more writes than any node can have
     /// made.
+    #[error("the context refers to writes that were never made")]
     Ahead,
 }
 

@@ -32,11 +32,13 @@ pub enum Stops {
 }
 
 /// Why nothing is cut.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum NoCut {
     /// There is nobody to be cut off.
+    #[error("no node or client is selected; select at least one")]
     Nobody,
     /// There is no node to be cut off from.
+    #[error("every node is selected; leave at least one on the other side")]
     Everybody,
 }
 

@@ -6,7 +6,6 @@
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
-use core::fmt;
 
 use crate::script::{Command, Line, MAX_COMMANDS, Script, Trigger};
 use crate::time::Moment;
@@ -50,25 +49,17 @@ pub enum Place {
 }
 
 /// Why a tree cannot be changed.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum BranchError {
     /// It has the most branches that it may have.
+    #[error("{}", say::act::too_many_branches(MAX_BRANCHES))]
     TooMany,
     /// The run has the most commands that it may have.
+    #[error("{}", say::act::too_many_acts(MAX_COMMANDS))]
     TooManyActs,
     /// The name is empty, too long, or taken.
+    #[error("{}", say::act::branch_name(MAX_NAME))]
     Name,
-}
-
-impl fmt::Display for BranchError {
-    /// What is allowed.
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            BranchError::TooMany => f.write_str(&say::act::too_many_branches(MAX_BRANCHES)),
-            BranchError::TooManyActs => f.write_str(&say::act::too_many_acts(MAX_COMMANDS)),
-            BranchError::Name => f.write_str(&say::act::branch_name(MAX_NAME)),
-        }
-    }
 }
 
 fn moment(line: &Line) -> Moment {

@@ -5,7 +5,6 @@
 
 use alloc::format;
 use alloc::string::{String, ToString};
-use core::fmt;
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -37,51 +36,34 @@ pub struct Link {
 }
 
 /// A run that is too long for a link.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("{}", say::link::run_too_long(.characters, MAX_CHARACTERS))]
 pub struct TooLong {
     /// The characters that it would take.
     pub characters: usize,
 }
 
-impl fmt::Display for TooLong {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let TooLong { characters } = self;
-        f.write_str(&say::link::run_too_long(characters, MAX_CHARACTERS))
-    }
-}
-
 /// Why a link cannot be opened.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum BadLink {
     /// It is longer than any link that is written.
+    #[error("{}", say::link::link_too_long(.0, MAX_CHARACTERS))]
     TooLong(usize),
     /// It has another version of the coding.
+    #[error("{}", say::link::other_version(format_args!("{:?}", .0), VERSION))]
     Version(String),
     /// Part of it is missing or changed.
+    #[error("{}", say::link::DAMAGED)]
     Damaged,
     /// It unpacks to more than a run text may have.
+    #[error("{}", say::link::too_large(MAX_TEXT_BYTES))]
     TooLarge,
     /// It holds a text that is not a run.
-    Script(ParseError),
+    #[error("{}", say::link::no_run(.0))]
+    Script(#[source] ParseError),
     /// A part beside the run is wrong.
+    #[error("{}", say::link::wrong_part(.0))]
     Part(&'static str),
-}
-
-impl fmt::Display for BadLink {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            BadLink::TooLong(characters) => {
-                f.write_str(&say::link::link_too_long(characters, MAX_CHARACTERS))
-            }
-            BadLink::Version(version) => {
-                f.write_str(&say::link::other_version(format_args!("{version:?}"), VERSION))
-            }
-            BadLink::Damaged => f.write_str(say::link::DAMAGED),
-            BadLink::TooLarge => f.write_str(&say::link::too_large(MAX_TEXT_BYTES)),
-            BadLink::Script(error) => f.write_str(&say::link::no_run(error)),
-            BadLink::Part(part) => f.write_str(&say::link::wrong_part(part)),
-        }
-    }
 }
 
 impl Link {
