@@ -1,25 +1,26 @@
 //! The parts of the page's URL.
 
-use web_sys::Location;
+use js_sys::Array;
+use web_sys::{Location, UrlSearchParams};
 
 fn location() -> Option<Location> {
     Some(web_sys::window()?.location())
 }
 
-/// The options after the `?`, each with its value; empty if it has none.
-pub fn parameters() -> Vec<(String, String)> {
-    let query = location().and_then(|it| it.search().ok()).unwrap_or_default();
-    let parts = query.trim_start_matches('?').split('&').filter(|part| !part.is_empty());
-    let pair = |part: &str| {
-        let (name, value) = part.split_once('=').unwrap_or((part, ""));
-        (name.to_string(), value.to_string())
-    };
-    parts.map(pair).collect()
+fn query() -> Option<UrlSearchParams> {
+    UrlSearchParams::new_with_str(&location()?.search().ok()?).ok()
 }
 
-/// The value of one option.
+/// The query parameters. One without a value has an empty string.
+pub fn parameters() -> Vec<(String, String)> {
+    let entries = query().into_iter().flat_map(|query| query.entries()).flatten();
+    let pair = |entry: Array| Some((entry.get(0).as_string()?, entry.get(1).as_string()?));
+    entries.filter_map(|entry| pair(entry.into())).collect()
+}
+
+/// The value of one query parameter.
 pub fn parameter(name: &str) -> Option<String> {
-    parameters().into_iter().find(|(other, _)| other == name).map(|(_, value)| value)
+    query()?.get(name)
 }
 
 /// Whether the page is in a frame of another page: `?embed`.
