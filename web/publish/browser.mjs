@@ -2,9 +2,10 @@
 import { existsSync, readFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
-import { delimiter, extname, join, normalize, sep } from "node:path";
+import { extname, join, normalize, sep } from "node:path";
 import { gzipSync } from "node:zlib";
 import { chromium } from "playwright-core";
+import { executable } from "./chrome.mjs";
 
 // What `cargo xtask dist` makes; `PAGE` names another folder, such as one by `trunk build --dist`.
 export const DIST = process.env.PAGE ?? join(import.meta.dirname, "..", "..", "dist");
@@ -42,15 +43,6 @@ export async function serve({ folder = DIST, base = BASE, packed = false } = {})
   await new Promise((ready) => server.listen(0, "127.0.0.1", ready));
   const origin = `http://127.0.0.1:${server.address().port}`;
   return { origin, url: origin + base, stop: () => server.close() };
-}
-
-// The Chromium that `cargo xtask` has found, or the first one on PATH.
-export function executable() {
-  const names = ["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome"];
-  const found = process.env.PATH.split(delimiter)
-    .flatMap((dir) => names.map((name) => join(dir, name)))
-    .find((path) => existsSync(path));
-  return process.env.CHROME ?? found;
 }
 
 // `more` are further flags of Chromium.

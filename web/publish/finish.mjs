@@ -2,8 +2,9 @@
 import { createHash } from "node:crypto";
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { DIST, executable } from "./browser.mjs";
+import { DIST } from "./browser.mjs";
 import { bundle } from "./bundle.mjs";
+import { executable } from "./chrome.mjs";
 import { draw } from "./drawings.mjs";
 import { release } from "./release.mjs";
 import { packLessons } from "./scorm.mjs";

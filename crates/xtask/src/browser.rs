@@ -7,22 +7,27 @@ use std::process::Command;
 use crate::Outcome;
 use crate::page;
 use crate::shell::{self, browser_tests, capture, command, find, root};
-use crate::tools::{self, Tool, locate};
+use crate::tools::{self, Tool};
 
-/// The Chromium to test with: best the one without windows, which is faster.
-pub fn chromium() -> Option<PathBuf> {
-    let names = [HEADLESS, "chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
-    locate("CHROME", &names)
+/// Whether `web/publish/chrome.mjs` finds Chromium or Chrome.
+pub fn is_installed() -> Outcome<bool> {
+    require_node()?;
+    let script = "import('./chrome.mjs').then(it => process.stdout.write(it.executable() ?? ''))";
+    Ok(!capture(publish("--eval").arg(script))?.ok()?.stdout.is_empty())
 }
 
-/// The name of the program, and of its package in Debian.
-const HEADLESS: &str = "chromium-headless-shell";
+fn require_node() -> Outcome {
+    match find("node").and(find("npm")) {
+        Some(_) => Ok(()),
+        None => Err("Install Node.js 20.11 or newer, with `node` and `npm` on PATH.".to_owned()),
+    }
+}
 
-/// Installs it from Debian's packages, or says what a person has to install.
+/// Installs Chromium from Debian's packages, or says what a person has to install.
 pub fn install() -> Outcome {
     let wanted = "The browser tests need Chromium or Chrome: install one, or name it in CHROME.";
     // Without a font of its own a bare machine would show boxes for letters.
-    apt_install(&[HEADLESS, "fonts-dejavu-core"], wanted)
+    apt_install(&["chromium-headless-shell", "fonts-dejavu-core"], wanted)
 }
 
 /// Installs Debian packages if run as root; otherwise fails with the advice in `wanted`.
@@ -56,11 +61,7 @@ const STAMP: &str = "node_modules/installed-lock.json";
 
 /// Installs the npm packages that the lock file names.
 pub fn install_packages() -> Outcome {
-    if find("node").is_none() || find("npm").is_none() {
-        return Err("Node.js 20 or newer with npm is needed for this verb: install it, \
-                    and see that `node` and `npm` are on PATH."
-            .to_owned());
-    }
+    require_node()?;
     let dir = root();
     // Its own script would build the page.
     capture(command("npm").args(["ci", "--ignore-scripts", "--loglevel=error"]))?.ok()?;
@@ -69,7 +70,7 @@ pub fn install_packages() -> Outcome {
         .map_err(|error| format!("Cannot note what npm installed: {error}."))
 }
 
-/// Node running one script of `tests/browser`, knowing which Chromium to take.
+/// Node running one script of `tests/browser`.
 pub fn node(args: &[&str]) -> Command {
     node_in(browser_tests(), args)
 }
@@ -82,9 +83,6 @@ pub fn publish(script: &str) -> Command {
 fn node_in(folder: PathBuf, args: &[&str]) -> Command {
     let mut node = command("node");
     node.args(args).current_dir(folder);
-    if let Some(chromium) = chromium() {
-        node.env("CHROME", chromium);
-    }
     node
 }
 

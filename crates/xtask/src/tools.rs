@@ -83,7 +83,7 @@ impl Tool {
                     .is_some_and(|v| at_least(&v, CARGO_MUTANTS))
             }
             Tool::NodePackages => browser::packages_are_current(),
-            Tool::Browser => browser::chromium().is_some(),
+            Tool::Browser => browser::is_installed()?,
         })
     }
 
