@@ -17,9 +17,12 @@ concurrency:
 jobs:
   test:
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v5
+        with:
+          # The semver step and the site need the commit of release 0.2.0.
+          fetch-depth: 0
       - uses: actions/setup-node@v5
         with:
           node-version: 24

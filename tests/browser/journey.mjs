@@ -1,6 +1,7 @@
 // A journey: a claim about the release page, tried in a real Chromium.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { after, before } from "node:test";
+import { test } from "./suite.mjs";
 import { launch, opened, openTab, serve } from "./support.mjs";
 
 let browser;

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
-import { test } from "node:test";
+import { test } from "./suite.mjs";
 import { journey } from "./journey.mjs";
 import { answer, ask, button, card, END, onRing, step, tool } from "./page.mjs";
 

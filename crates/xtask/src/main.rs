@@ -16,6 +16,7 @@ mod bench;
 mod browser;
 mod engine;
 mod page;
+mod report;
 mod shell;
 mod steps;
 mod test;
@@ -42,9 +43,11 @@ const VERBS: &[Verb] = &[
     },
     Verb {
         name: "test",
-        args: "[--full] [--lint] [--browsers] [--from STEP] [STEP ...]",
-        help: "every test, or the steps named, or all from one on; --full tries many more random \
-               runs, --lint checks the style first, --browsers adds Firefox and WebKit",
+        args: "[--rest] [--full] [--lint] [--browsers] [--from STEP] [STEP ...]",
+        help: "Run the native tests and one browser test per feature, or only the named steps.\n      \
+               --rest: everything else that CI runs, reusing dist/. --full: many more random \
+               runs and all browser tests.\n      \
+               --lint: also lint. --browsers: also Firefox and WebKit. --from: resume at a step.",
         run: test::test,
     },
     Verb {

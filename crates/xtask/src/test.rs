@@ -1,15 +1,16 @@
-//! The verbs `test` and `lint`: run steps in order, go on after a failure, and close with a count.
+//! The subcommands `test` and `lint`: run the selected steps, continue after a failure, print a total.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 use std::fs;
-use std::io::{self, Write as _};
 use std::path::PathBuf;
+use std::thread;
 use std::time::Instant;
 
 use crate::Outcome;
+use crate::report::Report;
 use crate::shell;
-use crate::steps::{GONE, LINT, TEST};
+use crate::steps::{EXTRA, GONE, LINT, TEST};
 
 /// One thing that is checked.
 pub struct Step {
@@ -30,33 +31,14 @@ pub enum Effort {
     Full,
 }
 
-/// What a step found out.
-pub struct Report {
-    /// Tests that passed; a step without tests counts as one.
-    pub passed: u64,
-    /// Tests that failed, and whatever else went wrong.
-    pub failed: u64,
-    /// Shown when something failed.
-    pub output: String,
-}
-
-impl From<Outcome> for Report {
-    fn from(outcome: Outcome) -> Self {
-        match outcome {
-            Ok(()) => Report { passed: 1, failed: 0, output: String::new() },
-            Err(output) => Report { passed: 0, failed: 1, output },
-        }
-    }
-}
-
-/// The verb `test`.
+/// The subcommand `test`.
 pub fn test(args: &[String]) -> Outcome {
-    run(parse(TEST, LINT, args)?)
+    run(parse(TEST, args)?)
 }
 
-/// The verb `lint`.
+/// The subcommand `lint`.
 pub fn lint(args: &[String]) -> Outcome {
-    run(parse(LINT, &[], args)?)
+    run(parse(LINT, args)?)
 }
 
 struct Chosen {
@@ -64,82 +46,107 @@ struct Chosen {
     effort: Effort,
 }
 
-/// Reads the arguments. `own` are the verb's steps; those of `other` run when they are asked for,
-/// by name or with `--lint`.
-fn parse(own: &'static [Step], other: &'static [Step], args: &[String]) -> Outcome<Chosen> {
-    let (mut effort, mut lints, mut from) = (Effort::Usual, false, None);
-    let mut browsers = false;
-    let mut names = BTreeSet::new();
-    let known = |name: &String| -> Outcome<&'static str> {
+/// Selects steps. `default` are those that run without arguments.
+fn parse(default: &[Step], args: &[String]) -> Outcome<Chosen> {
+    let mut steps: Vec<&Step> = LINT.iter().chain(TEST).chain(EXTRA).collect();
+    let known = |name: &String| -> Outcome<&'static Step> {
         if let Some((_, instead)) = GONE.iter().find(|(gone, _)| gone == name) {
             return Err(format!("There is no step `{name}` any more: {instead}."));
         }
-        let mut all = other.iter().chain(own);
-        all.find(|step| step.name == name).map(|step| step.name).ok_or_else(|| {
-            let names: Vec<_> = other.iter().chain(own).map(|step| step.name).collect();
+        steps.iter().copied().find(|step| step.name == name).ok_or_else(|| {
+            let names: Vec<_> = steps.iter().map(|step| step.name).collect();
             format!("There is no step `{name}`; the steps: {}.", names.join(" "))
         })
     };
+    let names = |table: &[Step]| table.iter().map(|step| step.name).collect::<BTreeSet<_>>();
+    let (mut effort, mut from, mut rest) = (Effort::Usual, None, false);
+    let (mut implied, mut named) = (names(default), BTreeSet::new());
     let mut args = args.iter();
     while let Some(arg) = args.next() {
         match arg.as_str() {
             "--full" => effort = Effort::Full,
-            "--lint" if !other.is_empty() => lints = true,
-            "--browsers" if !other.is_empty() => browsers = true,
+            "--lint" => implied.extend(names(LINT)),
+            "--browsers" => implied.extend(["browsers"]),
+            "--rest" => rest = true,
             "--from" => from = Some(known(args.next().ok_or("--from needs the name of a step.")?)?),
-            flag if flag.starts_with('-') => return Err(format!("There is no option {flag}.")),
-            _ => drop(names.insert(known(arg)?)),
+            flag if flag.starts_with('-') => {
+                let options = "--full, --lint, --browsers, --rest, --from";
+                return Err(format!("There is no option {flag}; the options: {options}."));
+            }
+            _ => {
+                let step = known(arg)?;
+                named.extend(step.needs.into_iter().chain([step.name]));
+            }
         }
     }
-    let other_too = lints || from.is_some_and(|from| other.iter().any(|step| step.name == from));
-    let mut steps: Vec<&Step> = other.iter().chain(own).collect();
-    if names.is_empty() {
-        steps.retain(|step| other_too || own.iter().any(|own| own.name == step.name));
-        steps.retain(|step| step.name != "browsers" || browsers || from == Some(step.name));
-        let is_before = |step: &&&Step| from.is_some_and(|from| step.name != from);
-        let skipped = steps.iter().take_while(is_before).count();
-        steps.drain(..skipped);
-    } else {
-        let needs: Vec<_> = steps.iter().filter(|step| names.contains(step.name)).collect();
-        let needs: Vec<_> = needs.into_iter().filter_map(|step| step.needs).collect();
-        names.extend(needs);
-        steps.retain(|step| names.contains(step.name));
+    if rest {
+        implied = &names(LINT) | &names(EXTRA);
+        implied.remove("journeys");
     }
+    if effort == Effort::Full && (rest || implied.contains("smoke")) {
+        implied.extend(["journeys", "dask"]);
+    }
+    if let Some(from) = from {
+        implied.insert(from.name);
+        if names(LINT).contains(from.name) {
+            implied.extend(names(LINT));
+        }
+        steps.drain(..steps.iter().take_while(|step| step.name != from.name).count());
+    }
+    let mut selected = if named.is_empty() { implied } else { named };
+    if selected.contains("journeys") {
+        selected.retain(|name| !["smoke", "remaining"].contains(name));
+    }
+    steps.retain(|step| selected.contains(step.name));
     Ok(Chosen { steps, effort })
 }
 
 fn run(Chosen { steps, effort }: Chosen) -> Outcome {
     let begin = Instant::now();
-    let (mut passed, mut failed) = (0, 0);
+    let mut total = Report::default();
     let mut broken = BTreeSet::new();
     let mut times = read_times();
-    for step in steps {
-        let report = perform(step, effort, &broken, &mut times);
-        passed += report.passed;
-        failed += report.failed;
-        if report.failed > 0 {
-            broken.insert(step.name);
+    // Linking and wasm-opt use one core, so the page is built while the native tests compile.
+    for batch in steps.chunk_by(|a, b| (a.name, b.name) == ("native", "dist")) {
+        let results: Vec<_> = thread::scope(|scope| {
+            let (broken, times) = (&broken, &times);
+            let start = |&step| scope.spawn(move || perform(step, effort, broken, times));
+            let threads: Vec<_> = batch.iter().map(start).collect();
+            threads.into_iter().map(|it| it.join().expect("steps do not panic")).collect()
+        });
+        for (step, (report, seconds)) in batch.iter().zip(results) {
+            total.passed += report.passed;
+            total.failed += report.failed;
+            total.skipped.extend(report.skipped);
+            if report.failed > 0 {
+                broken.insert(step.name);
+            } else {
+                times.insert(step.name.to_owned(), seconds);
+            }
         }
+        write_times(&times);
     }
-    println!("{:<10} {:>30.1} s", "in all", begin.elapsed().as_secs_f64());
+    println!("{:<10} {:>30.1} s", "total", begin.elapsed().as_secs_f64());
+    for name in total.skipped {
+        println!("skipped: {name}");
+    }
     if !broken.is_empty() {
         println!("failed: {}", broken.into_iter().collect::<Vec<_>>().join(", "));
     }
-    println!("{passed} passed, {failed} failed");
-    // The count is the last line, so there is nothing left to say.
-    if failed == 0 { Ok(()) } else { Err(String::new()) }
+    println!("{} passed, {} failed", total.passed, total.failed);
+    // The count must be the last line, so the error has no message.
+    if total.failed == 0 { Ok(()) } else { Err(String::new()) }
 }
 
-/// Runs a step; says that it runs and how long it took the last time, then how it went.
+/// Runs a step and prints its result. Also returns its duration in seconds.
 fn perform(
     step: &Step,
     effort: Effort,
     broken: &BTreeSet<&str>,
-    times: &mut BTreeMap<String, f64>,
-) -> Report {
+    times: &BTreeMap<String, f64>,
+) -> (Report, f64) {
     let last = times.get(step.name).map(|last| format!(" (took {last:.0} s last time)"));
-    println!("{:<10} runs{}", step.name, last.unwrap_or_default());
-    let _ = io::stdout().flush();
+    println!("{:<10} running{}", step.name, last.unwrap_or_default());
     let begin = Instant::now();
     let report = match step.needs.filter(|name| broken.contains(name)) {
         Some(name) => Err(format!("`{}` needs `{name}`, which failed.\n", step.name)).into(),
@@ -151,14 +158,12 @@ fn perform(
         1 => String::new(),
         _ => format!("{} of {}", report.passed, report.passed + report.failed),
     };
-    println!("{:<10} {verdict:<7}{tests:>16} {seconds:>6.1} s", step.name);
+    let mut text = format!("{:<10} {verdict:<7}{tests:>16} {seconds:>6.1} s", step.name);
     if report.failed > 0 {
-        println!("{}", report.output.trim_end());
-    } else {
-        times.insert(step.name.to_owned(), seconds);
-        write_times(times);
+        let _ = write!(text, "\n{}", report.output.trim_end());
     }
-    report
+    println!("{text}");
+    (report, seconds)
 }
 
 fn times_path() -> PathBuf {
@@ -186,42 +191,41 @@ fn write_times(times: &BTreeMap<String, f64>) {
 
 #[cfg(test)]
 mod tests {
-    use super::{Report, Step, parse};
+    use super::{EXTRA, LINT, Step, TEST, parse};
 
-    const fn step(name: &'static str, needs: Option<&'static str>) -> Step {
-        Step { name, needs, run: |_| Report { passed: 1, failed: 0, output: String::new() } }
+    fn chosen(args: &str) -> Result<String, String> {
+        let args: Vec<String> = args.split_whitespace().map(str::to_owned).collect();
+        Ok(names(parse(TEST, &args)?.steps))
     }
 
-    const OWN: &[Step] =
-        &[step("native", None), step("build", None), step("journeys", Some("build"))];
-    const OTHER: &[Step] = &[step("format", None)];
-
-    fn chosen(args: &str) -> Result<Vec<&'static str>, String> {
-        let args: Vec<String> = args.split_whitespace().map(str::to_owned).collect();
-        Ok(parse(OWN, OTHER, &args)?.steps.into_iter().map(|step| step.name).collect())
+    fn names<'a>(steps: impl IntoIterator<Item = &'a Step>) -> String {
+        steps.into_iter().map(|step| step.name).collect::<Vec<_>>().join(" ")
     }
 
     #[test]
     fn steps_are_chosen_by_name_with_what_they_need_or_from_one_on() {
-        assert_eq!(chosen("").unwrap(), ["native", "build", "journeys"]);
-        assert_eq!(chosen("--lint").unwrap(), ["format", "native", "build", "journeys"]);
-        assert_eq!(chosen("--from build").unwrap(), ["build", "journeys"]);
-        assert_eq!(chosen("--lint --from build").unwrap(), ["build", "journeys"]);
-        assert_eq!(chosen("journeys format").unwrap(), ["format", "build", "journeys"]);
+        assert_eq!(chosen("").unwrap(), "tools native dist smoke");
+        assert_eq!(chosen("--lint").unwrap(), names(LINT.iter().chain(TEST)));
+        assert_eq!(chosen("--from format"), chosen("--lint"));
+        assert_eq!(chosen("--lint --from dist").unwrap(), "dist smoke");
+        assert_eq!(chosen("--from journeys").unwrap(), "journeys");
+        assert_eq!(chosen("journeys format").unwrap(), "format dist journeys");
+        assert_eq!(chosen("--browsers").unwrap(), "tools native dist smoke browsers");
+        assert!(chosen("--full").unwrap().starts_with("tools native dist journeys"));
     }
 
     #[test]
-    fn firefox_and_webkit_are_needed_only_on_request() {
-        let has_browsers = |args: &[String]| {
-            parse(super::TEST, OTHER, args).unwrap().steps.iter().any(|it| it.name == "browsers")
-        };
-        assert!(!has_browsers(&[]) && has_browsers(&["--browsers".into()]));
+    fn the_default_run_and_the_rest_cover_every_step_once() {
+        // `journeys` is `smoke` plus `remaining`.
+        let others = LINT.iter().chain(EXTRA).filter(|step| step.name != "journeys");
+        assert_eq!(chosen("").unwrap(), names(TEST));
+        assert_eq!(chosen("--rest").unwrap(), names(others));
     }
 
     #[test]
     fn a_wrong_name_is_refused_with_the_right_ones() {
         let error = chosen("jorneys").unwrap_err();
-        assert_eq!(error, "There is no step `jorneys`; the steps: format native build journeys.");
+        assert!(error.starts_with("There is no step `jorneys`; the steps: format "), "{error}");
         assert!(chosen("--from").is_err() && chosen("--ful").is_err());
     }
 }

@@ -27,6 +27,8 @@ pub enum Tool {
     CargoFuzz,
     /// Changes the program and sees whether a test notices.
     CargoMutants,
+    /// Compares the public API with a release.
+    CargoSemverChecks,
     /// wasm-opt, Playwright, axe: what `package.json` names.
     NodePackages,
     /// Chromium.
@@ -39,6 +41,7 @@ const TRUNK_SERIES: &str = "0.21.0";
 const CARGO_DENY: &str = "0.20.2";
 const CARGO_FUZZ: &str = "0.13.2";
 const CARGO_MUTANTS: &str = "27.1.0";
+const CARGO_SEMVER_CHECKS: &str = "0.51.0";
 const TARGETS: [&str; 2] = ["wasm32-unknown-unknown", "wasm32v1-none"];
 
 /// Those of the tools that are not there in a usable version.
@@ -82,6 +85,9 @@ impl Tool {
                 version_of("cargo-mutants", &["mutants", "--version"])
                     .is_some_and(|v| at_least(&v, CARGO_MUTANTS))
             }
+            Tool::CargoSemverChecks => {
+                version("cargo-semver-checks").is_some_and(|v| at_least(&v, CARGO_SEMVER_CHECKS))
+            }
             Tool::NodePackages => browser::packages_are_current(),
             Tool::Browser => browser::is_installed()?,
         })
@@ -95,6 +101,7 @@ impl Tool {
             Tool::CargoDeny => format!("cargo-deny {CARGO_DENY}"),
             Tool::CargoFuzz => format!("cargo-fuzz {CARGO_FUZZ}"),
             Tool::CargoMutants => format!("cargo-mutants {CARGO_MUTANTS}"),
+            Tool::CargoSemverChecks => format!("cargo-semver-checks {CARGO_SEMVER_CHECKS}"),
             Tool::NodePackages => "npm packages".to_owned(),
             Tool::Browser => "Chromium".to_owned(),
         })
@@ -104,7 +111,7 @@ impl Tool {
     fn duration(self) -> &'static str {
         match self {
             Tool::Targets | Tool::NodePackages => "seconds",
-            Tool::Trunk => "up to 3 minutes",
+            Tool::Trunk | Tool::CargoSemverChecks => "up to 3 minutes",
             Tool::WasmBindgen
             | Tool::CargoDeny
             | Tool::CargoFuzz
@@ -130,6 +137,9 @@ impl Tool {
             Tool::CargoDeny => cargo_install("cargo-deny", CARGO_DENY, &[]),
             Tool::CargoFuzz => cargo_install("cargo-fuzz", CARGO_FUZZ, &[]),
             Tool::CargoMutants => cargo_install("cargo-mutants", CARGO_MUTANTS, &[]),
+            Tool::CargoSemverChecks => {
+                cargo_install("cargo-semver-checks", CARGO_SEMVER_CHECKS, &[])
+            }
             Tool::NodePackages => browser::install_packages(),
             Tool::Browser => browser::install(),
         }

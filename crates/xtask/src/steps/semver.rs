@@ -1,0 +1,21 @@
+//! Compares the public API of the library crates with release 0.2.0. The permitted additions are
+//! listed in the workspace's `Cargo.toml`.
+
+use crate::Outcome;
+use crate::shell::{capture, command};
+use crate::tools::{self, Tool};
+
+const BASELINE: &str = "44066c9";
+const LIBRARIES: [&str; 7] = ["core", "words", "sim", "check", "scene", "lab", "lessons"];
+
+/// Fails with the breaking changes.
+pub fn check() -> Outcome {
+    if !capture(command("git").args(["cat-file", "-e", BASELINE]))?.success {
+        return Err(format!("This clone lacks commit {BASELINE}. Run `git fetch --unshallow`."));
+    }
+    tools::ensure(&[Tool::CargoSemverChecks])?;
+    let mut cargo = command("cargo");
+    cargo.args(["semver-checks", "--release-type=minor", "--baseline-rev", BASELINE]);
+    cargo.args(LIBRARIES.map(|name| format!("--package=dynamo-{name}")));
+    capture(&mut cargo)?.ok().map(drop)
+}
