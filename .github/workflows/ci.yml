@@ -1,4 +1,4 @@
-# Every step is a verb of `cargo xtask`, so that what runs here also runs at home.
+# The logic is in `cargo xtask` and web/publish, so that it can be run and tested locally.
 name: CI
 
 on:
@@ -6,6 +6,7 @@ on:
     branches: [main]
     tags: ["v*"]
   pull_request:
+  workflow_dispatch:
 
 permissions:
   contents: read
@@ -40,59 +41,47 @@ jobs:
       - run: sudo apt-get update && sudo apt-get install --yes webkit2gtk-driver xvfb xauth dbus-x11
       - run: bash .ci/run
       - run: cargo deny check advisories
-      - name: Fetch earlier releases, which stay in their folders
-        if: github.event_name == 'push'
-        env:
-          GH_TOKEN: ${{ github.token }}
-        run: |
-          mkdir -p target/releases
-          for tag in $(gh release list --json tagName --jq '.[].tagName'); do
-            gh release download "$tag" --pattern site.tar.gz --output - | tar --extract --gzip --directory target/releases
-          done
-      # Builds dist/ anew, which is published below.
       - run: cargo xtask shots
       - uses: actions/upload-artifact@v4
         with:
           name: shots
           path: tests/shots
-      - name: Pack the release
+      - run: node web/publish/pack.mjs "$GITHUB_REF_NAME" target/release-files
         if: startsWith(github.ref, 'refs/tags/v')
-        run: |
-          version=${GITHUB_REF_NAME#v}
-          mkdir -p target/release-files
-          tar --create --gzip --file target/release-files/site.tar.gz --directory dist "$version"
-          cp dist/playground.html target/release-files/
-          npm pack --ignore-scripts --pack-destination target/release-files
-          sed "1,/^## $version/d; /^## /,\$d" CHANGELOG.md > target/notes.md
       - uses: actions/upload-artifact@v4
         if: startsWith(github.ref, 'refs/tags/v')
         with:
           name: release
-          path: |
-            target/release-files
-            target/notes.md
+          path: target/release-files
+      - run: cargo xtask site
+        if: github.ref == 'refs/heads/main'
+        env:
+          GH_TOKEN: ${{ github.token }}
       - uses: actions/upload-pages-artifact@v4
-        if: github.event_name == 'push'
+        if: github.ref == 'refs/heads/main'
         with:
-          path: dist
+          path: target/site
 
   release:
     if: startsWith(github.ref, 'refs/tags/v')
     needs: test
     runs-on: ubuntu-latest
     permissions:
+      actions: write
       contents: write
+    env:
+      GH_TOKEN: ${{ github.token }}
+      GH_REPO: ${{ github.repository }}
     steps:
       - uses: actions/download-artifact@v5
         with:
           name: release
-      - env:
-          GH_TOKEN: ${{ github.token }}
-          GH_REPO: ${{ github.repository }}
-        run: gh release create "$GITHUB_REF_NAME" release-files/* --notes-file notes.md
+      - run: gh release create "$GITHUB_REF_NAME" files/* --notes-file notes.md
+      # The github-pages environment rejects deployments from tags, so a run on main publishes it.
+      - run: gh workflow run ci.yml --ref main
 
   publish:
-    if: github.event_name == 'push'
+    if: github.ref == 'refs/heads/main'
     needs: test
     runs-on: ubuntu-latest
     permissions:

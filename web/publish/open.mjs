@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// `npx dynamo-playground`: serves the page on this machine alone, and opens it.
+// Serves dist/ on localhost and opens it in a browser. This is the npm package's executable.
 import { createServer } from "node:http";
 import { join } from "node:path";
 import { parseArgs } from "node:util";

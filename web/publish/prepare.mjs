@@ -15,6 +15,6 @@ if (built && !isPage(built)) {
   cpSync(built, DIST, { recursive: true });
 } else if (!isPage(DIST)) {
   const { status, error } = spawnSync("cargo", ["xtask", "dist"], { cwd: join(DIST, ".."), stdio: "inherit" });
-  if (error) console.error("Building the page needs Rust: see rustup.rs. The package from the registry has it built.");
+  if (error) console.error("Building the page needs Rust: see rustup.rs, or set DYNAMO_PAGE to an existing build.");
   process.exitCode = status ?? 1;
 }

@@ -56,7 +56,13 @@ const VERBS: &[Verb] = &[
         help: "everything that checks style: format, warnings, docs, layers, licences, JavaScript",
         run: test::lint,
     },
-    Verb { name: "dist", args: "", help: "build the release page into dist/", run: page::dist },
+    Verb { name: "dist", args: "", help: "Build the release page into dist/.", run: page::dist },
+    Verb {
+        name: "site",
+        args: "",
+        help: "Build the release page and every earlier release into target/site/. Needs `gh`.",
+        run: page::site,
+    },
     Verb {
         name: "bench",
         args: "[engines] [scale] [native] [page] [--baseline DIST] [--rounds N] [--measure NAME]",

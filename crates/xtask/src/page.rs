@@ -6,7 +6,7 @@ use std::process::Stdio;
 
 use crate::shell::{self, capture, cargo_home, command, command_with, root};
 use crate::tools::{self, Tool};
-use crate::{Outcome, browser};
+use crate::{Outcome, bench, browser};
 
 /// The budget for the download before the page is interactive, in bytes with gzip.
 const BAR: u64 = 1_200_000;
@@ -34,6 +34,18 @@ pub fn dist(_: &[String]) -> Outcome {
     build()?;
     println!("{}", root().join("dist").display());
     println!("{} bytes with gzip, of at most {BAR}", weigh()?);
+    Ok(())
+}
+
+/// The subcommand `site`.
+pub fn site(_: &[String]) -> Outcome {
+    if shell::find("gh").is_none() {
+        return Err("Install the GitHub CLI (`gh`), which downloads the earlier releases.".into());
+    }
+    let (release, site) = (bench::build_baseline()?, root().join("target").join("site"));
+    build()?;
+    shell::run(browser::publish("site.mjs").arg(root().join("dist")).arg(release).arg(&site))?;
+    println!("{}", site.display());
     Ok(())
 }
 

@@ -60,7 +60,7 @@ pub fn run(options: Options) -> Outcome {
 }
 
 /// Builds the baseline with its own `cargo xtask dist`, unless an earlier call has.
-fn build_baseline() -> Outcome<PathBuf> {
+pub fn build_baseline() -> Outcome<PathBuf> {
     let folder = root().join("target").join(format!("baseline-{BASELINE}"));
     let (source, dist) = (folder.join("source"), folder.join("dist"));
     if dist.is_dir() {

@@ -1,0 +1,31 @@
+// Packs dist/ into the files and notes of a GitHub release.
+// Usage, from the repository root: node web/publish/pack.mjs TAG OUTPUT
+import { execFileSync } from "node:child_process";
+import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+
+/**
+ * @param {string} message
+ * @returns {never}
+ */
+function fail(message) {
+  console.error(message);
+  process.exit(1);
+}
+
+const [tag, output] = process.argv.slice(2);
+if (!output) fail("Usage: node web/publish/pack.mjs TAG OUTPUT");
+
+const { version } = JSON.parse(readFileSync("package.json", "utf8"));
+if (tag !== `v${version}`) fail(`The tag is ${tag}, but package.json has version ${version}. Set the version before tagging.`);
+
+const section = readFileSync("CHANGELOG.md", "utf8").split(/^## /m).find((text) => text.startsWith(`${version}\n`));
+if (!section) fail(`CHANGELOG.md has no section "## ${version}". Rename its "Unreleased" section.`);
+
+const files = join(output, "files");
+rmSync(files, { recursive: true, force: true });
+mkdirSync(files, { recursive: true });
+writeFileSync(join(output, "notes.md"), section.slice(version.length).trim());
+execFileSync("tar", ["-czf", join(files, "site.tar.gz"), "-C", "dist", version]);
+copyFileSync(join("dist", "playground.html"), join(files, "playground.html"));
+execFileSync("npm", ["pack", "--ignore-scripts", "--loglevel=error", "--pack-destination", files]);

@@ -1,0 +1,65 @@
+// Assembles the hosted site: the current build at the root, and each release in its own directory.
+// A deployment replaces the whole site, so this fails rather than leave a release out.
+// Usage, through `cargo xtask site`: node site.mjs DIST BUILD_OF_0.2.0 OUTPUT
+import { execFileSync } from "node:child_process";
+import { cpSync, existsSync, mkdirSync, readdirSync, renameSync, rmSync } from "node:fs";
+import { join } from "node:path";
+
+// 0.1.0 had no directory of its own. 0.2.0 was published without a tag, so it is built from its commit.
+const PINNED = "0.2.0";
+const WITHOUT_ARCHIVE = ["0.1.0", PINNED];
+const VERSION = /^\d+\.\d+\.\d+/;
+
+/** @param {...string} args */
+function gh(...args) {
+  try {
+    return execFileSync("gh", args, { encoding: "utf8", stdio: ["ignore", "pipe", "inherit"] });
+  } catch {
+    throw new Error(`\`gh ${args.join(" ")}\` failed. Check that the GitHub CLI is installed and logged in.`);
+  }
+}
+
+/** @returns {string[]} The versions that have a GitHub release with a site archive. */
+function releasedVersions() {
+  // Without --limit, gh lists only the latest 30.
+  /** @type {{ tagName: string }[]} */
+  const releases = JSON.parse(gh("release", "list", "--exclude-drafts", "--limit", "10000", "--json", "tagName"));
+  return releases.filter(({ tagName }) => tagName.startsWith("v"))
+    .map(({ tagName }) => tagName.slice(1))
+    .filter((version) => VERSION.test(version) && !WITHOUT_ARCHIVE.includes(version));
+}
+
+/**
+ * @param {string} dist
+ * @param {string} pinnedBuild
+ * @param {string} output
+ */
+function assemble(dist, pinnedBuild, output) {
+  const staging = `${output}.partial`;
+  for (const directory of [output, staging]) rmSync(directory, { recursive: true, force: true });
+  mkdirSync(staging, { recursive: true });
+  // The versioned directory in dist/ is a copy of the current build, not a release.
+  for (const name of readdirSync(dist).filter((name) => !VERSION.test(name))) {
+    cpSync(join(dist, name), join(staging, name), { recursive: true });
+  }
+  cpSync(join(pinnedBuild, PINNED), join(staging, PINNED), { recursive: true });
+  const versions = releasedVersions();
+  for (const version of versions) {
+    const archive = join(staging, "site.tar.gz");
+    gh("release", "download", `v${version}`, "--pattern", "site.tar.gz", "--output", archive);
+    execFileSync("tar", ["-xzf", archive, "-C", staging, version]);
+    rmSync(archive);
+  }
+  const missing = [PINNED, ...versions].find((version) => !existsSync(join(staging, version, "index.html")));
+  if (missing) throw new Error(`Release ${missing} has no index.html.`);
+  renameSync(staging, output);
+}
+
+try {
+  const [dist, pinnedBuild, output] = process.argv.slice(2);
+  if (!output) throw new Error("Run this script through `cargo xtask site`.");
+  assemble(dist, pinnedBuild, output);
+} catch (error) {
+  console.error(`The site was not assembled: ${error instanceof Error ? error.message : error}`);
+  process.exitCode = 1;
+}
