@@ -1,5 +1,5 @@
-//! What tests share: the committed transcripts, bugs planted in sound nodes, and everything that
-//! reads bytes from outside.
+//! Shared test support: the committed transcripts, bugs to inject into nodes, and the parsers and
+//! decoders of untrusted input.
 
 pub mod decoders;
 pub mod planted;

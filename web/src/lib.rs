@@ -1,4 +1,4 @@
-//! The playground page. Everything that it shows is a function of a run and a moment.
+//! The playground page. Everything it shows is derived from a run and a simulation time.
 //!
 //! Imports point down this table only, and the modules of one row do not import each other.
 //!

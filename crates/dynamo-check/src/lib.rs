@@ -1,16 +1,16 @@
-//! Checks that judge the trace of a run. They trust what the simulator carried out, never what a
-//! node says of itself.
+//! Checks of safety and liveness properties over the trace of a run. They rely on what the
+//! simulator executed, never on what a node reports about itself.
 //!
-//! | file | what it is |
+//! | File | Contents |
 //! |---|---|
-//! | `checks/` | the checks, one property a file, each defined at its head |
-//! | `checks.rs` | the list of all checks, and a set of them that follows a run |
-//! | `cursor.rs` | all checks at any moment of a run |
-//! | `check.rs` | the trait of a check |
-//! | `severity.rs` | when a breach is counted or excused |
-//! | `known.rs` | what all checks know: the test oracle (`oracle.rs`), the cluster (`cluster.rs`, `memberships.rs`), and how long it must be quiet (`quiescence.rs`) |
+//! | `checks/` | One property per file, defined in its module documentation |
+//! | `checks.rs` | The list of all checks, and a set of checks that consumes a trace |
+//! | `cursor.rs` | Check results at any simulation time |
+//! | `check.rs` | The [`Check`] trait |
+//! | `severity.rs` | When a failure is counted or excused instead of a violation |
+//! | `known.rs` | Shared state: the test oracle (`oracle.rs`), the cluster (`cluster.rs`, `memberships.rs`) and the required quiet period (`quiescence.rs`) |
 //!
-//! Judge a run by all checks:
+//! Run all checks:
 //!
 //! ```
 //! use dynamo_sim::{Run, Status};
@@ -22,7 +22,7 @@
 //! # Ok::<(), dynamo_sim::ParseError>(())
 //! ```
 //!
-//! Write a check of your own:
+//! Write your own check:
 //!
 //! ```
 //! use dynamo_check::{Check, Checks, Step};

@@ -1,10 +1,10 @@
-//! Amazon's Dynamo (DeCandia and others, SOSP 2007) as a sans-IO state machine.
+//! Amazon's Dynamo (DeCandia et al., SOSP 2007) as a deterministic sans-IO state machine.
 //!
-//! [`Node::step`] takes one [`Input`] and returns a list of [`Effect`]s. A node only decides. It has
-//! no clock, network, disk, logging or randomness of its own. The program around it, a simulator or
-//! a server, carries out the effects.
+//! [`Node::step`] takes one [`Input`] and returns a list of [`Effect`]s. A node has no clock,
+//! network, disk, logging or randomness of its own. The host program, such as a simulator or a
+//! server, executes the effects.
 //!
-//! Such a program can be as small as this: one node, its disk, and a queue of inputs.
+//! A minimal host has one node, its disk and a queue of inputs:
 //!
 //! ```
 //! use std::collections::VecDeque;
@@ -63,49 +63,49 @@
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 //!
-//! The modules, lowest first. Each knows only modules above it in this table.
+//! The modules, in dependency order. Each uses only those listed before it.
 //!
-//! | paper | what | file |
+//! | Paper | Contents | File |
 //! |---|---|---|
 //! | | small ordered maps, reference counts, durations and clocks | `collections.rs`, `shared.rs`, `time.rs` |
-//! | | names of nodes, clients, requests, tasks and replicas; keys and values | `id.rs`, `id/` |
+//! | | IDs of nodes, clients, requests, tasks and replicas; keys and values | `id.rs`, `id/` |
 //! | 4.4 | vector clocks, causal contexts | `clock.rs` |
-//! | 4.4 | bytes and hashes; the context that a client keeps | `wire.rs`, `wire/` |
-//! | 4.5 | N, R and W, the count of answers | `quorum.rs` |
+//! | 4.4 | serialization and hashes; the opaque context that clients hold | `wire.rs`, `wire/` |
+//! | 4.5 | N, R and W, counting responses | `quorum.rs` |
 //! | 4.2, 4.3, 6.2 | the ring, its three strategies, preference lists | `ring.rs`, `ring/` |
 //! | 4.4 | the versions of a key, in three modes | `versions.rs`, `versions/` |
 //! | 4.7 | Merkle trees | `merkle.rs` |
-//! | 4.8.1, 4.9 | the history of joins and leaves, the rings that follow | `membership.rs`, `membership/` |
-//! | 4, 5, 6.1 | the disk: its operations, three engines, its faults | `storage.rs`, `storage/` |
-//! | | settings, and those that can change in a running node | `config.rs`, `knob.rs` |
-//! | | every message, and its content | `message.rs`, `message/` |
-//! | | every decision that a node reports | `fact.rs` |
-//! | | what goes into a node and what comes out | `effect.rs` |
-//! | | a node: its state and its step; its disk operations | `node.rs`, `node/disk.rs` |
+//! | 4.8.1, 4.9 | the membership history and the rings derived from it | `membership.rs`, `membership/` |
+//! | 4, 5, 6.1 | disk operations, three storage engines, disk faults | `storage.rs`, `storage/` |
+//! | | configuration and runtime settings | `config.rs`, `knob.rs` |
+//! | | messages and their payloads | `message.rs`, `message/` |
+//! | | the protocol events that a node emits | `fact.rs` |
+//! | | inputs and effects | `effect.rs` |
+//! | | node state, the step function, pending disk operations | `node.rs`, `node/disk.rs` |
 //!
-//! The conversations of a node:
+//! A node's subprotocols:
 //!
-//! | paper | what | file |
+//! | Paper | Contents | File |
 //! |---|---|---|
-//! | 4.5, 4.6 | a write, a read | `node/put.rs`, `node/get.rs` |
-//! | 4.5, 4.6 | the replicas of a request and their answers | `node/coordinator.rs`, `node/coordinator/` |
-//! | 4.5, 4.6 | what a replica does for a coordinator | `node/replica.rs` |
-//! | 4.5, 5 | which node coordinates a write | `node/forward.rs` |
+//! | 4.5, 4.6 | writes and reads | `node/put.rs`, `node/get.rs` |
+//! | 4.5, 4.6 | tracking the replicas and responses of a request | `node/coordinator.rs`, `node/coordinator/` |
+//! | 4.5, 4.6 | the replica side of reads and writes | `node/replica.rs` |
+//! | 4.5, 5 | coordinator selection and forwarding | `node/forward.rs` |
 //! | 5 | read repair | `node/read_repair.rs` |
-//! | ours | retries of clients | `node/retry.rs` |
+//! | | client retries | `node/retry.rs` |
 //! | 4.6 | hinted handoff | `node/handoff.rs` |
 //! | 4.7 | anti-entropy | `node/sync.rs`, `node/sync/` |
 //! | 4.8.1, 4.8.2 | gossip | `node/gossip.rs` |
 //! | 4.8.3 | failure detection by timeouts, and by phi accrual | `node/detector.rs`, `node/phi.rs` |
-//! | 4.9 | ranges move to their new owners | `node/transfer.rs` |
+//! | 4.9 | transfer of ranges to new primaries | `node/transfer.rs` |
 //! | 4.9 | requests and replicas at a node that does not own the key | `node/not_mine.rs`, `node/misplaced.rs` |
 //! | 6.1 | the write buffer | `node/buffer.rs` |
-//! | 6.4 | a client's library coordinates | `node/library.rs` |
-//! | 6.5 | background work gives way to clients | `node/admission.rs` |
-//! | ours | tombstones and when they are erased | `node/reap.rs` |
-//! | ours | a setting of a running node changes | `node/reconfigure.rs` |
+//! | 6.4 | client-driven coordination | `node/library.rs` |
+//! | 6.5 | admission control for background tasks | `node/admission.rs` |
+//! | | tombstone garbage collection | `node/reap.rs` |
+//! | | runtime reconfiguration | `node/reconfigure.rs` |
 //!
-//! Where the paper is silent or this crate deviates, `docs/protocol.md` gives the rule and the reason.
+//! Where the paper is silent or this crate deviates, `docs/protocol.md` gives the decision and its reason.
 #![no_std]
 
 extern crate alloc;

@@ -1,15 +1,15 @@
-//! Many runs: judged without a stored trace, made small where they fail, searched for a
-//! counterexample, or measured.
+//! Batches of runs: checking without storing a trace, minimizing failing scripts, searching for
+//! counterexamples, and measuring over many seeds and settings.
 //!
 //! ```
 //! use dynamo_core::Fact;
 //! use dynamo_sim::{Run, Script, TraceEvent, swarm};
 //!
-//! // A random run, under all checks.
+//! // Run all checks on a random script.
 //! let verdict = dynamo_lab::judge(&swarm::script(7));
 //! assert_eq!(verdict.violation(), None);
 //!
-//! // The smallest run in which a hint is still kept.
+//! // Minimize a script for as long as it still stores a hint.
 //! let script: Script = "dynamo 1
 //! setup nodes=5 seed=7
 //! at 0s crash n3

@@ -1,5 +1,5 @@
-//! Lessons: one idea of Dynamo each, told by one run. A lesson is a Markdown file that reads well
-//! anywhere and that the playground plays. `docs/lessons.md` says how to write one.
+//! Interactive lessons. Each is a Markdown file that explains one concept with one run, and is
+//! also readable as plain text. `docs/lessons.md` describes the format.
 //!
 //! ```
 //! let lesson = dynamo_lessons::named("the-hint-that-comes-home").expect("a lesson")?;
@@ -8,15 +8,15 @@
 //! # Ok::<(), dynamo_lessons::Problem>(())
 //! ```
 //!
-//! | what | file |
+//! | Contents | File |
 //! |---|---|
-//! | Markdown as blocks of text, and nothing else | `markdown.rs` |
-//! | blocks as a lesson | `read.rs` |
-//! | events that a step waits for, goals that a reader reaches | `event.rs` |
+//! | parsing Markdown into text blocks | `markdown.rs` |
+//! | parsing blocks into a lesson | `read.rs` |
+//! | events that end a step or complete an exercise | `event.rs` |
 //! | the requirements of a goal | `requirement.rs` |
 //! | the view that a step selects | `live_view.rs` |
-//! | what a lesson is held to | `check.rs` |
-//! | the lessons of the playground and their order | `syllabus.rs` |
+//! | validating a lesson against its run | `check.rs` |
+//! | the built-in lessons and their order | `syllabus.rs` |
 
 mod check;
 mod event;

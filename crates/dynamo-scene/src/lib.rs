@@ -1,6 +1,5 @@
-//! A view of a run turned into shapes and words: what stands where, in which look, and what it
-//! is called. Knows no page: the same shapes become keyed SVG nodes in the browser and an SVG file
-//! in the README.
+//! Turns simulation state into shapes and captions: layout, styles and labels. It does not depend
+//! on a browser; the same shapes become keyed SVG nodes on the page and standalone SVG files.
 //!
 //! ```
 //! use dynamo_scene::{stage, svg};
@@ -14,18 +13,18 @@
 //! # Ok::<(), dynamo_sim::ParseError>(())
 //! ```
 //!
-//! Each room stands on those below it:
+//! Each module depends only on those listed after it:
 //!
-//! | room | what is in it |
+//! | Module | Contents |
 //! |---|---|
-//! | `stage` | a moment as a picture of the ring |
-//! | `ladder` | a stretch of a run as a message diagram |
-//! | `compare` | in what two runs differ |
-//! | `chart` | lines with their uncertainty, for the laboratory |
-//! | `inspect` | the versions of a key, an exchange of hashes, what an operation cost |
+//! | `stage` | the ring at one simulation time |
+//! | `ladder` | a message sequence diagram of a time interval |
+//! | `compare` | the differences between two runs |
+//! | `chart` | charts with confidence intervals, for the laboratory |
+//! | `inspect` | the versions of a key, an anti-entropy session, the cost of an operation |
 //! | `replicas`, `gossip` | the replicas of a key with their clocks; the progress of a membership change |
-//! | `words` | captions, causes and the words for everything else |
-//! | `layout`, `mark`, `letters`, `pick`, `shape`, `svg` | where things stand, what a message looks like, what versions are called, what can be picked, shapes and how they are written |
+//! | `words` | captions, explanations and other descriptions |
+//! | `layout`, `mark`, `letters`, `pick`, `shape`, `svg` | positions, message styles, version labels, selection, shapes and SVG output |
 #![no_std]
 
 extern crate alloc;

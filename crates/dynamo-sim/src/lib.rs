@@ -1,22 +1,22 @@
-//! A deterministic world around Dynamo nodes: it carries out their effects with a simulated network,
-//! simulated disks and simulated time, and records what happens.
+//! A deterministic discrete-event simulator for Dynamo nodes. It executes their effects on a
+//! simulated network, disks and clock, and records every event.
 //!
-//! A run is a [`Script`]; playing it on a [`World`] gives a [`Trace`]; everything that is shown or
-//! checked is read off that trace.
+//! Executing a [`Script`] in a [`World`] produces a [`Trace`]. Everything that is displayed or
+//! checked is derived from that trace.
 //!
-//! | room | what happens there |
+//! | Module | Contents |
 //! |---|---|
-//! | [`script`] | the text of a run: parsed, printed, with all commands and settings |
-//! | [`world`] | the run is played: event queue, network, disks, clients, faults |
-//! | [`trace`] | what happened, and its exports: transcript, ShiViz, counters |
-//! | [`view`] | the state at a moment |
-//! | [`history`] | a run is seeked, branched, saved and shared |
-//! | [`explain`] | why something happened |
-//! | [`swarm`] | a seed becomes a run |
+//! | [`script`] | Parsing and printing scripts, with all commands and settings |
+//! | [`world`] | Execution: event queue, network, disks, clients and faults |
+//! | [`trace`] | Recorded events and their exports: transcript, ShiViz and counters |
+//! | [`view`] | Cluster state at a given simulation time |
+//! | [`history`] | Seeking, branching, saving and sharing runs |
+//! | [`explain`] | Causal explanations of events |
+//! | [`swarm`] | Random scripts generated from a seed |
 //!
-//! The modules beside them are the small types that all rooms share.
+//! The remaining modules hold small types that these share.
 //!
-//! Play a run and read what happened:
+//! Run a script and print its transcript:
 //!
 //! ```
 //! use dynamo_sim::{Run, Script, transcript};
@@ -34,7 +34,7 @@
 //! # Ok::<(), dynamo_sim::ParseError>(())
 //! ```
 //!
-//! Or be a client yourself: [`Run::act`] does something now and returns what the client is told.
+//! Or drive the cluster interactively: [`Run::act`] runs a command and returns its result.
 //!
 //! ```
 //! use dynamo_sim::trace::Ended;
@@ -44,7 +44,7 @@
 //! run.act("c1 put basket milk".parse()?)?;
 //! run.act("c2 put basket bread".parse()?)?;
 //!
-//! // Neither had seen the other. The next client merges both.
+//! // The writes are concurrent, so a read returns both as siblings.
 //! let Some(Ended::Found { siblings }) = run.act("c3 get basket".parse()?)? else {
 //!     panic!("the read failed");
 //! };
@@ -53,7 +53,7 @@
 //! let both = format!("c3 put basket \"{}\"", found.join(" and "));
 //! assert_eq!(run.act(both.parse()?)?, Some(Ended::Stored));
 //!
-//! // All of it is a script, which plays the same run again.
+//! // The commands are recorded as a script that reproduces the run.
 //! let script: Script = run.script().to_string().parse()?;
 //! assert_eq!(script.lines.len(), 4);
 //! # Ok::<(), Box<dyn std::error::Error>>(())

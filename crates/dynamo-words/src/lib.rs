@@ -1,7 +1,8 @@
-//! Everything that the playground says to people.
+//! All user-facing text of the playground.
 //!
-//! The other crates know what to say; this one knows how. A language is a module: `english.rs` and the
-//! chapters in `english/`. Another language replaces it below, and the compiler finds what it lacks.
+//! Other crates choose which message to show; this one holds the wording. A language is a module,
+//! such as `english.rs` with its submodules in `english/`. To translate, replace that module; the
+//! compiler reports any missing text.
 //!
 //! ```
 //! assert_eq!(dynamo_words::number::keys(2), "2 keys");

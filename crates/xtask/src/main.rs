@@ -1,7 +1,7 @@
-//! What developers and CI run, one list of verbs.
+//! Build, test and release automation: the subcommands of `cargo xtask`.
 //!
-//! A verb is one line in [`VERBS`] and one function that takes the remaining arguments. What needs
-//! the engine is a program of its own that a verb starts: see `engine.rs`.
+//! A subcommand is an entry in [`VERBS`] and a function of the remaining arguments. Those that need
+//! the engine start a separate program (`engine.rs`), so that this one compiles in seconds.
 #![forbid(unsafe_code)]
 #![allow(
     clippy::disallowed_methods,
@@ -37,8 +37,8 @@ const VERBS: &[Verb] = &[
     Verb {
         name: "serve",
         args: "[--port N] [--open] [...]",
-        help: "install what is missing, serve the page, and reload it on every change; arguments \
-               go to `trunk serve`",
+        help: "Serve the page and reload it on every change. Installs missing tools; arguments \
+               go to `trunk serve`.",
         run: page::serve,
     },
     Verb {
@@ -53,7 +53,7 @@ const VERBS: &[Verb] = &[
     Verb {
         name: "lint",
         args: "[--from STEP] [STEP ...]",
-        help: "everything that checks style: format, warnings, docs, layers, licences, JavaScript",
+        help: "Check formatting, Clippy warnings, rustdoc, crate layers, licences and JavaScript.",
         run: test::lint,
     },
     Verb { name: "dist", args: "", help: "Build the release page into dist/.", run: page::dist },
@@ -73,56 +73,55 @@ const VERBS: &[Verb] = &[
     Verb {
         name: "shots",
         args: "[SCENE ...]",
-        help: "take pictures of the release page into tests/shots/: wide and phone, light and dark",
+        help: "Take screenshots of the release page into tests/shots/: wide and phone, light and dark.",
         run: browser::shots,
     },
     Verb {
         name: "run",
         args: "FILE [BRANCH]",
-        help: "play a run and print what happens: `dynamo run`",
+        help: "Run a script and print its transcript (`dynamo run`).",
         run: engine::run,
     },
     Verb {
         name: "check",
         args: "FILE [BRANCH]",
-        help: "play a run and print what the checks find: `dynamo check`",
+        help: "Run a script and print the check results (`dynamo check`).",
         run: engine::check,
     },
     Verb {
         name: "shrink",
         args: "FILE",
-        help: "make a run that violates a check small, and write it to target/seeds/: `dynamo shrink`",
+        help: "Minimize a failing script and write it to target/seeds/ (`dynamo shrink`).",
         run: engine::shrink,
     },
     Verb {
         name: "seeds",
         args: "[--count N] [--from SEED] [--seed SEED]",
-        help: "play random runs until one violates a check, and make it small: `dynamo sweep`",
+        help: "Run random scripts until one violates a check, then minimize it (`dynamo sweep`).",
         run: engine::seeds,
     },
     Verb {
         name: "transcripts",
         args: "[--write]",
-        help: "play the committed transcripts again; --write rewrites them",
+        help: "Compare the committed transcripts with the current engine; --write updates them.",
         run: engine::transcripts,
     },
     Verb {
         name: "picture",
         args: "",
-        help: "draw the README's picture anew",
+        help: "Regenerate the images in the README and the tutorial.",
         run: browser::picture,
     },
     Verb {
         name: "fuzz",
         args: "[DECODER ...] [--seconds N] [--keep]",
-        help: "look for bytes that break a decoder; --keep adds new ones to tests/corpora",
+        help: "Fuzz the parsers and decoders; --keep adds new inputs to tests/corpora.",
         run: engine::fuzz,
     },
     Verb {
         name: "mutants",
         args: "[FILE ...]",
-        help: "change the core in small ways and see whether a test notices; FILE is the name of a \
-               source file or folder in it",
+        help: "Run mutation tests on the core, or on the named source files or directories in it.",
         run: engine::mutants,
     },
 ];
@@ -130,8 +129,7 @@ const VERBS: &[Verb] = &[
 /// Verbs of old that something else does now.
 const GONE: &[(&str, &str)] = &[(
     "sizes",
-    "`cargo xtask dist` weighs the page: it may take 1,200 KB with gzip, and no table of sizes is \
-     kept.",
+    "Use `cargo xtask dist`, which prints the download size. The budget is 1,200 KB with gzip.",
 )];
 
 fn main() -> ExitCode {
@@ -149,7 +147,7 @@ fn main() -> ExitCode {
         return ExitCode::SUCCESS;
     }
     let Some(verb) = VERBS.iter().find(|verb| verb.name == name) else {
-        eprint!("There is no verb `{name}`.\n\n{}", help());
+        eprint!("There is no subcommand `{name}`.\n\n{}", help());
         return ExitCode::FAILURE;
     };
     match (verb.run)(rest) {
@@ -164,7 +162,7 @@ fn main() -> ExitCode {
 }
 
 fn help() -> String {
-    let mut text = String::from("cargo xtask VERB\n");
+    let mut text = String::from("cargo xtask SUBCOMMAND\n");
     for Verb { name, args, help, .. } in VERBS {
         text += &format!("\n  {name} {args}\n      {help}\n");
     }

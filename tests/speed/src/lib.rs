@@ -1,7 +1,7 @@
-//! The loads that `cargo xtask bench` times: Q8, a toy on the engine, and D8, the whole protocol.
+//! The workloads that `cargo xtask bench` times: Q8, a minimal quorum protocol, and D8, all of Dynamo.
 //!
-//! A load is asked for by a line and answers with a line of numbers ([`measure`]); so the same
-//! text goes to a native process and to Node with the wasm of this crate.
+//! [`measure`] takes a request line and returns a line of numbers, so the same text interface serves
+//! a native process and Node running this crate as Wasm.
 #![allow(
     clippy::disallowed_methods,
     clippy::disallowed_types,
