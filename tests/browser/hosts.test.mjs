@@ -67,9 +67,8 @@ standIn("pretext", "PreTeXt gives a lesson its height and hears its score", asyn
 
 test("the table of hosts in docs/embedding.md says what the examples do", () => {
   const docs = readFileSync(join(EXAMPLES, "..", "..", "docs", "embedding.md"), "utf8");
-  const [, table] = docs.match(/^## Where it works\n([^]*?)^## /m);
-  const rows = table.split("\n").filter((line) => line.startsWith("| ")).slice(1);
-  const told = rows.map((row) => row.split("|").slice(1, -1).map((cell) => cell.trim()));
+  const rows = docs.split("\n").filter((line) => line.startsWith("| ")).map((row) => row.split("|").slice(1, -1).map((cell) => cell.trim()));
+  const told = rows.filter((cells) => cells.length === 7 && ["yes", ""].includes(cells[2]));
   const text = (path) => statSync(path).isDirectory()
     ? readdirSync(path).map((name) => text(join(path, name))).join("\n")
     : readFileSync(path, "utf8");

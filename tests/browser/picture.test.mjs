@@ -1,4 +1,4 @@
-// The README's picture is drawn from a real run, as anybody can export it. `cargo xtask picture` draws
+// The tutorial's picture is drawn from a real run, as anybody can export it. `cargo xtask picture` draws
 // it anew.
 import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
@@ -9,7 +9,7 @@ const MOMENT = "&t=137ms";
 
 for (const [theme, ending] of [["light", ""], ["dark", "-dark"]]) {
   const hash = `?theme=${theme}#open=the-write-that-survives${MOMENT}`;
-  journey(`the README's ${theme} picture is what the page draws`, { hash }, async ({ page }) => {
+  journey(`the tutorial's ${theme} picture is what the page draws`, { hash }, async ({ page }) => {
     const file = new URL(`../../web/assets/the-write-that-survives${ending}.svg`, import.meta.url);
     const drawn = await page.evaluate(() => dynamo.picture());
     if (process.env.WRITE) writeFileSync(file, drawn);

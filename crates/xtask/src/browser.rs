@@ -90,7 +90,8 @@ fn node_in(folder: PathBuf, args: &[&str]) -> Command {
 pub fn picture(_: &[String]) -> Outcome {
     tools::ensure(&[Tool::Browser])?;
     page::build()?;
-    capture(node(&["--test", "picture.test.mjs"]).env("WRITE", "yes"))?.ok().map(drop)
+    capture(node(&["--test", "picture.test.mjs"]).env("WRITE", "yes"))?.ok()?;
+    shell::run(&mut node(&["screenshot.mjs"]))
 }
 
 /// The verb `shots`.
