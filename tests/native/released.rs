@@ -152,6 +152,7 @@ fn every_command() -> Vec<(Trigger, Command)> {
                 keys: 3,
                 skew: 0,
                 length: ms(400),
+                ..Workload::default()
             }),
         ),
         (1_000, Command::Crash(n(3))),

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use dynamo_check::findings;
-use dynamo_core::{Duration, Key};
+use dynamo_core::{Duration, Key, wire};
 use dynamo_sim::script::Workload;
 use dynamo_sim::trace::Access;
 use dynamo_sim::{Run, Status, TraceEvent};
@@ -62,6 +62,50 @@ fn without_skew_all_keys_are_asked_for_alike() {
     assert!(counts.values().all(|it| (400..600).contains(it)), "{counts:?}");
 }
 
+#[test]
+fn a_fraction_of_the_writes_are_deletes_and_no_check_is_violated() {
+    let load = "at 0s workload rate=50 keys=3 length=20s";
+    let (plain, run) = (play(load), play(&format!("{load} deletes=0.25")));
+    let (mut writes, mut deletes) = (0, 0);
+    for (_, record) in run.trace().iter() {
+        match &record.event {
+            TraceEvent::CommandRefused { why, .. } => panic!("{why:?}"),
+            TraceEvent::OperationStarted(started) => {
+                writes += usize::from(matches!(started.access, Access::Put { .. }));
+                deletes += usize::from(matches!(started.access, Access::Put { value: None, .. }));
+            }
+            _ => {}
+        }
+    }
+    assert!((20..30).contains(&(deletes * 100 / writes)), "{deletes} of {writes}");
+    let times_and_keys = |run| begun(run).into_iter().map(|(time, _, key)| (time, key));
+    assert!(times_and_keys(&run).eq(times_and_keys(&plain)));
+    for finding in findings(&run) {
+        assert_ne!(finding.status, Status::Violated, "{finding}");
+    }
+}
+
+#[test]
+fn a_client_reads_a_key_that_it_cannot_delete_yet() {
+    let begun = begun(&play("at 0s workload reads=0 deletes=1 length=1s"));
+    assert!(begun.len() > 10 && begun.iter().all(|(_, reads, _)| *reads), "{begun:?}");
+}
+
+#[test]
+fn deletes_survive_encoding_and_add_no_bytes_when_absent() {
+    let plain = Workload::default();
+    let Workload { clients, rate, reads, keys, skew, length, .. } = plain;
+    let released = (clients, rate, reads, keys, skew, length);
+    assert_eq!(wire::bytes(&plain), wire::bytes(&released));
+    assert_eq!(wire::hash(&plain), wire::hash(&released));
+    for workload in [plain, Workload { skew: 0, ..plain }, Workload { deletes: reads, ..plain }] {
+        assert_eq!(wire::read(&wire::bytes(&workload)), Some(workload));
+        let json = serde_json::to_value(workload).expect("JSON");
+        assert_eq!(json["skew"], workload.skew);
+        assert_eq!(serde_json::from_value(json).ok(), Some(workload));
+    }
+}
+
 /// An act of a client of the workload has its own number, and takes nothing from the workload.
 #[test]
 fn an_act_beside_a_workload_leaves_its_operations_as_they_are() {
@@ -88,7 +132,8 @@ fn what_a_workload_may_be_is_told() {
         ("workload skew=2", "a whole number from 0 to 1"),
         ("workload length=18446744073709551615us", "rate x length of at most 5000 operations"),
         ("workload rate=5 rate=6", "each field once"),
-        ("workload c1", "clients=3, rate=20, reads=0.5, keys=5, skew=1 or length=10s"),
+        ("workload c1", "clients=3, rate=20, reads=0.5, keys=5, skew=1, length=10s or deletes=0.1"),
+        ("workload deletes=2", "a fraction from 0 to 1, such as 0.5"),
     ] {
         assert_eq!(line.parse::<dynamo_sim::Command>().unwrap_err().expected, told, "{line}");
     }

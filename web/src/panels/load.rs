@@ -1,4 +1,4 @@
-//! A form for a workload: a steady mix of reads and writes, applied as one command.
+//! A form for a workload: a steady mix of reads, writes and deletes, applied as one command.
 
 use crate::kit::fields::{Field, on_submit, on_type};
 use crate::run::shown::PanelProps;
@@ -13,13 +13,18 @@ use crate::panels::meter::meter;
 use crate::run::session::Action;
 use crate::words::LOAD_FIELDS;
 
+/// Name, label and hint of each field, in the order of a script.
+fn all_fields() -> impl Iterator<Item = (&'static str, &'static str, &'static str)> {
+    LOAD_FIELDS.into_iter().chain([("deletes", say::load::DELETES, say::load::DELETES_ABOUT)])
+}
+
 /// The form for a workload.
 #[component]
 pub fn Load(props: &PanelProps) -> Html {
     let dispatch = &use_dispatch();
     // The text of the command has fields such as `clients=3`.
     let fields = use_state_eq(|| {
-        let usual = Workload::default().to_string();
+        let usual = Workload::default().to_string() + " deletes=0";
         let fields = usual.split(' ').skip(1).filter_map(|field| field.split_once('='));
         fields.map(|(_, text)| text.to_string()).collect::<Vec<String>>()
     });
@@ -44,7 +49,7 @@ pub fn Load(props: &PanelProps) -> Html {
         <form class="form" onsubmit={on_submit(start)}>
             <p class="hint" ref={top.clone()}>{ say::load::ABOUT }</p>
             { meter(&props.shown) }
-            { for LOAD_FIELDS.iter().enumerate().map(|(index, (name, label, hint))| {
+            { for all_fields().enumerate().map(|(index, (name, label, hint))| {
                 let id = format!("load-{name}");
                 let wrong = error.as_ref().filter(|(at, _)| *at == index).map(|(_, it)| it.as_str());
                 let oninput = on_type({
@@ -72,7 +77,7 @@ pub fn Load(props: &PanelProps) -> Html {
 fn read(fields: &[String]) -> Result<Command, (usize, String)> {
     let mut line = "workload".to_string();
     let mut ends = Vec::new();
-    for (index, ((name, _, hint), text)) in LOAD_FIELDS.iter().zip(fields).enumerate() {
+    for (index, ((name, _, hint), text)) in all_fields().zip(fields).enumerate() {
         if text.split_whitespace().count() != 1 {
             return Err((index, say::load::expected_one_value(hint)));
         }
@@ -90,7 +95,7 @@ mod tests {
     use super::*;
 
     fn typed(change: Option<(usize, &str)>) -> Result<String, (usize, String)> {
-        let mut fields = ["3", "20", "0.5", "5", "1", "10s"].map(String::from);
+        let mut fields = ["3", "20", "0.5", "5", "1", "10s", "0"].map(String::from);
         if let Some((index, text)) = change {
             fields[index] = text.to_string();
         }
@@ -107,6 +112,8 @@ mod tests {
         assert_eq!(typed(Some((1, "2 keys=3"))).map_err(|(at, _)| at), Err(1));
         let too_many = "Expected rate x length of at most 5000 operations.";
         assert_eq!(typed(Some((5, "300s"))), Err((5, too_many.into())));
+        assert!(typed(Some((6, "10%"))).is_ok_and(|line| line.ends_with(" deletes=0.1")));
+        assert_eq!(typed(Some((6, "2"))).map_err(|(at, _)| at), Err(6));
         assert_eq!(typed(Some((0, "65"))).map_err(|(at, _)| at), Err(0));
         assert_eq!(typed(Some((4, ""))).map_err(|(at, _)| at), Err(4));
     }

@@ -225,7 +225,7 @@ pub static COMMANDS: [CommandSpec; 31] = [
     },
     CommandSpec {
         name: "workload",
-        args: "clients=3 rate=20 reads=0.5 keys=5 skew=1 length=10s",
+        args: "clients=3 rate=20 reads=0.5 keys=5 skew=1 length=10s deletes=0",
         menu: &[],
         help: "command-workload",
         section: "6",

@@ -244,7 +244,7 @@ pub(super) fn workload(words: &mut Words) -> Result<Command, ParseError> {
         if given.iter().any(|other| other.name() == token.name()) {
             return Err(words.error(&token, say::script::EACH_FIELD_ONCE));
         }
-        let names = ["clients", "rate", "reads", "keys", "skew", "length"];
+        let names = ["clients", "rate", "reads", "keys", "skew", "length", "deletes"];
         workload.read(&token.text).map_err(|expected| words.unknown(&token, names, expected))?;
         given.push(token);
     }

@@ -1,11 +1,11 @@
-//! A steady mix of reads and writes from several clients: one line instead of hundreds.
+//! A steady mix of reads, writes and deletes from several clients: one line instead of hundreds.
 
 use alloc::string::String;
 use core::fmt;
 
 use dynamo_core::Duration;
 use dynamo_words as say;
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use super::limits::MAX_CLIENTS;
 use crate::rate::Rate;
@@ -20,6 +20,7 @@ const MAX_RATE: u16 = 1_000;
 
 /// Which clients ask for which keys, how often and for how long.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(remote = "Self")]
 pub struct Workload {
     /// Clients c1, c2, ... take turns by chance.
     pub clients: u16,
@@ -34,6 +35,51 @@ pub struct Workload {
     pub skew: u8,
     /// From its first to its last operation.
     pub length: Duration,
+    /// The fraction of writes that are deletes.
+    #[serde(default)]
+    pub deletes: Rate,
+}
+
+/// The binary form: clients, rate, reads, keys, the mix and length. Random draws and trace hashes
+/// depend on it, so a workload without deletes keeps the bytes that it had in 0.2.0.
+type Packed = (u16, u16, Rate, u16, Mix, Duration);
+
+/// The first two variants encode as a skew of 0 and 1.
+#[derive(Serialize, Deserialize)]
+enum Mix {
+    Uniform,
+    Skewed,
+    Other(u8, Rate),
+}
+
+impl Serialize for Workload {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        if serializer.is_human_readable() {
+            return Workload::serialize(self, serializer);
+        }
+        let mix = match (self.skew, self.deletes) {
+            (0, Rate::NEVER) => Mix::Uniform,
+            (1, Rate::NEVER) => Mix::Skewed,
+            (skew, deletes) => Mix::Other(skew, deletes),
+        };
+        let packed: Packed = (self.clients, self.rate, self.reads, self.keys, mix, self.length);
+        packed.serialize(serializer)
+    }
+}
+
+impl<'de> Deserialize<'de> for Workload {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        if deserializer.is_human_readable() {
+            return Workload::deserialize(deserializer);
+        }
+        let (clients, rate, reads, keys, mix, length) = Packed::deserialize(deserializer)?;
+        let (skew, deletes) = match mix {
+            Mix::Uniform => (0, Rate::NEVER),
+            Mix::Skewed => (1, Rate::NEVER),
+            Mix::Other(skew, deletes) => (skew, deletes),
+        };
+        Ok(Workload { clients, rate, reads, keys, skew, length, deletes })
+    }
 }
 
 impl Default for Workload {
@@ -45,18 +91,20 @@ impl Default for Workload {
             keys: 5,
             skew: 1,
             length: Duration::seconds(10),
+            deletes: Rate::NEVER,
         }
     }
 }
 
 impl fmt::Display for Workload {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Workload { clients, rate, reads, keys, skew, length } = self;
+        let Workload { clients, rate, reads, keys, skew, length, deletes } = self;
         write!(
             f,
             "workload clients={clients} rate={rate} reads={reads} keys={keys} skew={skew} \
              length={length}"
-        )
+        )?;
+        if *deletes == Rate::NEVER { Ok(()) } else { write!(f, " deletes={deletes}") }
     }
 }
 
@@ -78,6 +126,7 @@ impl Workload {
             Some(("keys", text)) => self.keys = within(text, 1, MAX_KEYS)?,
             Some(("skew", text)) => self.skew = within(text, 0, 1)? as u8,
             Some(("reads", text)) => self.reads = Rate::share(text)?,
+            Some(("deletes", text)) => self.deletes = Rate::share(text)?,
             Some(("length", text)) => self.length = duration(text)?,
             _ => return Err(say::script::WORKLOAD.into()),
         }

@@ -6,10 +6,11 @@ use alloc::string::ToString;
 use dynamo_core::{ClientId, Duration, Key, RequestId, Value};
 
 use super::{Actor, QueuedEvent, World};
-use crate::chance::Seed;
+use crate::chance::{Chance, Seed};
+use crate::rate::Rate;
 use crate::script::{Command, ContextChoice, OperationCommand, OperationKind, Workload};
 use crate::time::Time;
-use crate::trace::{EventId, Recorder, TraceEvent};
+use crate::trace::{EventId, Recorder, Refused, TraceEvent};
 
 /// The number of a client's first operation in a workload: commands have the smaller ones.
 const FIRST_NUMBER: u32 = 10_001;
@@ -47,9 +48,15 @@ impl<A: Actor> World<A> {
             let operation = clients.next_number(client, FIRST_NUMBER);
             RequestId { client, operation }
         });
-        let Some(operation) = operation else { return };
+        let Some(mut operation) = operation else { return };
         let RunningWorkload { line, cause, index, .. } = running;
-        match self.check_operation(&operation) {
+        let mut checked = self.check_operation(&operation);
+        if matches!(checked, Err(Refused::NothingSeen)) {
+            // A delete needs a context, so the client has to read the key first.
+            operation.kind = OperationKind::Get { not_found: None };
+            checked = self.check_operation(&operation);
+        }
+        match checked {
             Ok((held, via)) => self.start_operation(operation, held, via, cause, recorder),
             Err(why) => {
                 let command = Command::Operation(operation);
@@ -62,12 +69,16 @@ impl<A: Actor> World<A> {
 }
 
 impl RunningWorkload {
+    /// Ignores `deletes`, so that varying it leaves times, clients and keys as they are.
+    fn draw(&self, seed: Seed, purpose: &'static str) -> Chance {
+        let workload = Workload { deletes: Rate::NEVER, ..self.workload };
+        seed.draw(purpose, &(workload, self.began, self.index))
+    }
+
     /// The time until the next operation: on average 1 / rate.
     fn pause(&self, seed: Seed) -> Duration {
-        let RunningWorkload { workload, began, index, .. } = self;
-        let longest = 2_000_000 / u64::from(workload.rate.max(1));
-        let chance = seed.draw("workload-pause", &(workload, began, index));
-        Duration::micros(chance.below(longest + 1))
+        let longest = 2_000_000 / u64::from(self.workload.rate.max(1));
+        Duration::micros(self.draw(seed, "workload-pause").below(longest + 1))
     }
 
     /// The next operation. `name` gives a client's operation its number.
@@ -76,8 +87,8 @@ impl RunningWorkload {
         seed: Seed,
         name: impl FnOnce(ClientId) -> RequestId,
     ) -> Option<OperationCommand> {
-        let RunningWorkload { workload, began, index, .. } = self;
-        let draw = |purpose| seed.draw(purpose, &(workload, began, index));
+        let workload = &self.workload;
+        let draw = |purpose| self.draw(seed, purpose);
         let client = draw("workload-client").below(workload.clients.max(1).into()) as u16 + 1;
         let request = name(ClientId(client));
         let share = |key: u64| if workload.skew == 0 { 1 } else { 1_000_000 / key };
@@ -91,6 +102,9 @@ impl RunningWorkload {
         let key = Key::new(format!("k{}", key.unwrap_or(workload.keys.into()))).ok()?;
         let kind = match workload.reads.hits(draw("workload-read").bits()) {
             true => OperationKind::Get { not_found: None },
+            false if workload.deletes.hits(draw("workload-delete").bits()) => {
+                OperationKind::Put { value: None, context: ContextChoice::Held }
+            }
             false => OperationKind::Put {
                 value: Value::new(request.to_string()).ok(),
                 context: ContextChoice::Held,

@@ -84,7 +84,7 @@ texts! {
     ROT = "Corrupts a node's replica of a key. The node detects this when it reads the key.";
     CLOG = "Makes links queue their messages until they are healed.";
     LINK = "Overrides the network settings of one link in one direction. Omit them to reset it.";
-    WORKLOAD = "Generates random gets and puts for a given duration.";
+    WORKLOAD = "Generates random gets, puts and deletes for a given duration.";
     PAUSE = "Pauses a process, like a long garbage collection pause.";
     RESUME = "Resumes a paused process. Its overdue timers fire late.";
     SLOW = "Slows down a node's data operations by this factor; 1 is normal speed.";

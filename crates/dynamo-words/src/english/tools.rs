@@ -324,8 +324,8 @@ texts! {
     mod load;
 
     ABOUT =
-        "Clients send random gets and puts, starting at the current time. Their latencies appear \
-         here.";
+        "Clients send random gets, puts and deletes, starting at the current time. Their \
+         latencies appear here.";
     CLIENTS_ABOUT = "c1, c2, ... take turns; at most 64.";
     RATE = "Operations per second";
     RATE_ABOUT = "Mean rate across all clients.";
@@ -335,6 +335,8 @@ texts! {
     SKEW_ABOUT = "Zipf exponent. 0: uniform. 1: k1 is used twice as often as k2.";
     LENGTH = "Duration";
     LENGTH_ABOUT = "For example, 10s; at most 5000 operations.";
+    DELETES = "Delete fraction";
+    DELETES_ABOUT = "The fraction of writes that are deletes, from 0 to 1.";
     START = "Start";
     expected_one_value(hint) = "Expected one value. {hint}";
     CLIENTS = "Clients";
