@@ -27,7 +27,7 @@ fn percent(part: u64, of: u64) -> String {
 /// A column: its head, and what it says of a cell. It is left out if it says nothing of any cell.
 type Column = (&'static str, fn(&CellResult) -> String);
 
-const COLUMNS: [Column; 17] = [
+const COLUMNS: [Column; 20] = [
     ("truncated", |it| match it.of(Measure::Truncated).total() {
         0 => "-".into(),
         runs => runs.to_string(),
@@ -51,7 +51,14 @@ const COLUMNS: [Column; 17] = [
         None => "-".into(),
         Some(thousandths) => format!("{:.2}", thousandths as f64 / 1_000.0),
     }),
+    ("siblings", |it| mean(it, Measure::Siblings)),
+    ("resurrected", |it| mean(it, Measure::Resurrected)),
+    ("keys moved", |it| mean(it, Measure::Moved)),
 ];
+
+fn mean(result: &CellResult, measure: Measure) -> String {
+    result.of(measure).mean().map_or("-".into(), |(mean, _)| format!("{mean:.3}"))
+}
 
 fn ended(result: &CellResult, kind: Measure) -> String {
     match result.failed(kind).1 {

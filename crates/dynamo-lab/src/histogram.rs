@@ -118,6 +118,24 @@ impl Histogram {
         })
     }
 
+    /// The mean and its 95% confidence interval (normal approximation), if there are any values.
+    pub fn mean(&self) -> Option<(f64, (f64, f64))> {
+        let (mut count, mut sum, mut squares) = (0.0, 0.0, 0.0);
+        for (point, times) in self.points() {
+            let Some(value) = point.value else { continue };
+            let (value, times) = (value as f64, times as f64);
+            count += times;
+            sum += times * value;
+            squares += times * value * value;
+        }
+        (count > 0.0).then(|| {
+            let mean = sum / count;
+            let variance = (squares - sum * mean).max(0.0) / (count - 1.0).max(1.0);
+            let half = 1.96 * libm::sqrt(variance / count);
+            (mean, ((mean - half).max(0.0), mean + half))
+        })
+    }
+
     /// The value of this rank, counted from 1.
     fn at_rank(&self, rank: u64) -> Option<Point> {
         let mut before = 0;
@@ -243,6 +261,14 @@ mod tests {
         };
         assert_eq!(sum(&one, &two), sum(&two, &one));
         assert_eq!(sum(&one, &two), of(&[(1_000_000, 4), (5, 2), (5, 9), (7, 1)]));
+    }
+
+    #[test]
+    fn a_mean_has_a_confidence_interval() {
+        let mut histogram = Histogram::default();
+        assert_eq!(histogram.mean(), None);
+        [1, 3].into_iter().for_each(|value| histogram.count(Some(value), HERE));
+        assert_eq!(histogram.mean(), Some((2.0, (2.0 - 1.96, 2.0 + 1.96))));
     }
 
     #[test]

@@ -1,5 +1,8 @@
 //! What is read off one run while it plays. No trace is stored.
 
+mod moves;
+mod resurrections;
+
 use alloc::vec::Vec;
 
 use dynamo_check::cluster::Cluster;
@@ -10,7 +13,10 @@ use dynamo_sim::trace::{Access, Ended, Started};
 use dynamo_sim::{Command, EventId, Progress, Record, Recorder, Script, Time, TraceEvent, World};
 use serde::{Deserialize, Serialize};
 
-/// Something that is measured. Values are microseconds, but for the balance.
+use moves::Moves;
+use resurrections::Resurrections;
+
+/// Something that is measured. Values are microseconds unless a variant says otherwise.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Measure {
@@ -39,6 +45,14 @@ pub enum Measure {
     Balance,
     /// When a run reached a limit of the simulator. Its other measures are incomplete.
     Truncated,
+    /// How many versions a read returned, tombstones included, if it returned any.
+    Siblings,
+    /// How many values reads returned in a run although a successful delete had covered them,
+    /// not counting stale reads. Runs without a successful delete have no sample.
+    Resurrected,
+    /// How many times in a run a key was copied to a new replica or a wiped disk. Runs without a
+    /// membership change or a wipe have no sample.
+    Moved,
 }
 
 /// One thing that was measured in a run.
@@ -95,6 +109,9 @@ pub struct Meter {
     load: Map<NodeId, u64>,
     /// The last event that added to the load.
     loaded: EventId,
+    resurrections: Resurrections,
+    /// Not followed if the script only has requests.
+    moves: Option<Moves>,
 }
 
 impl Recorder for Meter {
@@ -105,6 +122,12 @@ impl Recorder for Meter {
         }
         for change in self.oracle.see(id, &record) {
             self.changed(id, now, &change.key);
+            if let Some(moves) = &mut self.moves {
+                moves.changed(id, &change);
+            }
+        }
+        if let Some(moves) = &mut self.moves {
+            moves.event(id, &record.event, &self.oracle);
         }
         match &record.event {
             TraceEvent::OperationStarted(started) if now <= self.end => {
@@ -133,6 +156,8 @@ impl Meter {
                 Command::Membership { change: Change::Leave(_) | Change::Remove(_), .. }
             )
         });
+        let is_request = |it: &Command| matches!(it, Command::Operation(_) | Command::Workload(_));
+        let is_steady = script.lines.iter().all(|line| is_request(&line.command));
         Meter {
             samples: Vec::new(),
             end: script.horizon(),
@@ -148,6 +173,8 @@ impl Meter {
             news: Vec::new(),
             load: Map::new(),
             loaded: EventId(0),
+            resurrections: Resurrections::default(),
+            moves: (!is_steady).then(Moves::default),
         }
     }
 
@@ -168,10 +195,19 @@ impl Meter {
             Ended::Found { siblings } => {
                 let found = siblings.iter().map(|sibling| sibling.request).collect();
                 self.read(id, &open, &found);
+                let values = siblings.iter().filter(|it| it.value.is_some()).map(|it| it.request);
+                let read = (&open.started.key, open.at);
+                self.resurrections.read(id, read, &found, values, &self.oracle);
+                if !siblings.is_empty() {
+                    self.note(Measure::Siblings, Some(siblings.len() as u64), id);
+                }
                 Measure::Get
             }
             Ended::Stored => {
                 let (put, key) = (open.started.request, open.started.key);
+                if matches!(open.started.access, Access::Put { value: None, .. }) {
+                    self.resurrections.deleted(id, now, &key, put);
+                }
                 self.newest.insert(key.clone(), (put, now));
                 self.spreading.insert(put, (key.clone(), now, id));
                 self.changed(id, now, &key);
@@ -297,6 +333,12 @@ impl Meter {
             let all: u64 = self.load.values().sum();
             let balance = all * 1_000 / (u64::from(self.nodes) * most);
             self.note(Measure::Balance, Some(balance), self.loaded);
+        }
+        if let Some((count, event)) = self.resurrections.total() {
+            self.note(Measure::Resurrected, Some(count), event);
+        }
+        if let Some((count, event)) = self.moves.as_ref().and_then(Moves::total) {
+            self.note(Measure::Moved, Some(count), event);
         }
         self.samples
     }

@@ -72,26 +72,47 @@ fn chart(shows: Shows, results: &[CellResult], published: &[Published]) -> Pictu
             let failed = Some(failed(measure, results));
             Picture { failed, ..percentiles(measure, results, published) }
         }
-        Shows::Failed(measure) => by_first_axis(results, failures(measure), &|result| {
-            let (failed, all) = result.failed(measure);
-            let example = failed.points().chain(result.of(measure).points()).next()?.0.example;
-            let failed = failed.total();
-            Some((ratio(failed, all), share_range(failed, all), example))
-        }),
-        Shows::Lost => by_first_axis(results, say::lab::LOST, &|result| {
+        Shows::Failed(measure) => {
+            by_first_axis(results, failures(measure), Unit::Share, &|result| {
+                let (failed, all) = result.failed(measure);
+                let example = failed.points().chain(result.of(measure).points()).next()?.0.example;
+                let failed = failed.total();
+                Some((ratio(failed, all), share_range(failed, all), example))
+            })
+        }
+        Shows::Lost => by_first_axis(results, say::lab::LOST, Unit::Share, &|result| {
             let (lost, puts) = (result.of(Measure::Lost), result.of(Measure::Put));
             let example = lost.points().chain(puts.points()).next()?.0.example;
             let (lost, total) = (lost.total(), puts.total());
             Some((ratio(lost, total), share_range(lost, total), example))
         }),
-        Shows::Balance => by_first_axis(results, say::lab::BALANCE, &|result| {
+        Shows::Balance => by_first_axis(results, say::lab::BALANCE, Unit::Share, &|result| {
             let balance = result.of(Measure::Balance);
             let (low, high) = balance.percentile_range(500)?;
             let middle = balance.percentile(500)?;
             let part = |value: Option<u64>| value.unwrap_or_default() as f64 / 1_000.0;
             Some((part(middle.value), (part(low.value), part(high.value)), middle.example))
         }),
+        Shows::Mean(measure) => means(measure, results),
     }
+}
+
+/// A point opens the run with the highest count.
+fn means(measure: Measure, results: &[CellResult]) -> Picture {
+    let (title, missing) = match measure {
+        Measure::Resurrected => (say::lab::RESURRECTED, say::lab::NO_DELETES),
+        Measure::Moved => (say::lab::MOVED, say::lab::NO_MOVES),
+        Measure::Siblings => (say::lab::SIBLINGS, say::lab::NO_READS),
+        _ => (say::lab::MEAN, say::lab::NO_SAMPLES),
+    };
+    let picture = by_first_axis(results, title, Unit::Count, &|result| {
+        let counts = result.of(measure);
+        let (mean, range) = counts.mean()?;
+        Some((mean, range, counts.percentile(1_000)?.example))
+    });
+    let has_run = results.iter().any(|result| result.runs() > 0);
+    let is_missing = has_run && picture.places.iter().all(Vec::is_empty);
+    Picture { failed: is_missing.then(|| missing.to_string()), ..picture }
 }
 
 fn failures(measure: Measure) -> &'static str {
@@ -245,14 +266,46 @@ fn percentiles(measure: Measure, results: &[CellResult], published: &[Published]
     picture
 }
 
-/// A share, between which ones the true one lies, and where to see it.
-type Share = (f64, (f64, f64), Example);
+/// A value, its confidence interval and an example.
+type Estimate = (f64, (f64, f64), Example);
+
+/// What a linear scale shows.
+#[derive(Clone, Copy)]
+enum Unit {
+    Share,
+    Count,
+}
+
+impl Unit {
+    fn show(self, value: f64) -> String {
+        match self {
+            Unit::Share => percent(value),
+            // The mean number of siblings is often just above 1.
+            Unit::Count if value < 10.0 => number(value),
+            Unit::Count => digits(value),
+        }
+    }
+
+    /// The top of a scale for values up to `most`. Its quarters are round numbers.
+    fn top(self, most: f64) -> f64 {
+        let (mut power, limit) = match self {
+            Unit::Share => (0.01, 1.0),
+            Unit::Count => (1.0, f64::MAX),
+        };
+        while power * 4.0 < most {
+            power *= 10.0;
+        }
+        let tops = [power, power * 2.0, power * 4.0];
+        tops.into_iter().find(|top| most <= *top).unwrap_or(power).min(limit)
+    }
+}
 
 /// One value for each cell: the first axis to the right, a line for each combination of the others.
 fn by_first_axis(
     results: &[CellResult],
     title: &str,
-    value: &dyn Fn(&CellResult) -> Option<Share>,
+    unit: Unit,
+    value: &dyn Fn(&CellResult) -> Option<Estimate>,
 ) -> Picture {
     let mut firsts: Vec<&str> = Vec::new();
     let mut lines: Vec<(String, Vec<Dot>)> = Vec::new();
@@ -272,17 +325,15 @@ fn by_first_axis(
         }
     }
     let most = lines.iter().flat_map(|(_, dots)| dots).map(|dot| dot.range.1).fold(0.0, f64::max);
-    // A round number of percents, in quarters.
-    let to =
-        [0.01, 0.02, 0.04, 0.1, 0.2, 0.4, 1.0].into_iter().find(|it| most <= *it).unwrap_or(1.0);
-    let ticks = [0.0, 0.25, 0.5, 0.75, 1.0].map(|it| (it * to, percent(it * to))).into();
+    let to = unit.top(most);
+    let ticks = [0.0, 0.25, 0.5, 0.75, 1.0].map(|it| (it * to, unit.show(it * to))).into();
     let y = Scale { title: title.to_string(), from: 0.0, to, is_log: false, ticks };
     let axis =
         results.first().and_then(|result| result.cell.first()).map(|(name, _)| name.as_str());
     let x = categories(axis.unwrap_or_default(), firsts.iter().map(ToString::to_string));
     draw(x, y, lines, &|dot| {
         let cell = name(&results[dot.place.cell].cell);
-        say::lab::share_at(cell, percent(dot.y), percent(dot.range.0), percent(dot.range.1))
+        say::lab::share_at(cell, unit.show(dot.y), unit.show(dot.range.0), unit.show(dot.range.1))
     })
 }
 

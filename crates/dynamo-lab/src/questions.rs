@@ -56,6 +56,8 @@ pub enum Shows {
     Lost,
     /// How evenly the load is shared, for each cell.
     Balance,
+    /// The mean of a count, such as [`Measure::Siblings`], for each cell.
+    Mean(Measure),
 }
 
 /// Published results for one combination of values. Times are microseconds.

@@ -36,7 +36,7 @@ const SEEDS: u64 = 200;
 const THIS_RUN: &str = "this-run";
 
 /// What can be drawn of any run.
-const DRAWN: [(&str, &str, Shows); 9] = [
+const DRAWN: [(&str, &str, Shows); 12] = [
     ("stale", say::lab::DRAW_STALE, Shows::Staleness),
     ("gets", say::lab::DRAW_GETS, Shows::Percentiles(Measure::Get)),
     ("puts", say::lab::DRAW_PUTS, Shows::Percentiles(Measure::Put)),
@@ -46,6 +46,9 @@ const DRAWN: [(&str, &str, Shows); 9] = [
     ("hints", say::lab::DRAW_HINTS, Shows::UpTo(Measure::Hint)),
     ("spread", say::lab::DRAW_SPREAD, Shows::UpTo(Measure::Spread)),
     ("balance", say::lab::DRAW_BALANCE, Shows::Balance),
+    ("siblings", say::lab::SIBLINGS, Shows::Mean(Measure::Siblings)),
+    ("resurrected", say::lab::RESURRECTED, Shows::Mean(Measure::Resurrected)),
+    ("moved", say::lab::MOVED, Shows::Mean(Measure::Moved)),
 ];
 
 /// What is asked.

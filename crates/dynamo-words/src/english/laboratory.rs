@@ -83,6 +83,14 @@ texts! {
     PUTS_TOOK = "Write latency";
     LOST = "Lost writes";
     BALANCE = "Mean load / maximum load";
+    SIBLINGS = "Siblings per read";
+    RESURRECTED = "Resurrected values per run";
+    MOVED = "Keys moved per run";
+    MEAN = "Mean";
+    NO_READS = "No read returned a version. Add writes and reads of the same key to the script.";
+    NO_DELETES = "No delete succeeded. Add one to the script, or a workload with deletes=0.2.";
+    NO_MOVES = "The membership did not change. Add a join, a leave or a removal to the script.";
+    NO_SAMPLES = "These runs have no data for this metric.";
     share_at(place, value, low, high) = "{place}: {value} ({low} to {high})";
     published_fresh(cell, time) = "Published for {cell}: 99.9% of reads are consistent, {time}";
     published_percentile(cell, time) = "Published for {cell}: {time}";
