@@ -5,7 +5,7 @@
 use std::fs;
 use std::io::{BufRead, BufReader, Read};
 use std::ops::Range;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use dynamo_lab::result::none_played;
 use dynamo_lab::{Axis, CellResult, Experiment, measure, result};
@@ -13,7 +13,7 @@ use dynamo_sim::Seed;
 use rayon::prelude::*;
 
 use crate::panics::with_seed;
-use crate::table::table;
+use crate::table::{csv, table};
 use crate::{Outcome, Source, Verdict, print, progress, write};
 
 /// The most seeds that a thread runs at a time.
@@ -41,6 +41,9 @@ pub struct Arguments {
     /// Write what was measured to this file, for `dynamo merge`; `-` is standard output
     #[arg(long, value_name = "FILE", requires = "file")]
     output: Option<PathBuf>,
+    /// Write the table as CSV; `-` is standard output
+    #[arg(long, value_name = "FILE", requires = "file")]
+    csv: Option<PathBuf>,
 }
 
 #[derive(clap::Args)]
@@ -51,6 +54,9 @@ pub struct MergeArguments {
     /// Write the sum to this file; `-` is standard output
     #[arg(long, value_name = "FILE")]
     output: Option<PathBuf>,
+    /// Write the table as CSV; `-` is standard output
+    #[arg(long, value_name = "FILE")]
+    csv: Option<PathBuf>,
 }
 
 fn seeds(text: &str) -> Outcome<Range<u64>> {
@@ -83,12 +89,13 @@ impl Arguments {
 }
 
 pub fn sweep(source: &Source, arguments: &Arguments) -> Outcome<Verdict> {
+    let outputs = Outputs::new(arguments.output.as_deref(), arguments.csv.as_deref())?;
     let experiment = Experiment::new(&source.read()?, &arguments.vary)?;
     for why in &experiment.left_out {
         eprintln!("left out: {why}");
     }
     let results = play(&experiment, &part(&arguments.seeds, arguments.shard))?;
-    put_out(&results, arguments.output.as_ref())
+    outputs.write(&results)
 }
 
 /// Runs these seeds of every cell on all cores.
@@ -119,6 +126,7 @@ fn play(experiment: &Experiment, seeds: &Range<u64>) -> Outcome<Vec<CellResult>>
 }
 
 pub fn merge(arguments: &MergeArguments) -> Outcome<Verdict> {
+    let outputs = Outputs::new(arguments.output.as_deref(), arguments.csv.as_deref())?;
     let mut all = Vec::new();
     for file in &arguments.files {
         let name = file.display();
@@ -127,7 +135,7 @@ pub fn merge(arguments: &MergeArguments) -> Outcome<Verdict> {
             read_results(BufReader::new(input)).map_err(|error| format!("{name}, {error}"))?;
         result::merge(&mut all, more).map_err(|error| format!("{name}: {error}"))?;
     }
-    put_out(&all, arguments.output.as_ref())
+    outputs.write(&all)
 }
 
 /// Reads one result per line, and stops at the first line that is none.
@@ -147,21 +155,46 @@ fn read_results(mut input: impl BufRead) -> Outcome<Vec<CellResult>> {
     }
 }
 
-/// Writes the results down, one cell a line, or shows them as a table.
-fn put_out(results: &[CellResult], output: Option<&PathBuf>) -> Outcome<Verdict> {
-    let lines = || -> Outcome<String> {
-        let line = |result| serde_json::to_string(result).map(|line| line + "\n");
-        results.iter().map(line).collect::<Result<_, _>>().map_err(|error| error.to_string())
-    };
-    match output {
-        None => print(&table(results))?,
-        Some(path) if path.as_os_str() == "-" => print(&lines()?)?,
-        Some(path) => {
-            write(path, &lines()?)?;
-            eprintln!("written to {}", path.display());
+/// Where results go. Without any file, they are printed as a table.
+struct Outputs<'a> {
+    json: Option<&'a Path>,
+    csv: Option<&'a Path>,
+}
+
+impl<'a> Outputs<'a> {
+    fn new(json: Option<&'a Path>, csv: Option<&'a Path>) -> Outcome<Self> {
+        match json {
+            Some(path) if json == csv => Err(format!(
+                "--output and --csv both name {}. Give each its own file.",
+                path.display()
+            )),
+            _ => Ok(Outputs { json, csv }),
         }
     }
-    let Some(warning) = result::truncation_warning(results) else { return Ok(Verdict::Holds) };
-    eprintln!("{warning} `dynamo check` with that seed names the limit.");
-    Ok(Verdict::Truncated)
+
+    fn write(&self, results: &[CellResult]) -> Outcome<Verdict> {
+        if let Some(path) = self.json {
+            let line = |result| serde_json::to_string(result).map(|line| line + "\n");
+            let lines: Result<String, _> = results.iter().map(line).collect();
+            send(path, &lines.map_err(|error| error.to_string())?)?;
+        }
+        match self.csv {
+            Some(path) => send(path, &csv(results))?,
+            None if self.json.is_none() => print(&table(results))?,
+            None => {}
+        }
+        let Some(warning) = result::truncation_warning(results) else { return Ok(Verdict::Holds) };
+        eprintln!("{warning} `dynamo check` with that seed names the limit.");
+        Ok(Verdict::Truncated)
+    }
+}
+
+/// Writes a file, or standard output for `-`.
+fn send(path: &Path, text: &str) -> Outcome<()> {
+    if path.as_os_str() == "-" {
+        return print(text);
+    }
+    write(path, text)?;
+    eprintln!("written to {}", path.display());
+    Ok(())
 }

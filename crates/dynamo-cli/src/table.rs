@@ -1,99 +1,126 @@
-//! What runs have shown, as text for people.
+//! Sweep results as a table for people and as CSV.
 
-use dynamo_lab::{CellResult, Histogram, Measure};
+use std::iter::once;
 
-/// Milliseconds with three digits that count.
-fn millis(micros: u64) -> String {
-    let millis = micros as f64 / 1_000.0;
-    match micros {
-        0..10_000 => format!("{millis:.2}"),
-        10_000..100_000 => format!("{millis:.1}"),
-        _ => format!("{millis:.0}"),
+use dynamo_lab::Measure::{self, Get, Put};
+use dynamo_lab::{CellResult, csv};
+
+/// What a column says about one combination.
+#[derive(Clone, Copy)]
+enum Figure {
+    Missing,
+    /// It had not happened when the run ended.
+    Never,
+    Count(u64),
+    Millis(f64),
+    Decimal(f64),
+}
+
+impl Figure {
+    fn for_table(self) -> String {
+        match self {
+            Figure::Missing => "-".into(),
+            Figure::Never => "never".into(),
+            Figure::Count(count) => count.to_string(),
+            Figure::Millis(millis @ ..10.0) => format!("{millis:.2}"),
+            Figure::Millis(millis @ ..100.0) => format!("{millis:.1}"),
+            Figure::Millis(millis) => format!("{millis:.0}"),
+            Figure::Decimal(value) => format!("{value:.3}"),
+        }
+    }
+
+    fn for_csv(self) -> String {
+        match self {
+            Figure::Missing => String::new(),
+            // Data frame libraries read this as a number.
+            Figure::Never => "inf".into(),
+            Figure::Count(count) => count.to_string(),
+            Figure::Millis(value) | Figure::Decimal(value) => csv::decimal(value),
+        }
     }
 }
 
-/// The percentile of a measure in milliseconds.
-fn percentile(histogram: &Histogram, thousandths: u64) -> String {
-    match histogram.percentile(thousandths) {
-        None => "-".into(),
-        Some(point) => point.value.map_or("never".into(), millis),
-    }
-}
+/// The heading in the table, the name in CSV, and the figure.
+type Column = (&'static str, &'static str, fn(&CellResult) -> Figure);
 
-fn percent(part: u64, of: u64) -> String {
-    if of == 0 { "-".into() } else { format!("{:.3}", part as f64 * 100.0 / of as f64) }
-}
-
-/// A column: its head, and what it says of a cell. It is left out if it says nothing of any cell.
-type Column = (&'static str, fn(&CellResult) -> String);
-
-const COLUMNS: [Column; 20] = [
-    ("truncated", |it| match it.of(Measure::Truncated).total() {
-        0 => "-".into(),
-        runs => runs.to_string(),
-    }),
-    ("gets", |it| ended(it, Measure::Get)),
-    ("p50 ms", |it| percentile(&it.of(Measure::Get), 500)),
-    ("p99", |it| percentile(&it.of(Measure::Get), 990)),
-    ("p99.9", |it| percentile(&it.of(Measure::Get), 999)),
-    ("failed %", |it| failed(it, Measure::Get)),
-    ("stale %", |it| percent(it.of(Measure::StaleRead).total(), it.of(Measure::Read).total())),
-    ("puts", |it| ended(it, Measure::Put)),
-    ("p50 ms", |it| percentile(&it.of(Measure::Put), 500)),
-    ("p99", |it| percentile(&it.of(Measure::Put), 990)),
-    ("p99.9", |it| percentile(&it.of(Measure::Put), 999)),
-    ("failed %", |it| failed(it, Measure::Put)),
-    ("lost %", |it| percent(it.of(Measure::Lost).total(), it.of(Measure::Put).total())),
-    ("on N: p99 ms", |it| percentile(&it.of(Measure::Spread), 990)),
-    ("hint: p99 ms", |it| percentile(&it.of(Measure::Hint), 990)),
-    ("news: p99 ms", |it| percentile(&it.of(Measure::News), 990)),
-    ("balance", |it| match it.of(Measure::Balance).percentile(500).and_then(|it| it.value) {
-        None => "-".into(),
-        Some(thousandths) => format!("{:.2}", thousandths as f64 / 1_000.0),
-    }),
-    ("siblings", |it| mean(it, Measure::Siblings)),
-    ("resurrected", |it| mean(it, Measure::Resurrected)),
-    ("keys moved", |it| mean(it, Measure::Moved)),
+const COLUMNS: &[Column] = &[
+    ("runs", "runs", |it| Figure::Count(it.runs())),
+    ("truncated", "truncated_runs", |it| count(it.of(Measure::Truncated).total())),
+    ("gets", "gets", |it| count(it.failed(Get).1)),
+    ("p50 ms", "get_p50_ms", |it| percentile(it, Get, 500)),
+    ("p99", "get_p99_ms", |it| percentile(it, Get, 990)),
+    ("p99.9", "get_p999_ms", |it| percentile(it, Get, 999)),
+    ("failed %", "get_failed_percent", |it| failed(it, Get)),
+    ("stale %", "stale_percent", |it| share(it, Measure::StaleRead, Measure::Read)),
+    ("puts", "puts", |it| count(it.failed(Put).1)),
+    ("p50 ms", "put_p50_ms", |it| percentile(it, Put, 500)),
+    ("p99", "put_p99_ms", |it| percentile(it, Put, 990)),
+    ("p99.9", "put_p999_ms", |it| percentile(it, Put, 999)),
+    ("failed %", "put_failed_percent", |it| failed(it, Put)),
+    ("lost %", "lost_percent", |it| share(it, Measure::Lost, Put)),
+    ("on N: p99 ms", "replication_p99_ms", |it| percentile(it, Measure::Spread, 990)),
+    ("hint: p99 ms", "hint_p99_ms", |it| percentile(it, Measure::Hint, 990)),
+    ("gossip: p99 ms", "gossip_p99_ms", |it| percentile(it, Measure::News, 990)),
+    ("balance", "balance", balance),
+    ("siblings", "siblings_per_read", |it| mean(it, Measure::Siblings)),
+    ("resurrected", "resurrected_per_run", |it| mean(it, Measure::Resurrected)),
+    ("keys moved", "keys_moved_per_run", |it| mean(it, Measure::Moved)),
 ];
 
-fn mean(result: &CellResult, measure: Measure) -> String {
-    result.of(measure).mean().map_or("-".into(), |(mean, _)| format!("{mean:.3}"))
+fn count(count: u64) -> Figure {
+    if count == 0 { Figure::Missing } else { Figure::Count(count) }
 }
 
-fn ended(result: &CellResult, kind: Measure) -> String {
-    match result.failed(kind).1 {
-        0 => "-".into(),
-        ended => ended.to_string(),
-    }
+fn percentile(result: &CellResult, measure: Measure, thousandths: u64) -> Figure {
+    let Some(point) = result.of(measure).percentile(thousandths) else { return Figure::Missing };
+    point.value.map_or(Figure::Never, |micros| Figure::Millis(micros as f64 / 1_000.0))
 }
 
-fn failed(result: &CellResult, kind: Measure) -> String {
+fn percent(part: u64, of: u64) -> Figure {
+    if of == 0 { Figure::Missing } else { Figure::Decimal(part as f64 * 100.0 / of as f64) }
+}
+
+fn share(result: &CellResult, part: Measure, of: Measure) -> Figure {
+    percent(result.of(part).total(), result.of(of).total())
+}
+
+fn failed(result: &CellResult, kind: Measure) -> Figure {
     let (failed, all) = result.failed(kind);
     percent(failed.total(), all)
 }
 
-/// A row for each cell.
-pub fn table(results: &[CellResult]) -> String {
-    let mut names: Vec<&str> = Vec::new();
+fn balance(result: &CellResult) -> Figure {
+    let median = result.of(Measure::Balance).percentile(500).and_then(|it| it.value);
+    median.map_or(Figure::Missing, |thousandths| Figure::Decimal(thousandths as f64 / 1_000.0))
+}
+
+fn mean(result: &CellResult, measure: Measure) -> Figure {
+    result.of(measure).mean().map_or(Figure::Missing, |(mean, _)| Figure::Decimal(mean))
+}
+
+/// A column for each varied parameter: its name, then its value in each result.
+fn parameters(results: &[CellResult], missing: &str) -> Vec<Vec<String>> {
+    let mut columns: Vec<Vec<String>> = Vec::new();
     for (name, _) in results.iter().flat_map(|result| &result.cell) {
-        if !names.contains(&name.as_str()) {
-            names.push(name);
+        if columns.iter().all(|column| column[0] != *name) {
+            let values = results.iter().map(|result| {
+                let found = result.cell.iter().find(|(it, _)| it == name);
+                found.map_or(missing, |(_, value)| value).to_owned()
+            });
+            columns.push(once(name.clone()).chain(values).collect());
         }
     }
-    let mut columns: Vec<Vec<String>> = Vec::new();
-    for name in names {
-        let value = |result: &CellResult| {
-            let found = result.cell.iter().find(|(it, _)| it == name);
-            found.map_or("-".into(), |(_, value)| value.clone())
-        };
-        columns.push([name.to_owned()].into_iter().chain(results.iter().map(value)).collect());
-    }
-    let runs = results.iter().map(|result| result.runs().to_string());
-    columns.push(["runs".to_owned()].into_iter().chain(runs).collect());
-    for (head, say) in COLUMNS {
-        let said: Vec<String> = results.iter().map(say).collect();
-        if said.iter().any(|said| said != "-") {
-            columns.push([head.to_owned()].into_iter().chain(said).collect());
+    columns
+}
+
+/// One row for each combination, without the columns that are empty.
+pub fn table(results: &[CellResult]) -> String {
+    let mut columns = parameters(results, "-");
+    for (heading, _, figure) in COLUMNS {
+        let figures: Vec<Figure> = results.iter().map(figure).collect();
+        if figures.iter().any(|figure| !matches!(figure, Figure::Missing)) {
+            let texts = figures.into_iter().map(Figure::for_table);
+            columns.push(once(heading.to_string()).chain(texts).collect());
         }
     }
     let width = |column: &Vec<String>| column.iter().map(String::len).max().unwrap_or(0);
@@ -106,16 +133,27 @@ pub fn table(results: &[CellResult]) -> String {
     (0..=results.len()).map(line).collect()
 }
 
+/// One row for each combination, always with all columns.
+pub fn csv(results: &[CellResult]) -> String {
+    let mut columns = parameters(results, "");
+    for (_, name, figure) in COLUMNS {
+        let texts = results.iter().map(|result| figure(result).for_csv());
+        columns.push(once(name.to_string()).chain(texts).collect());
+    }
+    let row = |row: usize| columns.iter().map(|column| column[row].clone()).collect();
+    csv::document(&(0..=results.len()).map(row).collect::<Vec<_>>())
+}
+
 /// How long the operations of one run took: a line for reads, a line for writes.
 pub fn latencies(run: &CellResult) -> String {
     let line = |(name, kind): (&str, Measure)| {
-        let (took, (failed, all)) = (run.of(kind), run.failed(kind));
+        let (failed, all) = run.failed(kind);
         let failed = failed.total();
-        let [p50, p99, p999] = [500, 990, 999].map(|thousandths| percentile(&took, thousandths));
+        let [p50, p99, p999] = [500, 990, 999].map(|it| percentile(run, kind, it).for_table());
         let line = format!(
             "{name}: {all}, {failed} failed; p50 {p50} ms, p99 {p99} ms, p99.9 {p999} ms\n"
         );
         (all > 0).then_some(line)
     };
-    [("gets", Measure::Get), ("puts", Measure::Put)].into_iter().filter_map(line).collect()
+    [("gets", Get), ("puts", Put)].into_iter().filter_map(line).collect()
 }

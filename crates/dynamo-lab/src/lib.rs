@@ -33,6 +33,7 @@ extern crate alloc;
 
 pub mod cluster;
 pub mod coverage;
+pub mod csv;
 pub mod experiment;
 pub mod failure;
 pub mod goal;

@@ -1,6 +1,8 @@
 //! Charts: two scales, lines with their uncertainty, and points that can be pressed.
 //!
-//! Hues mean versions on this page, so lines differ by their dashes and the marks on them.
+//! Series differ in colour, and also in dashes and markers, which survive printing in grey.
+
+mod export;
 
 use alloc::format;
 use alloc::string::String;
@@ -92,6 +94,25 @@ pub fn sign(line: usize, at: Point) -> Shape {
     Shape::Path { d: format!("M{}{d}", place(at)) }
 }
 
+/// The colour of a series. With 7 colours and 4 markers, the first 28 series all look different.
+fn color(line: usize) -> usize {
+    line % 7
+}
+
+fn class(kind: &str, line: usize) -> String {
+    format!("chart-{kind} line-{} series-{}", line % 4, color(line))
+}
+
+/// The sample of a series in a legend: a line of length 34 that starts at `from`, and a marker.
+pub fn series_items(line: usize, from: Point) -> [Item; 2] {
+    let along = |length| Point::new(from.x + length, from.y);
+    let stroke = Shape::Line { from, to: along(34.0) };
+    [
+        Item::new(format!("legend-line.{line}"), class("line", line), stroke),
+        Item::new(format!("legend-mark.{line}"), class("point", line), sign(line, along(17.0))),
+    ]
+}
+
 impl Chart {
     /// The shapes in a room of this width. The id of a point is `point.LINE.MARK`.
     pub fn items(&self, width: f64) -> Vec<Item> {
@@ -116,7 +137,8 @@ impl Chart {
         for (index, line) in self.lines.iter().enumerate() {
             for (number, mark) in line.marks.iter().enumerate() {
                 let shape = sign(index, at(mark.x, mark.y));
-                let item = Item::new(format!("point.{index}.{number}"), "chart-point", shape);
+                let item =
+                    Item::new(format!("point.{index}.{number}"), class("point", index), shape);
                 let comma = if line.name.is_empty() { "" } else { ", " };
                 items.push(item.titled(format!("{}{comma}{}", line.name, mark.title)));
             }
@@ -165,10 +187,10 @@ fn paint_line(index: usize, line: &Line, at: impl Fn(f64, f64) -> Point, items: 
     }
     if !upper.is_empty() {
         let band = Shape::Path { d: format!("M{upper}L{lower}Z") };
-        items.push(Item::new(format!("band.{index}"), "chart-band", band));
+        items.push(Item::new(format!("band.{index}"), class("band", index), band));
     }
-    let class = format!("chart-line line-{}", index % 4);
-    items.push(Item::new(format!("line.{index}"), class, Shape::Path { d: format!("M{middle}") }));
+    let path = Shape::Path { d: format!("M{middle}") };
+    items.push(Item::new(format!("line.{index}"), class("line", index), path));
 }
 
 #[cfg(test)]

@@ -2,6 +2,7 @@
 //! point opens the run that shows it.
 
 mod chart;
+mod export;
 mod numbers;
 mod open;
 
@@ -12,7 +13,7 @@ use dynamo_lab::cluster::cluster;
 use dynamo_lab::picture::picture;
 use dynamo_lab::questions::question;
 use dynamo_lab::study::Study;
-use dynamo_lab::{Axis, Experiment, Measure, QUESTIONS, Question, Shows};
+use dynamo_lab::{Axis, Experiment, Measure, QUESTIONS, Question, Shows, csv};
 use dynamo_sim::Script;
 use dynamo_words as say;
 use gloo_timers::callback::Timeout;
@@ -233,14 +234,32 @@ fn shows(form: &Form) -> Shows {
 fn results(running: &Running, shows: Shows, frame: &Frame) -> Html {
     let results = running.study.results();
     let theirs = running.question.map_or(&[][..], |question| question.published);
-    let picture = picture(shows, results, theirs);
+    let picture = Rc::new(picture(shows, results, theirs));
     let runs = Rc::new(results.iter().map(|it| it.run.clone()).collect::<Vec<_>>());
     let about = running.question.and_then(Question::about);
+    let download = |label: &str, ending: &'static str, text: Box<dyn Fn() -> String>| {
+        let (title, dispatch) = (running.title.clone(), frame.dispatch.clone());
+        let onclick = move |_| dispatch.dispatch(export::save(&title, ending, &text()));
+        html! { <button type="button" class="button" {onclick}>{ label }</button> }
+    };
+    let svg = {
+        let (picture, title) = (picture.clone(), running.title.clone());
+        let cluster = cluster(&running.asked.0, &read(&running.asked.1).unwrap_or_default());
+        move || export::svg(&picture, &title, &cluster)
+    };
+    let csv = {
+        let (picture, results) = (picture.clone(), results.to_vec());
+        move || csv::points(shows, &picture, &results)
+    };
     html! {
         <>
             if let Some(failed) = &picture.failed { <p>{ failed }</p> }
             { chart(frame, &picture, &runs, &running.title) }
             <p class="hint">{ say::lab::BAND }</p>
+            <div class="actions" role="group" aria-label={say::lab::DOWNLOAD}>
+                { download(say::lab::SAVE_SVG, "svg", Box::new(svg)) }
+                { download(say::lab::SAVE_CSV, "csv", Box::new(csv)) }
+            </div>
             { published(results, theirs) }
             if let Some(about) = about { <p class="hint">{ about }</p> }
             { numbers(&picture) }

@@ -60,6 +60,10 @@ texts! {
         "The band is the 95% confidence interval. In a chart of stale reads, a point on the \
          bottom axis means that none was observed.";
     CHART = "Chart: arrow keys move between points, Enter opens the run";
+    SAVE_SVG = "Chart (SVG)";
+    SAVE_CSV = "Data (CSV)";
+    DOWNLOAD = "Download";
+    CROSSES = "Crosses mark published values.";
     NUMBERS = "Data table";
     LINE = "Series";
     POINT = "Point";

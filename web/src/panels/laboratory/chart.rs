@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use dynamo_lab::picture::Picture;
-use dynamo_scene::chart::{HEIGHT, sign};
+use dynamo_scene::chart::{HEIGHT, series_items};
 use dynamo_scene::shape::{Item, Point};
 use dynamo_words as say;
 use wasm_bindgen::JsCast;
@@ -52,12 +52,10 @@ pub fn chart(frame: &Frame, picture: &Picture, runs: &Rc<Vec<String>>, title: &s
         <div class="chart">
             <ul class="plain chart-lines" aria-hidden="true">
                 { for picture.chart.lines.iter().enumerate().filter(|(_, line)| !line.name.is_empty()).map(|(index, line)| {
-                    let mark = Item::new("mark", "chart-point", sign(index, Point::new(17.0, 8.0)));
                     html! {
                         <li key={line.name.clone()}>
                             <svg width="34" height="16">
-                                <line class={format!("chart-line line-{}", index % 4)} x2="34" y1="8" y2="8" />
-                                { element(&mark) }
+                                { for series_items(index, Point::new(0.0, 8.0)).iter().map(element) }
                             </svg>
                             { &line.name }
                         </li>
