@@ -1,6 +1,5 @@
-//! `dynamo sweep FILE` and `dynamo merge`: one run with many seeds and settings, measured. Seeds can
-//! be shared out among machines. Merging what they write gives the bytes that one machine would have
-//! written.
+//! `dynamo sweep FILE` and `dynamo merge`: measures one script with many seeds and settings. The
+//! seeds can be sharded across machines, and the merged shards equal the unsharded result.
 
 use std::fs;
 use std::io::{BufRead, BufReader, Read};
@@ -24,21 +23,21 @@ const MAX_LINE_BYTES: u64 = 16 << 20;
 #[derive(clap::Args)]
 #[group(skip)]
 pub struct Arguments {
-    /// Measure this run instead of playing random ones; `-` reads standard input
+    /// Measure this script instead of checking random ones; `-` reads standard input
     file: Option<PathBuf>,
-    /// A branch of a saved file, by name
+    /// A branch of a saved file
     branch: Option<String>,
-    /// What varies, such as r=1..3 or latency=constant-1ms,exponential-5ms: any field of the setup,
-    /// any setting, any field of the workload. Repeat it for more
+    /// Vary a setup field, setting or workload field, such as r=1..3 or
+    /// latency=constant-1ms,exponential-5ms; can be repeated
     #[arg(long, value_name = "NAME=VALUES", requires = "file")]
     vary: Vec<Axis>,
-    /// The seeds of each combination, without the last number
+    /// The seeds to run for each combination; TO is excluded
     #[arg(long, value_name = "FROM..TO", default_value = "0..1000", value_parser = seeds)]
     seeds: Range<u64>,
-    /// Play only this part of the seeds, such as 3/16
+    /// Run only this shard of the seeds, such as 3/16
     #[arg(long, value_name = "PART/PARTS", default_value = "1/1", value_parser = shard)]
     shard: (u64, u64),
-    /// Write what was measured to this file, for `dynamo merge`; `-` is standard output
+    /// Write the results as JSON Lines, for `dynamo merge`; `-` is standard output
     #[arg(long, value_name = "FILE", requires = "file")]
     output: Option<PathBuf>,
     /// Write the table as CSV; `-` is standard output
@@ -48,10 +47,10 @@ pub struct Arguments {
 
 #[derive(clap::Args)]
 pub struct MergeArguments {
-    /// Files that `dynamo sweep` has written
+    /// Files written by `dynamo sweep --output`
     #[arg(required = true)]
     files: Vec<PathBuf>,
-    /// Write the sum to this file; `-` is standard output
+    /// Write the combined results as JSON Lines; `-` is standard output
     #[arg(long, value_name = "FILE")]
     output: Option<PathBuf>,
     /// Write the table as CSV; `-` is standard output
@@ -92,7 +91,7 @@ pub fn sweep(source: &Source, arguments: &Arguments) -> Outcome<Verdict> {
     let outputs = Outputs::new(arguments.output.as_deref(), arguments.csv.as_deref())?;
     let experiment = Experiment::new(&source.read()?, &arguments.vary)?;
     for why in &experiment.left_out {
-        eprintln!("left out: {why}");
+        eprintln!("skipped: {why}");
     }
     let results = play(&experiment, &part(&arguments.seeds, arguments.shard))?;
     outputs.write(&results)

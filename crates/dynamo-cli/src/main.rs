@@ -1,8 +1,8 @@
-//! `dynamo`: runs of a simulated Dynamo cluster in a terminal.
+//! `dynamo`: the command-line interface to the simulated Dynamo cluster.
 //!
-//! A run is a text. `dynamo run` plays it and prints what happened, `check` judges it, `shrink`
-//! makes a failing one small, and `sweep` looks for a failing one among random runs. Of a run with
-//! many seeds and settings, `sweep` and `merge` tell how fast, how fresh and how safe it is.
+//! `dynamo run` executes a script and prints its transcript, `check` prints only the results of the
+//! checks, and `shrink` minimizes a failing script. `sweep` searches random scripts for a violation,
+//! or measures one script with many seeds and settings. `merge` combines the shards of such a sweep.
 //!
 //! Exit codes are the same for every command: see [`Verdict`].
 #![allow(
@@ -28,13 +28,13 @@ mod shrink;
 mod sweep;
 mod table;
 
-/// Plays runs of a simulated Dynamo cluster (Amazon, SOSP 2007).
+/// Simulates Amazon's Dynamo (SOSP 2007): runs, checks and measures scripts.
 #[derive(Parser)]
 #[command(
     version,
-    after_help = "Exit code: 0 if every check holds, 1 if one is violated or an expectation of \
-                  the run is not met, 2 if the arguments or the run's text are wrong, 3 if a \
-                  run reached a limit before its end."
+    after_help = "Exit codes: 0 if all checks pass, 1 if a check is violated or an `expect` line \
+                  is not met, 2 if the arguments or the script are invalid, 3 if a run was \
+                  truncated by a limit of the simulator."
 )]
 struct Arguments {
     #[command(subcommand)]
@@ -43,16 +43,16 @@ struct Arguments {
 
 #[derive(Subcommand)]
 enum Command {
-    /// Play a run and print everything that happens in it, then what the checks find
+    /// Run a script and print its transcript and the results of the checks
     Run(RunArguments),
-    /// Play a run and print what the checks find, and how long its operations took
+    /// Run a script and print the results of the checks and the request latencies
     Check(RunArguments),
-    /// Make a run that violates a check small, and print the small run
+    /// Minimize a failing script
     Shrink(shrink::Arguments),
-    /// Play random runs until one violates a check; or, with a file, measure that run with many
-    /// seeds and settings
+    /// Measure a script with many seeds and settings; without a file, search random scripts for
+    /// a violation
     Sweep(sweep::Arguments),
-    /// Add what sweeps of the same run have measured elsewhere
+    /// Combine the results of sharded sweeps
     Merge(experiment::MergeArguments),
 }
 
@@ -68,9 +68,9 @@ struct RunArguments {
 /// Where a run is read from.
 #[derive(Clone, clap::Args)]
 struct Source {
-    /// The run's text, or a file that the page has saved; `-` reads standard input
+    /// A script, or a file saved from the page; `-` reads standard input
     file: PathBuf,
-    /// A branch of a saved file, by name; without it, the run that was shown when it was saved
+    /// A branch of a saved file [default: the one that was shown when it was saved]
     branch: Option<String>,
 }
 

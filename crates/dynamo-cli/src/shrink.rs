@@ -14,7 +14,7 @@ pub const MOST_TRIES: u32 = 5_000;
 pub struct Arguments {
     #[command(flatten)]
     source: Source,
-    /// Write the small run to this file as well
+    /// Also write the minimized script to this file
     #[arg(long, value_name = "FILE")]
     output: Option<PathBuf>,
     /// Print one JSON object instead of text
@@ -31,7 +31,7 @@ pub fn shrink(arguments: &Arguments) -> Outcome<Verdict> {
             eprintln!("{name}: {truncation} No check was violated before that.");
             return Ok(Verdict::Truncated);
         }
-        return Err(format!("{name} violates no check, so there is nothing to make smaller."));
+        return Err(format!("{name} violates no check, so there is nothing to minimize."));
     };
     let small = failure.small.to_string();
     if let Some(path) = &arguments.output {
