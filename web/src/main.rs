@@ -1,5 +1,9 @@
 //! Starts the page.
 fn main() {
+    // The laboratory's workers load this module too.
+    if web_sys::window().is_none() {
+        return;
+    }
     dynamo_web::adapters::trap::set();
     yew::Renderer::<dynamo_web::App>::new().render();
 }

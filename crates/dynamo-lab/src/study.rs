@@ -1,5 +1,7 @@
 //! An experiment in slices: the caller shows what is known so far, stops and goes on.
 
+mod batch;
+
 use alloc::boxed::Box;
 use alloc::vec::Vec;
 
@@ -8,6 +10,8 @@ use dynamo_sim::{Progress, Seed, World};
 use crate::experiment::Experiment;
 use crate::measure::Meter;
 use crate::result::{CellResult, none_played};
+
+pub use batch::Batch;
 
 /// What it costs to begin a run, in events, so that slices of tiny runs are not too long.
 const BEGINNING: u32 = 100;

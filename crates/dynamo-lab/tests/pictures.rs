@@ -1,9 +1,10 @@
 //! Questions in slices, and their charts.
 
+use dynamo_core::wire;
 use dynamo_lab::picture::picture;
 use dynamo_lab::questions::question;
 use dynamo_lab::result::none_played;
-use dynamo_lab::study::Study;
+use dynamo_lab::study::{Batch, Study};
 use dynamo_lab::{Axis, CellResult, Experiment, Measure, QUESTIONS, Question, Shows};
 use dynamo_sim::{EventId, Run};
 
@@ -31,6 +32,24 @@ fn slices_of_any_size_and_whole_runs_show_the_same() {
     }
     assert_eq!(studied(question, 20, 777), whole);
     assert_eq!(studied(question, 20, 1_000_000), whole);
+}
+
+#[test]
+fn batches_in_any_order_and_slices_take_over_from_each_other() {
+    let question = &QUESTIONS[0];
+    let mut study = Study::new(experiment(question));
+    study.step(5_000, 20);
+    let first = study.runs();
+    assert!((1..30).contains(&first), "{first}");
+    let mut finished = Vec::new();
+    for (runs, done) in [(31..32, first), (45..50, first), (first..31, 32), (32..45, 50)] {
+        let batch: Batch = wire::read(&wire::bytes(&study.batch(runs))).expect("a batch");
+        finished.push(batch.run().expect("valid scripts"));
+        study.add(&mut finished);
+        assert_eq!(study.runs(), done);
+    }
+    study.step(u32::MAX, 20);
+    assert_eq!(study.results(), studied(question, 20, 777));
 }
 
 #[test]

@@ -1,10 +1,11 @@
-//! The laboratory: a question, many runs in slices, and the curve that grows meanwhile. A press on a
+//! The laboratory: a question, many runs, and the curve that grows meanwhile. A press on a
 //! point opens the run that shows it.
 
 mod chart;
 mod export;
 mod numbers;
 mod open;
+mod runner;
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -16,7 +17,6 @@ use dynamo_lab::study::Study;
 use dynamo_lab::{Axis, Experiment, Measure, QUESTIONS, Question, Shows, csv};
 use dynamo_sim::Script;
 use dynamo_words as say;
-use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
 use crate::kit::fields::{Choice, Field, on_submit, on_type};
@@ -26,11 +26,8 @@ use crate::run::store::use_dispatch;
 use crate::words::search::thousands;
 use chart::{Frame, chart};
 use numbers::{numbers, published};
+use runner::Runner;
 
-/// Events between two looks at the clock.
-const SLICE: u32 = 4_000;
-/// For how many milliseconds runs are played before the chart is drawn anew.
-const SLICE_TIME: f64 = 40.0;
 /// Runs of each combination when somebody asks about the shown run.
 const SEEDS: u64 = 200;
 /// The choice that asks about the shown run.
@@ -66,7 +63,7 @@ type Asked = (Script, String);
 
 /// The runs of a question so far.
 struct Running {
-    study: Study,
+    study: Rc<RefCell<Study>>,
     /// The run that was asked about, and what varies in it.
     asked: Asked,
     title: String,
@@ -75,13 +72,13 @@ struct Running {
     seeds: u64,
 }
 
-/// What is seen of them: so many slices are done.
+/// The state of the runs.
 #[derive(Clone, PartialEq)]
 enum Seen {
     Nothing,
     Wrong(String),
-    Going(u32),
-    Stopped(u32),
+    Going,
+    Stopped,
 }
 
 /// The question, its chart, and what stands beside it.
@@ -98,16 +95,18 @@ pub fn Laboratory(props: &PanelProps) -> Html {
     let (width, _) = use_size(&room);
     let at = use_state_eq(|| 0usize);
     let frame = Frame { room: room.clone(), width, at, dispatch: use_dispatch() };
-    let slices = match &*seen {
-        Seen::Going(slices) => Some(*slices),
-        _ => None,
-    };
-    use_effect_with(slices, {
-        let (seen, running) = (seen.clone(), running.clone());
-        move |slices| {
-            let next =
-                slices.map(|slices| Timeout::new(0, move || seen.set(slice(&running, slices + 1))));
-            move || drop(next)
+    let redraw = use_force_update();
+    let work = running.borrow().as_ref().map(|it| (it.study.clone(), it.seeds));
+    let work = work.filter(|_| *seen == Seen::Going);
+    use_effect_with(work.as_ref().map(|(study, seeds)| (Rc::as_ptr(study), *seeds)), {
+        let seen = seen.setter();
+        let on_progress = Callback::from(move |is_finished| match is_finished {
+            true => seen.set(Seen::Stopped),
+            false => redraw.force_update(),
+        });
+        move |_| {
+            let runner = work.map(|(study, seeds)| Runner::start(study, seeds, on_progress));
+            move || drop(runner)
         }
     });
     let choose = {
@@ -128,7 +127,7 @@ pub fn Laboratory(props: &PanelProps) -> Html {
     let is_same = running.borrow().as_ref().is_some_and(|it| Ok(&it.asked) == asked.as_ref());
     let now = match &*seen {
         // Another run, or other values: they begin anew.
-        Seen::Stopped(_) if !is_same => Seen::Nothing,
+        Seen::Stopped if !is_same => Seen::Nothing,
         now => now.clone(),
     };
     let press = {
@@ -136,11 +135,11 @@ pub fn Laboratory(props: &PanelProps) -> Html {
         let (running, shown) = (running.clone(), props.shown.clone());
         move || seen.set(pressed(&shown, &form, &now, &running))
     };
-    let is_over = running.borrow().as_ref().is_some_and(|it| it.study.seeds() >= it.seeds);
+    let is_over = running.borrow().as_ref().is_some_and(|it| it.study.borrow().seeds() >= it.seeds);
     let button = match &now {
-        Seen::Going(_) => say::lab::STOP,
-        Seen::Stopped(_) if is_over => say::lab::MORE,
-        Seen::Stopped(_) => say::lab::GO_ON,
+        Seen::Going => say::lab::STOP,
+        Seen::Stopped if is_over => say::lab::MORE,
+        Seen::Stopped => say::lab::GO_ON,
         Seen::Nothing | Seen::Wrong(_) => say::lab::START,
     };
     let error = match &now {
@@ -200,22 +199,23 @@ fn own(form: &UseStateHandle<Form>, error: Option<&str>) -> Html {
     }
 }
 
-/// A screen reader is told when it stops, not every slice.
+/// A screen reader is told when it stops, not at every update.
 fn progress(seen: &Seen, running: Option<&Running>) -> Html {
     let Some(Running { study, seeds, .. }) = running else {
         return html! { <p role="status"></p> };
     };
+    let study = study.borrow();
     let (played, cells) = (study.seeds(), study.results().len());
     let count = |number: u64| thousands(u32::try_from(number).unwrap_or(u32::MAX));
     let runs = played * cells as u64;
     let over = match seen {
-        Seen::Stopped(_) if played >= *seeds => say::lab::ended(count(runs)),
-        Seen::Stopped(_) => say::lab::PAUSED.into(),
+        Seen::Stopped if played >= *seeds => say::lab::ended(count(runs)),
+        Seen::Stopped => say::lab::PAUSED.into(),
         _ => String::new(),
     };
     html! {
         <>
-            if let Seen::Going(_) = seen {
+            if let Seen::Going = seen {
                 <div class="search">
                     <progress max={seeds.to_string()} value={played.to_string()} aria-label={say::lab::PROGRESS} />
                     <p class="hint">{ say::lab::progress(count(played), count(*seeds), cells) }</p>
@@ -232,7 +232,8 @@ fn shows(form: &Form) -> Shows {
 }
 
 fn results(running: &Running, shows: Shows, frame: &Frame) -> Html {
-    let results = running.study.results();
+    let study = running.study.borrow();
+    let results = study.results();
     let theirs = running.question.map_or(&[][..], |question| question.published);
     let picture = Rc::new(picture(shows, results, theirs));
     let runs = Rc::new(results.iter().map(|it| it.run.clone()).collect::<Vec<_>>());
@@ -271,14 +272,14 @@ fn results(running: &Running, shows: Shows, frame: &Frame) -> Html {
 fn pressed(shown: &Shown, form: &Form, seen: &Seen, running: &RefCell<Option<Running>>) -> Seen {
     match seen {
         Seen::Nothing | Seen::Wrong(_) => begin(shown, form, running),
-        Seen::Going(slices) => Seen::Stopped(*slices),
-        Seen::Stopped(slices) => {
+        Seen::Going => Seen::Stopped,
+        Seen::Stopped => {
             if let Some(running) = &mut *running.borrow_mut()
-                && running.study.seeds() >= running.seeds
+                && running.study.borrow().seeds() >= running.seeds
             {
                 running.seeds *= 2;
             }
-            Seen::Going(*slices)
+            Seen::Going
         }
     }
 }
@@ -287,7 +288,7 @@ fn begin(shown: &Shown, form: &Form, running: &RefCell<Option<Running>>) -> Seen
     match prepare(shown, form) {
         Ok(ready) => {
             running.replace(Some(ready));
-            Seen::Going(0)
+            Seen::Going
         }
         Err(wrong) => Seen::Wrong(wrong),
     }
@@ -313,16 +314,5 @@ fn prepare(shown: &Shown, form: &Form) -> Result<Running, String> {
     let title = asked.0.title().unwrap_or(say::lab::NAME).to_string();
     let question = question(&form.question);
     let seeds = question.map_or(SEEDS, |question| question.seeds);
-    Ok(Running { study, asked, title, question, seeds })
-}
-
-/// One slice more.
-fn slice(running: &RefCell<Option<Running>>, slices: u32) -> Seen {
-    let mut running = running.borrow_mut();
-    let Some(Running { study, seeds, .. }) = &mut *running else { return Seen::Nothing };
-    let end = js_sys::Date::now() + SLICE_TIME;
-    while study.seeds() < *seeds && js_sys::Date::now() < end {
-        study.step(SLICE, *seeds);
-    }
-    if study.seeds() >= *seeds { Seen::Stopped(slices) } else { Seen::Going(slices) }
+    Ok(Running { study: Rc::new(RefCell::new(study)), asked, title, question, seeds })
 }
