@@ -14,6 +14,7 @@ use crate::{Outcome, page};
 
 mod browsers;
 mod chromium;
+mod dask;
 mod foreign;
 mod javascript;
 mod layers;
@@ -50,6 +51,7 @@ pub const EXTRA: &[Step] = &[
     Step { name: "journeys", needs: Some("dist"), run: chromium::all },
     Step { name: "browsers", needs: Some("dist"), run: |_| report::tap(browsers::run()) },
     Step { name: "semver", needs: None, run: |_| semver::check().into() },
+    Step { name: "dask", needs: None, run: |_| dask::check().into() },
 ];
 
 /// Removed steps, and what replaces them.
