@@ -2,11 +2,16 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { pathToFileURL } from "node:url";
 import { journey } from "./journey.mjs";
 import { answer, ask, card, clean, fits, seek, text, tool, trace } from "./page.mjs";
+import { begun, DIST, opened, openTab, serveText } from "./support.mjs";
 
 // What the same runs show natively.
 const NATIVE = readFileSync(join(import.meta.dirname, "../../crates/dynamo-lab/tests/read-latency.txt"), "utf8").trimEnd().split("\n");
+
+// Hundreds of runs on a machine that other tests are using.
+const SLOW = { timeout: 300_000 };
 
 const room = (page) => page.getByRole("region", { name: "Laboratory" });
 const question = (page) => room(page).getByRole("combobox", { name: "Question" });
@@ -44,6 +49,139 @@ journey("a question grows a curve, and a point opens the run that shows it", asy
   await page.getByRole("button", { name: "Undo" }).click();
   assert.equal(await text(page), before);
 });
+
+// Counts the batches that workers return, and their errors.
+function watchWorkers() {
+  globalThis.batches = globalThis.failures = 0;
+  globalThis.Worker = class extends Worker {
+    constructor(...args) {
+      super(...args);
+      this.addEventListener("message", () => (globalThis.batches += 1));
+      this.addEventListener("error", () => (globalThis.failures += 1));
+    }
+  };
+}
+
+// Checks a question against the native results. Returns how many batches came from workers.
+async function batchesForNativeResults(page) {
+  await page.evaluate(watchWorkers);
+  await tool(page, "Laboratory");
+  await question(page).selectOption({ label: "How long does a read take?" });
+  await page.evaluate(() => (globalThis.batches = globalThis.failures = 0));
+  await said(page).getByText(/^Based on 300 runs\.$/).waitFor(SLOW);
+  assert.deepEqual(await points(page).evaluateAll((all) => all.map((it) => it.getAttribute("aria-label"))), NATIVE);
+  return page.evaluate(() => globalThis.batches);
+}
+
+async function download(page, name) {
+  const event = page.waitForEvent("download");
+  await room(page).getByRole("button", { name }).click();
+  const file = await event;
+  return { name: file.suggestedFilename(), text: readFileSync(await file.path(), "utf8") };
+}
+
+journey("workers and time slices give identical results, also if a worker fails midway", async ({ page, context, url }) => {
+  const requests = [];
+  context.on("request", (request) => requests.push(request.url()));
+  assert.ok(await batchesForNativeResults(page) > 4);
+  assert.deepEqual(requests.filter((it) => it.includes(".wasm")), [], "workers share the page's module");
+  const fromWorkers = await download(page, "Data (CSV)");
+  await Promise.all(page.workers().map((worker) => worker.waitForEvent("close")));
+
+  const second = await context.newPage();
+  await second.addInitScript(() => {
+    const post = Worker.prototype.postMessage;
+    // The worker throws at its third batch.
+    Worker.prototype.postMessage = function (message) {
+      this.sent = (this.sent ?? 0) + 1;
+      post.call(this, this.sent === 4 ? null : message);
+    };
+  });
+  await opened(second, url);
+  assert.ok(await batchesForNativeResults(second) > 0);
+  assert.ok(await second.evaluate(() => globalThis.failures) > 0);
+  assert.deepEqual(await download(second, "Data (CSV)"), fromWorkers);
+});
+
+journey("a sandboxed iframe and the single file use time slices", async ({ browser, origin, url }) => {
+  const host = await serveText(`<!doctype html><link rel="icon" href="data:,"><iframe src="${url}" sandbox="allow-scripts" width="1400" height="860"></iframe>`);
+  const { context, page, problems } = await openTab(browser, [origin, host.origin, "null", "file://"]);
+  try {
+    await page.goto(host.origin);
+    await begun(page.frames()[1]);
+    assert.equal(await batchesForNativeResults(page.frames()[1]), 0);
+    await opened(page, `${pathToFileURL(join(DIST, "playground.html"))}#free`);
+    assert.equal(await batchesForNativeResults(page), 0);
+    assert.deepEqual(problems, []);
+  } finally {
+    await context.close();
+    host.stop();
+  }
+});
+
+journey("a host whose policy forbids workers gets time slices", async ({ context, url }) => {
+  const page = await context.newPage();
+  await page.route(url.split("#")[0], async (route) => {
+    const response = await route.fetch();
+    await route.fulfill({ response, headers: { ...response.headers(), "content-security-policy": "worker-src 'none'" } });
+  });
+  await opened(page, url);
+  assert.equal(await batchesForNativeResults(page), 0);
+});
+
+const DELETES = `dynamo 1
+# =1+1 <script>alert(1)</script>
+setup nodes=4
+at 0s workload reads=0.5 deletes=0.2 length=500ms
+until 1s
+`;
+
+// The lowest contrast of a series' marker against the background, and the number of colours.
+function seriesColours(svg, background) {
+  const luminance = (colour) => colour.match(/\d+/g).slice(0, 3).map((it) => it / 255)
+    .map((it) => (it <= 0.04045 ? it / 12.92 : ((it + 0.055) / 1.055) ** 2.4))
+    .reduce((sum, it, index) => sum + it * [0.2126, 0.7152, 0.0722][index], 0.05);
+  const fills = new Set([...svg.querySelectorAll(".chart-point")].map((it) => getComputedStyle(it).fill));
+  let behind = svg;
+  while (getComputedStyle(behind).backgroundColor === "rgba(0, 0, 0, 0)" && behind.parentElement) behind = behind.parentElement;
+  const paper = luminance(background ? getComputedStyle(svg.querySelector(background)).fill : getComputedStyle(behind).backgroundColor);
+  const ratios = [...fills].map(luminance).map((it) => Math.max(it / paper, paper / it));
+  return { count: fills.size, contrast: Math.min(...ratios) };
+}
+
+for (const colorScheme of ["light", "dark"]) {
+  journey(`a chart has legible colours and is exported with its data, ${colorScheme}`, { colorScheme }, async ({ page, context }) => {
+    await page.evaluate((run) => dynamo.open(run), DELETES);
+    await tool(page, "Laboratory");
+    await question(page).selectOption({ label: "Experiment on the current run" });
+    await page.getByLabel("Parameters to vary").fill("w=2 clients=1..7");
+    await page.getByLabel("Metric").selectOption({ label: "Siblings per read" });
+    await room(page).getByRole("button", { name: "Run experiment" }).click();
+    await said(page).getByText(/^Based on 1\D?400 runs\.$/).waitFor(SLOW);
+    const onPage = await room(page).getByRole("group", { name: /^Chart/ }).evaluate(seriesColours);
+    assert.ok(onPage.count === 7 && onPage.contrast >= 3, JSON.stringify(onPage));
+
+    const csv = await download(page, "Data (CSV)");
+    const [header, ...rows] = csv.text.trimEnd().split("\n").map((line) => line.split(","));
+    assert.deepEqual(header, ["w", "clients", "runs", "metric", "value", "ci_low", "ci_high", "unit", "example_seed"]);
+    assert.deepEqual(rows[6].slice(0, 4), ["2", "7", "200", "Siblings per read"]);
+    const shown = (await points(page).last().getAttribute("aria-label")).match(/: ([\d.]+) /)[1];
+    assert.ok(rows[6][4] > 1 && Math.abs(rows[6][4] - shown) <= 0.005, `${rows[6]} is not ${shown}`);
+
+    const svg = await download(page, "Chart (SVG)");
+    assert.equal(svg.name, csv.name.replace(/csv$/, "svg"));
+    const viewer = await context.newPage();
+    await viewer.goto(`data:image/svg+xml,${encodeURIComponent(svg.text)}`);
+    assert.equal(await viewer.locator("script, style, parsererror").count(), 0);
+    const texts = await viewer.locator("text").allTextContents();
+    for (const it of ["=1+1 <script>alert(1)</script>", "clients=7", "Siblings per read"]) assert.ok(texts.includes(it), it);
+    const inFile = await viewer.locator("svg").evaluate(seriesColours, "rect");
+    assert.ok(inFile.count === 7 && inFile.contrast >= 3, JSON.stringify(inFile));
+
+    await page.getByLabel("Metric").selectOption({ label: "Keys moved per run" });
+    await room(page).getByText(/^The membership did not change\./).waitFor();
+  });
+}
 
 journey("the run on the stage is a question, too, and wrong input is answered", async ({ page }) => {
   await page.evaluate(() => dynamo.open("dynamo 1\nsetup nodes=5\nat 0s c1 put cart milk\nat 1s c2 get cart\nuntil 2s\n"));
@@ -91,6 +229,7 @@ journey("an engineer chooses W for the run on the stage", async ({ page }) => {
 
 journey("a load shows how long its requests take", async ({ page }) => {
   await tool(page, "Workload");
+  await page.getByLabel("Delete fraction").fill("0.5");
   await page.getByRole("button", { name: "Start", exact: true }).click();
   await seek(page, 5_000_000);
   const took = page.getByRole("region", { name: "Workload" }).getByRole("table", { name: "Request latency in this run" });
@@ -98,6 +237,9 @@ journey("a load shows how long its requests take", async ({ page }) => {
     const { left, top } = table.getBoundingClientRect();
     return table.contains(document.elementFromPoint(left + 5, top + 5));
   }), "it is in sight");
+  assert.match(await text(page), /workload .* deletes=0\.5$/m);
+  const puts = (await trace(page)).flatMap(({ event }) => event.OperationStarted?.access.Put ?? []);
+  assert.ok(puts.some(({ value }) => !value) && puts.some(({ value }) => value));
 });
 
 journey("runs stop, go on, and leave the page usable", async ({ page }) => {
@@ -106,9 +248,11 @@ journey("runs stop, go on, and leave the page usable", async ({ page }) => {
   await question(page).selectOption({ label: "LinkedIn, spinning disks (LNKD-DISK)" });
   // All its runs are played within seconds, so what needs them to go on comes at once.
   await bar.waitFor();
+  const compared = room(page).getByRole("table", { name: "Comparison with published results" }).getByText(/ \/ 0\.66 ms$/).first();
+  await compared.waitFor();
   await room(page).getByRole("button", { name: "Stop" }).click();
   await said(page).getByText(/^Stopped\./).waitFor();
-  await room(page).getByRole("table", { name: "Comparison with published results" }).getByText(/ \/ 0\.66 ms$/).first().waitFor();
+  await compared.waitFor();
   await room(page).getByRole("button", { name: "Resume" }).click();
   await bar.waitFor();
   await seek(page, 2_000_000);
