@@ -5,6 +5,7 @@
 //! An engine bench is one line in [`BENCHES`] and one function that returns rows.
 
 mod engines;
+mod lab;
 mod page;
 mod player;
 mod scale;
@@ -61,13 +62,16 @@ fn native() -> Outcome<Vec<Row>> {
 /// Runs the named benchmarks, or all of them.
 pub fn run(args: &[String]) -> Outcome {
     let (options, names) = page::Options::parse(args)?;
-    let known: Vec<_> = BENCHES.iter().map(|bench| bench.name).chain(["page"]).collect();
+    let known: Vec<_> = BENCHES.iter().map(|bench| bench.name).chain(["page", "lab"]).collect();
     if let Some(unknown) = names.iter().find(|name| !known.contains(name)) {
         return Err(format!("There is no bench `{unknown}`; there are: {}.", known.join(" ")));
     }
     let is_chosen = |name| names.is_empty() || names.contains(&name);
-    if !is_chosen("page") && names.len() < args.len() {
-        return Err("The options apply only to `cargo xtask bench page`.".into());
+    let (rounds, has_others) = options.rounds();
+    if !is_chosen("page") && (has_others || !is_chosen("lab") && !rounds.is_empty()) {
+        return Err(
+            "The options apply only to `bench page`, and --rounds also to `bench lab`.".into()
+        );
     }
     for bench in BENCHES.iter().filter(|bench| is_chosen(bench.name)) {
         println!("{}", bench.name);
@@ -75,9 +79,14 @@ pub fn run(args: &[String]) -> Outcome {
             println!("{}", format!("  {what:<40} {figure:<44} {bar}").trim_end());
         }
     }
+    let mut outcome = Ok(());
     if is_chosen("page") {
         println!("page");
-        page::run(options)?;
+        outcome = page::run(options);
     }
-    Ok(())
+    if is_chosen("lab") {
+        println!("lab");
+        outcome = outcome.and(lab::run(&rounds));
+    }
+    outcome
 }

@@ -65,9 +65,10 @@ const VERBS: &[Verb] = &[
     },
     Verb {
         name: "bench",
-        args: "[engines] [scale] [native] [page] [--baseline DIST] [--rounds N] [--measure NAME]",
-        help: "benchmark the engine, a long run and the page; fails if the page is over budget. The \
-               page is compared with release 0.2.0, built from git unless --baseline names a build",
+        args: "[engines] [scale] [native] [page] [lab] [--baseline DIST] [--rounds N] [--measure NAME]",
+        help: "benchmark the engine, a long run, the page and the laboratory; fails if one is over \
+               budget. The page is compared with release 0.2.0, built from git unless --baseline \
+               names a build",
         run: bench::run,
     },
     Verb {

@@ -1,16 +1,16 @@
 //! Builds the page and its baseline for `tests/browser/bench.mjs`, which compares them.
 
 use std::fs;
-use std::path::{self, PathBuf};
+use std::path::{self, Path, PathBuf};
 
 use crate::shell::{self, capture, command, root};
 use crate::tools::{self, Tool};
 use crate::{Outcome, browser, page};
 
 /// The commit that the budgets refer to: release 0.2.0.
-const BASELINE: &str = "44066c9";
+pub(super) const BASELINE: &str = "44066c9";
 
-/// The options of `cargo xtask bench page`.
+/// The options of `cargo xtask bench page` and `bench lab`.
 #[derive(Debug, Default)]
 pub struct Options<'a> {
     baseline: Option<PathBuf>,
@@ -40,6 +40,14 @@ impl<'a> Options<'a> {
         }
         Ok((options, rest))
     }
+
+    /// `--rounds N` if it was given, and whether there are other options.
+    pub fn rounds(&self) -> (Vec<&'a str>, bool) {
+        let rounds = self.forwarded.chunks(2).filter(|option| option[0] == "--rounds");
+        let rounds: Vec<_> = rounds.flatten().copied().collect();
+        let has_others = self.baseline.is_some() || rounds.len() < self.forwarded.len();
+        (rounds, has_others)
+    }
 }
 
 fn existing_build(folder: &str) -> Outcome<PathBuf> {
@@ -66,19 +74,8 @@ pub fn build_baseline() -> Outcome<PathBuf> {
     if dist.is_dir() {
         return Ok(dist);
     }
-    eprintln!("Building the baseline {BASELINE} (several minutes, once)");
+    export_baseline(&source)?;
     let failed = |error| format!("Cannot write to {}: {error}.", folder.display());
-    fs::create_dir_all(&source).map_err(failed)?;
-    let archive = source.join("source.tar");
-    let exported = capture(command("git").args(["archive", BASELINE, "--output"]).arg(&archive));
-    exported.and_then(shell::Finished::ok).map_err(|error| {
-        format!(
-            "Cannot export commit {BASELINE}: {}\nRun `git fetch --unshallow`, or name a build of \
-             it with --baseline DIST.",
-            error.trim()
-        )
-    })?;
-    shell::run(command("tar").arg("-xf").arg(archive).current_dir(&source))?;
     let mut build = command("cargo");
     build.args(["run", "--quiet", "--package", "xtask", "--", "dist"]).current_dir(&source);
     shell::run(build.env("CARGO_TARGET_DIR", source.join("target")).env_remove("PAGE"))?;
@@ -86,6 +83,23 @@ pub fn build_baseline() -> Outcome<PathBuf> {
     fs::rename(source.join("dist"), &dist).map_err(failed)?;
     fs::remove_dir_all(source).map_err(failed)?;
     Ok(dist)
+}
+
+/// Writes the baseline's source files into a folder.
+pub(super) fn export_baseline(source: &Path) -> Outcome {
+    eprintln!("Building the baseline {BASELINE} (several minutes, once)");
+    fs::create_dir_all(source)
+        .map_err(|error| format!("Cannot write to {}: {error}.", source.display()))?;
+    let archive = source.join("source.tar");
+    let exported = capture(command("git").args(["archive", BASELINE, "--output"]).arg(&archive));
+    exported.and_then(shell::Finished::ok).map_err(|error| {
+        format!(
+            "Cannot export commit {BASELINE}: {}\nRun `git fetch --unshallow`. `bench page` also \
+             accepts a build of it with --baseline DIST.",
+            error.trim()
+        )
+    })?;
+    shell::run(command("tar").arg("-xf").arg(archive).current_dir(source))
 }
 
 #[cfg(test)]

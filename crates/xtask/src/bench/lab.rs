@@ -1,0 +1,40 @@
+//! Builds the page, the CLI and the CLI's baseline for `tests/browser/bench/lab.mjs`, which compares
+//! them.
+
+use std::env::consts::EXE_SUFFIX;
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use super::page::{BASELINE, export_baseline};
+use crate::shell::{self, command, root};
+use crate::tools::{self, Tool};
+use crate::{Outcome, browser, page};
+
+/// Prints the comparison, and fails if a ratio is over budget.
+pub fn run(options: &[&str]) -> Outcome {
+    tools::ensure(&[Tool::Browser])?;
+    let baseline = build_baseline()?;
+    let cli = build_cli(root())?;
+    page::build()?;
+    shell::run(browser::node(&["bench/lab.mjs"]).arg(cli).arg(baseline).args(options))
+}
+
+fn build_cli(source: &Path) -> Outcome<PathBuf> {
+    let mut build = command("cargo");
+    build.args(["build", "--release", "--locked", "--quiet", "--package", "dynamo-cli"]);
+    shell::run(build.current_dir(source).env("CARGO_TARGET_DIR", source.join("target")))?;
+    Ok(source.join(format!("target/release/dynamo{EXE_SUFFIX}")))
+}
+
+/// Builds the baseline's CLI, unless an earlier call has.
+fn build_baseline() -> Outcome<PathBuf> {
+    let folder = root().join("target").join(format!("baseline-{BASELINE}"));
+    let (source, cli) = (folder.join("cli-source"), folder.join(format!("dynamo{EXE_SUFFIX}")));
+    if !cli.is_file() {
+        export_baseline(&source)?;
+        let failed = |error| format!("Cannot write to {}: {error}.", folder.display());
+        fs::rename(build_cli(&source)?, &cli).map_err(failed)?;
+        fs::remove_dir_all(source).map_err(failed)?;
+    }
+    Ok(cli)
+}
