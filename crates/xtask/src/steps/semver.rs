@@ -2,7 +2,7 @@
 //! listed in the workspace's `Cargo.toml`.
 
 use crate::Outcome;
-use crate::shell::{capture, command};
+use crate::shell::{capture, command, root};
 use crate::tools::{self, Tool};
 
 const BASELINE: &str = "44066c9";
@@ -17,5 +17,7 @@ pub fn check() -> Outcome {
     let mut cargo = command("cargo");
     cargo.args(["semver-checks", "--release-type=minor", "--baseline-rev", BASELINE]);
     cargo.args(LIBRARIES.map(|name| format!("--package=dynamo-{name}")));
+    // Otherwise each version of each crate compiles its dependencies again.
+    cargo.env("CARGO_BUILD_BUILD_DIR", root().join("target").join("semver-checks").join("build"));
     capture(&mut cargo)?.ok().map(drop)
 }
