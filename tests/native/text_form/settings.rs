@@ -13,7 +13,7 @@ const CONTEXTS: [&str; 2] = ["", "zones=\"east: n1-n3, west: n4 n5\""];
 
 /// A script that gives the setting this value: in the setup if it can, else with `set`.
 fn script_in(context: &str, spec: &SettingSpec, value: &str) -> Result<Script, ParseError> {
-    match spec.field {
+    match &spec.field {
         Some(_) => format!("dynamo 1\nsetup {context} {}=\"{value}\"", spec.name).parse(),
         None => format!("dynamo 1\nsetup {context}\nat 0s set {}={value}", spec.name).parse(),
     }
@@ -29,7 +29,7 @@ fn script(spec: &SettingSpec, value: &str) -> (&'static str, Script) {
 fn value_in(script: &Script, spec: &SettingSpec) -> String {
     let mut settings = Settings::of(&script.setup);
     script.lines.iter().for_each(|line| settings.apply(&line.command));
-    match spec.field {
+    match &spec.field {
         Some(field) => (field.show)(&settings.over(&script.setup)),
         None => spec.current(&settings).expect("accepted by setup or set").describe().1,
     }

@@ -63,7 +63,7 @@ fn Form(FormProps { current }: &FormProps) -> Html {
     let dispatch = use_dispatch();
     // Faults and timeouts of the current run do not carry over.
     let mut base = Setup::default();
-    for field in SETTINGS.iter().filter(|spec| !is_more(spec)).filter_map(|spec| spec.field) {
+    for field in SETTINGS.iter().filter(|spec| !is_more(spec)).flat_map(|spec| &spec.field) {
         _ = (field.read)(&mut base, &forms::value(current, field.name));
     }
     let draft = use_draft("new", base.clone());

@@ -196,7 +196,6 @@ macro_rules! live {
 pub(super) use {live, set_only, setting};
 
 /// One field of the setup as text.
-#[derive(Clone, Copy)]
 pub struct Field {
     /// Its name before the equals sign.
     pub name: &'static str,
@@ -238,11 +237,11 @@ const FIELD_COUNT: usize = {
 
 /// The settings of the `setup` line, in the order of [`SETTINGS`].
 pub static FIELDS: [Field; FIELD_COUNT] = {
-    let mut fields = [SETTINGS[0].field.unwrap(); FIELD_COUNT];
+    let mut fields = [const { Field { ..*SETTINGS[0].field.as_ref().unwrap() } }; FIELD_COUNT];
     let (mut row, mut count) = (0, 0);
     while row < SETTINGS.len() {
-        if let Some(field) = SETTINGS[row].field {
-            fields[count] = field;
+        if let Some(field) = &SETTINGS[row].field {
+            fields[count] = Field { ..*field };
             count += 1;
         }
         row += 1;
