@@ -14,8 +14,8 @@ use std::collections::BTreeMap;
 
 use dynamo_core::node::put::{Write, WriteAck};
 use dynamo_core::{
-    Boot, CausalContext, Config, Dot, Effect, Effects, Endpoint, Input, LocalTime, Message, Node,
-    Operation, Outcome, Ring, Shared, Sibling, Slot, Ticket, Versions, wire,
+    Boot, CausalContext, Config, Dot, Effect, Effects, Endpoint, Input, LocalTime, Membership,
+    Message, Node, Operation, Outcome, Ring, Shared, Sibling, Slot, Ticket, Versions, wire,
 };
 use dynamo_lab::{Failure, small_with, violates_with};
 use dynamo_sim::{Actor, Script};
@@ -63,6 +63,10 @@ impl<T: Tamper> Actor for Wrapped<T> {
                 }
             }
         }
+    }
+
+    fn membership(&self) -> Option<&Membership> {
+        Some(self.node.latest_membership())
     }
 }
 

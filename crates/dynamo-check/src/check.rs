@@ -68,10 +68,35 @@ impl Step<'_> {
     }
 
     /// Reports a breach. The check's exceptions decide how severe it is; `fault` is what happened
-    /// to the key before.
+    /// to the put before.
     pub fn report(&mut self, fault: Option<Fault>, breach: Finding) {
+        self.report_worst([(fault, breach)]);
+    }
+
+    /// Reports the most severe of several breaches, so that an exempt one hides no other.
+    pub(crate) fn report_worst(&mut self, all: impl IntoIterator<Item = (Option<Fault>, Finding)>) {
+        let rank = |(severity, _): &(Severity, Finding)| match severity {
+            Severity::Violated => 0,
+            Severity::Excused => 1,
+            Severity::Counted => 2,
+        };
+        let all = all.into_iter().map(|(fault, breach)| self.assess(fault, breach));
+        if let Some((severity, breach)) = all.min_by_key(rank) {
+            self.breaches.add(severity, breach);
+        }
+    }
+
+    fn assess(&self, fault: Option<Fault>, breach: Finding) -> (Severity, Finding) {
         let severity = self.severity(breach.key.as_ref(), fault);
-        self.breaches.add(severity, breach);
+        let is_forged = |put| self.known.oracle.puts.is_victim_of_forgery(put);
+        if severity == Severity::Violated
+            && breach.request.is_some_and(is_forged)
+            && self.severity(breach.key.as_ref(), Some(Fault::ForgedContext)) != severity
+        {
+            let detail = Some(dynamo_words::reason::FORGED.into());
+            return (Severity::Counted, Finding { detail, ..breach });
+        }
+        (severity, breach)
     }
 
     /// Reports something that is never more than counted.

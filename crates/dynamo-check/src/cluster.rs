@@ -5,7 +5,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use dynamo_core::collections::{Map, Set};
-use dynamo_core::{Duration, NodeId, Subject};
+use dynamo_core::{Duration, Endpoint, NodeId, Subject};
 use dynamo_sim::machine::MachineState;
 use dynamo_sim::network::Links;
 use dynamo_sim::script::OperationKind;
@@ -139,15 +139,49 @@ impl Cluster {
 
     /// What keeps the cluster from settling, in words.
     pub(crate) fn obstacle(&self) -> Option<String> {
+        let is_fetching = |node: &NodeId| self.memberships.has_lost_ring(*node);
         Some(match self.impaired() {
             Some(node) if self.is_down(node) => reason::down(self.setup.name(node)),
             Some(node) => reason::impaired(self.setup.name(node)),
             None if !self.links.are_well() => reason::LINKS.into(),
             None if !self.settings.loses_nothing() => reason::LOSS.into(),
-            None if self.unsettled().is_some() => reason::MEMBERSHIP.into(),
+            None if let Some(node) = self.unsettled() => match is_fetching(&node) {
+                true => reason::fetching(self.setup.name(node)),
+                false => reason::MEMBERSHIP.into(),
+            },
             None if !self.writes.is_empty() => reason::WRITES.into(),
             None => return None,
         })
+    }
+
+    /// The setup with the settings of now.
+    pub(crate) fn setup(&self) -> &Setup {
+        &self.setup
+    }
+
+    /// The members that are down, have a machine fault or are partitioned from others. None if
+    /// something is wrong that cannot be blamed on single nodes.
+    pub(crate) fn faulty(&self) -> Option<Set<NodeId>> {
+        if !self.links.are_only_cut() || !self.settings.loses_nothing() {
+            return None;
+        }
+        let members = self.members();
+        let mut faulty: Set<NodeId> =
+            members.iter().copied().filter(|it| !self.works(*it)).collect();
+        if !self.links.cuts.is_empty() {
+            let is_in_every_cut = |node: &NodeId| {
+                self.links.cuts.iter().all(|link| match link {
+                    (Endpoint::Node(from), Endpoint::Node(to)) => *node == from || *node == to,
+                    _ => false,
+                })
+            };
+            let blamed: Vec<NodeId> = members.into_iter().filter(is_in_every_cut).collect();
+            if blamed.is_empty() {
+                return None;
+            }
+            faulty.extend(blamed);
+        }
+        Some(faulty)
     }
 
     /// The members and joining nodes.
@@ -205,7 +239,11 @@ impl Cluster {
     /// [`membership_bound`] with the settings of now.
     pub fn membership_bound(&self, keys: usize) -> Duration {
         let members = self.memberships.newest().ring.members().len();
-        membership_bound(&self.setup, members, keys)
+        let bound = membership_bound(&self.setup, members, keys);
+        // A fenced node waits for its last messages to expire before it can join again.
+        let is_fenced = self.up().into_iter().any(|node| self.memberships.knows_its_fence(node));
+        let fence = if is_fenced { self.setup.config.tombstone_life } else { Duration::ZERO };
+        Duration::micros(bound.as_micros() + fence.as_micros())
     }
 
     /// Why something that must hold after this bound cannot be judged yet, if it was quiet for so

@@ -2,12 +2,12 @@
 
 use alloc::vec::Vec;
 
-use dynamo_core::collections::Map;
 use dynamo_core::{Change as MembershipChange, Key, NodeId};
 use dynamo_sim::disk::DiskFault;
 use dynamo_sim::{Command, EventId, Record, Setup, TraceEvent};
 
 use crate::cluster::Cluster;
+use crate::exemptions::{Losses, Transitions};
 use crate::oracle::{Cause, Change, Oracle};
 use crate::severity::{Conditions, Fault};
 
@@ -26,21 +26,23 @@ pub struct Known {
     pub changes: Vec<Change>,
     /// The node whose membership the last event changed.
     pub new_membership: Option<NodeId>,
-    /// The last disk fault of each key.
-    disk_faults: Map<Key, DiskFault>,
+    pub(crate) transitions: Transitions,
+    pub(crate) losses: Losses,
 }
 
 impl Known {
     /// Before the first event of a run with this setup.
     pub fn new(setup: &Setup) -> Self {
+        let cluster = Cluster::new(setup);
         Known {
             oracle: Oracle::default(),
-            cluster: Cluster::new(setup),
+            transitions: Transitions::new(&cluster.memberships),
+            cluster,
             conditions: Conditions::new(setup),
             most_replicas: setup.quorum.n(),
             changes: Vec::new(),
             new_membership: None,
-            disk_faults: Map::new(),
+            losses: Losses::default(),
         }
     }
 
@@ -49,22 +51,34 @@ impl Known {
         self.conditions.see(record);
         self.changes = self.oracle.see(id, record);
         self.new_membership = self.cluster.see(id, record, &self.changes);
-        for change in &self.changes {
-            if let Cause::Fault(fault) = change.cause {
-                self.disk_faults.insert(change.key.clone(), fault);
+        if self.new_membership.is_some() {
+            if self.transitions.see(id, &self.cluster.memberships) {
+                self.losses.removal_began(&self.oracle);
             }
+            self.losses.ring_changed(id, &self.oracle, &self.transitions);
         }
-        if let TraceEvent::CommandApplied {
-            command: Command::Membership { change: MembershipChange::Replicas(n), .. },
-            ..
-        } = &record.event
+        for change in &mut self.changes {
+            // The cluster has given up the disk of a fenced node.
+            if change.cause == Cause::Removal
+                && self.cluster.memberships.knows_its_fence(change.place.0)
+            {
+                change.cause = Cause::Fault(DiskFault::Wiped);
+            }
+            self.losses.disk_changed(id, change, &self.oracle, &self.transitions);
+        }
+        if let TraceEvent::CommandApplied { command: Command::Membership { change, .. }, .. } =
+            &record.event
         {
-            self.most_replicas = self.most_replicas.max(*n);
+            self.transitions.ordered(change);
+            if let MembershipChange::Replicas(n) = change {
+                self.most_replicas = self.most_replicas.max(*n);
+            }
         }
     }
 
-    /// The last disk fault of a key, if it had one.
+    /// A disk fault from which some put of this key has not recovered.
     pub fn disk_fault(&self, key: &Key) -> Option<Fault> {
-        self.disk_faults.get(key).copied().map(Fault::Disk)
+        let mut puts = self.oracle.puts.of_key(key);
+        puts.find_map(|put| self.losses.disk_fault(put, EventId(u32::MAX))).map(Fault::Disk)
     }
 }

@@ -73,6 +73,7 @@ pub mod check;
 pub mod checks;
 pub mod cluster;
 mod cursor;
+mod exemptions;
 pub mod known;
 pub mod memberships;
 pub mod oracle;

@@ -15,6 +15,12 @@ pub struct Memberships {
     kept: Map<NodeId, Shared<Membership>>,
     newest: Shared<Membership>,
     asked: Map<EventId, (NodeId, Shared<History>)>,
+    /// Nodes that were wiped and have not stored a history since.
+    wiped: Set<NodeId>,
+}
+
+fn rank(membership: &Membership) -> (usize, bool) {
+    (membership.age(), membership.pending.is_none())
 }
 
 impl Memberships {
@@ -23,7 +29,7 @@ impl Memberships {
         let n = setup.quorum.n();
         let founding = Shared::new(Membership::founding(Shared::new(setup.ring()), n));
         let newest = founding.clone();
-        Memberships { founding, kept: Map::new(), newest, asked: Map::new() }
+        Memberships { founding, kept: Map::new(), newest, asked: Map::new(), wiped: Set::new() }
     }
 
     /// Takes the next event; returns the node whose membership it changed.
@@ -36,7 +42,7 @@ impl Memberships {
             TraceEvent::DiskCompleted { asked, outcome: Outcome::Kept, .. } => {
                 let (node, history) = self.asked.remove(asked)?;
                 let now = self.with_history(node, &history);
-                let rank = |it: &Membership| (it.age(), it.pending.is_none());
+                self.wiped.remove(&node);
                 if rank(&now) >= rank(&self.newest) {
                     self.newest = now.clone();
                 }
@@ -44,7 +50,14 @@ impl Memberships {
                 Some(node)
             }
             TraceEvent::DiskChanged { node, fault: DiskFault::Wiped, .. } => {
-                self.kept.remove(node).map(|_| *node)
+                self.wiped.insert(*node);
+                self.kept.remove(node);
+                let newest = self.kept.values().chain([&self.founding]).max_by_key(|it| rank(it));
+                let is_lost = self.kept.values().all(|it| it.history != self.newest.history);
+                if let Some(newest) = newest.filter(|_| is_lost) {
+                    self.newest = newest.clone();
+                }
+                Some(*node)
             }
             _ => None,
         }
@@ -59,6 +72,21 @@ impl Memberships {
     /// The membership that a node goes by.
     pub fn of(&self, node: NodeId) -> &Membership {
         self.kept.get(&node).unwrap_or(&self.founding)
+    }
+
+    pub(crate) fn founding(&self) -> &Shared<Membership> {
+        &self.founding
+    }
+
+    /// Whether a node was wiped and has not fetched the ring since.
+    pub(crate) fn has_lost_ring(&self, node: NodeId) -> bool {
+        self.wiped.contains(&node)
+    }
+
+    /// Whether a node is a former member and knows that it is fenced.
+    pub(crate) fn knows_its_fence(&self, node: NodeId) -> bool {
+        let membership = self.of(node);
+        membership.history.is_fenced(node) && membership.ring.member(node).is_none()
     }
 
     /// The membership in which the most changes are in effect.
@@ -105,7 +133,9 @@ impl Memberships {
     pub fn unsettled(&self, down: &Set<NodeId>) -> Option<NodeId> {
         let is_unsettled = |node: &NodeId| {
             let membership = self.of(*node);
-            membership.pending.is_some() || membership.history != self.newest.history
+            membership.pending.is_some()
+                || membership.history != self.newest.history
+                || self.has_lost_ring(*node)
         };
         self.up(down).into_iter().find(is_unsettled)
     }

@@ -10,6 +10,7 @@ use dynamo_core::{
     Dot, Key, NodeId, Operation, Outcome, Removal, RequestId, Shared, Slot, Store, Versions,
 };
 use dynamo_sim::disk::DiskFault;
+use dynamo_sim::script::ContextChoice;
 use dynamo_sim::trace::{Access, Ended, Started};
 use dynamo_sim::{EventId, Record, TraceEvent};
 
@@ -83,8 +84,11 @@ impl Oracle {
         match &record.event {
             TraceEvent::OperationStarted(started) => {
                 self.operations.insert(started.request, Shared::new(started.clone()));
-                if let Access::Put { replaces, .. } = &started.access {
-                    self.puts.begin(started.request, &started.key, replaces);
+                if let Access::Put { replaces, context, .. } = &started.access {
+                    self.puts.begin(id, started.request, &started.key, replaces);
+                    if *context == ContextChoice::Forged {
+                        self.puts.forge(started.request);
+                    }
                 }
             }
             TraceEvent::OperationEnded { request, ended: Ended::Stored } => {

@@ -1,12 +1,10 @@
 //! How severe it is that a property is broken: a violation, unless an exception of its check
 //! applies.
 
-use dynamo_core::collections::Set;
 use dynamo_core::{Detector, Duration, Interval, Key, Knob, Versioning};
 use dynamo_sim::disk::DiskFault;
-use dynamo_sim::script::{ContextChoice, Setting};
-use dynamo_sim::trace::Access;
-use dynamo_sim::{Command, Record, Setup, TraceEvent};
+use dynamo_sim::script::Setting;
+use dynamo_sim::{Command, Record, Setup, Time, TraceEvent};
 
 /// How severe a breach is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -19,17 +17,21 @@ pub enum Severity {
     Excused,
 }
 
-/// What happened to a key that may explain a breach.
+/// What happened to a put that may explain a breach.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fault {
     /// A disk lost something of the key, or went back to an older state of it.
     Disk(DiskFault),
     /// A write of the key was on its way for longer than tombstones live.
     OldWrite,
-    /// A client sent a forged context for the key.
+    /// A disk accepted a forged context that claims the put.
     ForgedContext,
     /// A process that started after a write was refused took a late copy of it for new.
     ForgottenRefusal,
+    /// Its tombstone was collected while `tombstone-life` was shorter than messages travel.
+    ShortTombstoneLife,
+    /// A former member still had it when its tombstone was collected.
+    FormerMember,
 }
 
 /// A case in which a check does not call a breach a violation.
@@ -61,57 +63,47 @@ pub const VERSIONS_WITHOUT_DOTS: Exception =
 /// The conditions under which breaches are judged, as far as a run has shown them.
 #[derive(Clone, Debug)]
 pub struct Conditions {
-    /// The setup, with the shortest life of tombstones so far and the worst failure detector.
+    /// The setup, with the shortest life of tombstones that may still have an effect.
     setup: Setup,
-    /// Keys for which a client has sent a forged context.
-    forged: Set<Key>,
+    /// A longer life that was set, and when the rounds of votes under the shorter one are over.
+    longer_life: Option<(Duration, Time)>,
 }
 
 impl Conditions {
     /// For a run with this setup.
     pub fn new(setup: &Setup) -> Self {
-        Conditions { setup: setup.clone(), forged: Set::new() }
+        Conditions { setup: setup.clone(), longer_life: None }
     }
 
     /// Takes the next event.
     pub fn see(&mut self, record: &Record) {
-        match &record.event {
-            TraceEvent::OperationStarted(started) => {
-                if let Access::Put { context: ContextChoice::Forged, .. } = &started.access {
-                    self.forged.insert(started.key.clone());
-                }
-            }
-            TraceEvent::CommandApplied { command: Command::Set(Setting::Knob(knob)), .. } => {
-                let config = &mut self.setup.config;
-                match knob {
-                    Knob::Interval(Interval::TombstoneLife, life) => {
-                        config.tombstone_life = config.tombstone_life.min(*life);
-                    }
-                    Knob::Detector(detector) if is_wrong_on_purpose(*detector) => {
-                        config.detector = *detector;
-                    }
-                    _ => {}
-                }
-            }
-            _ => {}
+        let (now, shortest) = (record.moment.time, &mut self.setup.config.tombstone_life);
+        if let Some((life, _)) = self.longer_life.take_if(|(_, from)| *from <= now) {
+            *shortest = life;
+        }
+        if let TraceEvent::CommandApplied {
+            command: Command::Set(Setting::Knob(Knob::Interval(Interval::TombstoneLife, life))),
+            ..
+        } = &record.event
+        {
+            *shortest = (*shortest).min(*life);
+            self.longer_life = Some((*life, now + Duration::micros(3 * life.as_micros())));
         }
     }
 
-    /// The shortest life of tombstones so far.
+    /// The shortest life of tombstones that may still have an effect.
     pub fn tombstone_life(&self) -> Duration {
         self.setup.config.tombstone_life
     }
 
-    /// How severe a breach for this key is: the first exception that applies decides. `fault` is
-    /// what happened to the key, forged contexts aside.
+    /// How severe a breach is after this fault: the first exception that applies decides. No key
+    /// is exempt as a whole.
     pub fn severity(
         &self,
         exceptions: &[Exception],
-        key: Option<&Key>,
+        _key: Option<&Key>,
         fault: Option<Fault>,
     ) -> Severity {
-        let is_forged = key.is_some_and(|key| self.forged.contains(key));
-        let fault = if is_forged { Some(Fault::ForgedContext) } else { fault };
         let exception = exceptions.iter().find(|it| (it.applies)(&self.setup, fault));
         exception.map_or(Severity::Violated, |it| it.severity)
     }

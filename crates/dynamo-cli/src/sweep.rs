@@ -81,6 +81,7 @@ pub fn sweep(arguments: &Arguments) -> Outcome<Verdict> {
     println!("seeds {from} to {}; if interrupted, the next sweep resumes", to.saturating_sub(1));
     let played = play(from..to, check_seed, |next| write(&note, &next.to_string()))?;
     print(&table(&played.coverage))?;
+    print(&exemptions(&played.coverage))?;
     if let Some(seed) = played.failed {
         return explain(arguments, seed);
     }
@@ -180,6 +181,19 @@ fn table(coverage: &Coverage) -> String {
     let cells: Vec<String> =
         coverage.counts().iter().map(|(name, count)| format!("{name:<28}{count:>9}")).collect();
     cells.chunks(3).map(|row| format!("{}\n", row.join("   "))).collect()
+}
+
+/// In how many runs each check ended as neither `ok` nor `violated`.
+fn exemptions(coverage: &Coverage) -> String {
+    let row = |check: &str, [counted, excused, not_due]: [String; 3]| {
+        format!("{check:<16}{counted:>9}{excused:>9}{not_due:>13}\n")
+    };
+    let head = format!(
+        "\n{}",
+        row("runs by result", ["counted", "excused", "not-yet-due"].map(String::from))
+    );
+    let rows = coverage.exemptions().into_iter();
+    rows.fold(head, |all, (check, runs)| all + &row(check, runs.map(|it| it.to_string())))
 }
 
 /// Minimizes a failing script, saves it and prints how to reproduce it.

@@ -48,6 +48,8 @@ pub enum Timer {
     RingPoll,
     /// Send heartbeats and judge how long each node has been silent (4.8.3).
     Heartbeat,
+    /// The last messages of a fenced node are gone, so it lifts its fence.
+    Fence,
 }
 
 /// An event that a node reacts to.
@@ -85,6 +87,12 @@ pub enum Input {
     GossipWith(NodeId),
     /// An administrator changes a setting.
     Turned(Knob),
+    /// In place of `Started`: the process has started on a disk that was wiped. It serves nothing
+    /// until it has fetched the membership history.
+    StartedEmpty {
+        /// The nodes that service discovery lists.
+        contacts: Vec<NodeId>,
+    },
 }
 
 /// What a node wants done. Effects are carried out in order.

@@ -298,6 +298,16 @@ facts! {
 
     /// The disk is full. The write is not stored and its sender gets no answer.
     NoRoom => "no-room", "5", [], Weight::Setback;
+    /// This node has started on an empty disk, and serves nothing until it has the ring.
+    FetchesRing => "fetches-ring", "", [];
+    /// It has fetched the ring, which has this epoch.
+    RingFetched { epoch: u32 } => "ring-fetched", "", [epoch];
+    /// A former member does not vote on tombstones, so the cluster gives up its data.
+    Fences { node: NodeId } => "fences", "", [node];
+    /// This node is fenced and discards what it stores of a key.
+    Discards { key: Key } => "discards", "", [key], Weight::Setback;
+    /// This node has discarded all its data and is no longer fenced.
+    FenceLifted => "fence-lifted", "", [];
 }
 
 impl Fact {

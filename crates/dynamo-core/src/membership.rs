@@ -18,6 +18,7 @@
 //! So a write reaches W owners of every ring that any coordinator may read by, and R + W > N holds
 //! throughout. Changes take effect one after the other, in the order of their stamps (P32, P36).
 
+mod fences;
 mod history;
 mod moves;
 mod pending;
@@ -94,6 +95,10 @@ pub struct Membership {
     before: Shared<Ring>,
     /// The rings that announced changes will make, in order.
     upcoming: Vec<(Stamp, Shared<Ring>)>,
+    /// Changes that had become impossible when their turn came.
+    rejected: Map<Stamp, BadChange>,
+    /// Removed nodes. Nobody waits for them.
+    removed: Set<NodeId>,
     /// The change that is under way.
     pub pending: Option<Shared<Pending>>,
 }
@@ -109,6 +114,8 @@ impl Membership {
             history: Shared::default(),
             applied: Vec::new(),
             upcoming: Vec::new(),
+            rejected: Map::new(),
+            removed: Set::new(),
             pending: None,
         }
     }
@@ -116,12 +123,17 @@ impl Membership {
     /// The membership with this history. Changes advance to the next stage if they can.
     pub fn with(&self, mut history: History) -> Self {
         let mut known = self.clone();
-        let (removed, removals) = (history.removed(), history.removals());
+        let removals = history.removals();
         loop {
             known.update_rings(&history);
+            // A node whose removal was rejected is an ordinary member again.
+            let mut removed = history.removed();
+            removed.retain(|node, stage| {
+                **stage != Stage::InEffect || known.ring.member(*node).is_none()
+            });
+            known.removed = removed.keys().copied().collect();
             let open = history.first_open();
-            let pending =
-                open.map(|(stamp, entry)| known.pending_change(stamp, entry, &removed, removals));
+            let pending = open.map(|(stamp, entry)| known.pending_change(stamp, entry, removals));
             let due = pending.as_ref().and_then(|it| Some((it.stamp, it.due(&history)?)));
             known.pending = pending.map(Shared::new);
             match due {
@@ -131,6 +143,21 @@ impl Membership {
                     return known;
                 }
             }
+        }
+    }
+
+    /// The membership with this history, in which a node has seen every change.
+    pub(crate) fn seen_by(&self, node: NodeId, mut history: History) -> Self {
+        history.see(node);
+        let mut next = self.with(history);
+        // Seeing the changes may have advanced one of them, which must be seen again.
+        loop {
+            let mut history = (*next.history).clone();
+            history.see(node);
+            if history == *next.history {
+                return next;
+            }
+            next = next.with(history);
         }
     }
 
@@ -144,6 +171,7 @@ impl Membership {
         if !goes_on {
             (self.ring, self.before) = (self.initial.clone(), self.initial.clone());
             self.applied.clear();
+            self.rejected.clear();
             known = Vec::new().into_iter();
         }
         for (stamp, entry) in now.iter().skip(self.applied.len()).chain(&open) {
@@ -156,6 +184,11 @@ impl Membership {
                 }
             };
             if entry.stage == Stage::InEffect {
+                if next.epoch() == self.ring.epoch()
+                    && let Some(why) = self.obstacle(&entry.change)
+                {
+                    self.rejected.insert(*stamp, why);
+                }
                 self.before = core::mem::replace(&mut self.ring, next);
             } else {
                 self.upcoming.push((*stamp, next));
@@ -179,6 +212,27 @@ impl Membership {
         next.map_or_else(|_| ring.clone(), Shared::new)
     }
 
+    /// Why a change left the ring in effect as it was; none if the ring already was as ordered.
+    fn obstacle(&self, change: &Change) -> Option<BadChange> {
+        match change {
+            Change::Leave(node) | Change::Remove(node) => {
+                self.ring.member(*node).map(|_| BadChange::TooFewLeft(self.ring.replicas(self.n)))
+            }
+            Change::Replicas(n) => Some(BadChange::TooFewLeft(*n)),
+            Change::Join(_) | Change::Strategy(_) => Some(BadChange::NoRing),
+        }
+    }
+
+    /// Why a change had no effect, if another change made it impossible after it was accepted.
+    pub fn rejection(&self, stamp: &Stamp) -> Option<BadChange> {
+        self.rejected.get(stamp).copied()
+    }
+
+    /// Whether a node was removed, or is being removed, and has not joined again.
+    pub fn is_removed(&self, node: NodeId) -> bool {
+        self.removed.contains(&node)
+    }
+
     fn has_no_more_than_n(&self, ring: &Ring) -> bool {
         ring.members().len() <= ring.replicas(self.n).into()
     }
@@ -188,13 +242,8 @@ impl Membership {
         self.n
     }
 
-    fn pending_change(
-        &self,
-        stamp: Stamp,
-        entry: &Entry,
-        removed: &Set<NodeId>,
-        removals: u16,
-    ) -> Pending {
+    fn pending_change(&self, stamp: Stamp, entry: &Entry, removals: u16) -> Pending {
+        let removed = &self.removed;
         let (before, next) = match self.upcoming.iter().find(|(it, _)| *it == stamp) {
             Some((_, next)) => (self.ring.clone(), next.clone()),
             None => (self.before.clone(), self.ring.clone()),
@@ -239,7 +288,10 @@ impl Membership {
             Change::Join(member) => ring.with_member(member.clone()).map(drop).map_err(no_ring),
             // A node that dies while it joins or leaves can still be removed, so that the others
             // stop waiting for it.
-            Change::Remove(node) if !is_member(*node) && self.participants().contains(node) => {
+            Change::Remove(node)
+                if (!is_member(*node) || self.ring.member(*node).is_none())
+                    && self.participants().contains(node) =>
+            {
                 Ok(())
             }
             Change::Leave(node) | Change::Remove(node) if !is_member(*node) => {
@@ -299,9 +351,8 @@ impl Membership {
     /// Every node that takes part in changes: members, joining nodes, and leaving nodes that are
     /// still needed.
     pub fn participants(&self) -> Set<NodeId> {
-        let removed = self.history.removed();
         let members = self.rings().flat_map(|ring| ring.members());
-        members.map(|member| member.node).filter(|node| !removed.contains(node)).collect()
+        members.map(|member| member.node).filter(|node| !self.is_removed(*node)).collect()
     }
 
     /// Every node that ever was a member, as far as this node knows. Deleted versions may still
@@ -312,11 +363,25 @@ impl Membership {
         all
     }
 
+    /// The nodes that must agree before a tombstone is collected: everybody but those whose fence
+    /// all the others enforce.
+    pub(crate) fn voters(&self) -> Set<NodeId> {
+        let (mut voters, history) = (self.everybody(), &self.history);
+        let unfenced: Vec<NodeId> =
+            voters.iter().copied().filter(|node| !history.is_fenced(*node)).collect();
+        let is_enforced = |node: &NodeId| {
+            let seen = history.fences.get(node).map(|fence| &fence.seen);
+            seen.is_some_and(|seen| unfenced.iter().all(|it| seen.contains(it)))
+        };
+        voters.retain(|node| !history.is_fenced(*node) || !is_enforced(node));
+        voters
+    }
+
     /// Every node that gossip should reach: those that take part, and removed nodes, since they may
     /// come back (P33).
     pub fn audience(&self) -> Set<NodeId> {
         let mut all = self.participants();
-        all.extend(self.history.removed());
+        all.extend(self.removed.iter().copied());
         all
     }
 

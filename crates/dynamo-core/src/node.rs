@@ -2,13 +2,15 @@
 //!
 //! The modules follow the paper: [`put`], [`get`], `replica`, `forward`, `read_repair`, [`handoff`], [`sync`],
 //! [`gossip`], [`transfer`], `misplaced`, `detector`, `phi`, `buffer`, [`library`] and
-//! [`admission`]. Ours are [`retry`], [`reap`] and `reconfigure`.
+//! [`admission`]. Ours are [`retry`], [`reap`], `fence`, `bootstrap` and `reconfigure`.
 
 pub mod admission;
+mod bootstrap;
 mod buffer;
 pub mod coordinator;
 pub mod detector;
 mod disk;
+mod fence;
 mod forward;
 pub mod get;
 pub mod gossip;
@@ -26,11 +28,13 @@ pub mod retry;
 pub mod sync;
 pub mod transfer;
 
+use alloc::boxed::Box;
+
 use crate::collections::Map;
 use crate::config::Config;
 use crate::effect::{Effects, Input, Ticket, Timer};
 use crate::id::{Boot, Endpoint, Key, NodeId, RequestId, Subject};
-use crate::membership::Membership;
+use crate::membership::{History, Membership};
 use crate::message::Message;
 use crate::ring::{PreferenceList, Ring};
 use crate::shared::Shared;
@@ -64,6 +68,8 @@ pub struct Node {
     boot: Boot,
     config: Shared<Config>,
     membership: Membership,
+    /// Set while the node has lost its membership history.
+    bootstrap: Option<Box<bootstrap::Bootstrap>>,
     /// The time of the current step.
     now: LocalTime,
     last_ticket: u64,
@@ -94,6 +100,7 @@ impl Node {
             detector: detector::FailureDetector::new(boot.node, config.detector),
             membership: Membership::founding(ring, config.replicas),
             config,
+            bootstrap: None,
             now: LocalTime(0),
             last_ticket: 0,
             disk: Map::new(),
@@ -117,13 +124,12 @@ impl Node {
     pub fn step(&mut self, now: LocalTime, input: Input, effects: &mut Effects) {
         self.detector.count_input();
         self.now = now;
+        if self.bootstrap.is_some() {
+            return self.step_bootstrap(input, effects);
+        }
         match input {
-            Input::Started { kept } => {
-                self.schedule_hint_scan(self.boot.nonce, effects);
-                self.schedule_exchange(self.boot.nonce >> 20, effects);
-                self.schedule_heartbeats(self.boot.nonce, effects);
-                self.load_history(kept, effects);
-            }
+            Input::Started { kept } => self.start(kept, effects),
+            Input::StartedEmpty { contacts } => self.begin_bootstrap(contacts.into(), effects),
             Input::Told(change) => self.order_change(change, effects),
             Input::Received { from, message } => self.receive(from, message, effects),
             Input::Done { ticket, outcome } => self.disk_answered(ticket, outcome, effects),
@@ -133,7 +139,21 @@ impl Node {
         }
     }
 
+    fn start(&mut self, kept: Option<Shared<History>>, effects: &mut Effects) {
+        self.schedule_hint_scan(self.boot.nonce, effects);
+        self.schedule_exchange(self.boot.nonce >> 20, effects);
+        self.schedule_heartbeats(self.boot.nonce, effects);
+        self.misplaced.expect();
+        self.load_history(kept, effects);
+    }
+
     fn receive(&mut self, from: Endpoint, message: Message, effects: &mut Effects) {
+        if self.is_fenced_off(from, &message) {
+            if let (Endpoint::Node(node), false) = (from, self.is_fenced()) {
+                self.send_digest(node, effects);
+            }
+            return;
+        }
         if let Endpoint::Node(node) = from {
             self.sign_of_life(node, effects);
             if !message.is_request() {
@@ -198,6 +218,7 @@ impl Node {
             Timer::Flush => self.flush(effects),
             Timer::Heartbeat => self.heartbeat(effects),
             Timer::Reap => self.reap(effects),
+            Timer::Fence => self.lift_fence(effects),
             Timer::Exchange => self.exchange(effects),
             Timer::Gossip => self.gossip(chance, effects),
             Timer::Transfer => self.transfer_timeout(effects),

@@ -10,7 +10,7 @@ use dynamo_core::{Change, Fact, NodeId, Outcome, Refusal, Store};
 use dynamo_sim::disk::DiskFault;
 use dynamo_sim::script::{COMMANDS, Command, OperationKind};
 use dynamo_sim::trace::{Ended, Loss};
-use dynamo_sim::{EventId, Record, TraceEvent};
+use dynamo_sim::{EventId, Finding, Record, Status, TraceEvent};
 
 /// Commands that random runs do not draw. The first three only fix what chance decides anyway; two
 /// processes of one identity must violate a check.
@@ -56,6 +56,8 @@ pub fn names() -> Vec<&'static str> {
 #[derive(Clone, Debug, Default)]
 pub struct Coverage {
     counts: Map<&'static str, u64>,
+    /// For each check, the runs in which it was counted, excused and not yet due.
+    exemptions: Map<&'static str, [u64; 3]>,
     /// Writes that a disk has stored, but its node has not heard of it.
     unheard: Map<EventId, NodeId>,
     /// Nodes that were told to join and are no members yet.
@@ -121,6 +123,25 @@ impl Coverage {
         }
     }
 
+    /// Takes what the checks found at the end of a run.
+    pub(crate) fn conclude(&mut self, findings: &[Finding]) {
+        for finding in findings {
+            let column = match finding.status {
+                Status::Counted(_) => 0,
+                Status::Excused => 1,
+                Status::NotYetDue(_) => 2,
+                Status::Holds | Status::Violated => continue,
+            };
+            self.exemptions.entry(finding.check).or_default()[column] += 1;
+        }
+    }
+
+    /// For every check, the number of runs that ended as counted, excused and not yet due.
+    pub fn exemptions(&self) -> Vec<(&'static str, [u64; 3])> {
+        let runs = |name| (name, self.exemptions.get(name).copied().unwrap_or_default());
+        dynamo_check::NAMES.into_iter().map(runs).collect()
+    }
+
     fn count(&mut self, name: &'static str) {
         *self.counts.entry(name).or_default() += 1;
     }
@@ -163,6 +184,10 @@ impl Coverage {
     pub fn add(&mut self, other: &Coverage) {
         for (name, count) in other.counts.iter() {
             *self.counts.entry(name).or_default() += count;
+        }
+        for (check, theirs) in other.exemptions.iter() {
+            let mine = self.exemptions.entry(check).or_default();
+            mine.iter_mut().zip(theirs).for_each(|(mine, theirs)| *mine += theirs);
         }
     }
 

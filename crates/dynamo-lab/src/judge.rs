@@ -57,6 +57,7 @@ fn play<A: Actor + Clone + 'static>(script: &Script, checks: Checks, stops_early
     if let Some(truncation) = truncation {
         truncation.qualify(&mut findings);
     }
+    judge.coverage.conclude(&findings);
     Verdict { findings, records: judge.records, coverage: judge.coverage, truncation }
 }
 

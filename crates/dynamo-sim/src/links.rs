@@ -49,6 +49,11 @@ impl Links {
         self.rules.get(&(from, to))
     }
 
+    /// Whether nothing but cuts affects the links.
+    pub fn are_only_cut(&self) -> bool {
+        self.clogs.is_empty() && self.rules.is_empty()
+    }
+
     /// Whether no link is cut, clogged or different.
     pub fn are_well(&self) -> bool {
         self.cuts.is_empty() && self.clogs.is_empty() && self.rules.is_empty()

@@ -7,117 +7,180 @@ mod commands;
 mod draw;
 mod faults;
 mod members;
+mod procedures;
 mod search;
 mod setup;
+mod timing;
 
 use alloc::format;
 use alloc::vec::Vec;
 
-use dynamo_core::{Change, Duration, Key, NodeId};
+use dynamo_core::{Change, Detector, Duration, Key, Knob, NodeId};
 
 use crate::rate::Rate;
-use crate::script::{Command, Expectation, Line, Script, Setting, Workload};
+use crate::script::{Command, Line, Script, Setting, Setup, Workload};
 use crate::time::{Moment, Time};
 use commands::{MOST_DELAY, Mixture, command, for_whole_zone, push, with_options};
 use draw::Draw;
 use faults::{
-    aimed_crash, disk_faults, forge_contexts, link_faults, machine_faults, restore_backups,
+    aimed_crash, disk_faults, forge_contexts, link_faults, machine_faults, one_bad_node,
+    restore_backups,
 };
 use members::{change_members, change_ring};
 pub use search::{FaultKind, PutMix, script_with};
-use setup::{choose_execution, choose_placement, choose_storage, setup};
+use setup::{choose_execution, choose_layout, choose_placement, choose_storage};
+use timing::{change_timing, choose_intervals, choose_timeouts};
 
 /// The quiet time at the end of every drawn run.
 const QUIET: Duration = Duration::seconds(20);
 
+/// How much goes wrong in a run. Availability can only be checked where little does, and a
+/// procedure only gets far where few other faults get in its way.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Weather {
+    Calm,
+    OneBadNode,
+    Storm,
+}
+
 /// The run of a seed.
 pub fn script(seed: u64) -> Script {
-    let mut draw = Draw::new(seed, "swarm");
-    let mut setup = setup(&mut draw, seed);
-    let mut disks = Draw::new(seed, "swarm-disks");
-    choose_storage(&mut disks, &mut setup);
-    let mut places = Draw::new(seed, "placement");
-    choose_placement(&mut places, &mut setup);
-    let mut ways = Draw::new(seed, "execution");
-    choose_execution(&mut ways, &mut setup);
-    let mut deletions = Draw::new(seed, "swarm-deletes");
+    let draw = |purpose| Draw::new(seed, purpose);
+    let weather = match draw("weather").below(100) {
+        0..15 => Weather::Calm,
+        15..25 => Weather::OneBadNode,
+        _ => Weather::Storm,
+    };
+    let keys = (1..=draw("keys").between(1, 3)).filter_map(|it| Key::new(format!("k{it}")).ok());
+    let keys: Vec<Key> = keys.collect();
+    let mut script = Script::new(setup(seed, weather, &keys));
+    script.about.push(format!("# Drawn from seed {seed}."));
+    let (mut time, mixture) = commands(seed, &mut script, weather, &keys);
+    workload(&mut draw("workloads"), &mut script, time);
+    change_timing(&mut draw("timing-changes"), &mut script, time);
+    let mut nodes: Vec<NodeId> = (1..=script.setup.nodes).map(NodeId).collect();
+    match weather {
+        Weather::Calm => {}
+        Weather::OneBadNode => one_bad_node(&mut draw("bad-node"), &mut script, time),
+        Weather::Storm => nodes.extend(storm(seed, &mut script, time, &mixture, &keys)),
+    }
+    let mut steps = draw("procedures");
+    if weather != Weather::OneBadNode
+        && steps.percent(if weather == Weather::Calm { 60 } else { 15 })
+    {
+        let joiner = NodeId(script.setup.nodes + 4);
+        let after = procedures::procedure(&mut steps, &mut script, &keys, time, joiner);
+        time = after.end;
+        nodes.push(after.joiner);
+        nodes.retain(|node| Some(*node) != after.gone);
+    }
+    end_quietly(&mut script, time + Duration::millis(100), nodes);
+    script
+}
+
+fn setup(seed: u64, weather: Weather, keys: &[Key]) -> Setup {
+    let draw = |purpose| Draw::new(seed, purpose);
+    let mut setup = setup::setup(&mut draw("swarm"), seed);
+    if weather != Weather::Storm {
+        setup.loss = Rate::NEVER;
+    }
+    choose_storage(&mut draw("storage"), &mut setup);
+    choose_placement(&mut draw("placement"), &mut setup);
+    choose_layout(&mut draw("layout"), &mut setup, keys);
+    choose_execution(&mut draw("execution"), &mut setup);
+    choose_timeouts(&mut draw("timeouts"), &mut setup);
+    choose_intervals(&mut draw("intervals"), &mut setup);
     // Longer than the longest delay of a message by a command.
     let life = setup.shortest_tombstone_life().as_micros() + MOST_DELAY * 1_000;
-    let more = deletions.pick(&[0, 1_000_000, 5_000_000]);
+    let more = draw("tombstones").pick(&[0, 1_000_000, 5_000_000]);
     setup.config.tombstone_life = Duration::micros(life + more);
-    let mut trees = Draw::new(seed, "exchanges");
-    let periods = [None, Some(Duration::seconds(1)), Some(Duration::seconds(2))];
-    setup.config.exchange_every =
-        trees.pick(&[periods[0], periods[1], periods[2], setup.config.exchange_every]);
+    let periods =
+        [None, Some(Duration::seconds(1)), Some(Duration::seconds(2)), setup.config.exchange_every];
+    setup.config.exchange_every = draw("exchanges").pick(&periods);
+    setup
+}
+
+/// Adds requests, and in a storm also crashes, partitions and faults of messages. Returns the time
+/// of the last one.
+fn commands(seed: u64, script: &mut Script, weather: Weather, keys: &[Key]) -> (Time, Mixture) {
+    let mut draw = Draw::new(seed, "commands");
+    let storm = u64::from(weather == Weather::Storm);
     let mixture = Mixture {
-        crashes: draw.pick(&[0, 10, 25]),
-        cuts: draw.pick(&[0, 5, 15]),
-        message_faults: draw.pick(&[0, 10]),
+        crashes: storm * draw.pick(&[0, 10, 25]),
+        cuts: storm * draw.pick(&[0, 5, 15]),
+        message_faults: storm * draw.pick(&[0, 10]),
         puts_without_context: draw.pick(&[0, 5, 30]),
         settings: draw.pick(&[0, 3]),
-        deletes: deletions.pick(&[0, 20, 50]),
+        deletes: draw.pick(&[0, 20, 50]),
     };
     let clients = draw.between(1, 4) as u16;
-    let keys: Vec<Key> =
-        (1..=draw.between(1, 3)).filter_map(|number| Key::new(format!("k{number}")).ok()).collect();
-    let mut script = Script::new(setup);
-    script.about.push(format!("# Drawn from seed {seed}."));
     let mut time = Time::ZERO;
     for _ in 0..draw.between(5, 60) {
         let after = if draw.percent(30) { draw.below(5) as u32 } else { 0 };
         let longest = draw.pick_pause();
         time = time + Duration::micros(draw.between(0, longest));
-        if let Some(command) = command(&mut draw, &script, &mixture, clients, &keys) {
-            let command = for_whole_zone(&mut places, &script.setup, command);
-            let command = with_options(&mut ways, &script.setup, command);
-            push(&mut script, Moment { time, after }, command);
+        if let Some(command) = command(&mut draw, script, &mixture, clients, keys) {
+            let command = for_whole_zone(&mut draw, &script.setup, command);
+            let command = with_options(&mut draw, &script.setup, command);
+            push(script, Moment { time, after }, command);
         }
     }
-    let victims = match mixture.settings {
-        0 => disk_faults(&mut disks, &mut script, time, &keys),
-        _ => Vec::new(),
-    };
-    let mut backups = Draw::new(seed, "backups");
-    restore_backups(&mut backups, &mut script, time, &victims);
-    let mut links = Draw::new(seed, "links");
-    link_faults(&mut links, &mut script, time);
-    let mut machines = Draw::new(seed, "machines");
-    machine_faults(&mut machines, &mut script, time);
-    let mut members = Draw::new(seed, "membership");
-    let mut aims = Draw::new(seed, "aimed-crashes");
-    aimed_crash(&mut aims, &mut script, time);
-    let mut lies = Draw::new(seed, "lies");
-    forge_contexts(&mut lies, &mut script);
-    let mut loads = Draw::new(seed, "workloads");
-    if loads.percent(5) {
-        let at = Moment::at(Time(loads.below(time.as_micros() + 1)));
-        let (rate, skew) = (loads.pick(&[20, 100]), loads.pick(&[0, 1]));
-        let (clients, keys) = (loads.between(1, 5) as u16, loads.pick(&[1, 3, 20]));
-        let length = Duration::millis(loads.pick(&[100, 1_000]));
+    (time, mixture)
+}
+
+fn workload(draw: &mut Draw, script: &mut Script, end: Time) {
+    if draw.percent(5) {
+        let at = Moment::at(Time(draw.below(end.as_micros() + 1)));
+        let (rate, skew) = (draw.pick(&[20, 100]), draw.pick(&[0, 1]));
+        let (clients, keys) = (draw.between(1, 5) as u16, draw.pick(&[1, 3, 20]));
+        let length = Duration::millis(draw.pick(&[100, 1_000]));
         let load = Workload { clients, rate, keys, skew, length, ..Workload::default() };
         script.insert(at, Command::Workload(load));
     }
-    let joined = change_members(&mut members, &mut script, time);
-    let mut turns = Draw::new(seed, "turns");
-    change_ring(&mut turns, &mut script, time);
-    end_quietly(&mut script, time + Duration::millis(100), joined);
-    script
 }
 
-/// In the end all faults are repaired, and then nothing is done for a while.
-fn end_quietly(script: &mut Script, time: Time, joined: Vec<NodeId>) {
+/// Adds faults and membership changes at random times. Returns the nodes that may have joined.
+fn storm(
+    seed: u64,
+    script: &mut Script,
+    end: Time,
+    mixture: &Mixture,
+    keys: &[Key],
+) -> Vec<NodeId> {
+    let draw = |purpose| Draw::new(seed, purpose);
+    // A lower W could leave a write on fewer disks than may be hit.
+    let victims = match mixture.settings {
+        0 => disk_faults(&mut draw("swarm-disks"), script, end, keys),
+        _ => Vec::new(),
+    };
+    restore_backups(&mut draw("backups"), script, end, &victims);
+    link_faults(&mut draw("links"), script, end);
+    machine_faults(&mut draw("machines"), script, end);
+    aimed_crash(&mut draw("aimed-crashes"), script, end);
+    forge_contexts(&mut draw("lies"), script);
+    let joined = change_members(&mut draw("membership"), script, end);
+    change_ring(&mut draw("turns"), script, end);
+    joined
+}
+
+/// In the end all faults are repaired and these nodes are up, and then nothing is done for a while.
+fn end_quietly(script: &mut Script, time: Time, nodes: Vec<NodeId>) {
     let at = Moment::at(time);
     push(script, at, Command::Heal);
     push(script, at, Command::Set(Setting::Loss(Rate::NEVER)));
     push(script, at, Command::Set(Setting::Copies(Rate::NEVER)));
-    for node in (1..=script.setup.nodes).map(NodeId).chain(joined) {
-        push(script, at, Command::Restart(node));
-    }
+    let detector = match script.setup.config.detector {
+        Detector::Phi => Detector::Phi,
+        _ => Detector::Timeouts,
+    };
+    push(script, at, Command::Set(Setting::Knob(Knob::Detector(detector))));
     // Long enough for any two nodes to compare their trees twice (4.7). A bad sector is found only
     // after the first time.
-    let nodes = u64::from(script.setup.nodes);
     let exchanges = script.setup.config.exchange_every.map_or(0, |it| it.as_micros());
-    let exchanges = Duration::micros(3 * nodes * exchanges);
+    let exchanges = Duration::micros(3 * u64::from(script.setup.nodes) * exchanges);
+    for node in nodes {
+        push(script, at, Command::Restart(node));
+    }
     let rounds = |line: &Line| match &line.command {
         // These changes move more data, and wait for each other.
         Command::Membership { change: Change::Strategy(_) | Change::Replicas(_), .. } => 180,
@@ -127,8 +190,6 @@ fn end_quietly(script: &mut Script, time: Time, joined: Vec<NodeId>) {
     let rounds: u64 = script.lines.iter().map(rounds).sum();
     let news = Duration::micros(rounds * script.setup.config.gossip_every.as_micros());
     script.until = Some(time + QUIET + exchanges + news);
-    let expect = |check: &str| Expectation { check: check.into(), status: "ok".into() };
-    script.expect = Vec::from([expect("durability")]);
 }
 
 #[cfg(test)]

@@ -25,8 +25,8 @@ use alloc::vec::Vec;
 
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{
-    Boot, ClientId, Config, Detector, Effect, Effects, Endpoint, Input, LocalTime, Node, NodeId,
-    RequestId, Ring, Shared, Timer,
+    Boot, ClientId, Config, Detector, Effect, Effects, Endpoint, Input, LocalTime, Membership,
+    Node, NodeId, RequestId, Ring, Shared, Timer,
 };
 
 use crate::script::{Command, Line, MAX_TIME, Script, Setup, Trigger};
@@ -53,6 +53,11 @@ pub trait Actor {
 
     /// Takes one input and adds what is to be done.
     fn step(&mut self, now: LocalTime, input: Input, effects: &mut Effects);
+
+    /// The membership with the changes that it has accepted but not stored yet, if it can tell.
+    fn membership(&self) -> Option<&Membership> {
+        None
+    }
 }
 
 impl Actor for Node {
@@ -62,6 +67,10 @@ impl Actor for Node {
 
     fn step(&mut self, now: LocalTime, input: Input, effects: &mut Effects) {
         Node::step(self, now, input, effects);
+    }
+
+    fn membership(&self) -> Option<&Membership> {
+        Some(self.latest_membership())
     }
 }
 

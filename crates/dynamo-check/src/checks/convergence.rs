@@ -6,13 +6,14 @@
 //!
 //! Some replicas are left behind: by a put that did not fill every place of its list or whose
 //! coordinator died, by a disk fault, and by a change of N. Anti-entropy (4.7) repairs them within a
-//! longer time. Where nodes do not compare trees, such keys are counted.
+//! longer time. Where nodes do not compare trees, such keys are counted until their replicas have
+//! been equal at rest.
 
 use alloc::vec;
 use alloc::vec::Vec;
 
 use dynamo_core::collections::{Map, Set};
-use dynamo_core::{Change, Duration, Fact, Key, NodeId, Store, Versions};
+use dynamo_core::{Change, Duration, Fact, Key, NodeId, Store, Timer, Versions};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Command, EventId, Finding, Settled, Setup, Status, Time, TraceEvent, Wait};
 use dynamo_words as say;
@@ -38,6 +39,8 @@ pub struct Convergence {
     changed: Map<Key, EventId>,
     /// When an operation on a put key last ended.
     last_end: Time,
+    /// The beginning of the last quiet time in which `left_behind` was updated.
+    reviewed: Option<Time>,
 }
 
 impl Convergence {
@@ -51,6 +54,7 @@ impl Convergence {
             coordinated: Map::new(),
             changed: Map::new(),
             last_end: Time::ZERO,
+            reviewed: None,
         }
     }
 
@@ -74,6 +78,22 @@ impl Convergence {
         let mut primaries = list.primaries().iter();
         let first = held.get(primaries.next()?).copied();
         primaries.find(|node| !are_equal(oracle, key, held.get(node).copied(), first)).copied()
+    }
+
+    /// Ends the exemption of keys that have converged, once for each time that the cluster is at
+    /// rest.
+    fn review(&mut self, now: Time, known: &Known) {
+        let cluster = &known.cluster;
+        let since = cluster.quiet_since().max(self.last_end);
+        if self.reviewed == Some(since) || now.since(since) < cluster.handoff_bound() {
+            return;
+        }
+        self.reviewed = Some(since);
+        if cluster.replicas_not_yet_due(now.since(since), cluster.handoff_bound()).is_none() {
+            let mut keys = core::mem::take(&mut self.left_behind);
+            keys.retain(|key| self.odd_node(key, known).is_some());
+            (self.left_behind, self.has_new_n) = (keys, false);
+        }
     }
 
     /// A coordinator died: what it had not ended may have left replicas behind.
@@ -118,6 +138,11 @@ impl Check for Convergence {
             } => {
                 self.has_new_n = true;
                 self.left_behind.extend(puts.keys().cloned());
+            }
+            TraceEvent::TimerFired { timer: Timer::HintScan, .. }
+                if !self.left_behind.is_empty() =>
+            {
+                self.review(now, known);
             }
             TraceEvent::NodeCrashed { node } => self.crash(now, *node),
             TraceEvent::OperationEnded { request, ended } => {

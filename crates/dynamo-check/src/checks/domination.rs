@@ -4,6 +4,8 @@
 //! that had seen it. Judged at every write, also at one that a disk ignores as known. Where versions
 //! have dots, each of the two dots of a put that was sent again is judged by itself.
 
+use alloc::vec::Vec;
+
 use dynamo_core::{Dot, RequestId, Versioning};
 use dynamo_sim::{Finding, Setup};
 
@@ -50,13 +52,14 @@ impl Check for Domination {
         let oracle = &step.known.oracle;
         let writes = step.known.changes.iter().chain(oracle.ignored());
         for change in writes.filter(|change| change.cause == Cause::Write) {
-            let mut dropped = change.offered.difference(&change.held).copied();
-            let unseen = dropped.find(|put| !oracle.puts.is_covered(*put, &change.held));
-            if let Some(put) = unseen.or_else(|| self.dropped_dot(change, oracle)) {
+            let dropped = change.offered.difference(&change.held).copied();
+            let unseen = dropped.filter(|put| !oracle.puts.is_covered(*put, &change.held));
+            let breach = |put| {
                 let (key, node) = (Some(change.key.clone()), Some(change.place.0));
-                let breach = Finding { request: Some(put), key, node, ..step.breach() };
-                step.report(None, breach);
-            }
+                (None, Finding { request: Some(put), key, node, ..step.breach() })
+            };
+            let all: Vec<_> = unseen.chain(self.dropped_dot(change, oracle)).map(breach).collect();
+            step.report_worst(all);
         }
     }
 }

@@ -53,6 +53,7 @@ impl Hints {
             has(&owner)
                 || membership.ring.member(keeper).is_none() && places.iter().any(is_passed_on)
         };
+        let mut breaches = Vec::new();
         for put in change.offered.iter().filter(|put| !oracle.puts.is_erased(**put)) {
             let holding =
                 oracle.places(key).filter(|(_, it)| oracle.puts.is_covered(*put, &puts_in(it)));
@@ -70,8 +71,9 @@ impl Hints {
             }
             let (request, key, node) = (Some(*put), Some(key.clone()), Some(keeper));
             let fault = fault.filter(|_| is_delivered(&places));
-            return step.report(fault, Finding { request, key, node, ..step.breach() });
+            breaches.push((fault, Finding { request, key, node, ..step.breach() }));
         }
+        step.report_worst(breaches);
     }
 }
 

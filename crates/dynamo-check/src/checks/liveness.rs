@@ -1,4 +1,7 @@
-//! **liveness**: every operation ends within its client's timeout, retries included.
+//! **liveness**: every operation ends within its client's timeout, retries included, and
+//! succeeds if the cluster can serve it (`liveness/availability.rs`).
+
+mod availability;
 
 use alloc::vec;
 
@@ -17,6 +20,7 @@ pub const NAME: &str = "liveness";
 pub struct Liveness {
     /// Open operations: when each must end, and the event that began it.
     open: Map<RequestId, (Time, EventId)>,
+    availability: availability::Availability,
 }
 
 fn overdue(request: RequestId, began: EventId) -> Finding {
@@ -31,6 +35,7 @@ impl Check for Liveness {
 
     fn see(&mut self, step: &mut Step) {
         let now = step.record.moment.time;
+        self.availability.see(step);
         match &step.record.event {
             TraceEvent::OperationStarted(started) => {
                 self.open.insert(started.request, (now + started.patience, step.id));

@@ -6,10 +6,14 @@
 //! or wipe destroyed before it spread is counted until it is issued again.
 //!
 //! Always: a ring shows the last change in effect of every node, of the strategy and of N. Two
-//! changes may exclude each other if one was ordered without knowledge of the other; then this is
-//! not judged. And no change is refused for a reason that no node knows of: a node that takes no part
+//! changes may exclude each other if one was ordered without knowledge of the other; the rejected
+//! one is counted. And no change is refused for a reason that no node knows of: a node that takes no part
 //! can join, and a dead one can be removed though it was to leave. Judged at every news of the
 //! membership and at every refusal.
+//!
+//! A former member that is down does not block tombstone collection, see `membership/blockers.rs`.
+
+mod blockers;
 
 use alloc::vec;
 use alloc::vec::Vec;
@@ -38,8 +42,9 @@ pub struct MembershipCheck {
     unheard: Vec<Change>,
     /// How many earlier changes the node knew that issued a change.
     issued: Map<Stamp, usize>,
-    /// Whether a node has issued a change without knowing of an earlier one.
-    has_crossed: bool,
+    /// Changes without effect that were reported.
+    reported: Set<Stamp>,
+    blockers: blockers::Blockers,
     /// The number of changes in effect in the newest ring that was judged.
     judged: usize,
     /// Nodes that are transferring ranges to others.
@@ -59,15 +64,31 @@ impl MembershipCheck {
                 self.issued.insert(*stamp, earlier);
                 self.accepted.insert(entry.change.clone(), Some(*stamp));
             }
-            self.has_crossed |= self.issued.get(stamp).is_some_and(|then| *then != earlier);
         }
         if membership.age() <= self.judged {
             return;
         }
         self.judged = membership.age();
-        if let Some(change) = without_effect(membership).filter(|_| !self.has_crossed) {
-            step.report(None, self.blame_order(change, step.breach()));
+        for (stamp, change) in without_effect(membership) {
+            if !self.reported.insert(stamp) {
+                continue;
+            }
+            let breach = self.blame_order(change, step.breach());
+            match membership.rejection(&stamp).filter(|_| self.was_overtaken(stamp, membership)) {
+                Some(why) => {
+                    step.count(Finding { detail: Some(say::reason::rejected(why)), ..breach })
+                }
+                None => step.report(None, breach),
+            }
         }
+    }
+
+    /// Whether the node that accepted a change could not foresee the ring before it: it did not know
+    /// of an earlier change, or an earlier join was called off.
+    fn was_overtaken(&self, stamp: Stamp, membership: &Membership) -> bool {
+        let earlier = || membership.history.iter().take_while(|(it, _)| **it < stamp);
+        self.issued.get(&stamp) != Some(&earlier().count())
+            || earlier().any(|(_, entry)| entry.stage != Stage::InEffect)
     }
 
     /// An accepted change that no running member knows, and a node that has stored it.
@@ -101,24 +122,26 @@ impl MembershipCheck {
     }
 }
 
-/// A change that is in effect, is the last of its kind, and does not show in the ring.
-fn without_effect(membership: &Membership) -> Option<&Change> {
+/// The changes that are in effect, are the last of their kind, and do not show in the ring.
+fn without_effect(membership: &Membership) -> Vec<(Stamp, &Change)> {
     let ring = &membership.ring;
     let mut later: Vec<(Option<NodeId>, Option<Discriminant<Change>>)> = Vec::new();
     let in_effect = membership.history.iter().filter(|(_, entry)| entry.stage == Stage::InEffect);
-    in_effect.rev().map(|(_, entry)| &entry.change).find(|change| {
-        let node = change.node();
-        let subject = (node, node.is_none().then(|| discriminant(*change)));
-        let is_last = !later.contains(&subject);
-        later.push(subject);
-        let shows = match change {
-            Change::Join(member) => ring.member(member.node).is_some(),
-            Change::Leave(node) | Change::Remove(node) => ring.member(*node).is_none(),
-            Change::Strategy(strategy) => ring.strategy() == *strategy,
-            Change::Replicas(n) => ring.replicas(membership.n()) == *n,
-        };
-        is_last && !shows
-    })
+    let all =
+        in_effect.rev().map(|(stamp, entry)| (*stamp, &entry.change)).filter(|(_, change)| {
+            let node = change.node();
+            let subject = (node, node.is_none().then(|| discriminant(*change)));
+            let is_last = !later.contains(&subject);
+            later.push(subject);
+            let shows = match change {
+                Change::Join(member) => ring.member(member.node).is_some(),
+                Change::Leave(node) | Change::Remove(node) => ring.member(*node).is_none(),
+                Change::Strategy(strategy) => ring.strategy() == *strategy,
+                Change::Replicas(n) => ring.replicas(membership.n()) == *n,
+            };
+            is_last && !shows
+        });
+    all.collect()
 }
 
 /// Whether some node knows a reason to refuse a change like this.
@@ -151,6 +174,7 @@ impl Check for MembershipCheck {
 
     fn see(&mut self, step: &mut Step) {
         let known = step.known;
+        self.blockers.see(step);
         if let Some(node) = known.new_membership {
             self.judge(node, known.cluster.memberships.of(node), step);
         }

@@ -4,14 +4,16 @@
 //! key a dot, with no counter beyond its last. So there are no more siblings than writes. A plain
 //! clock has no more pairs than `clock-pairs` allows (4.4). Judged at every change of a disk.
 
+use alloc::vec::Vec;
+
 use dynamo_core::collections::Map;
 use dynamo_core::versions::Mark;
-use dynamo_core::{Key, Operation, Outcome, VectorClock, Versions};
+use dynamo_core::{Actor, Dot, Key, Operation, Outcome, VectorClock, Versions};
 use dynamo_sim::disk::DiskFault;
 use dynamo_sim::{EventId, Finding, Setup, TraceEvent};
 
 use crate::check::{Check, Step};
-use crate::severity::{Exception, FORGED_CONTEXT};
+use crate::severity::{Exception, FORGED_CONTEXT, Fault};
 
 /// The name in run texts and links.
 pub const NAME: &str = "metadata";
@@ -39,14 +41,23 @@ impl Metadata {
     fn judge(&mut self, key: &Key, held: &Versions, step: &mut Step) {
         let counters = self.counters.entry(key.clone()).or_default();
         let context = held.context();
-        let is_known = |actor| context.highest(actor) <= counters.counter(actor);
+        let is_known = |actor: &Actor| context.highest(actor) <= counters.counter(actor);
         let is_short = |mark| match mark {
             Mark::Clock(clock) => VectorClock::len(clock) <= self.most_pairs,
             Mark::Dot(_) | Mark::Stamp(_) => true,
         };
-        let are_known = context.actors().iter().all(is_known);
-        if !are_known || !held.siblings().all(|(dot, _)| is_short(held.mark(dot))) {
-            step.report(None, Finding { key: Some(key.clone()), ..step.breach() });
+        let (puts, actors) = (&step.known.oracle.puts, context.actors());
+        let forgery = |actor: &Actor| {
+            let dot = Dot { actor: *actor, counter: context.highest(actor) };
+            puts.is_claimed(key, &dot).then_some(Fault::ForgedContext)
+        };
+        let mut faults: Vec<_> = actors.iter().filter(|it| !is_known(it)).map(forgery).collect();
+        if !held.siblings().all(|(dot, _)| is_short(held.mark(dot))) {
+            faults.push(None);
+        }
+        if !faults.is_empty() {
+            let breach = Finding { key: Some(key.clone()), ..step.breach() };
+            step.report_worst(faults.into_iter().map(|fault| (fault, breach.clone())));
         }
     }
 }

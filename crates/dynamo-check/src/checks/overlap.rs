@@ -5,18 +5,15 @@
 //!
 //! - F is the number of owners that had stored the put for its coordinator when the get began. It
 //!   does not count disks that lost the put, nor the owners that the key had beyond N because
-//!   members were changing.
+//!   members were changing. Each removal that had not ended when the put began takes one away.
 //! - S is the number of owners that seemed down to the coordinator of the get, so that it asked
 //!   others in their place.
-//! - N is the largest so far.
+//! - N is the largest since the put began.
 //!
 //! All three come from what happened, not from what a ring says. A node that gave its copy away
-//! still counts, since its successor must have it. A node that was removed counts neither as an
-//! owner nor as one that was asked, and reads that it coordinates are not judged: nobody waits until
-//! it has heard of its removal.
-//!
-//! A node that lost its disk has lost the ring, too. While it is asked as the owner that it was
-//! before, its answer does not count toward R.
+//! still counts, since its successor must have it. Once all primaries store a put again after a disk
+//! fault or a removal, F is their number. Requests that a former member coordinates are not judged:
+//! nobody waits until it has heard of a change.
 //!
 //! A get that demands answers of owners hears so many of them, however many seem down. An owner that
 //! was silent for too long counts as down though the phi detector has not given it up yet.
@@ -25,11 +22,11 @@ use alloc::vec::Vec;
 
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{
-    Change, Endpoint, Fact, Key, Message, NodeId, Operation, Outcome, Replica, RequestId, Role,
-    Shared, Slot, Store, Subject,
+    Endpoint, Fact, Key, Message, NodeId, Operation, Outcome, Replica, RequestId, Role, Shared,
+    Slot, Store, Subject,
 };
-use dynamo_sim::trace::{DiskFault, Ended, Started};
-use dynamo_sim::{Command, EventId, Finding, TraceEvent};
+use dynamo_sim::trace::{Ended, Started};
+use dynamo_sim::{EventId, Finding, TraceEvent};
 
 use crate::check::{Check, Step};
 use crate::known::Known;
@@ -46,8 +43,6 @@ const EXCEPTIONS: &[Exception] = &[
     FORGED_CONTEXT,
     // R + W > N speaks of disks that keep what they have acknowledged.
     Exception::counted(|_, fault| matches!(fault, Some(Fault::Disk(_)))),
-    // Others are asked in the places of healthy owners.
-    Exception::counted(|setup, _| is_wrong_on_purpose(setup.config.detector)),
     VERSIONS_WITHOUT_DOTS,
 ];
 
@@ -68,8 +63,10 @@ struct Reading {
     declined: Set<NodeId>,
     /// Owners that seemed down, so that others were asked.
     down: Set<NodeId>,
-    /// Nodes that were asked as owners and are none.
-    mistaken: Set<NodeId>,
+    /// Removed nodes that a client's library asked as owners.
+    gone: Set<NodeId>,
+    /// Whether its replicas were chosen by a detector that is wrong on purpose.
+    is_misled: bool,
 }
 
 /// The check.
@@ -82,19 +79,9 @@ pub struct Overlap {
     reads: Map<RequestId, Reading>,
     /// Who suspects whom.
     suspects: Set<(Endpoint, NodeId)>,
-    /// Nodes that have lost their disk, and with it the ring.
-    forgetful: Set<NodeId>,
-    /// Nodes that were removed, and when they joined again, if they did. What they stored before
-    /// does not count.
-    removed: Map<NodeId, Option<EventId>>,
 }
 
 impl Overlap {
-    /// Whether a node was removed and has not joined again.
-    fn is_out(&self, node: NodeId) -> bool {
-        self.removed.get(&node) == Some(&None)
-    }
-
     fn coordinates(
         &mut self,
         coordinator: Endpoint,
@@ -103,24 +90,23 @@ impl Overlap {
         replicas: &[Replica],
         known: &Known,
     ) {
-        if matches!(coordinator, Endpoint::Node(node) if self.is_out(node)) {
+        let transitions = &known.transitions;
+        if transitions.is_orphaned()
+            || matches!(coordinator, Endpoint::Node(node) if transitions.is_outside(node))
+        {
             self.reads.remove(&request);
-        }
-        let removed: Vec<NodeId> =
-            replicas.iter().map(|it| it.node).filter(|node| self.is_out(*node)).collect();
-        if let Some(reading) = self.reads.get_mut(&request) {
-            reading.down.extend(removed);
+        } else if let Some(reading) = self.reads.get_mut(&request) {
+            reading.is_misled |= is_wrong_on_purpose(known.cluster.setup().config.detector);
             for replica in replicas {
+                if transitions.is_gone(replica.node) {
+                    reading.gone.insert(replica.node);
+                } else if transitions.membership().is_removed(replica.node) {
+                    reading.down.insert(replica.node);
+                }
                 match replica.role {
                     // A node that is asked does not seem down.
                     Role::Primary => {
                         self.suspects.remove(&(coordinator, replica.node));
-                        let is_owner = || {
-                            known.cluster.memberships.newest().owners(key).contains(&replica.node)
-                        };
-                        if self.forgetful.contains(&replica.node) && !is_owner() {
-                            reading.mistaken.insert(replica.node);
-                        }
                     }
                     Role::Fallback { missing }
                         if self.suspects.contains(&(coordinator, missing)) =>
@@ -196,52 +182,60 @@ impl Overlap {
         let held = known.oracle.puts_at(key, &(node, Store::Main));
         if let Some(attempts) = self.puts.get_mut(&put)
             && puts.is_covered(put, &held)
+            && !known.transitions.is_gone(node)
             && let Some(attempt) = Shared::make_mut(attempts).get_mut(&coordinator)
         {
             attempt.stored.entry(node).or_insert(id);
         }
     }
 
-    /// F: the owners that had stored a put before this event.
-    fn copies(&self, put: RequestId, before: EventId, n: u8) -> usize {
-        let counts = |(node, stored): &(&NodeId, &EventId)| {
-            let joined = self.removed.get(node);
-            **stored < before && joined.is_none_or(|joined| joined.is_some_and(|it| it < **stored))
+    /// Whether a get that began at this event and heard so many owners must find a put.
+    fn is_promised(&self, put: RequestId, began: EventId, heard: usize, known: &Known) -> bool {
+        let overlaps = |copies: usize, since: EventId| {
+            let n = known.transitions.largest_n_since(since).into();
+            heard + copies.min(n).saturating_sub(known.transitions.removals_since(since)) > n
         };
+        let since = known.oracle.puts.began(put);
         let copies = |attempt: &Attempt| {
-            // A removed node may have had the copy that another gave away.
-            let heirs = self.removed.keys().filter(|node| !attempt.stored.contains_key(*node));
-            let beyond = attempt.owners.saturating_sub(n.into()) + heirs.count();
-            attempt.stored.iter().filter(counts).count().saturating_sub(beyond)
+            let n = known.transitions.largest_n_since(since).into();
+            let stored = attempt.stored.values().filter(|stored| **stored < began).count();
+            stored.saturating_sub(attempt.owners.saturating_sub(n))
         };
-        let attempts = self.puts.get(&put).into_iter().flat_map(|attempts| attempts.values());
-        attempts.map(copies).max().unwrap_or_default().min(n.into())
+        let mut attempts = self.puts.get(&put).into_iter().flat_map(|attempts| attempts.values());
+        let recovery = known
+            .losses
+            .recovery(put, began)
+            .filter(|_| known.losses.disk_fault(put, began).is_none());
+        attempts.any(|attempt| overlaps(copies(attempt), since))
+            || recovery.is_some_and(|it| overlaps(it.replicas, it.at))
     }
 
     fn judge(&mut self, get: &Started, found: &Set<RequestId>, step: &mut Step) {
         let Some(reading) = self.reads.remove(&get.request) else { return };
-        let (puts, n) = (&step.known.oracle.puts, step.known.most_replicas);
+        let (known, puts) = (step.known, &step.known.oracle.puts);
         let owners = get.strictness.primaries(get.needed).into();
         let heard = usize::from(get.needed).saturating_sub(reading.down.len()).max(owners);
-        let heard = heard.saturating_sub(reading.mistaken.len());
-        let acknowledged =
-            |put: &RequestId| puts.acknowledged(*put).filter(|event| *event < reading.began);
-        let is_promised = |put: &RequestId| {
-            acknowledged(put).is_some()
-                && heard + self.copies(*put, reading.began, n) > usize::from(n)
-        };
-        let missed = puts.missing_from(found, &get.key).into_iter().find(is_promised);
-        if let Some(put) = missed {
-            let mut breach = step.breach();
-            breach.guilty.extend(acknowledged(&put));
-            let breach = Finding {
-                request: Some(put),
-                missed_by: Some(get.request),
-                key: Some(get.key.clone()),
-                ..breach
+        let heard = heard.saturating_sub(reading.gone.len());
+        let mut breaches = Vec::new();
+        for put in puts.missing_from(found, &get.key) {
+            let Some(acknowledged) = puts.acknowledged(put).filter(|it| *it < reading.began) else {
+                continue;
             };
-            step.report(step.known.disk_fault(&get.key), breach);
+            if self.is_promised(put, reading.began, heard, known) {
+                let (missed_by, key) = (Some(get.request), Some(get.key.clone()));
+                let mut breach = Finding { request: Some(put), missed_by, key, ..step.breach() };
+                breach.guilty.push(acknowledged);
+                breaches
+                    .push((known.losses.disk_fault(put, reading.began).map(Fault::Disk), breach));
+            }
         }
+        // Such a detector has others asked in the places of healthy owners.
+        if reading.is_misled
+            && let Some((_, breach)) = breaches.pop()
+        {
+            return step.count(breach);
+        }
+        step.report_worst(breaches);
     }
 
     /// Copies that a fault took do not count any more.
@@ -292,24 +286,6 @@ impl Check for Overlap {
                     self.sent(id, from, name.to, message, known);
                 }
             }
-            TraceEvent::DiskChanged {
-                node, fault: DiskFault::Wiped | DiskFault::Restored, ..
-            } => {
-                self.forgetful.insert(*node);
-            }
-            TraceEvent::CommandApplied { command: Command::Membership { change, .. }, .. } => {
-                match change {
-                    Change::Remove(node) => {
-                        self.removed.insert(*node, None);
-                    }
-                    Change::Join(member) => {
-                        if let Some(joined) = self.removed.get_mut(&member.node) {
-                            *joined = Some(id);
-                        }
-                    }
-                    Change::Leave(_) | Change::Strategy(_) | Change::Replicas(_) => {}
-                }
-            }
             TraceEvent::OperationStarted(started)
                 if known.oracle.puts.key_of(started.request).is_none() =>
             {
@@ -317,7 +293,8 @@ impl Check for Overlap {
                     began: id,
                     declined: Set::new(),
                     down: Set::new(),
-                    mistaken: Set::new(),
+                    gone: Set::new(),
+                    is_misled: false,
                 };
                 self.reads.insert(started.request, reading);
             }

@@ -16,13 +16,9 @@ use dynamo_core::{
 use dynamo_sim::{EventId, Finding, TraceEvent};
 
 use crate::check::{Check, Step};
-use crate::severity::{Exception, FORGED_CONTEXT};
 
 /// The name in run texts and links.
 pub const NAME: &str = "repair";
-
-/// The cases in which a breach is no violation.
-const EXCEPTIONS: &[Exception] = &[FORGED_CONTEXT];
 
 /// A get and its coordinator.
 type Reading = (RequestId, Endpoint);
@@ -103,10 +99,6 @@ impl Repair {
 impl Check for Repair {
     fn name(&self) -> &'static str {
         NAME
-    }
-
-    fn exceptions(&self) -> &'static [Exception] {
-        EXCEPTIONS
     }
 
     fn see(&mut self, step: &mut Step) {

@@ -6,14 +6,22 @@
 //!
 //! A put that was sent again may have a second dot, which the client that deleted it had not seen.
 //! On disks such a put is judged dot by dot. Answers do not tell dots, so there it is not judged.
+//!
+//! A value is only counted if something is known to have carried that very put past its tombstone.
 
-use dynamo_core::collections::Map;
-use dynamo_core::{Duration, Key, RequestId};
+use alloc::string::String;
+use alloc::vec::Vec;
+
+use dynamo_core::collections::{Map, Set};
+use dynamo_core::node::get::{GetOutcome, GetReply};
+use dynamo_core::{Endpoint, Key, Message, NodeId, RequestId};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{EventId, Finding, Record, Time, TraceEvent};
+use dynamo_words::reason;
 
 use crate::check::{Check, Step};
-use crate::oracle::Cause;
+use crate::known::Known;
+use crate::oracle::{Cause, Change, puts_in};
 use crate::severity::{Exception, FORGED_CONTEXT, Fault};
 
 /// The name in run texts and links.
@@ -21,12 +29,10 @@ pub const NAME: &str = "resurrection";
 
 /// The cases in which a breach is no violation.
 const EXCEPTIONS: &[Exception] = &[
-    // Messages may travel for longer than tombstones live.
-    Exception::counted(|setup, _| setup.config.tombstone_life < setup.shortest_tombstone_life()),
-    // An old backup, record or message brings a value back, and no tombstone is left.
     Exception::counted(|_, fault| match fault {
         Some(Fault::Disk(fault)) => fault.brings_back(),
-        other => other == Some(Fault::OldWrite),
+        Some(Fault::OldWrite | Fault::ShortTombstoneLife | Fault::FormerMember) => true,
+        _ => false,
     }),
     FORGED_CONTEXT,
 ];
@@ -34,26 +40,60 @@ const EXCEPTIONS: &[Exception] = &[
 /// The check.
 #[derive(Clone, Debug, Default)]
 pub struct Resurrection {
-    /// Writes on their way: when they were sent, and for which key.
-    writes: Map<EventId, (Time, Key)>,
-    /// Faults that bring back what was erased.
-    faults: Map<Key, Fault>,
+    /// Writes in flight: when they were sent, and their puts.
+    writes: Map<EventId, (Time, Set<RequestId>)>,
+    /// What may bring each put back.
+    faults: Map<RequestId, Fault>,
+    /// Puts that a collected tombstone covers.
+    erased: Set<RequestId>,
+}
+
+fn cause(fault: Fault) -> Option<String> {
+    Some(match fault {
+        Fault::Disk(_) => reason::BACKUP.into(),
+        Fault::OldWrite => reason::OLD_WRITE.into(),
+        Fault::ShortTombstoneLife => reason::SHORT_LIFE.into(),
+        Fault::FormerMember => reason::FORMER_MEMBER.into(),
+        Fault::ForgedContext | Fault::ForgottenRefusal => return None,
+    })
+}
+
+/// Whether the cluster collects tombstones without this node.
+fn is_fenced(node: NodeId, known: &Known) -> bool {
+    known.transitions.membership().history.is_fenced(node)
 }
 
 impl Resurrection {
-    fn report(&mut self, put: RequestId, step: &mut Step) {
-        let key = step.known.oracle.puts.key_of(put).cloned();
-        let fault = key.as_ref().and_then(|key| self.faults.get(key)).copied();
-        step.report(fault, Finding { request: Some(put), key, ..step.breach() });
+    fn report(&self, puts: Vec<RequestId>, step: &mut Step) {
+        let breach = |put: RequestId| {
+            let fault = self.faults.get(&put).copied();
+            let (key, detail) =
+                (step.known.oracle.puts.key_of(put).cloned(), fault.and_then(cause));
+            (fault, Finding { request: Some(put), key, detail, ..step.breach() })
+        };
+        let breaches: Vec<_> = puts.into_iter().map(breach).collect();
+        step.report_worst(breaches);
     }
 
-    /// Looks for writes that are on their way for longer than tombstones live.
-    fn follow_writes(&mut self, id: EventId, record: &Record, tombstone_life: Duration) {
+    fn blame(&mut self, fault: Fault, puts: impl IntoIterator<Item = RequestId>) {
+        for put in puts {
+            self.faults.insert(put, fault);
+        }
+    }
+
+    /// Looks for writes that are in flight for longer than tombstones live, and for values that a
+    /// fenced node gives to clients, which know of no fences.
+    fn follow_messages(&mut self, id: EventId, record: &Record, known: &Known) {
         let now = record.moment.time;
         match &record.event {
-            TraceEvent::MessageSent { message, .. } => {
+            TraceEvent::MessageSent { name, message, .. } => {
                 if let Some(write) = message.as_write() {
-                    self.writes.insert(id, (now, write.slot.key.clone()));
+                    self.writes.insert(id, (now, puts_in(&write.versions)));
+                } else if let (Endpoint::Node(node), Endpoint::Client(_)) = (name.from, name.to)
+                    && is_fenced(node, known)
+                    && !known.cluster.memberships.knows_its_fence(node)
+                {
+                    self.blame(Fault::FormerMember, returned_by(message));
                 }
             }
             TraceEvent::MessageCopied { original, .. } => {
@@ -62,8 +102,8 @@ impl Resurrection {
                 }
             }
             TraceEvent::MessageArrived { sent } => match self.writes.remove(sent) {
-                Some((then, key)) if now.since(then) > tombstone_life => {
-                    self.faults.insert(key, Fault::OldWrite);
+                Some((then, puts)) if now.since(then) > known.conditions.tombstone_life() => {
+                    self.blame(Fault::OldWrite, puts);
                 }
                 _ => {}
             },
@@ -72,6 +112,53 @@ impl Resurrection {
             }
             _ => {}
         }
+    }
+
+    /// A node has collected a tombstone. Older faults of its puts end, unless a disk has the value.
+    fn collected(&mut self, key: &Key, known: &Known) {
+        let (oracle, live) = (&known.oracle, known.oracle.live(key));
+        let shortest = known.cluster.setup().shortest_tombstone_life();
+        for put in oracle.puts.of_key(key).filter(|put| oracle.puts.is_erased(*put)) {
+            if !self.erased.insert(put) {
+                continue;
+            }
+            if known.conditions.tombstone_life() < shortest {
+                self.faults.insert(put, Fault::ShortTombstoneLife);
+            } else if !live.contains(&put) {
+                self.faults.remove(&put);
+            }
+        }
+    }
+
+    fn disk_changed(&mut self, change: &Change, step: &mut Step) {
+        let (known, oracle) = (step.known, &step.known.oracle);
+        match change.cause {
+            Cause::Fault(fault) if fault.brings_back() => {
+                self.blame(Fault::Disk(fault), change.held.iter().copied());
+            }
+            Cause::Erasure => self.collected(&change.key, known),
+            _ => {}
+        }
+        // What a fenced node stores is given up, and matters only if it gets out.
+        if is_fenced(change.place.0, known) {
+            return;
+        }
+        let held = oracle.at(&change.key, &change.place);
+        let held = held.into_iter().flat_map(|versions| versions.siblings());
+        let back = held
+            .filter(|(dot, it)| it.value.is_some() && oracle.puts.is_dot_erased(it.request, dot));
+        self.report(back.map(|(_, sibling)| sibling.request).collect(), step);
+    }
+}
+
+/// The puts in the response to a read.
+fn returned_by(message: &Message) -> Set<RequestId> {
+    match message {
+        Message::ReadReply(reply) => puts_in(&reply.versions),
+        Message::GetReply(GetReply { outcome: GetOutcome::Found { siblings, .. }, .. }) => {
+            siblings.iter().map(|sibling| sibling.request).collect()
+        }
+        _ => Set::new(),
     }
 }
 
@@ -86,31 +173,17 @@ impl Check for Resurrection {
 
     fn see(&mut self, step: &mut Step) {
         let known = step.known;
-        let (oracle, puts) = (&known.oracle, &known.oracle.puts);
-        self.follow_writes(step.id, step.record, known.conditions.tombstone_life());
+        self.follow_messages(step.id, step.record, known);
         for change in &known.changes {
-            if let Cause::Fault(fault) = change.cause
-                && fault.brings_back()
-            {
-                self.faults.insert(change.key.clone(), Fault::Disk(fault));
-            }
-            let held = oracle.at(&change.key, &change.place);
-            let mut held = held.into_iter().flat_map(|versions| versions.siblings());
-            let back =
-                held.find(|(dot, it)| it.value.is_some() && puts.is_dot_erased(it.request, dot));
-            if let Some((_, sibling)) = back {
-                self.report(sibling.request, step);
-            }
+            self.disk_changed(change, step);
         }
         if let TraceEvent::OperationEnded { ended: Ended::Found { siblings }, .. } =
             &step.record.event
         {
-            let values = siblings.iter().filter(|sibling| sibling.value.is_some());
-            let mut values = values.map(|sibling| sibling.request);
-            let back = values.find(|put| puts.is_erased(*put) && !puts.has_two_dots(*put));
-            if let Some(put) = back {
-                self.report(put, step);
-            }
+            let puts = &known.oracle.puts;
+            let values = siblings.iter().filter(|it| it.value.is_some()).map(|it| it.request);
+            let back = values.filter(|put| puts.is_erased(*put) && !puts.has_two_dots(*put));
+            self.report(back.collect(), step);
         }
     }
 }

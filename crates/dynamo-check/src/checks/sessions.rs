@@ -1,29 +1,28 @@
 //! **sessions**: a client reads its own writes and does not read backwards.
 //!
 //! Always: a get that a client began after its own put succeeded covers the put. This is promised if
-//! both asked so many primaries that they must share one (R + W > N), no fault took a copy of the
-//! key, and no node was removed; otherwise it is counted.
+//! both asked so many primaries that they must share one (R + W > N). It is counted while the put
+//! has not recovered from a disk fault or a removal, and if a former member takes part in the get.
 //!
 //! A get also covers what earlier answers returned to the client. This is only counted: a read would
 //! have to wait for its repair to promise it. Judged at every answer.
 
+use alloc::vec::Vec;
+
 use dynamo_core::collections::{Map, Set};
-use dynamo_core::{Change, ClientId, Key, RequestId, Shared};
+use dynamo_core::{ClientId, Fact, Key, NodeId, Replica, RequestId, Shared};
 use dynamo_sim::trace::{Ended, Started};
-use dynamo_sim::{Command, Finding, TraceEvent};
+use dynamo_sim::{EventId, Finding, TraceEvent};
 
 use crate::check::{Check, Step};
-use crate::severity::{Exception, FORGED_CONTEXT, Fault, Severity, VERSIONS_WITHOUT_DOTS};
+use crate::known::Known;
+use crate::severity::{Exception, FORGED_CONTEXT, VERSIONS_WITHOUT_DOTS};
 
 /// The name in run texts and links.
 pub const NAME: &str = "sessions";
 
 /// The cases in which a breach is no violation.
-const EXCEPTIONS: &[Exception] = &[
-    FORGED_CONTEXT,
-    Exception::counted(|_, fault| matches!(fault, Some(Fault::Disk(_)))),
-    VERSIONS_WITHOUT_DOTS,
-];
+const EXCEPTIONS: &[Exception] = &[FORGED_CONTEXT, VERSIONS_WITHOUT_DOTS];
 
 /// What a client has seen of a key.
 #[derive(Clone, Debug, Default)]
@@ -33,14 +32,21 @@ struct Session {
     read: Set<RequestId>,
 }
 
+/// An operation that has not ended.
+#[derive(Clone, Debug)]
+struct Open {
+    began: EventId,
+    /// What its client had seen then.
+    before: Shared<Session>,
+    /// Whether a node takes part that membership changes do not wait for.
+    has_outsider: bool,
+}
+
 /// The check.
 #[derive(Clone, Debug, Default)]
 pub struct Sessions {
     sessions: Map<(ClientId, Key), Shared<Session>>,
-    /// For every open operation what its client had seen when it began.
-    open: Map<RequestId, Shared<Session>>,
-    /// Whether a node was removed, and its copies with it.
-    has_removed: bool,
+    open: Map<RequestId, Open>,
 }
 
 impl Sessions {
@@ -48,21 +54,42 @@ impl Sessions {
         Shared::make_mut(self.sessions.entry(of).or_default())
     }
 
-    fn judge(&self, get: &Started, before: &Session, found: &Set<RequestId>, step: &mut Step) {
-        let (puts, key) = (&step.known.oracle.puts, &get.key);
+    fn coordinates(
+        &mut self,
+        by: Option<NodeId>,
+        get: RequestId,
+        asked: &[Replica],
+        known: &Known,
+    ) {
+        if let Some(open) = self.open.get_mut(&get) {
+            let transitions = &known.transitions;
+            open.has_outsider |= by
+                .map_or(transitions.is_orphaned(), |node| transitions.is_outside(node))
+                || asked.iter().any(|it| transitions.membership().is_removed(it.node));
+        }
+    }
+
+    fn judge(get: &Started, open: &Open, found: &Set<RequestId>, step: &mut Step) {
+        let (known, puts) = (step.known, &step.known.oracle.puts);
         let is_missed = |put: &RequestId| !puts.is_erased(*put) && !puts.is_covered(*put, found);
         let asked = get.strictness.primaries(get.needed);
-        let mut written = before.written.iter();
-        let promised = written
-            .find(|(put, had)| *had + asked > step.known.most_replicas && is_missed(put))
-            .map(|(put, _)| *put);
-        let fault = step.known.disk_fault(key);
-        let severity = step.severity(Some(key), fault);
-        let is_promise = severity == Severity::Violated && !self.has_removed;
-        if let Some(put) = promised.filter(|_| is_promise) {
-            let key = Some(key.clone());
-            step.report(fault, Finding { request: Some(put), key, ..step.breach() });
-        } else if before.written.keys().chain(&before.read).any(is_missed) {
+        let is_promised = |put: RequestId, had: u8| {
+            let recovery = known.losses.recovery(put, open.began);
+            let (had, since) =
+                recovery.map_or((had, puts.began(put)), |it| (it.replicas as u8, it.at));
+            had + asked > known.transitions.largest_n_since(since)
+                && !open.has_outsider
+                && !known.losses.affect(put, open.began)
+        };
+        let Session { written, read } = &*open.before;
+        let broken =
+            written.iter().filter(|(put, had)| is_missed(put) && is_promised(**put, **had));
+        let breach =
+            |put| Finding { request: Some(put), key: Some(get.key.clone()), ..step.breach() };
+        let breaches: Vec<_> = broken.map(|(put, _)| (None, breach(*put))).collect();
+        if !breaches.is_empty() {
+            step.report_worst(breaches);
+        } else if written.keys().chain(read).any(is_missed) {
             step.count(step.breach());
         }
     }
@@ -79,30 +106,35 @@ impl Check for Sessions {
 
     fn see(&mut self, step: &mut Step) {
         match &step.record.event {
-            TraceEvent::CommandApplied {
-                command: Command::Membership { change: Change::Remove(_), .. },
-                ..
-            } => self.has_removed = true,
+            TraceEvent::Noted { node, fact: Fact::Coordinates { request, replicas, .. } } => {
+                self.coordinates(Some(*node), *request, replicas, step.known);
+            }
+            TraceEvent::ClientNoted {
+                fact: Fact::Coordinates { request, replicas, .. }, ..
+            } => {
+                self.coordinates(None, *request, replicas, step.known);
+            }
             TraceEvent::OperationStarted(started) => {
                 let of = (started.request.client, started.key.clone());
                 let before = self.sessions.entry(of).or_default().clone();
-                self.open.insert(started.request, before);
+                self.open
+                    .insert(started.request, Open { began: step.id, before, has_outsider: false });
             }
             TraceEvent::OperationEnded { request, ended } => {
-                let Some(before) = self.open.remove(request) else { return };
+                let Some(open) = self.open.remove(request) else { return };
                 let Some(started) = step.known.oracle.operation(*request) else { return };
                 let of = (request.client, started.key.clone());
                 match ended {
                     Ended::Stored => {
                         // Dropped first, so that a session that is not shared changes in place.
-                        drop(before);
+                        drop(open);
                         let primaries = started.strictness.primaries(started.needed);
                         self.session(of).written.insert(*request, primaries);
                     }
                     Ended::Found { siblings } => {
                         let found = siblings.iter().map(|sibling| sibling.request).collect();
-                        self.judge(started, &before, &found, step);
-                        drop(before);
+                        Self::judge(started, &open, &found, step);
+                        drop(open);
                         self.session(of).read.extend(found);
                     }
                     Ended::Failed(_) | Ended::Unknown(_) => {}

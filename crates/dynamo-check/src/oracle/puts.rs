@@ -19,7 +19,11 @@ pub struct Puts {
     keys: Map<Key, OfKey>,
     /// The first dot of each put that a disk has stored, and the context that came with it.
     dots: Map<RequestId, Shared<(Dot, CausalContext)>>,
-    with_two_dots: Set<RequestId>,
+    /// The further dots of puts that were coordinated more than once.
+    later_dots: Map<RequestId, Set<Dot>>,
+    forged: Set<RequestId>,
+    /// The dots that forged contexts claim, once a disk has accepted them.
+    claimed: Map<Key, Set<Dot>>,
     /// The events in which clients saw their puts succeed.
     acknowledged: Map<RequestId, EventId>,
 }
@@ -29,6 +33,7 @@ struct Put {
     key: Key,
     /// Its place among the puts of the key.
     index: usize,
+    began: EventId,
     /// Never changes, so all copies share it.
     seen: Shared<PutSet>,
 }
@@ -80,13 +85,24 @@ impl PutSet {
 
 impl Puts {
     /// A client begins a put whose context stands for these.
-    pub(super) fn begin(&mut self, put: RequestId, key: &Key, context: &[RequestId]) {
+    pub(super) fn begin(
+        &mut self,
+        began: EventId,
+        put: RequestId,
+        key: &Key,
+        context: &[RequestId],
+    ) {
         // A context of another key stands for nothing here; the store must reject it.
         let seen = Shared::new(self.closure(key, context.iter()));
         let of_key = self.keys.entry(key.clone()).or_default();
         let index = of_key.puts.len();
         of_key.puts.push(put);
-        self.puts.insert(put, Put { key: key.clone(), index, seen });
+        self.puts.insert(put, Put { key: key.clone(), index, began, seen });
+    }
+
+    /// The context of a put also claims one write of each of its actors that it has not seen.
+    pub(super) fn forge(&mut self, put: RequestId) {
+        self.forged.insert(put);
     }
 
     /// The client of a put sees it succeed.
@@ -100,9 +116,13 @@ impl Puts {
 
     /// A disk stores a put under this dot.
     pub(super) fn store(&mut self, put: RequestId, dot: Dot, context: CausalContext) {
+        if let Some(key) = self.key_of(put).filter(|_| self.forged.contains(&put)).cloned() {
+            let last = |actor| Dot { actor, counter: context.highest(&actor) };
+            self.claimed.entry(key).or_default().extend(context.actors().into_iter().map(last));
+        }
         let first = self.dots.entry(put).or_insert_with(|| Shared::new((dot, context)));
         if first.0 != dot {
-            self.with_two_dots.insert(put);
+            self.later_dots.entry(put).or_default().insert(dot);
         }
     }
 
@@ -138,6 +158,29 @@ impl Puts {
     /// The key of a put.
     pub fn key_of(&self, put: RequestId) -> Option<&Key> {
         self.puts.get(&put).map(|put| &put.key)
+    }
+
+    /// The event in which a put began.
+    pub(crate) fn began(&self, put: RequestId) -> EventId {
+        self.puts.get(&put).map_or(EventId(0), |put| put.began)
+    }
+
+    /// Whether an accepted forged context claims this dot.
+    pub(crate) fn is_claimed(&self, key: &Key, dot: &Dot) -> bool {
+        self.claimed.get(key).is_some_and(|claimed| claimed.contains(dot))
+    }
+
+    /// Whether a forged context claims the dot of this put, or of a put that replaced it.
+    pub(crate) fn is_victim_of_forgery(&self, put: RequestId) -> bool {
+        let Some(key) = self.key_of(put).filter(|key| self.claimed.contains_key(*key)) else {
+            return false;
+        };
+        let is_claimed = |put: &RequestId| {
+            let later = self.later_dots.get(put).into_iter().flat_map(Set::iter);
+            let mut dots = self.dots.get(put).map(|first| &first.0).into_iter().chain(later);
+            dots.any(|dot| self.is_claimed(key, dot))
+        };
+        self.is_covered(put, &self.of_key(key).filter(is_claimed).collect())
     }
 
     /// The event in which its client saw a put succeed.
@@ -193,7 +236,7 @@ impl Puts {
 
     /// Whether two coordinators have given a put a dot each.
     pub fn has_two_dots(&self, put: RequestId) -> bool {
-        self.with_two_dots.contains(&put)
+        self.later_dots.contains_key(&put)
     }
 
     /// Whether one of these versions was written with a context that covers the dot.

@@ -5,6 +5,7 @@ use core::fmt;
 
 use serde::{Deserialize, Serialize};
 
+use super::fences::Fence;
 use crate::collections::{Map, Set};
 use crate::id::NodeId;
 use crate::ring::{Member, Strategy};
@@ -42,6 +43,22 @@ impl Change {
             Change::Join(member) => Some(member.node),
             Change::Leave(node) | Change::Remove(node) => Some(*node),
             Change::Strategy(_) | Change::Replicas(_) => None,
+        }
+    }
+
+    /// The node that becomes a member.
+    pub fn joiner(&self) -> Option<NodeId> {
+        match self {
+            Change::Join(member) => Some(member.node),
+            _ => None,
+        }
+    }
+
+    /// The node that is given up as dead.
+    pub fn dead_node(&self) -> Option<NodeId> {
+        match self {
+            Change::Remove(node) => Some(*node),
+            _ => None,
         }
     }
 
@@ -129,11 +146,14 @@ pub struct History {
     /// yet.
     #[serde(deserialize_with = "crate::collections::read_map")]
     pub(super) followers: Map<Stamp, Set<NodeId>>,
+    #[serde(default, deserialize_with = "crate::collections::read_map")]
+    pub(super) fences: Map<NodeId, Fence>,
 }
 
 impl History {
     /// Merges another history.
     pub fn merge(&mut self, other: &History) {
+        self.merge_fences(other);
         for (stamp, entry) in &other.changes {
             let theirs = other.followers.get(stamp);
             let was_in_effect =
@@ -169,6 +189,7 @@ impl History {
 
     /// Marks that a node has seen all announced changes and uses the new ring.
     pub fn see(&mut self, node: NodeId) {
+        self.see_fences(node);
         for (_, entry) in self.changes.iter_mut() {
             if let Stage::Announced(seen) = &mut entry.stage {
                 seen.insert(node);
@@ -235,32 +256,32 @@ impl History {
         wire::hash(self)
     }
 
-    /// The removed nodes that have not joined again. Nobody waits for them.
-    pub(super) fn removed(&self) -> Set<NodeId> {
-        let mut removed = Set::new();
+    /// The removed nodes that have not joined again, each with the stage of its last removal.
+    pub(super) fn removed(&self) -> Map<NodeId, &Stage> {
+        let mut removed = Map::new();
         for entry in self.changes.values() {
-            match &entry.change {
-                Change::Remove(node) => removed.insert(*node),
-                Change::Join(member) => removed.remove(&member.node),
-                Change::Leave(_) | Change::Strategy(_) | Change::Replicas(_) => false,
-            };
+            if let Some(node) = entry.change.joiner() {
+                removed.remove(&node);
+            }
+            if let Some(node) = entry.change.dead_node() {
+                removed.insert(node, &entry.stage);
+            }
         }
         removed
     }
 
     pub(super) fn removals(&self) -> u16 {
-        let removal = |entry: &&Entry| matches!(entry.change, Change::Remove(_));
-        self.changes.values().filter(removal).count() as u16
+        self.changes.values().filter(|entry| entry.change.dead_node().is_some()).count() as u16
     }
 
     /// Every change that is or will be in the ring. A join is void if its node was removed before
     /// the join was complete.
     pub(super) fn valid(&self) -> impl Iterator<Item = (Stamp, &Entry)> {
         let is_void = |stamp: &Stamp, entry: &Entry| {
-            let Change::Join(Member { node, .. }) = &entry.change else { return false };
-            let removal = Change::Remove(*node);
+            let Some(node) = entry.change.joiner() else { return false };
             let mut later = self.changes.iter().filter(|(it, _)| *it > stamp);
-            entry.stage != Stage::InEffect && later.any(|(_, entry)| entry.change == removal)
+            entry.stage != Stage::InEffect
+                && later.any(|(_, entry)| entry.change.dead_node() == Some(node))
         };
         let all = self.changes.iter().filter(move |(stamp, entry)| !is_void(stamp, entry));
         all.map(|(stamp, entry)| (*stamp, entry))

@@ -1,5 +1,7 @@
 //! The membership change that is under way, and when it reaches its next stage (paper 4.9).
 
+use core::fmt;
+
 use serde::{Deserialize, Serialize};
 
 use super::history::{Change, History, Stage, Stamp, Step};
@@ -21,7 +23,24 @@ pub enum BadChange {
     NoRing,
     /// The setting is already as ordered, or will be.
     Same,
+    /// The node that was told has lost its disk and has not fetched the ring yet.
+    RingUnknown(NodeId),
 }
+
+impl fmt::Display for BadChange {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            BadChange::Member(node) => write!(f, "{node} is already a member, or is joining"),
+            BadChange::NoMember(node) => write!(f, "{node} is not a member, or is leaving"),
+            BadChange::TooFewLeft(n) => write!(f, "fewer than N = {n} members would be left"),
+            BadChange::NoRing => f.write_str("the ring is too small for these nodes and weights"),
+            BadChange::Same => f.write_str("that configuration is already in effect or pending"),
+            BadChange::RingUnknown(node) => write!(f, "{node} has not fetched the ring yet"),
+        }
+    }
+}
+
+impl core::error::Error for BadChange {}
 
 /// The change that is under way: the first one that is not over.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -77,6 +77,9 @@ pub(super) enum Continuation {
         firing: u32,
     },
     MisplacedRemoval(Slot),
+    Bootstrapped(Box<Membership>),
+    /// A fenced node has removed a slot of this key.
+    Discarded(Key),
 }
 
 impl Node {
@@ -166,6 +169,8 @@ impl Node {
                 self.peer_repair_done(from, write, outcome, effects);
             }
             Continuation::HistoryStored(membership) => self.history_stored(*membership, effects),
+            Continuation::Bootstrapped(membership) => self.bootstrapped(*membership, effects),
+            Continuation::Discarded(key) => Self::discarded(key, &outcome, effects),
             Continuation::TransferScan(pass) => self.transfer_scanned(pass, outcome, effects),
             Continuation::ReturnedHere { slot, firing } => {
                 self.returned_to(self.id(), slot, firing, effects);

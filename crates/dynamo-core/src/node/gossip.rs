@@ -59,6 +59,11 @@ impl Node {
         self.ring_changed(effects);
     }
 
+    /// The membership with every change that this node has accepted, even if it is not stored yet.
+    pub fn latest_membership(&self) -> &Membership {
+        self.gossip.next.as_ref().unwrap_or(&self.membership)
+    }
+
     /// Sets the timer of the next round at a random moment of the period, if there is a history to
     /// gossip about.
     pub(super) fn schedule_gossip(&mut self, effects: &mut Effects) {
@@ -71,7 +76,7 @@ impl Node {
     /// An administrator orders a membership change.
     pub(super) fn order_change(&mut self, change: Change, effects: &mut Effects) {
         let me = self.id();
-        let latest = self.gossip.next.as_ref().unwrap_or(&self.membership);
+        let latest = self.latest_membership();
         match latest.judge(&change) {
             Err(why) => effects.note(Fact::ChangeRefused { change, why }),
             Ok(()) => {
@@ -84,26 +89,14 @@ impl Node {
 
     /// The newest history, even if it is not stored yet.
     pub(super) fn latest_history(&self) -> History {
-        let latest = self.gossip.next.as_ref().unwrap_or(&self.membership);
-        (*latest.history).clone()
+        (*self.latest_membership().history).clone()
     }
 
     /// Stores a history that is newer. The node uses and sends it only after that, so a crash never
     /// takes back what other nodes have heard.
-    pub(super) fn store_history(&mut self, mut history: History, effects: &mut Effects) {
-        let me = self.id();
-        let latest = self.gossip.next.as_ref().unwrap_or(&self.membership);
-        history.see(me);
-        let mut next = latest.with(history);
-        // Seeing the changes may have advanced one of them, which must be seen again.
-        loop {
-            let mut history = (*next.history).clone();
-            history.see(me);
-            if history == *next.history {
-                break;
-            }
-            next = next.with(history);
-        }
+    pub(super) fn store_history(&mut self, history: History, effects: &mut Effects) {
+        let latest = self.latest_membership();
+        let next = latest.seen_by(self.id(), history);
         if next.history != latest.history {
             self.gossip.next = Some(next);
             if !self.gossip.is_storing {
@@ -130,6 +123,9 @@ impl Node {
             self.gossip.next = None;
         }
         self.note_changes(&before, effects);
+        if self.is_fenced() && !before.history.is_fenced(self.id()) {
+            self.begin_discarding(effects);
+        }
         // This many rounds reach nearly all nodes, if each node that hears of the change does the
         // same.
         let rounds = 2 + self.membership.ring.members().len().ilog2();
@@ -159,7 +155,10 @@ impl Node {
                 }
                 (None | Some(Stage::Announced(_) | Stage::Agreed(_)), Stage::InEffect) => {
                     let epoch = self.membership.ring.epoch();
-                    effects.note(Fact::ChangeInEffect { change: change(), epoch });
+                    effects.note(match self.membership.rejection(stamp) {
+                        Some(why) => Fact::ChangeRefused { change: change(), why },
+                        None => Fact::ChangeInEffect { change: change(), epoch },
+                    });
                 }
                 _ => {}
             }
@@ -218,10 +217,13 @@ impl Node {
     }
 
     pub(super) fn send_digest(&mut self, peer: NodeId, effects: &mut Effects) {
+        self.send_hash(peer, self.membership.history.hash(), effects);
+    }
+
+    pub(super) fn send_hash(&mut self, peer: NodeId, history: Hash, effects: &mut Effects) {
         self.gossip.rounds += 1;
         let kind = TaskKind::Gossip(peer);
         let task = Task { boot: self.boot, kind, firing: self.gossip.rounds };
-        let history = self.membership.history.hash();
         effects.send(peer, Message::Gossip(Digest { task, history }));
     }
 

@@ -95,6 +95,10 @@ impl Node {
         let last = found.last().map(|(slot, _)| slot.clone());
         self.handoff.has_found_any |= !found.is_empty();
         for (slot, versions) in found {
+            if self.is_fenced() {
+                self.discard(slot, &versions, effects);
+                continue;
+            }
             let firing = self.handoff.scans;
             let Store::Hints(owner) = slot.store else {
                 self.return_replica(firing, slot, versions, effects);

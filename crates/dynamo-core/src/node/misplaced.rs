@@ -36,6 +36,13 @@ pub struct Misplaced {
     is_empty: bool,
 }
 
+impl Misplaced {
+    /// Makes the next scan read the node's own replicas, even if a scan is running now.
+    pub(super) fn expect(&mut self) {
+        (self.is_expected, self.has_found_any) = (true, true);
+    }
+}
+
 #[derive(Clone, Debug)]
 struct Returning {
     firing: u32,
@@ -48,7 +55,7 @@ struct Returning {
 impl Node {
     /// The ring has changed, so what was sent to the old owners does not count.
     pub(super) fn expect_misplaced(&mut self, effects: &mut Effects) {
-        self.misplaced.is_expected = true;
+        self.misplaced.expect();
         self.misplaced.is_empty &= self.membership.has_left(self.id());
         self.misplaced.returns.clear();
         self.handoff.forget_offers();
@@ -86,9 +93,6 @@ impl Node {
         versions: &Versions,
         effects: &mut Effects,
     ) -> bool {
-        if self.membership.history.is_empty() {
-            return false;
-        }
         let (me, key) = (self.id(), slot.key.clone());
         let (store, nodes) = if !self.membership.keeps(owner, &key) {
             (Store::Main, self.membership.owners(&key).into())
@@ -201,13 +205,17 @@ impl Node {
 
     /// A node does not own the key that it was sent. The next scan offers the slot again, to the
     /// owners that are known then.
-    pub(super) fn handoff_declined(&mut self, task: &Task) {
+    pub(super) fn handoff_declined(&mut self, task: &Task, effects: &mut Effects) {
         if task.boot != self.boot {
             return;
         }
         match &task.kind {
-            TaskKind::Return { slot, .. } => {
+            TaskKind::Return { to, slot } => {
                 self.misplaced.returns.remove(slot);
+                // Gossip does not reach a node whose join was lost.
+                if !self.membership.everybody().contains(&self.id()) {
+                    self.send_digest(*to, effects);
+                }
             }
             TaskKind::Handoff { owner, key } => self.handoff.forget_offer(*owner, key),
             _ => {}
@@ -217,6 +225,18 @@ impl Node {
     /// A scan of all slots is complete. A node that has left repeats it until it has no data.
     pub(super) fn full_scan_done(&mut self, has_data: bool, effects: &mut Effects) {
         let me = self.id();
+        if self.is_fenced() {
+            self.misplaced.is_expected = has_data;
+            if !has_data {
+                self.all_discarded(effects);
+            }
+            return;
+        }
+        if self.misplaced.has_found_any && !self.membership.everybody().contains(&me) {
+            for seed in self.config.seeds.clone().into_iter().filter(|seed| *seed != me) {
+                self.send_digest(seed, effects);
+            }
+        }
         let has_left =
             self.membership.has_left(me) && !self.membership.participants().contains(&me);
         self.misplaced.is_expected = self.misplaced.has_found_any || (has_left && has_data);

@@ -15,8 +15,8 @@ use crate::message::Message;
 use crate::node::Node;
 
 impl Node {
-    /// Whether this node stores replicas of a key. Before the first membership change all nodes have
-    /// the same ring, so every key that arrives is accepted.
+    /// Whether this node stores replicas of a key. A node that knows of no membership change accepts
+    /// every key, because the sender cannot have an older ring.
     pub(super) fn accepts_replica(&self, key: &Key) -> bool {
         self.membership.history.is_empty() || self.membership.keeps(self.id(), key)
     }
@@ -39,7 +39,7 @@ impl Node {
                 self.write_declined(request, node, effects);
                 self.read_declined(request, node, effects);
             }
-            Subject::Task(task) => self.handoff_declined(&task),
+            Subject::Task(task) => self.handoff_declined(&task, effects),
             Subject::Poll(_) => {}
         }
     }

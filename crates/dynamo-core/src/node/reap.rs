@@ -14,9 +14,9 @@
 //! ```
 //!
 //! One round is not enough, since a message may pass nodes that have just agreed. After
-//! `tombstone_life` all earlier messages and requests are gone. A node that is down cannot agree,
-//! so tombstones outlive every outage. If a `reap` is lost, that tombstone stays and is asked about
-//! again when the node next reads it.
+//! `tombstone_life` all earlier messages and requests are gone. A member that is down cannot agree,
+//! so tombstones outlive every outage; for former members see `fence.rs`. If a `reap` is lost, that
+//! tombstone stays and is asked about again when the node next reads it.
 
 use alloc::vec::Vec;
 
@@ -32,6 +32,9 @@ use crate::node::disk::Continuation;
 use crate::storage::{Operation, Outcome, Removal, Slot, Store};
 use crate::versions::Versions;
 use crate::wire::Hash;
+
+/// A former member that blocks this many successive rounds is fenced.
+const ROUNDS_BEFORE_FENCE: u8 = 2;
 
 /// The tombstones for which this node is the first primary.
 #[derive(Clone, Debug, Default)]
@@ -54,6 +57,10 @@ struct Tombstone {
     agreed: u8,
     /// The nodes that have not agreed in this round; none before the first.
     open: Option<Set<NodeId>>,
+    /// Whether a node has objected in this round.
+    has_objection: bool,
+    /// The number of successive rounds in which only the votes of former members were missing.
+    blocked: u8,
 }
 
 // The first primary.
@@ -82,7 +89,8 @@ impl Node {
         if self.reaping.tombstones.is_empty() {
             effects.arm(Timer::Reap, self.config.tombstone_life);
         }
-        let tombstone = Tombstone { content, agreed: 0, open: None };
+        let tombstone =
+            Tombstone { content, agreed: 0, open: None, has_objection: false, blocked: 0 };
         self.reaping.tombstones.insert(key.clone(), tombstone);
     }
 
@@ -91,16 +99,8 @@ impl Node {
         self.reaping.rounds += 1;
         let keys: Vec<Key> = self.reaping.tombstones.keys().cloned().collect();
         for key in keys {
-            let Some(tombstone) = self.reaping.tombstones.get_mut(&key) else { continue };
-            if let Some(open) = tombstone.open.take() {
-                match open.iter().next() {
-                    None => tombstone.agreed += 1,
-                    Some(node) => {
-                        tombstone.agreed = 0;
-                        effects.note(Fact::TombstoneStays { key: key.clone(), node: *node });
-                    }
-                }
-            }
+            self.count_votes(&key, effects);
+            let Some(tombstone) = self.reaping.tombstones.get(&key) else { continue };
             if tombstone.agreed == 2 {
                 let content = tombstone.content;
                 self.reaping.tombstones.remove(&key);
@@ -114,6 +114,27 @@ impl Node {
         }
     }
 
+    fn count_votes(&mut self, key: &Key, effects: &mut Effects) {
+        let Some(tombstone) = self.reaping.tombstones.get_mut(key) else { return };
+        let Some(open) = tombstone.open.take() else { return };
+        let has_objection = core::mem::take(&mut tombstone.has_objection);
+        let Some(first) = open.iter().next().copied() else {
+            tombstone.agreed += 1;
+            tombstone.blocked = 0;
+            return;
+        };
+        effects.note(Fact::TombstoneStays { key: key.clone(), node: first });
+        let is_blocked = !has_objection
+            && self.membership.pending.is_none()
+            && open.iter().all(|node| self.membership.ring.member(*node).is_none());
+        tombstone.agreed = 0;
+        tombstone.blocked = if is_blocked { tombstone.blocked + 1 } else { 0 };
+        if tombstone.blocked == ROUNDS_BEFORE_FENCE {
+            tombstone.blocked = 0;
+            open.into_iter().for_each(|node| self.fence(node, effects));
+        }
+    }
+
     fn reap_task(&self, key: Key) -> Task {
         Task { boot: self.boot, kind: TaskKind::Reap(key), firing: self.reaping.rounds }
     }
@@ -123,7 +144,7 @@ impl Node {
         if self.membership.pending.is_some() {
             return;
         }
-        let members = self.membership.everybody();
+        let members = self.membership.voters();
         let task = self.reap_task(key.clone());
         let Some(tombstone) = self.reaping.tombstones.get_mut(&key) else { return };
         let content = tombstone.content;
@@ -144,9 +165,11 @@ impl Node {
         if let Some(tombstone) = self.reaping.tombstones.get_mut(key)
             && let Some(open) = &mut tombstone.open
             && is_current
-            && vote.agrees
         {
-            open.remove(&node);
+            tombstone.has_objection |= !vote.agrees;
+            if vote.agrees {
+                open.remove(&node);
+            }
         }
     }
 

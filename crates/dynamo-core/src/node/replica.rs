@@ -61,7 +61,13 @@ impl Node {
             }
         }
         match write.slot.store {
-            Store::Main => self.note_tombstone(&write.slot.key, &versions, effects),
+            Store::Main => {
+                self.note_tombstone(&write.slot.key, &versions, effects);
+                // The change that makes this node an owner may be lost before the node hears of it.
+                if changed && !self.membership.keeps(self.id(), &write.slot.key) {
+                    self.misplaced.expect();
+                }
+            }
             Store::Hints(owner) if changed => {
                 effects.note(Fact::HintKept { owner, key: write.slot.key.clone() });
             }

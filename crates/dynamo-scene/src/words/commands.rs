@@ -35,6 +35,7 @@ pub fn refused_named(why: &Refused, names: Names<'_>) -> String {
         Refused::Membership(why) => members::bad_change_named(*why, names),
         Refused::NoSuchZone(zone) => say::refused::no_such_zone(zone),
         Refused::AlreadySo(node) => say::refused::already_so(names.node(*node)),
+        Refused::NoMemberUp => say::refused::NO_MEMBER_UP.into(),
         Refused::NoBackup(node) => say::refused::no_backup(names.node(*node)),
     }
 }

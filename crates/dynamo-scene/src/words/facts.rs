@@ -139,6 +139,11 @@ pub fn fact_named(by: Endpoint, fact: &Fact, names: Names<'_>) -> String {
         | Fact::NotMine { .. }
         | Fact::ReplicaDropped { .. }
         | Fact::HintRerouted { .. }
+        | Fact::FetchesRing
+        | Fact::RingFetched { .. }
+        | Fact::Fences { .. }
+        | Fact::Discards { .. }
+        | Fact::FenceLifted
         | Fact::Emptied => members::fact(&by, fact, names),
         Fact::NoRoom => say::fact::no_room(by),
         Fact::SectorBroken { slot } => say::fact::sector_broken(by, key_words(&slot.key)),

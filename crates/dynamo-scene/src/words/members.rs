@@ -36,6 +36,7 @@ pub fn bad_change_named(why: BadChange, names: Names<'_>) -> String {
         BadChange::Member(node) => say::refused::member(names.node(node)),
         BadChange::NoMember(node) => say::refused::no_member(names.node(node)),
         BadChange::TooFewLeft(n) => say::refused::too_few_left(n),
+        BadChange::RingUnknown(node) => say::refused::ring_unknown(names.node(node)),
         BadChange::Same => say::refused::SAME.into(),
         BadChange::NoRing => say::refused::NO_RING.into(),
     }
@@ -65,6 +66,11 @@ pub(crate) fn fact(by: &str, fact: &Fact, names: Names<'_>) -> String {
             say::fact::hint_rerouted(by, key_words(key), names.node(*owner))
         }
         Fact::Emptied => say::fact::emptied(by),
+        Fact::FetchesRing => say::fact::fetches_ring(by),
+        Fact::RingFetched { .. } => say::fact::ring_fetched(by),
+        Fact::Fences { node } => say::fact::fences(by, names.node(*node)),
+        Fact::Discards { key } => say::fact::discards(by, key_words(key)),
+        Fact::FenceLifted => say::fact::fence_lifted(by),
         _ => fact.name().to_string(),
     }
 }

@@ -105,6 +105,11 @@ pub fn until(name: &str) -> Option<(Group, &'static str)> {
         "not-mine" => member(say::until::NOT_MINE),
         "replica-dropped" => member(say::until::REPLICA_DROPPED),
         "emptied" => member(say::until::EMPTIED),
+        "fetches-ring" => member(say::until::FETCHES_RING),
+        "ring-fetched" => member(say::until::RING_FETCHED),
+        "fences" => member(say::until::FENCES),
+        "discards" => member(say::until::DISCARDS),
+        "fence-lifted" => member(say::until::FENCE_LIFTED),
         "learns-ring" => member(say::until::LEARNS_RING),
 
         "asks-durably" => storage(say::until::ASKS_DURABLY),

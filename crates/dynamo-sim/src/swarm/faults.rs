@@ -224,3 +224,23 @@ pub(super) fn machine_faults(draw: &mut Draw, script: &mut Script, end: Time) {
         }
     }
 }
+
+/// One node has one fault until the end, and the others must go on serving.
+pub(super) fn one_bad_node(draw: &mut Draw, script: &mut Script, end: Time) {
+    let nodes = script.setup.nodes;
+    let node = NodeId(draw.between(1, nodes.into()) as u16);
+    let one = Vec::from([node.into()]);
+    let others: Vec<Endpoint> =
+        (1..=nodes).map(NodeId).filter(|it| *it != node).map(Into::into).collect();
+    let machine = |fault, repair| (Command::Machine(node, fault), Command::Machine(node, repair));
+    let (fault, repair) = match draw.below(6) {
+        0 if nodes > 1 => (Command::Cut(Cut::OneWay(one, others)), Command::Heal),
+        1 if nodes > 1 => (Command::Cut(Cut::OneWay(others, one)), Command::Heal),
+        2 => (Command::Crash(node), Command::Restart(node)),
+        3 => machine(MachineFault::Pause, MachineFault::Resume),
+        4 => machine(MachineFault::Slow(draw.pick(&[5, 10, 100])), MachineFault::Slow(1)),
+        _ => machine(MachineFault::Fill, MachineFault::Free),
+    };
+    script.insert(Moment::at(Time(draw.below(end.as_micros() / 2 + 1))), fault);
+    script.insert(Moment::at(end + Duration::millis(100)), repair);
+}

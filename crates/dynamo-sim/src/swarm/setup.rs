@@ -1,7 +1,10 @@
 //! Draws the setup of a random run.
 
+use alloc::format;
+use alloc::vec::Vec;
+
 use dynamo_core::{
-    CoordinatorChoice, Detector, Duration, EngineKind, MessageKind, NodeId, NotFound, Quorum,
+    CoordinatorChoice, Detector, Duration, EngineKind, Key, MessageKind, NodeId, NotFound, Quorum,
     Strictness, Versioning, Zone,
 };
 
@@ -65,6 +68,23 @@ pub(super) fn choose_placement(draw: &mut Draw, setup: &mut Setup) {
     setup.latencies.extend(draw.percent(20).then_some(rule));
 }
 
+/// In a few runs, other nodes are the seeds, or tokens and keys have chosen positions.
+pub(super) fn choose_layout(draw: &mut Draw, setup: &mut Setup, keys: &[Key]) {
+    if draw.percent(15) {
+        setup.config.seeds = Vec::from([NodeId(draw.between(1, setup.nodes.into()) as u16)]);
+    }
+    if draw.percent(90) {
+        return;
+    }
+    *setup = setup.clone().evenly_spaced();
+    if draw.percent(50) {
+        let scale = draw.pick(&[None, Some(360)]);
+        setup.layout.scale = scale;
+        setup.layout.keys = keys.iter().map(|key| (key.clone(), draw.below(100) as u32)).collect();
+        setup.layout.names = (1..=setup.nodes).map(|number| format!("host{number}")).collect();
+    }
+}
+
 /// The storage engine and the kind of versions. Most runs have dots, because with the others a loss is
 /// no violation.
 pub(super) fn choose_storage(draw: &mut Draw, setup: &mut Setup) {
@@ -85,8 +105,10 @@ pub(super) fn choose_execution(draw: &mut Draw, setup: &mut Setup) {
     setup.config.detector = draw.pick(&[Detector::Timeouts, Detector::Timeouts, Detector::Phi]);
     setup.retries = draw.pick(&[0, 1, 3]);
     setup.driven = draw.pick(&Driven::ALL);
-    // Seeds stay the runs that they were: newer choices are not drawn.
-    setup.config.coordinator = draw.pick(&CoordinatorChoice::ALL[..3]);
+    setup.config.coordinator = draw.pick(&CoordinatorChoice::ALL);
+    if draw.percent(5) {
+        setup.config.detector = draw.pick(&[Detector::Contrary, Detector::Erratic]);
+    }
     if draw.percent(30) {
         setup.strictness = Strictness::Primaries(draw.between(1, setup.quorum.n().into()) as u8);
     }

@@ -356,6 +356,8 @@ pub enum Refused {
     AlreadySo(NodeId),
     /// No backup of this disk was made.
     NoBackup(NodeId),
+    /// No member is up that could be told of a membership change.
+    NoMemberUp,
 }
 
 impl TraceEvent {

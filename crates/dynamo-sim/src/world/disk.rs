@@ -51,6 +51,7 @@ pub struct Disk {
     busy_until: Time,
     buffer_busy_until: Time,
     backup: Option<Engine>,
+    was_wiped: bool,
 }
 
 impl Disk {
@@ -69,6 +70,11 @@ impl Disk {
     /// The history of the members that is stored.
     pub fn history(&self) -> Option<&Shared<History>> {
         self.engine.as_ref().and_then(Engine::history)
+    }
+
+    /// Whether the disk was wiped and no membership history has been stored since.
+    pub(super) fn has_lost_ring(&self) -> bool {
+        self.was_wiped && self.history().is_none()
     }
 
     /// About how many bytes a copy of it takes. Versions are shared with the trace.
@@ -142,6 +148,7 @@ impl Disk {
 
     /// Erases everything. Returns what was there.
     pub fn wipe(&mut self) -> Vec<Content> {
+        self.was_wiped = true;
         let slots = self.engine.take().map(|engine| engine.slots()).unwrap_or_default();
         slots.into_iter().map(|slot| (slot, None)).collect()
     }

@@ -25,20 +25,16 @@ impl<A: Actor> World<A> {
     /// Gives a client's library its next input. The effects wait in the outbox.
     pub(super) fn call_library(&mut self, client: ClientId, call: Call, cause: EventId) {
         let now = LocalTime(self.moment.time.as_micros());
+        let listed = (!self.retired.is_empty())
+            .then(|| self.nodes.names().filter(|node| self.is_listed(*node)).collect());
         let host = self.libraries.entry(client).or_insert_with(|| LibraryHost {
             library: Library::new(client, self.config.clone(), self.setup.ring().into()),
             timers: Map::new(),
             calls: 0,
             asked: Map::new(),
         });
-        if !self.retired.is_empty() {
-            // Service discovery lists what the load balancer does.
-            let is_listed = |node: &NodeId| {
-                let has_history =
-                    self.nodes.get(*node).is_some_and(|it| it.disk.history().is_some());
-                (node.0 <= self.setup.nodes || has_history) && !self.retired.contains(node)
-            };
-            host.library.discover(self.nodes.names().filter(is_listed).collect());
+        if let Some(listed) = listed {
+            host.library.discover(listed);
         }
         // A failover is another attempt, but uses up none of the client's retries.
         if let Call::Fired(Timer::Handover(request)) = call

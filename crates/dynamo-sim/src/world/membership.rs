@@ -1,6 +1,8 @@
 //! Changes of the members that an administrator orders (4.8.1).
 
-use dynamo_core::{BadChange, Change, Input, Member, Membership, NodeId};
+use alloc::vec::Vec;
+
+use dynamo_core::{BadChange, Change, Fact, Input, Member, Membership, NodeId};
 
 use super::hosts::Host;
 use super::{Actor, World};
@@ -9,13 +11,33 @@ use crate::trace::{EventId, Recorder, Refused};
 
 impl<A: Actor> World<A> {
     /// The node that is told if none is named: the first seed that is up and a member, or else the
-    /// first such node.
+    /// first such node. Nodes that are paused or on their way out come last.
     pub(super) fn default_via(&self) -> Option<NodeId> {
-        let seeds = self.config.seeds.iter();
         let is_able = |node: &NodeId| {
             self.is_up(*node) && self.membership_at(*node).ring.member(*node).is_some()
         };
-        seeds.copied().chain(self.nodes.names()).find(is_able)
+        let is_unfit = |node: &NodeId| {
+            let host = self.nodes.get(*node);
+            self.retired.contains(node)
+                || host.is_some_and(|host| host.machine.paused || host.disk.has_lost_ring())
+        };
+        let all = self.config.seeds.iter().copied().chain(self.nodes.names());
+        all.filter(is_able).min_by_key(is_unfit)
+    }
+
+    /// The nodes that a wiped node can ask for the ring: all but former members that are down.
+    pub(super) fn contacts(&self) -> Vec<NodeId> {
+        self.nodes.names().filter(|it| !self.retired.contains(it) || self.is_up(*it)).collect()
+    }
+
+    /// A node whose departure was rejected goes back behind the load balancer.
+    pub(super) fn follow_rejection(&mut self, by: NodeId, fact: &Fact) {
+        if let Fact::ChangeRefused { change, why: BadChange::TooFewLeft(_) } = fact
+            && let Some(node) = change.node()
+            && self.membership_at(by).judge(&Change::Leave(node)) != Err(BadChange::NoMember(node))
+        {
+            self.retired.remove(&node);
+        }
     }
 
     /// What a node knows of the members, by what is on its disk.
@@ -31,7 +53,7 @@ impl<A: Actor> World<A> {
         change: &Change,
         via: Option<NodeId>,
     ) -> Result<NodeId, Refused> {
-        let via = via.ok_or(Refused::AlreadyDown(change.node().unwrap_or(NodeId(1))))?;
+        let via = via.ok_or(Refused::NoMemberUp)?;
         if let Change::Join(Member { node, .. }) = change {
             let node = *node;
             let is_lab = self.setup.nodes > MAX_NODES;
@@ -56,11 +78,19 @@ impl<A: Actor> World<A> {
                 return Err(Refused::OutsideN { given, n: *n });
             }
         }
+        let host = self.nodes.get(via);
+        if host.is_some_and(|host| host.disk.has_lost_ring()) {
+            return Err(Refused::Membership(BadChange::RingUnknown(via)));
+        }
         let known = self.membership_at(via);
         if !is_own && known.ring.member(via).is_none() {
             return Err(Refused::Membership(BadChange::NoMember(via)));
         }
-        known.judge(change).map(|()| via).map_err(Refused::Membership)
+        // The node may have accepted another change an instant ago.
+        let latest = host.and_then(|host| host.process.as_ref()?.membership());
+        let verdict =
+            known.judge(change).or_else(|why| latest.map_or(Err(why), |it| it.judge(change)));
+        verdict.map(|()| via).map_err(Refused::Membership)
     }
 
     /// Tells a node of a change. A joining node gets a machine and starts.

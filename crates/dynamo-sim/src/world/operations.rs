@@ -184,8 +184,14 @@ impl<A: Actor> World<A> {
         let lacks = |other: &NodeId| is_cut(there, Endpoint::Node(*other));
         let is_alone = || 2 * self.nodes.names().filter(lacks).count() > self.nodes.len();
         let is_reached = cuts.is_empty() || !is_cut(here, there) && !is_alone();
-        let is_member = node.0 <= self.setup.nodes || host.disk.history().is_some();
-        let runs = host.process.is_some() && !host.machine.paused;
-        runs && is_reached && is_member && !self.retired.contains(&node)
+        let runs = host.process.is_some() && !host.machine.paused && !host.disk.has_lost_ring();
+        runs && is_reached && self.is_listed(node)
+    }
+
+    /// Whether load balancers and service discovery list a node.
+    pub(super) fn is_listed(&self, node: NodeId) -> bool {
+        let history = self.nodes.get(node).and_then(|host| host.disk.history());
+        let is_member = node.0 <= self.setup.nodes || history.is_some_and(|it| !it.is_empty());
+        is_member && !self.retired.contains(&node)
     }
 }

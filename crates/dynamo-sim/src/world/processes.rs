@@ -28,8 +28,12 @@ impl<A: Actor> World<A> {
         if let Some(found) = found {
             self.record(Some(started), TraceEvent::DiskRecovered { node, found }, recorder);
         }
-        let kept = self.nodes.get(node).and_then(|host| host.disk.history().cloned());
-        self.input(node, started, Input::Started { kept });
+        let Some(disk) = self.nodes.get(node).map(|host| &host.disk) else { return };
+        let input = match disk.has_lost_ring() {
+            true => Input::StartedEmpty { contacts: self.contacts() },
+            false => Input::Started { kept: disk.history().cloned() },
+        };
+        self.input(node, started, input);
     }
 
     /// Gives a process its next input. The effects wait in the outbox.
@@ -105,6 +109,7 @@ impl<A: Actor> World<A> {
                 }
             }
             Effect::Note(fact) => {
+                self.follow_rejection(node, &fact);
                 let triggered = self.triggered_by(node.into(), &fact);
                 let noted = self.record(cause, TraceEvent::Noted { node, fact }, recorder);
                 self.give_commands(triggered, noted, recorder);

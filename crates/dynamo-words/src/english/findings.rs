@@ -64,8 +64,8 @@ texts! {
     REGISTER_ABOUT =
         "A later read never returns an older value. Dynamo does not guarantee this, even with R + \
          W > N; anomalies are counted for keys that never return siblings.";
-    LIVENESS = "Every operation terminates";
-    LIVENESS_ABOUT = "Every client operation completes or times out by its deadline.";
+    LIVENESS = "Every operation terminates, and succeeds in a healthy cluster";
+    LIVENESS_ABOUT = "Every client operation ends by its deadline. With at most one faulty node, it succeeds.";
     STORAGE = "Storage integrity";
     STORAGE_ABOUT = "A disk read returns the data last written or reports corruption.";
     METADATA = "Clocks grow with nodes, not with clients";

@@ -76,6 +76,7 @@ texts! {
     JUDGES_SILENCE = "checks heartbeats";
     ASKS_FOR_THE_RING = "polls the ring";
     ASKS_ABOUT_TOMBSTONES = "checks tombstones for garbage collection";
+    LIFTS_FENCE = "lifts its fence";
     COMPARES_TREES = "starts anti-entropy";
     since(node, time) = "{node} since {time}";
     disk_does(operation, time) = "disk: {operation}, done at {time}";

@@ -201,6 +201,12 @@ texts! {
     hint_rerouted(by, key, owner) =
         "{by} redirects its hint for {owner} to the current replicas of {key}.";
     emptied(by) = "{by} has left the ring and no longer stores any data.";
+    fetches_ring(by) = "{by} lost the ring with its disk, and fetches it before serving requests.";
+    ring_fetched(by) = "{by} has fetched the ring and serves requests again.";
+    fences(by, node) =
+        "{by} fences the former member {node}, so tombstones can be collected without it.";
+    discards(by, key) = "{by} discards {key}: it is fenced, and the key may have been deleted.";
+    fence_lifted(by) = "{by} has discarded all its data and may join again.";
 }
 
 texts! {
@@ -369,6 +375,8 @@ texts! {
     too_few_left(n) = "The cluster would have fewer than N = {n} members.";
     SAME = "That configuration is already in effect or pending.";
     NO_RING = "The ring is too small for these nodes and weights.";
+    ring_unknown(node) = "{node} lost its disk and has not fetched the ring yet.";
+    NO_MEMBER_UP = "No member is up to accept the change.";
 }
 
 texts! {
@@ -440,6 +448,11 @@ texts! {
     READ_REPAIR = "a read repair is sent";
     CHANGE_REFUSED = "a membership change is rejected";
     EMPTIED = "a departed node has no data left";
+    FETCHES_RING = "a wiped node asks for the ring";
+    RING_FETCHED = "a wiped node has fetched the ring";
+    FENCES = "a former member is fenced";
+    DISCARDS = "a fenced node discards a key";
+    FENCE_LIFTED = "a fence is lifted";
     TOMBSTONE_REAPED = "a tombstone is garbage-collected";
     NOT_MINE = "a request reaches a non-replica";
     REFUSES = "a node rejects a request";

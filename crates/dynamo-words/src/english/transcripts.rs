@@ -146,6 +146,11 @@ texts! {
     replica_dropped(key) = "drops {key}: its current replicas store it";
     hint_rerouted(key, owner) = "redirects the hint for {owner}: {key}";
     EMPTIED = "has left the ring and stores no data";
+    FETCHES_RING = "has no ring, fetches it before serving";
+    ring_fetched(epoch) = "has fetched the ring, epoch {epoch}";
+    fences(node) = "fences {node}: it blocks tombstone collection";
+    discards(key) = "is fenced, discards {key}";
+    FENCE_LIFTED = "has discarded its data, lifts its fence";
     NO_ROOM = "write failed: disk full";
     sector_broken(place) = "{place} is corrupted, treated as missing";
     chooses_fastest(request, to) = "forwards {request} to {to}, fastest in the last read";

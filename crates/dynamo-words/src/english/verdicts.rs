@@ -26,6 +26,19 @@ texts! {
     STRANDED = "the write survives only on nodes that are no longer members";
     REPAIRING = "anti-entropy has not repaired every key yet";
     CHANGE_LOST = "the change was lost in a crash or wipe before it spread; issue it again";
+    fetching(node) = "{node} lost its disk and waits for the ring from the other members";
+    rejected(why) = "the change was accepted, but another change made it impossible: {why}";
+    blocks_tombstones(node) = "the former member {node} blocks tombstone collection";
+    UNAVAILABLE = "a request failed although enough nodes were healthy and messages were on time";
+    TOO_SLOW = "a request failed in a healthy cluster, because messages or disks were too slow for the timeouts";
+    FALSE_SUSPICION = "a request failed in a healthy cluster, because healthy nodes were suspected";
+    STALE_RING = "a request failed in a healthy cluster, because the client had an outdated ring";
+    FORGED = "a forged context claimed this write";
+    BACKUP = "a backup or an outdated disk record brought the deleted value back";
+    OLD_WRITE = "a message was in flight for longer than tombstone-life";
+    SHORT_LIFE = "tombstone-life is shorter than messages can be in flight";
+    FORMER_MEMBER = "a former member served the deleted value before it learned that it was fenced";
+    grace_expired(node) = "the tombstone was collected after gc-grace while {node} still stored the value";
     only_known_to(node) = "only {node} knows of the change, and it is down or can reach no seed";
 }
 
@@ -58,6 +71,8 @@ texts! {
     /// Settings that do not fit each other.
     mod mismatch;
     quorum(given, n) = "R, W and required primaries must be at most N = {n}, but one is {given}";
+    ring_unknown(node) = "{node} lost its disk and has not fetched the ring yet";
+    NO_MEMBER_UP = "no member is up to accept the change";
     replica_timeout(short, trip, answer_within, deadline) = "Most round trips to replicas take longer than {short} (about {trip}), so nodes that are up time out. Try answer-within={answer_within} deadline={deadline}.";
     client_timeout(short, trip, better) = "Most requests take longer than client-timeout={short} (about {trip}). Try client-timeout={better}.";
     labelled(label, name) = "“{label}” ({name})";

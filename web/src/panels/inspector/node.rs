@@ -314,6 +314,7 @@ fn timer_words(dispatch: &Dispatch, timer: &Timer) -> Html {
         Timer::Heartbeat => html! { say::node_card::JUDGES_SILENCE },
         Timer::RingPoll => html! { say::node_card::ASKS_FOR_THE_RING },
         Timer::Reap => html! { say::node_card::ASKS_ABOUT_TOMBSTONES },
+        Timer::Fence => html! { say::node_card::LIFTS_FENCE },
         Timer::Exchange => html! { say::node_card::COMPARES_TREES },
     }
 }

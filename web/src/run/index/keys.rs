@@ -69,6 +69,7 @@ impl Reader<'_> {
             | Fact::ReadRepair { key, .. }
             | Fact::KeyRepaired { key, .. }
             | Fact::NotMine { key, .. }
+            | Fact::Discards { key }
             | Fact::ReplicaDropped { key }
             | Fact::HintRerouted { key, .. } => Some(key.clone()),
             Fact::HandsOn { request, .. }
@@ -105,6 +106,10 @@ impl Reader<'_> {
             | Fact::RangesOffered { .. }
             | Fact::RangesConfirmed { .. }
             | Fact::RangesGiven { .. }
+            | Fact::FetchesRing
+            | Fact::RingFetched { .. }
+            | Fact::Fences { .. }
+            | Fact::FenceLifted
             | Fact::Emptied
             | Fact::NoRoom => None,
         }

@@ -122,6 +122,11 @@ pub(super) fn fact_words(names: &DotNames, by: Endpoint, fact: &Fact) -> String 
         Fact::ReplicaDropped { key } => say::decision::replica_dropped(key),
         Fact::HintRerouted { owner, key } => say::decision::hint_rerouted(key, name(owner)),
         Fact::Emptied => say::decision::EMPTIED.to_string(),
+        Fact::FetchesRing => say::decision::FETCHES_RING.to_string(),
+        Fact::RingFetched { epoch } => say::decision::ring_fetched(epoch),
+        Fact::Fences { node } => say::decision::fences(name(node)),
+        Fact::Discards { key } => say::decision::discards(key),
+        Fact::FenceLifted => say::decision::FENCE_LIFTED.to_string(),
         Fact::NoRoom => say::decision::NO_ROOM.to_string(),
         Fact::SectorBroken { slot } => say::decision::sector_broken(place(names, slot)),
         Fact::Chooses { request, to, choice: CoordinatorChoice::Fastest } => {

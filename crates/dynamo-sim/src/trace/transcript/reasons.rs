@@ -53,6 +53,7 @@ pub(super) fn bad_change(why: BadChange) -> String {
         BadChange::TooFewLeft(n) => say::refused_row::too_few_left(n),
         BadChange::NoRing => say::refused_row::NO_RING.to_string(),
         BadChange::Same => say::refused_row::SAME.to_string(),
+        BadChange::RingUnknown(node) => say::mismatch::ring_unknown(node),
     }
 }
 
@@ -83,6 +84,7 @@ pub fn refused(why: &Refused) -> String {
         Refused::NoSuchZone(zone) => say::refused_row::no_such_zone(zone),
         Refused::AlreadySo(node) => say::refused_row::already_so(node),
         Refused::NoBackup(node) => say::refused_row::no_backup(node),
+        Refused::NoMemberUp => say::mismatch::NO_MEMBER_UP.to_string(),
     }
 }
 

@@ -1,0 +1,248 @@
+//! A request succeeds if the membership is stable and at most one node is faulty, unless it was sent
+//! to that node or needs it for its quorum.
+//!
+//! Such a request may still fail because its messages were too slow for the timeouts, because a
+//! healthy node was suspected a moment before, or because its library had an outdated ring. That is
+//! counted, with the reason. Any other failure is a violation.
+
+use dynamo_core::collections::{Map, Set};
+use dynamo_core::{
+    ClientId, Duration, Endpoint, Fact, MessageName, NodeId, NotFound, Refusal, RequestId, Subject,
+};
+use dynamo_sim::trace::{Access, Ended, Started};
+use dynamo_sim::{Command, Finding, Setup, Time, TraceEvent};
+use dynamo_words::reason;
+
+use crate::check::Step;
+use crate::known::Known;
+use crate::severity::is_wrong_on_purpose;
+
+/// The state of the cluster between two faults or repairs.
+#[derive(Clone, Copy, Debug)]
+enum Health {
+    /// Requests may fail.
+    Degraded,
+    /// Requests must succeed. At most this node is faulty.
+    Serving(Option<NodeId>),
+}
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Availability {
+    /// None until the next request needs it.
+    health: Option<Health>,
+    /// Open requests that must succeed, with the reason why they may not.
+    open: Map<RequestId, Option<&'static str>>,
+    /// Requests whose messages a script loses or delays.
+    tampered: Set<RequestId>,
+    /// Since when each endpoint suspects each node.
+    suspects: Map<(Endpoint, NodeId), Time>,
+    epochs: Map<ClientId, u32>,
+    /// When the last slow poll or disk operation ends.
+    slow_until: Option<Time>,
+}
+
+/// The longest disk operation that cannot make a request fail.
+fn disk_limit(setup: &Setup) -> u64 {
+    setup.config.deadline.as_micros() / 12
+}
+
+/// The longest one-way delay that cannot make a request fail. A request takes up to three disk
+/// operations and seven hops, of which two must fit into the deadline. With a faulty node, a timeout
+/// must fit in as well, and the client must wait for a second coordinator.
+fn message_limit(setup: &Setup, has_faulty: bool) -> u64 {
+    let (timeout, deadline) =
+        (setup.config.answer_within.as_micros(), setup.config.deadline.as_micros());
+    let (disks, client) = (3 * disk_limit(setup), setup.client_timeout.as_micros());
+    let limit = (timeout - 1).min((deadline - disks) / 2).min(client.saturating_sub(disks) / 7);
+    match has_faulty {
+        false => limit,
+        true if client < 2 * deadline + 5 * timeout => 0,
+        true => limit
+            .min((deadline - disks).saturating_sub(timeout) / 2)
+            .min(timeout.saturating_sub(disk_limit(setup)) / 2),
+    }
+}
+
+fn health(known: &Known) -> Health {
+    let cluster = &known.cluster;
+    let is_stable = cluster.unsettled().is_none()
+        && known.transitions.is_settled()
+        && !is_wrong_on_purpose(cluster.setup().config.detector);
+    match cluster.faulty().filter(|faulty| is_stable && faulty.len() <= 1) {
+        Some(faulty) => Health::Serving(faulty.into_iter().next()),
+        None => Health::Degraded,
+    }
+}
+
+/// Whether the healthy nodes suffice for a request.
+fn can_be_served(request: &Started, faulty: Option<NodeId>, known: &Known) -> bool {
+    let membership = known.transitions.membership();
+    let is_healthy = |node: NodeId| membership.ring.member(node).is_some() && Some(node) != faulty;
+    let owners = membership.owners(&request.key);
+    let primaries = owners.iter().filter(|node| is_healthy(**node)).count();
+    let healthy = membership.ring.members().len() - usize::from(faulty.is_some());
+    // With `not-found=waits` or `majority`, a read fails if too few replicas have the key.
+    let is_picky =
+        matches!(request.access, Access::Get { not_found } if not_found != NotFound::Counts);
+    request.via.map_or(faulty.is_none(), is_healthy)
+        && !is_picky
+        && usize::from(request.needed) <= healthy.min(owners.len())
+        && usize::from(request.strictness.primaries(request.needed)) <= primaries
+}
+
+impl Availability {
+    pub(super) fn see(&mut self, step: &mut Step) {
+        let (now, known) = (step.record.moment.time, step.known);
+        if known.new_membership.is_some() {
+            self.disturb();
+        }
+        match &step.record.event {
+            TraceEvent::CommandApplied { command, .. } => match command {
+                Command::Operation(_) | Command::Workload(_) => {}
+                Command::Message(message, _) => {
+                    self.tampered.insert(message.request);
+                    self.open.remove(&message.request);
+                }
+                _ => self.disturb(),
+            },
+            TraceEvent::NodeStarted { boot } => {
+                self.suspects.retain(|(by, _), _| *by != boot.node.into());
+            }
+            TraceEvent::OperationStarted(started) => self.begin(now, started, known),
+            TraceEvent::MessageSent { name, due, .. } => self.sent(now, name, *due, known),
+            TraceEvent::DiskAsked { node, due, .. }
+                if due.since(now).as_micros() > disk_limit(known.cluster.setup())
+                    && !self.is_faulty((*node).into()) =>
+            {
+                self.slow(*due);
+            }
+            TraceEvent::Noted { node, fact } => self.noted(now, (*node).into(), fact, known),
+            TraceEvent::ClientNoted { client, fact } => {
+                self.noted(now, (*client).into(), fact, known)
+            }
+            TraceEvent::OperationEnded { request, ended } => self.end(*request, ended, step),
+            _ => {}
+        }
+    }
+
+    fn disturb(&mut self) {
+        self.health = None;
+        self.open.clear();
+    }
+
+    fn faulty(&self) -> Option<NodeId> {
+        match self.health {
+            Some(Health::Serving(faulty)) => faulty,
+            _ => None,
+        }
+    }
+
+    fn is_faulty(&self, end: Endpoint) -> bool {
+        self.faulty().is_some_and(|node| end == node.into())
+    }
+
+    fn begin(&mut self, now: Time, started: &Started, known: &Known) {
+        if let Health::Serving(faulty) = *self.health.get_or_insert_with(|| health(known))
+            && !self.tampered.contains(&started.request)
+            && can_be_served(started, faulty, known)
+        {
+            let is_slow = self.slow_until.is_some_and(|until| until >= now);
+            self.open.insert(started.request, is_slow.then_some(reason::TOO_SLOW));
+        }
+    }
+
+    fn excuse(&mut self, request: RequestId, why: &'static str) {
+        if let Some(excuse) = self.open.get_mut(&request) {
+            excuse.get_or_insert(why);
+        }
+    }
+
+    fn excuse_all(&mut self, why: &'static str) {
+        self.open.iter_mut().for_each(|(_, excuse)| *excuse = excuse.or(Some(why)));
+    }
+
+    fn slow(&mut self, until: Time) {
+        self.slow_until = self.slow_until.max(Some(until));
+        self.excuse_all(reason::TOO_SLOW);
+    }
+
+    fn sent(&mut self, now: Time, name: &MessageName, due: Time, known: &Known) {
+        if matches!(name.subject, Subject::Task(_))
+            || self.is_faulty(name.from)
+            || self.is_faulty(name.to)
+            || due.since(now).as_micros()
+                <= message_limit(known.cluster.setup(), self.faulty().is_some())
+        {
+            return;
+        }
+        match name.subject {
+            Subject::Request(request) => self.excuse(request, reason::TOO_SLOW),
+            _ => self.slow(due),
+        }
+    }
+
+    fn noted(&mut self, now: Time, by: Endpoint, fact: &Fact, known: &Known) {
+        match fact {
+            Fact::SeemsDown { node, .. } => {
+                self.suspects.insert((by, *node), now);
+                // The node may be needed as the fallback for the faulty one.
+                if self.faulty().is_some_and(|faulty| faulty != *node) && !self.is_faulty(by) {
+                    self.excuse_all(reason::FALSE_SUSPICION);
+                }
+            }
+            Fact::SeemsUp { node } => {
+                self.suspects.remove(&(by, *node));
+            }
+            Fact::LearnsRing { epoch, .. } => {
+                if let Endpoint::Client(client) = by {
+                    self.epochs.insert(client, *epoch);
+                }
+            }
+            Fact::Coordinates { request, .. }
+            | Fact::Refuses { request, .. }
+            | Fact::HandsOn { request, .. }
+            | Fact::Chooses { request, .. }
+            | Fact::Drives { request, .. }
+                if self.open.contains_key(request) =>
+            {
+                if let Some(why) = self.handicap(now, by, known) {
+                    self.excuse(*request, why);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    /// Why a node or library may choose the wrong replicas now.
+    fn handicap(&self, now: Time, by: Endpoint, known: &Known) -> Option<&'static str> {
+        let (setup, ring) = (known.cluster.setup(), &known.transitions.membership().ring);
+        if matches!(by, Endpoint::Client(it) if self.epochs.get(&it) != Some(&ring.epoch())) {
+            return Some(reason::STALE_RING);
+        }
+        // One probe and its response must end the suspicion of a healthy node.
+        let trip = 2 * setup.slowest(setup.latency).as_micros();
+        let probe = Duration::micros(setup.config.probe_every.as_micros() + trip);
+        let is_fresh = |((suspecter, node), since): (&(Endpoint, NodeId), &Time)| {
+            *suspecter == by
+                && self.faulty() != Some(*node)
+                && now.since(known.cluster.stable_since().max(*since)) <= probe
+        };
+        (!self.is_faulty(by) && self.suspects.iter().any(is_fresh))
+            .then_some(reason::FALSE_SUSPICION)
+    }
+
+    fn end(&mut self, request: RequestId, ended: &Ended, step: &mut Step) {
+        let Some(excuse) = self.open.remove(&request) else { return };
+        if let Ended::Stored | Ended::Found { .. } | Ended::Failed(Refusal::BadContext(_)) = ended {
+            return;
+        }
+        let detail = Some(excuse.unwrap_or(reason::UNAVAILABLE).into());
+        let breach = Finding { request: Some(request), detail, ..step.breach() };
+        match excuse {
+            None => step.report(None, breach),
+            Some(_) if self.faulty().is_none() => step.count(breach),
+            // The reasons speak of a healthy cluster.
+            Some(_) => {}
+        }
+    }
+}

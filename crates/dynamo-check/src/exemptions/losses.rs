@@ -1,0 +1,103 @@
+//! Puts that may have lost a replica to a disk fault or a removal. A put has recovered once all its
+//! primaries store it again.
+
+use alloc::vec::Vec;
+
+use dynamo_core::collections::Map;
+use dynamo_core::{RequestId, Store};
+use dynamo_sim::EventId;
+use dynamo_sim::disk::DiskFault;
+
+use super::Transitions;
+use crate::oracle::{Cause, Change, Oracle};
+
+/// The state of every put that has lost a replica.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Losses {
+    /// Puts that have not recovered, with their last disk fault if they had one.
+    open: Map<RequestId, Option<DiskFault>>,
+    recovered: Map<RequestId, Recovery>,
+}
+
+/// The last time that a put recovered.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Recovery {
+    pub(crate) at: EventId,
+    /// The number of primaries that stored it then.
+    pub(crate) replicas: usize,
+    fault: Option<DiskFault>,
+}
+
+impl Losses {
+    /// Any put may have had a replica on the removed node, or on its way there.
+    pub(crate) fn removal_began(&mut self, oracle: &Oracle) {
+        for put in oracle.keys().flat_map(|key| oracle.puts.of_key(key)) {
+            self.open.entry(put).or_default();
+        }
+    }
+
+    pub(crate) fn disk_changed(
+        &mut self,
+        id: EventId,
+        change: &Change,
+        oracle: &Oracle,
+        transitions: &Transitions,
+    ) {
+        let puts = &oracle.puts;
+        if let Cause::Fault(fault) = change.cause {
+            let is_lost = |put: &RequestId| {
+                puts.is_covered(*put, &change.offered) && !puts.is_covered(*put, &change.held)
+            };
+            for put in puts.of_key(&change.key).filter(is_lost) {
+                self.open.insert(put, Some(fault));
+            }
+        } else if transitions.is_removing() || transitions.is_outside(change.place.0) {
+            for put in change.held.iter() {
+                self.open.entry(*put).or_default();
+            }
+        }
+        if !self.open.is_empty() {
+            let open = puts.of_key(&change.key).filter(|put| self.open.contains_key(put));
+            self.close(id, open.collect(), oracle, transitions);
+        }
+    }
+
+    pub(crate) fn ring_changed(&mut self, id: EventId, oracle: &Oracle, transitions: &Transitions) {
+        self.close(id, self.open.keys().copied().collect(), oracle, transitions);
+    }
+
+    fn close(
+        &mut self,
+        at: EventId,
+        open: Vec<RequestId>,
+        oracle: &Oracle,
+        transitions: &Transitions,
+    ) {
+        for put in open.into_iter().filter(|_| transitions.is_settled()) {
+            let Some(key) = oracle.puts.key_of(put) else { continue };
+            let owners = transitions.membership().owners(key);
+            let has_it =
+                |node| oracle.puts.is_covered(put, &oracle.puts_at(key, &(node, Store::Main)));
+            if owners.iter().copied().all(has_it) {
+                let fault = self.open.remove(&put).flatten();
+                self.recovered.insert(put, Recovery { at, replicas: owners.len(), fault });
+            }
+        }
+    }
+
+    /// Whether a put lacked a replica at any time since this event.
+    pub(crate) fn affect(&self, put: RequestId, since: EventId) -> bool {
+        self.open.contains_key(&put) || self.recovered.get(&put).is_some_and(|it| it.at > since)
+    }
+
+    /// The disk fault that a put had not recovered from at this event, or has had since.
+    pub(crate) fn disk_fault(&self, put: RequestId, since: EventId) -> Option<DiskFault> {
+        let recent = || self.recovered.get(&put).filter(|it| it.at > since)?.fault;
+        self.open.get(&put).copied().flatten().or_else(recent)
+    }
+
+    /// The last recovery of a put, if it was before this event.
+    pub(crate) fn recovery(&self, put: RequestId, before: EventId) -> Option<Recovery> {
+        self.recovered.get(&put).copied().filter(|it| it.at < before)
+    }
+}

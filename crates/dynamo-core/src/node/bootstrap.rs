@@ -1,0 +1,154 @@
+//! A node that has lost its disk fetches the membership history before it serves anything. The
+//! initial ring may be outdated, and the node would answer for keys that it no longer owns.
+//!
+//! ```text
+//! n2 -> n1   gossip         to every contact, every `probe_every`: n2 has no history
+//! n1 -> n2   history        n2 merges every reply
+//! n2  ?      disk: keep     once all members have replied, or a `deadline` after the first did
+//! ```
+//!
+//! While a membership change is in progress the node waits for all members, because any of them may
+//! know of a stage that the node had confirmed before. If every contact has lost its disk too, no
+//! history is left, and the initial ring applies.
+
+use crate::collections::Set;
+use crate::effect::{Effects, Fact, Input, Timer};
+use crate::id::{Endpoint, NodeId};
+use crate::membership::Membership;
+use crate::message::{Message, News};
+use crate::node::Node;
+use crate::node::disk::Continuation;
+use crate::storage::Operation;
+use crate::wire::Hash;
+
+/// The digest of a node without a history. It matches no history, so every peer replies.
+const NO_HISTORY: Hash = Hash(0);
+
+/// What a node has learned since it started with an empty disk.
+#[derive(Clone, Debug)]
+pub(super) struct Bootstrap {
+    contacts: Set<NodeId>,
+    known: Membership,
+    replied: Set<NodeId>,
+    /// Peers that have no history either.
+    empty: Set<NodeId>,
+    is_storing: bool,
+}
+
+impl Bootstrap {
+    fn is_silent(&self, node: &NodeId) -> bool {
+        !self.replied.contains(node) && !self.empty.contains(node)
+    }
+
+    /// A reply of a node outside the ring proves nothing: membership changes do not wait for it.
+    fn has_heard_a_member(&self) -> bool {
+        self.known.participants().iter().any(|node| self.replied.contains(node))
+    }
+
+    fn is_complete(&self) -> bool {
+        match self.has_heard_a_member() {
+            true => !self.known.participants().iter().any(|node| self.is_silent(node)),
+            false => !self.contacts.iter().any(|node| self.is_silent(node)),
+        }
+    }
+
+    fn may_skip_silent_members(&self) -> bool {
+        self.has_heard_a_member() && self.known.pending.is_none()
+    }
+}
+
+impl Node {
+    pub(super) fn begin_bootstrap(&mut self, contacts: Set<NodeId>, effects: &mut Effects) {
+        let (known, empty) = (self.membership.clone(), Set::from([self.id()]));
+        let bootstrap =
+            Bootstrap { contacts, known, replied: Set::new(), empty, is_storing: false };
+        self.bootstrap = Some(bootstrap.into());
+        effects.note(Fact::FetchesRing);
+        self.ask_for_history(effects);
+        self.check_bootstrap(false, effects);
+    }
+
+    /// Until it has the ring, the node ignores everything but gossip, as if it were still down.
+    pub(super) fn step_bootstrap(&mut self, input: Input, effects: &mut Effects) {
+        let Some(bootstrap) = &mut self.bootstrap else { return };
+        match input {
+            Input::Done { ticket, outcome } => self.disk_answered(ticket, outcome, effects),
+            Input::Turned(knob) => crate::Shared::make_mut(&mut self.config).turn(knob),
+            Input::Told(change) => {
+                let why = crate::BadChange::RingUnknown(self.id());
+                effects.note(Fact::ChangeRefused { change, why });
+            }
+            _ if bootstrap.is_storing => {}
+            Input::Received { from: Endpoint::Node(from), message: Message::Gossip(digest) } => {
+                if digest.history == NO_HISTORY {
+                    bootstrap.empty.insert(from);
+                    self.check_bootstrap(false, effects);
+                } else {
+                    self.send_hash(from, NO_HISTORY, effects);
+                }
+            }
+            Input::Received { from: Endpoint::Node(from), message: Message::History(news) } => {
+                self.merge_reply(from, news, effects);
+            }
+            Input::Fired { timer: Timer::Gossip, .. } => {
+                if bootstrap.may_skip_silent_members() {
+                    self.check_bootstrap(true, effects);
+                } else {
+                    self.ask_for_history(effects);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    fn ask_for_history(&mut self, effects: &mut Effects) {
+        let Some(bootstrap) = &self.bootstrap else { return };
+        let mut peers = bootstrap.known.participants();
+        peers.extend(bootstrap.contacts.iter().copied());
+        peers.retain(|node| *node != self.id() && !bootstrap.replied.contains(node));
+        for peer in peers {
+            self.send_hash(peer, NO_HISTORY, effects);
+        }
+        effects.arm(Timer::Gossip, self.config.probe_every);
+    }
+
+    fn merge_reply(&mut self, from: NodeId, news: News, effects: &mut Effects) {
+        let Some(bootstrap) = &mut self.bootstrap else { return };
+        let could_skip = bootstrap.may_skip_silent_members();
+        let mut history = (*bootstrap.known.history).clone();
+        history.merge(&news.history);
+        bootstrap.known = bootstrap.known.with(history);
+        // A reply to an earlier process may be arbitrarily old.
+        if news.task.boot == self.boot {
+            bootstrap.replied.insert(from);
+        }
+        if !could_skip && bootstrap.may_skip_silent_members() {
+            effects.arm(Timer::Gossip, self.config.deadline);
+        }
+        self.check_bootstrap(false, effects);
+    }
+
+    /// Stores the history if it is complete. An empty one is stored too, to mark the disk as in use.
+    fn check_bootstrap(&mut self, has_timed_out: bool, effects: &mut Effects) {
+        let me = self.id();
+        let Some(bootstrap) = &mut self.bootstrap else { return };
+        if !has_timed_out && !bootstrap.is_complete() {
+            return;
+        }
+        bootstrap.is_storing = true;
+        let known = bootstrap.known.seen_by(me, (*bootstrap.known.history).clone());
+        let history = known.history.clone();
+        effects.disarm(Timer::Gossip);
+        self.ask_disk(
+            Operation::Keep { history },
+            Continuation::Bootstrapped(known.into()),
+            effects,
+        );
+    }
+
+    pub(super) fn bootstrapped(&mut self, known: Membership, effects: &mut Effects) {
+        self.bootstrap = None;
+        effects.note(Fact::RingFetched { epoch: known.ring.epoch() });
+        self.start(Some(known.history), effects);
+    }
+}

@@ -1,0 +1,77 @@
+//! Fencing: how tombstones are collected although a former member is gone. The paper has no deletes.
+//!
+//! A node that left or was removed may still store a deleted value. While it responds, it votes on
+//! tombstones like a member. If it does not, the cluster gives up its data instead of waiting:
+//!
+//! ```text
+//! n1  !      fences n5      n5 missed two rounds of votes; the membership history records it
+//! n1 -> n2   gossip         members ignore n5 from now on, and no longer ask for its vote
+//! n2 -> n5   history        n5 is back and learns of the fence
+//! n5  ?      disk: remove   it discards every replica and hint
+//! n5  !      fence lifted   after `tombstone_life`, when its last messages are gone; it may rejoin
+//! ```
+
+use crate::effect::{Effects, Fact, Timer};
+use crate::id::{Endpoint, NodeId, Slot};
+use crate::message::Message;
+use crate::node::Node;
+use crate::node::disk::Continuation;
+use crate::storage::{Operation, Outcome, Removal};
+use crate::versions::Versions;
+
+impl Node {
+    pub(super) fn is_fenced(&self) -> bool {
+        self.membership.history.is_fenced(self.id())
+    }
+
+    pub(super) fn fence(&mut self, node: NodeId, effects: &mut Effects) {
+        let mut history = self.latest_history();
+        if history.fence(node) {
+            effects.note(Fact::Fences { node });
+            self.store_history(history, effects);
+        }
+    }
+
+    /// Only gossip passes a fence, so that the fenced node can learn of it.
+    pub(super) fn is_fenced_off(&self, from: Endpoint, message: &Message) -> bool {
+        let is_from_fenced =
+            matches!(from, Endpoint::Node(node) if self.membership.history.is_fenced(node));
+        (is_from_fenced || self.is_fenced())
+            && !matches!(message, Message::Gossip(_) | Message::History(_))
+    }
+
+    /// This node has learned that it is fenced. Its requests in flight may carry deleted values.
+    pub(super) fn begin_discarding(&mut self, effects: &mut Effects) {
+        self.writes.clear();
+        self.reads.clear();
+        self.forwarded.clear();
+        self.expect_misplaced(effects);
+    }
+
+    pub(super) fn discard(&mut self, slot: Slot, versions: &Versions, effects: &mut Effects) {
+        let then = Continuation::Discarded(slot.key.clone());
+        let expected = versions.fingerprint();
+        self.ask_disk(Operation::Remove { slot, expected, for_good: false }, then, effects);
+    }
+
+    pub(super) fn discarded(key: crate::Key, outcome: &Outcome, effects: &mut Effects) {
+        if *outcome == Outcome::Removal(Removal::Removed) {
+            effects.note(Fact::Discards { key });
+        }
+    }
+
+    /// A scan has found nothing left to discard.
+    pub(super) fn all_discarded(&self, effects: &mut Effects) {
+        effects.arm(Timer::Fence, self.config.tombstone_life);
+    }
+
+    pub(super) fn lift_fence(&mut self, effects: &mut Effects) {
+        let mut history = self.latest_history();
+        if history.lift_fence(self.id()) {
+            effects.note(Fact::FenceLifted);
+            // A crash must not bring back what was only removed in the write buffer.
+            self.flush(effects);
+            self.store_history(history, effects);
+        }
+    }
+}
