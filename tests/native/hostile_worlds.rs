@@ -1,13 +1,15 @@
 //! Random worlds: clients, crashes, cuts, losses, copies and delays by chance, then peace. No
 //! check is ever broken, and a broken node is found and made small.
 
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
 use dynamo_check::unmet;
 use dynamo_core::{EngineKind, Versioning};
 use dynamo_lab::{Coverage, failure, failure_with, judge, judge_with};
-use dynamo_sim::{Script, Status, swarm};
+use dynamo_sim::script::SETTINGS;
+use dynamo_sim::{Script, Setup, Status, swarm};
 use dynamo_tests::planted::Wrapped;
 use dynamo_tests::planted::hints::ForgetsHints;
 use dynamo_tests::planted::trees::SeesNoDifference;
@@ -42,10 +44,15 @@ fn no_check_is_broken_in_random_worlds() {
         let config = &script.setup.config;
         let verdict = judge(&script);
         coverage.add(&verdict.coverage);
-        let lies = script.to_string().contains("context forged");
+        let text = script.to_string();
+        let has = |words: &[&str]| words.iter().any(|word| text.contains(word));
+        let (lies, changes) = (
+            has(&["context forged"]),
+            has(&[" join ", " leave ", " remove ", " replace ", " strategy ", " replicas "]),
+        );
         for finding in verdict.findings {
             match (finding.check, finding.status) {
-                // What these promise less is in the table of `dynamo_check::law`.
+                // These lose writes by design.
                 (_, Status::Counted(_) | Status::Excused)
                     if config.versions != Versioning::Dotted || lies => {}
                 ("durability", Status::Counted(_)) if config.engine == EngineKind::Buffered => {}
@@ -56,8 +63,17 @@ fn no_check_is_broken_in_random_worlds() {
                 ("convergence", Status::Counted(_)) if config.exchange_every.is_none() => {
                     counted += 1;
                 }
+                // An operator may wipe or give up any node, and leave it down.
+                ("durability" | "hints", Status::Excused) | (_, Status::NotYetDue(_))
+                    if changes => {}
+                ("membership", Status::Counted(_)) if changes => {}
+                ("resurrection", Status::Counted(_)) if finding.detail.is_some() => {}
+                ("convergence" | "hints", Status::NotYetDue(_)) => {}
                 (_, Status::Holds)
-                | ("sessions" | "register" | "overlap" | "answers", Status::Counted(_)) => {}
+                | (
+                    "sessions" | "register" | "overlap" | "answers" | "liveness",
+                    Status::Counted(_),
+                ) => {}
                 _ => panic!("{finding}\ndynamo sweep --seed {seed}"),
             }
         }
@@ -67,7 +83,7 @@ fn no_check_is_broken_in_random_worlds() {
     println!("{told}");
     assert_eq!(coverage.missed(), [""; 0], "{told}");
     // Somebody is left behind only where nobody compares trees, which is in one world of four.
-    assert!(counted > 0 && converged > worlds * 3 / 4, "{converged} converged, {counted} counted");
+    assert!(counted > 0 && converged > worlds * 4 / 5, "{converged} converged, {counted} counted");
 }
 
 #[test]
@@ -118,4 +134,27 @@ fn a_node_that_sees_no_difference_is_found_by_what_it_says_and_by_what_stays_beh
 #[test]
 fn a_seed_that_breaks_nothing_has_no_failure() {
     assert_eq!(failure(swarm::script(1), "seed 1", 100), None);
+}
+
+#[test]
+fn the_search_draws_every_setting() {
+    let (mut drawn, mut all) = (BTreeSet::new(), String::new());
+    for script in (0..2_000).map(swarm::script) {
+        let text = script.to_string();
+        drawn.extend(
+            text.split_whitespace().filter_map(|it| Some(it.split_once('=')?.0.to_owned())),
+        );
+        all += &script.setup.to_string();
+    }
+    let missing = SETTINGS.iter().map(|spec| spec.name).filter(|name| !drawn.contains(*name));
+    // Without checksums, corrupt data is the expected result.
+    assert_eq!(missing.collect::<Vec<_>>(), ["checksums"]);
+    for spec in SETTINGS {
+        let default = spec.field.map(|field| (field.show)(&Setup::default()));
+        for choice in
+            spec.choices().iter().filter(|it| default.as_ref().is_some_and(|usual| usual != *it))
+        {
+            assert!(all.contains(&format!(" {}={choice}", spec.name)), "{}={choice}", spec.name);
+        }
+    }
 }

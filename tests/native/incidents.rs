@@ -2,17 +2,62 @@
 
 mod availability;
 mod duplicates;
+mod exemptions;
 mod libraries;
+mod mechanisms;
+mod membership;
 mod messages;
 mod verdicts;
 
 use dynamo_sim::trace::Ended;
-use dynamo_sim::{Finding, Run, TraceEvent};
+use dynamo_sim::{Finding, Run, Script, Status, TraceEvent};
+use dynamo_tests::planted::{Tamper, Wrapped};
 
-/// Plays a script whose lines are separated by `;`.
-fn play(text: &str) -> Run {
+/// A script whose lines are separated by `;`.
+fn script(text: &str) -> Script {
     let text = format!("dynamo 1\nsetup {}", text.replace(';', "\n"));
-    Run::new(text.parse().unwrap_or_else(|error| panic!("{error}\n{text}")))
+    text.parse().unwrap_or_else(|error| panic!("{error}\n{text}"))
+}
+
+fn play(text: &str) -> Run {
+    Run::new(script(text))
+}
+
+/// Sound nodes violate nothing in this script, and nodes with this bug violate the check.
+fn assert_caught<T: Tamper>(check: &str, text: &str) {
+    let script = script(text);
+    assert_eq!(dynamo_lab::judge(&script).violation(), None, "{script}");
+    let findings = dynamo_lab::judge_with::<Wrapped<T>>(&script).findings;
+    let found = findings.iter().find(|it| it.check == check).expect("a check");
+    assert_eq!(found.status, Status::Violated, "{found}\n{script}");
+}
+
+/// The nodes that noted a protocol event, in order.
+fn noted(run: &Run, name: &str) -> Vec<u16> {
+    let by = run.trace().iter().filter_map(|(_, record)| match &record.event {
+        TraceEvent::Noted { node, fact } if fact.name() == name => Some(node.0),
+        _ => None,
+    });
+    by.collect()
+}
+
+/// Why commands were rejected.
+fn rejections(run: &Run) -> Vec<String> {
+    let all = run.trace().iter().filter_map(|(_, record)| match &record.event {
+        TraceEvent::CommandRefused { why, .. } => Some(why.to_string()),
+        _ => None,
+    });
+    all.collect()
+}
+
+fn assert_ok(run: &Run, checks: &[&str]) {
+    for found in dynamo_check::findings(run) {
+        let is_fine = match checks.contains(&found.check) {
+            true => found.status == Status::Holds,
+            false => found.status != Status::Violated,
+        };
+        assert!(is_fine, "{found}\n{}", run.script());
+    }
 }
 
 /// How each operation ended: `ok`, the values read, `failed` or `unknown`.

@@ -74,6 +74,7 @@ fn a_setting_has_one_name_and_one_form_in_setup_and_in_set() {
             "partitions",
             "weights",
             "zones",
+            "client-zones",
             "latencies",
             "zone-delay",
             "disk-write",
@@ -84,6 +85,9 @@ fn a_setting_has_one_name_and_one_form_in_setup_and_in_set() {
             "buffer-write",
             "versions",
             "clock-pairs",
+            "hinted-handoff",
+            "max-hint-window",
+            "gc-grace",
             "seeds"
         ]
     );

@@ -155,6 +155,7 @@ fn random_runs_on_textbook_rings_violate_no_check() {
             _ => None,
         });
         let keys: std::collections::BTreeSet<Key> = keys.collect();
+        script.setup.layout = Default::default();
         script.setup.layout.keys = keys.into_iter().zip((0..100).step_by(15)).collect();
         let positions = FIELDS.iter().find(|field| field.name == "positions").unwrap();
         let text = if seed % 2 == 0 { "even" } else { "A: 10, B: 45, C: 72, D: 60" };

@@ -3,6 +3,7 @@
 //! A broken node is a sound one in a wrapper that tampers with its inputs and effects; the chapters
 //! of the core know nothing of it.
 
+pub mod availability;
 pub mod hints;
 pub mod members;
 pub mod reads;
@@ -32,6 +33,9 @@ pub trait Tamper: Default + Clone + 'static {
     /// A process starts; may change what it is told.
     fn boot(&mut self, _boot: Boot, _config: &mut Config) {}
 
+    /// The node's clock before a step.
+    fn tick(&mut self, _now: LocalTime) {}
+
     /// Replaces an input; may have effects of its own.
     fn input(&mut self, input: Input, _effects: &mut Effects) -> Vec<Input> {
         vec![input]
@@ -51,6 +55,7 @@ impl<T: Tamper> Actor for Wrapped<T> {
     }
 
     fn step(&mut self, now: LocalTime, input: Input, effects: &mut Effects) {
+        self.tamper.tick(now);
         let mut inputs = vec![input];
         while let Some(input) = inputs.pop() {
             for input in self.tamper.input(input, effects) {
@@ -67,6 +72,36 @@ impl<T: Tamper> Actor for Wrapped<T> {
 
     fn membership(&self) -> Option<&Membership> {
         Some(self.node.latest_membership())
+    }
+}
+
+/// A bug that begins after the first minute, when the cluster has recovered from earlier faults.
+#[derive(Clone, Debug, Default)]
+pub struct Later<T> {
+    bug: T,
+    is_active: bool,
+}
+
+impl<T: Tamper> Tamper for Later<T> {
+    fn boot(&mut self, boot: Boot, config: &mut Config) {
+        self.bug.boot(boot, config);
+    }
+
+    fn tick(&mut self, now: LocalTime) {
+        self.is_active = now.0 >= 60_000_000;
+    }
+
+    fn input(&mut self, input: Input, effects: &mut Effects) -> Vec<Input> {
+        if self.is_active { self.bug.input(input, effects) } else { vec![input] }
+    }
+
+    fn effect(&mut self, effect: Effect, further: &mut Vec<Input>) -> Vec<Effect> {
+        if self.is_active {
+            return self.bug.effect(effect, further);
+        }
+        // Some bugs need to know what the node has done so far.
+        self.bug.effect(effect.clone(), &mut Vec::new());
+        vec![effect]
     }
 }
 
@@ -143,6 +178,9 @@ pub const BUGS: &[Bug] = &[
     Bug::of::<members::DisownsItsKeys>("says to readers that its keys are not its own", "overlap"),
     Bug::of::<members::NeverGives>("never gives the ranges that it loses", "membership"),
     Bug::of::<members::IgnoresOrders>("does not listen to administrators", "membership"),
+    Bug::of::<availability::GivesUpAtOnce>("tells the client when its disk is full", "liveness"),
+    Bug::of::<availability::WithholdsTheRing>("gives libraries no ring", "liveness"),
+    Bug::of::<hints::IgnoresHintSettings>("stores hints that the settings forbid", "hints"),
 ];
 
 /// The acknowledgement of a write.

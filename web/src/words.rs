@@ -82,6 +82,7 @@ pub fn strictness(strictness: Strictness) -> String {
     match strictness {
         Strictness::Sloppy => "sloppy".into(),
         Strictness::Strict => "strict".into(),
+        Strictness::Local => "local quorum".into(),
         Strictness::Primaries(count) => say::operation_card::sloppy_with_primaries(count),
     }
 }

@@ -99,6 +99,11 @@ impl Step<'_> {
         (severity, breach)
     }
 
+    /// Reports a breach to which none of the check's exceptions applies.
+    pub(crate) fn violate(&mut self, breach: Finding) {
+        self.breaches.add(Severity::Violated, breach);
+    }
+
     /// Reports something that is never more than counted.
     pub fn count(&mut self, breach: Finding) {
         self.breaches.add(Severity::Counted, breach);

@@ -5,7 +5,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use dynamo_core::collections::{Map, Set};
-use dynamo_core::{Duration, Endpoint, NodeId, Subject};
+use dynamo_core::{Duration, Endpoint, NodeId, Subject, Zone};
 use dynamo_sim::machine::MachineState;
 use dynamo_sim::network::Links;
 use dynamo_sim::script::OperationKind;
@@ -152,6 +152,19 @@ impl Cluster {
             None if !self.writes.is_empty() => reason::WRITES.into(),
             None => return None,
         })
+    }
+
+    /// The zone whose replicas make up the local quorums of a coordinator.
+    pub(crate) fn zone_of(&self, coordinator: Endpoint) -> Option<&Zone> {
+        let (membership, zone) = match coordinator {
+            Endpoint::Node(node) => {
+                (self.memberships.of(node), self.memberships.of(node).zone_of(node))
+            }
+            Endpoint::Client(client) => {
+                (self.memberships.newest(), self.setup.client_zones.get(&client))
+            }
+        };
+        zone.or_else(|| membership.ring.members().first().map(|member| &member.zone))
     }
 
     /// The setup with the settings of now.

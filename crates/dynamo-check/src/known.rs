@@ -51,8 +51,8 @@ impl Known {
         self.conditions.see(record);
         self.changes = self.oracle.see(id, record);
         self.new_membership = self.cluster.see(id, record, &self.changes);
-        if self.new_membership.is_some() {
-            if self.transitions.see(id, &self.cluster.memberships) {
+        if let Some(node) = self.new_membership {
+            if self.transitions.see(id, node, &self.cluster.memberships) {
                 self.losses.removal_began(&self.oracle);
             }
             self.losses.ring_changed(id, &self.oracle, &self.transitions);

@@ -64,7 +64,7 @@ impl Memberships {
     }
 
     /// The membership that follows from a history. Most nodes share one, so it is worked out once.
-    fn with_history(&self, node: NodeId, history: &History) -> Shared<Membership> {
+    pub(crate) fn with_history(&self, node: NodeId, history: &History) -> Shared<Membership> {
         let known = self.kept.values().find(|known| *known.history == *history);
         known.cloned().unwrap_or_else(|| Shared::new(self.of(node).with(history.clone())))
     }

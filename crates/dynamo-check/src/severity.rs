@@ -1,7 +1,7 @@
 //! How severe it is that a property is broken: a violation, unless an exception of its check
 //! applies.
 
-use dynamo_core::{Detector, Duration, Interval, Key, Knob, Versioning};
+use dynamo_core::{Detector, Duration, Interval, Key, Knob, NodeId, Versioning};
 use dynamo_sim::disk::DiskFault;
 use dynamo_sim::script::Setting;
 use dynamo_sim::{Command, Record, Setup, Time, TraceEvent};
@@ -32,6 +32,8 @@ pub enum Fault {
     ShortTombstoneLife,
     /// A former member still had it when its tombstone was collected.
     FormerMember,
+    /// Its tombstone was collected after `gc-grace` while this node still had it, or after a fault.
+    GraceExpired(Option<NodeId>),
 }
 
 /// A case in which a check does not call a breach a violation.

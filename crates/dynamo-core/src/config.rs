@@ -72,6 +72,15 @@ pub struct Config {
     /// After this long without an answer, an old owner sends keys or offers again (4.9). The paper
     /// gives no figure.
     pub transfer_retry: Duration,
+    /// Whether fallbacks store hints for unreachable primaries (4.6). Cassandra's
+    /// `hinted_handoff_enabled`.
+    pub hinted_handoff: bool,
+    /// No new hints are stored for a node that has been unreachable for longer than this.
+    /// Cassandra's `max_hint_window`; the paper has no limit.
+    pub max_hint_window: Option<Duration>,
+    /// Tombstones are collected at this age without asking whether every node has them. Cassandra's
+    /// `gc_grace_seconds`. Without it, `tombstone_life` applies.
+    pub gc_grace: Option<Duration>,
 }
 
 impl Default for Config {
@@ -100,6 +109,9 @@ impl Default for Config {
             gossip_every: Duration::seconds(1),
             seeds: Vec::from([NodeId(1), NodeId(2)]),
             transfer_retry: Duration::millis(500),
+            hinted_handoff: true,
+            max_hint_window: None,
+            gc_grace: None,
         }
     }
 }
@@ -162,6 +174,8 @@ impl Config {
             ("health_window", Some(self.health_window)),
             ("gossip_every", Some(self.gossip_every)),
             ("transfer_retry", Some(self.transfer_retry)),
+            ("max_hint_window", self.max_hint_window),
+            ("gc_grace", self.gc_grace),
         ];
         match durations.iter().find(|(_, duration)| *duration == Some(Duration::ZERO)) {
             Some((field, _)) => Err(BadConfig::ZeroDuration(field)),

@@ -50,6 +50,8 @@ pub enum Timer {
     Heartbeat,
     /// The last messages of a fenced node are gone, so it lifts its fence.
     Fence,
+    /// A manual repair checks whether its peer still responds.
+    Repair,
 }
 
 /// An event that a node reacts to.
@@ -93,6 +95,8 @@ pub enum Input {
         /// The nodes that service discovery lists.
         contacts: Vec<NodeId>,
     },
+    /// An administrator orders a repair of all ranges of this node, as `nodetool repair` does.
+    Repair,
 }
 
 /// What a node wants done. Effects are carried out in order.

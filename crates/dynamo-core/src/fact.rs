@@ -308,6 +308,11 @@ facts! {
     Discards { key: Key } => "discards", "", [key], Weight::Setback;
     /// This node has discarded all its data and is no longer fenced.
     FenceLifted => "fence-lifted", "", [];
+    /// A manual repair begins, with this many other replicas.
+    RepairBegun { peers: u32 } => "repair-begun", "", [];
+    /// It is over, and found this many differences. `failed` is a node that it could not repair.
+    RepairEnded { keys: u32, failed: Option<NodeId> } => "repair-ended", "", [keys; failed: failed],
+        if failed.is_some() { Weight::Setback } else { Weight::Ordinary };
 }
 
 impl Fact {

@@ -32,7 +32,7 @@ use moves::{moves, moves_at};
 pub use pending::{BadChange, Pending};
 
 use crate::collections::{Map, Set};
-use crate::id::{Key, NodeId};
+use crate::id::{Key, NodeId, Zone};
 use crate::ring::{BadRing, PreferenceList, Ring};
 use crate::shared::Shared;
 
@@ -208,6 +208,7 @@ impl Membership {
             Change::Replicas(n) => Ok(ring.with_replicas(*n)),
             Change::Leave(node) | Change::Remove(node) => ring.without_member(*node),
             Change::Strategy(strategy) => ring.with_strategy(*strategy),
+            Change::Replace { dead, new } => ring.with_replacement(*dead, *new),
         };
         next.map_or_else(|_| ring.clone(), Shared::new)
     }
@@ -220,6 +221,10 @@ impl Membership {
             }
             Change::Replicas(n) => Some(BadChange::TooFewLeft(*n)),
             Change::Join(_) | Change::Strategy(_) => Some(BadChange::NoRing),
+            Change::Replace { new, .. } if self.ring.member(*new).is_some() => {
+                Some(BadChange::Member(*new))
+            }
+            Change::Replace { dead, .. } => Some(BadChange::NoMember(*dead)),
         }
     }
 
@@ -305,6 +310,13 @@ impl Membership {
                 Err(BadChange::TooFewLeft(*n))
             }
             Change::Replicas(_) => Ok(()),
+            Change::Replace { new, .. } if is_member(*new) => Err(BadChange::Member(*new)),
+            Change::Replace { dead, .. }
+                if !is_member(*dead) || self.ring.member(*dead).is_none() =>
+            {
+                Err(BadChange::NoMember(*dead))
+            }
+            Change::Replace { .. } => Ok(()),
             Change::Leave(_) | Change::Remove(_) => Ok(()),
             Change::Strategy(strategy) if ring.strategy() == *strategy => Err(BadChange::Same),
             Change::Strategy(strategy) => ring.with_strategy(*strategy).map(drop).map_err(no_ring),
@@ -315,7 +327,7 @@ impl Membership {
     pub fn has_left(&self, node: NodeId) -> bool {
         let removed = |entry: &Entry| {
             entry.stage == Stage::InEffect
-                && matches!(entry.change, Change::Leave(it) | Change::Remove(it) if it == node)
+                && (entry.change == Change::Leave(node) || entry.change.dead_node() == Some(node))
         };
         self.ring.member(node).is_none() && self.history.iter().any(|(_, entry)| removed(entry))
     }
@@ -359,7 +371,9 @@ impl Membership {
     /// exist on any of them.
     pub fn everybody(&self) -> Set<NodeId> {
         let mut all: Set<NodeId> = self.ring.members().iter().map(|member| member.node).collect();
-        all.extend(self.history.iter().filter_map(|(_, entry)| entry.change.node()));
+        for (_, Entry { change, .. }) in self.history.iter() {
+            all.extend(change.node().into_iter().chain(change.dead_node()));
+        }
         all
     }
 
@@ -383,6 +397,11 @@ impl Membership {
         let mut all = self.participants();
         all.extend(self.removed.iter().copied());
         all
+    }
+
+    /// The zone of a node in any ring that may be in use.
+    pub fn zone_of(&self, node: NodeId) -> Option<&Zone> {
+        self.rings().find_map(|ring| ring.member(node)).map(|member| &member.zone)
     }
 
     /// The primaries of a key in the ring in effect.

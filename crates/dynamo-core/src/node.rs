@@ -2,7 +2,7 @@
 //!
 //! The modules follow the paper: [`put`], [`get`], `replica`, `forward`, `read_repair`, [`handoff`], [`sync`],
 //! [`gossip`], [`transfer`], `misplaced`, `detector`, `phi`, `buffer`, [`library`] and
-//! [`admission`]. Ours are [`retry`], [`reap`], `fence`, `bootstrap` and `reconfigure`.
+//! [`admission`]. Ours are [`retry`], [`reap`], `fence`, `bootstrap`, `routing` and `reconfigure`.
 
 pub mod admission;
 mod bootstrap;
@@ -25,6 +25,7 @@ pub mod reap;
 mod reconfigure;
 mod replica;
 pub mod retry;
+mod routing;
 pub mod sync;
 pub mod transfer;
 
@@ -33,7 +34,7 @@ use alloc::boxed::Box;
 use crate::collections::Map;
 use crate::config::Config;
 use crate::effect::{Effects, Input, Ticket, Timer};
-use crate::id::{Boot, Endpoint, Key, NodeId, RequestId, Subject};
+use crate::id::{Boot, Endpoint, Key, NodeId, RequestId, Subject, Zone};
 use crate::membership::{History, Membership};
 use crate::message::Message;
 use crate::ring::{PreferenceList, Ring};
@@ -68,6 +69,8 @@ pub struct Node {
     boot: Boot,
     config: Shared<Config>,
     membership: Membership,
+    /// The zone of a client's library. That of a node is in the ring.
+    zone: Option<Zone>,
     /// Set while the node has lost its membership history.
     bootstrap: Option<Box<bootstrap::Bootstrap>>,
     /// The time of the current step.
@@ -101,6 +104,7 @@ impl Node {
             membership: Membership::founding(ring, config.replicas),
             config,
             bootstrap: None,
+            zone: None,
             now: LocalTime(0),
             last_ticket: 0,
             disk: Map::new(),
@@ -135,6 +139,7 @@ impl Node {
             Input::Done { ticket, outcome } => self.disk_answered(ticket, outcome, effects),
             Input::Fired { timer, chance } => self.timer_fired(timer, chance, effects),
             Input::GossipWith(peer) => self.gossip_with(peer),
+            Input::Repair => self.begin_manual_repair(effects),
             Input::Turned(knob) => self.reconfigure(knob, effects),
         }
     }
@@ -220,6 +225,7 @@ impl Node {
             Timer::Reap => self.reap(effects),
             Timer::Fence => self.lift_fence(effects),
             Timer::Exchange => self.exchange(effects),
+            Timer::Repair => self.manual_repair_timeout(effects),
             Timer::Gossip => self.gossip(chance, effects),
             Timer::Transfer => self.transfer_timeout(effects),
             // Only a client's library polls.

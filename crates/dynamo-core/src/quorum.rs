@@ -81,6 +81,9 @@ pub enum Strictness {
     Strict,
     /// Sloppy, but at least this many answers must come from primaries: Riak's PR and PW.
     Primaries(u8),
+    /// Only the primaries in the coordinator's zone count: Cassandra's `LOCAL_QUORUM`, with R and W
+    /// in place of a majority. Writes still go to all zones.
+    Local,
 }
 
 impl fmt::Display for Strictness {
@@ -88,6 +91,7 @@ impl fmt::Display for Strictness {
         match self {
             Strictness::Sloppy => f.write_str("sloppy"),
             Strictness::Strict => f.write_str("strict"),
+            Strictness::Local => f.write_str("local-quorum"),
             Strictness::Primaries(count) => write!(f, "primaries-{count}"),
         }
     }
@@ -98,7 +102,7 @@ impl Strictness {
     pub fn primaries(self, needed: u8) -> u8 {
         match self {
             Strictness::Sloppy => 0,
-            Strictness::Strict => needed,
+            Strictness::Strict | Strictness::Local => needed,
             Strictness::Primaries(count) => count,
         }
     }

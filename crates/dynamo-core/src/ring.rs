@@ -63,6 +63,8 @@ pub struct Ring {
     layout: Shared<Layout>,
     /// Kept under every strategy, so that a return to one token per node restores the positions.
     pinned: Pinned,
+    /// Pairs of nodes that have swapped their tokens by a replacement, oldest first.
+    swaps: Vec<(NodeId, NodeId)>,
 }
 
 impl Ring {

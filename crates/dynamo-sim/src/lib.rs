@@ -67,7 +67,6 @@ pub mod latency;
 pub mod links;
 pub mod machine;
 pub mod rate;
-pub mod settings;
 pub mod time;
 
 pub mod explain;
@@ -84,6 +83,7 @@ pub use history::{
     run as timeline,
 };
 pub use latency::Latency;
+pub use script::settings;
 pub use script::{Command, ParseError, Script, Setup};
 pub use time::{Moment, Time};
 pub use trace::{

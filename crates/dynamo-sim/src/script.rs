@@ -32,6 +32,7 @@ mod print;
 mod setting;
 mod setting_spec;
 mod setting_table;
+pub mod settings;
 mod setup;
 mod source;
 mod syntax;

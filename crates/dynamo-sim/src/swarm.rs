@@ -15,10 +15,10 @@ mod timing;
 use alloc::format;
 use alloc::vec::Vec;
 
-use dynamo_core::{Change, Detector, Duration, Key, Knob, NodeId};
+use dynamo_core::{Detector, Duration, Key, Knob, NodeId};
 
 use crate::rate::Rate;
-use crate::script::{Command, Line, Script, Setting, Setup, Workload};
+use crate::script::{Command, Script, Setting, Setup, Workload};
 use crate::time::{Moment, Time};
 use commands::{MOST_DELAY, Mixture, command, for_whole_zone, push, with_options};
 use draw::Draw;
@@ -26,13 +26,15 @@ use faults::{
     aimed_crash, disk_faults, forge_contexts, link_faults, machine_faults, one_bad_node,
     restore_backups,
 };
-use members::{change_members, change_ring};
+use members::{change_members, change_ring, repairs};
 pub use search::{FaultKind, PutMix, script_with};
-use setup::{choose_execution, choose_layout, choose_placement, choose_storage};
+use setup::{choose_execution, choose_layout, choose_operations, choose_placement, choose_storage};
 use timing::{change_timing, choose_intervals, choose_timeouts};
 
 /// The quiet time at the end of every drawn run.
-const QUIET: Duration = Duration::seconds(20);
+const QUIET: Duration = Duration::seconds(15);
+/// The rounds of gossip that are added to it if the membership changes.
+const ROUNDS: u64 = 40;
 
 /// How much goes wrong in a run. Availability can only be checked where little does, and a
 /// procedure only gets far where few other faults get in its way.
@@ -58,6 +60,7 @@ pub fn script(seed: u64) -> Script {
     let (mut time, mixture) = commands(seed, &mut script, weather, &keys);
     workload(&mut draw("workloads"), &mut script, time);
     change_timing(&mut draw("timing-changes"), &mut script, time);
+    repairs(&mut draw("repairs"), &mut script, time);
     let mut nodes: Vec<NodeId> = (1..=script.setup.nodes).map(NodeId).collect();
     match weather {
         Weather::Calm => {}
@@ -90,6 +93,7 @@ fn setup(seed: u64, weather: Weather, keys: &[Key]) -> Setup {
     choose_execution(&mut draw("execution"), &mut setup);
     choose_timeouts(&mut draw("timeouts"), &mut setup);
     choose_intervals(&mut draw("intervals"), &mut setup);
+    choose_operations(&mut draw("operations"), &mut setup);
     // Longer than the longest delay of a message by a command.
     let life = setup.shortest_tombstone_life().as_micros() + MOST_DELAY * 1_000;
     let more = draw("tombstones").pick(&[0, 1_000_000, 5_000_000]);
@@ -134,7 +138,8 @@ fn workload(draw: &mut Draw, script: &mut Script, end: Time) {
         let (rate, skew) = (draw.pick(&[20, 100]), draw.pick(&[0, 1]));
         let (clients, keys) = (draw.between(1, 5) as u16, draw.pick(&[1, 3, 20]));
         let length = Duration::millis(draw.pick(&[100, 1_000]));
-        let load = Workload { clients, rate, keys, skew, length, ..Workload::default() };
+        let deletes = Rate::parse(draw.pick(&["0", "0.3"])).unwrap_or_default();
+        let load = Workload { clients, rate, keys, skew, length, deletes, ..Workload::default() };
         script.insert(at, Command::Workload(load));
     }
 }
@@ -169,27 +174,20 @@ fn end_quietly(script: &mut Script, time: Time, nodes: Vec<NodeId>) {
     push(script, at, Command::Heal);
     push(script, at, Command::Set(Setting::Loss(Rate::NEVER)));
     push(script, at, Command::Set(Setting::Copies(Rate::NEVER)));
-    let detector = match script.setup.config.detector {
-        Detector::Phi => Detector::Phi,
-        _ => Detector::Timeouts,
-    };
-    push(script, at, Command::Set(Setting::Knob(Knob::Detector(detector))));
+    // Heartbeats and slow anti-entropy would make the quiet time most of the work.
+    push(script, at, Command::Set(Setting::Knob(Knob::Detector(Detector::Timeouts))));
+    let period = script.setup.config.exchange_every.map(|_| Duration::seconds(1));
+    push(script, at, Command::Set(Setting::Knob(Knob::ExchangeEvery(period))));
     // Long enough for any two nodes to compare their trees twice (4.7). A bad sector is found only
     // after the first time.
-    let exchanges = script.setup.config.exchange_every.map_or(0, |it| it.as_micros());
-    let exchanges = Duration::micros(3 * u64::from(script.setup.nodes) * exchanges);
+    let exchanges = 3 * u64::from(script.setup.nodes) * period.map_or(0, |it| it.as_micros());
     for node in nodes {
         push(script, at, Command::Restart(node));
     }
-    let rounds = |line: &Line| match &line.command {
-        // These changes move more data, and wait for each other.
-        Command::Membership { change: Change::Strategy(_) | Change::Replicas(_), .. } => 180,
-        Command::Membership { .. } => 60,
-        _ => 0,
-    };
-    let rounds: u64 = script.lines.iter().map(rounds).sum();
-    let news = Duration::micros(rounds * script.setup.config.gossip_every.as_micros());
-    script.until = Some(time + QUIET + exchanges + news);
+    let has_changes =
+        script.lines.iter().any(|it| matches!(it.command, Command::Membership { .. }));
+    let news = u64::from(has_changes) * ROUNDS * script.setup.config.gossip_every.as_micros();
+    script.until = Some(time + QUIET + Duration::micros(exchanges + news));
 }
 
 #[cfg(test)]

@@ -20,7 +20,8 @@ use serde::{Serialize, Serializer};
 use crate::script::Setup;
 use crate::time::Moment;
 pub use event::{
-    Access, DiskFault, Doubt, Ended, EventId, Loss, Record, Refused, Started, TraceEvent,
+    Access, DiskFault, Doubt, Ended, EventId, Loss, QuorumKind, Record, Refused, Started,
+    TraceEvent,
 };
 pub use finding::{Finding, Settled, Status, Wait};
 use segment::{SEGMENT, Segment};

@@ -92,6 +92,10 @@ pub struct World<A = Node> {
     clients: Clients,
     /// Nodes that were told to leave or were removed. Load balancers know at once.
     retired: Set<NodeId>,
+    /// Those of them that were told to join again. They serve once they have heard of it.
+    rejoining: Set<NodeId>,
+    /// Those of them that were given up as dead. They may not know it.
+    given_up: Set<NodeId>,
     libraries: Map<ClientId, LibraryHost>,
     flights: Flights,
     scheduled: VecDeque<ScheduledLine>,
@@ -178,6 +182,8 @@ impl<A: Actor> World<A> {
             network: Network::default(),
             clients: Clients::default(),
             retired: Set::new(),
+            rejoining: Set::new(),
+            given_up: Set::new(),
             libraries: Map::new(),
             flights: Flights::default(),
             scheduled,

@@ -3,7 +3,7 @@
 use dynamo_sim::Run;
 use dynamo_sim::trace::timeouts;
 
-use super::{finding, play, results};
+use super::{finding, play, rejections, results};
 
 fn warnings(run: &Run) -> String {
     timeouts::warnings(run.script(), run.trace(), run.known_until()).concat()
@@ -42,4 +42,26 @@ fn a_check_that_is_not_yet_due_says_what_it_waits_for() {
         let text = finding(&run, "convergence").to_string();
         assert!(text.contains(reason), "{command}: {text}");
     }
+}
+
+#[test]
+fn a_quorum_above_n_is_named() {
+    for (command, reason) in [
+        ("replicas 1", "R must be at most N = 1, but is 2"),
+        ("set w=4", "W must be at most N = 3, but is 4"),
+        ("c1 get k r=5", "R must be at most N = 3, but is 5"),
+        (
+            "set mode=primaries-4",
+            "the number of required primaries must be at most N = 3, but is 4",
+        ),
+    ] {
+        assert_eq!(rejections(&play(&format!("; at 0s {command}"))), [reason]);
+    }
+}
+
+#[test]
+fn a_healthy_cluster_that_fails_requests_is_not_ok() {
+    let run = play("latency=constant-40ms; at 0s c1 put k v; at 1s c1 get k");
+    let found = finding(&run, "liveness").to_string();
+    assert!(found.starts_with("counted liveness: 2") && found.ends_with("timeouts"), "{found}");
 }

@@ -9,7 +9,7 @@ use dynamo_sim::settings::Settings;
 use dynamo_sim::{Command, ParseError, Script, Setup};
 
 /// Setups to try in turn, for values that need another setting.
-const CONTEXTS: [&str; 2] = ["", "zones=\"east: n1-n3, west: n4 n5\""];
+const CONTEXTS: [&str; 2] = ["", "zones=\"east: n1-n3, west: n4 n5\" n=4"];
 
 /// A script that gives the setting this value: in the setup if it can, else with `set`.
 fn script_in(context: &str, spec: &SettingSpec, value: &str) -> Result<Script, ParseError> {

@@ -3,7 +3,8 @@
 use std::collections::BTreeSet;
 
 use dynamo_core::{
-    Effect, Effects, Input, Message, Operation, Slot, Store, Subject, TaskKind, Timer, Versions,
+    Boot, Config, Effect, Effects, Input, Message, Operation, Slot, Store, Subject, TaskKind,
+    Timer, Versions,
 };
 
 use super::{Known, Tamper, ack_of, heard, siblings_of, versions_of};
@@ -86,5 +87,15 @@ impl Tamper for OverwritesAtHandoff {
             *versions = versions_of(&context, &siblings_of(versions));
         }
         vec![effect]
+    }
+}
+
+/// Stores hints as the paper does, whatever the settings say.
+#[derive(Clone, Default)]
+pub struct IgnoresHintSettings;
+
+impl Tamper for IgnoresHintSettings {
+    fn boot(&mut self, _: Boot, config: &mut Config) {
+        (config.hinted_handoff, config.max_hint_window) = (true, None);
     }
 }

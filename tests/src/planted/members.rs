@@ -3,8 +3,8 @@
 use dynamo_core::node::gossip::News;
 use dynamo_core::node::not_mine::NotMine;
 use dynamo_core::{
-    Boot, Config, Effect, Effects, History, Input, LocalTime, Message, Operation, Shared, Store,
-    Subject, Task, TaskKind,
+    Boot, Config, Effect, Effects, Fact, History, Input, LocalTime, Message, Operation, Shared,
+    Store, Subject, Task, TaskKind,
 };
 
 use super::{Tamper, ack_of, heard};
@@ -107,5 +107,34 @@ impl Tamper for AcceptsEveryChange {
             self.history.merge(history);
         }
         vec![effect]
+    }
+}
+
+/// Takes the initial ring for the current one after it has lost its disk.
+#[derive(Clone, Default)]
+pub struct AssumesTheInitialRing;
+
+impl Tamper for AssumesTheInitialRing {
+    fn input(&mut self, input: Input, _: &mut Effects) -> Vec<Input> {
+        match input {
+            Input::StartedEmpty { .. } => vec![Input::Started { kept: None }],
+            other => vec![other],
+        }
+    }
+}
+
+/// Never stores a fence, so it waits for former members for ever.
+#[derive(Clone, Default)]
+pub struct NeverFences {
+    has_fenced: bool,
+}
+
+impl Tamper for NeverFences {
+    fn effect(&mut self, effect: Effect, _: &mut Vec<Input>) -> Vec<Effect> {
+        self.has_fenced |= matches!(effect, Effect::Note(Fact::Fences { .. }));
+        match effect {
+            Effect::Disk { operation: Operation::Keep { .. }, .. } if self.has_fenced => vec![],
+            other => vec![other],
+        }
     }
 }

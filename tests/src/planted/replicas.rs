@@ -106,3 +106,13 @@ impl Tamper for KnowsBeforehand {
         effects
     }
 }
+
+/// Collects tombstones after a tenth of a second, whatever `gc-grace` says.
+#[derive(Clone, Default)]
+pub struct ShortensTheGrace;
+
+impl Tamper for ShortensTheGrace {
+    fn boot(&mut self, _: Boot, config: &mut Config) {
+        config.gc_grace = Some(Duration::millis(100));
+    }
+}

@@ -300,3 +300,16 @@ impl Tamper for NamesClients {
         vec![effect]
     }
 }
+
+/// Counts the replicas of all zones toward a local quorum.
+#[derive(Clone, Default)]
+pub struct CountsOtherZones;
+
+impl Tamper for CountsOtherZones {
+    fn input(&mut self, mut input: Input, _: &mut Effects) -> Vec<Input> {
+        if let Input::Received { message: Message::Put(put), .. } = &mut input {
+            put.strictness = dynamo_core::Strictness::Strict;
+        }
+        vec![input]
+    }
+}

@@ -29,7 +29,7 @@ macro_rules! famous {
 }
 
 /// Every run of the gallery. Links contain these names, so none may be removed or changed.
-pub const RUNS: [Famous; 14] = [
+pub const RUNS: [Famous; 19] = [
     famous!("the-write-that-survives", "a-write-survives-a-dead-primary"),
     famous!("two-carts-merged-by-hand", "two-writers-leave-siblings-that-a-client-merges-by-hand"),
     famous!(
@@ -62,6 +62,11 @@ pub const RUNS: [Famous; 14] = [
         "a-network-that-cannot-be-trusted",
         "a-network-that-loses-and-doubles-messages-keeps-every-acknowledged-write"
     ),
+    famous!("hint-window", "an-outage-longer-than-the-hint-window-leaves-a-replica-stale"),
+    famous!("manual-repair", "a-manual-repair-updates-a-stale-replica"),
+    famous!("gc-grace", "deleted-data-returns-after-an-outage-longer-than-gc-grace"),
+    famous!("replace-a-node", "a-replacement-takes-over-the-tokens-of-a-dead-node"),
+    famous!("two-data-centres", "a-local-quorum-does-not-wait-for-the-other-data-centre"),
 ];
 
 /// The run with this name.

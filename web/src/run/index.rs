@@ -366,6 +366,7 @@ fn command_pick(command: &Command) -> Option<Pick> {
         | Command::Rot(node, _)
         | Command::Misplace(node, ..)
         | Command::Machine(node, _)
+        | Command::Repair(node)
         | Command::Gossip(node, _)
         | Command::Tear(node, _) => Some(Pick::Node(*node)),
         Command::Membership { change, .. } => change.node().map(Pick::Node),

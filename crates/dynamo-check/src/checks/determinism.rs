@@ -10,7 +10,7 @@
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
 
-use dynamo_core::{Node, wire};
+use dynamo_core::Node;
 use dynamo_sim::script::MAX_TIME;
 use dynamo_sim::{
     Actor, EventId, Finding, Progress, Record, Recorder, Script, Status, Time, World,
@@ -68,7 +68,7 @@ impl<A: Actor + Clone + 'static> Check for Determinism<A> {
         }
         self.play_ahead();
         let expected = self.ahead.0.pop_front();
-        if expected.is_none_or(|expected| wire::bytes(&expected) != wire::bytes(step.record)) {
+        if expected.is_none_or(|expected| expected != *step.record) {
             self.differs = true;
             step.report(None, step.breach());
             return;

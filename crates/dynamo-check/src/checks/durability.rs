@@ -106,8 +106,11 @@ impl Check for Durability {
 
     fn see(&mut self, step: &mut Step) {
         let known = step.known;
+        // One fault may destroy the replica and the hints of a key.
         for change in &known.changes {
             self.update_destroyed(change, &known.oracle);
+        }
+        for change in &known.changes {
             if change.offered.difference(&change.held).next().is_some() {
                 self.judge(&change.key, step);
             }

@@ -5,7 +5,11 @@
 //! all owners cover the puts; if its keeper has left the ring, the hint of another keeper may.
 //! Judged at every removal of a hint.
 //!
+//! Always: no hint is sent that the settings forbid (`hints/policy.rs`).
+//!
 //! Eventually: nobody keeps a hint. Judged after a quiet time (`quiescence.rs`).
+
+mod policy;
 
 use alloc::vec::Vec;
 
@@ -35,6 +39,7 @@ const EXCEPTIONS: &[Exception] = &[
 pub struct Hints {
     /// What disk faults took from each place, and the last such fault.
     destroyed: Map<(Key, Place), (DiskFault, Set<RequestId>)>,
+    policy: policy::Policy,
 }
 
 impl Hints {
@@ -98,6 +103,7 @@ impl Check for Hints {
     }
 
     fn see(&mut self, step: &mut Step) {
+        self.policy.see(step);
         for change in &step.known.changes {
             match (change.place, change.cause) {
                 ((keeper, Store::Hints(owner)), Cause::Removal) => {

@@ -40,6 +40,8 @@ pub struct MembershipCheck {
     accepted: Map<Change, Option<Stamp>>,
     /// Orders that no node has taken up or refused.
     unheard: Vec<Change>,
+    /// The last order and its node.
+    last_order: Option<(Change, Option<NodeId>)>,
     /// How many earlier changes the node knew that issued a change.
     issued: Map<Stamp, usize>,
     /// Changes without effect that were reported.
@@ -91,6 +93,17 @@ impl MembershipCheck {
             || earlier().any(|(_, entry)| entry.stage != Stage::InEffect)
     }
 
+    /// Whether a departure is refused for lack of members by the node that has just accepted a join.
+    fn overlooks_a_join(&self, change: &Change, why: BadChange, via: Option<NodeId>) -> bool {
+        let is_join_here = |(order, told): &(Change, Option<NodeId>)| {
+            matches!(order, Change::Join(_))
+                && self.unheard == [order.clone()]
+                && via.is_some_and(|via| *told == Some(via))
+        };
+        matches!((change, why), (Change::Leave(_) | Change::Remove(_), BadChange::TooFewLeft(_)))
+            && self.last_order.as_ref().is_some_and(is_join_here)
+    }
+
     /// An accepted change that no running member knows, and a node that has stored it.
     fn unspread(&self, known: &Known) -> Option<(&Change, Option<NodeId>)> {
         let up = known.cluster.up();
@@ -133,8 +146,10 @@ fn without_effect(membership: &Membership) -> Vec<(Stamp, &Change)> {
             let subject = (node, node.is_none().then(|| discriminant(*change)));
             let is_last = !later.contains(&subject);
             later.push(subject);
+            later.extend(change.dead_node().map(|dead| (Some(dead), None)));
             let shows = match change {
                 Change::Join(member) => ring.member(member.node).is_some(),
+                Change::Replace { new, .. } => ring.member(*new).is_some(),
                 Change::Leave(node) | Change::Remove(node) => ring.member(*node).is_none(),
                 Change::Strategy(strategy) => ring.strategy() == *strategy,
                 Change::Replicas(n) => ring.replicas(membership.n()) == *n,
@@ -147,9 +162,8 @@ fn without_effect(membership: &Membership) -> Vec<(Stamp, &Change)> {
 /// Whether some node knows a reason to refuse a change like this.
 fn is_refused_rightly(change: &Change, why: BadChange, known: &Known) -> bool {
     let is_removed = |membership: &Membership, node: NodeId| {
-        let removal = Change::Remove(node);
         let open = membership.history.iter().filter(|(_, entry)| entry.stage != Stage::InEffect);
-        open.map(|(_, entry)| &entry.change).any(|change| *change == removal)
+        open.map(|(_, entry)| &entry.change).any(|change| change.dead_node() == Some(node))
     };
     // Where nobody who takes part is up, only a node that has left can have been asked.
     let up = known.cluster.up();
@@ -179,16 +193,19 @@ impl Check for MembershipCheck {
             self.judge(node, known.cluster.memberships.of(node), step);
         }
         match &step.record.event {
-            TraceEvent::CommandApplied { command: Command::Membership { change, .. }, .. } => {
+            TraceEvent::CommandApplied { command: Command::Membership { change, via }, .. } => {
+                self.last_order = Some((change.clone(), *via));
                 self.orders.insert(change.clone(), step.id);
                 self.accepted.insert(change.clone(), None);
                 self.unheard.push(change.clone());
             }
             TraceEvent::CommandRefused {
-                command: Command::Membership { change, .. },
+                command: Command::Membership { change, via },
                 why: Refused::Membership(why),
                 ..
-            } if !is_refused_rightly(change, *why, known) => {
+            } if !is_refused_rightly(change, *why, known)
+                || self.overlooks_a_join(change, *why, *via) =>
+            {
                 step.report(None, Finding { change: Some(change.clone()), ..step.breach() });
             }
             // An order that its node had not stored dies with it.

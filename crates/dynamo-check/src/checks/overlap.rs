@@ -100,7 +100,7 @@ impl Overlap {
             for replica in replicas {
                 if transitions.is_gone(replica.node) {
                     reading.gone.insert(replica.node);
-                } else if transitions.membership().is_removed(replica.node) {
+                } else if transitions.is_removed(replica.node) {
                     reading.down.insert(replica.node);
                 }
                 match replica.role {

@@ -6,14 +6,16 @@
 //! when the answer leaves the coordinator.
 //!
 //! An answer may be repeated late, so a node also counts if it had the put until a fault or until
-//! its tombstone was erased. While a range moves, old and new primaries count.
+//! its tombstone was erased. While a range moves, old and new primaries count. With a local
+//! quorum, only primaries in the zone of the coordinator do.
 
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::node::get::GetOutcome;
 use dynamo_core::node::not_mine::NotMine;
 use dynamo_core::node::put::PutOutcome;
 use dynamo_core::{
-    Endpoint, Fact, Message, MessageName, NodeId, Operation, RequestId, Shared, Subject, Timer,
+    Endpoint, Fact, Message, MessageName, NodeId, Operation, RequestId, Shared, Strictness,
+    Subject, Timer,
 };
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{EventId, Finding, TraceEvent};
@@ -127,6 +129,9 @@ impl Check for Quorum {
 
     fn see(&mut self, step: &mut Step) {
         let (id, known) = (step.id, step.known);
+        let is_local = |request: &RequestId| {
+            known.oracle.operation(*request).is_some_and(|it| it.strictness == Strictness::Local)
+        };
         for change in &known.changes {
             if matches!(change.cause, Cause::Fault(_) | Cause::Erasure) {
                 self.lost(change, &known.oracle.puts);
@@ -134,12 +139,21 @@ impl Check for Quorum {
         }
         match &step.record.event {
             TraceEvent::Noted { node, fact: Fact::Coordinates { request, key, .. } } => {
-                self.add_owners(*request, known.cluster.memberships.owners(*node, key));
+                let mut owners = known.cluster.memberships.owners(*node, key);
+                let (membership, zone) =
+                    (known.cluster.memberships.of(*node), known.cluster.zone_of((*node).into()));
+                owners.retain(|it| !is_local(request) || membership.zone_of(*it) == zone);
+                self.add_owners(*request, owners);
             }
             // A client library goes by what some node told it, and whoever answers it by its own
             // membership.
-            TraceEvent::ClientNoted { fact: Fact::Coordinates { request, key, .. }, .. } => {
-                self.add_owners(*request, known.cluster.memberships.owners_by_themselves(key));
+            TraceEvent::ClientNoted { client, fact: Fact::Coordinates { request, key, .. } } => {
+                let memberships = &known.cluster.memberships;
+                let mut owners = memberships.owners_by_themselves(key);
+                let zone =
+                    known.cluster.setup().client_zones.get(client).filter(|_| is_local(request));
+                owners.retain(|it| zone.is_none() || memberships.of(*it).zone_of(*it) == zone);
+                self.add_owners(*request, owners);
             }
             // What a client coordinates itself ends without a message.
             TraceEvent::OperationEnded { request, ended: Ended::Found { .. } }

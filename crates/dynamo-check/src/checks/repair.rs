@@ -3,6 +3,10 @@
 //! Always: a node that the coordinator of a get writes to has answered this get, its answer lacked
 //! something of what is written, and all that is written was in some answer. Judged when the write
 //! is sent, or when the coordinator writes to its own disk.
+//!
+//! A manual repair that reports success has done its work (`repair/manual.rs`).
+
+mod manual;
 
 use alloc::vec::Vec;
 
@@ -41,6 +45,7 @@ pub struct Repair {
     /// Inputs on which a coordinator may read or repair its own copy.
     inputs: Map<EventId, RequestId>,
     own_reads: Map<EventId, RequestId>,
+    manual: manual::ManualRepairs,
 }
 
 impl Repair {
@@ -103,6 +108,7 @@ impl Check for Repair {
 
     fn see(&mut self, step: &mut Step) {
         let id = step.id;
+        self.manual.see(step);
         match &step.record.event {
             TraceEvent::MessageSent { name, message, .. } => self.sent(name, message, step),
             TraceEvent::MessageCopied { original, .. } => {

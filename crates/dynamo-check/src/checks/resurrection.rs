@@ -14,9 +14,10 @@ use alloc::vec::Vec;
 
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::node::get::{GetOutcome, GetReply};
-use dynamo_core::{Endpoint, Key, Message, NodeId, RequestId};
-use dynamo_sim::trace::Ended;
-use dynamo_sim::{EventId, Finding, Record, Time, TraceEvent};
+use dynamo_core::{Duration, Endpoint, Message, NodeId, RequestId};
+use dynamo_sim::machine::MachineFault;
+use dynamo_sim::trace::{Access, DiskFault, Ended};
+use dynamo_sim::{Command, EventId, Finding, Record, Setup, Time, TraceEvent};
 use dynamo_words::reason;
 
 use crate::check::{Check, Step};
@@ -31,7 +32,12 @@ pub const NAME: &str = "resurrection";
 const EXCEPTIONS: &[Exception] = &[
     Exception::counted(|_, fault| match fault {
         Some(Fault::Disk(fault)) => fault.brings_back(),
-        Some(Fault::OldWrite | Fault::ShortTombstoneLife | Fault::FormerMember) => true,
+        Some(
+            Fault::OldWrite
+            | Fault::ShortTombstoneLife
+            | Fault::FormerMember
+            | Fault::GraceExpired(_),
+        ) => true,
         _ => false,
     }),
     FORGED_CONTEXT,
@@ -46,16 +52,27 @@ pub struct Resurrection {
     faults: Map<RequestId, Fault>,
     /// Puts that a collected tombstone covers.
     erased: Set<RequestId>,
+    /// When each delete began.
+    deletes: Map<RequestId, Time>,
+    /// Whether a clock was set, so that nodes may misjudge the age of a tombstone.
+    has_skew: bool,
 }
 
-fn cause(fault: Fault) -> Option<String> {
+fn cause(fault: Fault, setup: &Setup) -> Option<String> {
     Some(match fault {
         Fault::Disk(_) => reason::BACKUP.into(),
         Fault::OldWrite => reason::OLD_WRITE.into(),
         Fault::ShortTombstoneLife => reason::SHORT_LIFE.into(),
         Fault::FormerMember => reason::FORMER_MEMBER.into(),
+        Fault::GraceExpired(Some(node)) => reason::grace_expired(setup.name(node)),
+        Fault::GraceExpired(None) => reason::GRACE_AFTER_FAULT.into(),
         Fault::ForgedContext | Fault::ForgottenRefusal => return None,
     })
+}
+
+/// How long a tombstone lives at least.
+fn life(known: &Known) -> Duration {
+    known.cluster.setup().config.gc_grace.unwrap_or(known.conditions.tombstone_life())
 }
 
 /// Whether the cluster collects tombstones without this node.
@@ -67,8 +84,10 @@ impl Resurrection {
     fn report(&self, puts: Vec<RequestId>, step: &mut Step) {
         let breach = |put: RequestId| {
             let fault = self.faults.get(&put).copied();
-            let (key, detail) =
-                (step.known.oracle.puts.key_of(put).cloned(), fault.and_then(cause));
+            let (key, detail) = (
+                step.known.oracle.puts.key_of(put).cloned(),
+                fault.and_then(|it| cause(it, step.known.cluster.setup())),
+            );
             (fault, Finding { request: Some(put), key, detail, ..step.breach() })
         };
         let breaches: Vec<_> = puts.into_iter().map(breach).collect();
@@ -102,11 +121,22 @@ impl Resurrection {
                 }
             }
             TraceEvent::MessageArrived { sent } => match self.writes.remove(sent) {
-                Some((then, puts)) if now.since(then) > known.conditions.tombstone_life() => {
+                Some((then, puts)) if now.since(then) > life(known) => {
                     self.blame(Fault::OldWrite, puts);
                 }
                 _ => {}
             },
+            TraceEvent::OperationStarted(started)
+                if matches!(started.access, Access::Put { value: None, .. }) =>
+            {
+                self.deletes.insert(started.request, now);
+            }
+            TraceEvent::CommandApplied {
+                command: Command::Machine(_, MachineFault::Clock(_)),
+                ..
+            } => {
+                self.has_skew = true;
+            }
             TraceEvent::MessageLost { sent, .. } => {
                 self.writes.remove(sent);
             }
@@ -115,16 +145,25 @@ impl Resurrection {
     }
 
     /// A node has collected a tombstone. Older faults of its puts end, unless a disk has the value.
-    fn collected(&mut self, key: &Key, known: &Known) {
-        let (oracle, live) = (&known.oracle, known.oracle.live(key));
-        let shortest = known.cluster.setup().shortest_tombstone_life();
+    fn collected(&mut self, now: Time, change: &Change, known: &Known) {
+        let (oracle, cluster, key) = (&known.oracle, &known.cluster, &change.key);
+        let deleted = change.offered.iter().filter_map(|put| self.deletes.get(put)).min();
+        let expired = deleted.copied().filter(|deleted| {
+            let grace = cluster.setup().config.gc_grace;
+            grace.is_some_and(|grace| self.has_skew || now.since(*deleted) >= grace)
+        });
+        let was_disturbed = |deleted| !cluster.is_healthy() || cluster.stable_since() >= deleted;
         for put in oracle.puts.of_key(key).filter(|put| oracle.puts.is_erased(*put)) {
             if !self.erased.insert(put) {
                 continue;
             }
-            if known.conditions.tombstone_life() < shortest {
+            let mut holders = oracle.places(key).filter(|(_, it)| puts_in(it).contains(&put));
+            let holder = holders.next().map(|((node, _), _)| *node);
+            if expired.is_some_and(|deleted| holder.is_some() || was_disturbed(deleted)) {
+                self.faults.insert(put, Fault::GraceExpired(holder));
+            } else if life(known) < cluster.setup().shortest_tombstone_life() {
                 self.faults.insert(put, Fault::ShortTombstoneLife);
-            } else if !live.contains(&put) {
+            } else if holder.is_none() {
                 self.faults.remove(&put);
             }
         }
@@ -136,7 +175,14 @@ impl Resurrection {
             Cause::Fault(fault) if fault.brings_back() => {
                 self.blame(Fault::Disk(fault), change.held.iter().copied());
             }
-            Cause::Erasure => self.collected(&change.key, known),
+            // A write buffer may hold the tombstone for longer than the grace period.
+            Cause::Fault(DiskFault::BufferLost)
+                if known.cluster.setup().config.gc_grace.is_some() =>
+            {
+                let erased = change.held.iter().filter(|put| oracle.puts.is_erased(**put));
+                self.blame(Fault::GraceExpired(Some(change.place.0)), erased.copied());
+            }
+            Cause::Erasure => self.collected(step.record.moment.time, change, known),
             _ => {}
         }
         // What a fenced node stores is given up, and matters only if it gets out.

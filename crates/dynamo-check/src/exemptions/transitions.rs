@@ -3,7 +3,7 @@
 use alloc::vec::Vec;
 
 use dynamo_core::collections::Set;
-use dynamo_core::{Change, History, Membership, NodeId, Shared, Stamp};
+use dynamo_core::{Change, History, Membership, NodeId, Shared, Stage, Stamp};
 use dynamo_sim::EventId;
 
 use crate::memberships::Memberships;
@@ -28,10 +28,19 @@ pub(crate) struct Transitions {
     earlier_n: Vec<(EventId, u8)>,
     /// Nodes that were told to leave or were removed.
     retired: Set<NodeId>,
+    /// Former members that are to join again, but have not heard of it and may use an old ring.
+    unaware: Set<NodeId>,
     /// Whether wipes have left the history on such nodes only, so that the others start over.
     is_orphaned: bool,
     /// The last event that changed a node's history.
     last_change: EventId,
+}
+
+fn departing(change: &Change) -> Option<NodeId> {
+    match change {
+        Change::Leave(node) => Some(*node),
+        _ => change.dead_node(),
+    }
 }
 
 impl Transitions {
@@ -43,25 +52,23 @@ impl Transitions {
             removals: Vec::new(),
             earlier_n: Vec::new(),
             retired: Set::new(),
+            unaware: Set::new(),
             is_orphaned: false,
             last_change: EventId(0),
         }
     }
 
     pub(crate) fn ordered(&mut self, change: &Change) {
-        match change {
-            Change::Leave(node) => drop(self.retired.insert(*node)),
-            _ => self.retired.extend(change.dead_node()),
-        }
+        self.retired.extend(departing(change));
         self.retired.retain(|node| change.joiner() != Some(*node));
     }
 
     /// A node has stored or lost its history. Returns whether a removal began.
-    pub(crate) fn see(&mut self, id: EventId, memberships: &Memberships) -> bool {
+    pub(crate) fn see(&mut self, id: EventId, node: NodeId, memberships: &Memberships) -> bool {
         let mut history = History::default();
         memberships.stored().for_each(|(_, it)| history.merge(&it.history));
         if history != *self.all.history {
-            self.all = Shared::new(self.all.with(history));
+            self.all = memberships.with_history(node, &history);
         }
         self.last_change = id;
         let knows_all =
@@ -74,7 +81,16 @@ impl Transitions {
             }
         };
         let known = self.removals.len();
+        let mut former = Set::new();
+        self.unaware.clear();
         for (stamp, entry) in self.all.history.iter() {
+            former.extend(departing(&entry.change));
+            if let Some(node) = entry.change.joiner().filter(|node| former.contains(node))
+                && entry.stage != Stage::InEffect
+                && memberships.of(node).history.get(stamp).is_none()
+            {
+                self.unaware.insert(node);
+            }
             if let Some(node) = entry.change.dead_node()
                 && self.removals.iter().all(|it| it.stamp != *stamp)
             {
@@ -122,13 +138,18 @@ impl Transitions {
     /// Whether membership changes do not wait for a node, so that its ring may be outdated.
     pub(crate) fn is_outside(&self, node: NodeId) -> bool {
         self.is_orphaned
-            || self.all.is_removed(node)
+            || self.is_removed(node)
             || self.all.ring.member(node).is_none() && !self.all.participants().contains(&node)
+    }
+
+    /// Whether a node was removed, and has not heard of joining again since.
+    pub(crate) fn is_removed(&self, node: NodeId) -> bool {
+        self.all.is_removed(node) || self.unaware.contains(&node)
     }
 
     /// Whether a node is removed and has no replica slot in any ring that members use.
     pub(crate) fn is_gone(&self, node: NodeId) -> bool {
-        self.all.is_removed(node)
+        self.is_removed(node)
             && self.removals.iter().all(|it| it.node != node || it.ended.is_some())
     }
 

@@ -34,6 +34,14 @@ pub enum Change {
     Strategy(Strategy),
     /// N changes (4.3).
     Replicas(u8),
+    /// A new node takes over the tokens, weight and zone of a dead member, as with Cassandra's
+    /// `replace_address`.
+    Replace {
+        /// The member that is given up.
+        dead: NodeId,
+        /// The node that takes its place.
+        new: NodeId,
+    },
 }
 
 impl Change {
@@ -41,7 +49,9 @@ impl Change {
     pub fn node(&self) -> Option<NodeId> {
         match self {
             Change::Join(member) => Some(member.node),
-            Change::Leave(node) | Change::Remove(node) => Some(*node),
+            Change::Leave(node) | Change::Remove(node) | Change::Replace { new: node, .. } => {
+                Some(*node)
+            }
             Change::Strategy(_) | Change::Replicas(_) => None,
         }
     }
@@ -49,7 +59,7 @@ impl Change {
     /// The node that becomes a member.
     pub fn joiner(&self) -> Option<NodeId> {
         match self {
-            Change::Join(member) => Some(member.node),
+            Change::Join(Member { node, .. }) | Change::Replace { new: node, .. } => Some(*node),
             _ => None,
         }
     }
@@ -57,7 +67,7 @@ impl Change {
     /// The node that is given up as dead.
     pub fn dead_node(&self) -> Option<NodeId> {
         match self {
-            Change::Remove(node) => Some(*node),
+            Change::Remove(node) | Change::Replace { dead: node, .. } => Some(*node),
             _ => None,
         }
     }
@@ -70,6 +80,7 @@ impl Change {
             Change::Remove(_) => "remove",
             Change::Strategy(_) => "strategy",
             Change::Replicas(_) => "replicas",
+            Change::Replace { .. } => "replace",
         }
     }
 }
@@ -82,6 +93,7 @@ impl fmt::Display for Change {
             }
             Change::Strategy(strategy) => write!(f, "strategy {strategy}"),
             Change::Replicas(n) => write!(f, "replicas {n}"),
+            Change::Replace { dead, new } => write!(f, "replace {dead} with {new}"),
         }
     }
 }
@@ -259,7 +271,7 @@ impl History {
     /// The removed nodes that have not joined again, each with the stage of its last removal.
     pub(super) fn removed(&self) -> Map<NodeId, &Stage> {
         let mut removed = Map::new();
-        for entry in self.changes.values() {
+        for (_, entry) in self.valid() {
             if let Some(node) = entry.change.joiner() {
                 removed.remove(&node);
             }

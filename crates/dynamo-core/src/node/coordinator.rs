@@ -59,11 +59,12 @@ impl Round {
     ) -> Result<Round, Refusal> {
         let Demand { needed, strictness, .. } = demand;
         let replicas = list.replicas(strictness, seems_down);
-        let reachable = replicas.len() as u8;
+        let counted = || replicas.iter().filter(|replica| list.counts(replica.node));
+        let reachable = counted().count() as u8;
         if reachable < needed {
             return Err(Refusal::TooFewReachable { reachable, needed });
         }
-        let primaries = replicas.iter().filter(|replica| replica.role == Role::Primary);
+        let primaries = counted().filter(|replica| replica.role == Role::Primary);
         let (reachable, needed) = (primaries.count() as u8, strictness.primaries(needed));
         if reachable < needed {
             return Err(Refusal::TooFewPrimaries { reachable, needed });
@@ -92,9 +93,14 @@ impl Round {
         self.asked.iter().map(|it| it.replica)
     }
 
-    /// The first of them.
+    /// The first of them whose answer counts.
     pub fn first(&self) -> NodeId {
-        self.asked[0].replica.node
+        self.replicas().find(|it| self.counts(it.node)).unwrap_or(self.asked[0].replica).node
+    }
+
+    /// Whether the answer of this node would count. With a local quorum, those of other zones do not.
+    pub(crate) fn counts(&self, node: NodeId) -> bool {
+        self.list.counts(node)
     }
 
     fn who_said(&self, said: Said) -> impl Iterator<Item = Replica> {
@@ -114,7 +120,9 @@ impl Round {
     /// Counts an answer, once for each place of the preference list.
     pub fn answer(&mut self, node: NodeId) -> Answer {
         let Some(replica) = self.first_answer(node) else { return Answer::Ignored };
-        self.tally.answered(replica);
+        if self.counts(node) {
+            self.tally.answered(replica);
+        }
         self.count_empty_handed();
         Answer::Counted(self.standing())
     }
@@ -189,10 +197,10 @@ impl Round {
         silent: Replica,
         seems_down: impl Fn(NodeId) -> bool,
     ) -> Option<Replica> {
-        if self.tally.demand().strictness == Strictness::Strict {
+        let missing = silent.place();
+        if self.demand().strictness == Strictness::Strict || !self.list.has_fallback_for(missing) {
             return None;
         }
-        let missing = silent.place();
         let is_held = |it: &Asked| match it.said {
             Said::Answer => true,
             Said::Nothing => !seems_down(it.replica.node),

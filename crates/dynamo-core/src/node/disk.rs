@@ -129,7 +129,10 @@ impl Node {
             Continuation::OwnWrite(request) => {
                 self.own_write_done(request, Outcome::NoRoom, effects);
             }
-            Continuation::RepairMerge { peer, key } => self.repair_done(peer, key, effects),
+            Continuation::RepairMerge { peer, key } => {
+                self.manual_repair_failed(self.id());
+                self.repair_done(peer, key, effects);
+            }
             Continuation::FlushFirst(then) => self.not_stored(*then, effects),
             _ => {}
         }

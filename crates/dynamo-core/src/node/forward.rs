@@ -60,13 +60,15 @@ impl Node {
         match self.config.coordinator {
             CoordinatorChoice::Any => here,
             CoordinatorChoice::First => {
-                let is_asked = |node: &&NodeId| rounds.replica(**node).is_some();
+                let is_asked = |node: &&NodeId| rounds.may_coordinate(**node);
                 rounds.primaries().iter().find(is_asked).copied().unwrap_or(first)
             }
             CoordinatorChoice::Fastest => {
-                fastest.filter(|node| rounds.replica(*node).is_some()).unwrap_or(here)
+                fastest.filter(|node| rounds.may_coordinate(*node)).unwrap_or(here)
             }
-            CoordinatorChoice::Asked => self.id(),
+            CoordinatorChoice::Asked if self.config.hinted_handoff => self.id(),
+            // Outside the list it would have to store a hint.
+            CoordinatorChoice::Asked => here,
         }
     }
 

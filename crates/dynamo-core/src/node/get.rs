@@ -83,7 +83,7 @@ impl Node {
         let Get { request, key, needed, strictness, not_found } = get;
         let demand = Demand { needed, strictness, not_found };
         let seems_down = |node| self.detector.seems_down(node);
-        let round = match Round::plan(self.preference(&key), demand, seems_down) {
+        let round = match Round::plan(self.list_for_read(&key, strictness), demand, seems_down) {
             Ok(round) => round,
             Err(why) => {
                 effects.note(Fact::Refuses { request, why });
@@ -325,7 +325,7 @@ impl Node {
     /// owners are the same.
     fn replan_read(&mut self, request: RequestId, effects: &mut Effects) -> bool {
         let Some(reading) = self.reads.get(&request) else { return false };
-        let list = self.preference(&reading.key);
+        let list = self.list_for_read(&reading.key, reading.round.demand().strictness);
         if reading.stage == Stage::Answered || reading.round.is_of(&list) {
             return false;
         }

@@ -8,6 +8,8 @@
 //! n4  ?      disk: remove   unless the hint has got another write meanwhile
 //! ```
 
+use alloc::vec::Vec;
+
 use crate::collections::Map;
 use crate::effect::{Effects, Fact, Timer};
 use crate::id::{Key, NodeId, Slot, Store, Subject, Task, TaskKind};
@@ -33,8 +35,11 @@ pub struct Handoff {
 
 #[derive(Clone, Debug)]
 struct Offer {
-    /// The scan that made the offer. Answers to earlier offers are ignored.
-    firing: u32,
+    /// The first scan that offered these versions. An answer to it counts however late it is, since
+    /// the round trip may be longer than the time between two scans.
+    first: u32,
+    /// The scan that made the last offer, until the next periodic scan.
+    open: Option<u32>,
     /// The hash of the versions that were sent.
     content: Hash,
 }
@@ -59,12 +64,14 @@ impl Node {
 
     /// The periodic scan. Nodes that have not answered the offers of the last scan seem down.
     pub(super) fn scan_hints(&mut self, effects: &mut Effects) {
-        for ((owner, key), offer) in core::mem::take(&mut self.handoff.offers) {
-            let kind = TaskKind::Handoff { owner, key };
-            let task = Task { boot: self.boot, kind, firing: offer.firing };
+        let offers = self.handoff.offers.iter_mut();
+        let silent: Vec<_> =
+            offers.filter_map(|(at, it)| Some((at.clone(), it.open.take()?))).collect();
+        for ((owner, key), firing) in silent {
+            let task = Task { boot: self.boot, kind: TaskKind::Handoff { owner, key }, firing };
             self.suspect(owner, Subject::Task(task), effects);
         }
-        self.suspect_silent_owners(self.handoff.scans, effects);
+        self.suspect_silent_owners(effects);
         self.start_hint_scan(effects);
         effects.arm(Timer::HintScan, self.config.hint_scan_every);
     }
@@ -111,16 +118,20 @@ impl Node {
             }
             let key = slot.key;
             let content = versions.fingerprint();
-            let open = self.handoff.offers.get(&(owner, key.clone()));
-            if open.is_some_and(|offer| offer.content == content) {
+            let same =
+                self.handoff.offers.get(&(owner, key.clone())).filter(|it| it.content == content);
+            if same.is_some_and(|offer| offer.open.is_some()) {
                 continue;
             }
+            let first = same.map_or(firing, |offer| offer.first);
             if !self.take_slice(Work::Hints, effects) {
                 self.handoff.is_scanning = false;
                 return;
             }
             effects.note(Fact::HintOffered { owner, key: key.clone() });
-            self.handoff.offers.insert((owner, key.clone()), Offer { firing, content });
+            self.handoff
+                .offers
+                .insert((owner, key.clone()), Offer { first, open: Some(firing), content });
             let kind = TaskKind::Handoff { owner, key: key.clone() };
             let subject = Subject::Task(Task { boot: self.boot, kind, firing });
             let slot = Slot { store: Store::Main, key };
@@ -141,7 +152,7 @@ impl Node {
     pub(super) fn hint_acknowledged(&mut self, task: Task, effects: &mut Effects) {
         let TaskKind::Handoff { owner, key } = task.kind else { return };
         let at = (owner, key);
-        let is_current = |offer: &Offer| task.boot == self.boot && offer.firing == task.firing;
+        let is_current = |offer: &Offer| task.boot == self.boot && offer.first <= task.firing;
         if !self.handoff.offers.get(&at).is_some_and(is_current) {
             return;
         }

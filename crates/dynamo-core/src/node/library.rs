@@ -21,7 +21,7 @@ pub use crate::message::RingReply;
 use crate::collections::Map;
 use crate::config::{Config, CoordinatorChoice, Detector};
 use crate::effect::{Effect, Effects, Fact, Input, Timer};
-use crate::id::{Boot, ClientId, Endpoint, NodeId, Poll, RequestId, Subject};
+use crate::id::{Boot, ClientId, Endpoint, NodeId, Poll, RequestId, Subject, Zone};
 use crate::knob::{Interval, Knob};
 use crate::membership::Membership;
 use crate::message::{Message, Put};
@@ -29,7 +29,6 @@ use crate::node::Node;
 use crate::node::coordinator::Rounds;
 use crate::node::detector::FailureDetector;
 use crate::node::retry::Attempt;
-use crate::quorum::{Demand, NotFound};
 use crate::ring::{Ring, RingCopy};
 use crate::shared::Shared;
 use crate::time::{Duration, LocalTime};
@@ -97,6 +96,13 @@ impl Library {
             asked: None,
             silent_polls: 0,
         }
+    }
+
+    /// The same library in a zone, whose replicas make up its local quorums.
+    #[must_use]
+    pub fn in_zone(mut self, zone: Option<Zone>) -> Self {
+        self.coordinator.zone = zone;
+        self
     }
 
     /// Sets the nodes that service discovery lists now. The library asks them for its first ring,
@@ -175,10 +181,8 @@ impl Library {
 
     /// Sends a write to a node that may coordinate it. Fails if too few nodes seem up.
     fn send_put(&mut self, put: Put, attempt: Attempt, chance: u64, effects: &mut Effects) {
-        let Put { request, needed, strictness, .. } = put;
-        let demand = Demand { needed, strictness, not_found: NotFound::Counts };
-        let list = self.coordinator.preference(&put.key);
-        match Rounds::plan(list, None, demand, |node| self.coordinator.detector.seems_down(node)) {
+        let request = put.request;
+        match self.coordinator.plan_put(&put, &[]) {
             Ok(rounds) => {
                 let to = self.choose_node(&put, &rounds, chance);
                 effects.note(Fact::Drives { request, to });
@@ -211,7 +215,11 @@ impl Library {
         if let CoordinatorChoice::Any | CoordinatorChoice::Asked =
             self.coordinator.config.coordinator
         {
-            let all: Vec<NodeId> = rounds.replicas().map(|it| it.node).collect();
+            let all: Vec<NodeId> = rounds
+                .replicas()
+                .map(|it| it.node)
+                .filter(|it| rounds.may_coordinate(*it))
+                .collect();
             return all[(chance % all.len() as u64) as usize];
         }
         self.coordinator.choose_coordinator(put.context.fastest(), rounds)

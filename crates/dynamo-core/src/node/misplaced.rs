@@ -11,6 +11,8 @@
 //! This loses no write, whatever rings the nodes use (INV-T1). A node deletes a replica only while it
 //! does not own the key, and after nodes that do own it have stored it.
 
+use alloc::vec::Vec;
+
 use crate::collections::{Map, Set};
 use crate::effect::{Effects, Fact};
 use crate::id::{NodeId, Slot, Store, Subject, Task, TaskKind};
@@ -41,11 +43,18 @@ impl Misplaced {
     pub(super) fn expect(&mut self) {
         (self.is_expected, self.has_found_any) = (true, true);
     }
+
+    fn open_returns(&self) -> usize {
+        self.returns.values().filter(|it| it.open.is_some()).count()
+    }
 }
 
 #[derive(Clone, Debug)]
 struct Returning {
-    firing: u32,
+    /// The first scan that sent these versions. An answer to it counts however late it is.
+    first: u32,
+    /// The scan that sent them last, until the next periodic scan.
+    open: Option<u32>,
     /// The hash of the versions that were sent.
     content: Hash,
     /// The owners that have not stored them yet.
@@ -123,14 +132,17 @@ impl Node {
     ) -> bool {
         self.misplaced.has_found_any = true;
         let content = versions.fingerprint();
-        let returns = &self.misplaced.returns;
-        if returns.get(&slot).is_some_and(|open| open.content == content)
-            || returns.len() >= RETURNS_AT_ONCE
+        let same = self.misplaced.returns.get(&slot).filter(|it| it.content == content);
+        let first = same.map_or(firing, |it| it.first);
+        if same.is_some_and(|it| it.open.is_some())
+            || self.misplaced.open_returns() >= RETURNS_AT_ONCE
             || nodes.iter().any(|node| self.detector.seems_down(*node))
         {
             return false;
         }
-        for node in nodes.iter() {
+        let is_resent = |it: &&Returning| it.left.iter().all(|node| nodes.contains(node));
+        let left = same.filter(is_resent).map_or_else(|| nodes.clone(), |it| it.left.clone());
+        for node in left.iter() {
             let versions = versions.clone();
             if *node == self.id() {
                 let operation = Operation::Merge { slot: to.clone(), versions };
@@ -143,7 +155,7 @@ impl Node {
             let write = Write { subject, slot: to.clone(), versions };
             effects.send(*node, self.write_message(Durability::Stored, write));
         }
-        self.misplaced.returns.insert(slot, Returning { firing, content, left: nodes });
+        self.misplaced.returns.insert(slot, Returning { first, open: Some(firing), content, left });
         true
     }
 
@@ -165,7 +177,7 @@ impl Node {
         effects: &mut Effects,
     ) {
         let Some(open) = self.misplaced.returns.get_mut(&slot) else { return };
-        if open.firing != firing || !open.left.remove(&node) || !open.left.is_empty() {
+        if firing < open.first || !open.left.remove(&node) || !open.left.is_empty() {
             return;
         }
         let expected = open.content;
@@ -180,7 +192,7 @@ impl Node {
         outcome: Outcome,
         effects: &mut Effects,
     ) {
-        if self.misplaced.returns.is_empty() {
+        if self.misplaced.open_returns() == 0 {
             self.start_hint_scan(effects);
         }
         match slot.store {
@@ -193,9 +205,12 @@ impl Node {
     }
 
     /// Nodes that have not answered since the last scan seem down.
-    pub(super) fn suspect_silent_owners(&mut self, firing: u32, effects: &mut Effects) {
-        for (slot, open) in core::mem::take(&mut self.misplaced.returns) {
-            for node in open.left {
+    pub(super) fn suspect_silent_owners(&mut self, effects: &mut Effects) {
+        let returns = self.misplaced.returns.iter_mut();
+        let silent =
+            returns.filter_map(|(slot, it)| Some((slot.clone(), it.open.take()?, it.left.clone())));
+        for (slot, firing, left) in silent.collect::<Vec<_>>() {
+            for node in left {
                 let kind = TaskKind::Return { to: node, slot: slot.clone() };
                 let task = Task { boot: self.boot, kind, firing };
                 self.suspect(node, Subject::Task(task), effects);

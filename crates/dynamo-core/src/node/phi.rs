@@ -92,6 +92,15 @@ pub fn phi(silence: Duration, mean: Duration) -> u64 {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Heartbeats {
     peers: Map<NodeId, Arrivals>,
+    /// They are sent for the phi detector, and to measure outages for the hint window.
+    are_sent: bool,
+}
+
+impl Heartbeats {
+    /// How long a peer has not been heard.
+    pub(super) fn silence(&self, peer: NodeId, now: LocalTime) -> Duration {
+        self.peers.get(&peer).map_or(Duration::ZERO, |arrivals| now.since(arrivals.heard))
+    }
 }
 
 impl Node {
@@ -101,7 +110,8 @@ impl Node {
 
     /// Sets the timer of the next heartbeats. The first come at a random moment of the period.
     pub(super) fn schedule_heartbeats(&mut self, chance: u64, effects: &mut Effects) {
-        if self.uses_phi() {
+        self.heartbeats.are_sent = self.uses_phi() || self.config.max_hint_window.is_some();
+        if self.heartbeats.are_sent {
             let period = self.config.probe_every.as_micros().max(1);
             effects.arm(Timer::Heartbeat, Duration::micros(1 + chance % period));
         }
@@ -121,7 +131,7 @@ impl Node {
 
     /// Any message shows that a node is up.
     pub(super) fn sign_of_life(&mut self, from: NodeId, effects: &mut Effects) {
-        if !self.uses_phi() {
+        if !self.heartbeats.are_sent {
             return;
         }
         let (now, every) = (self.now, self.config.probe_every);
@@ -132,7 +142,9 @@ impl Node {
             true => arrivals.end_silence(now),
             false => arrivals.heard = now,
         }
-        self.believe_up(from, effects);
+        if self.uses_phi() {
+            self.believe_up(from, effects);
+        }
     }
 
     /// The answer to a heartbeat or a probe.
@@ -151,16 +163,16 @@ impl Node {
         let ring = self.membership.ring.clone();
         let (now, every) = (self.now, self.config.probe_every);
         for node in ring.members().iter().map(|member| member.node) {
-            // Nodes that seem down are probed already.
-            if node == self.id() || self.detector.is_suspect(node) {
-                continue;
-            }
             let new = || Arrivals::expected(now, every);
             let arrivals = self.heartbeats.peers.entry(node).or_insert_with(new);
+            // Nodes that seem down are probed already.
+            if node == self.boot.node || self.detector.is_suspect(node) {
+                continue;
+            }
             let (phi, mean) = (arrivals.phi(now), arrivals.mean());
             let kind = TaskKind::Heartbeat(node);
             let task = |firing| Task { boot: self.boot, kind, firing };
-            if phi > THRESHOLD {
+            if phi > THRESHOLD && self.config.detector == Detector::Phi {
                 let because = Subject::Task(task(arrivals.heartbeats));
                 effects.note(Fact::PhiCrossed { node, phi, mean });
                 self.believe_down(node, because, effects);

@@ -47,6 +47,8 @@ pub struct Writing {
     stage: Stage,
     /// The primary whose place must not acknowledge from a write buffer (6.1).
     durable: Option<NodeId>,
+    /// The owner of the hint, if the coordinator stores its own copy as one.
+    hint_for: Option<NodeId>,
 }
 
 #[derive(Clone, Debug)]
@@ -123,7 +125,7 @@ impl Node {
         let Put { needed, strictness, .. } = *put;
         let demand = Demand { needed, strictness, not_found: NotFound::Counts };
         let seems_down = |node| self.detector.seems_down(node) || tried.contains(&node);
-        let mut lists = self.membership.write_lists(&put.key).into_iter();
+        let mut lists = self.lists_for_write(&put.key, strictness).into_iter();
         let first = lists.next().ok_or(Refusal::TooFewReachable { reachable: 0, needed })?;
         Rounds::plan(first, lists, demand, seems_down)
     }
@@ -134,8 +136,9 @@ impl Node {
     fn outside_replica(&self, rounds: &Rounds) -> Replica {
         let me = self.id();
         let asked = |node: &&NodeId| rounds.replica(**node).is_some() || **node == me;
-        let primaries = rounds.primaries();
-        let missing = *primaries.iter().find(|node| !asked(node)).unwrap_or(&primaries[0]);
+        let all = rounds.primaries().iter();
+        let missing =
+            all.min_by_key(|node| (!self.may_hint(**node), asked(node))).map_or(me, |it| *it);
         Replica { node: self.id(), role: Role::Fallback { missing } }
     }
 }
@@ -165,8 +168,17 @@ impl Node {
         let context = seen.clone();
         let operation = Operation::Update { slot, context, value, request };
         let stage = Stage::Own;
-        let writing =
-            Writing { rounds, put, attempt, tried: tried.to_vec(), seen, fastest, stage, durable };
+        let writing = Writing {
+            rounds,
+            put,
+            attempt,
+            tried: tried.to_vec(),
+            seen,
+            fastest,
+            stage,
+            durable,
+            hint_for: own.hint(),
+        };
         self.writes.insert(request, writing);
         if durable == Some(self.id()) {
             self.ask_disk_durably(operation, Continuation::OwnWrite(request), effects);
@@ -218,7 +230,7 @@ impl Node {
         writing.stage = Stage::Others { versions: versions.clone() };
         let others: Vec<Replica> =
             writing.rounds.replicas().filter(|replica| replica.node != me).collect();
-        if let Some(Replica { role: Role::Fallback { missing }, .. }) = writing.rounds.replica(me) {
+        if let Some(missing) = writing.hint_for {
             effects.note(Fact::HintKept { owner: missing, key: key.clone() });
         }
         for replica in &others {
@@ -410,12 +422,13 @@ impl Node {
     /// nodes hear that this one has seen the change.
     pub(super) fn add_rings_to_writes(&mut self, effects: &mut Effects) {
         for request in self.writes.keys().copied().collect::<Vec<_>>() {
-            let detector = &self.detector;
-            let Some(writing) = self.writes.get_mut(&request) else { continue };
-            if matches!(writing.stage, Stage::Answered { .. }) {
+            let Some(Writing { put, stage, .. }) = self.writes.get(&request) else { continue };
+            if matches!(stage, Stage::Answered { .. }) {
                 continue;
             }
-            let lists = self.membership.write_lists(&writing.put.key);
+            let (lists, detector) =
+                (self.lists_for_write(&put.key, put.strictness), &self.detector);
+            let Some(writing) = self.writes.get_mut(&request) else { continue };
             let more = writing.rounds.widen(lists, |node| detector.seems_down(node));
             if !more.is_empty() {
                 let Demand { needed, strictness, .. } = writing.rounds.demand();

@@ -30,6 +30,10 @@ impl Node {
                 continue;
             }
             let Some(replica) = reading.round.replica(*node) else { continue };
+            // A library cannot tell how long the owner has been down.
+            if replica.hint().is_some() && self.config.max_hint_window.is_some() {
+                continue;
+            }
             let key = reading.key.clone();
             effects.note(Fact::ReadRepair { request, key: key.clone(), node: *node });
             let (slot, versions) = (slot_for(replica, &key), newest.clone());

@@ -17,6 +17,9 @@
 //! `tombstone_life` all earlier messages and requests are gone. A member that is down cannot agree,
 //! so tombstones outlive every outage; for former members see `fence.rs`. If a `reap` is lost, that
 //! tombstone stays and is asked about again when the node next reads it.
+//!
+//! With `gc_grace` there are no votes: the first primary at which the tombstone reaches that age
+//! orders its erasure. A node that missed the delete then brings the value back.
 
 use alloc::vec::Vec;
 
@@ -30,13 +33,14 @@ use crate::node::Node;
 use crate::node::admission::Work;
 use crate::node::disk::Continuation;
 use crate::storage::{Operation, Outcome, Removal, Slot, Store};
+use crate::time::{Duration, LocalTime};
 use crate::versions::Versions;
 use crate::wire::Hash;
 
 /// A former member that blocks this many successive rounds is fenced.
 const ROUNDS_BEFORE_FENCE: u8 = 2;
 
-/// The tombstones for which this node is the first primary.
+/// The tombstones that this node collects.
 #[derive(Clone, Debug, Default)]
 pub struct Reaping {
     rounds: u32,
@@ -53,6 +57,8 @@ impl Reaping {
 #[derive(Clone, Debug)]
 struct Tombstone {
     content: Hash,
+    /// When this process first saw it.
+    since: LocalTime,
     /// The number of successive rounds in which all agreed.
     agreed: u8,
     /// The nodes that have not agreed in this round; none before the first.
@@ -81,22 +87,32 @@ impl Node {
             self.reaping.tombstones.remove(key);
             return;
         };
-        let is_first = self.preference(key).primaries().first() == Some(&self.id());
+        let place = self.preference(key).primaries().iter().position(|node| *node == self.id());
+        let collects = place.is_some_and(|place| place == 0 || self.config.gc_grace.is_some());
         let known = self.reaping.tombstones.get(key).is_some_and(|it| it.content == content);
-        if !is_first || known {
+        if !collects || known {
             return;
         }
         if self.reaping.tombstones.is_empty() {
-            effects.arm(Timer::Reap, self.config.tombstone_life);
+            effects.arm(Timer::Reap, self.config.gc_grace.unwrap_or(self.config.tombstone_life));
         }
-        let tombstone =
-            Tombstone { content, agreed: 0, open: None, has_objection: false, blocked: 0 };
+        let tombstone = Tombstone {
+            content,
+            since: self.now,
+            agreed: 0,
+            open: None,
+            has_objection: false,
+            blocked: 0,
+        };
         self.reaping.tombstones.insert(key.clone(), tombstone);
     }
 
     /// Ends the last round and begins the next.
     pub(super) fn reap(&mut self, effects: &mut Effects) {
         self.reaping.rounds += 1;
+        if let Some(grace) = self.config.gc_grace {
+            return self.collect_expired(grace, effects);
+        }
         let keys: Vec<Key> = self.reaping.tombstones.keys().cloned().collect();
         for key in keys {
             self.count_votes(&key, effects);
@@ -111,6 +127,22 @@ impl Node {
         }
         if !self.reaping.tombstones.is_empty() {
             effects.arm(Timer::Reap, self.config.tombstone_life);
+        }
+    }
+
+    fn collect_expired(&mut self, grace: Duration, effects: &mut Effects) {
+        let mut next = None;
+        for (key, tombstone) in core::mem::take(&mut self.reaping.tombstones) {
+            let left = (tombstone.since + grace).since(self.now);
+            if left == Duration::ZERO {
+                self.order_erasure(key, tombstone.content, effects);
+            } else {
+                next = Some(left.min(next.unwrap_or(left)));
+                self.reaping.tombstones.insert(key, tombstone);
+            }
+        }
+        if let Some(next) = next {
+            effects.arm(Timer::Reap, next);
         }
     }
 
@@ -228,6 +260,9 @@ impl Node {
 
     pub(super) fn reaped(&mut self, key: Key, outcome: Outcome, effects: &mut Effects) {
         if matches!(outcome, Outcome::Removal(Removal::Removed)) {
+            if self.config.gc_grace.is_some() {
+                self.reaping.tombstones.remove(&key);
+            }
             effects.note(Fact::TombstoneReaped { key });
         }
     }

@@ -45,7 +45,9 @@ impl Node {
             Interval::FlushEvery if self.flush.is_scheduled() => {
                 effects.arm(Timer::Flush, length);
             }
-            Interval::TombstoneLife if self.reaping.is_waiting() => {
+            Interval::TombstoneLife
+                if self.reaping.is_waiting() && self.config.gc_grace.is_none() =>
+            {
                 effects.arm(Timer::Reap, length);
             }
             // The others have no timer, or none that is set.

@@ -16,6 +16,7 @@
 //! trees. Both sides merge, so concurrent writes do no harm. Only trees for the same ring and N are
 //! compared (P26, P47), and a node never gets a key that it does not own (P29).
 
+mod manual;
 mod repair;
 mod trees;
 
@@ -64,6 +65,7 @@ pub struct Sync {
     /// Numbers questions and repairs. It is never reset, so each has its own name.
     firing: u32,
     running: Option<Exchange>,
+    manual: Option<manual::Manual>,
     /// Whether an exchange begins as soon as the trees are built.
     is_due: bool,
     /// Questions of peers that wait for the trees.
@@ -127,6 +129,9 @@ impl Node {
             return effects.arm(Timer::Exchange, second.min(period));
         }
         effects.arm(Timer::Exchange, period);
+        if self.sync.manual.is_some() {
+            return;
+        }
         if let Some(running) = &mut self.sync.running {
             let whole_periods = running.periods;
             running.periods += 1;
@@ -153,7 +158,11 @@ impl Node {
         if !core::mem::take(&mut self.sync.is_due) {
             return;
         }
-        let Some(peer) = self.next_peer() else { return };
+        let peer = match self.sync.manual {
+            Some(_) => self.next_manual_peer(effects),
+            None => self.next_peer(),
+        };
+        let Some(peer) = peer else { return };
         self.sync.last = Some(peer);
         self.sync.exchanges += 1;
         let roots = self.sync.trees.roots_shared_with(peer);
@@ -258,6 +267,7 @@ impl Node {
         let Some(Exchange { peer, totals, .. }) = self.sync.running.take() else { return };
         let Totals { keys, hashes, bytes } = totals;
         effects.note(Fact::ExchangeEnded { with: peer, end, keys, hashes, bytes });
+        self.manual_exchange_ended(peer, end, keys, effects);
     }
 }
 

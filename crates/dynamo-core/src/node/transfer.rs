@@ -55,6 +55,8 @@ struct Sending {
     copied: Map<(NodeId, Key), Hash>,
     /// What was sent and is not acknowledged, with the number of the task.
     open: Map<(NodeId, Key), (u32, Hash)>,
+    /// The same from before the last timeout: the round trip may be longer than `transfer_retry`.
+    late: Map<(NodeId, Key), (u32, Hash)>,
     /// The number of the pass over the disk. Answers to earlier passes are ignored.
     pass: u32,
     /// The last slot of the pass so far; none at its end.
@@ -84,6 +86,7 @@ impl Sending {
             unconfirmed: receivers,
             copied: Map::new(),
             open: Map::new(),
+            late: Map::new(),
             pass: 0,
             resume_after: None,
             is_scanning: false,
@@ -216,6 +219,13 @@ impl Node {
         let TaskKind::Transfer { to, key } = task.kind else { return };
         let Some(sending) = &mut self.transfer.sending else { return };
         let at = (to, key);
+        if let Some(&(firing, content)) = sending.late.get(&at)
+            && (task.boot, task.firing) == (self.boot, firing)
+        {
+            sending.late.remove(&at);
+            sending.copied.insert(at, content);
+            return;
+        }
         let Some((firing, content)) = sending.open.get(&at).copied() else { return };
         if task.boot == self.boot && task.firing == firing {
             sending.open.remove(&at);
@@ -275,7 +285,8 @@ impl Node {
             let pending = self.membership.agreed();
             let all = pending.map(|it| new_owners(it, me)).unwrap_or_default();
             let (change, copied) = (sending.change, core::mem::take(&mut sending.copied));
-            *sending = Sending { copied, ..Sending::new(change, all) };
+            let late = core::mem::take(&mut sending.open);
+            *sending = Sending { copied, late, ..Sending::new(change, all) };
         }
         self.offer_ranges(effects);
     }

@@ -22,18 +22,18 @@ impl Ring {
         strategy: Strategy,
         layout: Layout,
     ) -> Result<Self, BadRing> {
-        Ring::build(members, strategy, Shared::new(layout), &Pinned::new())
+        Ring::build(members, strategy, Shared::new(layout), None)
     }
 
     fn build(
         members: &[Member],
         strategy: Strategy,
         layout: Shared<Layout>,
-        previous: &Pinned,
+        previous: Option<&Ring>,
     ) -> Result<Self, BadRing> {
         let mut ring = Ring::without_tokens(members, strategy, 0)?;
-        ring.pinned = layout.pin(&ring.members, previous);
         ring.layout = layout;
+        ring.pin(previous);
         let owners = match strategy {
             Strategy::EqualShares { partitions } => {
                 let (weights, order) = (ring.weights(), ring.alternating_zones());
@@ -71,9 +71,51 @@ impl Ring {
         self.next(&members)
     }
 
+    /// The next ring, in which a new node has the tokens, weight and zone of a member. No other
+    /// node gains or loses a key.
+    ///
+    /// # Errors
+    ///
+    /// Fails unless `dead` is a member and `new` is none.
+    pub fn with_replacement(&self, dead: NodeId, new: NodeId) -> Result<Self, BadRing> {
+        if self.member(dead).is_none() || self.member(new).is_some() {
+            return Err(BadRing::NoMember(dead));
+        }
+        let rename = |node| if node == dead { new } else { node };
+        let members = self.members.iter().map(|it| Member { node: rename(it.node), ..it.clone() });
+        let members: Vec<Member> = members.collect();
+        let next = Ring::without_tokens(&members, self.strategy, self.epoch.saturating_add(1))?;
+        let index = |token: &Token| next.index(members[usize::from(token.member)].node);
+        let owners: Vec<u16> = self.tokens.iter().filter_map(index).map(|it| it as u16).collect();
+        let Ring { epoch, members, zones, .. } = next;
+        let mut ring = Ring { epoch, members, zones, ..self.clone() };
+        // A swap leaves the dead node other tokens, in case it joins again.
+        ring.swaps.push((dead, new));
+        ring.set_tokens(&owners);
+        Ok(ring)
+    }
+
+    /// The name from which the tokens of a node derive: its own, unless it replaced another.
+    fn token_name(&self, node: NodeId) -> NodeId {
+        self.swaps.iter().rev().fold(node, |node, &(a, b)| match node {
+            _ if node == a => b,
+            _ if node == b => a,
+            _ => node,
+        })
+    }
+
+    /// Takes over the chosen tokens and the swaps of the previous ring.
+    fn pin(&mut self, previous: Option<&Ring>) {
+        self.swaps = previous.map(|ring| ring.swaps.clone()).unwrap_or_default();
+        let named = |it: &Member| Member { node: self.token_name(it.node), ..it.clone() };
+        let members: Vec<Member> = self.members.iter().map(named).collect();
+        let none = Pinned::new();
+        self.pinned = self.layout.pin(&members, previous.map_or(&none, |ring| &ring.pinned));
+    }
+
     /// The next ring: the same members with another strategy.
     pub fn with_strategy(&self, strategy: Strategy) -> Result<Self, BadRing> {
-        let next = Ring::build(&self.members, strategy, self.layout.clone(), &self.pinned)?;
+        let next = Ring::build(&self.members, strategy, self.layout.clone(), Some(self))?;
         let epoch = self.epoch.saturating_add(1);
         Ok(Ring { epoch, replicas: self.replicas, ..next })
     }
@@ -88,8 +130,8 @@ impl Ring {
         let epoch = self.epoch.saturating_add(1);
         let mut ring = Ring::without_tokens(members, self.strategy, epoch)?;
         ring.replicas = self.replicas;
-        ring.pinned = self.layout.pin(&ring.members, &self.pinned);
         ring.layout = self.layout.clone();
+        ring.pin(Some(self));
         let owners = match self.strategy {
             Strategy::EqualShares { .. } => {
                 let still = |token: &Token| {
@@ -141,6 +183,7 @@ impl Ring {
             replicas: None,
             layout: Shared::default(),
             pinned: Pinned::new(),
+            swaps: Vec::new(),
         })
     }
 
@@ -176,11 +219,11 @@ impl Ring {
     fn random_tokens(&self, each: u16) -> Vec<Token> {
         let mut tokens = Vec::new();
         for (index, member) in self.members.iter().enumerate() {
-            let mut pinned = self.pinned.iter().filter(|(node, _)| *node == member.node);
+            let name = self.token_name(member.node);
+            let mut pinned = self.pinned.iter().filter(|(node, _)| *node == name);
             for number in 0..u32::from(each) * u32::from(member.weight) {
-                let at = pinned
-                    .next()
-                    .map_or_else(|| Position::of_token(member.node, number), |(_, at)| *at);
+                let at =
+                    pinned.next().map_or_else(|| Position::of_token(name, number), |(_, at)| *at);
                 tokens.push(Token { at, member: index as u16 });
             }
         }

@@ -40,12 +40,15 @@ impl RingCopy {
 }
 
 impl Ring {
-    /// The bytes of the layout and the pinned tokens; none for the default layout.
+    /// The bytes of the layout, the pinned tokens and the swaps; none if all are default.
     pub(super) fn encoded_layout(&self) -> Vec<u16> {
-        if *self.layout == Layout::default() {
+        if *self.layout == Layout::default() && self.swaps.is_empty() {
             return Vec::new();
         }
-        wire::bytes(&(&*self.layout, &self.pinned)).into_iter().map(u16::from).collect()
+        wire::bytes(&(&*self.layout, &self.pinned, &self.swaps))
+            .into_iter()
+            .map(u16::from)
+            .collect()
     }
 }
 
@@ -67,8 +70,8 @@ impl TryFrom<RingCopy> for Ring {
         }
         if !layout.is_empty() {
             let bytes: Vec<u8> = layout.iter().map(|byte| *byte as u8).collect();
-            let (layout, pinned) = wire::read(&bytes).ok_or(BadRing::Nobody)?;
-            (ring.layout, ring.pinned) = (Shared::new(layout), pinned);
+            let (layout, pinned, swaps) = wire::read(&bytes).ok_or(BadRing::Nobody)?;
+            (ring.layout, ring.pinned, ring.swaps) = (Shared::new(layout), pinned, swaps);
         }
         ring.set_tokens(owners);
         Ok(ring)

@@ -67,11 +67,48 @@ impl fmt::Display for Replica {
 /// same order.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PreferenceList {
-    pub(super) nodes: Vec<NodeId>,
-    pub(super) primaries: usize,
+    nodes: Vec<NodeId>,
+    primaries: usize,
+    /// Primaries whose place no fallback takes.
+    #[serde(skip)]
+    unhinted: Vec<NodeId>,
+    /// The only nodes whose answers count, if not all do.
+    #[serde(skip)]
+    counted: Option<Vec<NodeId>>,
 }
 
 impl PreferenceList {
+    pub(super) fn new(nodes: Vec<NodeId>, primaries: usize) -> Self {
+        PreferenceList { nodes, primaries, unhinted: Vec::new(), counted: None }
+    }
+
+    /// The same list, in which only these primaries get fallbacks.
+    pub(crate) fn hinting(mut self, may_hint: impl Fn(NodeId) -> bool) -> Self {
+        self.unhinted = self.primaries().iter().copied().filter(|it| !may_hint(*it)).collect();
+        self
+    }
+
+    /// The same list, in which only the answers of these primaries count.
+    pub(crate) fn counting(mut self, counts: impl Fn(NodeId) -> bool) -> Self {
+        self.counted = Some(self.primaries().iter().copied().filter(|it| counts(*it)).collect());
+        self
+    }
+
+    /// The list of only these primaries, without fallbacks.
+    pub(crate) fn only(mut self, keep: impl Fn(NodeId) -> bool) -> Self {
+        self.nodes.truncate(self.primaries);
+        self.nodes.retain(|node| keep(*node));
+        PreferenceList { primaries: self.nodes.len(), ..self }
+    }
+
+    pub(crate) fn has_fallback_for(&self, primary: NodeId) -> bool {
+        !self.unhinted.contains(&primary)
+    }
+
+    pub(crate) fn counts(&self, node: NodeId) -> bool {
+        self.counted.as_ref().is_none_or(|counted| counted.contains(&node))
+    }
+
     /// The N primaries, whether up or down.
     pub fn primaries(&self) -> &[NodeId] {
         &self.nodes[..self.primaries]
@@ -101,6 +138,7 @@ impl PreferenceList {
             if !seems_down(*primary) {
                 replicas.push(Replica { node: *primary, role: Role::Primary });
             } else if strictness != Strictness::Strict
+                && self.has_fallback_for(*primary)
                 && let Some(node) = substitutes.next()
             {
                 replicas.push(Replica { node: *node, role: Role::Fallback { missing: *primary } });
@@ -116,7 +154,7 @@ mod tests {
 
     #[test]
     fn a_substitute_is_bound_to_one_missing_primary_and_primaries_keep_their_places() {
-        let list = PreferenceList { nodes: (1..=5).map(NodeId).collect(), primaries: 3 };
+        let list = PreferenceList::new((1..=5).map(NodeId).collect(), 3);
         let down = |node| node == NodeId(1) || node == NodeId(3);
         let shown: Vec<_> = list
             .replicas(Strictness::Sloppy, down)

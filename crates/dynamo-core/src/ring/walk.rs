@@ -79,7 +79,7 @@ impl Ring {
                 nodes.extend(of.map(|(token, _)| name(token)));
             }
         }
-        PreferenceList { nodes, primaries }
+        PreferenceList::new(nodes, primaries)
     }
 
     /// Which nodes of the walk are primaries.

@@ -47,7 +47,9 @@ impl Difference {
         match self {
             Difference::TakenForDead(_) => Some(say::eyes::IS_UP),
             Difference::TakenForAlive(_) => Some(say::eyes::IS_DOWN),
-            Difference::NotHeard(Change::Join(_)) => Some(say::eyes::JOINS),
+            Difference::NotHeard(Change::Join(_) | Change::Replace { .. }) => {
+                Some(say::eyes::JOINS)
+            }
             Difference::NotHeard(_) => Some(say::eyes::LEAVES),
             Difference::Behind(_) => Some(say::eyes::GOES_ON),
             Difference::Lacks(_) | Difference::Cut => None,

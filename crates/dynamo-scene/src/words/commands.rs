@@ -23,6 +23,7 @@ pub fn refused_named(why: &Refused, names: Names<'_>) -> String {
         Refused::NoSuchNode(node) => say::refused::no_such_node(names.node(*node)),
         Refused::AlreadyDown(node) => say::refused::already_down(names.node(*node)),
         Refused::AlreadyUp(node) => say::refused::already_up(names.node(*node)),
+        Refused::AboveN { quorum, given, n } => say::refused::above_n(quorum.name(), given, n),
         Refused::OutsideN { given, n } => say::refused::outside_n(given, n),
         Refused::InTwoGroups(endpoint) => say::refused::in_two_groups(names.endpoint(*endpoint)),
         Refused::NoContext(request) => say::refused::no_context(request),
@@ -35,6 +36,9 @@ pub fn refused_named(why: &Refused, names: Names<'_>) -> String {
         Refused::Membership(why) => members::bad_change_named(*why, names),
         Refused::NoSuchZone(zone) => say::refused::no_such_zone(zone),
         Refused::AlreadySo(node) => say::refused::already_so(names.node(*node)),
+        Refused::NotDead(node) => say::refused::not_dead(names.node(*node)),
+        Refused::NoZones => say::refused::NO_ZONES.into(),
+        Refused::NeedsHints => say::refused::NEEDS_HINTS.into(),
         Refused::NoMemberUp => say::refused::NO_MEMBER_UP.into(),
         Refused::NoBackup(node) => say::refused::no_backup(names.node(*node)),
     }
@@ -77,6 +81,7 @@ pub(super) fn command_words(command: &Command, names: Names<'_>) -> Option<Strin
         Command::Gossip(node, peer) => {
             Some(say::caption::told_to_gossip(names.node(*node), names.node(*peer)))
         }
+        Command::Repair(node) => Some(say::caption::told_to_repair(names.node(*node))),
         Command::Heal => Some(say::caption::HEALED.into()),
         Command::Set(setting) => Some(say::caption::setting_changed(setting)),
         Command::Message(..) => Some(say::caption::message_touched(names.command(command))),
@@ -144,6 +149,8 @@ pub fn command_help(help: &str) -> &'static str {
         "command-gossip" => say::command::GOSSIP,
         "command-leave" => say::command::LEAVE,
         "command-remove" => say::command::REMOVE,
+        "command-repair" => say::command::REPAIR,
+        "command-replace" => say::command::REPLACE,
         "command-tear" => say::command::TEAR,
         _ => "",
     }

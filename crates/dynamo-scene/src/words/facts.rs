@@ -145,6 +145,9 @@ pub fn fact_named(by: Endpoint, fact: &Fact, names: Names<'_>) -> String {
         | Fact::Discards { .. }
         | Fact::FenceLifted
         | Fact::Emptied => members::fact(&by, fact, names),
+        Fact::RepairBegun { peers } => say::fact::repair_begun(by, say::number::nodes(*peers)),
+        Fact::RepairEnded { failed: None, .. } => say::fact::repair_ended(by),
+        Fact::RepairEnded { failed: Some(node), .. } => say::fact::repair_failed(by, name(node)),
         Fact::NoRoom => say::fact::no_room(by),
         Fact::SectorBroken { slot } => say::fact::sector_broken(by, key_words(&slot.key)),
         Fact::TreesBuilt { keys } => say::fact::trees_built(by, say::number::keys(*keys)),

@@ -20,6 +20,7 @@ pub fn change_named(change: &Change, names: Names<'_>) -> String {
         Change::Join(member) => say::change::join(names.node(member.node)),
         Change::Leave(node) => say::change::leave(names.node(*node)),
         Change::Remove(node) => say::change::remove(names.node(*node)),
+        Change::Replace { dead, new } => say::change::replace(names.node(*dead), names.node(*new)),
         Change::Replicas(n) => say::change::replicas(n),
         Change::Strategy(strategy) => say::change::strategy(strategy),
     }
@@ -79,10 +80,14 @@ pub(crate) fn fact(by: &str, fact: &Fact, names: Names<'_>) -> String {
 pub fn standing(view: &View, node: NodeId) -> Option<&'static str> {
     let known = view.newest();
     let open = known.history.iter().filter(|(_, entry)| entry.stage != Stage::InEffect);
-    let change = open.map(|(_, entry)| &entry.change).find(|it| it.node() == Some(node));
+    let change = open
+        .map(|(_, entry)| &entry.change)
+        .find(|it| [it.node(), it.dead_node()].contains(&Some(node)));
     match (change, view.ring.member(node)) {
-        (Some(Change::Join(_)), None) => Some(say::members::JOINING),
-        (Some(Change::Leave(_) | Change::Remove(_)), Some(_)) => Some(say::members::LEAVING),
+        (Some(Change::Join(_) | Change::Replace { .. }), None) => Some(say::members::JOINING),
+        (Some(Change::Leave(_) | Change::Remove(_) | Change::Replace { .. }), Some(_)) => {
+            Some(say::members::LEAVING)
+        }
         (_, Some(_)) => None,
         (_, None) if known.has_left(node) => Some(say::members::HAS_LEFT),
         (_, None) => Some(say::members::NO_MEMBER),

@@ -93,6 +93,8 @@ pub fn until(name: &str) -> Option<(Group, &'static str)> {
         "exchange-begun" => repair(say::until::EXCHANGE_BEGUN),
         "key-repaired" => repair(say::until::KEY_REPAIRED),
         "exchange-ended" => repair(say::until::EXCHANGE_ENDED),
+        "repair-begun" => repair(say::until::REPAIR_BEGUN),
+        "repair-ended" => repair(say::until::REPAIR_ENDED),
         "trees-built" => repair(say::until::TREES_BUILT),
 
         "change-heard" => member(say::until::CHANGE_HEARD),

@@ -65,6 +65,8 @@ pub enum Command {
     Workload(Workload),
     /// A node's next round of gossip is with this peer.
     Gossip(NodeId, NodeId),
+    /// A node synchronizes all its ranges with their other replicas.
+    Repair(NodeId),
 }
 
 impl Command {
@@ -273,6 +275,7 @@ impl fmt::Display for Command {
                 over.iter().try_for_each(|over| write!(f, " over {}", Word(over.as_str())))
             }
             Command::Gossip(node, peer) => write!(f, "gossip {node} with {peer}"),
+            Command::Repair(node) => write!(f, "repair {node}"),
             Command::Tear(node, bytes) => write!(f, "tear {node} {bytes}"),
             Command::Machine(node, MachineFault::Slow(times)) => write!(f, "slow {node} {times}"),
             Command::Machine(node, MachineFault::Clock(drift)) => write!(f, "clock {node} {drift}"),

@@ -30,7 +30,7 @@ pub struct CommandSpec {
 }
 
 /// Every command but the operations of clients, which begin with the client's name.
-pub static COMMANDS: [CommandSpec; 31] = [
+pub static COMMANDS: [CommandSpec; 33] = [
     CommandSpec {
         name: "crash",
         args: "NODE | zone ZONE",
@@ -178,6 +178,27 @@ pub static COMMANDS: [CommandSpec; 31] = [
             let change = Change::Remove(words.node()?);
             Ok(Command::Membership { change, via: words.via()? })
         },
+    },
+    CommandSpec {
+        name: "replace",
+        args: "NODE with NODE via NODE",
+        menu: &[],
+        help: "command-replace",
+        section: "",
+        parse: |words| {
+            let dead = words.node()?;
+            words.exactly("with")?;
+            let change = Change::Replace { dead, new: words.other_node(dead)? };
+            Ok(Command::Membership { change, via: words.via()? })
+        },
+    },
+    CommandSpec {
+        name: "repair",
+        args: "NODE",
+        menu: &[""],
+        help: "command-repair",
+        section: "4.7",
+        parse: |words| Ok(Command::Repair(words.node()?)),
     },
     CommandSpec {
         name: "strategy",

@@ -9,9 +9,9 @@ use dynamo_words as say;
 use super::print::Word;
 use super::setting::Setting;
 use super::setting_table::SETTINGS;
+use super::settings::Settings;
 use super::setup::Setup;
 use super::syntax::Input;
-use crate::settings::Settings;
 
 /// The section of a form in which a setting appears.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -8,8 +8,8 @@ use alloc::format;
 use alloc::string::{String, ToString};
 
 use dynamo_core::{
-    BadRing, CoordinatorChoice, Detector, Duration, EngineKind, Interval, Knob, NodeId, NotFound,
-    Quorum, Versioning,
+    BadRing, ClientId, CoordinatorChoice, Detector, Duration, EngineKind, Interval, Knob, NodeId,
+    NotFound, Quorum, Strictness, Versioning, Zone,
 };
 use dynamo_words as say;
 use dynamo_words::{new_run, settings as text};
@@ -28,7 +28,9 @@ use super::syntax::{
 use super::values::{number, quorum_number};
 use super::{layout, lists};
 
+const MILLISECOND: Duration = Duration::millis(1);
 const MINUTE: Duration = Duration::seconds(60);
+const HOUR: Duration = Duration::seconds(3_600);
 
 /// Every setting, in the order in which a setup is printed and parsed: N before R and W, and names
 /// before the lists that use them.
@@ -91,6 +93,10 @@ pub static SETTINGS: &[SettingSpec] = &[
             "Paper: more virtual nodes for more capacity (4.2)."),
     setting!("zones", zones, zones::<NodeId>(), "East: n1-n3, West: n4 n5")
         .about(Placement, new_run::ZONES, new_run::ZONES_ABOUT, "Paper: data centers (4.6)."),
+    setting!("client-zones", client_zones, zones::<ClientId>(), "east: c1 c2")
+        .about(Placement, "Client zones",
+            "A client uses the nodes of its zone, and its messages to other zones take the zone delay.",
+            "The paper has no zones for clients. Example: east: c1 c2, west: c3."),
     setting!("latency", latency, LATENCY, "constant-5ms", |it| Setting::Latency(it))
         .about(Network, text::LATENCY, text::LATENCY_ABOUT, text::LATENCY_PAPER),
     setting!("zone-latency", zone_latency, Or("same", LATENCY), "constant-9ms",
@@ -182,6 +188,18 @@ pub static SETTINGS: &[SettingSpec] = &[
         |it| Setting::Knob(Knob::BackgroundSlices(it)))
         .about(Background, text::BACKGROUND_SLICES, text::BACKGROUND_SLICES_ABOUT,
             text::BACKGROUND_SLICES_PAPER),
+    setting!("hinted-handoff", config.hinted_handoff, OnOff, "off")
+        .about(Background, "Hinted handoff",
+            "Whether fallback nodes store hints for unreachable replicas. Without it, quorums are strict.",
+            "Paper: on (4.6). Cassandra: hinted_handoff_enabled."),
+    setting!("max-hint-window", config.max_hint_window, Or("never", Span(MILLISECOND, HOUR, "30s")), "30s")
+        .about(Background, "Hint window",
+            "No new hints are stored for a node that has been down for longer than this.",
+            "Paper: no limit (never). Cassandra: max_hint_window."),
+    setting!("gc-grace", config.gc_grace, Or("never", Span(MILLISECOND, HOUR, "30s")), "30s")
+        .about(Storage, "Tombstone grace period",
+            "Tombstones are collected at this age, even if a replica has missed the delete.",
+            "Default: never, so all nodes must agree. Cassandra: gc_grace_seconds."),
     setting!("gossip-every", config.gossip_every, INTERVAL, "2s",
         |it| Setting::Knob(Knob::Interval(Interval::GossipEvery, it)))
         .about(Intervals, text::GOSSIP_EVERY, text::GOSSIP_EVERY_ABOUT, text::GOSSIP_EVERY_PAPER),
@@ -233,7 +251,37 @@ pub(super) static CONSTRAINTS: &[Constraint] = &[
         _ => None,
     }),
     ("tokens", |setup| ring_error(setup).map(|bad| format!("fewer: {bad}"))),
+    ("client-zones", |Setup { zones, client_zones, .. }| {
+        let is_unknown = |zone: &&Zone| zones.values().all(|it| it != *zone);
+        client_zones.values().find(is_unknown).map(say::mismatch::unknown_zone)
+    }),
+    ("mode", |setup| (setup.strictness == Strictness::Local).then(|| local_quorum_error(setup))?),
+    ("max-hint-window", |Setup { config, .. }| match config.max_hint_window? {
+        _ if !config.hinted_handoff => Some(say::mismatch::WINDOW_WITHOUT_HINTS.into()),
+        window => (window <= config.probe_every)
+            .then(|| say::mismatch::window_below_probes(config.probe_every)),
+    }),
+    ("coordinator", |Setup { config, .. }| {
+        let is_wrong = config.coordinator == CoordinatorChoice::Asked && !config.hinted_handoff;
+        is_wrong.then(|| say::mismatch::ASKED_WITHOUT_HINTS.into())
+    }),
 ];
+
+/// Every zone must have R and W replicas of every key.
+fn local_quorum_error(setup: &Setup) -> Option<String> {
+    if setup.zones.is_empty() {
+        return Some(say::mismatch::LOCAL_WITHOUT_ZONES.into());
+    }
+    let (ring, (n, r, w)) = (setup.ring(), setup.quorum.into());
+    let needed = u8::max(r, w);
+    ring.partitions().find_map(|(partition, _)| {
+        let list = ring.preference_of(partition, n);
+        setup.zones.values().find_map(|zone| {
+            let local = list.primaries().iter().filter(|it| setup.zone(**it) == Some(zone)).count();
+            (local < needed.into()).then(|| say::mismatch::local_too_few(zone, local, needed))
+        })
+    })
+}
 
 fn ring_error(setup: &Setup) -> Option<BadRing> {
     setup.placement().judge(setup.members().iter().map(|it| u32::from(it.weight)).sum()).err()

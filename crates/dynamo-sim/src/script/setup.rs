@@ -7,8 +7,8 @@ use core::fmt;
 use dynamo_core::collections::Map;
 use dynamo_core::ring::Layout;
 use dynamo_core::{
-    Config, Duration, Endpoint, Member, MessageName, NodeId, NotFound, Quorum, Ring, Strategy,
-    Strictness, Zone,
+    ClientId, Config, Duration, Endpoint, Member, MessageName, NodeId, NotFound, Quorum, Ring,
+    Strategy, Strictness, Zone,
 };
 use dynamo_words as say;
 use serde::{Deserialize, Serialize};
@@ -97,6 +97,9 @@ pub struct Setup {
     /// Chosen token and key positions, and display names.
     #[serde(default)]
     pub layout: Layout,
+    /// The zone of each client that has one.
+    #[serde(default)]
+    pub client_zones: Map<ClientId, Zone>,
 }
 
 impl Default for Setup {
@@ -127,6 +130,7 @@ impl Default for Setup {
             retries: 0,
             config: Config::default(),
             layout: Layout::default(),
+            client_zones: Map::new(),
         }
     }
 }
@@ -215,25 +219,24 @@ impl Setup {
         if let Some(rule) = self.latencies.iter().find(|rule| rule.fits(name)) {
             return rule.latency;
         }
-        match (self.zone_latency, name.from, name.to) {
-            (Some(latency), Endpoint::Node(from), Endpoint::Node(to))
-                if self.zone(from) != self.zone(to) =>
-            {
-                latency
-            }
-            _ => usual,
-        }
+        self.zone_latency.filter(|_| self.crosses_zones(name)).unwrap_or(usual)
     }
 
     /// What this message takes in addition to its latency, because it leaves its zone.
     pub fn delay_of(&self, name: &MessageName) -> Duration {
+        let is_far = self.zone_delay > Duration::ZERO && self.crosses_zones(name);
+        if is_far { self.zone_delay } else { Duration::ZERO }
+    }
+
+    /// A client without a zone is near every node.
+    fn crosses_zones(&self, name: &MessageName) -> bool {
         match (name.from, name.to) {
-            (Endpoint::Node(from), Endpoint::Node(to))
-                if self.zone_delay > Duration::ZERO && self.zone(from) != self.zone(to) =>
-            {
-                self.zone_delay
+            (Endpoint::Node(from), Endpoint::Node(to)) => self.zone(from) != self.zone(to),
+            (Endpoint::Client(client), Endpoint::Node(node))
+            | (Endpoint::Node(node), Endpoint::Client(client)) => {
+                self.client_zones.get(&client).is_some_and(|zone| Some(zone) != self.zone(node))
             }
-            _ => Duration::ZERO,
+            (Endpoint::Client(_), Endpoint::Client(_)) => false,
         }
     }
 
@@ -249,6 +252,7 @@ impl Setup {
         self.nodes = nodes;
         self.weights.retain(|node, _| node.0 <= nodes);
         self.zones.retain(|node, _| node.0 <= nodes);
+        self.client_zones.retain(|_, zone| self.zones.values().any(|it| it == zone));
         self.latencies.retain(|rule| rule.nodes().iter().all(|node| node.0 <= nodes));
         self
     }

@@ -93,7 +93,8 @@ pub(super) fn zone(text: &str) -> Option<Zone> {
 }
 
 /// The quorum modes without a number.
-pub(super) const MODES: &[Strictness] = &[Strictness::Sloppy, Strictness::Strict];
+pub(super) const MODES: &[Strictness] =
+    &[Strictness::Sloppy, Strictness::Strict, Strictness::Local];
 
 /// Reads one of [`MODES`], or `primaries-2`.
 pub(super) fn strictness(text: &str) -> Result<Strictness, String> {

@@ -15,7 +15,7 @@ pub(super) fn change_members(draw: &mut Draw, script: &mut Script, end: Time) ->
     if !draw.percent(25) {
         return joined;
     }
-    script.setup.config.gossip_every = Duration::millis(draw.pick(&[100, 300, 1_000]));
+    script.setup.config.gossip_every = Duration::millis(draw.pick(&[100, 300, 300, 1_000]));
     let nodes = script.setup.nodes;
     for number in 1..=draw.between(1, 3) as u16 {
         let any = |draw: &mut Draw| NodeId(draw.between(1, nodes.into()) as u16);
@@ -55,7 +55,7 @@ pub(super) fn change_ring(draw: &mut Draw, script: &mut Script, end: Time) {
         let strategy = match draw.between(1, 3) {
             1 => Strategy::RandomRanges { tokens: draw.pick(&[1, 4, 16]) },
             2 => Strategy::RandomOwners { tokens: draw.pick(&[1, 4]), partitions: 64 },
-            _ => Strategy::EqualShares { partitions: draw.pick(&[32, 256]) },
+            _ => Strategy::EqualShares { partitions: draw.pick(&[32, 128]) },
         };
         let change = match draw.percent(50) {
             true => Change::Strategy(strategy),
@@ -64,5 +64,13 @@ pub(super) fn change_ring(draw: &mut Draw, script: &mut Script, end: Time) {
         let via = draw.percent(50).then(|| NodeId(draw.between(1, nodes) as u16));
         let at = Moment::at(Time(draw.below(end.as_micros() + 1)));
         script.insert(at, Command::Membership { change, via });
+    }
+}
+
+/// In a fifth of the runs, an operator repairs some nodes.
+pub(super) fn repairs(draw: &mut Draw, script: &mut Script, end: Time) {
+    for _ in 0..draw.pick(&[0, 0, 0, 0, 3]) {
+        let node = NodeId(draw.between(1, script.setup.nodes.into()) as u16);
+        script.insert(Moment::at(Time(draw.below(end.as_micros() + 1))), Command::Repair(node));
     }
 }

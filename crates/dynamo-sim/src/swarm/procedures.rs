@@ -12,6 +12,8 @@ use crate::time::{Moment, Time};
 
 /// The client that works during a procedure. Other commands do not use it.
 const CLIENT: ClientId = ClientId(9);
+/// A client that reads only before and after it, so that its library has an outdated ring.
+const IDLE_CLIENT: ClientId = ClientId(8);
 
 /// What a procedure leaves behind.
 pub(super) struct Aftermath {
@@ -37,20 +39,23 @@ pub(super) fn procedure(
     end: Time,
     joiner: NodeId,
 ) -> Aftermath {
-    script.setup.config.gossip_every = Duration::millis(draw.pick(&[100, 300]));
+    script.setup.config.gossip_every = Duration::millis(draw.pick(&[200, 500]));
     let now = Time(draw.below(end.as_micros() + 1));
     let mut operator = Operator { draw, script, keys, now };
     let (node, other) = (operator.any_node(), operator.any_node());
     let zone = operator.script.setup.zone(node).cloned().unwrap_or_default();
     let join = |node| Change::Join(Member { node, weight: 1, zone: zone.clone() });
     let mut gone = None;
+    operator.read_all(None);
     operator.work();
-    match operator.draw.below(7) {
+    match operator.draw.below(9) {
         0 => operator.rolling_restart(),
         1 => {
             operator.order(join(joiner), &[joiner]);
+            operator.wait(&[5_000]);
             operator.step(Command::Wipe(node));
-            operator.step(Command::Restart(node));
+            operator.give(Command::Restart(node));
+            operator.read_all(Some(node));
         }
         2 => {
             operator.give(Command::Crash(node));
@@ -77,12 +82,24 @@ pub(super) fn procedure(
             operator.order(Change::Remove(joiner), &[]);
             gone = operator.retire(joiner, join(joiner));
         }
+        6 | 7 => {
+            operator.step(Command::Crash(node));
+            operator.order(Change::Replace { dead: node, new: joiner }, &[joiner]);
+            operator.step(Command::Repair(joiner));
+            let rejoin = match operator.draw.percent(30) {
+                true => Change::Remove(joiner),
+                false => join(node),
+            };
+            gone = operator.retire(node, rejoin);
+        }
         _ => {
             let tokens = operator.draw.pick(&[1, 8]);
             operator.order(Change::Strategy(Strategy::RandomRanges { tokens }), &[]);
         }
     }
     operator.work();
+    operator.wait(&[4_000]);
+    operator.read_all(None);
     Aftermath { end: operator.now.max(end), joiner, gone }
 }
 
@@ -106,17 +123,28 @@ impl Operator<'_> {
         self.work();
     }
 
-    fn request(&mut self, kind: OperationKind, key: &Key) {
-        let request = RequestId { client: CLIENT, operation: self.script.next_operation(CLIENT) };
-        let (key, via) = (key.clone(), None);
-        self.give(Command::Operation(OperationCommand {
+    fn operation(&self, client: ClientId, kind: OperationKind, key: &Key) -> OperationCommand {
+        let request = RequestId { client, operation: self.script.next_operation(client) };
+        OperationCommand {
             request,
             kind,
-            key,
-            via,
+            key: key.clone(),
+            via: None,
             needed: None,
             strictness: None,
-        }));
+        }
+    }
+
+    fn request(&mut self, kind: OperationKind, key: &Key) {
+        self.give(Command::Operation(self.operation(CLIENT, kind, key)));
+    }
+
+    /// With R = 1, a single wrong response decides the result.
+    fn read_all(&mut self, via: Option<NodeId>) {
+        for key in self.keys {
+            let get = self.operation(IDLE_CLIENT, OperationKind::Get { not_found: None }, key);
+            self.give(Command::Operation(OperationCommand { via, needed: Some(1), ..get }));
+        }
     }
 
     /// The client reads a key and overwrites it.

@@ -4,8 +4,8 @@ use alloc::format;
 use alloc::vec::Vec;
 
 use dynamo_core::{
-    CoordinatorChoice, Detector, Duration, EngineKind, Key, MessageKind, NodeId, NotFound, Quorum,
-    Strictness, Versioning, Zone,
+    ClientId, CoordinatorChoice, Detector, Duration, EngineKind, Key, MessageKind, NodeId,
+    NotFound, Quorum, Strictness, Versioning, Zone,
 };
 
 use super::draw::Draw;
@@ -16,7 +16,7 @@ use crate::script::{Driven, LatencyRule, Setup};
 
 /// Nodes, N, R and W, latency and loss.
 pub(super) fn setup(draw: &mut Draw, seed: u64) -> Setup {
-    let nodes = draw.between(1, 9);
+    let nodes = draw.pick(&[1, 2, 2, 3, 3, 3, 4, 4, 4, 5, 5, 5, 6, 7, 9]);
     let n = draw.between(1, nodes.min(5)) as u8;
     let (r, w) = (draw.between(1, n.into()) as u8, draw.between(1, n.into()) as u8);
     let quorum = Quorum::new(n, r, w).unwrap_or(Quorum::USUAL);
@@ -47,7 +47,7 @@ pub(super) fn choose_placement(draw: &mut Draw, setup: &mut Setup) {
     }
     setup.strategy = draw.pick(&[1, 2, 3]);
     setup.tokens = draw.pick(&[1, 4, 16]);
-    setup.partitions = draw.pick(&[32, 64, 256]);
+    setup.partitions = draw.pick(&[32, 32, 32, 64, 128]);
     let zones = draw.pick(&[1, 1, 2, 3]);
     for number in 1..=setup.nodes {
         let (node, weight) = (NodeId(number), draw.pick(&[1, 1, 1, 2, 3]));
@@ -112,4 +112,30 @@ pub(super) fn choose_execution(draw: &mut Draw, setup: &mut Setup) {
     if draw.percent(30) {
         setup.strictness = Strictness::Primaries(draw.between(1, setup.quorum.n().into()) as u8);
     }
+}
+
+/// What Cassandra and Riak add to the paper. Combinations that a script would reject are left out.
+pub(super) fn choose_operations(draw: &mut Draw, setup: &mut Setup) {
+    let zones: Vec<Zone> = setup.zones.values().cloned().collect();
+    if !zones.is_empty() && draw.percent(60) {
+        for client in (1..=3).map(ClientId) {
+            setup
+                .client_zones
+                .insert(client, zones[draw.below(zones.len() as u64) as usize].clone());
+        }
+    }
+    let length = Some(Duration::millis(draw.pick(&[600, 1_500, 4_000])));
+    let mut try_out = |percent, change: &dyn Fn(&mut Setup)| {
+        if draw.percent(percent) {
+            let mut changed = setup.clone();
+            change(&mut changed);
+            if changed.contradiction().is_none() {
+                *setup = changed;
+            }
+        }
+    };
+    try_out(10, &|setup| setup.config.hinted_handoff = false);
+    try_out(8, &|setup| setup.config.max_hint_window = length);
+    try_out(10, &|setup| setup.config.gc_grace = length);
+    try_out(70, &|setup| setup.strictness = Strictness::Local);
 }

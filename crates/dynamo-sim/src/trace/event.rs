@@ -325,7 +325,7 @@ pub enum Refused {
     AlreadyDown(NodeId),
     /// It is up already.
     AlreadyUp(NodeId),
-    /// R or W is not between 1 and N.
+    /// R or W is not between 1 and N. The simulator reports [`Refused::AboveN`] instead.
     OutsideN {
         /// What was given.
         given: u8,
@@ -358,6 +358,47 @@ pub enum Refused {
     NoBackup(NodeId),
     /// No member is up that could be told of a membership change.
     NoMemberUp,
+    /// Only a node that is down can be replaced.
+    NotDead(NodeId),
+    /// A local quorum needs zones.
+    NoZones,
+    /// `coordinator=asked` needs hinted handoff.
+    NeedsHints,
+    /// A quorum would be larger than N.
+    AboveN {
+        /// Which one.
+        quorum: QuorumKind,
+        /// Its size.
+        given: u8,
+        /// N.
+        n: u8,
+    },
+}
+
+/// A number of responses that a request needs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum QuorumKind {
+    /// R.
+    Read,
+    /// W.
+    Write,
+    /// The responses of primaries, as in `mode=primaries-2`.
+    Primaries,
+}
+
+impl QuorumKind {
+    /// Its name in messages.
+    pub fn name(self) -> &'static str {
+        match self {
+            QuorumKind::Read => "R",
+            QuorumKind::Write => "W",
+            QuorumKind::Primaries => dynamo_words::mismatch::PRIMARIES,
+        }
+    }
+
+    pub(crate) fn check(self, given: u8, n: u8) -> Result<(), Refused> {
+        if given > n { Err(Refused::AboveN { quorum: self, given, n }) } else { Ok(()) }
+    }
 }
 
 impl TraceEvent {

@@ -3,13 +3,16 @@
 
 use alloc::vec::Vec;
 
-use dynamo_core::{Call, ClientId, Duration, Endpoint, Fact, Input, NodeId, Zone};
+use dynamo_core::{
+    Call, ClientId, CoordinatorChoice, Duration, Endpoint, Fact, Input, Knob, NodeId, Strictness,
+    Zone,
+};
 
 use super::disk::Tear;
 use super::{Actor, World, schedule};
 use crate::script::{Command, Cut, Line, Setting, Trigger};
 use crate::time::Moment;
-use crate::trace::{EventId, Recorder, Refused, TraceEvent};
+use crate::trace::{EventId, QuorumKind, Recorder, Refused, TraceEvent};
 
 impl<A: Actor> World<A> {
     /// Takes out the lines that wait for this fact: a line is given once.
@@ -94,6 +97,11 @@ impl<A: Actor> World<A> {
                 let cause = self.record(cause, applied, recorder);
                 self.input(node, cause, Input::GossipWith(peer));
             }
+            Command::Repair(node) => {
+                self.check_member(node)?;
+                let cause = self.record(cause, applied, recorder);
+                self.input(node, cause, Input::Repair);
+            }
 
             Command::Crash(node) => {
                 self.check_up(node)?;
@@ -175,11 +183,11 @@ impl<A: Actor> World<A> {
     /// change.
     fn completed(&self, command: &Command) -> Result<Command, Refused> {
         let groups = |links: &Cut| match links {
-            Cut::Zones(zones) => {
-                let group = |zone| self.nodes_of(zone, |_| Ok(()));
-                let groups = zones.iter().map(|zone| Ok(endpoints(group(zone)?)));
-                groups.collect::<Result<_, _>>().map(Cut::Groups)
-            }
+            Cut::Zones(zones) => zones
+                .iter()
+                .map(|zone| self.endpoints_of(zone))
+                .collect::<Result<_, _>>()
+                .map(Cut::Groups),
             links => Ok(links.clone()),
         };
         Ok(match command {
@@ -191,6 +199,13 @@ impl<A: Actor> World<A> {
             }
             command => command.clone(),
         })
+    }
+
+    /// The nodes and clients of a zone.
+    fn endpoints_of(&self, zone: &Zone) -> Result<Vec<Endpoint>, Refused> {
+        let nodes = self.nodes_of(zone, |_| Ok(()))?.into_iter().map(Endpoint::Node);
+        let clients = self.setup.client_zones.iter().filter(|(_, it)| *it == zone);
+        Ok(nodes.chain(clients.map(|(client, _)| Endpoint::Client(*client))).collect())
     }
 
     /// The nodes of a zone that pass a check. If none does, the first node says why.
@@ -249,14 +264,26 @@ impl<A: Actor> World<A> {
         self.release_clogged();
     }
 
+    pub(super) fn check_mode(&self, mode: Strictness, n: u8) -> Result<(), Refused> {
+        match mode {
+            Strictness::Local if self.setup.zones.is_empty() => Err(Refused::NoZones),
+            _ => QuorumKind::Primaries.check(mode.primaries(1), n),
+        }
+    }
+
     fn check_setting(&self, setting: Setting) -> Result<(), Refused> {
         let n = self.settings.quorum.n();
-        let given = match setting {
-            Setting::R(given) | Setting::W(given) => given,
-            Setting::Mode(strictness) => strictness.primaries(1),
-            _ => 0,
-        };
-        if given > n { Err(Refused::OutsideN { given, n }) } else { Ok(()) }
+        match setting {
+            Setting::R(r) => QuorumKind::Read.check(r, n),
+            Setting::W(w) => QuorumKind::Write.check(w, n),
+            Setting::Mode(mode) => self.check_mode(mode, n),
+            Setting::Knob(Knob::Coordinator(CoordinatorChoice::Asked))
+                if !self.config.hinted_handoff =>
+            {
+                Err(Refused::NeedsHints)
+            }
+            _ => Ok(()),
+        }
     }
 
     /// Processes that run are told of a configuration value; later ones start with it.
@@ -274,8 +301,4 @@ impl<A: Actor> World<A> {
             self.call_library(client, Call::Turned(knob), cause);
         }
     }
-}
-
-fn endpoints(nodes: Vec<NodeId>) -> Vec<Endpoint> {
-    nodes.into_iter().map(Endpoint::Node).collect()
 }

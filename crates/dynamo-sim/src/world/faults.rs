@@ -3,7 +3,7 @@
 use alloc::vec::Vec;
 
 use dynamo_core::storage::Content;
-use dynamo_core::{Endpoint, EngineKind, Key, NodeId, Subject};
+use dynamo_core::{Endpoint, EngineKind, Key, MessageKind, NodeId, Subject};
 
 use super::disk::Tear;
 use super::flights::FlightState;
@@ -26,6 +26,7 @@ impl<A: Actor> World<A> {
     ) {
         let Some(host) = self.nodes.get_mut(node) else { return };
         host.process = None;
+        host.is_fetching = false;
         host.answers.clear();
         let changed = host.disk.crash(self.moment.time, &host.machine, tear);
         host.machine.crash();
@@ -94,13 +95,16 @@ impl<A: Actor> World<A> {
         }
     }
 
-    /// The machine whose paused process this event would reach, if there is one.
+    /// The machine whose process cannot take this event yet, if there is one.
     pub(super) fn paused_host(&mut self, event: &QueuedEvent) -> Option<&mut Host<A>> {
         let node = match event {
-            QueuedEvent::Arrival(flight) => match self.flights.get(*flight)?.name.to {
-                Endpoint::Node(node) => node,
-                Endpoint::Client(_) => return None,
-            },
+            QueuedEvent::Arrival(flight) => {
+                let name = &self.flights.get(*flight)?.name;
+                let Endpoint::Node(node) = name.to else { return None };
+                let is_gossip = matches!(name.kind, MessageKind::Gossip | MessageKind::History);
+                let host = self.nodes.get_mut(node);
+                return host.filter(|host| host.machine.paused || host.is_fetching && !is_gossip);
+            }
             QueuedEvent::DiskAnswer { node, .. } | QueuedEvent::TimerDue { node, .. } => *node,
             // The network and the disk are not paused.
             QueuedEvent::Loss(..)
@@ -114,7 +118,7 @@ impl<A: Actor> World<A> {
 
     /// The events that a pause has delayed happen now, in their order. The timers of a process that
     /// has died are dropped.
-    fn release_delayed(&mut self, node: NodeId) {
+    pub(super) fn release_delayed(&mut self, node: NodeId) {
         let Some(host) = self.nodes.get_mut(node) else { return };
         let is_up = host.process.is_some();
         let now = self.moment.time;

@@ -29,6 +29,8 @@ pub(super) struct Host<A> {
     /// How often each timer has fired: chance is drawn from it.
     pub firings: Map<Timer, u64>,
     pub machine: MachineState,
+    /// Whether the process is fetching the ring. Until then, requests wait in its sockets.
+    pub is_fetching: bool,
     /// The events that wait until a paused process goes on.
     pub delayed: Vec<QueuedEvent>,
 }
@@ -45,6 +47,7 @@ impl<A> Host<A> {
             timers: Map::new(),
             firings: Map::new(),
             machine: MachineState::default(),
+            is_fetching: false,
             delayed: Vec::new(),
         }
     }

@@ -28,7 +28,8 @@ impl<A: Actor> World<A> {
         let listed = (!self.retired.is_empty())
             .then(|| self.nodes.names().filter(|node| self.is_listed(*node)).collect());
         let host = self.libraries.entry(client).or_insert_with(|| LibraryHost {
-            library: Library::new(client, self.config.clone(), self.setup.ring().into()),
+            library: Library::new(client, self.config.clone(), self.setup.ring().into())
+                .in_zone(self.setup.client_zones.get(&client).cloned()),
             timers: Map::new(),
             calls: 0,
             asked: Map::new(),

@@ -2,23 +2,23 @@
 
 use alloc::vec::Vec;
 
-use dynamo_core::{BadChange, Change, Fact, Input, Member, Membership, NodeId};
+use dynamo_core::{BadChange, Change, Fact, Input, Membership, NodeId};
 
 use super::hosts::Host;
 use super::{Actor, World};
 use crate::script::{Command, MAX_LAB_NODES, MAX_NODES};
-use crate::trace::{EventId, Recorder, Refused};
+use crate::trace::{EventId, QuorumKind, Recorder, Refused};
 
 impl<A: Actor> World<A> {
     /// The node that is told if none is named: the first seed that is up and a member, or else the
-    /// first such node. Nodes that are paused or on their way out come last.
+    /// first such node. Nodes that are paused, were removed or have no ring come last.
     pub(super) fn default_via(&self) -> Option<NodeId> {
         let is_able = |node: &NodeId| {
             self.is_up(*node) && self.membership_at(*node).ring.member(*node).is_some()
         };
         let is_unfit = |node: &NodeId| {
             let host = self.nodes.get(*node);
-            self.retired.contains(node)
+            self.given_up.contains(node)
                 || host.is_some_and(|host| host.machine.paused || host.disk.has_lost_ring())
         };
         let all = self.config.seeds.iter().copied().chain(self.nodes.names());
@@ -30,21 +30,54 @@ impl<A: Actor> World<A> {
         self.nodes.names().filter(|it| !self.retired.contains(it) || self.is_up(*it)).collect()
     }
 
-    /// A node whose departure was rejected goes back behind the load balancer.
-    pub(super) fn follow_rejection(&mut self, by: NodeId, fact: &Fact) {
-        if let Fact::ChangeRefused { change, why: BadChange::TooFewLeft(_) } = fact
-            && let Some(node) = change.node()
+    /// A node goes back behind the load balancer if its departure was rejected, or once it has heard
+    /// that it joins again.
+    pub(super) fn follow_membership(&mut self, by: NodeId, fact: &Fact) {
+        if let Fact::FetchesRing | Fact::RingFetched { .. } = fact
+            && let Some(host) = self.nodes.get_mut(by)
+        {
+            host.is_fetching = *fact == Fact::FetchesRing;
+            self.release_delayed(by);
+        }
+        let node = match fact {
+            Fact::ChangeRefused { change, why: BadChange::TooFewLeft(_) } => change.node(),
+            Fact::ChangeHeard { change } if self.rejoining.contains(&by) => {
+                change.joiner().filter(|node| *node == by)
+            }
+            Fact::RingFetched { .. } if self.rejoining.contains(&by) => Some(by),
+            _ => None,
+        };
+        if let Some(node) = node
             && self.membership_at(by).judge(&Change::Leave(node)) != Err(BadChange::NoMember(node))
         {
             self.retired.remove(&node);
+            self.rejoining.remove(&node);
+            self.given_up.remove(&node);
         }
     }
 
     /// What a node knows of the members, by what is on its disk.
     fn membership_at(&self, node: NodeId) -> Membership {
-        let founding = Membership::founding(self.ring.clone(), self.config.replicas);
-        let kept = self.nodes.get(node).and_then(|host| host.disk.history());
-        kept.map_or_else(|| founding.clone(), |kept| founding.with((**kept).clone()))
+        let host = self.nodes.get(node);
+        // Building the rings is slow, and a running process has done it.
+        let known = host.and_then(|host| host.process.as_ref()?.membership()).cloned();
+        let known =
+            known.unwrap_or_else(|| Membership::founding(self.ring.clone(), self.config.replicas));
+        let kept = host.and_then(|host| host.disk.history());
+        known.with(kept.map(|kept| (**kept).clone()).unwrap_or_default())
+    }
+
+    fn check_has_ring(&self, node: NodeId) -> Result<(), Refused> {
+        let is_lost = self.nodes.get(node).is_some_and(|host| host.disk.has_lost_ring());
+        if is_lost { Err(Refused::Membership(BadChange::RingUnknown(node))) } else { Ok(()) }
+    }
+
+    /// Whether a node is up and a member, as far as it knows.
+    pub(super) fn check_member(&self, node: NodeId) -> Result<(), Refused> {
+        self.check_up(node)?;
+        self.check_has_ring(node)?;
+        let member = self.membership_at(node).ring.member(node).map(drop);
+        member.ok_or(Refused::Membership(BadChange::NoMember(node)))
     }
 
     /// Whether a change is possible; if so, the node that is told.
@@ -54,8 +87,13 @@ impl<A: Actor> World<A> {
         via: Option<NodeId>,
     ) -> Result<NodeId, Refused> {
         let via = via.ok_or(Refused::NoMemberUp)?;
-        if let Change::Join(Member { node, .. }) = change {
-            let node = *node;
+        if let Change::Replace { dead, .. } = change {
+            self.check_known(*dead)?;
+            if self.is_up(*dead) {
+                return Err(Refused::NotDead(*dead));
+            }
+        }
+        if let Some(node) = change.joiner() {
             let is_lab = self.setup.nodes > MAX_NODES;
             if node.0 > if is_lab { MAX_LAB_NODES } else { MAX_NODES } {
                 return Err(Refused::NoSuchNode(node));
@@ -68,24 +106,17 @@ impl<A: Actor> World<A> {
         }
         // A joining node can be told itself, as it knows the seeds (P35).
         let is_own = matches!(change, Change::Join(member) if member.node == via);
-        if !is_own {
-            self.check_up(via)?;
-        }
         if let Change::Replicas(n) = change {
             let (_, r, w) = self.settings.quorum.into();
-            let given = r.max(w).max(self.settings.strictness.primaries(1));
-            if given > *n {
-                return Err(Refused::OutsideN { given, n: *n });
-            }
+            QuorumKind::Read.check(r, *n)?;
+            QuorumKind::Write.check(w, *n)?;
+            self.check_mode(self.settings.strictness, *n)?;
         }
-        let host = self.nodes.get(via);
-        if host.is_some_and(|host| host.disk.has_lost_ring()) {
-            return Err(Refused::Membership(BadChange::RingUnknown(via)));
+        match is_own {
+            true => self.check_has_ring(via)?,
+            false => self.check_member(via)?,
         }
-        let known = self.membership_at(via);
-        if !is_own && known.ring.member(via).is_none() {
-            return Err(Refused::Membership(BadChange::NoMember(via)));
-        }
+        let (host, known) = (self.nodes.get(via), self.membership_at(via));
         // The node may have accepted another change an instant ago.
         let latest = host.and_then(|host| host.process.as_ref()?.membership());
         let verdict =
@@ -101,19 +132,24 @@ impl<A: Actor> World<A> {
         cause: EventId,
         recorder: &mut dyn Recorder,
     ) {
-        match &change {
-            Change::Join(member) => self.retired.remove(&member.node),
-            Change::Leave(node) | Change::Remove(node) => self.retired.insert(*node),
-            Change::Strategy(_) | Change::Replicas(_) => false,
+        let (gone, zone) = match &change {
+            Change::Join(member) => (None, Some(member.zone.clone())),
+            Change::Leave(node) | Change::Remove(node) => (Some(*node), None),
+            Change::Replace { dead, .. } => (Some(*dead), self.setup.zone(*dead).cloned()),
+            Change::Strategy(_) | Change::Replicas(_) => (None, None),
         };
-        if let Change::Join(Member { node, zone, .. }) = &change
-            && !self.nodes.has(*node)
-        {
-            self.nodes.insert(*node, Host::new());
-            if !self.setup.zones.is_empty() {
-                self.setup.zones.insert(*node, zone.clone());
+        self.retired.extend(gone);
+        self.given_up.extend(change.dead_node());
+        self.rejoining.retain(|node| Some(*node) != gone);
+        if let Some(node) = change.joiner() {
+            self.rejoining.extend(self.retired.contains(&node).then_some(node));
+            if !self.nodes.has(node) {
+                self.nodes.insert(node, Host::new());
+                if let Some(zone) = zone.filter(|_| !self.setup.zones.is_empty()) {
+                    self.setup.zones.insert(node, zone);
+                }
+                self.start(node, Some(cause), recorder);
             }
-            self.start(*node, Some(cause), recorder);
         }
         if let Change::Replicas(_) = &change {
             self.settings.apply(&Command::Membership { change: change.clone(), via: Some(via) });

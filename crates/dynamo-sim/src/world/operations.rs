@@ -10,7 +10,7 @@ use dynamo_core::{Call, ClientId, Duration, Endpoint, Message, NodeId, RequestId
 use super::clients::{Clients, Held, OpenOperation};
 use super::{Actor, QueuedEvent, World};
 use crate::script::{Driven, OperationCommand, OperationKind};
-use crate::trace::{Access, EventId, Recorder, Refused, Started, TraceEvent};
+use crate::trace::{Access, EventId, QuorumKind, Recorder, Refused, Started, TraceEvent};
 
 impl<A: Actor> World<A> {
     /// Whether an operation may begin; if so, what its client holds for it, and the node that is
@@ -29,11 +29,12 @@ impl<A: Actor> World<A> {
             None => Some(self.balanced(request, 1, None)),
         };
         let n = self.settings.quorum.n();
-        let primaries = operation.strictness.map(|strictness| strictness.primaries(1));
-        let given = [operation.needed, primaries].into_iter().flatten().max();
-        if let Some(given) = given.filter(|given| *given > n) {
-            return Err(Refused::OutsideN { given, n });
-        }
+        let quorum = match operation.kind {
+            OperationKind::Get { .. } => QuorumKind::Read,
+            OperationKind::Put { .. } => QuorumKind::Write,
+        };
+        operation.needed.map_or(Ok(()), |needed| quorum.check(needed, n))?;
+        operation.strictness.map_or(Ok(()), |mode| self.check_mode(mode, n))?;
         let held = self.clients.admit(request, &operation.key, &operation.kind)?;
         Ok((held, via))
     }
@@ -154,7 +155,7 @@ impl<A: Actor> World<A> {
     }
 
     /// The node that a load balancer chooses: one that serves the client, and not the one that was
-    /// silent. If there is none, any node.
+    /// silent. If there is none, any node. Nodes in the client's zone come first.
     fn balanced(&self, request: RequestId, attempt: u32, silent: Option<NodeId>) -> NodeId {
         let seed = self.setup.seed;
         let chance = match silent {
@@ -169,6 +170,12 @@ impl<A: Actor> World<A> {
         }
         if among.is_empty() {
             among = self.nodes.names().collect();
+        }
+        if let Some(zone) = self.setup.client_zones.get(&request.client) {
+            let is_local = |node: &NodeId| self.setup.zone(*node) == Some(zone);
+            if among.iter().any(is_local) {
+                among.retain(is_local);
+            }
         }
         among[chance.below(among.len() as u64) as usize]
     }

@@ -109,7 +109,7 @@ impl<A: Actor> World<A> {
                 }
             }
             Effect::Note(fact) => {
-                self.follow_rejection(node, &fact);
+                self.follow_membership(node, &fact);
                 let triggered = self.triggered_by(node.into(), &fact);
                 let noted = self.record(cause, TraceEvent::Noted { node, fact }, recorder);
                 self.give_commands(triggered, noted, recorder);

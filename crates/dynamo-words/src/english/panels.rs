@@ -77,6 +77,7 @@ texts! {
     ASKS_FOR_THE_RING = "polls the ring";
     ASKS_ABOUT_TOMBSTONES = "checks tombstones for garbage collection";
     LIFTS_FENCE = "lifts its fence";
+    CHECKS_REPAIR = "checks the progress of its repair";
     COMPARES_TREES = "starts anti-entropy";
     since(node, time) = "{node} since {time}";
     disk_does(operation, time) = "disk: {operation}, done at {time}";

@@ -4,6 +4,7 @@ texts! {
     /// What just happened, in the caption and the log.
     mod caption;
 
+    told_to_repair(node) = "An operator runs a repair on {node}.";
     refused(command, why) = "“{command}” was rejected. {why}";
     node_starts(node) = "{node} starts.";
     node_down(node) = "{node} crashes. Other nodes can detect this only by timeout.";
@@ -64,6 +65,8 @@ texts! {
     /// What commands do.
     mod command;
 
+    REPAIR = "Synchronizes all ranges of a node with their other replicas, like Cassandra's nodetool repair.";
+    REPLACE = "A new node takes over the tokens of a dead one, so only that node's keys move.";
     READ_AND_WRITE = "read/write";
     WRITE = "write-only";
     workload_begins(clients, what, rate, length, keys) =
@@ -207,6 +210,9 @@ texts! {
         "{by} fences the former member {node}, so tombstones can be collected without it.";
     discards(by, key) = "{by} discards {key}: it is fenced, and the key may have been deleted.";
     fence_lifted(by) = "{by} has discarded all its data and may join again.";
+    repair_begun(by, peers) = "{by} starts a repair of its ranges with {peers}.";
+    repair_ended(by) = "{by} has finished its repair: the replicas of its ranges are synchronized.";
+    repair_failed(by, node) = "{by} could not complete its repair: it failed at {node}.";
 }
 
 texts! {
@@ -233,6 +239,7 @@ texts! {
     join(node) = "the addition of {node}";
     leave(node) = "the departure of {node}";
     remove(node) = "the removal of {node}";
+    replace(dead, new) = "the replacement of {dead} by {new}";
     replicas(n) = "the change to N = {n}";
     strategy(strategy) = "the change to strategy {strategy}";
 }
@@ -359,6 +366,7 @@ texts! {
     already_down(node) = "{node} is already down.";
     already_up(node) = "{node} is already up.";
     outside_n(given, n) = "R and W must be between 1 and N = {n}; got {given}.";
+    above_n(quorum, given, n) = "With N = {n}, {quorum} can be at most {n}, but it is {given}.";
     in_two_groups(endpoint) = "{endpoint} is on more than one side of the partition.";
     no_context(request) = "{request} has not returned a context for this key.";
     NOTHING_SEEN = "A delete needs the context of an earlier read: get the key first.";
@@ -377,6 +385,9 @@ texts! {
     NO_RING = "The ring is too small for these nodes and weights.";
     ring_unknown(node) = "{node} lost its disk and has not fetched the ring yet.";
     NO_MEMBER_UP = "No member is up to accept the change.";
+    not_dead(node) = "{node} is up. Only a dead node can be replaced: crash it first.";
+    NO_ZONES = "A local quorum needs zones: name them in the setup.";
+    NEEDS_HINTS = "coordinator=asked stores hints, so it needs hinted-handoff=on.";
 }
 
 texts! {
@@ -453,6 +464,8 @@ texts! {
     FENCES = "a former member is fenced";
     DISCARDS = "a fenced node discards a key";
     FENCE_LIFTED = "a fence is lifted";
+    REPAIR_BEGUN = "a manual repair starts";
+    REPAIR_ENDED = "a manual repair ends";
     TOMBSTONE_REAPED = "a tombstone is garbage-collected";
     NOT_MINE = "a request reaches a non-replica";
     REFUSES = "a node rejects a request";

@@ -151,6 +151,9 @@ texts! {
     fences(node) = "fences {node}: it blocks tombstone collection";
     discards(key) = "is fenced, discards {key}";
     FENCE_LIFTED = "has discarded its data, lifts its fence";
+    repair_begun(peers) = "starts a repair with {peers}";
+    repair_ended(differences) = "repair complete, differences found: {differences}";
+    repair_failed(node) = "repair incomplete: failed at {node}";
     NO_ROOM = "write failed: disk full";
     sector_broken(place) = "{place} is corrupted, treated as missing";
     chooses_fastest(request, to) = "forwards {request} to {to}, fastest in the last read";

@@ -35,10 +35,13 @@ texts! {
     STALE_RING = "a request failed in a healthy cluster, because the client had an outdated ring";
     FORGED = "a forged context claimed this write";
     BACKUP = "a backup or an outdated disk record brought the deleted value back";
-    OLD_WRITE = "a message was in flight for longer than tombstone-life";
-    SHORT_LIFE = "tombstone-life is shorter than messages can be in flight";
+    OLD_WRITE = "a message was in flight for longer than tombstones live";
+    SHORT_LIFE = "tombstone-life or gc-grace is shorter than messages can be in flight";
     FORMER_MEMBER = "a former member served the deleted value before it learned that it was fenced";
     grace_expired(node) = "the tombstone was collected after gc-grace while {node} still stored the value";
+    GRACE_AFTER_FAULT = "the tombstone was collected after gc-grace, although a fault had delayed the value or the delete";
+    HINT_FORBIDDEN = "a hint was sent although hinted handoff is off or the hint window has passed";
+    REPAIR_INCOMPLETE = "a manual repair reported success, but this replica still lacks the write";
     only_known_to(node) = "only {node} knows of the change, and it is down or can reach no seed";
 }
 
@@ -71,8 +74,19 @@ texts! {
     /// Settings that do not fit each other.
     mod mismatch;
     quorum(given, n) = "R, W and required primaries must be at most N = {n}, but one is {given}";
+    PRIMARIES = "the number of required primaries";
+    above_n(quorum, given, n) = "{quorum} must be at most N = {n}, but is {given}";
     ring_unknown(node) = "{node} lost its disk and has not fetched the ring yet";
     NO_MEMBER_UP = "no member is up to accept the change";
+    not_dead(node) = "{node} is up; only a dead node can be replaced";
+    NO_ZONES = "a local quorum needs zones in the setup";
+    NEEDS_HINTS = "coordinator=asked stores hints, so it needs hinted-handoff=on";
+    WINDOW_WITHOUT_HINTS = "never, because hinted-handoff is off";
+    window_below_probes(every) = "longer than probe-every={every}, at which outages are measured";
+    ASKED_WITHOUT_HINTS = "any, first or fastest: with asked the coordinator stores hints, but hinted-handoff is off";
+    LOCAL_WITHOUT_ZONES = "another mode: local-quorum needs zones, such as zones=\"east: n1-n3, west: n4-n6\"";
+    local_too_few(zone, replicas, needed) = "another mode, or N to be larger: local-quorum needs {needed} replicas in each zone, but some keys have {replicas} in {zone}";
+    unknown_zone(zone) = "zones that have nodes: zones= does not name {zone}";
     replica_timeout(short, trip, answer_within, deadline) = "Most round trips to replicas take longer than {short} (about {trip}), so nodes that are up time out. Try answer-within={answer_within} deadline={deadline}.";
     client_timeout(short, trip, better) = "Most requests take longer than client-timeout={short} (about {trip}). Try client-timeout={better}.";
     labelled(label, name) = "“{label}” ({name})";

@@ -315,6 +315,7 @@ fn timer_words(dispatch: &Dispatch, timer: &Timer) -> Html {
         Timer::RingPoll => html! { say::node_card::ASKS_FOR_THE_RING },
         Timer::Reap => html! { say::node_card::ASKS_ABOUT_TOMBSTONES },
         Timer::Fence => html! { say::node_card::LIFTS_FENCE },
+        Timer::Repair => html! { say::node_card::CHECKS_REPAIR },
         Timer::Exchange => html! { say::node_card::COMPARES_TREES },
     }
 }

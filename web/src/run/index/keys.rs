@@ -109,6 +109,8 @@ impl Reader<'_> {
             | Fact::FetchesRing
             | Fact::RingFetched { .. }
             | Fact::Fences { .. }
+            | Fact::RepairBegun { .. }
+            | Fact::RepairEnded { .. }
             | Fact::FenceLifted
             | Fact::Emptied
             | Fact::NoRoom => None,

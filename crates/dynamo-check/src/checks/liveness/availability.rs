@@ -7,8 +7,10 @@
 
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{
-    ClientId, Duration, Endpoint, Fact, MessageName, NodeId, NotFound, Refusal, RequestId, Subject,
+    ClientId, Duration, Endpoint, Fact, MessageName, NodeId, NotFound, Refusal, RequestId,
+    Strictness, Subject,
 };
+use dynamo_sim::script::ContextChoice;
 use dynamo_sim::trace::{Access, Ended, Started};
 use dynamo_sim::{Command, Finding, Setup, Time, TraceEvent};
 use dynamo_words::reason;
@@ -79,14 +81,22 @@ fn can_be_served(request: &Started, faulty: Option<NodeId>, known: &Known) -> bo
     let membership = known.transitions.membership();
     let is_healthy = |node: NodeId| membership.ring.member(node).is_some() && Some(node) != faulty;
     let owners = membership.owners(&request.key);
-    let primaries = owners.iter().filter(|node| is_healthy(**node)).count();
+    let zone = known.cluster.zone_of(request.via.map_or(request.request.client.into(), Into::into));
+    let is_counted =
+        |node: NodeId| request.strictness != Strictness::Local || membership.zone_of(node) == zone;
+    let primaries = owners.iter().filter(|node| is_healthy(**node) && is_counted(**node)).count();
+    let config = &known.cluster.setup().config;
+    let has_fallbacks = config.hinted_handoff && config.max_hint_window.is_none();
     let healthy = membership.ring.members().len() - usize::from(faulty.is_some());
-    // With `not-found=waits` or `majority`, a read fails if too few replicas have the key.
-    let is_picky =
-        matches!(request.access, Access::Get { not_found } if not_found != NotFound::Counts);
+    let may_be_rejected = match request.access {
+        // With `waits` or `majority`, a read fails if too few replicas have the key.
+        Access::Get { not_found } => not_found != NotFound::Counts,
+        Access::Put { context, .. } => context == ContextChoice::Forged,
+    };
     request.via.map_or(faulty.is_none(), is_healthy)
-        && !is_picky
-        && usize::from(request.needed) <= healthy.min(owners.len())
+        && !may_be_rejected
+        && usize::from(request.needed)
+            <= if has_fallbacks { healthy.min(owners.len()) } else { primaries }
         && usize::from(request.strictness.primaries(request.needed)) <= primaries
 }
 

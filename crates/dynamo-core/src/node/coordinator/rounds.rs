@@ -98,6 +98,11 @@ impl Rounds {
         self.first.first()
     }
 
+    /// Whether a node has got the write and its answer would count, so that it may coordinate.
+    pub(crate) fn may_coordinate(&self, node: NodeId) -> bool {
+        self.replica(node).is_some() && self.first.counts(node)
+    }
+
     /// The role of this node, if it has got the write. A node that is an owner by any ring stores
     /// the write as its own replica.
     pub fn replica(&self, node: NodeId) -> Option<Replica> {

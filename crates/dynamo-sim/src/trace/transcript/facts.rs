@@ -127,6 +127,9 @@ pub(super) fn fact_words(names: &DotNames, by: Endpoint, fact: &Fact) -> String 
         Fact::Fences { node } => say::decision::fences(name(node)),
         Fact::Discards { key } => say::decision::discards(key),
         Fact::FenceLifted => say::decision::FENCE_LIFTED.to_string(),
+        Fact::RepairBegun { peers } => say::decision::repair_begun(say::number::nodes(*peers)),
+        Fact::RepairEnded { keys, failed: None } => say::decision::repair_ended(keys),
+        Fact::RepairEnded { failed: Some(node), .. } => say::decision::repair_failed(name(node)),
         Fact::NoRoom => say::decision::NO_ROOM.to_string(),
         Fact::SectorBroken { slot } => say::decision::sector_broken(place(names, slot)),
         Fact::Chooses { request, to, choice: CoordinatorChoice::Fastest } => {

@@ -71,6 +71,7 @@ pub fn refused(why: &Refused) -> String {
         Refused::NoSuchNode(node) => say::refused_row::no_such_node(node),
         Refused::AlreadyDown(node) => say::refused_row::is_down(node),
         Refused::AlreadyUp(node) => say::refused_row::is_up(node),
+        Refused::AboveN { quorum, given, n } => say::mismatch::above_n(quorum.name(), given, n),
         Refused::OutsideN { given, n } => say::mismatch::quorum(given, n),
         Refused::InTwoGroups(endpoint) => say::refused_row::in_two_groups(endpoint),
         Refused::NoContext(request) => say::refused_row::no_context(request),
@@ -85,6 +86,9 @@ pub fn refused(why: &Refused) -> String {
         Refused::AlreadySo(node) => say::refused_row::already_so(node),
         Refused::NoBackup(node) => say::refused_row::no_backup(node),
         Refused::NoMemberUp => say::mismatch::NO_MEMBER_UP.to_string(),
+        Refused::NotDead(node) => say::mismatch::not_dead(node),
+        Refused::NoZones => say::mismatch::NO_ZONES.to_string(),
+        Refused::NeedsHints => say::mismatch::NEEDS_HINTS.to_string(),
     }
 }
 

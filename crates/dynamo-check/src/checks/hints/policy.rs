@@ -1,0 +1,87 @@
+//! A coordinator sends no hint while hinted handoff is off, and none for a node that has been down
+//! for longer than the hint window.
+
+use dynamo_core::collections::{Map, Set};
+use dynamo_core::{Duration, Endpoint, NodeId, Store, Subject};
+use dynamo_sim::machine::MachineFault;
+use dynamo_sim::{Command, Finding, Time, TraceEvent};
+use dynamo_words::reason;
+
+use crate::check::Step;
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Policy {
+    /// When the last message from each node arrives anywhere.
+    last_heard: Map<NodeId, Time>,
+    /// The last event after which a coordinator may measure outages anew.
+    disturbed: Time,
+    /// Nodes whose clock was set. It may stand still at zero.
+    skewed: Set<NodeId>,
+}
+
+impl Policy {
+    pub(super) fn see(&mut self, step: &mut Step) {
+        let (now, cluster) = (step.record.moment.time, &step.known.cluster);
+        let config = &cluster.setup().config;
+        if config.hinted_handoff && config.max_hint_window.is_none() {
+            return;
+        }
+        if step.known.new_membership.is_some() {
+            self.disturbed = self.disturbed.max(now);
+        }
+        match &step.record.event {
+            TraceEvent::CommandApplied {
+                command: Command::Machine(node, MachineFault::Clock(_)),
+                ..
+            } => {
+                self.skewed.insert(*node);
+            }
+            TraceEvent::CommandApplied { command, .. }
+                if !matches!(command, Command::Operation(_)) =>
+            {
+                self.disturbed = self.disturbed.max(now);
+            }
+            TraceEvent::MessageCopied { due, .. } => self.disturbed = self.disturbed.max(*due),
+            TraceEvent::MessageSent { name, message, due } => {
+                if let Endpoint::Node(from) = name.from {
+                    let last = self.last_heard.entry(from).or_default();
+                    *last = (*last).max(*due);
+                }
+                let Some(write) = message.as_write() else { return };
+                let (Subject::Request(request), Store::Hints(owner)) =
+                    (&write.subject, write.slot.store)
+                else {
+                    return;
+                };
+                let heard = self
+                    .last_heard
+                    .get(&owner)
+                    .map_or(self.disturbed, |it| self.disturbed.max(*it));
+                // A coordinator starts to measure with its first heartbeat, and decides when it
+                // takes the request.
+                let slack = config.probe_every.as_micros() + config.deadline.as_micros();
+                let has_passed = |window: Duration| {
+                    cluster.is_down(owner)
+                        && !matches!(name.from, Endpoint::Node(from) if self.skewed.contains(&from))
+                        && cluster.memberships.newest().ring.member(owner).is_some()
+                        && cluster.unsettled().is_none()
+                        && now.since(heard).as_micros()
+                            > window.as_micros() + slack + window.as_micros() / 100
+                };
+                if config.max_hint_window.is_none_or(has_passed) {
+                    let (key, detail) =
+                        (Some(write.slot.key.clone()), Some(reason::HINT_FORBIDDEN.into()));
+                    // No kind of versions excuses this.
+                    step.violate(Finding {
+                        request: Some(*request),
+                        key,
+                        node: Some(owner),
+                        detail,
+                        ..step.breach()
+                    });
+                }
+            }
+            _ => {}
+        }
+    }
+}
