@@ -150,7 +150,7 @@ fn the_search_draws_every_setting() {
     // Without checksums, corrupt data is the expected result.
     assert_eq!(missing.collect::<Vec<_>>(), ["checksums"]);
     for spec in SETTINGS {
-        let default = spec.field.map(|field| (field.show)(&Setup::default()));
+        let default = spec.field.as_ref().map(|field| (field.show)(&Setup::default()));
         for choice in
             spec.choices().iter().filter(|it| default.as_ref().is_some_and(|usual| usual != *it))
         {

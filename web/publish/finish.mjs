@@ -1,12 +1,13 @@
 // Makes what `trunk build` has left in dist/ ready to be published.
 import { createHash } from "node:crypto";
-import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { DIST } from "./browser.mjs";
 import { bundle } from "./bundle.mjs";
 import { executable } from "./chrome.mjs";
 import { draw } from "./drawings.mjs";
 import { release } from "./release.mjs";
+import { reorder } from "./reorder.mjs";
 import { packLessons } from "./scorm.mjs";
 
 // What the published page may do: its own files and nothing else. It stands here and not in index.html
@@ -43,6 +44,7 @@ function joinStyles() {
   writeFileSync(index, bare.replace("</head>", `<link rel="stylesheet" href="./${name}" /></head>`));
 }
 
+for (const name of readdirSync(DIST)) if (name.endsWith(".wasm")) reorder(join(DIST, name));
 joinStyles();
 insert('<meta charset="?utf-8"?( /)?>', `$&<script id="policy">(${applyPolicy})("${POLICY}")</script>`);
 if (executable()) {

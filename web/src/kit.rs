@@ -4,4 +4,5 @@ pub mod dialog;
 pub mod fields;
 pub mod hooks;
 pub mod shapes;
+pub mod sort;
 pub mod text;

@@ -5,7 +5,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use dynamo_core::collections::{Map, Set};
-use dynamo_core::{Duration, Endpoint, NodeId, Subject, Zone};
+use dynamo_core::{Detector, Duration, Endpoint, NodeId, Subject, Zone};
 use dynamo_sim::machine::MachineState;
 use dynamo_sim::network::Links;
 use dynamo_sim::script::OperationKind;
@@ -134,7 +134,15 @@ impl Cluster {
 
     /// Whether all members are up and well, all links whole, and no message is lost by chance.
     pub fn is_healthy(&self) -> bool {
-        self.impaired().is_none() && self.links.are_well() && self.settings.loses_nothing()
+        self.impaired().is_none()
+            && self.links.are_well()
+            && self.settings.loses_nothing()
+            && !self.suspects_everybody()
+    }
+
+    /// Such a detector lets no hint be handed off.
+    fn suspects_everybody(&self) -> bool {
+        self.setup.config.detector == Detector::Contrary
     }
 
     /// What keeps the cluster from settling, in words.
@@ -145,6 +153,7 @@ impl Cluster {
             Some(node) => reason::impaired(self.setup.name(node)),
             None if !self.links.are_well() => reason::LINKS.into(),
             None if !self.settings.loses_nothing() => reason::LOSS.into(),
+            None if self.suspects_everybody() => reason::DETECTOR.into(),
             None if let Some(node) = self.unsettled() => match is_fetching(&node) {
                 true => reason::fetching(self.setup.name(node)),
                 false => reason::MEMBERSHIP.into(),

@@ -153,7 +153,10 @@ impl Meter {
         let shrinks = script.lines.iter().any(|line| {
             matches!(
                 line.command,
-                Command::Membership { change: Change::Leave(_) | Change::Remove(_), .. }
+                Command::Membership {
+                    change: Change::Leave(_) | Change::Remove(_) | Change::Replace { .. },
+                    ..
+                }
             )
         });
         let is_request = |it: &Command| matches!(it, Command::Operation(_) | Command::Workload(_));

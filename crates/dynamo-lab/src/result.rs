@@ -6,6 +6,7 @@ use alloc::vec::Vec;
 use core::ops::Range;
 
 use dynamo_core::collections::Map;
+use dynamo_core::collections::sorted;
 use dynamo_sim::{ParseError, Script, Seed, Time};
 use dynamo_words as say;
 use serde::{Deserialize, Serialize};
@@ -108,8 +109,7 @@ impl CellResult {
     /// Adds other runs of the same cell. Fails if a seed was played twice, since it would count
     /// twice.
     pub fn add(&mut self, other: &CellResult) -> Result<(), String> {
-        let mut seeds = [&*self.seeds, &*other.seeds].concat();
-        seeds.sort_unstable();
+        let seeds = sorted([&*self.seeds, &*other.seeds].concat());
         if let Some(two) = seeds.windows(2).find(|two| two[1].0 < two[0].1) {
             return Err(say::experiment::played_twice(two[1].0));
         }

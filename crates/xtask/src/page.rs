@@ -85,6 +85,8 @@ fn flags() -> Outcome<String> {
     let mut flags = vec![
         format!("--remap-path-prefix={}=.", root().display()),
         format!("--remap-path-prefix={standard}=std"),
+        // Data follows the stack, and an address below 1 MiB takes one byte less in the code.
+        format!("-Clink-arg=-zstack-size={}", 576 * 1024),
     ];
     // One directory for each registry in use; its name differs from machine to machine.
     let crates = cargo_home().join("registry").join("src");

@@ -6,9 +6,9 @@ use dynamo_sim::explain::Question;
 use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::view::RequestView;
 use dynamo_words as say;
-use itertools::Itertools;
 use yew::prelude::*;
 
+use crate::kit::sort::InOrder;
 use crate::kit::text::{length, list, text, woven};
 use crate::panels::timeout_hint::TimeoutHint;
 use crate::run::playback::Queued;
@@ -70,7 +70,7 @@ fn answer(shown: &Shown, dispatch: &Dispatch, asked: &RequestView) -> Html {
         Ended::Found { siblings } => siblings.as_slice(),
         _ => &[],
     };
-    let values = values.iter().sorted_by_key(|it| shown.version(key, it.request));
+    let values = values.iter().in_order(|it| shown.version(key, it.request));
     html! {
         <>
             <p class={classes!("ending", class)}>

@@ -34,7 +34,8 @@ pub fn ClusterControls(ClusterProps { shown, can_reset }: &ClusterProps) -> Html
     let down = view.nodes.iter().filter(|(_, node)| !node.is_up());
     let props = ControlsProps {
         quorum: view.settings.quorum,
-        is_sloppy: view.settings.strictness != Strictness::Strict,
+        strictness: view.settings.strictness,
+        has_hints: view.settings.config.hinted_handoff,
         members: u8::try_from(view.ring.members().len()).unwrap_or(u8::MAX),
         has_virtual_nodes: requested_strategy(view) != Strategy::RandomRanges { tokens: 1 },
         is_partitioned: !view.links.cuts.is_empty(),
@@ -72,7 +73,8 @@ fn change_status(view: &View) -> Option<String> {
 #[derive(PartialEq, Properties)]
 struct ControlsProps {
     quorum: Quorum,
-    is_sloppy: bool,
+    strictness: Strictness,
+    has_hints: bool,
     members: u8,
     has_virtual_nodes: bool,
     is_partitioned: bool,
@@ -96,7 +98,9 @@ fn Controls(props: &ControlsProps) -> Html {
         }
     };
     let (n, r, w) = props.quorum.into();
-    let overlap = match (r + w > n, props.is_sloppy) {
+    let is_sloppy = matches!(props.strictness, Strictness::Sloppy | Strictness::Primaries(_));
+    let overlap = match (r + w > n, is_sloppy && props.has_hints) {
+        _ if props.strictness == Strictness::Local => say::controls::LOCAL,
         (false, _) => say::controls::NO_OVERLAP,
         (true, true) => say::controls::OVERLAP_SLOPPY,
         (true, false) => say::controls::OVERLAP,
@@ -115,7 +119,7 @@ fn Controls(props: &ControlsProps) -> Html {
             }) }</ul>
             <div class="cluster-head">
                 <h2>{ say::controls::QUORUM }</h2>
-                <Switch label={say::controls::SLOPPY} on={props.is_sloppy} on_change={set.reform(mode)} />
+                <Switch label={say::controls::SLOPPY} on={is_sloppy} on_change={set.reform(mode)} />
             </div>
             <div class="quorum-numbers">
                 <NumberChoice label="N" about={say::controls::N} now={n} most={props.members.max(n)} on_choose={preset.reform(Preset::Replicas)} />

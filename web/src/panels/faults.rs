@@ -73,18 +73,25 @@ fn members(shown: &Shown, dispatch: &Dispatch) -> Html {
             format!("{name} {}", change.node().map(|it| shown.view.name(it)).unwrap_or_default());
         act_button(dispatch, name, label, Command::Membership { change, via: None })
     };
+    let replace = |dead: NodeId| {
+        let (new, name) = (NodeId(next), shown.view.name(NodeId(next)));
+        let label = say::faults::replace_label(shown.view.name(dead), &name);
+        let command = Command::Membership { change: Change::Replace { dead, new }, via: None };
+        act_button(dispatch, &say::faults::replace_with(name), label, command)
+    };
     html! {
         <section>
             <h3>{ say::faults::MEMBERS }</h3>
             <p class="hint">{ say::faults::MEMBERS_ABOUT }</p>
             <ul class="nodes-list">
-                { for shown.view.nodes.keys().map(|id| html! {
+                { for shown.view.nodes.iter().map(|(id, state)| html! {
                     <li key={id.0}>
                         { node(dispatch, *id) }
                         <span>{ standing(&shown.view, *id).unwrap_or(say::faults::MEMBER) }</span>
                         if shown.view.newest().ring.member(*id).is_some() {
                             { change(say::faults::LEAVE, Change::Leave(*id)) }
                             { change(say::faults::REMOVE, Change::Remove(*id)) }
+                            if !state.is_up() && next <= MAX_NODES { { replace(*id) } }
                         } else {
                             { change(say::faults::JOIN, Change::Join((*id).into())) }
                         }

@@ -11,6 +11,7 @@ use dynamo_words as say;
 use itertools::Itertools;
 use yew::prelude::*;
 
+use crate::kit::sort::InOrder;
 use crate::run::session::Action;
 use crate::run::shown::Shown;
 use crate::run::store::use_dispatch;
@@ -65,11 +66,8 @@ pub fn Merge(MergeProps { shown, client, on_open }: &MergeProps) -> Html {
         return html! {};
     };
     if *opened == Some(read) {
-        let siblings = siblings
-            .iter()
-            .cloned()
-            .sorted_by_key(|it| shown.version(key, it.request))
-            .collect_vec();
+        let siblings =
+            siblings.iter().cloned().in_order(|it| shown.version(key, it.request)).collect_vec();
         // Choices apply to one set of values only, and other branches reuse request IDs.
         let identity = siblings.iter().map(|it| it.text().unwrap_or("\u{1}")).join("\0");
         let on_close = Callback::from(move |()| opened.set(None));

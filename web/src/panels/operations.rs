@@ -12,6 +12,7 @@ use itertools::Itertools;
 use yew::prelude::*;
 
 use super::meter::meter;
+use crate::kit::sort::InOrder;
 use crate::kit::text::{text, woven};
 use crate::run::session::Action;
 use crate::run::shown::Shown;
@@ -29,7 +30,7 @@ const MOST_VERSIONS: usize = 8;
 pub fn operations(shown: &Shown, dispatch: &Dispatch, client: ClientId) -> Html {
     let own = shown.view.requests.values().map(|view| &**view);
     let own = own.filter(|view| view.started.request.client == client);
-    let all = own.sorted_by_key(|view| view.event).collect_vec();
+    let all = own.in_order(|view| view.event).collect_vec();
     let older = all.len().saturating_sub(MOST);
     html! {
         <>
@@ -94,7 +95,7 @@ pub fn outcome(shown: &Shown, dispatch: &Dispatch, view: &RequestView, most: usi
     let found = match ended {
         Ended::Found { siblings } if !siblings.is_empty() => html! {
             <ul class="versions">
-                { for siblings.iter().sorted_by_key(|it| shown.version(key, it.request)).take(most).map(|sibling| html! {
+                { for siblings.iter().in_order(|it| shown.version(key, it.request)).take(most).map(|sibling| html! {
                     <li>
                         { version(shown, key, sibling.request) }
                         { stored_value(sibling.text()) }

@@ -7,6 +7,7 @@ use dynamo_words as say;
 use itertools::Itertools;
 use yew::prelude::*;
 
+use crate::kit::sort::InOrder;
 use crate::run::shown::Shown;
 
 /// The props of [`TimeoutHint`].
@@ -27,7 +28,7 @@ pub fn TimeoutHint(TimeoutHintProps { shown, started }: &TimeoutHintProps) -> Ht
     });
     let hint = |warning: &String| {
         let names = warning.split(' ').filter_map(|word| Some(word.split_once('=')?.0));
-        let specs = names.sorted().dedup().filter_map(SettingSpec::find);
+        let specs = names.in_order(|it| *it).dedup().filter_map(SettingSpec::find);
         let labels = specs.map(|spec| say::mismatch::labelled(spec.label(), spec.name)).join(", ");
         html! { <p class="hint">{ warning }{ " " }{ say::mismatch::in_settings(labels) }</p> }
     };

@@ -4,6 +4,8 @@
 
 mod keys;
 
+use crate::kit::sort::InOrder;
+use dynamo_core::collections::sorted;
 use dynamo_core::{ClientId, Endpoint, Fact, Key, NodeId, Operation, Outcome, RequestId, Subject};
 use dynamo_scene::ladder::Life;
 use dynamo_scene::{Letters, Pick};
@@ -140,8 +142,7 @@ impl RunIndex {
     pub fn read_on(&mut self, run: &mut Run) {
         if self.read == 0 {
             let requests = run.script().lines.iter().filter_map(|line| line.command.request());
-            self.own = requests.collect();
-            self.own.sort_unstable();
+            self.own = sorted(requests.collect());
         }
         while self.read < run.trace().len() {
             self.read_part(run.trace());
@@ -452,5 +453,5 @@ pub fn clients(run: &Run) -> Vec<ClientId> {
         Command::Workload(workload) => (1..=workload.clients).map(ClientId).collect(),
         _ => Vec::new(),
     });
-    (1..=3).map(ClientId).chain(acting).sorted().dedup().collect()
+    (1..=3).map(ClientId).chain(acting).in_order(|it| *it).dedup().collect()
 }

@@ -1,6 +1,5 @@
 //! What the panels show: the run at the current moment.
 
-use itertools::Itertools;
 use std::rc::Rc;
 
 use dynamo_core::{Key, NodeId, RequestId};
@@ -12,6 +11,7 @@ use dynamo_sim::{Cursor, EventId, Place, Tree, View};
 use dynamo_words as say;
 use yew::prelude::*;
 
+use crate::kit::sort::InOrder;
 use crate::run::pair::{Beside, use_beside};
 use crate::run::session::Session;
 use crate::run::shared::SharedRun;
@@ -132,7 +132,7 @@ impl Shown {
     pub fn puts<'a>(&'a self, key: &'a Key) -> impl DoubleEndedIterator<Item = &'a RequestView> {
         let requests = self.view.requests.values().map(|request| &**request);
         let puts = requests.filter(|request| request.started.key == *key && is_put(request));
-        puts.sorted_by_key(|request| request.event)
+        puts.in_order(|request| request.event)
     }
 
     /// The value that a put wrote; `None` if it deleted.

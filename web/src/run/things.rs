@@ -9,9 +9,9 @@ use dynamo_scene::{Pick, node_class};
 use dynamo_sim::explain::Question;
 use dynamo_sim::{Command, Time};
 use dynamo_words as say;
-use itertools::Itertools;
 use yew::prelude::*;
 
+use crate::kit::sort::InOrder;
 use crate::kit::text::text;
 use crate::run::session::Action;
 use crate::run::shown::{Shown, letter};
@@ -51,7 +51,7 @@ pub fn clock_label(clock: &Clock) -> Html {
 
 /// The siblings of a key, each with its value and its clock.
 pub fn versions(shown: &Shown, key: &Key, set: &Versions) -> Html {
-    let siblings = set.siblings().sorted_by_key(|(_, sibling)| shown.version(key, sibling.request));
+    let siblings = set.siblings().in_order(|(_, sibling)| shown.version(key, sibling.request));
     html! {
         <ul class="versions">
             { for siblings.map(|(dot, sibling)| html! {

@@ -89,8 +89,7 @@ impl Hand {
         let mut marked = (*self.marked).clone();
         marked.retain(|other| *other != pressed);
         if marked.len() == self.marked.len() {
-            marked.push(pressed);
-            marked.sort_unstable();
+            marked.insert(marked.partition_point(|it| *it < pressed), pressed);
         }
         self.on_cutting.emit(true);
         self.said.set(words::marked(view, &marked));

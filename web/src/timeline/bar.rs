@@ -150,8 +150,7 @@ fn merged(marks: impl Iterator<Item = (MarkKind, f64)>, nearest: f64) -> Vec<Pla
         match places.last_mut() {
             Some((at, kinds)) if x - *at < nearest => {
                 if !kinds.contains(&kind) {
-                    kinds.push(kind);
-                    kinds.sort_unstable();
+                    kinds.insert(kinds.partition_point(|it| *it < kind), kind);
                 }
             }
             _ => places.push((x, vec![kind])),

@@ -14,10 +14,12 @@
 use crate::collections::Set;
 use crate::effect::{Effects, Fact, Input, Timer};
 use crate::id::{Endpoint, NodeId};
-use crate::membership::Membership;
+use crate::membership::{BadChange, Membership};
 use crate::message::{Message, News};
 use crate::node::Node;
+use crate::node::admission::Admission;
 use crate::node::disk::Continuation;
+use crate::shared::Shared;
 use crate::storage::Operation;
 use crate::wire::Hash;
 
@@ -73,9 +75,9 @@ impl Node {
         let Some(bootstrap) = &mut self.bootstrap else { return };
         match input {
             Input::Done { ticket, outcome } => self.disk_answered(ticket, outcome, effects),
-            Input::Turned(knob) => crate::Shared::make_mut(&mut self.config).turn(knob),
+            Input::Turned(knob) => Shared::make_mut(&mut self.config).turn(knob),
             Input::Told(change) => {
-                let why = crate::BadChange::RingUnknown(self.id());
+                let why = BadChange::RingUnknown(self.id());
                 effects.note(Fact::ChangeRefused { change, why });
             }
             _ if bootstrap.is_storing => {}
@@ -148,6 +150,9 @@ impl Node {
 
     pub(super) fn bootstrapped(&mut self, known: Membership, effects: &mut Effects) {
         self.bootstrap = None;
+        // Settings may have changed meanwhile.
+        self.detector.set_kind(self.config.detector);
+        self.admission = Admission::new(&self.config);
         effects.note(Fact::RingFetched { epoch: known.ring.epoch() });
         self.start(Some(known.history), effects);
     }

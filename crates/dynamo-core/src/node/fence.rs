@@ -12,7 +12,7 @@
 //! ```
 
 use crate::effect::{Effects, Fact, Timer};
-use crate::id::{Endpoint, NodeId, Slot};
+use crate::id::{Endpoint, Key, NodeId, Slot};
 use crate::message::Message;
 use crate::node::Node;
 use crate::node::disk::Continuation;
@@ -54,7 +54,7 @@ impl Node {
         self.ask_disk(Operation::Remove { slot, expected, for_good: false }, then, effects);
     }
 
-    pub(super) fn discarded(key: crate::Key, outcome: &Outcome, effects: &mut Effects) {
+    pub(super) fn discarded(key: Key, outcome: &Outcome, effects: &mut Effects) {
         if *outcome == Outcome::Removal(Removal::Removed) {
             effects.note(Fact::Discards { key });
         }

@@ -1,11 +1,10 @@
 //! How a ring is made, from its members or from the ring before (paper 4.2, 6.2).
 
-use alloc::collections::BinaryHeap;
 use alloc::vec;
 use alloc::vec::Vec;
 
 use super::{BadRing, Layout, Member, Pinned, Position, Ring, Strategy, Token, shares};
-use crate::collections::Map;
+use crate::collections::{Map, sorted};
 use crate::id::{NodeId, Zone};
 use crate::shared::Shared;
 
@@ -227,8 +226,7 @@ impl Ring {
                 tokens.push(Token { at, member: index as u16 });
             }
         }
-        // A heap sort needs much less code than the sort of a slice.
-        BinaryHeap::from(tokens).into_sorted_vec()
+        sorted(tokens)
     }
 
     fn weights(&self) -> Vec<u8> {

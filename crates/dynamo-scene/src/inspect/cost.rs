@@ -3,6 +3,7 @@
 
 use alloc::vec::Vec;
 
+use dynamo_core::collections::sorted;
 use dynamo_core::{
     ClientId, Duration, Endpoint, MessageKind, NodeId, RequestId, Subject, Timer, wire,
 };
@@ -180,7 +181,7 @@ pub fn percentiles(view: &View, sort: Sort) -> Option<Percentiles> {
             failed += usize::from(matches!(ended, Ended::Failed(_) | Ended::Unknown(_)));
         }
     }
-    times.sort_unstable();
+    let times = sorted(times);
     let ended = times.len();
     let rank = |thousandths: usize| {
         let rank = (ended * thousandths).div_ceil(1_000).max(1);

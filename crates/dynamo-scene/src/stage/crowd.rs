@@ -6,6 +6,7 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
 use dynamo_core::collections::Map;
+use dynamo_core::collections::sorted;
 use dynamo_core::{Endpoint, Message};
 use dynamo_sim::View;
 use dynamo_words as say;
@@ -152,8 +153,9 @@ pub(super) fn paint_counts(scene: &Scene<'_>, items: &mut Vec<Item>) {
     for flight in scene.view.flights.values() {
         *links.entry((flight.name.from, flight.name.to)).or_default() += 1;
     }
-    let mut busiest: Vec<((Endpoint, Endpoint), usize)> = links.into_iter().collect();
-    busiest.sort_unstable_by_key(|(link, count)| (core::cmp::Reverse(*count), *link));
+    let ranked = links.into_iter().map(|(link, count)| (core::cmp::Reverse(count), link));
+    let mut busiest: Vec<((Endpoint, Endpoint), usize)> =
+        sorted(ranked.collect()).into_iter().map(|(count, link)| (link, count.0)).collect();
     let all = busiest.len();
     busiest.truncate(MOST_COUNTS);
     let mut text = say::flight::crowd(scene.view.flights.len());

@@ -3,7 +3,7 @@
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 
-use dynamo_core::collections::Map;
+use dynamo_core::collections::{Map, Set};
 
 use dynamo_core::node::get::GetOutcome;
 use dynamo_core::node::put::PutOutcome;
@@ -249,10 +249,8 @@ impl Clients {
                 let open = self.close(reply.request)?;
                 let ended = match &reply.outcome {
                     GetOutcome::Found { siblings, context } => {
-                        let mut seen: Seen =
-                            siblings.iter().map(|sibling| sibling.request).collect();
-                        seen.sort_unstable();
-                        seen.dedup();
+                        let seen: Set<RequestId> = siblings.iter().map(|it| it.request).collect();
+                        let seen = seen.into_iter().collect();
                         self.keep(reply.request, Held { token: context.clone(), seen });
                         Ended::Found { siblings: siblings.clone() }
                     }

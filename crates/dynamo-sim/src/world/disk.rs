@@ -4,6 +4,7 @@
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
 
+use dynamo_core::collections::sorted;
 use dynamo_core::storage::Content;
 use dynamo_core::{
     Boot, Config, Duration, Engine, History, Key, Operation, Outcome, Recovery, Shared, Slot,
@@ -228,7 +229,7 @@ impl Disk {
 fn differences(now: &Engine, then: &Engine) -> (Vec<Content>, Vec<Content>) {
     let mut slots = now.slots();
     slots.extend(then.slots());
-    slots.sort();
+    let mut slots = sorted(slots);
     slots.dedup();
     let (mut changed, mut rotten) = (Vec::new(), Vec::new());
     for slot in slots {

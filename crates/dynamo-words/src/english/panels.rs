@@ -168,6 +168,7 @@ texts! {
     mod client_card;
 
     title(id) = "Client {id}";
+    zone(zone) = "This client is in zone {zone}, and uses its nodes while they are up.";
     CONTEXTS = "Contexts";
     NO_CONTEXTS = "None: this client has not read or written yet.";
     SAW_NOTHING = "key not found";

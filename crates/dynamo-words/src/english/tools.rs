@@ -85,6 +85,8 @@ texts! {
     MEMBER = "member";
     LEAVE = "Leave";
     REMOVE = "Remove";
+    replace_with(new) = "Replace with {new}";
+    replace_label(dead, new) = "Replace with {new}: {dead}";
     JOIN = "Join";
     NEW_MACHINE = "new node";
     WHICH_MESSAGES_STOP = "Messages to block";

@@ -18,6 +18,7 @@ texts! {
     impaired(node) = "{node} is paused, slow or full";
     LINKS = "waits until all links are healed";
     LOSS = "waits until loss, corruption and capacity limits are switched off";
+    DETECTOR = "waits until the failure detector stops suspecting healthy nodes";
     WRITES = "waits for writes in flight";
     MEMBERSHIP = "waits for a membership change to complete";
     quiet(more) = "can be checked after {more} more without writes or faults";

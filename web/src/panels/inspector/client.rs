@@ -13,9 +13,11 @@ use crate::run::shown::Shown;
 pub fn inspect(shown: &Shown, dispatch: &Dispatch, id: ClientId) -> Html {
     let client = shown.view.clients.get(&id);
     let held = client.map(|client| &client.held);
+    let zone = shown.run.get().script().setup.client_zones.get(&id).cloned();
     html! {
         <>
             <div class="inspector-head"><h2>{ say::client_card::title(id) }</h2></div>
+            if let Some(zone) = zone { <p class="hint">{ say::client_card::zone(zone) }</p> }
             <section>
                 <h3>{ say::client_card::CONTEXTS }</h3>
                 if held.is_none_or(|held| held.is_empty()) {

@@ -11,6 +11,7 @@ use dynamo_words as say;
 use yew::prelude::*;
 
 use super::with_source;
+use crate::kit::sort::InOrder;
 use crate::kit::text::text;
 use crate::run::shown::Shown;
 use crate::words;
@@ -25,7 +26,7 @@ pub fn table(
     let things = ladder.things.iter();
     let events =
         things.flat_map(|thing| thing.events.iter().map(move |event| (*event, &thing.pick)));
-    let events = events.sorted_by_key(|(event, _)| *event).collect_vec();
+    let events = events.in_order(|(event, _)| *event).collect_vec();
     let run = shown.run.get();
     let current = events.iter().rev().find_map(|(event, _)| {
         run.trace().get(*event).filter(|record| record.moment <= moment).map(|_| *event)
