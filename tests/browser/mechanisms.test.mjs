@@ -28,6 +28,9 @@ journey("only a node that is down can be replaced", async ({ page }) => {
   assert.equal(await page.getByRole("button", { name: /^Replace with/ }).count(), 1);
   await button(page, "Replace with n6: n3").click();
   assert.match(await text(page), /replace n3 with n6/);
+  await seek(page, 520_000);
+  await page.getByText(/replacement of n3 by n6/).first().waitFor();
+  assert.equal(await page.getByText(/is waiting for n3/).count(), 0);
   await seek(page, 8_000_000);
   await button(page, "Leave n6").waitFor();
   await button(page, "Join n3").waitFor();
@@ -47,7 +50,7 @@ journey("a new cluster explains an invalid combination and keeps the input", asy
   const window = page.getByRole("textbox", { name: "Hint window" });
   await window.fill("5s");
   await button(page, "Start new run").click();
-  await page.getByText(/because hinted-handoff is off/).waitFor();
+  await page.getByText(/because hinted-handoff is off/).first().waitFor();
   assert.equal(await window.inputValue(), "5s");
   await window.fill("never");
   await button(page, "Start new run").click();

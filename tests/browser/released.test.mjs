@@ -95,7 +95,9 @@ journey("released URLs show what they ask for", async ({ browser, origin }) => {
 journey("window.dynamo keeps its functions and the fields of their results", async ({ page }) => {
   const names = released("window-dynamo.txt");
   assert.deepEqual(await page.evaluate((names) => names.filter((name) => typeof dynamo[name] !== "function"), names), []);
-  const now = fields(await results(page, sample("0.2.0/saved/nested-branches.txt")));
+  // A node's first scan reads its whole disk, so only a longer run has a scan of hints alone.
+  const longer = await results(page, "dynamo 1\nat 0s crash n3\nat 1s c1 put basket v\nat 7s restart n3\nuntil 9s\nshow at 9s\n");
+  const now = [longer, await results(page, sample("0.2.0/saved/nested-branches.txt"))].flatMap((it) => fields(it));
   assert.deepEqual(missing(lines("0.2.0/window-dynamo-fields.txt"), now), []);
   await page.evaluate(() => {
     dynamo.switch("pause n5");

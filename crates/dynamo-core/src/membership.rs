@@ -428,6 +428,18 @@ impl Membership {
         self.rings().any(|ring| ring.preference(key, self.n).primaries().contains(&node))
     }
 
+    /// Like [`Membership::keeps`], without the rings that are not in effect yet.
+    pub(crate) fn is_read_owner(&self, node: NodeId, key: &Key) -> bool {
+        let in_effect = self.rings().count() - self.upcoming.len();
+        let mut rings = self.rings().take(in_effect);
+        rings.any(|ring| ring.preference(key, self.n).primaries().contains(&node))
+    }
+
+    /// Whether a node owns a key after the agreed change.
+    pub(crate) fn is_next_owner(&self, node: NodeId, key: &Key) -> bool {
+        self.agreed().is_some_and(|it| it.next.preference(key, self.n).primaries().contains(&node))
+    }
+
     /// Whether a node loses a key by the agreed change.
     pub fn loses(&self, node: NodeId, key: &Key) -> bool {
         let by = |ring: &Ring| ring.preference(key, self.n).primaries().contains(&node);

@@ -25,7 +25,7 @@ use dynamo_words as say;
 pub const MAX_CELLS: usize = 1_000;
 
 /// Fields of the command `workload` that can vary, too.
-const LOAD: [&str; 6] = ["clients", "rate", "reads", "keys", "skew", "length"];
+const LOAD: [&str; 7] = ["clients", "rate", "reads", "keys", "skew", "length", "deletes"];
 
 /// What varies, and its values.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -221,11 +221,9 @@ fn with_values(template: &Script, values: &[(String, String)]) -> Result<Script,
         let Some(first) = loads.next() else { return Err(say::experiment::no_workload(name)) };
         for line in core::iter::once(first).chain(loads) {
             let text = line.command.to_string();
-            let words = text.split(' ').map(|word| match word.split_once('=') {
-                Some((it, _)) if it == name => format!("{name}={value}"),
-                _ => word.to_string(),
-            });
-            line.command = read(&words.collect::<Vec<_>>().join(" "))?;
+            let others = text.split(' ').filter(|word| word.split('=').next() != Some(name));
+            let others = others.collect::<Vec<_>>().join(" ");
+            line.command = read(&format!("{others} {name}={value}"))?;
         }
     }
     Ok(script)

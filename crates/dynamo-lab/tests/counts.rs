@@ -109,3 +109,12 @@ fn a_removal_and_a_wipe_move_the_keys_of_that_node_and_an_outage_moves_none() {
     assert!(moved("at 1s crash n2\nat 2s remove n2").0[0] >= on_n2);
     assert_eq!(moved("at 0s crash n2\nat 5s restart n2").0, []);
 }
+
+#[test]
+fn deletes_can_vary_although_the_workload_does_not_mention_them() {
+    let template = script("nodes=3\nat 0s workload length=1s\nuntil 2s\n");
+    let axes = ["deletes=0,0.2".parse().unwrap()];
+    let cells = dynamo_lab::Experiment::new(&template, &axes).unwrap().cells;
+    let has_deletes = cells.iter().map(|cell| cell.script.to_string().contains("deletes=0.2"));
+    assert_eq!(has_deletes.collect::<Vec<_>>(), [false, true]);
+}

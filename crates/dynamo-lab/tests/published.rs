@@ -37,7 +37,8 @@ fn compare(name: &str, script: &Script, published: &Published) -> f64 {
     let (mut reads_at_once, mut stale_at_once, mut stale_late) = (0, 0, 0);
     for seed in 0..RUNS {
         script.setup.seed = Seed(seed);
-        for sample in measure(&script) {
+        // The coordinator's own hint can outlast the run, and the models have no hints.
+        for sample in measure(&script).into_iter().filter(|it| it.measure != Measure::Hint) {
             let value = sample.value.expect("it ended");
             match sample.measure {
                 Measure::Get => {

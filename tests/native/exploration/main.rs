@@ -140,7 +140,7 @@ fn two_puts_of_two_keys() {
 fn a_read_of_what_was_written() {
     let faults = Faults { crashes: 1, timers: 1, ..NO_FAULTS };
     let others = Faults { crashes: 1, losses: 1, copies: 1, timers: 0 };
-    explore(&all_keep_all(), PUT_GET, [(faults, 146_930), (others, 549_192)]);
+    explore(&all_keep_all(), PUT_GET, [(faults, 147_510), (others, 549_192)]);
 }
 
 #[test]
@@ -163,14 +163,14 @@ fn a_put_that_is_handed_on() {
     let config = Config { coordinator: CoordinatorChoice::First, ..all_keep_all() };
     let faults = Faults { crashes: 1, losses: 0, copies: 0, timers: 1 };
     let more = Faults { losses: 1, ..faults };
-    explore(&config, &[&[Put("a", 3)]], [(faults, 281_787), (more, 986_110)]);
+    explore(&config, &[&[Put("a", 3)]], [(faults, 317_854), (more, 986_110)]);
 }
 
 #[test]
 fn a_hint_and_its_way_home() {
     let faults = Faults { crashes: 1, losses: 1, copies: 0, timers: 3 };
     let more = Faults { timers: 4, ..faults };
-    explore(&two_keep_each(), PUT, [(faults, 168_061), (more, 1_422_841)]);
+    explore(&two_keep_each(), PUT, [(faults, 188_224), (more, 1_422_841)]);
 }
 
 /// A read may begin with a node that is replaced, and end with one that has brought its hint home

@@ -58,3 +58,15 @@ fn a_restarted_node_is_used_again_before_the_next_poll() {
                 at 4s c1 get k r=3";
     assert_both(text, &["ok", "failed", "v"]);
 }
+
+#[test]
+fn a_former_owner_does_not_answer_a_stale_library_before_the_key_has_moved_back() {
+    // k1 belongs to n1, moves to n3 when n2 leaves, and returns when n2 joins.
+    for at in (9_640..11_000).step_by(40) {
+        let text = format!(
+            "nodes=3 n=1 driven=client seed=1; at 4s c2 get k1; at 4.4s leave n2; \
+             at 9s c1 put k1 v; at 9.6s join n2; at {at}ms c2 get k1; until 13s"
+        );
+        assert_ne!(results(&play(&text))[2], "", "{text}");
+    }
+}

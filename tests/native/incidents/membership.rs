@@ -123,8 +123,12 @@ fn handoff_and_transfers_finish_when_a_round_trip_exceeds_their_retry_interval()
 
 #[test]
 fn a_setting_that_changes_while_a_node_fetches_the_ring_takes_effect() {
-    let text = "nodes=2 n=1 detector=contrary; at 0s wipe n2; at 1s restart n2; \
-                at 2s c1 put k1 v via n2; until 30s";
-    assert_eq!(finding(&play(text), "hints").status.name(), "not-yet-due");
-    assert_ok(&play(&format!("{text}; at 1s set detector=timeouts")), &["hints", "convergence"]);
+    let run = |change: &str| {
+        play(&format!(
+            "nodes=2 n=1 detector=contrary; at 0s wipe n2; at 1s restart n2; {change}; \
+             at 2s c1 put k1 v via n2; until 30s"
+        ))
+    };
+    assert_eq!(noted(&run(""), "hint-kept"), [2]);
+    assert_eq!(noted(&run("at 1s set detector=timeouts"), "hint-kept").len(), 0);
 }

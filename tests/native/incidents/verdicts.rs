@@ -72,3 +72,10 @@ fn a_wipe_after_any_message_of_a_request_or_handoff_violates_nothing() {
         }
     }
 }
+
+#[test]
+fn a_wipe_while_the_last_copy_is_handed_off_is_excused() {
+    let text = "nodes=4 n=1 coordinator=asked seed=29856; at 3.272946s c1.4 put k1 v5; \
+                at 3.496747s leave n2; at 3.505084s wipe n3; until 4s";
+    assert_eq!(status(text, "durability"), "excused");
+}

@@ -29,7 +29,7 @@ pub fn is_changing(view: &View) -> bool {
 /// The nodes that a membership change needs, but that are down, paused or partitioned off.
 pub fn unreachable(view: &View) -> Vec<NodeId> {
     let newest = view.newest();
-    let mut missing: Vec<NodeId> = newest.audience().iter().copied().collect();
+    let mut missing: Vec<NodeId> = newest.participants().iter().copied().collect();
     let origin = newest.history.iter().next_back().map(|(stamp, _)| stamp.by);
     let mut candidates = origin.into_iter().chain(missing.iter().copied());
     let mut reached: Vec<NodeId> =

@@ -57,7 +57,7 @@ impl Durability {
     }
 
     /// Looks for acknowledged puts of this key that no disk covers.
-    fn judge(&mut self, key: &Key, step: &mut Step) {
+    fn judge(&mut self, key: &Key, is_handed_off: bool, step: &mut Step) {
         let oracle = &step.known.oracle;
         for put in oracle.puts.missing_from(&oracle.live(key), key) {
             if !self.lost.insert(put) {
@@ -65,7 +65,9 @@ impl Durability {
             }
             let mut breach = step.breach();
             breach.guilty.extend(oracle.puts.acknowledged(put));
-            let fault = self.destroyed.get(&put).copied().map(Fault::Disk);
+            // The recipient may have lost its copy while its acknowledgement was in flight.
+            let recipient = step.known.losses.disk_fault(put, step.id).filter(|_| is_handed_off);
+            let fault = self.destroyed.get(&put).copied().or(recipient).map(Fault::Disk);
             step.report(fault, Finding { request: Some(put), key: Some(key.clone()), ..breach });
         }
     }
@@ -112,13 +114,13 @@ impl Check for Durability {
         }
         for change in &known.changes {
             if change.offered.difference(&change.held).next().is_some() {
-                self.judge(&change.key, step);
+                self.judge(&change.key, change.cause == Cause::Removal, step);
             }
         }
         if let TraceEvent::OperationEnded { request, ended: Ended::Stored } = &step.record.event
             && let Some(key) = known.oracle.puts.key_of(*request)
         {
-            self.judge(key, step);
+            self.judge(key, false, step);
         }
     }
 }

@@ -21,6 +21,18 @@ impl Node {
         self.membership.history.is_empty() || self.membership.keeps(self.id(), key)
     }
 
+    /// Whether this node answers a read as a primary. A future owner may not have the data yet, and
+    /// a coordinator with an old ring can ask it as a former owner.
+    pub(super) fn serves_read(&self, from: Endpoint, key: &Key) -> bool {
+        let membership = &self.membership;
+        if membership.history.is_empty() || membership.is_read_owner(self.id(), key) {
+            return true;
+        }
+        // Other nodes may have switched already. Only a library can still have an earlier ring.
+        let has_next_ring = matches!(from, Endpoint::Node(_)) || membership.age() == 0;
+        has_next_ring && membership.is_next_owner(self.id(), key)
+    }
+
     pub(super) fn reply_not_mine(
         &self,
         from: Endpoint,

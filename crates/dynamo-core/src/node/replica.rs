@@ -82,7 +82,7 @@ impl Node {
 
     pub(super) fn on_read(&mut self, from: Endpoint, read: Read, effects: &mut Effects) {
         let key = read.slot.key.clone();
-        if read.slot.store == Store::Main && !self.accepts_replica(&key) {
+        if read.slot.store == Store::Main && !self.serves_read(from, &key) {
             let subject = Subject::Request(read.request);
             return self.reply_not_mine(from, subject, read.slot, effects);
         }
