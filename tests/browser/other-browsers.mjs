@@ -9,7 +9,8 @@ import { waitForServer } from "selenium-webdriver/http/util.js";
 import { findFreePort } from "selenium-webdriver/net/portprober.js";
 import { serve, serveText } from "./support.mjs";
 
-const PATIENCE = 60_000;
+// WebKit renders in software, which is slow on a busy machine.
+const PATIENCE = 120_000;
 const read = (path) => readFileSync(new URL(path, import.meta.url), "utf8");
 
 // Firefox must not contact its vendor's services.
