@@ -142,5 +142,6 @@ journey("runs that differ in two settings have a row for each", { hash: "#free" 
   await tool(page, "Compare two runs");
   await page.getByRole("button", { name: "Compare with a copy" }).click();
   for (const line of ["set r=1", "set w=1"]) await page.evaluate((line) => dynamo.act(line), line);
+  await rested(page);
   assert.equal((await rows(page, DIFFERENCES)).filter(([what]) => what === "Setting").length, 2);
 });

@@ -1,7 +1,7 @@
 // Hundreds of messages at once: they move, and nothing is left behind.
 import assert from "node:assert/strict";
 import { journey } from "./journey.mjs";
-import { seek, settled } from "./page.mjs";
+import { moment, seek, settled } from "./page.mjs";
 
 const CROWD = `dynamo 1
 # A crowd
@@ -12,8 +12,15 @@ at 0s workload clients=24 rate=1000 reads=0.5 keys=40 skew=0 length=4s
 until 5s
 `;
 
-// What is shown, and when.
-const look = (page) => page.evaluate(() => ({ ...dynamo.moment(), shown: document.querySelector("main").innerHTML }));
+// What is shown, and when. Playback may advance while the render is awaited.
+async function look(page) {
+  for (;;) {
+    const before = JSON.stringify(await moment(page));
+    await settled(page);
+    const { now, shown } = await page.evaluate(() => ({ now: dynamo.moment(), shown: document.querySelector("main").innerHTML }));
+    if (JSON.stringify(now) === before) return { ...now, shown };
+  }
+}
 
 // Whoever comes back to that moment finds the same.
 async function isComplete(page, { micros, after, shown }) {

@@ -11,8 +11,17 @@ export async function tool(page, name) {
   await settled(page);
 }
 
+// After a slow render Yew defers its remaining work to a timer, so the DOM can lag behind the state.
+// These timers fire after Yew's: one for the render, and one for what its effects trigger.
+const rendered = (page) => page.locator("html").evaluate(async () => {
+  for (let turn = 0; turn < 2; turn += 1) await new Promise((resolve) => setTimeout(resolve, 4));
+});
+
 // Until time stands still: what an act set off has come to rest.
-export const rested = (page) => page.getByRole("button", { name: "Play", exact: true }).waitFor();
+export async function rested(page) {
+  await rendered(page);
+  await page.getByRole("button", { name: "Play", exact: true }).waitFor();
+}
 
 // Goes to a moment, in microseconds.
 export async function seek(page, micros) {
@@ -20,8 +29,11 @@ export async function seek(page, micros) {
   await settled(page);
 }
 
-// Until the checks have read up to this moment.
-export const settled = (page) => page.locator("[data-late]").first().waitFor({ state: "detached" });
+// Until the page shows this moment and the checks have read up to it.
+export async function settled(page) {
+  await rendered(page);
+  await page.locator("[data-late]").first().waitFor({ state: "detached" });
+}
 
 // The records up to this moment.
 export const trace = (page) => page.evaluate(() => dynamo.trace());
