@@ -12,7 +12,7 @@ const LAYERS: &[&[&str]] = &[
     &["dynamo-cli", "dynamo-lessons"],
     &["dynamo-web"],
     &["dynamo-tests"],
-    &["dynamo-speed"],
+    &["dynamo-exploration", "dynamo-speed"],
     &["xtask"],
 ];
 
