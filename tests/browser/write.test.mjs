@@ -43,9 +43,16 @@ journey("what a client has seen is kept for its next write, and each request is 
 });
 
 journey("of two impatient presses the second waits for the answer to the first", { hash: "#free" }, async ({ page }) => {
+  // With the animation clock slowed, the first put is still in flight at the second press.
+  await page.evaluate(() => {
+    const request = requestAnimationFrame;
+    window.requestAnimationFrame = (callback) => request((now) => callback(now / 1_000));
+    window.resume = () => (window.requestAnimationFrame = request);
+  });
   await ask(page, "Put", { value: "milk" });
   await ask(page, "Put", { value: "milk, eggs" });
   await answer(page).getByText("1 more request is queued.").waitFor();
+  await page.evaluate(() => window.resume());
   await page.waitForFunction(() => /c1\.2 put basket "milk, eggs"/.test(dynamo.text()));
   await rested(page);
   await ask(page, "Get", { client: "c2" });

@@ -11,7 +11,6 @@ use yew::prelude::*;
 use crate::kit::sort::InOrder;
 use crate::kit::text::{length, list, text, woven};
 use crate::panels::timeout_hint::TimeoutHint;
-use crate::run::playback::Queued;
 use crate::run::shown::Shown;
 use crate::run::store::{Dispatch, use_dispatch};
 use crate::run::things::{node, stored_value, version, why};
@@ -31,13 +30,10 @@ pub fn Answer(props: &AnswerProps) -> Html {
     let AnswerProps { shown, client } = props;
     let dispatch = use_dispatch();
     let Some((_, last)) = shown.view.requests.last_of(*client) else { return html! {} };
-    let session = dispatch.session();
-    let waiting =
-        session.playback.queue.iter().filter(|it| matches!(it, Queued::Request(_))).count();
     html! {
         <div class="answer" role="status" aria-label={say::play::ANSWER}>
             { answer(shown, &dispatch, last) }
-            if waiting > 0 { <p class="hint">{ say::play::waits(waiting) }</p> }
+            if shown.queued > 0 { <p class="hint">{ say::play::waits(shown.queued) }</p> }
         </div>
     }
 }

@@ -5,7 +5,7 @@ use crate::run::shown::PanelProps;
 use crate::run::store::Dispatch;
 use crate::run::store::use_dispatch;
 use crate::run::things::{act_button, node, process_button};
-use dynamo_core::{Change, Endpoint, NodeId, Zone};
+use dynamo_core::{Change, Endpoint, NodeId};
 use dynamo_scene::members::standing;
 use dynamo_scene::{NoCut, Stops, cut_off};
 use dynamo_sim::Command;
@@ -41,7 +41,7 @@ pub fn Faults(props: &PanelProps) -> Html {
                             { node_menu(shown, dispatch, *id, &open) }
                         </li>
                     }) }
-                    { for zones(shown).into_iter().map(|zone| {
+                    { for shown.zones().into_iter().map(|zone| {
                         let ends = Command::CrashZone(zone.clone());
                         let starts = Command::RestartZone(zone.clone());
                         html! {
@@ -107,17 +107,6 @@ fn members(shown: &Shown, dispatch: &Dispatch) -> Html {
             </ul>
         </section>
     }
-}
-
-/// The zones, if there are several.
-fn zones(shown: &Shown) -> Vec<Zone> {
-    let mut zones: Vec<Zone> = Vec::new();
-    for member in shown.view.ring.members() {
-        if !zones.contains(&member.zone) {
-            zones.push(member.zone.clone());
-        }
-    }
-    if zones.len() > 1 { zones } else { Vec::new() }
 }
 
 #[component]

@@ -4,7 +4,7 @@ use crate::kit::fields::{Field, on_submit, on_type};
 use crate::run::shown::PanelProps;
 use crate::run::store::use_dispatch;
 use dynamo_sim::Command;
-use dynamo_sim::script::{MAX_WORKLOAD, Workload};
+use dynamo_sim::script::Workload;
 use dynamo_words as say;
 use web_sys::Element;
 use yew::prelude::*;
@@ -85,12 +85,7 @@ fn read(fields: &[String]) -> Result<Command, (usize, String)> {
         ends.push(line.chars().count());
     }
     line.parse::<Command>().map_err(|wrong| {
-        // The parser reports the limit on all operations at the last field, whichever that is.
-        let index = match wrong.expected == say::script::workload_within(MAX_WORKLOAD) {
-            true => all_fields().position(|(name, ..)| name == "length"),
-            false => ends.iter().position(|end| wrong.column <= *end),
-        };
-        let index = index.unwrap_or(0);
+        let index = ends.iter().position(|end| wrong.column <= *end).unwrap_or(0);
         (index, say::form::expected(wrong.expected))
     })
 }

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use dynamo_core::{Key, NodeId, RequestId};
+use dynamo_core::{Key, NodeId, RequestId, Zone};
 use dynamo_scene::Pick;
 pub use dynamo_scene::letters::letter;
 use dynamo_scene::words::Names;
@@ -13,6 +13,7 @@ use yew::prelude::*;
 
 use crate::kit::sort::InOrder;
 use crate::run::pair::{Beside, use_beside};
+use crate::run::playback::Queued;
 use crate::run::session::Session;
 use crate::run::shared::SharedRun;
 pub use crate::run::store::Dispatch;
@@ -32,6 +33,8 @@ pub struct Shown {
     pub view: Rc<View>,
     /// How many records that view includes.
     pub events: usize,
+    /// How many of the user's requests wait for an earlier one.
+    pub queued: usize,
     /// The key in focus: its versions have colours.
     pub focus: Option<Key>,
     /// The selection.
@@ -67,6 +70,7 @@ pub fn use_shown(session: &Session) -> Shown {
         run: run.clone(),
         view,
         events,
+        queued: session.playback.queue.iter().filter(|it| matches!(it, Queued::Request(_))).count(),
         focus: session.selection.focus.clone(),
         pick: session.selection.pick.clone(),
         eyes: session.selection.eyes,
@@ -89,6 +93,7 @@ impl PartialEq for Shown {
             && self.place == other.place
             && self.tree == other.tree
             && self.events == other.events
+            && self.queued == other.queued
             && self.focus == other.focus
             && self.pick == other.pick
             && self.eyes == other.eyes
@@ -106,6 +111,17 @@ pub fn same_why(one: Option<&Rc<Why>>, other: Option<&Rc<Why>>) -> bool {
 }
 
 impl Shown {
+    /// The zones, if there are several.
+    pub fn zones(&self) -> Vec<Zone> {
+        let mut zones: Vec<Zone> = Vec::new();
+        for member in self.view.ring.members() {
+            if !zones.contains(&member.zone) {
+                zones.push(member.zone.clone());
+            }
+        }
+        if zones.len() > 1 { zones } else { Vec::new() }
+    }
+
     /// The events of the open explanation, with their step numbers.
     pub fn because(&self) -> &[(EventId, Option<usize>)] {
         self.why.as_ref().map_or(&[], |why| &why.events)

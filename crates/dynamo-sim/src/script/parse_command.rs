@@ -248,9 +248,10 @@ pub(super) fn workload(words: &mut Words) -> Result<Command, ParseError> {
         workload.read(&token.text).map_err(|expected| words.unknown(&token, names, expected))?;
         given.push(token);
     }
-    // The limit is on all fields together, in whatever order they come.
-    match given.last().filter(|_| workload.most() > MAX_WORKLOAD) {
-        Some(last) => Err(words.error(last, say::script::workload_within(MAX_WORKLOAD))),
+    // The limit is on rate times length, in whatever order they come.
+    let field = |name| given.iter().find(|token| token.name() == name);
+    match field("length").or(field("rate")).filter(|_| workload.most() > MAX_WORKLOAD) {
+        Some(token) => Err(words.error(token, say::script::workload_within(MAX_WORKLOAD))),
         None => Ok(Command::Workload(workload)),
     }
 }
