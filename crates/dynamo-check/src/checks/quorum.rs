@@ -21,6 +21,7 @@ use dynamo_sim::trace::Ended;
 use dynamo_sim::{EventId, Finding, TraceEvent};
 
 use crate::check::{Check, Step};
+use crate::known::Known;
 use crate::oracle::{Cause, Change, Puts};
 use crate::severity::{Exception, FORGED_CONTEXT, VERSIONS_WITHOUT_DOTS};
 
@@ -73,6 +74,13 @@ impl Quorum {
     }
 
     fn sent(&mut self, name: &MessageName, message: &Message, step: &mut Step) {
+        // The node may have become a primary while the library's request was in flight.
+        if let (Endpoint::Node(node), Endpoint::Client(_), Message::ReadReply(reply)) =
+            (name.from, name.to, message)
+            && owners_for_library(reply.request, step.known).contains(&node)
+        {
+            self.add_owners(reply.request, Set::from([node]));
+        }
         match message {
             Message::Get(_)
             | Message::GetAgain(_)
@@ -118,6 +126,17 @@ impl Quorum {
     }
 }
 
+/// A client library goes by what some node told it, and whoever answers it by its own membership.
+fn owners_for_library(request: RequestId, known: &Known) -> Set<NodeId> {
+    let Some(started) = known.oracle.operation(request) else { return Set::new() };
+    let memberships = &known.cluster.memberships;
+    let zone = known.cluster.setup().client_zones.get(&request.client);
+    let zone = zone.filter(|_| started.strictness == Strictness::Local);
+    let mut owners = memberships.owners_by_themselves(&started.key);
+    owners.retain(|it| zone.is_none() || memberships.of(*it).zone_of(*it) == zone);
+    owners
+}
+
 impl Check for Quorum {
     fn name(&self) -> &'static str {
         NAME
@@ -145,15 +164,8 @@ impl Check for Quorum {
                 owners.retain(|it| !is_local(request) || membership.zone_of(*it) == zone);
                 self.add_owners(*request, owners);
             }
-            // A client library goes by what some node told it, and whoever answers it by its own
-            // membership.
-            TraceEvent::ClientNoted { client, fact: Fact::Coordinates { request, key, .. } } => {
-                let memberships = &known.cluster.memberships;
-                let mut owners = memberships.owners_by_themselves(key);
-                let zone =
-                    known.cluster.setup().client_zones.get(client).filter(|_| is_local(request));
-                owners.retain(|it| zone.is_none() || memberships.of(*it).zone_of(*it) == zone);
-                self.add_owners(*request, owners);
+            TraceEvent::ClientNoted { fact: Fact::Coordinates { request, .. }, .. } => {
+                self.add_owners(*request, owners_for_library(*request, known));
             }
             // What a client coordinates itself ends without a message.
             TraceEvent::OperationEnded { request, ended: Ended::Found { .. } }

@@ -81,10 +81,14 @@ impl Admission {
     fn advance(&mut self, now: LocalTime, config: &Config) {
         let length = (config.health_window.as_micros() / PARTS as u64).max(1);
         let number = now.0 / length;
+        if number < self.newest {
+            // The clock went backward, so these would never expire.
+            self.parts = [Part::default(); PARTS];
+        }
         for old in self.newest + 1..=number.min(self.newest + PARTS as u64) {
             self.parts[(old % PARTS as u64) as usize] = Part::default();
         }
-        self.newest = self.newest.max(number);
+        self.newest = number;
     }
 
     /// Whether more than one operation in a hundred took longer than the target.
@@ -95,6 +99,10 @@ impl Admission {
 
     /// Takes a slice for this work, if there is one. Their number is adjusted once a second.
     fn take(&mut self, now: LocalTime, work: Work, config: &Config) -> bool {
+        // A clock that was set back beyond its origin stays at zero, and no second would ever end.
+        if now == LocalTime(0) {
+            return true;
+        }
         self.advance(now, config);
         let second = now.0 / 1_000_000;
         if second != self.second {
@@ -190,6 +198,17 @@ mod tests {
         let later = 3 + config.health_window.as_micros() / 1_000_000;
         assert_eq!(taken(&mut admission, later), 9, "what was slow is too long ago");
         assert_eq!(taken(&mut admission, later), 0, "once a second");
+    }
+
+    #[test]
+    fn p48_a_clock_that_goes_backward_does_not_starve_background_work() {
+        let config = Config { background_slices: 8, ..Config::default() };
+        let mut admission = Admission::new(&config);
+        admission.measure(at(500), Duration::millis(60), &config);
+        let mut taken = |second| taken(&mut admission, second, Work::Hints, &config);
+        assert_eq!([501, 502, 503].map(&mut taken), [4, 2, 1]);
+        assert_eq!([10, 11, 12].map(&mut taken), [2, 3, 4]);
+        assert_eq!([0, 0].map(taken), [100, 100]);
     }
 
     #[test]

@@ -305,7 +305,12 @@ impl Library {
         let (epoch, known) = (ring.epoch(), self.coordinator.membership.ring.epoch());
         if !self.is_ready || epoch > known || epoch == known && open.is_some() {
             effects.note(Fact::LearnsRing { from, epoch });
-            self.contacts = ring.members().iter().map(|member| member.node).collect();
+            let members = ring.members().iter().map(|member| member.node).collect();
+            let former = core::mem::replace(&mut self.contacts, members);
+            // Only members are probed, so nothing else would end the suspicion of one that rejoins.
+            for node in self.contacts.iter().filter(|node| !former.contains(node)) {
+                self.coordinator.believe_up(*node, &mut wanted);
+            }
             self.coordinator.set_ring(Shared::new(ring));
         }
         if let Some((_, was_due)) = open {

@@ -343,10 +343,25 @@ impl Node {
     ) {
         self.recent.set_outcome(request, &outcome);
         let hop = self.writes.get(&request).map_or(Hop::Direct, |writing| writing.put.hop);
-        Self::reply_put(request, key, outcome, hop, effects);
+        self.reply_as_coordinator(request, key, outcome, hop, effects);
     }
 
-    /// A forwarded write that no other replica has acknowledged goes back to its forwarder.
+    /// One bad replica costs one acknowledgement. If more are missing or none came, this coordinator
+    /// may be the bad node, so its forwarder gets to try another.
+    pub(super) fn reply_as_coordinator(
+        &self,
+        request: RequestId,
+        key: Key,
+        outcome: PutOutcome,
+        hop: Hop,
+        effects: &mut Effects,
+    ) {
+        let lacks_one = matches!(outcome, PutOutcome::Unknown { answers, .. }
+            if answers > 1 && answers >= self.membership.n().saturating_sub(1));
+        Self::reply_put(request, key, outcome, if lacks_one { Hop::Direct } else { hop }, effects);
+    }
+
+    /// A forwarded write that has failed goes back to its forwarder.
     pub(super) fn reply_put(
         request: RequestId,
         key: Key,
@@ -355,10 +370,7 @@ impl Node {
         effects: &mut Effects,
     ) {
         let to: Endpoint = match (hop, &outcome) {
-            (
-                Hop::HandedOn { by },
-                PutOutcome::Failed(_) | PutOutcome::Unknown { answers: 0 | 1, .. },
-            ) => by.into(),
+            (Hop::HandedOn { by }, PutOutcome::Failed(_) | PutOutcome::Unknown { .. }) => by.into(),
             _ => request.client.into(),
         };
         effects.send(to, Message::PutReply(PutReply { request, key, outcome }));

@@ -264,8 +264,8 @@ impl Log {
         }
     }
 
-    /// Looks for the next readable label: the second one of the broken record, or the first one of
-    /// a later record.
+    /// Looks for the next readable label: the second one of the broken record, or either one of a
+    /// later record.
     fn find_next_label(&self, at: usize) -> Found {
         for place in at + 1..self.bytes.len() {
             match Label::read(&self.bytes, place) {
@@ -274,6 +274,10 @@ impl Log {
                 }
                 Some((label, _)) if label.begins(place) => {
                     return Found::Unidentified { end: place };
+                }
+                // The first label of the record after the gap is unreadable too.
+                Some((label, end)) if label.at as usize > at && label.closes(place..end) => {
+                    return Found::Unidentified { end: label.at as usize };
                 }
                 _ => {}
             }
@@ -285,6 +289,11 @@ impl Log {
 impl Label {
     fn begins(&self, at: usize) -> bool {
         self.at as usize == at
+    }
+
+    /// Whether these bytes are where its record has the second label.
+    fn closes(&self, bytes: Range<usize>) -> bool {
+        u64::from(self.at) + bytes.len() as u64 + u64::from(self.length) == bytes.start as u64
     }
 }
 

@@ -322,6 +322,23 @@ fn a_bad_sector_is_reported_and_never_served_nor_is_anything_older() {
 }
 
 #[test]
+fn a_bad_sector_after_a_lost_write_does_not_bring_back_an_older_record() {
+    let mut disk = engine(EngineKind::Log, boot(1));
+    let (_, first) = update(&mut disk, &none(), 1);
+    let list = slot(Store::Main, "list");
+    merge(&mut disk, list.clone(), &first);
+    update(&mut disk, first.context(), 2);
+    disk.misplace(&list, None);
+    for sector in 0..400u64 {
+        let mut rotten = disk.clone();
+        assert!(rotten.rot(&cart(), sector << 32 | sector));
+        let found = rotten.reopen(boot(2)).1.unwrap();
+        assert_eq!(found.broken, [cart()], "at {sector}");
+        assert_eq!((found.torn_bytes, found.nameless), (0, 1), "at {sector}");
+    }
+}
+
+#[test]
 fn a_record_ends_where_its_own_label_says_whatever_stands_behind_it() {
     let mut disk = engine(EngineKind::Log, boot(1));
     let (_, first) = update(&mut disk, &none(), 1);
