@@ -148,7 +148,7 @@ fn a_read_beside_a_put() {
     let calls: Calls = &[&[Put("a", 1)], &[Get("a", 2)]];
     let faults = Faults { crashes: 1, ..NO_FAULTS };
     let more = Faults { timers: 1, ..faults };
-    explore(&all_keep_all(), calls, [(faults, 78_968), (more, 650_709)]);
+    explore(&all_keep_all(), calls, [(faults, 78_968), (more, 669_239)]);
 }
 
 #[test]
@@ -163,14 +163,14 @@ fn a_put_that_is_handed_on() {
     let config = Config { coordinator: CoordinatorChoice::First, ..all_keep_all() };
     let faults = Faults { crashes: 1, losses: 0, copies: 0, timers: 1 };
     let more = Faults { losses: 1, ..faults };
-    explore(&config, &[&[Put("a", 3)]], [(faults, 317_854), (more, 986_110)]);
+    explore(&config, &[&[Put("a", 3)]], [(faults, 317_854), (more, 1_112_403)]);
 }
 
 #[test]
 fn a_hint_and_its_way_home() {
     let faults = Faults { crashes: 1, losses: 1, copies: 0, timers: 3 };
     let more = Faults { timers: 4, ..faults };
-    explore(&two_keep_each(), PUT, [(faults, 188_224), (more, 1_422_841)]);
+    explore(&two_keep_each(), PUT, [(faults, 188_224), (more, 1_679_903)]);
 }
 
 /// A read may begin with a node that is replaced, and end with one that has brought its hint home
