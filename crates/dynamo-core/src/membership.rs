@@ -425,24 +425,24 @@ impl Membership {
     /// Whether a node owns a key in any ring that may be in use. Then the node stores replicas of
     /// the key and does not drop them.
     pub fn keeps(&self, node: NodeId, key: &Key) -> bool {
-        self.rings().any(|ring| ring.preference(key, self.n).primaries().contains(&node))
+        self.rings().any(|ring| ring.is_primary(node, key, self.n))
     }
 
     /// Like [`Membership::keeps`], without the rings that are not in effect yet.
     pub(crate) fn is_read_owner(&self, node: NodeId, key: &Key) -> bool {
         let in_effect = self.rings().count() - self.upcoming.len();
         let mut rings = self.rings().take(in_effect);
-        rings.any(|ring| ring.preference(key, self.n).primaries().contains(&node))
+        rings.any(|ring| ring.is_primary(node, key, self.n))
     }
 
     /// Whether a node owns a key after the agreed change.
     pub(crate) fn is_next_owner(&self, node: NodeId, key: &Key) -> bool {
-        self.agreed().is_some_and(|it| it.next.preference(key, self.n).primaries().contains(&node))
+        self.agreed().is_some_and(|it| it.next.is_primary(node, key, self.n))
     }
 
     /// Whether a node loses a key by the agreed change.
     pub fn loses(&self, node: NodeId, key: &Key) -> bool {
-        let by = |ring: &Ring| ring.preference(key, self.n).primaries().contains(&node);
+        let by = |ring: &Ring| ring.is_primary(node, key, self.n);
         self.agreed().is_some_and(|pending| by(&self.ring) && !by(&pending.next))
     }
 

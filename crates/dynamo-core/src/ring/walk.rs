@@ -3,30 +3,43 @@
 use alloc::vec;
 use alloc::vec::Vec;
 
+use smallvec::{SmallVec, smallvec};
+
 use super::{Partition, Position, PreferenceList, Ring, Token};
 use crate::id::{Key, NodeId};
 
 impl Ring {
     /// Every member once, at its first token on the walk clockwise from the end of the partition.
-    fn walk(&self, partition: Partition) -> Vec<Token> {
-        let first = self.first_token(partition);
-        let mut is_met = vec![false; self.members.len()];
-        let mut met = Vec::with_capacity(self.members.len());
-        for token in self.tokens[first..].iter().chain(&self.tokens[..first]) {
-            if !core::mem::replace(&mut is_met[usize::from(token.member)], true) {
-                met.push(*token);
-                if met.len() == self.members.len() {
-                    break;
-                }
-            }
+    fn walk(&self, partition: Partition) -> impl Iterator<Item = Token> {
+        let (before, after) = self.tokens.split_at(self.first_token(partition));
+        // Every request walks the ring, so usual cluster sizes avoid an allocation.
+        let mut is_met: SmallVec<[bool; 64]> = smallvec![false; self.members.len()];
+        let tokens = after.iter().chain(before).copied();
+        tokens
+            .filter(move |token| !core::mem::replace(&mut is_met[usize::from(token.member)], true))
+            .take(self.members.len())
+    }
+
+    fn node_of(&self, token: Token) -> NodeId {
+        self.members[usize::from(token.member)].node
+    }
+
+    fn has_one_zone(&self) -> bool {
+        self.zones.iter().all(|zone| *zone == 0)
+    }
+
+    /// Whether a node is a primary of a key. `usual` is as for [`Ring::preference`].
+    pub(crate) fn is_primary(&self, node: NodeId, key: &Key, usual: u8) -> bool {
+        if !self.has_one_zone() {
+            return self.preference(key, usual).primaries().contains(&node);
         }
-        met
+        self.met_from(key).take(self.replicas(usual).into()).any(|(_, met)| met == node)
     }
 
     /// The first token of each node on the walk from a key, in order.
     pub fn met_from(&self, key: &Key) -> impl Iterator<Item = (Position, NodeId)> {
-        let walk = self.walk(self.partition_of(self.position(key))).into_iter();
-        walk.map(|token| (token.at, self.members[usize::from(token.member)].node))
+        let walk = self.walk(self.partition_of(self.position(key)));
+        walk.map(|token| (token.at, self.node_of(token)))
     }
 
     /// The preference list of a key: the distinct nodes on the walk clockwise from it (4.3). Its
@@ -66,19 +79,18 @@ impl Ring {
     /// from every zone the next node on the walk, until there are N. With one zone these are the
     /// first N nodes.
     fn list(&self, partition: Partition, n: u8) -> PreferenceList {
-        let walk = self.walk(partition);
-        let primaries = walk.len().min(n.into());
-        let mut nodes = Vec::with_capacity(walk.len());
-        let name = |token: &Token| self.members[usize::from(token.member)].node;
-        if self.zones.iter().all(|zone| *zone == 0) {
-            nodes.extend(walk.iter().map(name));
+        let mut nodes = Vec::with_capacity(self.members.len());
+        if self.has_one_zone() {
+            nodes.extend(self.walk(partition).map(|token| self.node_of(token)));
         } else {
-            let is_primary = self.spread(&walk, primaries);
+            let walk: Vec<Token> = self.walk(partition).collect();
+            let is_primary = self.spread(&walk, n.into());
             for wanted in [true, false] {
                 let of = walk.iter().zip(&is_primary).filter(|(_, it)| **it == wanted);
-                nodes.extend(of.map(|(token, _)| name(token)));
+                nodes.extend(of.map(|(token, _)| self.node_of(*token)));
             }
         }
+        let primaries = nodes.len().min(n.into());
         PreferenceList::new(nodes, primaries)
     }
 
