@@ -44,14 +44,27 @@ pub fn libtest(finished: Outcome<Finished>) -> Report {
 
 /// Reads Node's TAP output. A cancelled test has failed.
 pub fn tap(finished: Outcome<Finished>) -> Report {
-    read(finished, |report, line| {
+    let report = read(finished, |report, line| {
         let count = |label| line.strip_prefix(label).and_then(|it: &str| it.parse::<u64>().ok());
         report.passed += count("# pass ").unwrap_or(0);
         report.failed += count("# fail ").or(count("# cancelled ")).unwrap_or(0);
         if line.contains(" # SKIP") || line.contains(" # TODO") {
             report.skipped.push(line.split_once(" - ").map_or(line, |(_, name)| name).to_owned());
         }
-    })
+    });
+    Report { output: without_passed_tests(&report.output), ..report }
+}
+
+/// Drops passed tests from TAP output and repeats the names of the failed ones at the end, which
+/// is the part of a long log that gets read.
+fn without_passed_tests(tap: &str) -> String {
+    let mut has_passed = false;
+    let kept = tap.lines().filter(|line| {
+        has_passed = line.starts_with("ok ") || has_passed && line.starts_with("  ");
+        !has_passed && !line.starts_with("# Subtest: ")
+    });
+    let failed = tap.lines().filter(|line| line.starts_with("not ok "));
+    kept.chain(failed).map(|line| format!("{line}\n")).collect()
 }
 
 fn read(finished: Outcome<Finished>, read_line: fn(&mut Report, &str)) -> Report {
@@ -106,6 +119,16 @@ mod tests {
         let report = tap(finished(false, output));
         assert_eq!((report.passed, report.failed), (2, 2));
         assert_eq!(report.skipped, ["drag # SKIP no mouse"]);
+    }
+
+    #[test]
+    fn only_failed_browser_tests_are_printed_and_their_names_come_last() {
+        let output = "# Subtest: put\nnot ok 1 - put\n  error: timed out\n\
+                      # Subtest: get\nok 2 - get\n  duration_ms: 3\n# pass 1\n# fail 1\n";
+        assert_eq!(
+            tap(finished(false, output)).output,
+            "not ok 1 - put\n  error: timed out\n# pass 1\n# fail 1\nnot ok 1 - put\n"
+        );
     }
 
     #[test]
