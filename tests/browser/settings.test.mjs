@@ -189,3 +189,20 @@ journey("settings in the closed sections of a new cluster take effect, and their
   await start.click();
   await page.getByText("R: Expected a number from 1 to N = 1.").waitFor();
 });
+
+journey("a value that is typed right after a slow render is applied", { timeout: 120_000 }, async ({ page }) => {
+  await tool(page, "Settings");
+  await page.getByRole("textbox", { name: "R", exact: true }).selectText();
+  // Every render seems to exceed Yew's time slice, and input overtakes the timer that resumes it.
+  await page.evaluate(() => {
+    const [now, later] = [Date.now, setTimeout];
+    let skipped = 0;
+    Date.now = () => now() + (skipped += 20);
+    window.setTimeout = (then, delay) => later(then, delay || 60_000);
+  });
+  await page.keyboard.type("21");
+  await page.keyboard.press("Home");
+  await page.keyboard.press("Delete");
+  await page.keyboard.press("Enter");
+  assert.match(await text(page), /set r=1\n/);
+});

@@ -5,5 +5,6 @@ fn main() {
         return;
     }
     dynamo_web::adapters::trap::set();
+    dynamo_web::kit::scheduler::flush_on_input();
     yew::Renderer::<dynamo_web::App>::new().render();
 }
