@@ -9,10 +9,10 @@ import { test } from "node:test";
 const ROOT = join(import.meta.dirname, "..", "..");
 const POSIX = { skip: process.platform === "win32" && "the mock gh is a shell script" };
 const GH = `#!/bin/sh
-[ "$2" = "$GH_FAILS" ] && exit 1
-case "$2" in
-  list) echo "[$(ls releases | sed 's/.*/{"tagName":"&"}/' | paste -sd, -)]" ;;
-  download) cp "releases/$3/files/$5" "$7" ;;
+[ "$1" = "$GH_FAILS" ] && exit 1
+case "$1" in
+  api) ls releases ;;
+  release) cp "releases/$3/files/$5" "$7" ;;
 esac
 `;
 
@@ -67,8 +67,8 @@ test("there is no site to deploy if a release cannot be listed, downloaded or un
     assert.match(stderr, message);
   };
   assert.equal(site().status, 0);
-  fails({ GH_FAILS: "list" }, /`gh release list .*` failed/);
-  fails({ GH_FAILS: "download" }, /`gh release download v0\.3\.0 .*` failed/);
+  fails({ GH_FAILS: "api" }, /`gh api .*` failed/);
+  fails({ GH_FAILS: "release" }, /`gh release download v0\.3\.0 .*` failed/);
   write("releases/v0.3.0/files/site.tar.gz", "damaged");
   fails({}, /not assembled: .*tar/);
 });

@@ -21,11 +21,10 @@ function gh(...args) {
 
 /** @returns {string[]} The versions that have a GitHub release with a site archive. */
 function releasedVersions() {
-  // Without --limit, gh lists only the latest 30.
-  /** @type {{ tagName: string }[]} */
-  const releases = JSON.parse(gh("release", "list", "--exclude-drafts", "--limit", "10000", "--json", "tagName"));
-  return releases.filter(({ tagName }) => tagName.startsWith("v"))
-    .map(({ tagName }) => tagName.slice(1))
+  // Debian's gh has no `release list --json`.
+  const tags = gh("api", "repos/{owner}/{repo}/releases", "--paginate", "--jq", ".[] | select(.draft | not) | .tag_name");
+  return tags.split(/\r?\n/).filter((tag) => tag.startsWith("v"))
+    .map((tag) => tag.slice(1))
     .filter((version) => VERSION.test(version) && !WITHOUT_ARCHIVE.includes(version));
 }
 
