@@ -190,19 +190,39 @@ journey("settings in the closed sections of a new cluster take effect, and their
   await page.getByText("R: Expected a number from 1 to N = 1.").waitFor();
 });
 
+// Every render then seems to exceed Yew's time slice, and input overtakes the timer that resumes it.
+const slowRenders = (page) => page.evaluate(() => {
+  const [now, later] = [Date.now, setTimeout];
+  let skipped = 0;
+  Date.now = () => now() + (skipped += 20);
+  window.setTimeout = (then, delay) => later(then, delay || 60_000);
+});
+
 journey("a value that is typed right after a slow render is applied", { timeout: 120_000 }, async ({ page }) => {
   await tool(page, "Settings");
   await page.getByRole("textbox", { name: "R", exact: true }).selectText();
-  // Every render seems to exceed Yew's time slice, and input overtakes the timer that resumes it.
-  await page.evaluate(() => {
-    const [now, later] = [Date.now, setTimeout];
-    let skipped = 0;
-    Date.now = () => now() + (skipped += 20);
-    window.setTimeout = (then, delay) => later(then, delay || 60_000);
-  });
+  await slowRenders(page);
   await page.keyboard.type("21");
   await page.keyboard.press("Home");
   await page.keyboard.press("Delete");
   await page.keyboard.press("Enter");
   assert.match(await text(page), /set r=1\n/);
+});
+
+journey("a deferred render resets neither a choice nor pasted text", { timeout: 120_000 }, async ({ page }) => {
+  await tool(page, "Settings");
+  await slowRenders(page);
+  for (const micros of [200_000, 1_500_000]) await page.evaluate((micros) => dynamo.seek(micros), micros);
+  // As for a choice from the open list, microtasks run between the two events.
+  await page.getByRole("combobox", { name: "Strategy" }).evaluate(async (select) => {
+    select.value = "1";
+    select.dispatchEvent(new Event("input", { bubbles: true }));
+    await new Promise(requestAnimationFrame);
+    select.dispatchEvent(new Event("change", { bubbles: true }));
+  });
+  await page.getByRole("textbox", { name: "Tokens" }).selectText();
+  await page.evaluate(() => dynamo.seek(3_500_000));
+  await page.keyboard.insertText("4");
+  await page.keyboard.press("Enter");
+  assert.match(await text(page), /strategy 1 tokens=4\n/);
 });
