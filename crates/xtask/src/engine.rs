@@ -82,7 +82,7 @@ pub fn fuzz(args: &[String]) -> Outcome {
 pub fn mutants(args: &[String]) -> Outcome {
     tools::ensure(&[Tool::CargoMutants])?;
     let mut mutants = command("cargo");
-    mutants.arg("mutants");
+    mutants.args(["mutants", "--package=dynamo-core"]);
     for arg in args {
         match arg.starts_with('-') {
             true => mutants.arg(arg),
