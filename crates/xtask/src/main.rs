@@ -66,9 +66,9 @@ const VERBS: &[Verb] = &[
     Verb {
         name: "bench",
         args: "[engines] [scale] [native] [page] [lab] [--baseline DIST] [--rounds N] [--measure NAME]",
-        help: "benchmark the engine, a long run, the page and the laboratory; fails if one is over \
-               budget. The page is compared with release 0.2.0, built from git unless --baseline \
-               names a build",
+        help: "Benchmark the engine, a long run, the page and the laboratory; fails if one is over \
+               budget.\n      The page is compared with release 0.2.0, built from git unless --baseline \
+               names a build.",
         run: bench::run,
     },
     Verb {
