@@ -89,13 +89,13 @@ fn run(args: &[String]) -> Outcome {
         ];
         let said = fuzz(decoder, [&found, &decoder.corpus()], &limits).map_err(|error| {
             format!(
-                "{error}\n\nWhat led astray is in tests/corpora/{name} now; this replays it:\n\
+                "{error}\n\nThe failing input is saved in tests/corpora/{name}. To replay it:\n\
                  cargo test -p dynamo-tests --test hostile_bytes what_once"
             )
         })?;
         let number = |what| said.lines().find_map(|line| line.strip_prefix(what)).unwrap_or("?");
         let tried = number("stat::number_of_executed_units:").trim();
-        println!("{tried:>12} tried in {} s: none leads astray", asked.seconds);
+        println!("{tried:>12} inputs in {} s, no failures", asked.seconds);
         if asked.keep {
             let kept = keep(decoder, &found)?;
             println!("{kept:>22} kept in tests/corpora/{name}");

@@ -267,6 +267,7 @@ impl Log {
     /// Looks for the next readable label: the second one of the broken record, or either one of a
     /// later record.
     fn find_next_label(&self, at: usize) -> Found {
+        let mut starts = Set::new();
         for place in at + 1..self.bytes.len() {
             match Label::read(&self.bytes, place) {
                 Some((label, end)) if label.begins(at) => {
@@ -276,8 +277,13 @@ impl Log {
                     return Found::Unidentified { end: place };
                 }
                 // The first label of the record after the gap is unreadable too.
-                Some((label, end)) if label.at as usize > at && label.closes(place..end) => {
-                    return Found::Unidentified { end: label.at as usize };
+                Some((label, end)) if (at + 1..place).contains(&(label.at as usize)) => {
+                    // Of two labels with one start, the next step would stop at the earlier one
+                    // and could drop the later one, so that a second recovery would differ.
+                    let is_first = starts.insert(label.at);
+                    if is_first && label.closes(place..end) {
+                        return Found::Unidentified { end: label.at as usize };
+                    }
                 }
                 _ => {}
             }
