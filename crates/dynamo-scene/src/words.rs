@@ -29,5 +29,5 @@ pub use source::{Life, Source};
 
 pub use text::{instant, length};
 
-pub(crate) use messages::message_title;
+pub(crate) use messages::{label, message_title};
 pub(crate) use text::{listed, shortened};

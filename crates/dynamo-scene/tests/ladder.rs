@@ -325,3 +325,21 @@ fn the_name_of_an_operation_covers_no_time() {
         assert!(is_apart, "{} is covered: {other:?}, {name:?}", time.id);
     }
 }
+
+#[test]
+fn messages_say_what_they_are() {
+    let run = run("dynamo 1\nsetup nodes=5 seed=7 positions=even exchange-every=never\n\
+        at 0s c1 put basket milk via n5\nat 1s wipe n3\nat 1s restart n3\n\
+        at 2s c1 get basket via n5\nat 3s crash n3\nat 3s c1 put basket tea via n1\n\
+        at 4s restart n3\nuntil 9s\n");
+    let drawn = draw(&run, &Window { height: 2_000.0, ..window(0, lines(1, 5)) }, None);
+    let labels = of(&drawn, "label").into_iter().filter_map(|it| match &it.shape {
+        Shape::Text { text, .. } => Some(text.as_str()),
+        _ => None,
+    });
+    let labels: Vec<&str> = labels.collect();
+    assert_eq!(labels[..6], ["put", "forward", "accepted", "write", "write", "ack"]);
+    for label in ["response", "get", "read", "reply", "read repair", "hint", "handoff"] {
+        assert!(labels.contains(&label), "{label} is not in {labels:?}");
+    }
+}

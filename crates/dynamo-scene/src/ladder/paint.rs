@@ -32,10 +32,10 @@ pub(super) fn paint(
     painter.silences();
     painter.lifelines();
     painter.acts();
-    for way in &reading.ways {
-        painter.way(way);
-    }
+    let marks: Vec<_> =
+        reading.ways.iter().filter_map(|way| Some((way, painter.way(way)?))).collect();
     painter.locals();
+    painter.labels(&marks);
     let head = painter.head();
     let lines = (window.lines.clone(), painter.step());
     let Painter { items, things, .. } = painter;

@@ -17,7 +17,7 @@ use super::{HEAD, Source, Window};
 /// About the most shapes of a window: reading stops there.
 pub(crate) const MOST_SHAPES: usize = 400;
 /// The shapes of a message; of anything else there are fewer.
-const SHAPES_OF_ONE: usize = 4;
+const SHAPES_OF_ONE: usize = 5;
 /// The most records that are read for a window.
 const MOST_READ: usize = 20_000;
 

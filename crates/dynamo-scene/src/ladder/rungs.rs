@@ -21,7 +21,8 @@ use crate::words::{self, message_title};
 const HALF: (f64, f64) = (8.5, 5.5);
 
 impl Painter<'_> {
-    pub(super) fn way(&mut self, way: &Way<'_>) {
+    /// Draws a message, and returns the position of its mark if it is in the window.
+    pub(super) fn way(&mut self, way: &Way<'_>) -> Option<Point> {
         let Way { id, name, message, sent, until, fate } = way;
         let y = |time: Time| self.reading.axis.y(time);
         let (from, to) = (self.x(name.from), self.x(name.to));
@@ -30,7 +31,7 @@ impl Painter<'_> {
         let side = if name.from < name.to { reach } else { -reach };
         let start = Point::new(from.or(to.map(|x| x - side)).unwrap_or_default(), y(*sent));
         let end = Point::new(to.or(from.map(|x| x + side)).unwrap_or_default(), y(*until));
-        let Some((start, end)) = clipped(start, end, HEAD, self.bottom()) else { return };
+        let (start, end) = clipped(start, end, HEAD, self.bottom())?;
         let (ends, lost) = match fate {
             Fate::Arrives(end) => (Some(*end), None),
             Fate::Lost(end, why) => (Some(*end), Some(*why)),
@@ -91,6 +92,7 @@ impl Painter<'_> {
             to: end,
         });
         self.badge(&events, middle.shifted(0.0, -16.0));
+        Some(middle)
     }
 
     /// The share of a way at which its mark stands: the middle, or beside it if a lifeline that is

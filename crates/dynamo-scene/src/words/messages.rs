@@ -3,7 +3,8 @@
 use alloc::format;
 use alloc::string::String;
 
-use dynamo_core::{Message, MessageKind, MessageName};
+use dynamo_core::message::Hop;
+use dynamo_core::{Message, MessageKind, MessageName, Store, Subject, TaskKind};
 use dynamo_sim::trace::Loss;
 use dynamo_words as say;
 
@@ -53,6 +54,50 @@ pub fn kind(kind: MessageKind) -> KindWords {
         MessageKind::Mend => (say::message::MEND, "4.7"),
     };
     KindWords { name: kind.name(), sentence, section }
+}
+
+/// What a message is, in one or two words. `of_get` says whether it belongs to a client's get,
+/// because only that distinguishes a read repair from the write of a put.
+pub(crate) fn label(message: &Message, of_get: bool) -> &'static str {
+    use say::narration as text;
+    match message {
+        Message::Put(put) | Message::PutAgain(put) if put.hop != Hop::Direct => text::FORWARD,
+        Message::Put(put) if put.value.is_none() => text::DELETE,
+        Message::Put(_) => text::PUT,
+        Message::Get(_) => text::GET,
+        Message::PutAgain(_) | Message::GetAgain(_) => text::RETRY,
+        Message::PutReply(_) | Message::GetReply(_) => text::RESPONSE,
+        Message::Taken(_) | Message::RangeConfirm(_) => text::ACCEPTED,
+        Message::Write(write) | Message::DurableWrite(write) => match &write.subject {
+            Subject::Task(task) => match task.kind {
+                TaskKind::Handoff { .. } => text::HANDOFF,
+                TaskKind::Repair { .. } => text::REPAIR,
+                _ => text::TRANSFER,
+            },
+            _ if of_get => text::READ_REPAIR,
+            _ if write.slot.store != Store::Main => text::HINT,
+            _ if message.kind() == MessageKind::DurableWrite => text::DURABLE_WRITE,
+            _ => text::WRITE,
+        },
+        Message::WriteAck(_) => text::ACK,
+        Message::BufferedAck(_) => text::BUFFERED_ACK,
+        Message::Read(_) => text::READ,
+        Message::ReadReply(_) => text::REPLY,
+        Message::Mend(_) => text::REPAIR,
+        Message::NotMine(_) => text::REJECTED,
+        Message::Ping(_) => text::PING,
+        Message::Pong(_) => text::PONG,
+        Message::Gossip(_) => text::GOSSIP,
+        Message::History(_) => text::MEMBERSHIP,
+        Message::RangeOffer(_) => text::RANGE_OFFER,
+        Message::RingPoll(_) => text::RING_POLL,
+        Message::RingReply(_) => text::RING,
+        Message::Compare(_) => text::COMPARE,
+        Message::Hashes(_) => text::HASHES,
+        Message::ReapQuery(_) => text::GC_QUERY,
+        Message::ReapVote(_) => text::GC_VOTE,
+        Message::Reap(_) => text::GC,
+    }
 }
 
 /// A message in a few words.
