@@ -8,6 +8,8 @@
 //! | `cursor.rs` | Check results at any simulation time |
 //! | `check.rs` | The [`Check`] trait |
 //! | `severity.rs` | When a failure is counted or excused instead of a violation |
+//! | `audit.rs` | Flags on single results: stale reads, resurrected values, lost writes |
+//! | `diagnosis.rs` | The faults, fallbacks and settings behind a result |
 //! | `known.rs` | Shared state: the test oracle (`oracle.rs`), the cluster (`cluster.rs`, `memberships.rs`) and the required quiet period (`quiescence.rs`) |
 //!
 //! Run all checks:
@@ -69,10 +71,14 @@
 
 extern crate alloc;
 
+#[doc(hidden)]
+pub mod audit;
 pub mod check;
 pub mod checks;
 pub mod cluster;
 mod cursor;
+#[doc(hidden)]
+pub mod diagnosis;
 mod exemptions;
 pub mod known;
 pub mod memberships;

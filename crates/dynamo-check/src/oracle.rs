@@ -2,6 +2,7 @@
 //! asked for and what every disk holds.
 
 mod puts;
+mod reads;
 
 use alloc::vec::Vec;
 
@@ -15,6 +16,7 @@ use dynamo_sim::trace::{Access, Ended, Started};
 use dynamo_sim::{EventId, Record, TraceEvent};
 
 pub use puts::{Puts, puts_in};
+pub(crate) use reads::writers;
 
 /// A place that holds a key: one of the stores of a node.
 pub type Place = (NodeId, Store);

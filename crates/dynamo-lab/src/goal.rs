@@ -4,7 +4,7 @@ use alloc::vec::Vec;
 
 use dynamo_check::oracle::{Cause, Change, Oracle};
 use dynamo_core::collections::{Map, Set};
-use dynamo_core::{Key, RequestId, Store};
+use dynamo_core::{Key, RequestId, Sibling, Store};
 use dynamo_sim::swarm::{FaultKind, PutMix};
 use dynamo_sim::trace::{Access, Ended, Started};
 use dynamo_sim::{EventId, Moment, Record, Setup, TraceEvent};
@@ -170,10 +170,7 @@ impl GoalWatcher {
                         self.goal == Goal::LostWrite && self.lost(&started.key).is_some()
                     }
                     Ended::Found { siblings } => {
-                        let values = siblings.iter().filter(|sibling| sibling.value.is_some());
-                        let values = values.map(|sibling| sibling.request).collect();
-                        let found = siblings.iter().map(|sibling| sibling.request).collect();
-                        self.is_reached_by_read(&started, stored_before, &found, &values)
+                        self.is_reached_by_read(&started, stored_before, siblings)
                     }
                     Ended::Failed(_) | Ended::Unknown(_) => false,
                 };
@@ -183,21 +180,19 @@ impl GoalWatcher {
         }
     }
 
-    /// Whether the answer to a read reaches the goal. `values` are those found that are no
-    /// tombstones.
+    /// Whether the response to a read reaches the goal.
     fn is_reached_by_read(
         &self,
         read: &Started,
         stored_before: usize,
-        found: &Set<RequestId>,
-        values: &Set<RequestId>,
+        returned: &[Sibling],
     ) -> bool {
+        let values = returned.iter().filter(|sibling| sibling.value.is_some());
+        let values: Set<RequestId> = values.map(|sibling| sibling.request).collect();
         let mut stored = self.stored.get(&read.key).into_iter().flatten().take(stored_before);
         match self.goal {
             Goal::StaleRead => stored.any(|put| {
-                put.copies + read.needed > self.n
-                    && self.is_missing(put.request, found)
-                    && self.are_older(found, put.request)
+                put.copies + read.needed > self.n && self.oracle.misses(returned, put.request)
             }),
             Goal::ThreeSiblings => values.len() >= 3,
             Goal::ResurrectedValue => stored.filter(|put| put.deletes).any(|put| {
@@ -206,12 +201,5 @@ impl GoalWatcher {
             }),
             Goal::LostWrite | Goal::LostHint => false,
         }
-    }
-
-    /// Whether all of these began before that put did.
-    fn are_older(&self, found: &Set<RequestId>, put: RequestId) -> bool {
-        let puts = &self.oracle.puts;
-        let Some(key) = puts.key_of(put) else { return false };
-        !puts.of_key(key).skip_while(|it| *it != put).any(|it| found.contains(&it))
     }
 }

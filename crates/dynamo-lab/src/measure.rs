@@ -8,7 +8,7 @@ use alloc::vec::Vec;
 use dynamo_check::cluster::Cluster;
 use dynamo_check::oracle::{Oracle, puts_in};
 use dynamo_core::collections::{Map, Set};
-use dynamo_core::{Change, Fact, Key, NodeId, RequestId, Store};
+use dynamo_core::{Change, Fact, Key, NodeId, RequestId, Sibling, Store};
 use dynamo_sim::trace::{Access, Ended, Started};
 use dynamo_sim::{Command, EventId, Progress, Record, Recorder, Script, Time, TraceEvent, World};
 use serde::{Deserialize, Serialize};
@@ -196,11 +196,8 @@ impl Meter {
         let is_get = matches!(open.started.access, Access::Get { .. });
         let measure = match ended {
             Ended::Found { siblings } => {
-                let found = siblings.iter().map(|sibling| sibling.request).collect();
-                self.read(id, &open, &found);
-                let values = siblings.iter().filter(|it| it.value.is_some()).map(|it| it.request);
-                let read = (&open.started.key, open.at);
-                self.resurrections.read(id, read, &found, values, &self.oracle);
+                self.read(id, &open, siblings);
+                self.resurrections.read(id, (&open.started.key, open.at), siblings, &self.oracle);
                 if !siblings.is_empty() {
                     self.note(Measure::Siblings, Some(siblings.len() as u64), id);
                 }
@@ -222,18 +219,11 @@ impl Meter {
         self.note(measure, took, id);
     }
 
-    /// Whether a read is stale: it returned neither the newest write that had succeeded before it
-    /// began, nor one that had seen that write, nor one that began later.
-    fn read(&mut self, id: EventId, open: &Open, found: &Set<RequestId>) {
+    fn read(&mut self, id: EventId, open: &Open, returned: &[Sibling]) {
         let Some((newest, stored)) = open.newest else { return };
         let since = Some(open.at.since(stored).as_micros());
         self.note(Measure::Read, since, id);
-        let puts = &self.oracle.puts;
-        let is_later = |found: &RequestId| {
-            puts.of_key(&open.started.key).skip_while(|it| *it != newest).any(|it| it == *found)
-        };
-        let is_fresh = puts.is_covered(newest, found) || found.iter().any(is_later);
-        if !is_fresh {
+        if self.oracle.misses(returned, newest) {
             self.note(Measure::StaleRead, since, id);
         }
     }

@@ -9,7 +9,7 @@
 use alloc::vec::Vec;
 
 use dynamo_core::collections::{Map, Set};
-use dynamo_core::{CausalContext, Dot, Key, RequestId, Shared, Versions};
+use dynamo_core::{CausalContext, Dot, Key, NodeId, RequestId, Shared, Versions};
 use dynamo_sim::EventId;
 
 /// All puts so far.
@@ -163,6 +163,11 @@ impl Puts {
     /// The event in which a put began.
     pub(crate) fn began(&self, put: RequestId) -> EventId {
         self.puts.get(&put).map_or(EventId(0), |put| put.began)
+    }
+
+    /// The node that first stored a put.
+    pub(crate) fn coordinator(&self, put: RequestId) -> Option<NodeId> {
+        self.dots.get(&put).map(|first| first.0.actor.node())
     }
 
     /// Whether an accepted forged context claims this dot.

@@ -4,7 +4,7 @@ use alloc::vec::Vec;
 
 use dynamo_check::oracle::Oracle;
 use dynamo_core::collections::{Map, Set};
-use dynamo_core::{Key, RequestId};
+use dynamo_core::{Key, RequestId, Sibling};
 use dynamo_sim::{EventId, Time};
 
 /// Counts the resurrected values of one run.
@@ -23,25 +23,18 @@ impl Resurrections {
         self.example.get_or_insert(id);
     }
 
-    /// A read that started at `began` has returned the versions written by `found`. `values` are
-    /// those that are not tombstones.
+    /// A read that started at `began` has returned these versions.
     pub(super) fn read(
         &mut self,
         id: EventId,
         (key, began): (&Key, Time),
-        found: &Set<RequestId>,
-        values: impl Iterator<Item = RequestId>,
+        returned: &[Sibling],
         oracle: &Oracle,
     ) {
         let Some(deletes) = self.deletes.get(key) else { return };
-        let puts = &oracle.puts;
-        // If the read missed a delete that some disk still has, it is only stale: repair will
-        // remove the value.
-        let is_stale =
-            |delete| !puts.is_covered(delete, found) && puts.is_covered(delete, &oracle.live(key));
-        for value in values {
+        for value in returned.iter().filter(|it| it.value.is_some()).map(|it| it.request) {
             let is_undone = |&(delete, at): &(RequestId, Time)| {
-                at <= began && puts.is_covered(value, &Set::from([delete])) && !is_stale(delete)
+                at <= began && oracle.resurrects(returned, value, delete)
             };
             if deletes.iter().any(is_undone) {
                 if self.resurrected.is_empty() {

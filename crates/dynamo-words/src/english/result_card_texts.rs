@@ -4,4 +4,123 @@ texts! {
     /// The result of a request, and whether it was right.
     #[doc(hidden)]
     mod result_card;
+
+    STALE_READ = "Stale read";
+    MISSED_OWN_WRITE = "Missed own write";
+    MISSED_SIBLING = "Incomplete read";
+    RESURRECTED = "Resurrected value";
+    LOST_WRITE = "Write lost";
+    NOT_FOUND = "Not found.";
+    the_delete(version) = "the delete {version}";
+    missed(write, age) = "It missed {write}, acknowledged {age} earlier.";
+    missed_own(write, client, age) = "It missed {write}, which {client} itself wrote {age} earlier.";
+    missed_sibling(write, age) =
+        "It missed {write}, a concurrent write acknowledged {age} earlier.";
+    resurrected(value, delete, age) = "{value} was deleted by {delete}, acknowledged {age} earlier.";
+    lost(write, time) = "{write} was acknowledged, but since {time} no node has it.";
+    loss_of(put) = "loss of {put}";
+    more_lost(count) = { 1 => "1 more write was lost.", _ => "{count} more writes were lost." };
+    stored_hint(fallback, primary) = "{fallback} stored a hint for {primary}.";
+
+    concurrent_with(versions, reason) = "Concurrent with {versions}: {reason}.";
+    blind_write(client) = "{client} wrote blind, without a context";
+    partitioned(client) = "{client} could not read across the partition";
+    overlapping(client) = "{client} wrote at the same time";
+    never_read(client) = "{client} had not read the key";
+    older_context(client) = "{client} wrote with an outdated context";
+
+    short_stale(version) = "stale: missed {version}";
+    short_own(version) = "missed own {version}";
+    short_sibling(version) = "missed {version}";
+    short_resurrected(version) = "resurrected {version}";
+    SHORT_LOST = "write lost";
+
+    PARTITION = "partition";
+    partition_from(from) = "Network partition since {from}.";
+    partition_between(from, until) = "Network partition from {from} to {until}.";
+    version_lost(version) = "write {version} lost";
+    flag_at(time, client, key, flag) = "At {time}, {client}, {key} ({flag}).";
+    more_flags(count) = { 1 => "1 more result is flagged.", _ => "{count} more results are flagged." };
+}
+
+texts! {
+    /// The beginning of an explanation.
+    #[doc(hidden)]
+    mod root_cause;
+
+    TITLE = "Root cause";
+    why_missed(client, version) = "Why did {client}'s get miss {version}?";
+    why_resurrected(client, version) = "Why did {client}'s get return the deleted value {version}?";
+    why_lost(version) = "Why was {version} lost?";
+
+    fallback_for(node, primary) = "{node} (fallback for {primary})";
+    quorums(version, writers, readers) =
+        "Version {version} was acknowledged by {writers}, but the get used the responses of \
+         {readers}.";
+    SLOPPY_QUORUM =
+        "The quorum is sloppy: fallbacks count toward R and W, so the two quorums need not overlap \
+         even though R + W > N.";
+    small_quorums(r, w, n) =
+        "With R = {r}, W = {w} and N = {n}, R + W ≤ N, so the two quorums need not overlap.";
+    LOCAL_QUORUM = "A local quorum does not wait for replicas in other zones.";
+    REPLICAS_CHANGED = "The write and the read used different preference lists.";
+    disk_lost(node, version) = "A disk fault removed version {version} from {node}.";
+    handed_off(node, version) =
+        "{node} had version {version} only as a hint, and deleted it after the handoff.";
+    random_loss(rate) = "The network drops messages at random (loss={rate}).";
+
+    grace_expired(delete, grace, value) =
+        "The tombstone {delete} was garbage-collected after gc-grace={grace}, while a copy of \
+         version {value} still existed.";
+    collected(delete, value) =
+        "The tombstone {delete} was garbage-collected, so nothing supersedes an old copy of version \
+         {value}.";
+    copies_destroyed(version, nodes) =
+        "Version {version} was acknowledged by {nodes}. Disk faults destroyed every copy of it.";
+    forged_context(version) = "A forged context claimed to have seen version {version}.";
+    last_write_wins(version) =
+        "Last write wins keeps only the version with the highest timestamp, so version {version} \
+         was discarded.";
+    plain_clocks(version) =
+        "Plain vector clocks cannot tell that two writes through one coordinator are concurrent, \
+         so version {version} was overwritten.";
+
+    concurrent(version, other, reason) = "Version {version} is concurrent with {other}: {reason}.";
+    sent_to_fallbacks(version, nodes) = "The quorum is sloppy, so version {version} went to {nodes}.";
+    hint_destroyed(node, primary) =
+        "The hint was stored only on {node}, so it can no longer be handed off to {primary}.";
+    in_flight(version, node) = "The write with version {version} is still in flight to {node}.";
+    no_hint(node, version) =
+        "No fallback stored version {version} for {node}, so only read repair or anti-entropy \
+         will deliver it.";
+
+    strict_quorum(quorum, needed) =
+        "The quorum is strict: {quorum} = {needed} primary replicas must respond, and fallbacks \
+         do not count.";
+    local_quorum_missed(quorum, needed) =
+        "The quorum is local: {quorum} = {needed} primary replicas in the coordinator's zone must \
+         respond.";
+    primaries_needed(quorum, needed, count) =
+        "{quorum} = {needed} nodes must respond, including {count} of the primary replicas.";
+    no_handoff(quorum, needed) =
+        "{quorum} = {needed} replicas must respond, and hinted handoff is off, so there are no \
+         fallbacks.";
+    too_few_nodes(quorum, needed) =
+        "{quorum} = {needed} nodes must respond in time. Even with fallbacks, too few did.";
+    without_ring(node) = "{node} was wiped and serves no requests until it has fetched the ring.";
+    client_timeout(client, timeout) = "{client} waits only {timeout} for a response.";
+}
+
+texts! {
+    /// What to try next in free play.
+    #[doc(hidden)]
+    mod next_step;
+
+    PARTITION = "The hint was handed off. Next, press Partition to split the network.";
+    first_write(client) = "c1 and c2 are on different sides. Put a new value as {client}.";
+    second_write(client) = "Now choose client {client} and put a different value on its side.";
+    read(client, other) = "Both sides accepted a write. Get as {client}: does it see {other}'s?";
+    HEAL = "Next, heal the network, then get again.";
+    READ_AGAIN = "The network is healed. Get again to see all writes.";
+    MERGE = "Neither sibling replaces the other. Press Merge siblings to reconcile them.";
 }

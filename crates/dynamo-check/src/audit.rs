@@ -1,0 +1,314 @@
+//! Whether each result was right: flags for stale reads, resurrected values and lost writes.
+//!
+//! An audit consumes a trace record by record. What it says about a response never changes
+//! afterwards; the loss of a write is a flag of its own, from the event that lost it.
+
+mod concurrency;
+
+use alloc::vec::Vec;
+
+use dynamo_core::collections::{Map, Set};
+use dynamo_core::{Key, RequestId, Sibling, Versioning};
+use dynamo_sim::links::Links;
+use dynamo_sim::trace::{Access, Ended, Started};
+use dynamo_sim::{EventId, Record, Setup, Time, Trace, TraceEvent};
+
+use crate::oracle::{Oracle, writers};
+pub use concurrency::{Concurrent, Unseen};
+
+/// What is wrong with a result, the most serious first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[non_exhaustive]
+pub enum Anomaly {
+    /// No disk has an acknowledged write or a descendant of it.
+    LostWrite,
+    /// A read returned the value of this put although it had been deleted.
+    Resurrected(RequestId),
+    /// A read missed the last acknowledged write of its own client.
+    MissedOwnWrite,
+    /// A read missed the write that was acknowledged last before it began.
+    StaleRead,
+    /// A read returned the latest write, but not an acknowledged write that is concurrent with it.
+    MissedSibling,
+}
+
+/// A result that was wrong.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Flag {
+    /// What is wrong.
+    pub anomaly: Anomaly,
+    /// The read, or the write that was lost.
+    pub request: RequestId,
+    /// The write that was missed or lost. For a resurrected value, the delete.
+    pub write: RequestId,
+    /// Their key.
+    pub key: Key,
+    /// When that write was acknowledged.
+    pub acknowledged: Time,
+    /// The response to the read, or the event that lost the write.
+    pub event: EventId,
+    /// The time of that event.
+    pub time: Time,
+    /// Whether the read is stale, which it can be in addition to a more serious anomaly.
+    pub is_stale: bool,
+    /// The event that brought a lost write back, such as a late message or a restored backup.
+    pub recovered: Option<EventId>,
+}
+
+impl Flag {
+    /// Whether the flag applies after this many records.
+    pub fn applies_after(&self, records: usize) -> bool {
+        let is_past = |id: EventId| (id.0 as usize) < records;
+        is_past(self.event) && !self.recovered.is_some_and(is_past)
+    }
+}
+
+/// A period in which at least one link was cut.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Partition {
+    /// The command that began it.
+    pub event: EventId,
+    /// When it began.
+    pub from: Time,
+    /// When the last link was healed.
+    pub until: Option<Time>,
+}
+
+/// An acknowledged write.
+#[derive(Clone, Copy, Debug)]
+struct Ack {
+    write: RequestId,
+    time: Time,
+    is_delete: bool,
+}
+
+/// The state of a key when a request began.
+#[derive(Clone, Debug)]
+struct Before {
+    /// How many of its writes had been acknowledged.
+    acks: usize,
+    /// For a put, the versions that disks held.
+    live: Set<RequestId>,
+}
+
+/// The flags of a run so far.
+#[derive(Clone, Debug)]
+pub struct Audit {
+    oracle: Oracle,
+    keeps_siblings: bool,
+    links: Links,
+    open: Map<RequestId, Before>,
+    acks: Map<Key, Vec<Ack>>,
+    flags: Vec<Flag>,
+    /// The index in `flags` of each request's last flag.
+    flagged: Map<RequestId, usize>,
+    /// The writes of each key that are currently lost.
+    lost: Map<Key, Vec<RequestId>>,
+    concurrent: Map<RequestId, Vec<Concurrent>>,
+    partitions: Vec<Partition>,
+    records: usize,
+}
+
+impl Audit {
+    /// An audit before the first record of a run with this setup.
+    pub fn new(setup: &Setup) -> Self {
+        Audit {
+            oracle: Oracle::default(),
+            keeps_siblings: setup.config.versions != Versioning::Newest,
+            links: Links::default(),
+            open: Map::new(),
+            acks: Map::new(),
+            flags: Vec::new(),
+            flagged: Map::new(),
+            lost: Map::new(),
+            concurrent: Map::new(),
+            partitions: Vec::new(),
+            records: 0,
+        }
+    }
+
+    /// Consumes the records that were added to the trace since the last call.
+    pub fn follow(&mut self, trace: &Trace) {
+        trace.show(self.records, trace.len(), |id, record| self.see(id, record));
+    }
+
+    /// How many records it has consumed.
+    pub fn records(&self) -> usize {
+        self.records
+    }
+
+    /// All flags, in the order of their events.
+    pub fn flags(&self) -> &[Flag] {
+        &self.flags
+    }
+
+    /// The flag of a request after this many records.
+    pub fn flag(&self, request: RequestId, records: usize) -> Option<&Flag> {
+        let last = *self.flagged.get(&request)?;
+        let flag = &self.flags[last];
+        if (flag.event.0 as usize) < records || flag.anomaly != Anomaly::LostWrite {
+            return flag.applies_after(records).then_some(flag);
+        }
+        // A write can be lost more than once.
+        self.flags[..last].iter().find(|it| it.request == request && it.applies_after(records))
+    }
+
+    /// The existing versions that a put did not replace, as of its response.
+    pub fn concurrent(&self, put: RequestId) -> &[Concurrent] {
+        self.concurrent.get(&put).map_or(&[], Vec::as_slice)
+    }
+
+    /// All partitions, in order.
+    pub fn partitions(&self) -> &[Partition] {
+        &self.partitions
+    }
+
+    pub(crate) fn oracle(&self) -> &Oracle {
+        &self.oracle
+    }
+
+    fn see(&mut self, id: EventId, record: &Record) {
+        let now = record.moment.time;
+        self.records += 1;
+        for change in self.oracle.see(id, record) {
+            let has_dropped = change.offered.difference(&change.held).next().is_some();
+            if has_dropped || self.lost.contains_key(&change.key) {
+                self.update_losses(id, now, &change.key);
+            }
+        }
+        match &record.event {
+            TraceEvent::CommandApplied { command, .. } => {
+                let was_whole = self.links.cuts.is_empty();
+                self.links.apply(command);
+                match (was_whole, self.links.cuts.is_empty(), self.partitions.last_mut()) {
+                    (true, false, _) => {
+                        self.partitions.push(Partition { event: id, from: now, until: None });
+                    }
+                    (false, true, Some(last)) => last.until = Some(now),
+                    _ => {}
+                }
+            }
+            TraceEvent::OperationStarted(Started { request, key, access, .. }) => {
+                let live = match access {
+                    Access::Put { .. } => self.oracle.live(key),
+                    Access::Get { .. } => Set::new(),
+                };
+                self.open.insert(*request, Before { acks: self.acks(key).len(), live });
+            }
+            TraceEvent::OperationEnded { request, ended } => self.end(id, now, *request, ended),
+            _ => {}
+        }
+    }
+
+    fn acks(&self, key: &Key) -> &[Ack] {
+        self.acks.get(key).map_or(&[], Vec::as_slice)
+    }
+
+    fn end(&mut self, id: EventId, now: Time, request: RequestId, ended: &Ended) {
+        let Some(before) = self.open.remove(&request) else { return };
+        let Some(started) = self.oracle.operation(request).cloned() else { return };
+        let concurrent = concurrency::of(&started, &before.live, &self.oracle, &self.links.cuts);
+        if !concurrent.is_empty() {
+            self.concurrent.insert(request, concurrent);
+        }
+        let key = started.key;
+        match ended {
+            Ended::Stored => {
+                let is_delete = matches!(started.access, Access::Put { value: None, .. });
+                let ack = Ack { write: request, time: now, is_delete };
+                self.acks.entry(key.clone()).or_default().push(ack);
+                self.update_losses(id, now, &key);
+            }
+            Ended::Found { siblings } => {
+                let acks = &self.acks(&key)[..before.acks];
+                let stale = acks.last().filter(|it| self.oracle.misses(siblings, it.write));
+                let anomaly = self
+                    .resurrected(acks, siblings)
+                    .or_else(|| self.missed_own_write(request, acks, siblings))
+                    .or(stale.map(|ack| (Anomaly::StaleRead, *ack)))
+                    .or_else(|| self.missed_sibling(&key, acks, siblings));
+                let is_stale = stale.is_some();
+                if let Some((anomaly, ack)) = anomaly {
+                    self.add(Flag { request, is_stale, ..ack.flag(anomaly, key, id, now) });
+                }
+            }
+            Ended::Failed(_) | Ended::Unknown(_) => {}
+        }
+    }
+
+    fn resurrected(&self, acks: &[Ack], returned: &[Sibling]) -> Option<(Anomaly, Ack)> {
+        acks.iter().rev().filter(|it| it.is_delete).find_map(|delete| {
+            let mut values = returned.iter().filter(|it| it.value.is_some()).map(|it| it.request);
+            let value = values.find(|it| self.oracle.resurrects(returned, *it, delete.write))?;
+            Some((Anomaly::Resurrected(value), *delete))
+        })
+    }
+
+    fn missed_own_write(
+        &self,
+        read: RequestId,
+        acks: &[Ack],
+        returned: &[Sibling],
+    ) -> Option<(Anomaly, Ack)> {
+        let own = acks.iter().rfind(|it| it.write.client == read.client)?;
+        let puts = &self.oracle.puts;
+        // With last write wins, any later write legitimately replaces it.
+        let is_missing_sibling = self.keeps_siblings
+            && !puts.is_erased(own.write)
+            && !puts.is_covered(own.write, &writers(returned));
+        let is_missed = is_missing_sibling || self.oracle.misses(returned, own.write);
+        is_missed.then_some((Anomaly::MissedOwnWrite, *own))
+    }
+
+    fn missed_sibling(
+        &self,
+        key: &Key,
+        acks: &[Ack],
+        returned: &[Sibling],
+    ) -> Option<(Anomaly, Ack)> {
+        let mut missing = self.oracle.puts.missing_from(&writers(returned), key);
+        // A lost write has been flagged already, and would otherwise flag every later read.
+        missing.retain(|put| !self.lost.get(key).is_some_and(|lost| lost.contains(put)));
+        if !self.keeps_siblings || missing.is_empty() {
+            return None;
+        }
+        let ack = acks.iter().rfind(|it| missing.contains(&it.write))?;
+        Some((Anomaly::MissedSibling, *ack))
+    }
+
+    fn update_losses(&mut self, id: EventId, now: Time, key: &Key) {
+        let lost = self.oracle.puts.missing_from(&self.oracle.live(key), key);
+        let before = self.lost.remove(key).unwrap_or_default();
+        // Last write wins can lose most writes of a key, and mostly nothing has changed.
+        let same = before.iter().zip(&lost).take_while(|(one, other)| one == other).count();
+        for put in before[same..].iter().filter(|put| !lost[same..].contains(put)) {
+            if let Some(index) = self.flagged.get(put) {
+                self.flags[*index].recovered = Some(id);
+            }
+        }
+        for put in lost[same..].iter().filter(|put| !before[same..].contains(put)) {
+            if let Some(ack) = self.acks(key).iter().rfind(|it| it.write == *put) {
+                self.add(ack.flag(Anomaly::LostWrite, key.clone(), id, now));
+            }
+        }
+        if !lost.is_empty() {
+            self.lost.insert(key.clone(), lost);
+        }
+    }
+
+    fn add(&mut self, flag: Flag) {
+        self.flagged.insert(flag.request, self.flags.len());
+        self.flags.push(flag);
+    }
+}
+
+impl Ack {
+    /// A flag on this write.
+    fn flag(&self, anomaly: Anomaly, key: Key, event: EventId, time: Time) -> Flag {
+        let Ack { write, time: acknowledged, .. } = *self;
+        let (request, is_stale, recovered) = (write, false, None);
+        Flag { anomaly, request, write, key, acknowledged, event, time, is_stale, recovered }
+    }
+}

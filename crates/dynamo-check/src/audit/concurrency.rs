@@ -1,0 +1,104 @@
+//! Which existing versions a put is concurrent with, and why its client had not seen them.
+
+use alloc::string::String;
+use alloc::vec::Vec;
+
+use dynamo_core::collections::{Set, sorted};
+use dynamo_core::{Endpoint, NodeId, RequestId};
+use dynamo_sim::links::Cuts;
+use dynamo_sim::script::ContextChoice;
+use dynamo_sim::trace::{Access, Started};
+use dynamo_words::result_card as say;
+
+use crate::oracle::{Oracle, puts_in};
+
+/// Only this many of the newest versions are compared, since a key can have hundreds of siblings.
+const MOST: usize = 4;
+
+/// Why a put's context did not cover an existing version.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Unseen {
+    /// The put was sent without a context.
+    BlindWrite,
+    /// A partition separated the put from every node that had the version.
+    Partitioned,
+    /// The version had not been acknowledged when the put began.
+    Overlapping,
+    /// The client had never read a version of the key.
+    NeverRead,
+    /// The client's context comes from a response without the version.
+    OlderContext,
+}
+
+impl Unseen {
+    /// The reason as a clause about a put, such as "c2 had not read the key".
+    pub fn describe(self, put: RequestId) -> String {
+        match self {
+            Unseen::BlindWrite => say::blind_write(put.client),
+            Unseen::Partitioned => say::partitioned(put.client),
+            Unseen::Overlapping => say::overlapping(put.client),
+            Unseen::NeverRead => say::never_read(put.client),
+            Unseen::OlderContext => say::older_context(put.client),
+        }
+    }
+}
+
+/// A version that a put is concurrent with.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Concurrent {
+    /// The put that wrote the version.
+    pub with: RequestId,
+    /// Why the put did not replace it.
+    pub reason: Unseen,
+}
+
+/// The versions that a request is concurrent with when it ends, oldest first. `before` are those
+/// that existed when it began, which last write wins may have dropped since.
+pub(super) fn of(
+    started: &Started,
+    before: &Set<RequestId>,
+    oracle: &Oracle,
+    cuts: &Cuts,
+) -> Vec<Concurrent> {
+    let (put, key, puts) = (started.request, &started.key, &oracle.puts);
+    let (Access::Put { context, replaces, .. }, Some(coordinator)) =
+        (&started.access, puts.coordinator(put))
+    else {
+        return Vec::new();
+    };
+    let covers = |new, old| puts.is_covered(old, &Set::from([new]));
+    let mut existing = oracle.live(key);
+    existing.extend(before.iter().copied());
+    let others = existing.iter().filter(|it| !covers(put, **it) && !covers(**it, put));
+    let others = sorted(others.map(|it| (puts.began(*it), *it)).collect());
+    let newest = &others[others.len().saturating_sub(MOST)..];
+    // A superseded version matters only where it has become a sibling of this put.
+    let is_relevant = |other: RequestId| {
+        let mut held = oracle.places(key).map(|(_, versions)| puts_in(versions));
+        !newest.iter().any(|(_, it)| *it != other && covers(*it, other))
+            || held.any(|it| it.contains(&put) && it.contains(&other))
+    };
+    let is_cut_off = |node: &NodeId| {
+        let (here, there) = (Endpoint::Node(coordinator), Endpoint::Node(*node));
+        cuts.holds_back(here, there) || cuts.holds_back(there, here)
+    };
+    let is_partitioned = |other| {
+        let holders = oracle.nodes_with(other, key);
+        !holders.is_empty() && holders.iter().all(is_cut_off)
+    };
+    let is_overlapping = |other| match puts.acknowledged(other) {
+        Some(acknowledged) => acknowledged > puts.began(put),
+        None => !before.contains(&other),
+    };
+    let reason = |other| match context {
+        ContextChoice::None => Unseen::BlindWrite,
+        _ if !cuts.is_empty() && is_partitioned(other) => Unseen::Partitioned,
+        _ if is_overlapping(other) => Unseen::Overlapping,
+        _ if replaces.is_empty() => Unseen::NeverRead,
+        _ => Unseen::OlderContext,
+    };
+    let relevant = newest.iter().map(|(_, it)| *it).filter(|it| is_relevant(*it));
+    relevant.map(|with| Concurrent { with, reason: reason(with) }).collect()
+}
