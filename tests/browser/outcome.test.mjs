@@ -43,13 +43,13 @@ journey("with the mouse: a write survives, a hint comes home, a conflict is merg
   // The write survives the dead n3: n4 keeps a hint, and after the restart brings it home.
   await play.click();
   await answer(page).getByText(/^Put succeeded in/).waitFor(LONG);
-  await answer(page).getByText("n4 stores a hint for n3.").waitFor(LONG);
+  await answer(page).getByText("n4 stored a hint for n3.").waitFor(LONG);
   await pause.click();
   await onRing(page, "n3: down").waitFor();
   await play.click();
-  await answer(page).getByText("Stored on n1, n2, n3.").waitFor(LONG);
   await page.waitForFunction(() => dynamo.trace().some(({ event }) => event.Noted?.fact.HintForgotten), null, LONG);
   await pause.click();
+  await answer(page).getByText("Stored on n1, n2.").waitFor();
   assert.deepEqual([...(await replicas(page, "basket")).keys()].sort(), ["n1 own", "n2 own", "n3 own"]);
 
   // Two clients write without having read anything, so all three values stand side by side.

@@ -6,6 +6,7 @@ pub mod cluster;
 pub mod document;
 pub mod famous;
 pub mod findings;
+pub mod flags;
 pub mod forms;
 pub mod index;
 pub mod outcome;

@@ -1,19 +1,25 @@
-//! The answer to a client's last request, and which nodes hold its value.
+//! The result of a client's last request, and whether it was right.
 
-use dynamo_core::{ClientId, NodeId, RequestId, Store};
-use dynamo_scene::words::{Tone, ended_after_named, tone};
+use dynamo_check::audit::{Anomaly, Flag};
+use dynamo_core::{ClientId, Replica};
+use dynamo_scene::words::{Tone, ended_after_named, instant, tone};
 use dynamo_sim::explain::Question;
 use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::view::RequestView;
 use dynamo_words as say;
+use dynamo_words::result_card;
 use yew::prelude::*;
 
 use crate::kit::sort::InOrder;
 use crate::kit::text::{length, list, text, woven};
 use crate::panels::timeout_hint::TimeoutHint;
+use crate::run::flags;
 use crate::run::shown::Shown;
 use crate::run::store::{Dispatch, use_dispatch};
 use crate::run::things::{node, stored_value, version, why};
+
+/// The most lost writes that are listed.
+const MOST_LOST: usize = 2;
 
 /// The props of [`Answer`].
 #[derive(Clone, PartialEq, Properties)]
@@ -24,27 +30,32 @@ pub struct AnswerProps {
     pub client: ClientId,
 }
 
-/// The answer to the client's last request.
+/// The result of the client's last request.
 #[component]
 pub fn Answer(props: &AnswerProps) -> Html {
     let AnswerProps { shown, client } = props;
     let dispatch = use_dispatch();
-    let Some((_, last)) = shown.view.requests.last_of(*client) else { return html! {} };
+    let Some((request, last)) = shown.view.requests.last_of(*client) else { return html! {} };
+    let audit = shown.run.audit();
+    let flag = audit.flag(request, shown.events).filter(|it| it.anomaly != Anomaly::LostWrite);
+    let lost = lost_since(shown, audit.flags(), last);
+    let worst = lost.first().copied().or(flag);
+    let class = classes!("answer", worst.map(|it| flags::severity(it.anomaly)));
     html! {
-        <div class="answer" role="status" aria-label={say::play::ANSWER}>
-            { answer(shown, &dispatch, last) }
+        <div {class} role="status" aria-label={say::play::ANSWER}>
+            { answer(shown, &dispatch, last, flag) }
+            { losses(shown, &dispatch, &lost) }
             if shown.queued > 0 { <p class="hint">{ say::play::waits(shown.queued) }</p> }
         </div>
     }
 }
 
-fn answer(shown: &Shown, dispatch: &Dispatch, asked: &RequestView) -> Html {
+fn answer(shown: &Shown, dispatch: &Dispatch, asked: &RequestView, flag: Option<&Flag>) -> Html {
     let (request, key) = (asked.started.request, &asked.started.key);
     let Some((at, ended, event)) = &asked.ended else {
         return html! { <p class="ending is-open">{ say::play::WAITING }</p> };
     };
-    let took = shown.run.get().trace().get(asked.event).map(|record| record.moment.time);
-    let took = length(at.since(took.unwrap_or(*at)));
+    let took = length(at.since(asked.at));
     let is_deletion = matches!(asked.started.access, Access::Put { value: None, .. });
     let said = match ended {
         Ended::Stored if is_deletion => say::play::deleted(took),
@@ -62,18 +73,23 @@ fn answer(shown: &Shown, dispatch: &Dispatch, asked: &RequestView) -> Html {
         Tone::Bad => "is-failed",
         Tone::Unknown => "is-unknown",
     };
-    let values = match ended {
+    let siblings = match ended {
         Ended::Found { siblings } => siblings.as_slice(),
         _ => &[],
     };
-    let values = values.iter().in_order(|it| shown.version(key, it.request));
+    let values = siblings.iter().in_order(|it| shown.version(key, it.request));
+    // A workload requests other keys, too.
+    let other_key =
+        html! { if shown.focus.as_ref() != Some(key) { { text(key.as_str()) }{ ": " } } };
+    let why = why(dispatch, Question::Event(*event), request);
     html! {
         <>
-            <p class={classes!("ending", class)}>
-                // A load of clients asks for other keys, too.
-                if shown.focus.as_ref() != Some(key) { { text(key.as_str()) }{ ": " } }
-                { said }{ " " }{ why(dispatch, Question::Event(*event), request) }
-            </p>
+            if let Some(flag) = flag {
+                <p class="flag-title">{ other_key }{ flags::title(flag.anomaly) }</p>
+                if siblings.is_empty() { <p>{ result_card::NOT_FOUND }</p> }
+            } else {
+                <p class={classes!("ending", class)}>{ other_key }{ said }{ " " }{ why.clone() }</p>
+            }
             <ul class="versions">
                 { for values.map(|sibling| html! {
                     <li>
@@ -81,7 +97,9 @@ fn answer(shown: &Shown, dispatch: &Dispatch, asked: &RequestView) -> Html {
                     </li>
                 }) }
             </ul>
-            if matches!(ended, Ended::Stored) { { places(shown, dispatch, asked) } }
+            if let Some(flag) = flag { <p>{ missed(shown, asked, flag) }{ " " }{ why }</p> }
+            if matches!(ended, Ended::Stored) { { places(dispatch, asked) } }
+            { concurrent(shown, asked) }
             if matches!(ended, Ended::Failed(_) | Ended::Unknown(_)) {
                 <TimeoutHint shown={shown.clone()} started={asked.event} />
             }
@@ -89,23 +107,69 @@ fn answer(shown: &Shown, dispatch: &Dispatch, asked: &RequestView) -> Html {
     }
 }
 
-/// Which nodes hold what a request wrote, and which keep it as a hint.
-fn places(shown: &Shown, dispatch: &Dispatch, asked: &RequestView) -> Html {
-    let (request, key) = (asked.started.request, &asked.started.key);
-    let has = |holder: &NodeId, store: &dyn Fn(&Store) -> bool| {
-        shown.view.nodes.get(holder).into_iter().flat_map(|node| node.disk.iter()).any(
-            |(slot, versions)| slot.key == *key && store(&slot.store) && holds(versions, request),
-        )
+/// The write that a read missed.
+fn missed(shown: &Shown, read: &RequestView, flag: &Flag) -> Html {
+    let age = length(read.at.since(flag.acknowledged));
+    let write = version(shown, &flag.key, flag.write);
+    if let Anomaly::Resurrected(value) = flag.anomaly {
+        let value = version(shown, &flag.key, value);
+        return woven([value, write], |[value, delete]| {
+            result_card::resurrected(value, delete, age)
+        });
+    }
+    woven([write], |[write]| {
+        let write = match shown.value(flag.write) {
+            Some(_) => write.to_string(),
+            None => result_card::the_delete(write),
+        };
+        match flag.anomaly {
+            Anomaly::MissedOwnWrite => result_card::missed_own(write, flag.request.client, age),
+            Anomaly::MissedSibling => result_card::missed_sibling(write, age),
+            _ => result_card::missed(write, age),
+        }
+    })
+}
+
+/// The writes of a request's key that were lost since it began, the latest first.
+fn lost_since<'a>(shown: &Shown, flags: &'a [Flag], asked: &RequestView) -> Vec<&'a Flag> {
+    let since = &flags[flags.partition_point(|it| it.event < asked.event)..];
+    let past = &since[..since.partition_point(|it| (it.event.0 as usize) < shown.events)];
+    let lost = past.iter().rev().filter(|it| it.anomaly == Anomaly::LostWrite);
+    lost.filter(|it| it.key == asked.started.key && it.applies_after(shown.events)).collect()
+}
+
+fn losses(shown: &Shown, dispatch: &Dispatch, lost: &[&Flag]) -> Html {
+    let loss = |flag: &&Flag| {
+        let write = version(shown, &flag.key, flag.write);
+        let about = result_card::loss_of(flag.write);
+        html! {
+            <p>
+                { woven([write], |[write]| result_card::lost(write, instant(flag.time))) }{ " " }
+                { why(dispatch, Question::Event(flag.event), about) }
+            </p>
+        }
     };
-    let on = shown.nodes().into_iter().filter(|id| has(id, &|store| *store == Store::Main));
-    let on: Vec<Html> = on.map(|id| node(dispatch, id)).collect();
-    let hints = shown.view.nodes.iter().flat_map(|(keeper, node)| {
-        let own = node.hints().filter(|(_, of, versions)| *of == key && holds(versions, request));
-        own.map(|(owner, ..)| (*keeper, owner))
-    });
-    let hints = hints.map(|(keeper, owner)| {
-        woven([node(dispatch, keeper), node(dispatch, owner)], |[keeper, owner]| {
-            say::play::hint(keeper, owner)
+    html! {
+        <>
+            if !lost.is_empty() { <p class="flag-title">{ result_card::LOST_WRITE }</p> }
+            { for lost.iter().take(MOST_LOST).map(loss) }
+            if lost.len() > MOST_LOST { <p>{ result_card::more_lost(lost.len() - MOST_LOST) }</p> }
+        </>
+    }
+}
+
+/// The nodes that acknowledged a put. What happens to their disks later does not change this.
+fn places(dispatch: &Dispatch, put: &RequestView) -> Html {
+    let acknowledged = put
+        .answered
+        .iter()
+        .filter_map(|id| put.replicas.iter().find(|replica| replica.node == *id));
+    let (hints, primaries): (Vec<&Replica>, Vec<_>) =
+        acknowledged.partition(|replica| replica.hint().is_some());
+    let on: Vec<Html> = primaries.iter().map(|it| node(dispatch, it.node)).collect();
+    let hints = hints.iter().map(|it| {
+        woven([node(dispatch, it.node), node(dispatch, it.place())], |[fallback, primary]| {
+            result_card::stored_hint(fallback, primary)
         })
     });
     html! {
@@ -116,6 +180,16 @@ fn places(shown: &Shown, dispatch: &Dispatch, asked: &RequestView) -> Html {
     }
 }
 
-fn holds(versions: &dynamo_core::Versions, request: RequestId) -> bool {
-    versions.siblings().any(|(_, sibling)| sibling.request == request)
+/// The versions that a put did not replace, grouped by the reason.
+fn concurrent(shown: &Shown, put: &RequestView) -> Html {
+    let (audit, request) = (shown.run.audit(), put.started.request);
+    let groups = audit.concurrent(request).chunk_by(|one, other| one.reason == other.reason);
+    let lines = groups.map(|group| {
+        let versions = group.iter().map(|it| version(shown, &put.started.key, it.with)).collect();
+        let reason = group[0].reason.describe(request);
+        let line =
+            woven([list(versions)], |[versions]| result_card::concurrent_with(versions, reason));
+        html! { <p>{ line }</p> }
+    });
+    lines.collect()
 }

@@ -1,4 +1,4 @@
-//! The answer to "why?": the chain of causes, a sentence for each. A press goes to its moment.
+//! The answer to "why?": the root cause, then the chain of events. A step links to its time.
 
 use dynamo_scene::words::instant;
 use dynamo_sim::explain::Question;
@@ -26,7 +26,10 @@ pub fn Explanation(props: &PanelProps) -> Html {
     let run = shown.run.get();
     let moment = |id| run.trace().get(id).map(|record| record.moment).unwrap_or_default();
     let question = match &why.question {
-        Question::Event(_) => why.told.last().map(|last| last.text.clone()).unwrap_or_default(),
+        Question::Event(_) => {
+            let outcome = why.told.last().map(|last| &last.text);
+            why.about_flag.as_ref().or(outcome).cloned().unwrap_or_default()
+        }
         Question::Replica { node, key, at } => {
             words::replica_question(&shown.view.name(*node), key, *at)
         }
@@ -36,6 +39,12 @@ pub fn Explanation(props: &PanelProps) -> Html {
         <div class="explanation">
             <h2 id={HEADING} tabindex="-1">{ say::why::WHY }</h2>
             <p class="question">{ question }</p>
+            if !why.root_cause.is_empty() {
+                <div class="root-cause">
+                    <h3>{ say::root_cause::TITLE }</h3>
+                    { for why.root_cause.iter().map(|cause| html! { <p>{ cause }</p> }) }
+                </div>
+            }
             if why.told.is_empty() {
                 <p class="nothing">{ say::why::NO_CAUSES }</p>
             } else {

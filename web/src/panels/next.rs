@@ -1,71 +1,113 @@
-//! Suggests what to try next. The suggestion depends on the state of the cluster.
+//! Suggests what to try next: first hinted handoff, then a partition from the stale read to the
+//! merge. The suggestion depends only on the run, so it also fits after any detour.
 
-use dynamo_core::NodeId;
+use dynamo_core::{ClientId, Endpoint, NodeId};
+use dynamo_sim::trace::Ended;
+use dynamo_sim::view::RequestView;
+use dynamo_sim::{EventId, View};
 use dynamo_words as say;
+use dynamo_words::next_step;
 use yew::prelude::*;
 
 use crate::run::index::MarkKind;
-use crate::run::shown::{PanelProps, Shown};
+use crate::run::shown::{PanelProps, Shown, is_put};
 
-/// A suggestion.
-#[derive(Debug, PartialEq)]
-enum Next {
-    Write,
-    Crash,
-    WriteAgain(NodeId),
-    BringBack { keeper: NodeId, owner: NodeId },
-    Heal { keeper: NodeId, owner: NodeId },
-    Conflict,
-    Nothing,
-}
+/// The clients that the Partition button separates.
+const CLIENTS: [ClientId; 2] = [ClientId(1), ClientId(2)];
 
-fn next(shown: &Shown) -> Next {
+fn next(shown: &Shown) -> Option<String> {
     let view = &shown.view;
-    let is_up = |id: &NodeId| view.nodes.get(id).is_some_and(|node| node.is_up());
-    let mut hints = view
-        .nodes
-        .iter()
-        .flat_map(|(keeper, node)| node.hints().map(|(owner, ..)| (*keeper, owner)));
-    if let Some((keeper, owner)) = hints.next() {
-        let is_cut = view.links.cuts.holds_back(keeper.into(), owner.into());
-        return if !is_up(&owner) {
-            Next::BringBack { keeper, owner }
-        } else if is_cut {
-            Next::Heal { keeper, owner }
-        } else {
-            Next::Nothing
-        };
+    let audit = shown.run.audit();
+    let partition = audit.partitions().iter().rfind(|it| (it.event.0 as usize) < shown.events);
+    let is_down = |id: &NodeId| view.nodes.get(id).is_some_and(|node| !node.is_up());
+    let hint = view.nodes.iter().find_map(|(id, node)| Some((*id, node.hints().next()?.0)));
+    if let Some(partition) = partition.filter(|_| !view.links.cuts.is_empty()) {
+        if are_separated(view) {
+            return Some(while_partitioned(shown, partition.event));
+        }
+        let (fallback, primary) = hint?;
+        if view.links.cuts.holds_back(fallback.into(), primary.into()) {
+            return Some(say::next::heal(view.name(fallback), view.name(primary)));
+        }
     }
-    let now = view.moment;
-    let marks = shown.run.index().marks.iter().take_while(|mark| mark.moment <= now);
+    if let Some((fallback, primary)) = hint.filter(|(_, primary)| is_down(primary)) {
+        return Some(say::next::bring_back(view.name(fallback), view.name(primary)));
+    }
+    if let Some(partition) = partition.filter(|_| view.links.cuts.is_empty()) {
+        return after_healing(shown, partition.event).map(str::to_string);
+    }
+    if hint.is_some() || partition.is_some() {
+        return None;
+    }
+    let marks = shown.run.index().marks.iter().take_while(|mark| mark.moment <= view.moment);
     let has_been = |kind: MarkKind| marks.clone().any(|mark| mark.kind == kind);
-    if has_been(MarkKind::Conflict) {
-        return Next::Nothing;
-    }
-    if has_been(MarkKind::HintDelivered) {
-        return Next::Conflict;
-    }
-    if let Some(down) = view.nodes.keys().find(|id| !is_up(id)) {
+    if let Some(down) = view.nodes.keys().find(|id| is_down(id)) {
         let last = marks.filter(|it| matches!(it.kind, MarkKind::Crash | MarkKind::Stored)).last();
         let has_written = last.is_some_and(|it| it.kind == MarkKind::Stored);
-        return if has_written { Next::Nothing } else { Next::WriteAgain(*down) };
+        return (!has_written).then(|| say::next::write_again(view.name(*down)));
     }
-    if has_been(MarkKind::Stored) { Next::Crash } else { Next::Write }
+    if has_been(MarkKind::HintDelivered) {
+        Some(next_step::PARTITION.to_string())
+    } else if has_been(MarkKind::Stored) {
+        Some(say::controls::TRY_CRASH.to_string())
+    } else {
+        Some(say::next::write(view.settings.quorum.n()))
+    }
 }
 
-/// The suggestion under the answer.
+/// The completed requests for the focused key that the user has made since an event.
+fn requests(shown: &Shown, since: EventId) -> impl Iterator<Item = &RequestView> {
+    shown.view.requests.values().map(|it| &**it).filter(move |it| {
+        it.event > since
+            && it.ended.is_some()
+            && shown.focus.as_ref() == Some(&it.started.key)
+            && shown.run.index().is_scripted(it.started.request)
+    })
+}
+
+/// Whether the two clients have no node in common.
+fn are_separated(view: &View) -> bool {
+    let is_cut =
+        |node: NodeId, client| view.links.cuts.holds_back(Endpoint::Client(client), node.into());
+    view.nodes.keys().all(|node| CLIENTS.into_iter().any(|client| is_cut(*node, client)))
+}
+
+fn while_partitioned(shown: &Shown, since: EventId) -> String {
+    let [one, other] = CLIENTS.map(|client| {
+        let puts = requests(shown, since).filter(|it| it.started.request.client == client);
+        puts.filter(|it| is_put(it)).max_by_key(|it| it.event)
+    });
+    let has_failed = |put: &&RequestView| !matches!(put.ended, Some((_, Ended::Stored, _)));
+    if one.iter().chain(&other).any(has_failed) {
+        return next_step::HEAL.to_string();
+    }
+    let (first, second) = match (one, other) {
+        (None, None) => return next_step::first_write(CLIENTS[0]),
+        (Some(_), None) => return next_step::second_write(CLIENTS[1]),
+        (None, Some(_)) => return next_step::second_write(CLIENTS[0]),
+        (Some(one), Some(other)) if one.event < other.event => (one, other),
+        (Some(one), Some(other)) => (other, one),
+    };
+    match requests(shown, second.event).any(|it| !is_put(it)) {
+        true => next_step::HEAL.to_string(),
+        false => next_step::read(first.started.request.client, second.started.request.client),
+    }
+}
+
+fn after_healing(shown: &Shown, since: EventId) -> Option<&'static str> {
+    let last = requests(shown, since).max_by_key(|it| it.event)?;
+    let (request, audit) = (last.started.request, shown.run.audit());
+    let (_, ended, _) = last.ended.as_ref()?;
+    if matches!(ended, Ended::Found { siblings } if siblings.len() > 1) {
+        return Some(next_step::MERGE);
+    }
+    let has_more =
+        audit.flag(request, shown.events).is_some() || !audit.concurrent(request).is_empty();
+    has_more.then_some(next_step::READ_AGAIN)
+}
+
+/// The suggestion under the result.
 #[component]
 pub fn NextStep(props: &PanelProps) -> Html {
-    let shown = &props.shown;
-    let name = |node| shown.view.name(node);
-    let text = match next(shown) {
-        Next::Write => say::next::write(shown.view.settings.quorum.n()),
-        Next::Crash => say::controls::TRY_CRASH.to_string(),
-        Next::WriteAgain(node) => say::next::write_again(name(node)),
-        Next::BringBack { keeper, owner } => say::next::bring_back(name(keeper), name(owner)),
-        Next::Heal { keeper, owner } => say::next::heal(name(keeper), name(owner)),
-        Next::Conflict => say::controls::TRY_CONFLICT.to_string(),
-        Next::Nothing => return html! {},
-    };
-    html! { <p class="next">{ text }</p> }
+    html! { if let Some(text) = next(&props.shown) { <p class="next">{ text }</p> } }
 }

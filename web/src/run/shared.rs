@@ -3,6 +3,7 @@
 use std::cell::{Ref, RefCell};
 use std::rc::Rc;
 
+use dynamo_check::audit::Audit;
 use dynamo_core::Duration;
 use dynamo_sim::{EventId, Moment, Run, Script, Time, script::MAX_TIME};
 
@@ -14,6 +15,7 @@ use crate::run::index::{LogRow, RunIndex};
 pub struct SharedRun {
     run: Rc<RefCell<Run>>,
     index: Rc<RunIndex>,
+    audit: Rc<RefCell<Audit>>,
 }
 
 impl PartialEq for SharedRun {
@@ -25,8 +27,13 @@ impl PartialEq for SharedRun {
 impl SharedRun {
     /// Shares a run.
     pub fn new(mut run: Run) -> Self {
-        let index = Rc::new(RunIndex::of(&mut run));
-        SharedRun { run: Rc::new(RefCell::new(run)), index }
+        let index = RunIndex::of(&mut run);
+        SharedRun::of(run, index)
+    }
+
+    fn of(run: Run, index: RunIndex) -> Self {
+        let audit = Rc::new(RefCell::new(Audit::new(&run.script().setup)));
+        SharedRun { run: Rc::new(RefCell::new(run)), index: Rc::new(index), audit }
     }
 
     /// Plays a script up to its horizon.
@@ -39,7 +46,7 @@ impl SharedRun {
         let time = time.max(script.horizon());
         let (mut run, mut index) = (Run::begin(script), RunIndex::default());
         index.follow(&mut run, time);
-        SharedRun { run: Rc::new(RefCell::new(run)), index: Rc::new(index) }
+        SharedRun::of(run, index)
     }
 
     /// The run itself. Drop the borrow soon: playing on needs the run alone.
@@ -50,6 +57,15 @@ impl SharedRun {
     /// The run index.
     pub fn index(&self) -> &Rc<RunIndex> {
         &self.index
+    }
+
+    /// The flags of all results so far. Each record is audited once, when it is first needed.
+    pub fn audit(&self) -> Ref<'_, Audit> {
+        let run = self.get();
+        if self.audit.borrow().records() < run.trace().len() {
+            self.audit.borrow_mut().follow(run.trace());
+        }
+        self.audit.borrow()
     }
 
     /// The log row of a record.
@@ -101,7 +117,7 @@ impl SharedRun {
         let mut index = RunIndex::clone(&self.index);
         index.follow(&mut run, target);
         drop(run);
-        SharedRun { run: self.run, index: Rc::new(index) }
+        SharedRun { index: Rc::new(index), ..self }
     }
 
     /// Whether both are handles of the same run.

@@ -12,6 +12,7 @@ use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::sort::InOrder;
+use crate::run::flags;
 use crate::run::pair::{Beside, use_beside};
 use crate::run::playback::Queued;
 use crate::run::session::Session;
@@ -136,6 +137,11 @@ impl Shown {
     /// order in which the key's puts were stored.
     pub fn version(&self, key: &Key, request: RequestId) -> Option<usize> {
         self.view.minted.get(key)?.iter().position(|minted| *minted == request)
+    }
+
+    /// What is wrong with a request's result at the current time, in at most 16 characters.
+    pub fn flag(&self, request: RequestId) -> Option<String> {
+        self.run.audit().flag(request, self.events).map(|it| flags::label(self.run.index(), it))
     }
 
     /// The short name of a put's dot.

@@ -2,14 +2,18 @@
 
 use std::rc::Rc;
 
+use dynamo_check::audit::{Anomaly, Flag};
+use dynamo_check::diagnosis::diagnose;
 use dynamo_core::Key;
 use dynamo_scene::ladder::Source;
 use dynamo_scene::why::{Told, numbered, told_named};
 use dynamo_scene::words::Names;
 use dynamo_sim::EventId;
-use dynamo_sim::explain::{Question, explain};
+use dynamo_sim::explain::Question;
+use dynamo_words::root_cause as say;
 use yew::prelude::*;
 
+use crate::run::flags;
 use crate::run::session::Session;
 use crate::run::shared::SharedRun;
 
@@ -18,6 +22,10 @@ use crate::run::shared::SharedRun;
 pub struct Why {
     /// What was asked.
     pub question: Question,
+    /// The question in words, if it is about a flagged result.
+    pub about_flag: Option<String>,
+    /// The faults, fallbacks and settings behind it.
+    pub root_cause: Vec<String>,
     /// The causes, in order of time.
     pub told: Vec<Told>,
     /// All events of the explanation, with their step numbers.
@@ -44,7 +52,10 @@ pub fn use_why(session: &Session) -> Option<Rc<Why>> {
 fn find(session: &Session, question: &Question) -> Why {
     let run = session.document.run.get();
     let index = session.document.run.index();
-    let letters = index.letters(session.selection.focus.as_ref());
+    let audit = session.document.run.audit();
+    let flag = audit.flags().iter().rfind(|it| *question == Question::Event(it.event));
+    let key = flag.map(|it| &it.key).or(session.selection.focus.as_ref());
+    let letters = index.letters(key);
     let source = Source {
         trace: run.trace(),
         lives: &index.lives,
@@ -53,9 +64,21 @@ fn find(session: &Session, question: &Question) -> Why {
         pick: None,
         because: &[],
     };
-    let told =
-        told_named(&source, &explain(run.trace(), question), Names::of_setup(&run.script().setup));
+    let diagnosis = diagnose(&run, &audit, question, &|put| flags::version_name(index, key, put));
+    let names = Names::of_setup(&run.script().setup);
+    let told = told_named(&source, &diagnosis.steps, names);
+    let faults = told.iter().filter(|it| diagnosis.faults.contains(&it.id));
+    let root_cause = faults.map(|it| it.text.clone()).chain(diagnosis.notes).collect();
+    let about_flag = flag.map(|it| about(it, flags::subject(index, it)));
     let events = numbered(&told);
     let of = (session.document.run.clone(), session.selection.focus.clone());
-    Why { question: question.clone(), told, events, of }
+    Why { question: question.clone(), about_flag, root_cause, told, events, of }
+}
+
+fn about(flag: &Flag, version: String) -> String {
+    match flag.anomaly {
+        Anomaly::LostWrite => say::why_lost(version),
+        Anomaly::Resurrected(_) => say::why_resurrected(flag.request.client, version),
+        _ => say::why_missed(flag.request.client, version),
+    }
 }

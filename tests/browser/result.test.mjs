@@ -1,0 +1,89 @@
+// The result says whether it was right, and "Why?" starts with the root cause.
+import assert from "node:assert/strict";
+import { journey } from "./journey.mjs";
+import { answer, card, clean, seek, settled } from "./page.mjs";
+
+/**
+ * Opens a script and goes to a time.
+ * @param {import("playwright-core").Page} page
+ * @param {string} script the setup and the commands, separated by semicolons
+ * @param {number} seconds
+ */
+async function open(page, script, seconds) {
+  await page.evaluate((text) => dynamo.open(text), `dynamo 1\nsetup ${script.replace(/;\s+/g, "\n")}\nuntil 30s\n`);
+  await seek(page, seconds * 1_000_000);
+}
+
+/** @param {import("playwright-core").Page} page */
+const said = async (page) => (await answer(page).innerText()).replace(/\s+/g, " ");
+
+/**
+ * @param {import("playwright-core").Page} page
+ * @param {string} client
+ */
+async function select(page, client) {
+  await page.getByRole("combobox", { name: "Client" }).selectOption(client);
+  await settled(page);
+}
+
+const PARTITIONED = `nodes=5 positions=even; at 0s c1 put basket milk; at 500ms cut n1 n2 n5 c1 from n3 n4 c2;
+  at 1s c1 put basket jam via n1; at 2s c2 put basket tea via n3; at 3s c1 get basket via n1; at 4s heal`;
+
+journey("a stale read names the write that it missed, and Why starts with the partition", async ({ page }) => {
+  await open(page, PARTITIONED, 3.5);
+  const stale = await said(page);
+  assert.match(stale, /^Stale read B jam It missed C, acknowledged 0\.9\d s earlier\. Why\?$/);
+  assert.equal(await answer(page).locator(".is-ok").count(), 0);
+  await clean(page);
+  await seek(page, 20_000_000);
+  assert.equal(await said(page), stale, "repair does not change a past result");
+
+  await answer(page).getByRole("button", { name: "Why?" }).click();
+  await card(page).getByText("Why did c1's get miss C?").waitFor();
+  const causes = await card(page).locator(".root-cause p").allTextContents();
+  assert.match(causes[0], /partition separates/);
+  assert.match(causes[1], /C was acknowledged by n3 and n4 \(fallback for n\d\), but the get used the responses of n1 and n\d/);
+  assert.match(causes[2], /quorum is sloppy/);
+  await clean(page);
+});
+
+journey("a concurrent put tells not having read from not being able to", async ({ page }) => {
+  await open(page, PARTITIONED, 2.5);
+  await select(page, "c2");
+  assert.match(await said(page), /Concurrent with A: c2 had not read the key\. Concurrent with B: c2 could not read across the partition\./);
+});
+
+journey("a put still names the nodes that stored it after one has left", async ({ page }) => {
+  await open(page, "nodes=5 positions=even; at 0s c1 put basket milk; at 1s leave n1", 0.5);
+  const before = await said(page);
+  assert.match(before, /Stored on n1, n2, n3\.$/);
+  for (const seconds of [2, 3, 4, 6, 10, 29]) {
+    await seek(page, seconds * 1_000_000);
+    assert.equal(await said(page), before, `at ${seconds} s`);
+  }
+});
+
+journey("a write is flagged from the time it is lost", async ({ page }) => {
+  await open(page, "nodes=3; at 0s c1 put basket milk; at 1s wipe n1; at 2s wipe n2; at 3s wipe n3", 2.9);
+  const before = await said(page);
+  assert.doesNotMatch(before, /lost/);
+  await seek(page, 3_100_000);
+  assert.equal(await said(page), `${before} Write lost A was acknowledged, but since 3 s no node has it. Why?`);
+  await answer(page).getByRole("button", { name: "Why? loss of c1.1" }).click();
+  await card(page).locator(".root-cause").getByText("Disk faults destroyed every copy").waitFor();
+});
+
+journey("with last write wins, a put says which write it has cost", async ({ page }) => {
+  await open(page, "nodes=3 versions=lww; at 0s c1 put basket milk; at 1s c2 put basket tea", 2);
+  await select(page, "c2");
+  assert.match(await said(page), /Concurrent with A: c2 had not read the key\. Write lost A was acknowledged/);
+});
+
+journey("a missed own write and a resurrected value are flagged", async ({ page }) => {
+  await open(page, `nodes=5 positions=even; at 0s cut n1 n2 n5 from n3 n4; at 1s c1 put basket tea via n3;
+    at 2s c1 get basket via n1`, 3);
+  assert.match(await said(page), /^Missed own write Not found\. It missed A, which c1 itself wrote/);
+  await open(page, `nodes=3 gc-grace=1s; at 0s c1 put basket milk; at 1s crash n3; at 2s c1 delete basket;
+    at 20s restart n3; at 25s c1 get basket r=3`, 26);
+  assert.match(await said(page), /^Resurrected value A milk A was deleted by B/);
+});

@@ -1,0 +1,54 @@
+//! The names of flags, as the result card, the ring and the time bar show them.
+
+use dynamo_check::audit::{Anomaly, Flag};
+use dynamo_core::{Key, RequestId};
+use dynamo_scene::letters::letter;
+use dynamo_words::result_card as say;
+
+use crate::run::index::RunIndex;
+
+/// The most characters of a label. It has to fit on a client's card.
+const LABEL: usize = 16;
+
+/// The letter of the version that a put wrote, or else the put's ID.
+pub fn version_name(index: &RunIndex, key: Option<&Key>, put: RequestId) -> String {
+    index.puts(key).iter().position(|it| *it == put).map_or_else(|| put.to_string(), letter)
+}
+
+/// The name of an anomaly.
+pub fn title(anomaly: Anomaly) -> &'static str {
+    match anomaly {
+        Anomaly::LostWrite => say::LOST_WRITE,
+        Anomaly::Resurrected(_) => say::RESURRECTED,
+        Anomaly::MissedOwnWrite => say::MISSED_OWN_WRITE,
+        Anomaly::MissedSibling => say::MISSED_SIBLING,
+        _ => say::STALE_READ,
+    }
+}
+
+/// The letter of the version that was missed, lost or resurrected.
+pub fn subject(index: &RunIndex, flag: &Flag) -> String {
+    let put = if let Anomaly::Resurrected(value) = flag.anomaly { value } else { flag.write };
+    version_name(index, Some(&flag.key), put)
+}
+
+/// A short label, such as "stale: missed B".
+pub fn label(index: &RunIndex, flag: &Flag) -> String {
+    let version = subject(index, flag);
+    let label = match flag.anomaly {
+        Anomaly::LostWrite => say::SHORT_LOST.to_string(),
+        Anomaly::Resurrected(_) => say::short_resurrected(&version),
+        Anomaly::MissedOwnWrite => say::short_own(&version),
+        Anomaly::MissedSibling => say::short_sibling(&version),
+        _ => say::short_stale(&version),
+    };
+    if label.chars().count() <= LABEL { label } else { say::short_sibling(version) }
+}
+
+/// The class of a flag's colour. Damaged data is worse than a read that repair will correct.
+pub fn severity(anomaly: Anomaly) -> &'static str {
+    match anomaly {
+        Anomaly::LostWrite | Anomaly::Resurrected(_) => "is-bad",
+        _ => "is-warn",
+    }
+}
