@@ -2,9 +2,11 @@
 
 use dynamo_check::audit::Audit;
 use dynamo_check::diagnosis::{Diagnosis, diagnose};
-use dynamo_core::{Key, NodeId, RequestId};
+use dynamo_core::{Key, NodeId, RequestId, Versioning};
 use dynamo_lab::{CounterexampleSearch, Goal, SearchStatus};
 use dynamo_sim::explain::Question;
+use dynamo_sim::swarm::{FaultKind, PutMix, script_with};
+use dynamo_sim::trace::Ended;
 use dynamo_sim::{Moment, Run, Setup, Time, TraceEvent};
 
 fn play(text: &str) -> Run {
@@ -141,4 +143,32 @@ fn a_stale_replica_names_the_partition_and_its_fallback() {
 fn a_healthy_request_has_no_root_cause() {
     let script = "nodes=5; at 0s c1 put basket milk; at 1s c2 get basket";
     assert_eq!(last_response(script, &[""]), "");
+}
+
+#[test]
+fn in_random_runs_every_wrong_or_failed_result_has_a_root_cause() {
+    let mut asked = 0;
+    for seed in 0..300 {
+        let mut setup = Setup::default();
+        setup.config.versions = Versioning::ALL[seed as usize % 3];
+        let mix = PutMix { without_context: 10, deletes: 10 };
+        let run = Run::new(script_with(&setup, &FaultKind::ALL, mix, seed));
+        let mut audit = Audit::new(&setup);
+        audit.follow(run.trace());
+        let failures = run.trace().iter().filter_map(|(id, record)| match record.event {
+            TraceEvent::OperationEnded { ended: Ended::Failed(_) | Ended::Unknown(_), .. } => {
+                Some(id)
+            }
+            _ => None,
+        });
+        for id in audit.flags().iter().map(|it| it.event).chain(failures) {
+            let found = diagnose(&run, &audit, &Question::Event(id), &|put| put.to_string());
+            // Only a versioning scheme without dots goes wrong without any fault.
+            let needs_fault = seed % 3 == 0 || audit.flags().iter().all(|it| it.event != id);
+            assert!(!found.notes.is_empty(), "seed {seed}, {id:?}");
+            assert!(!needs_fault || !found.faults.is_empty(), "seed {seed}, {id:?}");
+            asked += 1;
+        }
+    }
+    assert!(asked > 300, "{asked}");
 }
