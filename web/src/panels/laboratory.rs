@@ -8,6 +8,7 @@ mod open;
 mod runner;
 
 use std::cell::RefCell;
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use dynamo_lab::cluster::cluster;
@@ -304,8 +305,14 @@ fn asked(shown: &Shown, form: &Form) -> Result<Asked, String> {
     }
 }
 
+/// A repeated value counts once: its runs would be the same.
 fn read(axes: &str) -> Result<Vec<Axis>, String> {
-    axes.split_whitespace().map(str::parse).collect()
+    let distinct = |mut axis: Axis| {
+        let mut seen = BTreeSet::new();
+        axis.values.retain(|value| seen.insert(value.clone()));
+        axis
+    };
+    axes.split_whitespace().map(|axis| axis.parse().map(distinct)).collect()
 }
 
 fn prepare(shown: &Shown, form: &Form) -> Result<Running, String> {

@@ -53,7 +53,7 @@ pub fn chart(frame: &Frame, picture: &Picture, runs: &Rc<Vec<String>>, title: &s
             <ul class="plain chart-lines" aria-hidden="true">
                 { for picture.chart.lines.iter().enumerate().filter(|(_, line)| !line.name.is_empty()).map(|(index, line)| {
                     html! {
-                        <li key={line.name.clone()}>
+                        <li>
                             <svg width="34" height="16">
                                 { for series_items(index, Point::new(0.0, 8.0)).iter().map(element) }
                             </svg>

@@ -16,8 +16,8 @@ pub fn numbers(picture: &Picture) -> Html {
                 <caption class="hidden">{ say::lab::NUMBERS }</caption>
                 <thead><tr><th scope="col">{ say::lab::LINE }</th><th scope="col">{ say::lab::POINT }</th></tr></thead>
                 <tbody>
-                    { for picture.chart.lines.iter().flat_map(|line| line.marks.iter().enumerate().map(|(index, mark)| html! {
-                        <tr key={format!("{} {index}", line.name)}>
+                    { for picture.chart.lines.iter().flat_map(|line| line.marks.iter().map(|mark| html! {
+                        <tr>
                             <th scope="row">{ &line.name }</th>
                             <td>{ &mark.title }</td>
                         </tr>
