@@ -5,7 +5,7 @@ import { journey } from "./journey.mjs";
 import { answer, ask, clean, conflict, fits, notice, onRing, tool } from "./page.mjs";
 
 const TOOLS = ["Faults and partitions", "Settings", "Workload", "New cluster", "Message diagram", "Log",
-  "Checks", "Time and speed", "Branches", "Compare two runs", "Find a counterexample",
+  "Checks", "Step and run until", "Branches", "Find a counterexample",
   "Examples", "Lessons", "Glossary"];
 const DIALOGS = ["Share", "Script", "Help and shortcuts"];
 const PHONE = { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true };

@@ -35,7 +35,7 @@ async function counted(page) {
 journey("a copy, one change, and both go on together: counts and marks differ as the traces do", async ({ page }) => {
   const before = await text(page);
   await seek(page, 50_000);
-  await tool(page, "Compare two runs");
+  await tool(page, "Branches and comparison");
   await page.getByRole("button", { name: "Compare with a copy" }).click();
   await notice(page).getByText("The two runs are identical so far.").waitFor();
   assert.equal(await rings(page).count(), 2);
@@ -49,11 +49,11 @@ journey("a copy, one change, and both go on together: counts and marks differ as
   await page.getByRole("group", { name: "Apply actions to" }).getByRole("button", { name: "crash n2", pressed: true }).waitFor();
   await rested(page);
   await seek(page, 50_000);
-  await tool(page, "Compare two runs");
+  await tool(page, "Branches and comparison");
   assert.deepEqual(await rows(page, DIFFERENCES), [["n2", "up", "down"]]);
   assert.equal(await rings(page).getByText("≠").count(), 2, "n2 is marked on both rings");
   await page.getByText("Only in “crash n2”").waitFor();
-  await page.getByText("at 50ms crash n2").waitFor();
+  await page.locator(".twins").getByText("at 50ms crash n2").waitFor();
 
   // Time passes for both.
   await page.getByRole("button", { name: "Play", exact: true }).click();
@@ -102,7 +102,7 @@ journey("a run is compared with its branch, and W makes the difference", { viewp
   await tool(page, "Settings");
   await page.getByRole("textbox", { name: "W", exact: true }).fill("3");
   await page.getByRole("button", { name: "Set W", exact: true }).click();
-  await tool(page, "Compare two runs");
+  await tool(page, "Branches and comparison");
   await page.getByRole("button", { name: "Compare with “Original run”" }).click();
   await seek(page, 3_000_000);
   const [ok, failed, unknown] = await rows(page, COUNTS);
@@ -119,7 +119,7 @@ journey("a run is compared with its branch, and W makes the difference", { viewp
 const PHONE = { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true, colorScheme: "dark" };
 journey("on a phone: a copy, a crash, one ring at a time, the tables, nothing over the side", PHONE, async ({ page }) => {
   await seek(page, 50_000);
-  await tool(page, "Compare two runs");
+  await tool(page, "Branches and comparison");
   await page.getByRole("button", { name: "Compare with a copy" }).tap();
   await tool(page, "Faults and partitions");
   await page.getByRole("button", { name: "Crash n2" }).tap();
@@ -130,7 +130,7 @@ journey("on a phone: a copy, a crash, one ring at a time, the tables, nothing ov
   await page.getByRole("group", { name: "The ring of “Original run”" }).waitFor();
   assert.equal(await rings(page).count(), 1);
   await seek(page, 50_000);
-  await tool(page, "Compare two runs");
+  await tool(page, "Branches and comparison");
   await settled(page);
   assert.deepEqual(await rows(page, DIFFERENCES), [["n2", "up", "down"]]);
   await clean(page);
@@ -139,7 +139,7 @@ journey("on a phone: a copy, a crash, one ring at a time, the tables, nothing ov
 
 journey("runs that differ in two settings have a row for each", { hash: "#free" }, async ({ page }) => {
   await page.evaluate(() => dynamo.act("c1 put basket milk"));
-  await tool(page, "Compare two runs");
+  await tool(page, "Branches and comparison");
   await page.getByRole("button", { name: "Compare with a copy" }).click();
   for (const line of ["set r=1", "set w=1"]) await page.evaluate((line) => dynamo.act(line), line);
   await rested(page);

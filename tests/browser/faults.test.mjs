@@ -21,14 +21,14 @@ journey("a node's menu has what can befall it now, and each act is a line of the
   await tool(page, FAULTS);
   await page.getByRole("button", { name: "More for n1" }).click();
   const more = page.getByRole("group", { name: "Actions for n1" });
-  await more.getByRole("button", { name: "Pause: n1" }).click();
-  await more.getByRole("button", { name: "Slow 10: n1" }).click();
+  await more.getByRole("button", { name: "Pause the process: n1" }).click();
+  await more.getByRole("button", { name: "Make it 10× slower: n1" }).click();
   assert.match(await text(page), /at 1s.* pause n1\n.*at 1.* slow n1 10/s);
-  await more.getByRole("button", { name: "Resume: n1" }).waitFor();
-  assert.equal(await more.getByRole("button", { name: "Pause: n1" }).count(), 0);
-  assert.equal(await more.getByRole("button", { name: "Restore: n1" }).count(), 0, "no backup yet");
-  await more.getByRole("button", { name: "Snapshot: n1" }).click();
-  await more.getByRole("button", { name: "Restore: n1" }).waitFor();
+  await more.getByRole("button", { name: "Resume the process: n1" }).waitFor();
+  assert.equal(await more.getByRole("button", { name: "Pause the process: n1" }).count(), 0);
+  assert.equal(await more.getByRole("button", { name: "Restore the backup: n1" }).count(), 0, "no backup yet");
+  await more.getByRole("button", { name: "Back up the disk: n1" }).click();
+  await more.getByRole("button", { name: "Restore the backup: n1" }).waitFor();
 });
 
 journey("a cut separates and healing joins", async ({ page }) => {
@@ -55,9 +55,9 @@ journey("one link gets its own latency, loss and copies, is cut, healed, and as 
   await page.getByRole("textbox", { name: "Link loss rate" }).fill("0.5");
   await page.getByRole("textbox", { name: "Link duplication rate" }).fill("0.25");
   await page.getByRole("button", { name: "Change this link" }).click();
-  await page.getByText("link n1 to n3 latency=constant-50ms loss=0.5 copies=0.25.", { exact: true }).waitFor();
+  await page.getByText("n1 to n3 has latency constant-50ms, loss rate 0.5, duplication rate 0.25.", { exact: true }).waitFor();
   await page.getByRole("button", { name: "Block link", exact: true }).click();
-  await page.getByText(/^link n1 to n3 .* It is blocked\.$/).waitFor();
+  await page.getByText(/^n1 to n3 has .* It is blocked\.$/).waitFor();
   await page.getByRole("button", { name: "Heal link", exact: true }).click();
   await page.getByRole("button", { name: "Reset link", exact: true }).click();
   await page.getByText("n1 to n3 uses the network settings.", { exact: true }).waitFor();

@@ -332,6 +332,7 @@ hosted("where a browser may keep no files, Save says so", async (visit) => {
     const page = await opening;
     await page.waitForFunction(() => globalThis.dynamo);
     await page.getByRole("button", { name: "Tools" }).click();
+    await page.getByRole("button", { name: "Script and files" }).click();
     await page.getByRole("button", { name: "Save", exact: false }).first().click();
     await notice(page).getByText(/may be blocked/).waitFor();
   });
@@ -344,6 +345,7 @@ hosted("a tab that was opened from a sandboxed frame can save files", async (vis
     const page = await opening;
     await page.waitForFunction(() => globalThis.dynamo);
     await page.getByRole("button", { name: "Tools" }).click();
+    await page.getByRole("button", { name: "Script and files" }).click();
     const download = page.waitForEvent("download");
     await page.getByRole("button", { name: "Save", exact: false }).first().click();
     assert.match((await download).suggestedFilename(), /\.txt$/);

@@ -33,9 +33,9 @@ journey("with the keyboard alone: a message, a link, a node, the members, a cut"
   await page.keyboard.press("ArrowRight");
   await push(page, "button", "Crash n5");
   await push(page, "button", "More for n2");
-  for (const act of ["Slow 10", "Fill", "Wipe"]) await push(page, "button", `${act}: n2`);
+  for (const act of ["Make it 10× slower", "Fill the disk", "Wipe the disk"]) await push(page, "button", `${act}: n2`);
   await push(page, "button", "More for n4");
-  await push(page, "button", /^Clock .*: n4$/);
+  await push(page, "button", /^Set the clock .*: n4$/);
 
   // One link, one way.
   await choose(page, "From", "n4");
@@ -56,7 +56,7 @@ journey("with the keyboard alone: a message, a link, a node, the members, a cut"
   await choose(page, "Next peer", "n4");
 
   // Any command there is.
-  await choose(page, "Command", "clog");
+  await choose(page, "Command", "Hold messages");
   await type(page, "Arguments", "n1 from n2", { enter: true });
   const acts = (await text(page)).split("\n").map((line) => line.replace(/^at \S+ /, ""));
   for (const act of ["gossip n1 with n4", "restart n3", "crash n5", "slow n2 10", "fill n2", "wipe n2",
@@ -82,9 +82,9 @@ journey("with the keyboard alone: settings, a load of clients, and a new run fro
   await type(page, "N", "4", { enter: true });
   await type(page, "R", "1", { enter: true });
   await type(page, "W", "3", { enter: true });
-  await choose(page, "Failure detector", "phi");
+  await choose(page, "Failure detector", "Phi");
   await type(page, "Latency", "constant-5ms", { enter: true });
-  await type(page, "Hint delivery", "300ms", { enter: true });
+  await type(page, "Hint delivery interval", "300ms", { enter: true });
   await choose(page, "Strategy", "1");
   await type(page, "Tokens", "4", { enter: true });
   assert.match(await text(page), new RegExp(["replicas 4", "set r=1", "set w=3", "set detector=phi",
@@ -93,9 +93,9 @@ journey("with the keyboard alone: settings, a load of clients, and a new run fro
   await type(page, "Operations per second", "50");
   await type(page, "Duration", "2s", { enter: true });
   assert.match(await text(page), /workload clients=3 rate=50 .* length=2s/);
-  await openTool(page, "Settings");
-  await choose(page, "Storage engine", "log");
-  await choose(page, "Reconciliation", "lww");
+  await openTool(page, "New cluster");
+  await choose(page, "Storage engine", "Append-only");
+  await choose(page, "Reconciliation", "Last write");
   await push(page, "button", "Replay the same actions");
   assert.match(await text(page), /^dynamo 1\n[^]*\nsetup .*engine=log versions=lww\n[^]*workload clients=3/);
 });
@@ -107,7 +107,7 @@ journey("with the keyboard alone: time, branches and two runs", async ({ page })
   await page.keyboard.press("Shift+ArrowLeft");
   assert.equal(await micros(page), 0);
 
-  await openTool(page, "Time and speed");
+  await openTool(page, "Step and run until");
   await choose(page, "Event", "a hint is delivered");
   await push(page, "button", "Run");
   await page.waitForFunction(() => dynamo.trace().at(-1).event.Noted?.fact.HintDelivered);
@@ -115,7 +115,7 @@ journey("with the keyboard alone: time, branches and two runs", async ({ page })
   await reach(page, page.getByRole("region", { name: "Time", exact: true }).getByRole("slider"));
   for (let presses = 0; presses < 5; presses += 1) await page.keyboard.press("ArrowLeft");
   assert.ok(await micros(page) < home);
-  await choose(page, "Speed", "1:20");
+  await choose(page, "Speed", "1/50");
   const before = await micros(page);
   await push(page, "button", "Play");
   await page.waitForFunction((before) => dynamo.moment().micros > before, before);
@@ -132,14 +132,12 @@ journey("with the keyboard alone: time, branches and two runs", async ({ page })
   assert.equal(await text(page), original);
   await page.keyboard.press("]");
   assert.notEqual(await text(page), original);
-  await openTool(page, "Branches");
+  await openTool(page, "Branches and comparison");
   await type(page, "Branch name “crash n2”", "two are dead", { enter: true });
   assert.deepEqual(await branches(page), ["two are dead"]);
   await push(page, "button", "Compare with “Original run”");
   await page.getByRole("group", { name: "The ring of “Original run”" }).waitFor();
-  await openTool(page, "Compare two runs");
   await push(page, "button", "Stop comparing");
-  await openTool(page, "Branches");
   await push(page, "button", "Delete branch");
   assert.deepEqual(await branches(page), []);
   await page.keyboard.press("Control+z");
@@ -150,7 +148,7 @@ journey("with the keyboard alone: time, branches and two runs", async ({ page })
   await page.getByRole("group", { name: "The ring of “Unmodified copy”" }).waitFor();
   await openTool(page, "Faults and partitions");
   await push(page, "button", "Crash n1");
-  await openTool(page, "Compare two runs");
+  await openTool(page, "Branches and comparison");
   await page.getByRole("row", { name: "n1 up down" }).waitFor();
 });
 

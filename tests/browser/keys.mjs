@@ -1,7 +1,7 @@
 // Hands that have a keyboard alone: Tab leads to a control, the keys of the browser and of the page do
 // the rest. Nothing here clicks, and nothing is focused by the script.
 import assert from "node:assert/strict";
-import { settled } from "./page.mjs";
+import { settled, tool } from "./page.mjs";
 
 const isThere = (control) => control.evaluate((it) => it === document.activeElement);
 
@@ -46,12 +46,16 @@ export async function choose(page, name, option, within = page) {
 
 // Opens a tool, from the header or from the tool that is open.
 export async function openTool(page, name) {
-  const back = page.getByRole("button", { name: "‹ Tools" });
-  if (await back.count() > 0) await push(page, "button", "‹ Tools");
-  else await push(page, "button", "Tools");
-  await push(page, "button", name, page.getByRole("region", { name: "Tools" }));
+  await tool(page, name, async (control) => {
+    if (await control.getAttribute("role") === "tab") {
+      await reach(page, page.getByRole("tab", { selected: true }));
+      await page.keyboard.press("ArrowRight");
+    } else {
+      await reach(page, control);
+      await page.keyboard.press("Enter");
+    }
+  });
   await page.getByRole("heading", { level: 2, name, exact: true }).waitFor();
-  await settled(page);
 }
 
 // One mark of a group, which is one stop of Tab: arrows lead from one to the next.

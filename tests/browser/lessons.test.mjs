@@ -88,8 +88,7 @@ journey("a lesson from a file is played, and markup in it stays text", { hash: "
   // It is still there after a reload, and to be written on.
   await page.reload();
   await lesson(page).getByText(/^My own <img/).waitFor();
-  await button(page, "Tools").click();
-  await page.locator(".tool-list").getByRole("button", { name: "Script" }).click();
+  await tool(page, "Script");
   assert.equal(await page.getByLabel("Lesson in Markdown").inputValue(), text);
   for (const [event, wrong] of [
     ["change-herd by=n1", /^line \d+: change-herd is not an event; did you mean `change-heard`\?/],

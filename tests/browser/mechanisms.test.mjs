@@ -10,7 +10,7 @@ journey("a replica that the hint window left stale is repaired from its menu", {
   assert.equal((await facts(page, "HintKept")).length, 1);
   await tool(page, FAULTS);
   await button(page, "More for n3").click();
-  await button(page, "Repair: n3").click();
+  await button(page, "Repair all keys: n3").click();
   await seek(page, 14_000_000);
   assert.equal((await facts(page, "RepairEnded")).length, 1);
   assert.deepEqual((await facts(page, "KeyRepaired")).map(({ key }) => key), ["basket"]);

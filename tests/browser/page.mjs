@@ -2,12 +2,30 @@
 import assert from "node:assert/strict";
 import AxeBuilder from "@axe-core/playwright";
 
-// Opens a tool by its name.
-export async function tool(page, name) {
+// The buttons and tabs that lead to what has no entry of its own.
+const ROUTES = {
+  "New cluster": ["Settings", { tab: "New cluster" }],
+  "Message diagram": ["Message diagram and log"],
+  "Log": ["Message diagram and log", { tab: "Log" }],
+  "Glossary": ["Lessons", { tab: "Glossary" }],
+  "Edit lesson": ["Lessons", { button: "Edit lesson" }],
+  "Branches": ["Branches and comparison"],
+  "Script": ["Script and files"],
+  "Open a file": ["Script and files", { button: "Open a file" }],
+  "Save as a file": ["Script and files", { button: "Save as a file" }],
+};
+
+// Opens a tool, a tab of one or a dialog. `press` gets each control on the way.
+export async function tool(page, name, press = (control) => control.click()) {
+  const [entry, inside] = ROUTES[name] ?? [name];
+  const inHeader = button(page.getByRole("banner"), entry);
   const list = page.locator(".tool-list");
-  const back = page.getByRole("button", { name: "‹ Tools" });
-  if (!await list.isVisible()) await ((await back.count()) > 0 ? back : page.getByRole("button", { name: "Tools" })).click();
-  await list.getByRole("button", { name, exact: true }).click();
+  if (!await list.isVisible()) {
+    const back = button(page, "‹ Tools");
+    await press(await back.count() > 0 ? back : button(page, "Tools"));
+  }
+  await press(await inHeader.count() > 0 ? inHeader : button(list, entry));
+  for (const [role, name] of Object.entries(inside ?? {})) await press(page.getByRole(role, { name, exact: true }));
   await settled(page);
 }
 

@@ -53,18 +53,35 @@ for (const [screen, options] of [["", {}], [" on a phone", { viewport: { width: 
   });
 }
 
-journey("before the program is here no control can be pressed", FIRST_VISIT, async ({ context, page, url }) => {
+journey("while the module loads, only the main buttons work, and a press is remembered", FIRST_VISIT, async ({ context, page, url }) => {
   await forget(page);
   const comes = await visitBefore(context, page, url);
   const controls = page.locator(".is-drawn").locator("button, input, select, textarea");
   assert.ok(await controls.count() > 5);
-  assert.equal(await controls.and(page.locator(":enabled")).count(), 0);
+  assert.deepEqual(await controls.and(page.locator(":enabled")).allTextContents(), ["See what happens", "Play"]);
   await page.keyboard.press("Tab");
-  assert.equal(await page.evaluate(() => document.activeElement.localName), "body");
+  await page.keyboard.press("Enter");
+  await page.getByRole("status").getByText("Starts as soon as it has loaded").waitFor();
   comes();
+  await page.getByText(/^The key has three replicas/).waitFor();
+  assert.equal(await page.evaluate(() => document.activeElement.textContent), "Next");
+});
+
+journey("a progress bar follows the download of the module", FIRST_VISIT, async ({ page }) => {
+  await page.addInitScript(() => {
+    globalThis.shares = [];
+    new MutationObserver((changes) => {
+      for (const { target } of changes) if (target.matches(".loading progress")) globalThis.shares.push(target.position);
+    }).observe(document, { subtree: true, attributeFilter: ["value"] });
+  });
+  const devtools = await page.context().newCDPSession(page);
+  await devtools.send("Network.emulateNetworkConditions", { offline: false, latency: 0, downloadThroughput: 4e6, uploadThroughput: -1 });
+  await page.reload();
   await begun(page);
-  await page.getByRole("button", { name: "Play", exact: true }).click();
-  await page.waitForFunction(() => dynamo.moment().micros > 0);
+  const shares = await page.evaluate(() => globalThis.shares);
+  assert.ok(shares.some((share) => share > 0 && share < 0.9), `${shares}`);
+  assert.deepEqual(shares, shares.toSorted((a, b) => a - b));
+  assert.ok(shares.at(-1) > 0.9, `${shares}`);
 });
 
 journey("who comes back never sees another text first", FIRST_VISIT, async ({ context, page, url }) => {

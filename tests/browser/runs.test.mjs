@@ -301,10 +301,7 @@ journey("every run to watch is one click away, breaks no promise, and leads to t
 
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 journey("on a phone: a run to watch, a branch and a link, all by touch", PHONE, async ({ page }) => {
-  const open = async (name) => {
-    await page.getByRole("button", { name: /Tools$/ }).first().tap();
-    await page.getByRole("region", { name: "Tools" }).getByRole("button", { name, exact: true }).tap();
-  };
+  const open = (name) => tool(page, name, (control) => control.tap());
   await open("Examples");
   await page.getByRole("button", { name: /^Two halves of a cluster/ }).tap();
   const original = await hash(page);

@@ -17,10 +17,8 @@ async function pick(page, thing) {
   await page.keyboard.press("Enter");
 }
 
-// A dialog opens from the list of tools.
 async function dialog(page, name) {
-  await page.getByRole("button", { name: "Tools" }).click();
-  await page.locator(".tool-list").getByRole("button", { name, exact: true }).click();
+  await tool(page, name);
   await page.getByRole("dialog").waitFor();
 }
 
@@ -74,6 +72,7 @@ export const SCENES = {
   },
   "faults": (page) => tool(page, "Faults and partitions"),
   "settings": (page) => tool(page, "Settings"),
+  "stepping": (page) => tool(page, "Step and run until"),
   "load": (page) => tool(page, "Workload"),
   "counterexample": (page) => tool(page, "Find a counterexample"),
   "laboratory": async (page) => {
@@ -95,7 +94,7 @@ export const SCENES = {
     await page.keyboard.press("f");
     await page.evaluate(() => dynamo.act("crash n2"));
     await seek(page, 400_000);
-    await tool(page, "Compare two runs");
+    await tool(page, "Branches");
   },
   "why": async (page) => {
     await seek(page, 200_000);

@@ -35,7 +35,7 @@ journey("intervals, the detector and the patience of clients change, and nodes f
   await page.getByRole("textbox", { name: "Hint delivery" }).fill("200ms");
   await page.getByRole("textbox", { name: "Hint delivery" }).press("Enter");
   await page.getByRole("combobox", { name: "Failure detector" }).selectOption("phi");
-  await set(page, "Probe", "100ms");
+  await set(page, "Probe interval", "100ms");
   await set(page, "Client timeout", "1s");
   assert.match(await text(page),
     /at 1s set hint-scan-every=200ms\n.*set detector=phi\n.*set probe-every=100ms\n.*set client-timeout=1s\n/);
@@ -82,8 +82,8 @@ journey("a wrong value is told what it can be, and nothing typed is lost", async
 });
 
 journey("every setting has a word and says what the paper has", async ({ page }) => {
-  await tool(page, "Settings");
-  const hints = await page.locator("[id^=set-] .hint, [id^=whole-] .hint").allTextContents();
+  await tool(page, "New cluster");
+  const hints = await page.locator("[id^=set-] .hint, [id^=new-]:not(#new-preset-more) .hint").allTextContents();
   assert.ok(hints.length >= 28, `${hints.length}`);
   for (const hint of hints) assert.match(hint, /aper|[Dd]efault/, hint);
 });
@@ -110,6 +110,7 @@ journey("what holds for a whole run begins a new one, without the acts or with t
   await tool(page, "Settings");
   await set(page, "Loss rate", "0.1");
   const acts = await text(page);
+  await page.getByRole("tab", { name: "New cluster" }).click();
   await page.getByRole("combobox", { name: "Storage engine" }).selectOption("log");
   await page.getByRole("combobox", { name: "Reconciliation" }).selectOption("lww");
   await page.getByRole("button", { name: "Replay the same actions" }).click();
@@ -120,7 +121,7 @@ journey("what holds for a whole run begins a new one, without the acts or with t
   await undo(page);
   assert.equal(await text(page), acts);
   await page.getByRole("combobox", { name: "Storage engine" }).selectOption("buffered");
-  await page.getByRole("button", { name: "New run with these settings" }).click();
+  await page.getByRole("button", { name: "Start new run" }).click();
   // As it is set at this moment: with the loss.
   assert.match(await text(page), /^dynamo 1\nsetup nodes=5 n=3 r=2 w=2 seed=\d+ .*loss=0.1.* engine=buffered\nuntil 10s\n$/);
 });

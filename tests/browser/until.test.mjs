@@ -13,7 +13,7 @@ async function runUntil(page, what, node = "") {
 }
 
 journey("time runs on until a hint is stored, until it is delivered, and says what does not happen", async ({ page }) => {
-  await tool(page, "Time and speed");
+  await tool(page, "Step and run until");
   for (const [what, fact, node] of [["hint-kept", "HintKept"], ["hint-delivered", "HintDelivered", "n3"]]) {
     await runUntil(page, what, node);
     await notice(page).getByText(/^[\d.]+ m?s: .*hint/).waitFor();
@@ -30,7 +30,7 @@ journey("time runs on until a hint is stored, until it is delivered, and says wh
 
 journey("a search that goes on shows how far it is and is stopped", async ({ page }) => {
   await page.evaluate(() => dynamo.open("dynamo 1\n# Busy\nsetup nodes=32 n=3 r=2 w=2 seed=7 gossip-every=20ms\nat 0s join n40 via n1\nuntil 1s\n"));
-  await tool(page, "Time and speed");
+  await tool(page, "Step and run until");
   // Faster than any hand, so that a fast machine has not come to the bound before.
   const stopped = page.evaluate(() => new Promise((stopped) => {
     const looks = setInterval(() => {

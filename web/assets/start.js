@@ -18,10 +18,43 @@
     document.head.append(element);
   });
 
+  /**
+   * Shows how much of the module has arrived. Only the release build records its size: Content-Length
+   * counts compressed bytes, and the stream does not.
+   * @param {Response} response
+   */
+  const showProgress = async (response) => {
+    const size = Number(document.querySelector('meta[name="program-size"]')?.getAttribute("content"));
+    const reader = size ? response.clone().body?.getReader() : undefined;
+    if (!reader) return;
+    await parsed;
+    const bar = document.querySelector(".loading progress");
+    let loaded = 0;
+    for (let chunk = await reader.read(); !chunk.done; chunk = await reader.read()) {
+      loaded += chunk.value.length;
+      bar?.setAttribute("value", String(loaded / size));
+    }
+  };
+
+  // The static page cannot play, so the module does when it starts.
+  addEventListener("click", ({ target }) => {
+    const button = target instanceof Element && target.closest(".is-drawn .is-main");
+    if (!button) return;
+    root.dataset.pressed = "";
+    button.setAttribute("aria-disabled", "true");
+    const text = document.querySelector(".loading")?.getAttribute("data-pressed-text");
+    if (text) document.querySelector("#loading-text")?.replaceChildren(text);
+  });
+
   // A browser hands files to a page without an origin only as scripts, so the program is there as one,
   // too: packed, and written in letters.
   const program = async () => {
-    if (files.wasm && window.origin !== "null") return fetch(new URL(files.wasm, document.baseURI));
+    if (files.wasm && window.origin !== "null") {
+      const response = await fetch(new URL(files.wasm, document.baseURI));
+      // The code that compiles the module reports a failed download.
+      showProgress(response).catch(() => {});
+      return response;
+    }
     if (files.wasm) await script(`${files.wasm}.js`);
     const bytes = Uint8Array.from(atob(globalThis.packedProgram), (letter) => letter.charCodeAt(0));
     const unpacked = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("gzip"));
@@ -67,7 +100,9 @@
       picture.src = new URL(`pictures/${kind}-${name}-${theme}.svg`, document.baseURI);
       poster.append(picture);
     }
-    document.querySelector(".loading").replaceWith(poster);
+    const loading = document.querySelector(".loading");
+    loading?.toggleAttribute("hidden", true);
+    loading?.after(poster);
     await new Promise((start) => {
       poster.onclick = () => {
         root.dataset.pressed = "";
@@ -80,6 +115,7 @@
         if (changes.at(-1).isIntersecting) looks = setTimeout(start, 250);
       }).observe(poster);
     });
+    loading?.toggleAttribute("hidden", false);
   };
 
   // The document holds a picture of the page as it opens (`cargo xtask dist`). A link, a frame and a

@@ -4,17 +4,17 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { DIST, launch, opened, openTab, serve } from "./browser.mjs";
 
-// The page as HTML in which nothing can be pressed. Rooms side by side hold everything; a small screen
-// hides what it does without (main.css).
+// The page as HTML in which only the main buttons can be pressed (start.js). Rooms side by side hold
+// everything; a small screen hides what it does without (main.css).
 function drawn() {
   const page = document.querySelector(".page");
   page.classList.add("is-drawn");
-  page.inert = true;
+  for (const part of page.querySelectorAll(".stage-room, a, summary")) part.toggleAttribute("inert", true);
   for (const control of page.querySelectorAll("button, input, select, textarea")) {
     // What a field holds is no part of its text.
     control.toggleAttribute("checked", Boolean(control.checked));
     if (control.matches("input:not([type=radio])")) control.setAttribute("value", control.value);
-    control.disabled = true;
+    control.disabled = !control.matches(".is-main");
   }
   for (const name of ["title", "data-id", "aria-controls", "tabindex"]) {
     for (const element of page.querySelectorAll(`[${name}]`)) element.removeAttribute(name);

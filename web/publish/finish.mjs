@@ -1,6 +1,6 @@
 // Makes what `trunk build` has left in dist/ ready to be published.
 import { createHash } from "node:crypto";
-import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { DIST } from "./browser.mjs";
 import { bundle } from "./bundle.mjs";
@@ -30,7 +30,7 @@ const insert = (mark, text) => {
   writeFileSync(index, page.replace(new RegExp(mark), text));
 };
 
-// One file is there sooner than eleven, and smaller.
+// One file is there sooner than many, and smaller.
 function joinStyles() {
   const page = readFileSync(index, "utf8");
   const links = page.match(/<link[^>]*stylesheet[^>]*>/g);
@@ -44,7 +44,11 @@ function joinStyles() {
   writeFileSync(index, bare.replace("</head>", `<link rel="stylesheet" href="./${name}" /></head>`));
 }
 
-for (const name of readdirSync(DIST)) if (name.endsWith(".wasm")) reorder(join(DIST, name));
+for (const name of readdirSync(DIST).filter((name) => name.endsWith(".wasm"))) {
+  reorder(join(DIST, name));
+  // For the progress bar in start.js.
+  insert("</title>", `$&<meta name="program-size" content="${statSync(join(DIST, name)).size}" />`);
+}
 joinStyles();
 insert('<meta charset="?utf-8"?( /)?>', `$&<script id="policy">(${applyPolicy})("${POLICY}")</script>`);
 if (executable()) {

@@ -6,4 +6,5 @@ pub mod hooks;
 pub mod scheduler;
 pub mod shapes;
 pub mod sort;
+pub mod tabs;
 pub mod text;

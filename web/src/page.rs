@@ -10,6 +10,7 @@ mod notices;
 mod paper;
 mod ring;
 mod story;
+mod tool_list;
 mod tools;
 
 use std::rc::Rc;
@@ -23,14 +24,15 @@ use crate::adapters::back::use_back_button;
 use crate::adapters::clock::{use_playback, use_search};
 use crate::adapters::{api, files, reload, trap};
 use crate::kit::fields::submit_on_click;
-use crate::kit::hooks::{WIDE, use_focus_return, use_media, use_readable, use_window_event};
+use crate::kit::hooks::{WIDE, find, focus_first, use_focus_return};
+use crate::kit::hooks::{use_media, use_readable, use_window_event};
 use crate::lesson::step::LessonStep;
-use crate::panels::cluster::ClusterControls;
+use crate::panels::cluster::{ClusterControls, Part};
 use crate::panels::exercise;
 use crate::panels::next::NextStep;
 use crate::panels::write::Write;
 use crate::platform::theme;
-use crate::run::session::Session;
+use crate::run::session::{Action, Session};
 use crate::run::shown::{Shown, use_shown};
 use crate::run::store::{Dispatch, use_dispatch, use_session};
 use crate::stage::captions::Spoken;
@@ -63,10 +65,11 @@ pub fn App() -> Html {
     address::use_lesson_address(&session);
     reload::use_reload(&session, &dispatch);
     api::use_scripts(&dispatch);
+    use_early_press(&dispatch, form);
     let body = match form {
         Form::Page => html! { <Page session={session.clone()} shown={shown.clone()} {open} /> },
         Form::Paper => html! { <Paper study={session.document.study.clone()} /> },
-        Form::Embed => html! { <Embed session={session.clone()} shown={shown.clone()} /> },
+        Form::Embed => html! { <Embed session={session.clone()} shown={shown.clone()} {open} /> },
     };
     html! {
         <ContextProvider<Dispatch> context={dispatch}>
@@ -75,6 +78,20 @@ pub fn App() -> Html {
             <Spoken {shown} playing={session.playback.playing} />
         </ContextProvider<Dispatch>>
     }
+}
+
+/// Starts playback if the main button was pressed while the module was loading; see `start.js`.
+#[hook]
+fn use_early_press(dispatch: &Dispatch, form: Form) {
+    let dispatch = dispatch.clone();
+    use_effect_with((), move |()| {
+        if find(":root[data-pressed]").is_some() {
+            dispatch.dispatch(Action::Toggle);
+            if form == Form::Page {
+                focus_first(".lesson > .actions > .is-main");
+            }
+        }
+    });
 }
 
 #[derive(Clone, PartialEq, Properties)]
@@ -113,6 +130,9 @@ fn Page(props: &PageProps) -> Html {
     let readable = use_readable(vec![shown.clone()], is_busy).pop();
     let views = view.zip(readable).map(|(view, shown)| html! { <Views {shown} {view} /> });
     let is_wide = use_media(WIDE);
+    let title = session.document.title().filter(|_| study.is_none());
+    let story = title.map(|title| html! { <Story shown={shown.clone()} {title} {is_over} /> });
+    let cluster = |part| html! { <ClusterControls shown={shown.clone()} can_reset=true {part} /> };
     let classes = classes!(
         "rooms",
         session.selection.tool.is_some().then_some("has-tool"),
@@ -124,22 +144,20 @@ fn Page(props: &PageProps) -> Html {
         <div class="page">
             <Header can_undo={session.can_undo()} can_redo={session.can_redo()} {is_free} tool={session.selection.tool} on_open={on_open.clone()} />
             <main class={classes}>
-                <div class="desk">
+                <div class="desk" tabindex="-1">
                     if let Some(study) = session.document.study.clone() {
                         <LessonStep {study} is_over={session.is_step_over()} is_playing={session.playback.playing}>
                             { exercise::controls(session, shown) }
                         </LessonStep>
                     }
                     if is_free {
-                        if let Some(title) = session.document.title().filter(|_| session.document.study.is_none()) {
-                            <Story shown={shown.clone()} {title} {is_over} />
-                        }
+                        if is_wide { { for story.clone() } } else { { cluster(Part::Faults) } }
                         <Write shown={shown.clone()}>
                             if session.document.title().is_none() { <NextStep shown={shown.clone()} /> }
                         </Write>
                     }
-                    if !is_wide { { for views.clone() } }
-                    if is_free { <ClusterControls shown={shown.clone()} can_reset=true /> }
+                    if !is_wide { { for story }{ for views.clone() } }
+                    if is_free { { cluster(if is_wide { Part::All } else { Part::Rest }) } }
                 </div>
                 <RingArea session={session.clone()} shown={shown.clone()} />
                 if is_wide { { for views } }

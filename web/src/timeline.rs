@@ -3,6 +3,7 @@
 pub mod bar;
 pub mod branches;
 pub mod diagram;
+mod speed;
 pub mod tools;
 pub mod tracks;
 pub mod until;

@@ -4,6 +4,7 @@ pub mod compare;
 mod forms;
 pub mod hand;
 pub mod inspect;
+pub mod labels;
 pub mod search;
 mod settings;
 pub mod until;
@@ -105,7 +106,7 @@ pub fn capital(text: &str) -> String {
 }
 
 /// The keys of the keyboard and what they do.
-pub const KEYS: [(&str, &str); 17] = [
+pub const KEYS: [(&str, &str); 18] = [
     (say::keyboard::SPACE, say::keyboard::PLAY_OR_PAUSE),
     ("→", say::keyboard::NEXT),
     ("←", say::keyboard::BEFORE),
@@ -114,6 +115,7 @@ pub const KEYS: [(&str, &str); 17] = [
     (say::keyboard::HOME, say::keyboard::TO_START),
     (say::keyboard::BRACKETS, say::keyboard::TO_BRANCH),
     ("F", say::keyboard::FORK),
+    ("K", say::toolbox::CRASH_SELECTED),
     (say::keyboard::CTRL_Z, say::keyboard::UNDO),
     (say::controls::REDO_KEYS, say::controls::REDO_HELP),
     ("?", say::keyboard::HELP),

@@ -12,6 +12,7 @@ fn the_document_says_what_the_table_of_words_says() {
         format!("name=\"description\" content=\"{}\"", say::document::DESCRIPTION),
         format!("name=\"broken\" content=\"{}\"", say::document::BROKEN),
         format!("role=\"status\">{}</p>", say::document::LOADING),
+        format!("data-pressed-text=\"{}\"", say::toolbox::STARTS_WHEN_LOADED),
         format!("<noscript>{}</noscript>", say::document::NO_SCRIPT),
     ] {
         assert!(PAGE.contains(&text), "index.html must hold {text}");

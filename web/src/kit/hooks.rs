@@ -7,7 +7,7 @@ use gloo_timers::callback::Timeout;
 use gloo_utils::{document, window};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
-use web_sys::{Event, HtmlElement, ResizeObserver};
+use web_sys::{Element, Event, HtmlElement, ResizeObserver};
 use yew::prelude::*;
 
 /// Matches if the person prefers reduced motion.
@@ -108,7 +108,6 @@ pub fn use_readable<T: Clone + PartialEq + 'static>(lines: Vec<T>, is_moving: bo
 /// dialog does. Not after a click: Space would then open it again instead of playing.
 #[hook]
 pub fn use_focus_return(is_open: bool) {
-    let find = |selector| document().query_selector(selector).ok().flatten();
     // While rendering: what opens may take the focus in an effect of its own.
     let opener = use_memo(is_open, |is_open| find(":focus-visible").filter(|_| *is_open));
     use_effect_with(is_open, move |_| {
@@ -120,4 +119,31 @@ pub fn use_focus_return(is_open: bool) {
             }
         }
     });
+}
+
+/// Keeps the keyboard focus in a part of the page. If a change of `state` removes or disables the
+/// focused control `within` it, the first match of `fallbacks` gets the focus. All are selectors.
+#[hook]
+pub fn use_focus_kept<T: Clone + PartialEq + 'static>(
+    within: &'static str,
+    state: T,
+    fallbacks: &'static [&'static str],
+) {
+    // While rendering, the control is still there.
+    let had_focus = *use_memo(state.clone(), |_| find(&format!("{within}:focus-within")).is_some());
+    use_effect_with(state, move |_| {
+        if had_focus && find(":focus:not(:disabled, [hidden] *)").is_none() {
+            fallbacks.iter().any(|selector| focus_first(selector));
+        }
+    });
+}
+
+/// The first element that matches a selector.
+pub fn find(selector: &str) -> Option<Element> {
+    document().query_selector(selector).ok().flatten()
+}
+
+/// Moves the keyboard focus to the first element that matches a selector. False if there is none.
+pub fn focus_first(selector: &str) -> bool {
+    find(selector).is_some_and(|it| it.unchecked_into::<HtmlElement>().focus().is_ok())
 }

@@ -8,9 +8,16 @@ use crate::platform::progress::{self, Progress};
 use crate::run::session::{Action, Study};
 use crate::run::store::{Dispatch, use_dispatch};
 
+/// The props of [`Lessons`].
+#[derive(PartialEq, Properties)]
+pub struct LessonsProps {
+    /// Opens the lesson editor.
+    pub on_edit: Callback<MouseEvent>,
+}
+
 /// The lessons, by chapter.
 #[component]
-pub fn Lessons() -> Html {
+pub fn Lessons(props: &LessonsProps) -> Html {
     let (dispatch, again) = (use_dispatch(), use_force_update());
     let mut number = 0;
     let forget = Callback::from(move |_: MouseEvent| {
@@ -31,7 +38,10 @@ pub fn Lessons() -> Html {
                     </ul>
                 </section>
             }) }
-            <p><button type="button" class="button is-small" onclick={forget}>{ say::lesson::FORGET }</button></p>
+            <p class="actions">
+                <button type="button" class="button is-small" onclick={props.on_edit.clone()}>{ say::author::EDIT }</button>
+                <button type="button" class="button is-small" onclick={forget}>{ say::lesson::FORGET }</button>
+            </p>
             <p class="hint"><a class="link" href="?print" target="_blank" rel="noopener">{ say::paper::LINK }</a></p>
         </>
     }

@@ -7,11 +7,15 @@ use dynamo_words as say;
 use web_sys::Element;
 use yew::prelude::*;
 
+use crate::kit::hooks::{focus_first, use_focus_kept};
 use crate::lesson::text::{Text, inlines};
 use crate::platform::progress;
 use crate::run::session::{Action, Reader, Study};
 use crate::run::store::{Dispatch, use_dispatch};
 use crate::run::tool::Tool;
+
+/// Selects the lesson, or the link back to it.
+const LESSON: &str = ":is(.lesson, .lesson-back)";
 
 /// The props of [`LessonStep`].
 #[derive(Clone, PartialEq, Properties)]
@@ -37,6 +41,11 @@ pub fn LessonStep(props: &StepProps) -> Html {
         progress::keep(name.as_deref(), *step, count);
     });
     let text = use_node_ref();
+    // A new step is read from its heading. Within a step, the button that leads on is next.
+    let place = (study.name.clone(), study.step, study.is_free);
+    use_focus_kept(LESSON, place, &[".lesson > h2", ".lesson-back"]);
+    let progress = (*is_over, study.prediction, study.hints);
+    use_focus_kept(LESSON, progress, &[".lesson > .actions > .is-main:enabled", ".lesson > h2"]);
     use_reading_place(&text, (study.step, *is_over, study.prediction));
     let reader = |reader: Reader| dispatch.callback::<MouseEvent>(Action::Read(reader));
     if study.is_free {
@@ -56,6 +65,7 @@ pub fn LessonStep(props: &StepProps) -> Html {
         let dispatch = dispatch.clone();
         Callback::from(move |_: MouseEvent| {
             progress::leave();
+            focus_first(".desk");
             dispatch.dispatch(Action::Read(Reader::Leaves));
         })
     };
@@ -65,7 +75,7 @@ pub fn LessonStep(props: &StepProps) -> Html {
     html! {
         <article ref={text} class="lesson" aria-live="polite">
             { head }
-            <h2>{ &step.title }</h2>
+            <h2 tabindex="-1">{ &step.title }</h2>
             if study.step == 0 { <Text blocks={lesson.about.clone()} /> }
             // Keyed, so that an opened `<details>` does not stay open in the next step.
             <><Text key={study.step} blocks={step.text.clone()} /></>
@@ -122,9 +132,12 @@ fn on(dispatch: &Dispatch, step: &Step, study: &Study, is_over: bool, is_playing
         Act::Goal(_) => return html! {},
         _ => (say::lesson::GO_ON, Reader::GoesOn),
     };
+    // Not `disabled`, which would drop the keyboard focus while the step plays.
+    let is_waiting = is_playing && !is_over;
+    let onclick = (!is_waiting).then(|| dispatch.callback::<MouseEvent>(Action::Read(reader)));
     html! {
-        <button type="button" class="button is-main" disabled={has_to_predict || (is_playing && !is_over)}
-            onclick={dispatch.callback::<MouseEvent>(Action::Read(reader))}>{ name }</button>
+        <button type="button" class="button is-main" disabled={has_to_predict}
+            aria-disabled={is_waiting.then_some("true")} {onclick}>{ name }</button>
     }
 }
 
@@ -197,7 +210,7 @@ fn ending(dispatch: &Dispatch, study: &Study) -> Html {
     });
     html! {
         <>
-            <h2>{ if questions.is_empty() { say::lesson::DONE_TITLE } else { say::lesson::QUESTIONS } }</h2>
+            <h2 tabindex="-1">{ if questions.is_empty() { say::lesson::DONE_TITLE } else { say::lesson::QUESTIONS } }</h2>
             <ol class="lesson-questions">
                 { for questions.iter().map(|question| html! {
                     <li>

@@ -1,9 +1,11 @@
 //! The card with the selection or an explanation.
 
+use dynamo_scene::Pick;
 use dynamo_words as say;
 use yew::prelude::*;
 
-use crate::kit::hooks::{WIDE, use_media};
+use super::keyboard::use_crash_key;
+use crate::kit::hooks::{WIDE, find, focus_first, use_media};
 use crate::panels::explanation::Explanation;
 use crate::panels::inspector::Inspector;
 use crate::run::session::Action;
@@ -37,6 +39,20 @@ pub fn Card(props: &CardProps) -> Html {
                 dispatch.dispatch(Action::Why(None));
                 dispatch.dispatch(Action::Pick(None));
             }
+        }
+    });
+    let node = match shown.pick {
+        Some(Pick::Node(node)) if shown.why.is_none() => Some(node),
+        _ => None,
+    };
+    use_crash_key(&dispatch, &shown, node);
+    // The focus follows the selection of a node, so that Crash is the next tab stop. It stays in the
+    // diagram and the log, which select as the user steps, and a link or an embed does not take it.
+    let follows =
+        *use_memo(node, |_| find(":focus:not(.ladder-field, .ladder-field *, .log-row)").is_some());
+    use_effect_with(node, move |node| {
+        if node.is_some() && follows {
+            focus_first(".inspector-head h2");
         }
     });
     let (close, label) = match shown.why {

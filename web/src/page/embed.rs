@@ -15,6 +15,7 @@ use web_sys::{HtmlAnchorElement, HtmlElement, IntersectionObserver, Intersection
 use yew::prelude::*;
 
 use super::card::Card;
+use super::dialogs::{Open, dialog};
 use super::ring::RingArea;
 use super::tools::{self, Tools};
 use crate::adapters::address::{self, Form};
@@ -35,9 +36,6 @@ use crate::views::Views;
 
 /// The stage asks for no more than this, in pixels.
 const HIGHEST_STAGE: f64 = 640.0;
-/// The attribute of the document that says that somebody has pressed Play before the program was
-/// there.
-const PRESSED: &str = "data-pressed";
 
 /// What the frame shows.
 #[derive(Clone, PartialEq, Properties)]
@@ -46,12 +44,14 @@ pub struct EmbedProps {
     pub session: Rc<Session>,
     /// The run at its place.
     pub shown: Shown,
+    /// The open dialog.
+    pub open: UseStateHandle<Option<Open>>,
 }
 
 /// Title, text of a lesson, stage, controls.
 #[component]
 pub fn Embed(props: &EmbedProps) -> Html {
-    let EmbedProps { session, shown } = props;
+    let EmbedProps { session, shown, open } = props;
     let (node, dispatch, theme) = (use_node_ref(), use_dispatch(), use_theme());
     let controls = *use_memo((), |()| Controls::of_the_address());
     use_no_drops();
@@ -69,14 +69,8 @@ pub fn Embed(props: &EmbedProps) -> Html {
             _ => {}
         }
     });
-    use_effect_with((), {
-        let dispatch = dispatch.clone();
-        move |()| {
-            if document().document_element().is_some_and(|root| root.has_attribute(PRESSED)) {
-                dispatch.dispatch(Action::Toggle);
-            }
-        }
-    });
+    let draft = use_state_eq(|| None);
+    let on_open = use_callback(open.setter(), |what: Open, open| open.set(Some(what)));
     // The goals of a lesson are reached by what a reader does.
     let is_lesson = session.document.study.is_some();
     let (is_all, is_timed) = (controls == Controls::All || is_lesson, controls != Controls::None);
@@ -105,9 +99,10 @@ pub fn Embed(props: &EmbedProps) -> Html {
                 }
                 if let Some(view) = view { <Views shown={shown.clone()} {view} /> }
                 if has_card { <Card shown={shown.clone()} tool={session.selection.tool} /> }
-                if is_lesson { <Tools tool={session.selection.tool} shown={shown.clone()} now={tools::now(session)} {theme} on_open={Callback::noop()} /> }
+                if is_lesson { <Tools tool={session.selection.tool} shown={shown.clone()} now={tools::now(session)} {theme} {on_open} /> }
                 if is_timed { <TimeBar session={session.clone()} /> }
             </main>
+            { dialog(session, open, draft) }
         </div>
     }
 }

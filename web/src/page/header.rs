@@ -1,4 +1,4 @@
-//! The header: the name of the page, and buttons for lessons, runs, sharing and tools.
+//! The header: the page's name, and buttons for lessons, examples, the laboratory, sharing and tools.
 
 use dynamo_words as say;
 use yew::prelude::*;
@@ -29,10 +29,11 @@ pub fn Header(props: &HeaderProps) -> Html {
     let HeaderProps { can_undo, can_redo, is_free, tool, on_open } = props;
     let dispatch = use_dispatch();
     let opener = |name: &'static str, of: Tool| {
-        let is_open = *tool == Some(of);
+        let is_open = tool.is_some_and(|it| it == of || it.tabs().contains(&of));
         let onclick = dispatch.callback::<MouseEvent>(Action::Tool(Some(of).filter(|_| !is_open)));
-        // On a phone, runs and sharing are among the tools.
-        let class = classes!("button", (of == Tool::Runs).then_some("is-wide"));
+        // On a phone, the list of tools has what does not fit here.
+        let class =
+            classes!("button", matches!(of, Tool::Runs | Tool::Laboratory).then_some("is-wide"));
         html! { <button type="button" {class} aria-expanded={is_open.to_string()} {onclick}>{ name }</button> }
     };
     let history = |name: &'static str,
@@ -59,6 +60,7 @@ pub fn Header(props: &HeaderProps) -> Html {
                 }
                 { opener(say::lesson::LESSONS, Tool::Lessons) }
                 { opener(say::top::RUNS, Tool::Runs) }
+                { opener(say::lab::NAME, Tool::Laboratory) }
                 <button type="button" class="button is-wide" onclick={on_open.reform(|_: MouseEvent| Open::Share)}>{ say::top::SHARE }</button>
                 { opener(say::top::TOOLS, Tool::All) }
             </nav>

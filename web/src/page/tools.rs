@@ -1,12 +1,13 @@
-//! The tool beside the ring, and the list of all. A tool that was opened stays as it was left.
+//! The tool beside the ring. A tool that was opened stays as it was left.
 
 use dynamo_sim::Moment;
 use dynamo_words as say;
 use yew::prelude::*;
 
 use super::dialogs::Open;
-use crate::adapters::files;
-use crate::kit::fields::on_choose;
+use super::tool_list::ToolList;
+use crate::kit::hooks::use_focus_kept;
+use crate::kit::tabs::{Tabs, tab_id};
 use crate::lesson::glossary::Glossary;
 use crate::lesson::list::Lessons;
 use crate::panels::{compare, faults, findings, laboratory, load, log, new_run, runs};
@@ -15,10 +16,13 @@ use crate::platform::theme::Theme;
 use crate::run::session::{Action, Session};
 use crate::run::shown::Shown;
 use crate::run::store::use_dispatch;
-use crate::run::tool::{PLACES, Tool};
+use crate::run::tool::Tool;
 use crate::timeline::branches::Branches;
 use crate::timeline::diagram::Diagram;
 use crate::timeline::tools::TimeTools;
+
+/// The ID of the element that holds the open tool.
+const PANEL: &str = "tool-panel";
 
 /// Where time stands, whether it passes, and whether it runs on to something.
 pub type Now = (Moment, bool, bool);
@@ -57,25 +61,37 @@ pub fn Tools(props: &ToolsProps) -> Html {
     if let Some(tool) = tool.filter(|tool| *tool != Tool::All && !opened.borrow().contains(tool)) {
         opened.borrow_mut().push(tool);
     }
+    use_focus_kept(".tool", *tool, &[".tool:not([hidden]) #tool-name"]);
     let to = |tool: Option<Tool>| dispatch.callback::<MouseEvent>(Action::Tool(tool));
     let opened = opened.borrow().clone();
     // Without an open tool the others still wait, out of sight.
     let (is_open, tool) = (tool.is_some(), tool.unwrap_or(Tool::All));
-    let is_wide = matches!(tool, Tool::Diagram | Tool::Laboratory);
+    let is_wide = matches!(tool, Tool::Diagram | Tool::Log | Tool::Laboratory);
     let class = classes!("tool", is_wide.then_some("is-wide"));
+    let tabs = tool.tabs();
+    let selected = tabs.iter().position(|it| *it == tool);
+    let on_select = {
+        let dispatch = dispatch.clone();
+        Callback::from(move |index: usize| dispatch.dispatch(Action::Tool(Some(tabs[index]))))
+    };
     html! {
         <section {class} hidden={!is_open} aria-label={tool.name()}>
             <div class="tool-head">
                 if tool != Tool::All {
                     <button type="button" class="link" onclick={to(Some(Tool::All))}>{ "‹ " }{ say::tool::BACK }</button>
                 }
-                <h2 id="tool-name" tabindex="-1">{ tool.name() }</h2>
+                <h2 id="tool-name" class={selected.map(|_| "hidden")} tabindex="-1">{ tool.name() }</h2>
+                if let Some(selected) = selected {
+                    <Tabs label={say::toolbox::SECTIONS} panel={PANEL} {selected} {on_select}
+                        names={tabs.iter().map(|it| it.name()).collect::<Vec<_>>()} />
+                }
                 <button type="button" class="button is-small" onclick={to(None)}>{ say::common::CLOSE }</button>
             </div>
-            if is_open && tool == Tool::All { <List theme={theme.clone()} on_open={on_open.clone()} /> }
-            <div class="tool-room" hidden={tool == Tool::All}>
+            if is_open && tool == Tool::All { <ToolList theme={theme.clone()} on_open={on_open.clone()} /> }
+            <div id={PANEL} class="tool-room" hidden={tool == Tool::All} role={selected.map(|_| "tabpanel")}
+                aria-labelledby={selected.map(|index| tab_id(PANEL, index))}>
                 { for opened.into_iter().map(|other| html! {
-                    <Kept key={other.name()} tool={other} is_open={is_open && other == tool} shown={shown.clone()} now={*now} />
+                    <Kept key={other.name()} tool={other} is_open={is_open && other == tool} shown={shown.clone()} now={*now} on_open={on_open.clone()} />
                 }) }
             </div>
         </section>
@@ -88,6 +104,7 @@ struct KeptProps {
     is_open: bool,
     shown: Shown,
     now: Now,
+    on_open: Callback<Open>,
 }
 
 impl PartialEq for KeptProps {
@@ -112,73 +129,16 @@ fn Kept(props: &KeptProps) -> Html {
         Tool::Log => html! { <log::Log {shown} /> },
         Tool::Checks => html! { <findings::Checks {shown} /> },
         Tool::Time => html! { <TimeTools {shown} now={props.now} /> },
-        Tool::Lessons => html! { <Lessons /> },
+        Tool::Lessons => html! { <Lessons on_edit={props.on_open.reform(|_| Open::Lesson)} /> },
         Tool::Glossary => html! { <Glossary /> },
         Tool::Runs => html! { <runs::Runs {shown} /> },
-        Tool::Branches => html! { <Branches {shown} /> },
-        Tool::Compare => html! { <compare::Compare {shown} /> },
+        Tool::Branches => {
+            html! { <><compare::Compare shown={shown.clone()} /><Branches {shown} /></> }
+        }
         Tool::Search => html! { <search::FindCounterexample {shown} /> },
         Tool::Laboratory => html! { <laboratory::Laboratory {shown} /> },
     };
     // Findings have nothing that could take the keyboard, and may be longer than the room.
     let tabindex = (props.tool == Tool::Checks).then_some("0");
     html! { <div class="tool-body" hidden={!props.is_open} {tabindex}>{ body }</div> }
-}
-
-#[derive(Clone, PartialEq, Properties)]
-struct ListProps {
-    theme: UseStateHandle<Theme>,
-    on_open: Callback<Open>,
-}
-
-/// All tools, in their three places, and what concerns the whole page.
-#[component]
-fn List(props: &ListProps) -> Html {
-    let ListProps { theme, on_open } = props;
-    let dispatch = use_dispatch();
-    let item = |name: &'static str, onclick: Callback<MouseEvent>| {
-        html! { <li key={name}><button type="button" class="tool-name" {onclick}>{ name }</button></li> }
-    };
-    let tool = |tool: &Tool| item(tool.name(), dispatch.callback(Action::Tool(Some(*tool))));
-    let open = |what: Open| on_open.reform(move |_: MouseEvent| what);
-    let choose_file = {
-        let dispatch = dispatch.clone();
-        Callback::from(move |_: MouseEvent| files::choose(&dispatch))
-    };
-    let save = {
-        let dispatch = dispatch.clone();
-        Callback::from(move |_: MouseEvent| dispatch.dispatch(files::save(&dispatch.session())))
-    };
-    let wear = {
-        let theme = theme.clone();
-        on_choose(move |name| theme.set(Theme::named(&name).unwrap_or(Theme::System)))
-    };
-    html! {
-        <div class="tool-body tool-list">
-            { for PLACES.iter().map(|(place, tools)| html! {
-                <section key={*place}>
-                    <h3>{ *place }</h3>
-                    <ul class="plain">
-                        { for tools.iter().map(tool) }
-                        if *place == say::tool::RUN {
-                            { item(say::top::SHARE, open(Open::Share)) }
-                            { item(say::tool::TEXT, open(Open::Text)) }
-                            { item(say::author::EDIT, open(Open::Lesson)) }
-                            { item(say::tool::OPEN, choose_file.clone()) }
-                            { item(say::tool::SAVE, save.clone()) }
-                            { item(say::tool::HELP, open(Open::Help)) }
-                        }
-                    </ul>
-                </section>
-            }) }
-            <label class="theme">
-                <span>{ say::header::THEME }</span>
-                <select class="input" onchange={wear}>
-                    { for Theme::ALL.iter().map(|it| html! {
-                        <option value={it.name()} selected={*it == **theme}>{ it.label() }</option>
-                    }) }
-                </select>
-            </label>
-        </div>
-    }
 }

@@ -18,6 +18,18 @@ use crate::run::store::use_dispatch;
 use crate::run::things::process_button;
 use crate::words;
 
+/// Which controls are shown. A phone has the most common faults directly below the ring.
+#[derive(Clone, Copy, Default, PartialEq)]
+pub enum Part {
+    /// All controls.
+    #[default]
+    All,
+    /// Crash, Partition or Heal, and Restart for the first node that is down.
+    Faults,
+    /// The others.
+    Rest,
+}
+
 /// The props of [`ClusterControls`].
 #[derive(PartialEq, Properties)]
 pub struct ClusterProps {
@@ -25,11 +37,14 @@ pub struct ClusterProps {
     pub shown: Shown,
     /// Whether Reset is offered. In a lesson or an embed, it would discard the author's setup.
     pub can_reset: bool,
+    /// Which controls are shown.
+    #[prop_or_default]
+    pub part: Part,
 }
 
 /// The controls. They are rendered again only when what they show changes.
 #[component]
-pub fn ClusterControls(ClusterProps { shown, can_reset }: &ClusterProps) -> Html {
+pub fn ClusterControls(ClusterProps { shown, can_reset, part }: &ClusterProps) -> Html {
     let view = &shown.view;
     let down = view.nodes.iter().filter(|(_, node)| !node.is_up());
     let props = ControlsProps {
@@ -42,6 +57,7 @@ pub fn ClusterControls(ClusterProps { shown, can_reset }: &ClusterProps) -> Html
         down: down.map(|(id, _)| (*id, view.name(*id))).collect(),
         change: change_status(view),
         can_reset: *can_reset,
+        part: *part,
     };
     html! { <Controls ..props /> }
 }
@@ -81,6 +97,7 @@ struct ControlsProps {
     down: Vec<(NodeId, String)>,
     change: Option<String>,
     can_reset: bool,
+    part: Part,
 }
 
 #[component]
@@ -111,10 +128,25 @@ fn Controls(props: &ControlsProps) -> Html {
         true => button(say::controls::HEAL, Action::Do(Command::Heal)),
         false => button(say::controls::PARTITION, Action::Preset(Preset::Partition)),
     };
+    let crash = button(say::controls::CRASH, Action::Preset(Preset::CrashReplica));
+    if props.part == Part::Faults {
+        return html! {
+            <div class="quick-faults" role="group" aria-label={say::toolbox::FAULTS}>
+                { crash }
+                { network }
+                if let Some((id, name)) = props.down.first() {
+                    <button type="button" class="button" onclick={dispatch.callback::<MouseEvent>(Action::Do(Command::Restart(*id)))}>
+                        { say::next::restart(name) }
+                    </button>
+                }
+            </div>
+        };
+    }
+    let has_faults = props.part == Part::All;
     html! {
         <section class="cluster" aria-label={say::controls::NAME}>
             <p class="cluster-status" role="status">{ for props.change.clone() }</p>
-            <ul class="plain cluster-down">{ for props.down.iter().map(|(id, name)| html! {
+            <ul class="plain cluster-down">{ for props.down.iter().skip(usize::from(!has_faults)).map(|(id, name)| html! {
                 <li key={id.0}>{ say::controls::is_down(name) }{ process_button(&dispatch, *id, false) }</li>
             }) }</ul>
             <div class="cluster-head">
@@ -132,10 +164,10 @@ fn Controls(props: &ControlsProps) -> Html {
                 <Switch label={say::controls::VIRTUAL_NODES} on={props.has_virtual_nodes} on_change={preset.reform(Preset::VirtualNodes)} />
             </div>
             <div class="cluster-actions">
-                { button(say::controls::CRASH, Action::Preset(Preset::CrashReplica)) }
+                if has_faults { { crash } }
                 { button(say::controls::CONFLICT, Action::Preset(Preset::Conflict)) }
                 { button(say::controls::ADD_NODE, Action::Preset(Preset::AddNode)) }
-                { network }
+                if has_faults { { network } }
                 if props.can_reset { { button(say::controls::RESET, Action::Reset) } }
             </div>
         </section>

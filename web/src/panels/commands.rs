@@ -14,7 +14,7 @@ use crate::run::session::{Action, Session};
 use crate::run::shown::Shown;
 use crate::run::store::Dispatch;
 use crate::run::things::act_button;
-use crate::words;
+use crate::words::labels;
 
 /// A button that opens a menu with the commands for this node. One menu is open at a time.
 pub fn node_menu(
@@ -61,11 +61,10 @@ fn acts(
     html! {
         <div class="menu-list" role="group" aria-label={say::menu::about(id)} {onkeydown}>
             { for acts.map(|(spec, dose, command)| {
-                let name = format!("{} {dose}", words::capital(spec.name));
-                let name = name.trim_end();
+                let name = labels::menu_item(spec.name, dose);
                 html! {
-                    <div key={name.to_string()} class="menu-item">
-                        { act_button(dispatch, name, format!("{name}: {id}"), command) }
+                    <div key={name.clone()} class="menu-item">
+                        { act_button(dispatch, &name, format!("{name}: {id}"), command) }
                         <p class="hint">{ command_help(spec.help) }</p>
                     </div>
                 }
@@ -155,7 +154,7 @@ pub fn AnyCommand() -> Html {
             { kind.around(html! {
                 <select id="any-command" class="input" aria-describedby="any-command-more" onchange={choose}>
                     { for COMMANDS.iter().map(|it| html! {
-                        <option value={it.name} selected={it.name == spec.name}>{ it.name }</option>
+                        <option value={it.name} selected={it.name == spec.name}>{ labels::command(it.name) }</option>
                     }) }
                 </select>
             }) }

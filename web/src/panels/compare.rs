@@ -13,17 +13,17 @@ use crate::run::shown::sides;
 use crate::run::shown::{PanelProps, Shown};
 use crate::run::store::{Dispatch, use_dispatch};
 use crate::run::things::link;
-use crate::words::{compare as said, run_name};
+use crate::words::compare as said;
 
 /// How many differences are listed.
 const MOST: usize = 60;
 
-/// The tables of the comparison. Without a second run, the choice of one.
+/// The tables of the comparison. Without a second run, a button that makes one.
 #[component]
 pub fn Compare(props: &PanelProps) -> Html {
     let shown = &props.shown;
     let dispatch = &use_dispatch();
-    let Some(beside) = &shown.comparison else { return choices(shown, dispatch) };
+    let Some(beside) = &shown.comparison else { return offer(dispatch) };
     let names = sides(shown, beside).map(|side| side.name);
     let part = {
         let dispatch = dispatch.clone();
@@ -56,22 +56,15 @@ pub fn Compare(props: &PanelProps) -> Html {
     }
 }
 
-/// The runs to compare with: the shown run itself, which differs once something is changed, and the
-/// other runs of its tree.
-fn choices(shown: &Shown, dispatch: &Dispatch) -> Html {
-    let others = shown.tree.places().into_iter().filter(|(place, _)| *place != shown.place);
+/// Offers a comparison with a copy of the shown run. The list of branches offers the other runs.
+fn offer(dispatch: &Dispatch) -> Html {
     html! {
-        <>
-            <p>{ say::compare::ABOUT }</p>
+        <div class="twins">
+            <p class="hint">{ say::compare::ABOUT }</p>
             <div class="actions">
                 <button type="button" class="button" title="F" onclick={dispatch.callback::<MouseEvent>(Action::Fork)}>{ say::compare::FORK }</button>
-                { for others.map(|(place, _)| {
-                    let name = run_name(&shown.tree, place);
-                    let onclick = dispatch.callback::<MouseEvent>(Action::Compare(place));
-                    html! { <button key={format!("{place:?}")} type="button" class="button" {onclick}>{ say::compare::with(name) }</button> }
-                }) }
             </div>
-        </>
+        </div>
     }
 }
 

@@ -45,7 +45,7 @@ pub fn Faults(props: &PanelProps) -> Html {
                         let ends = Command::CrashZone(zone.clone());
                         let starts = Command::RestartZone(zone.clone());
                         html! {
-                            <li key={zone.to_string()}>
+                            <li key={format!("zone {zone}")}>
                                 <span>{ say::faults::zone(&zone) }</span>
                                 { act_button(dispatch, say::faults::CRASH, say::faults::crash_zone(&zone), ends) }
                                 { act_button(dispatch, say::faults::RESTART, say::faults::restart_zone(&zone), starts) }

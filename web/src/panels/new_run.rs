@@ -1,4 +1,4 @@
-//! A form that starts a new run with its own setup.
+//! A form that starts a new run with another setup, empty or with the actions of the current one.
 
 use dynamo_sim::script::{SETTINGS, SettingGroup, SettingSpec};
 use dynamo_sim::{Script, Seed, Setup};
@@ -49,31 +49,49 @@ fn is_more(spec: &SettingSpec) -> bool {
 /// The form for a new run.
 #[component]
 pub fn NewRun(props: &PanelProps) -> Html {
-    html! { <Form current={props.shown.run.get().script().setup.clone()} /> }
+    let shown = &props.shown;
+    html! { <Form current={shown.view.settings.over(&shown.run.get().script().setup)} /> }
 }
 
 /// Separate from [`NewRun`], so that the fields are not rendered again at every event.
 #[derive(PartialEq, Properties)]
 struct FormProps {
+    /// The setup with the live settings as they are now.
     current: Setup,
 }
 
 #[component]
 fn Form(FormProps { current }: &FormProps) -> Html {
     let dispatch = use_dispatch();
-    // Faults and timeouts of the current run do not carry over.
-    let mut base = Setup::default();
-    for field in SETTINGS.iter().filter(|spec| !is_more(spec)).flat_map(|spec| &spec.field) {
-        _ = (field.read)(&mut base, &forms::value(current, field.name));
-    }
-    let draft = use_draft("new", base.clone());
+    let draft = use_draft("new", current.clone());
     let start = {
-        let (dispatch, draft) = (dispatch.clone(), draft.clone());
+        let (dispatch, draft, current) = (dispatch.clone(), draft.clone(), current.clone());
         move || {
-            if let Some(setup) = draft.apply(base.clone()) {
-                dispatch.dispatch(Action::NewRun(Box::new(setup)));
-            }
+            let Some(setup) = draft.apply(current.clone()) else { return };
+            draft.clear();
+            dispatch.dispatch(Action::NewRun(Box::new(setup)));
         }
+    };
+    let replay = {
+        let (dispatch, draft) = (dispatch.clone(), draft.clone());
+        Callback::from(move |_| {
+            let script = dispatch.session().document.run.get().script().clone();
+            let Some(setup) = draft.apply(script.setup.clone()) else { return };
+            draft.clear();
+            dispatch.dispatch(Action::Open(Box::new(Script { setup, ..script }.into())));
+        })
+    };
+    let restore_defaults = {
+        let draft = draft.clone();
+        Callback::from(move |_| {
+            let defaults = Setup::default();
+            let names = SETTINGS.iter().filter(|spec| is_more(spec)).map(|spec| spec.name);
+            draft
+                .edit(&names.map(|name| (name, forms::value(&defaults, name))).collect::<Vec<_>>());
+        })
+    };
+    let restore_defaults = html! {
+        <button type="button" class="button is-small" onclick={restore_defaults}>{ say::toolbox::RESTORE_DEFAULTS }</button>
     };
     let other_seed = Callback::from(move |_| {
         let mut script: Script = dispatch.session().document.run.get().script().clone();
@@ -83,14 +101,16 @@ fn Form(FormProps { current }: &FormProps) -> Html {
     let field = |spec| draft.field(spec);
     html! {
         <form class="form" onsubmit={on_submit(start)}>
+            <p class="hint">{ say::toolbox::NEW_CLUSTER_ABOUT }</p>
             <div class="grid">
                 { presets(&draft) }
                 { for MAIN.into_iter().filter_map(SettingSpec::find).map(field) }
             </div>
-            { section(&draft, say::new_run::WHERE_KEYS_LIE, "", is_placement) }
-            { section(&draft, say::new_run::MORE, say::new_run::MORE_ABOUT, is_more) }
+            { section(&draft, say::new_run::WHERE_KEYS_LIE, html! {}, is_placement) }
+            { section(&draft, say::new_run::MORE, restore_defaults, is_more) }
             <div class="actions">
                 <button type="submit" class="button is-main">{ say::new_run::START }</button>
+                <button type="button" class="button" onclick={replay}>{ say::settings::SAME_ACTS }</button>
                 <button type="button" class="button" onclick={other_seed}>{ say::new_run::SAME_ACTS_NEXT_SEED }</button>
             </div>
             // The wrong field may be far above the button.
@@ -101,11 +121,11 @@ fn Form(FormProps { current }: &FormProps) -> Html {
 }
 
 /// A section that opens when one of its fields is wrong.
-fn section(draft: &Draft, title: &str, hint: &str, has: fn(&SettingSpec) -> bool) -> Html {
+fn section(draft: &Draft, title: &str, head: Html, has: fn(&SettingSpec) -> bool) -> Html {
     html! {
         <details open={!draft.errors(has).is_empty()}>
             <summary>{ title }</summary>
-            if !hint.is_empty() { <p class="hint">{ hint }</p> }
+            { head }
             { for grouped(has).flat_map(|(_, specs)| specs).map(|spec| draft.field(spec)) }
         </details>
     }

@@ -1,9 +1,9 @@
 //! A dialog for editing a script or a lesson.
 
-use crate::adapters::files::{Unreadable, opening};
+use crate::adapters::files::{self, Unreadable, opening};
 use crate::kit::dialog::Dialog;
 use crate::kit::fields::{on_submit, on_type};
-use crate::run::store::use_dispatch;
+use crate::run::store::{Dispatch, use_dispatch};
 use dynamo_words as say;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
@@ -61,6 +61,15 @@ pub fn RunText(props: &RunTextProps) -> Html {
         let draft = draft.clone();
         move |text| draft.set(Some(text))
     });
+    // The dialog closes, because it would hide the notice with the result.
+    let file_button = |name: &'static str, then: fn(&Dispatch)| {
+        let (dispatch, on_close) = (dispatch.clone(), props.on_close.clone());
+        let onclick = Callback::from(move |_| {
+            on_close.emit(());
+            then(&dispatch);
+        });
+        html! { <button type="button" class="button" {onclick}>{ name }</button> }
+    };
     let preview = dynamo_lessons::is_lesson(&text).then(|| props.preview.emit(text.clone()));
     let (title, about, label) = match preview {
         Some(_) => (say::author::EDIT, say::author::ABOUT, say::author::SOURCE),
@@ -81,6 +90,13 @@ pub fn RunText(props: &RunTextProps) -> Html {
                     if draft.is_some() {
                         <button type="button" class="button" onclick={again}>{ say::run_text::BACK_TO_THE_RUN_SHOWN }</button>
                     }
+                    <span class="actions file-actions">
+                        { file_button(say::tool::OPEN, files::choose) }
+                        // Edits that were not applied would be missing from the file.
+                        if draft.is_none() && preview.is_none() {
+                            { file_button(say::tool::SAVE, |dispatch| dispatch.dispatch(files::save(&dispatch.session()))) }
+                        }
+                    </span>
                 </div>
             </form>
             if let Some(preview) = preview { { preview } }

@@ -7,6 +7,7 @@ use yew::prelude::*;
 
 use crate::kit::fields::{Field, on_type, use_select};
 use crate::run::forms::{self, SetupError};
+use crate::words::{STRATEGIES, labels};
 
 /// The label, help and error of a setting around its control.
 pub fn labelled(id: &str, spec: &SettingSpec, error: Option<&str>, control: Html) -> Html {
@@ -15,7 +16,11 @@ pub fn labelled(id: &str, spec: &SettingSpec, error: Option<&str>, control: Html
 
 /// A list of a setting's choices, or a text field if it has none.
 pub fn control(id: &str, spec: &SettingSpec, value: &str, on_change: Callback<String>) -> Html {
-    let (id, value, choices) = (id.to_string(), value.to_string(), spec.choices());
+    let (id, value) = (id.to_string(), value.to_string());
+    let choices = match spec.name {
+        "strategy" => STRATEGIES.map(|it| it.0.to_string()).to_vec(),
+        _ => spec.choices(),
+    };
     if !choices.is_empty() {
         return html! { <Choices {id} {choices} {value} {on_change} /> };
     }
@@ -43,7 +48,7 @@ fn Choices(ChoicesProps { id, choices, value, on_change }: &ChoicesProps) -> Htm
     html! {
         <select ref={node} id={id.clone()} class="input" aria-describedby={format!("{id}-more")} {onchange}>
             { for choices.iter().chain(other).map(|choice| html! {
-                <option value={choice.clone()} selected={choice == value}>{ choice }</option>
+                <option value={choice.clone()} selected={choice == value}>{ labels::choice(choice) }</option>
             }) }
         </select>
     }

@@ -1,13 +1,12 @@
-//! Settings. A live setting is changed by a command and applies from the current moment on. A
-//! setting of the whole run needs a new run.
+//! The settings that a command changes from the current moment on. All others need a new run; see
+//! `new_run.rs`.
 
-use dynamo_sim::script::{SettingGroup, SettingSpec};
-use dynamo_sim::{Script, Setup};
+use dynamo_sim::script::SettingSpec;
 use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::fields::on_submit;
-use crate::panels::setting_fields::{control, grouped, labelled, use_draft};
+use crate::panels::setting_fields::{control, grouped, labelled};
 use crate::panels::strategy::StrategyForm;
 use crate::run::forms;
 use crate::run::session::Action;
@@ -17,12 +16,6 @@ use crate::run::store::{Dispatch, use_dispatch};
 /// Whether a command changes it: `set`, or `replicas` for N.
 fn is_live(spec: &SettingSpec) -> bool {
     spec.is_live() || spec.name == "n"
-}
-
-/// Whether the same actions can be replayed with another value. The size and the layout of the
-/// cluster are left to the form for a new run.
-fn is_fixed(spec: &SettingSpec) -> bool {
-    !is_live(spec) && !matches!(spec.group, SettingGroup::Cluster | SettingGroup::Placement)
 }
 
 /// The props of [`Settings`].
@@ -35,7 +28,7 @@ pub struct SettingsProps {
     pub only: Option<String>,
 }
 
-/// All settings.
+/// The live settings.
 #[component]
 pub fn Settings(props: &SettingsProps) -> Html {
     let shown = &props.shown;
@@ -63,7 +56,6 @@ pub fn Settings(props: &SettingsProps) -> Html {
                 <h3>{ say::settings::RING }</h3>
                 <StrategyForm shown={shown.clone()} />
             </section>
-            <WholeRun current={settings.over(&shown.run.get().script().setup)} />
         </>
     }
 }
@@ -113,51 +105,5 @@ fn SettingRow(props: &SettingRowProps) -> Html {
         <form class="setting" onsubmit={on_submit(move || set(text.clone()))}>
             { labelled(&id, spec, error.as_deref(), control) }
         </form>
-    }
-}
-
-#[derive(PartialEq, Properties)]
-struct WholeRunProps {
-    /// The setup with the live settings as they are now.
-    current: Setup,
-}
-
-/// The settings of the whole run. Changing one starts a new run.
-#[component]
-fn WholeRun(WholeRunProps { current }: &WholeRunProps) -> Html {
-    let dispatch = use_dispatch();
-    let draft = use_draft("whole", current.clone());
-    let fresh = {
-        let (dispatch, draft, current) = (dispatch.clone(), draft.clone(), current.clone());
-        move || {
-            let Some(setup) = draft.apply(current.clone()) else { return };
-            draft.clear();
-            dispatch.dispatch(Action::NewRun(Box::new(setup)));
-        }
-    };
-    let same_acts = {
-        let draft = draft.clone();
-        move || {
-            let script = dispatch.session().document.run.get().script().clone();
-            let Some(setup) = draft.apply(script.setup.clone()) else { return };
-            draft.clear();
-            dispatch.dispatch(Action::Open(Box::new(Script { setup, ..script }.into())));
-        }
-    };
-    html! {
-        <section>
-            <h3>{ say::settings::WHOLE_RUN }</h3>
-            <form class="form" onsubmit={on_submit(fresh)}>
-                <p class="hint">{ say::settings::WHOLE_RUN_ABOUT }</p>
-                { for grouped(is_fixed).flat_map(|(_, specs)| specs).map(|spec| draft.field(spec)) }
-                <div class="actions">
-                    <button type="submit" class="button is-main">{ say::settings::FROM_THIS_SETUP }</button>
-                    <button type="button" class="button"
-                        onclick={Callback::from(move |_| same_acts())}>{ say::settings::SAME_ACTS }</button>
-                </div>
-                // The wrong setting may be far above the button, or not in this form.
-                { for draft.errors(|_| true).iter().map(|error| html! { <p class="error">{ error }</p> }) }
-            </form>
-        </section>
     }
 }

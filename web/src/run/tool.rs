@@ -2,7 +2,7 @@
 
 use dynamo_words as say;
 
-/// A tool beside the ring.
+/// A tool beside the ring, or one tab of it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[expect(missing_docs, reason = "`name` says it")]
 pub enum Tool {
@@ -20,31 +20,12 @@ pub enum Tool {
     Glossary,
     Runs,
     Branches,
-    Compare,
     Search,
     Laboratory,
 }
 
-/// The tools in their three places.
-pub const PLACES: [(&str, &[Tool]); 3] = [
-    (say::tool::CHANGE, &[Tool::Faults, Tool::Settings, Tool::Load, Tool::New]),
-    (say::tool::LOOK, &[Tool::Diagram, Tool::Log, Tool::Checks, Tool::Time]),
-    (
-        say::tool::RUN,
-        &[
-            Tool::Branches,
-            Tool::Compare,
-            Tool::Search,
-            Tool::Laboratory,
-            Tool::Runs,
-            Tool::Lessons,
-            Tool::Glossary,
-        ],
-    ),
-];
-
 impl Tool {
-    /// What it is called.
+    /// Its title, or the label of its tab.
     pub fn name(self) -> &'static str {
         match self {
             Tool::All => say::top::TOOLS,
@@ -55,14 +36,23 @@ impl Tool {
             Tool::Diagram => say::tool::DIAGRAM,
             Tool::Log => say::tool::LOG,
             Tool::Checks => say::tool::CHECKS,
-            Tool::Time => say::tool::TIME,
+            Tool::Time => say::toolbox::STEPPING,
             Tool::Lessons => say::lesson::LESSONS,
             Tool::Glossary => say::glossary::GLOSSARY,
             Tool::Runs => say::tool::RUNS,
-            Tool::Branches => say::tool::BRANCHES,
-            Tool::Compare => say::tool::COMPARE,
+            Tool::Branches => say::toolbox::BRANCHES,
             Tool::Search => say::tool::SEARCH,
             Tool::Laboratory => say::lab::NAME,
+        }
+    }
+
+    /// The tabs of the tool that this one belongs to. Empty if it has none.
+    pub fn tabs(self) -> &'static [Tool] {
+        match self {
+            Tool::Settings | Tool::New => &[Tool::Settings, Tool::New],
+            Tool::Diagram | Tool::Log => &[Tool::Diagram, Tool::Log],
+            Tool::Lessons | Tool::Glossary => &[Tool::Lessons, Tool::Glossary],
+            _ => &[],
         }
     }
 }

@@ -1,4 +1,4 @@
-//! The time bar: play, a step back or forward, and the current moment.
+//! The time bar: play, a step back or forward, the speed, and the current moment.
 
 use std::rc::Rc;
 
@@ -6,6 +6,7 @@ use dynamo_sim::{Moment, Time};
 use dynamo_words as say;
 use yew::prelude::*;
 
+use super::speed::SpeedChoice;
 use crate::kit::fields::on_type;
 use crate::kit::hooks::use_size;
 use crate::kit::text::length;
@@ -43,6 +44,7 @@ pub fn TimeBar(props: &TimeBarProps) -> Html {
     html! {
         <section class="timebar" aria-label={say::time::TIME}>
             <Transport playing={session.playback.playing} />
+            <SpeedChoice speed={session.playback.speed} />
             <div class="scrubber" ref={scrubber}>
                 <Marks index={session.document.run.index().clone()} {end} {nearest} />
                 <input type="range" class="range" min="0" max={end.as_micros().to_string()} step="any"

@@ -22,7 +22,7 @@ pub fn Branches(props: &PanelProps) -> Html {
     let dispatch = use_dispatch();
     html! {
         <div class="branches">
-            <p class="hint">{ say::runs::BRANCHES_ABOUT }</p>
+            <h3>{ say::runs::BRANCHES_ABOUT }</h3>
             <Tracks tree={shown.tree.clone()} place={shown.place} comparison={shown.comparison.as_ref().map(|comparison| comparison.place)}
                 now={shown.view.moment.time} end={span(&shown.run, false, shown.view.moment.time)} dispatch={dispatch.clone()} />
             <ul class="plain">
@@ -71,7 +71,7 @@ fn row(shown: &Shown, dispatch: &Dispatch, place: Place, depth: usize) -> Html {
             if !refused.is_empty() {
                 <ul class="plain branch-refused">
                     { for refused.iter().map(|refused| html! {
-                        <li key={refused.line} class="error">{ does_not_apply(refused) }</li>
+                        <li class="error">{ does_not_apply(refused) }</li>
                     }) }
                 </ul>
             }

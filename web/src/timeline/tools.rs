@@ -1,12 +1,10 @@
-//! The time tool: the speed of playback, single steps, and running on until an event happens.
+//! The time tool: the exact time, single steps, and running on until an event happens.
 
 use dynamo_sim::Moment;
 use dynamo_sim::transcript::millis;
 use dynamo_words as say;
 use yew::prelude::*;
 
-use crate::kit::fields::on_choose;
-use crate::run::playback::Speed;
 use crate::run::session::{Action, Way};
 use crate::run::shown::Shown;
 use crate::run::store::use_dispatch;
@@ -27,13 +25,6 @@ pub fn TimeTools(props: &TimeToolsProps) -> Html {
     let shown = &props.shown;
     let dispatch = use_dispatch();
     let session = dispatch.session();
-    let choose = {
-        let dispatch = dispatch.clone();
-        on_choose(move |name| {
-            let speed = Speed::ALL.into_iter().find(|speed| speed.name() == name);
-            dispatch.dispatch(Action::Speed(speed.unwrap_or(Speed::Automatic)));
-        })
-    };
     let button = |name: &'static str, keys: &'static str, action: Action| {
         let onclick = dispatch.callback::<MouseEvent>(action);
         html! { <button type="button" class="button" title={keys} {onclick}>{ name }</button> }
@@ -47,14 +38,6 @@ pub fn TimeTools(props: &TimeToolsProps) -> Html {
                 <p class="hint">
                     if session.playback.playing { { say::time::time_runs_at(session.playback.rate.name()) } } else { { say::time::TIME_STANDS_STILL } }
                 </p>
-                <label class="speed">
-                    <span>{ say::time::SPEED }</span>
-                    <select class="input" onchange={choose}>
-                        { for Speed::ALL.iter().map(|choice| html! {
-                            <option value={choice.name()} selected={*choice == session.playback.speed}>{ choice.name() }</option>
-                        }) }
-                    </select>
-                </label>
             </section>
             <section>
                 <h3>{ say::time::STEPS }</h3>

@@ -6,6 +6,7 @@ use dynamo_scene::words::Names;
 use dynamo_sim::View;
 use dynamo_sim::script::LinkCommand;
 use dynamo_words as say;
+use itertools::Itertools;
 
 /// The directions in which messages can be stopped.
 pub const STOPS: [(Stops, &str); 3] = [
@@ -49,6 +50,13 @@ pub fn link(from: Endpoint, to: Endpoint, is_cut: bool, rule: Option<&LinkComman
     let cut = if is_cut { say::one_link::IS_CUT } else { "" };
     match rule {
         None => say::one_link::is_as_all(from, to, cut),
-        Some(rule) => format!("{rule}.{cut}"),
+        Some(rule) => {
+            let overrides = [
+                rule.latency.map(say::toolbox::link_latency),
+                rule.loss.map(say::toolbox::link_loss),
+                rule.copies.map(say::toolbox::link_duplication),
+            ];
+            say::toolbox::link_overrides(from, to, overrides.iter().flatten().join(", "), cut)
+        }
     }
 }

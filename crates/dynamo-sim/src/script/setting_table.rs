@@ -165,12 +165,12 @@ pub static SETTINGS: &[SettingSpec] = &[
         .about(Intervals, text::FLUSH_EVERY, text::FLUSH_EVERY_ABOUT, text::FLUSH_EVERY_PAPER),
     setting!("buffer-write", buffer_write, DISK, "100us")
         .about(Storage, "Write buffer time",
-            "How long an access to the write buffer takes (engine=buffered).", "Default: 50us."),
+            "How long an access to the write buffer takes, if the engine has one.", "Default: 50us."),
     setting!("versions", config.versions, OneOf(&Versioning::ALL), "lww")
         .about(Storage, text::VERSIONS, text::VERSIONS_ABOUT, text::VERSIONS_PAPER),
     setting!("clock-pairs", config.clock_pairs, Number(1, 64), "3")
         .about(Storage, "Vector clock limit",
-            "A clock with more (node, counter) pairs is truncated (versions=clocks).",
+            "A plain vector clock with more (node, counter) pairs is truncated.",
             "Paper: 10 (4.4)."),
     setting!("tombstone-life", config.tombstone_life, INTERVAL, "30s",
         |it| Setting::Knob(Knob::Interval(Interval::TombstoneLife, it)))

@@ -164,7 +164,7 @@ texts! {
 
     ABOUT =
         "Changes apply to all nodes immediately, unless they spread by gossip. Requests in flight \
-         keep the old settings.";
+         keep the old settings. “New cluster” has the settings that are fixed at startup.";
     CLUSTER = "Cluster";
     REQUESTS = "Requests";
     NETWORK = "Network";
@@ -184,18 +184,16 @@ texts! {
     W_PAPER = "Paper: usually 2 (6).";
     MODE = "Quorum";
     MODE_ABOUT =
-        "Sloppy: the first N healthy nodes count, including fallbacks. Strict: only the N primary \
-         replicas count. Primaries-1: sloppy, with at least one primary replica.";
+        "Which responses count toward R and W. A sloppy quorum uses the first N healthy nodes, \
+         including fallbacks.";
     MODE_PAPER = "Paper: sloppy (4.6).";
-    NOT_FOUND = "Not found";
-    NOT_FOUND_ABOUT =
-        "Counts: a “not found” response counts toward R. Waits: it does not. Majority: it does \
-         not, but a majority of them ends the read.";
-    NOT_FOUND_PAPER = "Not specified in the paper; default: counts.";
+    NOT_FOUND = "“Not found” responses";
+    NOT_FOUND_ABOUT = "How a read treats the replicas that do not have the key.";
+    NOT_FOUND_PAPER = "Not specified in the paper; by default they count.";
     COORDINATOR = "Coordinator";
     COORDINATOR_ABOUT =
-        "Which node in the preference list coordinates a write: any, the first, or the fastest in \
-         the previous read. Asked: the node that the client contacted, even outside the list.";
+        "Which node coordinates a write. The node that the client contacted may be outside the \
+         preference list.";
     COORDINATOR_PAPER = "Paper: any, first or fastest (4.5, 5, 6.4); default: any.";
     CLIENT_TIMEOUT = "Client timeout";
     CLIENT_TIMEOUT_ABOUT = "How long a client waits for a response.";
@@ -235,41 +233,42 @@ texts! {
     CAPACITY_PAPER = "Default: any.";
     DETECTOR = "Failure detector";
     DETECTOR_ABOUT =
-        "Timeouts: suspects a node when a request to it times out. Phi (accrual): suspects it \
-         after 19 missed heartbeats. Contrary and erratic are deliberately wrong.";
+        "A node suspects a peer when a request to it times out, or with phi accrual after 19 \
+         missed heartbeats. The faulty detectors show that safety does not depend on suspicions.";
     DETECTOR_PAPER = "Paper: from failed messages (4.8.3); default: timeouts.";
     ANSWER_WITHIN = "Replica timeout";
     ANSWER_WITHIN_ABOUT =
         "How long a coordinator waits for a replica before suspecting it and trying a fallback.";
     ANSWER_WITHIN_PAPER = "Not specified in the paper; default: 25ms.";
-    PROBE_EVERY = "Probe";
+    PROBE_EVERY = "Probe interval";
     PROBE_EVERY_ABOUT =
         "Interval between pings to a suspected node. With phi, also the heartbeat interval: a \
          failed node is suspected after 18 to 20 intervals.";
     PROBE_EVERY_PAPER = "Paper: periodically (4.8.3); default: 500ms, so phi takes about 9.5s.";
-    HINT_SCAN_EVERY = "Hint delivery";
+    HINT_SCAN_EVERY = "Hint delivery interval";
     HINT_SCAN_EVERY_ABOUT = "Interval between attempts to deliver hints.";
     HINT_SCAN_EVERY_PAPER = "Paper: periodically (4.6); default: 2s.";
-    EXCHANGE_EVERY = "Anti-entropy";
+    EXCHANGE_EVERY = "Anti-entropy interval";
     EXCHANGE_EVERY_ABOUT = "Interval between Merkle tree comparisons, such as 5s, or “never”.";
     EXCHANGE_EVERY_PAPER = "Not specified in the paper (4.7); default: 5s.";
-    GOSSIP_EVERY = "Gossip";
+    GOSSIP_EVERY = "Gossip interval";
     GOSSIP_EVERY_ABOUT = "Interval between gossip rounds while a membership update is spreading.";
     GOSSIP_EVERY_PAPER = "Paper: every second (4.8.1).";
-    TRANSFER_RETRY = "Transfer retry";
+    TRANSFER_RETRY = "Transfer retry interval";
     TRANSFER_RETRY_ABOUT =
         "How long a node waits before retrying an unacknowledged range transfer.";
     TRANSFER_RETRY_PAPER = "Not specified in the paper (4.9); default: 500ms.";
-    FLUSH_EVERY = "Flush";
-    FLUSH_EVERY_ABOUT = "Maximum time that a write stays in the write buffer (engine=buffered).";
+    FLUSH_EVERY = "Flush interval";
+    FLUSH_EVERY_ABOUT =
+        "Maximum time that a write stays in the write buffer, if the engine has one.";
     FLUSH_EVERY_PAPER = "Paper: periodically (6.1); default: 1s.";
-    RING_POLL_EVERY = "Ring poll";
-    RING_POLL_EVERY_ABOUT = "Interval at which a client library polls the ring (driven=client).";
+    RING_POLL_EVERY = "Ring polling interval";
+    RING_POLL_EVERY_ABOUT = "Interval at which a coordinating client library polls the ring.";
     RING_POLL_EVERY_PAPER = "Paper: 10 seconds (6.4).";
-    TOMBSTONE_LIFE = "Tombstone collection";
+    TOMBSTONE_LIFE = "Tombstone collection interval";
     TOMBSTONE_LIFE_ABOUT = "Interval between attempts to garbage-collect a tombstone.";
     TOMBSTONE_LIFE_PAPER = "The paper has no deletes; default: 10s.";
-    BACKGROUND_SLICES = "Slices per second";
+    BACKGROUND_SLICES = "Background tasks per second";
     BACKGROUND_SLICES_ABOUT =
         "How many handoffs, anti-entropy rounds and transfers may start per second, up to 10000.";
     BACKGROUND_SLICES_PAPER = "Not specified in the paper (6.5); default: 128.";
@@ -305,17 +304,16 @@ texts! {
     DEADLINE_PAPER = "Not specified in the paper; default: 60ms.";
     VERSIONS = "Reconciliation";
     VERSIONS_ABOUT =
-        "Dotted: dotted version vectors keep all concurrent writes. Clocks: the paper's vector \
-         clocks can lose one of two puts with the same context. Lww: last write wins, with no \
-         siblings.";
+        "Dotted version vectors keep all concurrent writes. The paper's plain vector clocks can \
+         lose one of two puts with the same context. Last write wins keeps no siblings.";
     VERSIONS_PAPER = "Paper: vector clocks, or timestamps (4.4, 6).";
     ENGINE = "Storage engine";
     ENGINE_ABOUT =
-        "Memory: writes are durable immediately. Buffered: one of N replicas writes durably, the \
-         others flush later. Log: an append-only log, replayed after a crash.";
+        "With a write buffer, one of N replicas writes durably and the others flush later. An \
+         append-only log is replayed after a crash.";
     ENGINE_PAPER = "Paper: pluggable (5), buffered in 6.1; default: memory.";
     DRIVEN = "Coordinated by";
-    DRIVEN_ABOUT = "Server: a node coordinates each request. Client: the client library does.";
+    DRIVEN_ABOUT = "Who sends a request to the replicas and waits for the quorum.";
     DRIVEN_PAPER = "Paper: both (6.4); default: server.";
     set(label) = "Set {label}";
     SET = "Set";
@@ -343,7 +341,7 @@ texts! {
     expected_one_value(hint) = "Expected one value. {hint}";
     CLIENTS = "Clients";
     KEYS = "Keys";
-    SKEW = "Skew";
+    SKEW = "Key popularity skew";
 }
 
 texts! {
@@ -429,8 +427,7 @@ texts! {
     USUAL = "3, 2, 2: default";
     READ_ENGINE = "R = 1, W = N: fast reads";
     NEVER_REFUSE = "W = 1: highest write availability";
-    STRATEGY_ABOUT =
-        "1: partition by token. 2: equal partitions, T tokens. 3: equal partitions, Q/S tokens.";
+    STRATEGY_ABOUT = "How the ring is partitioned: T tokens per node, Q partitions, S nodes.";
     TOKENS_ABOUT = "T, the virtual nodes per node in strategies 1 and 2.";
     PARTITIONS_ABOUT = "Q in strategies 2 and 3, a power of two.";
     WEIGHTS = "Weights";

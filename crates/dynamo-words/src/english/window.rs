@@ -78,21 +78,21 @@ texts! {
     PLAY =
         "Press Play, or step through the events. An action, such as a put, a crash or a \
          partition, happens at the current simulation time. If you rewind first, it creates a \
-         branch; “Branches” lists them. “Compare two runs” shows two runs side by side, so you \
-         can see the effect of one change.";
-    RUN_UNTIL = "“Time and speed” can also run until a chosen event, such as a hint being stored.";
+         branch. “Branches and comparison” lists the branches and shows two runs side by side, so \
+         you can see the effect of one change.";
+    RUN_UNTIL = "“Step and run until” can run to a chosen event, such as a hint being stored.";
     SHARE =
         "Share copies a link that contains the whole run. “Save as a file” also saves its \
-         branches. To load a file, use “Open a file” or drop it on the page. Reloading the page \
-         keeps the run.";
+         branches. To load a file, open “Script and files” under Tools, or drop it on the page. \
+         Reloading the page keeps the run.";
     DARE =
         "“Find a counterexample” simulates random runs with your settings until one shows the \
          anomaly that you choose.";
     HUES = "Each version of the selected key has its own letter (A, B, C) and colour.";
     TIME =
         "Messages take milliseconds, while hinted handoff takes seconds. Automatic speed slows \
-         down near events and fast-forwards through idle periods and long workloads. “Time and \
-         speed” shows the current speed.";
+         down near events and fast-forwards through idle periods and long workloads. The playback bar \
+         also offers fixed speeds.";
 }
 
 texts! {
@@ -174,7 +174,8 @@ texts! {
     NOT_COPIED = "The browser did not allow copying: select the text and copy it.";
     LAST_RUN = "Your last run";
     LAST_RUN_ABOUT = "As you left it in this browser, with its branches.";
-    OPEN_ABOUT = "To load a saved run, use “Open a file” or drop the file on this page.";
+    OPEN_ABOUT =
+        "To load a saved run, open “Script and files” under Tools, or drop the file on this page.";
     LINK = "Link";
     LINK_TO_THIS_RUN = "Link to this run";
     EMBED = "Embed in your page";
@@ -261,7 +262,7 @@ texts! {
     NOT_YET = "Unmodified copy";
     ACTS_GO_TO = "Apply actions to";
     PART = "Stop comparing";
-    PART_HINT = "Both runs remain under “Branches”.";
+    PART_HINT = "Both runs remain in the list of branches.";
     COMPARE = "Compare";
     COUNTED = "Totals so far";
     DIFFERS = "Current differences";

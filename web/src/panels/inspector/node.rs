@@ -34,7 +34,7 @@ pub fn inspect(
     html! {
         <>
             <div class="inspector-head">
-                <h2>{ say::node_card::title(name) }</h2>
+                <h2 tabindex="-1">{ say::node_card::title(name) }</h2>
                 <span class={if view.is_up() { "state is-up" } else { "state is-down" }}>
                     { if view.is_up() { say::common::UP } else { say::common::DOWN } }
                 </span>

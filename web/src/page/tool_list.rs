@@ -1,0 +1,92 @@
+//! The list of tools. It repeats nothing that the header shows.
+
+use dynamo_words as say;
+use yew::prelude::*;
+
+use super::dialogs::Open;
+use crate::kit::fields::on_choose;
+use crate::kit::hooks::{WIDE, use_media};
+use crate::platform::location;
+use crate::platform::theme::Theme;
+use crate::run::session::Action;
+use crate::run::store::use_dispatch;
+use crate::run::tool::Tool;
+
+/// The props of [`ToolList`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct ToolListProps {
+    /// The selected theme.
+    pub theme: UseStateHandle<Theme>,
+    /// Opens a dialog.
+    pub on_open: Callback<Open>,
+}
+
+/// The tools in three groups, and the theme.
+#[component]
+pub fn ToolList(props: &ToolListProps) -> Html {
+    let ToolListProps { theme, on_open } = props;
+    let dispatch = use_dispatch();
+    let show = |tool: Tool| dispatch.callback::<MouseEvent>(Action::Tool(Some(tool)));
+    let tool = |tool: Tool| (tool.name(), show(tool));
+    let dialog = |name, what: Open| (name, on_open.reform(move |_: MouseEvent| what));
+    let groups = [
+        (say::tool::CHANGE, [Tool::Faults, Tool::Settings, Tool::Load].map(tool).to_vec()),
+        (
+            say::tool::LOOK,
+            vec![
+                (say::toolbox::EVENTS, show(Tool::Diagram)),
+                tool(Tool::Checks),
+                tool(Tool::Time),
+                tool(Tool::Search),
+            ],
+        ),
+        (
+            say::tool::RUN,
+            vec![
+                tool(Tool::Branches),
+                dialog(say::toolbox::SCRIPT, Open::Text),
+                dialog(say::tool::HELP, Open::Help),
+            ],
+        ),
+    ];
+    // A narrow header has room only for Lessons, and an embed has no header.
+    let (is_wide, is_embedded) = (use_media(WIDE), location::is_embedded());
+    let mut overflow = Vec::from_iter(is_embedded.then(|| tool(Tool::Lessons)));
+    if is_embedded || !is_wide {
+        let share = dialog(say::top::SHARE, Open::Share);
+        overflow.extend([tool(Tool::Runs), tool(Tool::Laboratory), share]);
+    }
+    let wear = {
+        let theme = theme.clone();
+        on_choose(move |name| theme.set(Theme::named(&name).unwrap_or(Theme::System)))
+    };
+    html! {
+        <div class="tool-body tool-list">
+            if !overflow.is_empty() {
+                <div class="actions">
+                    { for overflow.into_iter().map(|(name, onclick)| html! {
+                        <button type="button" class="button" {onclick}>{ name }</button>
+                    }) }
+                </div>
+            }
+            { for groups.into_iter().map(|(title, entries)| html! {
+                <section>
+                    <h3>{ title }</h3>
+                    <ul class="plain">
+                        { for entries.into_iter().map(|(name, onclick)| html! {
+                            <li><button type="button" class="tool-name" {onclick}>{ name }</button></li>
+                        }) }
+                    </ul>
+                </section>
+            }) }
+            <label class="theme">
+                <span>{ say::header::THEME }</span>
+                <select class="input" onchange={wear}>
+                    { for Theme::ALL.iter().map(|it| html! {
+                        <option value={it.name()} selected={*it == **theme}>{ it.label() }</option>
+                    }) }
+                </select>
+            </label>
+        </div>
+    }
+}

@@ -1,0 +1,42 @@
+//! The choice of the playback speed.
+
+use dynamo_words as say;
+use yew::prelude::*;
+
+use crate::kit::fields::use_select;
+use crate::run::playback::Speed;
+use crate::run::session::Action;
+use crate::run::store::use_dispatch;
+
+/// The props of [`SpeedChoice`].
+#[derive(PartialEq, Properties)]
+pub struct SpeedProps {
+    /// The selected speed.
+    pub speed: Speed,
+}
+
+/// The list of speeds, as multiples of real time.
+#[component]
+pub fn SpeedChoice(&SpeedProps { speed }: &SpeedProps) -> Html {
+    let dispatch = use_dispatch();
+    let choose = Callback::from(move |name: String| {
+        let speed = Speed::ALL.into_iter().find(|speed| speed.name() == name);
+        dispatch.dispatch(Action::Speed(speed.unwrap_or_default()));
+    });
+    let (node, onchange) = use_select(speed.name(), choose);
+    html! {
+        <select ref={node} class="input speed" aria-label={say::time::SPEED} title={say::time::SPEED} {onchange}>
+            { for Speed::ALL.map(|it| html! {
+                <option value={it.name()} selected={it == speed}>{ label(it) }</option>
+            }) }
+        </select>
+    }
+}
+
+fn label(speed: Speed) -> String {
+    match speed {
+        Speed::Automatic => say::toolbox::AUTOMATIC_SPEED.into(),
+        Speed::Fixed(simulated, real) if simulated < real => say::toolbox::slower(real / simulated),
+        Speed::Fixed(simulated, real) => say::toolbox::faster(simulated / real),
+    }
+}
