@@ -268,27 +268,26 @@ impl Audit {
         acks: &[Ack],
         returned: &[Sibling],
     ) -> Option<(Anomaly, Ack)> {
-        let mut missing = self.oracle.puts.missing_from(&writers(returned), key);
-        // A lost write has been flagged already, and would otherwise flag every later read.
-        missing.retain(|put| !self.lost.get(key).is_some_and(|lost| lost.contains(put)));
-        if !self.keeps_siblings || missing.is_empty() {
+        if !self.keeps_siblings {
             return None;
         }
-        let ack = acks.iter().rfind(|it| missing.contains(&it.write))?;
+        let missing = self.oracle.puts.missing_from(&writers(returned), key);
+        // A lost write has been flagged already, and would otherwise flag every later read.
+        let missing = without(&missing, self.lost.get(key).map_or(&[], Vec::as_slice));
+        let latest = missing.iter().filter_map(|put| acks.iter().rposition(|it| it.write == *put));
+        let ack = &acks[latest.max()?];
         Some((Anomaly::MissedSibling, *ack))
     }
 
     fn update_losses(&mut self, id: EventId, now: Time, key: &Key) {
         let lost = self.oracle.puts.missing_from(&self.oracle.live(key), key);
         let before = self.lost.remove(key).unwrap_or_default();
-        // Last write wins can lose most writes of a key, and mostly nothing has changed.
-        let same = before.iter().zip(&lost).take_while(|(one, other)| one == other).count();
-        for put in before[same..].iter().filter(|put| !lost[same..].contains(put)) {
+        for put in &without(&before, &lost) {
             if let Some(index) = self.flagged.get(put) {
                 self.flags[*index].recovered = Some(id);
             }
         }
-        for put in lost[same..].iter().filter(|put| !before[same..].contains(put)) {
+        for put in &without(&lost, &before) {
             if let Some(ack) = self.acks(key).iter().rfind(|it| it.write == *put) {
                 self.add(ack.flag(Anomaly::LostWrite, key.clone(), id, now));
             }
@@ -311,4 +310,11 @@ impl Ack {
         let (request, is_stale, recovered) = (write, false, None);
         Flag { anomaly, request, write, key, acknowledged, event, time, is_stale, recovered }
     }
+}
+
+/// The puts that are not among the others. Both are in the same order and mostly begin alike, since
+/// a scheme without dots can lose most writes of a key.
+fn without(puts: &[RequestId], others: &[RequestId]) -> Vec<RequestId> {
+    let same = puts.iter().zip(others).take_while(|(one, other)| one == other).count();
+    puts[same..].iter().copied().filter(|put| !others[same..].contains(put)).collect()
 }

@@ -167,6 +167,8 @@ fn in_random_runs_every_wrong_or_failed_result_has_a_root_cause() {
             let needs_fault = seed % 3 == 0 || audit.flags().iter().all(|it| it.event != id);
             assert!(!found.notes.is_empty(), "seed {seed}, {id:?}");
             assert!(!needs_fault || !found.faults.is_empty(), "seed {seed}, {id:?}");
+            // These runs have no membership changes.
+            assert!(found.notes.iter().all(|it| !it.contains("preference lists")), "seed {seed}");
             asked += 1;
         }
     }

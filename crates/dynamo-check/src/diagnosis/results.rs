@@ -6,7 +6,7 @@ use dynamo_core::{Key, NodeId, Refusal, RequestId, Sibling, Store, Strictness, V
 use dynamo_sim::explain::{Question, Step, explain};
 use dynamo_sim::machine::MachineFault;
 use dynamo_sim::trace::{Doubt, Ended, Started, timeouts};
-use dynamo_sim::{Command, EventId, TraceEvent};
+use dynamo_sim::{Command, EventId, Moment, TraceEvent};
 use dynamo_words::root_cause as say;
 
 use super::Inquiry;
@@ -35,6 +35,7 @@ impl Inquiry<'_> {
                         self.fallbacks(*request, None);
                         self.concurrent(*request, &|_| true);
                     }
+                    Ended::Found { .. } if self.audit.flag(*request, usize::MAX).is_some() => {}
                     Ended::Found { siblings } => self.siblings(siblings),
                     Ended::Failed(_) | Ended::Unknown(_) => self.failure(started, ended),
                 }
@@ -72,7 +73,8 @@ impl Inquiry<'_> {
             .iter()
             .any(|trail| trail.fallbacks.iter().any(|it| trail.quorum.contains(&it.node)));
         let shared = write.quorum.iter().find(|node| read.quorum.contains(node));
-        if write.primaries != read.primaries {
+        let written = self.run.view_at(Moment::at(flag.acknowledged));
+        if written.primaries(&flag.key) != self.view.primaries(&flag.key) {
             let is_change = |it: &Command| matches!(it, Command::Membership { .. });
             self.faults.extend(self.evidence.last_command(self.end, &is_change));
             self.note(say::REPLICAS_CHANGED);
