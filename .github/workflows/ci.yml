@@ -22,7 +22,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
-          # The semver step and the site need the commit of release 0.2.0.
+          # The semver step and the site need earlier commits.
           fetch-depth: 0
       - uses: actions/setup-node@v5
         with:

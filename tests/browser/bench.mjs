@@ -5,7 +5,7 @@ import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { crowd, usual } from "./bench/frames.mjs";
 import { click, memory, paint, seek } from "./bench/measures.mjs";
-import { alternate, BUDGET, compare, ROUNDS } from "./bench/rounds.mjs";
+import { alternate, compare, ROUNDS } from "./bench/rounds.mjs";
 import { launch, serve } from "./support.mjs";
 
 const MEASURES = { paint, usual, crowd, click, seek, memory };
@@ -39,11 +39,12 @@ const { folders, rounds, names } = options();
 const sites = await Promise.all(folders.map((folder) => serve({ folder, packed: true })));
 const browser = await launch();
 try {
-  print(`median of ${rounds} (min to max)`, "baseline", "candidate", `ratio, at most ${BUDGET}`);
+  print(`median of ${rounds} (min to max)`, "baseline", "candidate", "ratio (budget)");
   for (const name of names) {
     const samples = await alternate(sites, rounds, (site) => MEASURES[name]({ browser, site }));
-    for (const { label, baseline, candidate, ratio, passes } of compare(...samples)) {
-      print(label, spread(baseline), spread(candidate), `${ratio.toFixed(2)} ${passes ? "ok" : "OVER BUDGET"}`);
+    for (const { label, baseline, candidate, ratio, budget, passes } of compare(...samples)) {
+      const verdict = budget === Infinity ? "" : `(${budget.toFixed(2)}) ${passes ? "ok" : "OVER BUDGET"}`;
+      print(label, spread(baseline), spread(candidate), `${ratio.toFixed(2)} ${verdict}`);
       if (!passes) process.exitCode = 1;
     }
   }

@@ -9,9 +9,23 @@ test("the builds take turns going first and keep their own samples", async () =>
   assert.deepEqual(samples, [["a1", "a4", "a5"], ["b2", "b3", "b6"]]);
 });
 
-test("a median above 1.2 times the baseline fails, and so does a missing figure", () => {
-  const passes = (figures) => compare(...[[100, 9, 900], figures].map((side) => side.map((ms) => ({ ms }))))[0].passes;
-  assert.equal(passes([5_000, 120, 90]), true);
-  assert.equal(passes([1, 121, 122]), false);
-  assert.throws(() => passes([100, 100, NaN]), /measured nothing/);
+const passes = (label, figures) => compare(...[[100, 9, 900], figures].map((side) => side.map((it) => ({ [label]: it }))))[0].passes;
+
+test("a median above the budget of its measure fails", () => {
+  for (const [label, limit] of [
+    ["frame, usual load, p95, ms", 100],
+    ["frame, crowd, p95, ms", 100],
+    ["seek, p95, ms", 100],
+    ["first paint, ms", 120],
+    ["click to first feedback, ms", 120],
+    ["memory, MB", 120],
+  ]) {
+    assert.equal(passes(label, [5_000, limit, 90]), true, label);
+    assert.equal(passes(label, [1, limit + 1, limit + 2]), false, label);
+  }
+});
+
+test("a missing figure fails, and so does a measure that has no entry in the budgets", () => {
+  assert.throws(() => passes("memory, MB", [100, 100, NaN]), /measured nothing/);
+  assert.equal(passes("scroll, ms", [1, 1, 1]), false);
 });

@@ -10,8 +10,6 @@ mod page;
 mod player;
 mod scale;
 
-pub use page::build_baseline;
-
 use crate::Outcome;
 use crate::shell::{capture, command};
 

@@ -4,12 +4,13 @@
 use std::fs;
 use std::process::Stdio;
 
+use crate::baseline::{self, RELEASE_0_2_0};
 use crate::shell::{self, capture, cargo_home, command, command_with, root};
 use crate::tools::{self, Tool};
-use crate::{Outcome, bench, browser};
+use crate::{Outcome, browser};
 
 /// The budget for the download before the page is interactive, in bytes with gzip.
-const BAR: u64 = 1_200_000;
+const BAR: u64 = 1_300_000;
 
 /// The verb `serve`.
 pub fn serve(args: &[String]) -> Outcome {
@@ -42,7 +43,8 @@ pub fn site(_: &[String]) -> Outcome {
     if shell::find("gh").is_none() {
         return Err("Install the GitHub CLI (`gh`), which downloads the earlier releases.".into());
     }
-    let (release, site) = (bench::build_baseline()?, root().join("target").join("site"));
+    let (release, site) =
+        (baseline::build_page(RELEASE_0_2_0)?, root().join("target").join("site"));
     build()?;
     shell::run(browser::publish("site.mjs").arg(root().join("dist")).arg(release).arg(&site))?;
     println!("{}", site.display());

@@ -1,7 +1,15 @@
 // The order of the benchmark's rounds and its verdict.
 
-// The highest allowed ratio of the candidate's median to the baseline's.
-export const BUDGET = 1.2;
+// The highest allowed ratio of the candidate's median to the baseline's, by the start of a label.
+const BUDGETS = {
+  "frame": 1,
+  "seek": 1,
+  "first paint": 1.2,
+  "click to first feedback": 1.2,
+  "memory": 1.2,
+  // This is mostly the time that playback leaves for reading the captions.
+  "click to result": Infinity,
+};
 export const ROUNDS = 5;
 
 // Interpolates between the two nearest values. Returns NaN for an empty list.
@@ -30,6 +38,7 @@ export function compare(...sides) {
       return { median: quantile(figures, 0.5), min: Math.min(...figures), max: Math.max(...figures) };
     });
     const ratio = candidate.median / baseline.median;
-    return { label, baseline, candidate, ratio, passes: ratio <= BUDGET };
+    const budget = BUDGETS[label.split(",")[0]];
+    return { label, baseline, candidate, ratio, budget, passes: ratio <= budget };
   });
 }

@@ -5,7 +5,7 @@ use std::env::consts::EXE_SUFFIX;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use super::page::{BASELINE, export_baseline};
+use crate::baseline::{self, RELEASE_0_2_0};
 use crate::shell::{self, command, root};
 use crate::tools::{self, Tool};
 use crate::{Outcome, browser, page};
@@ -28,10 +28,10 @@ fn build_cli(source: &Path) -> Outcome<PathBuf> {
 
 /// Builds the baseline's CLI, unless an earlier call has.
 fn build_baseline() -> Outcome<PathBuf> {
-    let folder = root().join("target").join(format!("baseline-{BASELINE}"));
+    let folder = baseline::folder(RELEASE_0_2_0);
     let (source, cli) = (folder.join("cli-source"), folder.join(format!("dynamo{EXE_SUFFIX}")));
     if !cli.is_file() {
-        export_baseline(&source)?;
+        baseline::export(RELEASE_0_2_0, &source)?;
         let failed = |error| format!("Cannot write to {}: {error}.", folder.display());
         fs::rename(build_cli(&source)?, &cli).map_err(failed)?;
         fs::remove_dir_all(source).map_err(failed)?;

@@ -1,14 +1,11 @@
 //! Builds the page and its baseline for `tests/browser/bench.mjs`, which compares them.
 
-use std::fs;
-use std::path::{self, Path, PathBuf};
+use std::path::{self, PathBuf};
 
-use crate::shell::{self, capture, command, root};
+use crate::baseline::{self, BASELINE};
+use crate::shell::{self, root};
 use crate::tools::{self, Tool};
 use crate::{Outcome, browser, page};
-
-/// The commit that the budgets refer to: release 0.2.0.
-pub(super) const BASELINE: &str = "44066c9";
 
 /// The options of `cargo xtask bench page` and `bench lab`.
 #[derive(Debug, Default)]
@@ -61,45 +58,10 @@ fn existing_build(folder: &str) -> Outcome<PathBuf> {
 /// Prints the comparison, and fails if the page is over budget.
 pub fn run(options: Options) -> Outcome {
     tools::ensure(&[Tool::Browser])?;
-    let baseline = options.baseline.map_or_else(build_baseline, Ok)?;
+    let baseline = options.baseline.map_or_else(|| baseline::build_page(BASELINE), Ok)?;
     page::build()?;
     let mut node = browser::node(&["bench.mjs"]);
     shell::run(node.arg(baseline).arg(root().join("dist")).args(options.forwarded))
-}
-
-/// Builds the baseline with its own `cargo xtask dist`, unless an earlier call has.
-pub fn build_baseline() -> Outcome<PathBuf> {
-    let folder = root().join("target").join(format!("baseline-{BASELINE}"));
-    let (source, dist) = (folder.join("source"), folder.join("dist"));
-    if dist.is_dir() {
-        return Ok(dist);
-    }
-    export_baseline(&source)?;
-    let failed = |error| format!("Cannot write to {}: {error}.", folder.display());
-    let mut build = command("cargo");
-    build.args(["run", "--quiet", "--package", "xtask", "--", "dist"]).current_dir(&source);
-    shell::run(build.env("CARGO_TARGET_DIR", source.join("target")).env_remove("PAGE"))?;
-    // Moved only now, so that an interrupted build is never reused.
-    fs::rename(source.join("dist"), &dist).map_err(failed)?;
-    fs::remove_dir_all(source).map_err(failed)?;
-    Ok(dist)
-}
-
-/// Writes the baseline's source files into a folder.
-pub(super) fn export_baseline(source: &Path) -> Outcome {
-    eprintln!("Building the baseline {BASELINE} (several minutes, once)");
-    fs::create_dir_all(source)
-        .map_err(|error| format!("Cannot write to {}: {error}.", source.display()))?;
-    let archive = source.join("source.tar");
-    let exported = capture(command("git").args(["archive", BASELINE, "--output"]).arg(&archive));
-    exported.and_then(shell::Finished::ok).map_err(|error| {
-        format!(
-            "Cannot export commit {BASELINE}: {}\nRun `git fetch --unshallow`. `bench page` also \
-             accepts a build of it with --baseline DIST.",
-            error.trim()
-        )
-    })?;
-    shell::run(command("tar").arg("-xf").arg(archive).current_dir(source))
 }
 
 #[cfg(test)]

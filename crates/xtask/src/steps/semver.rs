@@ -1,11 +1,10 @@
-//! Compares the public API of the library crates with release 0.2.0. The permitted additions are
-//! listed in the workspace's `Cargo.toml`.
+//! Compares the public API of the library crates with the baseline commit.
 
 use crate::Outcome;
+use crate::baseline::BASELINE;
 use crate::shell::{capture, command, root};
 use crate::tools::{self, Tool};
 
-const BASELINE: &str = "44066c9";
 const LIBRARIES: [&str; 7] = ["core", "words", "sim", "check", "scene", "lab", "lessons"];
 
 /// Fails with the breaking changes.
