@@ -12,12 +12,13 @@ const LESSON = "the-hint-that-comes-home";
 const POLL = { polling: 50 };
 
 // The distinct lines of a sample over all versions.
-const released = (name) => [...new Set(VERSIONS.flatMap((version) => lines(`${version}/${name}`)))];
+const released = (name, versions = [...VERSIONS, "678c2f7"]) => [...new Set(versions.flatMap((version) => lines(`${version}/${name}`)))];
 const missing = (wanted, present) => wanted.filter((item) => !present.includes(item));
 const has = async (page, selector) => await page.locator(selector).count() > 0;
 // A saved file without the line that names the version that wrote it.
 const content = (file) => file.split("----")[0];
 const file = async (page) => content(await page.evaluate(() => dynamo.file()));
+const showsView = (page, view) => page.locator(`#tab-${view}[aria-selected=true]`).waitFor({ state: "attached" });
 
 // The value of `t=`, in microseconds.
 function micros(address) {
@@ -58,10 +59,10 @@ journey("released examples, lessons and glossary terms open by name", async ({ p
     await follow(page, `open=${name}&t=${400 + index}ms`);
     scripts.add(await text(page));
   }
-  assert.equal(scripts.size, 12);
+  assert.equal(scripts.size, 19);
 
   const lessons = lines("0.2.0/lesson-steps.txt").map((line) => `lesson=${line.split(" ")[0]}`);
-  const terms = lines("0.2.0/terms.txt").map((term) => `term=${term}`);
+  const terms = released("terms.txt", ["0.2.0", "678c2f7"]).map((term) => `term=${term}`);
   for (const fragment of [...lessons, ...terms]) {
     await page.evaluate(() => dynamo.open("dynamo 1\n# Unchanged\nuntil 1ms\n"));
     // Closing a lesson rewrites the URL, which must not overwrite the next fragment.
@@ -82,6 +83,8 @@ journey("released URLs show what they ask for", async ({ browser, origin }) => {
     if (address.includes("&t=")) assert.equal((await moment(page)).micros, micros(address), address);
     // The page writes the step that it shows into the URL.
     if (address.includes("#lesson=")) assert.ok(await has(page, ".lesson") && page.url().includes(address), address);
+    const view = address.match(/&view=(\w+)/)?.[1];
+    if (view) await showsView(page, view);
     if (address.includes("controls=")) {
       assert.equal(await has(page, ".timebar"), !address.includes("controls=none"), address);
       assert.equal(await has(page, "#put-value"), address.includes("controls=all"), address);
@@ -93,17 +96,20 @@ journey("released URLs show what they ask for", async ({ browser, origin }) => {
 });
 
 journey("window.dynamo keeps its functions and the fields of their results", async ({ page }) => {
-  const names = released("window-dynamo.txt");
+  const names = released("window-dynamo.txt", VERSIONS);
   assert.deepEqual(await page.evaluate((names) => names.filter((name) => typeof dynamo[name] !== "function"), names), []);
   // A node's first scan reads its whole disk, so only a longer run has a scan of hints alone.
   const longer = await results(page, "dynamo 1\nat 0s crash n3\nat 1s c1 put basket v\nat 7s restart n3\nuntil 9s\nshow at 9s\n");
   const now = [longer, await results(page, sample("0.2.0/saved/nested-branches.txt"))].flatMap((it) => fields(it));
   assert.deepEqual(missing(lines("0.2.0/window-dynamo-fields.txt"), now), []);
-  await page.evaluate(() => {
+  const added = fields(await results(page, `${sample("678c2f7/runs/new-syntax.txt")}show at 9s\n`));
+  assert.deepEqual(missing(lines("678c2f7/window-dynamo-fields.txt"), added), []);
+  await page.evaluate((saved) => {
+    dynamo.open(saved);
     dynamo.switch("pause n5");
     dynamo.seek(1_900_000, 0);
     dynamo.act("crash n1");
-  });
+  }, sample("0.2.0/saved/nested-branches.txt"));
   assert.match(await text(page), /^at 300ms pause n5$.*^at 1\.9s crash n1$/ms);
 });
 
@@ -169,5 +175,35 @@ journey("a site that bundled embed.js of 0.2.0 shows, resizes and controls its e
       await post(play);
       await frame.waitForFunction(() => dynamo.moment().micros > 2_000_000, null, POLL);
     }
+  });
+});
+
+journey("links, saved files and lessons of 678c2f7 open whole", async ({ page }) => {
+  for (const line of lines("678c2f7/links.txt")) {
+    const [name, fragment] = line.split(" ");
+    await follow(page, fragment);
+    assert.equal(await text(page), sample(`678c2f7/runs/${name}.txt`));
+  }
+  const saved = sample("678c2f7/saved/named-nodes.txt");
+  await page.evaluate((saved) => dynamo.open(saved), saved);
+  assert.equal(await file(page), content(saved));
+
+  const [link] = lines("678c2f7/lesson-link.txt");
+  await page.evaluate((hash) => { location.hash = hash; }, link);
+  // This text is part of the link.
+  await page.locator(".lesson").getByText("11:00, concurrent updates").first().waitFor();
+  await showsView(page, "versions");
+  assert.equal(await has(page, ".notice.is-error"), false);
+});
+
+journey("a site that bundled embed.js of 678c2f7 shows its own lesson and selects views", async (visit) => {
+  const md = new URLSearchParams(lines("678c2f7/lesson-link.txt")[0].slice(1)).get("md");
+  const html = `<script src="embed.js"></script>
+    <dynamo-playground home="${visit.origin}${BASE}" md="${md}" step="4" view="merkle"></dynamo-playground>`;
+  await hosted(visit, { html, files: { "embed.js": sample("678c2f7/browser/embed.js") } }, async (page, frame) => {
+    await frame.locator(".lesson").getByText("11:00, concurrent updates").first().waitFor();
+    await showsView(frame, "merkle");
+    await page.evaluate(() => frames[0].postMessage({ subject: "dynamo.set", view: "gossip" }, "*"));
+    await showsView(frame, "gossip");
   });
 });

@@ -9,6 +9,7 @@
 mod dynamo_core_0_1_0;
 
 mod api;
+mod commit_678c2f7;
 mod v0_2_0;
 
 use std::fs;
@@ -374,7 +375,8 @@ fn every_field_and_every_setting_mean_what_they_meant() {
 #[test]
 fn a_field_that_a_run_does_not_name_is_what_it_was() {
     let usual = Setup::default();
-    let released = ["0.1.0", "0.2.0"].map(|version| sample_of(version, "usual-setup.txt"));
+    let released =
+        ["0.1.0", "0.2.0", "678c2f7"].map(|version| sample_of(version, "usual-setup.txt"));
     for line in released.concat().lines() {
         let (name, value) = line.split_once('=').expect("NAME=VALUE");
         let field = FIELDS.iter().find(|field| field.name == name).expect(name);

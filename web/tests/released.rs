@@ -1,6 +1,7 @@
 //! Links, files and names of released versions, as the page opens them.
 #![cfg(not(target_arch = "wasm32"))]
 
+use dynamo_lessons::Lesson;
 use dynamo_sim::link::Link;
 use dynamo_sim::recorded::Recorded;
 use dynamo_sim::{Moment, Saved, Time};
@@ -8,9 +9,11 @@ use dynamo_web::adapters::address::asked;
 use dynamo_web::run::famous;
 use dynamo_web::run::session::{Action, Session};
 
-const NAMES: &str = include_str!("../../tests/released/0.1.0/famous-runs.txt");
+const NAMES: &str = include_str!("../../tests/released/678c2f7/famous-runs.txt");
 const LINKS: &str = include_str!("../../tests/released/0.1.0/links.txt");
 const BRANCHES: &str = include_str!("../../tests/released/0.1.0/saved/nested-branches.txt");
+const LESSON_LINK: &str = include_str!("../../tests/released/678c2f7/lesson-link.txt");
+const LESSON: &str = include_str!("../../tests/released/678c2f7/lessons/a-busy-friday.md");
 
 fn open(action: Action) -> Session {
     Session::default().reduce(action)
@@ -36,7 +39,7 @@ fn every_name_of_a_famous_run_leads_to_a_run_of_its_own() {
         assert!(!titles.contains(&run.title()), "{name}");
         titles.push(run.title());
     }
-    assert_eq!(titles.len(), 12);
+    assert_eq!(titles.len(), 19);
 }
 
 #[test]
@@ -96,4 +99,11 @@ fn a_link_of_0_1_0_opens_its_run() {
             assert!(said.starts_with("This run was recorded with version 0.1.0. "), "{said}");
         }
     }
+}
+
+#[test]
+fn a_lesson_link_of_678c2f7_opens_its_lesson_at_its_step() {
+    let Some(Action::Study(study, step)) = asked(LESSON_LINK.trim()) else { panic!("no lesson") };
+    assert_eq!((study.text.as_deref(), step), (Some(LESSON), 3));
+    assert_eq!(*study.lesson, LESSON.parse::<Lesson>().expect("a lesson"));
 }

@@ -1,4 +1,4 @@
-//! Flags, JSON fields, exit codes and sweep results of 0.2.0 keep working.
+//! Flags, JSON fields, exit codes and sweep results of 0.2.0 and commit 678c2f7 keep working.
 #![allow(clippy::disallowed_methods, reason = "starts the program")]
 
 use std::collections::BTreeSet;
@@ -9,9 +9,11 @@ use std::process::Command;
 use dynamo_lab::{CellResult, Measure};
 use serde_json::Value;
 
-const SAMPLES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/released/0.2.0");
-const PASSING: &str = "transcripts/a-write-and-a-read.txt";
-const FAILING: &str = "transcripts/a-violation.txt";
+const SAMPLES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/released");
+const PASSING: &str = "0.2.0/transcripts/a-write-and-a-read.txt";
+const FAILING: &str = "0.2.0/transcripts/a-violation.txt";
+/// It reaches the time limit, and its timeouts are too short for its latency.
+const TRUNCATED: &str = "678c2f7/runs/truncated.txt";
 
 fn sample(name: &str) -> String {
     fs::read_to_string(Path::new(SAMPLES).join(name)).expect(name)
@@ -51,7 +53,7 @@ fn fields(value: &Value, path: &str) -> BTreeSet<String> {
 
 #[test]
 fn subcommands_keep_their_flags() {
-    for line in sample("cli/flags.txt").lines() {
+    for line in (sample("0.2.0/cli/flags.txt") + &sample("678c2f7/cli/flags.txt")).lines() {
         let (subcommand, flags) = line.split_once(' ').expect("a subcommand and flags");
         let help = dynamo(&[subcommand, "--help"], 0);
         let declared: Vec<_> = help.lines().flat_map(|it| it.split_whitespace().take(2)).collect();
@@ -63,18 +65,26 @@ fn subcommands_keep_their_flags() {
 
 #[test]
 fn json_output_keeps_its_fields() {
-    for (subcommand, file) in [("run", PASSING), ("check", PASSING), ("shrink", FAILING)] {
-        let released = fields(&json(&sample(&format!("cli/{subcommand}.json"))), "");
-        let now = fields(&json(&dynamo(&[subcommand, file, "--json"], 0)), "");
+    for (version, subcommand, file, code) in [
+        ("0.2.0", "run", PASSING, 0),
+        ("0.2.0", "check", PASSING, 0),
+        ("0.2.0", "shrink", FAILING, 0),
+        ("678c2f7", "run", TRUNCATED, 3),
+        ("678c2f7", "check", TRUNCATED, 3),
+    ] {
+        let released = fields(&json(&sample(&format!("{version}/cli/{subcommand}.json"))), "");
+        let now = fields(&json(&dynamo(&[subcommand, file, "--json"], code)), "");
         assert_eq!(&released - &now, BTreeSet::new(), "missing from dynamo {subcommand}");
     }
 }
 
 #[test]
 fn exit_codes_keep_their_meaning() {
-    assert!(dynamo(&["run", "saved/nested-branches.txt", "pause n5"], 0).contains("pause n5"));
+    assert!(
+        dynamo(&["run", "0.2.0/saved/nested-branches.txt", "pause n5"], 0).contains("pause n5")
+    );
     dynamo(&["check", FAILING], 1);
-    dynamo(&["check", "saved/nested-branches.txt", "no such branch"], 2);
+    dynamo(&["check", "0.2.0/saved/nested-branches.txt", "no such branch"], 2);
 }
 
 fn cells(lines: &str) -> Vec<CellResult> {
@@ -83,21 +93,35 @@ fn cells(lines: &str) -> Vec<CellResult> {
 
 #[test]
 fn released_sweep_results_merge_without_loss() {
-    let now = dynamo(&["merge", "sweeps/part-1.jsonl", "sweeps/part-2.jsonl", "--output", "-"], 0);
-    let released = sample("sweeps/merged.jsonl");
-    assert_eq!(now.lines().count(), released.lines().count());
-    for (now, released) in now.lines().map(json).zip(released.lines().map(json)) {
-        for (field, value) in released.as_object().expect("a cell") {
-            assert_eq!(&now[field], value, "{field}");
+    for version in ["0.2.0", "678c2f7"] {
+        let [first, second] = [1, 2].map(|part| format!("{version}/sweeps/part-{part}.jsonl"));
+        let now = dynamo(&["merge", &first, &second, "--output", "-"], 0);
+        let released = sample(&format!("{version}/sweeps/merged.jsonl"));
+        assert_eq!(now.lines().count(), released.lines().count());
+        for (now, released) in now.lines().map(json).zip(released.lines().map(json)) {
+            for (field, value) in released.as_object().expect("a cell") {
+                assert_eq!(&now[field], value, "{version}: {field}");
+            }
         }
     }
+}
+
+#[test]
+fn csv_keeps_its_columns_and_their_values() {
+    let columns = |csv: &str| -> BTreeSet<Vec<String>> {
+        let rows: Vec<Vec<_>> = csv.lines().map(|line| line.split(',').collect()).collect();
+        (0..rows[0].len()).map(|at| rows.iter().map(|row| row[at].to_owned()).collect()).collect()
+    };
+    let now = dynamo(&["merge", "678c2f7/sweeps/merged.jsonl", "--csv", "-"], 0);
+    let released = sample("678c2f7/sweeps/merged.csv");
+    assert_eq!(&columns(&released) - &columns(&now), BTreeSet::new());
 }
 
 #[test]
 fn a_released_shard_merges_with_a_new_one() {
     let new = concat!(env!("CARGO_TARGET_TMPDIR"), "/released-part-2.jsonl");
     dynamo(&["sweep", PASSING, "--vary=r=1..2", "--seeds=0..8", "--shard=2/2", "--output", new], 0);
-    let merged = cells(&dynamo(&["merge", "sweeps/part-1.jsonl", new, "--output", "-"], 0));
+    let merged = cells(&dynamo(&["merge", "0.2.0/sweeps/part-1.jsonl", new, "--output", "-"], 0));
     assert_eq!(merged.len(), 2);
     for cell in merged {
         assert_eq!((cell.of(Measure::Put).total(), cell.seeds), (8, vec![(0, 8)]));
@@ -109,7 +133,7 @@ fn a_released_sweep_resumes_at_its_next_seed() {
     let folder = concat!(env!("CARGO_TARGET_TMPDIR"), "/released-sweep");
     let next = Path::new(folder).join("next.txt");
     fs::create_dir_all(folder).expect("a folder");
-    fs::write(&next, sample("sweeps/next.txt")).expect("a copy");
+    fs::write(&next, sample("0.2.0/sweeps/next.txt")).expect("a copy");
     dynamo(&["sweep", "--count", "1", "--folder", folder], 0);
     assert_eq!(fs::read_to_string(next).expect("the next seed").trim(), "4");
 }
