@@ -1,10 +1,10 @@
-//! The title and the story of the open run, and a button for the next run of the gallery.
+//! The title and the story of the open run, and buttons for its variations and the next example.
 
 use dynamo_sim::{Place, Saved};
 use dynamo_words as say;
 use yew::prelude::*;
 
-use crate::run::famous;
+use crate::run::famous::{self, Famous};
 use crate::run::session::Action;
 use crate::run::shown::Shown;
 use crate::run::store::use_dispatch;
@@ -29,8 +29,21 @@ pub fn Story(props: &StoryProps) -> Html {
     let lines = trunk.about.iter().skip(1).map(|line| line.trim_start_matches('#').trim());
     // The story is about the run that was opened, not about its branches.
     let about = lines.filter(|_| shown.place == Place::Trunk).collect::<Vec<_>>().join(" ");
-    let next = famous::after(title).filter(|_| *is_over);
-    let next = next.and_then(|run| Some((run.title(), run.script().parse::<Saved>().ok()?)));
+    let offers =
+        use_memo(title.clone(), |title| (famous::alternatives(title), famous::after(title)));
+    let (alternatives, next) = &*offers;
+    let button = |label: &str, run: Famous, plays: bool| {
+        let dispatch = dispatch.clone();
+        let onclick = Callback::from(move |_| {
+            // Cannot fail: a test parses every example.
+            let Ok(saved) = run.script().parse::<Saved>() else { return };
+            dispatch.dispatch(Action::Open(Box::new(saved)));
+            if plays {
+                dispatch.dispatch(Action::Toggle);
+            }
+        });
+        html! { <button type="button" class="button" {onclick}>{ label }</button> }
+    };
     html! {
         <section class="story">
             <h2>{ title }</h2>
@@ -38,10 +51,9 @@ pub fn Story(props: &StoryProps) -> Html {
                 if *is_over { <h3>{ say::watch::SEEN }</h3> }
                 <p>{ about }</p>
             }
-            if let Some((title, saved)) = next {
-                <button type="button" class="button" onclick={dispatch.callback::<MouseEvent>(Action::Open(Box::new(saved)))}>
-                    { say::watch::next(title) }
-                </button>
+            { for alternatives.iter().map(|(label, run)| button(label, *run, true)) }
+            if let Some(next) = next.filter(|_| *is_over) {
+                { button(&say::watch::next(next.title()), next, false) }
             }
         </section>
     }

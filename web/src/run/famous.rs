@@ -69,15 +69,59 @@ pub const RUNS: [Famous; 19] = [
     famous!("two-data-centres", "a-local-quorum-does-not-wait-for-the-other-data-centre"),
 ];
 
+/// Examples with one decision changed, each under the name of its example and with the label of
+/// its button. They are transcripts too, so their stories are checked like the others.
+const VARIATIONS: [(&str, Famous); 5] = [
+    (
+        say::examples::TRY_UNLIMITED_WINDOW,
+        famous!("hint-window", "without-a-hint-window-a-replica-gets-every-write-that-it-missed"),
+    ),
+    (
+        say::examples::TRY_NO_HINTS,
+        famous!("hint-window", "without-hinted-handoff-a-replica-misses-every-write-of-its-outage"),
+    ),
+    (
+        say::examples::TRY_CONFIRMED_COLLECTION,
+        famous!("gc-grace", "without-gc-grace-a-tombstone-waits-for-the-replica-that-is-down"),
+    ),
+    (
+        say::examples::TRY_REMOVE_AND_ADD,
+        famous!("replace-a-node", "removing-a-dead-node-and-adding-another-moves-keys-twice"),
+    ),
+    (
+        say::examples::TRY_STRICT_MAJORITY,
+        famous!(
+            "two-data-centres",
+            "a-strict-majority-waits-for-the-other-data-centre-and-fails-without-it"
+        ),
+    ),
+];
+
 /// The run with this name.
 pub fn named(name: &str) -> Option<Famous> {
     RUNS.into_iter().find(|run| run.name == name)
 }
 
+/// The example that has this title, or whose variation has it.
+fn titled(title: &str) -> Option<Famous> {
+    let mut all = RUNS.into_iter().chain(VARIATIONS.map(|(_, run)| run));
+    named(all.find(|run| run.title() == title)?.name)
+}
+
 /// The run after the one with this title.
 pub fn after(title: &str) -> Option<Famous> {
-    let place = RUNS.iter().position(|run| run.title() == title)?;
+    let name = titled(title)?.name;
+    let place = RUNS.iter().position(|run| run.name == name)?;
     RUNS.get(place + 1).copied()
+}
+
+/// What to try instead of the run with this title, with labels. The original takes the place of a
+/// variation that is open, so that the buttons stay where they are.
+pub fn alternatives(title: &str) -> Vec<(&'static str, Famous)> {
+    let Some(example) = titled(title) else { return Vec::new() };
+    let own = VARIATIONS.into_iter().filter(|(_, run)| run.name == example.name);
+    own.map(|it| if it.1.title() == title { (say::examples::ORIGINAL, example) } else { it })
+        .collect()
 }
 
 impl Famous {
@@ -145,7 +189,76 @@ const fn head<const LENGTH: usize>(bytes: &[u8]) -> [u8; LENGTH] {
 
 #[cfg(test)]
 mod tests {
-    use super::{RUNS, Script, retold};
+    use dynamo_sim::script::{Cut, SETTINGS};
+    use dynamo_sim::{Command, Setup};
+
+    use super::*;
+
+    fn all() -> impl Iterator<Item = Famous> {
+        RUNS.into_iter().chain(VARIATIONS.map(|(_, run)| run))
+    }
+
+    fn parsed(run: Famous) -> Script {
+        run.script.parse().expect("a script")
+    }
+
+    #[test]
+    fn examples_use_the_ring_of_free_play_unless_their_subject_needs_another() {
+        let ring = |setup: Setup| (setup.nodes, setup.strategy, setup.tokens, setup.layout.even);
+        let free_play = ring(Setup::default().evenly_spaced());
+        let others = all().filter(|run| ring(parsed(*run).setup) != free_play);
+        let zones = "two-data-centres";
+        let expected = ["figure-2", "figure-3", "a-newcomer-moves-in", zones, zones];
+        assert_eq!(others.map(|run| run.name).collect::<Vec<_>>(), expected);
+        assert!(all().all(|run| parsed(run).setup.tokens == 1));
+    }
+
+    #[test]
+    fn a_partition_puts_every_client_on_one_side() {
+        let mut partitions = 0;
+        for script in all().map(parsed) {
+            let commands = || script.lines.iter().map(|line| &line.command);
+            for command in commands() {
+                let Command::Cut(Cut::Groups(sides)) = command else { continue };
+                partitions += 1;
+                for request in commands().filter_map(Command::request) {
+                    assert!(
+                        sides.concat().contains(&request.client.into()),
+                        "{request}: {command}"
+                    );
+                }
+            }
+        }
+        assert_eq!(partitions, 2);
+    }
+
+    #[test]
+    fn stories_contain_no_script_syntax() {
+        let is_keyword = |name: &&str| name.contains('-');
+        for about in all().map(Famous::about) {
+            assert!(!about.contains('=') && !about.contains("Try "), "{about}");
+            for keyword in SETTINGS.iter().map(|spec| spec.name).filter(is_keyword) {
+                assert!(!about.contains(keyword), "{about}");
+            }
+        }
+    }
+
+    #[test]
+    fn a_variation_repeats_the_requests_of_its_example_and_leads_back_to_it() {
+        let requests = |run| {
+            let mut lines = parsed(run).lines;
+            lines.retain(|line| line.command.request().is_some());
+            lines
+        };
+        for (label, variation) in VARIATIONS {
+            let example = named(variation.name).expect("an example");
+            assert_eq!(requests(variation), requests(example), "{label}");
+            let offered = alternatives(example.title());
+            let place = offered.iter().position(|it| *it == (label, variation)).expect(label);
+            assert_eq!(alternatives(variation.title())[place], (say::examples::ORIGINAL, example));
+            assert_eq!(after(variation.title()), after(example.title()));
+        }
+    }
 
     #[test]
     fn a_run_that_is_told_in_another_language_is_the_same_run() {
@@ -160,7 +273,7 @@ mod tests {
 
     #[test]
     fn every_run_of_the_gallery_is_a_script_with_a_short_title_and_a_story() {
-        for run in RUNS {
+        for run in all() {
             let script: Script = run.script.parse().expect("a script");
             assert_eq!(script.title(), Some(run.title()));
             assert_eq!(script.to_string(), run.script, "nothing is cut off");
