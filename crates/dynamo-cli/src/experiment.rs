@@ -1,7 +1,9 @@
 //! `dynamo sweep FILE` and `dynamo merge`: measures one script with many seeds and settings. The
 //! seeds can be sharded across machines, and the merged shards equal the unsharded result.
 
+use std::collections::BTreeSet;
 use std::fs;
+use std::hash::{DefaultHasher, Hasher};
 use std::io::{BufRead, BufReader, Read};
 use std::ops::Range;
 use std::path::{Path, PathBuf};
@@ -126,15 +128,29 @@ fn play(experiment: &Experiment, seeds: &Range<u64>) -> Outcome<Vec<CellResult>>
 
 pub fn merge(arguments: &MergeArguments) -> Outcome<Verdict> {
     let outputs = Outputs::new(arguments.output.as_deref(), arguments.csv.as_deref())?;
-    let mut all = Vec::new();
+    let (mut all, mut seen, mut duplicates) = (Vec::new(), BTreeSet::new(), 0);
     for file in &arguments.files {
         let name = file.display();
         let input = fs::File::open(file).map_err(|error| format!("{name}: {error}"))?;
-        let more =
+        let mut more =
             read_results(BufReader::new(input)).map_err(|error| format!("{name}, {error}"))?;
+        // A scheduler may run a shard twice. Any other overlap is still an error.
+        let count = more.len();
+        more.retain(|result| seen.insert((result.seeds.clone(), fingerprint(result))));
+        duplicates += count - more.len();
         result::merge(&mut all, more).map_err(|error| format!("{name}: {error}"))?;
     }
+    if duplicates > 0 {
+        eprintln!("identical duplicates skipped: {duplicates}");
+    }
     outputs.write(&all)
+}
+
+/// Recognizes a result without keeping it in memory.
+fn fingerprint(result: &CellResult) -> u64 {
+    let mut hasher = DefaultHasher::new();
+    hasher.write(format!("{result:?}").as_bytes());
+    hasher.finish()
 }
 
 /// Reads one result per line, and stops at the first line that is none.

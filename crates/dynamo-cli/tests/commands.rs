@@ -137,9 +137,27 @@ fn merged_shards_are_the_whole_to_the_byte() {
     let (code, merged, _) = dynamo(&[&["merge", "--output", "-"], &files[..]].concat(), "");
     assert_eq!(code, 0);
     assert!(merged == whole, "the same bytes");
-    let (code, _, complaint) = dynamo(&["merge", files[0], files[0]], "");
-    assert_eq!(code, 2);
-    assert!(complaint.contains("would count twice"), "{complaint}");
+}
+
+#[test]
+fn an_identical_duplicate_shard_counts_once_and_a_conflicting_one_is_an_error() {
+    let sweep = |seeds| dynamo(&["sweep", "-", "--vary=r=1..2", seeds, "--output=-"], MEASURED).1;
+    let file = concat!(env!("CARGO_TARGET_TMPDIR"), "/duplicates.jsonl");
+    // The logs of all pods are one file.
+    let merge = |shards: &[&str], more: &[&str]| {
+        std::fs::write(file, shards.concat()).expect("a file");
+        dynamo(&[&["merge", "--output=-", file], more].concat(), "")
+    };
+    let [first, second, whole] = ["--seeds=0..4", "--seeds=4..8", "--seeds=0..8"].map(sweep);
+    let (code, merged, note) = merge(&[&first, &second, &first], &[]);
+    assert_eq!((code, &merged, note.trim()), (0, &whole, "identical duplicates skipped: 2"));
+    assert_eq!(merge(&[&first, &second], &[file]).1, whole);
+
+    let different = first.replace("\"put\":", "\"put-failed\":");
+    for conflicting in [&different, &sweep("--seeds=3..5")] {
+        let (code, merged, error) = merge(&[&first, conflicting], &[]);
+        assert!(code == 2 && merged.is_empty() && error.contains("would count twice"), "{error}");
+    }
 }
 
 #[test]
