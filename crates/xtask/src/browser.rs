@@ -30,7 +30,8 @@ pub fn install() -> Outcome {
     apt_install(&["chromium-headless-shell", "fonts-dejavu-core"], wanted)
 }
 
-/// Installs Debian packages if run as root; otherwise fails with the advice in `wanted`.
+/// Installs Debian packages if run as root; otherwise fails with the advice in `wanted`. Of
+/// alternatives, written `a|b`, it installs the first that this system offers.
 pub fn apt_install(packages: &[&str], wanted: &str) -> Outcome {
     let is_root = || capture(command("id").arg("-u")).is_ok_and(|said| said.stdout.trim() == "0");
     if find("apt-get").is_none() || !is_root() {
@@ -42,9 +43,19 @@ pub fn apt_install(packages: &[&str], wanted: &str) -> Outcome {
         capture(apt.args(args)).and_then(shell::Finished::ok)
     };
     apt(&["update"])?;
-    apt(&[&["install", "-y", "--no-install-recommends"], packages].concat())
-        .map(drop)
-        .map_err(|error| format!("{error}\n{wanted}"))
+    let is_offered = |name: &str| apt(&["install", "--simulate", name]).is_ok();
+    let mut install = vec!["install", "-y", "--no-install-recommends"];
+    install.extend(packages.iter().map(|names| first_offered(names, is_offered)));
+    apt(&install).map(drop).map_err(|error| format!("{error}\n{wanted}"))
+}
+
+/// The last name is taken without asking, so that apt reports it if it is missing too.
+fn first_offered(names: &str, is_offered: impl Fn(&str) -> bool) -> &str {
+    match names.split_once('|') {
+        Some((first, _)) if is_offered(first) => first,
+        Some((_, rest)) => first_offered(rest, is_offered),
+        None => names,
+    }
 }
 
 /// Whether the installed npm packages are the ones the lock file names.
@@ -101,4 +112,17 @@ pub fn shots(args: &[String]) -> Outcome {
     shell::run(node(&["shots.mjs"]).args(args))?;
     println!("{}", root().join("tests").join("shots").display());
     Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::first_offered;
+
+    #[test]
+    fn a_renamed_package_is_installed_under_the_name_that_the_system_offers() {
+        for offered in ["new", "old"] {
+            assert_eq!(first_offered("new|old", |name| name == offered), offered);
+        }
+        assert_eq!(first_offered("only", |_| false), "only");
+    }
 }

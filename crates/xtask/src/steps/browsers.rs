@@ -4,10 +4,11 @@ use crate::shell::{Finished, capture, find};
 use crate::tools::{self, Tool};
 use crate::{Outcome, browser};
 
-/// The programs that the suite starts, and their Debian packages.
+/// The programs that the suite starts, and their Debian packages. `|` separates the names that a
+/// package has in different releases.
 const PROGRAMS: [(&str, &[&str]); 4] = [
     ("firefox", &["firefox-esr"]),
-    ("WebKitWebDriver", &["webkit2gtk-driver"]),
+    ("WebKitWebDriver", &["webkitgtk-webdriver|webkit2gtk-driver"]),
     ("xvfb-run", &["xvfb", "xauth"]),
     ("dbus-launch", &["dbus-x11"]),
 ];
@@ -17,8 +18,8 @@ pub fn run() -> Outcome<Finished> {
     let missing = PROGRAMS.iter().filter(|(program, _)| find(program).is_none());
     let packages: Vec<&str> = missing.flat_map(|(_, packages)| packages.iter().copied()).collect();
     if !packages.is_empty() {
-        let advice =
-            format!("Install these Debian packages or their equivalents: {}.", packages.join(" "));
+        let names = packages.join(", ").replace('|', " or ");
+        let advice = format!("Install these Debian packages or their equivalents: {names}.");
         browser::apt_install(&packages, &advice)?;
     }
     if find("geckodriver").is_none() && !tools::conda_install("geckodriver", "0") {
