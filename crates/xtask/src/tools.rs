@@ -235,7 +235,24 @@ fn cargo_install(package: &str, version: &str, more: &[&str]) -> Outcome {
     // The tools share many dependencies, which one directory compiles once.
     install.env("CARGO_TARGET_DIR", shell::root().join("target").join("tools"));
     install.env_remove("RUSTFLAGS");
-    shell::run(&mut install)
+    shell::run(&mut install).map_err(|error| format!("{error}\n{}", advice(package, version)))
+}
+
+/// What to do after a tool has failed to compile.
+fn advice(package: &str, version: &str) -> String {
+    let bin = shell::cargo_home().join("bin");
+    let mut advice = format!(
+        "Cannot install {package} {version}. Fix the error above, or put a prebuilt binary of that \
+         version into {} (for example with `cargo binstall {package}@{version}`). Then repeat \
+         this command.",
+        bin.display()
+    );
+    if package == "trunk" {
+        advice += "\nIf the error names libdeflate-sys and `no-evex512`, GCC is too new for this \
+                   Trunk. Repeat this command with CC=gcc-15 or an older GCC, or install \
+                   micromamba, with which it takes Trunk from conda-forge.";
+    }
+    advice
 }
 
 /// The first of these programs that exists: the one an environment variable names, then by name.
