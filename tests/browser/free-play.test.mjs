@@ -17,8 +17,8 @@ journey("the main job: put, crash a replica, put, hand off the hint, create sibl
   await ask(page, "Put", { value: "milk, tea" });
   await rested(page);
   const [, , crashed, fallback] = await rows(page);
-  assert.match(crashed, /^n3 .* A milk \[n\d:1\] down stale$/);
-  assert.match(fallback, /^n4 fallback for n3 B milk, tea \[.+\] hint$/);
+  assert.match(crashed, /^n3 .* A milk dot n\d:1, context \[\] down stale$/);
+  assert.match(fallback, /^n4 fallback for n3 B milk, tea dot n\d:\d, context \[n\d:1\] hint for n3 hint$/);
 
   await perform(page, "Restart n3");
   assert.deepEqual(await statuses(page), CURRENT);
@@ -31,7 +31,7 @@ journey("the main job: put, crash a replica, put, hand off the hint, create sibl
   await perform(page, "Put merged value");
   await view(page, "Replicas");
   assert.deepEqual(await statuses(page), CURRENT);
-  for (const row of await rows(page)) assert.match(row, /E milk, tea, (eggs, bread|bread, eggs) \[/);
+  for (const row of await rows(page)) assert.match(row, /E milk, tea, (eggs, bread|bread, eggs) dot /);
 });
 
 journey("a put succeeds right after N, R and W are set to 5, 4 and 4", FREE, async ({ page }) => {

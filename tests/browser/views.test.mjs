@@ -34,26 +34,42 @@ journey("Replicas lists all keys by all nodes, and a click focuses a key", async
 
 journey("Versions compares two clocks entry by entry", async ({ page }) => {
   const panel = await view(page, "Versions");
-  for (const mode of ["dotted", "clocks"]) {
-    await openAt(page, `setup nodes=3 versions=${mode}\n${FORK}`, 1_000_000);
-    await panel.getByText(/^B and C are concurrent: B has a write at n2 .* C has one at n3/).waitFor();
-    assert.deepEqual(await rows(page), ["n1 1 = 1", "n2 1 > 0", "n3 0 < 1"]);
-    await panel.getByLabel("Compare version A").check();
-    await panel.getByText(/^B descends from A/).waitFor();
-    assert.deepEqual(await rows(page), ["n1 1 = 1", "n2 0 < 1"]);
-  }
-  await openAt(page, `setup nodes=3\n${FORK.replace(/n[23]/g, "n1")}`, 1_000_000);
-  await panel.getByText(/^B and C are concurrent/).waitFor();
-  assert.deepEqual(await rows(page), ["n1 2 ≠ {1,3}"]);
+  await openAt(page, `setup nodes=3 versions=clocks\n${FORK}`, 1_000_000);
+  await panel.getByText(/^B and C are concurrent: B has a write at n2 .* C has one at n3/).waitFor();
+  assert.deepEqual(await rows(page), ["n1 1 = 1", "n2 1 > 0", "n3 0 < 1"]);
+  await panel.getByLabel("Compare version A").check();
+  await panel.getByText(/^B descends from A/).waitFor();
+  assert.deepEqual(await rows(page), ["n1 1 = 1", "n2 0 < 1"]);
   await openAt(page, `setup nodes=3 versions=lww\n${FORK}`, 1_000_000);
   await panel.getByText(/^C has the later timestamp/).waitFor();
+});
+
+journey("dotted versions show their dot and context, which say why they are concurrent", async ({ page }) => {
+  await openAt(page, `setup nodes=3\n${FORK.replace(/n[23]/g, "n1")}`, 1_000_000);
+  assert.match((await rows(page))[0], /B b dot n1:2, context \[n1:1\] C c dot n1:3, context \[n1:1\] sibling$/);
+  const panel = await view(page, "Versions");
+  await panel.getByText(/^B and C are concurrent: C’s context does not cover B’s dot n1:2/).waitFor();
+  assert.deepEqual(await rows(page), ["dot n1:2 n1:3", "context [n1:1] [n1:1]", "has seen the other no no"]);
+  await panel.getByLabel("Compare version A").check();
+  await panel.getByText(/^B descends from A: its context covers A’s dot n1:1/).waitFor();
+  assert.deepEqual(await rows(page), ["dot n1:1 n1:2", "context [] [n1:1]", "has seen the other no yes"]);
+});
+
+journey("Replicas lists every sibling and hint, and says who suspects a node", async ({ page }) => {
+  const puts = [1, 2, 3, 4, 5].map((it) => `at ${it}s c${it} put basket v${it} via n1`).join("\n");
+  await openAt(page, `setup nodes=5 positions=even key-positions="basket: 10, list: 11"\nat 0s crash n3\n${puts}\nat 6s c1 put list tea via n1`, 7_000_000);
+  const [first, , down, fallback] = await rows(page);
+  assert.match(first, /v1 .*v2 .*v3 .*v4 .*v5 /);
+  assert.match(down, /^n3 3rd replica suspected by n1\b/);
+  assert.equal(fallback.match(/hint for n3/g).length, 5);
+  assert.deepEqual(await page.locator(".all-hints li").allTextContents(), ["n4 for n3: basket, list"]);
 });
 
 journey("Versions says who stores each version, and leads to its first write", async ({ page }) => {
   await openAt(page, `setup nodes=3\n${FORK}\nat 400ms c3 get cart\nat 500ms c3 delete cart`, 1_000_000);
   const versions = (await view(page, "Versions")).getByRole("listitem");
   const [first, second, , last] = await versions.allTextContents();
-  assert.match(first, /Version A: a \[n1:1\].*No longer stored/);
+  assert.match(first, /Version A: a dot\sn1:1, context\s\[\].*No longer stored/);
   assert.match(second, /descends from A.*concurrent with C/);
   assert.match(last, /tombstone.*descends from BC.*stored on n1, n2, n3/);
   const writes = (await trace(page)).filter(({ event }) => event.DiskCompleted?.outcome.Updated);

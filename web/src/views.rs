@@ -1,6 +1,7 @@
 //! The live views beside the ring, as tabs.
 
 mod gossip;
+mod hints;
 mod keys;
 mod merkle;
 mod replicas;

@@ -14,6 +14,8 @@ use dynamo_words as say;
 use crate::letters::{Letters, hue, letter};
 pub(crate) use clocks::Clocks;
 pub use clocks::{Clock, Entry, clock};
+#[doc(hidden)]
+pub use clocks::{Dotted, clock_text};
 
 /// One node's part in storing a key.
 #[derive(Clone, Debug, PartialEq, Eq)]

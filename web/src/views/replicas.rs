@@ -1,22 +1,24 @@
 //! The Replicas view: the role, value, clock and status of each node for the focused key.
 
-use dynamo_core::Key;
+use dynamo_core::{Endpoint, Key, NodeId, Slot, Store};
 use dynamo_scene::Pick;
-use dynamo_scene::replicas::{Role, Row, Status, rows};
+use dynamo_scene::replicas::{Role, Row, Status, Version, clock_text, rows};
+use dynamo_sim::View;
 use dynamo_sim::explain::Question;
 use dynamo_words as say;
 use yew::prelude::*;
 
+use super::hints::Hints;
 use super::keys::{AllKeys, status_class};
 use crate::kit::fields::Switch;
 use crate::kit::text::text;
 use crate::run::session::Action;
-use crate::run::shown::PanelProps;
+use crate::run::shown::{PanelProps, Shown};
 use crate::run::store::use_dispatch;
-use crate::run::things::{badge, clock_label, coloured_node, down, stored_value};
+use crate::run::things::{badge, coloured_node, down, stored_value};
 
-/// How many versions of a node are listed at first.
-const FIRST: usize = 3;
+/// How many versions of a node are listed at first. Only a workload makes more.
+const FIRST: usize = 12;
 
 #[component]
 pub fn Replicas(PanelProps { shown }: &PanelProps) -> Html {
@@ -50,11 +52,14 @@ pub fn Replicas(PanelProps { shown }: &PanelProps) -> Html {
                     <tbody>{ for rows.into_iter().map(|row| {
                         let (node, role) = (row.node, row.role.words(&shown.view));
                         let is_selected = shown.pick == Some(Pick::Node(node));
-                        html! { <Replica key={node.0} of={key.clone()} name={shown.view.name(node)} {role} {row} {is_selected} /> }
+                        let details = row.versions.iter().map(|it| details(&shown.view, node, key, it)).collect::<Vec<_>>();
+                        let suspicion = suspicion(shown, node);
+                        html! { <Replica key={node.0} of={key.clone()} name={shown.view.name(node)} {role} {row} {details} {suspicion} {is_selected} /> }
                     }) }</tbody>
                 </table>
                 <p class="hint">{ summary }</p>
             }
+            <Hints shown={shown.clone()} />
         </>
     }
 }
@@ -72,18 +77,46 @@ fn summary(rows: &[Row]) -> String {
     }
 }
 
+/// What is shown below a version's value.
+#[derive(PartialEq)]
+struct Details {
+    clock: String,
+    hint: Option<String>,
+}
+
+fn details(view: &View, node: NodeId, key: &Key, version: &Version) -> Details {
+    let slot = Slot { store: version.hint_for.map_or(Store::Main, Store::Hints), key: key.clone() };
+    let stored = view.nodes.get(&node).and_then(|it| it.disk.get(&slot));
+    // The clock is that of the first dot, if two coordinators stored the put.
+    let clock =
+        stored.and_then(|it| Some(clock_text(&version.clock, it, &it.dot_of(version.put)?)));
+    let hint = version.hint_for.map(|owner| say::narration::hint_for(view.name(owner)));
+    Details { clock: clock.unwrap_or_default(), hint }
+}
+
+/// Which running nodes suspect this one.
+fn suspicion(shown: &Shown, node: NodeId) -> Option<String> {
+    let by =
+        shown.view.nodes.iter().filter(|(_, it)| it.is_up() && it.suspects.contains_key(&node));
+    let by: Vec<Endpoint> = by.map(|(id, _)| Endpoint::Node(*id)).collect();
+    (!by.is_empty()).then(|| say::narration::suspected_by(shown.names().list(&by)))
+}
+
 #[derive(PartialEq, Properties)]
 struct ReplicaProps {
     of: Key,
     name: String,
     role: String,
     row: Row,
+    details: Vec<Details>,
+    suspicion: Option<String>,
     is_selected: bool,
 }
 
 /// A component of its own, so that a row is rendered only when it changes.
 #[component]
-fn Replica(ReplicaProps { of, name, role, row, is_selected }: &ReplicaProps) -> Html {
+fn Replica(props: &ReplicaProps) -> Html {
+    let ReplicaProps { of, name, role, row, details, suspicion, is_selected } = props;
     let dispatch = use_dispatch();
     let shows_all = use_state_eq(|| false);
     let hidden = if *shows_all { 0 } else { row.versions.len().saturating_sub(FIRST) };
@@ -100,17 +133,19 @@ fn Replica(ReplicaProps { of, name, role, row, is_selected }: &ReplicaProps) -> 
                 { coloured_node(&dispatch, row.node) }
                 <span class="hint">{ role }</span>
                 if row.is_coordinator { <span class="hint">{ say::views::COORDINATOR }</span> }
+                if let Some(suspicion) = suspicion { <span class="hint suspicion">{ suspicion }</span> }
             </th>
             <td>
                 if row.versions.is_empty() { { "–" } }
                 if hidden > 0 {
                     <button type="button" class="link" onclick={move |_| shows_all.set(true)}>{ say::views::show_more(hidden) }</button>
                 }
-                { for row.versions.iter().skip(hidden).map(|it| html! {
+                { for row.versions.iter().zip(details).skip(hidden).map(|(it, details)| html! {
                     <div class="stored">
                         { badge(it.number, true, it.put) }{ " " }
                         { stored_value(it.value.as_ref().map(|value| value.as_str())) }
-                        { clock_label(&it.clock) }
+                        <code class="dot">{ &details.clock }</code>
+                        if let Some(hint) = &details.hint { <span class="hint-for">{ hint }</span> }
                     </div>
                 }) }
             </td>

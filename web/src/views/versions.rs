@@ -8,7 +8,7 @@ use dynamo_scene::Pick;
 use dynamo_scene::history::{Birth, History, Version};
 use dynamo_scene::letters::hue;
 use dynamo_scene::rail::{Rail, Row, rail};
-use dynamo_scene::replicas::clock;
+use dynamo_scene::replicas::{Dotted, clock, clock_text};
 use dynamo_words as say;
 use itertools::Itertools;
 use yew::prelude::*;
@@ -17,7 +17,7 @@ use crate::kit::text::{list, text, woven};
 use crate::run::session::Action;
 use crate::run::shown::{PanelProps, Shown, letter};
 use crate::run::store::{Dispatch, use_dispatch};
-use crate::run::things::{clock_label, node, request, stored_value, time, version};
+use crate::run::things::{node, request, stored_value, time, version};
 use crate::words::inspect;
 
 /// How many versions are shown at first.
@@ -56,10 +56,14 @@ pub fn Versions(PanelProps { shown }: &PanelProps) -> Html {
     let compared =
         history.versions.iter().filter(|it| selected.contains(&it.put)).filter_map(|it| {
             let birth = it.births.first()?;
-            Some((letter(it.number), clock(&shown.view, of, &birth.versions, &birth.dot)))
+            let clock = clock(&shown.view, of, &birth.versions, &birth.dot);
+            Some((letter(it.number), Dotted::of(&clock, &birth.versions, &birth.dot), clock))
         });
     let comparison = match compared.collect_tuple() {
-        Some(((a, left), (b, right))) => comparison::comparison(&[a, b], &[left, right]),
+        Some(((a, Some(left), _), (b, Some(right), _))) => {
+            comparison::dots(&[a, b], &[left, right])
+        }
+        Some(((a, _, left), (b, _, right))) => comparison::comparison(&[a, b], &[left, right]),
         None => html! {},
     };
     let rail = rail(&history);
@@ -140,7 +144,9 @@ fn said(shown: &Shown, dispatch: &Dispatch, of: &Key, history: &History, it: &Ve
         let others = places.iter().filter_map(|at| history.versions.get(*at));
         others.map(|other| version(shown, of, other.put)).collect::<Html>()
     };
-    let mark = |birth: &Birth| clock(&shown.view, of, &birth.versions, &birth.dot);
+    let mark = |Birth { versions, dot, .. }: &Birth| {
+        clock_text(&clock(&shown.view, of, versions, dot), versions, dot)
+    };
     let go = go(dispatch, it).map(|go| Callback::from(move |_: MouseEvent| go()));
     html! {
         <div class="graph-said">
@@ -148,7 +154,7 @@ fn said(shown: &Shown, dispatch: &Dispatch, of: &Key, history: &History, it: &Ve
                 <span class="hidden">{ say::graph::version(letter(it.number)) }</span>
                 if it.is_tombstone { <span class="pill">{ say::graph::TOMBSTONE }</span> }
                 else { { stored_value(shown.value(it.put).as_deref()) } }
-                { for it.births.iter().map(|birth| html! { <>{ " " }{ clock_label(&mark(birth)) }</> }) }
+                { for it.births.iter().map(|birth| html! { <>{ " " }<code class="dot">{ mark(birth) }</code></> }) }
             </p>
             <p class="graph-line">
                 { request(dispatch, it.put) }

@@ -3,6 +3,9 @@
 //! `n1:3` stands for the first three writes that n1 coordinated. A dotted version may have seen
 //! only some of them, and then lists them: `n1:{1,3}`. So one version descends from another exactly
 //! if its clock includes the other's. A node that restarts counts from 1 again, as `n1'2`.
+//!
+//! `[n1:2]` and `[n1:{3}]` look ordered although they are concurrent, so the page shows a dotted
+//! version as its dot and its context instead.
 
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -86,6 +89,59 @@ impl fmt::Display for Clock {
         }
         let entry = |entry: &Entry| format!("{}:{}", entry.name, entry.events());
         write!(f, "[{}]", self.entries.iter().map(entry).collect::<Vec<_>>().join(", "))
+    }
+}
+
+/// A dotted version: the write itself, and the writes that its client had seen.
+#[doc(hidden)]
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Dotted {
+    /// The dot, with the name of its coordinator: `n1:3`.
+    pub name: String,
+    dot: Dot,
+    /// The clock without the dot.
+    pub context: Clock,
+}
+
+impl Dotted {
+    /// Splits the clock of the version with this dot. None unless the versions are dotted.
+    pub fn of(clock: &Clock, versions: &Versions, dot: &Dot) -> Option<Dotted> {
+        let Mark::Dot(_) = versions.mark(dot) else { return None };
+        let mut context = clock.clone();
+        let entry = context.entries.iter_mut().find(|it| it.actor == dot.actor)?;
+        let name = format!("{}:{}", entry.name, dot.counter);
+        if dot.counter <= entry.counter {
+            let later = (dot.counter..entry.counter).map(|it| it + 1).take(MOST_LISTED);
+            entry.beyond = later.chain(entry.beyond.iter().copied()).collect();
+            entry.counter = dot.counter.saturating_sub(1);
+        }
+        entry.beyond.retain(|it| *it != dot.counter);
+        context.entries.retain(|it| it.counter > 0 || !it.beyond.is_empty());
+        Some(Dotted { name, dot: *dot, context })
+    }
+
+    /// Whether its context covers the dot of another version, which it then replaces.
+    pub fn has_seen(&self, other: &Dotted) -> bool {
+        let Dot { actor, counter } = &other.dot;
+        self.context
+            .entry(actor)
+            .is_some_and(|it| *counter <= it.counter || it.beyond.contains(counter))
+    }
+}
+
+/// The clock of the version with this dot as the page prints it: a dotted version as its dot and
+/// its context, and at most four entries.
+#[doc(hidden)]
+pub fn clock_text(clock: &Clock, versions: &Versions, dot: &Dot) -> String {
+    const MOST: usize = 4;
+    let short = |clock: &Clock| {
+        let start = Clock { entries: clock.entries.iter().take(MOST).cloned().collect(), ..*clock };
+        start.to_string().replace(']', if clock.entries.len() > MOST { ", …]" } else { "]" })
+    };
+    match Dotted::of(clock, versions, dot) {
+        Some(it) => say::narration::dotted(&it.name, short(&it.context)),
+        None => short(clock),
     }
 }
 

@@ -1,6 +1,6 @@
-//! Two clocks compared entry by entry (4.4).
+//! Two versions compared: vector clocks entry by entry, dotted versions by dot and context (4.4).
 
-use dynamo_scene::replicas::{Clock, Entry};
+use dynamo_scene::replicas::{Clock, Dotted, Entry};
 use dynamo_words as say;
 use itertools::Itertools;
 use yew::prelude::*;
@@ -70,8 +70,55 @@ pub fn comparison(letters: &[String; 2], clocks: &[Clock; 2]) -> Html {
                 </tbody>
             </table>
             <p>{ verdict(letters, clocks) }</p>
-            if all().any(|it| !it.beyond.is_empty()) { <p class="hint">{ say::views::GAPS }</p> }
-            if all().any(|it| it.name.contains('\'')) { <p class="hint">{ say::views::PRIMES }</p> }
+            { notation(all(), false) }
+        </section>
+    }
+}
+
+/// Explains the notation that these entries use.
+fn notation<'a>(mut entries: impl Iterator<Item = &'a Entry> + Clone, has_prime: bool) -> Html {
+    html! {
+        <>
+            if entries.clone().any(|it| !it.beyond.is_empty()) { <p class="hint">{ say::views::GAPS }</p> }
+            if has_prime || entries.any(|it| it.name.contains('\'')) { <p class="hint">{ say::views::PRIMES }</p> }
+        </>
+    }
+}
+
+/// The dots and contexts of two versions. One replaces the other if its context covers that dot.
+pub fn dots([a, b]: &[String; 2], versions: &[Dotted; 2]) -> Html {
+    let [left, right] = versions;
+    let seen = [left.has_seen(right), right.has_seen(left)];
+    let verdict = match seen {
+        [true, _] => say::narration::dot_is_covered(a, b, &right.name),
+        [_, true] => say::narration::dot_is_covered(b, a, &left.name),
+        _ => say::narration::dots_are_concurrent(a, b, &left.name, &right.name),
+    };
+    let row = |name: &'static str, cells: [String; 2]| {
+        html! {
+            <tr><th scope="row">{ name }</th>{ for cells.map(|cell| html! { <td>{ cell }</td> }) }</tr>
+        }
+    };
+    let answer =
+        |is_yes: bool| if is_yes { say::narration::YES } else { say::narration::NO }.to_string();
+    let has_prime = left.name.contains('\'') || right.name.contains('\'');
+    html! {
+        <section class="clock-comparison" aria-label={say::views::COMPARISON}>
+            <table class="table">
+                <thead><tr>
+                    <th scope="col"><span class="hidden">{ say::views::ENTRY }</span></th>
+                    <th scope="col">{ a }</th>
+                    <th scope="col">{ b }</th>
+                </tr></thead>
+                <tbody>
+                    { row(say::narration::DOT, versions.each_ref().map(|it| it.name.clone())) }
+                    { row(say::narration::CONTEXT, versions.each_ref().map(|it| it.context.to_string())) }
+                    { row(say::narration::HAS_SEEN_OTHER, seen.map(answer)) }
+                </tbody>
+            </table>
+            <p>{ verdict }</p>
+            <p class="hint">{ say::narration::DOTS }</p>
+            { notation(left.context.entries.iter().chain(&right.context.entries), has_prime) }
         </section>
     }
 }
