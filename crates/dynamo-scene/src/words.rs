@@ -9,6 +9,8 @@ mod commands;
 mod ends;
 mod facts;
 mod faults;
+#[doc(hidden)]
+pub mod hops;
 pub mod machines;
 pub mod members;
 mod messages;

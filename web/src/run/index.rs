@@ -3,10 +3,11 @@
 //! for rows that are shown.
 
 mod keys;
+mod story;
 
 use crate::kit::sort::InOrder;
-use dynamo_core::collections::sorted;
-use dynamo_core::{ClientId, Endpoint, Fact, Key, NodeId, Operation, Outcome, RequestId, Subject};
+use dynamo_core::collections::{Set, sorted};
+use dynamo_core::{ClientId, Endpoint, Fact, Key, NodeId, Operation, Outcome, RequestId};
 use dynamo_scene::ladder::Life;
 use dynamo_scene::{Letters, Pick};
 use dynamo_sim::trace::{Ended, Record, TraceEvent};
@@ -15,6 +16,8 @@ use dynamo_sim::{Command, EventId, Moment, Run, Time, Trace};
 use itertools::Itertools;
 
 use keys::{Reader, operation_key};
+use story::Narration;
+pub use story::Repair;
 
 /// What the page has read from a trace.
 #[derive(Clone, Debug, Default)]
@@ -25,8 +28,15 @@ pub struct RunIndex {
     pub marks: Vec<Mark>,
     /// The moments at which something visible happens, in order.
     pub told: Vec<Moment>,
-    /// The records that have a caption, in order, with their moments.
+    /// The records that have a caption, in order, with the moments at which playback shows them.
     pub story: Vec<(Moment, EventId)>,
+    narration: Narration,
+    /// The requests whose captions include a forwarding hop.
+    pub forwarded: Set<RequestId>,
+    /// The anti-entropy exchanges that found a difference, in order.
+    pub repairs: Vec<Repair>,
+    /// When nodes started after losing data, in order.
+    pub lossy_starts: Vec<(Time, NodeId)>,
     /// The requests that the script names, in order. Requests of a workload get no captions.
     own: Vec<RequestId>,
     /// Short names of all dots.
@@ -174,55 +184,12 @@ impl RunIndex {
             if let Some(kind) = mark(&record.event) {
                 self.marks.push(Mark { moment: record.moment, kind, id });
             }
-            if is_told(trace, record) && self.told.last() != Some(&record.moment) {
+            let is_visible = self.narrate(trace, id, record) || is_told(trace, record);
+            if is_visible && self.told.last() != Some(&record.moment) {
                 self.told.push(record.moment);
-            }
-            if self.is_story(trace, record) {
-                self.story.push((record.moment, id));
             }
             self.read += 1;
         }
-    }
-
-    /// Whether a record has a caption.
-    pub fn is_story(&self, trace: &Trace, record: &Record) -> bool {
-        let about = match &record.event {
-            TraceEvent::OperationStarted(started) => Some(started.request),
-            TraceEvent::OperationEnded { request, .. } => Some(*request),
-            TraceEvent::Noted { fact, .. } => match fact {
-                Fact::QuorumMissed { request, .. }
-                | Fact::QuorumMet { request, .. }
-                | Fact::StandsIn { request, .. }
-                | Fact::Conflict { request, .. }
-                | Fact::ReadRepair { request, .. }
-                | Fact::Refuses { request, .. } => Some(*request),
-                Fact::HintKept { .. }
-                | Fact::HintDelivered { .. }
-                | Fact::HintForgotten { .. }
-                | Fact::KeyRepaired { .. }
-                | Fact::SectorBroken { .. }
-                | Fact::TombstoneReaped { .. }
-                | Fact::ChangeHeard { .. }
-                | Fact::ChangeInEffect { .. }
-                | Fact::ChangeRefused { .. }
-                | Fact::RangesGiven { .. }
-                | Fact::NoRoom => None,
-                _ => return false,
-            },
-            TraceEvent::NodeStarted { .. } => return record.moment.time > Time::ZERO,
-            TraceEvent::NodeCrashed { .. }
-            | TraceEvent::DiskChanged { .. }
-            | TraceEvent::CommandRefused { .. } => None,
-            TraceEvent::CommandApplied { command, .. } => return !command.is_told_by_its_effects(),
-            TraceEvent::MessageLost { sent, .. } => {
-                match trace.message(*sent).map(|(name, _)| &name.subject) {
-                    Some(Subject::Request(request)) => Some(*request),
-                    _ => return false,
-                }
-            }
-            _ => return false,
-        };
-        about.is_none_or(|request| self.is_scripted(request))
     }
 
     /// Whether a request has its own line in the script, unlike those of a workload.

@@ -6,12 +6,15 @@ use dynamo_sim::trace::TraceEvent;
 use dynamo_sim::{Command, Moment, View};
 
 use crate::run::cluster;
+use crate::run::index::RunIndex;
 use crate::run::shared::SharedRun;
 
 /// The effects of a command are over after this long without another one.
 const QUIET: Duration = Duration::seconds(1);
 /// The longest wait for hinted handoff and the failure detector after a recovery.
 const RECOVERY: Duration = Duration::seconds(15);
+/// The time that a get needs, including its timeouts.
+const GET: Duration = Duration::millis(300);
 /// The longest wait for a response or a membership change.
 const LONGEST: Duration = Duration::seconds(60);
 /// The interval at which the state of the cluster is examined.
@@ -83,7 +86,10 @@ impl Outcome {
     pub fn of(run: &mut SharedRun, from: Moment, awaited: Awaited) -> Outcome {
         let (response, mut end) = follow_requests(run, from, &awaited.requests);
         if awaited.recovery {
-            end = end.max(first(run, from, RECOVERY, &|view| !cluster::is_recovering(view)));
+            let recovered = first(run, from, RECOVERY, &|view| !cluster::is_recovering(view));
+            if !hides_data_loss(run, from, recovered) {
+                end = end.max(recovered);
+            }
         }
         if let Some(changes) = awaited.changes {
             let is_over = |view: &View| {
@@ -177,13 +183,27 @@ fn follow_requests(run: &mut SharedRun, from: Moment, requests: &[RequestId]) ->
     }
 }
 
-/// The last of the captions that follow a moment without a pause.
+/// Whether a node has just restarted after losing data, and anti-entropy would repair it before
+/// the user could get a key at `end`.
+fn hides_data_loss(run: &mut SharedRun, from: Moment, end: Moment) -> bool {
+    *run = run.clone().known_to(end.time + GET);
+    let index = run.index();
+    let starts =
+        index.lossy_starts.iter().filter(|(at, _)| (*at..*at + QUIET).contains(&from.time));
+    let mut repairs =
+        index.repairs.iter().filter(|it| it.moment > from && it.moment.time <= end.time + GET);
+    repairs.any(|repair| starts.clone().any(|(_, node)| repair.nodes.contains(node)))
+}
+
+/// The last of the captions that follow a moment without a pause. Anti-entropy runs on its own
+/// timer, so a new repair is not part of an action's result: the user can look first.
 fn last_caption(run: &mut SharedRun, mut end: Moment) -> Moment {
     loop {
         *run = run.clone().known_to(end.time + QUIET);
-        let story = &run.index().story;
+        let RunIndex { story, repairs, .. } = &**run.index();
+        let begins_repair = |id| repairs.binary_search_by_key(id, |it| it.id).is_ok();
         match story.get(story.partition_point(|(moment, _)| *moment <= end)) {
-            Some((next, _)) if next.time <= end.time + QUIET => end = *next,
+            Some((next, id)) if next.time <= end.time + QUIET && !begins_repair(id) => end = *next,
             _ => return end,
         }
     }

@@ -1,10 +1,10 @@
-//! The last captions, under the ring and for screen readers.
+//! The steps of the current request and the last captions, under the ring and for screen readers.
 
 use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::hooks::use_readable;
-use crate::run::caption::{latest, latest_marked, story};
+use crate::run::caption::{Line, Steps, latest, latest_marked, steps, story};
 use crate::run::shown::Shown;
 
 /// How many captions are shown.
@@ -19,13 +19,32 @@ pub struct CaptionsProps {
     pub playing: bool,
 }
 
-/// The last captions, the newest last.
+/// The last captions, the newest last, and the step of the request that they have reached.
 #[component]
 pub fn Captions(props: &CaptionsProps) -> Html {
-    let told = use_readable(story(&props.shown, MOST), props.playing);
+    let Shown { run, view, .. } = &props.shown;
+    let lines = use_readable(story(run, view, MOST), props.playing);
     html! {
-        <ol class="captions" aria-label={say::room::STORY}>
-            { for told.into_iter().map(|(id, text)| html! { <li key={id.0}>{ text }</li> }) }
+        <>
+            if let Some(steps) = lines.last().and_then(|line| steps(run, view, line.id)) { { strip(steps) } }
+            <ol class="captions" aria-label={say::room::STORY}>
+                { for lines.into_iter().map(|Line { id, text }| html! { <li key={id.0}>{ text }</li> }) }
+            </ol>
+        </>
+    }
+}
+
+fn strip(steps: Steps) -> Html {
+    html! {
+        <ol class="hops" aria-label={say::narration::STEPS}>
+            { for steps.all().map(|hop| {
+                let [long, short] = hop.names(steps.of_get);
+                html! {
+                    <li aria-current={(hop == steps.current).then_some("step")}>
+                        <span class="is-long">{ long }</span><span class="is-short">{ short }</span>
+                    </li>
+                }
+            }) }
         </ol>
     }
 }

@@ -3,55 +3,89 @@
 
 mod drawing;
 
-use dynamo_core::{Key, NodeId};
+use dynamo_core::{Fact, Key, NodeId};
 use dynamo_scene::Pick;
 use dynamo_scene::exchange::Exchange;
 use dynamo_scene::inspect::descent::{Descent, differing_keys};
-use dynamo_sim::View;
+use dynamo_scene::words::instant;
+use dynamo_sim::{EventId, TraceEvent, View};
 use dynamo_words as say;
 use itertools::Itertools;
 use yew::prelude::*;
 
 use crate::kit::fields::use_select;
 use crate::kit::text::{fact, list, text, woven};
+use crate::run::cluster::are_connected;
 use crate::run::forms;
 use crate::run::session::Action;
-use crate::run::shown::PanelProps;
+use crate::run::shown::{PanelProps, Shown};
 use crate::run::store::{Dispatch, use_dispatch};
 use crate::run::things::{key, node, time};
 use crate::words::inspect;
 
 /// How many differing keys, and how many messages of an exchange, are listed.
 const MOST: usize = 12;
+/// How many past exchanges are searched for one between two replicas of the key.
+const MOST_SEARCHED: usize = 500;
 
-/// Two of these replicas whose trees differ, if possible in this key.
-fn differing_pair(view: &View, replicas: &[NodeId], key: &Key) -> Option<[NodeId; 2]> {
+type Pair = [NodeId; 2];
+
+/// Two of these replicas whose trees differ, if possible in this key. Among equally good pairs,
+/// `preferred` is chosen.
+fn differing_pair(
+    view: &View,
+    replicas: &[NodeId],
+    key: &Key,
+    preferred: Option<Pair>,
+) -> Option<Pair> {
     let (first, others) = replicas.split_first()?;
-    let stored = |node| view.nodes.get(node).and_then(|it| it.replica(key));
-    let elsewhere = || {
-        let differs =
-            |it: &&NodeId| view.compare_trees([*first, **it]).iter().any(|it| !it.root.is_equal());
-        others.iter().find(differs)
+    let mut pairs = preferred.into_iter().chain(others.iter().map(|other| [*first, *other]));
+    let differs = |pair: &Pair| view.compare_trees(*pair).iter().any(|it| !it.root.is_equal());
+    let stored = |node: NodeId| view.nodes.get(&node).and_then(|it| it.replica(key));
+    pairs
+        .clone()
+        .find(|[one, other]| stored(*one) != stored(*other))
+        .or_else(|| pairs.find(differs))
+}
+
+/// The two of these replicas that began an exchange last.
+fn last_exchanged(shown: &Shown, is_valid: impl Fn(&Pair) -> bool) -> Option<Pair> {
+    let run = shown.run.get();
+    let begun =
+        shown.run.index().exchanges.iter().rev().skip_while(|id| id.0 as usize >= shown.events);
+    let pair = |id: &EventId| match run.trace().get(*id)?.event {
+        TraceEvent::Noted { node, fact: Fact::ExchangeBegun { with, .. } } => Some([node, with]),
+        _ => None,
     };
-    let other = others.iter().find(|it| stored(it) != stored(first)).or_else(elsewhere)?;
-    Some([*first, *other])
+    begun.take(MOST_SEARCHED).filter_map(pair).find(is_valid)
 }
 
 #[component]
 pub fn Merkle(PanelProps { shown }: &PanelProps) -> Html {
     let (dispatch, view) = (use_dispatch(), &shown.view);
     let chosen = use_state_eq(|| None::<[NodeId; 2]>);
-    // The last pair that differed stays, so that its repair can be seen.
-    let last = use_mut_ref(|| None::<[NodeId; 2]>);
+    // The last pair that differed stays, so that its repair can be seen. With the number of events
+    // at that time.
+    let last = use_mut_ref(|| None::<(Pair, usize)>);
     let Some(focus) = &shown.focus else { return html! {} };
     let replicas = view.primaries(focus);
     let Some(first) = replicas.first_chunk().copied() else {
         return html! { <p class="nothing">{ say::views::ONE_REPLICA }</p> };
     };
     let is_valid = |pair: &[NodeId; 2]| pair.iter().all(|node| replicas.contains(node));
-    let pair = chosen.filter(is_valid).or_else(|| differing_pair(view, &replicas, focus));
-    let pair = pair.or(last.take().filter(is_valid)).unwrap_or(first);
-    last.replace(Some(pair));
+    let mut repairs = shown.run.index().repairs.iter().rev();
+    let repair = repairs.find(|it| (it.id.0 as usize) < shown.events && is_valid(&it.nodes));
+    let repaired = repair.map(|it| it.nodes);
+    let pair = chosen.filter(is_valid).unwrap_or_else(|| {
+        if let Some(pair) = differing_pair(view, &replicas, focus, repaired) {
+            last.replace(Some((pair, shown.events)));
+            return pair;
+        }
+        let since_repair = repair.map_or(0, |it| it.id.0 as usize + 1)..=shown.events;
+        let last = last.borrow().filter(|(pair, at)| is_valid(pair) && since_repair.contains(at));
+        let pair = last.map(|(pair, _)| pair).or(repaired);
+        pair.or_else(|| last_exchanged(shown, is_valid)).unwrap_or(first)
+    });
 
     let ranges = view.compare_trees(pair);
     let differing = ranges.iter().flat_map(|range| differing_keys(&range.root)).collect_vec();
@@ -82,6 +116,13 @@ pub fn Merkle(PanelProps { shown }: &PanelProps) -> Html {
             <p>{ summary(&descent) }</p>
             if !named.is_empty() { <p>{ woven([list(named)], |[keys]| say::views::keys_differ(keys)) }</p> }
             if view.settings.config.exchange_every.is_some() {
+                if !differing.is_empty() && are_connected(view, pair[0], pair[1]) {
+                    <p class="hint">{ say::narration::PLAY_TO_REPAIR }</p>
+                } else if let Some(repair) = repair {
+                    <p><button type="button" class="link" onclick={dispatch.callback::<MouseEvent>(Action::Show(repair.id, None))}>
+                        { say::narration::last_repair(instant(repair.moment.time)) }
+                    </button></p>
+                }
                 { last_exchange(&dispatch, exchange.as_ref(), left.max(right)) }
             } else {
                 <p class="hint">{ say::views::ANTI_ENTROPY_OFF }</p>
