@@ -17,7 +17,7 @@ journey("the main job: put, crash a replica, put, hand off the hint, create sibl
   await ask(page, "Put", { value: "milk, tea" });
   await rested(page);
   const [, , crashed, fallback] = await rows(page);
-  assert.match(crashed, /^n3 .* A milk dot n\d:1, context \[\] down stale$/);
+  assert.match(crashed, /^n3 .* A milk dot n\d:1, context \[\] suspected by n\d.* down stale$/);
   assert.match(fallback, /^n4 fallback for n3 B milk, tea dot n\d:\d, context \[n\d:1\] hint for n3 hint$/);
 
   await perform(page, "Restart n3");

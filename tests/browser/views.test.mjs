@@ -60,7 +60,7 @@ journey("Replicas lists every sibling and hint, and says who suspects a node", a
   await openAt(page, `setup nodes=5 positions=even key-positions="basket: 10, list: 11"\nat 0s crash n3\n${puts}\nat 6s c1 put list tea via n1`, 7_000_000);
   const [first, , down, fallback] = await rows(page);
   assert.match(first, /v1 .*v2 .*v3 .*v4 .*v5 /);
-  assert.match(down, /^n3 3rd replica suspected by n1\b/);
+  assert.match(down, /^n3 3rd replica – suspected by n1\b/);
   assert.equal(fallback.match(/hint for n3/g).length, 5);
   assert.deepEqual(await page.locator(".all-hints li").allTextContents(), ["n4 for n3: basket, list"]);
 });

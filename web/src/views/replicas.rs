@@ -133,7 +133,6 @@ fn Replica(props: &ReplicaProps) -> Html {
                 { coloured_node(&dispatch, row.node) }
                 <span class="hint">{ role }</span>
                 if row.is_coordinator { <span class="hint">{ say::views::COORDINATOR }</span> }
-                if let Some(suspicion) = suspicion { <span class="hint suspicion">{ suspicion }</span> }
             </th>
             <td>
                 if row.versions.is_empty() { { "–" } }
@@ -148,6 +147,7 @@ fn Replica(props: &ReplicaProps) -> Html {
                         if let Some(hint) = &details.hint { <span class="hint-for">{ hint }</span> }
                     </div>
                 }) }
+                if let Some(suspicion) = suspicion { <p class="suspicion">{ suspicion }</p> }
             </td>
             <td><div class="statuses">
                 { down(row.is_up) }

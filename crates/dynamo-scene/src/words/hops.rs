@@ -292,10 +292,14 @@ impl<'a> Narrator<'a> {
         fallback: NodeId,
         missing: NodeId,
     ) -> Option<String> {
-        let mut step =
-            self.since_start(request).take_while(|(_, it)| it.cause == self.record.cause);
-        step.find(|(_, it)| matches!(noted(it), Some((_, Fact::SeemsDown { node, .. })) if *node == missing))?;
-        let (name, missing) = (self.names.endpoint(by), self.names.node(missing));
+        let step = self.since_start(request).take_while(|(_, it)| it.cause == self.record.cause);
+        let suspects = step.filter_map(|(_, it)| match noted(it)? {
+            (_, Fact::SeemsDown { node, .. }) => Some(*node),
+            _ => None,
+        });
+        // The node that timed out may itself be a fallback for the missing one.
+        let suspect = suspects.max_by_key(|node| *node == missing)?;
+        let (name, missing) = (self.names.endpoint(by), self.names.node(suspect));
         Some(if by == fallback.into() {
             text::suspects_and_replaces(name, missing)
         } else if self.is_get(request) {
