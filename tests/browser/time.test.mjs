@@ -25,11 +25,11 @@ journey("a story plays to its end at a pace that can be read, and goes on when a
 });
 
 journey("whoever wants another pace chooses one", async ({ page }) => {
-  await tool(page, "Time and speed");
   await page.getByRole("combobox", { name: "Speed" }).selectOption("10:1");
   await page.getByRole("button", { name: "Play", exact: true }).click();
   await page.waitForFunction(() => dynamo.moment().micros === 8_000_000, null, { timeout: 5_000 });
   await rested(page);
+  await tool(page, "Step and run until");
   await page.getByText("8000.000 ms after the start").waitFor();
 });
 
