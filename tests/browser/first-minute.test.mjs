@@ -62,7 +62,7 @@ for (const [screen, options] of Object.entries(SCREENS)) {
     await page.getByText(`${node} is down. Put again: does the write still succeed?`).waitFor();
     await press(put);
     await answer(page).getByText(/^Put succeeded/).waitFor();
-    await answer(page).getByText(new RegExp(`n\\d stores a hint for ${node}\\.`)).waitFor();
+    await answer(page).getByText(new RegExp(`n\\d stored a hint for ${node}\\.`)).waitFor();
 
     await page.getByText(`Restart ${node} to see the hinted handoff.`).waitFor();
     await press(page.getByRole("button", { name: `Restart ${node}` }).first());

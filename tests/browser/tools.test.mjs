@@ -1,7 +1,7 @@
 // The list of tools, the merged tools, and the labels of their controls.
 import assert from "node:assert/strict";
 import { journey } from "./journey.mjs";
-import { button, card, notice, onRing, seek, text, tool } from "./page.mjs";
+import { button, card, onRing, seek, text, tool } from "./page.mjs";
 import { FREE, openAt } from "./views.mjs";
 
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
@@ -63,7 +63,7 @@ journey("a replay on a smaller cluster names the actions that no longer apply", 
   await tool(page, "New cluster");
   await page.getByLabel("Nodes", { exact: true }).fill("3");
   await button(page, "Replay the same actions").click();
-  await notice(page).getByText(/crash n5/).waitFor();
+  await page.locator(".captions").getByText(/“crash n5” was rejected/).waitFor();
   assert.match(await text(page), /nodes=3 .*\nat 0s crash n5\n/);
 });
 
