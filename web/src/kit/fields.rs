@@ -28,6 +28,16 @@ pub fn submit_on_click(click: &Event) -> Option<bool> {
     form.dispatch_event(&Event::new_with_event_init_dict("submit", &options).ok()?).ok()
 }
 
+/// Whether the target of an event is inside an element that matches the selector.
+pub fn is_within(event: &Event, selector: &str) -> bool {
+    event.target_dyn_into::<Element>().and_then(|it| it.closest(selector).ok()?).is_some()
+}
+
+/// Whether a key was pressed in a field or a dialog, where the page's shortcuts do not apply.
+pub fn keeps_all_keys(event: &Event) -> bool {
+    is_within(event, "input, textarea, select, [contenteditable], dialog")
+}
+
 /// The text of the input, select or text area that has changed.
 pub fn typed(event: &Event) -> String {
     use wasm_bindgen::JsCast;

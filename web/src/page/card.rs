@@ -1,16 +1,19 @@
 //! The card with the selection or an explanation.
 
+use dynamo_core::NodeId;
 use dynamo_scene::Pick;
+use dynamo_sim::Command;
 use dynamo_words as say;
+use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
-use super::keyboard::use_crash_key;
-use crate::kit::hooks::{WIDE, find, focus_first, use_media};
+use crate::kit::fields::keeps_all_keys;
+use crate::kit::hooks::{WIDE, find, focus_first, use_media, use_window_event};
 use crate::panels::explanation::Explanation;
 use crate::panels::inspector::Inspector;
 use crate::run::session::Action;
 use crate::run::shown::Shown;
-use crate::run::store::use_dispatch;
+use crate::run::store::{Dispatch, use_dispatch};
 use crate::run::tool::Tool;
 
 /// The props of [`Card`].
@@ -67,4 +70,25 @@ pub fn Card(props: &CardProps) -> Html {
             if shown.why.is_some() { <Explanation {shown} /> } else { <Inspector {shown} /> }
         </section>
     }
+}
+
+/// K crashes or restarts the selected node, wherever the focus is.
+#[hook]
+fn use_crash_key(dispatch: &Dispatch, shown: &Shown, node: Option<NodeId>) {
+    let command = node.and_then(|id| {
+        let is_up = shown.view.nodes.get(&id)?.is_up();
+        Some(if is_up { Command::Crash(id) } else { Command::Restart(id) })
+    });
+    let dispatch = dispatch.clone();
+    use_window_event("keydown", move |event| {
+        let Some(event) = event.dyn_ref::<KeyboardEvent>() else { return };
+        let is_plain = !(event.ctrl_key() || event.meta_key() || event.alt_key() || event.repeat());
+        if is_plain
+            && event.key().eq_ignore_ascii_case("k")
+            && !keeps_all_keys(event)
+            && let Some(command) = command.clone()
+        {
+            dispatch.dispatch(Action::Do(command));
+        }
+    });
 }

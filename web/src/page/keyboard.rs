@@ -1,22 +1,19 @@
 //! The keys of the whole page. A control with the keyboard focus keeps the keys that it uses
 //! itself.
 
-use dynamo_core::NodeId;
-use dynamo_sim::Command;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, KeyboardEvent};
+use web_sys::KeyboardEvent;
 use yew::prelude::*;
 
 use super::dialogs::Open;
 use super::embed;
 use crate::adapters::address::Form;
+use crate::kit::fields::{is_within, keeps_all_keys};
 use crate::kit::hooks::use_window_event;
 use crate::run::session::{Action, Way};
-use crate::run::shown::Shown;
 use crate::run::store::Dispatch;
 
-/// The controls that keep all keys, and those that keep only Space.
-const KEEPS_ALL: &str = "input, textarea, select, [contenteditable], dialog";
+/// The controls that keep only Space.
 const KEEPS_SPACE: &str = "button:not([aria-disabled]), a, summary, label";
 
 /// What a key does.
@@ -26,13 +23,8 @@ enum Asked {
     Help,
 }
 
-fn is_within(event: &KeyboardEvent, selector: &str) -> bool {
-    let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-    target.and_then(|element| element.closest(selector).ok().flatten()).is_some()
-}
-
 fn asked(event: &KeyboardEvent) -> Option<Asked> {
-    if event.alt_key() || is_within(event, KEEPS_ALL) {
+    if event.alt_key() || keeps_all_keys(event) {
         return None;
     }
     let act = |action: Action| Some(Asked::Act(action));
@@ -79,27 +71,6 @@ pub fn use_keys(dispatch: &Dispatch, open: UseStateSetter<Option<Open>>, form: F
             }
             Some(Asked::Help) => open.set(Some(Open::Help)),
             None => {}
-        }
-    });
-}
-
-/// K crashes or restarts the selected node, wherever the focus is.
-#[hook]
-pub fn use_crash_key(dispatch: &Dispatch, shown: &Shown, node: Option<NodeId>) {
-    let command = node.and_then(|id| {
-        let is_up = shown.view.nodes.get(&id)?.is_up();
-        Some(if is_up { Command::Crash(id) } else { Command::Restart(id) })
-    });
-    let dispatch = dispatch.clone();
-    use_window_event("keydown", move |event| {
-        let Some(event) = event.dyn_ref::<KeyboardEvent>() else { return };
-        let is_plain = !(event.ctrl_key() || event.meta_key() || event.alt_key() || event.repeat());
-        if is_plain
-            && event.key().eq_ignore_ascii_case("k")
-            && !is_within(event, KEEPS_ALL)
-            && let Some(command) = command.clone()
-        {
-            dispatch.dispatch(Action::Do(command));
         }
     });
 }
