@@ -14,8 +14,9 @@ journey("a failed put names the timeouts below the round trip, and the suggested
   await tool(page, "Settings");
   await page.getByRole("textbox", { name: "Replica timeout" }).fill(replica);
   await page.getByRole("button", { name: "Set Replica timeout" }).click();
+  await page.getByRole("tab", { name: "New cluster" }).click();
   await page.getByRole("textbox", { name: "Quorum timeout" }).fill(quorum);
-  await page.getByRole("button", { name: "New run with these settings" }).click();
+  await page.getByRole("button", { name: "Start new run" }).click();
   await page.getByRole("button", { name: "Close" }).click();
   await ask(page, "Put", { key: "k", value: "v" });
   await answer(page).getByText(/^Put succeeded/).waitFor();

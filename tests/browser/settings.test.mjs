@@ -6,6 +6,9 @@ import { opened, openTab } from "./support.mjs";
 
 const undo = (page) => page.getByRole("button", { name: "Undo" }).click();
 
+// The examples have an even ring with strategy 1, so choosing that would change nothing.
+const openHashedRing = (page) => page.evaluate(() => dynamo.open('dynamo 1\nsetup nodes=5\nat 100ms c1 put basket "milk"\nuntil 8s\n'));
+
 // How often nodes were woken for this so far, from a moment on.
 const woken = async (page, timer, from) => (await trace(page)).filter(({ moment, event }) =>
   event.TimerFired && JSON.stringify(event.TimerFired.timer).includes(timer) && moment.time >= from).length;
@@ -89,6 +92,7 @@ journey("every setting has a word and says what the paper has", async ({ page })
 });
 
 journey("N and the strategy change while the run goes on: told by gossip, drawn once in effect", async ({ page }) => {
+  await openHashedRing(page);
   await seek(page, 8_000_000);
   await tool(page, "Settings");
   await set(page, "N", "4");
@@ -131,7 +135,7 @@ journey("a new cluster starts from its own setup, and undo leads back", async ({
   await page.getByLabel("Nodes", { exact: true }).fill("9");
   await page.getByLabel("Seed", { exact: true }).fill("42");
   await page.getByRole("button", { name: "Start new run" }).click();
-  assert.match(await text(page), /^dynamo 1\nsetup nodes=9 n=3 r=2 w=2 seed=42\nuntil 10s\n$/);
+  assert.match(await text(page), /^dynamo 1\nsetup nodes=9 n=3 r=2 w=2 seed=42 positions=even\nuntil 10s\n$/);
   await page.getByRole("group", { name: "The ring: 9 of 9 nodes are up" }).waitFor();
   await page.keyboard.press("Control+z");
   assert.match(await text(page), /nodes=5/);
@@ -174,6 +178,7 @@ journey("every declared setting has a form field with a label and help", async (
 });
 
 journey("settings in the closed sections of a new cluster take effect, and their errors are shown", async ({ page }) => {
+  await openHashedRing(page);
   await tool(page, "New cluster");
   const start = page.getByRole("button", { name: "Start new run" });
   for (const section of ["Partitioning", "More settings"]) await page.locator("summary", { hasText: section }).click();
@@ -211,6 +216,7 @@ journey("a value that is typed right after a slow render is applied", { timeout:
 });
 
 journey("a deferred render resets neither a choice nor pasted text", { timeout: 120_000 }, async ({ page }) => {
+  await openHashedRing(page);
   await tool(page, "Settings");
   await slowRenders(page);
   for (const micros of [200_000, 1_500_000]) await page.evaluate((micros) => dynamo.seek(micros), micros);

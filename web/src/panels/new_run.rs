@@ -13,13 +13,15 @@ use crate::run::shown::PanelProps;
 use crate::run::store::use_dispatch;
 
 /// The settings at the top of the form. All others are in sections that are closed at first.
-const MAIN: [&str; 14] = [
+const MAIN: [&str; 16] = [
     "nodes",
     "n",
     "r",
     "w",
     "retries",
     "seed",
+    "answer-within",
+    "deadline",
     "exchange-every",
     "driven",
     "mode",
