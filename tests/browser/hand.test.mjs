@@ -76,7 +76,7 @@ journey("a line across the ring cuts the network, a press on its mark heals it",
 });
 
 journey("a line between two rows of nodes partitions them", async ({ page }) => {
-  await seek(page, 50_000);
+  await openAt(page, "setup nodes=5 seed=7", 50_000);
   await drawWithMouse(page, await across(page));
   await page.mouse.up();
   assert.match(await text(page), /at 50ms cut n1 n2 n3 from n4 n5\n/);
