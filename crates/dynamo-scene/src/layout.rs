@@ -1,10 +1,18 @@
-//! Where everything is: the ring, the nodes, the clients in a row below, and the paths of messages.
+//! Where everything is. Angles run clockwise from the top.
 //!
-//! With one token each, nodes sit on the ring at their tokens (4.2). With virtual nodes or fixed
-//! partitions they are boxes in rows inside it. Angles run clockwise from the top.
+//! ```text
+//! nodes and the seats of their cards -> regions of partitions and zones -> clients
+//! ```
+//!
+//! Nodes and cards depend only on the membership. With one token each, nodes sit on the ring at
+//! their tokens (4.2). With virtual nodes or fixed partitions they form a circle inside it.
 
-mod grid;
-mod tokens;
+pub(crate) mod area;
+mod clients;
+mod nodes;
+pub(crate) mod plan;
+pub(crate) mod regions;
+pub(crate) mod seats;
 
 use alloc::format;
 use alloc::string::String;
@@ -22,33 +30,26 @@ pub const WIDTH: f64 = 700.0;
 /// The height of every scene. With the width it fills the upper part of a phone.
 pub const HEIGHT: f64 = 620.0;
 /// The middle of the ring.
-pub const CENTRE: Point = Point::new(350.0, 290.0);
-/// The radius of a ring that has the nodes inside it. See [`Layout::band`].
-pub const BAND: f64 = 246.0;
-/// The height at which clients stand.
+pub const CENTRE: Point = Point::new(350.0, FIELD / 2.0);
+/// The largest radius of the ring. See [`Layout::band`].
+pub const BAND: f64 = 164.0;
+/// The height of a row below the ring.
+#[deprecated = "Clients are drawn on their side of a partition: use `Layout::clients`."]
 pub const CLIENTS: f64 = 592.0;
 
-/// The radius of a ring that has the nodes on it.
-const TOKEN_BAND: f64 = 224.0;
-/// Half the side of a node's box, as a fraction of its radius.
-pub(crate) const BOX: f64 = 0.86;
-/// Up to this many nodes, everything at a node has its full size.
-const FEW: f64 = 12.0;
+/// The height of the cluster's picture. Below it is one line of notes.
+pub(crate) const FIELD: f64 = 588.0;
+/// Up to this many nodes, everything at a node has its full size and each card has its own seat.
+const FEW: usize = 12;
 /// A node of this radius has room for its name.
 const HOLDS_NAME: f64 = 14.0;
 /// Below this size of a node details are left out.
 const CROWDED: f64 = 0.6;
-/// The room of a client in its row, and how far from the edge the row begins.
-const CLIENT_STEP: f64 = 230.0;
-const MARGIN: f64 = 10.0;
-/// The size of a client's plate.
-pub(crate) const CLIENT: (f64, f64) = (54.0, 34.0);
+/// The distance of the focused key's walk from the ring.
+const WALK: f64 = 20.0;
 /// Half the angle of the arc that a message flies: how much its way bends to the right.
 const BEND: Bend =
     Bend { angle: 0.24, sin: 0.237_702_626_427_134_58, cos: 0.971_337_974_852_029_6 };
-/// The same for a message that has to pass a node in the same row or column.
-const DETOUR: Bend =
-    Bend { angle: 0.9, sin: 0.783_326_909_627_483_4, cos: 0.621_609_968_270_664_4 };
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct Bend {
@@ -76,6 +77,25 @@ pub(crate) fn bearing(at: Point) -> f64 {
 /// The clockwise turn from one angle to another, less than a full one.
 pub(crate) fn clockwise(from: f64, to: f64) -> f64 {
     if to < from { to - from + TAU } else { to - from }
+}
+
+/// The shorter turn from one angle to another; negative if it is counterclockwise.
+pub(crate) fn turn(from: f64, to: f64) -> f64 {
+    to - from - TAU * libm::round((to - from) / TAU)
+}
+
+/// Like [`spread`], for angles anywhere on the circle. Each result is near its input, so it may be
+/// negative or more than a full turn.
+pub(crate) fn spread_around(angles: &[f64], gap: f64) -> Vec<f64> {
+    let count = angles.len();
+    let unrolled = |index: usize| angles[index % count] + if index < count { 0.0 } else { TAU };
+    // Start after the widest gap, so that no cluster is split.
+    let width = |index: &usize| (unrolled(index + 1) - unrolled(*index)).to_bits();
+    let first = (0..count).max_by_key(width).map_or(0, |last| (last + 1) % count);
+    let mut all = spread(&(first..first + count).map(unrolled).collect::<Vec<_>>(), gap);
+    all.rotate_right(first);
+    all[..first].iter_mut().for_each(|angle| *angle -= TAU);
+    all
 }
 
 /// Moves ascending angles apart to at least a gap, in the same order and within one turn.
@@ -121,52 +141,39 @@ pub struct Spot {
 pub struct Layout {
     /// The places of the nodes.
     pub nodes: Map<NodeId, Spot>,
-    /// The places of the clients.
+    /// For each client, the point of its card at which its messages start and end.
     pub clients: Map<ClientId, Point>,
-    /// The radius of the circle of nodes. Nodes in rows lie within a smaller one.
+    /// The radius of the circle of nodes.
     pub orbit: f64,
     /// The radius of a node.
     pub radius: f64,
     /// The size of everything at a node: 1 where there is room.
     pub scale: f64,
-    /// The room of a client in its row.
+    /// The width of the narrowest client.
     pub client_step: f64,
-    /// The size of everything at a client, 1 where there is room.
+    /// That width as a fraction of a full card's.
     pub client_scale: f64,
 }
 
 impl Layout {
     /// The places for what a view holds.
     pub fn of(view: &View) -> Self {
-        let is_on_ring = tokens::applies(&view.ring);
-        let (nodes, radius) = if is_on_ring { tokens::place(view) } else { grid::place(view) };
-        let orbit = nodes.values().map(|spot| spot.at.distance(CENTRE)).fold(0.0, f64::max);
-        let orbit = if is_on_ring { TOKEN_BAND } else { orbit.min(TOKEN_BAND - 1.0) };
-        // Clients come one by one: the first few stay where they are.
-        let step = CLIENT_STEP.min((WIDTH - 2.0 * MARGIN) / view.clients.len().max(1) as f64);
-        let client_scale = (step / (CLIENT.0 + 6.0)).min(1.0);
-        let left = MARGIN + CLIENT.0 * client_scale / 2.0;
-        let client = |(index, client): (usize, &ClientId)| {
-            (*client, Point::new(left + step * index as f64, CLIENTS))
-        };
-        let clients = view.clients.keys().enumerate().map(client).collect();
-        let scale = (FEW / view.nodes.len() as f64).min(1.0);
-        Layout { nodes, clients, orbit, radius, scale, client_step: step, client_scale }
+        plan::Plan::of(view).layout
     }
 
-    /// Whether nodes are drawn at their tokens and not in rows.
+    /// Whether nodes are drawn at their tokens.
     pub fn is_on_ring(&self) -> bool {
-        self.orbit >= TOKEN_BAND
+        self.orbit >= self.band()
     }
 
     /// The radius of the ring.
     pub fn band(&self) -> f64 {
-        if self.is_on_ring() { TOKEN_BAND } else { BAND }
+        seats::Size::of(self.nodes.len()).band
     }
 
     /// The radius of the focused key's walk.
     pub(crate) fn walk(&self) -> f64 {
-        self.band() + if self.is_on_ring() { self.radius.max(20.0) + 17.0 } else { 17.0 }
+        self.band() + WALK
     }
 
     /// Whether the nodes stand so close that details are left out.
@@ -183,9 +190,7 @@ impl Layout {
     pub fn rim(&self, endpoint: Endpoint) -> Option<(Point, f64)> {
         match endpoint {
             Endpoint::Node(node) => self.nodes.get(&node).map(|spot| (spot.at, self.radius)),
-            Endpoint::Client(client) => {
-                self.clients.get(&client).map(|at| (*at, CLIENT.0 / 2.0 * self.client_scale))
-            }
+            Endpoint::Client(client) => self.clients.get(&client).map(|at| (*at, 2.0)),
         }
     }
 
@@ -197,13 +202,6 @@ impl Layout {
             return None;
         }
         let along = Point::new((to.x - from.x) / length, (to.y - from.y) / length);
-        let is_between = |spot: &Spot| {
-            let (x, y) = (spot.at.x - from.x, spot.at.y - from.y);
-            (x * along.y - y * along.x).abs() < 1.0
-                && (near..length - far).contains(&(x * along.x + y * along.y))
-        };
-        let is_blocked =
-            !self.is_on_ring() && !self.is_crowded() && self.nodes.values().any(is_between);
         // Where the two all but touch, the way is a point between them.
         let (near, far) = if near + far + 2.0 < length {
             (near, far)
@@ -212,7 +210,7 @@ impl Layout {
         };
         let from = from.shifted(along.x * near, along.y * near);
         let to = to.shifted(-along.x * far, -along.y * far);
-        Some(Way::new(from, to, along, if is_blocked { DETOUR } else { BEND }))
+        Some(Way::new(from, to, along, BEND))
     }
 }
 
@@ -247,8 +245,13 @@ impl Way {
 
     /// The way as path commands.
     pub fn path(&self) -> String {
-        let curve = number(self.curve);
-        format!("M{}A{curve} {curve} 0 0 0 {}", place(self.from), place(self.to))
+        self.path_to(1.0)
+    }
+
+    /// The first part of the way as path commands.
+    pub(crate) fn path_to(&self, part: f64) -> String {
+        let (curve, to) = (number(self.curve), if part < 1.0 { self.at(part) } else { self.to });
+        format!("M{}A{curve} {curve} 0 0 0 {}", place(self.from), place(to))
     }
 
     /// A small arrow head at this part of the way, as path commands.
@@ -279,11 +282,8 @@ mod tests {
 
     #[test]
     fn a_message_stands_at_its_part_of_the_way() {
-        for Bend { angle, sin, cos } in [BEND, DETOUR] {
-            assert!(
-                (sin - libm::sin(angle)).abs() < 1e-15 && (cos - libm::cos(angle)).abs() < 1e-15
-            );
-        }
+        let Bend { angle, sin, cos } = BEND;
+        assert!((sin - libm::sin(angle)).abs() < 1e-15 && (cos - libm::cos(angle)).abs() < 1e-15);
         let near = |a: Point, b: Point| a.distance(b) < 1e-9;
         assert!(near(way().at(0.0), Point::new(100.0, 100.0)));
         assert!(near(way().at(1.0), Point::new(300.0, 100.0)));

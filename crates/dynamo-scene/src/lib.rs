@@ -24,7 +24,7 @@
 //! | `inspect` | the versions of a key, an anti-entropy session, the cost of an operation |
 //! | `replicas`, `gossip` | the replicas of a key with their clocks; the progress of a membership change |
 //! | `words` | captions, explanations and other descriptions |
-//! | `layout`, `mark`, `letters`, `pick`, `shape`, `svg` | positions, message styles, version labels, selection, shapes and SVG output |
+//! | `layout`, `network`, `mark`, `letters`, `pick`, `shape`, `svg` | positions, reachability, message styles, version labels, selection, shapes and SVG output |
 #![no_std]
 
 extern crate alloc;
@@ -37,6 +37,8 @@ pub mod ladder;
 pub mod layout;
 pub mod letters;
 mod mark;
+#[doc(hidden)]
+pub mod network;
 mod palette;
 pub mod pick;
 pub mod replicas;

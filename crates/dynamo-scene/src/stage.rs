@@ -1,50 +1,55 @@
-//! The stage: a moment as a picture of the ring. A view becomes a list of shapes, from the back to the
-//! front.
+//! The picture of the cluster at one simulation time, as a list of shapes from back to front.
 //!
-//! | what | file |
+//! ```text
+//! view -> what to show (scene.rs) -> where (crate::layout) -> shapes (the painters)
+//! ```
+//!
+//! | What | Files |
 //! |---|---|
+//! | what to show | `scene.rs`, `preference.rs`, `quorum.rs`, `belief.rs` |
 //! | ranges, keys, the walk from the focused key | `ring.rs`, `keys.rs`, `walk.rs` |
-//! | machines | `nodes.rs` |
-//! | their labels: replicas, hints, conditions | `labels.rs`, `card.rs`, `chip.rs` |
-//! | label placement and text widths | `space.rs`, `text.rs` |
-//! | messages on their way, losses; hundreds of them | `messages.rs`, `crowd.rs` |
-//! | quorums | `requests.rs`, `quorum.rs` |
-//! | clients | `clients.rs` |
-//! | cuts, and cuts being drawn by hand | `cuts.rs`, `borders.rs`, `knife.rs`, `lasso.rs` |
+//! | nodes, and the quorums around them | `nodes.rs`, `requests.rs` |
+//! | the cards of nodes and clients | `node_cards.rs`, `clients.rs`, `card.rs`, `chip.rs`, `text.rs` |
+//! | messages and losses; hundreds of them | `messages.rs`, `crowd.rs`, `flight.rs` |
+//! | sides, zones and blocked links; a partition being drawn | `partition.rs`, `knife.rs`, `lasso.rs` |
 //! | membership changes and their transfers | `changes.rs`, `transfers.rs` |
-//! | the world as one node believes it to be | `belief.rs`, `eyes.rs` |
+//! | the notes below the cluster | `footer.rs` |
 //! | the numbers of an explanation | `causes.rs` |
+//! | the symbols of the legend | `symbols.rs` |
 
 pub mod belief;
-mod borders;
 mod card;
 mod causes;
 mod changes;
 mod chip;
 mod clients;
 mod crowd;
-mod cuts;
-mod eyes;
+mod flight;
+mod footer;
 mod keys;
 mod knife;
-mod labels;
 mod lasso;
 mod messages;
+mod node_cards;
 mod nodes;
+mod partition;
+mod preference;
 mod quorum;
 mod requests;
 mod ring;
 mod scene;
-mod space;
+mod symbols;
 mod text;
 mod transfers;
 mod walk;
 
+use alloc::string::String;
 use alloc::vec::Vec;
 
-use dynamo_core::{Key, NodeId};
+use dynamo_core::{Key, NodeId, RequestId};
 use dynamo_sim::View;
 
+use crate::layout::plan::Plan;
 use crate::pick::Pick;
 use crate::shape::Item;
 use changes::Moves;
@@ -54,6 +59,8 @@ pub use causes::on_the_ring;
 pub use crowd::{in_crowd, is_crowd};
 pub use knife::{Knife, knife};
 pub use lasso::{Lasso, NoCut, Stops, cut_off, lasso, marks};
+#[doc(hidden)]
+pub use symbols::{SYMBOL, symbol};
 
 /// A view as shapes, from the back to the front. The versions of the key in focus give the hues;
 /// what is picked is marked.
@@ -78,7 +85,7 @@ pub const LAYERS: [Layer; 6] =
 /// A part of the stage; its parts change together.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Layer {
-    /// The ranges, shares and keys, and the line of the walk. It seldom changes: see [`is_same_ring`].
+    /// The regions, ranges and keys, and the line of the walk. It seldom changes: see [`is_same_ring`].
     Ring,
     /// The nodes, and the cuts and ways between them.
     Nodes,
@@ -96,6 +103,7 @@ pub enum Layer {
 /// one selection.
 pub fn is_same_ring(one: &View, other: &View) -> bool {
     one.ring == other.ring
+        && one.links == other.links
         && one.founding == other.founding
         && one.nodes.keys().eq(other.nodes.keys())
         && keys::drawn(one).eq(keys::drawn(other))
@@ -110,20 +118,26 @@ pub fn layers<const N: usize>(
     focus: Option<&Key>,
     pick: Option<&Pick>,
 ) -> [Vec<Item>; N] {
-    let Some(eyes) = eyes.filter(|eyes| view.nodes.contains_key(eyes)) else {
-        let scene = Scene::of(view, None, focus, pick);
-        return wanted.map(|which| paint(which, &scene));
-    };
-    let believed = belief::believed(view, eyes);
-    let differences = belief::differences(view, eyes, focus);
-    let scene = Scene { differences, ..Scene::of(&believed, Some(eyes), focus, pick) };
-    wanted.map(|which| {
-        let mut items = paint(which, &scene);
-        if which == Layer::Messages {
-            eyes::paint(&scene, eyes, &mut items);
-        }
-        items
-    })
+    flagged_layers(wanted, view, eyes, focus, pick, &[])
+}
+
+/// The same as [`layers`], with a short label on each client whose last request had a wrong result.
+#[doc(hidden)]
+pub fn flagged_layers<const N: usize>(
+    wanted: [Layer; N],
+    view: &View,
+    eyes: Option<NodeId>,
+    focus: Option<&Key>,
+    pick: Option<&Pick>,
+    flags: &[(RequestId, String)],
+) -> [Vec<Item>; N] {
+    let eyes = eyes.filter(|eyes| view.nodes.contains_key(eyes));
+    let differences = eyes.map(|it| belief::differences(view, it, focus)).unwrap_or_default();
+    let believed = eyes.map(|it| belief::believed(view, it));
+    let view = believed.as_ref().unwrap_or(view);
+    let plan = Plan::of(view);
+    let scene = Scene { differences, flags, ..Scene::of(view, &plan, eyes, focus, pick) };
+    wanted.map(|which| paint(which, &scene))
 }
 
 fn paint(which: Layer, scene: &Scene<'_>) -> Vec<Item> {
@@ -131,6 +145,7 @@ fn paint(which: Layer, scene: &Scene<'_>) -> Vec<Item> {
     match which {
         Layer::Ring => {
             let moves = Moves::of(scene.view);
+            partition::paint_regions(scene, &mut items);
             ring::paint(scene, &mut items);
             if let Some(moves) = &moves {
                 moves.paint(scene, &mut items);
@@ -139,10 +154,10 @@ fn paint(which: Layer, scene: &Scene<'_>) -> Vec<Item> {
             keys::paint_dots(scene, moves.as_ref(), &mut items);
         }
         Layer::Nodes => {
-            cuts::paint(scene, &mut items);
+            partition::paint_links(scene, &mut items);
             transfers::paint(scene, &mut items);
             messages::paint_ways(scene, &mut items);
-            walk::paint_ranks(scene, &mut items);
+            walk::paint_steps(scene, &mut items);
             nodes::paint(scene, &mut items);
             keys::paint(scene, &mut items);
         }
@@ -151,16 +166,21 @@ fn paint(which: Layer, scene: &Scene<'_>) -> Vec<Item> {
             requests::paint(scene, &mut items);
         }
         Layer::Holds => {
-            labels::paint(scene, &mut items);
+            changes::paint_marks(scene, &mut items);
+            node_cards::paint(scene, &mut items);
             clients::paint(scene, &mut items);
+            footer::paint(scene, &mut items);
         }
         Layer::Stops => {
             keys::paint_stops(scene, &mut items);
             nodes::paint_stops(scene, &mut items);
             clients::paint_stops(scene, &mut items);
-            cuts::paint_stops(scene, &mut items);
+            footer::paint_stops(scene, &mut items);
         }
-        Layer::Messages => messages::paint(scene, &mut items),
+        Layer::Messages => {
+            messages::paint(scene, &mut items);
+            nodes::paint_local_view(scene, &mut items);
+        }
     }
     items
 }

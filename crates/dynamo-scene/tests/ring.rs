@@ -117,22 +117,23 @@ proptest! {
             met.extend(Some(*node).filter(|it| !met.contains(it)));
         }
 
-        // Each label points at the next node that is met, and has that node's colour.
-        let mut labels: Vec<(f64, usize)> = (1..=12)
-            .filter_map(|rank| Some((turn(start, point(find(&items, &format!("walk.{rank}"))?)), rank)))
+        // Each mark of the walk points at the next node that is met, whose card gives its role.
+        let mut marks: Vec<f64> = (1..=12)
+            .filter_map(|rank| Some(turn(start, point(find(&items, &format!("walk.{rank}"))?))))
             .collect();
-        labels.sort_by(|a, b| a.0.total_cmp(&b.0));
+        marks.sort_by(f64::total_cmp);
         let (mut primaries, mut fallbacks) = (Vec::new(), Vec::new());
-        for ((sweep, rank), node) in labels.iter().zip(&met) {
-            let label = find(&items, &format!("rank.{rank}.text")).unwrap();
-            let target = tokens.iter().find(|(at, _)| turn(start, *at) > sweep - 1e-6).unwrap();
-            prop_assert_eq!((target.1, colour(label)), (*node, *node));
-            prop_assert_eq!(has(label, "down"), crashed.contains(&node.0));
-            if has(label, "primary") {
+        for (sweep, node) in marks.iter().zip(&met) {
+            let role = find(&items, &format!("card.{node}.role")).unwrap().shape.text().unwrap();
+            let target = tokens.iter().find(|(at, _)| turn(start, *at) > sweep - 1e-3).unwrap();
+            prop_assert_eq!(target.1, *node);
+            let card = find(&items, &format!("card.{node}")).unwrap();
+            prop_assert_eq!(has(card, "down"), crashed.contains(&node.0));
+            if role.starts_with(|c: char| c.is_ascii_digit()) && !role.contains("list") {
                 primaries.push(*node);
-                prop_assert!(label.shape.text().unwrap().starts_with(&primaries.len().to_string()));
+                prop_assert!(role.starts_with(&primaries.len().to_string()));
             }
-            fallbacks.extend(has(label, "fallback").then_some(*node));
+            fallbacks.extend((role == "fallback").then_some(*node));
         }
         prop_assert_eq!(&primaries, list.primaries());
         prop_assert!(has_zones || met.starts_with(&primaries));
@@ -170,21 +171,21 @@ fn the_quorum_label_follows_the_coordinator_and_stays() {
     labels.dedup();
     expect_test::expect![[r#"
         none
-        n1: 0 of 2 acks
-        n1: 1 of 2 acks
-        n1: 2 of 2 acks
-        n1: 2 of 2 acks ✓
+        0 of 2 acks
+        1 of 2 acks
+        2 of 2 acks
+        2 of 2 acks ✓
         none
-        n1: 0 of 2 replies
-        n1: 1 of 2 replies
-        n1: 2 of 2 replies
-        n1: 2 of 2 replies ✓
+        0 of 2 replies
+        1 of 2 replies
+        2 of 2 replies
+        2 of 2 replies ✓
         none
-        n1: 0 of 2 acks
-        n1: 1 of 2 acks
-        n1: 1 of 2 acks ✗
+        0 of 2 acks
+        1 of 2 acks
+        1 of 2 acks ✗
         none
-        n1: 1 of 2 reachable ✗"#]]
+        1 of 2 reachable ✗"#]]
     .assert_eq(&labels.join("\n"));
 }
 
@@ -258,7 +259,7 @@ fn covers(item: &Item, to: Point) -> bool {
 
 #[test]
 fn wide_labels_overlap_neither_the_ring_nor_each_other() {
-    let labels = ["frame", "hint-chip", "key-name", "down-word", "belief"];
+    let labels = ["frame", "client", "key-name"];
     for (kind, nodes) in KINDS[..3].iter().flat_map(|kind| [3, 5, 12, 64].map(|it| (kind, it))) {
         for key in ["🛒购物车", "cart", "a-very-long-key-that-goes-on-and-on", "购物车购物车购物车"]
             .map(key)
@@ -269,17 +270,18 @@ fn wide_labels_overlap_neither_the_ring_nor_each_other() {
             let commands = format!("at 0s {put}\nat 100ms crash {}\nat 200ms {put}", primaries[1]);
             let items = stage(&at(&run(&setup, &commands), 600), Some(&key), None);
             let case = format!("{setup}, {key}");
-            assert!(has(find(&items, &format!("replica.{}", primaries[1])).expect(&case), "stale"));
+            assert!(has(
+                find(&items, &format!("card.{}.status", primaries[1])).expect(&case),
+                "stale"
+            ));
             let band = arcs(find(&items, "vnode.0").unwrap())[0].0.distance(CENTRE);
             let is_solid = |it: &&Item| {
                 labels.iter().any(|class| has(it, class))
                     || it.shape.text().is_none()
-                        && ["node", "plate", "place", "quorum"].iter().any(|class| has(it, class))
+                        && ["node", "place"].iter().any(|class| has(it, class))
             };
-            let is_node = |it: &Item| has(it, "node") || has(it, "plate");
-            let is_cap = |it: &&Item| has(it, "node") && it.shape.tag() == "rect";
-            let solid: Vec<&Item> =
-                items.iter().filter(is_solid).filter(|it| !is_cap(it)).collect();
+            let is_node = |it: &Item| has(it, "node");
+            let solid: Vec<&Item> = items.iter().filter(is_solid).collect();
             for (x, y) in (-1..142).flat_map(|x| (-1..126).map(move |y| (x, y))) {
                 let to = Point::new(f64::from(x) * 5.0, f64::from(y) * 5.0);
                 let mut here = solid.iter().filter(|it| covers(it, to));
@@ -297,34 +299,67 @@ fn wide_labels_overlap_neither_the_ring_nor_each_other() {
 }
 
 #[test]
-fn a_partition_line_separates_its_sides_in_both_layouts() {
-    for kind in &KINDS[..3] {
-        let run = run(&format!("nodes=7 {kind}"), "at 0s cut n1 n4 n5 from n2 n3 n6 n7");
-        let items = stage(&at(&run, 10), None, None);
-        let pieces = arcs(items.iter().find(|it| has(it, "tear")).unwrap());
-        let node = |number: u16| point(find(&items, &format!("node.n{number}")).unwrap());
-        let side =
-            |a: Point, b: Point, c: Point| (b.x - a.x) * (c.y - a.y) > (b.y - a.y) * (c.x - a.x);
-        for other in 2..=7 {
-            let (a, b) = (node(1), node(other));
-            let crosses = |(c, d): &&(Point, Point)| {
-                side(a, b, *c) != side(a, b, *d) && side(*c, *d, a) != side(*c, *d, b)
-            };
-            let is_same_side = pieces.iter().filter(crosses).count() % 2 == 0;
-            assert_eq!(is_same_side, [4, 5].contains(&other), "{kind}: n{other}");
+fn a_message_into_a_partition_stops_at_the_boundary_and_says_what_it_is() {
+    let run = run(
+        "nodes=5 positions=even",
+        "at 0s cut n1 n2 n5 c1 from n3 n4\nat 0s c1 put basket milk via n1",
+    );
+    let (mut names, mut losses) = (std::collections::BTreeSet::new(), 0);
+    for view in (1..60).map(|it| at(&run, it)) {
+        let items = stage(&view, Some(&key("basket")), None);
+        let tear: Vec<Point> = find(&items, "cut.tear")
+            .unwrap()
+            .shape
+            .path()
+            .split(['M', 'L'])
+            .skip(1)
+            .map(|it| {
+                it.split_once(' ')
+                    .map(|(x, y)| Point::new(x.parse().unwrap(), y.parse().unwrap()))
+                    .unwrap()
+            })
+            .collect();
+        let is_on_tear = |at: Point| {
+            tear.windows(2)
+                .any(|it| it[0].distance(at) + at.distance(it[1]) < it[0].distance(it[1]) + 1.0)
+        };
+        for way in items.iter().filter(|it| has(it, "way") && has(it, "lost")) {
+            assert!(is_on_tear(arcs(way)[0].1), "{}", way.id);
+            losses += 1;
         }
+        let named = items.iter().filter(|it| has(it, "message-name"));
+        names.extend(named.map(|it| it.shape.text().unwrap().to_string()));
     }
+    assert!(losses > 0);
+    assert!(["put", "write", "ack", "response"].iter().all(|it| names.contains(*it)), "{names:?}");
+}
+
+#[test]
+fn zones_are_named_regions_with_the_latency_between_them() {
+    let setup = r#"nodes=4 zones="east: n1 n2, west: n3 n4" client-zones="west: c2" latency=constant-1ms zone-delay=40ms"#;
+    let items = stage(&at(&run(setup, ""), 0), None, None);
+    let texts = |class| {
+        items
+            .iter()
+            .filter(|it| has(it, class))
+            .filter_map(|it| it.shape.text())
+            .collect::<Vec<_>>()
+    };
+    assert_eq!(texts("region-name"), ["Zone west", "Zone east"]);
+    assert_eq!(texts("note"), ["Between zones: about 41 ms each way"]);
+    let is_left = |id| point(find(&items, id).unwrap()).x < CENTRE.x;
+    assert!(is_left("client.c2") && is_left("region.0.name") && is_left("card.n3"));
 }
 
 #[test]
 fn a_textbook_ring_shows_names_and_positions() {
-    let setup = r#"nodes=3 n=2 names="A B C D" positions="A: 10, B: 45, C: 72, D: 60" key-positions="k: 50""#;
+    let setup = r#"nodes=3 n=2 names="A B C D" versions=clocks positions="A: 10, B: 45, C: 72, D: 60" key-positions="k: 50""#;
     let run = run(setup, "at 0s c1 put k v via C\nat 1s join D");
     let items = stage(&at(&run, 5_900), Some(&key("k")), None);
-    let ids = ["key.name", "node.n4.name", "node.n4.subtitle", "replica.n4.line.1"];
+    let ids = ["key.name", "node.n4.name", "node.n4.subtitle", "card.n4.clock"];
     let texts = ids.map(|id| find(&items, id).and_then(|it| it.shape.text()));
     assert_eq!(texts, ["k at 50", "D", "60", "[C:1]"].map(Some));
-    assert_eq!(colour(find(&items, "rank.1").unwrap()), NodeId(4));
+    assert_eq!(find(&items, "card.n4.role").unwrap().shape.text(), Some("1st replica"));
 }
 
 #[test]

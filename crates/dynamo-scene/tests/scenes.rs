@@ -141,8 +141,8 @@ fn thousands_of_tokens_do_not_flood_the_picture() {
     let pick = Pick::Node(NodeId(9));
     let items = drawn("nodes=64 n=3 r=2 w=2 seed=7 strategy=1 tokens=256", Some(&pick));
     assert!(arcs(&items).len() <= 3, "only where the key and its primaries lie");
-    // Each of the 64 nodes has a box, a name, a plate, a share, a tab stop and one path of ranges.
-    assert!(items.len() < 64 * 6 + 60, "{}", items.len());
+    // Each of the 64 nodes has a disc, a name, a tab stop and one path of ranges.
+    assert!(items.len() < 64 * 4 + 110, "{}", items.len());
     assert!(items.iter().any(|item| item.id == "vnodes"), "what the picked node owns is lit");
 }
 
@@ -167,8 +167,7 @@ fn sixty_four_nodes_and_hundreds_of_messages_can_be_drawn() {
     });
     let (flights, items) = most.max().expect("the run is not empty");
     assert!(flights > 300, "{flights} messages at once");
-    // Owner labels, plates and shares add three items a node, in the layer that is rarely redrawn.
-    assert!(items < 1_200 + 3 * 64, "{items} items");
+    assert!(items < 1_200, "{items} items");
 }
 
 #[test]
@@ -288,16 +287,16 @@ fn a_hint_travels_home_and_is_gone() {
     let run = run(HINT);
     let view = run.view_at(Moment::at(Time(6_000_000)));
     let items = stage(&view, Some(&key("cart")), None);
-    expect![""].assert_eq(&told(&items, &["hint."]));
+    expect![""].assert_eq(&told(&items, &["card.n2.hints"]));
     let view = run.view_at(Moment::at(Time(8_000_000)));
     let items = stage(&view, Some(&key("cart")), None);
     expect![[r#"
-        chip.n1.0 [chip v0]
-        chip.n1.0.letter [chip-letter v0] "A"
-        chip.n4.0 [chip v0]
-        chip.n4.0.letter [chip-letter v0] "A"
-        chip.n5.0 [chip v0]
-        chip.n5.0.letter [chip-letter v0] "A"
+        card.n1.value0.0 [chip v0]
+        card.n1.value0.0.letter [chip-letter v0] "A"
+        card.n1.value0 [detail value] "milk"
+        card.n5.value0.0 [chip v0]
+        card.n5.value0.0.letter [chip-letter v0] "A"
+        card.n5.value0 [detail value] "milk"
         stop.key [stop]
         stop.n1 [stop]
         stop.n2 [stop]
@@ -306,7 +305,7 @@ fn a_hint_travels_home_and_is_gone() {
         stop.n5 [stop]
         stop.c1 [stop]
     "#]]
-    .assert_eq(&told(&items, &["hint.", "chip.", "stop."]));
+    .assert_eq(&told(&items, &["card.n1.value", "card.n2.value", "card.n5.value", "stop."]));
 }
 
 #[test]
@@ -458,6 +457,16 @@ fn every_kind_of_thing_that_is_drawn_has_a_badge() {
 }
 
 #[test]
+fn every_badge_has_a_symbol_of_its_own_kind() {
+    use dynamo_scene::badges::{BADGES, badge_of};
+    for badge in &BADGES {
+        let symbol = dynamo_scene::stage::symbol(badge);
+        let is_own = |item: &Item| badge_of(&item.class) == Some(badge);
+        assert!(symbol.iter().any(is_own), "{}", badge.what);
+    }
+}
+
+#[test]
 fn what_is_not_usual_moves_or_may_be_lost_is_seen() {
     let (run, key) = (run(ODD), key("cart"));
     let mut seen = BTreeSet::new();
@@ -470,7 +479,7 @@ fn what_is_not_usual_moves_or_may_be_lost_is_seen() {
                 seen.insert(if class.contains("tombstone") { "tombstone" } else { "unflushed" });
             }
             for kind in ["condition", "transfer", "timer gossip", "timer flush", "timer exchange"] {
-                if class.starts_with(kind) {
+                if class.trim_start_matches("detail ").starts_with(kind) {
                     seen.insert(kind);
                 }
             }
@@ -489,10 +498,12 @@ fn through_the_eyes_of_a_node_the_others_hold_nothing_that_it_could_see() {
     let view = run.view_at(Moment::at(Time(3_000_000)));
     let chips = |eyes| {
         let items = dynamo_scene::seen(&view, eyes, Some(&key), None);
-        let chips = items.into_iter().filter(|item| item.id.starts_with("chip."));
+        let chips = items
+            .into_iter()
+            .filter(|item| item.id.starts_with("card.") && item.class.starts_with("chip "));
         chips.map(|item| item.id).collect::<BTreeSet<String>>()
     };
     let own = chips(Some(NodeId(1)));
-    assert!(!own.is_empty() && own.iter().all(|id| id.starts_with("chip.n1")), "{own:?}");
+    assert!(!own.is_empty() && own.iter().all(|id| id.starts_with("card.n1")), "{own:?}");
     assert!(chips(None).len() > own.len());
 }

@@ -3,11 +3,11 @@
 
 use alloc::vec::Vec;
 
-use dynamo_core::Endpoint;
 use dynamo_core::collections::{Map, Set};
+use dynamo_core::{ClientId, Duration, Endpoint, Zone};
 use serde::{Deserialize, Serialize};
 
-use crate::script::{Command, Cut, LinkCommand};
+use crate::script::{Command, Cut, LinkCommand, Setup};
 
 /// A set of directed links, such as those that are cut.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -21,9 +21,36 @@ pub struct Links {
     /// Links that hold messages back until they are healed.
     pub clogs: Cuts,
     rules: Map<(Endpoint, Endpoint), LinkCommand>,
+    client_zones: Map<ClientId, Zone>,
+    zone_delay: Duration,
 }
 
 impl Links {
+    /// The links before the first command.
+    pub(crate) fn of(setup: &Setup) -> Self {
+        let client_zones = setup.client_zones.clone();
+        Links { client_zones, zone_delay: setup.zone_delay, ..Links::default() }
+    }
+
+    /// The same links without any fault.
+    #[doc(hidden)]
+    pub fn without_faults(&self) -> Self {
+        let client_zones = self.client_zones.clone();
+        Links { client_zones, zone_delay: self.zone_delay, ..Links::default() }
+    }
+
+    /// The zone of each client that has one.
+    #[doc(hidden)]
+    pub fn client_zones(&self) -> &Map<ClientId, Zone> {
+        &self.client_zones
+    }
+
+    /// The delay that is added to every message between zones.
+    #[doc(hidden)]
+    pub fn zone_delay(&self) -> Duration {
+        self.zone_delay
+    }
+
     /// Applies a command that was carried out.
     pub fn apply(&mut self, command: &Command) {
         match command {

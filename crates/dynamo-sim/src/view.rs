@@ -214,7 +214,7 @@ impl View {
             requests: ByRequest::default(),
             under_way: Set::new(),
             ends: Vec::new(),
-            links: Links::default(),
+            links: Links::of(setup),
             minted: Map::new(),
             dot_events: Map::new(),
         }

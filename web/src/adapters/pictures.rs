@@ -2,8 +2,9 @@
 //! for ShiViz.
 
 use dynamo_scene::layout::WIDTH;
+use dynamo_scene::stage::flagged_layers;
 use dynamo_scene::svg::Picture;
-use dynamo_scene::{seen, svg};
+use dynamo_scene::{LAYERS, svg};
 use dynamo_sim::shiviz::shiviz;
 use dynamo_words as say;
 use wasm_bindgen::prelude::*;
@@ -12,6 +13,7 @@ use web_sys::{
 };
 
 use crate::adapters::files;
+use crate::run::flags;
 use crate::run::session::{Action, Session};
 use crate::run::store::Dispatch;
 
@@ -60,14 +62,16 @@ pub fn take_along(session: &Session, what: Export, diagram: Option<&Picture>, di
 pub fn picture(session: &Session, diagram: Option<&Picture>) -> String {
     let run = session.document.run.get();
     let view = run.view_at(session.playback.playhead);
-    let items = seen(
+    let layers = flagged_layers(
+        LAYERS,
         &view,
         session.selection.eyes,
         session.selection.focus.as_ref(),
         session.selection.pick.as_ref(),
+        &flags::of_clients(&session.document.run, &view),
     );
     let title = run.script().title().unwrap_or_default();
-    let drawn = svg::document_above(&items, diagram, title, "");
+    let drawn = svg::document_above(&layers.concat(), diagram, title, "");
     written_out(&drawn).unwrap_or(drawn)
 }
 

@@ -1,10 +1,12 @@
 //! The help: what the page is, and all keys.
 
 use dynamo_scene::badges::BADGES;
+use dynamo_scene::stage::{SYMBOL, symbol};
 use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::dialog::Dialog;
+use crate::kit::shapes::element;
 use crate::words;
 
 /// The props of [`Help`].
@@ -23,7 +25,12 @@ pub fn Help(props: &HelpProps) -> Html {
             <h3>{ say::badge::TITLE }</h3>
             <ul class="plain badges">
                 { for BADGES.iter().map(|badge| html! {
-                    <li key={badge.what}><span>{ badge.what }</span>{ " " }<span class="pill">{ badge.origin.words() }</span></li>
+                    <li key={badge.what}>
+                        <svg class="stage symbol" viewBox={format!("0 0 {} {}", SYMBOL.0, SYMBOL.1)} aria-hidden="true">
+                            { for symbol(badge).iter().map(element) }
+                        </svg>
+                        <span>{ badge.what }{ " " }<span class="pill">{ badge.origin.words() }</span></span>
+                    </li>
                 }) }
             </ul>
             <h3>{ say::header::KEYS }</h3>

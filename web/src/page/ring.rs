@@ -61,6 +61,7 @@ fn Ring(props: &RingProps) -> Html {
         return html! { <Rings shown={shown.clone()} {beside} {cutting} {on_cutting} {on_pick} {on_command} /> };
     }
     let sight = Sight {
+        run: shown.run.clone(),
         view: shown.view.clone(),
         focus: shown.focus.clone(),
         pick: lit(session, shown),

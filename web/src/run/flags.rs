@@ -3,9 +3,11 @@
 use dynamo_check::audit::{Anomaly, Flag};
 use dynamo_core::{Key, RequestId};
 use dynamo_scene::letters::letter;
+use dynamo_sim::View;
 use dynamo_words::result_card as say;
 
 use crate::run::index::RunIndex;
+use crate::run::shared::SharedRun;
 
 /// The most characters of a label. It has to fit on a client's card.
 const LABEL: usize = 16;
@@ -43,6 +45,13 @@ pub fn label(index: &RunIndex, flag: &Flag) -> String {
         _ => say::short_stale(&version),
     };
     if label.chars().count() <= LABEL { label } else { say::short_sibling(version) }
+}
+
+/// The labels for the clients whose last request in a view is flagged.
+pub fn of_clients(run: &SharedRun, view: &View) -> Vec<(RequestId, String)> {
+    let (audit, events) = (run.audit(), run.events_at(view.moment));
+    let last = view.clients.keys().filter_map(|client| view.requests.last_of(*client));
+    last.filter_map(|(id, _)| Some((id, label(run.index(), audit.flag(id, events)?)))).collect()
 }
 
 /// The class of a flag's colour. Damaged data is worse than a read that repair will correct.

@@ -53,6 +53,13 @@ struct Inputs {
     focus: Option<Key>,
 }
 
+impl Beside {
+    /// The second run.
+    pub fn run(&self) -> &SharedRun {
+        &self.of.runs[1]
+    }
+}
+
 impl PartialEq for Beside {
     fn eq(&self, other: &Self) -> bool {
         self.place == other.place && self.is_first == other.is_first && self.of == other.of

@@ -1,10 +1,12 @@
 //! The commands behind the one-click actions of free play.
 
+pub mod partition;
+
 use dynamo_core::{
-    Change, ClientId, Endpoint, Key, Member, NodeId, RequestId, Strategy, Strictness, Value,
-    Versioning,
+    Change, ClientId, Key, Member, NodeId, RequestId, Strategy, Strictness, Value, Versioning,
 };
-use dynamo_sim::script::{ContextChoice, Cut, MAX_NODES, OperationCommand, OperationKind, Setting};
+use dynamo_scene::network::reaches;
+use dynamo_sim::script::{ContextChoice, MAX_NODES, OperationCommand, OperationKind, Setting};
 use dynamo_sim::{Command, View};
 use dynamo_words as say;
 
@@ -27,7 +29,7 @@ pub enum Preset {
     AddNode,
     /// Crashes the last primary replica of the key that is up.
     CrashReplica,
-    /// Partitions off a minority that contains the key's last primary replica.
+    /// Partitions off c2 with a minority that contains the key's last primary replica.
     Partition,
     /// Has two clients write the key concurrently, and then reads the siblings.
     Conflict,
@@ -47,13 +49,13 @@ impl Preset {
                 let tokens = if on { VIRTUAL_NODES } else { 1 };
                 membership(Change::Strategy(Strategy::RandomRanges { tokens }))
             }
-            Preset::AddNode => membership(Change::Join(new_member(view)?)),
+            Preset::AddNode => return Ok(vec![partition::join(view, new_member(view)?)]),
             Preset::CrashReplica => {
                 let is_up = |node: &NodeId| view.nodes.get(node).is_some_and(|it| it.is_up());
                 let last = view.primaries(key).into_iter().rfind(is_up);
                 Command::Crash(last.ok_or(say::controls::NO_REPLICA_UP)?)
             }
-            Preset::Partition => partition(view, key)?,
+            Preset::Partition => partition::cut(view, key)?,
         };
         Ok(vec![vec![command]])
     }
@@ -83,30 +85,21 @@ fn new_member(view: &View) -> Result<Member, String> {
     Ok(Member { node, weight: 1, zone: zone.cloned().unwrap_or_default() })
 }
 
-fn partition(view: &View, key: &Key) -> Result<Command, String> {
-    let list = view.ring.preference(key, view.founding.n());
-    let size = (view.ring.members().len().saturating_sub(1) / 2).max(1);
-    let minority = || list.primaries().last().into_iter().chain(list.others()).take(size);
-    let side = |is_minority: bool| -> Vec<Endpoint> {
-        let nodes =
-            view.nodes.keys().filter(|node| minority().any(|it| it == *node) == is_minority);
-        nodes.map(|node| Endpoint::Node(*node)).collect()
-    };
-    if side(false).is_empty() {
-        return Err(say::controls::ONE_NODE.into());
-    }
-    Ok(Command::Cut(Cut::Groups(vec![side(false), side(true)])))
-}
-
 fn conflict(view: &View, key: &Key) -> Result<Vec<Vec<Command>>, String> {
     let primaries = view.primaries(key);
     let peers =
         |node: &NodeId| view.nodes.keys().filter(|it| are_connected(view, *node, **it)).count();
-    // Both writes go to the larger side of a partition, so that the read finds both.
-    let first =
-        primaries.iter().copied().rev().filter(|it| is_running(view, *it)).max_by_key(peers);
-    let first = first.ok_or(say::controls::NO_REPLICA_UP)?;
-    let second = primaries.into_iter().find(|it| *it != first && are_connected(view, first, *it));
+    let serves =
+        |client, node: NodeId| is_running(view, node) && reaches(view, ClientId(client), node);
+    // The larger side of a partition comes first, so that the read finds both writes if it can.
+    let reached = primaries.iter().copied().rev().filter(|it| serves(1, *it));
+    let first = reached.max_by_key(peers).ok_or(say::controls::NO_REPLICA_UP)?;
+    let others = || primaries.iter().copied().filter(|it| *it != first && serves(2, *it));
+    let is_apart = !serves(2, first);
+    let second = match is_apart {
+        true => others().next().or_else(|| view.nodes.keys().copied().find(|it| serves(2, *it))),
+        false => others().find(|it| are_connected(view, first, *it)),
+    };
     let second = match view.settings.config.versions {
         Versioning::Dotted => second.unwrap_or(first),
         Versioning::Clocks => second.ok_or(say::controls::NEEDS_TWO_COORDINATORS)?,
@@ -131,7 +124,9 @@ fn conflict(view: &View, key: &Key) -> Result<Vec<Vec<Command>>, String> {
     });
     // With the same context, both writes descend from the current version.
     let reads = view.minted.contains_key(key).then(|| vec![get(0), get(1)]);
-    Ok(reads.into_iter().chain([puts.collect(), vec![get(0)]]).collect())
+    // Across a partition, the siblings meet only after it has healed.
+    let last = (!is_apart).then(|| vec![get(0)]);
+    Ok(reads.into_iter().chain([puts.collect()]).chain(last).collect())
 }
 
 /// Two different extensions of the stored value if it is a short list, or else of a new list.

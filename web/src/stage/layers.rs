@@ -4,18 +4,23 @@
 use std::rc::Rc;
 
 use dynamo_core::{Key, NodeId};
+use dynamo_scene::stage::flagged_layers;
 use dynamo_scene::{Item, LAYERS, Layer, Pick, Touch, is_same_ring, svg};
 use dynamo_sim::View;
 use yew::prelude::*;
 
 use crate::kit::shapes::elements;
+use crate::run::flags;
+use crate::run::shared::SharedRun;
 
 /// A view of the run, and how it is drawn.
 #[derive(Clone, Debug)]
 pub struct Sight {
+    /// The run.
+    pub run: SharedRun,
     /// The view.
     pub view: Rc<View>,
-    /// The key in focus: its versions have colours.
+    /// The key in focus: its versions have letters.
     pub focus: Option<Key>,
     /// The selection.
     pub pick: Option<Pick>,
@@ -34,7 +39,8 @@ impl PartialEq for Sight {
 
 impl Sight {
     fn layers<const N: usize>(&self, wanted: [Layer; N]) -> [Vec<Item>; N] {
-        dynamo_scene::layers(wanted, &self.view, self.eyes, self.focus.as_ref(), self.pick.as_ref())
+        let (view, flags) = (&self.view, flags::of_clients(&self.run, &self.view));
+        flagged_layers(wanted, view, self.eyes, self.focus.as_ref(), self.pick.as_ref(), &flags)
     }
 
     /// What a press on the item with this id does.

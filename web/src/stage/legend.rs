@@ -1,15 +1,14 @@
-//! The legend above the stage: the key in focus, the colours of its versions, and the zones.
+//! The legend above the stage: the key in focus and the values of its versions.
 
 use crate::kit::fields::use_select;
 use crate::kit::text::text;
-use crate::run::shown::{PanelProps, Shown};
+use crate::run::shown::PanelProps;
 use crate::run::store::use_dispatch;
 use crate::run::things::badge;
 use dynamo_core::collections::Set;
-use dynamo_core::{Key, RequestId, Zone};
+use dynamo_core::{Key, RequestId};
 use dynamo_sim::View;
 use dynamo_words as say;
-use itertools::Itertools;
 use yew::prelude::*;
 
 use crate::run::session::Action;
@@ -38,27 +37,8 @@ pub fn Legend(props: &PanelProps) -> Html {
                     <button type="button" class="link" onclick={dispatch.callback::<MouseEvent>(Action::Eyes(None))}>{ say::eyes::SEE_ALL }</button>
                 </p>
             }
-            { zones(shown) }
         </div>
     }
-}
-
-/// The nodes and clients of each zone, if there are several zones.
-fn zones(shown: &Shown) -> Html {
-    let zones = shown.zones();
-    if zones.is_empty() {
-        return html! {};
-    }
-    let run = shown.run.get();
-    let clients = &run.script().setup.client_zones;
-    let zone = |zone: &Zone| {
-        let nodes = shown.view.ring.members().iter().filter(|it| it.zone == *zone);
-        let clients = clients.iter().filter(|(_, of)| *of == zone);
-        let nodes = nodes.map(|it| shown.names().node(it.node));
-        let names = nodes.chain(clients.map(|(client, _)| client.to_string())).join(", ");
-        html! { <li title={names.clone()}><b>{ say::faults::zone(zone) }{ ": " }</b>{ names }</li> }
-    };
-    html! { <ul class="plain zones" aria-label={say::new_run::ZONES}>{ for zones.iter().map(zone) }</ul> }
 }
 
 #[derive(Clone, PartialEq, Properties)]
@@ -97,7 +77,7 @@ fn KeyInFocus(props: &KeyInFocusProps) -> Html {
     }
 }
 
-/// The newest versions of a key: the letter and the colour of each, and its value.
+/// The newest versions of a key: the letter of each, and its value.
 pub fn versions(view: &View, key: &Key) -> Html {
     let minted = view.minted.get(key).map(|puts| puts.as_slice()).unwrap_or_default();
     let mut told: Vec<(usize, &RequestId)> = minted.iter().enumerate().collect();

@@ -122,7 +122,7 @@ pub fn believed(view: &View, eyes: NodeId) -> View {
     let mut believed = View { nodes, ring: known.ring.clone(), age: known.age(), ..view.clone() };
     believed.flights.retain(|_, it| it.name.from == here || it.name.to == here);
     believed.losses.clear();
-    believed.links = Default::default();
+    believed.links = view.links.without_faults();
     believed.requests.retain(|it| it.coordinator == Some(eyes));
     for (_, client) in believed.clients.iter_mut() {
         *client = Default::default();

@@ -1,253 +1,178 @@
-//! What a node stores of the focused key, as a card: each version's letter, value and clock, and
-//! whether the replica is stale, in conflict or a hint (4.4, 4.6).
+//! The lines of a card. Text that does not fit is cut or left out; the card never grows.
 
 use alloc::format;
-use alloc::string::{String, ToString};
+use alloc::string::String;
 use alloc::vec::Vec;
 
-use dynamo_core::{Dot, Key, NodeId, Sibling, Slot, Store, Versions};
-use dynamo_words as say;
-
 use super::chip::{Copies, Look};
-use super::scene::Scene;
-use super::space::Area;
-use super::text::{REGULAR, fitted, text_width};
-use crate::letters::{hue, spelled};
-use crate::node_class;
+use super::text::{REGULAR, centred, fitted, text_width};
+use crate::layout::area::Area;
 use crate::pick::Pick;
-use crate::replicas::{Clocks, Status};
-use crate::shape::{Anchor, Item, Shape};
-use crate::words::shortened;
+use crate::shape::{Anchor, Item, Point, Shape};
 
-/// The space inside the frame.
-const PAD: f64 = 5.0;
+/// The margin inside a card, and the space between two spans.
+const PAD: f64 = 6.0;
+pub(super) const SPACE: f64 = 7.0;
 
-/// How much a card shows.
-#[derive(Clone, Copy)]
-pub(super) struct Detail {
-    pub size: f64,
-    pub width: f64,
-    /// The most versions that are shown with values; more are shown as letters only.
-    pub values: usize,
-    /// The most versions that are shown with clocks.
-    pub clocks: usize,
-    /// Whether several versions get a line that calls them siblings.
-    pub counts: bool,
-    /// Whether the card names its node, because it may be far from it.
-    pub is_named: bool,
+/// A piece of a line: the letters of some versions, then a text.
+#[derive(Clone, Default)]
+pub(super) struct Span {
+    /// The last part of its id.
+    pub name: String,
+    pub class: &'static str,
+    pub text: String,
+    /// The numbers of the versions, each with the classes of its state.
+    pub chips: Vec<(usize, &'static str)>,
+    pub title: Option<String>,
+    /// Whether it may be left out without a sign that there is more.
+    pub is_optional: bool,
 }
 
-/// A replica or a hint.
-pub(super) struct Card<'a> {
-    pub node: NodeId,
-    /// The intended replica, if it is a hint.
-    pub owner: Option<NodeId>,
-    status: Status,
-    stored: &'a Versions,
-    numbers: Vec<usize>,
-    versions: Vec<(&'a Dot, &'a Sibling)>,
-}
-
-/// One line of a card: the chips of some versions, then a text.
-pub(super) struct Line {
-    chips: core::ops::Range<usize>,
-    text: String,
-    class: &'static str,
-    size: f64,
-    width: f64,
-    height: f64,
-}
-
-/// The width and height of a card.
-pub(super) fn size(lines: &[Line]) -> (f64, f64) {
-    let width = lines.iter().map(|line| line.width).fold(0.0, f64::max);
-    (width + 2.0 * PAD, lines.iter().map(|line| line.height).sum::<f64>() + PAD + 2.0)
-}
-
-impl<'a> Card<'a> {
-    pub fn new(
-        scene: &Scene<'_>,
-        node: NodeId,
-        (owner, stored): (Option<NodeId>, &'a Versions),
-        status: Status,
-    ) -> Self {
-        let (mut numbers, mut versions) = (Vec::new(), Vec::new());
-        for version in stored.siblings() {
-            let Some(number) = scene.letters.index(version.1.request) else { continue };
-            if let Err(at) = numbers.binary_search(&number) {
-                numbers.insert(at, number);
-                versions.insert(at, version);
-            }
-        }
-        Card { node, owner, status, stored, numbers, versions }
+impl Span {
+    pub fn new(name: impl Into<String>, class: &'static str, text: impl Into<String>) -> Self {
+        Span { name: name.into(), class, text: text.into(), ..Span::default() }
     }
 
-    pub fn has_siblings(&self) -> bool {
-        self.numbers.len() > 1
+    pub fn titled(self, title: String) -> Self {
+        Span { title: Some(title), ..self }
     }
 
-    pub fn id(&self) -> String {
-        match self.owner {
-            Some(owner) => format!("hint.{}.{owner}", self.node),
-            None => format!("replica.{}", self.node),
-        }
+    pub fn optional(self) -> Self {
+        Span { is_optional: true, ..self }
     }
 
-    pub fn lines(&self, scene: &Scene<'_>, clocks: &Clocks<'_>, detail: Detail) -> Vec<Line> {
-        let mut lines = Vec::new();
-        let mut add = |chips: core::ops::Range<usize>, text: &str, class: &'static str| {
-            let (size, height, indent) = match &self.numbers[chips.clone()] {
-                [] => (detail.size - 1.0, detail.size + 1.0, 0.0),
-                numbers => {
-                    let gap = if text.is_empty() { 0.0 } else { PAD };
-                    let chips = Copies::new(numbers, detail.size + 4.0).width();
-                    (detail.size, detail.size + 7.0, chips + gap)
-                }
-            };
-            let measured =
-                if class.is_empty() || class == "vector" { size * REGULAR } else { size };
-            let text = fitted(text, measured, detail.width - 2.0 * PAD - indent);
-            let width = indent + text_width(&text, measured);
-            lines.push(Line { chips, text, class, size, width, height });
-        };
-        if detail.is_named {
-            add(0..0, &scene.view.name(self.node), "holder");
-        }
-        let count = self.versions.len();
-        if count > detail.values {
-            add(0..count, "", "");
+    /// Names and values have the card's font size; everything else is smaller.
+    fn size(&self, font: f64) -> f64 {
+        if matches!(self.class, "holder" | "client-name" | "value") { font } else { font * 0.92 }
+    }
+
+    /// The font size at which a bold text is as wide as this one.
+    fn measure(&self, font: f64) -> f64 {
+        let is_regular = matches!(self.class, "value" | "role" | "remark" | "vector" | "belief");
+        self.size(font) * if is_regular { REGULAR } else { 1.0 }
+    }
+
+    fn numbers(&self) -> Vec<usize> {
+        self.chips.iter().map(|(number, _)| *number).collect()
+    }
+
+    fn indent(&self, font: f64) -> f64 {
+        if self.chips.is_empty() {
+            0.0
         } else {
-            for (index, (dot, sibling)) in self.versions.iter().enumerate() {
-                match sibling.text() {
-                    Some(value) => add(index..index + 1, value, ""),
-                    None => add(index..index + 1, say::ring_label::DELETED, "deleted"),
-                }
-                if count <= detail.clocks {
-                    let clock = clocks.clock(self.stored, dot).to_string();
-                    let fits = |end: &usize| {
-                        text_width(&clock[..*end], (detail.size - 1.0) * REGULAR)
-                            <= detail.width - 2.0 * PAD
-                    };
-                    // A long clock continues on a second line.
-                    let mut ends =
-                        clock.match_indices(' ').map(|(end, _)| end).chain([clock.len()]);
-                    let (first, rest) = clock.split_at(ends.rfind(fits).unwrap_or(clock.len()));
-                    add(0..0, first, "vector");
-                    if !rest.is_empty() {
-                        add(0..0, rest.trim_start(), "vector");
-                    }
-                }
-            }
+            Copies::new(&self.numbers(), font + 1.0).width() + 5.0
         }
-        match (self.owner, self.status) {
-            (Some(owner), _) => {
-                add(0..0, &say::ring_label::hint_for(scene.view.name(owner)), "remark")
-            }
-            (_, Status::Stale) => add(0..0, self.status.word(), "remark stale"),
-            (_, Status::Sibling) if count > 1 && !detail.counts => {}
-            (_, Status::Sibling) if count > 1 => {
-                add(0..0, &say::ring_label::siblings(count), "remark")
-            }
-            (_, Status::Sibling) => add(0..0, self.status.word(), "remark"),
-            _ => {}
-        }
-        lines
     }
 
-    /// Draws the frame and the lines.
-    pub fn paint(
+    pub fn width(&self, font: f64) -> f64 {
+        self.indent(font) + text_width(&self.text, self.measure(font))
+    }
+}
+
+/// The width that a card has for text.
+pub(super) fn room(area: &Area) -> f64 {
+    area.width - 2.0 * PAD
+}
+
+/// Puts each span in the first of at most `most` lines that has room for it. Also returns whether
+/// one that is not optional was left out.
+pub(super) fn flow(spans: Vec<Span>, most: usize, width: f64, font: f64) -> (Vec<Vec<Span>>, bool) {
+    let (mut lines, mut used, mut is_cut) = (Vec::<Vec<Span>>::new(), Vec::<f64>::new(), false);
+    for span in spans {
+        let needed = span.width(font);
+        match used.iter().position(|it| it + needed <= width) {
+            Some(line) => {
+                used[line] += needed + SPACE;
+                lines[line].push(span);
+            }
+            None if lines.len() < most => {
+                used.push(needed + SPACE);
+                lines.push(Vec::from([span]));
+            }
+            None => is_cut |= !span.is_optional,
+        }
+    }
+    (lines, is_cut)
+}
+
+/// A card that is ready to be drawn.
+pub(super) struct Card {
+    pub id: String,
+    pub area: Area,
+    pub font: f64,
+    /// The height of a line.
+    pub row: f64,
+    pub pick: Pick,
+}
+
+impl Card {
+    fn middle(&self, line: usize) -> f64 {
+        match self.area.height < 2.0 * self.row {
+            true => self.area.at.y,
+            false => self.area.top() + 4.0 + self.row * (line as f64 + 0.5),
+        }
+    }
+
+    pub fn paint_lines(&self, lines: Vec<Vec<Span>>, items: &mut Vec<Item>) {
+        for (line, spans) in lines.into_iter().enumerate() {
+            let mut at = Point::new(self.area.left() + PAD, self.middle(line));
+            for span in spans {
+                let left = self.area.left() + PAD + room(&self.area) - at.x;
+                let width = span.width(self.font);
+                self.paint_span(span, at, left, items);
+                at.x += width + SPACE;
+            }
+        }
+    }
+
+    fn paint_span(&self, span: Span, at: Point, room: f64, items: &mut Vec<Item>) {
+        let (id, indent) = (format!("{}.{}", self.id, span.name), span.indent(self.font));
+        if !span.chips.is_empty() {
+            let numbers = span.numbers();
+            let copies = Copies::new(&numbers, self.font + 1.0);
+            let state = |number| span.chips.iter().find(|it| it.0 == number).map_or("", |it| it.1);
+            let (title, pick) = (span.title.clone(), self.pick.clone());
+            let look = Look { classes: ("chip", "chip-letter"), state: &state, title, pick };
+            copies.paint(&id, at.shifted(copies.width() / 2.0, 0.0), &look, items);
+        }
+        // A slightly smaller font is better than an ellipsis, except for values of any length.
+        let least = if span.class == "value" { 1.0 } else { 0.78 };
+        let whole = text_width(&span.text, span.measure(self.font));
+        let font = self.font * ((room - indent) / whole.max(1.0)).clamp(least, 1.0);
+        let text = fitted(&span.text, span.measure(font), room - indent + 0.01);
+        if !text.is_empty() && room - indent > self.font {
+            let (at, size) = (at.shifted(indent, 0.0), span.size(font));
+            let shape = Shape::Text { at, text, size, anchor: Anchor::Start };
+            let item = Item::new(id, format!("detail {}", span.class), shape);
+            items.push(match span.title {
+                Some(title) => item.titled(title).picking(self.pick.clone()),
+                None => item,
+            });
+        }
+    }
+
+    /// Draws a request's quorum count across a line.
+    pub fn paint_quorum(
         &self,
-        scene: &Scene<'_>,
-        key: &Key,
-        lines: Vec<Line>,
-        area: Area,
+        line: usize,
+        (text, class): (String, &'static str),
+        request: Pick,
         items: &mut Vec<Item>,
     ) {
-        let (id, colour) = (self.id(), node_class(self.node));
-        let class = match (self.owner, self.status) {
-            (Some(_), _) => {
-                format!("hint-chip {}", self.numbers.first().map_or("plain", |it| hue(*it)))
-            }
-            (_, Status::Stale) => "chip frame stale".into(),
-            _ => format!("chip frame {colour}"),
-        };
-        let frame = Item::new(id.clone(), class, area.shape(8.0));
-        items.push(frame.titled(self.title(scene, key)).picking(Pick::Node(self.node)));
-        let mut top = (PAD + 2.0 - area.height) / 2.0;
-        for (index, Line { chips, text, class, size, width, height }) in
-            lines.into_iter().enumerate()
-        {
-            let mut at = area.at.shifted(0.0, top + height / 2.0);
-            let mut anchor = Anchor::Middle;
-            top += height;
-            if !chips.is_empty() {
-                let taken = Copies::new(&self.numbers[chips.clone()], size + 4.0).width();
-                let row =
-                    if chips.len() == self.numbers.len() { width } else { area.width - 2.0 * PAD };
-                let chip = Area::new(at.shifted((taken - row) / 2.0, 0.0), (taken, size + 4.0));
-                self.paint_chips(scene, key, chips, chip, items);
-                (at.x, anchor) = (at.x - row / 2.0 + taken + PAD, Anchor::Start);
-            }
-            if !text.is_empty() {
-                let class = format!("chip-letter detail {class} {colour}");
-                items.push(Item::new(
-                    format!("{id}.line.{index}"),
-                    class,
-                    Shape::Text { at, text, size, anchor },
-                ));
-            }
-        }
+        let at = Point::new(self.area.at.x, self.middle(line) + 1.0);
+        let plate = Area::new(at, (self.area.width - 8.0, self.row - 1.0));
+        let size = (self.font * 0.92).min((plate.width - 8.0) / text_width(&text, 1.0));
+        items.push(Item::new("quorum.plate", class, plate.shape(5.0)).picking(request));
+        items.push(Item::new("quorum", class, centred(at, text, size)));
     }
 
-    /// Draws only the newest letter, where no card fits.
-    pub fn paint_letter(&self, scene: &Scene<'_>, key: &Key, area: Area, items: &mut Vec<Item>) {
-        let count = self.numbers.len();
-        self.paint_chips(scene, key, count.saturating_sub(1)..count, area, items);
-    }
-
-    fn paint_chips(
-        &self,
-        scene: &Scene<'_>,
-        key: &Key,
-        chips: core::ops::Range<usize>,
-        area: Area,
-        items: &mut Vec<Item>,
-    ) {
-        let is_up = scene.view.nodes.get(&self.node).is_some_and(|it| it.is_up());
-        let is_unflushed = self.is_unflushed(scene, key);
-        let state = |number: usize| {
-            let version = self.numbers.binary_search(&number).map(|at| self.versions[at].1);
-            match (is_up, is_unflushed, version.is_ok_and(|it| it.value.is_none())) {
-                (true, false, false) => "",
-                (true, false, true) => " tombstone",
-                (true, true, false) => " unflushed",
-                (true, true, true) => " unflushed tombstone",
-                (false, _, false) => " down",
-                (false, _, true) => " down tombstone",
-            }
-        };
-        let id =
-            if self.owner.is_some() { self.id() + ".copy" } else { format!("chip.{}", self.node) };
-        let (title, pick) = (Some(self.title(scene, key)), Pick::Node(self.node));
-        let look = Look { classes: ("chip", "chip-letter"), state: &state, title, pick };
-        let copies = Copies::new(&self.numbers[chips.clone()], area.height);
-        copies.numbered_from(chips.start).paint(&id, area.at, &look, items);
-    }
-
-    fn is_unflushed(&self, scene: &Scene<'_>, key: &Key) -> bool {
-        let slot = Slot { store: self.owner.map_or(Store::Main, Store::Hints), key: key.clone() };
-        scene.view.nodes.get(&self.node).is_some_and(|it| it.unflushed.contains(&slot))
-    }
-
-    fn title(&self, scene: &Scene<'_>, key: &Key) -> String {
-        let name = scene.view.name(self.node);
-        let buffered =
-            if self.is_unflushed(scene, key) { say::ring::ONLY_IN_ITS_WRITE_BUFFER } else { "" };
-        match self.owner {
-            Some(owner) => {
-                say::ring::hint(name, shortened(key.as_str(), 24), scene.view.name(owner))
-            }
-            None => say::ring::replica(name, spelled(&self.numbers), key, buffered),
-        }
+    /// Draws the sign that something was left out.
+    pub fn paint_more(&self, items: &mut Vec<Item>) {
+        let at = self.area.at.shifted(self.area.width / 2.0 - 12.0, 3.0 - self.area.height / 2.0);
+        items.push(Item::new(
+            format!("{}.more", self.id),
+            "detail more",
+            centred(at, "…".into(), 16.0),
+        ));
     }
 }

@@ -8,7 +8,7 @@ use dynamo_core::Endpoint;
 use dynamo_core::collections::Map;
 use dynamo_sim::{EventId, Trace, View};
 
-use crate::layout::{CLIENT, Layout};
+use crate::layout::Layout;
 use crate::pick::Pick;
 use crate::shape::{Anchor, Item, Point, Shape};
 use crate::words::causes::Told;
@@ -57,9 +57,7 @@ pub fn on_the_ring(view: &View, trace: &Trace, told: &[Told]) -> Vec<Item> {
                 let rim = layout.radius * 0.8;
                 layout.nodes.get(node).map(|spot| spot.at.shifted(rim, -rim))
             }
-            Endpoint::Client(client) => {
-                layout.clients.get(client).map(|at| at.shifted(CLIENT.0 / 2.0, -CLIENT.1 / 2.0))
-            }
+            Endpoint::Client(client) => layout.clients.get(client).copied(),
         };
         if let Some(at) = at {
             badge(&format!("led.{who}"), &shortened(numbers, 9), at, &mut items);

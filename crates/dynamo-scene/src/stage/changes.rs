@@ -12,22 +12,16 @@ use dynamo_words as say;
 
 use super::ring::{SAMPLES, extent, samples};
 use super::scene::Scene;
-use super::space::{Area, Space};
-use super::text::text_width;
-use crate::layout::{CENTRE, arc};
+use crate::layout::{CENTRE, arc, bearing, polar};
 use crate::mark::{question, tick};
-use crate::shape::{Anchor, Item, Point, Shape};
-
-/// The font size of the notes that explain the marks, and the room for the mark before each.
-const NOTE: f64 = 19.0;
-const SYMBOL: f64 = 28.0;
+use crate::shape::{Item, Point, Shape};
 
 /// The rings before and after the highlighted change.
 #[derive(PartialEq)]
 pub(super) struct Moves<'a> {
     rings: [&'a dynamo_core::Shared<Ring>; 2],
     n: u8,
-    is_done: bool,
+    pub is_done: bool,
 }
 
 impl<'a> Moves<'a> {
@@ -68,7 +62,7 @@ impl<'a> Moves<'a> {
 
     /// Outlines the moving ranges on both sides of the band.
     pub fn paint(&self, scene: &Scene<'_>, items: &mut Vec<Item>) {
-        let half = if scene.layout.is_on_ring() { 10.0 } else { 11.5 };
+        let half = if scene.layout.is_on_ring() { 8.0 } else { 10.5 };
         let mut d = String::new();
         for (from, sweep) in
             self.pieces().into_iter().filter(|it| self.includes(it.end)).map(extent)
@@ -89,37 +83,13 @@ pub(super) fn knows(scene: &Scene<'_>, node: NodeId) -> Option<bool> {
     (knows || spread.uninformed.contains(&node)).then_some(knows)
 }
 
-/// Marks the nodes that know the change and those that do not, and explains the marks in a corner.
-pub(super) fn paint_marks(scene: &Scene<'_>, space: &mut Space, items: &mut Vec<Item>) {
-    let radius = (scene.layout.radius * 0.38).max(5.5);
+/// Marks the nodes that know the change and those that do not, on their side toward the centre.
+pub(super) fn paint_marks(scene: &Scene<'_>, items: &mut Vec<Item>) {
+    let radius = (scene.layout.radius * 0.4).max(5.0);
     for (node, spot) in &scene.layout.nodes {
         let Some(knows) = knows(scene, *node) else { continue };
-        let offset = scene.layout.radius * 0.82;
-        let area = space.take(Area::circle(spot.at.shifted(offset, -offset), radius));
-        paint_mark(&format!("gossip.{node}"), knows, area.at, radius, items);
-    }
-    let known = scene.spread.as_ref().map(|it| {
-        say::ring_label::informed(it.informed.len(), it.informed.len() + it.uninformed.len())
-    });
-    let moved = Moves::of(scene.view).map(|moves| {
-        String::from(if moves.is_done { say::ring_label::MOVED } else { say::ring_label::MOVING })
-    });
-    let widths = || known.iter().chain(&moved).map(|text| SYMBOL + text_width(text, NOTE));
-    let Some(width) = widths().reduce(f64::max) else { return };
-    let step = NOTE + 5.0;
-    let area = space.place_in_corner((width, step * widths().count() as f64));
-    let mut at = area.at.shifted(SYMBOL - width / 2.0, (step - area.height) / 2.0);
-    let note = |at, text| Shape::Text { at, text, size: NOTE, anchor: Anchor::Start };
-    if let Some(text) = moved {
-        let line = |y| Shape::Line { from: at.shifted(-SYMBOL, y), to: at.shifted(-8.0, y) }.path();
-        let d = line(-5.0) + &line(5.0);
-        items.push(Item::new("moved.key", "transfer-word moved-range", Shape::Path { d }));
-        items.push(Item::new("moved.note", "note plain", note(at, text)));
-        at.y += step;
-    }
-    if let Some(text) = known {
-        paint_mark("gossip.key", true, at.shifted(-18.0, 0.0), 10.0, items);
-        items.push(Item::new("gossip.note", "note plain", note(at, text)));
+        let at = polar(bearing(spot.at), spot.at.distance(CENTRE) - scene.layout.radius * 1.15);
+        paint_mark(&format!("gossip.{node}"), knows, at, radius, items);
     }
 }
 

@@ -12,8 +12,8 @@ use crate::letters::{hue, letter};
 use crate::pick::Pick;
 use crate::shape::{Anchor, Item, Point, Shape};
 
-/// The side of a stored copy where there is room.
-pub(super) const CHIP: f64 = 39.0;
+/// The height of a hint in flight where there is room.
+pub(super) const CHIP: f64 = 32.0;
 /// The most versions of one copy that are drawn, and of one in a hint.
 const MOST: (usize, usize) = (4, 3);
 /// The part of its size that a copy takes in the frame of a hint.
@@ -31,8 +31,6 @@ pub(super) struct Copies<'a> {
     pub side: f64,
     /// The most squares.
     most: usize,
-    /// The number in the id of the first square.
-    first: usize,
 }
 
 /// The classes of a copy, and what happens when it is pressed.
@@ -47,11 +45,7 @@ pub(super) struct Look<'a> {
 
 impl<'a> Copies<'a> {
     pub fn new(numbers: &'a [usize], side: f64) -> Self {
-        Copies { numbers, side, most: MOST.0, first: 0 }
-    }
-
-    pub fn numbered_from(self, first: usize) -> Self {
-        Copies { first, ..self }
+        Copies { numbers, side, most: MOST.0 }
     }
 
     fn step(&self) -> f64 {
@@ -85,7 +79,7 @@ impl<'a> Copies<'a> {
                 true => (format!("+{}", all - place), "plain"),
                 false => (letter(*version), hue(*version)),
             };
-            let id = format!("{id}.{}", self.first + place);
+            let id = format!("{id}.{place}");
             let state = (look.state)(*version);
             items.push(item(id.clone(), format!("{shape} {hued}{state}"), at));
             let size = side * if text.chars().count() > 1 { 0.52 } else { 0.72 };

@@ -11,7 +11,7 @@ use dynamo_core::{Endpoint, Message};
 use dynamo_sim::View;
 use dynamo_words as say;
 
-use super::messages::{REPLIED, SMALL, WRITTEN, direction, part};
+use super::flight::{REPLIED, SMALL, WRITTEN, direction, part};
 use super::scene::Scene;
 use crate::layout::{CENTRE, Layout};
 use crate::letters::hue;

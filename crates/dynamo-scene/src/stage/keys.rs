@@ -3,7 +3,6 @@
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
-use core::f64::consts::PI;
 
 use dynamo_core::Key;
 use dynamo_sim::View;
@@ -11,9 +10,9 @@ use dynamo_words as say;
 
 use super::changes::Moves;
 use super::scene::Scene;
-use super::space::{Area, NEAR, Space, outward};
 use super::text::{centred, fitted, text_width};
-use crate::layout::{CENTRE, Layout, angle_of, polar};
+use crate::layout::area::Area;
+use crate::layout::{CENTRE, Layout, WIDTH, angle_of, polar};
 use crate::pick::Pick;
 use crate::shape::{Item, Point, Shape};
 use crate::words::shortened;
@@ -23,8 +22,8 @@ const MOST: usize = 100;
 /// The most unfocused keys that get a label.
 const LABELLED: usize = 12;
 /// The font size and the greatest width of the label.
-const SIZE: f64 = 22.0;
-const WIDEST: f64 = 150.0;
+const SIZE: f64 = 20.0;
+const WIDEST: f64 = 120.0;
 /// The least size of the area that takes a press.
 const LEAST_STOP: (f64, f64) = (76.0, 53.0);
 
@@ -39,9 +38,9 @@ pub(super) fn drawn(view: &View) -> impl Iterator<Item = &Key> {
 fn point(layout: &Layout, angle: f64, side: f64, clearance: f64) -> Point {
     if !layout.is_on_ring() {
         // The middle of the band is for the owners' names.
-        return polar(angle, layout.band() - 13.0);
+        return polar(angle, layout.band() - 11.0);
     }
-    let (at, out) = (polar(angle, layout.band()), outward(angle));
+    let (at, out) = (polar(angle, layout.band()), polar(angle, 1.0).shifted(-CENTRE.x, -CENTRE.y));
     let covering = layout.nodes.values().find(|spot| spot.at.distance(at) < clearance);
     covering.map_or(at, |spot| {
         let (x, y) = (spot.at.x - CENTRE.x, spot.at.y - CENTRE.y);
@@ -55,32 +54,48 @@ fn dot(layout: &Layout, angle: f64) -> Point {
     point(layout, angle, -1.0, layout.radius * 1.22 + 2.0)
 }
 
-/// Labels the unfocused keys whose positions the script has chosen, where there is room.
-pub(super) fn paint_placed(scene: &Scene<'_>, space: &mut Space, items: &mut Vec<Item>) {
-    let (ring, size) = (&scene.view.ring, SIZE - 4.0);
-    for (key, _) in
-        ring.layout().keys.iter().filter(|(key, _)| scene.focus != Some(key)).take(LABELLED)
-    {
-        let angle = angle_of(ring.position(key));
-        let text = with_position(scene.view, key, fitted(key.as_str(), size, WIDEST));
-        let subject = Area::circle(dot(&scene.layout, angle), 8.0);
-        if let Some(area) =
-            space.place((text_width(&text, size), size), &subject, outward(angle + PI), &NEAR[..2])
-        {
-            items.push(Item::new(
-                format!("key.label.{key}"),
-                "note plain",
-                centred(area.at, text, size),
-            ));
-        }
-    }
+/// Where the focused key is drawn.
+pub(super) fn focus_point(layout: &Layout, angle: f64) -> Point {
+    point(layout, angle, -1.0, layout.radius + 5.0)
+}
+
+/// The room for a key's label: outside the ring if no card or boundary is there, or else inside.
+fn label_area(scene: &Scene<'_>, angle: f64, size: (f64, f64), taken: &[Area]) -> Option<Area> {
+    let (layout, clear) = (scene.layout, scene.plan.size.clear);
+    let outside = |shift: f64| Area::touching(clear, angle + shift, size);
+    let inside = |(depth, shift): (f64, f64)| {
+        let (sin, cos) = (libm::sin(angle + shift).abs(), libm::cos(angle + shift).abs());
+        let reach = (size.0 * sin + size.1 * cos) / 2.0;
+        Area::new(polar(angle + shift, layout.band() - depth - reach), size)
+    };
+    let depths = [18.0, 42.0, 70.0, 100.0].into_iter();
+    let inner = depths.flat_map(|depth| [0.0, 0.25, -0.25, 0.6, -0.6].map(|shift| (depth, shift)));
+    let mut areas = [0.0, 0.1, -0.1, 0.2, -0.2, 0.3, -0.3, 0.45, -0.45]
+        .map(outside)
+        .into_iter()
+        .chain(inner.map(inside));
+    areas.find(|area| {
+        let covers = |at: Point| area.nearest(at).distance(at) < layout.radius + 3.0;
+        (area.at.x - CENTRE.x).abs() + area.width / 2.0 < WIDTH / 2.0
+            && scene.plan.is_free(area)
+            && !layout.nodes.values().any(|spot| covers(spot.at))
+            && !taken.iter().any(|other| other.overlaps(area))
+    })
+}
+
+/// The text and the room of a key's label. Where there is none, the key's dot has only a title.
+fn label(scene: &Scene<'_>, key: &Key, size: f64, taken: &[Area]) -> Option<(String, Area)> {
+    let text = with_position(scene.view, key, fitted(key.as_str(), size, WIDEST));
+    let angle = angle_of(scene.view.ring.position(key));
+    let area = label_area(scene, angle, (text_width(&text, size), size + 2.0), taken)?;
+    Some((text, area))
 }
 
 /// Draws the keys that are not in focus.
 pub(super) fn paint_dots(scene: &Scene<'_>, moves: Option<&Moves<'_>>, items: &mut Vec<Item>) {
     for key in drawn(scene.view).filter(|key| scene.focus != Some(key)) {
         let position = scene.view.ring.position(key);
-        let at = dot(&scene.layout, angle_of(position));
+        let at = dot(scene.layout, angle_of(position));
         let name = with_position(scene.view, key, shortened(key.as_str(), 40));
         let (class, radius, title) = match moves.is_some_and(|it| it.includes(position)) {
             true => ("key-mark other moved", 5.5, say::ring_label::moved_key(name)),
@@ -98,50 +113,46 @@ fn with_position(view: &View, key: &Key, name: String) -> String {
     }
 }
 
-/// The dot and the label of the focused key.
-pub(super) struct KeyLabel {
-    pub dot: Area,
-    area: Area,
-    text: String,
-}
-
-impl KeyLabel {
-    pub fn place(view: &View, key: &Key, angle: f64, layout: &Layout, space: &mut Space) -> Self {
-        let dot = space.take(Area::circle(point(layout, angle, 1.0, layout.radius + 3.0), 8.0));
-        let text = with_position(view, key, fitted(key.as_str(), SIZE, WIDEST));
-        let size = (text_width(&text, SIZE), SIZE + 2.0);
-        // The start of the walk is the best place: the inside is needed for the replicas.
-        let start = Area::circle(polar(angle, layout.walk()), 0.0);
-        space.take(Area::circle(polar(angle, layout.walk() - 14.0), 4.0));
-        let inside = if layout.is_on_ring() || outward(angle).y.abs() > 0.7 { NEAR } else { &[] };
-        let area = space
-            .place(size, &start, outward(angle), &NEAR[..2])
-            .or_else(|| space.place(size, &dot, outward(angle + PI), inside))
-            .unwrap_or_else(|| space.place_anywhere(size, &start, outward(angle)));
-        KeyLabel { dot, area, text }
-    }
-}
-
-/// Draws the focused key.
+/// Draws the focused key, and labels it and the keys whose positions the script has chosen.
 pub(super) fn paint(scene: &Scene<'_>, items: &mut Vec<Item>) {
-    let (Some(key), Some(walk)) = (scene.focus, &scene.walk) else { return };
-    let KeyLabel { dot, area, text } = &walk.key;
-    let mark = scene.mark(&Pick::Key(key.clone()));
-    let start = Area::circle(polar(walk.angle, scene.layout.walk()), 0.0);
-    if !area.adjoins(&start) && !area.adjoins(dot) {
-        let from = if area.at.distance(start.at) < area.at.distance(dot.at) { &start } else { dot };
-        items.push(Item::new("key.tether", "tether", from.line_to(area)));
+    let ring = &scene.view.ring;
+    let placed = ring.layout().keys.iter().map(|(key, _)| key);
+    let others = placed.filter(|key| scene.focus != Some(key)).take(LABELLED);
+    let mut taken = Vec::new();
+    for key in scene.focus.into_iter().chain(others) {
+        let (angle, mark) = (angle_of(ring.position(key)), scene.mark(&Pick::Key(key.clone())));
+        let (id, class, size, at) = match scene.focus == Some(key) {
+            true => (
+                "key.name".into(),
+                format!("key-name{mark}"),
+                SIZE,
+                focus_point(scene.layout, angle),
+            ),
+            false => (
+                format!("key.label.{key}"),
+                "note plain".into(),
+                SIZE - 3.0,
+                dot(scene.layout, angle),
+            ),
+        };
+        if let Some((text, area)) = label(scene, key, size, &taken) {
+            let line = Shape::Line { from: at, to: area.nearest(at) };
+            items.push(Item::new(format!("tether.{id}"), "tether", line));
+            items.push(Item::new(id, class, centred(area.at, text, size)));
+            taken.push(area);
+        }
+        if scene.focus == Some(key) {
+            let shape = Shape::Circle { at, radius: 7.5 };
+            items.push(Item::new("key.mark", format!("key-mark{mark}"), shape));
+        }
     }
-    let shape = Shape::Circle { at: dot.at, radius: dot.corner };
-    items.push(Item::new("key.mark", format!("key-mark{mark}"), shape));
-    let shape = centred(area.at, text.clone(), SIZE);
-    items.push(Item::new("key.name", format!("key-name{mark}"), shape));
 }
 
 /// Draws, over the label of the focused key, the area that takes clicks and keyboard focus.
 pub(super) fn paint_stops(scene: &Scene<'_>, items: &mut Vec<Item>) {
     let (Some(key), Some(walk)) = (scene.focus, &scene.walk) else { return };
-    let Area { at, width, .. } = walk.key.area;
+    let dot = Area::new(focus_point(scene.layout, angle_of(walk.position)), (0.0, 0.0));
+    let Area { at, width, .. } = label(scene, key, SIZE, &[]).map_or(dot, |(_, area)| area);
     let shape = Area::new(at, ((width + 14.0).max(LEAST_STOP.0), LEAST_STOP.1)).shape(8.0);
     let title = say::ring::key(key, scene.names(walk.list.primaries()));
     let pick = Pick::Key(key.clone());

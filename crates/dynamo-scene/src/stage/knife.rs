@@ -2,18 +2,17 @@
 
 use alloc::vec::Vec;
 
-use dynamo_core::{Endpoint, NodeId};
+use dynamo_core::{ClientId, Endpoint, NodeId};
 use dynamo_sim::View;
 use dynamo_sim::script::{Command, Cut};
 
 use super::lasso::marks;
-use crate::layout::{BAND, CENTRE, Layout};
+use crate::layout::plan::Plan;
+use crate::layout::{CENTRE, FIELD};
 use crate::shape::{Item, Point, Shape};
 
 /// The shortest stroke that counts as a cut, so that a shaky click is none.
 const SHORTEST: f64 = 60.0;
-/// How far the line reaches beyond the ring.
-const BEYOND: f64 = 14.0;
 
 /// A stroke that parts the nodes.
 #[derive(Clone, Debug, PartialEq)]
@@ -23,6 +22,8 @@ pub struct Knife {
     /// The nodes on either side; the side of the first node comes first, whichever way the
     /// stroke ran.
     pub sides: [Vec<NodeId>; 2],
+    /// The clients that are drawn on those sides.
+    clients: [Vec<ClientId>; 2],
 }
 
 /// The cut that a stroke between two places means, if it means one: the line through both crosses
@@ -34,33 +35,42 @@ pub fn knife(view: &View, from: Point, to: Point) -> Option<Knife> {
     }
     let along = Point::new((to.x - from.x) / length, (to.y - from.y) / length);
     let side = |at: Point| (at.x - from.x) * along.y - (at.y - from.y) * along.x;
-    let layout = Layout::of(view);
+    let plan = Plan::of(view);
     let (left, right): (Vec<_>, Vec<_>) =
-        layout.nodes.iter().partition(|(_, spot)| side(spot.at) > 0.0);
+        plan.layout.nodes.iter().partition(|(_, spot)| side(spot.at) > 0.0);
     if left.is_empty() || right.is_empty() {
         return None;
     }
-    // The part of the line within the ring.
+    // The part of the line within the picture.
     let off = side(CENTRE);
-    let reach = libm::sqrt(((BAND + BEYOND) * (BAND + BEYOND) - off * off).max(0.0));
+    let reach = libm::sqrt((FIELD * FIELD / 4.0 - off * off).max(0.0));
     let foot = CENTRE.shifted(-along.y * off, along.x * off);
     let names = |side: Vec<(&NodeId, _)>| side.into_iter().map(|(node, _)| *node).collect();
     let mut sides: [Vec<NodeId>; 2] = [names(left), names(right)];
+    let mut clients = [Vec::new(), Vec::new()];
+    for (client, area) in &plan.clients {
+        clients[usize::from(side(area.upper(plan.client_height()).at) <= 0.0)].push(*client);
+    }
     if sides[0] > sides[1] {
         sides.reverse();
+        clients.reverse();
     }
     Some(Knife {
         from: foot.shifted(-along.x * reach, -along.y * reach),
         to: foot.shifted(along.x * reach, along.y * reach),
         sides,
+        clients,
     })
 }
 
 impl Knife {
-    /// The command that cuts. Clients stay in no group and reach all.
+    /// The command that cuts. Each client keeps the nodes on its side of the line.
     pub fn command(&self) -> Command {
-        let group = |nodes: &[NodeId]| nodes.iter().map(|node| Endpoint::Node(*node)).collect();
-        Command::Cut(Cut::Groups(self.sides.iter().map(|side| group(side)).collect()))
+        let group = |side: usize| {
+            let nodes = self.sides[side].iter().map(|node| Endpoint::Node(*node));
+            nodes.chain(self.clients[side].iter().map(|it| Endpoint::Client(*it))).collect()
+        };
+        Command::Cut(Cut::Groups(Vec::from([group(0), group(1)])))
     }
 
     /// The side with fewer nodes.
@@ -96,20 +106,20 @@ mod tests {
 
     #[test]
     fn a_stroke_across_the_ring_parts_the_nodes_on_both_sides() {
-        let (from, to) = (CENTRE.shifted(-400.0, -120.0), CENTRE.shifted(400.0, -120.0));
+        let (from, to) = (CENTRE.shifted(-400.0, -90.0), CENTRE.shifted(400.0, -90.0));
         let cut = knife(&view(), from, to).expect("the stroke crosses the ring");
         assert_eq!(cut.sides, [[1, 2, 3, 4].map(NodeId).to_vec(), vec![NodeId(5)]]);
         let back = knife(&view(), to, from).expect("the stroke crosses the ring");
-        assert_eq!(format!("{}", back.command()), "cut n1 n2 n3 n4 from n5");
+        assert_eq!(format!("{}", back.command()), "cut n1 n2 n3 n4 c1 from n5");
     }
 
     #[test]
-    fn a_stroke_between_two_rows_of_nodes_parts_them() {
+    fn a_stroke_parts_nodes_inside_the_ring_and_takes_the_client_along() {
         let view = Run::new("dynamo 1\nsetup nodes=5\n".parse().expect("a valid script"))
             .view_at(Moment::default());
         let cut =
             knife(&view, CENTRE, CENTRE.shifted(200.0, 0.0)).expect("the stroke crosses the ring");
-        assert_eq!(format!("{}", cut.command()), "cut n1 n2 n3 from n4 n5");
+        assert_eq!(format!("{}", cut.command()), "cut n1 n4 n5 from n2 n3 c1");
     }
 
     #[test]

@@ -8,7 +8,8 @@ use dynamo_core::Endpoint;
 use dynamo_sim::View;
 use dynamo_sim::script::{Command, Cut};
 
-use crate::layout::Layout;
+use crate::layout::area::{Area, contains};
+use crate::layout::plan::Plan;
 use crate::shape::{Item, Point, Shape, place};
 
 /// The shortest stroke that can go around anybody.
@@ -75,22 +76,13 @@ pub fn lasso(view: &View, line: &[Point]) -> Option<Lasso> {
     if length < SHORTEST || first.distance(*last) > length * CLOSED {
         return None;
     }
-    let layout = Layout::of(view);
-    let nodes = layout.nodes.iter().map(|(node, spot)| (Endpoint::Node(*node), spot.at));
-    let clients = layout.clients.iter().map(|(client, at)| (Endpoint::Client(*client), *at));
-    let is_inside = |(_, at): &(Endpoint, Point)| goes_around(line, *at);
+    let plan = Plan::of(view);
+    let nodes = plan.layout.nodes.iter().map(|(node, spot)| (Endpoint::Node(*node), spot.at));
+    let card = |area: &Area| area.upper(plan.client_height()).at;
+    let clients = plan.clients.iter().map(|(client, area)| (Endpoint::Client(*client), card(area)));
+    let is_inside = |(_, at): &(Endpoint, Point)| contains(line, *at);
     let inside = nodes.chain(clients).filter(is_inside).map(|(endpoint, _)| endpoint).collect();
     Some(Lasso { line: line.to_vec(), inside })
-}
-
-/// Whether a closed line goes around a place: a ray from there crosses it an odd number of times.
-fn goes_around(line: &[Point], at: Point) -> bool {
-    let ends = line.iter().zip(line.iter().cycle().skip(1));
-    let crosses = |(from, to): &(&Point, &Point)| {
-        let is_beside = (from.y > at.y) != (to.y > at.y);
-        is_beside && at.x < from.x + (at.y - from.y) / (to.y - from.y) * (to.x - from.x)
-    };
-    ends.filter(crosses).count() % 2 == 1
 }
 
 impl Lasso {
@@ -111,22 +103,21 @@ pub fn marks(view: &View, these: &[Endpoint]) -> Vec<Item> {
     if these.is_empty() {
         return Vec::new();
     }
-    let layout = Layout::of(view);
+    let plan = Plan::of(view);
     let mark = |endpoint: &Endpoint| {
-        let (at, radius) = match endpoint {
-            Endpoint::Node(node) => (layout.nodes.get(node)?.at, layout.radius),
+        let shape = match endpoint {
+            Endpoint::Node(node) => Shape::Circle {
+                at: plan.layout.nodes.get(node)?.at,
+                radius: plan.layout.radius + OFF,
+            },
             Endpoint::Client(client) => {
-                (*layout.clients.get(client)?, layout.client_scale * CLIENT_RADIUS)
+                plan.clients.get(client)?.upper(plan.client_height()).grown(3.0).shape(16.0)
             }
         };
-        let shape = Shape::Circle { at, radius: radius + OFF };
         Some(Item::new(format!("mark.{endpoint}"), "knife-side", shape))
     };
     these.iter().filter_map(mark).collect()
 }
-
-/// About as large as a client is drawn.
-const CLIENT_RADIUS: f64 = 26.0;
 
 #[cfg(test)]
 mod tests {
@@ -135,7 +126,7 @@ mod tests {
     use dynamo_core::{ClientId, NodeId};
     use dynamo_sim::{Moment, Run, Script, Time};
 
-    use crate::layout::{CENTRE, polar};
+    use crate::layout::{CENTRE, Layout, polar};
 
     fn view() -> View {
         let text = "dynamo 1\nsetup nodes=5 positions=even n=3 r=2 w=2 seed=1\nat 0s c1 get cart\nuntil 1s\n";
@@ -175,7 +166,7 @@ mod tests {
 
     #[test]
     fn a_client_can_be_cut_off_too() {
-        let client = Layout::of(&view()).clients[&ClientId(1)];
+        let client = Plan::of(&view()).clients[&ClientId(1)].at;
         let line = round(client, 60.0, 1.0);
         assert_eq!(command(&line, Stops::Both).as_deref(), Ok("cut n1 n2 n3 n4 n5 from c1"));
     }

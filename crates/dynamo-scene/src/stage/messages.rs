@@ -1,45 +1,63 @@
 //! Messages on their way and where they were lost. A message stands at exactly
-//! (now - sent) / (due - sent) of its way.
+//! (now - sent) / (due - sent) of its way, which ends early where a partition blocks it.
 
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
 use dynamo_core::{Duration, Message, Subject};
+use dynamo_sim::EventId;
+use dynamo_sim::trace::{Access, Loss};
 use dynamo_sim::view::{Flight, LostFlight};
-use dynamo_sim::{EventId, Time};
 use dynamo_words as say;
 
 use super::chip::{CHIP, Copies, Hint, Look};
 use super::crowd::{Crowd, is_countless, is_crowd, paint_counts};
+use super::flight::{REPLIED, SMALL, WRITTEN, direction, part};
+use super::partition::barrier;
 use super::scene::Scene;
-use super::text::text_width;
+use super::text::{centred, text_width};
+use crate::layout::Way;
 use crate::mark::{cross, drawn_hint, outline, sign};
 use crate::pick::Pick;
-use crate::shape::{Anchor, Item, Shape};
-use crate::words::{self, message_title, shortened};
+use crate::shape::{Anchor, Item, Point, Shape};
+use crate::words::{self, label, message_title, shortened};
 
-/// The side of a message with versions: what is written is nearly as large as a stored copy, a reply
-/// is smaller.
-pub(super) const WRITTEN: f64 = 32.0;
-pub(super) const REPLIED: f64 = 23.0;
-/// Half the size of a message without versions.
-pub(super) const SMALL: f64 = 9.5;
 /// The type size of a value that is not yet a version, and how much of it is told.
 const VALUE: f64 = 17.0;
 const VALUE_SHOWN: usize = 9;
 /// Messages of a crowd have letters where everything is at least of this size.
 const LEAST_FOR_LETTERS: f64 = 0.8;
+/// With more messages of clients in flight than this, they are not named.
+const MOST_NAMED: usize = 8;
+/// The font size of a message's name.
+const NAME: f64 = 17.0;
 /// How long a loss stays visible.
 const LOSS_FADES: Duration = Duration::millis(400);
 
-/// The part of the way behind a message at a time.
-pub(super) fn part(flight: &Flight, now: Time) -> f64 {
-    let length = flight.due.since(flight.sent).as_micros();
-    if length == 0 {
-        return 1.0;
-    }
-    (now.since(flight.sent).as_micros() as f64 / length as f64).clamp(0.0, 1.0)
+/// The way of a message, and the part of it that the message will cover.
+fn route(scene: &Scene<'_>, flight: &Flight) -> Option<(Way, f64)> {
+    let (from, to) = (flight.name.from, flight.name.to);
+    let way = scene.layout.way(from, to)?;
+    let end = if is_crowd(scene.view) { None } else { barrier(scene, from, to, &way) };
+    Some((way, end.unwrap_or(1.0)))
+}
+
+/// The way of a lost message, and the part of it at which the message was lost.
+fn route_of_loss(scene: &Scene<'_>, lost: &LostFlight) -> Option<(Way, f64)> {
+    let (way, end) = route(scene, &lost.flight)?;
+    Some((way, part(&lost.flight, lost.at) * if lost.why == Loss::Cut { end } else { 1.0 }))
+}
+
+/// Draws what a message is, below it.
+fn paint_name(scene: &Scene<'_>, id: EventId, flight: &Flight, at: Point, items: &mut Vec<Item>) {
+    let request = match &flight.name.subject {
+        Subject::Request(request) => scene.view.requests.get(request),
+        _ => None,
+    };
+    let of_get = request.is_some_and(|it| matches!(it.started.access, Access::Get { .. }));
+    let shape = centred(at.shifted(0.0, 24.0), label(&flight.message, of_get).into(), NAME);
+    items.push(Item::new(format!("message.{}.name", id.0), "note message-name", shape));
 }
 
 fn is_picked(scene: &Scene<'_>, id: EventId, flight: &Flight) -> bool {
@@ -59,13 +77,13 @@ pub(super) fn paint_ways(scene: &Scene<'_>, items: &mut Vec<Item>) {
         if (is_crowd(scene.view) || flight.message.is_background()) && !is_picked {
             continue;
         }
-        let Some(way) = scene.layout.way(flight.name.from, flight.name.to) else { continue };
+        let Some((way, end)) = route(scene, flight) else { continue };
         let class = match (is_picked, flight.message.is_request()) {
             (true, _) => "way picked",
             (false, true) => "way",
             (false, false) => "way reply",
         };
-        let d = format!("{}{}", way.path(), way.arrow(1.0, 10.0));
+        let d = format!("{}{}", way.path_to(end), way.arrow(end, 10.0));
         items.push(Item::new(format!("way.{}", id.0), class, Shape::Path { d }));
     }
     for lost in &scene.view.losses {
@@ -76,8 +94,8 @@ pub(super) fn paint_ways(scene: &Scene<'_>, items: &mut Vec<Item>) {
         if flight.message.is_background() {
             continue;
         }
-        let Some(way) = scene.layout.way(flight.name.from, flight.name.to) else { continue };
-        let shape = Shape::Path { d: way.path() };
+        let Some((way, end)) = route_of_loss(scene, lost) else { continue };
+        let shape = Shape::Path { d: way.path_to(end) };
         items.push(Item {
             faded,
             ..Item::new(format!("lost.{}.way", lost.id.0), "way lost", shape)
@@ -91,19 +109,22 @@ pub(super) fn paint(scene: &Scene<'_>, items: &mut Vec<Item>) {
         paint_counts(scene, items);
     } else {
         let mut crowd = Crowd::default();
-        for (id, flight) in &scene.view.flights {
-            paint_flight(scene, *id, flight, &mut crowd, items);
+        let flights = &scene.view.flights;
+        let has_names =
+            flights.values().filter(|it| !it.message.is_background()).count() <= MOST_NAMED;
+        for (id, flight) in flights {
+            let Some((way, end)) = route(scene, flight) else { continue };
+            let at = way.at(part(flight, scene.view.moment.time) * end);
+            if has_names && !flight.message.is_background() {
+                paint_name(scene, *id, flight, at, items);
+            }
+            paint_flight(scene, *id, flight, at, &mut crowd, items);
         }
         crowd.paint(scale(scene), items);
     }
     for lost in &scene.view.losses {
         paint_loss(scene, lost, items);
     }
-}
-
-/// Whether a message asks or answers, as a class.
-pub(super) fn direction(message: &Message) -> &'static str {
-    if message.is_request() { "request" } else { "reply" }
 }
 
 /// The side of a message that carries versions.
@@ -120,12 +141,11 @@ fn paint_flight(
     scene: &Scene<'_>,
     id: EventId,
     flight: &Flight,
+    at: Point,
     crowd: &mut Crowd,
     items: &mut Vec<Item>,
 ) {
     let (name, message) = (&flight.name, &flight.message);
-    let Some(way) = scene.layout.way(name.from, name.to) else { return };
-    let at = way.at(part(flight, scene.view.moment.time));
     let carried = scene.letters.carried(message);
     let is_picked = is_picked(scene, id, flight);
     let is_one_of_many = !is_picked && is_crowd(scene.view);
@@ -197,13 +217,9 @@ fn value(message: &Message) -> Option<String> {
 
 fn paint_loss(scene: &Scene<'_>, lost: &LostFlight, items: &mut Vec<Item>) {
     let flight = &lost.flight;
-    let (Some(faded), Some(way)) =
-        (scene.faded(lost.at, LOSS_FADES), scene.layout.way(flight.name.from, flight.name.to))
-    else {
-        return;
-    };
-    let at = way.at(part(flight, lost.at));
-    let d = cross(at, 8.0 * scene.layout.scale.max(0.6));
+    let Some(faded) = scene.faded(lost.at, LOSS_FADES) else { return };
+    let Some((way, end)) = route_of_loss(scene, lost) else { return };
+    let d = cross(way.at(end), 8.0 * scene.layout.scale.max(0.6));
     let carried = scene.letters.carried(&flight.message);
     let title = message_title(
         &flight.name,

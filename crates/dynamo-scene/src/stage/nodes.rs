@@ -12,10 +12,9 @@ use dynamo_sim::view::NodeView;
 use dynamo_words as say;
 
 use super::crowd::is_crowd;
+use super::preference::OTHERS;
 use super::scene::Scene;
-use super::space::Area;
 use super::text::{centred, fitted_name};
-use super::walk::OTHERS;
 use super::{changes, quorum, ring};
 use crate::layout::{Spot, arc, polar};
 use crate::letters::spelled;
@@ -29,7 +28,7 @@ use crate::words::{machines, members};
 /// The smallest and the largest font size of a node's name.
 const NAME: (f64, f64) = (14.0, 24.0);
 /// A node of this radius has room for a second line.
-const TWO_LINES: f64 = 24.0;
+const TWO_LINES: f64 = 18.0;
 /// How far the end of an arc that shrinks moves at once.
 const DIAL_STEP: f64 = 0.75;
 /// The least radius of the area that takes a press.
@@ -43,12 +42,13 @@ pub(super) fn paint(scene: &Scene<'_>, items: &mut Vec<Item>) {
     }
     for (node, view) in &scene.view.nodes {
         let Some(spot) = scene.layout.nodes.get(node) else { continue };
-        let mut at = paint_body(scene, *node, view, spot, items);
+        paint_body(scene, *node, view, spot, items);
+        let mut at = spot.at;
         let (name, mut size) = name_label(scene, *node);
         let class = if view.is_up() { "name" } else { "name down" };
         if let Some(text) = subtitles.remove(node) {
             let radius = scene.layout.radius;
-            let (text, small) = fitted_name(&text, (6.0, radius * 0.58), radius * 1.3);
+            let (text, small) = fitted_name(&text, (6.0, radius * 0.6), radius * 1.4);
             let shape = centred(at.shifted(0.0, radius * 0.42), text, small);
             items.push(Item::new(
                 format!("node.{node}.subtitle"),
@@ -63,22 +63,22 @@ pub(super) fn paint(scene: &Scene<'_>, items: &mut Vec<Item>) {
 }
 
 /// The name inside a node, and its font size.
-pub(super) fn name_label(scene: &Scene<'_>, node: NodeId) -> (String, f64) {
+fn name_label(scene: &Scene<'_>, node: NodeId) -> (String, f64) {
     let radius = scene.layout.radius;
     let largest =
         if scene.layout.holds_names() { (radius * 0.76).max(NAME.0) } else { radius * 1.3 };
-    fitted_name(
-        &scene.view.name(node),
-        (NAME.0, largest.min(NAME.1)),
-        radius * if scene.layout.is_on_ring() { 1.7 } else { 1.55 },
-    )
+    fitted_name(&scene.view.name(node), (NAME.0, largest.min(NAME.1)), radius * 1.7)
 }
 
-/// The second lines of nodes on the ring: positions if it has a scale, or else shares if they differ.
+/// The second lines of nodes: shares of the ring, unless equal ranges show them, or else positions
+/// on a ring that has a scale.
 fn subtitles(scene: &Scene<'_>) -> Map<NodeId, String> {
     let ring = &scene.view.ring;
-    if !scene.layout.is_on_ring() || scene.layout.radius < TWO_LINES {
+    if scene.layout.radius < TWO_LINES {
         return Map::new();
+    }
+    if !scene.layout.is_on_ring() {
+        return ring::shares(ring);
     }
     let Some(scale) = ring.scale() else {
         let shares = ring::shares(ring);
@@ -96,7 +96,7 @@ fn paint_token(scene: &Scene<'_>, node: NodeId, spot: &Spot, items: &mut Vec<Ite
     let is_joining =
         || scene.view.newest().pending.as_ref().is_some_and(|it| it.next.member(node).is_some());
     let state = match scene.view.ring.member(node) {
-        Some(_) if at != spot.at => "",
+        Some(_) if at.distance(spot.at) > 1.0 => "",
         None if is_joining() => " joining",
         _ => return,
     };
@@ -111,23 +111,16 @@ fn paint_token(scene: &Scene<'_>, node: NodeId, spot: &Spot, items: &mut Vec<Ite
     items.push(Item::new(format!("token.{node}"), class, shape).titled(title));
 }
 
-/// Draws a disc, or the part of a box above the node's share. Returns its centre.
 fn paint_body(
     scene: &Scene<'_>,
     node: NodeId,
     view: &NodeView,
     spot: &Spot,
     items: &mut Vec<Item>,
-) -> Point {
+) {
     let radius = scene.layout.radius;
-    let (at, shape, form) = if scene.layout.is_on_ring() {
-        (spot.at, Shape::Circle { at: spot.at, radius }, " disc")
-    } else {
-        let Area { at, width, height, corner } = Area::node(&scene.layout, spot.at);
-        let at = at.shifted(0.0, -height * 0.2);
-        (at, Area::new(at, (width - 2.0, height * 0.6 - 2.0)).shape(corner - 1.0), "")
-    };
-    let form = if scene.layout.is_crowded() { " small" } else { form };
+    let (at, shape) = (spot.at, Shape::Circle { at: spot.at, radius });
+    let form = if scene.layout.is_crowded() { " small" } else { " disc" };
     let state = if view.is_up() { "up" } else { "down" };
     let role = if scene.rank(node).is_some() { " primary" } else { "" };
     let outside = if scene.view.ring.member(node).is_none() { " outside" } else { "" };
@@ -137,10 +130,9 @@ fn paint_body(
     let title = standing.map(|standing| format!("{}: {standing}", scene.view.name(node)));
     items.push(Item { title, ..Item::new(format!("node.{node}"), class, shape) });
     if !view.is_up() {
-        let d = cross(at, radius * if scene.layout.is_on_ring() { 0.68 } else { 0.46 });
+        let d = cross(at, radius * 0.68);
         items.push(Item::new(format!("node.{node}.cross"), "cross", Shape::Path { d }));
     }
-    at
 }
 
 /// Draws whether a node waits for its disk, and at a picked one what comes round again.
@@ -170,7 +162,7 @@ fn paint_disk(
     }
     let radius = scene.layout.radius;
     let (width, height) = (radius * 0.6, (radius * 0.12).max(2.0));
-    let at = spot.at.shifted(0.0, radius * if scene.layout.is_on_ring() { 0.76 } else { -0.74 });
+    let at = spot.at.shifted(0.0, radius * 0.76);
     let shape = Shape::Rectangle { at, width, height, corner: height / 2.0 };
     let title = say::ring::waits_for_its_disk(scene.view.name(node));
     items.push(Item::new(format!("node.{node}.disk"), "disk", shape).titled(title));
@@ -217,21 +209,6 @@ pub(super) fn dial(scene: &Scene<'_>, at: Point, radius: f64, (from, to): (Time,
     arc(at, radius, 0.0, TAU * libm::ceil(left * steps) / steps)
 }
 
-/// The running nodes that believe a node to be down.
-pub(super) fn believers(scene: &Scene<'_>, node: NodeId) -> Vec<NodeId> {
-    let holds = |view: &NodeView| view.is_up() && view.suspects.contains_key(&node);
-    scene.view.nodes.iter().filter(|(_, view)| holds(view)).map(|(by, _)| *by).collect()
-}
-
-/// Who suspects a node, in a sentence.
-pub(super) fn belief_sentence(scene: &Scene<'_>, believers: &[NodeId], node: NodeId) -> String {
-    let (names, node) = (scene.names(believers), scene.view.name(node));
-    match believers {
-        [_] => say::ring::suspicion(names, node),
-        _ => say::ring::suspicions(names, node),
-    }
-}
-
 /// Lines from the picked node to those that it believes to be down.
 fn paint_beliefs(scene: &Scene<'_>, items: &mut Vec<Item>) {
     let Some(Pick::Node(node)) = scene.pick else { return };
@@ -240,6 +217,22 @@ fn paint_beliefs(scene: &Scene<'_>, items: &mut Vec<Item>) {
         let Some(way) = scene.layout.way((*node).into(), (*suspect).into()) else { continue };
         let id = format!("belief.{node}.{suspect}");
         items.push(Item::new(id, "belief-line", Shape::Path { d: way.path() }));
+    }
+}
+
+/// In a node's local view, marks that node and those about which it is wrong.
+pub(super) fn paint_local_view(scene: &Scene<'_>, items: &mut Vec<Item>) {
+    let Some(eyes) = scene.eyes else { return };
+    let radius = scene.layout.radius + 6.0 * scene.layout.scale.max(0.5);
+    for (node, spot) in &scene.layout.nodes {
+        let shape = Shape::Circle { at: spot.at, radius };
+        if *node == eyes {
+            let title = say::eyes::belief(scene.view.name(eyes));
+            items.push(Item::new(format!("eyes.{eyes}"), "eyes", shape.clone()).titled(title));
+        }
+        if scene.differences.iter().any(|it| it.node() == Some(*node)) {
+            items.push(Item::new(format!("differs.{node}"), "differs", shape));
+        }
     }
 }
 
@@ -279,6 +272,9 @@ fn state(scene: &Scene<'_>, node: NodeId, view: &NodeView) -> String {
             all => parts.push(say::ring::holds_versions(spelled(all))),
         }
     }
+    if scene.plan.sides.is_split() {
+        parts.push(say::region::side(scene.plan.sides.side(node) + 1));
+    }
     parts.extend(machines::signs(view).into_iter().map(|sign| sign.said));
     let mut owners: Vec<NodeId> = replicas::hints(view).map(|(owner, ..)| owner).collect();
     owners.dedup();
@@ -290,7 +286,7 @@ fn state(scene: &Scene<'_>, node: NodeId, view: &NodeView) -> String {
     if !suspects.is_empty() {
         parts.push(say::ring::suspects(scene.names(&suspects)));
     }
-    let believers = believers(scene, node);
+    let believers = scene.suspecting(node);
     if !believers.is_empty() {
         parts.push(say::ring::suspected_by(scene.names(&believers)));
     }

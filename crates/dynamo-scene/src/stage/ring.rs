@@ -10,8 +10,7 @@ use dynamo_core::{NodeId, Position, Range, Ring, Strategy};
 use dynamo_words as say;
 
 use super::scene::Scene;
-use super::space::Area;
-use super::text::{centred, fitted_name, text_width};
+use super::text::{centred, fitted_name};
 use crate::layout::{CENTRE, angle_of, arc, clockwise, polar};
 use crate::node_class;
 use crate::pick::Pick;
@@ -23,7 +22,7 @@ pub(super) const MOST_ITEMS: usize = 256;
 pub(super) const SAMPLES: usize = 1024;
 /// The space between two ranges, and the length that a range needs for a label.
 const GAP: f64 = 2.0;
-pub(super) const LABELLED: f64 = 15.0;
+const LABELLED: f64 = 13.0;
 
 pub(super) fn paint(scene: &Scene<'_>, items: &mut Vec<Item>) {
     match scene.view.ring.partitions().len() {
@@ -32,7 +31,6 @@ pub(super) fn paint(scene: &Scene<'_>, items: &mut Vec<Item>) {
     }
     if !scene.layout.is_on_ring() {
         paint_tokens(scene, items);
-        paint_shares(scene, items);
     }
 }
 
@@ -54,7 +52,7 @@ fn paint_ranges(scene: &Scene<'_>, items: &mut Vec<Item>) {
         let item = Item::new(format!("vnode.{}", partition.0), class, Shape::Path { d });
         items.push(item.titled(say::ring_label::range(&name)).picking(Pick::Node(owner)));
         if !scene.layout.is_on_ring() && sweep * band >= LABELLED {
-            let (text, size) = fitted_name(&name, (14.5, 17.0), (sweep * band - GAP).min(22.0));
+            let (text, size) = fitted_name(&name, (13.0, 15.0), (sweep * band - GAP).min(22.0));
             // An initial says more than an ellipsis.
             let text = if text.ends_with('…') { name.chars().take(1).collect() } else { text };
             let shape = centred(polar(from + sweep / 2.0, band), text, size);
@@ -110,7 +108,7 @@ fn paint_tokens(scene: &Scene<'_>, items: &mut Vec<Item>) {
     }
     for node in ring.members().iter().map(|member| member.node) {
         for (index, angle) in ring.marks_of(node).map(angle_of).enumerate() {
-            let shape = Shape::Circle { at: polar(angle, band + 12.0), radius: 4.0 };
+            let shape = Shape::Circle { at: polar(angle, band + 11.0), radius: 4.0 };
             let class = format!("walk token {}", node_class(node));
             let item = Item::new(format!("token.{node}.{index}"), class, shape);
             items.push(item.titled(say::ring_label::token(scene.view.name(node))));
@@ -129,18 +127,4 @@ pub(super) fn shares(ring: &Ring) -> Map<NodeId, String> {
         percent => format!("{percent}%"),
     };
     dynamo_core::collections::map(sweeps.iter().map(|(node, sweep)| (*node, percent(*sweep))))
-}
-
-/// The lower part of each node's box. It belongs to this layer because it changes with the ring.
-fn paint_shares(scene: &Scene<'_>, items: &mut Vec<Item>) {
-    let mut shares = shares(&scene.view.ring);
-    for (node, spot) in &scene.layout.nodes {
-        let area = Area::node(&scene.layout, spot.at);
-        let text = shares.remove(node).unwrap_or_else(|| "0%".into());
-        let class = format!("name plate {}", node_class(*node));
-        items.push(Item::new(format!("share.{node}.plate"), class, area.shape(area.corner)));
-        let size = (area.height * 0.32).min(area.width * 0.9 / text_width(&text, 1.0));
-        let shape = centred(spot.at.shifted(0.0, area.height * 0.31), text, size);
-        items.push(Item::new(format!("share.{node}"), "name percent", shape));
-    }
 }

@@ -1,17 +1,17 @@
-//! What every part of the picture needs to know.
+//! What there is to show, and where. Every painter reads this and nothing reads a painter.
 
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use dynamo_core::{Duration, Key, NodeId, Versions};
+use dynamo_core::{Duration, Key, NodeId, RequestId, Versions};
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{Time, View};
 
 use super::belief::Difference;
-use super::space::{Area, Space};
-use super::walk::Walk;
+use super::preference::Walk;
 use crate::gossip::{self, Phase, Spread};
 use crate::layout::Layout;
+use crate::layout::plan::Plan;
 use crate::letters::Letters;
 use crate::pick::Pick;
 use crate::replicas::{self, Status};
@@ -24,7 +24,8 @@ pub(super) struct Scene<'a> {
     pub view: &'a View,
     pub focus: Option<&'a Key>,
     pub pick: Option<&'a Pick>,
-    pub layout: Layout,
+    pub plan: &'a Plan,
+    pub layout: &'a Layout,
     pub letters: Letters,
     /// The walk from the focused key, the latest request for it, and the merge of its replicas.
     pub walk: Option<Walk>,
@@ -32,47 +33,57 @@ pub(super) struct Scene<'a> {
     pub latest: Versions,
     /// The membership change that is not complete yet.
     pub spread: Option<Spread>,
-    /// The button that heals a network partition, if there is one.
-    pub heal: Option<Area>,
-    /// What is taken before the nodes get their labels.
-    pub space: Space,
     /// Whose view it is; nobody's is how things stand.
     pub eyes: Option<NodeId>,
     /// In what that view is wrong.
     pub differences: Vec<Difference>,
+    /// What was wrong with the results of requests.
+    pub flags: &'a [(RequestId, String)],
 }
 
 impl<'a> Scene<'a> {
     pub fn of(
         view: &'a View,
+        plan: &'a Plan,
         eyes: Option<NodeId>,
         focus: Option<&'a Key>,
         pick: Option<&'a Pick>,
     ) -> Self {
-        let (layout, letters) = (Layout::of(view), Letters::of(view, focus));
-        let mut space = Space::of(&layout);
-        if eyes.is_some() {
-            space.take(super::eyes::NOTE_AREA);
-        }
         let request = focus.and_then(|key| replicas::latest_request(view, key));
         let is_selected = matches!(pick, Some(Pick::Key(key)) if focus == Some(key));
-        let walk = focus.map(|key| Walk::of(view, key, request, is_selected, &layout, &mut space));
         Scene {
             view,
             focus,
             pick,
-            layout,
-            letters,
-            walk,
+            plan,
+            layout: &plan.layout,
+            letters: Letters::of(view, focus),
+            walk: focus.map(|key| Walk::of(view, key, request, is_selected)),
             request,
             latest: focus.map(|key| replicas::merged(view, key)).unwrap_or_default(),
             // One node cannot see what the others know.
             spread: gossip::latest(view).filter(|it| eyes.is_none() && it.phase != Phase::Complete),
-            heal: (!view.links.cuts.is_empty()).then(|| space.place_in_corner(super::cuts::HEAL)),
-            space,
             eyes,
             differences: Vec::new(),
+            flags: &[],
         }
+    }
+
+    /// The request whose quorum is shown: the selected one, or else the focused key's latest.
+    pub fn counted_request(&self) -> Option<&'a RequestView> {
+        let picked = match self.pick {
+            Some(Pick::Request(id)) => self.view.requests.get(id).map(|it| &**it),
+            _ => None,
+        };
+        picked.or(self.request)
+    }
+
+    /// The running nodes that suspect a node.
+    pub fn suspecting(&self, node: NodeId) -> Vec<NodeId> {
+        let all = self.view.nodes.iter();
+        all.filter(|(_, it)| it.is_up() && it.suspects.contains_key(&node))
+            .map(|it| *it.0)
+            .collect()
     }
 
     /// Whether what a node holds can be seen.

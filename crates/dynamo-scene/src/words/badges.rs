@@ -44,7 +44,11 @@ const fn badge(classes: &'static [&'static str], what: &'static str, origin: Ori
 pub const BADGES: [Badge; 23] = [
     badge(&["vnode"], say::badge::VIRTUAL_NODE, Origin::Paper("4.2, 6.2")),
     badge(&["walk", "place", "key-mark", "key-name"], say::badge::KEY, Origin::Paper("4.2, 4.3")),
-    badge(&["node", "name", "standing", "tether"], say::badge::NODES, Origin::Drawn),
+    badge(
+        &["node", "name", "standing", "tether", "frame", "holder", "role", "remark", "more"],
+        say::badge::NODES,
+        Origin::Drawn,
+    ),
     badge(&["cross", "down-word"], say::badge::DOWN, Origin::Drawn),
     badge(&["belief", "belief-line"], say::badge::BELIEF, Origin::Paper("4.8.3")),
     badge(&["chip tombstone", "chip-letter tombstone"], say::badge::TOMBSTONE, Origin::Ours),
@@ -53,7 +57,11 @@ pub const BADGES: [Badge; 23] = [
         say::badge::BUFFER,
         Origin::Paper("6.1"),
     ),
-    badge(&["chip", "chip-letter"], say::badge::VERSION, Origin::Paper("4.4")),
+    badge(
+        &["chip", "chip-letter", "value", "vector", "current", "stale", "sibling"],
+        say::badge::VERSION,
+        Origin::Paper("4.4"),
+    ),
     badge(&["hint-chip", "hint-owner", "timer scan"], say::badge::HINT, Origin::Paper("4.6")),
     badge(&["timer gossip"], say::badge::GOSSIP, Origin::Paper("4.8.1")),
     badge(&["timer exchange"], say::badge::EXCHANGE, Origin::Paper("4.7")),
@@ -69,12 +77,12 @@ pub const BADGES: [Badge; 23] = [
     ),
     badge(&["lost"], say::badge::LOST, Origin::Drawn),
     badge(&["sign", "outcome", "outcome-sign"], say::badge::OUTCOME, Origin::Ours),
+    badge(&["client", "client-name"], say::badge::CLIENT, Origin::Paper("4.4")),
     badge(
-        &["client", "client-name", "client-last", "seen", "seen-letter"],
-        say::badge::CLIENT,
-        Origin::Paper("4.4"),
+        &["tear", "broken", "broken-bar", "broken-head", "shut", "region", "region-name"],
+        say::badge::CUT,
+        Origin::Ours,
     ),
-    badge(&["tear", "broken", "broken-bar", "broken-head", "shut"], say::badge::CUT, Origin::Ours),
     badge(&["eyes", "eyes-note", "differs", "differs-word"], say::badge::EYES, Origin::Drawn),
     badge(
         &["stop", "heal", "heal-word", "knife", "knife-side", "lasso"],

@@ -191,12 +191,12 @@ texts! {
     ONLY_DRAWN = "visual aid";
     VIRTUAL_NODE = "A range of the ring and the node responsible for it";
     KEY = "A key, its range, and the clockwise walk that builds its preference list";
-    NODES = "Nodes; the key's primary replicas are marked";
+    NODES = "A node, and its card with its role for the key";
     DOWN = "A node that is down, whether or not others have detected it";
     BELIEF = "Failure detection: which node suspects which";
     TOMBSTONE = "A tombstone, which marks a deletion";
     BUFFER = "Buffered writes and the time until the next flush";
-    VERSION = "A stored version, identified by letter and colour";
+    VERSION = "A stored version, identified by its letter";
     HINT = "A hint, its intended replica and the time until the next handoff attempt";
     GOSSIP = "Time until the next gossip round";
     EXCHANGE = "Time until the next anti-entropy round";
@@ -208,8 +208,8 @@ texts! {
     MESSAGE = "A message in flight: requests are filled, responses are hollow";
     LOST = "A lost message";
     OUTCOME = "The result of a request: succeeded, failed or timed out";
-    CLIENT = "A client, and the versions that its context covers";
-    CUT = "A network partition";
+    CLIENT = "A client, with its last request and the result";
+    CUT = "The sides of a network partition, or zones; a blocked link";
     EYES = "A node's local view and where it differs from the actual state";
     PRESSED = "Selectable items, and a partition being drawn";
     TITLE = "Legend";

@@ -41,3 +41,44 @@ texts! {
     INFORMED = "knows the membership change";
     UNINFORMED = "does not know the membership change yet";
 }
+
+texts! {
+    /// The cards of nodes and clients. A line holds about 16 characters.
+    #[doc(hidden)]
+    mod card;
+
+    FALLBACK = "fallback";
+    COORDINATOR = "coordinator";
+    SKIPPED = "skipped";
+    SAME_ZONE = "zone has a replica";
+    listed(rank) = "{rank} in list";
+    hints(count) = "{count} hints";
+    hints_for(count, owner) = "{count} hints for {owner}";
+    suspects(node) = "{node} suspects it";
+    suspect(nodes) = "{nodes} suspect it";
+    suspected_by_many(count) = { 1 => "1 node suspects it", _ => "{count} nodes suspect it" };
+    CLIENT = "client";
+    GET = "get";
+    PUT = "put";
+    DELETE = "delete";
+    FAILED = "failed";
+    UNKNOWN = "unknown";
+    WAITING = "waiting";
+    NO_VALUE = "no value";
+    ISOLATED = "reaches no node";
+    BOTH_SIDES = "on both sides";
+}
+
+texts! {
+    /// The sides of a partition, zones and blocked links.
+    #[doc(hidden)]
+    mod region;
+
+    side(number) = "Side {number}";
+    zone(name) = "Zone {name}";
+    zone_latency(time) = "Between zones: about {time} each way";
+    PARTITION = "Network partition";
+    BLOCKED = "× blocked link";
+    HELD = "× messages held back";
+    held(link) = "Messages are held back {link}.";
+}

@@ -1,0 +1,25 @@
+//! What single messages and crowds of them have in common.
+
+use dynamo_core::Message;
+use dynamo_sim::Time;
+use dynamo_sim::view::Flight;
+
+/// The side of a message with versions: a write is larger than a reply.
+pub(super) const WRITTEN: f64 = 27.0;
+pub(super) const REPLIED: f64 = 22.0;
+/// Half the size of a message without versions.
+pub(super) const SMALL: f64 = 9.5;
+
+/// The part of the way behind a message at a time.
+pub(super) fn part(flight: &Flight, now: Time) -> f64 {
+    let length = flight.due.since(flight.sent).as_micros();
+    if length == 0 {
+        return 1.0;
+    }
+    (now.since(flight.sent).as_micros() as f64 / length as f64).clamp(0.0, 1.0)
+}
+
+/// Whether a message asks or answers, as a class.
+pub(super) fn direction(message: &Message) -> &'static str {
+    if message.is_request() { "request" } else { "reply" }
+}

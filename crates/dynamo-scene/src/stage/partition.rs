@@ -1,0 +1,155 @@
+//! Who can reach whom: the shaded sides of a partition, the zones, and single blocked links.
+
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+use dynamo_core::Endpoint;
+use dynamo_core::collections::{Map, Set};
+use dynamo_words as say;
+
+use super::scene::Scene;
+use super::text::{centred, fitted, text_width};
+use crate::layout::Way;
+use crate::layout::regions::Group;
+use crate::mark::cross;
+use crate::shape::{Item, Point, Shape, place};
+use crate::words::{Names, listed};
+
+/// The most blocked links that are drawn, and that are named in a sentence.
+const LINKS_DRAWN: usize = 160;
+const LINKS_NAMED: usize = 24;
+/// The smallest and the largest font size of a region's name.
+const TITLE: (f64, f64) = (14.0, 19.0);
+/// The number of fills; names tell further regions apart.
+const FILLS: usize = 4;
+
+fn line(points: &[Point]) -> String {
+    format!("M{}", points.iter().map(|at| place(*at)).collect::<Vec<_>>().join("L"))
+}
+
+/// Draws the regions. A partition decides their fill; without one, the zones do.
+pub(super) fn paint_regions(scene: &Scene<'_>, items: &mut Vec<Item>) {
+    let (regions, is_split) = (&scene.plan.regions, scene.plan.sides.is_split());
+    let zones: Set<_> = regions.iter().filter_map(|it| it.group.zone.clone()).collect();
+    let (mut tears, mut borders) = (String::new(), String::new());
+    for (index, region) in regions.iter().enumerate() {
+        let Group { side, zone } = &region.group;
+        let number = zones.iter().position(|it| Some(it) == zone.as_ref()).unwrap_or(0);
+        let class = match is_split {
+            true => format!("region side s{}", side % FILLS),
+            false => format!("region zone z{}", number % FILLS),
+        };
+        let d = line(&region.outline) + "Z";
+        items.push(Item::new(format!("region.{index}"), class, Shape::Path { d }));
+        let before = &regions[(index + regions.len() - 1) % regions.len()];
+        *(if before.group.side == *side { &mut borders } else { &mut tears }) +=
+            &line(&region.boundary);
+    }
+    for (id, class, d) in [
+        ("zone.border", "region border", borders),
+        ("cut.gap", "region gap", tears.clone()),
+        ("cut.tear", "tear", tears),
+    ] {
+        items.extend((!d.is_empty()).then(|| Item::new(id, class, Shape::Path { d })));
+    }
+    for (index, area) in &scene.plan.titles {
+        let Group { side, zone } = &regions[*index].group;
+        let side = is_split.then(|| say::region::side(side + 1));
+        let (long, short) = match (side, zone) {
+            (Some(side), Some(zone)) => (format!("{side} · {zone}"), side),
+            (None, Some(zone)) => (say::region::zone(zone), zone.as_str().into()),
+            (Some(side), None) => (side.clone(), side),
+            (None, None) => continue,
+        };
+        let text = if text_width(&long, TITLE.0) <= area.width { long } else { short };
+        let size = (area.width / text_width(&text, 1.0)).clamp(TITLE.0, TITLE.1);
+        let shape = centred(area.at, fitted(&text, size, area.width), size);
+        items.push(Item::new(format!("region.{index}.name"), "region-name", shape));
+    }
+}
+
+/// The part of its way that a message covers before a partition stops it: up to the boundary, or
+/// to the mark on a blocked link. None if nothing stops it.
+pub(super) fn barrier(scene: &Scene<'_>, from: Endpoint, to: Endpoint, way: &Way) -> Option<f64> {
+    const STEPS: u8 = 32;
+    if !scene.view.links.cuts.holds_back(from, to) {
+        return None;
+    }
+    let side = |part: f64| scene.plan.side_at(way.at(part));
+    let start = side(0.0);
+    let parts = (1..=STEPS).map(|step| f64::from(step) / f64::from(STEPS));
+    let crossed = parts.filter(|_| start != side(1.0)).find(|part| side(*part) != start);
+    Some(crossed.map_or(0.5, |part| part - 0.5 / f64::from(STEPS)))
+}
+
+/// The cut links that no boundary explains.
+pub(super) fn blocked<'a>(scene: &'a Scene<'_>) -> impl Iterator<Item = (Endpoint, Endpoint)> + 'a {
+    let (view, plan) = (scene.view, scene.plan);
+    let clients = plan.clients.iter().filter(|_| !view.links.cuts.is_empty());
+    let reached: Map<_, _> =
+        clients.map(|(it, _)| (*it, plan.sides.reached_by(view, *it))).collect();
+    view.links.cuts.iter().filter(move |pair| match *pair {
+        (Endpoint::Node(a), Endpoint::Node(b)) => plan.sides.side(a) == plan.sides.side(b),
+        (Endpoint::Client(client), Endpoint::Node(node))
+        | (Endpoint::Node(node), Endpoint::Client(client)) => {
+            reached.get(&client).is_some_and(|it| it.contains(&plan.sides.side(node)))
+        }
+        (Endpoint::Client(_), Endpoint::Client(_)) => false,
+    })
+}
+
+/// Draws each blocked link as a line with a cross. One that is blocked in one direction is an arrow
+/// that ends at its cross. Links that hold messages back are drawn alike, in another colour.
+pub(super) fn paint_links(scene: &Scene<'_>, items: &mut Vec<Item>) {
+    let links = &scene.view.links;
+    let cut = blocked(scene).map(|it| (it, "cut", links.cuts.holds_back(it.1, it.0)));
+    let held = links.clogs.iter().map(|it| (it, "held", links.clogs.holds_back(it.1, it.0)));
+    let all = cut.chain(held).filter(|((from, to), _, is_both)| !is_both || from < to);
+    for ((from, to), kind, is_both) in all.take(LINKS_DRAWN) {
+        let Some(way) = scene.layout.way(from, to) else { continue };
+        let (id, names) = (format!("{kind}.link.{from}.{to}"), Names::of(scene.view));
+        let link = say::cut::from_to(names.endpoint(from), names.endpoint(to));
+        let title =
+            if kind == "cut" { say::cut::nothing_passes(link) } else { say::region::held(link) };
+        items.push(Item::new(id.clone(), format!("broken {kind}"), Shape::Path { d: way.path() }));
+        if !is_both {
+            let before = 0.5 - 12.0 / way.at(0.0).distance(way.at(1.0)).max(30.0);
+            let d = way.path_to(before) + &way.arrow(before, 11.0);
+            items.push(Item::new(
+                format!("{id}.head"),
+                format!("broken-head {kind}"),
+                Shape::Path { d },
+            ));
+        }
+        let mark = Shape::Path { d: cross(way.at(0.5), 6.0) };
+        items
+            .push(Item::new(format!("{id}.bar"), format!("broken-bar {kind}"), mark).titled(title));
+    }
+}
+
+/// What is cut, in a sentence.
+pub(super) fn sentence(scene: &Scene<'_>) -> String {
+    let sides = &scene.plan.sides;
+    let names: Vec<String> =
+        (0..sides.count()).map(|side| scene.names(&sides.nodes(side))).collect();
+    let split = match names.as_slice() {
+        [one, other] => say::cut::two_sides(one, other),
+        [_, _, ..] => say::cut::groups(names.len(), names.join("; ")),
+        _ => String::new(),
+    };
+    let mut links: Vec<_> = blocked(scene).take(LINKS_NAMED).collect();
+    if links.is_empty() && split.is_empty() {
+        links = scene.view.links.cuts.iter().take(LINKS_NAMED).collect();
+    }
+    let name = |endpoint| Names::of(scene.view).endpoint(endpoint);
+    let from = |all: &[(Endpoint, Endpoint)]| {
+        let targets: Vec<String> = all.iter().map(|(_, to)| name(*to)).collect();
+        say::cut::from_to(name(all[0].0), listed(&targets))
+    };
+    let told: Vec<String> = links.chunk_by(|a, b| a.0 == b.0).map(from).collect();
+    match told.is_empty() {
+        true => split,
+        false => format!("{split} {}", say::cut::nothing_passes(told.join(", "))).trim().into(),
+    }
+}

@@ -1,0 +1,28 @@
+//! Data flows one way through the stage: its modules import each other without a cycle.
+
+use std::collections::BTreeMap;
+use std::fs;
+
+#[test]
+fn the_stage_has_no_import_cycle() {
+    let folder = fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/src/stage")).unwrap();
+    let mut imports: BTreeMap<String, Vec<String>> = BTreeMap::new();
+    for path in folder.map(|entry| entry.unwrap().path()) {
+        let source = fs::read_to_string(&path).unwrap();
+        let words = |text: &str| -> Vec<String> {
+            text.split(|c: char| !c.is_alphanumeric() && c != '_').map(String::from).collect()
+        };
+        let named = source.split("super::").skip(1).flat_map(|rest| match rest.strip_prefix('{') {
+            Some(list) => words(list.split('}').next().unwrap()),
+            None => words(rest)[..1].to_vec(),
+        });
+        imports.insert(path.file_stem().unwrap().to_str().unwrap().into(), named.collect());
+    }
+    assert!(imports["messages"].contains(&"scene".into()), "imports are recognized");
+    while !imports.is_empty() {
+        let is_leaf = |names: &[String]| names.iter().all(|it| !imports.contains_key(it));
+        let leaf = imports.iter().find(|(_, names)| is_leaf(names)).map(|(name, _)| name.clone());
+        let leaf = leaf.unwrap_or_else(|| panic!("a cycle among {:?}", imports.keys()));
+        imports.remove(&leaf);
+    }
+}
