@@ -1,7 +1,7 @@
 // The result says whether it was right, and "Why?" starts with the root cause.
 import assert from "node:assert/strict";
 import { journey } from "./journey.mjs";
-import { answer, card, clean, seek, settled } from "./page.mjs";
+import { answer, ask, button, card, clean, rested, seek, settled } from "./page.mjs";
 
 /**
  * Opens a script and goes to a time.
@@ -86,4 +86,45 @@ journey("a missed own write and a resurrected value are flagged", async ({ page 
   await open(page, `nodes=3 gc-grace=1s; at 0s c1 put basket milk; at 1s crash n3; at 2s c1 delete basket;
     at 20s restart n3; at 25s c1 get basket r=3`, 26);
   assert.match(await said(page), /^Resurrected value A milk A was deleted by B/);
+});
+
+journey("the time bar shows the partition and the write that was missed", async ({ page }) => {
+  await open(page, PARTITIONED, 5);
+  const bar = page.getByRole("region", { name: "Time" });
+  const band = bar.getByRole("img", { name: "Network partition from 500 ms to 4 s." });
+  const flag = bar.getByRole("img", { name: /c1, basket \(stale: missed C\)/ });
+  const [around, at] = [await band.locator("rect").boundingBox(), await flag.locator("path").boundingBox()];
+  assert.ok(around.x < at.x && at.x < around.x + around.width);
+  assert.equal(await band.locator("text").textContent(), "partition");
+});
+
+journey("the advice leads from a crash to merged siblings", { hash: "#free", timeout: 240_000 }, async ({ page }) => {
+  /** @type {[RegExp, () => Promise<void>][]} */
+  const steps = [
+    [/^Press Put/, () => ask(page, "Put")],
+    [/crash a replica/, () => button(page, "Crash a replica").click()],
+    [/Put again/, () => ask(page, "Put", { value: "milk, tea" })],
+    [/Restart n3/, () => button(page, "Restart n3").first().click()],
+    [/press Partition/, () => button(page, "Partition").click()],
+    [/Put a new value as c1/, () => ask(page, "Put", { value: "milk, jam" })],
+    [/choose client c2/, () => ask(page, "Put", { client: "c2", value: "eggs" })],
+    [/Get as c1/, () => ask(page, "Get", { client: "c1" })],
+    [/heal the network/, async () => {
+      assert.match(await said(page), /^Stale read C milk, jam It missed D/);
+      await page.locator(".cluster").getByRole("button", { name: "Heal" }).click();
+    }],
+    [/Get again/, () => ask(page, "Get")],
+    [/Merge siblings/, async () => {
+      await button(page, "Merge siblings").click();
+      await page.getByLabel("Merged value").fill("milk, jam, eggs");
+      await button(page, "Put merged value").click();
+    }],
+  ];
+  for (const [advice, follow] of steps) {
+    await page.locator(".next").getByText(advice).waitFor();
+    await follow();
+    await rested(page);
+  }
+  assert.match(await said(page), /^Put succeeded .* Stored on n1, n2, n3\.$/);
+  assert.equal(await page.locator(".next").count(), 0);
 });

@@ -3,6 +3,7 @@
 pub mod bar;
 pub mod branches;
 pub mod diagram;
+mod incidents;
 mod speed;
 pub mod tools;
 pub mod tracks;

@@ -6,6 +6,7 @@ use dynamo_sim::{Moment, Time};
 use dynamo_words as say;
 use yew::prelude::*;
 
+use super::incidents::Incidents;
 use super::speed::SpeedChoice;
 use crate::kit::fields::on_type;
 use crate::kit::hooks::use_size;
@@ -47,6 +48,7 @@ pub fn TimeBar(props: &TimeBarProps) -> Html {
             <SpeedChoice speed={session.playback.speed} />
             <div class="scrubber" ref={scrubber}>
                 <Marks index={session.document.run.index().clone()} {end} {nearest} />
+                <Incidents run={session.document.run.clone()} {end} {width} />
                 <input type="range" class="range" min="0" max={end.as_micros().to_string()} step="any"
                     value={thumb(now.time, end).to_string()} aria-label={say::time::PLACE_IN_TIME}
                     aria-valuetext={said.clone()} oninput={seek} />
