@@ -20,7 +20,7 @@
 //! // The nonce is a new random number at every start of a node.
 //! let boot = Boot { node: NodeId(1), nonce: 2007 };
 //! let mut disk = Engine::new(&config, boot);
-//! let mut node = Node::new(boot, config, Shared::new(ring));
+//! let mut node = Node::try_new(boot, config, Shared::new(ring))?;
 //!
 //! let client = ClientId(1);
 //! let put = Message::Put(Put {
@@ -62,6 +62,16 @@
 //! assert!(matches!(answer, Some(PutOutcome::Stored(_))));
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
+//!
+//! `examples/hinted_handoff.rs` is a complete host for three nodes, with timers, a crash and a hinted
+//! handoff. Run it with `cargo run -p dynamo-core --example hinted_handoff`.
+//!
+//! Give every request a new [`RequestId`]. A process that has seen the ID ignores the request, even
+//! if its key or value differs: it emits [`Fact::KnowsAlready`] and sends no response. To retry a
+//! request, send [`Message::PutAgain`] or [`Message::GetAgain`] with the same ID.
+//!
+//! By default [`Shared`] is `Rc`, so a [`Node`] stays on one thread. The feature `threads` makes it
+//! `Arc`, and `Node` is then `Send`.
 //!
 //! The modules, in dependency order. Each uses only those listed before it.
 //!

@@ -32,7 +32,7 @@ pub mod transfer;
 use alloc::boxed::Box;
 
 use crate::collections::Map;
-use crate::config::Config;
+use crate::config::{BadConfig, Config};
 use crate::effect::{Effects, Input, Ticket, Timer};
 use crate::id::{Boot, Endpoint, Key, NodeId, RequestId, Subject, Zone};
 use crate::membership::{History, Membership};
@@ -94,8 +94,37 @@ pub struct Node {
     transfer: transfer::Transfer,
 }
 
+#[cfg(feature = "threads")]
+const _: fn(Node) -> Box<dyn Send> = |node| Box::new(node);
+
 impl Node {
+    /// Like [`Node::new`], but validates the configuration.
+    ///
+    /// ```
+    /// use dynamo_core::{BadConfig, Boot, Config, Node, NodeId, Ring, Shared, Strategy};
+    ///
+    /// let ring = Ring::new(&[NodeId(1).into()], Strategy::EqualShares { partitions: 8 })?;
+    /// let boot = Boot { node: NodeId(1), nonce: 2007 };
+    /// let config = Config { replicas: 0, ..Config::default() };
+    /// let node = Node::try_new(boot, Shared::new(config), Shared::new(ring));
+    /// assert_eq!(node.err(), Some(BadConfig::ZeroCount("replicas")));
+    /// # Ok::<(), Box<dyn std::error::Error>>(())
+    /// ```
+    ///
+    /// # Errors
+    ///
+    /// Those of [`Config::validate`].
+    pub fn try_new(
+        boot: Boot,
+        config: Shared<Config>,
+        ring: Shared<Ring>,
+    ) -> Result<Self, BadConfig> {
+        config.validate()?;
+        Ok(Node::new(boot, config, ring))
+    }
+
     /// A new process of a node, with the initial ring. Its first input is [`Input::Started`].
+    /// The configuration must be valid; [`Node::try_new`] checks that.
     pub fn new(boot: Boot, config: Shared<Config>, ring: Shared<Ring>) -> Self {
         Node {
             boot,
