@@ -21,7 +21,7 @@ journey("the ring at this moment is a picture, and the run a transcript and a lo
   assert.match(svg.bytes.toString(), /^<svg[^]*<title>The write that survives<\/title>[^]*n3[^]*<\/svg>\s*$/);
   // Its looks are written out: other programs know nothing of the page's style sheets.
   assert.doesNotMatch(svg.bytes.toString(), /<style|class=|var\(/);
-  assert.match(svg.bytes.toString(), /<(?:rect|circle) id="node\.n3[^>]*fill="rgb\(\d+, \d+, \d+\)"/);
+  assert.match(svg.bytes.toString(), /<circle id="node\.n3[^>]*fill="rgb\(\d+, \d+, \d+\)"/);
   const png = await exported(page, "Image (PNG)");
   assert.equal(png.name, "the-write-that-survives.png");
   assert.equal(png.bytes.subarray(1, 4).toString(), "PNG");

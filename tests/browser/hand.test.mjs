@@ -70,16 +70,16 @@ journey("a line across the ring cuts the network, a press on its mark heals it",
   await openRing(page);
   await drawWithMouse(page, await across(page));
   await page.mouse.up();
-  assert.match(await text(page), /at 50ms cut n1 n2 n5 from n3 n4\n/);
+  assert.match(await text(page), /at 50ms cut n1 n2 n5 from n3 n4 c1\n/);
   await onRing(page, "Network partition").click();
-  assert.match(await text(page), /cut n1 n2 n5 from n3 n4\nat 5.* heal\n/);
+  assert.match(await text(page), /cut n1 n2 n5 from n3 n4 c1\nat 5.* heal\n/);
 });
 
-journey("a line between two rows of nodes partitions them", async ({ page }) => {
-  await openAt(page, "setup nodes=5 seed=7", 50_000);
+journey("a line between nodes inside the ring partitions them", async ({ page }) => {
+  await openAt(page, "setup nodes=5", 50_000);
   await drawWithMouse(page, await across(page));
   await page.mouse.up();
-  assert.match(await text(page), /at 50ms cut n1 n2 n3 from n4 n5\n/);
+  assert.match(await text(page), /at 50ms cut n1 n4 n5 from n2 n3 c1\n/);
 });
 
 journey("a line around nodes cuts them off from the rest; while it is drawn they are marked", async ({ page }) => {
@@ -166,7 +166,7 @@ journey("a pen draws a line that cuts", async ({ page }) => {
 journey("on a phone a finger draws a line across the ring", PHONE, async ({ page }) => {
   await openRing(page);
   await drawWith(page, await across(page), "touch");
-  assert.match(await text(page), /at 50ms cut n1 n2 n5 from n3 n4\n/);
+  assert.match(await text(page), /at 50ms cut n1 n2 n5 from n3 n4 c1\n/);
 });
 
 journey("on a phone a finger draws in every direction with the hand out", PHONE, async ({ page }) => {

@@ -42,6 +42,7 @@ journey("after a wipe and restart, playback waits before anti-entropy, and Merkl
   await perform(page, "Restart n3");
   assert.match((await rows(page))[2], /^n3 .* empty$/);
   assert.deepEqual(await facts(page, "KeyRepaired"), []);
+  assert.match(await page.locator(".next").textContent(), /^n3 lost its data/);
 
   const panel = await view(page, "Merkle");
   await panel.getByText(/^The root hashes differ/).waitFor();

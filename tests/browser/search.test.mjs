@@ -34,7 +34,7 @@ journey("a stale read is found, and opens as a run whose link is the whole scrip
   assert.ok(stored.length > 0);
   const found = last.ended.Found.siblings.map(({ request }) => JSON.stringify(request));
   assert.ok(!found.includes(JSON.stringify(stored.at(-1).event.OperationEnded.request)));
-  assert.match(await text(page), /setup nodes=5 n=3 r=2 w=2 seed=\d+\n/, "in the setup that was there");
+  assert.match(await text(page), /setup nodes=5 n=3 r=2 w=2 seed=\d+ positions=even\n/, "in the setup that was there");
   await card(page).getByRole("heading", { name: "Why?" }).waitFor();
 
   const [script, link] = [await text(page), await page.evaluate(() => dynamo.link())];

@@ -83,7 +83,7 @@ fn a_stale_read_goes_back_to_the_cut_and_to_those_who_keep_the_write() {
         "cart",
         &Question::Event(ended(&run, "c2.1")),
         expect![[r#"
-            0.000 A network partition separates n1, n2, n3 and c2 from n4, n5, n6 and c1.
+            0.000 A network partition separates n1, n2, n3 and c2 from n4, n5 and c1.
             100.000 c1 reads cart.
             109.423 The read from n4 never reaches n2. A network partition blocked it.
             111.387 The read from n4 never reaches n3. A network partition blocked it.

@@ -109,7 +109,8 @@ fn answer(shown: &Shown, dispatch: &Dispatch, asked: &RequestView, flag: Option<
 
 /// The write that a read missed.
 fn missed(shown: &Shown, read: &RequestView, flag: &Flag) -> Html {
-    let age = length(read.at.since(flag.acknowledged));
+    let age = read.at.since(flag.acknowledged);
+    let age = if age.as_micros() < 1_000 { result_card::INSTANT.into() } else { length(age) };
     let write = version(shown, &flag.key, flag.write);
     if let Anomaly::Resurrected(value) = flag.anomaly {
         let value = version(shown, &flag.key, value);

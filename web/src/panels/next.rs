@@ -9,6 +9,7 @@ use dynamo_words as say;
 use dynamo_words::next_step;
 use yew::prelude::*;
 
+use crate::run::cluster::is_running;
 use crate::run::index::MarkKind;
 use crate::run::shown::{PanelProps, Shown, is_put};
 
@@ -39,6 +40,9 @@ fn next(shown: &Shown) -> Option<String> {
     if hint.is_some() || partition.is_some() {
         return None;
     }
+    if let Some(node) = awaits_repair(shown) {
+        return Some(next_step::repair(view.name(node)));
+    }
     let marks = shown.run.index().marks.iter().take_while(|mark| mark.moment <= view.moment);
     let has_been = |kind: MarkKind| marks.clone().any(|mark| mark.kind == kind);
     if let Some(down) = view.nodes.keys().find(|id| is_down(id)) {
@@ -53,6 +57,16 @@ fn next(shown: &Shown) -> Option<String> {
     } else {
         Some(say::next::write(view.settings.quorum.n()))
     }
+}
+
+/// A primary that has restarted without the focused key, which another node still has.
+fn awaits_repair(shown: &Shown) -> Option<NodeId> {
+    let (view, key) = (&shown.view, shown.focus.as_ref()?);
+    let has_key = |node: &NodeId| view.nodes.get(node).is_some_and(|it| it.replica(key).is_some());
+    let starts = shown.run.index().lossy_starts.iter().filter(|(at, _)| *at <= view.moment.time);
+    let mut empty =
+        starts.map(|(_, node)| *node).filter(|it| is_running(view, *it) && !has_key(it));
+    empty.find(|node| view.primaries(key).contains(node) && view.nodes.keys().any(has_key))
 }
 
 /// The completed requests for the focused key that the user has made since an event.

@@ -3,7 +3,7 @@
 use std::fmt::Display;
 
 use dynamo_core::{Key, NodeId, RequestId, Versions};
-use dynamo_scene::replicas::{Clock, clock};
+use dynamo_scene::replicas::{clock, clock_text};
 use dynamo_scene::words::instant;
 use dynamo_scene::{Pick, node_class};
 use dynamo_sim::explain::Question;
@@ -41,14 +41,6 @@ pub fn badge(index: usize, is_in_focus: bool, request: RequestId) -> Html {
     }
 }
 
-/// A clock, shortened if it has many entries. The Versions view lists them all.
-pub fn clock_label(clock: &Clock) -> Html {
-    const MOST: usize = 4;
-    let start = Clock { entries: clock.entries.iter().take(MOST).cloned().collect(), ..*clock };
-    let end = if clock.entries.len() > MOST { ", …]" } else { "]" };
-    html! { <code class="dot">{ start.to_string().replace(']', end) }</code> }
-}
-
 /// The siblings of a key, each with its value and its clock.
 pub fn versions(shown: &Shown, key: &Key, set: &Versions) -> Html {
     let siblings = set.siblings().in_order(|(_, sibling)| shown.version(key, sibling.request));
@@ -58,7 +50,7 @@ pub fn versions(shown: &Shown, key: &Key, set: &Versions) -> Html {
                 <li>
                     { version(shown, key, sibling.request) }
                     { stored_value(sibling.text()) }
-                    { clock_label(&clock(&shown.view, key, set, dot)) }
+                    <code class="dot">{ clock_text(&clock(&shown.view, key, set, dot), set, dot) }</code>
                 </li>
             }) }
         </ul>

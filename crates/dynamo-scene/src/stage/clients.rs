@@ -22,6 +22,8 @@ use crate::words::{self, Tone, shortened};
 
 /// A narrower client shows only its name.
 const NARROW: f64 = 66.0;
+/// A narrower client on one line has no room for the words of a flag.
+const WIDE: f64 = 135.0;
 /// The least height of the area that takes a press.
 const LEAST_STOP: f64 = 53.0;
 
@@ -56,7 +58,10 @@ fn paint_client(scene: &Scene<'_>, client: ClientId, area: Area, items: &mut Vec
         None => Span::new("action", "role", say::card::CLIENT).optional(),
     };
     let result = last.map(|(_, request)| result(scene, request));
-    let flag = flag.map(|text| Span::new("flag", "stale", text));
+    let is_line = area.height < 3.0 * row;
+    let flag = flag.map(|text| {
+        Span::new("flag", "stale", if is_line && area.width < WIDE { "⚠" } else { text })
+    });
     let notes: Vec<Span> =
         reach(scene, client, &area, &name, flag.is_some()).into_iter().chain(flag).collect();
     let is_counting = |it: &&RequestView| {
@@ -66,7 +71,7 @@ fn paint_client(scene: &Scene<'_>, client: ClientId, area: Area, items: &mut Vec
     let mut count =
         request.and_then(|it| Some((quorum::label(scene.view, it)?, it.started.request)));
     let most = ((area.height - 7.0) / row) as usize;
-    let lines = if most < 3 {
+    let lines = if is_line {
         count = None;
         let letters = result.map(|it| Span { text: String::new(), ..it });
         match notes.is_empty() {
@@ -164,6 +169,7 @@ fn reach(
         [] => (say::card::ISOLATED.into(), "×".into()),
         [side] if *side == scene.plan.side_at(area.at) => return None,
         [_, _] if sides.count() == 2 => (say::card::BOTH_SIDES.into(), numbers),
+        all if all.len() == sides.count() => (say::card::ALL_SIDES.into(), numbers),
         _ => (say::region::side(&numbers), numbers),
     };
     let font = scene.plan.size.font;

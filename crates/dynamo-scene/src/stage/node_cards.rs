@@ -206,6 +206,9 @@ fn notes(
         Some(Status::Stale) => Some(status("stale", Status::Stale)),
         Some(Status::Sibling) => Some(sibling_note(scene, state)),
         Some(Status::Empty) if scene.rank(node).is_some() => Some(status("stale", Status::Empty)),
+        None if scene.rank(node).is_some() && scene.sees_into(node) => {
+            Some(status("remark", Status::Empty).optional())
+        }
         _ => None,
     });
     notes.extend(
@@ -213,7 +216,7 @@ fn notes(
     );
     notes.extend(hint_note(scene, node, state).or_else(|| match step?.choice {
         Choice::Fallback(owner) => {
-            Some(Span::new("owner", "remark", say::ring::for_owner(scene.view.name(owner))))
+            Some(Span::new("owner", "remark", say::card::instead_of(scene.view.name(owner))))
         }
         Choice::SameZone => Some(Span::new("zone", "remark", say::card::SAME_ZONE).optional()),
         Choice::Primary | Choice::Unused => None,

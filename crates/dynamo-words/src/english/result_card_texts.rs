@@ -12,6 +12,7 @@ texts! {
     LOST_WRITE = "Write lost";
     NOT_FOUND = "Not found.";
     the_delete(version) = "the delete {version}";
+    INSTANT = "under 1 ms";
     missed(write, age) = "It missed {write}, acknowledged {age} earlier.";
     missed_own(write, client, age) = "It missed {write}, which {client} itself wrote {age} earlier.";
     missed_sibling(write, age) =
@@ -121,6 +122,7 @@ texts! {
     second_write(client) = "Now choose client {client} and put a different value on its side.";
     read(client, other) = "Both sides accepted a write. Get as {client}: does it see {other}'s?";
     HEAL = "Next, heal the network, then get again.";
+    repair(node) = "{node} lost its data. Get the key, or press Play to watch anti-entropy repair it.";
     READ_AGAIN = "The network is healed. Get again to see all writes.";
     MERGE = "Neither sibling replaces the other. Press Merge siblings to reconcile them.";
 }

@@ -49,6 +49,7 @@ texts! {
 
     FALLBACK = "fallback";
     COORDINATOR = "coordinator";
+    instead_of(owner) = "instead of {owner}";
     SKIPPED = "skipped";
     SAME_ZONE = "zone has a replica";
     listed(rank) = "{rank} in list";
@@ -67,6 +68,7 @@ texts! {
     NO_VALUE = "no value";
     ISOLATED = "reaches no node";
     BOTH_SIDES = "on both sides";
+    ALL_SIDES = "on all sides";
 }
 
 texts! {
