@@ -2,6 +2,7 @@
 
 mod authoring;
 mod basics;
+mod deprecated;
 mod examples_texts;
 mod findings;
 mod first_minute;

@@ -15,11 +15,16 @@ extern crate alloc;
 ///
 /// `NAME = "text";` is said as it stands. `name(hole, ...) = "text with a {hole}";` is filled in, in
 /// any order. `name(count) = { 1 => "one", _ => "{count} of them" };` goes by a number: a language
-/// may have as many forms as it needs.
+/// may have as many forms as it needs. `mod name + other;` includes the chapter of that name in
+/// another file.
 macro_rules! texts {
-    ($(#[$about:meta])* mod $chapter:ident; $($text:tt)*) => {
+    ($(#[$about:meta])* mod $chapter:ident $(+ $more:ident)?; $($text:tt)*) => {
         $(#[$about])*
         pub mod $chapter {
+            $(
+                #[allow(deprecated, reason = "the released paths must keep working")]
+                pub use crate::english::$more::$chapter::*;
+            )?
             texts! { @each $($text)* }
         }
     };

@@ -14,7 +14,7 @@ texts! {
 
 texts! {
     /// Writing and reading.
-    mod play;
+    mod play + deprecated;
 
     WRITE_AND_READ = "Write and read";
     CLIENT = "Client";
@@ -31,7 +31,6 @@ texts! {
     found_deleted(length) = "Get returned a tombstone in {length}: the key was deleted.";
     in_conflict(count, length) = "Get returned {count} siblings in {length}.";
     on(nodes) = "Stored on {nodes}.";
-    hint(keeper, owner) = "{keeper} stores a hint for {owner}.";
     MERGE = "Merge siblings";
     waits(count) = { 1 => "1 more request is queued.", _ => "{count} more requests are queued." };
 }
@@ -65,7 +64,7 @@ texts! {
 
 texts! {
     /// All tools, in three places.
-    mod tool;
+    mod tool + deprecated;
 
     CHANGE = "Change the cluster";
     LOOK = "Inspect";
@@ -79,10 +78,6 @@ texts! {
     NODES = "Nodes";
     VERSIONS = "Versions and merging";
     CHECKS = "Checks";
-    COMPARE = "Compare two runs";
-    TIME = "Time and speed";
-    TEXT = "Script";
-    BRANCHES = "Branches";
     OPEN = "Open a file";
     SAVE = "Save as a file";
     NEW = "New cluster";

@@ -2,7 +2,7 @@
 
 texts! {
     /// The cluster controls.
-    mod controls;
+    mod controls + deprecated;
 
     NAME = "Main controls";
     QUORUM = "Quorum";
@@ -43,7 +43,6 @@ texts! {
         "With plain vector clocks, a conflict needs two connected primary replicas as \
          coordinators. Restart nodes, heal the network or raise N.";
     TRY_CRASH = "Next, crash a replica and put another value.";
-    TRY_CONFLICT = "The hint was handed off. Next, create a conflict.";
 }
 
 texts! {

@@ -13,7 +13,7 @@ texts! {
 
 texts! {
     /// What stands on the ring, as it is read out and when it is pointed at.
-    mod ring;
+    mod ring + deprecated;
 
     for_owner(owner) = "for {owner}";
     place(count) = {
@@ -22,7 +22,6 @@ texts! {
         n if n % 10 == 3 && n % 100 != 13 => "{count}rd",
         _ => "{count}th",
     };
-    more_hints(count) = { 1 => "and 1 more hint", _ => "and {count} more hints" };
     waits_for_its_disk(node) = "{node} is waiting for disk I/O";
     LOOKS_THROUGH_ITS_HINTS = "scans for hints to deliver";
     STORES_ITS_WRITE_BUFFER = "flushes its write buffer";
@@ -40,7 +39,6 @@ texts! {
     suspected_by(believers) = "suspected by {believers}";
     a_virtual_node_of(owner) = "a virtual node of {owner}";
     key(key, names) = "Position of the key {key}. Clockwise from it: {names}";
-    client_has_seen(versions) = "Its context covers {versions}";
     answers_so_far(what, answered) = "{what}; responses so far: {answered}";
     client(client) = "{client}: a client";
     client_with_request(client, request) = "{client}: a client. {request}";
@@ -78,15 +76,12 @@ texts! {
 
 texts! {
     /// Cuts of the network.
-    mod cut;
+    mod cut + deprecated;
 
     client(client, nodes) = "{client} is partitioned from {nodes}";
-    THE_OTHERS_REACH_ALL = " Other nodes are unaffected.";
     press_to_heal(groups, others) = "{groups}{others} Press to heal the network.";
     two_sides(a_names, b_names) =
         "Network partition: {a_names} on one side, {b_names} on the other.";
-    one_way(a_names, b_names) =
-        "One-way partition: messages from {a_names} to {b_names} are dropped.";
     groups(groups, all) = "The network is partitioned into {groups} groups: {all}.";
     from_to(from, listed) = "from {from} to {listed}";
     nothing_passes(told) = "Messages are dropped {told}.";

@@ -2,7 +2,7 @@
 
 texts! {
     /// Replicas, the walk, the quorum and membership changes on the ring.
-    mod ring_label;
+    mod ring_label + deprecated;
 
     primary(rank) = "{rank} replica";
     fallback(owner) = "fallback for {owner}";
@@ -21,7 +21,6 @@ texts! {
     at(name, position) = "{name} at {position}";
     other_key(key) = "Key {key}";
     moved_key(key) = "Key {key}: the membership change gives it different replicas";
-    SKIP = "skip";
     SKIPPED_ZONE = "skipped, to spread the replicas across zones";
     SKIPPED_DOWN = "skipped, because it is down";
     SKIPPED_TOKENS = "Skipped: this node is already in the preference list";

@@ -160,7 +160,7 @@ texts! {
 
 texts! {
     /// Settings: the label, what it does, and the paper's value.
-    mod settings;
+    mod settings + deprecated;
 
     ABOUT =
         "Changes apply to all nodes immediately, unless they spread by gossip. Requests in flight \
@@ -293,11 +293,6 @@ texts! {
     PARTITIONS_ABOUT = "Q, a power of two. Not specified in the paper; default: 64.";
     CHANGE_STRATEGY = "Change the strategy";
     strategy_under_way(change) = "In progress: {change}.";
-    WHOLE_RUN = "Fixed at startup";
-    WHOLE_RUN_ABOUT =
-        "Changing these requires a new run. Start an empty one with the current settings, or \
-         replay the same actions.";
-    FROM_THIS_SETUP = "New run with these settings";
     SAME_ACTS = "Replay the same actions";
     DEADLINE = "Quorum timeout";
     DEADLINE_ABOUT = "How long a coordinator waits for R or W responses.";
@@ -406,7 +401,7 @@ texts! {
 
 texts! {
     /// A new run.
-    mod new_run;
+    mod new_run + deprecated;
 
     NODES = "Nodes";
     NODES_ABOUT = "From 1 to 64.";
@@ -442,7 +437,6 @@ texts! {
     AS_BELOW = "custom";
     WHERE_KEYS_LIE = "Partitioning";
     MORE = "More settings";
-    MORE_ABOUT = "These start from their defaults, not from the current run.";
     START = "Start new run";
     SAME_ACTS_NEXT_SEED = "Replay with the next seed";
     UNDO_ABOUT = "Undo (Ctrl Z) returns to the previous run.";

@@ -251,13 +251,12 @@ texts! {
 
 texts! {
     /// The view of two runs.
-    mod compare;
+    mod compare + deprecated;
 
     ABOUT =
         "Two runs side by side at the same simulation time. Change one of them, press Play, and \
          see how they differ.";
     FORK = "Compare with a copy";
-    with(name) = "Compare with “{name}”";
     FORKED = "The two runs are identical so far. Change one, then press Play to advance both.";
     NOT_YET = "Unmodified copy";
     ACTS_GO_TO = "Apply actions to";

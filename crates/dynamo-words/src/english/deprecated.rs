@@ -1,0 +1,75 @@
+//! Released texts that the page no longer shows. Each keeps its path through `+ deprecated` in its
+//! chapter.
+
+texts! {
+    #[deprecated = "The page no longer shows this text."]
+    mod compare;
+
+    with(name) = "Compare with “{name}”";
+}
+
+texts! {
+    #[deprecated = "The page no longer shows this text."]
+    mod controls;
+
+    TRY_CONFLICT = "The hint was handed off. Next, create a conflict.";
+}
+
+texts! {
+    #[deprecated = "The page no longer shows this text."]
+    mod cut;
+
+    THE_OTHERS_REACH_ALL = " Other nodes are unaffected.";
+    one_way(a_names, b_names) =
+        "One-way partition: messages from {a_names} to {b_names} are dropped.";
+}
+
+texts! {
+    #[deprecated = "The page no longer shows this text."]
+    mod new_run;
+
+    MORE_ABOUT = "These start from their defaults, not from the current run.";
+}
+
+texts! {
+    #[deprecated = "The page no longer shows this text."]
+    mod play;
+
+    hint(keeper, owner) = "{keeper} stores a hint for {owner}.";
+}
+
+texts! {
+    #[deprecated = "The page no longer shows this text."]
+    mod ring;
+
+    client_has_seen(versions) = "Its context covers {versions}";
+    more_hints(count) = { 1 => "and 1 more hint", _ => "and {count} more hints" };
+}
+
+texts! {
+    #[deprecated = "The page no longer shows this text."]
+    mod ring_label;
+
+    SKIP = "skip";
+}
+
+texts! {
+    #[deprecated = "The page no longer shows this text."]
+    mod settings;
+
+    FROM_THIS_SETUP = "New run with these settings";
+    WHOLE_RUN = "Fixed at startup";
+    WHOLE_RUN_ABOUT =
+        "Changing these requires a new run. Start an empty one with the current settings, or \
+         replay the same actions.";
+}
+
+texts! {
+    #[deprecated = "The page no longer shows this text."]
+    mod tool;
+
+    BRANCHES = "Branches";
+    COMPARE = "Compare two runs";
+    TEXT = "Script";
+    TIME = "Time and speed";
+}
