@@ -6,7 +6,9 @@ use dynamo_core::{
     Change, ClientId, Key, Member, NodeId, RequestId, Strategy, Strictness, Value, Versioning,
 };
 use dynamo_scene::network::reaches;
-use dynamo_sim::script::{ContextChoice, MAX_NODES, OperationCommand, OperationKind, Setting};
+use dynamo_sim::script::{
+    ContextChoice, MAX_CLIENTS, MAX_NODES, OperationCommand, OperationKind, Setting,
+};
 use dynamo_sim::{Command, View};
 use dynamo_words as say;
 
@@ -89,17 +91,15 @@ fn conflict(view: &View, key: &Key) -> Result<Vec<Vec<Command>>, String> {
     let primaries = view.primaries(key);
     let peers =
         |node: &NodeId| view.nodes.keys().filter(|it| are_connected(view, *node, **it)).count();
-    let serves =
-        |client, node: NodeId| is_running(view, node) && reaches(view, ClientId(client), node);
-    // The larger side of a partition comes first, so that the read finds both writes if it can.
-    let reached = primaries.iter().copied().rev().filter(|it| serves(1, *it));
+    let serves = |client, node: NodeId| is_running(view, node) && reaches(view, client, node);
+    // Both writes go to the larger side of a partition, so that the read finds both.
+    let reached = primaries.iter().copied().rev().filter(|it| serves(ClientId(1), *it));
     let first = reached.max_by_key(peers).ok_or(say::controls::NO_REPLICA_UP)?;
-    let others = || primaries.iter().copied().filter(|it| *it != first && serves(2, *it));
-    let is_apart = !serves(2, first);
-    let second = match is_apart {
-        true => others().next().or_else(|| view.nodes.keys().copied().find(|it| serves(2, *it))),
-        false => others().find(|it| are_connected(view, first, *it)),
-    };
+    let other = (2..=MAX_CLIENTS).map(ClientId).find(|it| serves(*it, first));
+    let clients = [ClientId(1), other.ok_or(say::controls::NO_REPLICA_UP)?];
+    let is_second =
+        |it: &NodeId| *it != first && serves(clients[1], *it) && are_connected(view, first, *it);
+    let second = primaries.into_iter().find(is_second);
     let second = match view.settings.config.versions {
         Versioning::Dotted => second.unwrap_or(first),
         Versioning::Clocks => second.ok_or(say::controls::NEEDS_TWO_COORDINATORS)?,
@@ -107,7 +107,7 @@ fn conflict(view: &View, key: &Key) -> Result<Vec<Vec<Command>>, String> {
     };
     let request = |client: usize, kind| {
         Command::Operation(OperationCommand {
-            request: RequestId { client: ClientId(client as u16 + 1), operation: 0 },
+            request: RequestId { client: clients[client], operation: 0 },
             kind,
             key: key.clone(),
             via: Some([first, second][client]),
@@ -124,9 +124,7 @@ fn conflict(view: &View, key: &Key) -> Result<Vec<Vec<Command>>, String> {
     });
     // With the same context, both writes descend from the current version.
     let reads = view.minted.contains_key(key).then(|| vec![get(0), get(1)]);
-    // Across a partition, the siblings meet only after it has healed.
-    let last = (!is_apart).then(|| vec![get(0)]);
-    Ok(reads.into_iter().chain([puts.collect()]).chain(last).collect())
+    Ok(reads.into_iter().chain([puts.collect(), vec![get(0)]]).collect())
 }
 
 /// Two different extensions of the stored value if it is a short list, or else of a new list.

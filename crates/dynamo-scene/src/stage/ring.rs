@@ -21,7 +21,7 @@ pub(super) const MOST_ITEMS: usize = 256;
 /// Beyond this many ranges each is about a pixel long, so the ring is sampled instead.
 pub(super) const SAMPLES: usize = 1024;
 /// The space between two ranges, and the length that a range needs for a label.
-const GAP: f64 = 2.0;
+const GAP: f64 = 1.25;
 const LABELLED: f64 = 13.0;
 
 pub(super) fn paint(scene: &Scene<'_>, items: &mut Vec<Item>) {
