@@ -39,8 +39,9 @@ journey("only a node that is down can be replaced", async ({ page }) => {
 journey("a local quorum and the zone of a client are shown", { hash: "#open=two-data-centres" }, async ({ page }) => {
   await seek(page, 900_000);
   await page.getByText(/^Local quorum: R and W count only/).waitFor();
-  const zones = page.getByRole("list", { name: "Zones" }).getByRole("listitem");
-  assert.deepEqual(await zones.allTextContents(), ["Zone east: n1, n2, n3, c1", "Zone west: n4, n5, n6, c2"]);
+  const names = await page.locator(".stage-field .region-name").allTextContents();
+  assert.deepEqual(names.sort(), ["Zone east", "Zone west"]);
+  await page.getByText(/^Between zones: about \d+ ms each way$/).waitFor();
   await onRing(page, "c2").click();
   await card(page).getByText(/^This client is in zone west/).waitFor();
 });

@@ -37,6 +37,7 @@ journey("a stale read names the write that it missed, and Why starts with the pa
   await clean(page);
   await seek(page, 20_000_000);
   assert.equal(await said(page), stale, "repair does not change a past result");
+  await page.getByText("Result of c1's request at 3 s").waitFor();
 
   await answer(page).getByRole("button", { name: "Why?" }).click();
   await card(page).getByText("Why did c1's get miss C?").waitFor();

@@ -21,6 +21,9 @@ use crate::run::things::{node, stored_value, version, why};
 /// The most lost writes that are listed.
 const MOST_LOST: usize = 2;
 
+/// A result is dated once it is this old.
+const OLD: dynamo_core::Duration = dynamo_core::Duration::millis(250);
+
 /// The props of [`Answer`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct AnswerProps {
@@ -41,12 +44,21 @@ pub fn Answer(props: &AnswerProps) -> Html {
     let lost = lost_since(shown, audit.flags(), last);
     let worst = lost.first().copied().or(flag);
     let class = classes!("answer", worst.map(|it| flags::severity(it.anomaly)));
+    // Once the picture has moved on, the result has to say what it belongs to.
+    let has_moved_on = last.ended.as_ref().is_some_and(|(at, _, event)| {
+        let mut others =
+            shown.view.clients.keys().filter_map(|it| shown.view.requests.last_of(*it));
+        shown.view.moment.time.since(*at) > OLD || others.any(|(_, it)| it.event > *event)
+    });
     html! {
+        <>
         <div {class} role="status" aria-label={say::play::ANSWER}>
             { answer(shown, &dispatch, last, flag) }
             { losses(shown, &dispatch, &lost) }
             if shown.queued > 0 { <p class="hint">{ say::play::waits(shown.queued) }</p> }
         </div>
+        if has_moved_on { <p class="hint answered">{ result_card::earlier(client, instant(last.at)) }</p> }
+        </>
     }
 }
 

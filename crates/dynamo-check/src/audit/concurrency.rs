@@ -37,7 +37,7 @@ impl Unseen {
         match self {
             Unseen::BlindWrite => say::blind_write(put.client),
             Unseen::Partitioned => say::partitioned(put.client),
-            Unseen::Overlapping => say::overlapping(put.client),
+            Unseen::Overlapping => say::OVERLAPPING.into(),
             Unseen::NeverRead => say::never_read(put.client),
             Unseen::OlderContext => say::older_context(put.client),
         }

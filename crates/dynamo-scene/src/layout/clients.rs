@@ -9,7 +9,7 @@ use super::area::Area;
 
 /// The places for a client's card, as for [`Area::at_edge`]. Those that are free are used in this
 /// order, which puts `c1` on the right and `c2` on the left.
-pub(super) const PLACES: [(f64, f64); 16] = [
+pub(super) const PLACES: [(f64, f64); 18] = [
     (1.0, 0.28),
     (-1.0, 0.28),
     (1.0, 1.0),
@@ -18,6 +18,8 @@ pub(super) const PLACES: [(f64, f64); 16] = [
     (-1.0, 0.0),
     (1.0, -0.88),
     (-1.0, -0.88),
+    (1.0, 0.88),
+    (-1.0, 0.88),
     (1.0, 0.6),
     (-1.0, 0.6),
     (1.0, -0.28),

@@ -46,7 +46,7 @@ const COMPACT: Size = Size {
     radius: 20.0,
     clear: 194.0,
     card: (140.0, 68.0),
-    client: (124.0, 68.0),
+    client: (118.0, 68.0),
     rows: 3,
     font: 16.0,
     angle: 0.38,

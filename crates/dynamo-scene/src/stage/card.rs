@@ -74,11 +74,12 @@ pub(super) fn room(area: &Area) -> f64 {
     area.width - 2.0 * PAD
 }
 
-/// Puts each span in the first of at most `most` lines that has room for it. Also returns whether
-/// one that is not optional was left out.
+/// Puts each span in the first of at most `most` lines that has room for it, the optional ones
+/// last. Also returns whether one that is not optional was left out.
 pub(super) fn flow(spans: Vec<Span>, most: usize, width: f64, font: f64) -> (Vec<Vec<Span>>, bool) {
     let (mut lines, mut used, mut is_cut) = (Vec::<Vec<Span>>::new(), Vec::<f64>::new(), false);
-    for span in spans {
+    let (optional, essential): (Vec<_>, Vec<_>) = spans.into_iter().partition(|it| it.is_optional);
+    for span in essential.into_iter().chain(optional) {
         let needed = span.width(font);
         match used.iter().position(|it| it + needed <= width) {
             Some(line) => {

@@ -62,7 +62,7 @@ pub(super) fn focus_point(layout: &Layout, angle: f64) -> Point {
 /// The room for a key's label: outside the ring if no card or boundary is there, or else inside.
 fn label_area(scene: &Scene<'_>, angle: f64, size: (f64, f64), taken: &[Area]) -> Option<Area> {
     let (layout, clear) = (scene.layout, scene.plan.size.clear);
-    let outside = |shift: f64| Area::touching(clear, angle + shift, size);
+    let outside = |(gap, shift): (f64, f64)| Area::touching(clear + gap, angle + shift, size);
     let inside = |(depth, shift): (f64, f64)| {
         let (sin, cos) = (libm::sin(angle + shift).abs(), libm::cos(angle + shift).abs());
         let reach = (size.0 * sin + size.1 * cos) / 2.0;
@@ -70,10 +70,9 @@ fn label_area(scene: &Scene<'_>, angle: f64, size: (f64, f64), taken: &[Area]) -
     };
     let depths = [18.0, 42.0, 70.0, 100.0].into_iter();
     let inner = depths.flat_map(|depth| [0.0, 0.25, -0.25, 0.6, -0.6].map(|shift| (depth, shift)));
-    let mut areas = [0.0, 0.1, -0.1, 0.2, -0.2, 0.3, -0.3, 0.45, -0.45]
-        .map(outside)
-        .into_iter()
-        .chain(inner.map(inside));
+    let shifts = [0.0, 0.1, -0.1, 0.2, -0.2, 0.3, -0.3, 0.45, -0.45];
+    let outer = |gap: f64| shifts.map(|shift| (gap, shift)).into_iter().map(outside);
+    let mut areas = outer(0.0).chain(inner.map(inside)).chain(outer(50.0)).chain(outer(95.0));
     areas.find(|area| {
         let covers = |at: Point| area.nearest(at).distance(at) < layout.radius + 3.0;
         (area.at.x - CENTRE.x).abs() + area.width / 2.0 < WIDTH / 2.0

@@ -5,7 +5,7 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use dynamo_core::{Duration, Message, RequestId, Subject};
+use dynamo_core::{Duration, Message, Subject};
 use dynamo_sim::EventId;
 use dynamo_sim::trace::{Access, Loss};
 use dynamo_sim::view::{Flight, LostFlight};
@@ -46,16 +46,9 @@ fn route(scene: &Scene<'_>, flight: &Flight) -> Option<(Way, f64)> {
 /// The way of a lost message, and the part of it at which the message was lost. None if the
 /// loss is not worth drawing.
 fn route_of_loss(scene: &Scene<'_>, lost: &LostFlight) -> Option<(Way, f64)> {
-    // The boundary explains lost gossip, and an earlier request's losses would seem to be this one's.
-    let is_superseded = |request: &RequestId| {
-        let (earlier, shown) = (scene.view.requests.get(request), scene.counted_request());
-        earlier.zip(shown).is_some_and(|(it, shown)| {
-            it.started.key == shown.started.key
-                && it.ended.as_ref().is_some_and(|end| end.2 < shown.event)
-        })
-    };
     match &lost.flight.name.subject {
-        Subject::Request(request) if is_superseded(request) => return None,
+        Subject::Request(request) if scene.is_superseded(request) => return None,
+        // The boundary explains lost gossip.
         _ if lost.why == Loss::Cut && lost.flight.message.is_background() => return None,
         _ => {}
     }

@@ -16,7 +16,7 @@ use super::quorum;
 use super::scene::Scene;
 use super::text::centred;
 use crate::layout::area::Area;
-use crate::letters::spelled;
+use crate::letters::{letter, spelled};
 use crate::pick::Pick;
 use crate::replicas::{self, Clocks, Status};
 use crate::shape::{Item, Shape};
@@ -108,7 +108,7 @@ fn paint_card(
         if summary.width(card.font) > room(&area) {
             summary.chips.clear();
         }
-        notes.retain(|it| it.class != "sibling");
+        notes.retain(|it| it.class != "sibling" || !it.is_optional);
         values = Vec::from([summary]);
     }
     let (notes, is_cut) = flow(notes, free - values.len(), room(&area), card.font);
@@ -135,7 +135,7 @@ fn paint_card(
 fn role(scene: &Scene<'_>, step: Option<&Step>, is_counting: bool) -> Option<String> {
     let Some(step) = step else {
         let role = if is_counting { say::card::COORDINATOR } else { say::ring_label::NOT_REPLICA };
-        return scene.focus.map(|_| role.into());
+        return (is_counting || !scene.latest.is_empty()).then(|| role.into());
     };
     Some(match step.choice {
         Choice::Primary if scene.plan.size.is_full() => {
@@ -203,7 +203,7 @@ fn notes(
     let status = |class, status: Status| Span::new("status", class, status.word());
     notes.extend(match scene.status(node) {
         Some(Status::Current) => Some(status("current", Status::Current).optional()),
-        Some(Status::Stale) => Some(status("stale", Status::Stale)),
+        Some(Status::Stale) => Some(stale_note(scene, state)),
         Some(Status::Sibling) => Some(sibling_note(scene, state)),
         Some(Status::Empty) if scene.rank(node).is_some() => Some(status("stale", Status::Empty)),
         None if scene.rank(node).is_some() && scene.sees_into(node) => {
@@ -239,13 +239,34 @@ fn notes(
     notes
 }
 
-/// How many of the key's concurrent versions a node has.
+/// The numbers of the versions in a node's replica.
+fn held(scene: &Scene<'_>, state: &NodeView) -> Vec<usize> {
+    let replica = scene.focus.and_then(|key| state.replica(key));
+    replica.map(|it| scene.letters.versions(it)).unwrap_or_default()
+}
+
+/// Names the stale version if the node also has one that is not stale.
+fn stale_note(scene: &Scene<'_>, state: &NodeView) -> Span {
+    let (held, latest) = (held(scene, state), scene.letters.versions(&scene.latest));
+    let stale: Vec<usize> = held.iter().copied().filter(|it| !latest.contains(it)).collect();
+    match stale.as_slice() {
+        [only] if held.len() > 1 => {
+            Span::new("status", "stale", say::card::is_stale(letter(*only)))
+        }
+        _ => Span::new("status", "stale", Status::Stale.word()),
+    }
+}
+
+/// Which of the key's concurrent versions a node lacks, or that it has them all.
 fn sibling_note(scene: &Scene<'_>, state: &NodeView) -> Span {
-    let held = scene.focus.and_then(|key| state.replica(key));
-    match held.map_or(0, |it| scene.letters.versions(it).len()) {
+    let (held, mut missing) = (held(scene, state), scene.letters.versions(&scene.latest));
+    missing.retain(|it| !held.contains(it));
+    let span = |text: String| Span::new("status", "sibling", text);
+    match missing.as_slice() {
         // Its lines show them, or their summary does.
-        count @ 2.. => Span::new("status", "sibling", say::ring_label::siblings(count)).optional(),
-        _ => Span::new("status", "sibling", Status::Sibling.word()),
+        [] => span(say::ring_label::siblings(held.len())).optional(),
+        [only] => span(say::card::lacks_sibling(letter(*only))),
+        all => span(say::card::lacks_siblings(all.len())),
     }
 }
 

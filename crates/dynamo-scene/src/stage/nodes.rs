@@ -19,11 +19,11 @@ use super::{changes, quorum, ring};
 use crate::layout::{Spot, arc, polar};
 use crate::letters::spelled;
 use crate::mark::cross;
-use crate::node_class;
 use crate::pick::Pick;
 use crate::replicas::{self, Status};
 use crate::shape::{Item, Point, Shape};
 use crate::words::{machines, members};
+use crate::{network, node_class};
 
 /// The smallest and the largest font size of a node's name.
 const NAME: (f64, f64) = (14.0, 24.0);
@@ -271,6 +271,9 @@ fn state(scene: &Scene<'_>, node: NodeId, view: &NodeView) -> String {
             [only] => parts.push(say::ring::holds_version(spelled(&[*only]))),
             all => parts.push(say::ring::holds_versions(spelled(all))),
         }
+    }
+    if network::has_zones(scene.view) {
+        parts.extend(network::zone(scene.view, node).map(say::region::zone));
     }
     if scene.plan.sides.is_split() {
         parts.push(say::region::side(scene.plan.sides.side(node) + 1));

@@ -80,7 +80,16 @@ pub(super) fn barrier(scene: &Scene<'_>, from: Endpoint, to: Endpoint, way: &Way
     let start = side(0.0);
     let parts = (1..=STEPS).map(|step| f64::from(step) / f64::from(STEPS));
     let crossed = parts.filter(|_| start != side(1.0)).find(|part| side(*part) != start);
-    Some(crossed.map_or(0.5, |part| part - 0.5 / f64::from(STEPS)))
+    Some(crossed.map_or_else(|| mark(scene, way), |part| part - 0.5 / f64::from(STEPS)))
+}
+
+/// The part of a blocked link at which its cross is: near the middle, but not on a node.
+fn mark(scene: &Scene<'_>, way: &Way) -> f64 {
+    let is_clear = |part: &f64| {
+        let at = way.at(*part);
+        scene.layout.nodes.values().all(|spot| spot.at.distance(at) > scene.layout.radius + 9.0)
+    };
+    [0.5, 0.38, 0.62, 0.26, 0.74].into_iter().find(is_clear).unwrap_or(0.5)
 }
 
 /// The cut links that no boundary explains.
@@ -113,8 +122,9 @@ pub(super) fn paint_links(scene: &Scene<'_>, items: &mut Vec<Item>) {
         let title =
             if kind == "cut" { say::cut::nothing_passes(link) } else { say::region::held(link) };
         items.push(Item::new(id.clone(), format!("broken {kind}"), Shape::Path { d: way.path() }));
+        let part = mark(scene, &way);
         if !is_both {
-            let before = 0.5 - 12.0 / way.at(0.0).distance(way.at(1.0)).max(30.0);
+            let before = part - 12.0 / way.at(0.0).distance(way.at(1.0)).max(30.0);
             let d = way.path_to(before) + &way.arrow(before, 11.0);
             items.push(Item::new(
                 format!("{id}.head"),
@@ -122,7 +132,7 @@ pub(super) fn paint_links(scene: &Scene<'_>, items: &mut Vec<Item>) {
                 Shape::Path { d },
             ));
         }
-        let mark = Shape::Path { d: cross(way.at(0.5), 6.0) };
+        let mark = Shape::Path { d: cross(way.at(part), 6.0) };
         items
             .push(Item::new(format!("{id}.bar"), format!("broken-bar {kind}"), mark).titled(title));
     }

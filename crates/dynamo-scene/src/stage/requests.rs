@@ -32,7 +32,7 @@ pub(super) fn paint(scene: &Scene<'_>, items: &mut Vec<Item>) {
     let most = if is_narrow { 1 } else { RINGS };
     // Where a crowd is under way, what has ended would hide what has not.
     let ended = if is_crowd(scene.view) { &[][..] } else { &scene.view.ends };
-    let ended = ended.iter().map(|(_, id)| *id);
+    let ended = ended.iter().map(|(_, id)| *id).filter(|id| !scene.is_superseded(id));
     let shown: Set<RequestId> = scene.view.under_way.iter().copied().chain(ended).collect();
     let mut rings: Map<NodeId, Vec<(&RequestView, u8)>> = Map::new();
     for request in shown.iter().filter_map(|id| scene.view.requests.get(id)) {

@@ -78,6 +78,15 @@ impl<'a> Scene<'a> {
         picked.or(self.request)
     }
 
+    /// Whether a request ended before the shown one began, for the same key. Its traces would seem
+    /// to belong to the shown one.
+    pub fn is_superseded(&self, request: &RequestId) -> bool {
+        self.view.requests.get(request).zip(self.counted_request()).is_some_and(|(it, shown)| {
+            it.started.key == shown.started.key
+                && it.ended.as_ref().is_some_and(|(.., event)| *event < shown.event)
+        })
+    }
+
     /// The running nodes that suspect a node.
     pub fn suspecting(&self, node: NodeId) -> Vec<NodeId> {
         let all = self.view.nodes.iter();

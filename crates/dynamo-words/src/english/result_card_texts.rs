@@ -26,7 +26,8 @@ texts! {
     concurrent_with(versions, reason) = "Concurrent with {versions}: {reason}.";
     blind_write(client) = "{client} wrote blind, without a context";
     partitioned(client) = "{client} could not read across the partition";
-    overlapping(client) = "{client} wrote at the same time";
+    OVERLAPPING = "both were written at the same time";
+    earlier(client, time) = "Result of {client}'s request at {time}";
     never_read(client) = "{client} had not read the key";
     older_context(client) = "{client} wrote with an outdated context";
 

@@ -49,6 +49,9 @@ texts! {
     FALLBACK = "fallback";
     COORDINATOR = "coordinator";
     instead_of(owner) = "instead of {owner}";
+    is_stale(version) = "{version} is stale";
+    lacks_sibling(version) = "lacks sibling {version}";
+    lacks_siblings(count) = "lacks {count} siblings";
     SKIPPED = "skipped";
     SAME_ZONE = "zone has a replica";
     listed(rank) = "{rank} in list";
