@@ -142,11 +142,10 @@ impl<'a> Inquiry<'a> {
                 TraceEvent::NodeCrashed { .. } | TraceEvent::DiskChanged { .. } => {
                     self.faults.insert(step.id);
                 }
-                TraceEvent::CommandApplied { command, .. } if step.role != Role::Outcome => {
-                    // Which of several partitions matters follows from the messages.
-                    if !matches!(command, Command::Cut(_)) {
-                        self.faults.insert(step.id);
-                    }
+                // Which of several partitions matters follows from the messages.
+                TraceEvent::CommandApplied { command: Command::Cut(_), .. } => {}
+                TraceEvent::CommandApplied { .. } if step.role != Role::Outcome => {
+                    self.faults.insert(step.id);
                 }
                 TraceEvent::Noted { fact: Fact::SeemsDown { node, .. }, .. } => {
                     self.faults.extend(self.evidence.slowed((*node).into(), step.id));
