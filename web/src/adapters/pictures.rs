@@ -68,7 +68,11 @@ pub fn picture(session: &Session, diagram: Option<&Picture>) -> String {
         session.selection.eyes,
         session.selection.focus.as_ref(),
         session.selection.pick.as_ref(),
-        &flags::of_clients(&session.document.run, &view),
+        &flags::of_clients(
+            &session.document.run,
+            &view,
+            session.document.run.events_at(view.moment),
+        ),
     );
     let title = run.script().title().unwrap_or_default();
     let drawn = svg::document_above(&layers.concat(), diagram, title, "");

@@ -63,6 +63,8 @@ fn Ring(props: &RingProps) -> Html {
     let sight = Sight {
         run: shown.run.clone(),
         view: shown.view.clone(),
+        events: shown.events,
+        is_playing: session.playback.playing,
         focus: shown.focus.clone(),
         pick: lit(session, shown),
         eyes: shown.eyes,

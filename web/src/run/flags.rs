@@ -47,9 +47,9 @@ pub fn label(index: &RunIndex, flag: &Flag) -> String {
     if label.chars().count() <= LABEL { label } else { say::short_sibling(version) }
 }
 
-/// The labels for the clients whose last request in a view is flagged.
-pub fn of_clients(run: &SharedRun, view: &View) -> Vec<(RequestId, String)> {
-    let (audit, events) = (run.audit(), run.events_at(view.moment));
+/// The labels for the clients whose last request is flagged in a view of this many records.
+pub fn of_clients(run: &SharedRun, view: &View, events: usize) -> Vec<(RequestId, String)> {
+    let audit = run.audit();
     let last = view.clients.keys().filter_map(|client| view.requests.last_of(*client));
     last.filter_map(|(id, _)| Some((id, label(run.index(), audit.flag(id, events)?)))).collect()
 }

@@ -54,9 +54,9 @@ struct Inputs {
 }
 
 impl Beside {
-    /// The second run.
-    pub fn run(&self) -> &SharedRun {
-        &self.of.runs[1]
+    /// The second run, and how many of its records the view includes.
+    pub fn run(&self) -> (&SharedRun, usize) {
+        (&self.of.runs[1], self.of.events[1])
     }
 }
 

@@ -20,6 +20,10 @@ pub struct Sight {
     pub run: SharedRun,
     /// The view.
     pub view: Rc<View>,
+    /// How many records the view includes.
+    pub events: usize,
+    /// Whether time passes.
+    pub is_playing: bool,
     /// The key in focus: its versions have letters.
     pub focus: Option<Key>,
     /// The selection.
@@ -31,15 +35,18 @@ pub struct Sight {
 impl PartialEq for Sight {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.view, &other.view)
-            && self.focus == other.focus
-            && self.pick == other.pick
-            && self.eyes == other.eyes
+            && self.is_playing == other.is_playing
+            && self.has_selection_of(other)
     }
 }
 
 impl Sight {
+    fn has_selection_of(&self, other: &Sight) -> bool {
+        self.focus == other.focus && self.pick == other.pick && self.eyes == other.eyes
+    }
+
     fn layers<const N: usize>(&self, wanted: [Layer; N]) -> [Vec<Item>; N] {
-        let (view, flags) = (&self.view, flags::of_clients(&self.run, &self.view));
+        let (view, flags) = (&self.view, flags::of_clients(&self.run, &self.view, self.events));
         flagged_layers(wanted, view, self.eyes, self.focus.as_ref(), self.pick.as_ref(), &flags)
     }
 
@@ -56,15 +63,55 @@ pub struct LayersProps {
     pub sight: Sight,
 }
 
+/// For how many frames of playback the tab stops keep their descriptions.
+const STOPS_LAST: usize = 40;
+
+/// The layers that do not change with every frame.
+struct Kept {
+    /// What the last frame showed.
+    sight: Sight,
+    holds: Html,
+    stops: Html,
+    /// The frames since the tab stops were described.
+    age: usize,
+}
+
 /// All layers, from the back to the front.
 #[component]
-pub fn Layers(props: &LayersProps) -> Html {
-    let [_ring, others @ ..] = LAYERS;
-    let others = others.into_iter().zip(props.sight.layers(others));
+pub fn Layers(LayersProps { sight }: &LayersProps) -> Html {
+    use Layer::{Holds, Messages, Nodes, Stops, Waits};
+    let kept = use_mut_ref(|| None::<Kept>);
+    let last = kept.take().filter(|last| {
+        let (old, new) = (&last.sight.view, &sight.view);
+        sight.is_playing
+            && last.age < STOPS_LAST
+            && sight.eyes.is_none()
+            && last.sight.has_selection_of(sight)
+            && last.sight.run.is_same_run(&sight.run)
+            && old.clients.len() == new.clients.len()
+            && is_same_ring(old, new)
+    });
+    let ([nodes, waits, messages], holds, stops, age) = match last {
+        // Cards change only with an event.
+        Some(last) if last.sight.events == sight.events => {
+            (sight.layers([Nodes, Waits, Messages]), last.holds, last.stops, last.age + 1)
+        }
+        Some(last) => {
+            let [nodes, waits, holds, messages] = sight.layers([Nodes, Waits, Holds, Messages]);
+            ([nodes, waits, messages], layer(Holds, holds), last.stops, last.age + 1)
+        }
+        None => {
+            let [nodes, waits, holds, stops, messages] =
+                sight.layers([Nodes, Waits, Holds, Stops, Messages]);
+            ([nodes, waits, messages], layer(Holds, holds), layer(Stops, stops), 0)
+        }
+    };
+    let (sight, ring) = (sight.clone(), sight.clone());
+    kept.replace(Some(Kept { sight, holds: holds.clone(), stops: stops.clone(), age }));
     html! {
         <>
-            <Ring sight={props.sight.clone()} />
-            { for others.map(|(which, items)| layer(which, items)) }
+            <Ring sight={ring} />
+            { layer(Nodes, nodes) }{ layer(Waits, waits) }{ holds }{ stops }{ layer(Messages, messages) }
         </>
     }
 }
@@ -77,10 +124,7 @@ struct RingProps {
 impl PartialEq for RingProps {
     fn eq(&self, other: &Self) -> bool {
         let (one, other) = (&self.sight, &other.sight);
-        one.eyes.or(other.eyes).is_none()
-            && one.focus == other.focus
-            && one.pick == other.pick
-            && is_same_ring(&one.view, &other.view)
+        one.eyes.is_none() && one.has_selection_of(other) && is_same_ring(&one.view, &other.view)
     }
 }
 
@@ -92,14 +136,23 @@ fn Ring(props: &RingProps) -> Html {
 }
 
 fn layer(which: Layer, items: Vec<Item>) -> Html {
-    let items: Vec<_> = items.into_iter().map(Rc::new).collect();
+    let items = Items(items.into_iter().map(Rc::new).collect());
     html! { <Shapes {which} {items} /> }
+}
+
+#[derive(Clone)]
+struct Items(Rc<[Rc<Item>]>);
+
+impl PartialEq for Items {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.0, &other.0) || self.0 == other.0
+    }
 }
 
 #[derive(PartialEq, Properties)]
 struct ShapesProps {
     which: Layer,
-    items: Vec<Rc<Item>>,
+    items: Items,
 }
 
 /// The shapes of a layer. Screen readers hear only the layer with the tab stops.
@@ -113,7 +166,7 @@ fn Shapes(props: &ShapesProps) -> Html {
         <svg class={classes!("stage", is_over, has_tips)} viewBox={svg::view_box()} aria-hidden={hidden}>
             // Gives the layer a constant size, so that a browser can reuse its surface.
             <rect class="field" width="100%" height="100%" />
-            { elements(items) }
+            { elements(&items.0) }
         </svg>
     }
 }

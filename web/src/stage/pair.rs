@@ -69,8 +69,8 @@ pub fn Rings(props: &RingsProps) -> Html {
         let why = shown.why.clone().filter(|_| is_shown).map(|why| (why, shown.run.clone()));
         let marks = Rc::new(marks(&view, &beside.differences));
         let (focus, pick, eyes) = (shown.focus.clone(), shown.pick.clone(), shown.eyes);
-        let run = if is_shown { &shown.run } else { beside.run() }.clone();
-        let sight = Sight { run, view, focus, pick, eyes };
+        let (run, events) = if is_shown { (&shown.run, shown.events) } else { beside.run() };
+        let sight = Sight { run: run.clone(), view, events, is_playing: false, focus, pick, eyes };
         html! {
             <div key={index} class={classes!("twin-side", is_shown.then_some("is-shown"))}>
                 <button type="button" class="twin-name" aria-pressed={is_shown.to_string()} title={name.clone()} {onclick}>

@@ -10,6 +10,7 @@ use dynamo_sim::view::RequestView;
 use dynamo_words as say;
 
 use super::card::{Card, SPACE, Span, flow, room};
+use super::crowd::is_crowd;
 use super::quorum;
 use super::requests::answered;
 use super::scene::Scene;
@@ -38,6 +39,9 @@ fn paint_client(scene: &Scene<'_>, client: ClientId, area: Area, items: &mut Vec
     let mut card = Card { id: format!("client.{client}"), area, font, row, pick };
     let last = scene.view.requests.last_of(client).map(|(id, request)| (id, &**request));
     let flag = last.and_then(|(id, _)| flag(scene, id));
+    // In a crowd, results would only flicker.
+    let last =
+        last.filter(|_| flag.is_some() || scene.is_picked(&card.pick) || !is_crowd(scene.view));
     let tone = match last.map(|(_, request)| &request.ended) {
         _ if flag.is_some() => "flagged",
         Some(Some((_, ended, _))) => words::tone(ended).class(),

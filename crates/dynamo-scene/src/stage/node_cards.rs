@@ -11,6 +11,7 @@ use dynamo_words as say;
 
 use super::belief::said_named;
 use super::card::{Card, Span, flow, room};
+use super::crowd::is_crowd;
 use super::preference::{Choice, Step};
 use super::quorum;
 use super::scene::Scene;
@@ -69,7 +70,9 @@ fn shown(scene: &Scene<'_>) -> Vec<NodeId> {
 
 /// The node that coordinates the shown request, or that rejected it.
 fn counting_node(scene: &Scene<'_>) -> Option<NodeId> {
-    scene.counted_request().and_then(|it| it.coordinator.or(it.started.via))
+    // In a crowd the coordinator changes too often to follow, unless a request is selected.
+    let is_followed = matches!(scene.pick, Some(Pick::Request(_))) || !is_crowd(scene.view);
+    scene.counted_request().filter(|_| is_followed).and_then(|it| it.coordinator.or(it.started.via))
 }
 
 fn paint_card(
