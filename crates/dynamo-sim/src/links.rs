@@ -1,10 +1,11 @@
 //! What commands have made of the links: which are cut or clogged, and which have a latency or a
 //! loss of their own.
 
+use alloc::string::String;
 use alloc::vec::Vec;
 
-use dynamo_core::collections::{Map, Set};
-use dynamo_core::{ClientId, Duration, Endpoint, Zone};
+use dynamo_core::collections::{Map, Set, map};
+use dynamo_core::{ClientId, Duration, Endpoint};
 use serde::{Deserialize, Serialize};
 
 use crate::script::{Command, Cut, LinkCommand, Setup};
@@ -21,14 +22,16 @@ pub struct Links {
     /// Links that hold messages back until they are healed.
     pub clogs: Cuts,
     rules: Map<(Endpoint, Endpoint), LinkCommand>,
-    client_zones: Map<ClientId, Zone>,
+    /// Plain strings keep this type `Send`, which a `Zone` is not.
+    client_zones: Map<ClientId, String>,
     zone_delay: Duration,
 }
 
 impl Links {
     /// The links before the first command.
     pub(crate) fn of(setup: &Setup) -> Self {
-        let client_zones = setup.client_zones.clone();
+        let client_zones =
+            map(setup.client_zones.iter().map(|(it, zone)| (*it, zone.as_str().into())));
         Links { client_zones, zone_delay: setup.zone_delay, ..Links::default() }
     }
 
@@ -39,9 +42,9 @@ impl Links {
         Links { client_zones, zone_delay: self.zone_delay, ..Links::default() }
     }
 
-    /// The zone of each client that has one.
+    /// The name of the zone of each client that has one.
     #[doc(hidden)]
-    pub fn client_zones(&self) -> &Map<ClientId, Zone> {
+    pub fn client_zones(&self) -> &Map<ClientId, String> {
         &self.client_zones
     }
 

@@ -155,8 +155,9 @@ impl Plan {
         let unfit = |client: ClientId, place: usize| {
             let Some(Group { side, zone }) = groups[place] else { return 0 };
             let is_apart = reached[&client].as_ref().is_some_and(|it| !it.contains(side));
-            let own = view.links.client_zones().get(&client);
-            2 * u8::from(is_apart) + u8::from(own.is_some() && own != zone.as_ref())
+            let own = view.links.client_zones().get(&client).map(|it| it.as_str());
+            2 * u8::from(is_apart)
+                + u8::from(own.is_some() && own != zone.as_ref().map(|it| it.as_str()))
         };
         self.clients = clients::assign(&all, &places, &unfit);
         let port = |area: &Area| area.upper(self.client_height()).nearest(CENTRE);

@@ -17,14 +17,17 @@ const SECOND: ClientId = ClientId(2);
 
 /// Cuts c2 and one zone, or else c2 and a minority, off from the other nodes and clients.
 pub(super) fn cut(view: &View, key: &Key) -> Result<Command, String> {
-    let zone_of = |client| view.links.client_zones().get(&client);
-    let zones = || view.ring.members().iter().map(|member| &member.zone);
+    let zone_of = |client| view.links.client_zones().get(&client).map(String::as_str);
+    let zones = || view.ring.members().iter().map(|member| member.zone.as_str());
     let near = zone_of(FIRST).or_else(|| zones().find(|it| Some(*it) != zone_of(SECOND)));
     let far = zone_of(SECOND).into_iter().chain(zones().rev()).find(|it| Some(*it) != near);
     let apart: Vec<NodeId> = match far.filter(|far| zones().any(|it| it != *far)) {
-        Some(_) => {
-            view.nodes.keys().copied().filter(|it| network::zone(view, *it) == far).collect()
-        }
+        Some(_) => view
+            .nodes
+            .keys()
+            .copied()
+            .filter(|it| network::zone(view, *it).map(|it| it.as_str()) == far)
+            .collect(),
         None => minority(view, key),
     };
     if apart.len() == view.nodes.len() {
