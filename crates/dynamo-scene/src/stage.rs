@@ -159,13 +159,13 @@ fn paint(which: Layer, scene: &Scene<'_>) -> Vec<Item> {
             messages::paint_ways(scene, &mut items);
             walk::paint_steps(scene, &mut items);
             nodes::paint(scene, &mut items);
-            keys::paint(scene, &mut items);
         }
         Layer::Waits => {
             nodes::paint_ticks(scene, &mut items);
             requests::paint(scene, &mut items);
         }
         Layer::Holds => {
+            keys::paint(scene, &mut items);
             changes::paint_marks(scene, &mut items);
             node_cards::paint(scene, &mut items);
             clients::paint(scene, &mut items);

@@ -122,7 +122,9 @@ pub(super) fn paint(scene: &Scene<'_>, items: &mut Vec<Item>) {
         for (id, flight) in flights {
             let Some((way, end)) = route(scene, flight) else { continue };
             let at = way.at(part(flight, scene.view.moment.time) * end);
-            if has_names && !flight.message.is_background() {
+            let is_relevant =
+                flight.message.key().zip(scene.focus).is_none_or(|(key, it)| key == it);
+            if has_names && is_relevant && !flight.message.is_background() {
                 paint_name(scene, *id, flight, at, items);
             }
             paint_flight(scene, *id, flight, at, &mut crowd, items);
