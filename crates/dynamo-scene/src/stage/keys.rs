@@ -12,7 +12,7 @@ use super::changes::Moves;
 use super::scene::Scene;
 use super::text::{centred, fitted, text_width};
 use crate::layout::area::Area;
-use crate::layout::{CENTRE, Layout, WIDTH, angle_of, polar};
+use crate::layout::{CENTRE, FIELD, Layout, WIDTH, angle_of, polar};
 use crate::pick::Pick;
 use crate::shape::{Item, Point, Shape};
 use crate::words::shortened;
@@ -76,6 +76,7 @@ fn label_area(scene: &Scene<'_>, angle: f64, size: (f64, f64), taken: &[Area]) -
     areas.find(|area| {
         let covers = |at: Point| area.nearest(at).distance(at) < layout.radius + 3.0;
         (area.at.x - CENTRE.x).abs() + area.width / 2.0 < WIDTH / 2.0
+            && (area.at.y - CENTRE.y).abs() + area.height / 2.0 < FIELD / 2.0
             && scene.plan.is_free(area)
             && !layout.nodes.values().any(|spot| covers(spot.at))
             && !taken.iter().any(|other| other.overlaps(area))
