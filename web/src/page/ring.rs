@@ -8,6 +8,7 @@ use dynamo_words as say;
 use yew::prelude::*;
 
 use super::notices::Notices;
+use crate::kit::hooks::{REDUCED_MOTION, use_media};
 use crate::run::session::{Action, Session};
 use crate::run::shown::Shown;
 use crate::stage::captions::Captions;
@@ -47,6 +48,8 @@ pub fn RingArea(props: &RingProps) -> Html {
 fn Ring(props: &RingProps) -> Html {
     let RingProps { session, shown, is_drawn_on } = props;
     let dispatch = crate::run::store::use_dispatch();
+    // With reduced motion, playback is a series of stills, and each must be complete.
+    let is_animated = !use_media(REDUCED_MOTION) && session.playback.playing;
     let on_pick = {
         let dispatch = dispatch.clone();
         Callback::from(move |pick: Pick| dispatch.dispatch(Action::Pick(Some(pick))))
@@ -64,7 +67,7 @@ fn Ring(props: &RingProps) -> Html {
         run: shown.run.clone(),
         view: shown.view.clone(),
         events: shown.events,
-        is_playing: session.playback.playing,
+        is_animated,
         focus: shown.focus.clone(),
         pick: lit(session, shown),
         eyes: shown.eyes,

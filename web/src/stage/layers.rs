@@ -22,8 +22,8 @@ pub struct Sight {
     pub view: Rc<View>,
     /// How many records the view includes.
     pub events: usize,
-    /// Whether time passes.
-    pub is_playing: bool,
+    /// Whether it is one frame of an animation.
+    pub is_animated: bool,
     /// The key in focus: its versions have letters.
     pub focus: Option<Key>,
     /// The selection.
@@ -35,7 +35,7 @@ pub struct Sight {
 impl PartialEq for Sight {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.view, &other.view)
-            && self.is_playing == other.is_playing
+            && self.is_animated == other.is_animated
             && self.has_selection_of(other)
     }
 }
@@ -83,7 +83,7 @@ pub fn Layers(LayersProps { sight }: &LayersProps) -> Html {
     let kept = use_mut_ref(|| None::<Kept>);
     let last = kept.take().filter(|last| {
         let (old, new) = (&last.sight.view, &sight.view);
-        sight.is_playing
+        sight.is_animated
             && last.age < STOPS_LAST
             && sight.eyes.is_none()
             && last.sight.has_selection_of(sight)
