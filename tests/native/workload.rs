@@ -138,3 +138,14 @@ fn what_a_workload_may_be_is_told() {
         assert_eq!(line.parse::<dynamo_sim::Command>().unwrap_err().expected, told, "{line}");
     }
 }
+
+#[test]
+fn a_client_on_the_minority_side_sends_its_requests_to_that_side() {
+    let run = play("at 0s cut n1 n2 n3 c1 from n4 n5 c2\nat 0s workload clients=2 length=3s\n");
+    let asked = run.trace().iter().filter_map(|(_, record)| match &record.event {
+        TraceEvent::OperationStarted(it) => Some((it.request.client.0, it.via?.0)),
+        _ => None,
+    });
+    let asked: std::collections::BTreeSet<_> = asked.collect();
+    assert_eq!(Vec::from_iter(asked), [(1, 1), (1, 2), (1, 3), (2, 4), (2, 5)]);
+}

@@ -155,7 +155,8 @@ impl<A: Actor> World<A> {
     }
 
     /// The node that a load balancer chooses: one that serves the client, and not the one that was
-    /// silent. If there is none, any node. Nodes in the client's zone come first.
+    /// silent. If there is none, a node on the client's side of a partition, or else any node. Nodes
+    /// in the client's zone come first.
     fn balanced(&self, request: RequestId, attempt: u32, silent: Option<NodeId>) -> NodeId {
         let seed = self.setup.seed;
         let chance = match silent {
@@ -165,6 +166,11 @@ impl<A: Actor> World<A> {
         let is_other = |node: &NodeId| Some(*node) != silent;
         let serves = |node: &NodeId| self.serves(*node, request.client);
         let mut among: Vec<_> = self.nodes.names().filter(serves).filter(is_other).collect();
+        let is_apart = |node: NodeId| self.is_cut(request.client.into(), node.into());
+        if among.is_empty() && self.nodes.names().any(is_apart) {
+            let is_near = |node: &NodeId| !is_apart(*node) && self.runs(*node);
+            among = self.nodes.names().filter(is_near).filter(is_other).collect();
+        }
         if among.is_empty() {
             among = self.nodes.names().filter(is_other).collect();
         }
@@ -184,15 +190,23 @@ impl<A: Actor> World<A> {
     /// reaches most other nodes, and it was not told to leave. A joining node serves once it has
     /// heard that it joins.
     fn serves(&self, node: NodeId, client: ClientId) -> bool {
-        let Some(host) = self.nodes.get(node) else { return false };
-        let (there, here) = (Endpoint::Node(node), Endpoint::Client(client));
-        let cuts = &self.network.links.cuts;
-        let is_cut = |a, b| cuts.holds_back(a, b) || cuts.holds_back(b, a);
-        let lacks = |other: &NodeId| is_cut(there, Endpoint::Node(*other));
+        let lacks = |other: &NodeId| self.is_cut(node.into(), (*other).into());
         let is_alone = || 2 * self.nodes.names().filter(lacks).count() > self.nodes.len();
-        let is_reached = cuts.is_empty() || !is_cut(here, there) && !is_alone();
+        let is_whole = self.network.links.cuts.is_empty();
+        self.runs(node) && (is_whole || !self.is_cut(client.into(), node.into()) && !is_alone())
+    }
+
+    /// Whether a node is listed and able to handle requests.
+    fn runs(&self, node: NodeId) -> bool {
+        let Some(host) = self.nodes.get(node) else { return false };
         let runs = host.process.is_some() && !host.machine.paused && !host.disk.has_lost_ring();
-        runs && is_reached && self.is_listed(node)
+        runs && self.is_listed(node)
+    }
+
+    /// Whether a link is cut in either direction.
+    fn is_cut(&self, one: Endpoint, other: Endpoint) -> bool {
+        let cuts = &self.network.links.cuts;
+        cuts.holds_back(one, other) || cuts.holds_back(other, one)
     }
 
     /// Whether load balancers and service discovery list a node.

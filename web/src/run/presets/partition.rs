@@ -3,8 +3,8 @@
 
 use dynamo_core::{Change, ClientId, Endpoint, Key, Member, NodeId};
 use dynamo_scene::layout::Layout;
-use dynamo_scene::network::{self, reaches};
-use dynamo_sim::script::{Cut, OperationCommand};
+use dynamo_scene::network;
+use dynamo_sim::script::Cut;
 use dynamo_sim::{Command, View};
 use dynamo_words as say;
 
@@ -85,25 +85,5 @@ pub(super) fn join(view: &View, member: Member) -> Vec<Command> {
             Command::Membership { change, via },
             Command::Cut(Cut::Groups(vec![vec![node], apart])),
         ],
-    }
-}
-
-/// Sends a request to a node that its client reaches, if the load balancer would not: it avoids
-/// nodes that are cut off from most others, and picks any node when that leaves none.
-pub fn route(view: &View, request: &mut OperationCommand) {
-    let (client, cuts) = (request.request.client, &view.links.cuts);
-    let is_able = |node: &NodeId| is_running(view, *node) && reaches(view, client, *node);
-    let is_balanced = |node: &NodeId| {
-        let is_cut = |other: &&NodeId| {
-            let (a, b) = ((*node).into(), (**other).into());
-            cuts.holds_back(a, b) || cuts.holds_back(b, a)
-        };
-        2 * view.nodes.keys().filter(is_cut).count() <= view.nodes.len()
-    };
-    let members = || view.ring.met_from(&request.key).map(|(_, node)| node);
-    let is_apart = members().any(|node| !reaches(view, client, node));
-    if request.via.is_none() && is_apart && !members().filter(is_able).any(|it| is_balanced(&it)) {
-        let reached = || members().find(|node| reaches(view, client, *node));
-        request.via = members().find(is_able).or_else(reached);
     }
 }

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use dynamo_sim::script::{Driven, Line, Trigger};
+use dynamo_sim::script::{Line, Trigger};
 use dynamo_sim::trace::{Record, TraceEvent};
 use dynamo_sim::{Command, Moment, Tree};
 
@@ -10,7 +10,7 @@ use super::Session;
 use crate::run::cluster;
 use crate::run::outcome::Outcome;
 use crate::run::playback::Queued;
-use crate::run::presets::{Preset, partition};
+use crate::run::presets::Preset;
 use crate::run::problems::{self, refusals};
 use crate::run::shared::SharedRun;
 use crate::words;
@@ -115,9 +115,6 @@ impl Session {
                 let view = run.view_at(now);
                 if let Command::Operation(it) = &mut command {
                     it.request.operation = run.script().next_operation(it.request.client);
-                    if run.script().setup.driven != Driven::Client {
-                        partition::route(&view, it);
-                    }
                 }
                 cluster::check_quorum(&view, &command)?;
                 self.playback.playing |= awaited.add(&view, &command);
