@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { journey } from "./journey.mjs";
-import { answer, ask, card, clean, fits, seek, text, tool, trace } from "./page.mjs";
+import { answer, ask, card, clean, fits, notice, seek, text, tool, trace } from "./page.mjs";
 import { begun, DIST, opened, openTab, serveText } from "./support.mjs";
 
 // What the same runs show natively.
@@ -18,11 +18,75 @@ const question = (page) => room(page).getByRole("combobox", { name: "Question" }
 const said = (page) => room(page).getByRole("status");
 const points = (page) => room(page).getByRole("group", { name: /^Chart/ }).getByRole("button");
 
+const table = (page) => room(page).getByRole("table", { name: "Configurations" });
+const press = (page, name) => room(page).getByRole("button", { name, exact: true }).click();
+
+journey("the first screen compares N, R and W for the current cluster", SLOW, async ({ page }) => {
+  await page.evaluate(() => dynamo.open("dynamo 1\nsetup nodes=3 latency=lognormal-20ms-80ms\n"));
+  await page.getByRole("banner").getByRole("button", { name: "Laboratory" }).click();
+  const values = () => room(page).getByRole("textbox").evaluateAll((all) => all.map((it) => it.value));
+  assert.deepEqual(await values(), ["3", "1", "20", "80", "50", "300"]);
+  await page.locator(".tune-table[aria-busy=true]").getByText(/^only \d+$/).first().waitFor();
+  await said(page).getByText("Based on 612 runs.").waitFor(SLOW);
+  await room(page).getByText(/^Choose N=3 R=2 W=2 strict: 99\.9% of reads and of writes succeed within 300 ms/).waitFor();
+  const rows = table(page).locator("tbody tr");
+  assert.match(await rows.first().innerText(), /^N=3 R=2 W=2 strict\s+★ Best choice(\s+\d+ ms\s+\d+–\d+){2}(\s+none observed\s+in [\d,]+){3}$/);
+  await clean(page, "the table", { part: ".tool" });
+  await fits(page, "the table");
+
+  for (const sign of [1, -1]) {
+    await table(page).getByRole("button", { name: "Write p99.9" }).click();
+    await table(page).locator(`[aria-sort=${sign > 0 ? "ascending" : "descending"}]`).getByText("Write").waitFor();
+    const millis = (await rows.locator("td:nth-of-type(3)").allInnerTexts()).map(Number.parseFloat);
+    assert.deepEqual(millis, millis.toSorted((a, b) => sign * (a - b)));
+    assert.notEqual(millis[0], millis.at(-1));
+  }
+
+  await press(page, "N=3 R=1 W=1 strict");
+  await card(page).getByRole("heading", { name: "Why?" }).waitFor();
+  assert.match(await text(page), /^setup nodes=3 n=3 r=1 w=1 mode=strict .*lognormal-20ms-80ms/m);
+  await said(page).getByText("Based on 612 runs.").waitFor();
+});
+
+journey("the inputs of the table are checked, and travel in a link", { hash: "#free", ...SLOW }, async ({ page, context }) => {
+  await tool(page, "Laboratory");
+  await page.getByLabel("Nodes", { exact: true }).fill("2");
+  await page.getByLabel("Median latency").fill("20");
+  await press(page, "Compare");
+  await page.getByRole("alert").getByText("cannot be below the median").waitFor();
+  await page.locator("#tune-p99:focus").fill("80");
+  await page.getByLabel("Failure", { exact: true }).selectOption("Network partition");
+  await press(page, "Copy link");
+  const link = await page.getByLabel("Link with these inputs").inputValue();
+
+  const other = await context.newPage();
+  await opened(other, link);
+  await said(other).getByText("Based on 172 runs.").waitFor(SLOW);
+  await table(other).getByText(/^2 nodes, message latency 20 ms \(p99 80 ms\).* cuts off 1 of 2 nodes/).waitFor();
+  const both = table(other).locator("tbody", { hasText: "N=2 R=2 W=2" });
+  await both.getByRole("row", { name: /^Cut-off clients .*100%/ }).waitFor();
+  await other.evaluate(() => (location.hash = "tune&nodes=1"));
+  await table(other).getByText(/^1 node, /).waitFor();
+  await other.evaluate(() => (location.hash = "tune&p99=1"));
+  await notice(other).getByText("cannot be below the median").waitFor();
+  await notice(other).getByRole("button").click();
+  await press(other, "Use the current cluster");
+  await table(other).getByText(/^5 nodes, /).waitFor();
+});
+
+journey("a built-in question can use the current cluster", SLOW, async ({ page }) => {
+  await page.evaluate(() => dynamo.open("dynamo 1\nsetup nodes=2 n=2 latency=constant-5ms\n"));
+  await tool(page, "Laboratory");
+  await question(page).selectOption({ label: "How long does a read take?" });
+  await room(page).getByRole("switch", { name: "Use the current cluster" }).click();
+  await said(page).getByText("Based on 200 runs.").waitFor(SLOW);
+  // Two hops for the client, two for the other replica, and a disk.
+  await room(page).getByRole("button", { name: /^p50, r=2: 20 ms/ }).waitFor();
+});
+
 journey("a question grows a curve, and a point opens the run that shows it", async ({ page }) => {
   const before = await text(page);
   await tool(page, "Laboratory");
-  // The first question needs no press.
-  await points(page).first().waitFor();
   await question(page).selectOption({ label: "How long does a read take?" });
   await said(page).getByText(/^Based on 300 runs\.$/).waitFor();
   const labels = await points(page).evaluateAll((points) => points.map((point) => point.getAttribute("aria-label")));

@@ -17,7 +17,7 @@ for (const [screen, options] of [["a wide screen", {}], ["a phone", PHONE]]) {
     assert.equal(await list.getByRole("listitem").count(), 10);
     const all = [...await buttons(page.getByRole("banner")), ...await buttons(list)];
     assert.deepEqual(all, [...new Set(all)]);
-    for (const name of IN_HEADER) assert.ok(all.includes(name), name);
+    for (const name of IN_HEADER) assert.equal(await button(page, name).count(), 1, name);
   });
 }
 

@@ -205,7 +205,7 @@ impl<'a> Outputs<'a> {
 }
 
 /// Writes a file, or standard output for `-`.
-fn send(path: &Path, text: &str) -> Outcome<()> {
+pub fn send(path: &Path, text: &str) -> Outcome<()> {
     if path.as_os_str() == "-" {
         return print(text);
     }

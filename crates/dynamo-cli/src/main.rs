@@ -3,6 +3,7 @@
 //! `dynamo run` executes a script and prints its transcript, `check` prints only the results of the
 //! checks, and `shrink` minimizes a failing script. `sweep` searches random scripts for a violation,
 //! or measures one script with many seeds and settings. `merge` combines the shards of such a sweep.
+//! `tune` compares choices of N, R and W.
 //!
 //! Exit codes are the same for every command: see [`Verdict`].
 #![allow(
@@ -27,6 +28,7 @@ mod progress;
 mod shrink;
 mod sweep;
 mod table;
+mod tune;
 
 /// Simulates Amazon's Dynamo (SOSP 2007): runs, checks and measures scripts.
 #[derive(Parser)]
@@ -54,6 +56,8 @@ enum Command {
     Sweep(sweep::Arguments),
     /// Combine the results of sharded sweeps
     Merge(experiment::MergeArguments),
+    /// Compare choices of N, R and W for your latencies, a failure and a latency target
+    Tune(tune::Arguments),
 }
 
 #[derive(clap::Args)]
@@ -101,6 +105,7 @@ fn main() -> ExitCode {
         Command::Shrink(arguments) => shrink::shrink(&arguments),
         Command::Sweep(arguments) => sweep::sweep(&arguments),
         Command::Merge(arguments) => experiment::merge(&arguments),
+        Command::Tune(arguments) => tune::tune(&arguments),
     };
     match verdict {
         Ok(verdict) => ExitCode::from(verdict as u8),

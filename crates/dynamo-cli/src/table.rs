@@ -135,13 +135,18 @@ pub fn table(results: &[CellResult]) -> String {
 
 /// One row for each combination, always with all columns.
 pub fn csv(results: &[CellResult]) -> String {
+    csv::document(&csv_rows(results))
+}
+
+/// The fields of [`csv`], starting with the header.
+pub fn csv_rows(results: &[CellResult]) -> Vec<Vec<String>> {
     let mut columns = parameters(results, "");
     for (_, name, figure) in COLUMNS {
         let texts = results.iter().map(|result| figure(result).for_csv());
         columns.push(once(name.to_string()).chain(texts).collect());
     }
     let row = |row: usize| columns.iter().map(|column| column[row].clone()).collect();
-    csv::document(&(0..=results.len()).map(row).collect::<Vec<_>>())
+    (0..=results.len()).map(row).collect()
 }
 
 /// How long the operations of one run took: a line for reads, a line for writes.

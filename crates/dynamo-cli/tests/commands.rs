@@ -1,6 +1,9 @@
 //! What a person or a script gets from each command: output and exit code.
 #![allow(clippy::disallowed_methods, reason = "starts the program")]
 
+#[path = "commands/tune.rs"]
+mod tune;
+
 use std::io::Write;
 use std::path::PathBuf;
 use std::process::{Command, Stdio};

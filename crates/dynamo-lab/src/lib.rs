@@ -46,6 +46,8 @@ pub mod result;
 pub mod search;
 pub mod shrink;
 pub mod study;
+#[doc(hidden)]
+pub mod tune;
 
 pub use coverage::Coverage;
 pub use experiment::{Axis, Cell, Experiment};

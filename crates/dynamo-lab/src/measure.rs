@@ -2,6 +2,7 @@
 
 mod moves;
 mod resurrections;
+mod scope;
 
 use alloc::vec::Vec;
 
@@ -10,11 +11,12 @@ use dynamo_check::oracle::{Oracle, puts_in};
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{Change, Fact, Key, NodeId, RequestId, Sibling, Store};
 use dynamo_sim::trace::{Access, Ended, Started};
-use dynamo_sim::{Command, EventId, Progress, Record, Recorder, Script, Time, TraceEvent, World};
+use dynamo_sim::{Command, EventId, Record, Recorder, Script, Time, TraceEvent, World};
 use serde::{Deserialize, Serialize};
 
 use moves::Moves;
 use resurrections::Resurrections;
+pub(crate) use scope::{Scope, Sides, measure_within};
 
 /// Something that is measured. Values are microseconds unless a variant says otherwise.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -91,6 +93,8 @@ type Hint = (NodeId, NodeId, Key);
 #[derive(Clone, Debug)]
 pub struct Meter {
     samples: Vec<Sample>,
+    scope: Scope,
+    sides: Sides,
     /// Where the run ends. Requests that begin later do not count.
     end: Time,
     /// N, and the number of nodes.
@@ -127,7 +131,7 @@ impl Recorder for Meter {
             }
         }
         if let Some(moves) = &mut self.moves {
-            moves.event(id, &record.event, &self.oracle);
+            moves.event(id, &record, &self.oracle);
         }
         match &record.event {
             TraceEvent::OperationStarted(started) if now <= self.end => {
@@ -163,6 +167,8 @@ impl Meter {
         let is_steady = script.lines.iter().all(|line| is_request(&line.command));
         Meter {
             samples: Vec::new(),
+            scope: Scope::default(),
+            sides: Sides::default(),
             end: script.horizon(),
             n: setup.quorum.n().into(),
             nodes: setup.nodes,
@@ -177,7 +183,7 @@ impl Meter {
             load: Map::new(),
             loaded: EventId(0),
             resurrections: Resurrections::default(),
-            moves: (!is_steady).then(Moves::default),
+            moves: (!is_steady).then(|| Moves::new(setup)),
         }
     }
 
@@ -199,12 +205,12 @@ impl Meter {
                 self.read(id, &open, siblings);
                 self.resurrections.read(id, (&open.started.key, open.at), siblings, &self.oracle);
                 if !siblings.is_empty() {
-                    self.note(Measure::Siblings, Some(siblings.len() as u64), id);
+                    self.note_request(&open, Measure::Siblings, Some(siblings.len() as u64), id);
                 }
                 Measure::Get
             }
             Ended::Stored => {
-                let (put, key) = (open.started.request, open.started.key);
+                let (put, key) = (open.started.request, open.started.key.clone());
                 if matches!(open.started.access, Access::Put { value: None, .. }) {
                     self.resurrections.deleted(id, now, &key, put);
                 }
@@ -216,15 +222,15 @@ impl Meter {
             Ended::Failed(_) | Ended::Unknown(_) if is_get => Measure::GetFailed,
             Ended::Failed(_) | Ended::Unknown(_) => Measure::PutFailed,
         };
-        self.note(measure, took, id);
+        self.note_request(&open, measure, took, id);
     }
 
     fn read(&mut self, id: EventId, open: &Open, returned: &[Sibling]) {
         let Some((newest, stored)) = open.newest else { return };
         let since = Some(open.at.since(stored).as_micros());
-        self.note(Measure::Read, since, id);
+        self.note_request(open, Measure::Read, since, id);
         if self.oracle.misses(returned, newest) {
-            self.note(Measure::StaleRead, since, id);
+            self.note_request(open, Measure::StaleRead, since, id);
         }
     }
 
@@ -252,7 +258,7 @@ impl Meter {
         for put in lost {
             if self.lost.insert(put) {
                 let since = self.spreading.remove(&put).map_or(now, |(_, since, _)| since);
-                self.note(Measure::Lost, Some(now.since(since).as_micros()), id);
+                self.note_client(put.client, Measure::Lost, Some(now.since(since).as_micros()), id);
             }
         }
     }
@@ -339,8 +345,5 @@ impl Meter {
 
 /// Plays a run and measures it.
 pub fn measure(script: &Script) -> Vec<Sample> {
-    let mut meter = Meter::new(script);
-    let mut world = World::new(script, &mut meter);
-    while world.step(meter.limit(), &mut meter) == Progress::Stepped {}
-    meter.finish_in(&world)
+    measure_within(script, Scope::default()).0
 }

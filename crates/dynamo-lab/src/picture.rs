@@ -1,5 +1,6 @@
 //! Results as a chart. Each of its points knows the run and the event that show it.
 
+use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
@@ -17,7 +18,7 @@ use crate::result::CellResult;
 const GROUPS: u64 = 12;
 /// The least time on a scale, in microseconds: earlier is at once.
 const AT_ONCE: f64 = 100.0;
-/// The least share on a scale that reaches down to one in ten thousand.
+/// A logarithmic scale of shares reaches down at least this far.
 const RARE: f64 = 0.000_1;
 
 /// Where a point of the chart comes from.
@@ -46,7 +47,20 @@ struct Dot {
     x: f64,
     y: f64,
     range: (f64, f64),
+    /// The number of samples behind a share.
+    total: u64,
     place: Place,
+}
+
+impl Dot {
+    /// Its description. A share of zero only says that the sample had no such event.
+    fn says(&self, place: String, unit: Unit) -> String {
+        let [value, low, high] = [self.y, self.range.0, self.range.1].map(|it| unit.show(it));
+        match self.y == 0.0 && self.total > 0 {
+            true => say::tune::none_at(place, thousands(self.total), high),
+            false => say::lab::share_at(place, value, low, high),
+        }
+    }
 }
 
 /// Draws these results.
@@ -77,21 +91,21 @@ fn chart(shows: Shows, results: &[CellResult], published: &[Published]) -> Pictu
                 let (failed, all) = result.failed(measure);
                 let example = failed.points().chain(result.of(measure).points()).next()?.0.example;
                 let failed = failed.total();
-                Some((ratio(failed, all), share_range(failed, all), example))
+                Some((ratio(failed, all), share_range(failed, all), all, example))
             })
         }
         Shows::Lost => by_first_axis(results, say::lab::LOST, Unit::Share, &|result| {
             let (lost, puts) = (result.of(Measure::Lost), result.of(Measure::Put));
             let example = lost.points().chain(puts.points()).next()?.0.example;
             let (lost, total) = (lost.total(), puts.total());
-            Some((ratio(lost, total), share_range(lost, total), example))
+            Some((ratio(lost, total), share_range(lost, total), total, example))
         }),
         Shows::Balance => by_first_axis(results, say::lab::BALANCE, Unit::Share, &|result| {
             let balance = result.of(Measure::Balance);
             let (low, high) = balance.percentile_range(500)?;
             let middle = balance.percentile(500)?;
             let part = |value: Option<u64>| value.unwrap_or_default() as f64 / 1_000.0;
-            Some((part(middle.value), (part(low.value), part(high.value)), middle.example))
+            Some((part(middle.value), (part(low.value), part(high.value)), 0, middle.example))
         }),
         Shows::Mean(measure) => means(measure, results),
     }
@@ -108,7 +122,7 @@ fn means(measure: Measure, results: &[CellResult]) -> Picture {
     let picture = by_first_axis(results, title, Unit::Count, &|result| {
         let counts = result.of(measure);
         let (mean, range) = counts.mean()?;
-        Some((mean, range, counts.percentile(1_000)?.example))
+        Some((mean, range, 0, counts.percentile(1_000)?.example))
     });
     let has_run = results.iter().any(|result| result.runs() > 0);
     let is_missing = has_run && picture.places.iter().all(Vec::is_empty);
@@ -155,7 +169,7 @@ fn staleness(results: &[CellResult], published: &[Published]) -> Picture {
             {
                 let (x, y, range) =
                     (sum / count as f64, ratio(hits, count), share_range(hits, count));
-                dots.push(Dot { x, y, range, place: Place { cell, example } });
+                dots.push(Dot { x, y, range, total: count, place: Place { cell, example } });
                 (count, hits, sum) = (0, 0, 0.0);
             }
         }
@@ -170,9 +184,22 @@ fn staleness(results: &[CellResult], published: &[Published]) -> Picture {
         let title = say::lab::published_fresh(it.cell, time(fresh as f64));
         picture.chart.published.push(Mark { x, y: 0.001, low: 0.001, high: 0.001, title });
     }
-    picture.chart.y = Scale { is_log: true, from: RARE, ..picture.chart.y };
-    picture.chart.y.ticks = [0.000_1, 0.001, 0.01, 0.1, 1.0].map(|it| (it, percent(it))).into();
+    let shares = picture.chart.lines.iter().flat_map(|line| &line.marks).map(|mark| mark.y);
+    let least = shares.filter(|share| *share > 0.0).fold(RARE, f64::min);
+    picture.chart.y = log_shares(say::lab::STALE, least);
     picture
+}
+
+/// Powers of ten down to `least`, and below them a row for points at which nothing was observed.
+fn log_shares(title: &str, least: f64) -> Scale {
+    let (mut ticks, mut power) = (Vec::new(), 1.0);
+    while power < 10.0 / least {
+        ticks.insert(0, (1.0 / power, percent(1.0 / power)));
+        power *= 10.0;
+    }
+    let from = 1.0 / power;
+    ticks.insert(0, (from, say::common::NONE.to_string()));
+    Scale { title: title.to_string(), from, to: 1.0, is_log: true, ticks }
 }
 
 /// The share of all that took no longer, over time.
@@ -192,7 +219,7 @@ fn up_to(measure: Measure, results: &[CellResult]) -> Picture {
             let within: u64 = within.map(|(_, count)| count).sum();
             let place = Place { cell, example: point.example };
             let (y, range) = (ratio(within, total), share_range(within, total));
-            dots.push(Dot { x: value, y, range, place });
+            dots.push(Dot { x: value, y, range, total, place });
         }
         dots
     };
@@ -213,9 +240,7 @@ fn of_times(lines: Vec<(String, Vec<Dot>)>, x: &str, y: &str) -> Picture {
     let x = log_times(x, from.min(to / 10.0), to);
     let ticks = [0.0, 0.25, 0.5, 0.75, 1.0].map(|it| (it, percent(it))).into();
     let y = Scale { title: y.to_string(), from: 0.0, to: 1.0, is_log: false, ticks };
-    draw(x, y, lines, &|dot| {
-        say::lab::share_at(time(dot.x), percent(dot.y), percent(dot.range.0), percent(dot.range.1))
-    })
+    draw(x, y, lines, &|dot| dot.says(time(dot.x), Unit::Share))
 }
 
 /// The percentiles of each cell.
@@ -228,7 +253,8 @@ fn percentiles(measure: Measure, results: &[CellResult], published: &[Published]
             let value = |value: Option<u64>| value.map(|value| value as f64);
             let y = value(point.value)?;
             let range = (value(low.value)?, value(high.value).unwrap_or(f64::MAX));
-            Some(Dot { x: cell as f64, y, range, place: Place { cell, example: point.example } })
+            let place = Place { cell, example: point.example };
+            Some(Dot { x: cell as f64, y, range, total: 0, place })
         });
         (says.to_string(), dots.collect())
     };
@@ -266,8 +292,8 @@ fn percentiles(measure: Measure, results: &[CellResult], published: &[Published]
     picture
 }
 
-/// A value, its confidence interval and an example.
-type Estimate = (f64, (f64, f64), Example);
+/// A value, its confidence interval, the number of samples if it is a share of them, and an example.
+type Estimate = (f64, (f64, f64), u64, Example);
 
 /// What a linear scale shows.
 #[derive(Clone, Copy)]
@@ -320,8 +346,9 @@ fn by_first_axis(
             lines.push((others, Vec::new()));
             lines.len() - 1
         });
-        if let Some((y, range, example)) = value(result) {
-            lines[line].1.push(Dot { x: x as f64, y, range, place: Place { cell, example } });
+        if let Some((y, range, total, example)) = value(result) {
+            let place = Place { cell, example };
+            lines[line].1.push(Dot { x: x as f64, y, range, total, place });
         }
     }
     let most = lines.iter().flat_map(|(_, dots)| dots).map(|dot| dot.range.1).fold(0.0, f64::max);
@@ -331,10 +358,7 @@ fn by_first_axis(
     let axis =
         results.first().and_then(|result| result.cell.first()).map(|(name, _)| name.as_str());
     let x = categories(axis.unwrap_or_default(), firsts.iter().map(ToString::to_string));
-    draw(x, y, lines, &|dot| {
-        let cell = name(&results[dot.place.cell].cell);
-        say::lab::share_at(cell, unit.show(dot.y), unit.show(dot.range.0), unit.show(dot.range.1))
-    })
+    draw(x, y, lines, &|dot| dot.says(name(&results[dot.place.cell].cell), unit))
 }
 
 fn draw(
@@ -407,7 +431,26 @@ pub fn time(micros: f64) -> String {
 
 /// A share for people.
 pub fn percent(share: f64) -> String {
-    say::lab::percent(digits(share * 100.0))
+    // What was observed is never rounded to 0%.
+    let percent = share * 100.0;
+    say::lab::percent(if share < RARE { significant(percent, 1) } else { digits(percent) })
+}
+
+/// A number with this many significant digits, or more if they are all before the point.
+pub(crate) fn significant(value: f64, digits: u32) -> String {
+    let mut unit = 1.0;
+    while value * unit < f64::from(10_u32.pow(digits - 1)) && unit < 1e6 {
+        unit *= 10.0;
+    }
+    crate::csv::decimal(libm::round(value * unit) / unit)
+}
+
+/// A count for people: `5,000`.
+pub(crate) fn thousands(count: u64) -> String {
+    match count {
+        0..1_000 => count.to_string(),
+        _ => format!("{}{}{:03}", thousands(count / 1_000), say::number::THOUSANDS, count % 1_000),
+    }
 }
 
 #[cfg(test)]
@@ -421,8 +464,8 @@ mod tests {
             ["immediately", "immediately", "8 ms", "123 ms", "1.4 s"]
         );
         assert_eq!(
-            [0.0, 0.000_1, 0.0123, 0.5, 1.0].map(percent),
-            ["0%", "0.01%", "1.2%", "50%", "100%"]
+            [0.0, 0.000_02, 0.000_1, 0.0123, 0.5, 1.0].map(percent),
+            ["0%", "0.002%", "0.01%", "1.2%", "50%", "100%"]
         );
     }
 }

@@ -1,6 +1,8 @@
 //! Ready-made questions: a run text in `questions/`, what varies in it, and what is drawn. Some have
 //! published results to compare with.
 
+mod own_cluster;
+
 use dynamo_words as say;
 
 use crate::measure::Measure;

@@ -8,7 +8,7 @@ use alloc::vec::Vec;
 use dynamo_sim::{Progress, Seed, World};
 
 use crate::experiment::Experiment;
-use crate::measure::Meter;
+use crate::measure::{Meter, Scope, Sides};
 use crate::result::{CellResult, none_played};
 
 pub use batch::Batch;
@@ -21,6 +21,9 @@ const BEGINNING: u32 = 100;
 pub struct Study {
     experiment: Experiment,
     results: Vec<CellResult>,
+    scope: Scope,
+    /// Two for each cell if the scope has sides, and otherwise none.
+    sides: Vec<CellResult>,
     seed: u64,
     cell: usize,
     play: Option<Box<Play>>,
@@ -35,8 +38,18 @@ struct Play {
 impl Study {
     /// Nothing was played yet. The first seed is 0.
     pub fn new(experiment: Experiment) -> Self {
+        Study::within(experiment, Scope::default())
+    }
+
+    pub(crate) fn within(experiment: Experiment, scope: Scope) -> Self {
         let results = none_played(&experiment);
-        Study { experiment, results, seed: 0, cell: 0, play: None }
+        let sides = blank_sides(scope, results.len());
+        Study { experiment, results, scope, sides, seed: 0, cell: 0, play: None }
+    }
+
+    /// The results of a cell for the isolated clients and for the others, if any are isolated.
+    pub(crate) fn sides(&self, cell: usize) -> &[CellResult] {
+        self.sides.chunks(2).nth(cell).unwrap_or_default()
     }
 
     /// What is known so far.
@@ -58,14 +71,16 @@ impl Study {
                 left = left.saturating_sub(BEGINNING);
                 let mut script = cell.script.clone();
                 script.setup.seed = Seed(seed);
-                let mut meter = Meter::new(&script);
+                let mut meter = Meter::within(&script, self.scope);
                 Box::new(Play { world: World::new(&script, &mut meter), meter })
             });
             while left > 0 {
                 left -= 1;
                 if play.world.step(play.meter.limit(), &mut play.meter) != Progress::Stepped {
-                    let samples = self.play.take().map(|play| play.meter.finish_in(&play.world));
-                    self.results[self.cell].add_run(seed, &samples.unwrap_or_default());
+                    let play = self.play.take().map(|play| play.meter.finish_sides(&play.world));
+                    let (samples, sides) = play.unwrap_or_default();
+                    self.results[self.cell].add_run(seed, &samples);
+                    add_sides(&mut self.sides, self.cell, seed, &sides);
                     self.cell += 1;
                     if self.cell == self.experiment.cells.len() {
                         (self.cell, self.seed) = (0, seed + 1);
@@ -74,5 +89,17 @@ impl Study {
                 }
             }
         }
+    }
+}
+
+fn blank_sides(scope: Scope, cells: usize) -> Vec<CellResult> {
+    let (cell, run, seeds, measures) = Default::default();
+    let count = if scope.isolated == 0 { 0 } else { 2 * cells };
+    alloc::vec![CellResult { cell, run, seeds, measures }; count]
+}
+
+fn add_sides(results: &mut [CellResult], cell: usize, seed: u64, sides: &Sides) {
+    for (result, samples) in results.iter_mut().skip(2 * cell).zip(sides) {
+        result.add_run(seed, samples);
     }
 }

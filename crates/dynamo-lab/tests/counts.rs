@@ -118,3 +118,16 @@ fn deletes_can_vary_although_the_workload_does_not_mention_them() {
     let has_deletes = cells.iter().map(|cell| cell.script.to_string().contains("deletes=0.2"));
     assert_eq!(has_deletes.collect::<Vec<_>>(), [false, true]);
 }
+
+#[test]
+fn a_primary_that_was_suspected_at_the_first_write_is_no_new_replica() {
+    let outage = "nodes=3 mode=strict
+at 0s crash n3
+at 100ms c1 put a v via n1
+at 1s c1 put b v via n1
+at 2s restart n3
+";
+    assert_eq!(values(&format!("{outage}until 30s\n"), Measure::Moved), []);
+    let wiped = format!("{outage}at 30s wipe n2\nat 31s restart n2\nuntil 60s\n");
+    assert_eq!(values(&wiped, Measure::Moved), [2], "only the keys of the wiped node");
+}

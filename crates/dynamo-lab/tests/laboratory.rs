@@ -1,5 +1,8 @@
 //! Many runs of one text, measured.
 
+#[path = "laboratory/tune.rs"]
+mod tune;
+
 use dynamo_core::CoordinatorChoice;
 use dynamo_lab::result::{merge, none_played};
 use dynamo_lab::{Axis, CellResult, Experiment, Measure, Sample, judge_until_violation, measure};

@@ -101,3 +101,45 @@ fn the_numbers_are_the_same_here_and_in_a_browser() {
     let said: Vec<&str> = points.filter_map(|item| item.title.as_deref()).collect();
     assert_eq!(said.join("\n") + "\n", include_str!("read-latency.txt"));
 }
+
+#[test]
+fn no_observed_stale_read_is_not_plotted_as_a_rate() {
+    let results = studied(&QUESTIONS[0], 50, 1_000_000);
+    let chart = picture(Shows::Staleness, &results, &[]).chart;
+    assert_eq!(chart.y.ticks[0], (chart.y.from, "none".into()), "zero has a row of its own");
+    let overlapping = chart.lines.iter().position(|it| it.name == "r=2 w=2").expect("a line");
+    for mark in &chart.lines[overlapping].marks {
+        assert!(mark.title.contains(": none observed in "), "{}", mark.title);
+    }
+    let has_line = |line| chart.items(600.0).iter().any(|it| it.id == format!("line.{line}"));
+    assert!(has_line(0) && !has_line(overlapping));
+}
+
+#[test]
+fn every_question_but_the_published_models_can_use_the_current_cluster() {
+    for cluster in [
+        "nodes=7 n=5 positions=even\nat 0s set latency=constant-30ms\nat 0s leave n3",
+        "nodes=6 n=4 mode=local-quorum zones=\"a: n1-n3, b: n4-n6\" latency=constant-30ms",
+    ] {
+        let text =
+            format!("dynamo 1\nsetup answer-within=1s deadline=2s client-timeout=4s {cluster}");
+        let run = Run::new(format!("{text}\nuntil 30s\n").parse().expect("a run"));
+        let mut cursor = run.cursor();
+        cursor.seek(&run, dynamo_sim::Moment::at(run.script().horizon()));
+        for question in QUESTIONS.iter().filter(|it| it.fits_any_cluster()) {
+            let name = question.name;
+            let (script, axes) =
+                question.about_cluster(&run.script().setup, cursor.view()).expect(name);
+            let about = dynamo_lab::cluster::cluster(&script, &axes);
+            assert!(about.starts_with("6 nodes") && about.contains("constant-30ms"), "{about}");
+            let mut experiment = Experiment::new(&script, &axes).expect(name);
+            assert!(experiment.cells.len() > 1, "{name}");
+            experiment.cells.truncate(1);
+            let mut study = Study::new(experiment);
+            study.step(u32::MAX, 1);
+            assert!(study.results()[0].script(0).is_ok(), "{name}");
+            let places = picture(question.shows, study.results(), &[]).places;
+            assert!(places.iter().any(|line| !line.is_empty()), "{name}");
+        }
+    }
+}

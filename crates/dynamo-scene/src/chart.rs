@@ -124,7 +124,7 @@ impl Chart {
         let mut items = Vec::new();
         self.paint_scales(width, at, &mut items);
         for (index, line) in self.lines.iter().enumerate() {
-            paint_line(index, line, at, &mut items);
+            paint_line(index, line, self.y.is_log, at, &mut items);
         }
         for (index, mark) in self.published.iter().enumerate() {
             let at = at(mark.x, mark.y);
@@ -174,22 +174,31 @@ impl Chart {
 }
 
 /// The band of what is likely, and the line. Points at the bottom of a chart have no band: there it
-/// would cover everything below the others.
-fn paint_line(index: usize, line: &Line, at: impl Fn(f64, f64) -> Point, items: &mut Vec<Item>) {
+/// would cover everything below the others. A logarithmic scale has no zero, so the line skips it.
+fn paint_line(
+    index: usize,
+    line: &Line,
+    is_log: bool,
+    at: impl Fn(f64, f64) -> Point,
+    items: &mut Vec<Item>,
+) {
     let path =
         |points: &mut dyn Iterator<Item = Point>| points.map(place).collect::<Vec<_>>().join("L");
     let banded = || line.marks.iter().filter(|it| it.y > 0.0);
     let upper = path(&mut banded().map(|it| at(it.x, it.high)));
     let lower = path(&mut banded().rev().map(|it| at(it.x, it.low)));
-    let middle = path(&mut line.marks.iter().map(|it| at(it.x, it.y)));
-    if line.marks.is_empty() {
+    let mut middle = String::new();
+    for part in line.marks.split(|it| is_log && it.y <= 0.0).filter(|part| !part.is_empty()) {
+        middle.extend(["M", &path(&mut part.iter().map(|it| at(it.x, it.y)))]);
+    }
+    if middle.is_empty() {
         return;
     }
     if !upper.is_empty() {
         let band = Shape::Path { d: format!("M{upper}L{lower}Z") };
         items.push(Item::new(format!("band.{index}"), class("band", index), band));
     }
-    let path = Shape::Path { d: format!("M{middle}") };
+    let path = Shape::Path { d: middle };
     items.push(Item::new(format!("line.{index}"), class("line", index), path));
 }
 

@@ -66,10 +66,12 @@ pub fn run(args: &[String]) -> Outcome {
     }
     let is_chosen = |name| names.is_empty() || names.contains(&name);
     let (rounds, has_others) = options.rounds();
-    if !is_chosen("page") && (has_others || !is_chosen("lab") && !rounds.is_empty()) {
-        return Err(
-            "The options apply only to `bench page`, and --rounds also to `bench lab`.".into()
-        );
+    let old_page = options.baseline.clone();
+    let has_shared = old_page.is_some() || !rounds.is_empty();
+    if !is_chosen("page") && (has_others || !is_chosen("lab") && has_shared) {
+        return Err("The options apply only to `bench page`, and --rounds and --baseline also to \
+                    `bench lab`."
+            .into());
     }
     for bench in BENCHES.iter().filter(|bench| is_chosen(bench.name)) {
         println!("{}", bench.name);
@@ -84,7 +86,7 @@ pub fn run(args: &[String]) -> Outcome {
     }
     if is_chosen("lab") {
         println!("lab");
-        outcome = outcome.and(lab::run(&rounds));
+        outcome = outcome.and(lab::run(old_page, &rounds));
     }
     outcome
 }

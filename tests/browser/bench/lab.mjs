@@ -1,20 +1,21 @@
-// Times the laboratory's first question in Chromium and with `dynamo sweep`, and native sweeps against
-// a baseline, in alternating rounds. Exits with 1 if a ratio is over budget.
+// Times the laboratory in alternating rounds: its default table against the first question of the
+// baseline's page, that question in Chromium against `dynamo sweep`, and native sweeps against a
+// baseline. Exits with 1 if a ratio is over budget.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { availableParallelism } from "node:os";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { launch, opened, serve } from "../support.mjs";
 import { tool } from "../page.mjs";
 import { quantile, ROUNDS } from "./rounds.mjs";
 
-const { positionals: [cli, baseline], values: { rounds = ROUNDS } } = parseArgs({
+const { positionals: [cli, baseline, baselineDist], values: { rounds = ROUNDS } } = parseArgs({
   allowPositionals: true,
   options: { rounds: { type: "string" } },
 });
-if (!baseline || !/^[1-9]\d*$/.test(rounds)) {
-  console.error("Usage: node lab.mjs DYNAMO BASELINE_DYNAMO [--rounds N], where N is a positive integer");
+if (!baselineDist || !/^[1-9]\d*$/.test(rounds)) {
+  console.error("Usage: node lab.mjs DYNAMO BASELINE_DYNAMO BASELINE_DIST [--rounds N], where N is a positive integer");
   process.exit(2);
 }
 
@@ -29,32 +30,39 @@ function native(program, question) {
   return (performance.now() - begin) / 1000;
 }
 
-// From the click that opens the laboratory until its last run is shown, in a new browser.
-async function inChromium(site) {
+// From the click that opens the laboratory, or the choice of a question, until the last of this many
+// runs is shown, in a new browser.
+async function inChromium(site, runs, question) {
   const browser = await launch();
   try {
     const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
     await opened(page, `${site.url}#free`);
+    if (question) {
+      await tool(page, "Laboratory");
+      await page.getByLabel("Question").selectOption({ label: "Experiment on the current run" });
+    }
     await page.evaluate(() => {
       let begin;
-      addEventListener("click", () => (begin = performance.now()), true);
+      for (const kind of ["click", "change"]) addEventListener(kind, () => (begin = performance.now()), true);
       window.finished = new Promise((resolve) => new MutationObserver(() => {
         const status = document.querySelector(".laboratory [role=status]")?.textContent;
         if (status) resolve({ status, seconds: (performance.now() - begin) / 1000 });
       }).observe(document.body, { childList: true, characterData: true, subtree: true }));
     });
-    await tool(page, "Laboratory");
+    await (question ? page.getByLabel("Question").selectOption(question) : tool(page, "Laboratory"));
     const { status, seconds } = await page.evaluate(() => window.finished);
-    assert.match(status, /^Based on 20\D?000 runs\.$/);
+    assert.equal(status, `Based on ${runs} runs.`);
     return seconds;
   } finally {
     await browser.close();
   }
 }
 
-const site = await serve();
+const [site, baselineSite] = [await serve(), await serve({ folder: resolve(baselineDist) })];
 const cases = Object.entries({
-  "first question, Chromium": () => inChromium(site),
+  "default table, Chromium": () => inChromium(site, "1,376"),
+  "first question, baseline Chromium": () => inChromium(baselineSite, "20,000"),
+  "first question, Chromium": () => inChromium(site, "20,000", "freshness"),
   "first question, CLI": () => native(cli, FIRST),
   "first question, baseline CLI": () => native(baseline, FIRST),
   "workload, CLI": () => native(cli, WORKLOAD),
@@ -66,19 +74,21 @@ try {
   }
 } finally {
   site.stop();
+  baselineSite.stop();
 }
 
 console.log(`  seconds on ${availableParallelism()} cores, median of ${rounds} (min to max)`);
 for (const { name, samples } of cases) {
   const [median, min, max] = [0.5, 0, 1].map((share) => quantile(samples, share).toFixed(2));
-  console.log(`  ${name.padEnd(34)}${median} (${min} to ${max})`);
+  console.log(`  ${name.padEnd(36)}${median} (${min} to ${max})`);
 }
-const [chromium, first, firstBefore, workload, workloadBefore] = cases.map(({ samples }) => quantile(samples, 0.5));
+const [table, chromiumBefore, chromium, first, firstBefore, workload, workloadBefore] = cases.map(({ samples }) => quantile(samples, 0.5));
 for (const [name, ratio, budget] of [
+  ["table / baseline's first question", table / chromiumBefore, 1],
   ["Chromium / CLI", chromium / first, 2.5],
   ["CLI / baseline, first question", first / firstBefore, 1.1],
   ["CLI / baseline, workload", workload / workloadBefore, 1.1],
 ]) {
-  console.log(`  ${name.padEnd(34)}${ratio.toFixed(2)}, at most ${budget}: ${ratio <= budget ? "ok" : "OVER BUDGET"}`);
+  console.log(`  ${name.padEnd(36)}${ratio.toFixed(2)}, at most ${budget}: ${ratio <= budget ? "ok" : "OVER BUDGET"}`);
   if (ratio > budget) process.exitCode = 1;
 }

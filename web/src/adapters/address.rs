@@ -1,5 +1,6 @@
 //! The address of the page: which run or lesson it opens, and in which form.
 
+use dynamo_lab::tune::Inputs;
 use dynamo_lessons::LiveView;
 use dynamo_sim::link::{BadLink, Link, MAX_CHARACTERS};
 use dynamo_sim::script::nearest;
@@ -15,6 +16,7 @@ use crate::platform::progress;
 use crate::run::famous;
 use crate::run::session::{Action, Session, Study};
 use crate::run::store::Dispatch;
+use crate::run::tool::Tool;
 use crate::words;
 
 /// A run of the gallery, optionally at a moment: `#open=the-write-that-survives&t=2s`.
@@ -107,10 +109,19 @@ pub fn use_lesson_address(session: &Session) {
     );
 }
 
-/// The action for a hash; `None` if it names neither a run nor a lesson.
+/// "Choose N, R and W": `#tune&nodes=7&p99=80`. Its panel reads the inputs itself.
+fn of_the_laboratory(hash: &str) -> Option<Action> {
+    Some(match Inputs::from_fragment(hash)? {
+        Ok(_) => Action::Tool(Some(Tool::Laboratory)),
+        Err(wrong) => Action::Fail(say::link::not_opened(wrong)),
+    })
+}
+
+/// The action for a hash; `None` if it names no run, lesson or table.
 pub fn asked(hash: &str) -> Option<Action> {
     let lesson = || of_the_syllabus(hash).or_else(|| of_the_glossary(hash));
-    lesson().or_else(|| of_the_gallery(hash)).or_else(|| Link::read(hash).map(opened))
+    let run = || of_the_gallery(hash).or_else(|| Link::read(hash).map(opened));
+    of_the_laboratory(hash).or_else(lesson).or_else(run)
 }
 
 /// The action that selects a live view by its name.

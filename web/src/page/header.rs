@@ -32,9 +32,17 @@ pub fn Header(props: &HeaderProps) -> Html {
         let is_open = tool.is_some_and(|it| it == of || it.tabs().contains(&of));
         let onclick = dispatch.callback::<MouseEvent>(Action::Tool(Some(of).filter(|_| !is_open)));
         // On a phone, the list of tools has what does not fit here.
-        let class =
-            classes!("button", matches!(of, Tool::Runs | Tool::Laboratory).then_some("is-wide"));
-        html! { <button type="button" {class} aria-expanded={is_open.to_string()} {onclick}>{ name }</button> }
+        let class = classes!("button", (of == Tool::Runs).then_some("is-wide"));
+        let short = (of == Tool::Laboratory).then_some(say::tune::SHORT_NAME);
+        html! {
+            <button type="button" {class} aria-label={short.and(Some(name))} aria-expanded={is_open.to_string()} {onclick}>
+                if let Some(short) = short {
+                    <span class="is-wide">{ name }</span><span class="is-narrow">{ short }</span>
+                } else {
+                    { name }
+                }
+            </button>
+        }
     };
     let history = |name: &'static str,
                    symbol: &'static str,

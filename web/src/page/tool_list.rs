@@ -49,12 +49,13 @@ pub fn ToolList(props: &ToolListProps) -> Html {
             ],
         ),
     ];
-    // A narrow header has room only for Lessons, and an embed has no header.
+    // A narrow header has room only for Lessons and the laboratory, and an embed has no header.
     let (is_wide, is_embedded) = (use_media(WIDE), location::is_embedded());
     let mut overflow = Vec::from_iter(is_embedded.then(|| tool(Tool::Lessons)));
     if is_embedded || !is_wide {
-        let share = dialog(say::top::SHARE, Open::Share);
-        overflow.extend([tool(Tool::Runs), tool(Tool::Laboratory), share]);
+        overflow.push(tool(Tool::Runs));
+        overflow.extend(is_embedded.then(|| tool(Tool::Laboratory)));
+        overflow.push(dialog(say::top::SHARE, Open::Share));
     }
     let wear = {
         let theme = theme.clone();

@@ -1,11 +1,13 @@
-//! The laboratory: a question, many runs, and the curve that grows meanwhile. A press on a
-//! point opens the run that shows it.
+//! The laboratory. It opens with "Choose N, R and W". Every other question draws a chart that grows
+//! while the runs execute, and whose points open a run.
 
 mod chart;
 mod export;
 mod numbers;
 mod open;
+mod phase;
 mod runner;
+mod tune;
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -13,26 +15,29 @@ use std::rc::Rc;
 
 use dynamo_lab::cluster::cluster;
 use dynamo_lab::picture::picture;
-use dynamo_lab::questions::question;
+use dynamo_lab::questions::{Published, question};
 use dynamo_lab::study::Study;
 use dynamo_lab::{Axis, Experiment, Measure, QUESTIONS, Question, Shows, csv};
 use dynamo_sim::Script;
 use dynamo_words as say;
 use yew::prelude::*;
 
-use crate::kit::fields::{Choice, Field, on_submit, on_type};
+use crate::kit::fields::{Choice, Field, Switch, on_submit, on_type};
 use crate::kit::hooks::use_size;
 use crate::run::shown::{PanelProps, Shown};
 use crate::run::store::use_dispatch;
-use crate::words::search::thousands;
 use chart::{Frame, chart};
 use numbers::{numbers, published};
-use runner::Runner;
+use phase::Phase;
+use runner::use_runner;
+use tune::Tune;
 
 /// Runs of each combination when somebody asks about the shown run.
 const SEEDS: u64 = 200;
 /// The choice that asks about the shown run.
 const THIS_RUN: &str = "this-run";
+/// The choice "Choose N, R and W".
+const TUNE: &str = "tune";
 
 /// What can be drawn of any run.
 const DRAWN: [(&str, &str, Shows); 12] = [
@@ -53,8 +58,10 @@ const DRAWN: [(&str, &str, Shows); 12] = [
 /// What is asked.
 #[derive(Clone, PartialEq)]
 struct Form {
-    /// The name of a question, or [`THIS_RUN`].
+    /// The name of a question, [`TUNE`] or [`THIS_RUN`].
     question: String,
+    /// Whether a built-in question is asked about the current cluster.
+    own_cluster: bool,
     vary: String,
     drawn: String,
 }
@@ -68,7 +75,8 @@ struct Running {
     /// The run that was asked about, and what varies in it.
     asked: Asked,
     title: String,
-    question: Option<&'static Question>,
+    about: Option<&'static str>,
+    published: &'static [Published],
     /// How many runs of each combination are played.
     seeds: u64,
 }
@@ -86,45 +94,42 @@ enum Seen {
 #[component]
 pub fn Laboratory(props: &PanelProps) -> Html {
     let form = use_state_eq(|| Form {
-        question: QUESTIONS[0].name.into(),
+        question: TUNE.into(),
+        own_cluster: false,
         vary: "r=1..3".into(),
         drawn: DRAWN[1].0.into(),
     });
     let running = use_mut_ref(|| None::<Running>);
-    let seen = use_state_eq(|| begin(&props.shown, &form, &running));
+    let seen = use_state_eq(|| Seen::Nothing);
     let room = use_node_ref();
     let (width, _) = use_size(&room);
     let at = use_state_eq(|| 0usize);
     let frame = Frame { room: room.clone(), width, at, dispatch: use_dispatch() };
-    let redraw = use_force_update();
     let work = running.borrow().as_ref().map(|it| (it.study.clone(), it.seeds));
-    let work = work.filter(|_| *seen == Seen::Going);
-    use_effect_with(work.as_ref().map(|(study, seeds)| (Rc::as_ptr(study), *seeds)), {
-        let seen = seen.setter();
-        let on_progress = Callback::from(move |is_finished| match is_finished {
-            true => seen.set(Seen::Stopped),
-            false => redraw.force_update(),
-        });
-        move |_| {
-            let runner = work.map(|(study, seeds)| Runner::start(study, seeds, on_progress));
-            move || drop(runner)
-        }
-    });
-    let choose = {
+    let stop = seen.setter().to_callback().reform(|()| Seen::Stopped);
+    use_runner(work.clone().filter(|_| *seen == Seen::Going), stop);
+    let ask = {
         let (form, seen, running, shown) =
             (form.clone(), seen.clone(), running.clone(), props.shown.clone());
-        Callback::from(move |question: String| {
-            let next = Form { question, ..(*form).clone() };
+        Callback::from(move |next: Form| {
             running.replace(None);
-            // A ready question begins at once; one's own has to be written first.
-            let begins = next.question != THIS_RUN;
+            // A built-in question begins at once; one's own has to be written first.
+            let begins = question(&next.question).is_some();
             seen.set(if begins { begin(&shown, &next, &running) } else { Seen::Nothing });
             form.set(next);
         })
     };
+    let (now, toggled) =
+        ((*form).clone(), Form { own_cluster: !form.own_cluster, ..(*form).clone() });
+    let choose = ask.reform(move |question| Form { question, ..now.clone() });
     let titles = QUESTIONS.iter().map(|question| (question.name, question.title()));
-    let of = titles.chain([(THIS_RUN, say::lab::THIS_RUN)]).collect::<Vec<_>>();
-    let asked = asked(&props.shown, &form);
+    let of = [(TUNE, say::tune::TITLE)].into_iter().chain(titles);
+    let of = of.chain([(THIS_RUN, say::lab::THIS_RUN)]).collect::<Vec<_>>();
+    // Fitting a question to a cluster is too slow for every event of a playing run.
+    let Shown { run, view, .. } = &props.shown;
+    let inputs = ((*form).clone(), run.clone(), view.settings.clone(), view.age);
+    let asked = use_memo(inputs, |(form, ..)| asked(&props.shown, form));
+    let asked = &*asked;
     let is_same = running.borrow().as_ref().is_some_and(|it| Ok(&it.asked) == asked.as_ref());
     let now = match &*seen {
         // Another run, or other values: they begin anew.
@@ -136,37 +141,46 @@ pub fn Laboratory(props: &PanelProps) -> Html {
         let (running, shown) = (running.clone(), props.shown.clone());
         move || seen.set(pressed(&shown, &form, &now, &running))
     };
-    let is_over = running.borrow().as_ref().is_some_and(|it| it.study.borrow().seeds() >= it.seeds);
-    let button = match &now {
-        Seen::Going => say::lab::STOP,
-        Seen::Stopped if is_over => say::lab::MORE,
-        Seen::Stopped => say::lab::GO_ON,
-        Seen::Nothing | Seen::Wrong(_) => say::lab::START,
-    };
     let error = match &now {
         Seen::Wrong(wrong) => Some(wrong.as_str()),
         _ => None,
     };
     let field = Field { id: "lab-question", label: say::lab::QUESTION, ..Field::default() };
+    let phase = match (&now, &work) {
+        (Seen::Going, Some((study, seeds))) => Phase::Going(study, *seeds),
+        (Seen::Stopped, Some((study, seeds))) => Phase::Stopped(study, *seeds),
+        _ => Phase::Ready,
+    };
+    let is_tuning = form.question == TUNE;
     html! {
-        <form class="form laboratory" onsubmit={on_submit(press)}>
-            <p class="hint">{ say::lab::ABOUT }</p>
+        <div class="form laboratory">
             { field.around(html! {
-                <Choice id="lab-question" {of} now={form.question.clone()} on_choose={choose} />
+                <Choice id="lab-question" {of} now={form.question.clone()} on_choose={choose.clone()} />
             }) }
-            if let Ok((script, axes)) = &asked {
-                // What is still being typed does not vary yet.
-                <p class="hint">{ cluster(script, &read(axes).unwrap_or_default()) }</p>
-            }
-            if form.question == THIS_RUN { { own(&form, error) } }
-            <div class="actions">
-                <button type="submit" class="button is-main">{ button }</button>
-                { progress(&now, running.borrow().as_ref()) }
-            </div>
-            <div ref={room}>
-                if let Some(running) = &*running.borrow() { { results(running, shows(&form), &frame) } }
-            </div>
-        </form>
+            <Tune shown={props.shown.clone()} is_shown={is_tuning} on_link={choose.reform(|()| TUNE.into())} />
+            <form class="form" hidden={is_tuning} onsubmit={on_submit(press)}>
+                if !is_tuning {
+                    <p class="hint">{ say::lab::ABOUT }</p>
+                    if question(&form.question).is_some_and(Question::fits_any_cluster) {
+                        <Switch label={say::tune::USE_CLUSTER} on={form.own_cluster}
+                            on_change={ask.reform(move |_| toggled.clone())} />
+                    }
+                    if let Ok((script, axes)) = asked {
+                        // What is still being typed does not vary yet.
+                        <p class="hint">{ cluster(script, &read(axes).unwrap_or_default()) }</p>
+                    }
+                    if form.question == THIS_RUN {
+                        { own(&form, error) }
+                    } else if let Some(error) = error {
+                        <p class="error" role="alert">{ error }</p>
+                    }
+                    <div class="actions">{ phase.button(say::lab::START) }{ phase.progress("") }</div>
+                }
+                <div ref={room}>
+                    if let Some(running) = &*running.borrow() { { results(running, shows(&form), &frame) } }
+                </div>
+            </form>
+        </div>
     }
 }
 
@@ -200,33 +214,6 @@ fn own(form: &UseStateHandle<Form>, error: Option<&str>) -> Html {
     }
 }
 
-/// A screen reader is told when it stops, not at every update.
-fn progress(seen: &Seen, running: Option<&Running>) -> Html {
-    let Some(Running { study, seeds, .. }) = running else {
-        return html! { <p role="status"></p> };
-    };
-    let study = study.borrow();
-    let (played, cells) = (study.seeds(), study.results().len());
-    let count = |number: u64| thousands(u32::try_from(number).unwrap_or(u32::MAX));
-    let runs = played * cells as u64;
-    let over = match seen {
-        Seen::Stopped if played >= *seeds => say::lab::ended(count(runs)),
-        Seen::Stopped => say::lab::PAUSED.into(),
-        _ => String::new(),
-    };
-    html! {
-        <>
-            if let Seen::Going = seen {
-                <div class="search">
-                    <progress max={seeds.to_string()} value={played.to_string()} aria-label={say::lab::PROGRESS} />
-                    <p class="hint">{ say::lab::progress(count(played), count(*seeds), cells) }</p>
-                </div>
-            }
-            <p role="status">{ over }</p>
-        </>
-    }
-}
-
 fn shows(form: &Form) -> Shows {
     let drawn = DRAWN.iter().find(|(name, ..)| *name == form.drawn).unwrap_or(&DRAWN[0]);
     question(&form.question).map_or(drawn.2, |question| question.shows)
@@ -235,10 +222,9 @@ fn shows(form: &Form) -> Shows {
 fn results(running: &Running, shows: Shows, frame: &Frame) -> Html {
     let study = running.study.borrow();
     let results = study.results();
-    let theirs = running.question.map_or(&[][..], |question| question.published);
+    let theirs = running.published;
     let picture = Rc::new(picture(shows, results, theirs));
     let runs = Rc::new(results.iter().map(|it| it.run.clone()).collect::<Vec<_>>());
-    let about = running.question.and_then(Question::about);
     let download = |label: &str, ending: &'static str, text: Box<dyn Fn() -> String>| {
         let (title, dispatch) = (running.title.clone(), frame.dispatch.clone());
         let onclick = move |_| dispatch.dispatch(export::save(&title, ending, &text()));
@@ -263,7 +249,7 @@ fn results(running: &Running, shows: Shows, frame: &Frame) -> Html {
                 { download(say::lab::SAVE_CSV, "csv", Box::new(csv)) }
             </div>
             { published(results, theirs) }
-            if let Some(about) = about { <p class="hint">{ about }</p> }
+            if let Some(about) = running.about { <p class="hint">{ about }</p> }
             { numbers(&picture) }
         </>
     }
@@ -297,6 +283,11 @@ fn begin(shown: &Shown, form: &Form, running: &RefCell<Option<Running>>) -> Seen
 
 fn asked(shown: &Shown, form: &Form) -> Result<Asked, String> {
     match question(&form.question) {
+        Some(question) if form.own_cluster && question.fits_any_cluster() => {
+            let (script, axes) =
+                question.about_cluster(&shown.run.get().script().setup, &shown.view)?;
+            Ok((script, axes.iter().map(Axis::to_string).collect::<Vec<_>>().join(" ")))
+        }
         Some(question) => {
             let script = question.run.parse::<Script>().map_err(|error| error.to_string())?;
             Ok((script, question.axes.join(" ")))
@@ -321,5 +312,7 @@ fn prepare(shown: &Shown, form: &Form) -> Result<Running, String> {
     let title = asked.0.title().unwrap_or(say::lab::NAME).to_string();
     let question = question(&form.question);
     let seeds = question.map_or(SEEDS, |question| question.seeds);
-    Ok(Running { study: Rc::new(RefCell::new(study)), asked, title, question, seeds })
+    let about = question.and_then(Question::about);
+    let published = question.map_or(&[][..], |question| question.published);
+    Ok(Running { study: Rc::new(RefCell::new(study)), asked, title, about, published, seeds })
 }

@@ -1,15 +1,17 @@
 //! Keys that are copied to a new replica or to an empty disk. Only disks are observed, so it does
 //! not matter whether a range transfer, anti-entropy or a repair brings them.
 
+use dynamo_check::memberships::Memberships;
 use dynamo_check::oracle::{Cause, Change, Oracle};
 use dynamo_core::collections::{Map, Set};
-use dynamo_core::{Fact, Key, NodeId, Replica, Store};
+use dynamo_core::{Fact, Key, NodeId, Store};
 use dynamo_sim::disk::DiskFault;
-use dynamo_sim::{EventId, TraceEvent};
+use dynamo_sim::{EventId, Record, Setup, TraceEvent};
 
 /// Counts the moved keys of one run.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug)]
 pub(super) struct Moves {
+    memberships: Memberships,
     /// The nodes that are expected to have each key: at first, the primaries of its first write.
     replicas: Map<Key, Set<NodeId>>,
     count: u64,
@@ -18,12 +20,19 @@ pub(super) struct Moves {
 }
 
 impl Moves {
-    pub(super) fn event(&mut self, id: EventId, event: &TraceEvent, oracle: &Oracle) {
-        match event {
-            TraceEvent::Noted {
-                fact: Fact::Coordinates { request, key, replicas, .. }, ..
-            } if oracle.puts.key_of(*request).is_some() && !self.replicas.contains_key(key) => {
-                self.replicas.insert(key.clone(), replicas.iter().map(Replica::place).collect());
+    pub(super) fn new(setup: &Setup) -> Self {
+        let memberships = Memberships::new(setup);
+        Moves { memberships, replicas: Map::new(), count: 0, example: None }
+    }
+
+    pub(super) fn event(&mut self, id: EventId, record: &Record, oracle: &Oracle) {
+        self.memberships.see(id, record);
+        match &record.event {
+            TraceEvent::Noted { node, fact: Fact::Coordinates { request, key, .. } }
+                if oracle.puts.key_of(*request).is_some() && !self.replicas.contains_key(key) =>
+            {
+                // The event omits suspected primaries that have no fallback.
+                self.replicas.insert(key.clone(), self.memberships.owners(*node, key));
             }
             TraceEvent::Noted { fact: Fact::ChangeHeard { .. }, .. }
             | TraceEvent::DiskChanged { fault: DiskFault::Wiped, .. } => {

@@ -11,8 +11,8 @@ use dynamo_core::collections::Map;
 use dynamo_sim::Seed;
 use serde::{Deserialize, Serialize};
 
-use super::Study;
-use crate::measure::measure;
+use super::{Study, add_sides, blank_sides};
+use crate::measure::{Scope, measure_within};
 use crate::result::CellResult;
 
 /// Consecutive runs of a study, with everything that is needed to execute them.
@@ -22,17 +22,22 @@ pub struct Batch {
     to: u64,
     /// The cells of the first runs, in order, with the seeds that each has in this batch.
     cells: Vec<CellResult>,
+    scope: Scope,
+    sides: Vec<CellResult>,
 }
 
 impl Batch {
     /// Executes the runs. None if a script is invalid, which those of a [`Study`] never are.
     pub fn run(mut self) -> Option<Batch> {
-        for result in &mut self.cells {
+        self.sides = blank_sides(self.scope, self.cells.len());
+        for (cell, result) in self.cells.iter_mut().enumerate() {
             let mut script = result.script(0).ok()?;
             let (from, to) = result.seeds.pop()?;
             for seed in from..to {
                 script.setup.seed = Seed(seed);
-                result.add_run(seed, &measure(&script));
+                let (samples, sides) = measure_within(&script, self.scope);
+                result.add_run(seed, &samples);
+                add_sides(&mut self.sides, cell, seed, &sides);
             }
         }
         Some(self)
@@ -54,17 +59,21 @@ impl Study {
             let seeds = Vec::from([(seed, seed + (runs.end - first).div_ceil(count))]);
             CellResult { cell: Vec::new(), run: run.clone(), seeds, measures: Map::new() }
         });
-        Batch { from: runs.start, to: runs.end, cells: cells.collect() }
+        let (cells, scope) = (cells.collect(), self.scope);
+        Batch { from: runs.start, to: runs.end, cells, scope, sides: Vec::new() }
     }
 
     /// Adds the executed batches that are next in order, and leaves later ones in `finished`.
     pub fn add(&mut self, finished: &mut Vec<Batch>) {
         let count = self.results.len() as u64;
         while let Some(next) = finished.iter().position(|batch| batch.from == self.runs()) {
-            let Batch { from, to, cells } = finished.swap_remove(next);
+            let Batch { from, to, cells, sides, .. } = finished.swap_remove(next);
             for (run, result) in (from..).zip(&cells) {
                 // This cannot fail: no run from `from` on has been added.
                 let _ = self.results[(run % count) as usize].add(result);
+            }
+            for (index, side) in (2 * from..).zip(&sides) {
+                let _ = self.sides[(index % (2 * count)) as usize].add(side);
             }
             (self.seed, self.cell, self.play) = (to / count, (to % count) as usize, None);
         }

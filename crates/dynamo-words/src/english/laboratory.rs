@@ -54,11 +54,11 @@ texts! {
     MORE = "Add more runs";
     progress(seeds, of, cells) = "{seeds} of {of} runs for each of {cells} combinations";
     PROGRESS = "Runs completed";
-    PAUSED = "Stopped. The chart shows the results so far.";
+    PAUSED = "Stopped. These are the results so far.";
     ended(runs) = "Based on {runs} runs.";
     BAND =
-        "The band is the 95% confidence interval. In a chart of stale reads, a point on the \
-         bottom axis means that none was observed.";
+        "The band is the 95% confidence interval. In a chart of stale reads, the row “none” is \
+         not a rate: no stale read was observed there.";
     CHART = "Chart: arrow keys move between points, Enter opens the run";
     SAVE_SVG = "Chart (SVG)";
     SAVE_CSV = "Data (CSV)";
@@ -116,4 +116,117 @@ texts! {
     LAST_WRITE =
         "Clients perform read-modify-write updates. An acknowledged write is lost if it is \
          overwritten by a client that had not read it.";
+}
+
+texts! {
+    /// "Choose N, R and W": its form, its table and its recommendation.
+    #[doc(hidden)]
+    mod tune;
+
+    TITLE = "Choose N, R and W";
+    NODES = "Nodes";
+    DATA_CENTRES = "Data centres";
+    DELAY = "Delay between them (ms)";
+    MEDIAN = "Median latency (ms)";
+    P99 = "p99 latency (ms)";
+    READS = "Reads (%)";
+    FAILURE = "Failure";
+    TARGET = "Latency target (ms)";
+    PERCENTILE = "At percentile";
+    LATENCY_HINT = "Latency is that of one message, one way. The target applies to whole requests.";
+    NO_FAILURE = "None";
+    ONE_DOWN = "One node down";
+    TWO_DOWN = "Two nodes down";
+    PARTITION = "Network partition";
+    DATA_CENTRE_LOST = "Data centre lost";
+    START = "Compare";
+    USE_CLUSTER = "Use the current cluster";
+    COPY_LINK = "Copy link";
+    LINK = "Link with these inputs";
+    CHANGED = "The inputs have changed. The table still shows the previous ones.";
+    SHORT_NAME = "Lab";
+
+    enter_count(most) = "Enter a whole number from 1 to {most}.";
+    enter_time(least, most) = "Enter a time from {least} to {most} ms.";
+    ENTER_PERCENT = "Enter a share from 0% to 100%.";
+    ENTER_FAILURE = "Enter none, one-down, two-down, partition or data-centre-lost.";
+    ENTER_PERCENTILE = "Enter 95, 99 or 99.9.";
+    below_median(p99, median) =
+        "The p99 latency ({p99} ms) cannot be below the median (p50). Enter at least {median} ms.";
+    more_centres_than_nodes(nodes) = "Each data centre needs a node. Enter at most {nodes}.";
+    ONLY_DATA_CENTRE = "Losing the only data centre loses everything. Enter at least 2.";
+    too_few_nodes(least) = "This failure needs more nodes. Enter at least {least}.";
+    unknown_input(name) = "“Choose N, R and W” has no input “{name}”.";
+    wrong_input(name, error) = "{name}: {error}";
+
+    in_data_centres(nodes, count, delay) = "{nodes} in {count} data centres {delay} ms apart";
+    simulated(nodes, median, p99, timeout) =
+        "{nodes}, message latency {median} ms (p99 {p99} ms), replica timeout {timeout}.";
+    workload(rate, keys, reads) = "Requests per second: {rate} on {keys} hot keys, {reads}% reads.";
+    NOTHING_FAILS = "Nothing fails.";
+    ONE_CRASHES = "One node crashes and keeps its disk.";
+    TWO_CRASH = "Two neighbours on the ring crash and keep their disks.";
+    cut_off(count, nodes) = "A partition cuts off {count} of {nodes} nodes with their clients.";
+    destroyed(count, nodes) =
+        "A data centre with {count} of {nodes} nodes is destroyed, and its clients fail over.";
+    COUNTED = "Requests are counted once the failure has been detected.";
+
+    RESULTS = "Configurations";
+    CONFIGURATION = "Configuration";
+    VERDICT = "Verdict";
+    read_latency(percentile) = "Read p{percentile}";
+    write_latency(percentile) = "Write p{percentile}";
+    FAILED = "Failed requests";
+    configuration(n, r, w, mode) = "N={n} R={r} W={w} {mode}";
+    open(configuration) = "{configuration}: open an example run";
+    CUT_OFF_SIDE = "Cut-off clients";
+    CUT_OFF_CENTRE = "Cut-off data centre";
+    FAILED_OVER = "Failed-over clients";
+    OTHER_CLIENTS = "Other clients";
+    median(latency) = "p50 {latency}";
+    interval(low, high) = "{low}–{high}";
+    at_least(low, samples) = "≥ {low}, only {samples} samples";
+    NONE_OBSERVED = "none observed";
+    among(samples) = "in {samples}";
+    none_at(place, samples, high) = "{place}: none observed in {samples} (below {high})";
+    NO_SAMPLES = "–";
+    TOO_FEW = "too few samples";
+    only(samples) = "only {samples}";
+    RECOMMENDED = "★ Best choice";
+    UNBEATEN = "✓ Unbeaten";
+    BEATEN = "Meets target";
+    beaten_by(configuration) = "beaten by {configuration}";
+    TOO_SLOW = "✕ Too slow";
+    UNAVAILABLE = "✕ Requests fail";
+
+    target(percentile, millis) = "{percentile}% of reads and of writes succeed within {millis} ms";
+    why(configuration, target, lost, stale) =
+        "Choose {configuration}: {target}, and of the rows that achieve this it has, within \
+         sampling error, the fewest lost writes ({lost}) and then the fewest stale reads ({stale}).";
+    counts(meeting, rows, marked) =
+        "Rows that meet the target: {meeting} of {rows}. Marked because no other row beats them: \
+         {marked}.";
+    without_stale_reads(configuration, share) =
+        "{configuration} had no stale reads, but up to {share} of its reads or writes fail or take \
+         longer.";
+    TRY_A_FAILURE = "Choose a failure to see how sloppy and strict quorums differ.";
+    BORDERLINE = "Its latency is within sampling error of the target, so add more runs.";
+    none_meets(target, configuration, share) =
+        "No row meets the target that {target}. The closest is {configuration}, where up to \
+         {share} of reads or writes fail or take longer.";
+    undecided(percentile, needed, count) =
+        "Too few samples for a verdict: p{percentile} needs {needed} requests per row, and there \
+         are {count}.";
+    OF_READS = "reads";
+    OF_WRITES = "writes";
+    unconfirmed(count, kind, percentile, needed) =
+        "{count} {kind} per row are too few to confirm their p{percentile}, which needs {needed}.";
+    RULES =
+        "Ranges are 95% confidence intervals, and latencies cover successful requests. A row beats \
+         another if it is no worse in any column, better in some respect, needs no more replicas \
+         and does not give up R + W > N. Ties for the best choice go to R + W > N, then to \
+         tolerating a failed replica, then to the lower N.";
+    OPEN_HINT =
+        "Select a configuration to open a run at a lost write, a failed request, a stale read or \
+         a slow request, whichever it has first.";
 }

@@ -1,22 +1,23 @@
-//! Builds the page, the CLI and the CLI's baseline for `tests/browser/bench/lab.mjs`, which compares
+//! Builds the page, the CLI and their baselines for `tests/browser/bench/lab.mjs`, which compares
 //! them.
 
 use std::env::consts::EXE_SUFFIX;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use crate::baseline::{self, RELEASE_0_2_0};
+use crate::baseline::{self, BASELINE, RELEASE_0_2_0};
 use crate::shell::{self, command, root};
 use crate::tools::{self, Tool};
 use crate::{Outcome, browser, page};
 
 /// Prints the comparison, and fails if a ratio is over budget.
-pub fn run(options: &[&str]) -> Outcome {
+pub fn run(old_page: Option<PathBuf>, options: &[&str]) -> Outcome {
     tools::ensure(&[Tool::Browser])?;
+    let old_page = old_page.map_or_else(|| baseline::build_page(BASELINE), Ok)?;
     let baseline = build_baseline()?;
     let cli = build_cli(root())?;
     page::build()?;
-    shell::run(browser::node(&["bench/lab.mjs"]).arg(cli).arg(baseline).args(options))
+    shell::run(browser::node(&["bench/lab.mjs"]).args([cli, baseline, old_page]).args(options))
 }
 
 fn build_cli(source: &Path) -> Outcome<PathBuf> {

@@ -10,7 +10,7 @@ use crate::{Outcome, browser, page};
 /// The options of `cargo xtask bench page` and `bench lab`.
 #[derive(Debug, Default)]
 pub struct Options<'a> {
-    baseline: Option<PathBuf>,
+    pub baseline: Option<PathBuf>,
     /// Passed on to the script, which validates them.
     forwarded: Vec<&'a str>,
 }
@@ -38,11 +38,11 @@ impl<'a> Options<'a> {
         Ok((options, rest))
     }
 
-    /// `--rounds N` if it was given, and whether there are other options.
+    /// `--rounds N` if it was given, and whether there are options for `bench page` only.
     pub fn rounds(&self) -> (Vec<&'a str>, bool) {
         let rounds = self.forwarded.chunks(2).filter(|option| option[0] == "--rounds");
         let rounds: Vec<_> = rounds.flatten().copied().collect();
-        let has_others = self.baseline.is_some() || rounds.len() < self.forwarded.len();
+        let has_others = rounds.len() < self.forwarded.len();
         (rounds, has_others)
     }
 }

@@ -67,7 +67,7 @@ pub fn chart(frame: &Frame, picture: &Picture, runs: &Rc<Vec<String>>, title: &s
                 { for items.iter().filter(is_point).zip(&places).enumerate().map(|(index, (item, place))| {
                     let go = {
                         let (runs, title, dispatch, place) = (runs.clone(), title.to_string(), dispatch.clone(), *place);
-                        move || open(&runs, place, &title, &dispatch)
+                        move || open(&runs[place.cell], place.example, &title, &dispatch)
                     };
                     let onclick = { let go = go.clone(); Callback::from(move |_: MouseEvent| go()) };
                     let onkeydown = Callback::from(move |event: KeyboardEvent| {

@@ -1,6 +1,6 @@
 //! Opens the run behind a point, at the event that shows it.
 
-use dynamo_lab::picture::Place;
+use dynamo_lab::Example;
 use dynamo_sim::explain::Question;
 use dynamo_sim::{Bookmark, EventId, PickName, Run, Saved, Script, Seed, Time, TraceEvent};
 use dynamo_words as say;
@@ -8,17 +8,15 @@ use dynamo_words as say;
 use crate::run::session::Action;
 use crate::run::store::Dispatch;
 
-/// `runs` are the texts of the cells.
-pub fn open(runs: &[String], place: Place, title: &str, dispatch: &Dispatch) {
-    let Some(Ok(mut script)) = runs.get(place.cell).map(|run| run.parse::<Script>()) else {
-        return;
-    };
-    script.setup.seed = Seed(place.example.seed);
+/// `run` is the script of the example's cell.
+pub fn open(run: &str, example: Example, title: &str, dispatch: &Dispatch) {
+    let Ok(mut script) = run.parse::<Script>() else { return };
+    script.setup.seed = Seed(example.seed);
     script.about = vec![format!("# {}", say::lab::opened(title))];
-    let event = EventId(place.example.event);
+    let event = EventId(example.event);
     // The last requests end behind the end of the run.
     let mut run = Run::begin(script.clone());
-    run.approach(Time(u64::MAX), place.example.event as usize + 1);
+    run.approach(Time(u64::MAX), example.event as usize + 1);
     let Some(record) = run.trace().get(event) else { return };
     let request = match &record.event {
         TraceEvent::OperationEnded { request, .. } => Some(*request),

@@ -11,8 +11,8 @@ use gloo_timers::callback::Interval;
 use gloo_utils::{document, window};
 use js_sys::{Array, Date, Uint8Array};
 use wasm_bindgen::prelude::*;
-use web_sys::{Event, MessageEvent, Worker};
-use yew::Callback;
+use web_sys::{MessageEvent, Worker};
+use yew::prelude::*;
 
 /// Events between two looks at the clock.
 const SLICE_EVENTS: u32 = 4_000;
@@ -29,8 +29,22 @@ pub fn run_batch(batch: &[u8]) -> Option<Vec<u8>> {
     Some(wire::bytes(&wire::read::<Batch>(batch)?.run()?))
 }
 
+/// Runs a study up to a number of seeds while there is one, and renders the component as it goes.
+#[hook]
+pub fn use_runner(work: Option<(Rc<RefCell<Study>>, u64)>, on_finished: Callback<()>) {
+    let redraw = use_force_update();
+    use_effect_with(work.as_ref().map(|(study, seeds)| (Rc::as_ptr(study), *seeds)), move |_| {
+        let on_progress = Callback::from(move |is_finished| match is_finished {
+            true => on_finished.emit(()),
+            false => redraw.force_update(),
+        });
+        let runner = work.map(|(study, seeds)| Runner::start(study, seeds, on_progress));
+        move || drop(runner)
+    });
+}
+
 /// Works until the study is finished or this is dropped.
-pub struct Runner {
+struct Runner {
     study: Rc<RefCell<Study>>,
     seeds: u64,
     /// Told whether the study is finished, whenever it should be drawn.
@@ -62,7 +76,7 @@ type Shared = Rc<RefCell<Runner>>;
 
 impl Runner {
     /// Starts to run each cell up to this number of seeds.
-    pub fn start(study: Rc<RefCell<Study>>, seeds: u64, on_progress: Callback<bool>) -> Shared {
+    fn start(study: Rc<RefCell<Study>>, seeds: u64, on_progress: Callback<bool>) -> Shared {
         let next = study.borrow().runs();
         let (drawn_at, threads, slices, finished) = (0.0, Vec::new(), None, Vec::new());
         let runner =

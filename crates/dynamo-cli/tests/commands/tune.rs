@@ -1,0 +1,41 @@
+//! `dynamo tune`.
+
+use super::{HOLDS, dynamo};
+
+fn tune(options: &str) -> (i32, String, String) {
+    dynamo(&format!("tune {options}").split(' ').collect::<Vec<_>>(), "")
+}
+
+#[test]
+fn its_csv_has_the_configuration_and_the_columns_of_sweep() {
+    let (code, csv, summary) = tune("--nodes 3 --failure partition --runs 1 --csv -");
+    let (_, sweep, _) = dynamo(&["sweep", "-", "--seeds", "0..1", "--csv", "-"], HOLDS);
+    let columns = format!("n,r,w,mode,{},verdict,", sweep.lines().next().expect("a header"));
+    assert!(code == 0 && csv.starts_with(&columns), "{csv}");
+    assert!(summary.starts_with("Too few samples"), "{summary}");
+    let rows: Vec<Vec<&str>> = csv.lines().map(|line| line.split(',').collect()).collect();
+    assert!(rows.iter().all(|row| row.len() == rows[0].len()));
+    let majority = rows.iter().find(|row| row[..4] == ["3", "2", "2", "strict"]).expect("a row");
+    let field = |name| majority[rows[0].iter().position(|it| *it == name).expect(name)];
+    assert_eq!([field("isolated_failed_percent"), field("other_failed_percent")], ["100", "0"]);
+}
+
+#[test]
+fn impossible_input_names_the_option_and_what_to_enter() {
+    for (options, error) in [
+        ("--p50 80ms --p99 20ms", "--p99: The p99 latency (20 ms) cannot be below the median"),
+        ("--p50 20ms", "Enter at least 20 ms."),
+        ("--p50 fast", "--p50: Enter a time from 0.001 to 2000 ms."),
+        ("--target 0", "--target: Enter a time"),
+        ("--nodes 0", "--nodes: Enter a whole number from 1 to 64."),
+        ("--nodes 2 --failure two-down", "--nodes: This failure needs more nodes."),
+        ("--nodes 2 --data-centres 3", "--data-centres: Each data centre needs a node."),
+        ("--failure data-centre-lost", "--data-centres: Losing the only data centre"),
+        ("--failure flood", "--failure: Enter none, one-down,"),
+        ("--reads 90", "--reads"),
+        ("--percentile 50", "--percentile: Enter 95, 99 or 99.9."),
+    ] {
+        let (code, output, said) = tune(options);
+        assert!(code == 2 && output.is_empty() && said.contains(error), "{options}: {said}");
+    }
+}

@@ -1,0 +1,298 @@
+//! What the user enters, in the form, a link or a terminal.
+
+use alloc::format;
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+
+use dynamo_core::collections::Set;
+use dynamo_core::{Duration, NodeId};
+use dynamo_sim::latency::Model;
+use dynamo_sim::script::{MAX_NODES, Rate, Workload};
+use dynamo_sim::time::duration;
+use dynamo_sim::{Command, Latency, Script, Seed, View};
+use dynamo_words::tune as say;
+
+use crate::csv::decimal;
+use crate::histogram::{Example, Histogram};
+
+const MAX_DATA_CENTRES: u16 = 5;
+/// With these, the scaled timeouts stay below the simulator's limit of a minute.
+const MAX_LATENCY: Duration = Duration::seconds(2);
+const MAX_DELAY: Duration = Duration::seconds(1);
+const MAX_TARGET: Duration = Duration::seconds(60);
+
+/// What fails.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Scenario {
+    /// Nothing.
+    None,
+    /// The last node crashes.
+    OneDown,
+    /// The last two nodes, which are neighbours on the ring, crash.
+    TwoDown,
+    /// The last data centre, or else a minority of the nodes, is cut off with its clients.
+    Partition,
+    /// The nodes of the last data centre are destroyed, and its clients fail over.
+    DataCentreLost,
+}
+
+impl Scenario {
+    /// Each with its name in links and its label.
+    pub const ALL: &[(Scenario, &str, &str)] = &[
+        (Scenario::None, "none", say::NO_FAILURE),
+        (Scenario::OneDown, "one-down", say::ONE_DOWN),
+        (Scenario::TwoDown, "two-down", say::TWO_DOWN),
+        (Scenario::Partition, "partition", say::PARTITION),
+        (Scenario::DataCentreLost, "data-centre-lost", say::DATA_CENTRE_LOST),
+    ];
+
+    /// The names of the isolated clients and of the others.
+    pub(super) fn sides(self, data_centres: u16) -> [&'static str; 2] {
+        match self {
+            Scenario::DataCentreLost => [say::FAILED_OVER, say::OTHER_CLIENTS],
+            _ if data_centres > 1 => [say::CUT_OFF_CENTRE, say::OTHER_CLIENTS],
+            _ => [say::CUT_OFF_SIDE, say::OTHER_CLIENTS],
+        }
+    }
+}
+
+/// One of the inputs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+#[expect(missing_docs, reason = "`ALL` has their labels")]
+pub enum Input {
+    Nodes,
+    DataCentres,
+    Delay,
+    Median,
+    P99,
+    Reads,
+    Failure,
+    Target,
+    Percentile,
+}
+
+impl Input {
+    /// Each with its name in links and options, and its label.
+    pub const ALL: &[(Input, &str, &str)] = &[
+        (Input::Nodes, "nodes", say::NODES),
+        (Input::DataCentres, "data-centres", say::DATA_CENTRES),
+        (Input::Delay, "delay", say::DELAY),
+        (Input::Median, "p50", say::MEDIAN),
+        (Input::P99, "p99", say::P99),
+        (Input::Reads, "reads", say::READS),
+        (Input::Failure, "failure", say::FAILURE),
+        (Input::Target, "target", say::TARGET),
+        (Input::Percentile, "percentile", say::PERCENTILE),
+    ];
+
+    /// Its name in links and options.
+    pub fn name(self) -> &'static str {
+        Input::ALL[self as usize].1
+    }
+}
+
+/// A cluster, its traffic, a failure and a target that do not contradict each other.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Inputs {
+    pub(super) nodes: u16,
+    pub(super) data_centres: u16,
+    /// Added to each message between data centres.
+    pub(super) delay: Duration,
+    /// Of one message in one direction.
+    pub(super) median: Duration,
+    pub(super) p99: Duration,
+    pub(super) reads: Rate,
+    pub(super) scenario: Scenario,
+    pub(super) target: Duration,
+    /// In thousandths.
+    pub(super) percentile: u64,
+}
+
+impl Default for Inputs {
+    /// The default cluster, and the paper's service level agreement (2.2).
+    fn default() -> Self {
+        Inputs {
+            nodes: 5,
+            data_centres: 1,
+            delay: Duration::millis(40),
+            median: Duration::millis(4),
+            p99: Duration::millis(15),
+            reads: Workload::default().reads,
+            scenario: Scenario::None,
+            target: Duration::millis(300),
+            percentile: 999,
+        }
+    }
+}
+
+impl Inputs {
+    /// The defaults with these changes. A number without a unit is in milliseconds or percent.
+    pub fn read(texts: &[(Input, &str)]) -> Result<Inputs, (Input, String)> {
+        let mut inputs = Inputs::default();
+        for (input, text) in texts {
+            inputs.set(*input, text.trim()).map_err(|error| (*input, error))?;
+        }
+        inputs.contradiction().map_or(Ok(inputs), Err)
+    }
+
+    fn set(&mut self, input: Input, text: &str) -> Result<(), String> {
+        let count = |most: u16| {
+            let count = text.parse().ok().filter(|count| (1..=most).contains(count));
+            count.ok_or_else(|| say::enter_count(most))
+        };
+        let time = |least: u64, most: Duration| {
+            let time = duration(text).or_else(|_| duration(&format!("{text}ms")));
+            let time = time.ok().filter(|time| (Duration::micros(least)..=most).contains(time));
+            time.ok_or_else(|| say::enter_time(millis(Duration::micros(least)), millis(most)))
+        };
+        match input {
+            Input::Nodes => self.nodes = count(MAX_NODES)?,
+            Input::DataCentres => self.data_centres = count(MAX_DATA_CENTRES)?,
+            Input::Delay => self.delay = time(0, MAX_DELAY)?,
+            Input::Median => self.median = time(1, MAX_LATENCY)?,
+            Input::P99 => self.p99 = time(1, MAX_LATENCY)?,
+            Input::Target => self.target = time(1, MAX_TARGET)?,
+            Input::Reads => {
+                let percent = format!("{}%", text.strip_suffix('%').unwrap_or(text));
+                self.reads = Rate::share(&percent).map_err(|_| say::ENTER_PERCENT)?;
+            }
+            Input::Failure => {
+                let found = Scenario::ALL.iter().find(|(_, name, _)| *name == text);
+                self.scenario = found.ok_or(say::ENTER_FAILURE)?.0;
+            }
+            Input::Percentile => {
+                self.percentile = match text.trim_start_matches('p') {
+                    "95" => 950,
+                    "99" => 990,
+                    "99.9" => 999,
+                    _ => return Err(say::ENTER_PERCENTILE.into()),
+                }
+            }
+        }
+        Ok(())
+    }
+
+    fn contradiction(&self) -> Option<(Input, String)> {
+        let least_nodes = match self.scenario {
+            Scenario::None => 1,
+            Scenario::TwoDown => 3,
+            _ => 2,
+        };
+        if self.p99 < self.median {
+            Some((Input::P99, say::below_median(millis(self.p99), millis(self.median))))
+        } else if self.data_centres > self.nodes {
+            Some((Input::DataCentres, say::more_centres_than_nodes(self.nodes)))
+        } else if self.scenario == Scenario::DataCentreLost && self.data_centres == 1 {
+            Some((Input::DataCentres, say::ONLY_DATA_CENTRE.into()))
+        } else if self.nodes < least_nodes {
+            Some((Input::Nodes, say::too_few_nodes(least_nodes)))
+        } else {
+            None
+        }
+    }
+
+    /// An input as [`Inputs::read`] reads it.
+    pub fn text(&self, input: Input) -> String {
+        match input {
+            Input::Nodes => self.nodes.to_string(),
+            Input::DataCentres => self.data_centres.to_string(),
+            Input::Delay => millis(self.delay),
+            Input::Median => millis(self.median),
+            Input::P99 => millis(self.p99),
+            Input::Reads => decimal(self.read_share() * 100.0),
+            Input::Failure => Scenario::ALL[self.scenario as usize].1.into(),
+            Input::Target => millis(self.target),
+            Input::Percentile => decimal(self.percentile as f64 / 10.0),
+        }
+    }
+
+    pub(super) fn read_share(&self) -> f64 {
+        // A rate has the six decimals of a time in seconds. A float parser would enlarge the page.
+        duration(&format!("{}s", self.reads)).map_or(0.0, |it| it.as_micros() as f64 / 1e6)
+    }
+
+    /// The fragment of a link: `tune&nodes=5&...`.
+    pub fn fragment(&self) -> String {
+        let part =
+            |(input, name, _): &(Input, &str, &str)| format!("&{name}={}", self.text(*input));
+        Input::ALL.iter().map(part).fold("tune".into(), |all: String, part| all + &part)
+    }
+
+    /// Reads the fragment of a link. None if it is another kind of link.
+    pub fn from_fragment(fragment: &str) -> Option<Result<Inputs, String>> {
+        let mut parts = fragment.trim_start_matches('#').split('&');
+        parts.next().filter(|first| *first == "tune")?;
+        let mut texts = Vec::new();
+        for part in parts.filter(|part| !part.is_empty()) {
+            let (name, text) = part.split_once('=').unwrap_or((part, ""));
+            match Input::ALL.iter().find(|it| it.1 == name) {
+                Some((input, ..)) => texts.push((*input, text)),
+                None => return Some(Err(say::unknown_input(name))),
+            }
+        }
+        Some(Inputs::read(&texts).map_err(|(input, error)| say::wrong_input(input.name(), error)))
+    }
+
+    /// The inputs that come closest to a run at the time of this view.
+    pub fn of(script: &Script, view: &View) -> Inputs {
+        let mut inputs = Inputs::default();
+        let members = view.ring.members();
+        let zones: Set<_> = members.iter().map(|member| &member.zone).collect();
+        inputs.nodes = members.len() as u16;
+        inputs.data_centres = MAX_DATA_CENTRES.min(zones.len() as u16);
+        let [median, p99] = quantiles(view.settings.latency);
+        (inputs.median, inputs.p99) = (median.min(MAX_LATENCY), p99.min(MAX_LATENCY));
+        if zones.len() > 1 {
+            let far = view.settings.zone_latency.map_or(median, |it| quantiles(it)[0]);
+            let delay = script.setup.zone_delay.as_micros() + far.as_micros();
+            inputs.delay =
+                MAX_DELAY.min(Duration::micros(delay.saturating_sub(median.as_micros())));
+        }
+        for line in &script.lines {
+            if let Command::Workload(workload) = &line.command {
+                inputs.reads = workload.reads;
+            }
+        }
+        let is_down = |node: NodeId| view.nodes.get(&node).is_some_and(|it| !it.is_up());
+        let is_lost = |zone| members.iter().all(|it| it.zone != zone || is_down(it.node));
+        inputs.scenario = match members.iter().filter(|it| is_down(it.node)).count() {
+            0 if view.links.cuts.is_empty() => Scenario::None,
+            0 => Scenario::Partition,
+            _ if zones.len() > 1 && zones.iter().any(|zone| is_lost((*zone).clone())) => {
+                Scenario::DataCentreLost
+            }
+            1 => Scenario::OneDown,
+            _ => Scenario::TwoDown,
+        };
+        if inputs.contradiction().is_some() {
+            inputs.scenario = Scenario::None;
+        }
+        inputs
+    }
+}
+
+fn millis(time: Duration) -> String {
+    decimal(time.as_micros() as f64 / 1_000.0)
+}
+
+/// The median and the 99th percentile. Those of other distributions are estimated from a sample.
+pub(crate) fn quantiles(latency: Latency) -> [Duration; 2] {
+    match latency {
+        Latency { body: Model::Lognormal { median, p99 }, tail: None } => [median, p99],
+        Latency { body: Model::Constant(delay), tail: None } => [delay; 2],
+        _ => {
+            let mut delays = Histogram::default();
+            for event in 0..4_000_u32 {
+                let delay = latency.sample(Seed(0).draw("quantiles", &event));
+                delays.count(Some(delay.as_micros()), Example { seed: 0, event });
+            }
+            [500, 990].map(|thousandths| {
+                let micros = delays.percentile(thousandths).and_then(|it| it.value).unwrap_or(1);
+                let unit = 10_u64.pow(micros.max(10).ilog10() - 1);
+                Duration::micros(((micros + unit / 2) / unit * unit).max(1))
+            })
+        }
+    }
+}

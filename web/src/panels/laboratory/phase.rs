@@ -1,0 +1,53 @@
+//! The button that starts, stops and extends a study, and its progress.
+
+use std::cell::RefCell;
+
+use dynamo_lab::study::Study;
+use dynamo_words as say;
+use yew::prelude::*;
+
+use crate::words::search::thousands;
+
+/// How far a study is, with the number of seeds that it should reach.
+#[derive(Clone, Copy)]
+pub enum Phase<'a> {
+    Ready,
+    Going(&'a RefCell<Study>, u64),
+    Stopped(&'a RefCell<Study>, u64),
+}
+
+impl Phase<'_> {
+    /// The submit button; `start` is its label before any run.
+    pub fn button(self, start: &'static str) -> Html {
+        let label = match self {
+            Phase::Ready => start,
+            Phase::Going(..) => say::lab::STOP,
+            Phase::Stopped(study, seeds) if study.borrow().seeds() >= seeds => say::lab::MORE,
+            Phase::Stopped(..) => say::lab::GO_ON,
+        };
+        html! { <button type="submit" class="button is-main">{ label }</button> }
+    }
+
+    /// A screen reader is told when it stops, not at every update. `ready` is the status before.
+    pub fn progress(self, ready: &str) -> Html {
+        let count = |number: u64| thousands(u32::try_from(number).unwrap_or(u32::MAX));
+        let (mut bar, mut status) = (html! {}, String::new());
+        match self {
+            Phase::Ready => status = ready.into(),
+            Phase::Going(study, seeds) => {
+                let (played, cells) = (study.borrow().seeds(), study.borrow().results().len());
+                bar = html! {
+                    <div class="search">
+                        <progress max={seeds.to_string()} value={played.to_string()} aria-label={say::lab::PROGRESS} />
+                        <p class="hint">{ say::lab::progress(count(played), count(seeds), cells) }</p>
+                    </div>
+                };
+            }
+            Phase::Stopped(study, seeds) if study.borrow().seeds() >= seeds => {
+                status = say::lab::ended(count(study.borrow().runs()));
+            }
+            Phase::Stopped(..) => status = say::lab::PAUSED.into(),
+        }
+        html! { <>{ bar }<p role="status">{ status }</p></> }
+    }
+}
