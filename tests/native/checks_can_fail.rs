@@ -423,7 +423,7 @@ fn membership_notices_a_join_that_never_takes_effect_though_clients_go_on_writin
     let findings = judge_with::<Wrapped<NeverGives>>(&script).findings;
     let finding = findings.iter().find(|it| it.check == "membership").expect("a finding");
     let told = finding.to_string();
-    assert!(told.starts_with("violated membership join n4, waits for n"), "{told}");
+    assert!(told.starts_with("violated membership: for `join n4`, which waits for n"), "{told}");
 }
 
 #[test]

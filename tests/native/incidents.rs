@@ -3,10 +3,13 @@
 mod availability;
 mod duplicates;
 mod exemptions;
+mod last_write_wins;
 mod libraries;
 mod mechanisms;
 mod membership;
 mod messages;
+mod sentences;
+mod vacuity;
 mod verdicts;
 
 use dynamo_sim::trace::Ended;

@@ -8,6 +8,7 @@ pub mod hints;
 pub mod members;
 pub mod reads;
 pub mod replicas;
+pub mod settings;
 pub mod trees;
 pub mod writes;
 
@@ -181,6 +182,12 @@ pub const BUGS: &[Bug] = &[
     Bug::of::<availability::GivesUpAtOnce>("tells the client when its disk is full", "liveness"),
     Bug::of::<availability::WithholdsTheRing>("gives libraries no ring", "liveness"),
     Bug::of::<hints::IgnoresHintSettings>("stores hints that the settings forbid", "hints"),
+    Bug::of::<settings::ReadRepair<false>>("does no read repair", "repair"),
+    Bug::of::<settings::ReadRepair<true>>("does read repair although it is off", "repair"),
+    Bug::of::<settings::AlwaysExchanges>("runs anti-entropy although it is off", "merkle"),
+    Bug::of::<settings::NeverHints>("uses no fallback nodes", "liveness"),
+    Bug::of::<settings::NeverFlushes>("never flushes its write buffer", "storage"),
+    Bug::of::<settings::NeverCollects>("never collects a tombstone", "resurrection"),
 ];
 
 /// The acknowledgement of a write.

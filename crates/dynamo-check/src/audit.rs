@@ -20,7 +20,7 @@ pub use concurrency::{Concurrent, Unseen};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub enum Anomaly {
-    /// No disk has an acknowledged write or a descendant of it.
+    /// An acknowledged write is on no disk, and nothing has superseded it ([`Oracle::lost`]).
     LostWrite,
     /// A read returned the value of this put although it had been deleted.
     Resurrected(RequestId),
@@ -169,7 +169,7 @@ impl Audit {
         &self.oracle
     }
 
-    fn see(&mut self, id: EventId, record: &Record) {
+    pub(crate) fn see(&mut self, id: EventId, record: &Record) {
         let now = record.moment.time;
         self.records += 1;
         for change in self.oracle.see(id, record) {
@@ -280,7 +280,7 @@ impl Audit {
     }
 
     fn update_losses(&mut self, id: EventId, now: Time, key: &Key) {
-        let lost = self.oracle.puts.missing_from(&self.oracle.live(key), key);
+        let lost = self.oracle.lost(key);
         let before = self.lost.remove(key).unwrap_or_default();
         for put in &without(&before, &lost) {
             if let Some(index) = self.flagged.get(put) {

@@ -4,11 +4,13 @@ use alloc::boxed::Box;
 use alloc::vec;
 use alloc::vec::Vec;
 
-use dynamo_core::Key;
-use dynamo_sim::{EventId, Finding, Record, Status, Time};
+use dynamo_core::{Key, Versioning};
+use dynamo_sim::{EventId, Finding, Record, Status, Time, TraceEvent};
+use dynamo_words::cause;
 
 use crate::known::Known;
-use crate::reasons::reason;
+use crate::oracle::Overruled;
+use crate::reasons;
 use crate::severity::{Exception, Fault, Severity};
 
 /// A check of one property.
@@ -75,44 +77,107 @@ impl Step<'_> {
 
     /// Reports the most severe of several breaches, so that an exempt one hides no other.
     pub(crate) fn report_worst(&mut self, all: impl IntoIterator<Item = (Option<Fault>, Finding)>) {
-        let rank = |(severity, _): &(Severity, Finding)| match severity {
+        let rank = |(severity, ..): &(Severity, Option<Exemption>, Finding)| match severity {
             Severity::Violated => 0,
             Severity::Excused => 1,
             Severity::Counted => 2,
         };
-        let all = all.into_iter().map(|(fault, breach)| self.assess(fault, breach));
-        if let Some((severity, breach)) = all.min_by_key(rank) {
-            self.breaches.add(severity, breach);
+        let all = all.into_iter().map(|(fault, breach)| {
+            let (severity, exemption) = self.assess(fault, &breach);
+            (severity, exemption, breach)
+        });
+        if let Some((severity, exemption, breach)) = all.min_by_key(rank) {
+            self.add(severity, exemption, breach);
         }
     }
 
-    fn assess(&self, fault: Option<Fault>, breach: Finding) -> (Severity, Finding) {
-        let severity = self.severity(breach.key.as_ref(), fault);
-        let is_forged = |put| self.known.oracle.puts.is_victim_of_forgery(put);
-        if severity == Severity::Violated
-            && breach.request.is_some_and(is_forged)
-            && self.severity(breach.key.as_ref(), Some(Fault::ForgedContext)) != severity
-        {
-            let detail = Some(dynamo_words::reason::FORGED.into());
-            return (Severity::Counted, Finding { detail, ..breach });
+    fn assess(&self, fault: Option<Fault>, breach: &Finding) -> (Severity, Option<Exemption>) {
+        let (key, puts) = (breach.key.as_ref(), &self.known.oracle.puts);
+        let severity = self.severity(key, fault);
+        let is_lww = self.known.cluster.setup().config.versions == Versioning::Newest;
+        if severity != Severity::Violated {
+            let needs_loss = self.breaches.exceptions.iter().any(Exception::is_for_lost_writes);
+            match fault {
+                Some(fault) => return (severity, Some(Exemption::Fault(fault))),
+                None if !(is_lww && needs_loss) => return (severity, Some(Exemption::Versions)),
+                None => {}
+            }
+            // Last write wins explains a breach only if it has overruled that write.
+            let overruled = match breach.request.filter(|it| puts.key_of(*it).is_some()) {
+                Some(put) => puts.overruled(put),
+                None => key.and_then(|key| puts.of_key(key).find_map(|it| puts.overruled(it))),
+            };
+            if let Some(why) = overruled {
+                return (severity, Some(Exemption::Overruled(why)));
+            }
         }
-        (severity, breach)
+        if breach.request.is_some_and(|put| puts.is_victim_of_forgery(put))
+            && self.severity(key, Some(Fault::ForgedContext)) != Severity::Violated
+        {
+            return (Severity::Counted, Some(Exemption::Forgery));
+        }
+        (Severity::Violated, None)
+    }
+
+    fn add(&mut self, severity: Severity, exemption: Option<Exemption>, mut breach: Finding) {
+        if self.breaches.is_first(severity) {
+            self.explain(exemption, &mut breach);
+        }
+        self.breaches.add(severity, breach);
+    }
+
+    /// Adds the request and key that the event implies, and the reason for an exemption.
+    fn explain(&self, exemption: Option<Exemption>, breach: &mut Finding) {
+        let known = self.known;
+        if let TraceEvent::OperationEnded { request, .. } = &self.record.event {
+            breach.request.get_or_insert(*request);
+        }
+        let started = breach.request.and_then(|it| known.oracle.operation(it));
+        breach.key = breach.key.take().or_else(|| started.map(|it| it.key.clone()));
+        let cause = match exemption {
+            Some(Exemption::Fault(fault)) if breach.detail.is_none() => {
+                reasons::fault(fault, breach.check, known)
+            }
+            Some(Exemption::Forgery) => reasons::fault(Fault::ForgedContext, breach.check, known),
+            Some(Exemption::Overruled(why)) => reasons::overruled(why, known),
+            Some(Exemption::Versions) => match known.cluster.setup().config.versions {
+                Versioning::Clocks => cause::CLOCKS.into(),
+                Versioning::Newest => cause::SAME_TIMESTAMP.into(),
+                Versioning::Dotted => return,
+            },
+            Some(Exemption::Fault(_)) | None => return,
+        };
+        breach.detail = Some(reasons::because(breach, &cause, known));
     }
 
     /// Reports a breach to which none of the check's exceptions applies.
     pub(crate) fn violate(&mut self, breach: Finding) {
-        self.breaches.add(Severity::Violated, breach);
+        self.add(Severity::Violated, None, breach);
     }
 
     /// Reports something that is never more than counted.
     pub fn count(&mut self, breach: Finding) {
-        self.breaches.add(Severity::Counted, breach);
+        self.add(Severity::Counted, None, breach);
+    }
+
+    /// Notes cases that the check leaves out, so that an `ok` can say so.
+    pub(crate) fn skip(&mut self, cases: usize) {
+        self.breaches.skipped += cases as u32;
     }
 
     /// How severe a breach for this key would be.
     pub fn severity(&self, key: Option<&Key>, fault: Option<Fault>) -> Severity {
         self.known.conditions.severity(self.breaches.exceptions, key, fault)
     }
+}
+
+/// Why a breach is no violation.
+#[derive(Clone, Copy)]
+enum Exemption {
+    Fault(Fault),
+    Forgery,
+    Versions,
+    Overruled(Overruled),
 }
 
 /// How many events a finding names at most.
@@ -127,9 +192,20 @@ struct Breaches {
     excused: Option<Finding>,
     /// The first that was counted, and the events of all.
     counted: Option<(Finding, Vec<EventId>)>,
+    /// How many cases the check has left out.
+    skipped: u32,
 }
 
 impl Breaches {
+    /// Whether a breach of this severity would be the one that the result names.
+    fn is_first(&self, severity: Severity) -> bool {
+        match severity {
+            Severity::Violated => self.violated.is_none(),
+            Severity::Excused => self.excused.is_none(),
+            Severity::Counted => self.counted.is_none(),
+        }
+    }
+
     fn add(&mut self, severity: Severity, breach: Finding) {
         match severity {
             Severity::Violated => {
@@ -167,8 +243,14 @@ pub(crate) struct Running {
 impl Running {
     pub(crate) fn new(check: Box<dyn Check>) -> Self {
         let (name, exceptions) = (check.name(), check.exceptions());
-        let breaches =
-            Breaches { check: name, exceptions, violated: None, excused: None, counted: None };
+        let breaches = Breaches {
+            check: name,
+            exceptions,
+            violated: None,
+            excused: None,
+            counted: None,
+            skipped: 0,
+        };
         Running { check, breaches }
     }
 
@@ -180,7 +262,7 @@ impl Running {
         let eventually = if self.is_violated() { None } else { self.check.eventually(now, known) };
         let found = eventually.or_else(|| self.breaches.worst());
         let mut found = found.unwrap_or_else(|| Finding::plain(self.breaches.check, Status::Holds));
-        found.detail = found.detail.take().or_else(|| reason(&found, &known.cluster));
+        found.detail = reasons::sentence(&found, self.breaches.skipped, known);
         found
     }
 

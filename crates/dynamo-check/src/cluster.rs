@@ -216,7 +216,8 @@ impl Cluster {
         self.members().into_iter().find(|node| !self.works(*node))
     }
 
-    fn works(&self, node: NodeId) -> bool {
+    /// Whether a node is up and has no machine fault.
+    pub(crate) fn works(&self, node: NodeId) -> bool {
         !self.is_down(node) && self.machines.get(&node).is_none_or(MachineState::is_well)
     }
 

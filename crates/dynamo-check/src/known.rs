@@ -6,6 +6,7 @@ use dynamo_core::{Change as MembershipChange, Key, NodeId};
 use dynamo_sim::disk::DiskFault;
 use dynamo_sim::{Command, EventId, Record, Setup, TraceEvent};
 
+use crate::activity::Activity;
 use crate::cluster::Cluster;
 use crate::exemptions::{Losses, Transitions};
 use crate::oracle::{Cause, Change, Oracle};
@@ -28,6 +29,7 @@ pub struct Known {
     pub new_membership: Option<NodeId>,
     pub(crate) transitions: Transitions,
     pub(crate) losses: Losses,
+    pub(crate) activity: Activity,
 }
 
 impl Known {
@@ -43,6 +45,7 @@ impl Known {
             changes: Vec::new(),
             new_membership: None,
             losses: Losses::default(),
+            activity: Activity::default(),
         }
     }
 
@@ -50,6 +53,7 @@ impl Known {
     pub fn see(&mut self, id: EventId, record: &Record) {
         self.conditions.see(record);
         self.changes = self.oracle.see(id, record);
+        self.activity.see(id, record, &self.oracle, &self.changes);
         self.new_membership = self.cluster.see(id, record, &self.changes);
         if let Some(node) = self.new_membership {
             if self.transitions.see(id, node, &self.cluster.memberships) {

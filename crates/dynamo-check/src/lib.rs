@@ -1,5 +1,5 @@
-//! Checks of safety and liveness properties over the trace of a run. They rely on what the
-//! simulator executed, never on what a node reports about itself.
+//! Checks of safety and liveness properties over the trace of a run. Data comes from what the
+//! simulator executed; some checks also use the protocol events that nodes report.
 //!
 //! | File | Contents |
 //! |---|---|
@@ -8,6 +8,8 @@
 //! | `cursor.rs` | Check results at any simulation time |
 //! | `check.rs` | The [`Check`] trait |
 //! | `severity.rs` | When a failure is counted or excused instead of a violation |
+//! | `reasons.rs` | The sentence of each result |
+//! | `summary.rs` | What clients experienced in a run |
 //! | `audit.rs` | Flags on single results: stale reads, resurrected values, lost writes |
 //! | `diagnosis.rs` | The faults, fallbacks and settings behind a result |
 //! | `known.rs` | Shared state: the test oracle (`oracle.rs`), the cluster (`cluster.rs`, `memberships.rs`) and the required quiet period (`quiescence.rs`) |
@@ -71,6 +73,7 @@
 
 extern crate alloc;
 
+mod activity;
 #[doc(hidden)]
 pub mod audit;
 pub mod check;
@@ -86,6 +89,7 @@ pub mod oracle;
 pub mod quiescence;
 mod reasons;
 pub mod severity;
+mod summary;
 
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -99,6 +103,8 @@ pub use check::{Check, Step};
 pub use checks::{Checks, NAMES};
 pub use cursor::CheckCursor;
 pub use known::Known;
+#[doc(hidden)]
+pub use summary::Summary;
 
 /// What all checks find at the horizon of a run. None is `ok` if the run reached a limit before.
 pub fn findings(run: &Run) -> Vec<Finding> {
@@ -110,7 +116,8 @@ pub fn findings(run: &Run) -> Vec<Finding> {
     findings
 }
 
-/// The transcript of a run up to its horizon, and what all checks find there.
+/// The transcript of a run up to its horizon, what all checks find there, and what clients
+/// experienced.
 pub fn report(run: &Run) -> String {
     let until = run.script().horizon();
     let mut text = transcript(run.script(), run.trace(), until);
@@ -120,6 +127,7 @@ pub fn report(run: &Run) -> String {
     for finding in findings(run) {
         let _ = writeln!(text, "{finding}");
     }
+    let _ = writeln!(text, "{}", Summary::of(run));
     text
 }
 

@@ -8,13 +8,17 @@ use alloc::vec::Vec;
 
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{
-    Dot, Key, NodeId, Operation, Outcome, Removal, RequestId, Shared, Slot, Store, Versions,
+    CausalContext, Dot, Key, NodeId, Operation, Outcome, Removal, RequestId, Shared, Slot, Store,
+    Versions,
 };
 use dynamo_sim::disk::DiskFault;
+use dynamo_sim::links::Links;
 use dynamo_sim::script::ContextChoice;
 use dynamo_sim::trace::{Access, Ended, Started};
-use dynamo_sim::{EventId, Record, TraceEvent};
+use dynamo_sim::{EventId, Record, Time, TraceEvent};
 
+pub(crate) use puts::Overruled;
+use puts::Stamp;
 pub use puts::{Puts, puts_in};
 pub(crate) use reads::writers;
 
@@ -77,13 +81,16 @@ pub struct Oracle {
     asked: Map<EventId, (NodeId, Operation)>,
     contents: Map<Key, Map<Place, Versions>>,
     ignored: Option<Change>,
+    links: Links,
+    now: Time,
 }
 
 impl Oracle {
     /// Takes the next event; returns what it changed on disks.
     pub fn see(&mut self, id: EventId, record: &Record) -> Vec<Change> {
-        self.ignored = None;
+        (self.ignored, self.now) = (None, record.moment.time);
         match &record.event {
+            TraceEvent::CommandApplied { command, .. } => self.links.apply(command),
             TraceEvent::OperationStarted(started) => {
                 self.operations.insert(started.request, Shared::new(started.clone()));
                 if let Access::Put { replaces, context, .. } = &started.access {
@@ -138,7 +145,7 @@ impl Oracle {
                 Operation::Update { slot, request, context, .. },
                 Outcome::Updated { dot, versions },
             ) => {
-                self.puts.store(request, *dot, context);
+                self.store(&slot.key, request, *dot, context, versions);
                 let offered = Offered { puts: Set::from([request]), dots: Vec::new() };
                 (slot, offered, Some(versions), Cause::Write)
             }
@@ -152,6 +159,31 @@ impl Oracle {
             _ => return None,
         };
         self.change((node, slot.store), slot.key, offered, now, cause)
+    }
+
+    /// A coordinator gives a put a dot, and holds these versions afterwards.
+    fn store(
+        &mut self,
+        key: &Key,
+        put: RequestId,
+        dot: Dot,
+        context: CausalContext,
+        now: &Versions,
+    ) {
+        if matches!(now, Versions::Newest(_)) && !self.puts.has_dot(put, dot) {
+            let (cuts, here) = (&self.links.cuts, dot.actor.node().into());
+            let places = self.contents.get(key);
+            let is_hidden = |other| {
+                let holders =
+                    places.into_iter().flatten().filter(|(_, it)| it.dot_of(other).is_some());
+                let mut holders = holders.map(|((node, _), _)| (*node).into());
+                holders.all(|it| cuts.holds_back(here, it) || cuts.holds_back(it, here))
+            };
+            let stamp = Stamp { put, dot, at: self.now, is_in_partition: !cuts.is_empty() };
+            let live = self.live(key);
+            self.puts.stamp(key, stamp, &live, &is_hidden);
+        }
+        self.puts.store(put, dot, context);
     }
 
     /// A node removes what it holds of a key; what it erases for good must not come back.
@@ -175,8 +207,8 @@ impl Oracle {
         });
         match finished.cloned() {
             Some(Operation::Update { request, context, .. }) => {
-                if let Some(dot) = now.and_then(|versions| versions.dot_of(request)) {
-                    self.puts.store(request, dot, context);
+                if let Some((dot, now)) = now.and_then(|it| it.dot_of(request)).zip(now) {
+                    self.store(&slot.key, request, dot, context, now);
                 }
                 Cause::Write
             }
@@ -266,6 +298,14 @@ impl Oracle {
     /// The puts that any disk holds of a key.
     pub fn live(&self, key: &Key) -> Set<RequestId> {
         self.places(key).flat_map(|(_, versions)| puts_in(versions)).collect()
+    }
+
+    /// The acknowledged puts of a key that are *lost*, oldest first: no disk holds them or a put that
+    /// supersedes them. With last write wins, an ordinary overwrite supersedes a put; one from the
+    /// other side of a partition, or an earlier one with a higher timestamp, does not.
+    #[doc(hidden)]
+    pub fn lost(&self, key: &Key) -> Vec<RequestId> {
+        self.puts.lost(&self.live(key), key)
     }
 
     /// The acknowledged puts of a key that survive, but on none of these nodes.

@@ -1,50 +1,181 @@
-//! Says why a check is violated or not yet due.
+//! The sentence of a result: which request, key or node it concerns, what happened, why, and the
+//! remedy.
 
-use alloc::string::String;
+mod holds;
 
-use dynamo_core::Duration;
+use alloc::string::{String, ToString};
+
+use dynamo_core::{Duration, NodeId, RequestId};
 use dynamo_sim::script::MAX_TIME;
+use dynamo_sim::trace::{Access, DiskFault};
 use dynamo_sim::{Finding, Status, Wait};
-use dynamo_words::{reason, violation};
+use dynamo_words::{cause, common, finding, predicate, reason, verdict, violation};
 
-use crate::cluster::Cluster;
+use crate::known::Known;
+use crate::oracle::Overruled;
+use crate::severity::Fault;
 
-pub(crate) fn reason(finding: &Finding, cluster: &Cluster) -> Option<String> {
-    match finding.status {
-        Status::Violated => violation(finding.check).map(String::from),
-        Status::NotYetDue(Wait::Mending) => cluster.obstacle(),
+/// Completes the detail of a finding. `skipped` is how many cases its check left out.
+pub(crate) fn sentence(found: &Finding, skipped: u32, known: &Known) -> Option<String> {
+    if found.status == Status::Holds {
+        let note = found.detail.as_deref();
+        return holds::sentence(found.check, skipped, note, known).or_else(|| found.detail.clone());
+    }
+    let clause = found.detail.clone().or_else(|| match found.status {
+        Status::NotYetDue(Wait::Mending) => known.cluster.obstacle(),
         Status::NotYetDue(Wait::Quiet(more)) if more.as_micros() > MAX_TIME.as_micros() => {
             Some(reason::NO_BOUND.into())
         }
         Status::NotYetDue(Wait::Quiet(more)) => {
             Some(reason::quiet(Duration::micros(more.as_micros().next_multiple_of(100_000))))
         }
-        Status::Holds | Status::Counted(_) | Status::Excused => None,
+        Status::Violated => texts(found.check).map(|(violation, _)| violation.into()),
+        _ => texts(found.check).map(|(violation, _)| verdict::no_guarantee(violation)),
+    });
+    // A custom check need not have a text.
+    let clause = clause.unwrap_or_else(|| verdict::BROKEN.into());
+    let needs_remedy = found.status == Status::Violated && !clause.contains("; ");
+    let clause = with_names(found, clause, known);
+    Some(match &known.activity {
+        _ if !needs_remedy || texts(found.check).is_none() => clause,
+        it if it.has_corruption => verdict::after(clause, cause::CORRUPTION),
+        it if it.has_clone => verdict::after(clause, cause::CLONE),
+        _ => verdict::bug(clause),
+    })
+}
+
+/// Puts in front of a clause what its finding concerns and it does not name.
+fn with_names(found: &Finding, clause: String, known: &Known) -> String {
+    let lacks = |name: &dyn ToString| !names(&clause, &name.to_string());
+    let key = found.key.as_ref().filter(|it| lacks(it));
+    let subject = match (&found.change, found.request.filter(|it| lacks(it))) {
+        (Some(change), _) if lacks(change) => Some(verdict::change(change)),
+        (_, Some(request)) => Some(match key {
+            Some(key) => verdict::of_key(name(request, known), key),
+            None => name(request, known),
+        }),
+        _ => key.map(finding::key),
+    };
+    let node = found.node.map(|it| known.cluster.setup().name(it)).filter(|it| lacks(it));
+    let subject = match (found.missed_by.filter(|it| lacks(it)).map(verdict::get), subject) {
+        (Some(read), Some(subject)) => Some(common::and(read, subject)),
+        (read, subject) => read.or(subject),
+    };
+    let subject = match (subject, node) {
+        (Some(change), Some(node)) if found.change.is_some() => verdict::awaiting(change, node),
+        (Some(subject), Some(node)) => verdict::on_node(subject, node),
+        (Some(subject), None) => subject,
+        (None, Some(node)) => return verdict::on(node, clause),
+        (None, None) => return clause,
+    };
+    verdict::about(subject, clause)
+}
+
+/// Whether a text contains a name as a whole word. An article does not name the key `a`.
+fn names(text: &str, name: &str) -> bool {
+    text.match_indices(name).any(|(at, _)| {
+        let (before, after) = (&text[..at], &text[at + name.len()..]);
+        !before.ends_with(char::is_alphanumeric)
+            && !after.starts_with(char::is_alphanumeric)
+            && (name != "a" || before.ends_with("key "))
+    })
+}
+
+/// A request with its kind, such as `put c1.2`.
+pub(crate) fn name(request: RequestId, known: &Known) -> String {
+    match known.oracle.operation(request).map(|it| &it.access) {
+        Some(Access::Get { .. }) => verdict::get(request),
+        Some(Access::Put { value: None, .. }) => verdict::delete(request),
+        _ => verdict::put(request),
     }
 }
 
-fn violation(check: &str) -> Option<&'static str> {
+/// Says that the request of a breach broke the property of its check, and why.
+pub(crate) fn because(breach: &Finding, cause: &str, known: &Known) -> String {
+    let predicate = texts(breach.check).and_then(|(_, predicate)| predicate);
+    clause(breach, predicate.unwrap_or(predicate::BROKEN), cause, known)
+}
+
+/// Says what happened to the request or key of a breach, and why.
+pub(crate) fn clause(breach: &Finding, predicate: &str, cause: &str, known: &Known) -> String {
+    let subject = match (breach.request.map(|it| name(it, known)), &breach.key) {
+        (Some(request), Some(key)) => verdict::of_key(request, key),
+        (None, Some(key)) => finding::key(key),
+        (request, None) => request.unwrap_or_else(|| cause::A_REPLICA.into()),
+    };
+    verdict::because(subject, predicate, cause)
+}
+
+/// A fault as the cause of a breach of this check.
+pub(crate) fn fault(fault: Fault, check: &str, known: &Known) -> String {
+    match fault {
+        Fault::Disk(_) if check == crate::checks::resurrection::NAME => reason::BACKUP.into(),
+        Fault::Disk(fault) => disk_fault(fault, None, known),
+        Fault::OldWrite => reason::OLD_WRITE.into(),
+        Fault::ForgedContext => reason::FORGED.into(),
+        Fault::ForgottenRefusal => cause::RESTARTED.into(),
+        Fault::ShortTombstoneLife => reason::SHORT_LIFE.into(),
+        Fault::FormerMember => reason::FORMER_MEMBER.into(),
+        Fault::GraceExpired(Some(node)) => reason::grace_expired(known.cluster.setup().name(node)),
+        Fault::GraceExpired(None) => reason::GRACE_AFTER_FAULT.into(),
+    }
+}
+
+/// A disk fault as a cause.
+pub(crate) fn disk_fault(fault: DiskFault, node: Option<NodeId>, known: &Known) -> String {
+    let node = node.map_or_else(|| cause::A_REPLICA.into(), |it| known.cluster.setup().name(it));
+    match fault {
+        DiskFault::BufferLost | DiskFault::Finished => cause::buffer(node),
+        DiskFault::Wiped => cause::wiped(node),
+        DiskFault::Rotten | DiskFault::Outdated => cause::damaged(node),
+        DiskFault::Restored => cause::restored(node),
+    }
+}
+
+/// The two coordinators of a put, as a cause.
+pub(crate) fn coordinated_twice(put: RequestId, known: &Known) -> String {
+    let setup = known.cluster.setup();
+    match known.oracle.puts.coordinators(put) {
+        Some((first, second)) => cause::twice(setup.name(first), setup.name(second)),
+        None => reason::COORDINATED_TWICE.into(),
+    }
+}
+
+/// What last write wins did to a put, as a cause.
+pub(crate) fn overruled(why: Overruled, known: &Known) -> String {
+    let node = |node| known.cluster.setup().name(node);
+    match why {
+        Overruled::Skew { by, ahead, behind } => {
+            cause::skew(name(by, known), node(ahead), node(behind))
+        }
+        Overruled::Partition(by) => cause::partition(name(by, known)),
+        Overruled::Duplicate(by) => cause::duplicate(name(by, known)),
+    }
+}
+
+/// What a violation of a check means, and what an exempt breach did to its request.
+fn texts(check: &str) -> Option<(&'static str, Option<&'static str>)> {
     Some(match check {
-        "durability" => violation::DURABILITY,
-        "overlap" => violation::OVERLAP,
-        "answers" => violation::ANSWERS,
-        "convergence" => violation::CONVERGENCE,
-        "domination" => violation::DOMINATION,
-        "resurrection" => violation::RESURRECTION,
-        "concurrency" => violation::CONCURRENCY,
-        "provenance" => violation::PROVENANCE,
-        "identity" => violation::IDENTITY,
-        "quorum" => violation::QUORUM,
-        "repair" => violation::REPAIR,
-        "hints" => violation::HINTS,
-        "ring" => violation::RING,
-        "membership" => violation::MEMBERSHIP,
-        "sessions" => violation::SESSIONS,
-        "liveness" => violation::LIVENESS,
-        "merkle" => violation::MERKLE,
-        "storage" => violation::STORAGE,
-        "metadata" => violation::METADATA,
-        "determinism" => violation::DETERMINISM,
+        "durability" => (violation::DURABILITY, Some(predicate::LOST)),
+        "overlap" => (violation::OVERLAP, Some(predicate::MISSED)),
+        "answers" => (violation::ANSWERS, Some(predicate::STORED)),
+        "convergence" => (violation::CONVERGENCE, None),
+        "domination" => (violation::DOMINATION, Some(predicate::DISCARDED)),
+        "resurrection" => (violation::RESURRECTION, Some(predicate::RESURRECTED)),
+        "concurrency" => (violation::CONCURRENCY, Some(predicate::FALSE_SIBLING)),
+        "provenance" => (violation::PROVENANCE, Some(predicate::SAME_ID)),
+        "identity" => (violation::IDENTITY, Some(predicate::SAME_ID)),
+        "quorum" => (violation::QUORUM, Some(predicate::TOO_FEW)),
+        "repair" => (violation::REPAIR, None),
+        "hints" => (violation::HINTS, Some(predicate::HINT_DROPPED)),
+        "ring" => (violation::RING, None),
+        "membership" => (violation::MEMBERSHIP, None),
+        "sessions" => (violation::SESSIONS, Some(predicate::MISSED)),
+        "liveness" => (violation::LIVENESS, None),
+        "merkle" => (violation::MERKLE, None),
+        "storage" => (violation::STORAGE, None),
+        "metadata" => (violation::METADATA, Some(predicate::UNKNOWN_ENTRY)),
+        "determinism" => (violation::DETERMINISM, None),
         _ => return None,
     })
 }
@@ -54,7 +185,14 @@ mod tests {
     #[test]
     fn every_check_that_can_be_violated_has_a_sentence() {
         for name in crate::NAMES {
-            assert_eq!(super::violation(name).is_none(), name == "register", "{name}");
+            assert_eq!(super::texts(name).is_none(), name == "register", "{name}");
         }
+    }
+
+    #[test]
+    fn only_a_whole_word_names_something() {
+        let text = "a read of key k10 missed c1.12";
+        assert!(["k10", "c1.12"].iter().all(|it| super::names(text, it)));
+        assert!(!["k1", "c1.1", "a"].iter().any(|it| super::names(text, it)));
     }
 }

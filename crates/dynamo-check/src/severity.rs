@@ -40,17 +40,23 @@ pub enum Fault {
 pub struct Exception {
     applies: fn(&Setup, Option<Fault>) -> bool,
     severity: Severity,
+    is_for_lost_writes: bool,
 }
 
 impl Exception {
     /// Breaches are counted.
     pub const fn counted(applies: fn(&Setup, Option<Fault>) -> bool) -> Self {
-        Exception { applies, severity: Severity::Counted }
+        Exception { applies, severity: Severity::Counted, is_for_lost_writes: false }
     }
 
     /// Breaches are excused.
     pub const fn excused(applies: fn(&Setup, Option<Fault>) -> bool) -> Self {
-        Exception { applies, severity: Severity::Excused }
+        Exception { applies, severity: Severity::Excused, is_for_lost_writes: false }
+    }
+
+    /// Whether this is [`VERSIONS_WITHOUT_DOTS`].
+    pub(crate) fn is_for_lost_writes(&self) -> bool {
+        self.is_for_lost_writes
     }
 }
 
@@ -58,8 +64,12 @@ impl Exception {
 pub const FORGED_CONTEXT: Exception =
     Exception::counted(|_, fault| fault == Some(Fault::ForgedContext));
 
-/// Plain clocks and timestamps lose concurrent writes and reuse names by design (4.4).
-pub const VERSIONS_WITHOUT_DOTS: Exception =
+/// Plain clocks and timestamps lose writes by design (4.4). With timestamps, it covers only writes
+/// that clock skew, a partition or a duplicate has overruled.
+pub const VERSIONS_WITHOUT_DOTS: Exception = Exception { is_for_lost_writes: true, ..REUSED_NAMES };
+
+/// Without dots, a coordinator that lost its disk or whose clock was set back reuses version IDs.
+pub(crate) const REUSED_NAMES: Exception =
     Exception::counted(|setup, _| setup.config.versions != Versioning::Dotted);
 
 /// The conditions under which breaches are judged, as far as a run has shown them.

@@ -1,6 +1,6 @@
 //! `dynamo run` and `dynamo check`.
 
-use dynamo_check::{findings, report, unmet};
+use dynamo_check::{Summary, findings, report, unmet};
 use dynamo_lab::CellResult;
 use dynamo_sim::trace::timeouts;
 use dynamo_sim::transcript::rows;
@@ -41,6 +41,7 @@ pub fn check(arguments: &RunArguments) -> Outcome<Verdict> {
         print(&found.iter().map(|finding| format!("{finding}\n")).collect::<String>())?;
         print(&latencies(&CellResult::of_run(run.script())))?;
         warnings(&run).into_iter().try_for_each(|warning| print(&(warning + "\n")))?;
+        print(&format!("{}\n", Summary::of(&run)))?;
     }
     Ok(judge(arguments, &run, &found))
 }
@@ -49,7 +50,7 @@ fn warnings(run: &Run) -> Vec<String> {
     timeouts::warnings(run.script(), run.trace(), run.script().horizon())
 }
 
-/// Adds whether the run holds, and every finding.
+/// Adds whether the run holds, every finding and the summary.
 fn print_json(run: &Run, found: &[Finding], mut object: Value) -> Outcome<()> {
     let each = found.iter().map(|finding| {
         json!({
@@ -59,6 +60,15 @@ fn print_json(run: &Run, found: &[Finding], mut object: Value) -> Outcome<()> {
         })
     });
     object["findings"] = each.collect();
+    let summary = Summary::of(run);
+    object["summary"] = json!({
+        "requests": summary.requests,
+        "failed_requests": summary.failed_requests,
+        "stale_reads": summary.stale_reads,
+        "lost_writes": summary.lost_writes,
+        "resurrected_values": summary.resurrected_values,
+        "text": summary.to_string(),
+    });
     object["warnings"] = warnings(run).into();
     object["holds"] = (complaint(run, found).is_none() && run.truncation().is_none()).into();
     if let Some(truncation) = run.truncation() {

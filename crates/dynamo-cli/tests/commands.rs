@@ -54,6 +54,7 @@ fn standard_input_is_a_run_and_json_says_what_holds() {
     let findings = said["findings"].as_array().expect("a list");
     assert!(findings.iter().any(|it| it["check"] == "durability" && it["status"] == "ok"));
     assert!(said["measures"]["put"].is_array(), "{said}");
+    assert_eq!(said["summary"]["lost_writes"], 0);
 }
 
 #[test]
@@ -72,7 +73,9 @@ fn an_expectation_that_is_not_met_is_exit_code_1() {
     let (code, said, complaint) = dynamo(&["check", "-"], &text);
     assert_eq!(code, 1);
     assert!(said.contains("ok durability"), "{said}");
-    assert_eq!(complaint, "standard input: expected counted durability, found ok durability\n");
+    let expected = "standard input: expected counted durability, found ok durability: ";
+    assert!(complaint.starts_with(expected), "{complaint}");
+    assert!(said.ends_with("no lost writes and no resurrected values.\n"), "{said}");
 }
 
 #[test]

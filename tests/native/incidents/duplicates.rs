@@ -25,7 +25,7 @@ fn a_put_that_was_coordinated_twice_is_counted_and_explained() {
     assert_eq!(finding(&play(&format!("seed=3; {lines}")), "concurrency").status, Status::Holds);
     let run = play(&format!("seed=3; at 0s lose taken c1.1 n3 n1; {lines}"));
     let found = finding(&run, "concurrency");
-    assert!(found.to_string().contains("c1.1 k: the put was coordinated twice"), "{found}");
+    assert!(found.to_string().contains("c1.1 of key k, the put was coordinated twice"), "{found}");
     let steps = explain(run.trace(), &Question::Event(found.guilty[0]));
     let causes = steps.iter().filter_map(|step| match &run.trace().get(step.id)?.event {
         TraceEvent::Noted { node, fact: Fact::Coordinates { request, .. } }

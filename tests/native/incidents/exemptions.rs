@@ -67,7 +67,11 @@ fn a_forged_context_exempts_only_the_writes_that_it_claims() {
          at 2s c1 put basket lie via n2 context forged"
     ));
     let lost = finding(&run, "durability").to_string();
-    assert_eq!(lost, "counted durability: 1 c2.1 basket: a forged context claimed this write");
+    assert!(
+        lost.starts_with("counted durability: put c2.1 of key basket was acknowledged"),
+        "{lost}"
+    );
+    assert!(lost.contains("because a forged context claimed this write"), "{lost}");
 }
 
 #[test]

@@ -73,7 +73,7 @@ fn deleted_data_returns_only_after_an_outage_longer_than_the_grace_period() {
         let run = play(&with("gc-grace=3s", down));
         assert_eq!(results(&run), ["ok", "ok", "v"]);
         let reason = format!("collected after gc-grace while {down} still stored the value");
-        assert!(finding(&run, "resurrection").to_string().ends_with(&reason));
+        assert!(finding(&run, "resurrection").to_string().contains(&reason));
         for setting in ["", "gc-grace=30s"] {
             let run = play(&with(setting, down));
             assert_eq!((&*results(&run)[2], noted(&run, "tombstone-reaped").len()), ("", 3));

@@ -40,6 +40,7 @@ pub fn Checks(props: &PanelProps) -> Html {
                     <li key={row.name} class="finding" data-check={row.name} data-status={row.status}>
                         <p class="finding-head"><b>{ row.title }</b><span class="pill">{ row.word }</span></p>
                         <p>{ &row.sentence }</p>
+                        if row.status != "ok" { <p class="hint">{ row.about }</p> }
                         if !row.guilty.is_empty() {
                             <p class="hint">{ woven(
                                 [row.guilty.iter().map(|id| guilty(shown, dispatch, *id)).collect()],

@@ -1,9 +1,9 @@
 //! The results of the checks up to a moment of the run.
 
 use dynamo_check::CheckCursor;
-use dynamo_scene::{members, words};
-use dynamo_sim::{EventId, Finding, Moment, Status, Wait};
-use dynamo_words as say;
+use dynamo_core::NodeId;
+use dynamo_scene::words;
+use dynamo_sim::{EventId, Finding, Moment, Setup};
 
 use crate::run::shared::SharedRun;
 
@@ -18,8 +18,10 @@ pub struct FindingRow {
     pub status: &'static str,
     /// The status in words.
     pub word: &'static str,
-    /// What the check promises, and details of the result.
+    /// What the check found.
     pub sentence: String,
+    /// What the check guarantees.
+    pub about: &'static str,
     /// The events that violated it.
     pub guilty: Vec<EventId>,
 }
@@ -34,8 +36,8 @@ pub struct Findings {
 }
 
 impl Findings {
-    /// The results at a moment of a run. `None` while there are records left to read: each call
-    /// reads one slice of them.
+    /// The results at a moment of a run, the worst first. `None` while there are records left to
+    /// read: each call reads one slice of them.
     pub fn at(&mut self, run: &SharedRun, moment: Moment) -> Option<Vec<FindingRow>> {
         let same = |(other, _): &(SharedRun, CheckCursor)| other.is_same_run(run);
         if !self.cursor.as_ref().is_some_and(same) {
@@ -44,66 +46,64 @@ impl Findings {
         }
         let (_, cursor) = self.cursor.as_mut()?;
         let is_there = cursor.approach(&run.get(), moment, SLICE);
-        is_there.then(|| cursor.findings(&run.get(), moment).into_iter().map(row).collect())
+        is_there.then(|| rows(&cursor.findings(&run.get(), moment), &run.get().script().setup))
     }
 }
 
-fn row(finding: Finding) -> FindingRow {
-    let check = words::check(finding.check);
-    let status = finding.status.name();
-    FindingRow {
-        name: finding.check,
-        title: check.as_ref().map_or(finding.check, |check| check.title),
-        status,
-        word: words::status(status).map_or(status, |(word, _)| word),
-        sentence: sentence(&finding, check.map_or("", |check| check.sentence)),
-        guilty: finding.guilty,
+fn rows(findings: &[Finding], setup: &Setup) -> Vec<FindingRow> {
+    let mut rows = Vec::new();
+    for status in ["violated", "excused", "counted", "not-yet-due", "ok"] {
+        for finding in findings.iter().filter(|it| it.status.name() == status) {
+            let check = words::check(finding.check);
+            rows.push(FindingRow {
+                name: finding.check,
+                title: check.as_ref().map_or(finding.check, |check| check.title),
+                status,
+                word: words::status(status).map_or(status, |(word, _)| word),
+                sentence: capitalized(finding.sentence().unwrap_or_default(), setup),
+                about: check.map_or("", |check| check.sentence),
+                guilty: finding.guilty.clone(),
+            });
+        }
     }
+    rows
 }
 
-fn sentence(finding: &Finding, promise: &str) -> String {
-    let about = [
-        finding.change.as_ref().map(members::change),
-        finding.request.map(|request| request.to_string()),
-        finding.key.as_ref().map(say::finding::key),
-        finding.node.map(|node| match &finding.change {
-            Some(_) => say::finding::waits_for(node),
-            None => node.to_string(),
-        }),
-        finding.missed_by.map(say::finding::missed_by),
-    ];
-    let about: Vec<String> = about.into_iter().flatten().collect();
-    let rest = match &finding.detail {
-        Some(reason) => say::views::reason(reason),
-        None => finding.settled.map_or_else(String::new, words::settled),
-    };
-    match finding.status {
-        Status::NotYetDue(_) if finding.detail.is_some() => format!("{promise}{rest}"),
-        Status::NotYetDue(Wait::Mending) => say::finding::judged_once_healed(promise),
-        Status::NotYetDue(Wait::Quiet(more)) => {
-            let more = more.as_micros().div_ceil(1_000);
-            say::finding::judged_after(promise, more)
-        }
-        Status::Counted(times) => say::finding::seen_times(promise, times, rest),
-        Status::Violated | Status::Excused => {
-            say::finding::concerns(promise, about.join(", "), rest)
-        }
-        Status::Holds => format!("{promise}{rest}"),
+/// A sentence that begins with the name of a request or node keeps its spelling.
+fn capitalized(mut sentence: String, setup: &Setup) -> String {
+    let word = sentence.split(' ').next().unwrap_or_default();
+    let is_name = word.contains(|it: char| it.is_ascii_digit())
+        || (1..=setup.nodes).any(|node| setup.name(NodeId(node)) == word);
+    if let Some(first) = sentence.get_mut(..1).filter(|_| !is_name) {
+        first.make_ascii_uppercase();
     }
+    sentence
 }
 
 #[cfg(test)]
 mod tests {
     use dynamo_scene::words;
+    use dynamo_sim::Run;
 
     #[test]
-    fn a_finding_gives_the_reason_that_the_check_found() {
-        use super::{Finding, Status, Wait, row};
-        for status in [Status::Violated, Status::NotYetDue(Wait::Mending)] {
-            let finding =
-                Finding { detail: Some("n3 is down".into()), ..Finding::plain("ring", status) };
-            assert!(row(finding).sentence.ends_with(" Reason: n3 is down."));
-        }
+    fn results_that_are_not_ok_come_first_as_sentences() {
+        let script = "dynamo 1\nsetup nodes=5 seed=7\nat 0s cut n1 n2 from n3 n4 n5\n\
+                      at 1s c1 put basket tea via n3\nat 2s c2 get basket via n1\nuntil 3s\n";
+        let run = Run::new(script.parse().expect("a script"));
+        let rows = super::rows(&dynamo_check::findings(&run), &run.script().setup);
+        let first: Vec<_> = rows.iter().take(4).map(|it| (it.name, it.status)).collect();
+        let pending = "not-yet-due";
+        assert_eq!(
+            first,
+            [
+                ("register", "counted"),
+                ("convergence", pending),
+                ("hints", pending),
+                ("durability", "ok")
+            ]
+        );
+        assert_eq!(rows.len(), dynamo_check::NAMES.len());
+        assert!(rows[0].sentence.starts_with("Get c2.1 of key basket did not return put c1.1"));
     }
 
     #[test]

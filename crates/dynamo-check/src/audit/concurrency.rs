@@ -68,7 +68,7 @@ pub(super) fn of(
     else {
         return Vec::new();
     };
-    let covers = |new, old| puts.is_covered(old, &Set::from([new]));
+    let covers = |new, old| puts.descends_from(new, old);
     let mut existing = oracle.live(key);
     existing.extend(before.iter().copied());
     let others = existing.iter().filter(|it| !covers(put, **it) && !covers(**it, put));

@@ -9,10 +9,10 @@ use dynamo_core::collections::Set;
 use dynamo_core::{RequestId, Versioning};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Finding, TraceEvent};
-use dynamo_words as say;
 
 use crate::check::{Check, Step};
 use crate::oracle::{Change, Oracle};
+use crate::reasons;
 use crate::severity::{Exception, FORGED_CONTEXT};
 
 /// The name in run texts and links.
@@ -37,15 +37,6 @@ fn outdated(siblings: &Set<RequestId>, oracle: &Oracle) -> Option<RequestId> {
         oracle.puts.is_covered(**put, &others)
     });
     outdated.copied()
-}
-
-/// A put with two dots that a sibling or a collected tombstone has replaced.
-fn outdated_duplicate(siblings: &Set<RequestId>, oracle: &Oracle) -> Option<RequestId> {
-    let mut duplicates = siblings.iter().copied().filter(|put| oracle.puts.has_two_dots(*put));
-    duplicates.find(|put| {
-        let others = siblings.iter().copied().filter(|other| other != put).collect();
-        oracle.puts.is_erased(*put) || oracle.puts.is_covered(*put, &others)
-    })
 }
 
 /// A put with two dots, held with one that a sibling had seen.
@@ -82,9 +73,11 @@ impl Check for Concurrency {
         {
             let siblings = siblings.iter().map(|sibling| sibling.request).collect();
             report(step, outdated(&siblings, oracle));
-            if let Some(put) = outdated_duplicate(&siblings, oracle) {
-                let (key, detail) =
-                    (oracle.puts.key_of(put).cloned(), Some(say::reason::COORDINATED_TWICE.into()));
+            if let Some(put) = oracle.superseded_duplicate(&siblings) {
+                let (key, detail) = (
+                    oracle.puts.key_of(put).cloned(),
+                    Some(reasons::coordinated_twice(put, step.known)),
+                );
                 step.count(Finding { request: Some(put), key, detail, ..step.breach() });
             }
         }

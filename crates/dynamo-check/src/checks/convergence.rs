@@ -9,7 +9,6 @@
 //! longer time. Where nodes do not compare trees, such keys are counted until their replicas have
 //! been equal at rest.
 
-use alloc::vec;
 use alloc::vec::Vec;
 
 use dynamo_core::collections::{Map, Set};
@@ -59,7 +58,7 @@ impl Convergence {
     }
 
     /// A node that is up and keeps a hint or a misplaced replica of this key, or else a primary that
-    /// differs from the first.
+    /// lacks what another has.
     fn odd_node(&self, key: &Key, known: &Known) -> Option<NodeId> {
         let Known { oracle, cluster, .. } = known;
         // A node that left or was removed may be down for ever.
@@ -77,7 +76,16 @@ impl Convergence {
         let held: Map<NodeId, &Versions> = dynamo_core::collections::map(held);
         let mut primaries = list.primaries().iter();
         let first = held.get(primaries.next()?).copied();
-        primaries.find(|node| !are_equal(oracle, key, held.get(node).copied(), first)).copied()
+        let odd = primaries.find(|node| !are_equal(oracle, key, held.get(node).copied(), first))?;
+        let is_ahead = held.get(odd).is_some_and(|it| first.is_none_or(|first| it.includes(first)));
+        if is_ahead { list.primaries().first().copied() } else { Some(*odd) }
+    }
+
+    /// A finding about a key that differs on a node.
+    fn finding(&self, status: Status, (key, node): (&Key, NodeId)) -> Finding {
+        let changed = self.changed.get(key).filter(|_| !matches!(status, Status::NotYetDue(_)));
+        let guilty = Vec::from_iter(changed.copied());
+        Finding { guilty, key: Some(key.clone()), node: Some(node), ..Finding::plain(NAME, status) }
     }
 
     /// Ends the exemption of keys that have converged, once for each time that the cluster is at
@@ -174,9 +182,10 @@ impl Check for Convergence {
         let since = cluster.quiet_since().max(self.last_end);
         let (quiet, usual) = (now.since(since), cluster.handoff_bound());
         if let Some(status) = cluster.replicas_not_yet_due(quiet, usual) {
-            return Some(Finding::plain(NAME, status));
+            let odd = oracle.keys().find_map(|key| Some((key, self.odd_node(key, known)?)));
+            return Some(odd.map_or(Finding::plain(NAME, status), |it| self.finding(status, it)));
         }
-        let (mut counted, mut is_repairing) = (0, false);
+        let (mut counted, mut first) = (0, None);
         let mut not_yet_due = None;
         let bound = cluster.exchange_bound(oracle.keys().count());
         let took = since.since(cluster.last_command().max(self.last_end));
@@ -184,33 +193,30 @@ impl Check for Convergence {
         for key in oracle.keys() {
             let Some(node) = self.odd_node(key, known) else { continue };
             if bound.is_none() && self.left_behind.contains(key) {
-                // Exchanges work, but so many keys have no bound.
-                is_repairing |= cluster.exchange_bound(0).is_some();
+                first.get_or_insert((key, node));
                 counted += 1;
                 continue;
             }
             if let Some(status) = bound.and_then(|bound| cluster.replicas_not_yet_due(quiet, bound))
             {
-                not_yet_due.get_or_insert(status);
+                not_yet_due.get_or_insert_with(|| self.finding(status, (key, node)));
                 continue;
             }
-            return Some(Finding {
-                guilty: self.changed.get(key).map_or_else(Vec::new, |id| vec![*id]),
-                key: Some(key.clone()),
-                node: Some(node),
-                settled,
-                ..Finding::plain(NAME, Status::Violated)
-            });
+            return Some(Finding { settled, ..self.finding(Status::Violated, (key, node)) });
         }
-        if is_repairing {
-            let detail = Some(say::reason::REPAIRING.into());
-            return Some(Finding {
-                detail,
-                ..Finding::plain(NAME, Status::NotYetDue(Wait::Mending))
-            });
-        }
-        let counted = (counted > 0).then_some(Status::Counted(counted));
-        let status = not_yet_due.or(counted).unwrap_or(Status::Holds);
-        Some(Finding { settled, ..Finding::plain(NAME, status) })
+        let left_behind = first.map(|(key, node)| {
+            let (setup, status) = (cluster.setup(), Status::Counted(counted));
+            let (status, detail) = match setup.config.exchange_every {
+                // Exchanges work, but so many keys have no bound.
+                Some(_) if cluster.exchange_bound(0).is_some() => {
+                    (Status::NotYetDue(Wait::Mending), say::reason::REPAIRING.into())
+                }
+                Some(_) => (status, say::cause::too_slow(key, setup.name(node))),
+                None => (status, say::cause::unrepaired(key, setup.name(node))),
+            };
+            Finding { detail: Some(detail), ..self.finding(status, (key, node)) }
+        });
+        let found = not_yet_due.or(left_behind).unwrap_or(Finding::plain(NAME, Status::Holds));
+        Some(Finding { settled, ..found })
     }
 }

@@ -124,10 +124,7 @@ impl Check for Hints {
         let (keeper, key) = left_over(known)?;
         let quiet = now.since(known.cluster.quiet_since());
         let bound = known.cluster.handoff_bound();
-        if let Some(status) = known.cluster.replicas_not_yet_due(quiet, bound) {
-            return Some(Finding::plain(NAME, status));
-        }
-        let (key, node) = (Some(key), Some(keeper));
-        Some(Finding { key, node, ..Finding::plain(NAME, Status::Violated) })
+        let status = known.cluster.replicas_not_yet_due(quiet, bound).unwrap_or(Status::Violated);
+        Some(Finding { key: Some(key), node: Some(keeper), ..Finding::plain(NAME, status) })
     }
 }

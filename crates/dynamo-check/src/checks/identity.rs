@@ -9,14 +9,13 @@ use dynamo_sim::disk::DiskFault;
 use dynamo_sim::{EventId, Finding, TraceEvent};
 
 use crate::check::{Check, Step};
-use crate::severity::{Exception, VERSIONS_WITHOUT_DOTS};
+use crate::severity::{Exception, REUSED_NAMES};
 
 /// The name in run texts and links.
 pub const NAME: &str = "identity";
 
 /// The cases in which a breach is no violation.
-// There a coordinator that lost its disk, or whose clock was set back, uses names again.
-const EXCEPTIONS: &[Exception] = &[VERSIONS_WITHOUT_DOTS];
+const EXCEPTIONS: &[Exception] = &[REUSED_NAMES];
 
 /// The check.
 #[derive(Clone, Debug, Default)]

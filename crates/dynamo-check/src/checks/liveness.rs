@@ -51,9 +51,11 @@ impl Check for Liveness {
         }
     }
 
-    fn eventually(&self, now: Time, _: &Known) -> Option<Finding> {
+    fn eventually(&self, now: Time, known: &Known) -> Option<Finding> {
         let open = self.open.iter().find(|(_, (due, _))| *due < now);
-        open.map(|(request, (_, began))| overdue(*request, *began))
+        let (request, (_, began)) = open?;
+        let key = known.oracle.operation(*request).map(|it| it.key.clone());
+        Some(Finding { key, ..overdue(*request, *began) })
     }
 }
 

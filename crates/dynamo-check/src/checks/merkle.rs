@@ -6,6 +6,7 @@
 //! - An answer to the roots names the ranges in which the two nodes hold different things.
 //! - A key is offered only if it differed when the roots were sent or has changed since. So equal
 //!   data costs nothing but roots.
+//! - No exchange begins in a run that has never had anti-entropy on or asked for a repair.
 //!
 //! Judged at every message of an exchange over the first ring. Ranges with a bad sector are left out
 //! until the node has noticed it.
@@ -21,6 +22,7 @@ use dynamo_core::{
 };
 use dynamo_sim::disk::DiskFault;
 use dynamo_sim::{EventId, Finding, Setup, TraceEvent};
+use dynamo_words::mechanism;
 
 use crate::check::{Check, Step};
 
@@ -48,6 +50,8 @@ pub struct Merkle {
     /// Nodes whose last exchange was over another ring.
     elsewhere: Set<NodeId>,
     primaries: Map<Partition, Vec<NodeId>>,
+    /// Whether anti-entropy has ever been on.
+    was_on: bool,
 }
 
 #[derive(Clone, Debug)]
@@ -78,6 +82,7 @@ impl Merkle {
             exchanges: Map::new(),
             elsewhere: Set::new(),
             primaries: Map::new(),
+            was_on: setup.config.exchange_every.is_some(),
         }
     }
 
@@ -169,8 +174,16 @@ impl Merkle {
     }
 
     fn judge(&mut self, from: NodeId, to: NodeId, message: &Message, step: &mut Step) {
+        if matches!(message, Message::Compare(_))
+            && !self.was_on
+            && step.known.activity.repairs == 0
+        {
+            let detail = Some(mechanism::ANTI_ENTROPY_OFF.into());
+            step.violate(Finding { node: Some(from), detail, ..step.breach() });
+        }
         match message {
-            Message::Compare(Compare { scope, .. }) if *scope != self.scope => {
+            Message::Compare(Compare { scope, at, .. }) if *scope != self.scope => {
+                step.skip(matches!(at, Places::Roots(_)).into());
                 self.exchanges.remove(&from);
                 self.elsewhere.insert(from);
             }
@@ -289,6 +302,7 @@ impl Check for Merkle {
     }
 
     fn see(&mut self, step: &mut Step) {
+        self.was_on |= step.known.cluster.setup().config.exchange_every.is_some();
         match &step.record.event {
             TraceEvent::DiskAsked { node, operation, .. } => {
                 self.asked.insert(step.id, (*node, operation.clone()));

@@ -11,13 +11,13 @@ use dynamo_sim::{Finding, TraceEvent};
 
 use crate::check::{Check, Step};
 use crate::oracle::Oracle;
-use crate::severity::{Exception, FORGED_CONTEXT, VERSIONS_WITHOUT_DOTS};
+use crate::severity::{Exception, FORGED_CONTEXT, REUSED_NAMES};
 
 /// The name in run texts and links.
 pub const NAME: &str = "provenance";
 
 /// The cases in which a breach is no violation.
-const EXCEPTIONS: &[Exception] = &[FORGED_CONTEXT, VERSIONS_WITHOUT_DOTS];
+const EXCEPTIONS: &[Exception] = &[FORGED_CONTEXT, REUSED_NAMES];
 
 /// The check.
 #[derive(Clone, Debug, Default)]

@@ -1,21 +1,29 @@
 //! **register**: a key looks like one copy (it is linearizable).
 //!
-//! Always, and only counted, once for a key: Dynamo does not promise it, not even with R + W > N.
-//! Judged when an operation ends.
+//! Always, and only counted: Dynamo does not promise it, not even with R + W > N. Judged when an
+//! operation ends.
 //!
-//! The operations of a value are its put and the gets that returned it. A key is linearizable if and
-//! only if there are no two values such that an operation of each had ended before one of the other
-//! began (Gibbons and Korach, "Testing Shared Memories", for values that differ).
+//! Every read, with or without siblings, reflects all that was acknowledged or read before it began
+//! (`register/reads.rs`).
 //!
-//! A key that answers with siblings is no register and is left out. A put whose end is unknown
-//! belongs to the run if somebody has read it. After a deletion, answers with nothing are left out.
+//! Until a key answers with siblings, its operations must also fit one order. The operations of a
+//! value are its put and the gets that returned it. There is such an order if and only if there are
+//! no two values such that an operation of each had ended before one of the other began (Gibbons and
+//! Korach, "Testing Shared Memories", for values that differ).
+//!
+//! A put whose end is unknown belongs to that order if somebody has read it. After a deletion,
+//! answers with nothing are left out of it.
+
+mod reads;
 
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{Key, RequestId};
 use dynamo_sim::trace::{Access, Ended, Started};
 use dynamo_sim::{EventId, Finding, TraceEvent};
+use dynamo_words::{cause, predicate};
 
 use crate::check::{Check, Step};
+use crate::reasons;
 use crate::severity::Exception;
 
 /// The name in run texts and links.
@@ -51,6 +59,7 @@ pub struct Register {
     /// Keys that have answered with siblings or were counted already.
     left_out: Set<Key>,
     deleted: Set<Key>,
+    reads: reads::Reads,
 }
 
 impl Register {
@@ -69,6 +78,12 @@ impl Register {
     fn ended(&mut self, request: RequestId, ended: &Ended, step: &mut Step) {
         let Some(began) = self.open.remove(&request) else { return };
         let Some(Started { key, .. }) = step.known.oracle.operation(request) else { return };
+        if self.reads.ended(request, ended, step) {
+            self.left_out.insert(key.clone());
+        }
+        if self.left_out.contains(key) {
+            return;
+        }
         let value = match ended {
             Ended::Stored => Some(request),
             Ended::Found { siblings } => match &siblings[..] {
@@ -90,10 +105,13 @@ impl Register {
         let span = *span;
         let mut others = spans.iter().filter(|(other, _)| **other != value);
         let clashes = |other: &Span| span.ended_before(other) && other.ended_before(&span);
-        if !self.left_out.contains(key) && others.any(|(_, other)| clashes(other)) {
+        if others.any(|(_, other)| clashes(other)) {
             self.left_out.insert(key.clone());
-            let key = Some(key.clone());
-            step.report(None, Finding { request: Some(request), key, ..step.breach() });
+            let breach =
+                Finding { request: Some(request), key: Some(key.clone()), ..step.breach() };
+            let detail =
+                reasons::clause(&breach, predicate::REORDERED, cause::NO_ORDER, step.known);
+            step.count(Finding { detail: Some(detail), ..breach });
         }
     }
 }
@@ -108,6 +126,7 @@ impl Check for Register {
     }
 
     fn see(&mut self, step: &mut Step) {
+        self.reads.see(&step.record.event);
         match &step.record.event {
             TraceEvent::OperationStarted(started) => self.began(step.id, started),
             TraceEvent::OperationEnded { request, ended } => self.ended(*request, ended, step),

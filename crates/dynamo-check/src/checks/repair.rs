@@ -4,9 +4,13 @@
 //! something of what is written, and all that is written was in some answer. Judged when the write
 //! is sent, or when the coordinator writes to its own disk.
 //!
+//! With `read-repair=off` nothing is written. Otherwise, every stale primary that answered in time
+//! is written to (`repair/omissions.rs`).
+//!
 //! A manual repair that reports success has done its work (`repair/manual.rs`).
 
 mod manual;
+mod omissions;
 
 use alloc::vec::Vec;
 
@@ -17,7 +21,8 @@ use dynamo_core::{
     Endpoint, Message, MessageName, NodeId, Operation, Outcome, RequestId, Shared, Subject, Timer,
     Versions,
 };
-use dynamo_sim::{EventId, Finding, TraceEvent};
+use dynamo_sim::{EventId, Finding, Time, TraceEvent};
+use dynamo_words::mechanism;
 
 use crate::check::{Check, Step};
 
@@ -46,15 +51,18 @@ pub struct Repair {
     inputs: Map<EventId, RequestId>,
     own_reads: Map<EventId, RequestId>,
     manual: manual::ManualRepairs,
+    omissions: omissions::Omissions,
 }
 
 impl Repair {
-    fn heard(&mut self, reading: Reading, from: NodeId, versions: Versions) {
+    fn heard(&mut self, reading: Reading, from: NodeId, versions: Versions, now: Time) {
+        self.omissions.heard(reading, from, &versions, now);
         let answers = Shared::make_mut(self.answers.entry(reading).or_default());
         answers.entry(from).or_default().push(versions);
     }
 
     fn judge(&mut self, reading: Reading, to: NodeId, written: &Versions, step: &mut Step) {
+        self.omissions.repaired(reading, to);
         let answers = self.answers.get(&reading);
         let of_target = answers.and_then(|answers| answers.get(&to));
         let was_behind =
@@ -63,10 +71,12 @@ impl Repair {
         for versions in answers.into_iter().flat_map(|answers| answers.values()).flatten() {
             all.merge(versions);
         }
-        if !was_behind || !all.includes(written) {
+        let is_off = !step.known.cluster.setup().config.read_repair;
+        if is_off || !was_behind || !all.includes(written) {
+            let detail = is_off.then(|| mechanism::READ_REPAIR_OFF.into());
             let key = step.known.oracle.key_of_get(reading.0).cloned();
             let (request, node) = (Some(reading.0), Some(to));
-            step.report(None, Finding { request, key, node, ..step.breach() });
+            step.report(None, Finding { request, key, node, detail, ..step.breach() });
         }
     }
 
@@ -92,11 +102,11 @@ impl Repair {
         self.flights.insert(step.id, Flight { request, answer });
     }
 
-    fn arrived(&mut self, id: EventId, sent: EventId) {
+    fn arrived(&mut self, id: EventId, sent: EventId, now: Time) {
         let Some(Flight { request, answer }) = self.flights.remove(&sent) else { return };
         self.inputs.insert(id, request);
         if let Some((Endpoint::Node(from), to, versions)) = answer {
-            self.heard((request, to), from, versions);
+            self.heard((request, to), from, versions, now);
         }
     }
 }
@@ -107,8 +117,9 @@ impl Check for Repair {
     }
 
     fn see(&mut self, step: &mut Step) {
-        let id = step.id;
+        let (id, now) = (step.id, step.record.moment.time);
         self.manual.see(step);
+        self.omissions.see(step);
         match &step.record.event {
             TraceEvent::MessageSent { name, message, .. } => self.sent(name, message, step),
             TraceEvent::MessageCopied { original, .. } => {
@@ -116,12 +127,13 @@ impl Check for Repair {
                     self.flights.insert(id, flight);
                 }
             }
-            TraceEvent::MessageArrived { sent } => self.arrived(id, *sent),
+            TraceEvent::MessageArrived { sent } => self.arrived(id, *sent, now),
             TraceEvent::MessageLost { sent, .. } => {
                 self.flights.remove(sent);
             }
             TraceEvent::TimerFired {
-                timer: Timer::Silence(request) | Timer::Stragglers(request),
+                timer:
+                    Timer::Silence(request) | Timer::Deadline(request) | Timer::Stragglers(request),
                 ..
             } => {
                 self.inputs.insert(id, *request);
@@ -143,7 +155,7 @@ impl Check for Repair {
             TraceEvent::DiskCompleted { asked, node, outcome } => {
                 let Some(request) = self.own_reads.remove(asked) else { return };
                 if let Outcome::Read(versions) = outcome {
-                    self.heard((request, (*node).into()), *node, versions.clone());
+                    self.heard((request, (*node).into()), *node, versions.clone(), now);
                 }
                 self.own_reads.insert(id, request);
             }

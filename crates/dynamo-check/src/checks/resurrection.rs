@@ -4,25 +4,31 @@
 //! the tombstone covered. The tombstone itself may spread once more from where it was not erased
 //! yet. Judged at every change of a disk and every answer.
 //!
-//! A put that was sent again may have a second dot, which the client that deleted it had not seen.
-//! On disks such a put is judged dot by dot. Answers do not tell dots, so there it is not judged.
+//! A put that was coordinated twice has a second dot, which the client that deleted it had not seen.
+//! If it comes back with that dot, it is counted. So is every other value that a read returns
+//! although its delete was acknowledged, unless the read is merely stale.
 //!
 //! A value is only counted if something is known to have carried that very put past its tombstone.
+//!
+//! Tombstones are collected neither too early nor never (`resurrection/collection.rs`).
+
+mod collection;
 
 use alloc::string::String;
 use alloc::vec::Vec;
 
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::node::get::{GetOutcome, GetReply};
-use dynamo_core::{Duration, Endpoint, Message, NodeId, RequestId};
+use dynamo_core::{Duration, Endpoint, Key, Message, NodeId, RequestId, Sibling, Versioning};
 use dynamo_sim::machine::MachineFault;
 use dynamo_sim::trace::{Access, DiskFault, Ended};
-use dynamo_sim::{Command, EventId, Finding, Record, Setup, Time, TraceEvent};
-use dynamo_words::reason;
+use dynamo_sim::{Command, EventId, Finding, Record, Time, TraceEvent};
+use dynamo_words::cause;
 
 use crate::check::{Check, Step};
 use crate::known::Known;
 use crate::oracle::{Cause, Change, puts_in};
+use crate::reasons;
 use crate::severity::{Exception, FORGED_CONTEXT, Fault};
 
 /// The name in run texts and links.
@@ -56,18 +62,19 @@ pub struct Resurrection {
     deletes: Map<RequestId, Time>,
     /// Whether a clock was set, so that nodes may misjudge the age of a tombstone.
     has_skew: bool,
+    /// The acknowledged deletes of each key.
+    acknowledged: Map<Key, Vec<RequestId>>,
+    /// Puts that `count_undeleted` has counted.
+    undeleted: Set<RequestId>,
+    collection: collection::Collection,
 }
 
-fn cause(fault: Fault, setup: &Setup) -> Option<String> {
-    Some(match fault {
-        Fault::Disk(_) => reason::BACKUP.into(),
-        Fault::OldWrite => reason::OLD_WRITE.into(),
-        Fault::ShortTombstoneLife => reason::SHORT_LIFE.into(),
-        Fault::FormerMember => reason::FORMER_MEMBER.into(),
-        Fault::GraceExpired(Some(node)) => reason::grace_expired(setup.name(node)),
-        Fault::GraceExpired(None) => reason::GRACE_AFTER_FAULT.into(),
-        Fault::ForgedContext | Fault::ForgottenRefusal => return None,
-    })
+fn breach(put: RequestId, step: &Step) -> Finding {
+    Finding {
+        request: Some(put),
+        key: step.known.oracle.puts.key_of(put).cloned(),
+        ..step.breach()
+    }
 }
 
 /// How long a tombstone lives at least.
@@ -82,16 +89,35 @@ fn is_fenced(node: NodeId, known: &Known) -> bool {
 
 impl Resurrection {
     fn report(&self, puts: Vec<RequestId>, step: &mut Step) {
-        let breach = |put: RequestId| {
-            let fault = self.faults.get(&put).copied();
-            let (key, detail) = (
-                step.known.oracle.puts.key_of(put).cloned(),
-                fault.and_then(|it| cause(it, step.known.cluster.setup())),
-            );
-            (fault, Finding { request: Some(put), key, detail, ..step.breach() })
-        };
+        let breach = |put| (self.faults.get(&put).copied(), breach(put, step));
         let breaches: Vec<_> = puts.into_iter().map(breach).collect();
         step.report_worst(breaches);
+    }
+
+    /// Counts a value that is back although a delete was acknowledged before this event, whether or
+    /// not its tombstone was collected.
+    fn count_undeleted(&mut self, siblings: &[Sibling], since: EventId, step: &mut Step) {
+        let (known, oracle) = (step.known, &step.known.oracle);
+        for put in siblings.iter().filter(|it| it.value.is_some()).map(|it| it.request) {
+            let deletes = oracle.puts.key_of(put).and_then(|key| self.acknowledged.get(key));
+            let is_undone = |delete: &RequestId| {
+                oracle.puts.acknowledged(*delete).is_some_and(|it| it < since)
+                    && oracle.resurrects(siblings, put, *delete)
+            };
+            if !deletes.into_iter().flatten().any(is_undone) || !self.undeleted.insert(put) {
+                continue;
+            }
+            let cause = match known.cluster.setup().config.versions {
+                _ if oracle.puts.has_two_dots(put) => reasons::coordinated_twice(put, known),
+                Versioning::Clocks => cause::CLOCKS.into(),
+                _ => String::from(cause::DELETE_LOST),
+            };
+            let breach = breach(put, step);
+            step.count(Finding {
+                detail: Some(reasons::because(&breach, &cause, known)),
+                ..breach
+            });
+        }
     }
 
     fn blame(&mut self, fault: Fault, puts: impl IntoIterator<Item = RequestId>) {
@@ -193,7 +219,14 @@ impl Resurrection {
         let held = held.into_iter().flat_map(|versions| versions.siblings());
         let back = held
             .filter(|(dot, it)| it.value.is_some() && oracle.puts.is_dot_erased(it.request, dot));
-        self.report(back.map(|(_, sibling)| sibling.request).collect(), step);
+        let back: Vec<RequestId> = back.map(|(_, sibling)| sibling.request).collect();
+        if back.is_empty() && change.held.iter().any(|put| oracle.puts.has_two_dots(*put)) {
+            let held =
+                oracle.at(&change.key, &change.place).into_iter().flat_map(|it| it.siblings());
+            let held: Vec<Sibling> = held.map(|(_, sibling)| sibling.clone()).collect();
+            self.count_undeleted(&held, step.id, step);
+        }
+        self.report(back, step);
     }
 }
 
@@ -223,13 +256,25 @@ impl Check for Resurrection {
         for change in &known.changes {
             self.disk_changed(change, step);
         }
-        if let TraceEvent::OperationEnded { ended: Ended::Found { siblings }, .. } =
-            &step.record.event
-        {
-            let puts = &known.oracle.puts;
-            let values = siblings.iter().filter(|it| it.value.is_some()).map(|it| it.request);
-            let back = values.filter(|put| puts.is_erased(*put) && !puts.has_two_dots(*put));
-            self.report(back.collect(), step);
+        if !self.has_skew {
+            self.collection.see(&self.deletes, step);
+        }
+        let TraceEvent::OperationEnded { request, ended } = &step.record.event else { return };
+        let puts = &known.oracle.puts;
+        match (ended, puts.key_of(*request)) {
+            (Ended::Stored, Some(key)) if self.deletes.contains_key(request) => {
+                self.acknowledged.entry(key.clone()).or_default().push(*request);
+            }
+            (Ended::Found { siblings }, _) => {
+                let values = siblings.iter().filter(|it| it.value.is_some()).map(|it| it.request);
+                let back: Vec<RequestId> =
+                    values.filter(|put| puts.is_erased(*put) && !puts.has_two_dots(*put)).collect();
+                if let Some(began) = known.activity.ended.filter(|_| back.is_empty()) {
+                    self.count_undeleted(siblings, began.event, step);
+                }
+                self.report(back, step);
+            }
+            _ => {}
         }
     }
 }

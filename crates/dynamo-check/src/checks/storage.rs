@@ -4,12 +4,18 @@
 //! and fingerprints say what was stored; a merge answers with the join of that and what was offered.
 //! A slot with a bad sector is reported as damaged, is empty once that was noticed, and is never
 //! served. Judged at every completion.
+//!
+//! A node that nothing disturbs flushes its write buffer within twice `flush-every`.
 
 use dynamo_core::collections::{Map, Set};
-use dynamo_core::{Hash, Key, NodeId, Operation, Outcome, Removal, Slot, Store, Versions};
+use dynamo_core::{
+    EngineKind, Hash, Key, NodeId, Operation, Outcome, Removal, Slot, Store, Versions,
+};
 use dynamo_sim::disk::DiskFault;
-use dynamo_sim::{EventId, Finding, TraceEvent};
+use dynamo_sim::{EventId, Finding, Time, TraceEvent};
+use dynamo_words::mechanism;
 
+use crate::activity::is_disturbance;
 use crate::check::{Check, Step};
 
 /// The name in run texts and links.
@@ -20,6 +26,38 @@ pub const NAME: &str = "storage";
 pub struct Storage {
     asked: Map<EventId, Operation>,
     disks: Map<NodeId, Expected>,
+    /// Since when each write buffer waits for a flush.
+    buffered: Map<NodeId, Time>,
+}
+
+impl Storage {
+    fn follow_buffers(&mut self, step: &mut Step) {
+        let (now, cluster) = (step.record.moment.time, &step.known.cluster);
+        let config = &cluster.setup().config;
+        match &step.record.event {
+            _ if config.engine != EngineKind::Buffered => {}
+            event if is_disturbance(event) => self.buffered.clear(),
+            TraceEvent::DiskCompleted {
+                node,
+                outcome: Outcome::Updated { .. } | Outcome::Merged { .. },
+                ..
+            } if cluster.works(*node) => {
+                self.buffered.entry(*node).or_insert(now);
+            }
+            TraceEvent::DiskAsked { node, operation: Operation::Sync, .. }
+            | TraceEvent::NodeCrashed { node } => {
+                self.buffered.remove(node);
+            }
+            TraceEvent::TimerFired { node, .. } => {
+                let waited = self.buffered.get(node).map_or(0, |it| now.since(*it).as_micros());
+                if waited / 2 > config.flush_every.as_micros() {
+                    let detail = Some(mechanism::NO_FLUSH.into());
+                    step.violate(Finding { node: Some(*node), detail, ..step.breach() });
+                }
+            }
+            _ => {}
+        }
+    }
 }
 
 /// What a disk has to hold.
@@ -118,6 +156,7 @@ impl Check for Storage {
     }
 
     fn see(&mut self, step: &mut Step) {
+        self.follow_buffers(step);
         match &step.record.event {
             TraceEvent::DiskAsked { operation, .. } => {
                 self.asked.insert(step.id, operation.clone());

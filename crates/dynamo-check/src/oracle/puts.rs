@@ -5,12 +5,20 @@
 //!
 //! A client that sends a put again may get a dot for it from each of two coordinators. Whoever has
 //! seen one of the two dots need not have seen the other.
+//!
+//! With last write wins, timestamps decide what covers a put (`puts/timestamps.rs`).
+
+mod timestamps;
 
 use alloc::vec::Vec;
 
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{CausalContext, Dot, Key, NodeId, RequestId, Shared, Versions};
 use dynamo_sim::EventId;
+
+pub(crate) use timestamps::Overruled;
+pub(super) use timestamps::Stamp;
+use timestamps::Timestamps;
 
 /// All puts so far.
 #[derive(Clone, Debug, Default)]
@@ -36,6 +44,14 @@ struct Put {
     began: EventId,
     /// Never changes, so all copies share it.
     seen: Shared<PutSet>,
+    /// The puts that it supersedes by its timestamp, if it has one.
+    outranks: Option<Shared<PutSet>>,
+}
+
+impl Put {
+    fn superseded(&self) -> &PutSet {
+        self.outranks.as_ref().unwrap_or(&self.seen)
+    }
 }
 
 /// The puts of one key.
@@ -47,6 +63,7 @@ struct OfKey {
     /// What the tombstones covered that were erased.
     erased: PutSet,
     erased_context: CausalContext,
+    timestamps: Option<Shared<Timestamps>>,
 }
 
 /// A set of puts of one key, a bit for each.
@@ -60,6 +77,12 @@ impl PutSet {
             self.0.resize(word + 1, 0);
         }
         self.0[word] |= 1 << (index % 64);
+    }
+
+    fn remove(&mut self, index: usize) {
+        if let Some(word) = self.0.get_mut(index / 64) {
+            *word &= !(1 << (index % 64));
+        }
     }
 
     fn contains(&self, index: usize) -> bool {
@@ -93,11 +116,11 @@ impl Puts {
         context: &[RequestId],
     ) {
         // A context of another key stands for nothing here; the store must reject it.
-        let seen = Shared::new(self.closure(key, context.iter()));
+        let seen = Shared::new(self.closure(key, context.iter(), |it| &it.seen));
         let of_key = self.keys.entry(key.clone()).or_default();
         let index = of_key.puts.len();
         of_key.puts.push(put);
-        self.puts.insert(put, Put { key: key.clone(), index, began, seen });
+        self.puts.insert(put, Put { key: key.clone(), index, began, seen, outranks: None });
     }
 
     /// The context of a put also claims one write of each of its actors that it has not seen.
@@ -128,19 +151,24 @@ impl Puts {
 
     /// A node erases this tombstone: what it covers must not come back.
     pub(super) fn erase(&mut self, key: &Key, tombstone: &Versions) {
-        let covered = self.closure(key, puts_in(tombstone).iter());
+        let covered = self.closure(key, puts_in(tombstone).iter(), Put::superseded);
         if let Some(of_key) = self.keys.get_mut(key) {
             of_key.erased.extend(&covered);
             of_key.erased_context.absorb(tombstone.context());
         }
     }
 
-    /// These puts of a key, and all that they had seen.
-    fn closure<'a>(&self, key: &Key, puts: impl Iterator<Item = &'a RequestId>) -> PutSet {
+    /// These puts of a key, and all that precede them.
+    fn closure<'a>(
+        &self,
+        key: &Key,
+        puts: impl Iterator<Item = &'a RequestId>,
+        earlier: fn(&Put) -> &PutSet,
+    ) -> PutSet {
         let mut all = PutSet::default();
         for put in puts.filter_map(|it| self.puts.get(it)).filter(|it| it.key == *key) {
             all.insert(put.index);
-            all.extend(&put.seen);
+            all.extend(earlier(put));
         }
         all
     }
@@ -168,6 +196,11 @@ impl Puts {
     /// The node that first stored a put.
     pub(crate) fn coordinator(&self, put: RequestId) -> Option<NodeId> {
         self.dots.get(&put).map(|first| first.0.actor.node())
+    }
+
+    /// The first two nodes that stored a put as its coordinators.
+    pub(crate) fn coordinators(&self, put: RequestId) -> Option<(NodeId, NodeId)> {
+        Some((self.coordinator(put)?, self.later_dots.get(&put)?.iter().next()?.actor.node()))
     }
 
     /// Whether an accepted forged context claims this dot.
@@ -198,26 +231,50 @@ impl Puts {
         self.dots.contains_key(&put)
     }
 
-    /// Whether a put is one of these siblings, or one of them had seen it.
+    /// Whether a put is one of these siblings, or one of them supersedes it.
     pub fn is_covered(&self, request: RequestId, siblings: &Set<RequestId>) -> bool {
         let Some(put) = self.puts.get(&request) else { return false };
         siblings.iter().any(|sibling| {
             *sibling == request
-                || self
-                    .puts
-                    .get(sibling)
-                    .is_some_and(|other| other.key == put.key && other.seen.contains(put.index))
+                || self.puts.get(sibling).is_some_and(|other| {
+                    other.key == put.key && other.superseded().contains(put.index)
+                })
         })
     }
 
     /// The acknowledged puts of a key that these siblings do not cover, oldest first; without those
     /// that were erased with a tombstone.
     pub fn missing_from(&self, siblings: &Set<RequestId>, key: &Key) -> Vec<RequestId> {
-        let mut covered = self.closure(key, siblings.iter());
+        let mut covered = self.closure(key, siblings.iter(), Put::superseded);
         let Some(of_key) = self.keys.get(key) else { return Vec::new() };
         covered.extend(&of_key.erased);
         let missing = of_key.acknowledged.difference(&covered);
         missing.filter_map(|index| of_key.puts.get(index).copied()).collect()
+    }
+
+    /// The acknowledged puts of a key that are lost if disks hold only these, oldest first.
+    pub(super) fn lost(&self, live: &Set<RequestId>, key: &Key) -> Vec<RequestId> {
+        let Some(of_key) = self.keys.get(key) else { return Vec::new() };
+        let Some(timestamps) = &of_key.timestamps else { return self.missing_from(live, key) };
+        let mut safe = self.closure(key, live.iter(), Put::superseded);
+        safe.extend(&of_key.erased);
+        let is_gone = |index: &usize| !live.contains(&of_key.puts[*index]);
+        let none = PutSet::default();
+        timestamps.forfeited().difference(&none).filter(is_gone).for_each(|it| safe.remove(it));
+        of_key.acknowledged.difference(&safe).map(|index| of_key.puts[index]).collect()
+    }
+
+    /// Whether the client of a put had seen another one, directly or through a third.
+    pub(crate) fn descends_from(&self, put: RequestId, other: RequestId) -> bool {
+        let both = self.puts.get(&put).zip(self.puts.get(&other));
+        put == other
+            || both.is_some_and(|(new, old)| new.key == old.key && new.seen.contains(old.index))
+    }
+
+    /// Whether this put was stored under this dot before.
+    pub(super) fn has_dot(&self, put: RequestId, dot: Dot) -> bool {
+        self.dots.get(&put).is_some_and(|first| first.0 == dot)
+            || self.later_dots.get(&put).is_some_and(|later| later.contains(&dot))
     }
 
     /// Whether a tombstone of this key was erased.

@@ -19,8 +19,20 @@ impl Oracle {
         let puts = &self.puts;
         // Once a tombstone has been garbage-collected, "not found" is the current state.
         let is_deleted = puts.is_erased(write) && returned.iter().all(|it| it.value.is_none());
-        // A descendant began later, too.
-        !is_deleted && returned.iter().all(|it| puts.began(it.request) < puts.began(write))
+        !is_deleted
+            && returned.iter().all(|it| puts.began(it.request) < puts.began(write))
+            // Of two overlapping puts, the one that began first may get the higher timestamp.
+            && !puts.is_covered(write, &writers(returned))
+    }
+
+    /// A put with two dots among these siblings that another of them or a collected tombstone has
+    /// replaced.
+    pub(crate) fn superseded_duplicate(&self, siblings: &Set<RequestId>) -> Option<RequestId> {
+        let mut duplicates = siblings.iter().copied().filter(|put| self.puts.has_two_dots(*put));
+        duplicates.find(|put| {
+            let others = siblings.iter().copied().filter(|other| other != put).collect();
+            self.puts.is_erased(*put) || self.puts.is_covered(*put, &others)
+        })
     }
 
     /// Whether a returned value is *resurrected*: this delete covered it and was acknowledged

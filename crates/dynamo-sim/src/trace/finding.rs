@@ -66,7 +66,8 @@ pub struct Finding {
     pub node: Option<NodeId>,
     /// How fast the replicas converged, if the check is about that.
     pub settled: Option<Settled>,
-    /// The reason for the status, in words.
+    /// What happened, why, and after a semicolon the remedy. A check may leave out the request, key,
+    /// node or change; its result then names them in front.
     pub detail: Option<String>,
 }
 
@@ -95,40 +96,24 @@ impl Finding {
             detail: None,
         }
     }
+
+    /// The detail with the number of cases and a full stop. It may begin with a name, so it is not
+    /// capitalized.
+    #[doc(hidden)]
+    pub fn sentence(&self) -> Option<String> {
+        let cases = match self.status {
+            Status::Counted(cases) => dynamo_words::verdict::cases(cases),
+            _ => String::new(),
+        };
+        self.detail.as_ref().map(|detail| alloc::format!("{detail}{cases}."))
+    }
 }
 
 impl fmt::Display for Finding {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} {}", self.status.name(), self.check)?;
-        match self.status {
-            Status::NotYetDue(_) if self.detail.is_some() => {}
-            Status::NotYetDue(Wait::Mending) => {
-                f.write_str(": waits until all nodes and links are up and nothing is lost")?;
-            }
-            Status::NotYetDue(Wait::Quiet(more)) => write!(f, ": needs {more} more of quiet")?,
-            Status::Counted(times) => write!(f, ": {times}")?,
-            Status::Holds | Status::Excused | Status::Violated => {}
-        }
-        let waits = if self.change.is_some() { ", waits for" } else { "" };
-        for part in [
-            self.change.as_ref().map(|change| alloc::format!(" {change}")),
-            self.request.map(|request| alloc::format!(" {request}")),
-            self.key.as_ref().map(|key| alloc::format!(" {key}")),
-            self.node.map(|node| alloc::format!("{waits} {node}")),
-            self.missed_by.map(|get| alloc::format!(", missed by {get}")),
-        ]
-        .into_iter()
-        .flatten()
-        {
-            f.write_str(&part)?;
-        }
-        if let Some(detail) = &self.detail {
-            return write!(f, ": {detail}");
-        }
-        match self.settled {
-            Some(Settled { took, bound }) => {
-                write!(f, ": at rest after {took}, judged after {bound} of quiet")
-            }
+        match self.sentence() {
+            Some(sentence) => write!(f, ": {sentence}"),
             None => Ok(()),
         }
     }

@@ -8,7 +8,8 @@ use dynamo_core::collections::{Map, Set};
 use dynamo_core::node::get::GetOutcome;
 use dynamo_core::node::put::PutOutcome;
 use dynamo_core::{
-    ClientId, ContextToken, Dot, Duration, Hash, Key, Message, NodeId, RequestId, Shared, wire,
+    ClientId, ContextToken, Dot, Duration, Hash, Key, Message, NodeId, RequestId, Shared,
+    Versioning, wire,
 };
 use smallvec::SmallVec;
 
@@ -57,6 +58,7 @@ pub struct Clients {
     keys: BTreeMap<HashedKey, u32>,
     /// The number of puts of each key.
     puts: Vec<u32>,
+    versions: Versioning,
 }
 
 /// A key behind its hash, which is faster to compare.
@@ -109,6 +111,11 @@ impl Client {
 pub const MAX_PUTS_PER_KEY: u32 = 2_000;
 
 impl Clients {
+    /// The clients of a cluster with these versions.
+    pub(crate) fn new(versions: Versioning) -> Self {
+        Clients { versions, ..Clients::default() }
+    }
+
     /// Begins an operation, if that is possible. Returns the context that a put sends along.
     pub fn admit(
         &mut self,
@@ -124,7 +131,8 @@ impl Clients {
             OperationKind::Get { .. } => Shared::default(),
             OperationKind::Put { value, context, .. } => {
                 let held = self.context(request.client, key, number, *context)?;
-                if value.is_none() && held.seen.is_empty() {
+                // A timestamp deletes without a context.
+                if value.is_none() && held.seen.is_empty() && self.versions != Versioning::Newest {
                     return Err(Refused::NothingSeen);
                 }
                 held

@@ -12,7 +12,7 @@ texts! {
         "{promise} Checked after another {more} ms without faults or writes.";
     seen_times(promise, times, rest) = "{promise} Anomalies: {times}.{rest}";
     READING = "Checking the run …";
-    broken_at(events) = "Violated at {events}";
+    broken_at(events) = "Seen at {events}";
     key(key) = "key {key}";
     missed_by(get) = "missed by {get}";
     waits_for(node) = "waiting for {node}";
@@ -37,7 +37,7 @@ texts! {
         "Once faults and writes stop, all replicas of a key eventually become identical.";
     RESURRECTION = "Deleted values stay deleted";
     RESURRECTION_ABOUT =
-        "After a tombstone is garbage-collected, no value that it superseded reappears.";
+        "No value reappears after a delete that superseded it.";
     DOMINATION = "No concurrent version is discarded";
     DOMINATION_ABOUT = "A node replaces a version only with one that descends from it.";
     CONCURRENCY = "Siblings are concurrent";
@@ -50,10 +50,10 @@ texts! {
     IDENTITY_ABOUT =
         "No process assigns the same dot to two writes of a key or uses another process's \
          identity.";
-    REPAIR = "Read repair updates only stale replicas";
+    REPAIR = "Read repair updates exactly the stale replicas";
     REPAIR_ABOUT =
-        "Read repair writes only to stale replicas, and only versions that other replicas \
-         returned.";
+        "Read repair writes to every stale replica that responded, to no other, and only versions \
+         that were returned.";
     HINTS = "Every hint is delivered";
     HINTS_ABOUT = "A fallback node keeps a hint until the intended replica has stored it.";
     SESSIONS = "Read-your-writes and monotonic reads";
@@ -63,7 +63,7 @@ texts! {
     REGISTER = "Linearizability";
     REGISTER_ABOUT =
         "A later read never returns an older value. Dynamo does not guarantee this, even with R + \
-         W > N; anomalies are counted for keys that never return siblings.";
+         W > N, so anomalies are counted.";
     LIVENESS = "Every operation terminates, and succeeds in a healthy cluster";
     LIVENESS_ABOUT = "Every client operation ends by its deadline. With at most one faulty node, it succeeds.";
     STORAGE = "Storage integrity";

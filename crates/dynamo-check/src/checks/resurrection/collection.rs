@@ -1,0 +1,92 @@
+//! No tombstone is collected before `tombstone-life` or `gc-grace` has passed since its delete began.
+//! In a cluster that stays healthy, some node tries to collect one within twice that time.
+
+use dynamo_core::collections::Map;
+use dynamo_core::{Key, Operation, RequestId, Store, Versions};
+use dynamo_sim::trace::Ended;
+use dynamo_sim::{Finding, Time, TraceEvent};
+use dynamo_words::mechanism;
+
+use super::{breach, life};
+use crate::check::Step;
+use crate::oracle::Cause;
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Collection {
+    /// The first delete that succeeded since a node last tried to collect a tombstone.
+    waiting: Option<Waiting>,
+}
+
+#[derive(Clone, Debug)]
+struct Waiting {
+    delete: RequestId,
+    key: Key,
+    began: Time,
+    /// When the key last changed on a disk.
+    changed: Time,
+}
+
+impl Collection {
+    /// `deletes` tells when each delete began.
+    pub(super) fn see(&mut self, deletes: &Map<RequestId, Time>, step: &mut Step) {
+        let (now, known) = (step.record.moment.time, step.known);
+        for change in &known.changes {
+            if let Some(waiting) = self.waiting.as_mut().filter(|it| it.key == change.key) {
+                waiting.changed = now;
+            }
+            let is_young =
+                |put: &&RequestId| deletes.get(*put).is_some_and(|it| now.since(*it) < life(known));
+            if change.cause == Cause::Erasure
+                && let Some(delete) = change.offered.iter().find(is_young)
+            {
+                let (node, detail) =
+                    (Some(change.place.0), Some(mechanism::EARLY_COLLECTION.into()));
+                step.violate(Finding { node, detail, ..breach(*delete, step) });
+            }
+        }
+        match &step.record.event {
+            TraceEvent::OperationEnded { request, ended: Ended::Stored }
+                if self.waiting.is_none() =>
+            {
+                let delete = deletes.get(request).zip(known.oracle.puts.key_of(*request));
+                self.waiting = delete.map(|(began, key)| Waiting {
+                    delete: *request,
+                    key: key.clone(),
+                    began: *began,
+                    changed: now,
+                });
+            }
+            TraceEvent::DiskAsked {
+                operation: Operation::Examine { .. } | Operation::Remove { for_good: true, .. },
+                ..
+            } => self.waiting = None,
+            TraceEvent::TimerFired { .. } => self.judge(step),
+            _ => {}
+        }
+    }
+
+    fn judge(&mut self, step: &mut Step) {
+        let (known, cluster) = (step.known, &step.known.cluster);
+        let is_due = |it: &mut Waiting| {
+            let config = &cluster.setup().config;
+            let life = config.gc_grace.unwrap_or(config.tombstone_life).as_micros();
+            let bound = life.saturating_mul(2).saturating_add(cluster.handoff_bound().as_micros());
+            step.record.moment.time.since(it.changed).as_micros() > bound
+        };
+        let Some(Waiting { delete, key, began, .. }) = self.waiting.take_if(is_due) else { return };
+        let is_deleted = |node: &_| {
+            known.oracle.at(&key, &(*node, Store::Main)).is_some_and(Versions::is_deleted)
+        };
+        let owners = cluster.memberships.newest().owners(&key);
+        if cluster.stable_since() < began
+            && cluster.is_healthy()
+            && cluster.unsettled().is_none()
+            && owners.iter().all(is_deleted)
+        {
+            step.violate(Finding {
+                detail: Some(mechanism::NO_COLLECTION.into()),
+                ..breach(delete, step)
+            });
+        }
+    }
+}

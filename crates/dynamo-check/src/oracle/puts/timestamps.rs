@@ -1,0 +1,113 @@
+//! Last write wins. A put supersedes those that were stored before it with a lower timestamp,
+//! whether or not its client had read them.
+//!
+//! A put that gives way in any other case is *overruled*, and lost once no disk holds it.
+
+use alloc::vec::Vec;
+
+use dynamo_core::collections::{Map, Set};
+use dynamo_core::{Dot, Key, NodeId, RequestId, Shared};
+use dynamo_sim::Time;
+
+use super::{PutSet, Puts};
+
+/// Why a put gives way to one that is no ordinary overwrite.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Overruled {
+    /// An earlier put has a higher timestamp.
+    Skew { by: RequestId, ahead: NodeId, behind: NodeId },
+    /// This later put was written where a partition hid every copy.
+    Partition(RequestId),
+    /// This earlier put was coordinated again after it had succeeded.
+    Duplicate(RequestId),
+}
+
+/// A coordinator stores a put.
+#[derive(Clone, Copy, Debug)]
+pub(in crate::oracle) struct Stamp {
+    pub put: RequestId,
+    /// The coordinator and its timestamp.
+    pub dot: Dot,
+    pub at: Time,
+    pub is_in_partition: bool,
+}
+
+/// The timestamps of one key.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Timestamps {
+    /// In the order of storing, each with the index of its put.
+    stamps: Vec<(Stamp, usize)>,
+    /// Puts that count as lost although a higher timestamp covers them.
+    forfeited: PutSet,
+    /// Puts that an ordinary overwrite has replaced.
+    overwritten: PutSet,
+    overruled: Map<RequestId, Overruled>,
+}
+
+impl Puts {
+    /// A put gets a timestamp. `live` are the puts on disks before, and `is_hidden` tells whether a
+    /// partition separates the coordinator from all copies of one.
+    pub(in crate::oracle) fn stamp(
+        &mut self,
+        key: &Key,
+        new: Stamp,
+        live: &Set<RequestId>,
+        is_hidden: &dyn Fn(RequestId) -> bool,
+    ) {
+        let Some(own) = self.puts.get(&new.put).cloned() else { return };
+        let Some(of_key) = self.keys.get_mut(key) else { return };
+        let mut of = of_key.timestamps.take().unwrap_or_default();
+        let all = Shared::make_mut(&mut of);
+        // A later overwrite does not undo a loss.
+        for put in self.missing_from(live, key) {
+            all.forfeited.insert(self.puts.get(&put).map_or(0, |it| it.index));
+        }
+        let mut lower = own.outranks.map(Shared::unwrap_or_clone).unwrap_or_default();
+        let acknowledged = self.acknowledged(new.put);
+        for (old, index) in all.stamps.iter().filter(|(it, _)| it.put != new.put) {
+            if old.dot.counter == new.dot.counter && old.at == new.at {
+                // Either of two simultaneous puts may win.
+                let other = self.puts.get_mut(&old.put).and_then(|it| it.outranks.as_mut());
+                other.into_iter().for_each(|it| Shared::make_mut(it).insert(own.index));
+            } else if old.dot.counter >= new.dot.counter {
+                let (ahead, behind) = (old.dot.actor.node(), new.dot.actor.node());
+                all.overruled.insert(new.put, Overruled::Skew { by: old.put, ahead, behind });
+            }
+            if old.dot.counter > new.dot.counter {
+                continue;
+            }
+            if acknowledged.is_some_and(|it| it < self.began(old.put)) {
+                all.overruled.insert(old.put, Overruled::Duplicate(new.put));
+                continue;
+            }
+            lower.insert(*index);
+            if !live.contains(&old.put) || all.overwritten.contains(*index) {
+                continue;
+            }
+            if old.is_in_partition && !own.seen.contains(*index) && is_hidden(old.put) {
+                all.forfeited.insert(*index);
+                all.overruled.entry(old.put).or_insert(Overruled::Partition(new.put));
+            } else {
+                all.overwritten.insert(*index);
+                all.forfeited.remove(*index);
+            }
+        }
+        all.stamps.push((new, own.index));
+        if let (Some(put), Some(of_key)) = (self.puts.get_mut(&new.put), self.keys.get_mut(key)) {
+            put.outranks = Some(Shared::new(lower));
+            of_key.timestamps = Some(of);
+        }
+    }
+
+    /// Why last write wins may discard a put although nothing supersedes it.
+    pub(crate) fn overruled(&self, put: RequestId) -> Option<Overruled> {
+        let of_key = self.keys.get(self.key_of(put)?)?;
+        of_key.timestamps.as_ref()?.overruled.get(&put).copied()
+    }
+}
+
+impl Timestamps {
+    pub(super) fn forfeited(&self) -> &PutSet {
+        &self.forfeited
+    }
+}

@@ -1,0 +1,74 @@
+//! What clients experienced in a run, by the definitions of the audit.
+
+use core::fmt;
+
+use dynamo_core::RequestId;
+use dynamo_core::collections::Set;
+use dynamo_sim::trace::Ended;
+use dynamo_sim::{Moment, Run, TraceEvent};
+use dynamo_words::{amount, verdict};
+
+use crate::audit::{Anomaly, Audit};
+use crate::cluster::Cluster;
+
+/// What clients experienced up to the horizon of a run.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Summary {
+    /// The requests that have ended.
+    pub requests: usize,
+    /// Those that failed or have an unknown outcome.
+    pub failed_requests: usize,
+    /// The reads that missed the last write acknowledged before they began.
+    pub stale_reads: usize,
+    /// The acknowledged writes that are lost, or only on former members, at the end.
+    pub lost_writes: usize,
+    /// The deleted values that reads returned again.
+    pub resurrected_values: usize,
+}
+
+impl Summary {
+    /// The summary of a run.
+    pub fn of(run: &Run) -> Self {
+        let (setup, trace) = (&run.script().setup, run.trace());
+        let (mut audit, mut cluster) = (Audit::new(setup), Cluster::new(setup));
+        let mut summary = Summary::default();
+        trace.show(0, trace.count_until(Moment::end_of(run.script().horizon())), |id, record| {
+            audit.see(id, record);
+            cluster.see(id, record, &[]);
+            if let TraceEvent::OperationEnded { ended, .. } = &record.event {
+                summary.requests += 1;
+                summary.failed_requests +=
+                    usize::from(matches!(ended, Ended::Failed(_) | Ended::Unknown(_)));
+            }
+        });
+        let (oracle, members) = (audit.oracle(), cluster.members());
+        let mut lost: Set<RequestId> =
+            oracle.keys().flat_map(|key| oracle.stranded(key, &members)).collect();
+        let mut resurrected = Set::new();
+        for flag in audit.flags() {
+            summary.stale_reads += usize::from(flag.is_stale);
+            match flag.anomaly {
+                Anomaly::LostWrite if flag.recovered.is_none() => lost.extend([flag.write]),
+                Anomaly::Resurrected(value) => resurrected.extend([value]),
+                _ => {}
+            }
+        }
+        Summary { lost_writes: lost.len(), resurrected_values: resurrected.len(), ..summary }
+    }
+}
+
+impl fmt::Display for Summary {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if self.requests == 0 {
+            return f.write_str(verdict::NO_REQUESTS);
+        }
+        f.write_str(&verdict::summary(
+            amount::requests(self.requests),
+            amount::failed(self.failed_requests),
+            amount::stale(self.stale_reads),
+            amount::lost(self.lost_writes),
+            amount::resurrected(self.resurrected_values),
+        ))
+    }
+}
