@@ -26,9 +26,10 @@ pub(super) fn moves(
     moves
 }
 
-/// The (old owner, new owner) pairs at one position. The first new owner copies from the first
-/// owner that it replaces, and so on. So each takes the place of one old owner and R + W > N stays
-/// true during the change. If the replaced owner was removed, all other owners send their copies.
+/// The (old owner, new owner) pairs at one position. A new owner copies from an owner of its own zone
+/// that it replaces. If there is none, or that one was removed, all old owners send their copies. So
+/// the number of owners that lack a write never grows, in the cluster or in any zone, and quorums
+/// that overlapped before the change still do.
 pub(super) fn moves_at(
     old: &Ring,
     next: &Ring,
@@ -38,10 +39,12 @@ pub(super) fn moves_at(
 ) -> Vec<(NodeId, NodeId)> {
     let list = |ring: &Ring| ring.preference_of(ring.partition_of(at), n).primaries().to_vec();
     let (before, after) = (list(old), list(next));
-    let mut leaving = before.iter().filter(|node| !after.contains(node));
+    let mut leaving: Vec<&NodeId> = before.iter().filter(|node| !after.contains(node)).collect();
     let mut pairs = Vec::new();
     for taker in after.iter().filter(|node| !before.contains(node)) {
-        let source = leaving.next();
+        let zone = next.member(*taker).map(|it| &it.zone);
+        let is_local = |node: &&NodeId| old.member(**node).map(|it| &it.zone) == zone;
+        let source = leaving.iter().position(is_local).map(|index| leaving.remove(index));
         if removed.contains(taker) {
             continue;
         }

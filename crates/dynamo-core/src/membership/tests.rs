@@ -283,6 +283,55 @@ fn what_cannot_be_is_refused_with_its_reason() {
     assert_eq!(start.judge(&Change::Join(heavy)), Err(BadChange::NoRing));
 }
 
+/// Whichever old owners have a write, no zone has more owners without it afterwards.
+#[test]
+fn transfers_never_increase_the_owners_that_lack_a_write_in_a_zone() {
+    let zones = ["east", "west", "north"].map(|name| Zone::new(name).unwrap());
+    let member =
+        |number: u16, zone: usize| Member { zone: zones[zone].clone(), ..node(number).into() };
+    let members: Vec<Member> = (1..=8).map(|it| member(it, usize::from(it > 4))).collect();
+    for (placement, n) in placements().into_iter().flat_map(|it| [(it, 3), (it, 6)]) {
+        let old = Ring::new(&members, placement).unwrap();
+        for next in [
+            old.with_member(member(9, 0)).unwrap(),
+            old.with_member(member(9, 2)).unwrap(),
+            old.without_member(node(3)).unwrap(),
+            old.with_strategy(Placement::RandomRanges { tokens: 1 }).unwrap(),
+            old.with_replicas(7),
+        ] {
+            for key in (0..50).map(|it| Key::new(alloc::format!("k{it}")).unwrap()) {
+                let pairs = moves_at(&old, &next, &Set::new(), n, old.position(&key));
+                let owners = |ring: &Ring| ring.preference(&key, n).primaries().to_vec();
+                let (before, after) = (owners(&old), owners(&next));
+                for subset in 1..1u32 << n {
+                    let had = |it: NodeId| {
+                        before
+                            .iter()
+                            .position(|old| *old == it)
+                            .is_some_and(|at| subset >> at & 1 == 1)
+                    };
+                    let has =
+                        |it| had(it) || pairs.iter().any(|(from, to)| *to == it && had(*from));
+                    for zone in &zones {
+                        let lacking =
+                            |ring: &Ring, all: &[NodeId], has: &dyn Fn(NodeId) -> bool| {
+                                all.iter()
+                                    .filter(|it| {
+                                        ring.member(**it).unwrap().zone == *zone && !has(**it)
+                                    })
+                                    .count()
+                            };
+                        assert!(
+                            lacking(&next, &after, &has) <= lacking(&old, &before, &had),
+                            "{key} in {zone}"
+                        );
+                    }
+                }
+            }
+        }
+    }
+}
+
 /// Every new owner of a key takes the place of exactly one old owner.
 #[test]
 fn inv_t2_every_replica_that_moves_has_one_giver_and_one_taker() {
