@@ -132,9 +132,12 @@ impl Library {
                 self.on_ring_reply(now, from, reply, chance, effects);
             }
             Call::Received(from, message) => {
-                match &message {
-                    Message::NotMine(_) => self.poll_early(chance, effects),
-                    Message::PutReply(reply) => self.forget_put(reply.request, effects),
+                match (&message, from) {
+                    // If this library's ring is outdated, that node has a newer one.
+                    (Message::NotMine(_), Endpoint::Node(node)) if self.asked.is_none() => {
+                        self.open_poll(node, false, effects);
+                    }
+                    (Message::PutReply(reply), _) => self.forget_put(reply.request, effects),
                     _ => {}
                 }
                 self.read(now, Input::Received { from, message }, chance, effects);
@@ -270,6 +273,10 @@ impl Library {
         let Some(node) = among.get((chance % among.len().max(1) as u64) as usize).copied() else {
             return;
         };
+        self.open_poll(node, is_due, effects);
+    }
+
+    fn open_poll(&mut self, node: NodeId, is_due: bool, effects: &mut Effects) {
         self.asked = Some((node, is_due));
         self.send_poll(node, effects);
         effects.arm(Timer::RingPoll, self.coordinator.config.answer_within);

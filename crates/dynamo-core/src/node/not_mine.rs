@@ -25,7 +25,12 @@ impl Node {
     /// a coordinator with an old ring can ask it as a former owner.
     pub(super) fn serves_read(&self, from: Endpoint, key: &Key) -> bool {
         let membership = &self.membership;
-        if membership.history.is_empty() || membership.is_read_owner(self.id(), key) {
+        // A change does not wait for libraries, so writes may bypass an old owner while one asks it.
+        let is_owner = || match from {
+            Endpoint::Node(_) => membership.is_read_owner(self.id(), key),
+            Endpoint::Client(_) => membership.ring.is_primary(self.id(), key, membership.n()),
+        };
+        if membership.history.is_empty() || is_owner() {
             return true;
         }
         // Other nodes may have switched already. Only a library can still have an earlier ring.
