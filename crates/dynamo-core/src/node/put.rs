@@ -305,10 +305,9 @@ impl Node {
             && writing.rounds.standing() == Standing::Met
         {
             writing.stage = Stage::Answered { versions: versions.clone() };
-            let key = writing.put.key.clone();
-            let context = ContextToken::seal(&key, &writing.seen, writing.fastest);
+            let context = ContextToken::seal(&writing.put.key, &writing.seen, writing.fastest);
             effects.note(Fact::QuorumMet { request, answers: writing.rounds.answers() });
-            self.end_put(request, key, PutOutcome::Stored(context), effects);
+            self.end_put(request, PutOutcome::Stored(context), effects);
         }
         let Some(writing) = self.writes.get(&request) else { return };
         if matches!(writing.stage, Stage::Answered { .. })
@@ -334,31 +333,30 @@ impl Node {
     }
 
     /// Answers the client, and remembers the answer for a retry.
-    fn end_put(
-        &mut self,
-        request: RequestId,
-        key: Key,
-        outcome: PutOutcome,
-        effects: &mut Effects,
-    ) {
+    fn end_put(&mut self, request: RequestId, outcome: PutOutcome, effects: &mut Effects) {
         self.recent.set_outcome(request, &outcome);
-        let hop = self.writes.get(&request).map_or(Hop::Direct, |writing| writing.put.hop);
-        self.reply_as_coordinator(request, key, outcome, hop, effects);
+        if let Some(writing) = self.writes.get(&request) {
+            self.reply_as_coordinator(&writing.put, outcome, effects);
+        }
     }
 
-    /// One bad replica costs one acknowledgement. If more are missing or none came, this coordinator
-    /// may be the bad node, so its forwarder gets to try another.
+    /// One bad replica costs one acknowledgement, and none if a fallback can replace it. If more are
+    /// missing or none came, this coordinator may be the bad node, so its forwarder gets to try another.
     pub(super) fn reply_as_coordinator(
         &self,
-        request: RequestId,
-        key: Key,
+        put: &Put,
         outcome: PutOutcome,
-        hop: Hop,
         effects: &mut Effects,
     ) {
+        let ring = &self.membership.ring;
+        let n = ring.replicas(self.membership.n());
+        let has_fallback = self.config.hinted_handoff
+            && ring.members().len() > n.into()
+            && put.strictness.primaries(put.needed) < n;
         let lacks_one = matches!(outcome, PutOutcome::Unknown { answers, .. }
-            if answers > 1 && answers >= self.membership.n().saturating_sub(1));
-        Self::reply_put(request, key, outcome, if lacks_one { Hop::Direct } else { hop }, effects);
+            if answers > 1 && answers >= n.saturating_sub(1));
+        let hop = if lacks_one && !has_fallback { Hop::Direct } else { put.hop };
+        Self::reply_put(put.request, put.key.clone(), outcome, hop, effects);
     }
 
     /// A forwarded write that has failed goes back to its forwarder.
@@ -459,9 +457,8 @@ impl Node {
         let Some(writing) = self.writes.get(&request) else { return };
         if !matches!(writing.stage, Stage::Answered { .. }) {
             let (answers, needed) = writing.rounds.shortfall();
-            let key = writing.put.key.clone();
             effects.note(Fact::QuorumMissed { request, answers, needed });
-            self.end_put(request, key, PutOutcome::Unknown { answers, needed }, effects);
+            self.end_put(request, PutOutcome::Unknown { answers, needed }, effects);
         }
         self.forget_write(request, effects);
     }

@@ -96,7 +96,7 @@ impl Node {
         }
         if let Some(outcome) = self.recent.outcome(request) {
             effects.note(Fact::AnswersAgain { request });
-            return self.reply_as_coordinator(request, put.key, outcome, put.hop, effects);
+            return self.reply_as_coordinator(&put, outcome, effects);
         }
         if self.recent.coordinated.contains(request) {
             effects.note(Fact::KnowsAlready { request });
