@@ -348,7 +348,8 @@ impl Membership {
     }
 
     /// Every ring that any coordinator may read by. The one in effect here comes first.
-    fn rings(&self) -> impl Iterator<Item = &Shared<Ring>> {
+    #[doc(hidden)]
+    pub fn rings(&self) -> impl Iterator<Item = &Shared<Ring>> {
         let is_switching = self.pending.as_ref().is_some_and(|it| it.is_switching);
         let before = is_switching.then_some(&self.before);
         let upcoming = self.upcoming.iter().map(|(_, ring)| ring);

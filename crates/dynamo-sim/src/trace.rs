@@ -3,6 +3,7 @@
 mod event;
 mod finding;
 pub mod idle;
+mod local_quorums;
 mod segment;
 pub mod shiviz;
 pub mod tally;

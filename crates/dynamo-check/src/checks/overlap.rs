@@ -12,12 +12,15 @@
 //!
 //! All three come from what happened, not from what a ring says. A node that gave its copy away
 //! still counts, since its successor must have it. Once all primaries store a put again after a disk
-//! fault or a removal, F is their number. Requests that a former member coordinates are not judged:
-//! nobody waits until it has heard of a change.
+//! fault or a removal, F is their number. Requests that a former member coordinates are skipped:
+//! nobody waits until it has heard of a change. Two local quorums in one zone must also overlap if
+//! R + W exceeds the replicas in that zone (`sessions/quorums.rs`). The result counts the stale
+//! reads that had no guarantee, and explains the first.
 //!
 //! A get that demands answers of owners hears so many of them, however many seem down. An owner that
 //! was silent for too long counts as down though the phi detector has not given it up yet.
 
+use alloc::string::String;
 use alloc::vec::Vec;
 
 use dynamo_core::collections::{Map, Set};
@@ -26,8 +29,10 @@ use dynamo_core::{
     Slot, Store, Subject,
 };
 use dynamo_sim::trace::{Ended, Started};
-use dynamo_sim::{EventId, Finding, TraceEvent};
+use dynamo_sim::{EventId, Finding, Status, Time, TraceEvent};
+use dynamo_words::missed as say;
 
+use super::sessions::quorums::{Gap, Quorums, why_missed};
 use crate::check::{Check, Step};
 use crate::known::Known;
 use crate::oracle::Cause;
@@ -67,6 +72,8 @@ struct Reading {
     gone: Set<NodeId>,
     /// Whether its replicas were chosen by a detector that is wrong on purpose.
     is_misled: bool,
+    /// Whether a coordinator may have had an outdated ring.
+    is_outside: bool,
 }
 
 /// The check.
@@ -79,6 +86,10 @@ pub struct Overlap {
     reads: Map<RequestId, Reading>,
     /// Who suspects whom.
     suspects: Set<(Endpoint, NodeId)>,
+    quorums: Quorums,
+    /// The number of stale reads without a guarantee, and a sentence about the first.
+    skipped: Option<(u32, String)>,
+    has_breach: bool,
 }
 
 impl Overlap {
@@ -94,7 +105,9 @@ impl Overlap {
         if transitions.is_orphaned()
             || matches!(coordinator, Endpoint::Node(node) if transitions.is_outside(node))
         {
-            self.reads.remove(&request);
+            if let Some(reading) = self.reads.get_mut(&request) {
+                reading.is_outside = true;
+            }
         } else if let Some(reading) = self.reads.get_mut(&request) {
             reading.is_misled |= is_wrong_on_purpose(known.cluster.setup().config.detector);
             for replica in replicas {
@@ -216,18 +229,35 @@ impl Overlap {
         let owners = get.strictness.primaries(get.needed).into();
         let heard = usize::from(get.needed).saturating_sub(reading.down.len()).max(owners);
         let heard = heard.saturating_sub(reading.gone.len());
-        let mut breaches = Vec::new();
+        let gap = |put| self.quorums.gap(put, get, reading.began, known);
+        let sentence =
+            |put, gap| say::write(get.request, put, &get.key, why_missed(put, get, gap, known));
+        let (mut breaches, mut skipped) = (Vec::new(), None);
         for put in puts.missing_from(found, &get.key) {
             let Some(acknowledged) = puts.acknowledged(put).filter(|it| *it < reading.began) else {
                 continue;
             };
-            if self.is_promised(put, reading.began, heard, known) {
-                let (missed_by, key) = (Some(get.request), Some(get.key.clone()));
-                let mut breach = Finding { request: Some(put), missed_by, key, ..step.breach() };
-                breach.guilty.push(acknowledged);
-                breaches
-                    .push((known.losses.disk_fault(put, reading.began).map(Fault::Disk), breach));
+            let is_promised = !reading.is_outside
+                && (self.is_promised(put, reading.began, heard, known)
+                    || self.quorums.share_a_zone(put, get.request) && gap(put).is_none());
+            if !is_promised {
+                skipped = Some(put);
+                continue;
             }
+            let fault = known.losses.disk_fault(put, reading.began).map(Fault::Disk);
+            let cause = reading.is_misled.then_some(Gap::WrongDetector);
+            let detail = Some(sentence(put, fault.map(|_| Gap::DiskFault).or(cause)));
+            let (missed_by, key) = (Some(get.request), Some(get.key.clone()));
+            let mut breach =
+                Finding { request: Some(put), missed_by, key, detail, ..step.breach() };
+            breach.guilty.push(acknowledged);
+            breaches.push((fault, breach));
+        }
+        self.has_breach |= !breaches.is_empty();
+        if let Some(put) = skipped {
+            // This check also discounts removals that the put has outlived.
+            let first = || (0, sentence(put, gap(put).or(Some(Gap::Removal))));
+            self.skipped.get_or_insert_with(first).0 += 1;
         }
         // Such a detector has others asked in the places of healthy owners.
         if reading.is_misled
@@ -295,6 +325,7 @@ impl Check for Overlap {
                     down: Set::new(),
                     gone: Set::new(),
                     is_misled: false,
+                    is_outside: false,
                 };
                 self.reads.insert(started.request, reading);
             }
@@ -308,5 +339,12 @@ impl Check for Overlap {
             }
             _ => {}
         }
+        self.quorums.see(&step.record.event, known);
+    }
+
+    fn eventually(&self, _: Time, _: &Known) -> Option<Finding> {
+        let (count, first) = self.skipped.as_ref().filter(|_| !self.has_breach)?;
+        let detail = Some(say::unguaranteed(*count) + first);
+        Some(Finding { detail, ..Finding::plain(NAME, Status::Holds) })
     }
 }

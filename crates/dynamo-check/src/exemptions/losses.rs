@@ -4,7 +4,7 @@
 use alloc::vec::Vec;
 
 use dynamo_core::collections::Map;
-use dynamo_core::{RequestId, Store};
+use dynamo_core::{NodeId, RequestId, Store};
 use dynamo_sim::EventId;
 use dynamo_sim::disk::DiskFault;
 
@@ -17,6 +17,8 @@ pub(crate) struct Losses {
     /// Puts that have not recovered, with their last disk fault if they had one.
     open: Map<RequestId, Option<DiskFault>>,
     recovered: Map<RequestId, Recovery>,
+    /// Puts whose last lost replica was discarded by this fenced node.
+    discarded: Map<RequestId, NodeId>,
 }
 
 /// The last time that a put recovered.
@@ -48,8 +50,15 @@ impl Losses {
             let is_lost = |put: &RequestId| {
                 puts.is_covered(*put, &change.offered) && !puts.is_covered(*put, &change.held)
             };
+            // A real wipe also takes the node's history.
+            let (node, _) = change.place;
+            let is_fence = fault == DiskFault::Wiped && !transitions.changed_at(id);
             for put in puts.of_key(&change.key).filter(is_lost) {
                 self.open.insert(put, Some(fault));
+                match is_fence {
+                    true => self.discarded.insert(put, node),
+                    false => self.discarded.remove(&put),
+                };
             }
         } else if transitions.is_removing() || transitions.is_outside(change.place.0) {
             for put in change.held.iter() {
@@ -94,6 +103,11 @@ impl Losses {
     pub(crate) fn disk_fault(&self, put: RequestId, since: EventId) -> Option<DiskFault> {
         let recent = || self.recovered.get(&put).filter(|it| it.at > since)?.fault;
         self.open.get(&put).copied().flatten().or_else(recent)
+    }
+
+    /// The fenced node that discarded a put, if that was the last replica that the put lost.
+    pub(crate) fn discarded_by(&self, put: RequestId) -> Option<NodeId> {
+        self.discarded.get(&put).copied()
     }
 
     /// The last recovery of a put, if it was before this event.

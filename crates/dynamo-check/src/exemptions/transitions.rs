@@ -3,7 +3,7 @@
 use alloc::vec::Vec;
 
 use dynamo_core::collections::Set;
-use dynamo_core::{Change, History, Membership, NodeId, Shared, Stage, Stamp};
+use dynamo_core::{Change, History, Key, Membership, NodeId, Ring, Shared, Stage, Stamp, Zone};
 use dynamo_sim::EventId;
 
 use crate::memberships::Memberships;
@@ -26,6 +26,8 @@ pub(crate) struct Transitions {
     n: u8,
     /// Earlier values of that, each with the event that ended it.
     earlier_n: Vec<(EventId, u8)>,
+    /// Every ring so far, with the event since which no member uses it.
+    rings: Vec<(Shared<Ring>, Option<EventId>)>,
     /// Nodes that were told to leave or were removed.
     retired: Set<NodeId>,
     /// Former members that are to join again, but have not heard of it and may use an old ring.
@@ -48,6 +50,7 @@ impl Transitions {
         let all = memberships.founding().clone();
         Transitions {
             n: all.n(),
+            rings: Vec::from([(all.ring.clone(), None)]),
             all,
             removals: Vec::new(),
             earlier_n: Vec::new(),
@@ -109,7 +112,21 @@ impl Transitions {
             self.n = n;
         }
         self.n = self.n.max(n);
+        self.update_rings(id);
         self.removals.len() > known
+    }
+
+    fn update_rings(&mut self, id: EventId) {
+        for ring in self.all.rings() {
+            if !self.rings.iter().any(|(it, ended)| ended.is_none() && it == ring) {
+                self.rings.push((ring.clone(), None));
+            }
+        }
+        if self.is_settled() {
+            for (ring, ended) in self.rings.iter_mut().filter(|(_, ended)| ended.is_none()) {
+                *ended = (*ring != self.all.ring).then_some(id);
+            }
+        }
     }
 
     /// The membership that follows from all that any node knows.
@@ -121,9 +138,9 @@ impl Transitions {
         self.all.pending.is_none() && !self.is_orphaned
     }
 
-    /// Whether all nodes have used one ring since this event.
-    pub(crate) fn is_stable_since(&self, since: EventId) -> bool {
-        self.is_settled() && self.last_change < since
+    /// Whether a node stored or lost its history in this event.
+    pub(crate) fn changed_at(&self, id: EventId) -> bool {
+        self.last_change == id
     }
 
     /// Whether no member that is in service knows the current ring.
@@ -156,6 +173,21 @@ impl Transitions {
     /// The number of removals that had not ended at this event.
     pub(crate) fn removals_since(&self, since: EventId) -> usize {
         self.removals.iter().filter(|it| it.ended.is_none_or(|ended| ended > since)).count()
+    }
+
+    /// The most replicas that a key has had in a zone since this event, and how many of them a change
+    /// of N may have dropped without a transfer.
+    pub(crate) fn local_replicas_since(&self, since: EventId, key: &Key, zone: &Zone) -> (u8, u8) {
+        let (n, mut changed_n) = (self.all.ring.replicas(self.all.n()), false);
+        let (mut fewest, mut most) = (u8::MAX, 0);
+        for (ring, _) in self.rings.iter().filter(|(_, ended)| ended.is_none_or(|it| it > since)) {
+            let list = ring.preference(key, self.all.n());
+            let members = list.primaries().iter().filter_map(|node| ring.member(*node));
+            let local = members.filter(|it| it.zone == *zone).count() as u8;
+            (fewest, most) = (fewest.min(local), most.max(local));
+            changed_n |= ring.replicas(self.all.n()) != n;
+        }
+        (most, if changed_n { most - fewest } else { 0 })
     }
 
     /// The largest N since this event.

@@ -8,7 +8,7 @@ use dynamo_core::collections::Map;
 use dynamo_core::{Duration, Endpoint, MessageKind, RequestId, Subject};
 use dynamo_words::mismatch as say;
 
-use super::{EventId, Trace, TraceEvent};
+use super::{EventId, Trace, TraceEvent, local_quorums};
 use crate::script::Script;
 use crate::settings::Settings;
 use crate::time::{Moment, Time};
@@ -39,9 +39,12 @@ impl Trips {
     }
 }
 
-/// One sentence, with better values, for each timeout that most round trips up to a time exceeded.
+/// One sentence, with better values, for each timeout that most round trips up to a time exceeded,
+/// and for each local quorum that did not fit its zone.
 pub fn warnings(script: &Script, trace: &Trace, until: Time) -> Vec<String> {
-    measure(Settings::of(&script.setup), trace, 0, until, None)
+    let mut all = measure(Settings::of(&script.setup), trace, 0, until, None);
+    all.append(&mut local_quorums::warnings(&script.setup, trace, until));
+    all
 }
 
 /// How long after the start of a request its late responses are looked for.

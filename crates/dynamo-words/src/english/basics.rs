@@ -1,5 +1,10 @@
 //! What several parts say.
 
+#[path = "guarantees.rs"]
+mod guarantees;
+
+pub use guarantees::*;
+
 texts! {
     /// Small words that stand everywhere.
     mod common;

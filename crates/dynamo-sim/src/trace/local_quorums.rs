@@ -1,0 +1,145 @@
+//! Warns when local quorums are impossible or need not overlap. N is fixed for the cluster and not
+//! for each zone, so every membership change can alter the number of replicas in a zone.
+
+use alloc::string::String;
+use alloc::vec::Vec;
+
+use dynamo_core::{Membership, Operation, Ring, Strictness, Zone};
+use dynamo_words::local_quorum as say;
+
+use super::{Access, Trace, TraceEvent};
+use crate::script::{Command, Driven, Setting, Setup};
+use crate::settings::Settings;
+use crate::time::{Moment, Time};
+
+/// The number of replicas that some key has in a zone.
+type Replicas = (u8, Zone);
+
+/// The fewest and the most replicas of a key in one zone, in any ring that is in use.
+fn extremes(membership: &Membership, setup: &Setup) -> Option<[Replicas; 2]> {
+    // Unlike a load balancer, a library stays in its zone when the last node there has left.
+    let libraries = setup.client_zones.values().filter(|_| setup.driven == Driven::Client);
+    let mut counts: Vec<(u8, &Zone)> = Vec::new();
+    for ring in membership.rings() {
+        let mut zones = Vec::new();
+        for zone in ring.members().iter().map(|it| &it.zone).chain(libraries.clone()) {
+            if !zones.contains(&zone) {
+                zones.push(zone);
+                counts.extend(replicas_in(zone, ring, membership.n()).map(|it| (it, zone)));
+            }
+        }
+    }
+    let fewest = counts.iter().min_by_key(|(count, _)| count)?;
+    let most = counts.iter().rev().max_by_key(|(count, _)| count)?;
+    Some([fewest, most].map(|(count, zone)| (*count, (*zone).clone())))
+}
+
+fn replicas_in<'a>(zone: &'a Zone, ring: &'a Ring, n: u8) -> impl Iterator<Item = u8> + 'a {
+    ring.partitions().map(move |(partition, _)| {
+        let list = ring.preference_of(partition, n);
+        let members = list.primaries().iter().filter_map(|node| ring.member(*node));
+        members.filter(|it| it.zone == *zone).count() as u8
+    })
+}
+
+#[derive(Default)]
+struct Warnings {
+    sentences: Vec<String>,
+    /// The sentences without their cause, so that a lasting problem is reported once.
+    reported: Vec<String>,
+}
+
+impl Warnings {
+    fn check(&mut self, extremes: &Option<[Replicas; 2]>, r: u8, w: u8, cause: &str) {
+        let Some([(fewest, small), (most, large)]) = extremes else { return };
+        if *fewest < r.max(w) {
+            self.add(cause, &|when| say::impossible(when, r.max(w), small, fewest));
+        }
+        if r + w <= *most {
+            self.add(cause, &|when| say::disjoint(when, r, w, large, most));
+        }
+    }
+
+    fn add(&mut self, cause: &str, sentence: &dyn Fn(&str) -> String) {
+        let problem = sentence("");
+        if !self.reported.contains(&problem) {
+            self.reported.push(problem);
+            self.sentences.push(sentence(cause));
+        }
+    }
+
+    fn check_settings(
+        &mut self,
+        extremes: &Option<[Replicas; 2]>,
+        settings: &Settings,
+        cause: &str,
+    ) {
+        if settings.strictness == Strictness::Local {
+            self.check(extremes, settings.quorum.r(), settings.quorum.w(), cause);
+        }
+    }
+}
+
+/// One sentence for each such problem up to a time, with the command that caused it.
+pub(super) fn warnings(setup: &Setup, trace: &Trace, until: Time) -> Vec<String> {
+    if setup.zones.is_empty() {
+        return Vec::new();
+    }
+    let mut settings = Settings::of(setup);
+    let mut membership = Membership::founding(setup.ring().into(), setup.quorum.n());
+    let mut replicas = extremes(&membership, setup);
+    let (mut found, mut cause) = (Warnings::default(), String::from(say::AT_START));
+    let (mut last_change, mut last_command) = (String::new(), None);
+    // Commands of one instant are judged together, since R, W and the mode are set one by one.
+    let mut unchecked: Option<Time> = None;
+    found.check_settings(&replicas, &settings, &cause);
+    trace.show(0, trace.count_until(Moment::end_of(until)), |_, record| {
+        let now = record.moment.time;
+        if unchecked.take_if(|since| *since < now).is_some() {
+            found.check_settings(&replicas, &settings, &cause);
+        }
+        match &record.event {
+            TraceEvent::CommandApplied { command, .. } => {
+                settings.apply(command);
+                match command {
+                    Command::Membership { change, .. } => last_change = say::after(change, now),
+                    Command::Set(Setting::R(_) | Setting::W(_) | Setting::Mode(_)) => {
+                        (cause, unchecked) = (say::after(command, now), Some(now));
+                    }
+                    Command::Operation(operation) => {
+                        let has_options =
+                            operation.needed.is_some() || operation.strictness.is_some();
+                        last_command =
+                            has_options.then(|| (operation.request, say::after(command, now)));
+                    }
+                    _ => {}
+                }
+            }
+            TraceEvent::DiskAsked { operation: Operation::Keep { history }, .. } => {
+                let mut all = (*membership.history).clone();
+                all.merge(history);
+                if all == *membership.history {
+                    return;
+                }
+                let next = membership.with(all);
+                if !next.has_rings_of(&membership) {
+                    replicas = extremes(&next, setup);
+                    (cause, unchecked) = (last_change.clone(), Some(now));
+                }
+                membership = next;
+            }
+            TraceEvent::OperationStarted(started) if started.strictness == Strictness::Local => {
+                let (r, w) = match started.access {
+                    Access::Get { .. } => (started.needed, settings.quorum.w()),
+                    Access::Put { .. } => (settings.quorum.r(), started.needed),
+                };
+                if let Some((_, cause)) = last_command.take_if(|(it, _)| *it == started.request) {
+                    found.check(&replicas, r, w, &cause);
+                }
+            }
+            _ => {}
+        }
+    });
+    found.check_settings(&replicas, &settings, &cause);
+    found.sentences
+}
