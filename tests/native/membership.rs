@@ -1,5 +1,8 @@
 //! A cluster that grows node by node; and no node is special.
 
+mod guarantees;
+mod search;
+
 use std::fmt::Write;
 
 use dynamo_check::{findings, unmet};

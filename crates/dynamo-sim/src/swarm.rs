@@ -15,8 +15,9 @@ mod timing;
 use alloc::format;
 use alloc::vec::Vec;
 
-use dynamo_core::{Detector, Duration, Key, Knob, NodeId};
+use dynamo_core::{Detector, Duration, EngineKind, Key, Knob, NodeId};
 
+use crate::chance::Seed;
 use crate::rate::Rate;
 use crate::script::{Command, Script, Setting, Setup, Workload};
 use crate::time::{Moment, Time};
@@ -27,6 +28,7 @@ use faults::{
     restore_backups,
 };
 use members::{change_members, change_ring, repairs};
+use procedures::Topic;
 pub use search::{FaultKind, PutMix, script_with};
 use setup::{choose_execution, choose_layout, choose_operations, choose_placement, choose_storage};
 use timing::{change_timing, choose_intervals, choose_timeouts};
@@ -48,6 +50,11 @@ enum Weather {
 /// The run of a seed.
 pub fn script(seed: u64) -> Script {
     let draw = |purpose| Draw::new(seed, purpose);
+    match draw("topic").below(100) {
+        0..5 => return focused(seed, Topic::LocalQuorums),
+        5..8 => return focused(seed, Topic::LastWriteWins),
+        _ => {}
+    }
     let weather = match draw("weather").below(100) {
         0..15 => Weather::Calm,
         15..25 => Weather::OneBadNode,
@@ -77,6 +84,18 @@ pub fn script(seed: u64) -> Script {
         nodes.push(after.joiner);
         nodes.retain(|node| Some(*node) != after.gone);
     }
+    end_quietly(&mut script, time + Duration::millis(100), nodes);
+    script
+}
+
+fn focused(seed: u64, topic: Topic) -> Script {
+    let draw = |purpose| Draw::new(seed, purpose);
+    let mut setup = Setup { seed: Seed(seed), ..Setup::default() };
+    setup.config.engine = draw("storage").pick(&[EngineKind::Memory, EngineKind::Log]);
+    choose_execution(&mut draw("execution"), &mut setup);
+    let mut script = Script::new(setup);
+    script.about.push(format!("# Drawn from seed {seed}."));
+    let (time, nodes) = procedures::focus(&mut draw("focus"), &mut script, topic);
     end_quietly(&mut script, time + Duration::millis(100), nodes);
     script
 }

@@ -1,9 +1,15 @@
 //! Draws what operators do, step by step, with a fault in the middle and a client at work.
 
+mod timestamps;
+mod zones;
+
 use alloc::format;
+use alloc::string::String;
 use alloc::vec::Vec;
 
-use dynamo_core::{Change, ClientId, Duration, Key, Member, NodeId, RequestId, Strategy, Value};
+use dynamo_core::{
+    Change, ClientId, CoordinatorChoice, Duration, Key, Member, NodeId, RequestId, Strategy, Value,
+};
 
 use super::draw::Draw;
 use crate::machine::MachineFault;
@@ -103,6 +109,31 @@ pub(super) fn procedure(
     Aftermath { end: operator.now.max(end), joiner, gone }
 }
 
+/// A run about one topic, whose faults are too rare among independently drawn commands.
+#[derive(Clone, Copy)]
+pub(super) enum Topic {
+    LocalQuorums,
+    LastWriteWins,
+}
+
+/// Adapts the setup to a topic and adds its commands. Returns their end and the nodes to restart.
+pub(super) fn focus(draw: &mut Draw, script: &mut Script, topic: Topic) -> (Time, Vec<NodeId>) {
+    let keys: Vec<Key> = (1..=10).filter_map(|it| Key::new(format!("k{it}")).ok()).collect();
+    // These would soon bring the replicas up to date, and hide a missed write.
+    if draw.percent(75) {
+        let config = &mut script.setup.config;
+        config.exchange_every = Some(Duration::seconds(60));
+        config.read_repair = false;
+        config.hinted_handoff = config.coordinator == CoordinatorChoice::Asked;
+    }
+    let mut operator = Operator { draw, script, keys: &keys, now: Time::ZERO };
+    let nodes = match topic {
+        Topic::LocalQuorums => operator.change_zones(),
+        Topic::LastWriteWins => operator.overwrite_blindly(),
+    };
+    (operator.now, nodes)
+}
+
 impl Operator<'_> {
     fn any_node(&mut self) -> NodeId {
         NodeId(self.draw.between(1, self.script.setup.nodes.into()) as u16)
@@ -136,7 +167,18 @@ impl Operator<'_> {
     }
 
     fn request(&mut self, kind: OperationKind, key: &Key) {
-        self.give(Command::Operation(self.operation(CLIENT, kind, key)));
+        self.request_as(CLIENT, kind, key);
+    }
+
+    fn request_as(&mut self, client: ClientId, kind: OperationKind, key: &Key) {
+        self.give(Command::Operation(self.operation(client, kind, key)));
+    }
+
+    /// Without a value, it is a delete.
+    fn put(&mut self, client: ClientId, key: &Key, value: Option<String>, via: Option<NodeId>) {
+        let value = value.and_then(|it| Value::new(it).ok());
+        let put = OperationKind::Put { value, context: ContextChoice::Held };
+        self.give(Command::Operation(OperationCommand { via, ..self.operation(client, put, key) }));
     }
 
     /// With R = 1, a single wrong response decides the result.
