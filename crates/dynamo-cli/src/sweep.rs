@@ -1,6 +1,8 @@
 //! `dynamo sweep` without a file: checks random scripts on all cores. Each script is derived from a
 //! seed, so the seed is enough to reproduce a failure. With a file, see `experiment.rs`.
 
+mod classes;
+
 use std::collections::BTreeSet;
 use std::env;
 use std::fs;
@@ -18,6 +20,7 @@ use rayon::prelude::*;
 use crate::panics::with_seed;
 use crate::shrink::MOST_TRIES;
 use crate::{Outcome, Verdict, experiment, print, progress, write};
+use classes::Classes;
 
 /// Runs between two saves of the seed to resume at.
 const SAVE_EVERY: u64 = 1_000;
@@ -40,6 +43,9 @@ pub struct Arguments {
     /// Print the script for --seed instead of running it
     #[arg(long, requires = "seed")]
     print: bool,
+    /// Continue after a violation, and group the failing seeds by check and cause
+    #[arg(long)]
+    keep_going: bool,
     /// Directory for minimized failing scripts and the seed to resume at
     #[arg(long, default_value = "dynamo-sweep")]
     folder: PathBuf,
@@ -49,14 +55,17 @@ pub struct Arguments {
 pub fn warn_about_ignored_flags(matches: &ArgMatches) {
     let is_given = |flag: &str| matches.value_source(flag) == Some(ValueSource::CommandLine);
     let (mode, ignored): (_, &[&str]) = if is_given("file") {
-        ("with a file; use --seeds and --output", &["count", "from", "seed", "print", "folder"])
+        (
+            "with a file; use --seeds and --output",
+            &["count", "from", "seed", "print", "folder", "keep_going"],
+        )
     } else if is_given("seed") {
-        ("with --seed", &["count", "from", "seeds", "shard"])
+        ("with --seed", &["count", "from", "seeds", "shard", "keep_going"])
     } else {
         ("without a file; use --from and --count", &["seeds", "shard"])
     };
     for flag in ignored.iter().filter(|flag| is_given(flag)) {
-        eprintln!("warning: --{flag} has no effect {mode}");
+        eprintln!("warning: --{} has no effect {mode}", flag.replace('_', "-"));
     }
 }
 
@@ -79,10 +88,22 @@ pub fn sweep(arguments: &Arguments) -> Outcome<Verdict> {
     let from = arguments.from.or_else(noted).unwrap_or(0);
     let to = from.saturating_add(arguments.count);
     println!("seeds {from} to {}; if interrupted, the next sweep resumes", to.saturating_sub(1));
-    let played = play(from..to, check_seed, |next| write(&note, &next.to_string()))?;
+    let played =
+        play(from..to, arguments.keep_going, check_seed, |next| write(&note, &next.to_string()))?;
     print(&table(&played.coverage))?;
     print(&exemptions(&played.coverage))?;
-    if let Some(seed) = played.failed {
+    if arguments.keep_going {
+        let mut verdicts = Vec::new();
+        for seed in played.failed.first_seeds() {
+            verdicts.push(explain(arguments, seed)?);
+        }
+        print(&played.failed.summary(to - from))?;
+        if let Some(verdict) =
+            verdicts.into_iter().min_by_key(|it| !matches!(it, Verdict::Violated))
+        {
+            return Ok(verdict);
+        }
+    } else if let Some(seed) = played.failed.first_seeds().min() {
         return explain(arguments, seed);
     }
     let missed = played.coverage.missed();
@@ -120,15 +141,16 @@ fn fails(verdict: &dynamo_lab::Verdict) -> bool {
 
 #[derive(Default)]
 struct Played {
-    /// The lowest failing seed.
-    failed: Option<u64>,
+    failed: Classes,
     coverage: Coverage,
     records: u64,
 }
 
-/// Checks seeds on all cores until one fails. `save` regularly receives the seed to resume at.
+/// Checks seeds on all cores until one fails, or all of them with `keep_going`. `save` regularly
+/// receives the seed to resume at.
 fn play(
     seeds: Range<u64>,
+    keep_going: bool,
     check: impl Fn(u64) -> dynamo_lab::Verdict + Sync,
     save: impl Fn(u64) -> Outcome<()> + Sync,
 ) -> Outcome<Played> {
@@ -147,11 +169,14 @@ fn play(
         let (played, resume) = &mut *shared.lock().unwrap_or_else(PoisonError::into_inner);
         played.coverage.add(&verdict.coverage);
         played.records += u64::from(verdict.records);
-        if fails(&verdict) {
-            stop.store(true, Ordering::Relaxed);
-            played.failed = Some(played.failed.map_or(seed, |other| other.min(seed)));
-        } else {
-            resume.pass(seed);
+        match played.failed.add(seed, &verdict) {
+            Some(_) if !keep_going => stop.store(true, Ordering::Relaxed),
+            Some(result) => {
+                // A resumed sweep does not repeat this seed, so it is reported at once.
+                bar.suspend(|| print(&format!("seed {seed}: {result}\n")))?;
+                resume.pass(seed);
+            }
+            None => resume.pass(seed),
         }
         bar.inc(1);
         if bar.position().is_multiple_of(SAVE_EVERY) {
@@ -231,7 +256,7 @@ mod tests {
     }
 
     #[test]
-    fn a_sweep_stops_at_the_lowest_failing_seed_and_resumes_there() {
+    fn a_sweep_stops_at_the_lowest_failing_seed_and_resumes_there_unless_it_keeps_going() {
         let passing = "dynamo 1\nsetup nodes=1 n=1\nuntil 1ms\n";
         let truncated = "dynamo 1\nsetup nodes=1 n=1\nat 3599s workload length=10s\n";
         let check = |seed| {
@@ -243,8 +268,15 @@ mod tests {
             saved.lock().expect("no panic").push(next);
             Ok(())
         };
-        assert_eq!(play(10..u64::MAX, check, save).expect("a sweep").failed, Some(1_500));
-        let saved = saved.into_inner().expect("no panic");
-        assert!(matches!(saved[..], [10, 10..=1_010, 1_500]), "{saved:?}");
+        let take_saved = || std::mem::take(&mut *saved.lock().expect("no panic"));
+        let stopped = play(10..u64::MAX, false, check, save).expect("a sweep");
+        assert_eq!(stopped.failed.first_seeds().min(), Some(1_500));
+        let seeds = take_saved();
+        assert!(matches!(seeds[..], [10, 10..=1_010, 1_500]), "{seeds:?}");
+
+        let summary = play(1_490..1_504, true, check, save).expect("a sweep").failed.summary(14);
+        assert!(summary.contains("3 of 14 seeds failed"), "{summary}");
+        assert!(summary.contains("seeds 1500, 1502, 1503"), "{summary}");
+        assert_eq!(take_saved(), [1_490, 1_504]);
     }
 }
