@@ -193,4 +193,14 @@ fn a_write_that_a_fence_discarded_is_explained() {
         "counted",
         &["c2.1 of k", "it was fenced; stop a node"],
     );
+    assert_says(&finding(&run, "durability"), "excused", &["c2.1", "was removed and fenced"]);
+}
+
+#[test]
+fn an_own_write_that_lost_to_a_skewed_clock_blames_the_clock() {
+    let run = play(
+        "nodes=3 versions=lww; at 0s clock n1 +5s; at 0s c2 put k old via n1; \
+         at 1s c1 put k new via n2; at 2s c1 get k",
+    );
+    assert_says(&finding(&run, "sessions"), "counted", &["c1.2 missed", "clock skew", "on n1"]);
 }

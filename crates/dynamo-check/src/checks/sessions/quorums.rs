@@ -7,12 +7,14 @@
 use alloc::string::String;
 
 use dynamo_core::collections::{Map, Set};
-use dynamo_core::{Endpoint, Fact, Key, NodeId, Replica, RequestId, Strictness, Versioning, Zone};
+use dynamo_core::{Endpoint, Fact, NodeId, Replica, RequestId, Strictness, Versioning, Zone};
 use dynamo_sim::trace::{Ended, Started};
 use dynamo_sim::{EventId, TraceEvent};
 use dynamo_words::missed as say;
 
 use crate::known::Known;
+use crate::oracle::Overruled;
+use crate::reasons;
 
 /// Why two quorums need not share a replica.
 #[derive(Clone, Copy, Debug)]
@@ -165,19 +167,19 @@ impl Quorums {
     }
 }
 
-fn is_on_no_disk(put: RequestId, key: &Key, known: &Known) -> bool {
-    !known.oracle.puts.is_covered(put, &known.oracle.live(key))
-}
-
 /// The cause and the remedy for a get that missed a put. Without a gap, their quorums overlapped.
 pub(crate) fn why_missed(put: RequestId, get: &Started, gap: Option<Gap>, known: &Known) -> String {
     let setup = known.cluster.setup();
     let (r, w) = (get.needed, known.oracle.operation(put).map_or(0, |it| it.needed));
-    let is_lost = is_on_no_disk(put, &get.key, known);
+    let puts = &known.oracle.puts;
+    let is_lost = !puts.is_covered(put, &known.oracle.live(&get.key));
     let was_replaced = gap.is_none() || is_lost && !matches!(gap, Some(Gap::DiskFault));
+    // A higher timestamp from a partition covers the put, so it cannot be why a read missed it.
+    if let Some(why) = puts.overruled(put).filter(|it| !matches!(it, Overruled::Partition(_))) {
+        return say::overruled(reasons::overruled(why, known));
+    }
     let text = match gap {
-        _ if known.oracle.puts.is_victim_of_forgery(put) => say::FORGED,
-        _ if was_replaced && setup.config.versions == Versioning::Newest => say::LAST_WRITE_WINS,
+        _ if puts.is_victim_of_forgery(put) => say::FORGED,
         _ if was_replaced && setup.config.versions == Versioning::Clocks => say::CLOCKS,
         None => say::BUG,
         Some(Gap::FormerMember) => say::FORMER_MEMBER,
