@@ -49,7 +49,6 @@ pub struct Sessions {
     sessions: Map<(ClientId, Key), Shared<Session>>,
     open: Map<RequestId, Open>,
     quorums: Quorums,
-    reads: u32,
     /// The number of requests that failed or timed out.
     skipped: u32,
     has_breach: bool,
@@ -97,7 +96,6 @@ impl Sessions {
             }
             Ended::Found { siblings } => {
                 let found = siblings.iter().map(|sibling| sibling.request).collect();
-                self.reads += 1;
                 self.judge(started, &open, &found, step);
                 drop(open);
                 self.session(of).read.extend(found);
@@ -131,7 +129,7 @@ impl Check for Sessions {
 
     fn eventually(&self, _: Time, _: &Known) -> Option<Finding> {
         (self.skipped > 0 && !self.has_breach).then(|| Finding {
-            detail: Some(say::successful(self.reads) + &say::incomplete(self.skipped)),
+            detail: Some(say::incomplete(self.skipped)),
             ..Finding::plain(NAME, Status::Holds)
         })
     }

@@ -8,17 +8,12 @@ texts! {
     own_write(get, put, key, why) = "{get} missed its client's own write {put} of {key} {why}";
     earlier_read(get, put, key, why) = "{get} missed the write {put} of {key}, which its client had read before, {why}";
     unguaranteed(count) = {
-        1 => "no read missed a write that overlapping quorums guarantee; skipped 1 stale read without that guarantee: ",
-        _ => "no read missed a write that overlapping quorums guarantee; skipped {count} stale reads without that guarantee, of which the first is this: ",
-    };
-    successful(reads) = {
-        0 => "no read succeeded, so there was nothing to check",
-        1 => "the only successful read missed nothing that its client had written",
-        _ => "none of {reads} successful reads missed what its client had written or read before",
+        1 => "skipped 1 stale read that R + W > N does not cover: ",
+        _ => "skipped {count} stale reads that R + W > N does not cover, for example: ",
     };
     incomplete(count) = {
-        1 => "; skipped 1 request that failed or timed out",
-        _ => "; skipped {count} requests that failed or timed out",
+        1 => "skipped 1 request that failed or timed out",
+        _ => "skipped {count} requests that failed or timed out",
     };
 
     small_quorums(r, w, n) = "because R + W = {r} + {w} does not exceed N = {n}; raise R or W";
