@@ -30,7 +30,7 @@ journey("the first screen compares N, R and W for the current cluster", SLOW, as
   await said(page).getByText("Based on 612 runs.").waitFor(SLOW);
   await room(page).getByText(/^Choose N=3 R=2 W=2 strict: 99\.9% of reads and of writes succeed within 300 ms/).waitFor();
   const rows = table(page).locator("tbody tr");
-  assert.match(await rows.first().innerText(), /^N=3 R=2 W=2 strict\s+★ Best choice(\s+\d+ ms\s+\d+–\d+){2}(\s+none observed\s+in [\d,]+){3}$/);
+  assert.match(await rows.first().innerText(), /^N=3 R=2 W=2 strict\s+★ Best choice(\s+\d+ ms\s+\d+–\d+\s+p50 [\d.]+ ms){2}(\s+none observed\s+in [\d,]+){3}$/);
   await clean(page, "the table", { part: ".tool" });
   await fits(page, "the table");
 
@@ -61,7 +61,7 @@ journey("the inputs of the table are checked, and travel in a link", { hash: "#f
 
   const other = await context.newPage();
   await opened(other, link);
-  await said(other).getByText("Based on 172 runs.").waitFor(SLOW);
+  await said(other).getByText("Based on 88 runs.").waitFor(SLOW);
   await table(other).getByText(/^2 nodes, message latency 20 ms \(p99 80 ms\).* cuts off 1 of 2 nodes/).waitFor();
   const both = table(other).locator("tbody", { hasText: "N=2 R=2 W=2" });
   await both.getByRole("row", { name: /^Cut-off clients .*100%/ }).waitFor();

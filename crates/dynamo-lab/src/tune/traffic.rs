@@ -1,7 +1,7 @@
 //! The script that all rows share: the cluster, its timeouts, the workload and the failure.
 //!
 //! Nodes and keys are evenly spaced on the ring, so that every node is a primary of the same share
-//! of the keys. Client i is in the zone of node i.
+//! of the keys. Client i is in the data centre of node i.
 
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -18,6 +18,10 @@ use crate::picture::{thousands, time};
 
 /// Requests of one run are correlated, so runs are short.
 const REQUESTS_PER_KEY: u64 = 20;
+/// Runs with a failure are longer, so that most of their requests count.
+const MIN_AFTER_FAILURE: u64 = 400;
+/// Keeps the largest cluster within the limit on the requests of a workload.
+const MAX_UNCOUNTED: u64 = 1_500;
 /// Counted requests of each row. The most is enough for p99.9 of a tenth of them.
 const REQUESTS: (f64, f64) = (8_600.0, 43_000.0);
 
@@ -26,6 +30,8 @@ const REQUESTS: (f64, f64) = (8_600.0, 43_000.0);
 pub(super) struct Traffic {
     keys: u64,
     rate: u64,
+    /// Counted requests of one run.
+    requests: u64,
     /// The timeout for a replica's response.
     timeout: u64,
     fails_at: u64,
@@ -44,20 +50,25 @@ impl Traffic {
         // The lower bounds keep disks from queueing, and a timeout from lasting many requests.
         let latency = inputs.median.as_micros().max(4_000).max(timeout / 30);
         let rate = (keys * 100_000 / latency).clamp(1, 1_000);
-        let counted = keys * REQUESTS_PER_KEY * 1_000 / rate * 1_000;
-        // A real outage lasts far longer than its detection, which would dominate a short run.
-        let (fails_at, counted_from) = match inputs.scenario {
-            Scenario::None => (0, 0),
-            _ => (counted / 5, counted * 3 / 5 + 2 * timeout),
-        };
-        Traffic { keys, rate, timeout, fails_at, counted_from, length: counted_from + counted }
+        let time_of = |requests: u64| requests * 1_000 / rate * 1_000;
+        let mut requests = keys * REQUESTS_PER_KEY;
+        let (mut fails_at, mut counted_from) = (0, 0);
+        if inputs.scenario != Scenario::None {
+            // A real outage lasts far longer than its detection, which would dominate a short run.
+            // A node detects it only when it needs a failed one, so that takes many requests.
+            fails_at = time_of(4 * keys);
+            counted_from = time_of((24 * keys).min(MAX_UNCOUNTED)) + 2 * timeout;
+            requests = requests.max(MIN_AFTER_FAILURE);
+        }
+        let length = counted_from + time_of(requests);
+        Traffic { keys, rate, requests, timeout, fails_at, counted_from, length }
     }
 
     /// Enough runs for the target percentile of both reads and writes, unless one kind is rare.
     pub(super) fn runs(&self, inputs: &Inputs) -> u64 {
         let rarer = inputs.read_share().min(1.0 - inputs.read_share());
         let needed = if rarer > 0.0 { 1.075 * enough(inputs) as f64 / rarer } else { 0.0 };
-        (needed.clamp(REQUESTS.0, REQUESTS.1) as u64).div_ceil(self.keys * REQUESTS_PER_KEY)
+        (needed.clamp(REQUESTS.0, REQUESTS.1) as u64).div_ceil(self.requests)
     }
 
     pub(super) fn scope(&self, inputs: &Inputs) -> Scope {
@@ -154,16 +165,13 @@ fn list(inputs: &Inputs, letter: char, is_listed: &dyn Fn(u16) -> bool) -> Strin
 
 /// The setup fields for zones.
 fn zones(inputs: &Inputs) -> String {
-    let (name, count, delay) = match (inputs.data_centres, inputs.scenario) {
-        // Only a zone keeps the load balancer from sending cut-off clients across the partition.
-        // A zone for each node leaves the preference lists as they are without zones.
-        (1, Scenario::Partition) => ("rack", inputs.nodes, Duration::ZERO),
-        (1, _) => return String::new(),
-        (count, _) => ("dc", count, inputs.delay),
-    };
+    let Inputs { data_centres: count, delay, .. } = *inputs;
+    if count == 1 {
+        return String::new();
+    }
     let [nodes, clients] = ['n', 'c'].map(|letter| {
         let members = |zone: u16| list(inputs, letter, &|node| node % count == zone % count);
-        let zones = (1..=count).map(|zone| format!("{name}{zone}:{}", members(zone)));
+        let zones = (1..=count).map(|zone| format!("dc{zone}:{}", members(zone)));
         zones.collect::<Vec<_>>().join(", ")
     });
     format!(" zones=\"{nodes}\" client-zones=\"{clients}\" zone-delay={delay}")

@@ -85,7 +85,7 @@ fn unavailable(it: Configuration, needed: u8, reached: &[u8]) -> f64 {
 #[test]
 fn failures_with_nodes_down_follow_the_quorum_arithmetic() {
     for (failure, up) in [("one-down", &[1, 2, 3, 4][..]), ("two-down", &[1, 2, 3])] {
-        let (table, study) = studied(&format!("failure={failure}"), 3);
+        let (table, study) = studied(&format!("failure={failure}"), 1);
         for (Row { configuration: it, .. }, result) in table.rows.iter().zip(study.results()) {
             for (kind, needed) in [(Measure::Get, it.r), (Measure::Put, it.w)] {
                 let (failed, all) = result.failed(kind);
@@ -103,7 +103,7 @@ fn failures_with_nodes_down_follow_the_quorum_arithmetic() {
 
 #[test]
 fn each_side_of_a_partition_follows_the_quorum_arithmetic() {
-    let (table, _) = studied("failure=partition&percentile=99", 3);
+    let (table, _) = studied("failure=partition&percentile=99", 2);
     for Row { configuration: it, figures, sides, .. } in &table.rows {
         let failures = sides.iter().map(|(_, side)| &side.columns[2]);
         assert_eq!(failures.map(|it| it.samples).sum::<u64>(), figures.columns[2].samples);
@@ -123,7 +123,7 @@ fn each_side_of_a_partition_follows_the_quorum_arithmetic() {
 
 #[test]
 fn a_lost_data_centre_loses_only_writes_that_no_other_had_acknowledged() {
-    let (table, _) = studied("nodes=3&data-centres=3&failure=data-centre-lost&percentile=95", 4);
+    let (table, _) = studied("nodes=3&data-centres=3&failure=data-centre-lost&percentile=95", 3);
     for Row { configuration: it, figures, .. } in &table.rows {
         assert_eq!(figures.columns[4].value > Some(0.0), it.w == 1, "{it}");
         assert_eq!(figures.columns[2].value > Some(0.0), it.r == 3 || it.w == 3, "{it}");
@@ -188,6 +188,7 @@ fn every_valid_extreme_has_rows_whose_scripts_can_be_read_back() {
     for text in [
         "nodes=64&p50=0.001&p99=2s&failure=partition",
         "nodes=64&data-centres=5&delay=1s&p50=2s&p99=2s&failure=data-centre-lost&reads=0",
+        "nodes=64&p50=1&p99=100&failure=two-down",
         "nodes=2&data-centres=2&delay=0&failure=partition&reads=100",
         "nodes=3&failure=two-down&reads=99.9",
     ] {

@@ -4,7 +4,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use dynamo_lab::study::Study;
-use dynamo_lab::tune::{Figures, Input, Row, Tuning, Verdict};
+use dynamo_lab::tune::{Figure, Figures, Input, Row, Tuning, Verdict};
 use dynamo_words::{lab, tune as say};
 use yew::prelude::*;
 
@@ -99,10 +99,10 @@ pub fn Results(props: &ResultsProps) -> Html {
                             <small>{ say::beaten_by(rows[by].configuration) }</small>
                         }
                     </td>
-                    { cells(&row.figures) }
+                    { cells(&row.figures, &row.figures.medians) }
                 </tr>
                 { for row.sides.iter().map(|(name, figures)| html! {
-                    <tr class="tune-side"><th scope="row" colspan="2">{ *name }</th>{ cells(figures) }</tr>
+                    <tr class="tune-side"><th scope="row" colspan="2">{ *name }</th>{ cells(figures, &[]) }</tr>
                 }) }
             </tbody>
         }
@@ -120,9 +120,17 @@ pub fn Results(props: &ResultsProps) -> Html {
     }
 }
 
-fn cells(figures: &Figures) -> Html {
-    let cells = figures.columns.iter().map(|figure| {
-        html! { <td>{ &figure.text }{ " " }<small>{ &figure.uncertainty }</small></td> }
+/// The first cells also show these medians.
+fn cells(figures: &Figures, medians: &[Figure]) -> Html {
+    let cells = figures.columns.iter().enumerate().map(|(column, figure)| {
+        html! {
+            <td>
+                { &figure.text }{ " " }<small>{ &figure.uncertainty }</small>
+                if let Some(median) = medians.get(column).filter(|it| it.value.is_some()) {
+                    <div class="tune-median">{ say::median(&median.text) }</div>
+                }
+            </td>
+        }
     });
     cells.collect()
 }
