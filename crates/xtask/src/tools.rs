@@ -38,6 +38,9 @@ pub enum Tool {
 const TRUNK: &str = "0.21.14";
 /// Every later Trunk reads `Trunk.toml`, too.
 const TRUNK_SERIES: &str = "0.21.0";
+/// Trunk pins libdeflate-sys 1.23.1, whose AVX-512 code has attributes that GCC 16 rejects.
+const WITHOUT_AVX512: &str = "-DLIBDEFLATE_ASSEMBLER_DOES_NOT_SUPPORT_AVX512VNNI \
+                              -DLIBDEFLATE_ASSEMBLER_DOES_NOT_SUPPORT_VPCLMULQDQ";
 const CARGO_DENY: &str = "0.20.2";
 const CARGO_FUZZ: &str = "0.13.2";
 const CARGO_MUTANTS: &str = "27.1.0";
@@ -235,24 +238,20 @@ fn cargo_install(package: &str, version: &str, more: &[&str]) -> Outcome {
     // The tools share many dependencies, which one directory compiles once.
     install.env("CARGO_TARGET_DIR", shell::root().join("target").join("tools"));
     install.env_remove("RUSTFLAGS");
+    let flags = env::var("CFLAGS").unwrap_or_default();
+    install.env("CFLAGS", format!("{flags} {WITHOUT_AVX512}"));
     shell::run(&mut install).map_err(|error| format!("{error}\n{}", advice(package, version)))
 }
 
 /// What to do after a tool has failed to compile.
 fn advice(package: &str, version: &str) -> String {
     let bin = shell::cargo_home().join("bin");
-    let mut advice = format!(
+    format!(
         "Cannot install {package} {version}. Fix the error above, or put a prebuilt binary of that \
          version into {} (for example with `cargo binstall {package}@{version}`). Then repeat \
          this command.",
         bin.display()
-    );
-    if package == "trunk" {
-        advice += "\nIf the error names libdeflate-sys and `no-evex512`, GCC is too new for this \
-                   Trunk. Repeat this command with CC=gcc-15 or an older GCC, or install \
-                   micromamba, with which it takes Trunk from conda-forge.";
-    }
-    advice
+    )
 }
 
 /// The first of these programs that exists: the one an environment variable names, then by name.
