@@ -29,7 +29,7 @@ export async function push(page, role, name, within = page) {
 // A field: what stands in it goes, and Enter sends it where asked.
 export async function type(page, name, text, { enter = false, within = page } = {}) {
   await reach(page, within.getByRole("textbox", { name, exact: true }).first());
-  await page.keyboard.press("Control+a");
+  await page.keyboard.press("ControlOrMeta+a");
   await page.keyboard.type(text);
   if (enter) await page.keyboard.press("Enter");
 }
