@@ -70,7 +70,8 @@ impl Cluster {
         };
         let started = Input::Started { kept: disk.history().cloned() };
         self.disks.insert(id, disk);
-        self.nodes.insert(id, Node::new(boot, self.config.clone(), self.ring.clone()));
+        let node = Node::try_new(boot, self.config.clone(), self.ring.clone());
+        self.nodes.insert(id, node.expect("a valid configuration"));
         self.step(id, started);
     }
 

@@ -70,6 +70,8 @@
 //! if its key or value differs: it emits [`Fact::KnowsAlready`] and sends no response. To retry a
 //! request, send [`Message::PutAgain`] or [`Message::GetAgain`] with the same ID.
 //!
+//! R and W are the `needed` of each request, from 1 to N. A node from [`Node::try_new`] refuses 0.
+//!
 //! By default [`Shared`] is `Rc`, so a [`Node`] stays on one thread. The feature `threads` makes it
 //! `Arc`, and `Node` is then `Send`.
 //!
@@ -102,6 +104,7 @@
 //! | 4.5, 4.6 | the replica side of reads and writes | `node/replica.rs` |
 //! | 4.5, 5 | coordinator selection and forwarding | `node/forward.rs` |
 //! | 5 | read repair | `node/read_repair.rs` |
+//! | | request validation | `node/validation.rs` |
 //! | | client retries | `node/retry.rs` |
 //! | 4.6 | hinted handoff | `node/handoff.rs` |
 //! | 4.7 | anti-entropy | `node/sync.rs`, `node/sync/` |

@@ -28,6 +28,7 @@ pub mod retry;
 mod routing;
 pub mod sync;
 pub mod transfer;
+mod validation;
 
 use alloc::boxed::Box;
 
@@ -68,6 +69,8 @@ pub mod opinion {
 pub struct Node {
     boot: Boot,
     config: Shared<Config>,
+    /// Set by [`Node::try_new`].
+    validates_requests: bool,
     membership: Membership,
     /// The zone of a client's library. That of a node is in the ring.
     zone: Option<Zone>,
@@ -98,7 +101,11 @@ pub struct Node {
 const _: fn(Node) -> Box<dyn Send> = |node| Box::new(node);
 
 impl Node {
-    /// Like [`Node::new`], but validates the configuration.
+    /// Like [`Node::new`], but validates the configuration, and later each request.
+    ///
+    /// R and W belong to a request, not to [`Config`]. This node refuses a request whose `needed` is
+    /// 0 with [`Refusal::TooFewReachable`](crate::Refusal::TooFewReachable), in which both numbers
+    /// are 0, and asks no replica.
     ///
     /// ```
     /// use dynamo_core::{BadConfig, Boot, Config, Node, NodeId, Ring, Shared, Strategy};
@@ -120,11 +127,11 @@ impl Node {
         ring: Shared<Ring>,
     ) -> Result<Self, BadConfig> {
         config.validate()?;
-        Ok(Node::new(boot, config, ring))
+        Ok(Node { validates_requests: true, ..Node::new(boot, config, ring) })
     }
 
     /// A new process of a node, with the initial ring. Its first input is [`Input::Started`].
-    /// The configuration must be valid; [`Node::try_new`] checks that.
+    /// The configuration must be valid, and R and W at least 1; [`Node::try_new`] checks both.
     pub fn new(boot: Boot, config: Shared<Config>, ring: Shared<Ring>) -> Self {
         Node {
             boot,
@@ -132,6 +139,7 @@ impl Node {
             detector: detector::FailureDetector::new(boot.node, config.detector),
             membership: Membership::founding(ring, config.replicas),
             config,
+            validates_requests: false,
             bootstrap: None,
             zone: None,
             now: LocalTime(0),
@@ -157,6 +165,9 @@ impl Node {
     pub fn step(&mut self, now: LocalTime, input: Input, effects: &mut Effects) {
         self.detector.count_input();
         self.now = now;
+        if self.validates_requests && validation::refuse_empty_quorum(&input, effects) {
+            return;
+        }
         if self.bootstrap.is_some() {
             return self.step_bootstrap(input, effects);
         }
