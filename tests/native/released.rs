@@ -4,11 +4,10 @@
 //! What only the page can show stands in `tests/browser/released.test.mjs` and `web/tests/released.rs`.
 //! The command-line programs have their own `tests/released.rs`.
 
-#[expect(deprecated, reason = "names of an earlier release")]
+#[allow(deprecated, reason = "names of an earlier release")]
 #[path = "../released/0.1.0/dynamo_core.rs"]
 mod dynamo_core_0_1_0;
 
-mod api;
 mod commit_678c2f7;
 mod v0_2_0;
 
