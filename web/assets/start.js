@@ -51,14 +51,28 @@
   const program = async () => {
     if (files.wasm && window.origin !== "null") {
       const response = await fetch(new URL(files.wasm, document.baseURI));
-      // The code that compiles the module reports a failed download.
+      if (!response.ok) throw new Error(`${files.wasm}: ${response.status}`);
+      // `extract` reports a download that breaks off.
       showProgress(response).catch(() => {});
       return response;
     }
     if (files.wasm) await script(`${files.wasm}.js`);
     const bytes = Uint8Array.from(atob(globalThis.packedProgram), (letter) => letter.charCodeAt(0));
-    const unpacked = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("gzip"));
-    return new Response(unpacked, { headers: { "content-type": "application/wasm" } });
+    return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream("gzip")));
+  };
+
+  /**
+   * The release build wraps the module in another one, as an xz archive (web/publish/compress.mjs).
+   * @param {Response} response
+   */
+  const extract = async (response) => {
+    const module = await WebAssembly.compile(await response.arrayBuffer());
+    const [archive] = WebAssembly.Module.customSections(module, "xz");
+    if (!archive) return module;
+    // The decoder is a deferred script.
+    await parsed;
+    const stream = new globalThis["xz-decompress"].XzReadableStream(new Blob([archive]).stream());
+    return WebAssembly.compile(await new Response(stream).arrayBuffer());
   };
 
   // A slide deck says that its slide has come before the program can hear it: it is told again, once
@@ -74,7 +88,7 @@
   const run = async () => {
     // Where the whole page is one file, both are in it.
     if (!files.js) await parsed;
-    const wasm = program();
+    const wasm = program().then(extract);
     // Whoever waits for the other script first has not left this one alone.
     wasm.catch(() => {});
     if (files.js) await script(files.js);

@@ -5,9 +5,9 @@ import { join } from "node:path";
 import { DIST } from "./browser.mjs";
 import { bundle } from "./bundle.mjs";
 import { executable } from "./chrome.mjs";
+import { compress } from "./compress.mjs";
 import { draw } from "./drawings.mjs";
 import { release } from "./release.mjs";
-import { reorder } from "./reorder.mjs";
 import { packLessons } from "./scorm.mjs";
 
 // What the published page may do: its own files and nothing else. It stands here and not in index.html
@@ -45,7 +45,8 @@ function joinStyles() {
 }
 
 for (const name of readdirSync(DIST).filter((name) => name.endsWith(".wasm"))) {
-  reorder(join(DIST, name));
+  const decoder = await compress(join(DIST, name));
+  insert("</head>", `<script defer src="./${decoder}"></script>$&`);
   // For the progress bar in start.js.
   insert("</title>", `$&<meta name="program-size" content="${statSync(join(DIST, name)).size}" />`);
 }
