@@ -1,7 +1,9 @@
 //! The page: `trunk serve` while it is being worked on, and the release page in `dist/`, a folder
 //! that any web server can put under any path.
 
+use std::env;
 use std::fs;
+use std::path::PathBuf;
 use std::process::Stdio;
 
 use crate::baseline::{self, RELEASE_0_2_0};
@@ -65,8 +67,37 @@ pub fn build() -> Outcome {
     Ok(())
 }
 
-/// The step `size`: what the page in `dist/` takes is within the bar.
-pub fn check_size() -> Outcome {
+/// Where [`build_for_tests`] puts the page, so that `dist/` stays as it is.
+pub fn dev_folder() -> PathBuf {
+    root().join("target").join("dev-page")
+}
+
+/// Builds the page as `serve` does.
+pub fn build_for_tests() -> Outcome {
+    tools::ensure(&[Tool::Targets, Tool::WasmBindgen, Tool::Trunk])?;
+    capture(command("cargo").args(["fetch", "--locked"]))?.ok()?;
+    let mut trunk = command("trunk");
+    trunk.args(["build", "--locked", "--offline", "--dist"]).arg(dev_folder());
+    capture(trunk.env("TRUNK_SKIP_VERSION_CHECK", "true"))?.ok()?;
+    match stops_at_duplicate_keys("debug")? {
+        true => Ok(()),
+        false => Err("Enable Yew's debug assertions, or no test finds duplicate keys.".into()),
+    }
+}
+
+/// Whether the module that Cargo built into a profile's folder has Yew's assertion for keyed lists.
+fn stops_at_duplicate_keys(profile: &str) -> Outcome<bool> {
+    let target = root().join(env::var_os("CARGO_TARGET_DIR").unwrap_or("target".into()));
+    let path = target.join("wasm32-unknown-unknown").join(profile).join("playground.wasm");
+    let module = fs::read(&path).map_err(|it| format!("Cannot read {}: {it}.", path.display()))?;
+    Ok(String::from_utf8_lossy(&module).contains("duplicate key detected"))
+}
+
+/// The page in `dist/` is within its download budget, and survives a duplicate key.
+pub fn check_release() -> Outcome {
+    if stops_at_duplicate_keys("page")? {
+        return Err("Disable Yew's debug assertions: they would stop the released page.".into());
+    }
     match weigh()? {
         size if size <= BAR => Ok(()),
         size => Err(format!("The page takes {size} bytes with gzip, more than {BAR}.")),
@@ -87,8 +118,6 @@ fn flags() -> Outcome<String> {
     let mut flags = vec![
         format!("--remap-path-prefix={}=.", root().display()),
         format!("--remap-path-prefix={standard}=std"),
-        // Data follows the stack, and an address below 1 MiB takes one byte less in the code.
-        format!("-Clink-arg=-zstack-size={}", 576 * 1024),
     ];
     // One directory for each registry in use; its name differs from machine to machine.
     let crates = cargo_home().join("registry").join("src");

@@ -58,12 +58,15 @@ pub fn tap(finished: Outcome<Finished>) -> Report {
 /// Drops passed tests from TAP output and repeats the names of the failed ones at the end, which
 /// is the part of a long log that gets read.
 fn without_passed_tests(tap: &str) -> String {
-    let mut has_passed = false;
+    // The details of a test are indented further than its result.
+    let mut passed_at = None;
     let kept = tap.lines().filter(|line| {
-        has_passed = line.starts_with("ok ") || has_passed && line.starts_with("  ");
-        !has_passed && !line.starts_with("# Subtest: ")
+        let text = line.trim_start();
+        let depth = line.len() - text.len();
+        passed_at = passed_at.filter(|at| depth > *at).or(text.starts_with("ok ").then_some(depth));
+        passed_at.is_none() && !text.starts_with("# Subtest: ")
     });
-    let failed = tap.lines().filter(|line| line.starts_with("not ok "));
+    let failed = tap.lines().filter(|line| line.trim_start().starts_with("not ok "));
     kept.chain(failed).map(|line| format!("{line}\n")).collect()
 }
 
@@ -128,6 +131,15 @@ mod tests {
         assert_eq!(
             tap(finished(false, output)).output,
             "not ok 1 - put\n  error: timed out\n# pass 1\n# fail 1\nnot ok 1 - put\n"
+        );
+    }
+
+    #[test]
+    fn passed_tests_in_a_failed_suite_are_not_printed() {
+        let output = "    ok 1 - get\n      duration_ms: 3\n    not ok 2 - put\n      error: late\n";
+        assert_eq!(
+            tap(finished(false, &format!("{output}# fail 1\n"))).output,
+            "    not ok 2 - put\n      error: late\n# fail 1\n    not ok 2 - put\n"
         );
     }
 

@@ -33,26 +33,28 @@ pub const LINT: &[Step] = &[
     Step { name: "outside", needs: None, run: |_| outside().into() },
 ];
 
-/// The default test run.
+/// Tests, and the builds that they need.
 pub const TEST: &[Step] = &[
     Step { name: "tools", needs: None, run: |_| install().into() },
     Step { name: "native", needs: None, run: native },
+    Step { name: "slow", needs: None, run: slow },
+    Step { name: "model", needs: None, run: model },
+    Step { name: "semver", needs: None, run: |_| semver::check().into() },
+    Step { name: "dask", needs: None, run: |_| dask::check().into() },
     Step {
         name: "dist",
         needs: None,
-        run: |_| page::build().and_then(|()| page::check_size()).into(),
+        run: |_| page::build().and_then(|()| page::check_release()).into(),
     },
-    Step { name: "smoke", needs: Some("dist"), run: |_| chromium::smoke() },
-];
-
-/// What the default run leaves to `--rest`, `--full` and `--browsers`.
-pub const EXTRA: &[Step] = &[
+    Step { name: "dev", needs: None, run: |_| page::build_for_tests().into() },
+    Step { name: "smoke", needs: Some("dev"), run: |_| chromium::smoke() },
     Step { name: "remaining", needs: Some("dist"), run: |_| chromium::remaining() },
     Step { name: "journeys", needs: Some("dist"), run: chromium::all },
     Step { name: "browsers", needs: Some("dist"), run: |_| report::tap(browsers::run()) },
-    Step { name: "semver", needs: None, run: |_| semver::check().into() },
-    Step { name: "dask", needs: None, run: |_| dask::check().into() },
 ];
+
+/// The default test run. `--rest` runs the other steps.
+pub const DEFAULT: &[&str] = &["tools", "native", "dev", "smoke"];
 
 /// Removed steps, and what replaces them.
 pub const GONE: &[(&str, &str)] = &[
@@ -108,8 +110,33 @@ fn outside() -> Outcome {
     quiet(run.current_dir(env::temp_dir()))
 }
 
-/// Everything under `cargo test`, examples in the documentation included.
+/// Everything under `cargo test`, examples in the documentation included, but [`slow`] and [`model`].
 fn native(effort: Effort) -> Report {
+    let skipped = slow_tests().map(|name| format!("--skip={name}"));
+    report::libtest(capture(native_tests(effort).arg("--").args(skipped)))
+}
+
+fn slow(effort: Effort) -> Report {
+    report::libtest(capture(native_tests(effort).args(["--tests", "--"]).args(slow_tests())))
+}
+
+fn slow_tests() -> impl Iterator<Item = &'static str> {
+    let lines = include_str!("../../../tests/slow.txt").lines();
+    lines.filter(|line| !line.is_empty() && !line.starts_with('#'))
+}
+
+/// Keeps the feature that the model checker turns on, so that it reuses the build of the engine.
+fn native_tests(effort: Effort) -> Command {
+    let mut test = cargo_test(effort);
+    test.args(["--exclude=dynamo-exploration", "--features=dynamo-core/threads"]);
+    test
+}
+
+fn model(effort: Effort) -> Report {
+    report::libtest(capture(cargo_test(effort).arg("--test=exploration")))
+}
+
+fn cargo_test(effort: Effort) -> Command {
     let mut test = command("cargo");
     test.args(["test", "--locked", "--workspace", "--no-fail-fast"]);
     match effort {
@@ -117,5 +144,5 @@ fn native(effort: Effort) -> Report {
         // Run time dominates here, so it pays to optimise the tests too.
         Effort::Full => test.env("DYNAMO_FULL", "1"),
     };
-    report::libtest(capture(&mut test))
+    test
 }

@@ -4,13 +4,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 use std::fs;
 use std::path::PathBuf;
-use std::thread;
+use std::thread::{self, ScopedJoinHandle};
 use std::time::Instant;
 
 use crate::Outcome;
 use crate::report::Report;
 use crate::shell;
-use crate::steps::{EXTRA, GONE, LINT, TEST};
+use crate::steps::{DEFAULT, GONE, LINT, TEST};
 
 /// One thing that is checked.
 pub struct Step {
@@ -33,12 +33,12 @@ pub enum Effort {
 
 /// The subcommand `test`.
 pub fn test(args: &[String]) -> Outcome {
-    run(parse(TEST, args)?)
+    run(parse(DEFAULT.iter().copied().collect(), args)?)
 }
 
 /// The subcommand `lint`.
 pub fn lint(args: &[String]) -> Outcome {
-    run(parse(LINT, args)?)
+    run(parse(names(LINT), args)?)
 }
 
 struct Chosen {
@@ -46,9 +46,13 @@ struct Chosen {
     effort: Effort,
 }
 
-/// Selects steps. `default` are those that run without arguments.
-fn parse(default: &[Step], args: &[String]) -> Outcome<Chosen> {
-    let mut steps: Vec<&Step> = LINT.iter().chain(TEST).chain(EXTRA).collect();
+fn names(table: &[Step]) -> BTreeSet<&'static str> {
+    table.iter().map(|step| step.name).collect()
+}
+
+/// Selects steps. `implied` are those that run without arguments.
+fn parse(mut implied: BTreeSet<&'static str>, args: &[String]) -> Outcome<Chosen> {
+    let mut steps: Vec<&Step> = LINT.iter().chain(TEST).collect();
     let known = |name: &String| -> Outcome<&'static Step> {
         if let Some((_, instead)) = GONE.iter().find(|(gone, _)| gone == name) {
             return Err(format!("There is no step `{name}` any more: {instead}."));
@@ -58,15 +62,14 @@ fn parse(default: &[Step], args: &[String]) -> Outcome<Chosen> {
             format!("There is no step `{name}`; the steps: {}.", names.join(" "))
         })
     };
-    let names = |table: &[Step]| table.iter().map(|step| step.name).collect::<BTreeSet<_>>();
     let (mut effort, mut from, mut rest) = (Effort::Usual, None, false);
-    let (mut implied, mut named) = (names(default), BTreeSet::new());
+    let mut named = BTreeSet::new();
     let mut args = args.iter();
     while let Some(arg) = args.next() {
         match arg.as_str() {
             "--full" => effort = Effort::Full,
             "--lint" => implied.extend(names(LINT)),
-            "--browsers" => implied.extend(["browsers"]),
+            "--browsers" => implied.extend(["dist", "browsers"]),
             "--rest" => rest = true,
             "--from" => from = Some(known(args.next().ok_or("--from needs the name of a step.")?)?),
             flag if flag.starts_with('-') => {
@@ -80,11 +83,11 @@ fn parse(default: &[Step], args: &[String]) -> Outcome<Chosen> {
         }
     }
     if rest {
-        implied = &names(LINT) | &names(EXTRA);
-        implied.remove("journeys");
+        implied = &names(LINT) | &names(TEST);
+        implied.retain(|name| *name != "journeys" && !DEFAULT.contains(name));
     }
     if effort == Effort::Full && (rest || implied.contains("smoke")) {
-        implied.extend(["journeys", "dask"]);
+        implied.extend(["slow", "model", "dask", "dist", "journeys"]);
     }
     if let Some(from) = from {
         implied.insert(from.name);
@@ -95,10 +98,29 @@ fn parse(default: &[Step], args: &[String]) -> Outcome<Chosen> {
     }
     let mut selected = if named.is_empty() { implied } else { named };
     if selected.contains("journeys") {
-        selected.retain(|name| !["smoke", "remaining"].contains(name));
+        selected.remove("remaining");
     }
     steps.retain(|step| selected.contains(step.name));
     Ok(Chosen { steps, effort })
+}
+
+/// Steps that run one after the other.
+type Lane = Vec<&'static Step>;
+
+/// Phases follow each other, and the two lanes of a phase run side by side. Building a page leaves
+/// cores idle, so it overlaps with other work. Browser tests have timeouts and run alone.
+fn phases(steps: &[&'static Step]) -> [[Lane; 2]; 3] {
+    let mut phases: [[Lane; 2]; 3] = Default::default();
+    for step in steps {
+        let (phase, lane) = match (step.name, step.needs) {
+            ("tools", _) => (0, 0),
+            ("dist" | "dev", _) => (1, 1),
+            (_, None) => (1, 0),
+            (_, Some(_)) => (2, 0),
+        };
+        phases[phase][lane].push(step);
+    }
+    phases
 }
 
 fn run(Chosen { steps, effort }: Chosen) -> Outcome {
@@ -106,15 +128,14 @@ fn run(Chosen { steps, effort }: Chosen) -> Outcome {
     let mut total = Report::default();
     let mut broken = BTreeSet::new();
     let mut times = read_times();
-    // Linking and wasm-opt use one core, so the page is built while the native tests compile.
-    for batch in steps.chunk_by(|a, b| (a.name, b.name) == ("native", "dist")) {
+    for phase in phases(&steps) {
         let results: Vec<_> = thread::scope(|scope| {
-            let (broken, times) = (&broken, &times);
-            let start = |&step| scope.spawn(move || perform(step, effort, broken, times));
-            let threads: Vec<_> = batch.iter().map(start).collect();
-            threads.into_iter().map(|it| it.join().expect("steps do not panic")).collect()
+            let one = |step| (step, perform(step, effort, &broken, &times));
+            let start = |lane: Lane| scope.spawn(move || lane.into_iter().map(one).collect());
+            let join = |it: ScopedJoinHandle<Vec<_>>| it.join().expect("steps do not panic");
+            phase.map(start).into_iter().flat_map(join).collect()
         });
-        for (step, (report, seconds)) in batch.iter().zip(results) {
+        for (step, (report, seconds)) in results {
             total.passed += report.passed;
             total.failed += report.failed;
             total.skipped.extend(report.skipped);
@@ -191,11 +212,15 @@ fn write_times(times: &BTreeMap<String, f64>) {
 
 #[cfg(test)]
 mod tests {
-    use super::{EXTRA, LINT, Step, TEST, parse};
+    use super::{DEFAULT, LINT, Lane, Step, TEST, parse, phases};
+
+    fn steps(args: &str) -> Result<Lane, String> {
+        let args: Vec<String> = args.split_whitespace().map(str::to_owned).collect();
+        Ok(parse(DEFAULT.iter().copied().collect(), &args)?.steps)
+    }
 
     fn chosen(args: &str) -> Result<String, String> {
-        let args: Vec<String> = args.split_whitespace().map(str::to_owned).collect();
-        Ok(names(parse(TEST, &args)?.steps))
+        steps(args).map(names)
     }
 
     fn names<'a>(steps: impl IntoIterator<Item = &'a Step>) -> String {
@@ -204,22 +229,30 @@ mod tests {
 
     #[test]
     fn steps_are_chosen_by_name_with_what_they_need_or_from_one_on() {
-        assert_eq!(chosen("").unwrap(), "tools native dist smoke");
-        assert_eq!(chosen("--lint").unwrap(), names(LINT.iter().chain(TEST)));
+        assert_eq!(chosen("").unwrap(), "tools native dev smoke");
+        assert_eq!(chosen("--lint").unwrap(), names(LINT) + " tools native dev smoke");
         assert_eq!(chosen("--from format"), chosen("--lint"));
-        assert_eq!(chosen("--lint --from dist").unwrap(), "dist smoke");
+        assert_eq!(chosen("--lint --from dist").unwrap(), "dist dev smoke");
         assert_eq!(chosen("--from journeys").unwrap(), "journeys");
         assert_eq!(chosen("journeys format").unwrap(), "format dist journeys");
-        assert_eq!(chosen("--browsers").unwrap(), "tools native dist smoke browsers");
-        assert!(chosen("--full").unwrap().starts_with("tools native dist journeys"));
+        assert_eq!(chosen("--browsers").unwrap(), "tools native dist dev smoke browsers");
+        assert_eq!(chosen("--full").unwrap(), "tools native slow model dask dist dev smoke journeys");
     }
 
     #[test]
     fn the_default_run_and_the_rest_cover_every_step_once() {
-        // `journeys` is `smoke` plus `remaining`.
-        let others = LINT.iter().chain(EXTRA).filter(|step| step.name != "journeys");
-        assert_eq!(chosen("").unwrap(), names(TEST));
-        assert_eq!(chosen("--rest").unwrap(), names(others));
+        let mut both = [steps("").unwrap(), steps("--rest").unwrap()].concat();
+        both.sort_by_key(|step| step.name);
+        // `journeys` repeats the tests of `smoke` and `remaining`.
+        let mut all: Lane = LINT.iter().chain(TEST).filter(|it| it.name != "journeys").collect();
+        all.sort_by_key(|step| step.name);
+        assert_eq!(names(both), names(all));
+    }
+
+    #[test]
+    fn pages_are_built_after_the_tools_and_before_the_browser_tests() {
+        let phases = phases(&steps("--browsers").unwrap()).map(|phase| phase.map(names));
+        assert_eq!(phases, [["tools", ""], ["native", "dist dev"], ["smoke browsers", ""]]);
     }
 
     #[test]

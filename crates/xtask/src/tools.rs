@@ -7,6 +7,7 @@ use std::env;
 use std::fs;
 use std::io::IsTerminal;
 use std::path::{Path, PathBuf};
+use std::sync::Mutex;
 
 use crate::Outcome;
 use crate::browser;
@@ -60,6 +61,9 @@ pub fn missing(tools: &[Tool]) -> Outcome<Vec<Tool>> {
 
 /// Installs those of the tools that are missing, in order, saying which and how long it takes.
 pub fn ensure(tools: &[Tool]) -> Outcome {
+    // Steps that run side by side may need the same tool.
+    static INSTALLING: Mutex<()> = Mutex::new(());
+    let _alone = INSTALLING.lock();
     let missing = missing(tools)?;
     let count = missing.len();
     for (index, tool) in missing.into_iter().enumerate() {

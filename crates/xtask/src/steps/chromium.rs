@@ -1,29 +1,25 @@
-//! Browser tests of the release build in Chromium. `tests/browser/smoke.txt` splits them in two.
+//! Browser tests in Chromium. `tests/browser/smoke.txt` splits them in two.
 
 use std::collections::BTreeSet;
 use std::{fs, thread};
 
 use crate::report::{self, Report};
-use crate::shell::{self, Finished, browser_tests, capture};
+use crate::shell::{Finished, browser_tests, capture};
 use crate::test::Effort;
 use crate::tools::{self, Tool};
-use crate::{Outcome, browser};
+use crate::{Outcome, browser, page};
 
-/// One test per user-facing feature.
+/// One test per user-facing feature, on the development build.
 pub fn smoke() -> Report {
-    report::tap(shell::read(&browser_tests().join("smoke.txt")).and_then(|list| {
-        let lines = list.lines().filter(|line| !line.starts_with('#'));
-        let files = lines.filter_map(|line| Some(format!("{}.test.mjs", line.split_once(':')?.0)));
-        run("smoke", files.collect())
-    }))
+    report::tap(run("smoke", BTreeSet::from(["smoke.mjs".into()])))
 }
 
-/// The tests that [`smoke`] leaves out.
+/// The tests that [`smoke`] leaves out, on the release build.
 pub fn remaining() -> Report {
     report::tap(files(Effort::Usual).and_then(|files| run("remaining", files)))
 }
 
-/// Every test.
+/// Every test, on the release build.
 pub fn all(effort: Effort) -> Report {
     report::tap(files(effort).and_then(|files| run("all", files)))
 }
@@ -43,5 +39,8 @@ fn run(suite: &str, files: BTreeSet<String>) -> Outcome<Finished> {
     // The tests spend much of their time waiting for animations.
     let cores = thread::available_parallelism().map_or(1, usize::from);
     node.arg(format!("--test-concurrency={}", 2 * cores));
+    if suite == "smoke" {
+        node.env("PAGE", page::dev_folder());
+    }
     capture(node.env("SUITE", suite).args(files))
 }

@@ -4,9 +4,11 @@ use std::env;
 use std::fs;
 use std::path::PathBuf;
 
+use super::native_tests;
 use crate::Outcome;
 use crate::browser::apt_install;
 use crate::shell::{self, capture, command, command_with, root};
+use crate::test::Effort;
 
 const REQUIREMENTS: [&str; 2] =
     ["examples/cluster/requirements.txt", "tests/dask/requirements.txt"];
@@ -19,9 +21,10 @@ pub fn check() -> Outcome {
         return Err("The step `dask` needs a POSIX shell: run it in WSL.".into());
     }
     let packages = install()?;
-    capture(command("cargo").args(["build", "--locked", "--package", "dynamo-cli"]))?.ok()?;
+    // The tests include the CLI, and a build of its own would compile the engine again.
+    capture(native_tests(Effort::Usual).arg("--no-run"))?.ok()?;
     let target = root().join(env::var_os("CARGO_TARGET_DIR").unwrap_or("target".into()));
-    let mut python = command_with("python", &[packages, target.join("debug")]);
+    let mut python = command_with("python", &[packages, target.join("suite")]);
     capture(python.arg("tests/dask/test_cluster.py"))?.ok().map(drop)
 }
 
