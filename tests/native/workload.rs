@@ -140,6 +140,28 @@ fn what_a_workload_may_be_is_told() {
 }
 
 #[test]
+fn an_unlimited_workload_runs_until_it_is_replaced_or_switched_off() {
+    let lines = "at 0s workload clients=3 rate=100 reads=0.5 keys=5 skew=1 length=unlimited\n\
+                 at 2s workload clients=3 rate=10 reads=0.5 keys=5 skew=1 length=unlimited\n\
+                 at 3s workload clients=3 rate=1 reads=0.5 keys=5 skew=1 length=20s\n\
+                 at 6s workload off\n";
+    let run = play(lines);
+    assert!(run.script().to_string().ends_with(lines), "{}", run.script());
+    let begun = begun(&run);
+    let between = |from: u64, to: u64| {
+        begun.iter().filter(|(time, ..)| (from..to).contains(&(time / 1_000_000))).count()
+    };
+    assert!((170..230).contains(&between(0, 2)), "{}", between(0, 2));
+    assert!((30..60).contains(&between(2, 6)), "{}", between(2, 6));
+    assert_eq!(between(6, 40), 0);
+    assert_eq!(play("at 1s workload length=unlimited\n").script().horizon().to_string(), "11s");
+    for wrong in ["workload off rate=3", "workload rate=3 off"] {
+        let error = wrong.parse::<dynamo_sim::Command>().expect_err(wrong);
+        assert!(error.expected.contains("not both"), "{error}");
+    }
+}
+
+#[test]
 fn a_client_on_the_minority_side_sends_its_requests_to_that_side() {
     let run = play("at 0s cut n1 n2 n3 c1 from n4 n5 c2\nat 0s workload clients=2 length=3s\n");
     let asked = run.trace().iter().filter_map(|(_, record)| match &record.event {

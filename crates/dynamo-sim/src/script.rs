@@ -152,7 +152,7 @@ impl Script {
     pub fn horizon(&self) -> Time {
         self.until.unwrap_or_else(|| {
             let end = |line: &Line| match (&line.trigger, &line.command) {
-                (Trigger::At(moment), Command::Workload(it)) => moment.time + it.length,
+                (Trigger::At(moment), Command::Workload(it)) => moment.time + it.planned(),
                 (Trigger::At(moment), _) => moment.time,
                 (Trigger::When(_), _) => Time::ZERO,
             };

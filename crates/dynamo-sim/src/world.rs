@@ -41,7 +41,7 @@ use libraries::LibraryHost;
 use network::Network;
 use table::Table;
 pub use truncation::{Limit, Truncation};
-use workloads::RunningWorkload;
+use workloads::{RunningWorkload, Stopped};
 
 /// The most records that a run may have, unless nobody keeps them.
 pub const MAX_RECORDS: u32 = 1_000_000;
@@ -97,6 +97,7 @@ pub struct World<A = Node> {
     /// Those of them that were given up as dead. They may not know it.
     given_up: Set<NodeId>,
     libraries: Map<ClientId, LibraryHost>,
+    stopped: Stopped,
     flights: Flights,
     scheduled: VecDeque<ScheduledLine>,
     /// Lines that wait for a fact.
@@ -185,6 +186,7 @@ impl<A: Actor> World<A> {
             rejoining: Set::new(),
             given_up: Set::new(),
             libraries: Map::new(),
+            stopped: Stopped::default(),
             flights: Flights::default(),
             scheduled,
             waiting,

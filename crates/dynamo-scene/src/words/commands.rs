@@ -103,6 +103,16 @@ fn link_list(links: &Cut, names: Names<'_>) -> String {
 /// What a workload is.
 pub fn workload(workload: &Workload) -> String {
     let Workload { clients, rate, reads, keys, length, .. } = workload;
+    if workload.is_off() {
+        return say::traffic::STOPS.into();
+    }
+    if workload.is_unlimited() {
+        return say::traffic::starts(
+            say::number::clients(*clients),
+            rate,
+            say::number::keys(*keys),
+        );
+    }
     let what = match *reads {
         Rate::NEVER => say::command::WRITE,
         _ => say::command::READ_AND_WRITE,

@@ -98,20 +98,47 @@ impl Default for Workload {
 
 impl fmt::Display for Workload {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if self.is_off() {
+            return f.write_str("workload off");
+        }
         let Workload { clients, rate, reads, keys, skew, length, deletes } = self;
-        write!(
-            f,
-            "workload clients={clients} rate={rate} reads={reads} keys={keys} skew={skew} \
-             length={length}"
-        )?;
+        write!(f, "workload clients={clients} rate={rate} reads={reads} keys={keys} skew={skew}")?;
+        match self.is_unlimited() {
+            true => f.write_str(" length=unlimited")?,
+            false => write!(f, " length={length}")?,
+        }
         if *deletes == Rate::NEVER { Ok(()) } else { write!(f, " deletes={deletes}") }
     }
 }
 
 impl Workload {
-    /// The most operations that it can have.
+    /// The length of a workload that lasts until it is stopped or replaced by another of this
+    /// length. It is longer than any run, and exact as a JavaScript number.
+    pub const UNLIMITED: Duration = Duration::micros(1 << 50);
+
+    /// The command `workload off`, which stops all workloads.
+    pub fn off() -> Self {
+        Workload { rate: 0, length: Duration::ZERO, ..Workload::default() }
+    }
+
+    /// Whether it is [`Workload::off`].
+    pub fn is_off(&self) -> bool {
+        self.rate == 0 && self.length == Duration::ZERO
+    }
+
+    /// Whether its length is [`Workload::UNLIMITED`].
+    pub fn is_unlimited(&self) -> bool {
+        self.length == Workload::UNLIMITED
+    }
+
+    /// The time by which it extends a run. An unlimited workload ends with the run.
+    pub(super) fn planned(&self) -> Duration {
+        if self.is_unlimited() { Duration::ZERO } else { self.length }
+    }
+
+    /// The most operations in its planned time.
     pub(super) fn most(&self) -> u64 {
-        u64::from(self.rate).saturating_mul(self.length.as_micros()).div_ceil(1_000_000)
+        u64::from(self.rate).saturating_mul(self.planned().as_micros()).div_ceil(1_000_000)
     }
 
     /// Reads one field, NAME=VALUE; the error says what was expected.
@@ -120,7 +147,12 @@ impl Workload {
             let number = text.parse::<u16>().ok().filter(|it| (least..=most).contains(it));
             number.ok_or_else(|| say::script::whole_number(least, most))
         };
+        if self.is_off() || field == "off" && *self != Workload::default() {
+            return Err(say::traffic::OFF_ALONE.into());
+        }
         match field.split_once('=') {
+            None if field == "off" => *self = Workload::off(),
+            Some(("length", "unlimited")) => self.length = Workload::UNLIMITED,
             Some(("clients", text)) => self.clients = within(text, 1, MAX_CLIENTS)?,
             Some(("rate", text)) => self.rate = within(text, 1, MAX_RATE)?,
             Some(("keys", text)) => self.keys = within(text, 1, MAX_KEYS)?,

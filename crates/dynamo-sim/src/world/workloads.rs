@@ -25,8 +25,29 @@ pub(super) struct RunningWorkload {
     index: u32,
 }
 
+/// The workloads that have been stopped: those that began before these records.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Stopped {
+    all: u32,
+    unlimited: u32,
+}
+
+impl Stopped {
+    fn includes(self, running: &RunningWorkload) -> bool {
+        let began = running.cause.0;
+        began < self.all || running.workload.is_unlimited() && began < self.unlimited
+    }
+}
+
 impl<A: Actor> World<A> {
     pub(super) fn start_workload(&mut self, line: u32, workload: Workload, cause: EventId) {
+        if workload.is_off() {
+            self.stopped.all = cause.0;
+            return;
+        }
+        if workload.is_unlimited() {
+            self.stopped.unlimited = cause.0;
+        }
         let began = self.moment.time;
         self.schedule_next(RunningWorkload { workload, line, cause, began, index: 0 });
     }
@@ -43,6 +64,9 @@ impl<A: Actor> World<A> {
         running: RunningWorkload,
         recorder: &mut dyn Recorder,
     ) {
+        if self.stopped.includes(&running) {
+            return;
+        }
         let clients = &mut self.clients;
         let operation = running.operation(self.setup.seed, |client| {
             let operation = clients.next_number(client, FIRST_NUMBER);
