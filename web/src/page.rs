@@ -30,6 +30,7 @@ use crate::lesson::step::LessonStep;
 use crate::panels::cluster::{ClusterControls, Part};
 use crate::panels::exercise;
 use crate::panels::next::NextStep;
+use crate::panels::totals::Totals;
 use crate::panels::write::Write;
 use crate::platform::theme;
 use crate::run::session::{Action, Session};
@@ -37,6 +38,7 @@ use crate::run::shown::{Shown, use_shown};
 use crate::run::store::{Dispatch, use_dispatch, use_session};
 use crate::stage::captions::Spoken;
 use crate::timeline::bar::TimeBar;
+use crate::timeline::health::HealthPanel;
 use crate::views::Views;
 use card::Card;
 use dialogs::{Open, dialog};
@@ -122,14 +124,29 @@ fn Page(props: &PageProps) -> Html {
     let is_free = study.is_none_or(|study| study.is_free);
     // The first step of a lesson keeps to the essentials, unless it selects a view.
     let is_minimal = !is_free && study.is_some_and(|study| study.step == 0);
-    let view = session.selection.view.or((!is_minimal).then(LiveView::default));
+    // The views are about one key. Without one, the totals take their place.
+    let has_views = !is_minimal && shown.focus.is_some();
+    let view = session.selection.view.or(has_views.then(LiveView::default));
     // A tool takes the place of the views, and so does the second ring of a comparison.
     let view = view.filter(|_| session.selection.tool.is_none() && shown.comparison.is_none());
     // With hundreds of messages in flight, a view would change faster than anyone can read it.
-    let is_busy = session.playback.playing && dynamo_scene::is_crowd(&shown.view);
+    let is_busy =
+        session.is_fast() || session.playback.playing && dynamo_scene::is_crowd(&shown.view);
     let readable = use_readable(vec![shown.clone()], is_busy).pop();
     let views = view.zip(readable).map(|(view, shown)| html! { <Views {shown} {view} /> });
     let is_wide = use_media(WIDE);
+    let has_room = !is_wide || views.is_none() && session.selection.tool.is_none();
+    let totals = shown.report.clone().filter(|_| has_room).map(|report| {
+        html! {
+            <Totals {report} has_key={!is_wide && shown.focus.is_some()} />
+        }
+    });
+    // On a narrow screen the totals follow the faults, unless the user is working with a key.
+    let (totals, totals_above, totals_below) = match (is_wide, is_free && shown.focus.is_none()) {
+        (true, _) => (totals, None, None),
+        (false, true) => (None, totals, None),
+        (false, false) => (None, None, totals),
+    };
     let title = session.document.title().filter(|_| study.is_none());
     let story = title.map(|title| html! { <Story shown={shown.clone()} {title} {is_over} /> });
     let cluster = |part| html! { <ClusterControls shown={shown.clone()} can_reset=true {part} /> };
@@ -137,7 +154,8 @@ fn Page(props: &PageProps) -> Html {
         "rooms",
         session.selection.tool.is_some().then_some("has-tool"),
         has_card.then_some("has-card"),
-        views.is_some().then_some("has-views"),
+        (views.is_some() || totals.is_some()).then_some("has-views"),
+        shown.report.is_some().then_some("has-health"),
         (!is_free).then_some("has-lesson"),
     );
     html! {
@@ -152,19 +170,21 @@ fn Page(props: &PageProps) -> Html {
                     }
                     if is_free {
                         if is_wide { { for story.clone() } } else { { cluster(Part::Faults) } }
+                        { for totals_above }
                         <Write shown={shown.clone()}>
-                            if session.document.title().is_none() { <NextStep shown={shown.clone()} /> }
+                            if session.document.title().is_none() && shown.report.is_none() { <NextStep shown={shown.clone()} /> }
                         </Write>
                     }
-                    if !is_wide { { for story }{ for views.clone() } }
+                    if !is_wide { { for story }{ for views.clone() }{ for totals_below } }
                     if is_free { { cluster(if is_wide { Part::All } else { Part::Rest }) } }
                 </div>
                 <RingArea session={session.clone()} shown={shown.clone()} />
-                if is_wide { { for views } }
+                if is_wide { { for views }{ for totals } }
+                if let Some(report) = shown.report.clone() { <HealthPanel {report} now={session.playback.playhead.time} /> }
                 <Tools tool={session.selection.tool} shown={shown.clone()} now={tools::now(session)} {theme} {on_open} />
                 if has_card { <Card shown={shown.clone()} tool={session.selection.tool} /> }
             </main>
-            <TimeBar session={session.clone()} />
+            <TimeBar session={session.clone()} chart_end={shown.report.as_ref().map(|it| it.end)} />
             if is_held_over { <p class="drop-here">{ say::file::DROP_HERE }</p> }
             { dialog(session, open, draft) }
         </div>

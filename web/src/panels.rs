@@ -26,4 +26,5 @@ pub mod settings;
 pub mod share;
 pub mod strategy;
 mod timeout_hint;
+pub mod totals;
 pub mod write;

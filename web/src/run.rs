@@ -8,6 +8,7 @@ pub mod famous;
 pub mod findings;
 pub mod flags;
 pub mod forms;
+pub mod health;
 pub mod index;
 pub mod outcome;
 pub mod pair;

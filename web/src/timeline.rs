@@ -3,6 +3,7 @@
 pub mod bar;
 pub mod branches;
 pub mod diagram;
+pub mod health;
 mod incidents;
 mod speed;
 pub mod tools;

@@ -1,6 +1,9 @@
 //! The one state of the page and how it changes; runs without a browser.
 #![cfg(not(target_arch = "wasm32"))]
 
+#[path = "session/traffic.rs"]
+mod traffic;
+
 use dynamo_core::{Duration, NodeId};
 use dynamo_scene::Pick;
 use dynamo_sim::link::Link;

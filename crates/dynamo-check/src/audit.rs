@@ -4,6 +4,8 @@
 //! afterwards; the loss of a write is a flag of its own, from the event that lost it.
 
 mod concurrency;
+#[doc(hidden)]
+pub mod health;
 
 use alloc::vec::Vec;
 

@@ -28,6 +28,7 @@ mod progress;
 mod shrink;
 mod sweep;
 mod table;
+mod timeline;
 mod tune;
 
 /// Simulates Amazon's Dynamo (SOSP 2007): runs, checks and measures scripts.
@@ -49,6 +50,8 @@ enum Command {
     Run(RunArguments),
     /// Run a script and print the results of the checks and the request latencies
     Check(RunArguments),
+    /// Run a script and print what its clients experienced over time
+    Timeline(timeline::Arguments),
     /// Minimize a failing script
     Shrink(shrink::Arguments),
     /// Measure a script with many seeds and settings; without a file, search random scripts for
@@ -102,6 +105,7 @@ fn main() -> ExitCode {
     let verdict = match arguments.command {
         Command::Run(arguments) => play::run(&arguments),
         Command::Check(arguments) => play::check(&arguments),
+        Command::Timeline(arguments) => timeline::timeline(&arguments),
         Command::Shrink(arguments) => shrink::shrink(&arguments),
         Command::Sweep(arguments) => sweep::sweep(&arguments),
         Command::Merge(arguments) => experiment::merge(&arguments),
@@ -131,6 +135,11 @@ impl Source {
     }
 
     fn read(&self) -> Outcome<Script> {
+        Ok(self.read_saved()?.script())
+    }
+
+    /// The file, with the chosen branch as the shown one.
+    fn read_saved(&self) -> Outcome<Saved> {
         let read = match self.is_standard_input() {
             true => read_script(io::stdin()),
             false => fs::File::open(&self.file).and_then(read_script),
@@ -154,14 +163,14 @@ fn read_script(input: impl Read) -> io::Result<Vec<u8>> {
 }
 
 /// The branch of this name, or the run that was shown when the file was saved.
-fn choose(text: &str, branch: Option<&str>) -> Outcome<Script> {
+fn choose(text: &str, branch: Option<&str>) -> Outcome<Saved> {
     let saved: Saved = text.parse().map_err(|error: ParseError| error.to_string())?;
-    let Some(name) = branch else { return Ok(saved.script()) };
+    let Some(name) = branch else { return Ok(saved) };
     let place = saved.tree.named(name).ok_or_else(|| {
         let names = saved.tree.branches().iter().map(|branch| branch.name.as_str());
         format!("there is no branch {name}; there are: {}", names.collect::<Vec<_>>().join(", "))
     })?;
-    Ok(saved.tree.script(place))
+    Ok(Saved { shown: place, ..saved })
 }
 
 /// Prints a text that may be long. A reader that has seen enough, like `head`, is no error.

@@ -251,3 +251,35 @@ fn a_sweep_warns_about_flags_that_its_mode_ignores() {
         assert!(code == 0 && warning.contains(&format!("{flag} has no effect")), "{warning}");
     }
 }
+
+#[test]
+fn a_timeline_counts_each_request_once_and_draws_the_faults() {
+    let text = "dynamo 1\nsetup nodes=5 seed=7 mode=strict\nat 0s workload rate=50 length=4s\n\
+                at 1s crash n1\nat 1s crash n2\nuntil 6s\n";
+    let (code, csv, _) = dynamo(&["timeline", "-", "--csv", "-", "--interval", "1s"], text);
+    let rows: Vec<Vec<&str>> = csv.lines().map(|line| line.split(',').collect()).collect();
+    assert_eq!((code, rows.len()), (0, 7), "{csv}");
+    assert_eq!(rows[0][..5], ["start_ms", "end_ms", "ok", "stale", "failed"]);
+    let counted = rows[1..].iter().flat_map(|row| &row[2..5]).map(|it| it.parse::<u64>().unwrap());
+    let summary = format!("Of {} requests", counted.sum::<u64>());
+    assert!(dynamo(&["timeline", "-"], text).1.contains(&summary), "{summary}");
+    assert!(rows[1][4] == "0" && rows[3][4] != "0" && rows[3][10] == "n1 down; n2 down", "{csv}");
+
+    let svg = dynamo(&["timeline", "-", "--svg", "-"], text).1;
+    assert!(svg.starts_with("<svg") && svg.contains(">n1 down</text>"), "{svg}");
+    for (arguments, input, error) in [
+        (&["timeline", "-", "--interval", "1ms"][..], text, "at least 100ms"),
+        (&["timeline", "-", "--csv", "-", "--svg", "-"], text, "Only one of"),
+        (&["timeline", "-"], "dynamo 1\nsetup nodes=3\n", "add a line such as"),
+    ] {
+        let (code, _, said) = dynamo(arguments, input);
+        assert!(code == 2 && said.contains(error), "{said}");
+    }
+}
+
+#[test]
+fn a_timeline_of_saved_traffic_reaches_as_far_as_it_was_watched() {
+    let text = "dynamo 1\nsetup nodes=3\nat 0s workload rate=5 length=unlimited\nshow at 25s\n";
+    let csv = dynamo(&["timeline", "-", "--csv", "-"], text).1;
+    assert!(csv.lines().last().is_some_and(|row| row.starts_with("24500,25000,")), "{csv}");
+}

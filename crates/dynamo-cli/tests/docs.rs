@@ -85,7 +85,7 @@ fn the_tutorial_works_as_written() {
 fn the_cli_reference_works_as_written_and_lists_every_option() {
     let page = include_str!("../../../docs/cli.md");
     let directory = follow("cli", page);
-    for subcommand in ["run", "check", "shrink", "sweep", "merge", "tune"] {
+    for subcommand in ["run", "check", "timeline", "shrink", "sweep", "merge", "tune"] {
         let help = dynamo(&directory, &format!("{subcommand} --help")).stdout;
         let help = String::from_utf8(help).unwrap();
         let options = help.lines().filter_map(|line| line.split_whitespace().next());

@@ -37,6 +37,8 @@ pub mod csv;
 pub mod experiment;
 pub mod failure;
 pub mod goal;
+#[doc(hidden)]
+pub mod health;
 pub mod histogram;
 pub mod judge;
 pub mod measure;

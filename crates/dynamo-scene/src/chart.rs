@@ -2,7 +2,8 @@
 //!
 //! Series differ in colour, and also in dashes and markers, which survive printing in grey.
 
-mod export;
+#[doc(hidden)]
+pub mod export;
 
 use alloc::format;
 use alloc::string::String;
@@ -37,7 +38,8 @@ pub struct Scale {
 
 impl Scale {
     /// Where a value stands, from 0 to 1. What lies outside stands at the end.
-    fn part(&self, value: f64) -> f64 {
+    #[doc(hidden)]
+    pub fn part(&self, value: f64) -> f64 {
         let part = match self.is_log {
             true => libm::log(value.max(self.from) / self.from) / libm::log(self.to / self.from),
             false => (value - self.from) / (self.to - self.from),

@@ -10,6 +10,7 @@
 //! | ranges, keys, the walk from the focused key | `ring.rs`, `keys.rs`, `walk.rs` |
 //! | nodes, and the quorums around them | `nodes.rs`, `requests.rs` |
 //! | the cards of nodes and clients | `node_cards.rs`, `clients.rs`, `card.rs`, `chip.rs`, `text.rs` |
+//! | what they say under traffic | `traffic.rs` |
 //! | messages and losses; hundreds of them | `messages.rs`, `crowd.rs`, `flight.rs` |
 //! | sides, zones and blocked links; a partition being drawn | `partition.rs`, `knife.rs`, `lasso.rs` |
 //! | membership changes and their transfers | `changes.rs`, `transfers.rs` |
@@ -40,6 +41,7 @@ mod ring;
 mod scene;
 mod symbols;
 mod text;
+mod traffic;
 mod transfers;
 mod walk;
 
@@ -61,6 +63,10 @@ pub use knife::{Knife, knife};
 pub use lasso::{Lasso, NoCut, Stops, cut_off, lasso, marks};
 #[doc(hidden)]
 pub use symbols::{SYMBOL, symbol};
+#[doc(hidden)]
+pub use text::{fitted, text_width};
+#[doc(hidden)]
+pub use traffic::{Summary, Traffic};
 
 /// A view as shapes, from the back to the front. The versions of the key in focus give the hues;
 /// what is picked is marked.
@@ -118,10 +124,11 @@ pub fn layers<const N: usize>(
     focus: Option<&Key>,
     pick: Option<&Pick>,
 ) -> [Vec<Item>; N] {
-    flagged_layers(wanted, view, eyes, focus, pick, &[])
+    flagged_layers(wanted, view, eyes, focus, pick, &[], &Traffic::default())
 }
 
-/// The same as [`layers`], with a short label on each client whose last request had a wrong result.
+/// The same as [`layers`], with a short label on each client whose last request had a wrong result,
+/// and with what is known of a workload.
 #[doc(hidden)]
 pub fn flagged_layers<const N: usize>(
     wanted: [Layer; N],
@@ -130,13 +137,17 @@ pub fn flagged_layers<const N: usize>(
     focus: Option<&Key>,
     pick: Option<&Pick>,
     flags: &[(RequestId, String)],
+    traffic: &Traffic,
 ) -> [Vec<Item>; N] {
     let eyes = eyes.filter(|eyes| view.nodes.contains_key(eyes));
     let differences = eyes.map(|it| belief::differences(view, it, focus)).unwrap_or_default();
     let believed = eyes.map(|it| belief::believed(view, it));
     let view = believed.as_ref().unwrap_or(view);
     let plan = Plan::of(view);
-    let scene = Scene { differences, flags, ..Scene::of(view, &plan, eyes, focus, pick) };
+    // One node cannot see which of its replicas are stale.
+    let (summary, is_fast) = (traffic.summary.as_ref().filter(|_| eyes.is_none()), traffic.is_fast);
+    let plain = Scene::of(view, &plan, eyes, focus, pick);
+    let scene = Scene { differences, flags, summary, is_fast, ..plain };
     wanted.map(|which| paint(which, &scene))
 }
 
@@ -156,10 +167,13 @@ fn paint(which: Layer, scene: &Scene<'_>) -> Vec<Item> {
         Layer::Nodes => {
             partition::paint_links(scene, &mut items);
             transfers::paint(scene, &mut items);
-            messages::paint_ways(scene, &mut items);
+            if !scene.is_fast {
+                messages::paint_ways(scene, &mut items);
+            }
             walk::paint_steps(scene, &mut items);
             nodes::paint(scene, &mut items);
         }
+        Layer::Waits if scene.is_fast => {}
         Layer::Waits => {
             nodes::paint_ticks(scene, &mut items);
             requests::paint(scene, &mut items);

@@ -136,7 +136,8 @@ mod tests {
 
     #[test]
     fn passed_tests_in_a_failed_suite_are_not_printed() {
-        let output = "    ok 1 - get\n      duration_ms: 3\n    not ok 2 - put\n      error: late\n";
+        let output =
+            "    ok 1 - get\n      duration_ms: 3\n    not ok 2 - put\n      error: late\n";
         assert_eq!(
             tap(finished(false, &format!("{output}# fail 1\n"))).output,
             "    not ok 2 - put\n      error: late\n# fail 1\n    not ok 2 - put\n"

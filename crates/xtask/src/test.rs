@@ -236,7 +236,10 @@ mod tests {
         assert_eq!(chosen("--from journeys").unwrap(), "journeys");
         assert_eq!(chosen("journeys format").unwrap(), "format dist journeys");
         assert_eq!(chosen("--browsers").unwrap(), "tools native dist dev smoke browsers");
-        assert_eq!(chosen("--full").unwrap(), "tools native slow model dask dist dev smoke journeys");
+        assert_eq!(
+            chosen("--full").unwrap(),
+            "tools native slow model dask dist dev smoke journeys"
+        );
     }
 
     #[test]

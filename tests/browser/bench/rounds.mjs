@@ -3,6 +3,8 @@
 // The highest allowed ratio of the candidate's median to the baseline's, by the start of a label.
 const BUDGETS = {
   "frame": 1,
+  // The baseline has no health chart.
+  "traffic frame": 1.2,
   "seek": 1,
   "first paint": 1.2,
   "click to first feedback": 1.2,
@@ -10,6 +12,8 @@ const BUDGETS = {
   // This is mostly the time that playback leaves for reading the captions.
   "click to result": Infinity,
 };
+// The highest allowed median of the candidate, for figures that are ratios already.
+const OWN_BUDGETS = { "traffic slowdown": 1.2 };
 export const ROUNDS = 5;
 
 // Interpolates between the two nearest values. Returns NaN for an empty list.
@@ -38,7 +42,9 @@ export function compare(...sides) {
       return { median: quantile(figures, 0.5), min: Math.min(...figures), max: Math.max(...figures) };
     });
     const ratio = candidate.median / baseline.median;
-    const budget = BUDGETS[label.split(",")[0]];
-    return { label, baseline, candidate, ratio, budget, passes: ratio <= budget };
+    const name = label.split(",")[0];
+    const budget = BUDGETS[name] ?? OWN_BUDGETS[name];
+    const judged = Object.hasOwn(OWN_BUDGETS, name) ? candidate.median : ratio;
+    return { label, baseline, candidate, ratio: judged, budget, passes: judged <= budget };
   });
 }

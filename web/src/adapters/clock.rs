@@ -8,11 +8,9 @@ use gloo_timers::callback::Interval;
 use yew::prelude::*;
 
 use crate::kit::hooks::{REDUCED_MOTION, use_media};
+use crate::run::playback::STILL_FRAME;
 use crate::run::session::Action;
 use crate::run::store::Dispatch;
-
-/// How long a still picture stays when the person prefers reduced motion, in milliseconds.
-const STILL_FRAME: u32 = 900;
 
 /// Runs playback while `playing` is set: in frames, or in still pictures if the person prefers
 /// reduced motion.

@@ -55,6 +55,14 @@ pub fn export(session: &Session, ending: &str, content: &Blob) -> Action {
     save_as(session.document.run.get().script().title().unwrap_or_default(), ending, content)
 }
 
+/// Saves a text as a file that is named after a title.
+pub fn save_text(title: &str, ending: &str, content: &str) -> Action {
+    match text(content) {
+        Ok(content) => save_as(title, ending, &content),
+        Err(_) => Action::Fail(say::file::NOT_TAKEN.to_string()),
+    }
+}
+
 /// Saves a file under a name that is derived from a title.
 pub fn save_as(title: &str, ending: &str, content: &Blob) -> Action {
     let name = file_name(title, ending);

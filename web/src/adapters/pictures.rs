@@ -2,7 +2,7 @@
 //! for ShiViz.
 
 use dynamo_scene::layout::WIDTH;
-use dynamo_scene::stage::flagged_layers;
+use dynamo_scene::stage::{Traffic, flagged_layers};
 use dynamo_scene::svg::Picture;
 use dynamo_scene::{LAYERS, svg};
 use dynamo_sim::shiviz::shiviz;
@@ -13,9 +13,9 @@ use web_sys::{
 };
 
 use crate::adapters::files;
-use crate::run::flags;
 use crate::run::session::{Action, Session};
 use crate::run::store::Dispatch;
+use crate::run::{flags, health};
 
 /// Dots of a PNG for a unit of the stage.
 const FINENESS: f64 = 2.0;
@@ -62,6 +62,8 @@ pub fn take_along(session: &Session, what: Export, diagram: Option<&Picture>, di
 pub fn picture(session: &Session, diagram: Option<&Picture>) -> String {
     let run = session.document.run.get();
     let view = run.view_at(session.playback.playhead);
+    let summary =
+        session.selection.focus.is_none().then(|| health::summary(&session.document.run, &view));
     let layers = flagged_layers(
         LAYERS,
         &view,
@@ -73,6 +75,7 @@ pub fn picture(session: &Session, diagram: Option<&Picture>) -> String {
             &view,
             session.document.run.events_at(view.moment),
         ),
+        &Traffic { summary, is_fast: false },
     );
     let title = run.script().title().unwrap_or_default();
     let drawn = svg::document_above(&layers.concat(), diagram, title, "");

@@ -25,6 +25,7 @@ use crate::lesson::grading::use_grading;
 use crate::lesson::step::LessonStep;
 use crate::panels::cluster::ClusterControls;
 use crate::panels::exercise;
+use crate::panels::totals::Totals;
 use crate::panels::write::Write;
 use crate::platform::frame::{Controls, field, number, tell, use_messages};
 use crate::platform::theme::use_theme;
@@ -32,6 +33,7 @@ use crate::run::session::{Action, Reader, Session};
 use crate::run::shown::Shown;
 use crate::run::store::{Dispatch, use_dispatch};
 use crate::timeline::bar::TimeBar;
+use crate::timeline::health::HealthPanel;
 use crate::views::Views;
 
 /// The stage asks for no more than this, in pixels.
@@ -56,7 +58,7 @@ pub fn Embed(props: &EmbedProps) -> Html {
     let controls = *use_memo((), |()| Controls::of_the_address());
     use_no_drops();
     let view = session.selection.view;
-    use_height(&node, view.is_some());
+    use_height(&node, (view.is_some(), shown.report.as_ref().map(|it| it.runs.len())));
     use_ring_in_view(&node, session.playback.playing);
     use_grading(session);
     use_messages({
@@ -100,7 +102,13 @@ pub fn Embed(props: &EmbedProps) -> Html {
                 if let Some(view) = view { <Views shown={shown.clone()} {view} /> }
                 if has_card { <Card shown={shown.clone()} tool={session.selection.tool} /> }
                 if is_lesson { <Tools tool={session.selection.tool} shown={shown.clone()} now={tools::now(session)} {theme} {on_open} /> }
-                if is_timed { <TimeBar session={session.clone()} /> }
+                if let Some(report) = shown.report.clone().filter(|_| is_timed) {
+                    <div class="embed-health">
+                        <Totals report={report.clone()} has_key={is_all && shown.focus.is_some()} />
+                        <HealthPanel {report} now={session.playback.playhead.time} />
+                    </div>
+                }
+                if is_timed { <TimeBar session={session.clone()} chart_end={shown.report.as_ref().map(|it| it.end)} /> }
             </main>
             { dialog(session, open, draft) }
         </div>
@@ -136,9 +144,9 @@ fn set_playing(dispatch: &Dispatch, play: bool) {
 
 /// The page around hears, now and whenever the width changes, how high the frame should be.
 #[hook]
-fn use_height(node: &NodeRef, has_views: bool) {
+fn use_height(node: &NodeRef, parts: (bool, Option<usize>)) {
     let size = use_size(node);
-    use_effect_with((size, has_views, node.clone()), |(.., node)| {
+    use_effect_with((size, parts, node.clone()), |(.., node)| {
         let embed = node.cast::<HtmlElement>();
         if let Some(height) = embed.and_then(|embed| wanted_height(&embed)) {
             tell(&[

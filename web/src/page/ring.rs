@@ -68,6 +68,7 @@ fn Ring(props: &RingProps) -> Html {
         view: shown.view.clone(),
         events: shown.events,
         is_animated,
+        is_fast: is_animated && session.is_fast(),
         focus: shown.focus.clone(),
         pick: lit(session, shown),
         eyes: shown.eyes,

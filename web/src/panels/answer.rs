@@ -38,7 +38,8 @@ pub struct AnswerProps {
 pub fn Answer(props: &AnswerProps) -> Html {
     let AnswerProps { shown, client } = props;
     let dispatch = use_dispatch();
-    let Some((request, last)) = shown.view.requests.last_of(*client) else { return html! {} };
+    let Some(last) = last_request(shown, *client) else { return html! {} };
+    let request = last.started.request;
     let audit = shown.run.audit();
     let flag = audit.flag(request, shown.events).filter(|it| it.anomaly != Anomaly::LostWrite);
     let lost = lost_since(shown, audit.flags(), last);
@@ -60,6 +61,17 @@ pub fn Answer(props: &AnswerProps) -> Html {
         if has_moved_on { <p class="hint answered">{ result_card::earlier(client, instant(last.at)) }</p> }
         </>
     }
+}
+
+/// The client's last request. Those of a workload would replace the user's within a moment.
+fn last_request(shown: &Shown, client: ClientId) -> Option<&RequestView> {
+    let (requests, index) = (&shown.view.requests, shown.run.index());
+    let (id, last) = requests.last_of(client)?;
+    if index.is_scripted(id) {
+        return Some(last);
+    }
+    let own = index.scripted_by(client).filter_map(|id| requests.get(id));
+    own.max_by_key(|it| it.event).map(|it| &**it)
 }
 
 fn answer(shown: &Shown, dispatch: &Dispatch, asked: &RequestView, flag: Option<&Flag>) -> Html {
@@ -90,7 +102,6 @@ fn answer(shown: &Shown, dispatch: &Dispatch, asked: &RequestView, flag: Option<
         _ => &[],
     };
     let values = siblings.iter().in_order(|it| shown.version(key, it.request));
-    // A workload requests other keys, too.
     let other_key =
         html! { if shown.focus.as_ref() != Some(key) { { text(key.as_str()) }{ ": " } } };
     let why = why(dispatch, Question::Event(*event), request);

@@ -3,7 +3,7 @@
 use dynamo_core::{Change, NodeId, Quorum, Strategy, Strictness};
 use dynamo_scene::members::change_named;
 use dynamo_scene::words::Names;
-use dynamo_sim::script::Setting;
+use dynamo_sim::script::{Setting, Workload};
 use dynamo_sim::{Command, View};
 use dynamo_words as say;
 use itertools::Itertools;
@@ -16,6 +16,7 @@ use crate::run::session::Action;
 use crate::run::shown::Shown;
 use crate::run::store::use_dispatch;
 use crate::run::things::process_button;
+use crate::run::tool::Tool;
 use crate::words;
 
 /// Which controls are shown. A phone has the most common faults directly below the ring.
@@ -46,6 +47,7 @@ pub struct ClusterProps {
 #[component]
 pub fn ClusterControls(ClusterProps { shown, can_reset, part }: &ClusterProps) -> Html {
     let view = &shown.view;
+    let loads = &shown.run.index().loads;
     let down = view.nodes.iter().filter(|(_, node)| !node.is_up());
     let props = ControlsProps {
         quorum: view.settings.quorum,
@@ -56,6 +58,8 @@ pub fn ClusterControls(ClusterProps { shown, can_reset, part }: &ClusterProps) -
         is_partitioned: !view.links.cuts.is_empty(),
         down: down.map(|(id, _)| (*id, view.name(*id))).collect(),
         change: change_status(view),
+        traffic: loads.at(view.moment),
+        next_traffic: loads.next_traffic(view.moment),
         can_reset: *can_reset,
         part: *part,
     };
@@ -96,6 +100,9 @@ struct ControlsProps {
     is_partitioned: bool,
     down: Vec<(NodeId, String)>,
     change: Option<String>,
+    /// The running workload, and the one that the switch would start.
+    traffic: Option<Workload>,
+    next_traffic: Workload,
     can_reset: bool,
     part: Part,
 }
@@ -143,12 +150,29 @@ fn Controls(props: &ControlsProps) -> Html {
         };
     }
     let has_faults = props.part == Part::All;
+    let next = props.next_traffic;
+    let traffic =
+        move |is_on| Action::Do(Command::Workload(if is_on { next } else { Workload::off() }));
     html! {
         <section class="cluster" aria-label={say::controls::NAME}>
             <p class="cluster-status" role="status">{ for props.change.clone() }</p>
             <ul class="plain cluster-down">{ for props.down.iter().skip(usize::from(!has_faults)).map(|(id, name)| html! {
                 <li key={id.0}>{ say::controls::is_down(name) }{ process_button(&dispatch, *id, false) }</li>
             }) }</ul>
+            <div class="cluster-head">
+                if let Some(Workload { rate, keys, .. }) = props.traffic {
+                    if props.can_reset {
+                        <button type="button" class="link traffic-rate" title={say::traffic::CHANGE} onclick={dispatch.callback::<MouseEvent>(Action::Tool(Some(Tool::Load)))}>
+                            { say::traffic::rate(rate, say::number::keys(keys)) }
+                        </button>
+                    } else {
+                        <p class="traffic-rate">{ say::traffic::rate(rate, say::number::keys(keys)) }</p>
+                    }
+                } else {
+                    <p class="hint">{ say::traffic::ABOUT }</p>
+                }
+                <Switch label={say::traffic::NAME} on={props.traffic.is_some()} on_change={send.reform(traffic)} />
+            </div>
             <div class="cluster-head">
                 <h2>{ say::controls::QUORUM }</h2>
                 <Switch label={say::controls::SLOPPY} on={is_sloppy} on_change={set.reform(mode)} />

@@ -22,6 +22,7 @@ use dynamo_sim::Script;
 use dynamo_words as say;
 use yew::prelude::*;
 
+use crate::adapters::files;
 use crate::kit::fields::{Choice, Field, Switch, on_submit, on_type};
 use crate::kit::hooks::use_size;
 use crate::run::shown::{PanelProps, Shown};
@@ -227,7 +228,7 @@ fn results(running: &Running, shows: Shows, frame: &Frame) -> Html {
     let runs = Rc::new(results.iter().map(|it| it.run.clone()).collect::<Vec<_>>());
     let download = |label: &str, ending: &'static str, text: Box<dyn Fn() -> String>| {
         let (title, dispatch) = (running.title.clone(), frame.dispatch.clone());
-        let onclick = move |_| dispatch.dispatch(export::save(&title, ending, &text()));
+        let onclick = move |_| dispatch.dispatch(files::save_text(&title, ending, &text()));
         html! { <button type="button" class="button" {onclick}>{ label }</button> }
     };
     let svg = {

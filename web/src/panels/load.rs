@@ -24,9 +24,11 @@ pub fn Load(props: &PanelProps) -> Html {
     let dispatch = &use_dispatch();
     // The text of the command has fields such as `clients=3`.
     let fields = use_state_eq(|| {
-        let usual = Workload::default().to_string() + " deletes=0";
+        let running = props.shown.run.index().loads.at(props.shown.view.moment);
+        let usual =
+            running.filter(Workload::is_unlimited).unwrap_or_default().to_string() + " deletes=0";
         let fields = usual.split(' ').skip(1).filter_map(|field| field.split_once('='));
-        fields.map(|(_, text)| text.to_string()).collect::<Vec<String>>()
+        fields.map(|(_, text)| text.to_string()).take(all_fields().count()).collect::<Vec<String>>()
     });
     let error = use_state_eq(|| None::<(usize, String)>);
     let top = use_node_ref();

@@ -62,7 +62,8 @@ pub fn Merge(MergeProps { shown, client, on_open }: &MergeProps) -> Html {
     let other = || {
         others.find(|(read, it)| shown.run.index().is_scripted(*read) && are_stored(shown, key, it))
     };
-    let Some((read, siblings)) = unmerged(shown, key, *client).or_else(other) else {
+    let own = unmerged(shown, key, *client).filter(|it| shown.run.index().is_scripted(it.0));
+    let Some((read, siblings)) = own.or_else(other) else {
         return html! {};
     };
     if *opened == Some(read) {

@@ -9,7 +9,7 @@ use crate::kit::fields::{Field, on_choose, on_submit, on_type, use_select};
 use crate::panels::answer::Answer;
 use crate::panels::merge::Merge;
 use crate::run::forms::{OperationErrors, OperationForm, Verb};
-use crate::run::index::clients;
+use crate::run::index::{FIRST_WORKLOAD_KEY, clients};
 use crate::run::session::Action;
 use crate::run::shared::SharedRun;
 use crate::run::shown::Shown;
@@ -19,7 +19,7 @@ use crate::run::store::use_dispatch;
 const FIRST_VALUE: &str = "milk";
 
 fn first_form(shown: &Shown) -> OperationForm {
-    let key = shown.focus.as_ref().map(|key| key.as_str().to_string()).unwrap_or_default();
+    let key = shown.focus.as_ref().map_or(FIRST_WORKLOAD_KEY, |key| key.as_str()).to_string();
     OperationForm { key, value: FIRST_VALUE.to_string(), ..OperationForm::default() }
 }
 

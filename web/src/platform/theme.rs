@@ -77,3 +77,9 @@ pub fn use_theme() -> UseStateHandle<Theme> {
     });
     theme
 }
+
+/// The value of a colour of `tokens.css`, such as `--ink`, in the current theme.
+pub fn colour(name: &str) -> String {
+    let style = gloo_utils::window().get_computed_style(&gloo_utils::document_element());
+    style.ok().flatten().and_then(|it| it.get_property_value(name).ok()).unwrap_or_default()
+}

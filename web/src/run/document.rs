@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use dynamo_lab::health::variant::Variant;
 use dynamo_sim::{Place, Tree};
 use dynamo_words as say;
 
@@ -34,6 +35,9 @@ pub struct Comparison {
     pub run: SharedRun,
     /// Whether it is drawn before the shown run.
     pub is_first: bool,
+    /// The changed setting, if the two are the same branch with different settings. Commands then
+    /// go to both, and the changed run is shown only while one of its requests is explained.
+    pub variant: Option<Variant>,
 }
 
 impl Document {
@@ -63,6 +67,23 @@ impl Document {
 
     /// Whether the next command starts a branch, so that the two compared runs differ.
     pub fn is_about_to_fork(&self) -> bool {
-        self.comparison.as_ref().is_some_and(|comparison| comparison.place == self.place)
+        self.comparison.as_ref().is_some_and(|it| it.place == self.place && it.variant.is_none())
+    }
+
+    /// The variant, if its run is shown in place of the script's.
+    pub fn shown_variant(&self) -> Option<Variant> {
+        self.comparison.as_ref().filter(|it| it.is_first)?.variant
+    }
+
+    /// The run of the script, even while a variant is shown.
+    pub fn own_run(&self) -> &SharedRun {
+        let other = self.comparison.as_ref().filter(|_| self.shown_variant().is_some());
+        other.map_or(&self.run, |it| &it.run)
+    }
+
+    /// Whether the end is part of a prepared script, so that playback pauses there under traffic.
+    pub fn has_planned_end(&self) -> bool {
+        let script = self.tree.trunk();
+        self.place == Place::Trunk && script.until.is_some() && script.title().is_some()
     }
 }

@@ -3,6 +3,7 @@
 //! for rows that are shown.
 
 mod keys;
+mod loads;
 mod story;
 
 use crate::kit::sort::InOrder;
@@ -16,6 +17,7 @@ use dynamo_sim::{Command, EventId, Moment, Run, Time, Trace};
 use itertools::Itertools;
 
 use keys::{Reader, operation_key};
+pub use loads::{FIRST_WORKLOAD_KEY, Loads};
 use story::Narration;
 pub use story::Repair;
 
@@ -39,6 +41,8 @@ pub struct RunIndex {
     pub lossy_starts: Vec<(Time, NodeId)>,
     /// The requests that the script names, in order. Requests of a workload get no captions.
     own: Vec<RequestId>,
+    /// When workloads run.
+    pub loads: Loads,
     /// Short names of all dots.
     pub names: DotNames,
     /// The keys that were read or written.
@@ -151,19 +155,35 @@ impl RunIndex {
     /// Reads the records that were added since the last call.
     pub fn read_on(&mut self, run: &mut Run) {
         if self.read == 0 {
-            let requests = run.script().lines.iter().filter_map(|line| line.command.request());
-            self.own = sorted(requests.collect());
+            self.resume(run, 0);
         }
-        while self.read < run.trace().len() {
-            self.read_part(run.trace());
-            run.tidy();
-        }
+        self.read_until(run, run.trace().len());
         self.known_until = run.known_until();
         self.full = run.is_full();
     }
 
-    fn read_part(&mut self, trace: &Trace) {
-        for (id, record) in trace.iter_from(self.read).take(PART) {
+    /// Continues with a run that begins with the records read so far, up to this many records.
+    pub fn resume(&mut self, run: &mut Run, records: usize) {
+        let requests = run.script().lines.iter().filter_map(|line| line.command.request());
+        self.own = sorted(requests.collect());
+        self.read_until(run, records);
+    }
+
+    /// How many records it has read.
+    pub fn records(&self) -> usize {
+        self.read
+    }
+
+    fn read_until(&mut self, run: &mut Run, records: usize) {
+        while self.read < records {
+            self.read_part(run.trace(), PART.min(records - self.read));
+            run.tidy();
+        }
+    }
+
+    fn read_part(&mut self, trace: &Trace, count: usize) {
+        for (id, record) in trace.iter_from(self.read).take(count) {
+            self.loads.see(record);
             if let TraceEvent::OperationStarted(started) = &record.event {
                 self.learn(started.request, &started.key);
             }
@@ -195,6 +215,17 @@ impl RunIndex {
     /// Whether a request has its own line in the script, unlike those of a workload.
     pub fn is_scripted(&self, request: RequestId) -> bool {
         self.own.binary_search(&request).is_ok()
+    }
+
+    /// The key of a request.
+    pub fn key_of(&self, request: RequestId) -> Option<&Key> {
+        let at = self.requests.binary_search_by_key(&request, |(it, _)| *it).ok()?;
+        Some(&self.requests[at].1)
+    }
+
+    /// The scripted requests of a client, in the order of their numbers.
+    pub fn scripted_by(&self, client: ClientId) -> impl Iterator<Item = &RequestId> {
+        self.own.iter().filter(move |it| it.client == client)
     }
 
     fn see(&mut self, trace: &Trace, record: &Record) {

@@ -79,7 +79,9 @@ struct Cache {
 pub fn use_beside(session: &Session, shown: &Rc<View>, events: usize) -> Option<Rc<Beside>> {
     let cache: Rc<RefCell<Cache>> = use_mut_ref(Cache::default);
     let mut cache = cache.borrow_mut();
-    let Some(Comparison { place, run, is_first }) = session.document.comparison.clone() else {
+    let Some(Comparison { place, run, is_first, variant: None }) =
+        session.document.comparison.clone()
+    else {
         *cache = Cache::default();
         return None;
     };

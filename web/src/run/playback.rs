@@ -113,6 +113,11 @@ impl Default for Rate {
 }
 
 impl Rate {
+    /// Whether a message between nodes lasts only a frame or two.
+    pub fn is_fast(self) -> bool {
+        self.0 >= 0.2
+    }
+
     /// The rate as `1:50` or `3:1`, rounded to one digit because it changes with every frame.
     pub fn name(self) -> String {
         let round = |ratio: f64| {
@@ -129,6 +134,9 @@ impl Rate {
         }
     }
 }
+
+/// How long a still picture stays when the person prefers reduced motion, in milliseconds.
+pub const STILL_FRAME: u32 = 900;
 
 /// Next to an event, one second of the run takes this many real seconds.
 pub(super) const SLOWEST: f64 = 50.0;

@@ -11,7 +11,7 @@ use crate::run::tool::Tool;
 /// What is selected, highlighted and open.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Selection {
-    /// The focused key.
+    /// The focused key. Only a run with a workload can be without one.
     pub focus: Option<Key>,
     /// The selected node, client, key, message or request.
     pub pick: Option<Pick>,
@@ -27,8 +27,15 @@ pub struct Selection {
     pub tool: Option<Tool>,
     /// Whether a click on the ring marks nodes and clients for a partition.
     pub cutting: bool,
-    /// The moment that was shown before the explanation was opened.
-    pub(super) before_why: Moment,
+    pub(super) before_why: BeforeWhy,
+}
+
+/// What was shown before the explanation was opened.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub(super) struct BeforeWhy {
+    pub moment: Moment,
+    pub had_focus: bool,
+    pub was_live: bool,
 }
 
 impl Selection {
@@ -39,6 +46,11 @@ impl Selection {
         // The selection and an explanation share a card.
         self.why.take_if(|_| pick.is_some());
         self.pick = pick;
+    }
+
+    pub(super) fn show_all_keys(&mut self) {
+        self.pick.take_if(|pick| matches!(pick, Pick::Key(_)));
+        (self.focus, self.view) = (None, None);
     }
 
     /// Closes the card, or else the tool.

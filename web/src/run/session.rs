@@ -10,6 +10,7 @@ mod seek;
 mod study;
 mod undo;
 mod until;
+mod variant;
 mod why;
 
 use std::rc::Rc;
@@ -64,6 +65,17 @@ impl Session {
             next.say(problems::run_ends(&next.document.run), true);
         }
         next
+    }
+
+    /// Whether traffic without a set end is running.
+    pub fn is_live(&self) -> bool {
+        self.document.run.index().loads.is_live(self.playback.playhead)
+    }
+
+    /// Whether a workload plays too quickly for single requests to be followed.
+    pub fn is_fast(&self) -> bool {
+        let Playback { playing, rate, playhead, .. } = self.playback;
+        playing && rate.is_fast() && self.document.run.index().loads.at(playhead).is_some()
     }
 
     fn document_mut(&mut self) -> &mut Document {

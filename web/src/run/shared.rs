@@ -4,10 +4,19 @@ use std::cell::{Ref, RefCell};
 use std::rc::Rc;
 
 use dynamo_check::audit::Audit;
+use dynamo_check::audit::health::Health;
 use dynamo_core::Duration;
-use dynamo_sim::{EventId, Moment, Run, Script, Time, script::MAX_TIME};
+use dynamo_sim::{Command, EventId, Moment, Run, Script, Time, script::MAX_TIME};
 
 use crate::run::index::{LogRow, RunIndex};
+
+/// How far ahead a run with live traffic is simulated. More at once would stall playback.
+const LIVE_SLICE: Duration = Duration::seconds(1);
+/// The records between two saved readings.
+const SAVE_EVERY: usize = 10_000;
+
+/// What had been read from the beginning of a trace. After a command, reading resumes there.
+type Reading = (Rc<RunIndex>, Rc<Health>);
 
 /// A shared run. Playing on extends it in place. That is safe because the trace follows from the
 /// script: an older handle sees more of the same run, never another one.
@@ -15,7 +24,9 @@ use crate::run::index::{LogRow, RunIndex};
 pub struct SharedRun {
     run: Rc<RefCell<Run>>,
     index: Rc<RunIndex>,
-    audit: Rc<RefCell<Audit>>,
+    health: Rc<RefCell<Health>>,
+    /// The last two readings. The later one can be ahead of the playhead.
+    saved: Rc<RefCell<Vec<Reading>>>,
 }
 
 impl PartialEq for SharedRun {
@@ -32,8 +43,40 @@ impl SharedRun {
     }
 
     fn of(run: Run, index: RunIndex) -> Self {
-        let audit = Rc::new(RefCell::new(Audit::new(&run.script().setup)));
-        SharedRun { run: Rc::new(RefCell::new(run)), index: Rc::new(index), audit }
+        let health = Rc::new(RefCell::new(Health::new(&run.script().setup)));
+        let (run, saved) = (Rc::new(RefCell::new(run)), Rc::default());
+        SharedRun { run, index: Rc::new(index), health, saved }
+    }
+
+    /// The same run with one more command.
+    pub fn with_command(&self, at: Moment, command: Command) -> Self {
+        let common = self.get().trace().count_before(at);
+        let mut run = self.get().with_act(at, command);
+        if common < SAVE_EVERY {
+            return SharedRun::new(run);
+        }
+        let is_common = |it: &&Reading| it.0.records().max(it.1.audit().records()) <= common;
+        let (mut index, mut health) = match self.saved.borrow().iter().rfind(is_common) {
+            Some((index, health)) => (RunIndex::clone(index), Health::clone(health)),
+            None => (RunIndex::default(), Health::new(&run.script().setup)),
+        };
+        index.resume(&mut run, common);
+        health.follow(run.trace(), common);
+        let saved = vec![(Rc::new(index.clone()), Rc::new(health.clone()))];
+        index.read_on(&mut run);
+        let next = SharedRun::of(run, index);
+        next.health.replace(health);
+        next.saved.replace(saved);
+        next
+    }
+
+    fn save_reading(&self) {
+        let mut saved = self.saved.borrow_mut();
+        if self.index.records() >= saved.last().map_or(0, |it| it.0.records()) + SAVE_EVERY {
+            let older = saved.len().saturating_sub(1);
+            saved.drain(..older);
+            saved.push((self.index.clone(), Rc::new(self.health.borrow().clone())));
+        }
     }
 
     /// Plays a script up to its horizon.
@@ -59,13 +102,18 @@ impl SharedRun {
         &self.index
     }
 
-    /// The flags of all results so far. Each record is audited once, when it is first needed.
-    pub fn audit(&self) -> Ref<'_, Audit> {
+    /// The health of the run so far. Each record is audited once, when it is first needed.
+    pub fn health(&self) -> Ref<'_, Health> {
         let run = self.get();
-        if self.audit.borrow().records() < run.trace().len() {
-            self.audit.borrow_mut().follow(run.trace());
+        if self.health.borrow().audit().records() < run.trace().len() {
+            self.health.borrow_mut().follow(run.trace(), run.trace().len());
         }
-        self.audit.borrow()
+        self.health.borrow()
+    }
+
+    /// The flags of all results so far.
+    pub fn audit(&self) -> Ref<'_, Audit> {
+        Ref::map(self.health(), Health::audit)
     }
 
     /// The log row of a record.
@@ -112,7 +160,11 @@ impl SharedRun {
             drop(run);
             return self;
         }
-        let slice = Duration::micros((known.as_micros() / 4).max(2_000_000));
+        let slice = match self.index.loads.is_live(Moment::at(known)) {
+            true => LIVE_SLICE,
+            false => Duration::micros((known.as_micros() / 4).max(2_000_000)),
+        };
+        self.save_reading();
         let target = (time + slice).min(MAX_TIME);
         let mut index = RunIndex::clone(&self.index);
         index.follow(&mut run, target);

@@ -13,6 +13,7 @@ use yew::prelude::*;
 
 use crate::kit::sort::InOrder;
 use crate::run::flags;
+use crate::run::health::{Report, use_report};
 use crate::run::pair::{Beside, use_beside};
 use crate::run::playback::Queued;
 use crate::run::session::Session;
@@ -46,6 +47,8 @@ pub struct Shown {
     pub why: Option<Rc<Why>>,
     /// The second run, if two runs are compared.
     pub comparison: Option<Rc<Beside>>,
+    /// What clients have experienced, if the run has a workload.
+    pub report: Option<Rc<Report>>,
 }
 
 /// The run at the current moment. The view is updated as time passes, and computed again for
@@ -65,6 +68,7 @@ pub fn use_shown(session: &Session) -> Shown {
     let events = run.events_at(session.playback.playhead);
     let comparison = use_beside(session, &view, events);
     let why = use_why(session);
+    let report = use_report(session);
     Shown {
         tree: session.document.tree.clone(),
         place: session.document.place,
@@ -77,6 +81,7 @@ pub fn use_shown(session: &Session) -> Shown {
         eyes: session.selection.eyes,
         why,
         comparison,
+        report,
     }
 }
 
@@ -99,6 +104,7 @@ impl PartialEq for Shown {
             && self.pick == other.pick
             && self.eyes == other.eyes
             && self.comparison == other.comparison
+            && self.report == other.report
             && same_why(self.why.as_ref(), other.why.as_ref())
     }
 }

@@ -4,7 +4,7 @@ use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::hooks::use_readable;
-use crate::run::caption::{Line, Steps, latest, latest_marked, steps, story};
+use crate::run::caption::{Caption, Line, Steps, latest, latest_marked, steps, story};
 use crate::run::shown::Shown;
 
 /// How many captions are shown.
@@ -54,8 +54,13 @@ fn strip(steps: Steps) -> Html {
 #[component]
 pub fn Spoken(props: &CaptionsProps) -> Html {
     let CaptionsProps { shown, playing } = props;
-    let told = if *playing { latest_marked(shown) } else { latest(shown) };
-    let told = told.map(|told| format!("{} {} {}", told.who, told.text, told.note));
+    let whole = |told: Caption| format!("{} {} {}", told.who, told.text, told.note);
+    let told = match (*playing, &shown.report) {
+        // The requests of a workload are too many to be announced.
+        (true, Some(_)) => story(&shown.run, &shown.view, 1).pop().map(|line| line.text),
+        (true, None) => latest_marked(shown).map(whole),
+        (false, _) => latest(shown).map(whole),
+    };
     let told = use_readable(vec![told.unwrap_or_default()], *playing);
     html! { <p class="hidden" role="status">{ for told }</p> }
 }

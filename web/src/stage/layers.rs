@@ -4,14 +4,14 @@
 use std::rc::Rc;
 
 use dynamo_core::{Key, NodeId};
-use dynamo_scene::stage::flagged_layers;
+use dynamo_scene::stage::{Traffic, flagged_layers};
 use dynamo_scene::{Item, LAYERS, Layer, Pick, Touch, is_same_ring, svg};
 use dynamo_sim::View;
 use yew::prelude::*;
 
 use crate::kit::shapes::elements;
-use crate::run::flags;
 use crate::run::shared::SharedRun;
+use crate::run::{flags, health};
 
 /// A view of the run, and how it is drawn.
 #[derive(Clone, Debug)]
@@ -24,6 +24,8 @@ pub struct Sight {
     pub events: usize,
     /// Whether it is one frame of an animation.
     pub is_animated: bool,
+    /// Whether a workload passes too quickly for single messages to be followed.
+    pub is_fast: bool,
     /// The key in focus: its versions have letters.
     pub focus: Option<Key>,
     /// The selection.
@@ -36,6 +38,7 @@ impl PartialEq for Sight {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.view, &other.view)
             && self.is_animated == other.is_animated
+            && self.is_fast == other.is_fast
             && self.has_selection_of(other)
     }
 }
@@ -46,8 +49,12 @@ impl Sight {
     }
 
     fn layers<const N: usize>(&self, wanted: [Layer; N]) -> [Vec<Item>; N] {
-        let (view, flags) = (&self.view, flags::of_clients(&self.run, &self.view, self.events));
-        flagged_layers(wanted, view, self.eyes, self.focus.as_ref(), self.pick.as_ref(), &flags)
+        let (view, focus) = (&self.view, self.focus.as_ref());
+        let has_cards = wanted.iter().any(|it| matches!(it, Layer::Holds | Layer::Stops));
+        let summary = (has_cards && focus.is_none()).then(|| health::summary(&self.run, view));
+        let traffic = Traffic { summary, is_fast: self.is_fast };
+        let flags = flags::of_clients(&self.run, view, self.events);
+        flagged_layers(wanted, view, self.eyes, focus, self.pick.as_ref(), &flags, &traffic)
     }
 
     /// What a press on the item with this id does.
@@ -66,10 +73,14 @@ pub struct LayersProps {
 /// For how many frames of playback the tab stops keep their descriptions.
 const STOPS_LAST: usize = 40;
 
+/// How long cards stay the same under fast traffic, so that they can be read; in microseconds.
+const CARDS_LAST: u64 = 500_000;
+
 /// The layers that do not change with every frame.
 struct Kept {
     /// What the last frame showed.
     sight: Sight,
+    nodes: Html,
     holds: Html,
     stops: Html,
     /// The frames since the tab stops were described.
@@ -84,36 +95,52 @@ pub fn Layers(LayersProps { sight }: &LayersProps) -> Html {
     let last = kept.take().filter(|last| {
         let (old, new) = (&last.sight.view, &sight.view);
         sight.is_animated
-            && last.age < STOPS_LAST
+            && (last.age < STOPS_LAST || sight.is_fast && is_same_period(old, new))
+            && last.sight.is_fast == sight.is_fast
             && sight.eyes.is_none()
             && last.sight.has_selection_of(sight)
             && last.sight.run.is_same_run(&sight.run)
             && old.clients.len() == new.clients.len()
             && is_same_ring(old, new)
     });
-    let ([nodes, waits, messages], holds, stops, age) = match last {
+    let nodes = |items| layer(Nodes, items);
+    let (nodes, [waits, messages], holds, stops, age) = match last {
+        Some(last) if sight.is_fast && is_same_period(&last.sight.view, &sight.view) => {
+            (last.nodes, sight.layers([Waits, Messages]), last.holds, last.stops, last.age + 1)
+        }
         // Cards change only with an event.
         Some(last) if last.sight.events == sight.events => {
-            (sight.layers([Nodes, Waits, Messages]), last.holds, last.stops, last.age + 1)
+            let [items, waits, messages] = sight.layers([Nodes, Waits, Messages]);
+            (nodes(items), [waits, messages], last.holds, last.stops, last.age + 1)
         }
         Some(last) => {
-            let [nodes, waits, holds, messages] = sight.layers([Nodes, Waits, Holds, Messages]);
-            ([nodes, waits, messages], layer(Holds, holds), last.stops, last.age + 1)
+            let [items, waits, holds, messages] = sight.layers([Nodes, Waits, Holds, Messages]);
+            (nodes(items), [waits, messages], layer(Holds, holds), last.stops, last.age + 1)
         }
         None => {
-            let [nodes, waits, holds, stops, messages] =
+            let [items, waits, holds, stops, messages] =
                 sight.layers([Nodes, Waits, Holds, Stops, Messages]);
-            ([nodes, waits, messages], layer(Holds, holds), layer(Stops, stops), 0)
+            (nodes(items), [waits, messages], layer(Holds, holds), layer(Stops, stops), 0)
         }
     };
     let (sight, ring) = (sight.clone(), sight.clone());
-    kept.replace(Some(Kept { sight, holds: holds.clone(), stops: stops.clone(), age }));
+    kept.replace(Some(Kept {
+        sight,
+        nodes: nodes.clone(),
+        holds: holds.clone(),
+        stops: stops.clone(),
+        age,
+    }));
     html! {
         <>
             <Ring sight={ring} />
-            { layer(Nodes, nodes) }{ layer(Waits, waits) }{ holds }{ stops }{ layer(Messages, messages) }
+            { nodes }{ layer(Waits, waits) }{ holds }{ stops }{ layer(Messages, messages) }
         </>
     }
+}
+
+fn is_same_period(one: &View, other: &View) -> bool {
+    one.moment.time.as_micros() / CARDS_LAST == other.moment.time.as_micros() / CARDS_LAST
 }
 
 #[derive(Properties)]

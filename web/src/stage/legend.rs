@@ -11,6 +11,7 @@ use dynamo_sim::View;
 use dynamo_words as say;
 use yew::prelude::*;
 
+use crate::run::health::has_workload;
 use crate::run::session::Action;
 use crate::run::shared::SharedRun;
 use crate::run::shown::written;
@@ -31,6 +32,9 @@ pub fn Legend(props: &PanelProps) -> Html {
         <div class="legend">
             <KeyInFocus run={shown.run.clone()} focus={shown.focus.clone()} />
             { for shown.focus.iter().map(|key| versions(&shown.view, key)) }
+            if let Some(variant) = dispatch.session().document.shown_variant() {
+                <p class="eyes-said" role="status">{ say::health::shows_other(variant.name()) }</p>
+            }
             if let Some(node) = shown.eyes {
                 <p class="eyes-said" role="status">
                     { inspect::eyes(&shown.view, shown.focus.as_ref(), node) }{ " " }
@@ -55,23 +59,23 @@ fn KeyInFocus(props: &KeyInFocusProps) -> Html {
     let mut keys = run.index().keys.clone();
     keys.extend(focus.clone().filter(|focus| !keys.contains(focus)));
     let choose = Callback::from(move |name: String| {
-        if let Ok(key) = Key::new(name) {
-            dispatch.dispatch(Action::Focus(key));
-        }
+        dispatch.dispatch(Key::new(name).map_or(Action::AllKeys, Action::Focus));
     });
     let now = focus.as_ref().map(|key| key.as_str().to_string());
     let (node, onchange) = use_select(now.unwrap_or_default(), choose);
-    if keys.len() < 2 {
+    let has_workload = has_workload(run.get().script());
+    if keys.len() < 2 && !has_workload {
         return html! {};
     }
     html! {
         <label class="focus">
             <span>{ say::common::KEY }</span>
             <select ref={node} class="input" {onchange}>
-                { for keys.iter().map(|key| html! {
+                if has_workload { <option value="" selected={focus.is_none()}>{ say::traffic::ALL_KEYS }</option> }
+                <>{ for keys.iter().map(|key| html! {
                     <option key={key.as_str().to_string()} value={key.as_str().to_string()}
                         selected={focus.as_ref() == Some(key)}>{ text(key.as_str()) }</option>
-                }) }
+                }) }</>
             </select>
         </label>
     }

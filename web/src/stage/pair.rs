@@ -70,7 +70,16 @@ pub fn Rings(props: &RingsProps) -> Html {
         let marks = Rc::new(marks(&view, &beside.differences));
         let (focus, pick, eyes) = (shown.focus.clone(), shown.pick.clone(), shown.eyes);
         let (run, events) = if is_shown { (&shown.run, shown.events) } else { beside.run() };
-        let sight = Sight { run: run.clone(), view, events, is_animated: false, focus, pick, eyes };
+        let sight = Sight {
+            run: run.clone(),
+            view,
+            events,
+            is_animated: false,
+            is_fast: false,
+            focus,
+            pick,
+            eyes,
+        };
         html! {
             <div key={index} class={classes!("twin-side", is_shown.then_some("is-shown"))}>
                 <button type="button" class="twin-name" aria-pressed={is_shown.to_string()} title={name.clone()} {onclick}>

@@ -21,6 +21,8 @@ use crate::run::store::use_dispatch;
 pub struct TimeBarProps {
     /// The state of the page.
     pub session: Rc<Session>,
+    /// The end of the health chart's axis. The chart takes the place of the marks.
+    pub chart_end: Option<Time>,
 }
 
 /// The time bar.
@@ -30,7 +32,9 @@ pub fn TimeBar(props: &TimeBarProps) -> Html {
     let dispatch = use_dispatch();
     let now = session.playback.playhead;
     // The end changes in large steps, so that playback does not rescale the bar all the time.
-    let end = span(&session.document.run, session.document.title().is_none(), now.time);
+    let (run, has_chart) = (&session.document.run, props.chart_end.is_some());
+    let end =
+        props.chart_end.unwrap_or_else(|| span(run, session.document.title().is_none(), now.time));
     let seek = {
         let dispatch = dispatch.clone();
         on_type(move |text| {
@@ -43,12 +47,14 @@ pub fn TimeBar(props: &TimeBarProps) -> Html {
     let (width, _) = use_size(&scrubber);
     let nearest = MARK / width.max(MARK) * 100.0;
     html! {
-        <section class="timebar" aria-label={say::time::TIME}>
+        <section class={classes!("timebar", has_chart.then_some("has-chart"))} aria-label={say::time::TIME}>
             <Transport playing={session.playback.playing} />
             <SpeedChoice speed={session.playback.speed} />
             <div class="scrubber" ref={scrubber}>
-                <Marks index={session.document.run.index().clone()} {end} {nearest} />
-                <Incidents run={session.document.run.clone()} {end} {width} />
+                if !has_chart {
+                    <Marks index={run.index().clone()} {end} {nearest} />
+                    <Incidents run={run.clone()} {end} {width} />
+                }
                 <input type="range" class="range" min="0" max={end.as_micros().to_string()} step="any"
                     value={thumb(now.time, end).to_string()} aria-label={say::time::PLACE_IN_TIME}
                     aria-valuetext={said.clone()} oninput={seek} />

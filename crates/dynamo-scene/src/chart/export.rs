@@ -9,7 +9,8 @@ use super::{Chart, HEIGHT, TYPE, color, series_items};
 use crate::shape::{Anchor, Item, Point, Shape, number};
 use crate::svg::{element, escaped};
 
-const WIDTH: f64 = 720.0;
+/// The width of the shapes of a document.
+pub const WIDTH: f64 = 720.0;
 const MARGIN: f64 = 16.0;
 const ROW: f64 = 20.0;
 /// Characters that fit into a row.
@@ -30,26 +31,37 @@ impl Chart {
         for note in notes {
             write(&mut items, note, "chart-text", 4.0, &mut bottom);
         }
-        let (mut heading, mut top) = (Vec::new(), 0.0);
-        write(&mut heading, title, "chart-title", MARGIN + 4.0, &mut top);
-        let draw = |items: &[Item]| -> String {
-            let styled = |item| format!("<g {}>{}</g>\n", style(item, theme), element(item));
-            items.iter().map(styled).collect()
-        };
-        let (width, height) = (number(WIDTH + 2.0 * MARGIN), number(top + bottom + 2.0 * MARGIN));
-        format!(
-            "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height}\" \
+        document(title, &items, bottom, &|item| style(item, theme), theme)
+    }
+}
+
+/// Shapes of this height below a title. `look` gives the presentation attributes of each.
+pub fn document(
+    title: &str,
+    items: &[Item],
+    bottom: f64,
+    look: &dyn Fn(&Item) -> String,
+    theme: &dyn Fn(&str) -> String,
+) -> String {
+    let (mut heading, mut top) = (Vec::new(), 0.0);
+    write(&mut heading, title, "chart-title", MARGIN + 4.0, &mut top);
+    let draw = |items: &[Item], look: &dyn Fn(&Item) -> String| -> String {
+        let styled = |item| format!("<g {}>{}</g>\n", look(item), element(item));
+        items.iter().map(styled).collect()
+    };
+    let (width, height) = (number(WIDTH + 2.0 * MARGIN), number(top + bottom + 2.0 * MARGIN));
+    format!(
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height}\" \
              viewBox=\"0 0 {width} {height}\" font-family=\"sans-serif\">\n<title>{}</title>\n\
              <rect width=\"{width}\" height=\"{height}\" fill=\"{}\"/>\n\
              {}<g transform=\"translate({} {})\">\n{}</g>\n</svg>\n",
-            escaped(title),
-            escaped(&theme("--paper-raised")),
-            draw(&heading),
-            number(MARGIN),
-            number(top + MARGIN),
-            draw(&items),
-        )
-    }
+        escaped(title),
+        escaped(&theme("--paper-raised")),
+        draw(&heading, &|item| style(item, theme)),
+        number(MARGIN),
+        number(top + MARGIN),
+        draw(items, look),
+    )
 }
 
 /// Adds wrapped text below `y`, and moves `y` to its last row.

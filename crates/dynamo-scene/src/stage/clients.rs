@@ -38,11 +38,14 @@ fn paint_client(scene: &Scene<'_>, client: ClientId, area: Area, items: &mut Vec
     let (font, row, pick) = (scene.plan.size.font, scene.plan.row(), Pick::Client(client));
     let mut card = Card { id: format!("client.{client}"), area, font, row, pick };
     let last = scene.view.requests.last_of(client).map(|(id, request)| (id, &**request));
+    let recent = scene.summary.and_then(|it| it.results(client));
+    let last = last.filter(|_| scene.summary.is_none());
     let flag = last.and_then(|(id, _)| flag(scene, id));
     // In a crowd, results would only flicker.
     let last =
         last.filter(|_| flag.is_some() || scene.is_picked(&card.pick) || !is_crowd(scene.view));
     let tone = match last.map(|(_, request)| &request.ended) {
+        _ if let Some((tone, _)) = &recent => tone,
         _ if flag.is_some() => "flagged",
         Some(Some((_, ended, _))) => words::tone(ended).class(),
         Some(None) => "waits",
@@ -59,6 +62,9 @@ fn paint_client(scene: &Scene<'_>, client: ClientId, area: Area, items: &mut Vec
     let name = Span::new("name", "client-name", client.to_string());
     let action = match last {
         Some((_, request)) => action(request, flag.is_some()),
+        None if recent.is_some() => {
+            Span::new("action", "role", say::traffic::LAST_SECOND).optional()
+        }
         None => Span::new("action", "role", say::card::CLIENT).optional(),
     };
     let result = last.map(|(_, request)| result(scene, request));
@@ -66,8 +72,9 @@ fn paint_client(scene: &Scene<'_>, client: ClientId, area: Area, items: &mut Vec
     let flag = flag.map(|text| {
         Span::new("flag", "stale", if is_line && area.width < WIDE { "⚠" } else { text })
     });
-    let notes: Vec<Span> =
-        reach(scene, client, &area, &name, flag.is_some()).into_iter().chain(flag).collect();
+    let reach = reach(scene, client, &area, &name, flag.is_some());
+    let recent = recent.into_iter().flat_map(|(_, spans)| spans);
+    let notes: Vec<Span> = recent.chain(reach).chain(flag).collect();
     let is_counting = |it: &&RequestView| {
         it.started.request.client == client && it.coordinator.or(it.started.via).is_none()
     };

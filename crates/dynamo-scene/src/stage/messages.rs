@@ -114,6 +114,8 @@ pub(super) fn paint_ways(scene: &Scene<'_>, items: &mut Vec<Item>) {
 pub(super) fn paint(scene: &Scene<'_>, items: &mut Vec<Item>) {
     if is_countless(scene.view) {
         paint_counts(scene, items);
+    } else if scene.is_fast {
+        return paint_dots(scene, items);
     } else {
         let mut crowd = Crowd::default();
         let flights = &scene.view.flights;
@@ -134,6 +136,16 @@ pub(super) fn paint(scene: &Scene<'_>, items: &mut Vec<Item>) {
     for lost in &scene.view.losses {
         paint_loss(scene, lost, items);
     }
+}
+
+/// Draws messages that last a frame or two, so that words and signs would only flicker.
+fn paint_dots(scene: &Scene<'_>, items: &mut Vec<Item>) {
+    let mut crowd = Crowd::default();
+    for flight in scene.view.flights.values() {
+        let Some((way, end)) = route(scene, flight) else { continue };
+        crowd.add(&flight.message, way.at(part(flight, scene.view.moment.time) * end), None);
+    }
+    crowd.paint(scale(scene), items);
 }
 
 /// The side of a message that carries versions.

@@ -16,6 +16,7 @@ use super::preference::{Choice, Step};
 use super::quorum;
 use super::scene::Scene;
 use super::text::centred;
+use super::traffic;
 use crate::layout::area::Area;
 use crate::letters::{letter, spelled};
 use crate::pick::Pick;
@@ -46,6 +47,14 @@ fn shown(scene: &Scene<'_>) -> Vec<NodeId> {
     if scene.plan.size.is_full() {
         return all().collect();
     }
+    if let Some(summary) = scene.summary {
+        let needs_attention = |node: &NodeId| {
+            let state = &scene.view.nodes[node];
+            !state.is_up() || summary.stale_keys(*node) > 0 || scene.is_picked(&Pick::Node(*node))
+        };
+        let others = all().filter(|it| !needs_attention(it) && !scene.plan.shares_seats());
+        return all().filter(needs_attention).chain(others).collect();
+    }
     let steps = scene.walk.iter().flat_map(|walk| &walk.steps);
     let is_listed = |step: &&Step| step.choice != Choice::SameZone || !scene.plan.shares_seats();
     let mut nodes: Vec<NodeId> = steps.filter(is_listed).map(|step| step.node).collect();
@@ -71,7 +80,8 @@ fn shown(scene: &Scene<'_>) -> Vec<NodeId> {
 /// The node that coordinates the shown request, or that rejected it.
 fn counting_node(scene: &Scene<'_>) -> Option<NodeId> {
     // In a crowd the coordinator changes too often to follow, unless a request is selected.
-    let is_followed = matches!(scene.pick, Some(Pick::Request(_))) || !is_crowd(scene.view);
+    let is_followed =
+        matches!(scene.pick, Some(Pick::Request(_))) || !(scene.is_fast || is_crowd(scene.view));
     scene.counted_request().filter(|_| is_followed).and_then(|it| it.coordinator.or(it.started.via))
 }
 
@@ -91,6 +101,7 @@ fn paint_card(
     let mut values = scene.focus.map(|key| values(scene, node, state, key)).unwrap_or_default();
     let mut header = Vec::from([Span::new("name", "holder", scene.view.name(node))]);
     header.extend(role(scene, step, count.is_some()).map(|it| Span::new("role", "role", it)));
+    header.extend(scene.summary.map(|_| traffic::keys(state)));
     let mut notes = notes(scene, node, state, step, room(&area));
     if !size.is_full() && notes.first().is_some_and(|it| it.name == "status" || it.name == "down") {
         // A small card has one line less, and a short role.
@@ -120,6 +131,8 @@ fn paint_card(
         Some(Status::Stale) => "stale",
         Some(Status::Hint) => "hinted",
         Some(Status::Sibling) => "sibling",
+        _ if scene.summary.is_some_and(|it| it.stale_keys(node) > 0) => "stale",
+        _ if scene.summary.is_some() => "plain",
         _ if values.is_empty() && step.is_none() && count.is_none() => "idle",
         _ => "plain",
     };
@@ -203,6 +216,7 @@ fn notes(
     if !state.is_up() {
         notes.push(Span::new("down", "down-word", say::common::DOWN));
     }
+    notes.extend(scene.summary.and_then(|it| it.staleness(node, state)));
     let status = |class, status: Status| Span::new("status", class, status.word());
     notes.extend(match scene.status(node) {
         Some(Status::Current) => Some(status("current", Status::Current).optional()),

@@ -9,6 +9,7 @@ use dynamo_sim::{Time, View};
 
 use super::belief::Difference;
 use super::preference::Walk;
+use super::traffic::Summary;
 use crate::gossip::{self, Phase, Spread};
 use crate::layout::Layout;
 use crate::layout::plan::Plan;
@@ -39,6 +40,10 @@ pub(super) struct Scene<'a> {
     pub differences: Vec<Difference>,
     /// What was wrong with the results of requests.
     pub flags: &'a [(RequestId, String)],
+    /// What cards show in place of a key.
+    pub summary: Option<&'a Summary>,
+    /// Whether messages pass too quickly to be followed.
+    pub is_fast: bool,
 }
 
 impl<'a> Scene<'a> {
@@ -66,6 +71,8 @@ impl<'a> Scene<'a> {
             eyes,
             differences: Vec::new(),
             flags: &[],
+            summary: None,
+            is_fast: false,
         }
     }
 

@@ -23,12 +23,13 @@ fn advance(c: char) -> f64 {
     }
 }
 
-pub(super) fn text_width(text: &str, size: f64) -> f64 {
+/// The width of a bold text at a font size.
+pub fn text_width(text: &str, size: f64) -> f64 {
     text.chars().map(advance).sum::<f64>() * size
 }
 
 /// As much of a text as fits a width, on one line, with an ellipsis if it is cut.
-pub(super) fn fitted(text: &str, size: f64, width: f64) -> String {
+pub fn fitted(text: &str, size: f64, width: f64) -> String {
     let (mut line, mut left, mut cut) = (String::new(), width / size + 1e-9, 0);
     for c in text.chars().map(|c| if c.is_control() { ' ' } else { c }) {
         left -= advance(c);

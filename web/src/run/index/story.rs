@@ -4,7 +4,7 @@ use dynamo_core::message::Found;
 use dynamo_core::{Duration, Endpoint, Fact, Message, NodeId, RequestId, Subject};
 use dynamo_scene::words::hops::{Hop, noted};
 use dynamo_sim::trace::{DiskFault, Record, TraceEvent};
-use dynamo_sim::{Command, EventId, Moment, Time, Trace};
+use dynamo_sim::{EventId, Moment, Time, Trace};
 
 use super::RunIndex;
 
@@ -20,8 +20,6 @@ pub(super) struct Narration {
     open: Vec<Open>,
     /// The first command at the latest time that has one.
     act: Option<(EventId, Time)>,
-    /// When the workloads end.
-    busy_until: Time,
     /// The nodes that have lost data and not started since.
     damaged: Vec<NodeId>,
     /// The nodes whose anti-entropy exchange has not sent a key yet, and whether its roots differ.
@@ -52,12 +50,9 @@ impl RunIndex {
         } else {
             self.include_send(trace, record);
         }
-        if let TraceEvent::CommandApplied { command, .. } = &record.event {
+        if let TraceEvent::CommandApplied { .. } = &record.event {
             let (narration, time) = (&mut self.narration, record.moment.time);
             narration.act = narration.act.filter(|(_, at)| *at == time).or(Some((id, time)));
-            if let Command::Workload(workload) = command {
-                narration.busy_until = narration.busy_until.max(time + workload.length);
-            }
         }
         has_caption
     }
@@ -188,7 +183,7 @@ impl RunIndex {
 
     /// Follows data loss and anti-entropy. True for a step of a repair that gets a caption.
     fn follow_repair(&mut self, id: EventId, record: &Record) -> bool {
-        let Narration { damaged, comparing, busy_until, .. } = &mut self.narration;
+        let Narration { damaged, comparing, .. } = &mut self.narration;
         match &record.event {
             TraceEvent::DiskChanged {
                 node,
@@ -220,7 +215,7 @@ impl RunIndex {
                     self.repairs.push(Repair { id, moment: record.moment, nodes: [to, from] });
                 }
                 // Under a workload, trees differ all the time.
-                return record.moment.time >= *busy_until;
+                return self.loads.at(record.moment).is_none();
             }
             _ => {}
         }
@@ -233,20 +228,25 @@ impl RunIndex {
             TraceEvent::Noted { fact: Fact::ReadRepair { request, .. }, .. } => {
                 self.is_scripted(*request)
             }
-            TraceEvent::Noted { fact, .. } => matches!(
-                fact,
-                Fact::HintKept { .. }
+            // A workload causes these all the time. The health chart counts them.
+            TraceEvent::Noted {
+                fact:
+                    Fact::HintKept { .. }
                     | Fact::HintDelivered { .. }
                     | Fact::HintForgotten { .. }
                     | Fact::KeyRepaired { .. }
-                    | Fact::SectorBroken { .. }
                     | Fact::TombstoneReaped { .. }
+                    | Fact::NoRoom,
+                ..
+            } => self.loads.at(record.moment).is_none(),
+            TraceEvent::Noted { fact, .. } => matches!(
+                fact,
+                Fact::SectorBroken { .. }
                     | Fact::ChangeHeard { .. }
                     | Fact::ChangeInEffect { .. }
                     | Fact::ChangeRefused { .. }
                     | Fact::RangesGiven { .. }
                     | Fact::RingFetched { .. }
-                    | Fact::NoRoom
             ),
             TraceEvent::NodeStarted { .. } => record.moment.time > Time::ZERO,
             TraceEvent::NodeCrashed { .. }

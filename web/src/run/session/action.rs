@@ -1,6 +1,7 @@
 //! The actions: everything that can change the session.
 
 use dynamo_core::{Key, NodeId};
+use dynamo_lab::health::variant::Variant;
 use dynamo_lessons::LiveView;
 use dynamo_scene::Pick;
 use dynamo_sim::explain::Question;
@@ -68,6 +69,12 @@ pub enum Action {
     Why(Option<Question>),
     /// Puts another key in focus.
     Focus(Key),
+    /// Takes the focus off the key, so that cards summarize all keys.
+    AllKeys,
+    /// Compares the shown run with itself under another setting.
+    Vary(Variant),
+    /// Explains a response of the second run.
+    WhyInOther(EventId),
     /// Shows the view of a node, or the actual state.
     Eyes(Option<NodeId>),
     /// Shows another run of the tree.
@@ -144,7 +151,12 @@ impl Session {
             Action::Fork => self.fork(),
             Action::Compare(place) => self.compare(place),
             Action::Swap => self.swap(),
-            Action::Part => self.document_mut().comparison = None,
+            Action::Part => {
+                self.leave_variant();
+                self.document_mut().comparison = None;
+            }
+            Action::Vary(variant) => self.attempt(|it| it.vary(variant)),
+            Action::WhyInOther(id) => self.ask_why_in_other(id),
             Action::Rename(index, name) => self.attempt(|it| it.rename(index, &name)),
             Action::Drop(index) => self.drop_branch(index),
 
@@ -172,6 +184,7 @@ impl Session {
             Action::Why(Some(question)) => self.ask_why(question),
             Action::Why(None) => self.close_why(),
             Action::Focus(key) => self.selection_mut().focus = Some(key),
+            Action::AllKeys => self.selection_mut().show_all_keys(),
             Action::Eyes(eyes) => self.selection_mut().eyes = eyes,
             Action::Light(lit) => self.selection_mut().lit = lit,
             Action::Tool(tool) => self.selection_mut().tool = tool,

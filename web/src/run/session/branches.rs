@@ -31,6 +31,9 @@ impl Session {
     fn load(&mut self, place: Place) {
         let document = self.document_mut();
         (document.place, document.run) = (place, SharedRun::play(document.tree.script(place)));
+        if let Some(variant) = document.comparison.as_ref().and_then(|it| it.variant) {
+            document.comparison = Some(Comparison::with_variant(&document.tree, place, variant));
+        }
         self.selection_mut().forget_events();
         self.seek(self.playback.playhead.max(self.document.run.start()));
     }
@@ -71,9 +74,9 @@ impl Session {
         self.checkpoint();
         let document = self.document_mut();
         (document.tree, document.place) = (Rc::new(tree), place);
-        document.comparison = old.comparison.clone().and_then(|comparison| {
+        document.comparison = document.comparison.take().and_then(|comparison| {
             let (_, other, survives) = dropped(comparison.place);
-            let are_two = other != place || old.is_about_to_fork();
+            let are_two = other != place || comparison.place == old.place;
             (survives && are_two).then_some(Comparison { place: other, ..comparison })
         });
         if !survives {
@@ -83,19 +86,22 @@ impl Session {
     }
 
     pub(super) fn fork(&mut self) {
+        self.leave_variant();
         let Document { place, run, comparison, .. } = self.document_mut();
-        *comparison = Some(Comparison { place: *place, run: run.clone(), is_first: true });
+        *comparison =
+            Some(Comparison { place: *place, run: run.clone(), is_first: true, variant: None });
         self.playback.playing = false;
         self.say(say::compare::FORKED.to_string(), false);
     }
 
     pub(super) fn compare(&mut self, place: Place) {
+        self.leave_variant();
         let Document { tree, place: shown, comparison, .. } = self.document_mut();
         if let (Some(shown), Some(other)) = (row(tree, *shown), row(tree, place))
             && shown != other
         {
             let run = SharedRun::play(tree.script(place));
-            *comparison = Some(Comparison { place, run, is_first: other < shown });
+            *comparison = Some(Comparison { place, run, is_first: other < shown, variant: None });
             self.playback.playing = false;
         }
     }
@@ -111,6 +117,9 @@ impl Session {
 
     /// Simulates the second run up to the current moment.
     pub(super) fn sync_comparison(&mut self) {
+        if self.selection.why.is_none() {
+            self.leave_variant();
+        }
         let Some(other) = &self.document.comparison else { return };
         let run = match self.document.is_about_to_fork() {
             true => self.document.run.clone(),

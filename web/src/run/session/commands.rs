@@ -63,12 +63,12 @@ impl Session {
         if !matches!(preset, Preset::CrashReplica | Preset::Partition) {
             self.skip_to_result();
         }
-        let Some(key) = &self.selection.focus else { return Ok(()) };
+        let Some(key) = self.preset_key() else { return Ok(()) };
         let view = self.document.run.get().view_at(self.playback.playhead);
         if preset == Preset::Replicas(view.settings.quorum.n()) {
             return Ok(());
         }
-        self.submit_all(preset.stages(&view, key)?)
+        self.submit_all(preset.stages(&view, &key)?)
     }
 
     /// Starts stages of commands, which are undone as a whole.
@@ -100,14 +100,17 @@ impl Session {
         match self.playback.queue.pop_front() {
             Some(Queued::Request(command)) => self.attempt(|it| it.submit_all(vec![vec![command]])),
             Some(Queued::Stage(commands)) => self.attempt(|it| it.start(commands)),
-            None => (self.playback.outcome, self.playback.playing) = (None, false),
+            None => (self.playback.outcome, self.playback.playing) = (None, self.is_live()),
         }
     }
 
     fn start(&mut self, commands: Vec<Command>) -> Result<(), String> {
         let is_compound = matches!(self.playback.queue.front(), Some(Queued::Stage(_)));
         let previous = self.playback.outcome.clone();
-        let mut runs_freely = self.playback.playing && previous.is_none() && !is_compound;
+        let mut runs_freely = match self.is_live() {
+            true => self.playback.queue.is_empty(),
+            false => self.playback.playing && previous.is_none() && !is_compound,
+        };
         let mut awaited = previous.map(|it| it.awaited).unwrap_or_default();
         for mut command in commands {
             {
@@ -119,7 +122,10 @@ impl Session {
                 cluster::check_quorum(&view, &command)?;
                 self.playback.playing |= awaited.add(&view, &command);
             }
-            if matches!(command, Command::Workload(_)) {
+            if let Command::Workload(workload) = &command {
+                if !workload.is_off() && self.document.study.as_ref().is_none_or(|it| it.is_free) {
+                    self.selection_mut().show_all_keys();
+                }
                 // A workload has no single result: it is there to be watched.
                 self.playback.playing = true;
                 runs_freely = self.playback.queue.is_empty();
@@ -148,7 +154,7 @@ impl Session {
             false => tree.act(old.place, at, command.clone()),
         };
         let place = acted.map_err(words::unfit)?;
-        let run = SharedRun::new(old.run.get().with_act(at, command.clone()));
+        let run = old.run.with_command(at, command.clone());
         let is_new = |line: &Line| line.trigger == Trigger::At(at) && line.command == command;
         let line = run.get().script().lines.iter().rposition(is_new);
         let mut refused = refusals(&run);
@@ -158,6 +164,9 @@ impl Session {
         self.playback.playhead = line.map_or(at, |line| consequences(&run, line, at));
         let document = self.document_mut();
         (document.tree, document.place, document.run) = (Rc::new(tree), place, run);
+        if let Some(other) = &mut document.comparison {
+            other.follow(place, at, &command);
+        }
         // Event IDs are valid in one run only.
         self.selection_mut().why = None;
         if let Command::Operation(operation) = &command {

@@ -11,6 +11,8 @@ use dynamo_words as say;
 
 use super::{Action, Session};
 use crate::run::document::Document;
+use crate::run::health::has_workload;
+use crate::run::index::FIRST_WORKLOAD_KEY;
 use crate::run::playback::Playback;
 use crate::run::problems;
 use crate::run::selection::Selection;
@@ -46,10 +48,9 @@ impl Session {
         let Saved { tree, shown: place, bookmark, .. } = saved;
         let Bookmark { moment, key, pick, eyes } = bookmark.unwrap_or_default();
         let run = run.known_to(moment.time);
-        // The keys of a workload are known only after it has been played.
         let focus = key.or_else(|| first_key(run.get().script()));
-        let focus = focus.or_else(|| run.index().keys.first().cloned());
-        let focus = focus.or_else(|| Key::new(FIRST_KEY).ok());
+        let focus = focus
+            .or_else(|| Key::new(FIRST_KEY).ok().filter(|_| !has_workload(run.get().script())));
         let pick = pick.and_then(|name| Pick::named(&name, focus.as_ref()));
         let tree = Rc::new(tree);
         let document = Document { tree, place, run, comparison: None, study: None, opened: 0 };
@@ -92,7 +93,14 @@ impl Session {
     pub(super) fn begin(&mut self, setup: Setup) {
         let focus = self.selection.focus.clone();
         self.open(fresh(setup));
-        self.selection_mut().focus = focus;
+        if focus.is_some() {
+            self.selection_mut().focus = focus;
+        }
+    }
+
+    /// The key that one-click actions apply to: the focused one, or else one of the workload.
+    pub(super) fn preset_key(&self) -> Option<Key> {
+        self.selection.focus.clone().or_else(|| Key::new(FIRST_WORKLOAD_KEY).ok())
     }
 
     pub(super) fn reset(&mut self) {
@@ -122,8 +130,8 @@ impl Session {
 
     /// What a saved file contains.
     pub fn saved(&self) -> Saved {
-        let Document { tree, place, run, .. } = &*self.document;
-        let recorded = Some(Recorded::of(&run.get()));
+        let Document { tree, place, .. } = &*self.document;
+        let recorded = Some(Recorded::of(&self.document.own_run().get()));
         Saved { tree: Tree::clone(tree), shown: *place, bookmark: Some(self.bookmark()), recorded }
     }
 

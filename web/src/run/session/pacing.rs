@@ -5,7 +5,7 @@ use dynamo_sim::{EventId, Moment, Time};
 use itertools::Itertools;
 
 use super::Session;
-use crate::run::playback::{Rate, SLOWEST, Speed};
+use crate::run::playback::{Rate, SLOWEST, STILL_FRAME, Speed};
 use crate::run::shared::SharedRun;
 
 /// At this distance from an event, time passes twice as fast as next to it; in milliseconds.
@@ -45,6 +45,7 @@ fn runs(session: &Session, run: &SharedRun) -> Vec<SharedRun> {
         .document
         .comparison
         .as_ref()
+        .filter(|comparison| comparison.variant.is_none())
         .map(|comparison| comparison.run.clone().known_to(known));
     [Some(run.clone()), comparison].into_iter().flatten().collect()
 }
@@ -88,12 +89,16 @@ pub(super) fn tick(session: &mut Session, millis: f64) {
     let now = session.playback.playhead;
     let run = session.document.run.clone().known_to(now.time + Duration::millis(500));
     let runs = runs(session, &run);
-    let is_automatic = session.playback.speed == Speed::Automatic;
+    let speed = match session.playback.speed {
+        Speed::Automatic if session.is_live() => Speed::Fixed(1, 1),
+        chosen => chosen,
+    };
+    let is_automatic = speed == Speed::Automatic;
     let (before, next) = around(&runs, now.time);
     let far = |other: Option<Moment>| {
         other.map_or(f64::INFINITY, |other| now.time.0.abs_diff(other.time.0) as f64 / 1_000.0)
     };
-    let mut rate = rate(session.playback.speed, far(before).min(far(next)));
+    let mut rate = rate(speed, far(before).min(far(next)));
     let pace = if is_automatic { pace(session) } else { 1.0 };
     let hurry = if is_automatic { hurry(&run, now).max(pace) } else { 1.0 };
     // A workload speeds up to real time at most.
@@ -165,8 +170,9 @@ fn reading_time(story: &[(Moment, EventId)]) -> f64 {
 /// Stops playback at the run's horizon and at the limit of its length.
 fn stop(session: &Session, run: &SharedRun, time: Time) -> (Time, bool) {
     let (horizon, limit) = (run.horizon(), run.limit());
-    let is_awaited = session.playback.outcome.is_some();
-    if !is_awaited && session.playback.playhead.time < horizon && time >= horizon {
+    let is_endless = session.is_live() && !session.document.has_planned_end();
+    let goes_on = is_endless || session.playback.outcome.is_some();
+    if !goes_on && session.playback.playhead.time < horizon && time >= horizon {
         (horizon, false)
     } else if time >= limit {
         (limit, false)
@@ -177,6 +183,12 @@ fn stop(session: &Session, run: &SharedRun, time: Time) -> (Time, bool) {
 
 /// Jumps to the next caption, without motion in between.
 pub(super) fn still(session: &mut Session) {
+    if session.is_live() {
+        let time = session.playback.playhead.time + Duration::millis(STILL_FRAME.into());
+        let run = session.document.run.clone().known_to(time);
+        let (time, playing) = stop(session, &run, time);
+        return advance(session, run, Moment::at(time), playing);
+    }
     let run = session
         .document
         .run

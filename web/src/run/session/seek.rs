@@ -51,7 +51,9 @@ impl Session {
         let find = |session: &Session| {
             let (run, now) = (&session.document.run, session.playback.playhead);
             let mut all = stops(run.index());
-            if let Some(other) = &session.document.comparison {
+            if let Some(other) =
+                session.document.comparison.as_ref().filter(|it| it.variant.is_none())
+            {
                 all.extend(stops(other.run.clone().known_to(run.known_until()).index()));
             }
             match way {

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use dynamo_core::Key;
+use dynamo_lab::health::variant::Variant;
 use dynamo_sim::{Place, Time, Tree};
 use dynamo_words as say;
 
@@ -27,7 +28,7 @@ struct Snapshot {
     tree: Rc<Tree>,
     place: Place,
     known_until: Time,
-    comparison: Option<(Place, bool)>,
+    comparison: Option<(Place, bool, Option<Variant>)>,
     study: Option<Study>,
     opened: u32,
     playback: Playback,
@@ -50,6 +51,7 @@ impl Session {
 
     /// Records the state before a change of the document.
     pub(super) fn checkpoint(&mut self) {
+        self.leave_variant();
         let mut snapshot = self.snapshot();
         // Otherwise undo would send requests that were made after the one that it undoes.
         snapshot.playback.queue.clear();
@@ -87,7 +89,7 @@ impl Session {
         let Document { tree, place, run, comparison, study, opened } =
             Document::clone(&self.document);
         let (playback, focus) = (self.playback.clone(), self.selection.focus.clone());
-        let comparison = comparison.map(|it| (it.place, it.is_first));
+        let comparison = comparison.map(|it| (it.place, it.is_first, it.variant));
         let known_until = run.known_until();
         Snapshot { tree, place, known_until, comparison, study, opened, playback, focus }
     }
@@ -95,10 +97,13 @@ impl Session {
     fn restore(&mut self, snapshot: &Snapshot) {
         let (tree, place) = (snapshot.tree.clone(), snapshot.place);
         let run = SharedRun::play_beyond(tree.script(place), snapshot.known_until);
-        let comparison = snapshot.comparison.map(|(other, is_first)| {
+        let comparison = snapshot.comparison.map(|(other, is_first, variant)| {
+            if let Some(variant) = variant {
+                return Comparison::with_variant(&tree, place, variant);
+            }
             let run =
                 if other == place { run.clone() } else { SharedRun::play(tree.script(other)) };
-            Comparison { place: other, run, is_first }
+            Comparison { place: other, run, is_first, variant }
         });
         let (study, opened) = (snapshot.study.clone(), snapshot.opened);
         self.document = Rc::new(Document { tree, place, run, comparison, study, opened });

@@ -1,0 +1,185 @@
+//! The health of a run over time: every response, the replicas that are stale, and the faults.
+
+mod bands;
+
+use alloc::vec::Vec;
+
+use dynamo_core::collections::{Map, Set};
+use dynamo_core::{ClientId, Duration, NodeId, RequestId, Sibling, Store};
+use dynamo_sim::trace::Ended;
+use dynamo_sim::{EventId, Moment, Record, Setup, Time, Trace, TraceEvent};
+
+use super::{Anomaly, Audit};
+use crate::memberships::Memberships;
+use bands::Bands;
+pub use bands::{Band, BandKind};
+
+/// The interval at which replicas and hints are counted.
+pub const SAMPLE_EVERY: Duration = Duration::millis(100);
+
+/// What a client experienced, the worst last.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Outcome {
+    /// A write was acknowledged, or a read was not stale.
+    Ok,
+    /// A read missed the write that was acknowledged last before it began.
+    Stale,
+    /// The request failed, or its outcome is unknown.
+    Failed,
+}
+
+/// The end of a request.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Response {
+    /// When the client got it, or gave up.
+    pub time: Time,
+    /// The record of that.
+    pub event: EventId,
+    /// The client.
+    pub client: ClientId,
+    /// How long it had waited.
+    pub latency: Duration,
+    /// What it got.
+    pub outcome: Outcome,
+    /// Whether it is a successful read of a key that had been written. Only these can be stale.
+    pub could_be_stale: bool,
+}
+
+/// How far the replicas are from convergence.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Backlog {
+    /// The number of stale replicas of each node that has some. A replica is stale if a read of it
+    /// alone would be.
+    pub stale: Map<NodeId, u32>,
+    /// The hints that have not been delivered.
+    pub hints: u32,
+    /// The acknowledged writes that only former members have.
+    stranded: usize,
+}
+
+/// An audit that also keeps the history of the run's health.
+#[derive(Clone, Debug)]
+pub struct Health {
+    audit: Audit,
+    memberships: Memberships,
+    bands: Bands,
+    /// When each open request began, and whether its key had been written.
+    open: Map<RequestId, (Time, bool)>,
+    responses: Vec<Response>,
+    /// Only the samples that differ from the one before.
+    backlogs: Vec<(Time, Backlog)>,
+    /// When the next sample is due, if anything has changed since the last one.
+    due: Option<Time>,
+}
+
+impl Health {
+    /// The health before the first record of a run with this setup.
+    pub fn new(setup: &Setup) -> Self {
+        Health {
+            audit: Audit::new(setup),
+            memberships: Memberships::new(setup),
+            bands: Bands::new(setup),
+            open: Map::new(),
+            responses: Vec::new(),
+            backlogs: Vec::new(),
+            due: None,
+        }
+    }
+
+    /// Consumes the records of a trace until it has seen this many.
+    pub fn follow(&mut self, trace: &Trace, records: usize) {
+        trace.show(self.audit.records(), records, |id, record| self.see(id, record));
+    }
+
+    /// The flags of the results.
+    pub fn audit(&self) -> &Audit {
+        &self.audit
+    }
+
+    /// The responses up to and including a time, in order.
+    pub fn responses(&self, until: Time) -> &[Response] {
+        &self.responses[..self.responses.partition_point(|it| it.time <= until)]
+    }
+
+    /// The last sample at or before a time.
+    pub fn backlog(&self, time: Time) -> Backlog {
+        if self.due.is_some_and(|due| due <= time) {
+            return self.sample();
+        }
+        let past = &self.backlogs[..self.backlogs.partition_point(|(at, _)| *at <= time)];
+        past.last().map(|(_, it)| it.clone()).unwrap_or_default()
+    }
+
+    /// The faults and changes, in the order in which they began.
+    pub fn bands(&self) -> &[Band] {
+        self.bands.all()
+    }
+
+    /// The number of writes that are lost at a time, or are only on former members.
+    pub fn lost_writes(&self, trace: &Trace, time: Time) -> usize {
+        let (records, flags) = (trace.count_until(Moment::end_of(time)), self.audit.flags().iter());
+        let lost = flags.filter(|it| it.anomaly == Anomaly::LostWrite && it.applies_after(records));
+        lost.count() + self.backlog(time).stranded
+    }
+
+    fn see(&mut self, id: EventId, record: &Record) {
+        let now = record.moment.time;
+        if let Some(due) = self.due.take_if(|due| *due < now) {
+            let sample = self.sample();
+            if self.backlogs.last().is_none_or(|(_, last)| *last != sample) {
+                self.backlogs.push((due, sample));
+            }
+        }
+        self.audit.see(id, record);
+        let has_new_ring = self.memberships.see(id, record).is_some();
+        self.bands.see(record, &self.memberships, has_new_ring);
+        match &record.event {
+            TraceEvent::OperationStarted(started) => {
+                let is_written = !self.audit.acks(&started.key).is_empty();
+                self.open.insert(started.request, (now, is_written));
+                return;
+            }
+            TraceEvent::OperationEnded { request, ended } => self.end(id, now, *request, ended),
+            TraceEvent::DiskCompleted { .. } | TraceEvent::DiskChanged { .. } => {}
+            _ => return,
+        }
+        self.due = Some(Time(now.as_micros().next_multiple_of(SAMPLE_EVERY.as_micros())));
+    }
+
+    fn end(&mut self, event: EventId, time: Time, request: RequestId, ended: &Ended) {
+        let Some((began, is_written)) = self.open.remove(&request) else { return };
+        let is_stale = self.audit.flag(request, self.audit.records()).is_some_and(|it| it.is_stale);
+        let outcome = match ended {
+            Ended::Failed(_) | Ended::Unknown(_) => Outcome::Failed,
+            _ if is_stale => Outcome::Stale,
+            _ => Outcome::Ok,
+        };
+        let could_be_stale = is_written && matches!(ended, Ended::Found { .. });
+        let (client, latency) = (request.client, time.since(began));
+        self.responses.push(Response { time, event, client, latency, outcome, could_be_stale });
+    }
+
+    fn sample(&self) -> Backlog {
+        let (oracle, membership) = (self.audit.oracle(), self.memberships.newest());
+        let mut backlog = Backlog::default();
+        let members =
+            (!membership.history.is_empty()).then(|| self.memberships.required(&Set::new()));
+        for key in oracle.keys() {
+            backlog.stranded += members.as_ref().map_or(0, |it| oracle.stranded(key, it).len());
+            let hints = oracle.places(key).filter(|((_, store), _)| *store != Store::Main);
+            backlog.hints += hints.count() as u32;
+            let Some(last) = self.audit.acks(key).last() else { continue };
+            for node in membership.ring.preference(key, membership.n()).primaries() {
+                let stored = oracle.at(key, &(*node, Store::Main)).into_iter();
+                let siblings: Vec<Sibling> =
+                    stored.flat_map(|it| it.siblings()).map(|(_, it)| it.clone()).collect();
+                if oracle.misses(&siblings, last.write) {
+                    *backlog.stale.entry(*node).or_default() += 1;
+                }
+            }
+        }
+        backlog
+    }
+}

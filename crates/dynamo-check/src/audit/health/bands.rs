@@ -1,0 +1,130 @@
+//! The periods in which a fault or a membership change lasted.
+
+use alloc::string::String;
+use alloc::vec::Vec;
+
+use dynamo_core::collections::{Map, Set};
+use dynamo_core::{NodeId, Shared};
+use dynamo_sim::links::Links;
+use dynamo_sim::machine::{MachineFault, MachineState};
+use dynamo_sim::{Command, Record, Setup, Time, TraceEvent};
+use dynamo_words::health as say;
+
+use crate::memberships::Memberships;
+
+/// What a band stands for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum BandKind {
+    /// A fault of a node.
+    Node,
+    /// A fault of the network.
+    Network,
+    /// A change of the membership.
+    Membership,
+    /// A command without a duration, such as a new setting.
+    Instant,
+}
+
+/// A fault or a change.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Band {
+    /// What it is.
+    pub kind: BandKind,
+    /// A few words, such as "n2 down".
+    pub label: String,
+    /// When it began.
+    pub from: Time,
+    /// When it ended, if it has.
+    pub until: Option<Time>,
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct Bands {
+    setup: Shared<Setup>,
+    all: Vec<Band>,
+    links: Links,
+    down: Set<NodeId>,
+    machines: Map<NodeId, MachineState>,
+}
+
+impl Bands {
+    pub fn new(setup: &Setup) -> Self {
+        let (setup, links) = (Shared::new(setup.clone()), Links::default());
+        Bands { setup, all: Vec::new(), links, down: Set::new(), machines: Map::new() }
+    }
+
+    pub fn all(&self) -> &[Band] {
+        &self.all
+    }
+
+    pub fn see(&mut self, record: &Record, memberships: &Memberships, has_new_ring: bool) {
+        let now = record.moment.time;
+        match &record.event {
+            TraceEvent::NodeCrashed { node } => {
+                self.down.insert(*node);
+                self.set(BandKind::Node, say::down(self.setup.name(*node)), true, now);
+                self.change_machine(*node, now, &MachineState::crash);
+            }
+            TraceEvent::NodeStarted { boot } if self.down.remove(&boot.node) => {
+                self.set(BandKind::Node, say::down(self.setup.name(boot.node)), false, now);
+            }
+            TraceEvent::CommandApplied { command, .. } => self.command(command, now),
+            _ if has_new_ring && memberships.unsettled(&self.down).is_none() => {
+                for band in self.all.iter_mut().filter(|it| it.kind == BandKind::Membership) {
+                    band.until.get_or_insert(now);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    fn command(&mut self, command: &Command, now: Time) {
+        use MachineFault::{Fill, Free, Pause, Resume, Slow};
+        let (kind, command) = match command {
+            Command::Operation(_)
+            | Command::Workload(_)
+            | Command::Crash(_)
+            | Command::Restart(_)
+            | Command::CrashZone(_)
+            | Command::RestartZone(_) => return,
+            Command::Cut(_)
+            | Command::Clog(_)
+            | Command::Link(_)
+            | Command::Heal
+            | Command::HealLinks(_) => {
+                self.links.apply(command);
+                let (is_cut, has_more) = (!self.links.cuts.is_empty(), !self.links.are_only_cut());
+                self.set(BandKind::Network, say::PARTITION.into(), is_cut, now);
+                return self.set(BandKind::Network, say::LINKS.into(), has_more, now);
+            }
+            Command::Machine(node, fault @ (Pause | Resume | Slow(_) | Fill | Free)) => {
+                return self.change_machine(*node, now, &|it| it.apply(now, *fault));
+            }
+            Command::Membership { change, .. } => {
+                (BandKind::Membership, &Command::Membership { change: change.clone(), via: None })
+            }
+            _ => (BandKind::Instant, command),
+        };
+        let until = (kind == BandKind::Instant).then_some(now);
+        self.all.push(Band { kind, label: self.setup.print_command(command), from: now, until });
+    }
+
+    fn change_machine(&mut self, node: NodeId, now: Time, change: &dyn Fn(&mut MachineState)) {
+        let machine = self.machines.entry(node).or_default();
+        change(machine);
+        let (MachineState { paused, slow, full, .. }, name) = (*machine, self.setup.name(node));
+        self.set(BandKind::Node, say::paused(&name), paused, now);
+        self.set(BandKind::Node, say::slow(&name), slow > 1, now);
+        self.set(BandKind::Node, say::full(&name), full, now);
+    }
+
+    /// Begins or ends the band with this label.
+    fn set(&mut self, kind: BandKind, label: String, is_on: bool, now: Time) {
+        match self.all.iter_mut().rfind(|it| it.until.is_none() && it.label == label) {
+            None if is_on => self.all.push(Band { kind, label, from: now, until: None }),
+            Some(band) if !is_on => band.until = Some(now),
+            _ => {}
+        }
+    }
+}

@@ -1,0 +1,308 @@
+//! The health chart: fault bands above lanes for requests, latency and convergence.
+
+use alloc::format;
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+
+use dynamo_check::audit::health::{Band, BandKind};
+use dynamo_scene::chart::{Scale, export};
+use dynamo_scene::shape::{Anchor, Item, Point, Shape, number, place};
+use dynamo_scene::stage::{fitted, text_width};
+use dynamo_scene::svg::escaped;
+use dynamo_scene::words::instant;
+use dynamo_sim::{EventId, Time};
+use dynamo_words::health as say;
+
+use super::{Interval, Timeline, describe};
+use crate::picture::time;
+
+const FONT: f64 = 11.0;
+/// The font size at which bold text, which the stage measures, is as wide as this text.
+const MEASURE: f64 = FONT * 0.9;
+/// The height of a row of text.
+const ROW: f64 = 15.0;
+/// The rows for the labels of bands.
+const BAND_ROWS: usize = 2;
+/// The least height of a bar, so that one failure among many requests is visible.
+const LEAST_BAR: f64 = 2.0;
+/// How far from a stale or failed request a press still selects it.
+const REACH: f64 = 12.0;
+
+/// A chart of one run, or of two that are compared.
+pub struct HealthChart<'a> {
+    /// The runs with their names.
+    pub runs: &'a [(String, Timeline)],
+    /// The end of the time axis.
+    pub end: Time,
+    /// The width of the time axis.
+    pub width: f64,
+    /// The height of a lane without its legend.
+    pub lane: f64,
+}
+
+/// The class, the name and the values of a curve.
+type Curve = (&'static str, &'static str, fn(&Interval) -> Option<f64>);
+
+const LATENCY: [Curve; 2] = [
+    ("slowest", say::SLOWEST, |it| it.slowest.map(|(it, _)| it.as_micros() as f64)),
+    ("median", say::MEDIAN, |it| it.percentile(500).map(|it| it as f64)),
+];
+const BACKLOG: [Curve; 2] = [
+    ("replicas", say::STALE_REPLICAS, |it| Some(it.stale_replicas.into())),
+    ("hints", say::HINTS, |it| Some(it.hints.into())),
+];
+
+/// Requests per second. The last interval may be short, and would then exaggerate.
+fn rate(count: u64, timeline: &Timeline) -> f64 {
+    count as f64 * 1e6 / timeline.intervals[0].end.as_micros() as f64
+}
+
+/// A scale from zero to a round number.
+fn scale(most: f64) -> Scale {
+    let unit = libm::pow(10.0, libm::floor(libm::log10(most.max(1.0))));
+    Scale { to: libm::ceil(most.max(1.0) / unit) * unit, ..Scale::default() }
+}
+
+fn add(items: &mut Vec<Item>, class: &str, shape: Shape) {
+    items.push(Item::new(items.len().to_string(), format!("health-{class}"), shape));
+}
+
+fn write(items: &mut Vec<Item>, class: &str, (x, y): (f64, f64), text: &str, anchor: Anchor) {
+    add(items, class, Shape::Text { at: Point::new(x, y), text: text.into(), size: FONT, anchor });
+}
+
+fn rectangle(left: f64, top: f64, width: f64, height: f64) -> String {
+    let (at, width) = (place(Point::new(left, top)), number(width));
+    format!("M{at}h{width}v{}h-{width}z", number(height))
+}
+
+impl HealthChart<'_> {
+    /// The height of the whole chart.
+    pub fn height(&self) -> f64 {
+        self.top(self.runs.len() + 2) + ROW
+    }
+
+    /// Where the legend of a lane begins.
+    fn top(&self, lane: usize) -> f64 {
+        BAND_ROWS as f64 * ROW + lane as f64 * (ROW + self.lane)
+    }
+
+    fn x(&self, time: Time) -> f64 {
+        let axis = Scale { to: self.end.as_micros() as f64, ..Scale::default() };
+        axis.part(time.as_micros() as f64) * self.width
+    }
+
+    fn intervals(&self) -> impl Iterator<Item = (&Timeline, &Interval)> {
+        self.runs.iter().flat_map(|(_, run)| run.intervals.iter().map(move |it| (run, it)))
+    }
+
+    /// The shapes, from back to front.
+    pub fn items(&self) -> Vec<Item> {
+        let mut items = Vec::new();
+        self.paint_bands(&mut items);
+        let rates = self.intervals().map(|(run, it)| rate(it.requests(), run));
+        let requests = scale(rates.fold(0.0, f64::max));
+        for lane in 0..self.runs.len() {
+            self.paint_requests(lane, &requests, &mut items);
+        }
+        let lane = self.runs.len();
+        self.paint_curves(lane, say::LATENCY, LATENCY, time, &mut items);
+        self.paint_curves(lane + 1, say::CONVERGENCE, BACKLOG, number, &mut items);
+        self.paint_axis(&mut items);
+        items
+    }
+
+    fn paint_bands(&self, items: &mut Vec<Item>) {
+        let (Some((_, run)), floor) = (self.runs.first(), self.height() - ROW) else { return };
+        // Where the last band of each row ends, and where its label does.
+        let mut taken = [(f64::MIN, f64::MIN); BAND_ROWS];
+        let mut labels = Vec::new();
+        for band in &run.bands {
+            let Band { kind, label, from, until, .. } = band;
+            let (left, right) = (self.x(*from), self.x(until.unwrap_or(run.total.end)));
+            let text = fitted(label, MEASURE, 150.0);
+            let length = text_width(&text, MEASURE) + 6.0;
+            let start = left.min(self.width - length);
+            let free = taken.iter().position(|(band, label)| band.max(*label) <= start);
+            let row = free.or_else(|| taken.iter().rposition(|(_, label)| *label <= start));
+            let top = row.unwrap_or(BAND_ROWS) as f64 * ROW;
+            let class = match kind {
+                BandKind::Node => "band node",
+                BandKind::Network => "band network",
+                BandKind::Membership | BandKind::Instant => "band change",
+            };
+            let width = (right - left).max(LEAST_BAR);
+            add(items, class, Shape::Path { d: rectangle(left, top, width, floor - top) });
+            items.last_mut().into_iter().for_each(|it| it.title = Some(describe(band)));
+            if let Some(row) = row {
+                let d = rectangle(left, top, width, ROW - 1.0);
+                add(items, &format!("{class} strip"), Shape::Path { d });
+                taken[row] = (right.max(taken[row].0), start + length);
+                labels.push((start + 3.0, top + ROW / 2.0, text));
+            }
+        }
+        for (x, y, text) in labels {
+            write(items, "title", (x, y), &text, Anchor::Start);
+        }
+    }
+
+    /// Draws the title, the legend and the scale of a lane. Returns its floor.
+    fn paint_frame(
+        &self,
+        lane: usize,
+        (title, most): (&str, String),
+        legend: &[(&str, String)],
+        items: &mut Vec<Item>,
+    ) -> f64 {
+        let (y, floor) = (self.top(lane) + ROW / 2.0 + 1.0, self.top(lane + 1));
+        write(items, "title", (0.0, y), title, Anchor::Start);
+        let mut x = text_width(title, FONT) + 8.0;
+        for (class, name) in legend {
+            let end = x + 15.0 + text_width(name, MEASURE);
+            if end > self.width {
+                break;
+            }
+            let d = match class.starts_with("bar") {
+                true => rectangle(x + 3.0, y - 4.5, 9.0, 9.0),
+                false => format!("M{}h12", place(Point::new(x, y))),
+            };
+            add(items, class, Shape::Path { d });
+            write(items, "text", (x + 15.0, y), name, Anchor::Start);
+            x = end + 6.0;
+        }
+        let (width, top) = (number(self.width), floor - self.lane);
+        let d = format!("M0 {}h{width}M0 {}h{width}", number(floor), number(top));
+        add(items, "grid", Shape::Path { d });
+        write(items, "text", (self.width, top + FONT / 2.0 + 1.0), &say::scale(most), Anchor::End);
+        floor
+    }
+
+    fn paint_requests(&self, lane: usize, scale: &Scale, items: &mut Vec<Item>) {
+        let (name, run) = &self.runs[lane];
+        let mut bars = [String::new(), String::new(), String::new()];
+        for interval in &run.intervals {
+            let (left, mut y) = (self.x(interval.start), self.top(lane + 1));
+            let width = (self.x(interval.end) - left) * 0.88;
+            // What went wrong is at the bottom, where heights are easiest to compare.
+            for (bars, count) in bars.iter_mut().zip(interval.counts).rev().filter(|it| it.1 > 0) {
+                let height = (scale.part(rate(count, run)) * self.lane).max(LEAST_BAR);
+                y -= height;
+                bars.push_str(&rectangle(left, y, width, height));
+            }
+        }
+        let classes = ["bar ok", "bar stale", "bar failed"];
+        for (class, d) in classes.into_iter().zip(bars) {
+            add(items, class, Shape::Path { d });
+        }
+        let (stale, failed) = (run.total.stale_share(), run.total.failed_share());
+        let legend = [
+            (classes[2], say::failed_share(failed)),
+            (classes[1], say::stale_share(stale)),
+            (classes[0], say::OK.into()),
+        ];
+        let title = if self.runs.len() > 1 { name } else { say::REQUESTS };
+        self.paint_frame(lane, (title, say::per_second(number(scale.to))), &legend, items);
+    }
+
+    fn paint_curves(
+        &self,
+        lane: usize,
+        title: &str,
+        curves: [Curve; 2],
+        show: fn(f64) -> String,
+        items: &mut Vec<Item>,
+    ) {
+        let values = self.intervals().flat_map(|(_, it)| curves.map(|(.., value)| value(it)));
+        let scale = scale(values.flatten().fold(0.0, f64::max));
+        let classes = curves.map(|(class, ..)| format!("line {class}"));
+        let mut legend = Vec::from([0, 1].map(|at| (&*classes[at], curves[at].1.to_string())));
+        legend.extend(self.runs.get(1).map(|(name, _)| ("line slowest other", say::faint(name))));
+        let floor = self.paint_frame(lane, (title, show(scale.to)), &legend, items);
+        for ((_, run), other) in self.runs.iter().zip(["", " other"]).rev() {
+            for (class, (.., value)) in classes.iter().zip(curves) {
+                let (mut d, mut is_drawing) = (String::new(), false);
+                for interval in &run.intervals {
+                    let y = value(interval).map(|it| floor - scale.part(it) * self.lane);
+                    if let Some(y) = y {
+                        let at = place(Point::new(self.x(interval.end), y));
+                        // A value between two gaps is a dot.
+                        d.push_str(&if is_drawing { format!("L{at}") } else { format!("M{at}h0") });
+                    }
+                    is_drawing = y.is_some();
+                }
+                add(items, &format!("{class}{other}"), Shape::Path { d });
+            }
+        }
+    }
+
+    fn paint_axis(&self, items: &mut Vec<Item>) {
+        let intervals = if self.width < 500.0 { 20 } else { 10 };
+        let step = super::interval_for(self.end).as_micros() * intervals;
+        for time in (0..=self.end.as_micros()).step_by(step as usize).map(Time) {
+            let anchor = match self.x(time) {
+                ..1.0 => Anchor::Start,
+                x if x > self.width - 20.0 => Anchor::End,
+                _ => Anchor::Middle,
+            };
+            let text = if time == Time::ZERO { "0".into() } else { instant(time) };
+            write(items, "text", (self.x(time), self.height() - ROW / 2.0), &text, anchor);
+        }
+    }
+
+    /// The run and the response that a press at a point selects. In a lane of requests that is a
+    /// nearby stale or failed one; otherwise it is the slowest of the interval.
+    pub fn select(&self, at: Point) -> Option<(usize, EventId)> {
+        let lane = (0..self.runs.len() + 2).rfind(|it| self.top(*it) <= at.y).unwrap_or(0);
+        let run = if lane < self.runs.len() { lane } else { 0 };
+        let example = |it: &Interval| it.examples[1].or(it.examples[0]);
+        let nearest = |within: f64, event: &dyn Fn(&Interval) -> Option<EventId>| {
+            let found = self.runs.get(run)?.1.intervals.iter().filter_map(|it| {
+                let distance = (self.x(it.start) - at.x).max(at.x - self.x(it.end)).max(0.0);
+                event(it).filter(|_| distance <= within).map(|it| (distance.to_bits(), it))
+            });
+            found.min().map(|(_, event)| (run, event))
+        };
+        let wrong = nearest(REACH, &example).filter(|_| lane != self.runs.len());
+        wrong.or_else(|| nearest(0.0, &|it| it.slowest.map(|(_, event)| event)))
+    }
+}
+
+/// The chart as a standalone file. `theme` gives the value of a colour of `web/styles/tokens.css`.
+pub fn svg(runs: &[(String, Timeline)], title: &str, theme: &dyn Fn(&str) -> String) -> String {
+    let end = runs.first().map_or(Time::ZERO, |(_, run)| run.total.end).max(Time(1));
+    let chart = HealthChart { runs, end, width: export::WIDTH, lane: 80.0 };
+    let paint = |name: &str| escaped(&theme(name));
+    let look = |item: &Item| {
+        let attributes = attributes(&item.class, &paint);
+        attributes.iter().map(|(name, value)| format!("{name}=\"{value}\" ")).collect()
+    };
+    export::document(title, &chart.items(), chart.height(), &look, theme)
+}
+
+/// The presentation attributes for the classes of an item, as in `web/styles/health.css`.
+fn attributes(classes: &str, paint: &dyn Fn(&str) -> String) -> Vec<(&'static str, String)> {
+    let has = |name| classes.split(' ').any(|it| it == name);
+    let colour = paint(match classes.split(' ').nth(1).unwrap_or(classes) {
+        "ok" => "--good",
+        "stale" | "replicas" => "--stale",
+        "failed" => "--bad",
+        "hints" | "change" => "--accent",
+        "network" => "--sibling",
+        "health-grid" => "--line",
+        "health-text" | "node" => "--ink-soft",
+        _ => "--ink",
+    });
+    let is_line = has("health-line") || has("health-grid");
+    let optional = [
+        (is_line, "fill", "none"),
+        (has("health-line"), "stroke-width", "1.75"),
+        (has("health-line"), "stroke-linecap", "round"),
+        (has("median") || has("hints"), "stroke-dasharray", "2 4"),
+        (has("health-band"), "opacity", if has("strip") { "0.22" } else { "0.08" }),
+        (has("ok") || has("other"), "opacity", "0.35"),
+        (has("health-title"), "font-weight", "bold"),
+    ];
+    let mut all = Vec::from([(if is_line { "stroke" } else { "fill" }, colour)]);
+    all.extend(optional.iter().filter(|it| it.0).map(|(_, name, it)| (*name, it.to_string())));
+    all
+}

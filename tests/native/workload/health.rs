@@ -1,0 +1,138 @@
+//! The numbers of the health chart agree with the transcript and with the laboratory.
+
+use dynamo_core::Duration;
+use dynamo_lab::health::chart::HealthChart;
+use dynamo_lab::health::variant::Variant;
+use dynamo_lab::health::{Timeline, describe, interval_for};
+use dynamo_lab::{Measure, measure};
+use dynamo_scene::shape::Point;
+use dynamo_sim::{Run, Time, TraceEvent, transcript};
+
+use super::play;
+
+const OUTAGE: &str = "at 0s workload clients=3 rate=50 reads=0.5 keys=20 length=30s
+at 5s crash n2
+at 10s cut n1 n3 from n4 n5
+at 15s heal
+at 20s restart n2
+until 60s
+";
+
+fn timeline(run: &Run) -> Timeline {
+    let end = run.script().horizon();
+    Timeline::of(run, end, interval_for(end))
+}
+
+#[test]
+fn the_totals_agree_with_the_transcript_and_the_laboratory() {
+    let sloppy = play(OUTAGE);
+    let variants = [Variant::Sloppy(false), Variant::Quorum(1, 1), Variant::LastWriteWins(true)];
+    let others = variants.map(|it| Run::new(it.apply(sloppy.script())));
+    for run in others.iter().chain([&sloppy]) {
+        let timeline = timeline(run);
+        let sum = |at: usize| timeline.intervals.iter().map(|it| it.counts[at]).sum::<u64>();
+        let [ok, stale, failed] = timeline.total.counts;
+        assert_eq!([ok, stale, failed], [0, 1, 2].map(sum));
+
+        let rows = transcript::rows(run.trace(), run.script().horizon());
+        let ends = rows.iter().filter(|row| {
+            matches!(run.trace().get(row.id).unwrap().event, TraceEvent::OperationEnded { .. })
+        });
+        let ends: Vec<&str> = ends.map(|row| row.what.as_str()).collect();
+        let has_failed = |what: &&&str| what.contains("fail") || what.contains("unknown");
+        assert_eq!(ends.len() as u64, ok + stale + failed);
+        assert_eq!(ends.iter().filter(has_failed).count() as u64, failed, "{ends:?}");
+
+        let samples = measure(run.script());
+        let count = |measure| samples.iter().filter(|it| it.measure == measure).count() as u64;
+        assert_eq!(
+            (stale, timeline.total.reads),
+            (count(Measure::StaleRead), count(Measure::Read))
+        );
+        assert_eq!(failed, count(Measure::GetFailed) + count(Measure::PutFailed));
+        let latencies =
+            samples.iter().filter(|it| matches!(it.measure, Measure::Get | Measure::Put));
+        let slowest = timeline.total.slowest.map(|(it, _)| it.as_micros());
+        assert_eq!(slowest, latencies.filter_map(|it| it.value).max());
+    }
+}
+
+#[test]
+fn lost_writes_agree_with_the_summary_of_the_checks() {
+    let wiped = "at 3s wipe n1\nat 3s wipe n2\nat 3s wipe n3\nat 3s wipe n4\n";
+    let removed = "at 3s crash n1\nat 3s crash n2\nat 3s crash n3\n\
+                   at 4s remove n1\nat 4s remove n2\n";
+    let (mut lost, single) = (Vec::new(), "at 0s set w=1\nat 0s cut n1 c1 from n2 n3 n4 n5\n");
+    for faults in [wiped.to_string(), format!("{single}{removed}at 5s restart n3\n")] {
+        let run = play(&format!("at 0s workload keys=20 length=2s\n{faults}until 30s\n"));
+        assert_eq!(timeline(&run).lost_writes, dynamo_check::Summary::of(&run).lost_writes);
+        lost.push(timeline(&run).lost_writes);
+    }
+    assert!(!lost.contains(&0), "{lost:?}");
+}
+
+#[test]
+fn sloppy_trades_stale_reads_for_the_requests_that_strict_fails() {
+    let run = play(OUTAGE);
+    let strict = timeline(&Run::new(Variant::Sloppy(false).apply(run.script()))).total;
+    let sloppy = timeline(&run).total;
+    assert_eq!(sloppy.requests(), strict.requests());
+    assert!((6..10).contains(&(100 * sloppy.counts[1] / sloppy.reads)), "{}", sloppy.stale_share());
+    assert!((10..14).contains(&(100 * strict.counts[2] / strict.requests())));
+    assert!(sloppy.counts[2] * 20 < strict.counts[2] && strict.counts[1] == 0);
+}
+
+#[test]
+fn stale_replicas_and_hints_rise_during_faults_and_fall_to_zero() {
+    let run = play(OUTAGE);
+    let timeline = timeline(&run);
+    let at = |second: usize| &timeline.intervals[second - 1];
+    assert!(at(4).stale_replicas <= 1 && at(4).hints == 0);
+    assert!(at(14).stale_replicas > at(9).stale_replicas && at(9).stale_replicas > 5);
+    let view = run.view_at(dynamo_sim::Moment::end_of(Time(14_000_000)));
+    let hints: usize = view.nodes.values().map(|it| it.hints().count()).sum();
+    assert!(hints > 5 && at(14).hints as usize == hints, "{hints}");
+    assert_eq!((at(60).stale_replicas, at(60).hints), (0, 0));
+}
+
+#[test]
+fn a_percentile_needs_enough_samples() {
+    let run = play("at 0s workload rate=20 length=30s\nuntil 30s\n");
+    let timeline = Timeline::of(&run, Time(30_000_000), Duration::millis(500));
+    let has_median = |it: &&dynamo_lab::health::Interval| it.percentile(500).is_some();
+    let (with, without): (Vec<_>, Vec<_>) = timeline.intervals.iter().partition(has_median);
+    assert!(!with.is_empty() && with.iter().all(|it| it.requests() >= 10));
+    assert!(!without.is_empty() && without.iter().all(|it| it.requests() < 10));
+    assert!(timeline.total.percentile(990).is_some() && timeline.total.percentile(999).is_none());
+}
+
+#[test]
+fn faults_and_membership_changes_are_bands() {
+    let run = play(
+        "at 0s workload length=1s\nat 1s join n6\nat 20s crash n2\nat 21s pause n3\n\
+         at 22s resume n3\nat 23s set r=1\nat 24s cut n1 from n4\nat 25s heal\nuntil 30s\n",
+    );
+    let bands: Vec<String> = timeline(&run).bands.iter().map(describe).collect();
+    assert!(bands[0].starts_with("join n6 from 1 s to "), "{bands:?}");
+    let rest = [
+        "n2 down since 20 s",
+        "n3 paused from 21 s to 22 s",
+        "set r=1 at 23 s",
+        "partition from 24 s to 25 s",
+    ];
+    assert_eq!(bands[1..], rest);
+}
+
+#[test]
+fn a_press_selects_a_request_of_the_spike_under_it() {
+    let sloppy = play(OUTAGE);
+    let strict = Run::new(Variant::Sloppy(false).apply(sloppy.script()));
+    let runs = [&sloppy, &strict].map(|run| (String::new(), timeline(run)));
+    let chart = HealthChart { runs: &runs, end: Time(60_000_000), width: 600.0, lane: 40.0 };
+    let select = |y| chart.select(Point::new(125.0, y));
+    let [first, second] = [0, 1].map(|run| &runs[run].1.intervals[12]);
+    assert_eq!(select(70.0), Some((0, first.examples[0].expect("a stale read"))));
+    assert_eq!(select(125.0), Some((1, second.examples[1].expect("a failure"))));
+    assert_eq!(select(180.0), first.slowest.map(|(_, id)| (0, id)));
+    assert_eq!(chart.select(Point::new(590.0, 70.0)), None);
+}

@@ -1,0 +1,190 @@
+//! The totals of a workload, the choice of a second run, and the health chart as a table or a file.
+
+use std::rc::Rc;
+
+use dynamo_lab::csv;
+use dynamo_lab::health::{Interval, Timeline, chart, describe};
+use dynamo_lab::picture::time;
+use dynamo_scene::words::instant;
+use dynamo_sim::{EventId, Time};
+use dynamo_words::health as say;
+use yew::prelude::*;
+
+use crate::adapters::files;
+use crate::kit::fields::use_select;
+use crate::kit::text::length;
+use crate::platform::theme;
+use crate::run::health::Report;
+use crate::run::session::Action;
+use crate::run::store::{Dispatch, use_dispatch};
+
+/// The percentiles of the tail, the highest first.
+const TAILS: [(u64, &str); 3] = [(999, "p99.9"), (990, "p99"), (900, "p90")];
+
+/// The props of [`Totals`].
+#[derive(PartialEq, Properties)]
+pub struct TotalsProps {
+    /// The health of the runs.
+    pub report: Rc<Report>,
+    /// Whether to offer the way from a focused key back to all keys.
+    pub has_key: bool,
+}
+
+/// What clients have experienced so far.
+#[component]
+pub fn Totals(TotalsProps { report, has_key }: &TotalsProps) -> Html {
+    let dispatch = use_dispatch();
+    let is_open = use_state_eq(|| false);
+    let choose = {
+        let (dispatch, variants) = (dispatch.clone(), report.variants.clone());
+        Callback::from(move |name: String| {
+            let variant = variants.iter().find(|it| it.name() == name);
+            dispatch.dispatch(variant.map_or(Action::Part, |it| Action::Vary(*it)));
+        })
+    };
+    let (select, onchange) =
+        use_select(report.variant.map(|it| it.name()).unwrap_or_default(), choose);
+    let save = |name: &'static str, ending: &'static str, text: fn(&Report, &str) -> String| {
+        let (dispatch, report) = (dispatch.clone(), report.clone());
+        let onclick = Callback::from(move |_: MouseEvent| {
+            let title = dispatch.session().document.title().map_or(say::NAME.into(), say::of);
+            dispatch.dispatch(files::save_text(&title, ending, &text(&report, &title)));
+        });
+        html! { <button type="button" class="link" {onclick}>{ name }</button> }
+    };
+    let toggle = {
+        let is_open = is_open.clone();
+        Callback::from(move |_: MouseEvent| is_open.set(!*is_open))
+    };
+    html! {
+        <section class="totals" aria-label={say::TOTALS}>
+            { totals(report) }
+            <label class="labelled">
+                { say::SAME_RUN_WITH }
+                <select ref={select} class="input" {onchange}>
+                    <option value="">{ say::NO_COMPARISON }</option>
+                    { for report.variants.iter().map(|it| html! { <option value={it.name()}>{ it.name() }</option> }) }
+                </select>
+            </label>
+            <p class="hint">{ say::SELECT }</p>
+            <div class="totals-links">
+                <button type="button" class="link" aria-expanded={is_open.to_string()} onclick={toggle}>{ say::TABLE }</button>
+                { save(say::SVG, "svg", |report, title| chart::svg(&report.runs, title, &theme::colour)) }
+                { save(say::CSV, "csv", |report, _| as_csv(report)) }
+                if *has_key {
+                    <button type="button" class="link" onclick={dispatch.callback::<MouseEvent>(Action::AllKeys)}>{ dynamo_words::traffic::ALL_KEYS }</button>
+                }
+            </div>
+            if *is_open { { for (0..report.runs.len()).map(|run| intervals(report, run, &dispatch)) } }
+        </section>
+    }
+}
+
+/// The rows of all runs. Two runs are told apart by a last column.
+fn as_csv(report: &Report) -> String {
+    let mut all = Vec::new();
+    for (name, timeline) in &report.runs {
+        for (index, mut row) in timeline.rows().into_iter().enumerate() {
+            row.extend(
+                (report.runs.len() > 1).then(|| if index == 0 { "run" } else { name }.to_string()),
+            );
+            if index > 0 || all.is_empty() {
+                all.push(row);
+            }
+        }
+    }
+    csv::document(&all)
+}
+
+fn totals(report: &Report) -> Html {
+    let row = |name: &str, cell: &dyn Fn(&Timeline) -> (String, Option<&'static str>)| {
+        let cells = report.runs.iter().map(|(_, run)| cell(run));
+        html! {
+            <tr>
+                <th scope="row">{ name }</th>
+                { for cells.map(|(text, class)| html! { <td {class}>{ text }</td> }) }
+            </tr>
+        }
+    };
+    let latency = |run: &Timeline, thousandths| {
+        (run.total.percentile(thousandths).map_or(say::TOO_FEW.into(), |it| time(it as f64)), None)
+    };
+    let has_samples =
+        |it: &(u64, &str)| report.runs.iter().all(|(_, run)| run.total.percentile(it.0).is_some());
+    let (tail, tail_name) = TAILS.into_iter().find(has_samples).unwrap_or(TAILS[2]);
+    let share = |share: String, count: u64, class| match count {
+        0 => (say::NONE.into(), None),
+        _ => (say::share(share, count), Some(class)),
+    };
+    html! {
+        <table class="table totals-table">
+            <caption>{ say::totals(length(report.until().since(Time::ZERO))) }</caption>
+            if report.runs.len() > 1 {
+                <thead><tr><td />{ for report.runs.iter().map(|(name, _)| html! { <th scope="col">{ name }</th> }) }</tr></thead>
+            }
+            <tbody>
+                { row(say::TOTAL_REQUESTS, &|run| (run.total.requests().to_string(), None)) }
+                { row(say::FAILED_REQUESTS, &|run| share(run.total.failed_share(), run.total.counts[2], "is-failed")) }
+                { row(say::STALE_READS, &|run| share(run.total.stale_share(), run.total.counts[1], "is-stale")) }
+                { row(say::LOST_WRITES, &|run| match run.lost_writes {
+                    0 => (say::NONE.into(), None),
+                    count => (count.to_string(), Some("is-failed")),
+                }) }
+                { row(say::MEDIAN_LATENCY, &|run| latency(run, 500)) }
+                { row(&say::percentile(tail_name), &|run| latency(run, tail)) }
+            </tbody>
+        </table>
+    }
+}
+
+/// The text equivalent of one run's chart. Its numbers open a request, as the bars do.
+fn intervals(report: &Report, run: usize, dispatch: &Dispatch) -> Html {
+    let (name, timeline) = &report.runs[run];
+    let row = |it: &Interval| {
+        let cell = |text: String, what: &str, response: Option<EventId>| match response {
+            Some(id) => html! {
+                <td><button type="button" class="link" aria-label={say::why(&text, what, instant(it.start))}
+                    onclick={dispatch.callback::<MouseEvent>(report.why(run, id))}>{ text }</button></td>
+            },
+            None => html! { <td>{ text }</td> },
+        };
+        let plain = |text: String| cell(text, "", None);
+        let millis = |it: Option<u64>| it.map_or("–".into(), |it| time(it as f64));
+        html! {
+            <tr>
+                <th scope="row">{ instant(it.start) }</th>
+                { plain(it.counts[0].to_string()) }
+                { cell(it.counts[1].to_string(), say::STALE, it.examples[0]) }
+                { cell(it.counts[2].to_string(), say::FAILED, it.examples[1]) }
+                { plain(millis(it.percentile(500))) }
+                { cell(millis(it.slowest.map(|it| it.0.as_micros())), say::SLOWEST, it.slowest.map(|it| it.1)) }
+                { plain(it.stale_replicas.to_string()) }
+                { plain(it.hints.to_string()) }
+            </tr>
+        }
+    };
+    let columns = [
+        say::FROM,
+        say::OK,
+        say::STALE,
+        say::FAILED,
+        say::MEDIAN,
+        say::SLOWEST,
+        say::STALE_REPLICAS,
+        say::HINTS,
+    ];
+    html! {
+        <>
+            if run == 0 && !timeline.bands.is_empty() {
+                <ul class="plain" aria-label={say::FAULTS}>
+                    { for timeline.bands.iter().map(|it| html! { <li>{ describe(it) }</li> }) }
+                </ul>
+            }
+            <table class="table totals-intervals">
+                <caption>{ if report.runs.len() > 1 { name } else { say::NAME } }</caption>
+                <thead><tr>{ for columns.map(|it| html! { <th scope="col">{ it }</th> }) }</tr></thead>
+                <tbody>{ for timeline.intervals.iter().map(row) }</tbody>
+            </table>
+        </>
+    }
+}

@@ -1,0 +1,171 @@
+//! What clients have experienced under a workload: the data of the health chart and of the totals.
+
+use std::rc::Rc;
+
+use dynamo_core::Duration;
+use dynamo_lab::health::variant::Variant;
+use dynamo_lab::health::{Timeline, interval_for};
+use dynamo_scene::stage::Summary;
+use dynamo_sim::explain::Question;
+use dynamo_sim::script::Workload;
+use dynamo_sim::{Command, EventId, Script, Time, View};
+use dynamo_words as say;
+use yew::prelude::*;
+
+use crate::run::document::Document;
+use crate::run::session::{Action, Session};
+use crate::run::shared::SharedRun;
+use crate::words;
+
+/// The lengths of the time axis while a run grows, in seconds.
+const SPANS: [u64; 8] = [30, 60, 120, 300, 600, 1_200, 1_800, 3_600];
+/// During playback, the report advances in steps of this many microseconds.
+const STEP: u64 = 1_000_000;
+
+/// The health of the run, and of the one that it is compared with.
+#[derive(Debug)]
+pub struct Report {
+    /// The names and timelines of the runs, in the order in which they are drawn.
+    pub runs: Vec<(String, Timeline)>,
+    /// The end of the time axis.
+    pub end: Time,
+    /// The settings that the run can be compared under.
+    pub variants: Vec<Variant>,
+    /// The chosen one.
+    pub variant: Option<Variant>,
+    /// The index of the run that the ring shows.
+    shown: usize,
+    of: Vec<SharedRun>,
+}
+
+impl PartialEq for Report {
+    fn eq(&self, other: &Self) -> bool {
+        std::ptr::eq(self, other)
+    }
+}
+
+fn workloads(script: &Script) -> impl Iterator<Item = &Workload> {
+    script.lines.iter().filter_map(|line| match &line.command {
+        Command::Workload(workload) => Some(workload),
+        _ => None,
+    })
+}
+
+/// Whether a script has a workload.
+pub fn has_workload(script: &Script) -> bool {
+    workloads(script).any(|it| !it.is_off())
+}
+
+/// The runs in the order in which they are drawn, and the index of the shown one.
+fn runs(document: &Document) -> (Vec<SharedRun>, usize) {
+    let other = document.comparison.as_ref().filter(|_| !document.is_about_to_fork());
+    let shown = usize::from(other.is_some_and(|it| it.is_first));
+    let mut runs: Vec<SharedRun> = other.map(|it| it.run.clone()).into_iter().collect();
+    runs.insert(shown, document.run.clone());
+    (runs, shown)
+}
+
+impl Report {
+    /// The report for the current moment, if the run has a workload. It is `last` while that holds.
+    pub fn of(session: &Session, last: Option<Rc<Report>>) -> Option<Rc<Report>> {
+        let (document, playback) = (&session.document, &session.playback);
+        let run = document.run.get();
+        if !has_workload(run.script()) {
+            return None;
+        }
+        // Live traffic has no end, so its chart reaches as far as it has been watched.
+        let is_live = workloads(run.script()).any(Workload::is_unlimited);
+        let planned = (!is_live || document.has_planned_end()).then(|| run.script().horizon());
+        drop(run);
+        let (of, shown) = runs(document);
+        let is_same = |one: &SharedRun, other: &SharedRun| one.is_same_run(other);
+        let last = last.filter(|it| is_same(&it.of[0], &of[0]));
+        let now = playback.playhead.time;
+        let now = if playback.playing { Time(now.as_micros() / STEP * STEP) } else { now };
+        let until = now.max(planned.or(last.as_deref().map(Report::until)).unwrap_or_default());
+        let until = until.min(document.run.limit());
+        let last = last.filter(|it| {
+            (it.until(), it.shown, it.of.len()) == (until, shown, of.len())
+                && it.of.iter().zip(&of).all(|(one, other)| is_same(one, other))
+        });
+        let mut spans = SPANS.into_iter().map(|seconds| Time(seconds * 1_000_000));
+        let end = planned.filter(|end| until <= *end && now <= *end);
+        let end = end.or_else(|| spans.find(|end| *end > until)).unwrap_or(until).max(Time(1));
+        Some(last.unwrap_or_else(|| Rc::new(Report::new(document, (of, shown), until, end))))
+    }
+
+    fn new(
+        document: &Document,
+        (of, shown): (Vec<SharedRun>, usize),
+        until: Time,
+        end: Time,
+    ) -> Self {
+        let script = document.own_run().get().script().clone();
+        let variant = document.comparison.as_ref().and_then(|it| it.variant);
+        let name = |index: usize| match (variant, &document.comparison) {
+            (Some(variant), _) if index == 1 => variant.name(),
+            (Some(variant), _) => {
+                variant.in_script(&script).map_or(say::health::THIS_RUN.into(), Variant::name)
+            }
+            (None, Some(other)) if index != shown => words::run_name(&document.tree, other.place),
+            (None, _) => words::run_name(&document.tree, document.place),
+        };
+        let timeline = |(index, run): (usize, &SharedRun)| {
+            let run = run.clone().known_to(until);
+            let until = until.min(run.limit());
+            let timeline =
+                Timeline::new(&run.health(), run.get().trace(), until, interval_for(end));
+            (name(index), timeline)
+        };
+        let runs = of.iter().enumerate().map(timeline).collect();
+        let mut variants = Variant::all(&script);
+        variants.extend(variant.filter(|it| !variants.contains(it)));
+        Report { runs, end, variants, variant, shown, of }
+    }
+
+    /// The time up to which requests are counted.
+    pub fn until(&self) -> Time {
+        self.runs[self.shown].1.total.end
+    }
+
+    /// The action that explains a response of one of the runs.
+    pub fn why(&self, run: usize, response: EventId) -> Action {
+        match run == self.shown {
+            true => Action::Why(Some(Question::Event(response))),
+            false => Action::WhyInOther(response),
+        }
+    }
+
+    /// The totals of all runs in words.
+    pub fn summary(&self) -> String {
+        let of = |(name, run): &(String, Timeline)| match self.runs.len() {
+            1 => run.summary(),
+            _ => say::health::named(name, run.summary()),
+        };
+        self.runs.iter().map(of).collect::<Vec<_>>().join(" ")
+    }
+}
+
+/// The report for the current moment.
+#[hook]
+pub fn use_report(session: &Session) -> Option<Rc<Report>> {
+    let last = use_mut_ref(|| None::<Rc<Report>>);
+    let report = Report::of(session, last.take());
+    last.replace(report.clone());
+    report
+}
+
+/// What the cards show while no key is focused.
+pub fn summary(run: &SharedRun, view: &View) -> Summary {
+    let (health, now) = (run.health(), view.moment.time);
+    let stale = health.backlog(now).stale.into_iter().collect();
+    let mut clients: Vec<(_, [u32; 3])> = view.clients.keys().map(|it| (*it, [0; 3])).collect();
+    let responses = health.responses(now).iter().rev();
+    for response in responses.take_while(|it| now.since(it.time) < Duration::seconds(1)) {
+        if let Ok(at) = clients.binary_search_by_key(&response.client, |it| it.0) {
+            clients[at].1[response.outcome as usize] += 1;
+        }
+    }
+    clients.retain(|(_, counts)| *counts != [0; 3]);
+    Summary { stale, clients }
+}

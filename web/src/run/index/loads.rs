@@ -1,0 +1,54 @@
+//! When workloads run.
+
+use dynamo_sim::script::Workload;
+use dynamo_sim::trace::{Record, TraceEvent};
+use dynamo_sim::{Command, Moment};
+
+/// A key that every workload uses.
+pub const FIRST_WORKLOAD_KEY: &str = "k1";
+
+/// The workloads that have started, each with its first moment and the moment at which it ends.
+#[derive(Clone, Debug, Default)]
+pub struct Loads(Vec<(Moment, Moment, Workload)>);
+
+impl Loads {
+    pub(super) fn see(&mut self, record: &Record) {
+        let TraceEvent::CommandApplied { command: Command::Workload(new), .. } = &record.event
+        else {
+            return;
+        };
+        let now = record.moment;
+        for (_, end, old) in &mut self.0 {
+            if new.is_off() || new.is_unlimited() && old.is_unlimited() {
+                *end = now.min(*end);
+            }
+        }
+        if !new.is_off() {
+            self.0.push((now, Moment::at(now.time + new.length), *new));
+        }
+    }
+
+    fn running(&self, now: Moment) -> impl DoubleEndedIterator<Item = Workload> {
+        self.0.iter().filter(move |(start, end, _)| (*start..*end).contains(&now)).map(|it| it.2)
+    }
+
+    /// The workload that started last among those that run at a moment.
+    pub fn at(&self, now: Moment) -> Option<Workload> {
+        self.running(now).next_back()
+    }
+
+    /// Whether a workload without a set end runs at a moment.
+    pub fn is_live(&self, now: Moment) -> bool {
+        self.running(now).any(|it| it.is_unlimited())
+    }
+
+    /// The traffic that the switch starts: the last one, or else a load that a run can keep up for
+    /// more than five minutes.
+    pub fn next_traffic(&self, now: Moment) -> Workload {
+        let last = self.0.iter().rfind(|(start, _, it)| *start <= now && it.is_unlimited());
+        let length = Workload::UNLIMITED;
+        last.map_or(Workload { rate: 50, keys: 20, skew: 0, length, ..Workload::default() }, |it| {
+            it.2
+        })
+    }
+}

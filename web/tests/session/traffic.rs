@@ -1,0 +1,101 @@
+//! Live traffic, its report, and the same run with another setting.
+
+use dynamo_lab::health::variant::Variant;
+use dynamo_sim::{Moment, Time};
+use dynamo_web::run::health::Report;
+use dynamo_web::run::presets::Preset;
+use dynamo_web::run::session::{Action, Session};
+use dynamo_web::run::shared::SharedRun;
+
+fn act(session: &Session, command: &str) -> Session {
+    session.reduce(Action::Do(command.parse().expect("a command")))
+}
+
+fn switched_on() -> Session {
+    let session = Session::default();
+    let traffic = session.document.run.index().loads.next_traffic(Moment::default());
+    act(&session, &traffic.to_string())
+}
+
+/// The session after some real seconds.
+fn watched(session: Session, seconds: usize) -> Session {
+    (0..seconds * 10).fold(session, |session, _| session.reduce(Action::Tick(100.0)))
+}
+
+fn report(session: &Session) -> std::rc::Rc<Report> {
+    Report::of(session, None).expect("a report")
+}
+
+#[test]
+fn traffic_plays_in_real_time_and_no_action_stops_it() {
+    let mut session = watched(switched_on(), 12);
+    assert_eq!(session.playback.playhead.time, Time(12_000_000));
+    assert_eq!(session.selection.focus, None, "cards summarize all keys");
+    let actions = [
+        Action::Preset(Preset::CrashReplica),
+        Action::Preset(Preset::Partition),
+        Action::Do("set r=1".parse().unwrap()),
+        Action::Do("heal".parse().unwrap()),
+        Action::Preset(Preset::AddNode),
+        Action::Do("c1 put basket milk".parse().unwrap()),
+        Action::Preset(Preset::Conflict),
+    ];
+    for action in actions {
+        let before = session.playback.playhead.time;
+        session = watched(session.reduce(action.clone()), 3);
+        let passed = session.playback.playhead.time.since(before).as_micros();
+        assert!(session.playback.playing && passed > 2_500_000, "{action:?}: {passed}");
+        assert_eq!(session.notice, None, "{action:?}");
+    }
+    assert!(session.document.tree.branches().is_empty());
+
+    // Reading resumes after each command, and a link reads everything anew.
+    let replayed = Session::default().reduce(Action::OpenLink(Box::new(session.link())));
+    let session = session.reduce(Action::Pause);
+    assert_eq!(replayed.notice, None);
+    assert_eq!(report(&replayed).runs[0].1, report(&session).runs[0].1);
+    let (run, until) = (&session.document.run, session.document.run.known_until());
+    let anew = SharedRun::play_beyond(run.get().script().clone(), until);
+    assert_eq!(
+        (&anew.index().story, &anew.index().marks),
+        (&run.index().story, &run.index().marks)
+    );
+
+    let stopped = watched(act(&session, "workload off"), 30);
+    assert!(!stopped.is_live() && !stopped.playback.playing);
+}
+
+#[test]
+fn default_traffic_lasts_five_minutes_and_says_when_it_reaches_the_limit() {
+    let faulty = switched_on().reduce(Action::Preset(Preset::CrashReplica));
+    let end = faulty.reduce(Action::Seek(Moment::at(Time(3_000_000_000))));
+    assert!(end.playback.playhead.time > Time(300_000_000), "{}", end.playback.playhead);
+    assert!(end.notice.is_some_and(|it| it.text.contains("reached the limit")));
+}
+
+#[test]
+fn the_same_run_with_a_strict_quorum_gets_the_same_traffic_and_faults() {
+    let session = watched(switched_on(), 6).reduce(Action::Vary(Variant::Sloppy(false)));
+    let session = watched(session.reduce(Action::Preset(Preset::Partition)), 5);
+    let both = report(&session);
+    let [(sloppy, one), (strict, other)] = &both.runs[..] else { panic!("two runs") };
+    assert_eq!([sloppy, strict], ["sloppy quorum", "strict quorum"]);
+    assert_eq!(one.bands, other.bands);
+    assert!(one.total.counts[1] > 0 && other.total.counts[2] > 5 * one.total.counts[2].max(1));
+
+    let failure = other.total.examples[1].expect("a failed request");
+    let asking = session.reduce(both.why(1, failure));
+    assert!(asking.text().starts_with(&session.document.tree.trunk().to_string()));
+    assert!(asking.document.shown_variant().is_some() && asking.selection.focus.is_some());
+    let back = asking.reduce(Action::Close);
+    assert!(back.document.run.is_same_run(&session.document.run) && back.playback.playing);
+    assert_eq!((back.playback.playhead, &back.selection.focus), (session.playback.playhead, &None));
+
+    // A command during the explanation goes to both runs, and the script keeps its setting.
+    let healed = act(&asking, "heal");
+    let scripts = [&healed.document.run, &healed.document.comparison.as_ref().unwrap().run]
+        .map(|run| run.get().script().clone());
+    assert_eq!(scripts[0], healed.document.tree.script(healed.document.place));
+    assert_eq!(scripts[1], Variant::Sloppy(false).apply(&scripts[0]));
+    assert_eq!(report(&healed.reduce(Action::Undo)).variant, Some(Variant::Sloppy(false)));
+}
