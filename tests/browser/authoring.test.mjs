@@ -41,7 +41,7 @@ journey("a built-in lesson is edited with a preview that also reports errors", {
   await button(page, "Share").click();
   await button(page, "Edit lesson").click();
   const [source, preview] = [await editor(page).inputValue(), page.getByRole("region", { name: "Preview" })];
-  await editor(page).fill(source.replace("until change-heard", "until change-herd"));
+  await editor(page).fill(source.replace("until change-received", "until change-herd"));
   await preview.getByText(/^line \d+: change-herd is not an event/).waitFor();
   await editor(page).fill(source.replace("# Gossip", "# Rumours"));
   await preview.getByRole("heading", { name: "Rumours" }).waitFor();

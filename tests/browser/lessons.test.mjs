@@ -94,7 +94,7 @@ journey("a lesson from a file is played, and markup in it stays text", { hash: "
     ["change-herd by=n1", /^line \d+: change-herd is not an event; did you mean `change-heard`\?/],
     ["hint-kept", /^line \d+: this step's event never occurs in this run/],
   ]) {
-    await page.getByLabel("Lesson in Markdown").fill(text.replace("until change-heard by=n1\n", `until ${event}\n`));
+    await page.getByLabel("Lesson in Markdown").fill(text.replace("until change-received by=n1\n", `until ${event}\n`));
     await button(page, "Apply").click();
     await page.getByRole("alert").getByText(wrong).waitFor();
   }

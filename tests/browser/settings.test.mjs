@@ -74,7 +74,7 @@ journey("a wrong value is told what it can be, and nothing typed is lost", async
   const gossip = page.getByRole("textbox", { name: "Gossip" });
   await gossip.fill("often");
   await gossip.press("Enter");
-  await page.getByRole("alert").getByText("Expected a duration from 1us to 60s, such as 25ms.").waitFor();
+  await page.getByRole("alert").getByText("Expected a duration from 1us to 3650d, such as 25ms.").waitFor();
   assert.equal(await gossip.inputValue(), "often");
   assert.doesNotMatch(await text(page), /set /);
   await page.getByRole("combobox", { name: "Checksums" }).selectOption("off");
@@ -158,7 +158,7 @@ const declared = (page) => page.evaluate(() => {
     try { dynamo.open(`dynamo 1\n${script}`); } catch (error) { return String(error.message ?? error); }
   };
   return {
-    setup: error("setup zzzzzzzz=1").match(/one of: (.*), found/)[1].split(", "),
+    setup: error("setup =1").match(/one of: (.*), found/)[1].split(", "),
     set: [...error("at 0s set").matchAll(/([a-z-]+)=/g)].map((match) => match[1]),
   };
 });

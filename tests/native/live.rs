@@ -106,7 +106,7 @@ fn a_setting_has_one_name_and_one_form_in_setup_and_in_set() {
     let wrong = "set detektor=phi".parse::<Command>().expect_err("no such name");
     assert!(wrong.expected.contains("detector=phi"), "{}", wrong.expected);
     let wrong = "set gossip-every=never".parse::<Command>().expect_err("no such length");
-    assert_eq!(wrong.expected, "a duration from 1us to 60s, such as 25ms");
+    assert_eq!(wrong.expected, "a duration from 1us to 3650d, such as 25ms");
     assert!(COMMANDS.iter().any(|spec| spec.name == "set" && spec.args.contains("detector")));
 }
 

@@ -1,7 +1,10 @@
 //! The text form of a run: what is written is read back, and what is wrong is named.
 
 mod drawn;
+mod operations;
 mod settings;
+mod terms;
+mod token_maps;
 
 use dynamo_sim::{Script, Setup};
 use expect_test::expect;
@@ -14,6 +17,15 @@ fn error(text: &str) -> String {
         Ok(_) => "no error".into(),
         Err(error) => error.to_string(),
     }
+}
+
+/// A script from the fields of its setup on, with `;` between the lines.
+fn script(text: &str) -> Script {
+    let text = format!(
+        "dynamo 1\nsetup {}",
+        text.replace("; at", "\nat").replace("; when", "\nwhen").replace("; until", "\nuntil")
+    );
+    text.parse().unwrap_or_else(|error| panic!("{error}\n{text}"))
 }
 
 fn with(line: &str) -> String {
@@ -69,10 +81,10 @@ fn an_error_names_line_column_and_what_was_expected() {
         line 3, column 26: expected a closing quote, found the end of the line
         line 3, column 24: expected a JSON escape, such as \n or \u00e9, found \
         line 3, column 21: expected via NODE, r=2, mode=strict or not-found=waits, found w=2
-        line 3, column 7: expected one of: a client's put, get or delete (c1 put cart "milk"), crash, restart, cut, heal, set, lose, delay, copy, deliver, wipe, rot, misplace, tear, join, leave, remove, replace, repair, strategy, replicas, gossip, clog, link, workload, pause, resume, slow, clock, fill, free, snapshot, restore, reuse, found frobnicate
-        line 3, column 6: hint-lost is not recognized, did you mean `hint-kept`?
+        line 3, column 7: frobnicate is not recognized, did you mean `duplicate`, `replicas` or `rot`?
+        line 3, column 6: hint-lost is not recognized, did you mean `hint-sent`, `hint-stored` or `hint-updated`?
         line 3, column 4: expected a simulation time, such as 2s or 2.0004s+3, found 1.0000001s
-        line 3, column 4: expected a simulation time, such as 2s or 2.0004s+3, found 2h
+        line 3, column 4: expected at most 3600s, found 2h
         line 3, column 4: expected at most 3600s, found 4000s
         line 3, column 11: expected a rate from 0 to 0.9, such as 0.05, found loss=1
         line 3, column 11: expected constant-5ms, uniform-1ms-9ms (minimum, maximum), lognormal-4ms-15ms (median, 99th percentile), exponential-6ms (mean) or pareto-1ms-2.5 (minimum, shape from 0.5 to 100), with durations from 1us to 60s; optionally a tail and its probability, as in pareto-235us-10+0.0878-exponential-602us, found latency=pareto-1ms
@@ -135,24 +147,24 @@ fn a_setup_that_cannot_be_is_refused() {
     ];
     expect![[r#"
         line 2, column 15: expected n to be a number from 1 to nodes=3, found n=4
-        line 2, column 19: expected r to be a number from 1 to n=3, found r=0
-        line 2, column 19: expected w to be a number from 1 to n=3, found w=4
-        line 2, column 7: expected w to be a number from 1 to n=2, found w=3
+        line 2, column 19: expected r to be a number from 1 to n=3, or one, quorum or all, found r=0
+        line 2, column 19: expected w to be a number from 1 to n=3, or one, quorum or all, found w=4
+        line 2, column 7: expected w to be a number from 1 to n=2, or one, quorum or all, found w=3
         line 2, column 7: expected nodes to be a number from 1 to 64, found nodes=65
         line 2, column 7: expected engine to be memory, buffered or log, found engine=paper
         line 2, column 7: expected versions to be dotted, clocks or lww, found versions=maybe
         line 2, column 7: expected clock-pairs to be a number from 1 to 64, found clock-pairs=0
-        line 2, column 7: expected flush-every to be a duration from 1us to 60s, such as 25ms, found flush-every=0s
+        line 2, column 7: expected flush-every to be a duration from 1us to 3650d, such as 25ms, found flush-every=0s
         line 2, column 7: expected nodes to be a number from 1 to 64, found nodes=0
         line 2, column 15: expected nodes only once, found nodes=6
         line 2, column 7: expected nodes to be a number from 1 to 64, found nodes=five
-        line 2, column 7: expected NAME=VALUE, where NAME is one of: nodes, n, r, w, mode, not-found, coordinator, driven, ring-poll-every, seed, names, scale, positions, key-positions, strategy, tokens, partitions, weights, zones, client-zones, latency, zone-latency, latencies, loss, copies, zone-delay, disk-write, disk-read, client-timeout, retries, answer-within, deadline, read-repair, detector, probe-every, hint-scan-every, exchange-every, engine, flush-every, buffer-write, versions, clock-pairs, tombstone-life, foreground-target, health-window, background-slices, hinted-handoff, max-hint-window, gc-grace, gossip-every, transfer-retry, seeds, found colour=red
+        line 2, column 7: colour is not recognized, did you mean `not-found`, `loss` or `copies`?
         line 2, column 7: expected partitions to be a power of two from 2 to 1024, found partitions=100
-        line 2, column 7: expected exchange-every to be never or a duration from 100ms to 60s, such as 5s, found exchange-every=10ms
+        line 2, column 7: expected exchange-every to be off or a duration from 100ms to 3650d, such as 5s, found exchange-every=10ms
         line 2, column 16: expected partitions to be at least nodes=60, found partitions=32
         line 2, column 7: expected latency to be a minimum that does not exceed the maximum, found latency=uniform-9ms-1ms
         line 2, column 7: expected seed to be a number from 0 to 18446744073709551615, found seed=18446744073709551616
-        line 2, column 7: expected probe-every to be a duration from 1us to 60s, such as 25ms, found probe-every=0s
+        line 2, column 7: expected probe-every to be a duration from 1us to 3650d, such as 25ms, found probe-every=0s
         line 2, column 7: expected strategy to be a number from 1 to 3, found strategy=4
         line 2, column 7: expected tokens to be a number from 1 to 256, found tokens=0
         line 2, column 27: expected tokens to be fewer: 49152 tokens of all nodes together, expected from 1 to 32768, found tokens=256

@@ -128,10 +128,12 @@ fn shrinking_keeps_the_positions_that_matter() {
 #[test]
 fn bad_input_is_explained() {
     for (text, expected) in [
-        (r#"positions="A: 100""#, "from 0 to 99 (`100`"),
+        (r#"scale=100 positions="A: 100""#, "from 0 to 99 (`100`"),
         (r#"positions="A: 1, B: 1""#, "`1` appears twice"),
         (r#"positions="A: 1, a: 2""#, "`a` appears twice"),
-        (r#"positions="A: 1 2, B: 3""#, "same number of tokens"),
+        (r#"scale=-8..7 positions="A: 1 8""#, "from -8 to 7 (`8`"),
+        (r#"positions="A: 1.5""#, "`1.5` is not one"),
+        ("scale=7..-8", "a range such as -8..7"),
         (r#"positions="A: 1, B: 2, C: 3""#, "nodes=NUMBER"),
         (r#"positions="A:""#, "even, hashed, or a list"),
         (r#"names=A positions="B: 1""#, "`B` is neither"),

@@ -18,6 +18,7 @@ mod copy;
 mod layout;
 mod position;
 mod preference;
+mod scale;
 mod shares;
 mod strategy;
 #[cfg(test)]
@@ -31,6 +32,8 @@ pub use layout::Layout;
 use layout::Pinned;
 pub use position::{Partition, Position, Range};
 pub use preference::{PreferenceList, Replica, Role};
+#[doc(hidden)]
+pub use scale::Scale;
 pub use strategy::{BadRing, MAX_RANGES, Member, Strategy};
 
 use crate::id::{Key, NodeId};
@@ -81,6 +84,22 @@ impl Ring {
     /// Whether the position of a key was chosen instead of hashed.
     pub fn is_key_placed(&self, key: &Key) -> bool {
         self.layout.keys.iter().any(|(it, _)| it == key)
+    }
+
+    /// The number of a position as the script writes them, if the layout uses a scale.
+    #[doc(hidden)]
+    pub fn number(&self, position: Position) -> Option<i64> {
+        self.layout.uses_scale().then(|| self.layout.bounds().number(position))
+    }
+
+    /// The tokens that are not hashed, with their nodes.
+    #[doc(hidden)]
+    pub fn chosen_tokens(&self) -> impl Iterator<Item = (Position, NodeId)> {
+        let has_tokens = !matches!(self.strategy, Strategy::EqualShares { .. });
+        let is_chosen =
+            move |token: &&Token| has_tokens && self.pinned.iter().any(|(_, at)| *at == token.at);
+        let tokens = self.tokens.iter().filter(is_chosen);
+        tokens.map(|token| (token.at, self.members[usize::from(token.member)].node))
     }
 
     /// The scale for [`Position::on_scale`], if the layout uses one: 100 means 0 to 99.

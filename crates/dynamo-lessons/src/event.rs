@@ -2,7 +2,7 @@
 
 use dynamo_check::CheckCursor;
 use dynamo_core::{Fact, NodeId};
-use dynamo_sim::script::{Line, Pattern, Trigger, nearest};
+use dynamo_sim::script::{Line, Pattern, Trigger, closest_events, event_name};
 use dynamo_sim::trace::TraceEvent;
 use dynamo_sim::until::{self, Condition};
 use dynamo_sim::{Command, EventId, Moment, Record, Run, Script, Trace};
@@ -17,18 +17,15 @@ pub enum Event {
 }
 
 impl Event {
-    /// Reads `hint-kept for=n3` or `crashed node=n3`.
+    /// Reads `hint-stored for=n3` or `crashed node=n3`.
     pub fn parse(text: &str) -> Result<Event, String> {
         let name = text.split_whitespace().next().unwrap_or_default();
-        if Fact::NAMES.contains(&name) {
+        if event_name(name).is_some() {
             return fact(text);
         }
-        let known = || match nearest(name, until::names()) {
+        let known = || match closest_events(name, &until::names().collect::<Vec<_>>()) {
             Some(near) => format!("{name} is not an event; did you mean {near}?"),
-            None => {
-                let names = until::names().collect::<Vec<_>>().join(", ");
-                format!("expected an event, one of: {names}")
-            }
+            None => "expected an event, such as hint-stored or ended-ok".to_string(),
         };
         let name = until::names().find(|known| *known == name).ok_or_else(known)?;
         let mut condition = Condition { name, node: None };

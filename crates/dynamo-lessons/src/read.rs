@@ -3,7 +3,7 @@
 use std::str::FromStr;
 
 use dynamo_sim::script::{Line, Trigger};
-use dynamo_sim::{Moment, ParseError, Script, Time};
+use dynamo_sim::{Moment, ParseError, Script, Setup, Time};
 
 use crate::event::{Event, Goal, Target};
 use crate::markdown::{Block, Extension, Inline, Placed, blocks, plain};
@@ -67,7 +67,7 @@ impl FromStr for Lesson {
             if title == QUESTIONS {
                 questions = read_questions(inner);
             } else {
-                steps.push(step(line, title, inner)?);
+                steps.push(step(line, title, inner, &script.setup)?);
             }
         }
         if !(1..=MAX_STEPS).contains(&steps.len()) {
@@ -106,7 +106,7 @@ pub fn run(line: usize, code: &str) -> Result<Script, Problem> {
     })
 }
 
-fn step(line: usize, title: String, blocks: Vec<Placed>) -> Result<Step, Problem> {
+fn step(line: usize, title: String, blocks: Vec<Placed>, setup: &Setup) -> Result<Step, Problem> {
     let mut step = Step {
         line,
         title,
@@ -118,7 +118,7 @@ fn step(line: usize, title: String, blocks: Vec<Placed>) -> Result<Step, Problem
     };
     let is_exercise = blocks.iter().any(|(line, block)| {
         matches!(block, Block::Code(language, code)
-            if language == "dynamo" && matches!(act(*line, code), Ok(Act::Goal(_))))
+            if language == "dynamo" && matches!(act(*line, code, setup), Ok(Act::Goal(_))))
     });
     for (line, block) in blocks {
         let is_hint = is_exercise && block.extension().is_none();
@@ -130,7 +130,7 @@ fn step(line: usize, title: String, blocks: Vec<Placed>) -> Result<Step, Problem
                         "a step can have only one `dynamo` block: start a new step",
                     ));
                 }
-                step.act = act(line, &code)?;
+                step.act = act(line, &code, setup)?;
             }
             Block::Code(language, name)
                 if language == LiveView::BLOCK && LiveView::named(&name).is_none() =>
@@ -217,7 +217,7 @@ fn read_questions(blocks: Vec<Placed>) -> Vec<Question> {
 }
 
 /// The lines of a block: an event, or a goal with its beginning and its solution.
-pub fn act(first: usize, code: &str) -> Result<Act, Problem> {
+pub fn act(first: usize, code: &str, setup: &Setup) -> Result<Act, Problem> {
     let mut goal: Option<Goal> = None;
     for (index, text) in code.lines().enumerate() {
         let line = first + 1 + index;
@@ -233,7 +233,7 @@ pub fn act(first: usize, code: &str) -> Result<Act, Problem> {
                 goal = Some(Goal { target, from: Moment::default(), solution: Vec::new() });
             }
             ("from", Some(goal)) => goal.from = moment(line, rest)?,
-            ("solution", Some(goal)) => goal.solution.push(solution(line, rest)?),
+            ("solution", Some(goal)) => goal.solution.push(solution(line, rest, setup)?),
             _ => {
                 let expected = "expected `until EVENT`, or `goal EVENT` with `from TIME` and \
                                 `solution at TIME COMMAND` below it";
@@ -244,16 +244,16 @@ pub fn act(first: usize, code: &str) -> Result<Act, Problem> {
     goal.map(Act::Goal).ok_or_else(|| problem(first, "expected `until EVENT` or `goal EVENT`"))
 }
 
-/// A line of a run text knows how times and acts are written.
-fn solution(line: usize, text: &str) -> Result<Line, Problem> {
-    let script = run(line, &format!("dynamo 1\nsetup nodes=64\n{text}\n"));
+/// Parses a line as part of a script, since `r=quorum` depends on the setup.
+fn solution(line: usize, text: &str, setup: &Setup) -> Result<Line, Problem> {
+    let script = run(line, &format!("dynamo 1\nsetup {setup}\n{text}\n"));
     let script = script.map_err(|wrong| problem(line, wrong.text))?;
     let found = script.lines.into_iter().next();
     found.ok_or_else(|| problem(line, "expected an action, such as `at 2s wipe n4`"))
 }
 
 pub fn moment(line: usize, text: &str) -> Result<Moment, Problem> {
-    match solution(line, &format!("at {text} heal"))?.trigger {
+    match solution(line, &format!("at {text} heal"), &Setup::default())?.trigger {
         Trigger::At(moment) => Ok(moment),
         Trigger::When(_) => Ok(Moment::at(Time::ZERO)),
     }

@@ -1,7 +1,7 @@
 //! Requirements that narrow a goal to what its text asks for.
 
 use dynamo_core::NodeId;
-use dynamo_sim::script::node;
+use dynamo_sim::script::{aliased_command, node};
 use dynamo_sim::trace::{Access, Ended, Started, TraceEvent};
 use dynamo_sim::{Command, EventId, Moment, Run, Time, Trace};
 
@@ -213,5 +213,15 @@ fn describe(started: &Started) -> String {
 }
 
 fn has_words(text: &str, words: &str) -> bool {
-    words.split_whitespace().all(|word| text.split_whitespace().any(|it| it == word))
+    let has = |word: &str| text.split_whitespace().any(|it| it == word);
+    words.split_whitespace().all(|word| has(word) || as_printed(word).is_some_and(|it| has(&it)))
+}
+
+/// How a command or a setting that is written with an alias is printed.
+fn as_printed(word: &str) -> Option<String> {
+    if !word.contains('=') {
+        return aliased_command(word).map(String::from);
+    }
+    let command: Command = format!("set {word}").parse().ok()?;
+    command.to_string().strip_prefix("set ").map(String::from)
 }

@@ -151,7 +151,7 @@ pub fn read_glossary(text: &str) -> Result<Vec<Term>, Problem> {
         {
             match block {
                 Block::Code(_, code) if script.is_none() => script = Some(read::run(line, &code)?),
-                Block::Code(_, code) => match read::act(line, &code)? {
+                Block::Code(_, code) => match read::act(line, &code, &Default::default())? {
                     Act::Until(until) => event = Some(until),
                     _ => return Err(read::problem(line, "expected `until EVENT`")),
                 },

@@ -7,7 +7,7 @@
 //! setup nodes=5 n=3 r=2 w=2 seed=7
 //! at 0s crash n3
 //! at 2s c1.1 put cart "milk" via n1
-//! when hint-kept by=n4 restart n3
+//! when hint-stored by=n4 restart n3
 //! until 8s
 //! expect durability
 //! ```
@@ -17,12 +17,14 @@
 //!
 //! The parser also accepts what people type as long as it can mean one thing only:
 //! `At 1 sec Crash N3 # why`, `N = 3`, `loss=10 %`, `put cart=milk`. Keys, values and names keep
-//! their capital letters.
+//! their capital letters. Standard terms such as `partition` and `rf` are aliases of the keywords.
 
+mod aliases;
 mod command;
 mod command_table;
 mod error;
 mod layout;
+mod levels;
 mod limits;
 mod lists;
 mod names;
@@ -35,12 +37,15 @@ mod setting_table;
 pub mod settings;
 mod setup;
 mod source;
+mod suggest;
 mod syntax;
 mod token;
 mod values;
 mod words;
 mod workload;
 
+#[doc(hidden)]
+pub use aliases::{aliased_command, event_name, setting_name};
 pub use command::{
     Command, ContextChoice, Cut, LinkCommand, MessageFault, MessageRef, OperationCommand,
     OperationKind,
@@ -57,6 +62,8 @@ pub use setting_table::SETTINGS;
 pub use setup::{Driven, Setup};
 pub use source::decode;
 pub(crate) use source::is_space;
+#[doc(hidden)]
+pub use suggest::closest_events;
 pub use values::node;
 pub(crate) use values::{moment, named_node};
 pub(crate) use words::Words;

@@ -76,7 +76,7 @@ impl fmt::Display for Moment {
     }
 }
 
-/// Reads a length of time with its unit: `2s`, `2.5ms`, `300us`, `5 sec`. It must be a whole number of
+/// Reads a length of time with its unit: `2s`, `2.5ms`, `300us`, `5 sec`, `3h`. It must be a whole number of
 /// microseconds.
 pub fn duration(text: &str) -> Result<Duration, String> {
     let wrong = || say::script::DURATION.to_string();
@@ -102,7 +102,9 @@ pub(crate) fn unit(name: &str) -> Option<(usize, u64)> {
         "us" | "\u{b5}s" | "\u{3bc}s" | "usec" | "microsecond" | "microseconds" => (0, 1),
         "ms" | "msec" | "millisecond" | "milliseconds" => (3, 1),
         "s" | "sec" | "secs" | "second" | "seconds" => (6, 1),
-        "min" | "minute" | "minutes" => (6, 60),
+        "m" | "min" | "mins" | "minute" | "minutes" => (6, 60),
+        "h" | "hr" | "hour" | "hours" => (6, 3_600),
+        "d" | "day" | "days" => (6, 86_400),
         _ => return None,
     })
 }

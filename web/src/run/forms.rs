@@ -230,7 +230,7 @@ mod tests {
             assert_eq!(line(name, text), Err(expected.to_string()));
         };
         wrong("capacity", "0", "Expected any, or a number of messages from 1 to 65535.");
-        wrong("gossip-every", "", "Expected a duration from 1us to 60s, such as 25ms.");
+        wrong("gossip-every", "", "Expected a duration from 1us to 3650d, such as 25ms.");
         wrong("r", "", "R is required: enter a number from 1 to 3.");
         wrong("mode", "primaries-4", "A quorum cannot require more than N = 3 primary replicas.");
         wrong("n", "0", "Expected N, a number from 1 to 64.");

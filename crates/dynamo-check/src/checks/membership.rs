@@ -3,7 +3,8 @@
 //! Eventually: a join, a leave, a removal, another strategy or another N is in effect. Judged once
 //! all who take part have been up, well and linked, without news of the membership, for the bounds
 //! of gossip and of hints (`quiescence.rs`). Clients may write all the while. A change that a crash
-//! or wipe destroyed before it spread is counted until it is issued again.
+//! or wipe destroyed before it spread is counted until it is issued again. A node that is being
+//! removed or replaced takes no part.
 //!
 //! Always: a ring shows the last change in effect of every node, of the strategy and of N. Two
 //! changes may exclude each other if one was ordered without knowledge of the other; the rejected
@@ -14,16 +15,18 @@
 //! A former member that is down does not block tombstone collection, see `membership/blockers.rs`.
 
 mod blockers;
+mod waiting;
 
+use alloc::string::String;
 use alloc::vec;
 use alloc::vec::Vec;
 use core::mem::{Discriminant, discriminant};
 
 use dynamo_core::collections::{Map, Set};
-use dynamo_core::{BadChange, Change, Duration, Fact, Membership, NodeId, Stage, Stamp};
+use dynamo_core::{BadChange, Change, Fact, Membership, NodeId, Stage, Stamp};
 use dynamo_sim::trace::Refused;
 use dynamo_sim::{Command, EventId, Finding, Status, Time, TraceEvent, Wait};
-use dynamo_words as say;
+use dynamo_words::{self as say, operation};
 
 use crate::check::{Check, Step};
 use crate::known::Known;
@@ -34,8 +37,8 @@ pub const NAME: &str = "membership";
 /// The check.
 #[derive(Clone, Debug, Default)]
 pub struct MembershipCheck {
-    /// The last order of every change.
-    orders: Map<Change, EventId>,
+    /// The last order of every change, and the node that got it.
+    orders: Map<Change, (EventId, Option<NodeId>)>,
     /// Accepted changes, and their stamps once a node has stored them.
     accepted: Map<Change, Option<Stamp>>,
     /// Orders that no node has taken up or refused.
@@ -55,7 +58,7 @@ pub struct MembershipCheck {
 
 impl MembershipCheck {
     fn blame_order(&self, change: &Change, finding: Finding) -> Finding {
-        let guilty = self.orders.get(change).map_or_else(Vec::new, |id| vec![*id]);
+        let guilty = self.orders.get(change).map_or_else(Vec::new, |(id, _)| vec![*id]);
         Finding { guilty, change: Some(change.clone()), ..finding }
     }
 
@@ -80,7 +83,10 @@ impl MembershipCheck {
                 Some(why) => {
                     step.count(Finding { detail: Some(say::reason::rejected(why)), ..breach })
                 }
-                None => step.report(None, breach),
+                None => {
+                    let detail = operation::not_in_ring(step.known.cluster.setup().name(node));
+                    step.report(None, Finding { detail: Some(detail), ..breach });
+                }
             }
         }
     }
@@ -122,16 +128,10 @@ impl MembershipCheck {
         unspread.max_by_key(|(_, holder)| *holder)
     }
 
-    /// The node that a change waits for: one that takes part and is down, one that transfers
-    /// ranges, or one that has not heard of the change.
-    fn awaited(&self, stamp: &Stamp, known: &Known) -> Option<NodeId> {
-        let memberships = &known.cluster.memberships;
-        let all: Vec<NodeId> = known.cluster.members().into_iter().collect();
-        let has_heard = |node: NodeId| memberships.of(node).history.get(stamp).is_some();
-        let down = all.iter().find(|node| known.cluster.is_down(**node));
-        let giver = || all.iter().find(|node| self.givers.contains(node));
-        let unaware = || all.iter().find(|node| !has_heard(**node));
-        down.or_else(giver).or_else(unaware).copied()
+    /// The node that got the last order of a change, by name.
+    fn told(&self, change: &Change, known: &Known) -> String {
+        let node = self.orders.get(change).and_then(|(_, via)| *via);
+        node.map_or_else(|| operation::A_NODE.into(), |node| known.cluster.setup().name(node))
     }
 }
 
@@ -195,7 +195,7 @@ impl Check for MembershipCheck {
         match &step.record.event {
             TraceEvent::CommandApplied { command: Command::Membership { change, via }, .. } => {
                 self.last_order = Some((change.clone(), *via));
-                self.orders.insert(change.clone(), step.id);
+                self.orders.insert(change.clone(), (step.id, *via));
                 self.accepted.insert(change.clone(), None);
                 self.unheard.push(change.clone());
             }
@@ -206,7 +206,9 @@ impl Check for MembershipCheck {
             } if !is_refused_rightly(change, *why, known)
                 || self.overlooks_a_join(change, *why, *via) =>
             {
-                step.report(None, Finding { change: Some(change.clone()), ..step.breach() });
+                let (change, detail) =
+                    (Some(change.clone()), Some(operation::wrongly_rejected(why)));
+                step.report(None, Finding { change, detail, ..step.breach() });
             }
             // An order that its node had not stored dies with it.
             TraceEvent::NodeCrashed { node } => {
@@ -234,29 +236,33 @@ impl Check for MembershipCheck {
 
     fn eventually(&self, now: Time, known: &Known) -> Option<Finding> {
         let cluster = &known.cluster;
-        let pending =
-            cluster.up().into_iter().find_map(|node| cluster.memberships.of(node).pending.as_ref());
-        let (change, node) = match pending {
-            Some(pending) => (&pending.change, self.awaited(&pending.stamp, known)),
-            None if !self.unheard.is_empty() => (self.unheard.first()?, None),
-            None => match self.unspread(known)? {
-                (change, Some(holder)) if cluster.reaches_a_seed(holder) => (change, Some(holder)),
-                (change, holder) => {
-                    let (status, detail) = match holder {
-                        Some(node) => {
-                            (Status::NotYetDue(Wait::Mending), say::reason::only_known_to(node))
-                        }
-                        None => (Status::Counted(1), say::reason::CHANGE_LOST.into()),
-                    };
-                    let finding = Finding { detail: Some(detail), ..Finding::plain(NAME, status) };
-                    return Some(self.blame_order(change, finding));
-                }
-            },
+        let mut memberships = cluster.up().into_iter().map(|node| cluster.memberships.of(node));
+        if let Some((pending, of)) = memberships.find_map(|it| Some((it.pending.as_ref()?, it))) {
+            let finding = waiting::pending(now, &pending.stamp, of, &self.givers, known);
+            return Some(self.blame_order(&pending.change, finding));
+        }
+        let with =
+            |status, detail| Finding { detail: Some(detail), ..Finding::plain(NAME, status) };
+        let stuck = |node, detail| {
+            let status = waiting::status(now, cluster.is_healthy(), known);
+            let detail = (status == Status::Violated).then_some(detail);
+            Finding { node, detail, ..Finding::plain(NAME, status) }
         };
-        let gossip = cluster.membership_bound(known.oracle.puts.keys().count()).as_micros();
-        let bound = Duration::micros(gossip + cluster.handoff_bound().as_micros());
-        let quiet = now.since(cluster.stable_since());
-        let status = cluster.not_yet_due(quiet, bound).unwrap_or(Status::Violated);
-        Some(Finding { node, ..self.blame_order(change, Finding::plain(NAME, status)) })
+        if let Some(change) = self.unheard.first() {
+            let finding = stuck(None, operation::ignored(self.told(change, known)));
+            return Some(self.blame_order(change, finding));
+        }
+        let (change, holder) = self.unspread(known)?;
+        let finding = match holder {
+            Some(node) if cluster.reaches_a_seed(node) => {
+                stuck(holder, operation::NOT_SPREAD.into())
+            }
+            Some(node) => {
+                let detail = say::reason::only_known_to(cluster.setup().name(node));
+                with(Status::NotYetDue(Wait::Mending), detail)
+            }
+            None => with(Status::Counted(1), operation::lost(self.told(change, known))),
+        };
+        Some(self.blame_order(change, finding))
     }
 }

@@ -214,13 +214,15 @@ impl Ring {
     }
 
     /// The tokens of all members, as many as T and their weights say: first the pinned ones, then
-    /// MD5 of the node's ID and a number.
+    /// MD5 of the node's ID and a number. A node that lists fewer positions than others has that
+    /// many fewer.
     fn random_tokens(&self, each: u16) -> Vec<Token> {
         let mut tokens = Vec::new();
         for (index, member) in self.members.iter().enumerate() {
             let name = self.token_name(member.node);
             let mut pinned = self.pinned.iter().filter(|(node, _)| *node == name);
-            for number in 0..u32::from(each) * u32::from(member.weight) {
+            let count = u32::from(each) * u32::from(member.weight);
+            for number in 0..count.saturating_sub(self.layout.fewer_tokens(name).into()).max(1) {
                 let at =
                     pinned.next().map_or_else(|| Position::of_token(name, number), |(_, at)| *at);
                 tokens.push(Token { at, member: index as u16 });

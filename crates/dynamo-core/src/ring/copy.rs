@@ -4,6 +4,7 @@ use alloc::vec::Vec;
 
 use serde::{Deserialize, Serialize};
 
+use super::layout::Wide;
 use super::{BadRing, Layout, Member, Ring, Strategy};
 use crate::shared::Shared;
 use crate::wire;
@@ -45,10 +46,13 @@ impl Ring {
         if *self.layout == Layout::default() && self.swaps.is_empty() {
             return Vec::new();
         }
-        wire::bytes(&(&*self.layout, &self.pinned, &self.swaps))
-            .into_iter()
-            .map(u16::from)
-            .collect()
+        let Layout { even, scale, tokens, keys, names, wide } = &*self.layout;
+        let mut bytes = wire::bytes(&(even, scale, tokens, keys, names, &self.pinned, &self.swaps));
+        // Left out if possible, so that released scripts keep their traces.
+        if *wide != Wide::default() {
+            bytes.extend(wire::bytes(wide));
+        }
+        bytes.into_iter().map(u16::from).collect()
     }
 }
 
@@ -69,8 +73,12 @@ impl TryFrom<RingCopy> for Ring {
             return Err(BadRing::Nobody);
         }
         if !layout.is_empty() {
-            let bytes: Vec<u8> = layout.iter().map(|byte| *byte as u8).collect();
-            let (layout, pinned, swaps) = wire::read(&bytes).ok_or(BadRing::Nobody)?;
+            let mut bytes: Vec<u8> = layout.iter().map(|byte| *byte as u8).collect();
+            // This is read only if the copy has none of its own.
+            bytes.extend(wire::bytes(&Wide::default()));
+            let (even, scale, tokens, keys, names, pinned, swaps, wide) =
+                wire::read(&bytes).ok_or(BadRing::Nobody)?;
+            let layout = Layout { even, scale, tokens, keys, names, wide };
             (ring.layout, ring.pinned, ring.swaps) = (Shared::new(layout), pinned, swaps);
         }
         ring.set_tokens(owners);

@@ -5,7 +5,7 @@ use alloc::vec::Vec;
 
 use serde::{Deserialize, Serialize};
 
-use super::{Member, Position, Range};
+use super::{Member, Position, Range, Scale};
 use crate::collections::Set;
 use crate::id::{Key, NodeId};
 
@@ -21,7 +21,8 @@ const ROUNDING: u128 = 1 << 70;
 pub struct Layout {
     /// Whether founding member i of S is at i/S of the ring.
     pub even: bool,
-    /// The number of positions that `tokens` and `keys` count in; 100 if none.
+    /// The number of positions that `tokens` and `keys` count in. If none, it is 100, or as many as
+    /// they need.
     pub scale: Option<u32>,
     /// Token positions, including those of nodes that join later.
     pub tokens: Vec<(NodeId, u32)>,
@@ -29,6 +30,18 @@ pub struct Layout {
     pub keys: Vec<(Key, u32)>,
     /// The display names of n1, n2, ...
     pub names: Vec<String>,
+    #[serde(default)]
+    pub(super) wide: Wide,
+}
+
+/// What the public fields of a [`Layout`] cannot hold: negative and 64-bit numbers.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Wide {
+    /// The lowest and the highest position, if both are given.
+    range: Option<(i64, i64)>,
+    /// All chosen positions, if one of them is no `u32`. `tokens` and `keys` then hold indices into
+    /// this list.
+    numbers: Vec<i64>,
 }
 
 /// The tokens of a ring's members that are not hashed.
@@ -37,7 +50,78 @@ pub(super) type Pinned = Vec<(NodeId, Position)>;
 impl Layout {
     /// The number of positions on the scale.
     pub fn size(&self) -> u32 {
-        self.scale.unwrap_or(100)
+        self.bounds().size().try_into().unwrap_or(u32::MAX)
+    }
+
+    /// The scale: the given one, or else one that contains all chosen positions.
+    #[doc(hidden)]
+    pub fn bounds(&self) -> Scale {
+        self.given_bounds().unwrap_or_else(|| Scale::containing(self.numbers()))
+    }
+
+    /// The scale, unless it follows from the positions.
+    #[doc(hidden)]
+    pub fn given_bounds(&self) -> Option<Scale> {
+        let from_zero = self.scale.map(|size| (0, i64::from(size.max(1)) - 1));
+        from_zero.or(self.wide.range).map(|(first, last)| Scale { first, last })
+    }
+
+    /// Sets the scale by its size, by its lowest and highest position, or by neither.
+    #[doc(hidden)]
+    pub fn set_scale(&mut self, size: Option<u32>, range: Option<(i64, i64)>) {
+        (self.scale, self.wide.range) = (size, range);
+    }
+
+    /// All chosen positions as they were written.
+    #[doc(hidden)]
+    pub fn numbers(&self) -> impl Iterator<Item = i64> {
+        let tokens = self.tokens.iter().map(|(_, at)| *at);
+        tokens.chain(self.keys.iter().map(|(_, at)| *at)).map(|at| self.number(at))
+    }
+
+    /// The token positions as they were written.
+    #[doc(hidden)]
+    pub fn token_numbers(&self) -> Vec<(NodeId, i64)> {
+        self.tokens.iter().map(|(node, at)| (*node, self.number(*at))).collect()
+    }
+
+    /// The key positions as they were written.
+    #[doc(hidden)]
+    pub fn key_numbers(&self) -> Vec<(Key, i64)> {
+        self.keys.iter().map(|(key, at)| (key.clone(), self.number(*at))).collect()
+    }
+
+    /// Replaces all chosen positions.
+    #[doc(hidden)]
+    pub fn place(&mut self, tokens: Vec<(NodeId, i64)>, keys: Vec<(Key, i64)>) {
+        let mut all = tokens.iter().map(|(_, at)| at).chain(keys.iter().map(|(_, at)| at));
+        let is_wide = all.any(|at| u32::try_from(*at).is_err());
+        let numbers = &mut self.wide.numbers;
+        numbers.clear();
+        let mut store = |at: i64| {
+            if !is_wide {
+                return at as u32;
+            }
+            numbers.push(at);
+            numbers.len() as u32 - 1
+        };
+        self.tokens = tokens.into_iter().map(|(node, at)| (node, store(at))).collect();
+        self.keys = keys.into_iter().map(|(key, at)| (key, store(at))).collect();
+    }
+
+    /// The length of the longest list of token positions; at least 1.
+    #[doc(hidden)]
+    pub fn most_tokens(&self) -> u16 {
+        let lists = self.tokens.chunk_by(|a, b| a.0 == b.0);
+        lists.map(|list| list.len() as u16).max().unwrap_or(1)
+    }
+
+    /// By how many tokens the list of a node is shorter than the longest; 0 if it has no list.
+    pub(super) fn fewer_tokens(&self, node: NodeId) -> u16 {
+        match self.tokens.iter().filter(|(it, _)| *it == node).count() as u16 {
+            0 => 0,
+            listed => self.most_tokens().saturating_sub(listed),
+        }
     }
 
     /// Whether token positions are chosen.
@@ -60,11 +144,15 @@ impl Layout {
     }
 
     pub(super) fn uses_scale(&self) -> bool {
-        self.scale.is_some() || !self.tokens.is_empty() || !self.keys.is_empty()
+        self.given_bounds().is_some() || !self.tokens.is_empty() || !self.keys.is_empty()
+    }
+
+    fn number(&self, at: u32) -> i64 {
+        self.wide.numbers.get(at as usize).copied().unwrap_or(at.into())
     }
 
     fn at(&self, at: u32) -> Position {
-        Position::from_scale(at, self.size())
+        self.bounds().position(self.number(at))
     }
 
     /// The pinned tokens of these members. Members of the previous ring keep theirs.
@@ -101,12 +189,13 @@ impl Layout {
         if !self.uses_scale() {
             return middle;
         }
-        let whole = Position(middle.0.wrapping_sub(ROUNDING)).on_scale(self.size());
+        let scale = self.bounds();
+        let whole = scale.number(Position(middle.0.wrapping_sub(ROUNDING)));
         let is_free = |at: &Position| {
             let is_reserved = self.tokens.iter().any(|(_, it)| self.at(*it) == *at);
             range.contains(*at) && *at != range.end && !is_reserved
         };
-        let near = [whole, whole + 1].map(|at| self.at(at));
+        let near = [whole, whole.wrapping_add(1)].map(|at| scale.position(at));
         // Positions on the scale are even, so an odd one is free.
         near.into_iter().find(is_free).unwrap_or(Position(middle.0 | 1))
     }

@@ -54,6 +54,18 @@ fn a_goal_is_reached_at_the_first_event_that_meets_the_requirements() {
 }
 
 #[test]
+fn solutions_and_requirements_accept_the_standard_terms() {
+    let solution = "goal ended-ok\nsolution at 3s set anti-entropy=off\n\
+                    solution at 3s kill n3\nsolution at 4s c1 get k via n4 r=quorum";
+    let text = exercise(solution, "action kill n3\naction set anti-entropy=off\nrequest get r=3");
+    let lesson: Lesson =
+        text.replace("dynamo 1", "dynamo 1\nsetup nodes=8 rf=5 deadline=200ms").parse().unwrap();
+    let Act::Goal(goal) = &lesson.steps[0].act else { panic!("expected a goal") };
+    let run = Run::new(goal.solved(&lesson.script));
+    assert!(lesson.steps[0].goal_reached(&run, Moment::end_of(run.script().horizon())).is_some());
+}
+
+#[test]
 fn an_invalid_requirement_is_rejected_with_its_line() {
     let error = |text: String| text.parse::<Lesson>().expect_err(&text).to_string();
     for line in [

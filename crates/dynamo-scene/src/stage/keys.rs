@@ -9,6 +9,7 @@ use dynamo_sim::View;
 use dynamo_words as say;
 
 use super::changes::Moves;
+use super::ring::tokens;
 use super::scene::Scene;
 use super::text::{centred, fitted, text_width};
 use crate::layout::area::Area;
@@ -107,8 +108,8 @@ pub(super) fn paint_dots(scene: &Scene<'_>, moves: Option<&Moves<'_>>, items: &m
 }
 
 fn with_position(view: &View, key: &Key, name: String) -> String {
-    match view.ring.scale() {
-        Some(scale) => say::ring_label::at(name, view.ring.position(key).on_scale(scale)),
+    match view.ring.number(view.ring.position(key)) {
+        Some(number) => say::ring_label::at(name, tokens::short(number)),
         None => name,
     }
 }

@@ -1,7 +1,7 @@
 //! The machines: up or down, primaries or not, and what they are in words.
 
 use alloc::format;
-use alloc::string::{String, ToString};
+use alloc::string::String;
 use alloc::vec::Vec;
 use core::f64::consts::TAU;
 
@@ -80,13 +80,13 @@ fn subtitles(scene: &Scene<'_>) -> Map<NodeId, String> {
     if !scene.layout.is_on_ring() {
         return ring::shares(ring);
     }
-    let Some(scale) = ring.scale() else {
+    if ring.scale().is_none() {
         let shares = ring::shares(ring);
         return if shares.values().min() == shares.values().max() { Map::new() } else { shares };
-    };
+    }
     let next = scene.view.newest().pending.as_ref().map_or(ring, |pending| &pending.next);
     let token = |node: NodeId| ring.marks_of(node).chain(next.marks_of(node)).next();
-    let position = |node: &NodeId| Some((*node, token(*node)?.on_scale(scale).to_string()));
+    let position = |node: &NodeId| Some((*node, ring::tokens::short(ring.number(token(*node)?)?)));
     map(scene.view.nodes.keys().filter_map(position))
 }
 
@@ -272,6 +272,7 @@ fn state(scene: &Scene<'_>, node: NodeId, view: &NodeView) -> String {
             all => parts.push(say::ring::holds_versions(spelled(all))),
         }
     }
+    parts.extend(ring::tokens::of_node(scene, node));
     if network::has_zones(scene.view) {
         parts.extend(network::zone(scene.view, node).map(say::region::zone));
     }

@@ -1,5 +1,7 @@
 //! The ring: every range in its owner's colour, and each node's share (4.2, 6.2).
 
+pub(super) mod tokens;
+
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -25,16 +27,18 @@ const GAP: f64 = 1.25;
 const LABELLED: f64 = 13.0;
 
 pub(super) fn paint(scene: &Scene<'_>, items: &mut Vec<Item>) {
+    let numbers = tokens::Labels::of(scene);
     match scene.view.ring.partitions().len() {
-        ..=MOST_ITEMS => paint_ranges(scene, items),
+        ..=MOST_ITEMS => paint_ranges(scene, &numbers, items),
         _ => paint_samples(scene, items),
     }
     if !scene.layout.is_on_ring() {
         paint_tokens(scene, items);
     }
+    numbers.paint(scene, items);
 }
 
-fn paint_ranges(scene: &Scene<'_>, items: &mut Vec<Item>) {
+fn paint_ranges(scene: &Scene<'_>, numbers: &tokens::Labels, items: &mut Vec<Item>) {
     let (ring, band) = (&scene.view.ring, scene.layout.band());
     let home = scene.focus.map(|key| ring.partition_of(ring.position(key)));
     for (partition, owner) in ring.partitions() {
@@ -51,11 +55,12 @@ fn paint_ranges(scene: &Scene<'_>, items: &mut Vec<Item>) {
         let name = scene.view.name(owner);
         let item = Item::new(format!("vnode.{}", partition.0), class, Shape::Path { d });
         items.push(item.titled(say::ring_label::range(&name)).picking(Pick::Node(owner)));
-        if !scene.layout.is_on_ring() && sweep * band >= LABELLED {
+        let middle = polar(from + sweep / 2.0, band);
+        if !scene.layout.is_on_ring() && sweep * band >= LABELLED && !numbers.cover(middle) {
             let (text, size) = fitted_name(&name, (13.0, 15.0), (sweep * band - GAP).min(22.0));
             // An initial says more than an ellipsis.
             let text = if text.ends_with('…') { name.chars().take(1).collect() } else { text };
-            let shape = centred(polar(from + sweep / 2.0, band), text, size);
+            let shape = centred(middle, text, size);
             items.push(Item::new(format!("owner.{}", partition.0), "name owner", shape));
         }
     }

@@ -188,7 +188,7 @@ pub static COMMANDS: [CommandSpec; 33] = [
         parse: |words| {
             let dead = words.node()?;
             words.exactly("with")?;
-            let change = Change::Replace { dead, new: words.other_node(dead)? };
+            let change = Change::Replace { dead, new: words.replacement(dead)? };
             Ok(Command::Membership { change, via: words.via()? })
         },
     },

@@ -1,9 +1,10 @@
-//! The setup fields of textbook rings: `names`, `positions` and `key-positions`.
+//! The setup fields of textbook rings: `names`, `scale`, `positions` and `key-positions`.
 
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
+use dynamo_core::ring::Layout;
 use dynamo_core::{Key, NodeId};
 use dynamo_words::layout as say;
 
@@ -15,6 +16,8 @@ use super::values::{count, endpoint, named_node, node};
 const MAX_NAME_CHARS: usize = 8;
 /// The most token positions, and the most key positions.
 const MAX_POSITIONS: usize = 256;
+/// The largest scale that is given by its size. A range can be larger.
+const MAX_SIZE: u32 = 1_000_000;
 /// Keywords that can appear where a node can.
 const RESERVED: [&str; 4] = ["from", "to", "via", "zone"];
 
@@ -46,25 +49,44 @@ fn add_name(names: &mut Vec<String>, name: &str) -> Result<(), String> {
     Ok(())
 }
 
-/// Also selects strategy 1 with the given number of tokens. `strategy` and `tokens` are read later
-/// and can override that.
+/// Reads `auto`, a size such as `360`, or a range such as `-8..7`.
+pub(super) fn read_scale(setup: &mut Setup, text: &str) -> Result<(), String> {
+    let size = count(text).filter(|size| (2..=MAX_SIZE).contains(size));
+    let range = text.split_once("..").and_then(|(first, last)| signed(first).zip(signed(last)));
+    let range = range.filter(|(first, last)| first < last);
+    if size.is_none() && range.is_none() && text != "auto" {
+        return Err(dynamo_words::token_map::scale(MAX_SIZE));
+    }
+    setup.layout.set_scale(size, range);
+    Ok(())
+}
+
+pub(super) fn show_scale(Setup { layout, .. }: &Setup) -> String {
+    match (layout.scale, layout.given_bounds()) {
+        (Some(size), _) => size.to_string(),
+        (None, Some(scale)) => format!("{}..{}", scale.first, scale.last),
+        (None, None) => "auto".to_string(),
+    }
+}
+
+/// Also selects strategy 1, with as many tokens as the longest list has. `strategy` and `tokens` are
+/// read later and can override that.
 pub(super) fn read_positions(setup: &mut Setup, text: &str) -> Result<(), String> {
     let is = |word: &str| text.trim().eq_ignore_ascii_case(word);
-    let list = if is("even") || is("hashed") { Vec::new() } else { entries(text, say::POSITIONS)? };
+    let list = if is("even") || is("hashed") { Vec::new() } else { token_lists(text)? };
     let layout = &mut setup.layout;
     if layout.names.is_empty() && list.iter().all(|(name, _)| node(name).is_none()) {
         list.iter().try_for_each(|(name, _)| add_name(&mut layout.names, name))?;
     }
-    let mut tokens: Vec<(NodeId, u32)> = Vec::new();
-    let each = list.first().map_or(1, |(_, all)| all.split_whitespace().count());
+    let mut tokens: Vec<(NodeId, i64)> = Vec::new();
     for (name, all) in list {
         let node = named_node(name, &layout.names).filter(|node| node.0 <= MAX_NODES);
         let node = node.ok_or_else(|| say::unknown_node(excerpt(name)))?;
         if tokens.iter().any(|(other, _)| *other == node) {
             return Err(say::repeated(name));
         }
-        for word in all.split_whitespace() {
-            let at = position(word, layout.size())?;
+        for word in all {
+            let at = position(word, layout)?;
             if tokens.iter().any(|(_, other)| *other == at) {
                 return Err(say::repeated(at));
             }
@@ -73,13 +95,11 @@ pub(super) fn read_positions(setup: &mut Setup, text: &str) -> Result<(), String
             }
             tokens.push((node, at));
         }
-        if all.split_whitespace().count() != each {
-            return Err(say::SAME_COUNT.to_string());
-        }
     }
-    (layout.even, layout.tokens) = (is("even"), tokens);
+    layout.even = is("even");
+    layout.place(tokens, layout.key_numbers());
     if layout.places_tokens() {
-        (setup.strategy, setup.tokens) = (1, each as u16);
+        (setup.strategy, setup.tokens) = (1, layout.most_tokens());
     }
     Ok(())
 }
@@ -89,10 +109,10 @@ pub(super) fn show_positions(setup: &Setup) -> String {
         return if setup.layout.even { "even" } else { "hashed" }.to_string();
     }
     let (mut shown, mut last) = (String::new(), None);
-    for (node, at) in &setup.layout.tokens {
+    for (node, at) in setup.layout.token_numbers() {
         if last.replace(node) != Some(node) {
             shown += if shown.is_empty() { "" } else { ", " };
-            shown += &(setup.name(*node) + ":");
+            shown += &(setup.name(node) + ":");
         }
         shown += &format!(" {at}");
     }
@@ -100,8 +120,8 @@ pub(super) fn show_positions(setup: &Setup) -> String {
 }
 
 pub(super) fn read_keys(setup: &mut Setup, text: &str) -> Result<(), String> {
-    let mut keys: Vec<(Key, u32)> = Vec::new();
-    for (name, at) in entries(text, say::KEY_POSITIONS)? {
+    let mut keys: Vec<(Key, i64)> = Vec::new();
+    for (name, at) in key_entries(text)? {
         let key = Key::new(name).map_err(|long| dynamo_words::script::key_within(long.most))?;
         if keys.iter().any(|(other, _)| *other == key) {
             return Err(say::repeated(excerpt(name)));
@@ -109,32 +129,57 @@ pub(super) fn read_keys(setup: &mut Setup, text: &str) -> Result<(), String> {
         if keys.len() == MAX_POSITIONS {
             return Err(say::at_most(MAX_POSITIONS));
         }
-        keys.push((key, position(at, setup.layout.size())?));
+        keys.push((key, position(at, &setup.layout)?));
     }
-    setup.layout.keys = keys;
+    setup.layout.place(setup.layout.token_numbers(), keys);
     Ok(())
 }
 
 pub(super) fn show_keys(setup: &Setup) -> String {
-    let keys = setup.layout.keys.iter().map(|(key, at)| format!("{key}: {at}"));
+    let keys = setup.layout.key_numbers().into_iter().map(|(key, at)| format!("{key}: {at}"));
     keys.collect::<Vec<_>>().join(", ")
 }
 
 /// Splits `name: value, name=value`. The last separator counts, since a key may contain one.
-fn entries<'t>(text: &'t str, expected: &str) -> Result<Vec<(&'t str, &'t str)>, String> {
+fn key_entries(text: &str) -> Result<Vec<(&str, &str)>, String> {
     let mut entries = Vec::new();
     for entry in text.split(',').map(str::trim).filter(|entry| !entry.is_empty()) {
         match entry.rsplit_once([':', '=']) {
-            None | Some(("", _) | (_, "")) => return Err(expected.to_string()),
+            None | Some(("", _) | (_, "")) => return Err(say::KEY_POSITIONS.to_string()),
             Some((name, value)) => entries.push((name.trim(), value.trim())),
         }
     }
     Ok(entries)
 }
 
-fn position(text: &str, scale: u32) -> Result<u32, String> {
-    let at = count(text).filter(|at| *at < scale);
-    at.ok_or_else(|| say::position(excerpt(text), scale.saturating_sub(1)))
+/// Splits `A: 1 5, B: 3`, or `A: 1, 5; B: 3`.
+fn token_lists(text: &str) -> Result<Vec<(&str, Vec<&str>)>, String> {
+    let mut lists: Vec<(&str, Vec<&str>)> = Vec::new();
+    for mut entry in text.split([',', ';']).map(str::trim).filter(|entry| !entry.is_empty()) {
+        if let Some((name, tokens)) = entry.rsplit_once([':', '=']) {
+            lists.push((name.trim(), Vec::new()));
+            entry = tokens;
+        }
+        match lists.last_mut() {
+            Some((name, tokens)) if !name.is_empty() && !entry.is_empty() => {
+                tokens.extend(entry.split_whitespace());
+            }
+            _ => return Err(say::POSITIONS.to_string()),
+        }
+    }
+    Ok(lists)
+}
+
+/// Reads a whole number. Text that is copied from a document may have a typographic minus.
+fn signed(text: &str) -> Option<i64> {
+    text.trim().replace(['\u{2212}', '\u{2013}'], "-").parse().ok()
+}
+
+fn position(text: &str, layout: &Layout) -> Result<i64, String> {
+    let (first, last) =
+        layout.given_bounds().map_or((i64::MIN, i64::MAX), |it| (it.first, it.last));
+    let at = signed(text).filter(|at| (first..=last).contains(at));
+    at.ok_or_else(|| dynamo_words::token_map::position(excerpt(text), first, last))
 }
 
 /// Enough of a user's text to find it again.

@@ -10,9 +10,11 @@ use dynamo_core::collections::{Map, Set};
 use dynamo_core::{ClientId, Duration, Fact, RequestId};
 use dynamo_words as say;
 
+use super::aliases::{self, event_name};
 use super::command::{Command, OperationCommand};
 use super::command_table::{self, COMMANDS};
 use super::error::ParseError;
+use super::levels::Levels;
 use super::limits::{MAX_COMMANDS, MAX_TEXT_BYTES};
 use super::names::NODE_FIELDS;
 use super::parse_command::{OPERATIONS, operation};
@@ -33,27 +35,30 @@ fn command(words: &mut Words) -> Result<Command, ParseError> {
     if let Some(client) = client(&token.text) {
         return operation(words, client, 0);
     }
-    match COMMANDS.iter().find(|spec| spec.name == token.text) {
+    let names = COMMANDS.each_ref().map(|spec| spec.name);
+    let name = aliases::keyword(&token.text, &names, aliases::COMMANDS);
+    match COMMANDS.iter().find(|spec| Some(spec.name) == name) {
         Some(spec) => (spec.parse)(words),
         None if OPERATIONS.contains(&&*token.text) => {
             let meant = Some(format!("`c1 {}`", token.text));
             Err(ParseError { meant, ..words.error(&token, expected) })
         }
-        None => Err(words.unknown(&token, COMMANDS.iter().map(|spec| spec.name), expected)),
+        None => Err(words.unknown_keyword(&token, &names, aliases::COMMANDS, expected)),
     }
 }
 
 fn pattern(words: &mut Words) -> Result<Pattern, ParseError> {
-    let expected = say::script::fact(Fact::NAMES.join(", "));
-    let token = words.take(&expected)?;
-    let Some(fact) = Fact::NAMES.into_iter().find(|name| *name == token.text) else {
-        return Err(words.unknown(&token, Fact::NAMES, expected));
+    let expected = say::terms::EVENT;
+    let token = words.take(expected)?;
+    let Some(fact) = event_name(&token.text) else {
+        return Err(words.unknown_keyword(&token, &Fact::NAMES, aliases::EVENTS, expected));
     };
     let mut fields = Vec::new();
     while let Some(token) = words.field() {
         let name = token.name();
         // Stored runs have unknown fields. They are kept, and the transcript names them.
         let value = match token.text.split_once('=') {
+            Some(("change", value)) => aliases::aliased_command(value).unwrap_or(value),
             Some((_, value)) if name != "key" => value,
             _ => token.value(),
         };
@@ -77,9 +82,13 @@ fn read_setup(words: &mut Words) -> Result<Setup, ParseError> {
     let mut given: Vec<(Token, &'static Field)> = Vec::new();
     while let Some(token) = words.next() {
         let name = token.text.split_once('=').map_or("", |(name, _)| name);
-        let Some(field) = FIELDS.iter().find(|field| field.name == name) else {
+        let keyword = aliases::keyword(name, &names, aliases::SETTINGS);
+        let Some(field) = FIELDS.iter().find(|field| Some(field.name) == keyword) else {
             let expected = say::script::fact_field(names.join(", "));
-            return Err(words.unknown(&token, names, expected));
+            return Err(match aliases::setting_name(name) {
+                Some(_) => words.error(&token, say::terms::only_in_set(&token.written)),
+                None => words.unknown_keyword(&token, &names, aliases::SETTINGS, expected),
+            });
         };
         if given.iter().any(|(_, other)| other.name == field.name) {
             return Err(words.error(&token, say::script::only_once(name)));
@@ -88,13 +97,16 @@ fn read_setup(words: &mut Words) -> Result<Setup, ParseError> {
     }
     // In the order of the table, so that R and W are checked against the given N.
     let named = |field: &Field| given.iter().find(|(_, it)| it.name == field.name);
-    for (token, field) in FIELDS.iter().filter_map(named) {
+    let in_order = || FIELDS.iter().filter_map(named);
+    // `r=quorum` also depends on the mode and the zones, so R and W are read once more.
+    let quorums = in_order().filter(|(_, field)| matches!(field.name, "r" | "w"));
+    for (token, field) in in_order().chain(quorums) {
         let value = match field.keeps_case() {
             true => token.value().to_string(),
             false => token.text.split_once('=').unwrap_or_default().1.to_ascii_lowercase(),
         };
         (field.read)(&mut setup, &value)
-            .map_err(|expected| words.error(token, say::script::to_be(field.name, expected)))?;
+            .map_err(|expected| words.error(token, say::script::to_be(token.name(), expected)))?;
     }
     // The list may include nodes that join later, so it does not tell the size of the cluster.
     if !setup.layout.tokens.is_empty() && given.iter().all(|(_, field)| field.name != "nodes") {
@@ -102,9 +114,10 @@ fn read_setup(words: &mut Words) -> Result<Setup, ParseError> {
     }
     if let Some((name, expected)) = setup.contradiction() {
         let blamed = given.iter().find(|(_, field)| field.name == name);
-        let (column, found) = blamed
-            .map_or((words.end, String::new()), |(token, _)| (token.column, token.written.clone()));
-        return Err(words.error_at(column, &found, say::script::to_be(name, expected)));
+        return Err(match blamed {
+            Some((token, _)) => words.error(token, say::script::to_be(token.name(), expected)),
+            None => words.error_at(words.end, "", say::script::to_be(name, expected)),
+        });
     }
     Ok(setup)
 }
@@ -158,6 +171,7 @@ pub(crate) fn read_script(lines: &[&str]) -> Result<Script, ParseError> {
     let mut part = Part::Version;
     let mut comments: Vec<String> = Vec::new();
     let mut taken = Set::new();
+    let mut levels = Levels::of(&script.setup);
     for (index, source) in lines.iter().enumerate() {
         let begun = source.trim_start_matches(is_space);
         if begun.starts_with("----") {
@@ -172,10 +186,15 @@ pub(crate) fn read_script(lines: &[&str]) -> Result<Script, ParseError> {
             continue;
         }
         words.names.clone_from(&script.setup.layout.names);
+        words.levels = Some(levels);
         comments.extend(words.comment.take());
         let before = core::mem::take(&mut comments);
         part = read_line(&mut script, &mut taken, part, before, &mut words)?;
         words.finish()?;
+        match script.lines.last() {
+            Some(line) => levels.follow(&line.command),
+            None => levels = Levels::of(&script.setup),
+        }
     }
     if part == Part::Version {
         let is_empty = lines.iter().all(|line| line.chars().all(is_space));
@@ -193,18 +212,20 @@ impl FromStr for Command {
 
     /// Reads one command without its time. An operation without a number has the number 0.
     fn from_str(text: &str) -> Result<Command, ParseError> {
-        Setup::default().parse_command(text)
+        whole_command(Words::read(1, text)?)
     }
+}
+
+fn whole_command(mut words: Words) -> Result<Command, ParseError> {
+    let command = command(&mut words)?;
+    words.finish()?;
+    Ok(command)
 }
 
 impl Setup {
     /// Reads one command without its time, accepting this setup's display names: `crash B`.
     pub fn parse_command(&self, text: &str) -> Result<Command, ParseError> {
-        let mut words = Words::read(1, text)?;
-        words.names.clone_from(&self.layout.names);
-        let command = command(&mut words)?;
-        words.finish()?;
-        Ok(command)
+        whole_command(Words::in_setup(self, 1, text)?)
     }
 }
 
@@ -214,8 +235,7 @@ pub(crate) fn read_branch_line(
     line: usize,
     source: &str,
 ) -> Result<Line, ParseError> {
-    let mut words = Words::read(line, source)?;
-    words.names.clone_from(&setup.layout.names);
+    let mut words = Words::in_setup(setup, line, source)?;
     words.exactly("at")?;
     let trigger = Trigger::At(words.moment()?);
     let command = command(&mut words)?;

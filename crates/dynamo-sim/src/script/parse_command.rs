@@ -9,11 +9,12 @@ use dynamo_words as say;
 
 use super::command::{Command, ContextChoice, Cut, LinkCommand, OperationCommand, OperationKind};
 use super::error::ParseError;
+use super::levels;
 use super::lists::MAX_WEIGHT;
 use super::setting_spec::FIELDS;
 use super::setup::Setup;
 use super::token::Token;
-use super::values::{number, one_of, quorum_number, strictness, zone};
+use super::values::{number, one_of, strictness, zone};
 use super::words::Words;
 use super::workload::{MAX_WORKLOAD, Workload};
 use crate::rate::Rate;
@@ -95,7 +96,9 @@ pub(super) fn link(words: &mut Words) -> Result<Command, ParseError> {
         let read = match token.text.split_once('=') {
             Some(("latency", text)) => text.parse().map(|it| link.latency = Some(it)),
             Some(("loss", text)) => Rate::parse(text).map(|it| link.loss = Some(it)),
-            Some(("copies", text)) => Rate::parse(text).map(|it| link.copies = Some(it)),
+            Some(("copies" | "duplicates", text)) => {
+                Rate::parse(text).map(|it| link.copies = Some(it))
+            }
             _ => Err(say::script::LINK_RULE.to_string()),
         };
         let names = ["latency", "loss", "copies"];
@@ -196,7 +199,7 @@ fn operation_as_written(
         true => ("w", say::script::PUT_OPTION),
         false => ("r", say::script::GET_OPTION),
     };
-    let mut not_found = None;
+    let (mut not_found, mut needed) = (None, None);
     let names = ["via", "mode", if is_write { "context" } else { "not-found" }];
     while let Some(token) = words.next() {
         match token.text.split_once('=') {
@@ -214,9 +217,8 @@ fn operation_as_written(
                     }
                 };
             }
-            Some((name, number)) if name == quorum => {
-                let needed = quorum_number(number).map_err(|it| words.error(&token, it))?;
-                operation.needed = Some(needed);
+            Some((name, level)) if name == quorum => {
+                needed = Some((level.to_string(), token.clone()))
             }
             Some(("mode", mode)) => {
                 let mode = strictness(mode).map_err(|it| words.error(&token, it))?;
@@ -229,6 +231,11 @@ fn operation_as_written(
             }
             _ => return Err(words.unknown(&token, names, expected)),
         }
+    }
+    if let Some((level, token)) = needed {
+        let levels = words.levels.map(|levels| levels.in_mode(operation.strictness));
+        operation.needed =
+            Some(levels::read(&level, levels).map_err(|it| words.error(&token, it))?);
     }
     operation.kind = match is_write {
         true => OperationKind::Put { value, context },

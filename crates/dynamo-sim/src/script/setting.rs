@@ -4,12 +4,15 @@
 //! the kind of versions hold for a whole run.
 
 use alloc::string::{String, ToString};
+use alloc::vec::Vec;
 use core::fmt;
 
 use dynamo_core::{Duration, Knob, NotFound, Strictness};
 use dynamo_words as say;
 use serde::{Deserialize, Serialize};
 
+use super::aliases::setting_name;
+use super::levels::{self, Levels};
 use super::setting_spec::SettingSpec;
 use super::setting_table::SETTINGS;
 use crate::latency::Latency;
@@ -93,14 +96,17 @@ const fn write_examples(bytes: &mut [u8]) -> usize {
 
 /// Names to suggest for a misspelled one. Those of the setup that cannot change are among them:
 /// their errors say why.
-pub(super) fn names() -> impl Iterator<Item = &'static str> {
-    SETTINGS.iter().map(|spec| spec.name)
+pub(super) fn names() -> Vec<&'static str> {
+    SETTINGS.iter().map(|spec| spec.name).collect()
 }
 
 /// Reads NAME=VALUE.
-pub(super) fn read(text: &str) -> Result<Setting, String> {
+pub(super) fn read(text: &str, levels: Option<Levels>) -> Result<Setting, String> {
     let (name, value) = text.split_once('=').ok_or(EXPECTED)?;
+    let name = setting_name(name).unwrap_or(name);
     match (SettingSpec::find(name).map(|spec| spec.live), name) {
+        (_, "r") => levels::read(value, levels).map(Setting::R),
+        (_, "w") => levels::read(value, levels).map(Setting::W),
         (None, _) => Err(EXPECTED.to_string()),
         (Some(Some(live)), _) => (live.read)(value),
         (_, "n") => Err(say::script::not_n(EXPECTED)),

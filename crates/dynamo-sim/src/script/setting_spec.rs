@@ -254,8 +254,7 @@ impl fmt::Display for Setup {
         let mut default = Setup::default();
         // `positions` changes the defaults of `strategy` and `tokens`.
         if self.layout.places_tokens() {
-            let first_node = self.layout.tokens.chunk_by(|a, b| a.0 == b.0).next();
-            (default.strategy, default.tokens) = (1, first_node.map_or(1, |it| it.len() as u16));
+            (default.strategy, default.tokens) = (1, self.layout.most_tokens());
         }
         let mut space = "";
         for field in &FIELDS {

@@ -14,6 +14,7 @@ use dynamo_core::{
 use dynamo_words as say;
 use dynamo_words::{new_run, settings as text};
 
+use super::levels::{self, Levels};
 use super::limits::MAX_NODES;
 use super::setting::Setting;
 use super::setting_spec::SettingGroup::{
@@ -22,15 +23,14 @@ use super::setting_spec::SettingGroup::{
 use super::setting_spec::{Live, SettingSpec, live, set_only, setting};
 use super::setup::{Driven, Setup};
 use super::syntax::{
-    CAPACITY, DISK, INTERVAL, Input, LATENCY, Mode, Number, OnOff, OneOf, Or, POWER_OF_TWO, Parsed,
-    RATE, Span, Syntax, custom, zones,
+    ANTI_ENTROPY, CAPACITY, DISK, INTERVAL, Input, LATENCY, LONGEST, Mode, Number, OnOff, OneOf,
+    Optional, Or, POWER_OF_TWO, Parsed, RATE, Span, Syntax, custom, zones,
 };
 use super::values::{number, quorum_number};
 use super::{layout, lists};
 
 const MILLISECOND: Duration = Duration::millis(1);
 const MINUTE: Duration = Duration::seconds(60);
-const HOUR: Duration = Duration::seconds(3_600);
 
 /// Every setting, in the order in which a setup is printed and parsed: N before R and W, and names
 /// before the lists that use them.
@@ -68,14 +68,16 @@ pub static SETTINGS: &[SettingSpec] = &[
         .in_setup(|setup| setup.layout.names.join(" "), layout::read_names)
         .about(Placement, "Node names", "Display names of n1, n2 and so on, such as A B C.",
             "Empty by default."),
-    setting!("scale", layout.scale, Or("auto", Number(2, 1_000_000)), "360")
+    SettingSpec::new("scale", "360", || Input::Text)
+        .in_setup(layout::show_scale, layout::read_scale)
         .about(Placement, "Ring size",
-            "The number of positions for tokens and keys that you place; “auto” is 100.",
+            "The positions for tokens and keys that you place: a size such as 360, or a range such \
+             as -8..7. “auto” is 0 to 99, or a range that contains them.",
             "Default: auto."),
     SettingSpec::new("positions", "even", || Input::CaseSensitive)
         .in_setup(layout::show_positions, layout::read_positions)
         .about(Placement, "Token positions",
-            "“hashed”, “even”, or a list such as A: 10, B: 45, C: 72.",
+            "“hashed”, “even”, or a list such as A: 10, B: 45, C: 72. A node can have several: A: 1 5 -1.",
             "Paper: random (4.2); default: hashed."),
     SettingSpec::new("key-positions", "Cart: 50, basket: 7", || Input::CaseSensitive)
         .in_setup(layout::show_keys, layout::read_keys)
@@ -154,7 +156,7 @@ pub static SETTINGS: &[SettingSpec] = &[
         .about(Intervals, text::HINT_SCAN_EVERY, text::HINT_SCAN_EVERY_ABOUT,
             text::HINT_SCAN_EVERY_PAPER),
     setting!("exchange-every", config.exchange_every,
-        Or("never", Span(Duration::millis(100), MINUTE, "5s")), "never",
+        ANTI_ENTROPY, "never",
         |it| Setting::Knob(Knob::ExchangeEvery(it)))
         .about(Intervals, text::EXCHANGE_EVERY, text::EXCHANGE_EVERY_ABOUT,
             text::EXCHANGE_EVERY_PAPER),
@@ -191,15 +193,20 @@ pub static SETTINGS: &[SettingSpec] = &[
     setting!("hinted-handoff", config.hinted_handoff, OnOff, "off")
         .about(Background, "Hinted handoff",
             "Whether fallback nodes store hints for unreachable replicas. Without it, quorums are strict.",
-            "Paper: on (4.6). Cassandra: hinted_handoff_enabled."),
-    setting!("max-hint-window", config.max_hint_window, Or("never", Span(MILLISECOND, HOUR, "30s")), "30s")
+            "Paper: on (4.6). In Cassandra (hinted_handoff_enabled), hints do not count toward W, \
+             so a put that succeeds here through fallbacks fails there."),
+    setting!("max-hint-window", config.max_hint_window,
+        Optional("unlimited", Span(MILLISECOND, LONGEST, "3h")), "30s")
         .about(Background, "Hint window",
-            "No new hints are stored for a node that has been down for longer than this.",
-            "Paper: no limit (never). Cassandra: max_hint_window."),
-    setting!("gc-grace", config.gc_grace, Or("never", Span(MILLISECOND, HOUR, "30s")), "30s")
+            "No new hints are stored for a node that has been down for longer than this. Hints \
+             count toward W here, unlike in Cassandra, so a put can succeed inside the window and \
+             fail after it.",
+            "Default: never, which means unlimited, as in the paper. Cassandra: max_hint_window, 3h."),
+    setting!("gc-grace", config.gc_grace, Optional("off", Span(MILLISECOND, LONGEST, "10d")), "30s")
         .about(Storage, "Tombstone grace period",
             "Tombstones are collected at this age, even if a replica has missed the delete.",
-            "Default: never, so all nodes must agree. Cassandra: gc_grace_seconds."),
+            "Default: never, which means off: tombstones are collected once all nodes confirm. \
+             Cassandra: gc_grace_seconds, 10d."),
     setting!("gossip-every", config.gossip_every, INTERVAL, "2s",
         |it| Setting::Knob(Knob::Interval(Interval::GossipEvery, it)))
         .about(Intervals, text::GOSSIP_EVERY, text::GOSSIP_EVERY_ABOUT, text::GOSSIP_EVERY_PAPER),
@@ -227,9 +234,8 @@ pub(super) static CONSTRAINTS: &[Constraint] = &[
         (setup.strictness.primaries(1) > n).then(|| say::script::at_most_n_primaries(n))
     }),
     ("scale", |Setup { layout, .. }| {
-        let tokens = layout.tokens.iter().map(|(_, at)| *at);
-        let last = tokens.chain(layout.keys.iter().map(|(_, at)| *at)).max();
-        last.filter(|last| *last >= layout.size()).map(say::layout::scale_above)
+        let scale = layout.given_bounds()?;
+        layout.numbers().find(|at| !scale.contains(*at)).map(say::token_map::scale_containing)
     }),
     ("weights", |setup| {
         let is_wrong = setup.weights.keys().any(|node| node.0 > setup.nodes);
@@ -295,14 +301,23 @@ fn read_n(setup: &mut Setup, text: &str) -> Result<(), String> {
 
 fn read_r(setup: &mut Setup, text: &str) -> Result<(), String> {
     let (n, _, w) = setup.quorum.into();
-    let changed = number(text, 1, 64).and_then(|r| set_quorum(setup, n, r, w));
-    changed.map_err(|_| say::script::number_to_n(n))
+    let r = level(setup, text)?;
+    set_quorum(setup, n, r, w)
 }
 
 fn read_w(setup: &mut Setup, text: &str) -> Result<(), String> {
     let (n, r, _) = setup.quorum.into();
-    let changed = number(text, 1, 64).and_then(|w| set_quorum(setup, n, r, w));
-    changed.map_err(|_| say::script::number_to_n(n))
+    let w = level(setup, text)?;
+    set_quorum(setup, n, r, w)
+}
+
+fn level(setup: &Setup, text: &str) -> Result<u8, String> {
+    let n = setup.quorum.n();
+    match levels::read(text, Some(Levels::of(setup))) {
+        Ok(needed) if needed <= n => Ok(needed),
+        Err(expected) if expected == say::terms::LOCAL_LEVEL => Err(expected),
+        _ => Err(say::terms::or_level(say::script::number_to_n(n))),
+    }
 }
 
 fn set_quorum(setup: &mut Setup, n: u8, r: u8, w: u8) -> Result<(), String> {

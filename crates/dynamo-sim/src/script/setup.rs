@@ -139,7 +139,7 @@ impl Setup {
     /// The same setup with one token per node, node i of S at i/S of the ring: `positions=even`.
     pub fn evenly_spaced(mut self) -> Setup {
         self.layout.even = true;
-        self.layout.tokens.clear();
+        self.layout.place(Vec::new(), self.layout.key_numbers());
         Setup { strategy: 1, tokens: 1, ..self }
     }
 

@@ -5,7 +5,7 @@ use alloc::vec::Vec;
 use core::fmt::Display;
 
 use dynamo_core::collections::Map;
-use dynamo_core::{Duration, Strictness, Zone};
+use dynamo_core::{Config, Duration, Strictness, Zone};
 use dynamo_words as say;
 
 use super::lists::{self, Listed};
@@ -41,7 +41,7 @@ pub(super) trait Syntax {
 /// A value with its own parser, printed by `Display`.
 pub(super) struct Parsed<T>(pub fn(&str) -> Result<T, String>);
 
-pub(super) const INTERVAL: Parsed<Duration> = Parsed(interval);
+pub(super) const INTERVAL: Span = Span(Duration::micros(1), LONGEST, "25ms");
 pub(super) const RATE: Parsed<Rate> = Parsed(Rate::parse);
 pub(super) const LATENCY: Parsed<Latency> = Parsed(str::parse);
 
@@ -72,6 +72,9 @@ impl<T: Copy + Display + TryFrom<u64> + TryInto<u64>> Syntax for Number<T> {
     }
 }
 
+/// The longest interval or period. It outlasts any run, and sums of such durations do not overflow.
+pub(super) const LONGEST: Duration = Duration::seconds(3_650 * 86_400);
+
 /// A duration between two inclusive bounds, and an example for the error message.
 pub(super) struct Span(pub Duration, pub Duration, pub &'static str);
 
@@ -81,6 +84,7 @@ impl Syntax for Span {
     fn read(&self, text: &str, _: &[String]) -> Result<Duration, String> {
         let Span(from, to, example) = *self;
         let length = duration(text).ok().filter(|it| (from..=to).contains(it));
+        let to: &dyn Display = if to == LONGEST { &"3650d" } else { &to };
         length.ok_or_else(|| say::script::duration_within(from, to, example))
     }
 
@@ -104,6 +108,34 @@ impl<S: Syntax> Syntax for Or<S> {
         value.as_ref().map_or_else(|| self.0.to_string(), |value| self.1.show(value))
     }
 }
+
+/// A duration or none. None is printed as `never`; the first field says what it means.
+pub(super) struct Optional(pub &'static str, pub Span);
+
+impl Syntax for Optional {
+    type Value = Option<Duration>;
+
+    fn read(&self, text: &str, names: &[String]) -> Result<Self::Value, String> {
+        let value = (text != "never" && text != self.0).then(|| self.1.read(text, names));
+        value.transpose().map_err(|expected| [self.0, say::script::OR, &expected].concat())
+    }
+
+    fn show(&self, value: &Self::Value) -> String {
+        value.map_or_else(|| "never".to_string(), |value| value.to_string())
+    }
+}
+
+/// The anti-entropy interval: `off`, `on` for the default, or a duration.
+pub(super) const ANTI_ENTROPY: Custom<Option<Duration>> = {
+    const PERIOD: Optional = Optional("off", Span(Duration::millis(100), LONGEST, "5s"));
+    custom(
+        |text, names| match text {
+            "on" => Ok(Config::default().exchange_every),
+            _ => PERIOD.read(text, names),
+        },
+        |period| PERIOD.show(period),
+    )
+};
 
 /// One of these values, by its printed name.
 pub(super) struct OneOf<T: 'static>(pub &'static [T]);
@@ -212,7 +244,8 @@ pub(super) const DISK: Custom<Latency> = custom(
 pub(super) const CAPACITY: Custom<u16> = custom(
     |text, _| {
         let most = count(text).and_then(|it| u16::try_from(it).ok()).filter(|it| *it > 0);
-        most.or((text == "any").then_some(0)).ok_or_else(|| say::script::CAPACITY.to_string())
+        most.or(matches!(text, "any" | "unlimited").then_some(0))
+            .ok_or_else(|| say::script::CAPACITY.to_string())
     },
     |most| if *most == 0 { "any".to_string() } else { most.to_string() },
 );

@@ -8,10 +8,14 @@ use core::iter::Peekable;
 use dynamo_core::{Duration, Endpoint, Key, MessageKind, NodeId, RequestId, Value, Zone};
 use dynamo_words as say;
 
+use super::aliases::{self, Aliases};
 use super::command::MessageRef;
 use super::error::{ParseError, nearest};
+use super::levels::Levels;
 use super::limits::MAX_TIME;
 use super::setting::{self, Setting};
+use super::setup::Setup;
+use super::suggest::closest;
 use super::token::{Token, is_gap, read_token};
 use super::values::{any_moment, count, endpoint, named_node, request, zone};
 use crate::machine::{Drift, MAX_DRIFT, MAX_SKEW, MAX_SLOWNESS};
@@ -28,6 +32,8 @@ pub(crate) struct Words {
     pub(super) end: usize,
     /// The display names that may be used for nodes.
     pub(super) names: Vec<String>,
+    /// What `r=quorum` refers to, if the setup is known.
+    pub(super) levels: Option<Levels>,
 }
 
 impl Words {
@@ -51,7 +57,14 @@ impl Words {
         let comment: String = characters[at..].iter().collect();
         let comment = (!comment.is_empty()).then(|| comment.trim_end().to_string());
         let end = if comment.is_some() { at } else { characters.len() } + 1;
-        Ok(Words { line, tokens: tokens.into_iter().peekable(), comment, end, names: Vec::new() })
+        let tokens = tokens.into_iter().peekable();
+        Ok(Words { line, tokens, comment, end, names: Vec::new(), levels: None })
+    }
+
+    /// Splits a line that may refer to the display names and the N of a setup.
+    pub(super) fn in_setup(setup: &Setup, line: usize, source: &str) -> Result<Self, ParseError> {
+        let (names, levels) = (setup.layout.names.clone(), Some(Levels::of(setup)));
+        Ok(Words { names, levels, ..Words::read(line, source)? })
     }
 
     /// The next word. A field is one word however it is spaced: `n = 3`, `loss=10 %`.
@@ -116,6 +129,28 @@ impl Words {
         match meant {
             None => error,
             meant => ParseError { found: name.to_string(), meant, ..error },
+        }
+    }
+
+    /// The same for keywords that are too many to list.
+    pub(super) fn unknown_keyword(
+        &self,
+        token: &Token,
+        keywords: &[&'static str],
+        aliases: Aliases,
+        expected: impl Into<String>,
+    ) -> ParseError {
+        let name = token.name();
+        let error = self.error_at(token.column, name, expected);
+        match aliases::keyword(name, keywords, aliases) {
+            // Only a field can be a right name in the wrong form.
+            Some(_) if !token.text.contains('=') => {
+                ParseError { meant: Some(format!("`{name}=`")), ..error }
+            }
+            None if !name.is_empty() => {
+                ParseError { meant: closest(name, keywords, aliases), ..error }
+            }
+            _ => self.error(token, error.expected),
         }
     }
 
@@ -196,6 +231,16 @@ impl Words {
         self.read_named(say::script::OTHER_NODE, |text, names| {
             named_node(text, names).filter(|it| *it != than)
         })
+    }
+
+    /// The node that replaces a dead one.
+    pub(super) fn replacement(&mut self, dead: NodeId) -> Result<NodeId, ParseError> {
+        match self.tokens.peek().cloned() {
+            Some(token) if named_node(&token.text, &self.names) == Some(dead) => {
+                Err(self.error(&token, say::terms::new_name(&token.written)))
+            }
+            _ => self.node(),
+        }
     }
 
     /// A zone behind the word `zone`, if that follows.
@@ -299,16 +344,20 @@ impl Words {
         let expected = say::script::message_kind(kinds.join(", "));
         let token = self.take(&expected)?;
         let kind = MessageKind::ALL.into_iter().find(|kind| kind.name() == token.text);
-        let kind = kind.ok_or_else(|| self.unknown(&token, kinds, expected))?;
+        let kind = kind.ok_or_else(|| self.unknown_keyword(&token, &kinds, &[], expected))?;
         let request = self.request()?;
         Ok(MessageRef { kind, request, from: self.endpoint()?, to: self.endpoint()? })
     }
 
     pub(super) fn setting(&mut self) -> Result<Setting, ParseError> {
         let token = self.next().ok_or_else(|| self.error_at(self.end, "", setting::EXPECTED))?;
-        setting::read(&token.text).map_err(|expected| match expected == setting::EXPECTED {
-            true => self.unknown(&token, setting::names(), expected),
-            false => self.error(&token, expected),
+        setting::read(&token.text, self.levels).map_err(|expected| {
+            match expected == setting::EXPECTED {
+                true => {
+                    self.unknown_keyword(&token, &setting::names(), aliases::SETTINGS, expected)
+                }
+                false => self.error(&token, expected),
+            }
         })
     }
 }

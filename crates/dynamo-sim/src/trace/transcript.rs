@@ -6,6 +6,7 @@ mod facts;
 mod filter;
 mod messages;
 mod reasons;
+mod unfinished;
 
 use alloc::format;
 use alloc::string::String;

@@ -17,3 +17,14 @@ texts! {
     JOIN_POSITION = "the position of a joining node in the setup line, such as positions=\"A: 10, B: 45, C: 72, D: 60\"";
     or_name(expected, names) = "{expected}, or one of {names}";
 }
+
+texts! {
+    /// Token maps with any range of positions.
+    #[doc(hidden)]
+    mod token_map;
+    scale(most) = "auto, a number from 2 to {most}, or a range such as -8..7";
+    scale_containing(position) = "auto, or a range that contains the position {position}";
+    position(found, first, last) = "whole numbers from {first} to {last} (`{found}` is not one; scale= sets the range)";
+    token(number, owner) = "Token {number} of {owner}";
+    tokens(numbers) = "tokens: {numbers}";
+}

@@ -48,7 +48,7 @@ texts! {
     already_so(node) = "{node} is already in that state";
     no_backup(node) = "there is no backup of {node}: take a snapshot first";
     member(node) = "{node} is already a member, or is joining";
-    no_member(node) = "{node} is not a member, or is leaving";
+    no_member(node) = "{node} is not a member, or is joining or leaving";
     too_few_left(n) = "the cluster would have fewer than n={n} members";
     NO_RING = "the ring is too small for these nodes and weights";
     SAME = "that configuration is already in effect or pending";
@@ -195,4 +195,50 @@ texts! {
     STRICTNESS = "sloppy, strict or primaries-2";
     DURATION = "a time with its unit, such as 2s, 25ms or 300us";
     NUMBER_OF_NODES = "a node count of at least 1";
+}
+
+texts! {
+    /// Errors about the standard terms in scripts; behind “expected”.
+    #[doc(hidden)]
+    mod terms;
+
+    EVENT = "a protocol event, such as hint-stored or suspected";
+    or_level(number) = "{number}, or one, quorum or all";
+    LOCAL_LEVEL = "one, quorum or all (mode=local-quorum counts them within a zone)";
+    only_in_set(setting) = "a field of the setup (write this one as `at 0s set {setting}`)";
+    new_name(node) =
+        "a new name for the replacement (to rebuild {node} under its own name, use `wipe {node}`, \
+         `restart {node}` and `repair {node}`)";
+}
+
+texts! {
+    /// Results of the checks of membership changes, manual repairs and the hint settings. A remedy
+    /// follows a semicolon; a text without one describes a bug.
+    #[doc(hidden)]
+    mod operation;
+
+    A_NODE = "a node";
+    down(node) =
+        "the change waits for {node}, which is down; restart {node}, or give it up with `remove \
+         {node}`";
+    faulty(node) =
+        "the change waits for {node}, which is paused, slow, full or partitioned; end that fault";
+    NETWORK = "the change is held up by blocked links or lost messages; heal the links and stop the loss";
+    transferring(node) = "the change waits for {node}, which is transferring its ranges; run longer";
+    uninformed(node) = "the change waits for {node}, which has not heard of it yet; run longer";
+    SPREADING = "the members have not all confirmed the change yet; run longer";
+    lost(node) = "{node} accepted the change, but it was lost in a crash or wipe before it spread; issue it again";
+    NEVER_TRANSFERRED = "the range transfer did not finish although the cluster is healthy";
+    NEVER_INFORMED = "gossip did not deliver the change although the cluster is healthy";
+    NEVER_COMPLETED = "the change did not complete although every member knows it and is healthy";
+    NOT_SPREAD = "the change did not spread from the node that stored it although a seed is up";
+    ignored(node) = "{node} neither recorded nor rejected the change";
+    not_in_ring(node) = "the change is in effect on {node} but missing from its ring";
+    wrongly_rejected(why) = "the change was rejected for a reason that no node's ring supports: {why}";
+    repair_missed(repairer, node) =
+        "the repair of {repairer} reported success although {node} still lacks the write";
+    hint_while_off(node) = "a hint for {node} was sent although hinted handoff is off";
+    hint_after_window(node, window) =
+        "a hint for {node} was sent although it had been down for longer than \
+         max-hint-window={window}";
 }

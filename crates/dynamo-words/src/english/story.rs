@@ -65,7 +65,7 @@ texts! {
     /// What commands do.
     mod command;
 
-    REPAIR = "Synchronizes all ranges of a node with their other replicas, like Cassandra's nodetool repair.";
+    REPAIR = "Synchronizes all ranges of a node with their other replicas, like Cassandra's nodetool repair. If a replica is down, the others are still repaired; Cassandra fails the repair.";
     REPLACE = "A new node takes over the tokens of a dead one, so only that node's keys move.";
     READ_AND_WRITE = "read/write";
     WRITE = "write-only";
@@ -379,7 +379,7 @@ texts! {
     already_so(node) = "{node} is already in that state.";
     no_backup(node) = "There is no backup of {node}'s disk: take a snapshot first.";
     member(node) = "{node} is already a member, or is joining.";
-    no_member(node) = "{node} is not a member, or is leaving.";
+    no_member(node) = "{node} is not a member, or is joining or leaving. To call off a join, remove the node.";
     too_few_left(n) = "The cluster would have fewer than N = {n} members.";
     SAME = "That configuration is already in effect or pending.";
     NO_RING = "The ring is too small for these nodes and weights.";

@@ -180,7 +180,7 @@ texts! {
     R_ABOUT = "Replicas that must respond before a read succeeds.";
     R_PAPER = "Paper: usually 2 (6).";
     W = "W";
-    W_ABOUT = "Replicas that must acknowledge before a write succeeds.";
+    W_ABOUT = "Replicas that must acknowledge before a write succeeds. In a sloppy quorum, hints count too; in Cassandra they do not.";
     W_PAPER = "Paper: usually 2 (6).";
     MODE = "Quorum";
     MODE_ABOUT =
@@ -249,7 +249,7 @@ texts! {
     HINT_SCAN_EVERY_ABOUT = "Interval between attempts to deliver hints.";
     HINT_SCAN_EVERY_PAPER = "Paper: periodically (4.6); default: 2s.";
     EXCHANGE_EVERY = "Anti-entropy interval";
-    EXCHANGE_EVERY_ABOUT = "Interval between Merkle tree comparisons, such as 5s, or “never”.";
+    EXCHANGE_EVERY_ABOUT = "Interval between Merkle tree comparisons, such as 5s, or “off”.";
     EXCHANGE_EVERY_PAPER = "Not specified in the paper (4.7); default: 5s.";
     GOSSIP_EVERY = "Gossip interval";
     GOSSIP_EVERY_ABOUT = "Interval between gossip rounds while a membership update is spreading.";

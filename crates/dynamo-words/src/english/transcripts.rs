@@ -174,3 +174,13 @@ texts! {
     exchange_silent(with, cost) = "anti-entropy with {with} timed out: {cost}";
     exchange_other_scope(with) = "skips anti-entropy: {with} has a different ring or N";
 }
+
+texts! {
+    /// What a crash or a command means for an unfinished repair or join, in a row.
+    #[doc(hidden)]
+    mod unfinished;
+
+    repair_abandoned(node) = "repair abandoned: run `repair {node}` again after the restart";
+    repair_queued(node) = "queued: {node} is still running an earlier repair";
+    still_joining(node) = "{node} is still joining: restart it, or run `remove {node}` first";
+}

@@ -16,8 +16,8 @@ const MOST: usize = 20;
 
 pub fn inspect(shown: &Shown, dispatch: &Dispatch, key: &Key) -> Html {
     let position = shown.view.ring.position(key);
-    let on_ring = match shown.view.ring.scale() {
-        Some(scale) => position.on_scale(scale).to_string(),
+    let on_ring = match shown.view.ring.number(position) {
+        Some(number) => number.to_string(),
         None => format!("{:08x}…", position.0 >> 96),
     };
     let hash = (!shown.view.ring.is_key_placed(key)).then(|| format!("MD5 {:032x}", position.0));

@@ -5,7 +5,7 @@ use dynamo_core::collections::{Map, Set};
 use dynamo_core::{Duration, Endpoint, NodeId, Store, Subject};
 use dynamo_sim::machine::MachineFault;
 use dynamo_sim::{Command, Finding, Time, TraceEvent};
-use dynamo_words::reason;
+use dynamo_words::operation;
 
 use crate::check::Step;
 
@@ -69,8 +69,12 @@ impl Policy {
                             > window.as_micros() + slack + window.as_micros() / 100
                 };
                 if config.max_hint_window.is_none_or(has_passed) {
-                    let (key, detail) =
-                        (Some(write.slot.key.clone()), Some(reason::HINT_FORBIDDEN.into()));
+                    let name = cluster.setup().name(owner);
+                    let detail = match config.max_hint_window {
+                        Some(window) => operation::hint_after_window(name, window),
+                        None => operation::hint_while_off(name),
+                    };
+                    let (key, detail) = (Some(write.slot.key.clone()), Some(detail));
                     // No kind of versions excuses this.
                     step.violate(Finding {
                         request: Some(*request),

@@ -5,7 +5,7 @@ use dynamo_core::collections::{Map, Set};
 use dynamo_core::{Fact, Key, NodeId, RequestId, Store, Versioning};
 use dynamo_sim::disk::DiskFault;
 use dynamo_sim::{Finding, TraceEvent};
-use dynamo_words::reason;
+use dynamo_words::operation;
 
 use crate::check::Step;
 use crate::known::Known;
@@ -41,7 +41,7 @@ impl ManualRepairs {
             Fact::RepairBegun { .. } => self.begin(*node, known),
             Fact::RepairEnded { failed, .. } => {
                 let due = self.running.remove(node).filter(|_| failed.is_none());
-                due.into_iter().flatten().for_each(|(key, puts)| judge(key, &puts, step));
+                due.into_iter().flatten().for_each(|(key, puts)| judge(*node, key, &puts, step));
             }
             _ => {}
         }
@@ -68,14 +68,16 @@ impl ManualRepairs {
     }
 }
 
-fn judge(key: Key, due: &Set<RequestId>, step: &mut Step) {
+fn judge(repairer: NodeId, key: Key, due: &Set<RequestId>, step: &mut Step) {
     let (known, puts) = (step.known, &step.known.oracle.puts);
     for node in known.transitions.membership().owners(&key) {
         let held = known.oracle.puts_at(&key, &(node, Store::Main));
         let is_missing =
             |put: &&RequestId| !puts.is_covered(**put, &held) && !puts.is_victim_of_forgery(**put);
         if let Some(put) = due.iter().find(is_missing) {
-            let (key, detail) = (Some(key.clone()), Some(reason::REPAIR_INCOMPLETE.into()));
+            let setup = known.cluster.setup();
+            let detail = operation::repair_missed(setup.name(repairer), setup.name(node));
+            let (key, detail) = (Some(key.clone()), Some(detail));
             step.report(
                 None,
                 Finding { request: Some(*put), key, node: Some(node), detail, ..step.breach() },

@@ -2,7 +2,8 @@
 //! shares a range with it, also if periodic anti-entropy is off.
 //!
 //! It goes through its peers twice. The first pass brings it every version, and the second passes
-//! them on, so all replicas of its ranges end up equal.
+//! them on, so all replicas of its ranges end up equal. A repair that is ordered while another
+//! runs waits for its end, since the running one may have passed over newer writes.
 
 use alloc::vec::Vec;
 
@@ -20,10 +21,19 @@ pub(super) struct Manual {
     keys: u32,
     /// The first node that could not be repaired.
     failed: Option<NodeId>,
+    /// The number of repairs that wait for this one.
+    queued: u32,
 }
 
 impl Node {
     pub(in crate::node) fn begin_manual_repair(&mut self, effects: &mut Effects) {
+        match &mut self.sync.manual {
+            Some(running) => running.queued += 1,
+            None => self.start_manual_repair(0, effects),
+        }
+    }
+
+    fn start_manual_repair(&mut self, queued: u32, effects: &mut Effects) {
         let (me, ring, n) = (self.id(), &self.membership.ring, self.config.replicas);
         let mut peers = Set::new();
         for partition in ring.held_by(me, n) {
@@ -32,7 +42,7 @@ impl Node {
         peers.remove(&me);
         effects.note(Fact::RepairBegun { peers: peers.len() as u32 });
         let peers = peers.iter().chain(peers.iter()).rev().copied().collect();
-        self.sync.manual = Some(Manual { peers, keys: 0, failed: None });
+        self.sync.manual = Some(Manual { peers, keys: 0, failed: None, queued });
         self.sync.running = None;
         // Rebuilding the trees reads every record, which finds bad sectors.
         self.sync.trees.expire();
@@ -50,9 +60,14 @@ impl Node {
     /// The peer of the next exchange. Ends the repair if none is left.
     pub(super) fn next_manual_peer(&mut self, effects: &mut Effects) -> Option<NodeId> {
         let peer = self.sync.manual.as_mut()?.peers.pop();
-        if let Some(Manual { keys, failed, .. }) = self.sync.manual.take_if(|_| peer.is_none()) {
+        if let Some(Manual { keys, failed, queued, .. }) =
+            self.sync.manual.take_if(|_| peer.is_none())
+        {
             effects.disarm(Timer::Repair);
             effects.note(Fact::RepairEnded { keys, failed });
+            if queued > 0 {
+                self.start_manual_repair(queued - 1, effects);
+            }
         }
         peer
     }

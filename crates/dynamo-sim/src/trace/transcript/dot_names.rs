@@ -11,6 +11,7 @@ use dynamo_core::{
     Versions,
 };
 
+use super::unfinished::Unfinished;
 use crate::script::{Command, Setup};
 use crate::time::{Time, millis};
 use crate::trace::{Record, Trace, TraceEvent};
@@ -22,6 +23,8 @@ use crate::trace::{Record, Trace, TraceEvent};
 pub struct DotNames {
     known: Map<(Key, NodeId), Vec<Actor>>,
     named: Option<Shared<Setup>>,
+    /// Kept here because this is all that [`row`](super::row) knows of earlier records.
+    pub(super) unfinished: Unfinished,
 }
 
 impl DotNames {
@@ -36,6 +39,7 @@ impl DotNames {
     /// Reads the next record of a trace: it may make a dot.
     pub fn see(&mut self, trace: &Trace, record: &Record) {
         self.named.clone_from(&trace.named);
+        self.unfinished.see(record);
         if let TraceEvent::DiskCompleted { asked, outcome: Outcome::Updated { dot, .. }, .. } =
             &record.event
             && let Some(Operation::Update { slot, .. }) = trace.operation(*asked)

@@ -11,6 +11,7 @@ use dynamo_words as say;
 use super::dot_names::DotNames;
 use super::facts::{fact_words, place, section};
 use super::reasons::{bad_context, ended, loss, refused};
+use super::unfinished::Remark;
 use crate::time::{Time, millis};
 use crate::trace::{Access, DiskFault, EventId, Record, Trace, TraceEvent};
 
@@ -34,23 +35,38 @@ impl RowWriter<'_> {
         format!("{:<2}  {mark}", self.names.nodes(&node))
     }
 
+    /// What a record means for an unfinished repair or join.
+    fn remark(&self, record: &Record) -> Option<String> {
+        let (remark, node) = self.names.unfinished.remark(record)?;
+        let node = self.names.nodes(&node);
+        Some(match remark {
+            Remark::RepairAbandoned => say::unfinished::repair_abandoned(node),
+            Remark::RepairQueued => say::unfinished::repair_queued(node),
+            Remark::StillJoining => say::unfinished::still_joining(node),
+        })
+    }
+
     /// Who, what and the note.
     pub fn cells(&self, id: EventId, record: &Record) -> Option<Cells> {
         Some(match &record.event {
             TraceEvent::CommandApplied { command, .. } => {
-                (">".into(), self.names.command(command), String::new())
+                (">".into(), self.names.command(command), self.remark(record).unwrap_or_default())
             }
             TraceEvent::CommandRefused { command, why, .. } => (
                 ">".into(),
                 self.names.command(command),
-                say::row::refused(self.names.nodes(&refused(why))),
+                say::row::refused(
+                    self.remark(record).unwrap_or_else(|| self.names.nodes(&refused(why))),
+                ),
             ),
             TraceEvent::NodeStarted { boot } => {
                 (self.mark(boot.node, '+'), say::row::STARTS.into(), String::new())
             }
-            TraceEvent::NodeCrashed { node } => {
-                (self.mark(*node, 'x'), say::row::CRASHES.into(), String::new())
-            }
+            TraceEvent::NodeCrashed { node } => (
+                self.mark(*node, 'x'),
+                say::row::CRASHES.into(),
+                self.remark(record).unwrap_or_default(),
+            ),
             TraceEvent::OperationStarted(started) => {
                 let what = match &started.access {
                     Access::Get { .. } => format!("{} get {}", started.request, started.key),

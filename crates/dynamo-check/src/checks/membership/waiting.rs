@@ -1,0 +1,67 @@
+//! What a pending membership change waits for, and whether it is overdue.
+
+use dynamo_core::collections::Set;
+use dynamo_core::{Detector, Duration, Membership, NodeId, Stamp};
+use dynamo_sim::{Finding, Status, Time, Wait};
+use dynamo_words::operation as say;
+
+use super::NAME;
+use crate::known::Known;
+
+/// The status of a change that has not taken effect.
+pub(super) fn status(now: Time, is_healthy: bool, known: &Known) -> Status {
+    let cluster = &known.cluster;
+    if !is_healthy {
+        return Status::NotYetDue(Wait::Mending);
+    }
+    let gossip = cluster.membership_bound(known.oracle.puts.keys().count()).as_micros();
+    let bound = gossip + cluster.handoff_bound().as_micros();
+    match bound.saturating_sub(now.since(cluster.stable_since()).as_micros()) {
+        0 => Status::Violated,
+        more => Status::NotYetDue(Wait::Quiet(Duration::micros(more))),
+    }
+}
+
+/// The result for the pending change of a membership. `givers` are transferring ranges.
+pub(super) fn pending(
+    now: Time,
+    stamp: &Stamp,
+    membership: &Membership,
+    givers: &Set<NodeId>,
+    known: &Known,
+) -> Finding {
+    let cluster = &known.cluster;
+    let name = |node| cluster.setup().name(node);
+    let result = |status, node, detail| Finding {
+        node,
+        detail: Some(detail),
+        ..Finding::plain(NAME, status)
+    };
+    let blocked = |node, detail| result(Status::NotYetDue(Wait::Mending), node, detail);
+    // Nobody waits for a node that is being removed or replaced.
+    let members = cluster.members();
+    let first = |test: &dyn Fn(NodeId) -> bool| {
+        members.iter().copied().find(|node| !membership.is_removed(*node) && test(*node))
+    };
+    if let Some(node) = first(&|node| cluster.is_down(node)) {
+        return blocked(Some(node), say::down(name(node)));
+    }
+    let giver = first(&|node| givers.contains(&node));
+    let unaware = first(&|node| cluster.memberships.of(node).history.get(stamp).is_none());
+    let Some(faulty) = cluster.faulty() else {
+        return blocked(giver.or(unaware), say::NETWORK.into());
+    };
+    if let Some(node) = first(&|node| faulty.contains(&node)) {
+        return blocked(Some(node), say::faulty(name(node)));
+    }
+    let status = status(now, cluster.setup().config.detector != Detector::Contrary, known);
+    let detail = match (status, giver, unaware) {
+        (Status::Violated, Some(_), _) => say::NEVER_TRANSFERRED.into(),
+        (Status::Violated, None, Some(_)) => say::NEVER_INFORMED.into(),
+        (Status::Violated, None, None) => say::NEVER_COMPLETED.into(),
+        (_, Some(node), _) => say::transferring(name(node)),
+        (_, None, Some(node)) => say::uninformed(name(node)),
+        (_, None, None) => say::SPREADING.into(),
+    };
+    result(status, giver.or(unaware), detail)
+}

@@ -1,0 +1,96 @@
+//! The standard terms of the field. Scripts accept them, and are printed with the released keywords.
+
+/// Each alias with the keyword that it stands for.
+pub(super) type Aliases = &'static [(&'static str, &'static str)];
+
+pub(super) const COMMANDS: Aliases = &[
+    ("partition", "cut"),
+    ("kill", "crash"),
+    ("start", "restart"),
+    ("bootstrap", "join"),
+    ("decommission", "leave"),
+    ("removenode", "remove"),
+    ("rf", "replicas"),
+    ("hold", "clog"),
+    ("drop", "lose"),
+    ("duplicate", "copy"),
+    ("corrupt", "rot"),
+];
+
+pub(super) const SETTINGS: Aliases = &[
+    ("rf", "n"),
+    ("replication-factor", "n"),
+    ("num-tokens", "tokens"),
+    ("anti-entropy", "exchange-every"),
+    ("replica-timeout", "answer-within"),
+    ("duplicates", "copies"),
+];
+
+pub(super) const EVENTS: Aliases = &[
+    ("forwarded", "hands-on"),
+    ("client-routed", "drives"),
+    ("coordinator-chosen", "chooses"),
+    ("duplicate-ignored", "knows-already"),
+    ("response-resent", "answers-again"),
+    ("request-rejected", "refuses"),
+    ("quorum-unreachable", "out-of-reach"),
+    ("not-found", "nothing-there"),
+    ("late-response", "late-answer"),
+    ("write-missed", "leaves-behind"),
+    ("suspected", "seems-down"),
+    ("suspicion-cleared", "seems-up"),
+    ("fallback-chosen", "stands-in"),
+    ("hint-stored", "hint-kept"),
+    ("hint-sent", "hint-offered"),
+    ("hint-deleted", "hint-forgotten"),
+    ("hint-updated", "hint-grew"),
+    ("durable-write-requested", "asks-durably"),
+    ("write-discarded", "overruled"),
+    ("sector-corrupted", "sector-broken"),
+    ("disk-full", "no-room"),
+    ("tombstone-retained", "tombstone-stays"),
+    ("tombstone-collected", "tombstone-reaped"),
+    ("background-throttled", "background-slows"),
+    ("anti-entropy-started", "exchange-begun"),
+    ("anti-entropy-ended", "exchange-ended"),
+    ("change-received", "change-heard"),
+    ("change-rejected", "change-refused"),
+    ("ranges-transferred", "ranges-given"),
+    ("not-a-replica", "not-mine"),
+    ("decommissioned", "emptied"),
+    ("repair-started", "repair-begun"),
+    ("ring-received", "learns-ring"),
+];
+
+/// Whether a word is this name. Configuration files write `_` for `-`.
+fn is(word: &str, name: &str) -> bool {
+    word.bytes().map(|byte| if byte == b'_' { b'-' } else { byte }).eq(name.bytes())
+}
+
+/// The keyword among these that a word is or stands for.
+pub(super) fn keyword(
+    word: &str,
+    keywords: &[&'static str],
+    aliases: Aliases,
+) -> Option<&'static str> {
+    let word = aliases.iter().find(|(alias, _)| is(word, alias)).map_or(word, |(_, it)| it);
+    keywords.iter().copied().find(|keyword| is(word, keyword))
+}
+
+/// The released name of a setting: `n` for `rf`.
+#[doc(hidden)]
+pub fn setting_name(word: &str) -> Option<&'static str> {
+    keyword(word, &super::setting::names(), SETTINGS)
+}
+
+/// The released name of a protocol event: `hint-kept` for `hint-stored`.
+#[doc(hidden)]
+pub fn event_name(word: &str) -> Option<&'static str> {
+    keyword(word, &dynamo_core::Fact::NAMES, EVENTS)
+}
+
+/// The command that an alias stands for: `cut` for `partition`.
+#[doc(hidden)]
+pub fn aliased_command(word: &str) -> Option<&'static str> {
+    COMMANDS.iter().find(|(alias, _)| *alias == word).map(|(_, command)| *command)
+}

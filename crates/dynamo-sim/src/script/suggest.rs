@@ -1,0 +1,100 @@
+//! What the author of an unknown word may have meant, by meaning or by spelling.
+
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+use dynamo_words as say;
+
+use super::aliases::{self, Aliases};
+use super::error::{LONGEST_NAME, edit_distance};
+
+const CANDIDATES: usize = 3;
+
+/// Words that are too vague to be aliases, and the keywords that they may mean, the likeliest first.
+const RELATED: &[(&str, &str)] = &[
+    ("stop shutdown halt down fail die dead terminate", "crash pause decommission suspected"),
+    ("boot reboot recover revive up alive", "restart resume join suspicion-cleared"),
+    ("isolate split disconnect block netsplit", "partition hold link"),
+    ("reconnect connect unpartition release", "heal restart resume"),
+    ("add addnode", "join replace rf"),
+    ("drain retire evict assassinate", "decommission remove replace"),
+    ("freeze suspend hang stall sleep", "pause slow hold"),
+    ("bitrot damage", "corrupt tear misplace"),
+    ("backup", "snapshot restore"),
+    ("skew drift ntp", "clock"),
+    ("sync rebuild scrub", "repair replace"),
+    ("erase format truncate", "wipe remove"),
+    ("stress load bench", "workload"),
+    ("consistency cl quorum", "r w mode"),
+    ("replication replicas", "rf nodes"),
+    ("timeout", "replica-timeout deadline client-timeout"),
+    ("dc datacenter datacenters rack racks region snitch", "zones client-zones zone-delay"),
+    ("vnodes partitioner", "tokens strategy positions"),
+    ("gc ttl compaction purged", "gc-grace tombstone-life tombstone-collected"),
+    ("merkle aae repair", "anti-entropy read-repair"),
+    ("siblings conflict lww resolution", "versions conflict"),
+    ("phi", "detector probe-every phi-crossed"),
+    ("hints", "hinted-handoff max-hint-window hint-scan-every"),
+    ("handoff replayed", "hinted-handoff hint-delivered hint-sent"),
+    ("stream streaming", "ranges-transferred ranges-offered transfer-retry"),
+];
+
+/// The keyword that a word misspells by one letter, or else the three closest keywords or aliases.
+pub(super) fn closest(word: &str, keywords: &[&'static str], aliases: Aliases) -> Option<String> {
+    if word.is_empty() || aliases::keyword(word, keywords, aliases).is_some() {
+        return None;
+    }
+    let word = word.replace('_', "-");
+    let word = &word[..word.floor_char_boundary(LONGEST_NAME)];
+    // Aliases come first, so that a tie goes to the standard term.
+    let released = keywords.iter().map(|keyword| (*keyword, *keyword));
+    let names = aliases.iter().copied().chain(released);
+    let mut left: Vec<_> = names.map(|(name, it)| (remoteness(word, name), name, it)).collect();
+    let is_typo = |remoteness: usize| remoteness == TYPO;
+    if left.iter().any(|it| is_typo(it.0)) && left.iter().all(|it| it.0 >= TYPO) {
+        left.retain(|it| is_typo(it.0));
+    }
+    let mut found = Vec::new();
+    while found.len() < CANDIDATES
+        && let Some(&(rank, name, keyword)) = left.iter().min_by_key(|it| it.0)
+    {
+        let standard = aliases::EVENTS.iter().find(|it| it.1 == name && !is_typo(rank));
+        found.push(format!("`{}`", standard.map_or(name, |it| it.0)));
+        left.retain(|it| it.2 != keyword);
+    }
+    let last = found.pop()?;
+    Some(if found.is_empty() { last } else { found.join(", ") + say::script::OR + &last })
+}
+
+/// The three closest names of events, among these.
+#[doc(hidden)]
+pub fn closest_events(word: &str, names: &[&'static str]) -> Option<String> {
+    closest(word, names, aliases::EVENTS)
+}
+
+/// The remoteness of a name that differs by one letter. Only synonyms are closer.
+const TYPO: usize = 10;
+
+/// Ranks a name: synonyms, typos, then by the parts that it shares with the word and by spelling.
+fn remoteness(word: &str, name: &str) -> usize {
+    let distance = |a: &str, b: &str| edit_distance(a.as_bytes(), b.as_bytes());
+    if let Some(rank) = related(word, name) {
+        return rank;
+    }
+    let letters = distance(word, name);
+    if letters == 1 && word.len() > 2 {
+        return TYPO;
+    }
+    let is_shared = |part: &&str| {
+        let is_like = |other| distance(part, other) <= usize::from(part.len() > 3);
+        name.split('-').any(is_like) || related(part, name).is_some()
+    };
+    let shared = word.split('-').filter(is_shared).count().min(9);
+    1_000 - 50 * shared + 100 * letters / word.len().max(name.len())
+}
+
+fn related(word: &str, name: &str) -> Option<usize> {
+    let (_, names) = RELATED.iter().find(|(words, _)| words.split(' ').any(|it| it == word))?;
+    names.split(' ').position(|it| it == name)
+}

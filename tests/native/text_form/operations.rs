@@ -1,0 +1,96 @@
+//! Repairs and replacements report how they end, or what they wait for.
+
+use dynamo_core::NodeId;
+use dynamo_sim::transcript::rows;
+use dynamo_sim::{Finding, Run, Status};
+use dynamo_tests::planted::Wrapped;
+use dynamo_tests::planted::members::NeverGives;
+use expect_test::expect;
+
+use super::script;
+
+/// The rows that contain a word, without their times.
+fn rows_with(run: &Run, word: &str) -> String {
+    let rows = rows(run.trace(), run.script().horizon()).into_iter();
+    let rows =
+        rows.map(|row| format!("{} {} | {}", row.who, row.what, row.note).trim_end().to_string());
+    rows.filter(|row| row.contains(word)).collect::<Vec<_>>().join("\n")
+}
+
+#[test]
+fn every_repair_ends_or_is_abandoned() {
+    let run = Run::new(script(
+        "nodes=3 anti-entropy=off; at 0s c1 put k v; at 1s repair n1; at 1.005s crash n1; \
+         at 2s restart n1; at 5s repair n2; at 5s repair n2; at 9s crash n2; at 10s repair n3; \
+         at 10.1s wipe n3; until 30s",
+    ));
+    expect![[r#"
+        > repair n1 |
+        n1  ! starts a repair with 2 nodes | not in the paper
+        n1  x crashes | repair abandoned: run `repair n1` again after the restart
+        > repair n2 |
+        > repair n2 | queued: n2 is still running an earlier repair
+        n2  ! starts a repair with 2 nodes | not in the paper
+        n2  ! repair complete, differences found: 0 | not in the paper
+        n2  ! starts a repair with 2 nodes | not in the paper
+        n2  ! repair complete, differences found: 0 | not in the paper
+        > repair n3 |
+        n3  ! starts a repair with 2 nodes | not in the paper
+        n3  x crashes | repair abandoned: run `repair n3` again after the restart"#]]
+    .assert_eq(&rows_with(&run, "repair"));
+}
+
+const STALLED: &str = "nodes=3; at 0s c1 put k v; at 1s crash n2; at 2s replace n2 with n4; \
+                       when change-agreed crash n4; at 6s replace n4 with n5";
+
+#[test]
+fn a_replacement_that_is_still_joining_must_be_removed_first() {
+    let run = Run::new(script(STALLED));
+    expect![
+        "> replace n4 with n5 | rejected: n4 is still joining: restart it, or run `remove n4` first"
+    ]
+    .assert_eq(&rows_with(&run, "rejected"));
+}
+
+fn membership(findings: Vec<Finding>) -> Finding {
+    findings.into_iter().find(|it| it.check == "membership").expect("a check")
+}
+
+#[test]
+fn a_stalled_change_names_the_node_that_it_waits_for() {
+    let dead = "at 0s c1 put k v; at 1s crash n2";
+    for (text, node, cause) in [
+        (format!("{STALLED}; until 120s"), 4, "which is down; restart n4"),
+        (format!("; {dead}; at 1s crash n5; at 2s remove n2"), 5, "which is down; restart n5"),
+        (format!("; {dead}; at 1s pause n3; at 2s replace n2 with n6"), 3, "which is paused"),
+        (format!("; {dead}; at 2s remove n2; until 2.002s"), 3, "which has not heard of it"),
+        (format!("; {dead}; at 2s join n6"), 2, "which is down; restart n2"),
+    ] {
+        let found = membership(dynamo_check::findings(&Run::new(script(&text))));
+        assert_eq!(
+            (found.status.name(), found.node),
+            ("not-yet-due", Some(NodeId(node))),
+            "{text}"
+        );
+        assert!(found.to_string().contains(&format!("waits for n{node}, {cause}")), "{found}");
+    }
+}
+
+#[test]
+fn the_remedies_for_a_stalled_replacement_complete_it() {
+    for remedy in ["at 9s restart n4", "at 9s remove n4; at 10s replace n2 with n5"] {
+        let run = Run::new(script(&format!("{STALLED}; {remedy}; until 60s")));
+        assert_eq!(membership(dynamo_check::findings(&run)).status, Status::Holds, "{remedy}");
+    }
+}
+
+#[test]
+fn the_dead_node_does_not_excuse_a_removal_that_never_completes() {
+    for change in ["remove n2", "replace n2 with n6"] {
+        let script =
+            script(&format!("; at 0s c1 put k v; at 1s crash n2; at 2s {change}; until 60s"));
+        assert_eq!(membership(dynamo_lab::judge(&script).findings).status, Status::Holds);
+        let found = membership(dynamo_lab::judge_with::<Wrapped<NeverGives>>(&script).findings);
+        assert_eq!(found.status, Status::Violated, "{found}");
+    }
+}
