@@ -21,7 +21,7 @@ pub fn serve(args: &[String]) -> Outcome {
         // Installing the tools leaves a core idle now and then: it compiles the page meanwhile, as
         // Trunk would. If that fails, Trunk says why.
         let mut build = command("cargo");
-        build.args(["build", "--quiet", "--target=wasm32-unknown-unknown"]);
+        build.args(["build", "--quiet", "--profile=serve", "--target=wasm32-unknown-unknown"]);
         build.args(["--manifest-path=web/Cargo.toml", "--bin=playground"]);
         let _ = build.stdout(Stdio::null()).stderr(Stdio::null()).spawn();
     }
@@ -79,7 +79,7 @@ pub fn build_for_tests() -> Outcome {
     let mut trunk = command("trunk");
     trunk.args(["build", "--locked", "--offline", "--dist"]).arg(dev_folder());
     capture(trunk.env("TRUNK_SKIP_VERSION_CHECK", "true"))?.ok()?;
-    match stops_at_duplicate_keys("debug")? {
+    match stops_at_duplicate_keys("serve")? {
         true => Ok(()),
         false => Err("Enable Yew's debug assertions, or no test finds duplicate keys.".into()),
     }
