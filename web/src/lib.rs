@@ -28,3 +28,10 @@ pub use page::App;
 #[cfg(target_family = "wasm")]
 #[global_allocator]
 static MEMORY: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_allocator();
+
+#[cfg(test)]
+extern crate self as dynamo_web;
+
+#[cfg(test)]
+#[path = "../tests/main.rs"]
+mod integration;

@@ -1,0 +1,6 @@
+//! The integration tests, in one binary because each binary is linked with every dependency.
+
+mod counting;
+mod efficiency;
+mod ring;
+mod sync;

@@ -1,0 +1,9 @@
+//! The integration tests, in one binary because each binary is linked with every dependency.
+
+mod audit;
+mod counts;
+mod diagnosis;
+mod laboratory;
+mod pictures;
+mod published;
+mod search;

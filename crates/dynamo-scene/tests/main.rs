@@ -1,0 +1,9 @@
+//! The integration tests, in one binary because each binary is linked with every dependency.
+
+mod captions;
+mod imports;
+mod ladder;
+mod models;
+mod ring;
+mod scenes;
+mod why;

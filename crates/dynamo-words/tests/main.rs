@@ -1,0 +1,4 @@
+//! The integration tests, in one binary because each binary is linked with every dependency.
+
+mod document;
+mod vocabulary;

@@ -1,0 +1,10 @@
+//! Tests of the public API. `src/lib.rs` includes them, so that the page is compiled only once.
+
+mod actions;
+mod index;
+mod layers;
+mod narration;
+mod pair;
+mod picture;
+mod released;
+mod session;
