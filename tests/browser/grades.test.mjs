@@ -48,6 +48,22 @@ journey("SCORM: damaged or unreadable progress does not lower the score", async 
   }
 });
 
+journey("SCORM: leaving before the lesson has loaded records it as incomplete, and keeps a completion", async (visit) => {
+  for (const [stored, status] of [[{}, "incomplete"], [STORED, "completed"]]) {
+    const { html, files } = platform(ZIP, stored, 'API.on("LMSSetValue.cmi.core.lesson_status", (_, value) => { window.sent = value; });');
+    // The page never starts, as on a slow connection. The host's own frame lets `hosted` return.
+    const other = `<iframe src="${visit.origin}${BASE}?embed"></iframe>`;
+    const [scripts, frame] = html.split(/(?=<iframe)/);
+    await hosted(visit, { html: scripts + other + frame, files: { ...files, "playground.html": "Loading" } }, async (page) => {
+      await page.waitForFunction(() => window.API.isInitialized());
+      await page.evaluate(() => { document.querySelectorAll("iframe")[1].src = "about:blank"; });
+      await page.waitForFunction(() => window.API.isTerminated());
+      assert.equal((await recorded(page)).core.lesson_status, status);
+      assert.equal(await page.evaluate(() => window.sent), stored === STORED ? undefined : status);
+    });
+  }
+});
+
 journey("SCORM: a package in an iframe of a popup finds the API", async (visit) => {
   const { html, files } = platform(ZIP);
   const [scripts, frame] = html.split(/(?=<iframe)/);

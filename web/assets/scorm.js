@@ -40,13 +40,15 @@
     try {
       best = Number(get("cmi.core.score.raw")) || 0;
       status = get("cmi.core.lesson_status");
-      // Otherwise a platform may take the visit for a completion.
       if (status === "not attempted") commit({ "cmi.core.lesson_status": "incomplete" });
       return { state: get("cmi.suspend_data") };
     } catch (error) {
       return { error: { message: String(error) } };
     }
   };
+
+  // Before the lesson has loaded: Moodle completes an activity that finishes as "not attempted".
+  load();
 
   addEventListener("message", ({ source, data }) => {
     const lesson = document.querySelector("iframe")?.contentWindow;
@@ -67,6 +69,7 @@
     }
   });
   addEventListener("pagehide", ({ persisted }) => {
+    if (!status) load();
     commit({});
     if (!persisted) api?.LMSFinish("");
   });
