@@ -4,7 +4,7 @@ import { randomBytes } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { unzipSync } from "fflate";
 import { journey } from "./journey.mjs";
-import { answer, button, clean, notice, step, tool } from "./page.mjs";
+import { answer, button, card, clean, notice, step, tool } from "./page.mjs";
 import { hosted } from "./released.mjs";
 import { platform, recorded } from "./scorm.mjs";
 import { BASE, opened } from "./support.mjs";
@@ -77,6 +77,34 @@ journey("the link, the iframe, the HTML file and the SCORM package each contain 
     await host.waitForFunction(() => window.API.cmi.core.lesson_status === "completed");
     assert.equal((await recorded(host)).core.score.raw, "100");
   });
+});
+
+journey("an unsolved goal is rejected by Apply and by Share, but its file opens", FREE, async ({ page }) => {
+  await tool(page, "Edit lesson");
+  const [chooser] = await Promise.all([page.waitForEvent("filechooser"), page.locator(".file-actions button").first().click()]);
+  await chooser.setFiles({ name: "unsolved.md", mimeType: "text/markdown", buffer: Buffer.from(sample("unsolved")) });
+  await page.waitForURL(/#md=/);
+  await page.reload();
+  await lesson(page).getByRole("heading", { name: "Store a hint" }).waitFor();
+  await button(page, "Share").click();
+  await page.getByRole("alert").getByText(/^Edit the lesson before you publish it: line 17/).first().waitFor();
+  assert.ok(await button(page, "SCORM package").isDisabled());
+  await button(page, "Edit lesson").click();
+  await button(page, "Apply").click();
+  await page.getByRole("alert").getByText(/^line 17: the solution does not reach the goal/).waitFor();
+  await editor(page).fill(sample("unsolved").replace("from 1s", "from 1s\nsolution at 1s crash n3"));
+  await button(page, "Apply").click();
+  await step(page);
+});
+
+journey("a lesson with named nodes is applied and played", FREE, async ({ page }) => {
+  await apply(page, sample("named-nodes"));
+  await step(page);
+  await lesson(page).locator("code").getByText("B", { exact: true }).click();
+  await card(page).getByRole("heading", { name: /\bn2\b/ }).waitFor();
+  await step(page);
+  await step(page);
+  await page.getByRole("heading", { name: "Review questions" }).waitFor();
 });
 
 journey("a lesson that is too long for a link is offered as a file, and a damaged link says so", FREE, async ({ page, url }) => {

@@ -168,3 +168,28 @@ journey("an exercise shows the form that its solution needs", { hash: "#lesson=a
   await page.evaluate((end) => dynamo.seek(end), END);
   await page.getByText("Goal reached.").waitFor();
 });
+
+async function readFromN3(page) {
+  await lesson(page).getByText("More options").click();
+  await lesson(page).getByLabel("Send to").selectOption("n3");
+  await lesson(page).getByLabel("R for get").fill("1");
+  await ask(page, "Get");
+  await page.getByText("Goal reached.").waitFor();
+}
+
+journey("a wrong attempt is explained, and Start over keeps the hints", { hash: "#lesson=n-r-and-w&step=5" }, async ({ page }) => {
+  await button(page, "Give me a hint").click();
+  assert.equal(await button(page, "Start over").count(), 0);
+  await ask(page, "Get");
+  await lesson(page).getByText(/^The get did not return the old value/).waitFor();
+  await button(page, "Start over").click();
+  await button(page, "Start over").waitFor({ state: "detached" });
+  await lesson(page).getByText("Which replica has not received the last write?").waitFor();
+  await readFromN3(page);
+});
+
+journey("a lesson links to the paper's figure", { hash: "#lesson=the-ring-and-its-walk&step=4" }, async ({ page }) => {
+  const [figure] = await Promise.all([page.waitForEvent("popup"), page.getByRole("link", { name: "Figure 2" }).click()]);
+  await onRing(figure, "G").waitFor();
+  await figure.close();
+});

@@ -1,9 +1,8 @@
 //! What a lesson is held to: the engine bears out everything that it says.
 
 use dynamo_core::{ClientId, NodeId};
-use dynamo_sim::{Moment, Run, Script};
+use dynamo_sim::{Moment, Run, Script, Time};
 
-use crate::event::Goal;
 use crate::markdown::{Block, Inline, plain};
 use crate::{Act, Lesson, Problem, Step};
 
@@ -51,14 +50,12 @@ pub fn problems(lesson: &Lesson) -> Vec<Problem> {
                 tell(format!("`{name}` does not exist in this run"));
             }
         }
-        if let Act::Goal(goal) = &step.act {
+        if matches!(step.act, Act::Goal(_)) {
             if step.goal_reached(&run, run_end(&run)).is_some() {
                 tell("the goal is reached without any action".into());
             }
-            if goal.solution.is_empty() {
-                tell("expected a solution, such as `solution at 2s wipe n4`".into());
-            } else if !is_solved(step, goal, lesson) {
-                tell("the solution does not reach the goal".into());
+            if let Some(text) = why_unsolved(step, &lesson.script) {
+                tell(text);
             }
         }
     }
@@ -75,9 +72,31 @@ fn run_end(run: &Run) -> Moment {
     Moment::end_of(run.script().horizon())
 }
 
-fn is_solved(step: &Step, goal: &Goal, lesson: &Lesson) -> bool {
-    let run = Run::new(goal.solved(&lesson.script));
-    step.goal_reached(&run, run_end(&run)).is_some()
+/// The first goal of a lesson's Markdown that its own solution does not reach. Unlike an obstacle,
+/// this prevents only publishing, because such lessons have already been shared.
+#[doc(hidden)]
+pub fn unsolved(text: &str) -> Option<Problem> {
+    let lesson: Lesson = text.parse().ok()?;
+    lesson.steps.iter().find_map(|step| {
+        let why = why_unsolved(step, &lesson.script)?;
+        let goal = text.lines().skip(step.line).position(|it| it.trim().starts_with("goal "));
+        Some(Problem { line: step.line + goal.map_or(0, |index| index + 1), text: why })
+    })
+}
+
+fn why_unsolved(step: &Step, script: &Script) -> Option<String> {
+    let Act::Goal(goal) = &step.act else { return None };
+    if step.is_solvable_at(script, Time::ZERO) {
+        return None;
+    }
+    if goal.solution.is_empty() {
+        return Some("expected a solution, such as `solution at 2s wipe n4`".into());
+    }
+    let run = Run::new(goal.solved(script));
+    let feedback = step.feedback(&run, run_end(&run));
+    let why: String =
+        feedback.iter().flat_map(inlines).map(|it| plain(std::slice::from_ref(it))).collect();
+    Some(format!("the solution does not reach the goal by the end of the script. {why}"))
 }
 
 fn inlines(block: &Block) -> Vec<&Inline> {

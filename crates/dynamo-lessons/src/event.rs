@@ -2,10 +2,10 @@
 
 use dynamo_check::CheckCursor;
 use dynamo_core::{Fact, NodeId};
-use dynamo_sim::script::{Line, Pattern, Trigger, closest_events, event_name};
+use dynamo_sim::script::{Line, Pattern, Trigger, closest_events, event_name, node};
 use dynamo_sim::trace::TraceEvent;
 use dynamo_sim::until::{self, Condition};
-use dynamo_sim::{Command, EventId, Moment, Record, Run, Script, Trace};
+use dynamo_sim::{Command, EventId, Moment, Record, Run, Script, Setup, Trace};
 
 /// An event of a run, by its name and some of its fields.
 #[derive(Clone, Debug, PartialEq)]
@@ -19,9 +19,14 @@ pub enum Event {
 impl Event {
     /// Reads `hint-stored for=n3` or `crashed node=n3`.
     pub fn parse(text: &str) -> Result<Event, String> {
+        Event::parse_in(text, &Setup::default())
+    }
+
+    /// Also accepts the node names of a setup.
+    pub(crate) fn parse_in(text: &str, setup: &Setup) -> Result<Event, String> {
         let name = text.split_whitespace().next().unwrap_or_default();
         if event_name(name).is_some() {
-            return fact(text);
+            return fact(text, setup);
         }
         let known = || match closest_events(name, &until::names().collect::<Vec<_>>()) {
             Some(near) => format!("{name} is not an event; did you mean {near}?"),
@@ -30,9 +35,9 @@ impl Event {
         let name = until::names().find(|known| *known == name).ok_or_else(known)?;
         let mut condition = Condition { name, node: None };
         for field in text.split_whitespace().skip(1) {
-            let node = field.strip_prefix("node=n").and_then(|number| number.parse().ok());
+            let node = field.strip_prefix("node=").and_then(|name| node_named(name, setup));
             let expected = || format!("expected a field such as node=n1, found {field}");
-            condition.node = Some(NodeId(node.ok_or_else(expected)?));
+            condition.node = Some(node.ok_or_else(expected)?);
         }
         Ok(Event::Other(condition))
     }
@@ -55,9 +60,15 @@ impl Event {
     }
 }
 
+/// Reads `n3`, or a name that the setup gives to a node.
+pub(crate) fn node_named(name: &str, setup: &Setup) -> Option<NodeId> {
+    let index = setup.layout.names.iter().position(|it| it.eq_ignore_ascii_case(name));
+    index.map(|index| NodeId(index as u16 + 1)).or_else(|| node(name))
+}
+
 /// A `when` line knows how facts and their fields are written.
-fn fact(text: &str) -> Result<Event, String> {
-    let script = format!("dynamo 1\nsetup nodes=5\nwhen {text} heal\n");
+fn fact(text: &str, setup: &Setup) -> Result<Event, String> {
+    let script = format!("dynamo 1\nsetup {setup}\nwhen {text} heal\n");
     let script: Script = script
         .parse()
         .map_err(|wrong: dynamo_sim::ParseError| format!("expected {}", wrong.expected))?;
@@ -97,11 +108,15 @@ pub enum Target {
 impl Target {
     /// Reads an event, or a check and what it finds.
     pub fn parse(text: &str) -> Result<Target, String> {
+        Target::parse_in(text, &Setup::default())
+    }
+
+    pub(crate) fn parse_in(text: &str, setup: &Setup) -> Result<Target, String> {
         match text.split_once('=') {
             Some((check, status)) if dynamo_check::NAMES.contains(&check) => {
                 Ok(Target::Check(check.to_string(), status.trim().to_string()))
             }
-            _ => Event::parse(text).map(Target::Event),
+            _ => Event::parse_in(text, setup).map(Target::Event),
         }
     }
 }
@@ -138,7 +153,7 @@ impl Goal {
             let mut command = line.command.clone();
             // A request without a number gets the next one of its client.
             if let Command::Operation(operation) = &mut command
-                && script.lines.iter().any(|it| it.command.request() == Some(operation.request))
+                && solved.lines.iter().any(|it| it.command.request() == Some(operation.request))
             {
                 operation.request.operation = solved.next_operation(operation.request.client);
             }

@@ -14,10 +14,12 @@
 //! | parsing blocks into a lesson | `read.rs` |
 //! | events that end a step or complete an exercise | `event.rs` |
 //! | the requirements of a goal | `requirement.rs` |
+//! | judging an attempt at a goal | `attempt.rs` |
 //! | the view that a step selects | `live_view.rs` |
 //! | validating a lesson against its run | `check.rs` |
 //! | the built-in lessons and their order | `syllabus.rs` |
 
+mod attempt;
 mod check;
 mod event;
 mod live_view;
@@ -28,7 +30,7 @@ mod syllabus;
 
 use dynamo_sim::Script;
 
-pub use check::{MOST_WORDS, obstacles, problems, terms};
+pub use check::{MOST_WORDS, obstacles, problems, terms, unsolved};
 pub use event::{Event, Goal, Target};
 pub use live_view::LiveView;
 pub use markdown::{Block, Extension, Inline, plain};

@@ -7,7 +7,7 @@ use dynamo_sim::{Moment, ParseError, Script, Setup, Time};
 
 use crate::event::{Event, Goal, Target};
 use crate::markdown::{Block, Extension, Inline, Placed, blocks, plain};
-use crate::requirement;
+use crate::requirement::Rules;
 use crate::{Act, Answer, Lesson, LiveView, MAX_BYTES, MAX_STEPS, Problem, Question, Step};
 
 /// The heading over the questions.
@@ -142,7 +142,7 @@ fn step(line: usize, title: String, blocks: Vec<Placed>, setup: &Setup) -> Resul
                 if !matches!(step.act, Act::Goal(_)) {
                     return Err(problem(line, NO_GOAL));
                 }
-                requirement::parse(line, &code)?;
+                Rules::default().read(line, &code, setup)?;
                 step.after.push(Block::Code(language, code));
             }
             Block::List { items, .. } if items.iter().any(|(ticked, _)| ticked.is_some()) => {
@@ -226,10 +226,12 @@ pub fn act(first: usize, code: &str, setup: &Setup) -> Result<Act, Problem> {
         match (word, &mut goal) {
             ("", _) => {}
             ("until", None) => {
-                return Event::parse(rest).map(Act::Until).map_err(|why| problem(line, why));
+                return Event::parse_in(rest, setup)
+                    .map(Act::Until)
+                    .map_err(|why| problem(line, why));
             }
             ("goal", None) => {
-                let target = Target::parse(rest).map_err(|why| problem(line, why))?;
+                let target = Target::parse_in(rest, setup).map_err(|why| problem(line, why))?;
                 goal = Some(Goal { target, from: Moment::default(), solution: Vec::new() });
             }
             ("from", Some(goal)) => goal.from = moment(line, rest)?,

@@ -87,7 +87,10 @@ fn inline(dispatch: &Dispatch, inline: &Inline) -> Html {
 }
 
 /// What a name in a text refers to on the ring.
-fn meant(name: &str) -> Option<Pick> {
+fn meant(name: &str, node_names: &[String]) -> Option<Pick> {
+    if let Some(index) = node_names.iter().position(|it| it == name) {
+        return Some(Pick::Node(NodeId(index as u16 + 1)));
+    }
     let number = |prefix: char| name.strip_prefix(prefix).and_then(|it| it.parse::<u16>().ok());
     if let Some(node) = number('n') {
         return Some(Pick::Node(NodeId(node)));
@@ -101,7 +104,8 @@ fn meant(name: &str) -> Option<Pick> {
 
 fn code(dispatch: &Dispatch, name: &str) -> Html {
     let light = |pick: Option<Pick>| dispatch.callback::<PointerEvent>(Action::Light(pick));
-    match meant(name) {
+    let session = dispatch.session();
+    match meant(name, &session.document.tree.trunk().setup.layout.names) {
         None => html! { <code>{ name }</code> },
         Some(pick) => html! {
             <code class="is-on-ring" onpointerenter={light(Some(pick.clone()))} onpointerleave={light(None)}

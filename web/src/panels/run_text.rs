@@ -3,6 +3,7 @@
 use crate::adapters::files::{self, Unreadable, opening};
 use crate::kit::dialog::Dialog;
 use crate::kit::fields::{on_submit, on_type};
+use crate::run::session::Action;
 use crate::run::store::{Dispatch, use_dispatch};
 use dynamo_words as say;
 use web_sys::HtmlTextAreaElement;
@@ -31,7 +32,7 @@ pub fn RunText(props: &RunTextProps) -> Html {
     let apply = {
         let (text, draft, area) = (text.clone(), draft.clone(), area.clone());
         let (dispatch, on_close, error) = (dispatch.clone(), props.on_close.clone(), error.clone());
-        move || match opening(&text) {
+        move || match checked(&text) {
             Ok(action) => {
                 error.set(None);
                 draft.set(None);
@@ -102,6 +103,12 @@ pub fn RunText(props: &RunTextProps) -> Html {
             if let Some(preview) = preview { { preview } }
         </Dialog>
     }
+}
+
+/// The action that opens a text. Unlike a stored lesson, an edited one must solve its own exercises.
+fn checked(text: &str) -> Result<Action, Unreadable> {
+    let action = opening(text)?;
+    dynamo_lessons::unsolved(text).map_or(Ok(action), |it| Err(Unreadable::Lesson(it)))
 }
 
 /// The error and its position.

@@ -40,8 +40,13 @@ impl PartialEq for ShareProps {
 #[component]
 pub fn Share(props: &ShareProps) -> Html {
     let (session, dispatch) = (props.session.clone(), use_dispatch());
-    let link = use_state_eq(|| address::of(&session, Form::Page));
-    let embed = use_state_eq(|| address::embed_line(&session));
+    let unsolved = use_state_eq(|| {
+        let text = session.document.study.as_ref()?.text.as_ref()?;
+        dynamo_lessons::unsolved(text).map(say::exercise::not_published)
+    });
+    let refusal = || (*unsolved).clone().filter(|_| session.document.custom_lesson().is_some());
+    let link = use_state_eq(|| refusal().map_or_else(|| address::of(&session, Form::Page), Err));
+    let embed = use_state_eq(|| refusal().map_or_else(|| address::embed_line(&session), Err));
     let copied = use_state_eq(|| None::<(&'static str, bool)>);
     use_effect_with((), {
         let (link, copied) = (link.clone(), copied.clone());
@@ -86,13 +91,15 @@ pub fn Share(props: &ShareProps) -> Html {
             if let Some((title, source)) = lesson {
                 <section>
                     <h3>{ say::author::LESSON }</h3>
-                    <p class="hint">{ say::author::LESSON_ABOUT }</p>
+                    <p class="hint">{ unsolved.as_deref().unwrap_or(say::author::LESSON_ABOUT) }</p>
                     <div class="actions">
                         { for [
                             (say::author::HTML, Package::Html.download(title, source, &dispatch)),
                             (say::author::SCORM, Package::Scorm.download(title, source, &dispatch)),
                             (say::author::EDIT, props.on_edit.clone()),
-                        ].map(|(name, onclick)| html! { <button type="button" class="button" {onclick}>{ name }</button> }) }
+                        ].map(|(name, onclick)| html! {
+                            <button type="button" class="button" disabled={unsolved.is_some() && name != say::author::EDIT} {onclick}>{ name }</button>
+                        }) }
                     </div>
                 </section>
             }

@@ -43,6 +43,8 @@ pub enum Reader {
     AsksForHint,
     /// Asks for the solution of a goal.
     GivesUp,
+    /// Returns to the start of an exercise. Hints and a shown solution still count.
+    StartsOver,
     /// Leaves the text to play freely, or returns to it.
     PlaysFreely(bool),
     /// Leaves the lesson for a new cluster.

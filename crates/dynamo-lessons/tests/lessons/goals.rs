@@ -1,9 +1,10 @@
 //! A goal accepts what its text asks for and rejects other attempts.
 
-use dynamo_lessons::{Act, Lesson};
-use dynamo_sim::{Moment, Run};
+use dynamo_core::Duration;
+use dynamo_lessons::{Act, Block, Lesson, obstacles, plain, unsolved};
+use dynamo_sim::{Moment, Run, Time};
 
-use crate::{all_lessons, folder, run_with};
+use crate::{all_lessons, folder, lesson, run_with};
 
 #[test]
 fn every_goal_rejects_wrong_attempts_and_accepts_other_solutions() {
@@ -77,10 +78,96 @@ fn an_invalid_requirement_is_rejected_with_its_line() {
         "stores n1",
         "action",
         "failed n1",
+        "slow n1",
+        "lists two words",
+        "else",
     ] {
         let error = error(exercise("goal crashed", line));
         assert!(error.starts_with("line 12: expected a requirement"), "{error}");
     }
     let error = error(exercise("until crashed", "failed"));
     assert!(error.starts_with("line 11: requirements need a goal"), "{error}");
+}
+
+fn feedback(lesson: &Lesson, step: usize, actions: &str) -> String {
+    let run = run_with(&lesson.script, actions);
+    match &lesson.steps[step - 1].feedback(&run, Moment::end_of(run.script().horizon()))[..] {
+        [Block::Paragraph(text)] => plain(text),
+        other => panic!("expected a paragraph, found {other:?}"),
+    }
+}
+
+#[test]
+fn feedback_names_the_requirement_that_the_last_attempt_missed() {
+    let lesson = lesson("one-request-in-a-thousand");
+    for (actions, expected) in [
+        ("", "No request has succeeded."),
+        ("4s c1 put basket x", "Finish with a get of basket."),
+        ("4s c1 put basket x; 5s c1 get basket r=1", "The get used only one replica."),
+        ("4s c1 get basket r=2 via n3", "The get took longer than 5 ms."),
+    ] {
+        assert_eq!(feedback(&lesson, 5, actions), expected);
+    }
+}
+
+#[test]
+fn feedback_reports_a_forbidden_action_or_a_missing_event() {
+    let lesson = lesson("gossip");
+    assert_eq!(feedback(&lesson, 5, "6s crash n2"), "n7 has not learned of n12.");
+    assert_eq!(feedback(&lesson, 5, "6s restart n1"), "n1 must stay down. Start over.");
+}
+
+#[test]
+fn a_requirement_without_a_message_has_a_default() {
+    for (requirement, expected) in [
+        ("not down n1", "Node n1 must not be down."),
+        ("down 3", "3 or more nodes must be down."),
+        ("action wipe n2", "Your actions must include wipe n2."),
+    ] {
+        let lesson = exercise("goal crashed", requirement).parse().expect(requirement);
+        assert_eq!(feedback(&lesson, 1, ""), expected);
+    }
+}
+
+#[test]
+fn some_exercises_can_be_solved_only_near_their_start() {
+    let at = |millis| Time::ZERO + Duration::millis(millis);
+    for (name, step, late, is_solvable) in [
+        ("n-r-and-w", 5, 3_040, false),
+        ("a-busy-friday", 2, 5_000, false),
+        ("the-hint-that-comes-home", 5, 20_000, true),
+    ] {
+        let Lesson { script, steps, .. } = lesson(name);
+        assert_eq!(steps[step - 1].is_solvable_at(&script, at(late)), is_solvable, "{name}");
+    }
+}
+
+#[test]
+fn an_unsolved_goal_is_reported_with_its_line_but_is_no_obstacle() {
+    let text = include_str!("../cases/unsolved.md");
+    assert_eq!(obstacles(&text.parse().expect("a lesson")), []);
+    let error = |text: &str| unsolved(text).map(|it| it.to_string()).unwrap_or_default();
+    assert!(error(text).starts_with("line 17: the solution does not reach the goal"));
+    let without = text.replace("solution at 1s c1 put basket tea\n", "");
+    assert!(error(&without).starts_with("line 17: expected a solution"));
+    assert_eq!(error(&text.replace("from 1s", "from 1s\nsolution at 1s crash n3")), "");
+}
+
+#[test]
+fn node_names_work_in_steps_goals_and_requirements() {
+    let text = include_str!("../cases/named-nodes.md");
+    assert_eq!(obstacles(&text.parse().expect("a lesson")), []);
+    for (requirement, holds) in [
+        ("not down B", true),
+        ("down b", false),
+        ("action restart B", true),
+        ("action restart C", false),
+        ("stores A cart", true),
+    ] {
+        let text = text.replace("not down B", requirement);
+        assert!(text.parse::<Lesson>().is_ok(), "{requirement}");
+        assert_eq!(unsolved(&text).is_none(), holds, "{requirement}");
+    }
+    let crash = text.replace("until hint-kept by=D", "until crashed node=B");
+    assert_eq!(obstacles(&crash.parse().expect("a lesson")), []);
 }

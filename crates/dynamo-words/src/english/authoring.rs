@@ -22,3 +22,14 @@ texts! {
         "The page could not read its own files. Check your connection, open the playground in its \
          own tab from a web server, and try again.";
 }
+
+texts! {
+    /// Attempts at an exercise, and exercises that cannot be solved.
+    #[doc(hidden)]
+    mod exercise;
+
+    NOT_REACHED = "Goal not reached yet.";
+    START_OVER = "Start over";
+    REWOUND = "Returned to the start of the exercise, because it cannot be solved from that time.";
+    not_published(problem) = "Edit the lesson before you publish it: {problem}";
+}

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use dynamo_lessons::{Act, Goal, Step};
 use dynamo_sim::script::Trigger;
-use dynamo_sim::{Moment, Place, Saved};
+use dynamo_sim::{Command, Moment, Place, Saved};
 
 use super::Session;
 use crate::run::outcome::Outcome;
@@ -67,6 +67,11 @@ impl Session {
             Reader::Predicts(answer) => study.prediction = Some(answer),
             Reader::AsksForHint => study.hints += 1,
             Reader::Turns(step) => self.turn_to(step),
+            Reader::StartsOver => {
+                let start = study.begins(step);
+                self.switch(Place::Trunk);
+                self.pause_at(start);
+            }
             Reader::Leaves => {
                 self.reset();
                 self.history = Rc::default();
@@ -91,8 +96,16 @@ impl Session {
         for line in &goal.solution {
             if let Trigger::At(at) = line.trigger {
                 self.seek(at);
+                let mut command = line.command.clone();
+                if let Command::Operation(operation) = &mut command {
+                    let (run, request) = (self.document.run.get(), &mut operation.request);
+                    // A request without a number gets the next one of its client.
+                    if run.script().lines.iter().any(|it| it.command.request() == Some(*request)) {
+                        request.operation = run.script().next_operation(request.client);
+                    }
+                }
                 // Being rejected may be the point of a command.
-                if let Ok(next) = self.with_command(line.command.clone()) {
+                if let Ok(next) = self.with_command(command) {
                     *self = next;
                 }
             }

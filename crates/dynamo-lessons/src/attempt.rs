@@ -1,0 +1,274 @@
+//! Judges an attempt at an exercise: whether it reaches the goal, and if not, why.
+
+use dynamo_core::{Change, Duration, RequestId};
+use dynamo_sim::script::{ContextChoice, Trigger, aliased_command};
+use dynamo_sim::trace::{Access, Ended, Started, TraceEvent};
+use dynamo_sim::{Command, EventId, Moment, Run, Script, Time, Trace};
+
+use crate::event::node_named;
+use crate::markdown::blocks;
+use crate::requirement::{Condition, Requirement, Rules, contains};
+use crate::{Act, Block, Event, Goal, Step, Target};
+
+impl Step {
+    /// The language of the code block that lists the requirements of a step's goal.
+    pub const REQUIREMENTS: &str = "dynamo-require";
+
+    /// When the run first reaches this step's goal with all requirements met, up to `until`.
+    pub fn goal_reached(&self, run: &Run, until: Moment) -> Option<Moment> {
+        let (goal, rules) = self.exercise(run)?;
+        let mut attempts = attempts(goal, &rules, run, until);
+        attempts.find(|it| rules.requirements.iter().all(|rule| it.meets(rule))).map(|it| it.at)
+    }
+
+    /// Why a run that has not reached this step's goal by `until` falls short.
+    #[doc(hidden)]
+    pub fn feedback(&self, run: &Run, until: Moment) -> Vec<Block> {
+        let Some((goal, rules)) = self.exercise(run) else { return Vec::new() };
+        let now = Attempt { run, from: goal.from, at: until, event: None };
+        // No later action makes up for a forbidden one, so it is reported at once.
+        let forbidden = rules.requirements.iter().find(|it| {
+            it.is_negated && matches!(it.condition, Condition::Action(_)) && !now.meets(it)
+        });
+        let unmet = forbidden.or_else(|| {
+            let last = attempts(goal, &rules, run, until).last()?;
+            rules.requirements.iter().find(|it| !last.meets(it))
+        });
+        let text = match (unmet, rules.missing) {
+            (Some(requirement), _) => requirement.feedback(),
+            (None, Some(text)) => text.into(),
+            (None, None) => missing(&goal.target),
+        };
+        blocks(&text).into_iter().map(|(_, block)| block).collect()
+    }
+
+    /// Whether this step's solution reaches its goal if it begins no earlier than `time`.
+    #[doc(hidden)]
+    pub fn is_solvable_at(&self, script: &Script, time: Time) -> bool {
+        let Act::Goal(goal) = &self.act else { return true };
+        let (mut goal, mut script) = (goal.clone(), script.clone());
+        let mut delay = None;
+        for line in &mut goal.solution {
+            if let Trigger::At(at) = &mut line.trigger {
+                at.time = at.time + *delay.get_or_insert(time.max(at.time).since(at.time));
+            }
+        }
+        script.until = script.until.map(|until| until + delay.unwrap_or(Duration::ZERO));
+        let run = Run::new(goal.solved(&script));
+        self.goal_reached(&run, Moment::end_of(run.script().horizon())).is_some()
+    }
+
+    fn exercise(&self, run: &Run) -> Option<(&Goal, Rules<'_>)> {
+        let Act::Goal(goal) = &self.act else { return None };
+        let mut rules = Rules::default();
+        for block in self.text.iter().chain(&self.after) {
+            if let Block::Code(language, code) = block
+                && language == Self::REQUIREMENTS
+            {
+                rules.read(0, code, &run.script().setup).ok()?;
+            }
+        }
+        Some((goal, rules))
+    }
+}
+
+/// The default feedback while the target of a goal has not been reached.
+fn missing(target: &Target) -> String {
+    let name = match target {
+        Target::Check(check, status) => {
+            return format!("At the end of the run, the {check} check must report “{status}”.");
+        }
+        Target::Event(Event::Fact(pattern)) => pattern.fact.as_str(),
+        Target::Event(Event::Other(condition)) => condition.name,
+    };
+    match name {
+        "ended" => "No request has finished.".into(),
+        "ended-ok" => "No request has succeeded.".into(),
+        _ => format!("The required “{name}” event has not occurred."),
+    }
+}
+
+/// Each point up to `until` at which the goal's target or an alternative is reached, in order.
+fn attempts<'a>(
+    goal: &'a Goal,
+    rules: &'a Rules,
+    run: &'a Run,
+    until: Moment,
+) -> impl Iterator<Item = Attempt<'a>> {
+    let targets = move || std::iter::once(&goal.target).chain(&rules.alternatives);
+    let (trace, from) = (run.trace(), goal.from);
+    let mut count = trace.count_until(from);
+    let events = std::iter::from_fn(move || {
+        let next = targets().filter_map(|target| match target {
+            Target::Event(event) => event.first(trace, count),
+            Target::Check(..) => None,
+        });
+        let id = next.min()?;
+        count = id.0 as usize + 1;
+        let at = trace.get(id)?.moment;
+        (at.time <= until.time).then_some(Attempt { run, from, at, event: Some(id) })
+    });
+    let check = targets()
+        .filter(|target| matches!(target, Target::Check(..)))
+        .find_map(|it| Goal { target: it.clone(), from, solution: Vec::new() }.reached(run, until));
+    events.chain(check.map(|at| Attempt { run, from, at, event: None }))
+}
+
+/// A client request.
+struct Request<'a> {
+    started: &'a Started,
+    sent: Moment,
+    /// Present only if the request was found through its response.
+    response: Option<&'a Ended>,
+}
+
+impl<'a> Request<'a> {
+    /// The request that an event belongs to.
+    fn of(trace: &'a Trace, event: EventId) -> Option<Self> {
+        let (name, response) = match &trace.get(event)?.event {
+            TraceEvent::OperationEnded { request, ended } => (request.to_string(), Some(ended)),
+            TraceEvent::Noted { fact, .. } | TraceEvent::ClientNoted { fact, .. } => {
+                (fact.fields().into_iter().find(|(field, _)| *field == "request")?.1, None)
+            }
+            _ => return None,
+        };
+        Some(Request { response, ..Request::before(trace, event, &|it| it.to_string() == name)? })
+    }
+
+    /// A request starts shortly before its events, so this searches backwards.
+    fn before(trace: &'a Trace, event: EventId, is: &dyn Fn(RequestId) -> bool) -> Option<Self> {
+        (0..event.0).rev().find_map(|id| {
+            let record = trace.get(EventId(id))?;
+            let TraceEvent::OperationStarted(started) = &record.event else { return None };
+            is(started.request).then_some(Request { started, sent: record.moment, response: None })
+        })
+    }
+
+    /// Whether the value written, or one of the values read, passes a test.
+    fn has_value(&self, test: impl Fn(&str) -> bool) -> bool {
+        match (&self.started.access, self.response) {
+            (Access::Put { value: Some(value), .. }, _) => test(value.as_str()),
+            (_, Some(Ended::Found { siblings })) => {
+                siblings.iter().filter_map(|sibling| sibling.text()).any(test)
+            }
+            _ => false,
+        }
+    }
+}
+
+/// A point in a run at which requirements are evaluated.
+struct Attempt<'a> {
+    run: &'a Run,
+    from: Moment,
+    at: Moment,
+    event: Option<EventId>,
+}
+
+impl Attempt<'_> {
+    fn meets(&self, requirement: &Requirement) -> bool {
+        self.holds(&requirement.condition) != requirement.is_negated
+    }
+
+    fn holds(&self, condition: &Condition) -> bool {
+        let request = || Request::of(self.run.trace(), self.event?);
+        let siblings = || match request().and_then(|it| it.response) {
+            Some(Ended::Found { siblings }) => siblings.as_slice(),
+            _ => &[],
+        };
+        let nodes = || self.run.view_at(self.at).nodes;
+        match *condition {
+            Condition::Action(words) => self.has_action(words),
+            Condition::Request(words) => {
+                request().is_some_and(|it| self.has_words(&describe(it.started), words))
+            }
+            Condition::Returns(words) => {
+                siblings().iter().any(|it| self.was_written_by(it.request, words))
+            }
+            Condition::Siblings(count) => siblings().len() >= count,
+            Condition::Value { text, test, is_present } => {
+                request().is_some_and(|it| it.has_value(|value| test(value, text) == is_present))
+            }
+            Condition::Survives(text) => nodes().values().any(|node| {
+                let mut siblings = node.disk.values().flat_map(|versions| versions.siblings());
+                siblings.any(|(_, it)| it.text().is_some_and(|value| contains(value, text)))
+            }),
+            Condition::Within(limit) => {
+                request().is_some_and(|it| self.at.time <= it.sent.time + limit.since(Time::ZERO))
+            }
+            Condition::Failed => request().is_some_and(|it| {
+                matches!(it.response, Some(Ended::Failed(_) | Ended::Unknown(_)))
+            }),
+            Condition::Down(node) => nodes().get(&node).is_some_and(|it| it.process.is_none()),
+            Condition::DownAtLeast(count) => {
+                nodes().values().filter(|it| it.process.is_none()).count() >= count
+            }
+            Condition::Slow(node, factor) => nodes()
+                .get(&node)
+                .is_some_and(|it| it.process.is_some() && it.machine.slow >= factor),
+            Condition::Weight(node, weight) => {
+                let view = self.run.view_at(self.at);
+                view.newest().history.iter().any(|(_, entry)| {
+                    matches!(&entry.change, Change::Join(it)
+                        if it.node == node && u32::from(it.weight) == weight)
+                })
+            }
+            Condition::Stores(node, key) => nodes()
+                .get(&node)
+                .is_some_and(|it| it.disk.keys().any(|slot| slot.key.as_str() == key)),
+        }
+    }
+
+    fn was_written_by(&self, put: RequestId, words: &str) -> bool {
+        let put = self.event.and_then(|id| Request::before(self.run.trace(), id, &|it| it == put));
+        put.is_some_and(|put| match put.sent < self.from {
+            true => words == "earlier",
+            false => self.has_words(&describe(put.started), words),
+        })
+    }
+
+    fn has_action(&self, words: &str) -> bool {
+        let trace = self.run.trace();
+        let records = trace.iter_from(trace.count_before(self.from)).map(|(_, record)| record);
+        records.take_while(|record| record.moment <= self.at).any(|record| match &record.event {
+            TraceEvent::OperationStarted(started) => self.has_words(&describe(started), words),
+            TraceEvent::CommandApplied { command, .. } => {
+                !matches!(command, Command::Operation(_))
+                    && self.has_words(&command.to_string(), words)
+            }
+            _ => false,
+        })
+    }
+
+    fn has_words(&self, text: &str, words: &str) -> bool {
+        let has = |word: &str| text.split_whitespace().any(|it| it == word);
+        words.split_whitespace().all(|word| {
+            has(word)
+                || node_named(word, &self.run.script().setup).is_some_and(|it| has(&it.to_string()))
+                || as_printed(word).is_some_and(|it| has(&it))
+        })
+    }
+}
+
+/// A request with the options in effect. The value is omitted so that it cannot pass for one.
+fn describe(started: &Started) -> String {
+    let Started { request, key, needed, strictness, access, .. } = started;
+    let (kind, quorum) = match access {
+        Access::Get { .. } => ("get", "r"),
+        Access::Put { value: Some(_), .. } => ("put", "w"),
+        Access::Put { value: None, .. } => ("delete", "w"),
+    };
+    let is_blind = matches!(access, Access::Put { context: ContextChoice::None, .. });
+    let context = if is_blind { "context none" } else { "" };
+    let via = started.via.map(|node| format!("via {node}")).unwrap_or_default();
+    let (client, key) = (request.client, key.as_str());
+    format!("{client} {kind} {key} {via} {quorum}={needed} mode={strictness} {context}")
+}
+
+/// How a command or a setting that is written with an alias is printed.
+fn as_printed(word: &str) -> Option<String> {
+    if !word.contains('=') {
+        return aliased_command(word).map(String::from);
+    }
+    let command: Command = format!("set {word}").parse().ok()?;
+    command.to_string().strip_prefix("set ").map(String::from)
+}
