@@ -117,7 +117,12 @@ impl Memberships {
     /// The nodes that a change has to wait for: members, and nodes that are still joining.
     pub(crate) fn required(&self, down: &Set<NodeId>) -> Set<NodeId> {
         let mut required = self.newest.participants();
-        for membership in self.up(down).into_iter().map(|node| self.of(node)) {
+        let mut informed = self.up(down);
+        // A wiped node learns of joins from any running node, also from one that is still joining.
+        if self.wiped.iter().any(|node| informed.contains(node)) {
+            informed.extend(self.kept.keys().filter(|node| !down.contains(node)));
+        }
+        for membership in informed.into_iter().map(|node| self.of(node)) {
             let participants = membership.participants().into_iter();
             required.extend(participants.filter(|node| membership.ring.member(*node).is_none()));
         }

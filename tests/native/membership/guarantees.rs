@@ -204,3 +204,16 @@ fn an_own_write_that_lost_to_a_skewed_clock_blames_the_clock() {
     );
     assert_says(&finding(&run, "sessions"), "counted", &["c1.2 missed", "clock skew", "on n1"]);
 }
+
+#[test]
+fn requests_that_fail_for_lack_of_local_replicas_are_counted() {
+    for (driven, change) in
+        [("server", "replicas 3"), ("client", "replicas 3"), ("server", "set w=4")]
+    {
+        let run = play(&format!(
+            "{SIX} mode=local-quorum latency=constant-4ms driven={driven}; at 0s {change}; \
+             at 10s workload clients=2 rate=20 keys=10 length=2s; until 15s"
+        ));
+        assert_says(&finding(&run, "liveness"), "counted", &["local quorum needs", "east has"]);
+    }
+}

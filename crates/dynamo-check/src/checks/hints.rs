@@ -39,6 +39,8 @@ const EXCEPTIONS: &[Exception] = &[
 pub struct Hints {
     /// What disk faults took from each place, and the last such fault.
     destroyed: Map<(Key, Place), (DiskFault, Set<RequestId>)>,
+    /// What each node stored as a primary, and then passed on to the primaries of its own ring.
+    returned: Map<(Key, NodeId), Set<RequestId>>,
     policy: policy::Policy,
 }
 
@@ -63,7 +65,10 @@ impl Hints {
             let holding =
                 oracle.places(key).filter(|(_, it)| oracle.puts.is_covered(*put, &puts_in(it)));
             let mut places: Vec<Place> = holding.map(|(place, _)| *place).collect();
-            if is_delivered(&places) {
+            // The owner may have passed it on while its acknowledgement was in flight.
+            let returned = self.returned.get(&(key.clone(), owner));
+            if is_delivered(&places) || returned.is_some_and(|it| oracle.puts.is_covered(*put, it))
+            {
                 continue;
             }
             // A receiver may lose its disk while its acknowledgement is in flight.
@@ -108,6 +113,10 @@ impl Check for Hints {
             match (change.place, change.cause) {
                 ((keeper, Store::Hints(owner)), Cause::Removal) => {
                     self.judge_removal(keeper, owner, change, step);
+                }
+                ((node, Store::Main), Cause::Removal) => {
+                    let puts = self.returned.entry((change.key.clone(), node)).or_default();
+                    puts.extend(change.offered.iter().copied());
                 }
                 (place, Cause::Fault(fault)) => {
                     let entry = self.destroyed.entry((change.key.clone(), place));

@@ -2,11 +2,13 @@
 //! succeeds if the cluster can serve it (`liveness/availability.rs`).
 
 mod availability;
+mod local_quorums;
 
 use alloc::vec;
 
 use dynamo_core::RequestId;
 use dynamo_core::collections::Map;
+use dynamo_sim::trace::Ended;
 use dynamo_sim::{EventId, Finding, Status, Time, TraceEvent};
 
 use crate::check::{Check, Step};
@@ -40,7 +42,12 @@ impl Check for Liveness {
             TraceEvent::OperationStarted(started) => {
                 self.open.insert(started.request, (now + started.patience, step.id));
             }
-            TraceEvent::OperationEnded { request, .. } => {
+            TraceEvent::OperationEnded { request, ended } => {
+                if matches!(ended, Ended::Failed(_) | Ended::Unknown(_))
+                    && let Some(breach) = local_quorums::impossible(*request, step)
+                {
+                    step.count(breach);
+                }
                 if let Some((due, began)) = self.open.remove(request)
                     && now > due
                 {

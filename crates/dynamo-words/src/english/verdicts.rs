@@ -118,7 +118,7 @@ texts! {
     STILL_SPREADING = "an earlier read returned that write before it had reached a quorum; read with R = N, since no smaller quorum prevents this";
     small_quorums(r, w, n) = "R = {r} and W = {w} need not overlap with N = {n}; choose R + W > N";
     FALLBACKS = "a sloppy quorum used fallback nodes in place of primaries; use mode=strict";
-    LOCAL_QUORUMS = "local quorums overlap only within one zone; read in the zone of the write, or use mode=strict";
+    LOCAL_QUORUMS = "local quorums overlap only within one zone whose replicas are fewer than R + W; read in the zone of the write, raise R or W, or use mode=strict";
     REPLICAS_CHANGED = "the replicas that responded had not received it yet; raise R or W, or let membership changes and repair finish";
     NO_ORDER = "replicas apply concurrent or unacknowledged writes at different times; use a consensus protocol if you need one order";
     CLONE = "`reuse` gave two processes one identity; start every process with a new identity";

@@ -208,6 +208,10 @@ impl Availability {
                     self.epochs.insert(client, *epoch);
                 }
             }
+            // After a forward or a retry, the client only learns that the outcome is unknown.
+            Fact::Refuses { request, why: Refusal::BadContext(_) } => {
+                self.open.remove(request);
+            }
             Fact::Coordinates { request, .. }
             | Fact::Refuses { request, .. }
             | Fact::HandsOn { request, .. }
