@@ -1,4 +1,5 @@
-//! Repairs and replacements report how they end, or what they wait for.
+//! Repairs and replacements report how they end or what they wait for, and the hint window ends on
+//! time.
 
 use dynamo_core::NodeId;
 use dynamo_sim::transcript::rows;
@@ -92,5 +93,26 @@ fn the_dead_node_does_not_excuse_a_removal_that_never_completes() {
         assert_eq!(membership(dynamo_lab::judge(&script).findings).status, Status::Holds);
         let found = membership(dynamo_lab::judge_with::<Wrapped<NeverGives>>(&script).findings);
         assert_eq!(found.status, Status::Violated, "{found}");
+    }
+}
+
+#[test]
+fn a_clock_step_neither_closes_nor_opens_the_hint_window() {
+    let ring = r#"positions="A: 10, B: 30, C: 50, D: 70, E: 90" key-positions="k: 5""#;
+    let put = |step: &str, at: &str| {
+        let run = Run::new(script(&format!(
+            "nodes=5 {ring} max-hint-window=5s; at 32s crash B; at 32s crash C; \
+             at 32.05s clock A {step}; at {at} c1 put k v via A; until 51s"
+        )));
+        assert_eq!(dynamo_lab::judge(run.script()).violation(), None);
+        (rows_with(&run, "c1 ="), rows_with(&run, "as a hint").lines().count())
+    };
+    for step in ["+0s", "+30s", "-30s", "+1d", "-1d"] {
+        for inside in ["32.1s", "35.5s"] {
+            assert_eq!(put(step, inside), ("c1 = c1.1 ok |".into(), 2), "{step} {inside}");
+        }
+        for after in ["38s", "50s"] {
+            assert_eq!(put(step, after).1, 0, "{step} {after}");
+        }
     }
 }

@@ -13,6 +13,8 @@
 //! heartbeats without an answer. Any message ends the silence, but only pongs are samples; otherwise
 //! a busy peer would get less time than a quiet one. All arithmetic is in whole numbers.
 
+mod outages;
+
 use alloc::collections::VecDeque;
 
 use crate::collections::Map;
@@ -92,6 +94,7 @@ pub fn phi(silence: Duration, mean: Duration) -> u64 {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Heartbeats {
     peers: Map<NodeId, Arrivals>,
+    outages: outages::Outages,
     /// They are sent for the phi detector, and to measure outages for the hint window.
     are_sent: bool,
 }
@@ -99,7 +102,7 @@ pub(super) struct Heartbeats {
 impl Heartbeats {
     /// How long a peer has not been heard.
     pub(super) fn silence(&self, peer: NodeId, now: LocalTime) -> Duration {
-        self.peers.get(&peer).map_or(Duration::ZERO, |arrivals| now.since(arrivals.heard))
+        self.outages.silence(peer, now)
     }
 }
 
@@ -113,7 +116,9 @@ impl Node {
         self.heartbeats.are_sent = self.uses_phi() || self.config.max_hint_window.is_some();
         if self.heartbeats.are_sent {
             let period = self.config.probe_every.as_micros().max(1);
-            effects.arm(Timer::Heartbeat, Duration::micros(1 + chance % period));
+            let first = Duration::micros(1 + chance % period);
+            self.heartbeats.outages.restart(self.now, first);
+            effects.arm(Timer::Heartbeat, first);
         }
     }
 
@@ -135,6 +140,7 @@ impl Node {
             return;
         }
         let (now, every) = (self.now, self.config.probe_every);
+        self.heartbeats.outages.hear(from, now);
         let was_down = self.detector.is_suspect(from);
         let new = || Arrivals::expected(now, every);
         let arrivals = self.heartbeats.peers.entry(from).or_insert_with(new);
@@ -162,7 +168,9 @@ impl Node {
     pub(super) fn heartbeat(&mut self, effects: &mut Effects) {
         let ring = self.membership.ring.clone();
         let (now, every) = (self.now, self.config.probe_every);
+        self.heartbeats.outages.tick(now, every);
         for node in ring.members().iter().map(|member| member.node) {
+            self.heartbeats.outages.watch(node);
             let new = || Arrivals::expected(now, every);
             let arrivals = self.heartbeats.peers.entry(node).or_insert_with(new);
             // Nodes that seem down are probed already.

@@ -1,7 +1,7 @@
 //! A coordinator sends no hint while hinted handoff is off, and none for a node that has been down
 //! for longer than the hint window.
 
-use dynamo_core::collections::{Map, Set};
+use dynamo_core::collections::Map;
 use dynamo_core::{Duration, Endpoint, NodeId, Store, Subject};
 use dynamo_sim::machine::MachineFault;
 use dynamo_sim::{Command, Finding, Time, TraceEvent};
@@ -15,8 +15,7 @@ pub(super) struct Policy {
     last_heard: Map<NodeId, Time>,
     /// The last event after which a coordinator may measure outages anew.
     disturbed: Time,
-    /// Nodes whose clock was set. It may stand still at zero.
-    skewed: Set<NodeId>,
+    has_clock_step: bool,
 }
 
 impl Policy {
@@ -31,11 +30,9 @@ impl Policy {
         }
         match &step.record.event {
             TraceEvent::CommandApplied {
-                command: Command::Machine(node, MachineFault::Clock(_)),
+                command: Command::Machine(_, MachineFault::Clock(_)),
                 ..
-            } => {
-                self.skewed.insert(*node);
-            }
+            } => self.has_clock_step = true,
             TraceEvent::CommandApplied { command, .. }
                 if !matches!(command, Command::Operation(_)) =>
             {
@@ -58,11 +55,11 @@ impl Policy {
                     .get(&owner)
                     .map_or(self.disturbed, |it| self.disturbed.max(*it));
                 // A coordinator starts to measure with its first heartbeat, and decides when it
-                // takes the request.
-                let slack = config.probe_every.as_micros() + config.deadline.as_micros();
+                // takes the request. A clock that is set can hide one more heartbeat period.
+                let periods = if self.has_clock_step { 2 } else { 1 };
+                let slack = periods * config.probe_every.as_micros() + config.deadline.as_micros();
                 let has_passed = |window: Duration| {
                     cluster.is_down(owner)
-                        && !matches!(name.from, Endpoint::Node(from) if self.skewed.contains(&from))
                         && cluster.memberships.newest().ring.member(owner).is_some()
                         && cluster.unsettled().is_none()
                         && now.since(heard).as_micros()
