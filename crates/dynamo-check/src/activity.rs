@@ -2,7 +2,7 @@
 
 use dynamo_core::collections::Map;
 use dynamo_core::node::sync::{Compare, Places};
-use dynamo_core::{Key, Message, RequestId, Store};
+use dynamo_core::{Fact, Key, Message, RequestId, Store};
 use dynamo_sim::machine::MachineFault;
 use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::{Command, EventId, Record, TraceEvent};
@@ -31,6 +31,7 @@ pub(crate) struct Activity {
     pub(crate) hints: u32,
     pub(crate) changes: u32,
     pub(crate) repairs: u32,
+    pub(crate) completed_repairs: u32,
     pub(crate) exchanges: u32,
     pub(crate) has_clone: bool,
     pub(crate) has_corruption: bool,
@@ -72,6 +73,9 @@ impl Activity {
                 let begins =
                     matches!(**message, Message::Compare(Compare { at: Places::Roots(_), .. }));
                 self.exchanges += u32::from(begins);
+            }
+            TraceEvent::Noted { fact: Fact::RepairEnded { failed: None, .. }, .. } => {
+                self.completed_repairs += 1
             }
             TraceEvent::MessageAltered { .. } => self.has_corruption = true,
             _ => {}

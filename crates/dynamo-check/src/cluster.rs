@@ -213,7 +213,10 @@ impl Cluster {
 
     /// A member or joining node that is down or has a machine fault.
     fn impaired(&self) -> Option<NodeId> {
-        self.members().into_iter().find(|node| !self.works(*node))
+        // A node that is being removed is meant to be down, so any other is named first.
+        let is_removed =
+            |node: &NodeId| self.memberships.stored().any(|(_, it)| it.is_removed(*node));
+        self.members().into_iter().filter(|node| !self.works(*node)).min_by_key(is_removed)
     }
 
     /// Whether a node is up and has no machine fault.

@@ -16,7 +16,7 @@ use core::fmt;
 use core::str::FromStr;
 
 use dynamo_core::Change;
-use dynamo_sim::script::{FIELDS, Line, OperationKind, SETTINGS, Trigger, nearest};
+use dynamo_sim::script::{FIELDS, Line, OperationKind, SETTINGS, Trigger, nearest, setting_name};
 use dynamo_sim::settings::Settings;
 use dynamo_sim::{Command, Moment, Script, Seed, Setup};
 use dynamo_words as say;
@@ -48,6 +48,7 @@ impl FromStr for Axis {
     fn from_str(text: &str) -> Result<Axis, String> {
         let (name, values) = text.split_once('=').ok_or(say::experiment::AXIS)?;
         let name = name.trim().to_ascii_lowercase();
+        let name = setting_name(&name).map_or(name, String::from);
         if !names().any(|it| it == name) {
             return Err(match nearest(&name, names()) {
                 Some(meant) => say::script::did_you_mean(name, meant),

@@ -116,3 +116,34 @@ fn a_clock_step_neither_closes_nor_opens_the_hint_window() {
         }
     }
 }
+
+#[test]
+fn a_result_says_what_it_left_out_or_waits_for() {
+    let result = |text: &str, check: &str| {
+        let found = dynamo_check::findings(&Run::new(script(text)));
+        found.iter().find(|it| it.check == check).expect("a check").to_string()
+    };
+    let put = "at 0s c1 put basket v via n1";
+    let results = [
+        result(&format!("; {put}; at 1s repair n1; at 1.005s crash n1"), "repair"),
+        result(&format!("; {put}; at 1s crash n2; at 1s repair n1"), "repair"),
+        result(&format!("; {put}; at 1s repair n1; until 1.005s"), "repair"),
+        result(&format!("; {put}; at 1s repair n1; at 1s join n6"), "repair"),
+        result(
+            &format!("max-hint-window=5s; at 0s partition n1 from n3; {put}; at 1s heal"),
+            "hints",
+        ),
+        result("nodes=3; at 0s decommission n1", "membership"),
+        result(STALLED, "membership"),
+        result(STALLED, "convergence"),
+    ];
+    expect![[r#"
+        ok repair: no read could be checked; the repair of n1 was not checked, because a crash interrupted it; repeat `repair n1`.
+        ok repair: no read could be checked; the repair of n1 was not checked, because it failed at n2; repeat `repair n1` once n2 is healthy.
+        ok repair: no read could be checked; the repair of n1 was not checked, because it is still running; run longer.
+        ok repair: repairs updated the stale replicas and no others (checked: 1 manual repair and no successful reads); the result of the repair of n1 was not checked, because the membership changed meanwhile; repeat `repair n1`.
+        ok hints: every hint was delivered (checked: 1 hint; not checked: the hint window of 1 hint whose primary was not a crashed member of a stable ring).
+        ok membership: nothing was checked, since the check leaves out the reason for 1 rejection.
+        not-yet-due membership: for `replace n2 with n4`, the change waits for n4, which is down; restart n4, or give it up with `remove n4`.
+        not-yet-due convergence: the check waits because n4 is down; restart or remove it."#]].assert_eq(&results.join("\n"));
+}

@@ -177,3 +177,10 @@ fn a_term_in_the_wrong_place_says_what_to_write() {
         line 3, column 22: expected a new name for the replacement (to rebuild B under its own name, use `wipe B`, `restart B` and `repair B`), found B
         line 3, column 23: expected a new name for the replacement (to rebuild N2 under its own name, use `wipe N2`, `restart N2` and `repair N2`), found N2"#]].assert_eq(&errors.join("\n"));
 }
+
+#[test]
+fn an_axis_accepts_aliases() {
+    let axes = ["rf=5", "r=one,quorum,all"].map(|axis| axis.parse().unwrap());
+    let cells = dynamo_lab::Experiment::new(&script(""), &axes).unwrap().cells;
+    assert_eq!(cells.iter().map(|it| it.script.setup.quorum.r()).collect::<Vec<_>>(), [1, 3, 5]);
+}

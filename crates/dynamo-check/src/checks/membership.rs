@@ -210,6 +210,17 @@ impl Check for MembershipCheck {
                     (Some(change.clone()), Some(operation::wrongly_rejected(why)));
                 step.report(None, Finding { change, detail, ..step.breach() });
             }
+            TraceEvent::CommandRefused {
+                command: Command::Membership { change, .. },
+                why: Refused::Membership(why),
+                ..
+            } if !matches!(
+                (change, why),
+                (_, BadChange::Member(_)) | (Change::Remove(_), BadChange::NoMember(_))
+            ) =>
+            {
+                step.skip(1)
+            }
             // An order that its node had not stored dies with it.
             TraceEvent::NodeCrashed { node } => {
                 self.unheard.clear();

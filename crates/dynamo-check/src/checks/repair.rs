@@ -21,10 +21,11 @@ use dynamo_core::{
     Endpoint, Message, MessageName, NodeId, Operation, Outcome, RequestId, Shared, Subject, Timer,
     Versions,
 };
-use dynamo_sim::{EventId, Finding, Time, TraceEvent};
+use dynamo_sim::{EventId, Finding, Status, Time, TraceEvent};
 use dynamo_words::mechanism;
 
 use crate::check::{Check, Step};
+use crate::known::Known;
 
 /// The name in run texts and links.
 pub const NAME: &str = "repair";
@@ -114,6 +115,11 @@ impl Repair {
 impl Check for Repair {
     fn name(&self) -> &'static str {
         NAME
+    }
+
+    fn eventually(&self, _: Time, known: &Known) -> Option<Finding> {
+        let detail = Some(self.manual.left_out(known)?);
+        Some(Finding { detail, ..Finding::plain(NAME, Status::Holds) })
     }
 
     fn see(&mut self, step: &mut Step) {

@@ -3,7 +3,7 @@
 use alloc::string::String;
 
 use dynamo_core::Versioning;
-use dynamo_words::{amount, common, holds as say, verdict};
+use dynamo_words::{amount, common, holds as say, operation, verdict};
 
 use crate::known::Known;
 
@@ -34,8 +34,8 @@ pub(super) fn sentence(
         "provenance" => (say::PROVENANCE, writes),
         "identity" => (say::IDENTITY, writes),
         "quorum" => (say::QUORUM, of(it.acknowledged + it.reads, amount::successes)),
-        "repair" if it.repairs > 0 => {
-            (say::REPAIR, (it.repairs, common::and(amount::repairs(it.repairs), reads.1)))
+        "repair" if let repairs @ 1.. = it.completed_repairs => {
+            (say::REPAIR, (repairs, common::and(amount::repairs(repairs), reads.1)))
         }
         "repair" => (if config.read_repair { say::REPAIR } else { say::REPAIR_OFF }, reads),
         "hints" => (say::HINTS, of(it.hints, amount::hints)),
@@ -53,6 +53,9 @@ pub(super) fn sentence(
     if let Some(note) = note {
         return Some(match count {
             0 => verdict::noted(verdict::NONE_CHECKED, note),
+            _ if let Some(rest) = left_out(check, skipped, known) => {
+                verdict::noted(verdict::partly_checked(property, checked, rest), note)
+            }
             _ => verdict::noted(verdict::checked(property, checked), note),
         });
     }
@@ -73,6 +76,8 @@ fn left_out(check: &str, skipped: u32, known: &Known) -> Option<String> {
         }
         "overlap" if it.stale_reads > 0 => say::not_overlapping(amount::stale(it.stale_reads)),
         "repair" if it.repairs > 0 && !has_dots => say::MANUAL_REPAIRS.into(),
+        "hints" if skipped > 0 => operation::windows(skipped),
+        "membership" if skipped > 0 => operation::rejections(skipped),
         "repair" if skipped > 0 => say::interrupted(amount::reads(skipped)),
         "register" if it.reads_with_siblings > 0 => {
             say::with_siblings(amount::reads(it.reads_with_siblings))

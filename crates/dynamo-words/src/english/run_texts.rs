@@ -237,6 +237,21 @@ texts! {
     wrongly_rejected(why) = "the change was rejected for a reason that no node's ring supports: {why}";
     repair_missed(repairer, node) =
         "the repair of {repairer} reported success although {node} still lacks the write";
+    repair_running(node) = "the repair of {node} was not checked, because it is still running; run longer";
+    repair_abandoned(node) =
+        "the repair of {node} was not checked, because a crash interrupted it; repeat `repair \
+         {node}`";
+    repair_failed(node, at) =
+        "the repair of {node} was not checked, because it failed at {at}; repeat `repair {node}` \
+         once {at} is healthy";
+    repair_disturbed(node) =
+        "the result of the repair of {node} was not checked, because the membership changed \
+         meanwhile; repeat `repair {node}`";
+    windows(count) = {
+        1 => "the hint window of 1 hint whose primary was not a crashed member of a stable ring",
+        _ => "the hint window of {count} hints whose primary was not a crashed member of a stable ring",
+    };
+    rejections(count) = { 1 => "the reason for 1 rejection", _ => "the reasons for {count} rejections" };
     hint_while_off(node) = "a hint for {node} was sent although hinted handoff is off";
     hint_after_window(node, window) =
         "a hint for {node} was sent although it had been down for longer than \

@@ -59,12 +59,16 @@ impl Policy {
                 let periods = if self.has_clock_step { 2 } else { 1 };
                 let slack = periods * config.probe_every.as_micros() + config.deadline.as_micros();
                 let has_passed = |window: Duration| {
-                    cluster.is_down(owner)
-                        && cluster.memberships.newest().ring.member(owner).is_some()
-                        && cluster.unsettled().is_none()
-                        && now.since(heard).as_micros()
-                            > window.as_micros() + slack + window.as_micros() / 100
+                    now.since(heard).as_micros()
+                        > window.as_micros() + slack + window.as_micros() / 100
                 };
+                // Only a crash tells when an outage began for every coordinator.
+                let is_measurable = cluster.is_down(owner)
+                    && cluster.memberships.newest().ring.member(owner).is_some()
+                    && cluster.unsettled().is_none();
+                if config.max_hint_window.is_some() && !is_measurable {
+                    return step.skip(1);
+                }
                 if config.max_hint_window.is_none_or(has_passed) {
                     let name = cluster.setup().name(owner);
                     let detail = match config.max_hint_window {

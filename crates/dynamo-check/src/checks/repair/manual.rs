@@ -1,6 +1,8 @@
 //! When a manual repair of a node ends with success, every primary of the node's keys has all that
 //! any of them had when it began.
 
+use alloc::string::String;
+
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{Fact, Key, NodeId, RequestId, Store, Versioning};
 use dynamo_sim::disk::DiskFault;
@@ -17,6 +19,16 @@ pub(super) struct ManualRepairs {
     running: Map<NodeId, Map<Key, Set<RequestId>>>,
     /// Bad sectors that are not repaired. The tree of a peer does not show them.
     rotten: Set<(Key, NodeId)>,
+    /// The nodes whose last repair has not ended with a checked success, and why.
+    unchecked: Map<NodeId, Unchecked>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Unchecked {
+    Running,
+    Abandoned,
+    FailedAt(NodeId),
+    RingChanged,
 }
 
 impl ManualRepairs {
@@ -36,18 +48,45 @@ impl ManualRepairs {
                 self.running.iter_mut().for_each(|(_, keys)| drop(keys.remove(&change.key)));
             }
         }
+        if let TraceEvent::NodeCrashed { node } = &step.record.event
+            && self.unchecked.get(node) == Some(&Unchecked::Running)
+        {
+            self.unchecked.insert(*node, Unchecked::Abandoned);
+        }
         let TraceEvent::Noted { node, fact } = &step.record.event else { return };
         match fact {
             Fact::RepairBegun { .. } => self.begin(*node, known),
             Fact::RepairEnded { failed, .. } => {
                 let due = self.running.remove(node).filter(|_| failed.is_none());
+                let has_dots = known.cluster.setup().config.versions == Versioning::Dotted;
+                match failed {
+                    Some(at) => self.unchecked.insert(*node, Unchecked::FailedAt(*at)),
+                    None if due.is_none() && has_dots => {
+                        self.unchecked.insert(*node, Unchecked::RingChanged)
+                    }
+                    None => self.unchecked.remove(node),
+                };
                 due.into_iter().flatten().for_each(|(key, puts)| judge(*node, key, &puts, step));
             }
             _ => {}
         }
     }
 
+    /// Names a repair that was left out, why, and the remedy.
+    pub(super) fn left_out(&self, known: &Known) -> Option<String> {
+        let name = |node| known.cluster.setup().name(node);
+        let (node, why) = self.unchecked.iter().next()?;
+        let node = name(*node);
+        Some(match why {
+            Unchecked::Running => operation::repair_running(node),
+            Unchecked::Abandoned => operation::repair_abandoned(node),
+            Unchecked::FailedAt(at) => operation::repair_failed(node, name(*at)),
+            Unchecked::RingChanged => operation::repair_disturbed(node),
+        })
+    }
+
     fn begin(&mut self, node: NodeId, known: &Known) {
+        self.unchecked.insert(node, Unchecked::Running);
         let membership = known.transitions.membership();
         // Other kinds of versions drop writes when they merge.
         if known.cluster.setup().config.versions != Versioning::Dotted
