@@ -74,10 +74,10 @@ journey("a write is flagged from the time it is lost", async ({ page }) => {
   await card(page).locator(".root-cause").getByText("Disk faults destroyed every copy").waitFor();
 });
 
-journey("with last write wins, a put says which write it has cost", async ({ page }) => {
-  await open(page, "nodes=3 versions=lww; at 0s c1 put basket milk; at 1s c2 put basket tea", 2);
+journey("with last write wins, a put that loses to a clock that is ahead says so", async ({ page }) => {
+  await open(page, "nodes=3 versions=lww; at 0s clock n1 +10s; at 0s c1 put basket milk via n1; at 1s c2 put basket tea via n2", 2);
   await select(page, "c2");
-  assert.match(await said(page), /Concurrent with A: c2 had not read the key\. Write lost A was acknowledged/);
+  assert.match(await said(page), /Concurrent with A: c2 had not read the key\. Write lost B was acknowledged/);
 });
 
 journey("a missed own write and a resurrected value are flagged", async ({ page }) => {

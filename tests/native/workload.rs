@@ -134,7 +134,10 @@ fn what_a_workload_may_be_is_told() {
         ("workload skew=2", "a whole number from 0 to 1"),
         ("workload length=18446744073709551615us", "rate x length of at most 5000 operations"),
         ("workload rate=5 rate=6", "each field once"),
-        ("workload c1", "clients=3, rate=20, reads=0.5, keys=5, skew=1, length=10s or deletes=0.1"),
+        (
+            "workload c1",
+            "clients=3, rate=20, reads=0.5, keys=5, skew=1, length=10s, deletes=0.1 or off",
+        ),
         ("workload deletes=2", "a fraction from 0 to 1, such as 0.5"),
     ] {
         assert_eq!(line.parse::<dynamo_sim::Command>().unwrap_err().expected, told, "{line}");

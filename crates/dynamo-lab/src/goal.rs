@@ -143,7 +143,7 @@ impl GoalWatcher {
 
     /// An acknowledged put that no disk covers.
     fn lost(&self, key: &Key) -> Option<RequestId> {
-        self.oracle.puts.missing_from(&self.oracle.live(key), key).first().copied()
+        self.oracle.lost(key).first().copied()
     }
 
     fn is_missing(&self, put: RequestId, siblings: &Set<RequestId>) -> bool {

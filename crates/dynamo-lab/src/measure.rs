@@ -250,7 +250,7 @@ impl Meter {
                 spread.push((*put, now.since(*since).as_micros()));
             }
         }
-        let lost = puts.missing_from(&self.oracle.live(key), key);
+        let lost = self.oracle.lost(key);
         for (put, took) in spread {
             self.spreading.remove(&put);
             self.note(Measure::Spread, Some(took), id);

@@ -97,7 +97,7 @@ pub static QUESTIONS: [Question; 13] = [
     question!("read-latency", ["r=1..3"], Shows::Percentiles(Measure::Get), 100),
     question!("write-latency", ["w=1..3"], Shows::Percentiles(Measure::Put), 100),
     question!("balance", ["tokens=1,4,16,64", "strategy=1..3"], Shows::Balance, 3),
-    question!("last-write-wins", ["clients=1,2,5,10", "versions=lww,dotted"], Shows::Lost, 100),
+    question!("last-write-wins", ["rate=50,100,200", "versions=lww,dotted"], Shows::Lost, 100),
     question!("hints", ["hint-scan-every=500ms,2s,10s"], Shows::UpTo(Measure::Hint), 300),
     question!("news", ["nodes=5,20,60"], Shows::UpTo(Measure::News), 50),
     question!("repair", ["exchange-every=1s,5s,never"], Shows::UpTo(Measure::Spread), 300),

@@ -1,10 +1,5 @@
 //! What several parts say.
 
-#[path = "guarantees.rs"]
-mod guarantees;
-
-pub use guarantees::*;
-
 texts! {
     /// Small words that stand everywhere.
     mod common;

@@ -73,3 +73,41 @@ texts! {
     TEXT = "Script";
     TIME = "Time and speed";
 }
+
+texts! {
+    #[deprecated = "The page no longer shows this text."]
+    mod finding;
+
+    concerns(promise, what, rest) = "{promise} Affected: {what}.{rest}";
+    judged_after(promise, more) =
+        "{promise} Checked after another {more} ms without faults or writes.";
+    judged_once_healed(promise) =
+        "{promise} Checked once all nodes and links are up and message loss has stopped.";
+    missed_by(get) = "missed by {get}";
+    seen_times(promise, times, rest) = "{promise} Anomalies: {times}.{rest}";
+    waits_for(node) = "waiting for {node}";
+}
+
+texts! {
+    #[deprecated = "The page no longer shows this text."]
+    mod layout;
+
+    SAME_COUNT = "a list with the same number of tokens for every node";
+    scale_above(last) = "greater than the highest position, {last}";
+}
+
+texts! {
+    #[deprecated = "The page no longer shows this text."]
+    mod reason;
+
+    CHANGE_LOST = "the change was lost in a crash or wipe before it spread; issue it again";
+    HINT_FORBIDDEN = "a hint was sent although hinted handoff is off or the hint window has passed";
+    REPAIR_INCOMPLETE = "a manual repair reported success, but this replica still lacks the write";
+}
+
+texts! {
+    #[deprecated = "The page no longer shows this text."]
+    mod views;
+
+    reason(why) = " Reason: {why}.";
+}

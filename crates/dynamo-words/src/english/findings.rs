@@ -2,21 +2,13 @@
 
 texts! {
     /// What the checks find.
-    mod finding;
+    mod finding + deprecated;
 
     settled(took, bound) =
         " Settled {took} ms after the last action; checked after a quiet period of {bound} ms.";
-    judged_once_healed(promise) =
-        "{promise} Checked once all nodes and links are up and message loss has stopped.";
-    judged_after(promise, more) =
-        "{promise} Checked after another {more} ms without faults or writes.";
-    seen_times(promise, times, rest) = "{promise} Anomalies: {times}.{rest}";
     READING = "Checking the run …";
     broken_at(events) = "Seen at {events}";
     key(key) = "key {key}";
-    missed_by(get) = "missed by {get}";
-    waits_for(node) = "waiting for {node}";
-    concerns(promise, what, rest) = "{promise} Affected: {what}.{rest}";
 }
 
 texts! {

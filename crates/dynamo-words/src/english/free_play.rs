@@ -47,7 +47,7 @@ texts! {
 
 texts! {
     /// The live views beside the ring.
-    mod views;
+    mod views + deprecated;
 
     NAME = "Live views";
     REPLICAS = "Replicas";
@@ -55,7 +55,6 @@ texts! {
     MERKLE = "Merkle";
     GOSSIP = "Gossip";
     unknown(name, names) = "There is no view “{name}”. In the link, set view to one of: {names}.";
-    reason(why) = " Reason: {why}.";
     not_written(key) = "{key} has not been written yet.";
 
     ALL_KEYS = "All keys";

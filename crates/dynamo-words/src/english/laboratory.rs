@@ -114,8 +114,8 @@ texts! {
          membership metadata with 30 nodes and far more keys. With only 1,000 keys, every \
          strategy is slightly unbalanced here.";
     LAST_WRITE =
-        "Clients perform read-modify-write updates. An acknowledged write is lost if it is \
-         overwritten by a client that had not read it.";
+        "The clock of n1 is 200 ms ahead. An acknowledged write is lost if an earlier write has a \
+         higher timestamp. An ordinary overwrite is no loss.";
 }
 
 texts! {
@@ -169,7 +169,9 @@ texts! {
     cut_off(count, nodes) = "A partition cuts off {count} of {nodes} nodes with their clients.";
     destroyed(count, nodes) =
         "A data centre with {count} of {nodes} nodes is destroyed, and its clients fail over.";
-    COUNTED = "Requests are counted once the failure has been detected.";
+    COUNTED =
+        "Only requests during the failure count, from its detection on, so the shares are higher \
+         than over a whole run.";
 
     RESULTS = "Configurations";
     CONFIGURATION = "Configuration";
@@ -185,7 +187,7 @@ texts! {
     OTHER_CLIENTS = "Other clients";
     median(latency) = "p50 {latency}";
     interval(low, high) = "{low}–{high}";
-    at_least(low, samples) = "≥ {low}, only {samples} samples";
+    at_least(low, samples) = "at least {low} ({samples} samples)";
     NONE_OBSERVED = "none observed";
     among(samples) = "in {samples}";
     none_at(place, samples, high) = "{place}: none observed in {samples} (below {high})";
@@ -201,19 +203,19 @@ texts! {
 
     target(percentile, millis) = "{percentile}% of reads and of writes succeed within {millis} ms";
     why(configuration, target, lost, stale) =
-        "Choose {configuration}: {target}, and of the rows that achieve this it has, within \
-         sampling error, the fewest lost writes ({lost}) and then the fewest stale reads ({stale}).";
+        "Choose {configuration}: {target}. No row that meets this target has clearly fewer lost \
+         writes ({lost}) or, after that, stale reads ({stale}). Ties go to the stronger guarantee.";
     counts(meeting, rows, marked) =
-        "Rows that meet the target: {meeting} of {rows}. Marked because no other row beats them: \
-         {marked}.";
+        "The target is met by {meeting} of {rows} rows. Those that no other row beats in every \
+         column are marked ({marked}).";
     without_stale_reads(configuration, share) =
-        "{configuration} had no stale reads, but up to {share} of its reads or writes fail or take \
-         longer.";
+        "{configuration} had no stale reads, but up to {share} of its reads or writes miss the \
+         target.";
     TRY_A_FAILURE = "Choose a failure to see how sloppy and strict quorums differ.";
     BORDERLINE = "Its latency is within sampling error of the target, so add more runs.";
     none_meets(target, configuration, share) =
         "No row meets the target that {target}. The closest is {configuration}, where up to \
-         {share} of reads or writes fail or take longer.";
+         {share} of reads or writes miss it.";
     undecided(percentile, needed, count) =
         "Too few samples for a verdict: p{percentile} needs {needed} requests per row, and there \
          are {count}.";

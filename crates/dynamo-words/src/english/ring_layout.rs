@@ -2,7 +2,7 @@
 
 texts! {
     /// What `names`, `scale`, `positions` and `key-positions` expect.
-    mod layout;
+    mod layout + deprecated;
     name(name, most) = "names such as \"A B C\": a letter, then letters, digits or _, at most {most} characters (`{name}` is not one)";
     reserved(name) = "names other than keywords, node IDs and client IDs (`{name}` is one)";
     repeated(item) = "a list without duplicates (`{item}` appears twice)";
@@ -11,8 +11,6 @@ texts! {
     KEY_POSITIONS = "a list such as \"cart: 50, basket: 7\"";
     position(found, last) = "whole numbers from 0 to {last} (`{found}` is not one; scale= sets the range)";
     unknown_node(name) = "a list of nodes from n1 to n64 or from names= (`{name}` is neither)";
-    SAME_COUNT = "a list with the same number of tokens for every node";
-    scale_above(last) = "greater than the highest position, {last}";
     NODES = "nodes=NUMBER with these positions, to say how many of the nodes are members at the start";
     JOIN_POSITION = "the position of a joining node in the setup line, such as positions=\"A: 10, B: 45, C: 72, D: 60\"";
     or_name(expected, names) = "{expected}, or one of {names}";

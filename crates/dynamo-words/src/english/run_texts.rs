@@ -109,7 +109,7 @@ texts! {
     COORDINATOR = "any, first, fastest or asked";
     DETECTOR = "timeouts, phi, contrary or erratic";
     whole_number(least, most) = "a whole number from {least} to {most}";
-    WORKLOAD = "clients=3, rate=20, reads=0.5, keys=5, skew=1, length=10s or deletes=0.1";
+    WORKLOAD = "clients=3, rate=20, reads=0.5, keys=5, skew=1, length=10s, deletes=0.1 or off";
     EACH_FIELD_ONCE = "each field once";
     workload_within(most) = "rate x length of at most {most} operations";
     SETTING =

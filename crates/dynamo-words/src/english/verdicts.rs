@@ -13,7 +13,7 @@ texts! {
 
 texts! {
     /// The reason for the status of a check. A remedy follows after a semicolon.
-    mod reason;
+    mod reason + deprecated;
     down(node) = "the check waits because {node} is down; restart or remove it";
     impaired(node) = "the check waits because {node} is paused, slow or full; end that fault";
     LINKS = "the check waits until all links are healed; add `heal`";
@@ -26,7 +26,6 @@ texts! {
     COORDINATED_TWICE = "the put was coordinated twice, and its second version outlived the write that replaced it";
     STRANDED = "the write survives only on nodes that are no longer members; keep one of them up until it has handed the write off";
     REPAIRING = "anti-entropy has not repaired every key yet; run longer";
-    CHANGE_LOST = "the change was lost in a crash or wipe before it spread; issue it again";
     fetching(node) = "{node} lost its disk and waits for the ring from the other members; keep them up and run longer";
     rejected(why) = "the change was accepted, but another change made it impossible: {why}; issue changes one at a time";
     blocks_tombstones(node) = "the former member {node} blocks tombstone collection";
@@ -41,8 +40,6 @@ texts! {
     FORMER_MEMBER = "a former member served the deleted value before it learned that it was fenced; keep clients away from removed nodes";
     grace_expired(node) = "the tombstone was collected after gc-grace while {node} still stored the value; repair {node} within gc-grace, or raise gc-grace";
     GRACE_AFTER_FAULT = "the tombstone was collected after gc-grace, although a fault had delayed the value or the delete; raise gc-grace";
-    HINT_FORBIDDEN = "a hint was sent although hinted handoff is off or the hint window has passed";
-    REPAIR_INCOMPLETE = "a manual repair reported success, but this replica still lacks the write";
     only_known_to(node) = "only {node} knows of the change, and it is down or can reach no seed; restart it or a seed, or issue the change at a member";
 }
 
