@@ -193,3 +193,8 @@ journey("a lesson links to the paper's figure", { hash: "#lesson=the-ring-and-it
   await onRing(figure, "G").waitFor();
   await figure.close();
 });
+
+journey("an exercise can be solved after playing past its start", { hash: "#lesson=n-r-and-w&step=5" }, async ({ page }) => {
+  await page.evaluate((end) => dynamo.seek(end), END);
+  await readFromN3(page);
+});

@@ -58,7 +58,12 @@ impl Session {
         if !matches!(action, Action::SearchOn | Action::Quiet(_)) {
             next.playback.search = None;
         }
+        let is_command = matches!(action, Action::Do(_) | Action::Preset(_) | Action::Act(_));
+        let has_rewound = is_command && next.rewind_exercise();
         next.apply(action);
+        if has_rewound && next.notice.is_none() {
+            next.say(dynamo_words::exercise::REWOUND.into(), false);
+        }
         next.sync_comparison();
         let was_at_limit = self.is_at_limit() && self.document.run == next.document.run;
         if next.is_at_limit() && !was_at_limit {

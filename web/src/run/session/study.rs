@@ -27,6 +27,26 @@ impl Session {
         self.turn_to(step);
     }
 
+    /// Returns to the start of an exercise if a command now could not count toward it: the playhead
+    /// is before the start, or the student has only watched and the opportunity has passed.
+    pub(super) fn rewind_exercise(&mut self) -> bool {
+        let (document, now) = (self.document.clone(), self.playback.playhead);
+        let Some(study) = document.study.as_ref().filter(|it| !it.is_free) else { return false };
+        let Some(step @ Step { act: Act::Goal(_), .. }) = study.lesson.steps.get(study.step) else {
+            return false;
+        };
+        let start = study.begins(study.step);
+        let is_late = || {
+            let is_solvable = |at: Moment| step.is_solvable_at(&study.lesson.script, at.time);
+            document.place == Place::Trunk && !is_solvable(now) && is_solvable(start)
+        };
+        let rewinds = now.time < start.time || (now.time > start.time && is_late());
+        if rewinds {
+            self.pause_at(start);
+        }
+        rewinds
+    }
+
     fn turn_to(&mut self, step: usize) {
         let Some(study) = &mut self.document_mut().study else { return };
         study.step = step.min(study.lesson.steps.len());
