@@ -109,7 +109,7 @@ pub(crate) fn clause(breach: &Finding, predicate: &str, cause: &str, known: &Kno
 /// A fault as the cause of a breach of this check.
 pub(crate) fn fault(fault: Fault, check: &str, known: &Known) -> String {
     match fault {
-        Fault::Disk(_) if check == crate::checks::resurrection::NAME => reason::BACKUP.into(),
+        Fault::Disk(_) if check == "resurrection" => reason::BACKUP.into(),
         Fault::Disk(fault) => disk_fault(fault, None, known),
         Fault::OldWrite => reason::OLD_WRITE.into(),
         Fault::ForgedContext => reason::FORGED.into(),

@@ -7,7 +7,7 @@ use std::fs;
 fn the_stage_has_no_import_cycle() {
     let folder = fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/src/stage")).unwrap();
     let mut imports: BTreeMap<String, Vec<String>> = BTreeMap::new();
-    for path in folder.map(|entry| entry.unwrap().path()) {
+    for path in folder.map(|entry| entry.unwrap().path()).filter(|it| it.is_file()) {
         let source = fs::read_to_string(&path).unwrap();
         let words = |text: &str| -> Vec<String> {
             text.split(|c: char| !c.is_alphanumeric() && c != '_').map(String::from).collect()

@@ -1,4 +1,4 @@
-//! All user-facing text of the playground.
+//! The text of the page and the transcripts.
 //!
 //! Other crates choose which message to show; this one holds the wording. A language is a module,
 //! such as `english.rs` with its submodules in `english/`. To translate, replace that module; the

@@ -80,7 +80,7 @@ pub(super) fn script(seed: u64) -> Vec<u8> {
 fn bookmark(seed: u64) -> Bookmark {
     Bookmark {
         moment: Moment { time: Time(seed % 10_000_000), after: seed as u32 % 3 },
-        key: keys().nth(seed as usize % 4),
+        key: keys().take(3).nth(seed as usize % 4),
         pick: PickName::new(["n1", "c1.2", ""][seed as usize % 3]),
         eyes: (seed % 5 == 1).then_some(NodeId(seed as u16 % 4)),
     }
@@ -118,7 +118,7 @@ pub(super) fn link(seed: u64) -> Vec<u8> {
 
 /// The keys of random worlds.
 pub(super) fn keys() -> impl Iterator<Item = Key> {
-    (1..=3).filter_map(|number| Key::new(format!("k{number}")).ok())
+    (1..=10).filter_map(|number| Key::new(format!("k{number}")).ok())
 }
 
 /// A token behind its checksum.

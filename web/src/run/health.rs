@@ -8,11 +8,12 @@ use dynamo_lab::health::{Timeline, interval_for};
 use dynamo_scene::stage::Summary;
 use dynamo_sim::explain::Question;
 use dynamo_sim::script::Workload;
-use dynamo_sim::{Command, EventId, Script, Time, View};
+use dynamo_sim::{EventId, Time, View};
 use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::run::document::Document;
+use crate::run::index::{has_workload, workloads};
 use crate::run::session::{Action, Session};
 use crate::run::shared::SharedRun;
 use crate::words;
@@ -42,18 +43,6 @@ impl PartialEq for Report {
     fn eq(&self, other: &Self) -> bool {
         std::ptr::eq(self, other)
     }
-}
-
-fn workloads(script: &Script) -> impl Iterator<Item = &Workload> {
-    script.lines.iter().filter_map(|line| match &line.command {
-        Command::Workload(workload) => Some(workload),
-        _ => None,
-    })
-}
-
-/// Whether a script has a workload.
-pub fn has_workload(script: &Script) -> bool {
-    workloads(script).any(|it| !it.is_off())
 }
 
 /// The runs in the order in which they are drawn, and the index of the shown one.

@@ -17,7 +17,7 @@ use dynamo_sim::{Command, EventId, Moment, Run, Time, Trace};
 use itertools::Itertools;
 
 use keys::{Reader, operation_key};
-pub use loads::{FIRST_WORKLOAD_KEY, Loads};
+pub use loads::{FIRST_WORKLOAD_KEY, Loads, has_workload, workloads};
 use story::Narration;
 pub use story::Repair;
 

@@ -11,7 +11,7 @@ use dynamo_sim::View;
 use dynamo_words as say;
 use yew::prelude::*;
 
-use crate::run::health::has_workload;
+use crate::run::index::has_workload;
 use crate::run::session::Action;
 use crate::run::shared::SharedRun;
 use crate::run::shown::written;

@@ -2,10 +2,23 @@
 
 use dynamo_sim::script::Workload;
 use dynamo_sim::trace::{Record, TraceEvent};
-use dynamo_sim::{Command, Moment};
+use dynamo_sim::{Command, Moment, Script};
 
 /// A key that every workload uses.
 pub const FIRST_WORKLOAD_KEY: &str = "k1";
+
+/// The workloads of a script.
+pub fn workloads(script: &Script) -> impl Iterator<Item = &Workload> {
+    script.lines.iter().filter_map(|line| match &line.command {
+        Command::Workload(workload) => Some(workload),
+        _ => None,
+    })
+}
+
+/// Whether a script has a workload.
+pub fn has_workload(script: &Script) -> bool {
+    workloads(script).any(|it| !it.is_off())
+}
 
 /// The workloads that have started, each with its first moment and the moment at which it ends.
 #[derive(Clone, Debug, Default)]

@@ -11,8 +11,7 @@ use dynamo_words as say;
 
 use super::{Action, Session};
 use crate::run::document::Document;
-use crate::run::health::has_workload;
-use crate::run::index::FIRST_WORKLOAD_KEY;
+use crate::run::index::{FIRST_WORKLOAD_KEY, has_workload};
 use crate::run::playback::Playback;
 use crate::run::problems;
 use crate::run::selection::Selection;
