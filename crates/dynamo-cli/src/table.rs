@@ -138,7 +138,7 @@ pub fn csv(results: &[CellResult]) -> String {
     csv::document(&csv_rows(results))
 }
 
-/// The fields of [`csv`], starting with the header.
+/// The fields of [`csv()`], starting with the header.
 pub fn csv_rows(results: &[CellResult]) -> Vec<Vec<String>> {
     let mut columns = parameters(results, "");
     for (_, name, figure) in COLUMNS {

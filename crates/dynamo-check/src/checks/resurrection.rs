@@ -19,7 +19,7 @@ use alloc::vec::Vec;
 
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::node::get::{GetOutcome, GetReply};
-use dynamo_core::{Duration, Endpoint, Key, Message, NodeId, RequestId, Sibling, Versioning};
+use dynamo_core::{Duration, Endpoint, Message, NodeId, RequestId, Sibling, Versioning};
 use dynamo_sim::machine::MachineFault;
 use dynamo_sim::trace::{Access, DiskFault, Ended};
 use dynamo_sim::{Command, EventId, Finding, Record, Time, TraceEvent};
@@ -62,8 +62,8 @@ pub struct Resurrection {
     deletes: Map<RequestId, Time>,
     /// Whether a clock was set, so that nodes may misjudge the age of a tombstone.
     has_skew: bool,
-    /// The acknowledged deletes of each key.
-    acknowledged: Map<Key, Vec<RequestId>>,
+    /// The acknowledged deletes of each key. Plain strings keep this type `Send`.
+    acknowledged: Map<String, Vec<RequestId>>,
     /// Puts that `count_undeleted` has counted.
     undeleted: Set<RequestId>,
     collection: collection::Collection,
@@ -99,7 +99,8 @@ impl Resurrection {
     fn count_undeleted(&mut self, siblings: &[Sibling], since: EventId, step: &mut Step) {
         let (known, oracle) = (step.known, &step.known.oracle);
         for put in siblings.iter().filter(|it| it.value.is_some()).map(|it| it.request) {
-            let deletes = oracle.puts.key_of(put).and_then(|key| self.acknowledged.get(key));
+            let deletes =
+                oracle.puts.key_of(put).and_then(|key| self.acknowledged.get(key.as_str()));
             let is_undone = |delete: &RequestId| {
                 oracle.puts.acknowledged(*delete).is_some_and(|it| it < since)
                     && oracle.resurrects(siblings, put, *delete)
@@ -263,7 +264,7 @@ impl Check for Resurrection {
         let puts = &known.oracle.puts;
         match (ended, puts.key_of(*request)) {
             (Ended::Stored, Some(key)) if self.deletes.contains_key(request) => {
-                self.acknowledged.entry(key.clone()).or_default().push(*request);
+                self.acknowledged.entry(key.as_str().into()).or_default().push(*request);
             }
             (Ended::Found { siblings }, _) => {
                 let values = siblings.iter().filter(|it| it.value.is_some()).map(|it| it.request);

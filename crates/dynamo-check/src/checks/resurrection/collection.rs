@@ -2,7 +2,7 @@
 //! In a cluster that stays healthy, some node tries to collect one within twice that time.
 
 use dynamo_core::collections::Map;
-use dynamo_core::{Key, Operation, RequestId, Store, Versions};
+use dynamo_core::{Operation, RequestId, Store, Versions};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Finding, Time, TraceEvent};
 use dynamo_words::mechanism;
@@ -20,7 +20,6 @@ pub(super) struct Collection {
 #[derive(Clone, Debug)]
 struct Waiting {
     delete: RequestId,
-    key: Key,
     began: Time,
     /// When the key last changed on a disk.
     changed: Time,
@@ -31,7 +30,11 @@ impl Collection {
     pub(super) fn see(&mut self, deletes: &Map<RequestId, Time>, step: &mut Step) {
         let (now, known) = (step.record.moment.time, step.known);
         for change in &known.changes {
-            if let Some(waiting) = self.waiting.as_mut().filter(|it| it.key == change.key) {
+            if let Some(waiting) = self
+                .waiting
+                .as_mut()
+                .filter(|it| known.oracle.puts.key_of(it.delete) == Some(&change.key))
+            {
                 waiting.changed = now;
             }
             let is_young =
@@ -48,10 +51,8 @@ impl Collection {
             TraceEvent::OperationEnded { request, ended: Ended::Stored }
                 if self.waiting.is_none() =>
             {
-                let delete = deletes.get(request).zip(known.oracle.puts.key_of(*request));
-                self.waiting = delete.map(|(began, key)| Waiting {
+                self.waiting = deletes.get(request).map(|began| Waiting {
                     delete: *request,
-                    key: key.clone(),
                     began: *began,
                     changed: now,
                 });
@@ -73,11 +74,12 @@ impl Collection {
             let bound = life.saturating_mul(2).saturating_add(cluster.handoff_bound().as_micros());
             step.record.moment.time.since(it.changed).as_micros() > bound
         };
-        let Some(Waiting { delete, key, began, .. }) = self.waiting.take_if(is_due) else { return };
+        let Some(Waiting { delete, began, .. }) = self.waiting.take_if(is_due) else { return };
+        let Some(key) = known.oracle.puts.key_of(delete) else { return };
         let is_deleted = |node: &_| {
-            known.oracle.at(&key, &(*node, Store::Main)).is_some_and(Versions::is_deleted)
+            known.oracle.at(key, &(*node, Store::Main)).is_some_and(Versions::is_deleted)
         };
-        let owners = cluster.memberships.newest().owners(&key);
+        let owners = cluster.memberships.newest().owners(key);
         if cluster.stable_since() < began
             && cluster.is_healthy()
             && cluster.unsettled().is_none()
