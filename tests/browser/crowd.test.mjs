@@ -53,7 +53,9 @@ journey("who asked for less motion sees a crowd in stills, each complete", { red
 });
 
 journey("captions of a crowd stay until they can be read", async ({ page }) => {
-  await page.evaluate((text) => dynamo.open(text), CROWD);
+  // A workload has no captions of its own.
+  const commands = Array.from({ length: 400 }, (_, index) => `at ${400_100 + 100 * index}us set r=${1 + index % 2}\n`);
+  await page.evaluate((text) => dynamo.open(text), CROWD.replace("until", `${commands.join("")}until`));
   await seek(page, 400_000);
   const changes = await page.evaluate(async () => {
     const captions = document.querySelector(".captions");

@@ -193,7 +193,7 @@ journey("settings in the closed sections of a new cluster take effect, and their
   assert.match(await text(page), /^dynamo 1\nsetup nodes=5 n=3 r=2 w=2 seed=\d+ positions=even disk-write=5ms read-repair=off\n/);
   await page.getByRole("textbox", { name: "N", exact: true }).fill("1");
   await start.click();
-  await page.getByText("R: Expected a number from 1 to N = 1.").waitFor();
+  await page.getByText("R: Expected a number from 1 to N = 1, or one, quorum or all.").waitFor();
 });
 
 // Every render then seems to exceed Yew's time slice, and input overtakes the timer that resumes it.

@@ -26,6 +26,7 @@ use crate::adapters::{api, files, reload, trap};
 use crate::kit::fields::submit_on_click;
 use crate::kit::hooks::{WIDE, find, focus_first, use_focus_return};
 use crate::kit::hooks::{use_media, use_readable, use_window_event};
+use crate::lesson::feedback::feedback;
 use crate::lesson::step::LessonStep;
 use crate::panels::cluster::{ClusterControls, Part};
 use crate::panels::exercise;
@@ -165,7 +166,7 @@ fn Page(props: &PageProps) -> Html {
                 <div class="desk" tabindex="-1">
                     if let Some(study) = session.document.study.clone() {
                         <LessonStep {study} is_over={session.is_step_over()} is_playing={session.playback.playing}>
-                            { exercise::controls(session, shown) }
+                            { exercise::controls(session, shown) }{ feedback(session) }
                         </LessonStep>
                     }
                     if is_free {

@@ -21,6 +21,7 @@ use super::tools::{self, Tools};
 use crate::adapters::address::{self, Form};
 use crate::adapters::files::use_no_drops;
 use crate::kit::hooks::use_size;
+use crate::lesson::feedback::feedback;
 use crate::lesson::grading::use_grading;
 use crate::lesson::step::LessonStep;
 use crate::panels::cluster::ClusterControls;
@@ -92,7 +93,7 @@ pub fn Embed(props: &EmbedProps) -> Html {
                 }
                 if let Some(study) = session.document.study.clone() {
                     <LessonStep is_over={session.is_step_over()} is_playing={session.playback.playing} {study}>
-                        { exercise::controls(session, shown) }
+                        { exercise::controls(session, shown) }{ feedback(session) }
                     </LessonStep>
                 }
                 <RingArea session={session.clone()} shown={shown.clone()} is_drawn_on={false} />

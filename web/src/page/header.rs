@@ -35,9 +35,9 @@ pub fn Header(props: &HeaderProps) -> Html {
         let class = classes!("button", (of == Tool::Runs).then_some("is-wide"));
         let short = (of == Tool::Laboratory).then_some(say::tune::SHORT_NAME);
         html! {
-            <button type="button" {class} aria-label={short.and(Some(name))} aria-expanded={is_open.to_string()} {onclick}>
+            <button type="button" {class} aria-expanded={is_open.to_string()} {onclick}>
                 if let Some(short) = short {
-                    <span class="is-wide">{ name }</span><span class="is-narrow">{ short }</span>
+                    <span class="full-name">{ name }</span><span class="is-narrow" aria-hidden="true">{ short }</span>
                 } else {
                     { name }
                 }

@@ -1,0 +1,39 @@
+//! The feedback on a wrong attempt at an exercise.
+
+use dynamo_lessons::Act;
+use dynamo_sim::Place;
+use dynamo_words as say;
+use yew::prelude::*;
+
+use super::text::Text;
+use crate::kit::hooks::focus_first;
+use crate::run::session::{Action, Reader, Session};
+use crate::run::store::use_dispatch;
+
+/// Why the attempt so far falls short, once the result of the last action is visible.
+pub fn feedback(session: &Session) -> Html {
+    let Session { document, playback, .. } = session;
+    let step = document.study.as_ref().and_then(|it| it.lesson.steps.get(it.step));
+    let Some(step) = step.filter(|it| matches!(it.act, Act::Goal(_))) else { return html! {} };
+    if document.place == Place::Trunk || playback.outcome.is_some() || session.is_step_over() {
+        return html! {};
+    }
+    html! {
+        <div class="lesson-feedback">
+            <b>{ say::exercise::NOT_REACHED }</b>
+            <Text blocks={step.feedback(&document.run.get(), playback.playhead)} />
+            <StartOver />
+        </div>
+    }
+}
+
+#[component]
+fn StartOver() -> Html {
+    let dispatch = use_dispatch();
+    let onclick = Callback::from(move |_: MouseEvent| {
+        // This button is about to disappear.
+        focus_first(".lesson > h2");
+        dispatch.dispatch(Action::Read(Reader::StartsOver));
+    });
+    html! { <button type="button" class="button" {onclick}>{ say::exercise::START_OVER }</button> }
+}
