@@ -46,7 +46,9 @@ impl Samples {
             match &record.event {
                 TraceEvent::MessageSent { message, .. } => self.take_in_message(message),
                 TraceEvent::DiskAsked { operation, .. } => {
-                    if let Operation::Update { slot, context, .. } = operation {
+                    if let Operation::Update { slot, context, .. } = operation
+                        && keys().any(|key| key == slot.key)
+                    {
                         self.contexts.push((slot.key.clone(), context.clone()));
                     }
                     operations.push(operation.clone());
@@ -80,7 +82,7 @@ pub(super) fn script(seed: u64) -> Vec<u8> {
 fn bookmark(seed: u64) -> Bookmark {
     Bookmark {
         moment: Moment { time: Time(seed % 10_000_000), after: seed as u32 % 3 },
-        key: keys().take(3).nth(seed as usize % 4),
+        key: keys().nth(seed as usize % 4),
         pick: PickName::new(["n1", "c1.2", ""][seed as usize % 3]),
         eyes: (seed % 5 == 1).then_some(NodeId(seed as u16 % 4)),
     }
@@ -116,9 +118,9 @@ pub(super) fn link(seed: u64) -> Vec<u8> {
     link.fragment().expect("short enough").into_bytes()
 }
 
-/// The keys of random worlds.
+/// The keys of most random worlds. The decoder of contexts tries each.
 pub(super) fn keys() -> impl Iterator<Item = Key> {
-    (1..=10).filter_map(|number| Key::new(format!("k{number}")).ok())
+    (1..=3).filter_map(|number| Key::new(format!("k{number}")).ok())
 }
 
 /// A token behind its checksum.
