@@ -1,20 +1,18 @@
 // A journey: a claim about the release page, tried in a real Chromium.
 import assert from "node:assert/strict";
-import { after, before } from "node:test";
+import { after } from "node:test";
 import { test } from "./suite.mjs";
 import { launch, opened, openTab, serve } from "./support.mjs";
 
-let browser;
-let site;
-
-before(async () => {
-  site = await serve();
-  browser = await launch();
-});
+// The first test starts the server and the browser. Node skips `after` in a file whose tests are all
+// in another suite, so anything that `before` started would keep that process alive.
+let started;
 
 after(async () => {
-  await browser?.close();
-  site?.stop();
+  // A failed start has already failed the tests.
+  const [site, browser] = await Promise.allSettled(started ?? []);
+  await browser?.value?.close();
+  site?.value?.stop();
 });
 
 // One test: a claim, and a body that receives the opened page. The claim also includes that
@@ -26,6 +24,7 @@ export function journey(claim, optionsOrBody, maybeBody) {
   const body = maybeBody ?? optionsOrBody;
   const { hash = "#open=the-write-that-survives", timeout, ...options } = maybeBody ? optionsOrBody : {};
   test(claim, { timeout }, async () => {
+    const [site, browser] = await Promise.all(started ??= [serve(), launch()]);
     const tab = await openTab(browser, site.origin, options);
     const url = site.url + hash;
     try {

@@ -48,7 +48,8 @@ export async function serve({ folder = DIST, base = BASE, packed = false } = {})
 // `more` are further flags of Chromium.
 export function launch(more = []) {
   const flags = JSON.parse(readFileSync(join(import.meta.dirname, "chromium-flags.json"), "utf8"));
-  return chromium.launch({ executablePath: executable(), args: [...flags, ...more] });
+  // Playwright's handler leaves the process running, and the test runner would wait for it forever.
+  return chromium.launch({ executablePath: executable(), args: [...flags, ...more], handleSIGTERM: false });
 }
 
 // A new tab that writes down whatever goes wrong in it. Requests to anywhere but `origin` are
