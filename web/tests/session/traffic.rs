@@ -66,6 +66,17 @@ fn traffic_plays_in_real_time_and_no_action_stops_it() {
 }
 
 #[test]
+fn automatic_speed_plays_a_heavy_workload_at_a_hundred_requests_per_second() {
+    let load = "at 0s workload clients=24 rate=1000 reads=0.5 keys=40 skew=0 length=1s\n";
+    let script = format!("dynamo 1\nsetup nodes=5 seed=5\n{load}{load}until 1s\n");
+    let session = Session::default().reduce(Action::Open(Box::new(script.parse().unwrap())));
+    let session = session.reduce(Action::Seek(Moment::at(Time(400_000)))).reduce(Action::Pause);
+    let session = watched(session.reduce(Action::Toggle), 2);
+    let played = session.playback.playhead.time.as_micros() - 400_000;
+    assert!((90_000..=100_000).contains(&played), "{played}");
+}
+
+#[test]
 fn default_traffic_lasts_five_minutes_and_says_when_it_reaches_the_limit() {
     let faulty = switched_on().reduce(Action::Preset(Preset::CrashReplica));
     let end = faulty.reduce(Action::Seek(Moment::at(Time(3_000_000_000))));

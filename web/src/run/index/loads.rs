@@ -50,6 +50,11 @@ impl Loads {
         self.running(now).next_back()
     }
 
+    /// The requests per second of all workloads that run at a moment.
+    pub fn rate(&self, now: Moment) -> f64 {
+        self.running(now).map(|it| f64::from(it.rate)).sum()
+    }
+
     /// Whether a workload without a set end runs at a moment.
     pub fn is_live(&self, now: Moment) -> bool {
         self.running(now).any(|it| it.is_unlimited())

@@ -22,6 +22,8 @@ const READABLE: f64 = 8.0;
 /// After this many events without a new line of the script, automatic speed rises: a workload
 /// repeats itself. No example has as many.
 const SPEED_UP_AFTER: f64 = 250.0;
+/// Automatic speed plays at most this many workload requests per real second. Frames stall with more.
+const MOST_REQUESTS: f64 = 100.0;
 /// If events at more instants than this fall into one frame, they are shown together.
 const MOST_IN_A_FRAME: usize = 3;
 /// No more captions than this are counted.
@@ -102,7 +104,8 @@ pub(super) fn tick(session: &mut Session, millis: f64) {
     let pace = if is_automatic { pace(session) } else { 1.0 };
     let hurry = if is_automatic { hurry(&run, now).max(pace) } else { 1.0 };
     // A workload speeds up to real time at most.
-    rate = rate.max((rate * hurry).min(pace));
+    let fastest = pace * MOST_REQUESTS / run.index().loads.rate(now).max(MOST_REQUESTS);
+    rate = rate.max((rate * hurry).min(fastest));
     if is_automatic && next.is_none() {
         // Nothing more happens until the run ends. Behind its end there is no reason to speed up.
         let left =
