@@ -20,3 +20,15 @@ journey("results are sentences, and those that are not ok come first", async ({ 
   const statuses = await rows.evaluateAll((all) => all.map((row) => row.getAttribute("data-status")));
   assert.deepEqual(statuses, ["counted", "not-yet-due", "not-yet-due", ...Array(18).fill("ok")]);
 });
+
+journey("a change that makes local quorums impossible is named above the results", async ({ page }) => {
+  const setup = 'setup nodes=6 n=6 mode=local-quorum zones="east: n1-n3, west: n4-n6"';
+  await page.evaluate((text) => dynamo.open(text), `dynamo 1\n${setup}\nat 1s replicas 3\nuntil 20s\n`);
+  await seek(page, 500_000);
+  await tool(page, "Checks");
+  await page.locator(".finding").first().waitFor();
+  const warning = page.locator("p.error", { hasText: "replicas 3" });
+  assert.equal(await warning.count(), 0);
+  await seek(page, 20_000_000);
+  await warning.waitFor();
+});

@@ -3,6 +3,7 @@
 use dynamo_scene::words::instant;
 use dynamo_sim::EventId;
 use dynamo_sim::explain::Question;
+use dynamo_sim::trace::timeouts;
 use dynamo_words as say;
 use yew::prelude::*;
 
@@ -31,8 +32,18 @@ pub fn Checks(props: &PanelProps) -> Html {
         let parts = reads.then(|| Interval::new(0, move || again.force_update()));
         move || drop(parts)
     });
+    // This reads the whole trace, so it is repeated only once per simulated second.
+    let now = shown.view.moment.time;
+    let warnings = use_memo((shown.run.clone(), now.as_micros() / 1_000_000), |(run, _)| {
+        let run = run.get();
+        match run.script().setup.zones.is_empty() {
+            true => Vec::new(),
+            false => timeouts::warnings(run.script(), run.trace(), now),
+        }
+    });
     html! {
         <>
+            { for warnings.iter().map(|text| html! { <p class="error">{ text }</p> }) }
             if let Some(text) = problems::cut_short(&shown.run) { <p class="error">{ text }</p> }
             if reads { <p class="nothing" data-late="">{ say::finding::READING }</p> }
             <ul class="plain findings">
