@@ -96,7 +96,7 @@ journey("the chart exports as SVG and as CSV with the same totals", { hash: "#fr
   assert.ok(errors === 0 && svg.includes(">partition</text>") && !/(fill|stroke)=""/.test(svg), svg);
 });
 
-journey("a lesson with a workload has the chart, in an embed too", { hash: "#lesson=one-difference-among-many-keys" }, async ({ page, url }) => {
+journey("a lesson step with traffic has the chart, in an embed too", { hash: "#lesson=a-busy-friday&step=9" }, async ({ page, url }) => {
   await chart(page).getByText("n2 down").last().waitFor();
   await page.goto(url.replace("#", "?embed#"));
   await page.locator(".embed").getByRole("region", { name: "Health" }).getByText("n2 down").last().waitFor();

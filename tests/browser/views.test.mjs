@@ -1,4 +1,4 @@
-// The four live views show what the engine did.
+// The live views show what the engine did.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { journey } from "./journey.mjs";
@@ -81,7 +81,7 @@ journey("Versions says who stores each version, and leads to its first write", a
 journey("Merkle follows the comparison down to the differing key, and counts as the engine does", async ({ page }) => {
   await openAt(page, read("../transcripts/a-descent-finds-the-one-key-that-differs.txt").replace("dynamo 1", ""), 1_000_000);
   const panel = await view(page, "Merkle");
-  await panel.getByText("The root hashes differ. Differing subtrees: 1 of 16.").waitFor();
+  await panel.getByText("Differing subtrees: 1 of 16.").waitFor();
   assert.equal(await panel.locator(".subtree.is-different").count(), 2);
   assert.deepEqual(await panel.locator(".leaf .is-different span").allTextContents(), ["fig", "fig"]);
   await seek(page, 2_000_000);
@@ -125,7 +125,7 @@ journey("a link, an embed, a lesson step and the keyboard select a view", { hash
 for (const colorScheme of ["light", "dark"]) {
   journey(`every view is accessible and fits a phone, ${colorScheme}`, { colorScheme, viewport: { width: 360, height: 740 }, hasTouch: true }, async ({ page }) => {
     await openAt(page, `setup nodes=5\nat 0s crash n4\n${FORK}\nat 400ms join n6`, 500_000);
-    for (const name of ["Replicas", "Versions", "Merkle", "Gossip"]) {
+    for (const name of ["Replicas", "Versions", "Merkle", "Gossip", "Charts"]) {
       const panel = await view(page, name);
       await clean(page, name, { part: ".views" });
       assert.ok(await panel.evaluate((it) => it.scrollWidth <= it.clientWidth), name);

@@ -19,6 +19,7 @@ pub mod selection;
 pub mod session;
 pub mod shared;
 pub mod shown;
+pub mod step_view;
 pub mod store;
 pub mod study;
 pub mod things;

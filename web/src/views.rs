@@ -1,11 +1,14 @@
 //! The live views beside the ring, as tabs.
 
 mod gossip;
+mod hashing;
 mod hints;
 mod keys;
+mod latency;
 mod merkle;
 mod replicas;
 mod versions;
+mod walk;
 
 use dynamo_lessons::LiveView;
 use dynamo_words as say;
@@ -14,6 +17,7 @@ use yew::prelude::*;
 use crate::kit::dialog::focus;
 use crate::run::session::Action;
 use crate::run::shown::Shown;
+use crate::run::step_view::Chart;
 use crate::run::store::use_dispatch;
 
 /// The props of [`Views`].
@@ -25,55 +29,101 @@ pub struct ViewsProps {
     pub view: LiveView,
 }
 
+/// A live view, or the charts. Links and lessons select a view, and a lesson may add a chart.
+#[derive(Clone, Copy, PartialEq)]
+enum Tab {
+    View(LiveView),
+    Charts,
+}
+
+impl Tab {
+    fn all() -> Vec<Tab> {
+        LiveView::ALL.into_iter().map(Tab::View).chain([Tab::Charts]).collect()
+    }
+
+    fn id(self) -> String {
+        match self {
+            Tab::View(view) => format!("tab-{}", view.name()),
+            Tab::Charts => "tab-charts".into(),
+        }
+    }
+
+    fn label(self) -> &'static str {
+        match self {
+            Tab::View(LiveView::Replicas) => say::views::REPLICAS,
+            Tab::View(LiveView::Versions) => say::views::VERSIONS,
+            Tab::View(LiveView::Merkle) => say::views::MERKLE,
+            Tab::View(LiveView::Gossip) => say::views::GOSSIP,
+            Tab::Charts => "Charts",
+        }
+    }
+}
+
 /// The tabs and the selected view.
 #[component]
 pub fn Views(ViewsProps { shown, view }: &ViewsProps) -> Html {
-    let shown = shown.clone();
+    let (shown, dispatch) = (shown.clone(), use_dispatch());
+    let (opened, step) = (dispatch.session().document.opened, shown.step_view.step);
+    // The user's tab holds until something else selects a view.
+    let chosen = use_state_eq(|| None::<((LiveView, Option<usize>), Tab)>);
+    let implied = if shown.step_view.chart.is_some() { Tab::Charts } else { Tab::View(*view) };
+    let selected = chosen.filter(|it| it.0 == (*view, step)).map_or(implied, |it| it.1);
+    use_effect_with((*view, step), {
+        let chosen = chosen.clone();
+        move |now| chosen.set(chosen.filter(|it| it.0 == *now))
+    });
+    let on_select = use_callback((*view, step), move |tab: Tab, &(view, step)| {
+        let view = if let Tab::View(view) = tab { view } else { view };
+        chosen.set(Some(((view, step), tab)));
+        dispatch.dispatch(Action::View(view));
+    });
     // What was chosen in a view applies to one key of one document.
-    let opened = use_dispatch().session().document.opened;
-    let key = format!("{opened} {}", shown.focus.as_ref().map_or("", |key| key.as_str()));
-    let body = match view {
-        LiveView::Replicas => html! { <replicas::Replicas {shown} /> },
-        LiveView::Versions => html! { <versions::Versions {key} {shown} /> },
-        LiveView::Merkle => html! { <merkle::Merkle {key} {shown} /> },
-        LiveView::Gossip => html! { <gossip::Gossip {shown} /> },
+    let key = format!("{opened} {step:?} {}", shown.focus.as_ref().map_or("", |key| key.as_str()));
+    let body = match selected {
+        Tab::View(LiveView::Replicas) => html! { <replicas::Replicas {shown} /> },
+        Tab::View(LiveView::Versions) => html! { <versions::Versions {key} {shown} /> },
+        Tab::View(LiveView::Merkle) => html! { <merkle::Merkle {key} {shown} /> },
+        Tab::View(LiveView::Gossip) => html! { <gossip::Gossip {shown} /> },
+        Tab::Charts => charts(&shown),
     };
     html! {
         <section class="views" aria-label={say::views::NAME}>
-            <Tabs selected={*view} />
-            <div id="view" class="view" role="tabpanel" tabindex="0" aria-labelledby={tab_id(*view)}>{ body }</div>
+            <Tabs {selected} {on_select} />
+            <div id="view" class="view" role="tabpanel" tabindex="0" aria-labelledby={selected.id()}>{ body }</div>
         </section>
     }
 }
 
-fn tab_id(view: LiveView) -> String {
-    format!("tab-{}", view.name())
-}
-
-fn label(view: LiveView) -> &'static str {
-    match view {
-        LiveView::Replicas => say::views::REPLICAS,
-        LiveView::Versions => say::views::VERSIONS,
-        LiveView::Merkle => say::views::MERKLE,
-        LiveView::Gossip => say::views::GOSSIP,
+/// The chart that a lesson asks for, or else all that the run has data for.
+fn charts(shown: &Shown) -> Html {
+    let has = |chart| shown.step_view.chart.is_none_or(|it| it == chart);
+    let report = shown.report.clone().filter(|_| has(Chart::Latency));
+    let has_hashing = report.is_none() || has(Chart::Hashing);
+    html! {
+        <>
+            if let Some(report) = report { <latency::Latency {report} /> }
+            if has_hashing { { hashing::chart(shown) } }
+        </>
     }
 }
 
 #[derive(PartialEq, Properties)]
 struct TabsProps {
-    selected: LiveView,
+    selected: Tab,
+    on_select: Callback<Tab>,
 }
 
 #[component]
-fn Tabs(&TabsProps { selected }: &TabsProps) -> Html {
-    let dispatch = use_dispatch();
-    let tabs = LiveView::ALL.map(|view| html! {
-        <button type="button" role="tab" class="tab" id={tab_id(view)} aria-controls="view"
-            aria-selected={(view == selected).to_string()} tabindex={if view == selected { "0" } else { "-1" }}
-            onclick={dispatch.callback::<MouseEvent>(Action::View(view))}>{ label(view) }</button>
-    });
+fn Tabs(TabsProps { selected, on_select }: &TabsProps) -> Html {
+    let (all, selected) = (Tab::all(), *selected);
+    let tabs: Html = all.iter().map(|&tab| html! {
+        <button type="button" role="tab" class="tab" id={tab.id()} aria-controls="view"
+            aria-selected={(tab == selected).to_string()} tabindex={if tab == selected { "0" } else { "-1" }}
+            onclick={on_select.reform(move |_: MouseEvent| tab)}>{ tab.label() }</button>
+    }).collect();
+    let on_select = on_select.clone();
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
-        let (at, count) = (selected as usize, LiveView::ALL.len());
+        let (at, count) = (all.iter().position(|it| *it == selected).unwrap_or(0), all.len());
         let next = match event.key().as_str() {
             "ArrowRight" => (at + 1) % count,
             "ArrowLeft" => (at + count - 1) % count,
@@ -82,8 +132,8 @@ fn Tabs(&TabsProps { selected }: &TabsProps) -> Html {
             _ => return,
         };
         event.prevent_default();
-        dispatch.dispatch(Action::View(LiveView::ALL[next]));
-        focus(&tab_id(LiveView::ALL[next]));
+        on_select.emit(all[next]);
+        focus(&all[next].id());
     });
-    html! { <div class="tabs" role="tablist" aria-label={say::views::NAME} {onkeydown}>{ for tabs }</div> }
+    html! { <div class="tabs" role="tablist" aria-label={say::views::NAME} {onkeydown}>{ tabs }</div> }
 }

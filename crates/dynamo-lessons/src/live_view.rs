@@ -1,6 +1,14 @@
-//! The live view that a step shows beside the ring.
+//! The live view that a step shows beside the ring. The first line of its block names the view, and
+//! each further line is an option.
+
+use dynamo_sim::Script;
 
 use crate::{Block, Lesson};
+
+const OPTIONS: &str = "expected a view option: chart hashing, chart latency, clocks A vs B, \
+    compare SETTING=VALUE, trees before-repair, traffic FIELD=VALUE ..., health off";
+const SETTINGS: &str = "expected a setting to compare with: versions=dotted, versions=clocks, \
+    versions=lww, clock-pairs=NUMBER, mode=sloppy, mode=strict";
 
 /// A view beside the ring.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -33,19 +41,79 @@ impl LiveView {
         }
     }
 
-    /// The view with this name, in any case.
+    /// The view with this name, in any case. Valid options may follow on further lines.
     pub fn named(name: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|view| view.name().eq_ignore_ascii_case(name.trim()))
+        Self::read(name).ok()
+    }
+
+    /// Reads a block. An error has the index of its line.
+    pub(crate) fn read(block: &str) -> Result<Self, (usize, String)> {
+        let mut lines = lines(block);
+        let (index, name) = lines.next().unwrap_or_default();
+        let view = Self::ALL.into_iter().find(|view| view.name().eq_ignore_ascii_case(name));
+        let names = || Self::ALL.map(Self::name).join(", ");
+        let view = view.ok_or_else(|| (index, format!("expected a view: {}", names())))?;
+        for (index, line) in lines {
+            let (name, value) = option(line);
+            check(&name, &value).map_err(|expected| (index, expected))?;
+        }
+        Ok(view)
+    }
+}
+
+fn lines(block: &str) -> impl Iterator<Item = (usize, &str)> {
+    block.lines().map(str::trim).enumerate().filter(|(_, line)| !line.is_empty())
+}
+
+/// The name and the value of an option. Only the node names in clocks keep their case.
+fn option(line: &str) -> (String, String) {
+    let (name, value) = line.split_once(char::is_whitespace).unwrap_or((line, ""));
+    let name = name.to_lowercase();
+    let value = match name.as_str() {
+        "clocks" => value.trim().to_string(),
+        "compare" => value.to_lowercase().split_whitespace().collect(),
+        _ => value.trim().to_lowercase(),
+    };
+    (name, value)
+}
+
+fn check(name: &str, value: &str) -> Result<(), String> {
+    let parse = |line: String| match format!("dynamo 1\n{line}\n").parse::<Script>() {
+        Ok(_) => Ok(()),
+        Err(wrong) => Err(format!("expected {}", wrong.expected)),
+    };
+    match (name, value) {
+        ("chart", "hashing" | "latency") | ("trees", "before-repair") | ("health", "off") => Ok(()),
+        ("clocks", _) if value.contains(" vs ") => Ok(()),
+        ("traffic", _) => parse(format!("at 0s workload {value}")),
+        ("compare", _) => match value.split_once('=') {
+            Some(("versions" | "clock-pairs", _) | ("mode", "sloppy" | "strict")) => {
+                parse(format!("setup {value}"))
+            }
+            _ => Err(SETTINGS.into()),
+        },
+        _ => Err(OPTIONS.into()),
     }
 }
 
 impl Lesson {
     /// The view that this step selects, or else the last step before it that selects one.
     pub fn view_at(&self, step: usize) -> Option<LiveView> {
+        LiveView::named(self.view_block(step)?)
+    }
+
+    /// The names and values of the options of that view.
+    #[doc(hidden)]
+    pub fn view_options_at(&self, step: usize) -> Vec<(String, String)> {
+        let block = self.view_block(step).unwrap_or_default();
+        lines(block).skip(1).map(|(_, line)| option(line)).collect()
+    }
+
+    fn view_block(&self, step: usize) -> Option<&str> {
         let steps = self.steps.iter().take(step.saturating_add(1));
         let blocks = steps.flat_map(|step| step.text.iter().chain(&step.after));
         blocks.rev().find_map(|block| match block {
-            Block::Code(language, name) if language == LiveView::BLOCK => LiveView::named(name),
+            Block::Code(language, code) if language == LiveView::BLOCK => Some(code.as_str()),
             _ => None,
         })
     }
@@ -76,5 +144,26 @@ mod tests {
             problem.to_string(),
             "line 9: expected a view: replicas, versions, merkle, gossip"
         );
+    }
+
+    #[test]
+    fn options_apply_with_their_view() {
+        let text = lesson("versions\n\nCompare Versions = LWW\nclocks  [Sx:1] vs []");
+        let lesson: Lesson = text.parse().expect("a lesson");
+        assert_eq!(lesson.view_options_at(0), []);
+        assert_eq!(lesson.view_at(2), Some(LiveView::Versions));
+        let expected = [("compare", "versions=lww"), ("clocks", "[Sx:1] vs []")];
+        assert_eq!(lesson.view_options_at(2), expected.map(|(a, b)| (a.into(), b.into())));
+    }
+
+    #[test]
+    fn an_invalid_option_is_rejected_with_its_line() {
+        for line in
+            ["chart pie", "clocks [a:1]", "compare n=2", "compare versions=x", "traffic rate=fast"]
+        {
+            let block = format!("replicas\nhealth off\n{line}");
+            assert_eq!(LiveView::read(&block).expect_err(line).0, 2);
+            assert!(lesson(&block).parse::<Lesson>().is_err(), "{line}");
+        }
     }
 }

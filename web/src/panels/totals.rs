@@ -14,7 +14,7 @@ use crate::adapters::files;
 use crate::kit::fields::use_select;
 use crate::kit::text::length;
 use crate::platform::theme;
-use crate::run::health::Report;
+use crate::run::health::{ADDED, Report};
 use crate::run::session::Action;
 use crate::run::store::{Dispatch, use_dispatch};
 
@@ -59,19 +59,23 @@ pub fn Totals(TotalsProps { report, has_key }: &TotalsProps) -> Html {
     html! {
         <section class="totals" aria-label={say::TOTALS}>
             { totals(report) }
-            <label class="labelled">
-                { say::SAME_RUN_WITH }
-                <select ref={select} class="input" {onchange}>
-                    <option value="">{ say::NO_COMPARISON }</option>
-                    { for report.variants.iter().map(|it| html! { <option value={it.name()}>{ it.name() }</option> }) }
-                </select>
-            </label>
-            <p class="hint">{ say::SELECT }</p>
+            if report.is_added {
+                <p class="hint">{ ADDED }</p>
+            } else {
+                <label class="labelled">
+                    { say::SAME_RUN_WITH }
+                    <select ref={select} class="input" {onchange}>
+                        <option value="">{ say::NO_COMPARISON }</option>
+                        { for report.variants.iter().map(|it| html! { <option value={it.name()}>{ it.name() }</option> }) }
+                    </select>
+                </label>
+                <p class="hint">{ say::SELECT }</p>
+            }
             <div class="totals-links">
                 <button type="button" class="link" aria-expanded={is_open.to_string()} onclick={toggle}>{ say::TABLE }</button>
                 { save(say::SVG, "svg", |report, title| chart::svg(&report.runs, title, &theme::colour)) }
                 { save(say::CSV, "csv", |report, _| as_csv(report)) }
-                if *has_key {
+                if *has_key && !report.is_added {
                     <button type="button" class="link" onclick={dispatch.callback::<MouseEvent>(Action::AllKeys)}>{ dynamo_words::traffic::ALL_KEYS }</button>
                 }
             </div>
@@ -141,7 +145,9 @@ fn totals(report: &Report) -> Html {
 fn intervals(report: &Report, run: usize, dispatch: &Dispatch) -> Html {
     let (name, timeline) = &report.runs[run];
     let row = |it: &Interval| {
-        let cell = |text: String, what: &str, response: Option<EventId>| match response {
+        let cell = |text: String, what: &str, response: Option<EventId>| match response
+            .filter(|_| !report.is_added)
+        {
             Some(id) => html! {
                 <td><button type="button" class="link" aria-label={say::why(&text, what, instant(it.start))}
                     onclick={dispatch.callback::<MouseEvent>(report.why(run, id))}>{ text }</button></td>

@@ -2,13 +2,14 @@
 
 use std::rc::Rc;
 
+use dynamo_check::audit::health::Outcome;
 use dynamo_core::Duration;
 use dynamo_lab::health::variant::Variant;
-use dynamo_lab::health::{Timeline, interval_for};
+use dynamo_lab::health::{Interval, Timeline, interval_for};
 use dynamo_scene::stage::Summary;
 use dynamo_sim::explain::Question;
 use dynamo_sim::script::Workload;
-use dynamo_sim::{EventId, Time, View};
+use dynamo_sim::{EventId, Moment, Script, Time, View};
 use dynamo_words as say;
 use yew::prelude::*;
 
@@ -16,12 +17,17 @@ use crate::run::document::Document;
 use crate::run::index::{has_workload, workloads};
 use crate::run::session::{Action, Session};
 use crate::run::shared::SharedRun;
+use crate::run::step_view::StepView;
 use crate::words;
 
 /// The lengths of the time axis while a run grows, in seconds.
 const SPANS: [u64; 8] = [30, 60, 120, 300, 600, 1_200, 1_800, 3_600];
 /// During playback, the report advances in steps of this many microseconds.
 const STEP: u64 = 1_000_000;
+
+/// What a chart with added traffic is about.
+pub const ADDED: &str =
+    "The chart shows the lesson’s script with traffic added. The ring shows it without.";
 
 /// The health of the run, and of the one that it is compared with.
 #[derive(Debug)]
@@ -34,6 +40,8 @@ pub struct Report {
     pub variants: Vec<Variant>,
     /// The chosen one.
     pub variant: Option<Variant>,
+    /// Whether a lesson added the traffic for the chart only, so that the ring shows none of it.
+    pub is_added: bool,
     /// The index of the run that the ring shows.
     shown: usize,
     of: Vec<SharedRun>,
@@ -109,7 +117,49 @@ impl Report {
         let runs = of.iter().enumerate().map(timeline).collect();
         let mut variants = Variant::all(&script);
         variants.extend(variant.filter(|it| !variants.contains(it)));
-        Report { runs, end, variants, variant, shown, of }
+        Report { runs, end, variants, variant, is_added: false, shown, of }
+    }
+
+    /// The report of a lesson's script with the traffic that a step adds, if it adds any.
+    pub fn with_traffic(script: &Script, step: &StepView) -> Option<Self> {
+        if step.traffic.is_empty() {
+            return None;
+        }
+        let (mut script, end) = (script.clone(), script.horizon().max(Time(1)));
+        for workload in &step.traffic {
+            script.insert(Moment::default(), workload.clone());
+        }
+        script.until = Some(end);
+        let own = step.variant.and_then(|it| it.in_script(&script));
+        let other = step.variant.map(|it| (it.name(), it.apply(&script)));
+        let first = (own.map_or(say::health::THIS_RUN.into(), Variant::name), script);
+        let (mut runs, mut of) = (Vec::new(), Vec::new());
+        for (name, script) in [first].into_iter().chain(other) {
+            let run = SharedRun::play(script);
+            let until = end.min(run.limit());
+            let timeline =
+                Timeline::new(&run.health(), run.get().trace(), until, interval_for(end));
+            runs.push((name, timeline));
+            of.push(run);
+        }
+        Some(Report {
+            runs,
+            end,
+            variants: Vec::new(),
+            variant: None,
+            is_added: true,
+            shown: 0,
+            of,
+        })
+    }
+
+    /// The totals of the shown run, and the latencies of its requests that did not fail, in
+    /// microseconds.
+    pub fn latencies(&self) -> (&Interval, Vec<u64>) {
+        let health = self.of[self.shown].health();
+        let served =
+            health.responses(self.until()).iter().filter(|it| it.outcome != Outcome::Failed);
+        (&self.runs[self.shown].1.total, served.map(|it| it.latency.as_micros()).collect())
     }
 
     /// The time up to which requests are counted.
@@ -120,6 +170,7 @@ impl Report {
     /// The action that explains a response of one of the runs.
     pub fn why(&self, run: usize, response: EventId) -> Action {
         match run == self.shown {
+            _ if self.is_added => Action::Say(ADDED.into()),
             true => Action::Why(Some(Question::Event(response))),
             false => Action::WhyInOther(response),
         }
@@ -137,8 +188,15 @@ impl Report {
 
 /// The report for the current moment.
 #[hook]
-pub fn use_report(session: &Session) -> Option<Rc<Report>> {
+pub fn use_report(session: &Session, step: &StepView) -> Option<Rc<Report>> {
     let last = use_mut_ref(|| None::<Rc<Report>>);
+    let document = &session.document;
+    let added = use_memo((document.opened, step.traffic.clone(), step.variant), |_| {
+        Report::with_traffic(&document.study.as_ref()?.lesson.script, step).map(Rc::new)
+    });
+    if added.is_some() || (step.hides_health && !session.is_live()) {
+        return (*added).clone();
+    }
     let report = Report::of(session, last.take());
     last.replace(report.clone());
     report
@@ -157,4 +215,44 @@ pub fn summary(run: &SharedRun, view: &View) -> Summary {
     }
     clients.retain(|(_, counts)| *counts != [0; 3]);
     Summary { stale, clients }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The report of a built-in lesson at a step, from 1.
+    fn report(name: &str, step: usize) -> Option<Report> {
+        let lesson = dynamo_lessons::named(name).expect(name).expect(name);
+        Report::with_traffic(&lesson.script, &StepView::of(&lesson, step - 1))
+    }
+
+    #[test]
+    fn only_the_highest_percentile_shows_the_tail_of_the_latency_lesson() {
+        assert!(report("one-request-in-a-thousand", 3).is_none());
+        let report = report("one-request-in-a-thousand", 4).expect("traffic");
+        let (total, latencies) = report.latencies();
+        let [median, tail] = [500, 999].map(|it| total.percentile(it).expect("enough samples"));
+        let mean = latencies.iter().sum::<u64>() / latencies.len() as u64;
+        assert!(tail > 4 * median && mean < median * 11 / 10, "{median} {mean} {tail}");
+        assert_eq!(latencies.len() as u64, total.requests());
+    }
+
+    #[test]
+    fn a_partition_makes_sloppy_reads_stale_and_strict_requests_fail() {
+        let report = report("r-plus-w-and-still-stale", 6).expect("traffic");
+        let [sloppy, strict] = [0, 1].map(|run| report.runs[run].1.total.counts);
+        assert!(sloppy[1] > 50 && sloppy[2] < 5, "{sloppy:?}");
+        assert!(strict[1] == 0 && strict[2] > 100, "{strict:?}");
+    }
+
+    #[test]
+    fn the_incidents_of_the_review_lesson_fail_no_request() {
+        let report = report("a-busy-friday", 9).expect("traffic");
+        let (timeline, second) = (&report.runs[0].1, |it: u64| Time(it * 1_000_000));
+        let at = |time| timeline.intervals.iter().find(|it| it.end == time).expect("an interval");
+        assert!(timeline.total.counts[0] > 1_000 && timeline.total.counts[2] == 0);
+        assert!(at(second(3)).hints > 10 && at(second(6)).hints == 0);
+        assert!(at(second(6)).stale_replicas == 0 && at(second(30)).stale_replicas > 0);
+    }
 }

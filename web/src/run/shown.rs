@@ -18,6 +18,7 @@ use crate::run::pair::{Beside, use_beside};
 use crate::run::playback::Queued;
 use crate::run::session::Session;
 use crate::run::shared::SharedRun;
+use crate::run::step_view::{StepView, use_step_view};
 pub use crate::run::store::Dispatch;
 use crate::run::why::{Why, use_why};
 use crate::words;
@@ -49,6 +50,8 @@ pub struct Shown {
     pub comparison: Option<Rc<Beside>>,
     /// What clients have experienced, if the run has a workload.
     pub report: Option<Rc<Report>>,
+    /// What the step of a lesson asks the views to show.
+    pub step_view: Rc<StepView>,
 }
 
 /// The run at the current moment. The view is updated as time passes, and computed again for
@@ -68,7 +71,8 @@ pub fn use_shown(session: &Session) -> Shown {
     let events = run.events_at(session.playback.playhead);
     let comparison = use_beside(session, &view, events);
     let why = use_why(session);
-    let report = use_report(session);
+    let step_view = use_step_view(session);
+    let report = use_report(session, &step_view);
     Shown {
         tree: session.document.tree.clone(),
         place: session.document.place,
@@ -82,6 +86,7 @@ pub fn use_shown(session: &Session) -> Shown {
         why,
         comparison,
         report,
+        step_view,
     }
 }
 
@@ -105,6 +110,7 @@ impl PartialEq for Shown {
             && self.eyes == other.eyes
             && self.comparison == other.comparison
             && self.report == other.report
+            && self.step_view == other.step_view
             && same_why(self.why.as_ref(), other.why.as_ref())
     }
 }

@@ -2,18 +2,19 @@
 //! last anti-entropy exchange sent (4.7).
 
 mod drawing;
+mod steps;
 
 use dynamo_core::{Fact, Key, NodeId};
 use dynamo_scene::Pick;
 use dynamo_scene::exchange::Exchange;
 use dynamo_scene::inspect::descent::{Descent, differing_keys};
 use dynamo_scene::words::instant;
-use dynamo_sim::{EventId, TraceEvent, View};
+use dynamo_sim::{EventId, Moment, TraceEvent, View};
 use dynamo_words as say;
 use itertools::Itertools;
 use yew::prelude::*;
 
-use crate::kit::fields::use_select;
+use crate::kit::fields::{Switch, use_select};
 use crate::kit::text::{fact, list, text, woven};
 use crate::run::cluster::are_connected;
 use crate::run::forms;
@@ -67,6 +68,8 @@ pub fn Merkle(PanelProps { shown }: &PanelProps) -> Html {
     // The last pair that differed stays, so that its repair can be seen. With the number of events
     // at that time.
     let last = use_mut_ref(|| None::<(Pair, usize)>);
+    let before_repair = use_state_eq(|| shown.step_view.before_repair);
+    let on_change = use_callback(before_repair.setter(), |on, before| before.set(on));
     let Some(focus) = &shown.focus else { return html! {} };
     let replicas = view.primaries(focus);
     let Some(first) = replicas.first_chunk().copied() else {
@@ -87,13 +90,28 @@ pub fn Merkle(PanelProps { shown }: &PanelProps) -> Html {
         pair.or_else(|| last_exchanged(shown, is_valid)).unwrap_or(first)
     });
 
+    let begun = shown.run.index().exchanges.as_slice();
+    let last_of = |begun| Exchange::last(shown.run.get().trace(), begun, shown.events, pair);
+    // The exchange that last repaired this pair, and the trees that it found.
+    let mut repairs = shown.run.index().repairs.iter().rev();
+    let own = repairs.find(|it| {
+        (it.id.0 as usize) < shown.events && pair.iter().all(|node| it.nodes.contains(node))
+    });
+    let past = own
+        .filter(|_| *before_repair)
+        .and_then(|it| last_of(&begun[..begun.partition_point(|id| *id < it.id)]));
+    let found = past.as_ref().map(|it| shown.run.get().view_at(Moment::end_of(it.at)));
+    let view = found.as_ref().unwrap_or(view);
     let ranges = view.compare_trees(pair);
     let differing = ranges.iter().flat_map(|range| differing_keys(&range.root)).collect_vec();
     let target = differing.first().filter(|_| !differing.contains(focus)).unwrap_or(focus);
     let descent = Descent::to(view, pair, target);
     let [left, right] = [0, 1].map(|side| ranges.iter().map(|it| it.bytes[side]).sum::<usize>());
-    let exchange =
-        Exchange::last(shown.run.get().trace(), &shown.run.index().exchanges, shown.events, pair);
+    let exchange = past.or_else(|| last_of(begun));
+    let title = match &found {
+        Some(_) => format!("Trees before the repair of {}", text(target.as_str())),
+        None => say::views::trees_of(text(target.as_str())),
+    };
     let selector = |side: usize, label: &'static str| {
         let chosen = chosen.setter();
         let on_choose = Callback::from(move |id: String| {
@@ -110,13 +128,14 @@ pub fn Merkle(PanelProps { shown }: &PanelProps) -> Html {
     );
     html! {
         <>
-            <h2>{ say::views::trees_of(text(target.as_str())) }</h2>
+            <h2>{ title }</h2>
             <div class="tree-owners">{ selector(0, say::views::LEFT_TREE) }{ selector(1, say::views::RIGHT_TREE) }</div>
-            { drawing::trees(&descent) }
-            <p>{ summary(&descent) }</p>
+            { drawing::trees(&descent, &|key| steps::Winner::of(view, pair, key).arrow()) }
+            { steps::steps(view, pair, &descent) }
+            if own.is_some() { <div><Switch label="Before the last repair" on={*before_repair} {on_change} /></div> }
             if !named.is_empty() { <p>{ woven([list(named)], |[keys]| say::views::keys_differ(keys)) }</p> }
             if view.settings.config.exchange_every.is_some() {
-                if !differing.is_empty() && are_connected(view, pair[0], pair[1]) {
+                if found.is_none() && !differing.is_empty() && are_connected(view, pair[0], pair[1]) {
                     <p class="hint">{ say::narration::PLAY_TO_REPAIR }</p>
                 } else if let Some(repair) = repair {
                     <p><button type="button" class="link" onclick={dispatch.callback::<MouseEvent>(Action::Show(repair.id, None))}>
@@ -129,20 +148,6 @@ pub fn Merkle(PanelProps { shown }: &PanelProps) -> Html {
             }
         </>
     }
-}
-
-fn summary(descent: &Descent) -> String {
-    if descent.keys.is_empty() {
-        return say::views::BOTH_EMPTY.into();
-    }
-    if descent.roots[0] == descent.roots[1] {
-        return say::views::ROOTS_EQUAL.into();
-    }
-    let levels = descent.levels.iter().map(|level| {
-        let differing = level.children.iter().filter(|[left, right]| left != right).count();
-        say::views::subtrees_differ(differing, level.children.len())
-    });
-    [say::views::ROOTS_DIFFER.into()].into_iter().chain(levels).join(" ")
 }
 
 #[derive(PartialEq, Properties)]

@@ -10,6 +10,7 @@ use yew::prelude::*;
 
 use super::hints::Hints;
 use super::keys::{AllKeys, status_class};
+use super::walk::skipped_tokens;
 use crate::kit::fields::Switch;
 use crate::kit::text::text;
 use crate::run::session::Action;
@@ -43,6 +44,7 @@ pub fn Replicas(PanelProps { shown }: &PanelProps) -> Html {
             if *all_keys {
                 <AllKeys shown={shown.clone()} />
             } else {
+                { skipped_tokens(&shown.view, key, &shown.view.primaries(key)) }
                 <table class="table replicas" aria-labelledby="replicas-title">
                     <thead><tr>
                         <th scope="col">{ say::views::NODE }</th>

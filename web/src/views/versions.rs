@@ -2,12 +2,15 @@
 //! to a descendant, and a dashed line joins concurrent versions.
 
 mod comparison;
+mod graph;
+mod parse;
+mod schemes;
+mod typed;
 
 use dynamo_core::{Key, RequestId};
 use dynamo_scene::Pick;
 use dynamo_scene::history::{Birth, History, Version};
-use dynamo_scene::letters::hue;
-use dynamo_scene::rail::{Rail, Row, rail};
+use dynamo_scene::rail::rail;
 use dynamo_scene::replicas::{Dotted, clock, clock_text};
 use dynamo_words as say;
 use itertools::Itertools;
@@ -16,20 +19,34 @@ use yew::prelude::*;
 use crate::kit::text::{list, text, woven};
 use crate::run::session::Action;
 use crate::run::shown::{PanelProps, Shown, letter};
+use crate::run::step_view::Scheme;
 use crate::run::store::{Dispatch, use_dispatch};
 use crate::run::things::{node, request, stored_value, time, version};
 use crate::words::inspect;
 
 /// How many versions are shown at first.
 const FIRST: usize = 12;
-/// The width of a lane of versions, and of a track of conflicts.
-const LANE: usize = 30;
-const TRACK: usize = 9;
-/// The maximum width of all lanes, so that the text has enough room on a phone.
-const LANES: usize = 150;
 
 #[component]
 pub fn Versions(PanelProps { shown }: &PanelProps) -> Html {
+    let other = use_state_eq(|| shown.step_view.scheme);
+    let on_choose = use_callback(other.setter(), |scheme, other| other.set(scheme));
+    let own = Scheme::of(&shown.run.get().script().setup);
+    let clocks = shown.step_view.clocks.clone();
+    let typed = html! { <typed::TypedClocks first={clocks.clone().unwrap_or_default()} /> };
+    html! {
+        <>
+            if clocks.is_some() { { typed.clone() } }
+            if let Some(other) = *other { <schemes::Schemes shown={shown.clone()} {other} /> }
+            else { <Graph shown={shown.clone()} /> }
+            <schemes::SchemeChoice {own} other={*other} {on_choose} />
+            if clocks.is_none() { { typed } }
+        </>
+    }
+}
+
+#[component]
+fn Graph(PanelProps { shown }: &PanelProps) -> Html {
     let dispatch = &use_dispatch();
     let most = use_state_eq(|| FIRST);
     let chosen = use_state_eq(|| None::<Vec<RequestId>>);
@@ -84,7 +101,7 @@ pub fn Versions(PanelProps { shown }: &PanelProps) -> Html {
             <ol class="plain graph-rows">
                 { for history.versions.iter().zip(&rail.rows).map(|(it, row)| html! {
                     <li key={it.put.to_string()} class={classes!("graph-row", (shown.pick == Some(Pick::Request(it.put))).then_some("is-selected"))}>
-                        { lines(dispatch, &rail, row, it) }
+                        { graph::lines(&rail, row, it, go(dispatch, it)) }
                         { said(shown, dispatch, of, &history, it) }
                         { checkbox(it) }
                     </li>
@@ -97,45 +114,10 @@ pub fn Versions(PanelProps { shown }: &PanelProps) -> Html {
 }
 
 /// Goes to the event that stored a version first.
-fn go(dispatch: &Dispatch, it: &Version) -> Option<impl Fn() + 'static> {
+fn go(dispatch: &Dispatch, it: &Version) -> Option<Callback<MouseEvent>> {
     let event = it.births.first()?.event;
     let (dispatch, put) = (dispatch.clone(), it.put);
-    Some(move || dispatch.dispatch(Action::Show(event, Some(Pick::Request(put)))))
-}
-
-/// The lines of a row, and the letter of its version.
-fn lines(dispatch: &Dispatch, rail: &Rail, row: &Row, it: &Version) -> Html {
-    let step = LANE.min(LANES / rail.lanes.max(1)).max(TRACK);
-    let lane = |lane: usize| lane * step + LANE / 2;
-    let lanes = lane(rail.lanes.saturating_sub(1)) + LANE / 2;
-    let track = |track: usize| lanes + track * TRACK + TRACK / 2;
-    let width = lanes + rail.tracks * TRACK;
-    let line = |from: usize,
-                to: usize,
-                top: &'static str,
-                bottom: &'static str,
-                class: Option<&'static str>| {
-        html! { <line {class} x1={from.to_string()} x2={to.to_string()} y1={top} y2={bottom} /> }
-    };
-    let at = lane(row.lane);
-    let broken = Some("is-conflict");
-    let onclick = go(dispatch, it).map(|go| Callback::from(move |_: MouseEvent| go()));
-    html! {
-        // The keyboard uses the button with the time instead.
-        <svg class="rail" width={width.to_string()} {onclick} aria-hidden="true">
-            <title>{ say::graph::GO }</title>
-            { for row.conflict.above.iter().map(|it| line(track(*it), track(*it), "0", "50%", broken)) }
-            { for row.conflict.below.iter().map(|it| line(track(*it), track(*it), "50%", "100%", broken)) }
-            { for row.conflict.across.iter().map(|it| line(at, track(*it), "50%", "50%", broken)) }
-            { for row.above.iter().map(|it| line(lane(*it), lane(*it), "0", "50%", None)) }
-            { for row.below.iter().map(|it| line(lane(*it), lane(*it), "50%", "100%", None)) }
-            { for row.across.iter().map(|it| line(at, lane(*it), "50%", "50%", None)) }
-            <svg class={classes!("rail-mark", hue(it.number))} x={at.to_string()} y="50%">
-                <rect x="-12" y="-12" width="24" height="24" rx={if it.is_tombstone { "12" } else { "5" }} />
-                <text y="5" text-anchor="middle">{ letter(it.number) }</text>
-            </svg>
-        </svg>
-    }
+    Some(Callback::from(move |_| dispatch.dispatch(Action::Show(event, Some(Pick::Request(put))))))
 }
 
 /// A version in words: its value, who wrote it, when, and who holds it.
@@ -147,7 +129,7 @@ fn said(shown: &Shown, dispatch: &Dispatch, of: &Key, history: &History, it: &Ve
     let mark = |Birth { versions, dot, .. }: &Birth| {
         clock_text(&clock(&shown.view, of, versions, dot), versions, dot)
     };
-    let go = go(dispatch, it).map(|go| Callback::from(move |_: MouseEvent| go()));
+    let go = go(dispatch, it);
     html! {
         <div class="graph-said">
             <p>
@@ -169,6 +151,7 @@ fn said(shown: &Shown, dispatch: &Dispatch, of: &Key, history: &History, it: &Ve
             if !it.in_conflict.is_empty() {
                 <p class="graph-line is-conflict">{ woven([letters(&it.in_conflict)], |[others]| say::graph::in_conflict_with(others)) }</p>
             }
+            { graph::notes(shown.run.get().trace(), &shown.view, history, it) }
             <p class="graph-line">
                 if it.holders.is_empty() { { say::graph::NOBODY_HOLDS } } else {
                     { woven([list(it.holders.iter().map(|holder| html! {

@@ -1,6 +1,6 @@
 //! Figures and what-if answers in the lessons match the engine.
 
-use dynamo_core::{Duration, NodeId};
+use dynamo_core::{Duration, Key, NodeId};
 use dynamo_lessons::{Event, Lesson};
 use dynamo_sim::trace::{Ended, TraceEvent};
 use dynamo_sim::{Moment, Run, Time};
@@ -78,6 +78,22 @@ fn quoted_shares_match_the_ring() {
 }
 
 #[test]
+fn the_walk_in_the_virtual_nodes_lesson_skips_a_token_of_n2() {
+    let run = Run::new(lesson("strong-and-weak-machines").script);
+    let view = run.view_at(Moment::end_of(run.script().horizon()));
+    let key = Key::new("menu").expect("a key");
+    let start = view.ring.position(&key).0;
+    let mut tokens: Vec<_> = (1..=5)
+        .flat_map(|node| {
+            view.ring.marks_of(NodeId(node)).map(move |at| (at.0.wrapping_sub(start), node))
+        })
+        .collect();
+    tokens.sort_unstable();
+    assert_eq!(tokens.iter().take(4).map(|it| it.1).collect::<Vec<_>>(), [1, 2, 2, 5]);
+    assert_eq!(view.primaries(&key), [1, 2, 5].map(NodeId));
+}
+
+#[test]
 fn the_merkle_lesson_finds_one_key_in_about_100_with_22_hashes() {
     let run = Run::new(lesson("one-difference-among-many-keys").script);
     let event = Event::parse("exchange-ended keys=1 hashes=22").expect("an event");
@@ -87,7 +103,7 @@ fn the_merkle_lesson_finds_one_key_in_about_100_with_22_hashes() {
 }
 
 #[test]
-fn edited_scripts_give_the_answers_to_the_review_questions() {
+fn edited_scripts_give_the_results_that_the_lessons_state() {
     let read = |name, from, to, request| response(&edited(name, from, to), request).1;
     assert_eq!(read("a-write-while-a-node-is-dead", "w=2", "w=3", "c1.2"), "stored");
     assert_eq!(

@@ -1,6 +1,6 @@
 //! Two Merkle trees side by side, expanded along one path.
 
-use dynamo_core::Hash;
+use dynamo_core::{Hash, Key};
 use dynamo_scene::inspect::descent::{Descent, Level};
 use dynamo_words as say;
 use yew::prelude::*;
@@ -23,8 +23,9 @@ fn class<T: PartialEq>([left, right]: &[T; 2]) -> &'static str {
     if left == right { "is-equal" } else { "is-different" }
 }
 
-/// Both trees. The view's text says the same for screen readers.
-pub fn trees(descent: &Descent) -> Html {
+/// Both trees, with an arrow between the replicas of each key that differs. The view's text says
+/// the same for screen readers.
+pub fn trees(descent: &Descent, arrow: &dyn Fn(&Key) -> &'static str) -> Html {
     let followed = descent.levels.iter().map(|level| level.children[level.followed]);
     let path: Vec<[Hash; 2]> = [descent.roots].into_iter().chain(followed).collect();
     let (right, height) = (WIDTH + 24, descent.levels.len() * LEVEL + HASH - 8);
@@ -54,7 +55,9 @@ pub fn trees(descent: &Descent) -> Html {
                 }) }
             </svg>
             { keys(0) }
-            <ul class="plain signs">{ for descent.keys.iter().map(|(_, [left, right])| html! { <li>{ sign(left == right) }</li> }) }</ul>
+            <ul class="plain signs">{ for descent.keys.iter().map(|(key, [left, right])| html! {
+                if left == right { <li>{ sign(true) }</li> } else { <li class="is-different">{ arrow(key) }</li> }
+            }) }</ul>
             { keys(1) }
         </div>
     }

@@ -45,6 +45,7 @@ fn verdict([a, b]: &[String; 2], [left, right]: &[Clock; 2]) -> String {
 
 /// The entries of two versions' clocks, and what follows from them.
 pub fn comparison(letters: &[String; 2], clocks: &[Clock; 2]) -> Html {
+    let label = format!("{}: {}", say::views::COMPARISON, letters.join(", "));
     let [left, right] = clocks;
     let all = || left.entries.iter().chain(&right.entries);
     let only_right = right.entries.iter().filter(|it| left.entry(&it.actor).is_none());
@@ -54,7 +55,7 @@ pub fn comparison(letters: &[String; 2], clocks: &[Clock; 2]) -> Html {
         row(&entry.name, counters, [includes(one, other), includes(other, one)])
     });
     html! {
-        <section class="clock-comparison" aria-label={say::views::COMPARISON}>
+        <section class="clock-comparison" aria-label={label}>
             <table class="table">
                 <thead><tr>
                     <th scope="col">{ say::views::ENTRY }</th>

@@ -1,0 +1,92 @@
+// A step's view draws the concept that the step names, and free play offers the same.
+import assert from "node:assert/strict";
+import { journey } from "./journey.mjs";
+import { button, clean, seek } from "./page.mjs";
+import { opened } from "./support.mjs";
+import { FREE, openAt, rendered, rows, view } from "./views.mjs";
+
+const panel = (page) => page.getByRole("tabpanel");
+const lines = async (locator) => (await locator.allInnerTexts()).map((text) => text.replace(/\s+/g, " ").trim());
+const moved = async (page) => (await lines(page.locator(".placement strong"))).map((text) => parseInt(text));
+
+journey("modulo hashing moves more keys than the ring, in its step only", { hash: "#lesson=the-ring-and-its-walk&step=3" }, async ({ page }) => {
+  await panel(page).getByRole("heading", { name: "Keys that move if n6 joins" }).waitFor();
+  const [modulo, ring] = await moved(page);
+  assert.ok(modulo > 40 && ring > 0 && ring < 15, `${modulo} ${ring}`);
+  assert.equal(await page.locator(".placement .is-moved").count(), modulo + ring);
+  assert.deepEqual(await lines(page.locator(".placement").last().locator("li:has(.is-moved) .coloured-node")), ["n6"]);
+  await view(page, "Replicas");
+  await panel(page).getByText("Replicas of basket").waitFor();
+  await view(page, "Charts");
+  await button(page, "Back").click();
+  await panel(page).getByText("Replicas of basket").waitFor();
+});
+
+journey("Charts follows the run's own change of membership, and its workload", FREE, async ({ page }) => {
+  await page.getByRole("tab", { name: "Replicas" }).press("End");
+  await openAt(page, "setup nodes=4 names=\"A B C D\"\nat 0s c1 put cart a\nat 1s decommission B", 9_000_000);
+  await panel(page).getByRole("heading", { name: "Keys that move when B leaves" }).waitFor();
+  assert.deepEqual(await lines(page.locator(".placement").first().locator(".coloured-node")), ["A", "C", "D"]);
+  await openAt(page, "at 0s workload rate=50 length=1s\nuntil 2s", 0);
+  await panel(page).getByRole("img", { name: /^Histogram of the latency\. median [\d.]+ ms$/ }).waitFor();
+  await clean(page, "Charts", { part: ".views" });
+});
+
+journey("Versions replays the run under another scheme", FREE, async ({ page }) => {
+  await openAt(page, "setup nodes=3\nat 0s c1 put cart a via n1\nat 1s c2 put cart b via n1\nat 2s c3 get cart", 3_000_000);
+  await (await view(page, "Versions")).getByLabel("Compare with").selectOption("Vector clocks");
+  await panel(page).getByText("Lost update: replaces A").waitFor();
+  assert.deepEqual(await lines(page.locator(".scheme-result")), ["The last get returned 2 siblings.", "The last get returned “b”."]);
+  await clean(page, "two schemes", { part: ".views" });
+  await seek(page, 500_000);
+  assert.deepEqual(await lines(page.locator(".scheme .dot")), ["dot n1:1, context []", "[n1:1]"]);
+});
+
+journey("any two clocks can be typed and compared", FREE, async ({ page }) => {
+  await view(page, "Versions");
+  await page.getByLabel("Clock X").fill("([Sx, 2], [Sy, 1])");
+  await page.getByLabel("Clock Y").fill("sx=3 Sz=0");
+  assert.deepEqual(await rows(page), ["Sx 2 < 3", "Sy 1 > 0"]);
+  await panel(page).getByText(/^X and Y are concurrent/).waitFor();
+  await panel(page).getByText("Merged: [Sx:3, Sy:1]").waitFor();
+  await page.getByLabel("Clock Y").fill("[]");
+  await panel(page).getByText(/^X descends from Y/).waitFor();
+  await page.getByLabel("Clock Y").fill("Sx:1, Sy");
+  await panel(page).getByRole("alert").getByText("“Sy” has no counter").waitFor();
+  assert.deepEqual(await rows(page), []);
+  await clean(page, "typed clocks", { part: ".views" });
+});
+
+journey("Merkle says which replica wins, or that neither does", FREE, async ({ page }) => {
+  const script = "setup nodes=2 n=2 r=1 w=1 anti-entropy=off\nat 0s c1 put cart a via n1\nat 100ms partition n1 from n2\n"
+    + "at 1s c1 put cart b via n2\nat 2s c2 put cart c via n1";
+  await openAt(page, script, 1_500_000);
+  await (await view(page, "Merkle")).getByText("n2 wins: its versions of cart include or supersede n1’s.").waitFor();
+  const left = await page.getByLabel("Left replica").inputValue();
+  assert.deepEqual(await lines(page.locator(".signs .is-different")), [left === "n2" ? "→" : "←"]);
+  await seek(page, 3_000_000);
+  await panel(page).getByText(/^Neither wins cart/).waitFor();
+});
+
+for (const [step, texts, micros] of [
+  ["the-ring-and-its-walk&step=3", [/^Hash mod 5 → 6/, /^Ring:/]],
+  ["strong-and-weak-machines&step=5", [/^skipped$/, /^replica 3$/], 10_000_000],
+  ["what-a-vector-clock-knows&step=6", ["Truncation dropped n1:2.", "False conflict: its client had read B.", "returned 2 siblings"]],
+  ["what-a-vector-clock-knows&step=7", ["X and Y are concurrent", "[Sx:2, Sy:1, Sz:1]"]],
+  ["one-coordinator-two-clients&step=4", ["Lost update: replaces A", /^dot\sn1:2, context\s\[\]$/, "returned 2 siblings"]],
+  ["one-difference-among-many-keys&step=5", ["The root hashes differ.", "n1 wins: n2 lacks basket"]],
+  ["r-plus-w-and-still-stale&step=6", [/^strict quorum$/, /^stale \([1-9]\d% of reads\)$/, /^failed \([1-9]\d%\)$/]],
+  ["one-request-in-a-thousand&step=4", [/^p99\.9 \d\d ms$/, /^median 4/, /^n3 slow$/]],
+  ["a-busy-friday&step=9", [/^n3 slow$/, /^Convergence$/]],
+]) {
+  journey(`an 800 px embed shows ${step} without scrolling`, { ...FREE, viewport: { width: 800, height: 560 } }, async ({ page, url }) => {
+    await opened(page, url.replace("#free", `?embed#lesson=${step}`));
+    if (micros) await seek(page, micros);
+    await rendered(page);
+    const floor = (await page.locator(".timebar").boundingBox()).y;
+    for (const text of texts) {
+      const { x, y, width, height } = await page.locator(".view, .health").getByText(text).first().boundingBox();
+      assert.ok(x + width <= 800 && y + height <= floor, `${text} ends at ${x + width}, ${y + height}`);
+    }
+  });
+}

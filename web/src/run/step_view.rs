@@ -1,0 +1,107 @@
+//! What a lesson's step asks the live views and the health chart to show.
+
+use std::rc::Rc;
+
+use dynamo_core::Versioning;
+use dynamo_lab::health::variant::Variant;
+use dynamo_lessons::Lesson;
+use dynamo_sim::{Command, Script, Setup};
+use yew::prelude::*;
+
+use crate::run::session::Session;
+
+/// A chart of the Charts tab.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Chart {
+    /// The keys that a join moves on the ring, and under modulo hashing.
+    Hashing,
+    /// The distribution of the latency.
+    Latency,
+}
+
+/// A way to version a key.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Scheme {
+    /// Dots, plain clocks or timestamps.
+    pub versions: Versioning,
+    /// The most entries of a plain clock.
+    pub entries: u16,
+}
+
+impl Scheme {
+    /// The scheme of a cluster.
+    pub fn of(setup: &Setup) -> Self {
+        Scheme { versions: setup.config.versions, entries: setup.config.clock_pairs }
+    }
+
+    /// The same script under this scheme.
+    pub fn apply(self, script: &Script) -> Script {
+        let mut script = script.clone();
+        let config = &mut script.setup.config;
+        (config.versions, config.clock_pairs) = (self.versions, self.entries);
+        script
+    }
+}
+
+/// The options of a step's `dynamo-view` block. Outside a lesson there are none.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct StepView {
+    /// The step, if it has options.
+    pub step: Option<usize>,
+    /// The chart that takes the place of the view.
+    pub chart: Option<Chart>,
+    /// The clocks that are entered in the Versions view.
+    pub clocks: Option<[String; 2]>,
+    /// The scheme that the Versions view compares the run's own with.
+    pub scheme: Option<Scheme>,
+    /// Whether the Merkle view shows the trees as they were before the last repair.
+    pub before_repair: bool,
+    /// Workloads that only the health chart's run has, so that they do not disturb other steps.
+    pub traffic: Vec<Command>,
+    /// The setting of a second run with that traffic.
+    pub variant: Option<Variant>,
+    /// Whether a script with a workload is shown without its health chart.
+    pub hides_health: bool,
+}
+
+impl StepView {
+    /// The options at a step of a lesson, whose parser has checked them.
+    pub fn of(lesson: &Lesson, step: usize) -> Self {
+        let script = |line: String| format!("dynamo 1\n{line}\n").parse::<Script>().ok();
+        let mut it = StepView::default();
+        for (name, value) in lesson.view_options_at(step) {
+            it.step = Some(step);
+            match (name.as_str(), value.as_str()) {
+                ("chart", "latency") => it.chart = Some(Chart::Latency),
+                ("chart", _) => it.chart = Some(Chart::Hashing),
+                ("clocks", _) => {
+                    it.clocks = value.split_once(" vs ").map(|(a, b)| [a.into(), b.into()]);
+                }
+                ("compare", "mode=sloppy") => it.variant = Some(Variant::Sloppy(true)),
+                ("compare", "mode=strict") => it.variant = Some(Variant::Sloppy(false)),
+                ("compare", _) => {
+                    let implied = if value.starts_with("clock") { "versions=clocks" } else { "" };
+                    let other = script(format!("setup {implied} {value}"));
+                    it.scheme = other.map(|other| Scheme::of(&other.setup));
+                }
+                ("trees", _) => it.before_repair = true,
+                ("health", _) => it.hides_health = true,
+                ("traffic", _) => {
+                    let lines = script(format!("at 0s workload {value}")).map(|it| it.lines);
+                    it.traffic.extend(lines.into_iter().flatten().map(|line| line.command));
+                }
+                _ => {}
+            }
+        }
+        it
+    }
+}
+
+/// The options of the open step.
+#[hook]
+pub fn use_step_view(session: &Session) -> Rc<StepView> {
+    let study = session.document.study.as_ref().filter(|study| !study.is_free);
+    use_memo(study.map(|it| (Rc::as_ptr(&it.lesson), session.document.opened, it.step)), |_| {
+        study.map(|it| StepView::of(&it.lesson, it.step)).unwrap_or_default()
+    })
+}

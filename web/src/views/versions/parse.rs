@@ -1,0 +1,81 @@
+//! Vector clocks as people write them: `[n1:2, n2:1]`, the paper's `([Sx, 2], [Sy, 1])`,
+//! `{A=2, B=1}`, or only the counters, as in `(2, 1, 0)`.
+
+use crate::kit::text::text;
+
+const MOST: usize = 64;
+const EXAMPLE: &str = "Enter nodes with their counters, such as [n1:2, n2:1].";
+
+/// The names and counters of a clock. Counters without names belong to n1, n2 and so on.
+pub fn clock(typed: &str) -> Result<Vec<(String, u64)>, String> {
+    let is_separator = |it: char| it.is_whitespace() || "[](){}<>⟨⟩,;:=→\"“”".contains(it);
+    let typed = typed.replace("->", ":");
+    let words: Vec<&str> = typed.split(is_separator).filter(|it| !it.is_empty()).collect();
+    let is_name = |word: &str| word.starts_with(char::is_alphabetic);
+    let counter = |word: &str| {
+        let wrong = |_| format!("“{}” is not a counter. Enter a whole number from 0.", text(word));
+        word.parse::<u64>().map_err(wrong)
+    };
+    let mut entries: Vec<(String, u64)> = Vec::new();
+    if words.iter().any(|it| is_name(it)) {
+        for pair in words.chunks(2) {
+            let name = text(pair[0]);
+            match pair {
+                _ if !is_name(&name) => return Err(format!("“{name}” has no node. {EXAMPLE}")),
+                _ if entries.iter().any(|it| is_same(&it.0, &name)) => {
+                    return Err(format!("{name} occurs twice. Give each node one counter."));
+                }
+                [_, count] if !is_name(count) => entries.push((name, counter(count)?)),
+                _ => return Err(format!("“{name}” has no counter. {EXAMPLE}")),
+            }
+        }
+    } else {
+        for (word, node) in words.into_iter().zip(1..) {
+            entries.push((format!("n{node}"), counter(word)?));
+        }
+    }
+    match entries.len() {
+        ..=MOST => Ok(entries),
+        _ => Err(format!("Enter at most {MOST} entries.")),
+    }
+}
+
+/// Whether two names mean the same node.
+pub fn is_same(one: &str, other: &str) -> bool {
+    one.to_lowercase() == other.to_lowercase()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn common_notations_are_read() {
+        for typed in [
+            "[n1:2, n2:1]",
+            "([n1, 2], [n2, 1])",
+            " {n1 = 2; n2 = 1} ",
+            "{\"n1\": 2, \"n2\": 1}",
+            "n1 -> 2 n2 -> 1",
+            "⟨2, 1⟩",
+        ] {
+            assert_eq!(clock(typed), Ok(vec![("n1".into(), 2), ("n2".into(), 1)]), "{typed}");
+        }
+        assert_eq!(clock("[]"), Ok(Vec::new()));
+    }
+
+    #[test]
+    fn an_error_names_the_wrong_part() {
+        for (typed, start) in [
+            ("[n1:2, n2]", "“n2” has no counter"),
+            ("a b:1", "“a” has no counter"),
+            ("a:1, 2", "“2” has no node"),
+            ("a:-1", "“-1” is not a counter"),
+            ("1.5, 2", "“1.5” is not a counter"),
+            ("a:1, A:2", "A occurs twice"),
+            (&"1 ".repeat(65), "Enter at most 64"),
+        ] {
+            assert!(clock(typed).expect_err(typed).starts_with(start), "{typed}");
+        }
+    }
+}

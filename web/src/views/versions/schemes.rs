@@ -1,0 +1,146 @@
+//! The same script under two versioning schemes: what each stores, and what a get returns.
+
+use dynamo_core::{Key, Versioning};
+use dynamo_scene::history::{History, Version};
+use dynamo_scene::rail::rail;
+use dynamo_scene::replicas::{clock, clock_text};
+use dynamo_sim::trace::Ended;
+use dynamo_sim::{Moment, Trace, View};
+use dynamo_words as say;
+use itertools::Itertools;
+use yew::prelude::*;
+
+use super::graph;
+use crate::kit::fields::use_select;
+use crate::kit::text::{text, value};
+use crate::run::shared::SharedRun;
+use crate::run::shown::{Shown, letter, written};
+use crate::run::step_view::Scheme;
+use crate::run::things::stored_value;
+
+/// The most versions of each run. Below that, the stored ones are shown, or else the last two.
+const MOST: usize = 6;
+/// Clocks with this many entries, the paper's threshold, count as not truncated.
+const WHOLE: u16 = 10;
+
+fn name(scheme: Scheme) -> String {
+    match (scheme.versions, scheme.entries) {
+        (Versioning::Dotted, _) => "Dotted version vectors".into(),
+        (Versioning::Newest, _) => "Last write wins".into(),
+        (Versioning::Clocks, WHOLE..) => "Vector clocks".into(),
+        (Versioning::Clocks, 1) => "Clocks truncated to 1 entry".into(),
+        (Versioning::Clocks, entries) => format!("Clocks truncated to {entries} entries"),
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub struct ChoiceProps {
+    pub own: Scheme,
+    pub other: Option<Scheme>,
+    pub on_choose: Callback<Option<Scheme>>,
+}
+
+#[component]
+pub fn SchemeChoice(ChoiceProps { own, other, on_choose }: &ChoiceProps) -> Html {
+    let whole = Versioning::ALL.map(|versions| Scheme { versions, entries: WHOLE });
+    let truncated = [2, 1].map(|entries| Scheme { versions: Versioning::Clocks, entries });
+    let mut all =
+        whole.into_iter().chain(truncated).filter(|it| name(*it) != name(*own)).collect_vec();
+    all.extend(other.filter(|other| all.iter().all(|it| name(*it) != name(*other))));
+    let names = all.iter().copied().map(name).collect_vec();
+    let choose =
+        on_choose.reform(move |chosen: String| all.iter().copied().find(|it| name(*it) == chosen));
+    let (node, onchange) = use_select(other.map(name).unwrap_or_default(), choose);
+    html! {
+        <label class="labelled scheme-choice">
+            { "Compare with" }
+            <select ref={node} class="input" {onchange}>
+                <option value="">{ "no other versioning" }</option>
+                { for names.iter().map(|name| html! { <option value={name.clone()}>{ name }</option> }) }
+            </select>
+        </label>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub struct SchemesProps {
+    pub shown: Shown,
+    pub other: Scheme,
+}
+
+#[component]
+pub fn Schemes(SchemesProps { shown, other }: &SchemesProps) -> Html {
+    // The shown run, the other scheme, and the run under it.
+    let last = use_mut_ref(|| None::<(SharedRun, Scheme, SharedRun)>);
+    let Some(key) = &shown.focus else { return html! {} };
+    let (run, now) = (shown.run.get(), shown.view.moment.time);
+    let kept = last.take().filter(|(of, scheme, _)| of.is_same_run(&shown.run) && scheme == other);
+    let second = kept.map_or_else(|| SharedRun::play(other.apply(run.script())), |it| it.2);
+    let second = second.known_to(now);
+    last.replace(Some((shown.run.clone(), *other, second.clone())));
+    let second = second.get();
+    // Both at the end of the microsecond, since the two runs count its events differently.
+    let [own_view, other_view] = [&run, &second].map(|it| it.view_at(Moment::end_of(now)));
+    let own = format!("{} (this run)", name(Scheme::of(&run.script().setup)));
+    html! {
+        <>
+            <h2>{ format!("The same requests for {}", text(key.as_str())) }</h2>
+            { card(&own, run.trace(), &own_view, key) }
+            { card(&name(*other), second.trace(), &other_view, key) }
+        </>
+    }
+}
+
+fn card(title: &str, trace: &Trace, view: &View, key: &Key) -> Html {
+    let recent = History::of(trace, view, key, MOST).versions;
+    let replaced = recent.iter().take_while(|it| it.holders.is_empty()).count();
+    let history = History::of(trace, view, key, (recent.len() - replaced).max(2));
+    let rail = rail(&history);
+    let row = |(it, row): (&Version, _)| {
+        let clocks = it.births.iter().map(|birth| {
+            clock_text(&clock(view, key, &birth.versions, &birth.dot), &birth.versions, &birth.dot)
+        });
+        let is_sibling = it.in_conflict.iter().any(|at| !history.versions[*at].holders.is_empty());
+        let (class, state) = match (it.holders.is_empty(), is_sibling) {
+            (true, _) => ("is-empty", "replaced"),
+            (false, true) => ("is-sibling", "sibling"),
+            (false, false) => ("is-current", "stored"),
+        };
+        html! {
+            <li class="graph-row">
+                { graph::lines(&rail, row, it, None) }
+                <div class="graph-said">
+                    <p>
+                        <span class="hidden">{ say::graph::version(letter(it.number)) }</span>
+                        { stored_value(written(view, it.put).as_deref()) }{ " " }
+                        <span class={classes!("state", class)}>{ state }</span>{ " " }
+                        { for clocks.map(|clock| html! { <code class="dot">{ clock }</code> }) }
+                    </p>
+                    { graph::notes(trace, view, &history, it) }
+                </div>
+            </li>
+        }
+    };
+    html! {
+        <section class="scheme" aria-label={title.to_string()}>
+            <h3>{ title }</h3>
+            if history.versions.is_empty() { <p class="hint">{ say::views::not_written(text(key.as_str())) }</p> }
+            <ol class="plain">{ for history.versions.iter().zip(&rail.rows).map(row) }</ol>
+            if let Some(result) = last_get(view, key) { <p class="scheme-result">{ result }</p> }
+        </section>
+    }
+}
+
+fn last_get(view: &View, key: &Key) -> Option<String> {
+    let gets = view.clients.values().filter_map(|it| view.requests.get(it.answers.get(key)?));
+    let found = gets.filter_map(|get| match &get.ended {
+        Some((_, Ended::Found { siblings }, event)) => Some((event, siblings)),
+        _ => None,
+    });
+    let (_, siblings) = found.max_by_key(|it| it.0)?;
+    Some(match siblings.as_slice() {
+        [] => "The last get found no value.".into(),
+        [one] => format!("The last get returned “{}”.", value(one.text())),
+        all => format!("The last get returned {} siblings.", all.len()),
+    })
+}

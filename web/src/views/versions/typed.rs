@@ -1,0 +1,71 @@
+//! Compares any two vector clocks that the user types.
+
+use dynamo_core::{Actor, NodeId};
+use dynamo_scene::replicas::{Clock, Entry};
+use itertools::Itertools;
+use yew::prelude::*;
+
+use super::comparison::comparison;
+use super::parse;
+use crate::kit::fields::{Field, on_type};
+
+/// The ID, the label and the placeholder of each field.
+const FIELDS: [(&str, &str, &str); 2] =
+    [("clock-x", "Clock X", "[n1:2, n2:1]"), ("clock-y", "Clock Y", "[n1:2, n3:1]")];
+
+type Entries = [(String, u64)];
+
+/// Both clocks and their merge, with one actor for each name.
+fn clocks(left: &Entries, right: &Entries) -> [Clock; 3] {
+    let mut names: Vec<&String> = Vec::new();
+    for (name, _) in left.iter().chain(right) {
+        names.extend(names.iter().all(|it| !parse::is_same(it, name)).then_some(name));
+    }
+    let clock = |parts: &[&Entries]| {
+        let entries = names.iter().zip(1..).filter_map(|(name, node)| {
+            let own = parts.iter().copied().flatten().filter(|it| parse::is_same(&it.0, name));
+            let counter = own.map(|it| it.1).max().filter(|it| *it > 0)?;
+            let actor = Actor::named(NodeId(node));
+            Some(Entry { actor, name: (*name).clone(), counter, beyond: Vec::new() })
+        });
+        Clock { entries: entries.collect(), timestamp: None }
+    };
+    [clock(&[left]), clock(&[right]), clock(&[left, right])]
+}
+
+#[derive(PartialEq, Properties)]
+pub struct TypedProps {
+    /// What the fields contain at first.
+    pub first: [String; 2],
+}
+
+#[component]
+pub fn TypedClocks(TypedProps { first }: &TypedProps) -> Html {
+    let texts = [use_state_eq(|| first[0].clone()), use_state_eq(|| first[1].clone())];
+    let parsed = texts.each_ref().map(|it| (!it.trim().is_empty()).then(|| parse::clock(it)));
+    let fields = FIELDS.into_iter().zip(&texts).zip(&parsed).map(|(((id, label, placeholder), typed), parsed)| {
+        let error = parsed.as_ref().and_then(|it| it.as_ref().err()).map(String::as_str);
+        let setter = typed.setter();
+        Field { id, label, error, ..Field::default() }.around(html! {
+            <input {id} class="input mono" {placeholder} value={(**typed).clone()} maxlength="1000" autocomplete="off"
+                autocapitalize="off" spellcheck="false" aria-describedby={format!("{id}-more")}
+                aria-invalid={error.is_some().to_string()} oninput={on_type(move |text| setter.set(text))} />
+        })
+    });
+    let result = parsed.iter().flatten().flatten().collect_tuple().map(|(left, right)| {
+        let [left, right, merged] = clocks(left, right);
+        html! {
+            <>
+                { comparison(&["X".into(), "Y".into()], &[left, right]) }
+                <p>{ "Merged: " }<code class="dot">{ merged.to_string() }</code></p>
+            </>
+        }
+    });
+    html! {
+        <section class="typed-clocks">
+            <h2>{ "Compare any two clocks" }</h2>
+            <div class="clock-fields">{ for fields }</div>
+            <div aria-live="polite">{ for result }</div>
+        </section>
+    }
+}
