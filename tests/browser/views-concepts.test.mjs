@@ -44,14 +44,14 @@ journey("Versions replays the run under another scheme", FREE, async ({ page }) 
 
 journey("any two clocks can be typed and compared", FREE, async ({ page }) => {
   await view(page, "Versions");
-  await page.getByLabel("Clock X").fill("([Sx, 2], [Sy, 1])");
-  await page.getByLabel("Clock Y").fill("sx=3 Sz=0");
+  await page.getByLabel("Clock P").fill("([Sx, 2], [Sy, 1])");
+  await page.getByLabel("Clock Q").fill("sx=3 Sz=0");
   assert.deepEqual(await rows(page), ["Sx 2 < 3", "Sy 1 > 0"]);
-  await panel(page).getByText(/^X and Y are concurrent/).waitFor();
+  await panel(page).getByText(/^P and Q are concurrent/).waitFor();
   await panel(page).getByText("Merged: [Sx:3, Sy:1]").waitFor();
-  await page.getByLabel("Clock Y").fill("[]");
-  await panel(page).getByText(/^X descends from Y/).waitFor();
-  await page.getByLabel("Clock Y").fill("Sx:1, Sy");
+  await page.getByLabel("Clock Q").fill("[]");
+  await panel(page).getByText(/^P descends from Q/).waitFor();
+  await page.getByLabel("Clock Q").fill("Sx:1, Sy");
   await panel(page).getByRole("alert").getByText("“Sy” has no counter").waitFor();
   assert.deepEqual(await rows(page), []);
   await clean(page, "typed clocks", { part: ".views" });
@@ -72,7 +72,7 @@ for (const [step, texts, micros] of [
   ["the-ring-and-its-walk&step=3", [/^Hash mod 5 → 6/, /^Ring:/]],
   ["strong-and-weak-machines&step=5", [/^skipped$/, /^replica 3$/], 10_000_000],
   ["what-a-vector-clock-knows&step=6", ["Truncation dropped n1:2.", "False conflict: its client had read B.", "returned 2 siblings"]],
-  ["what-a-vector-clock-knows&step=7", ["X and Y are concurrent", "[Sx:2, Sy:1, Sz:1]"]],
+  ["what-a-vector-clock-knows&step=7", ["P and Q are concurrent", "[Sx:2, Sy:1, Sz:1]"]],
   ["one-coordinator-two-clients&step=4", ["Lost update: replaces A", /^dot\sn1:2, context\s\[\]$/, "returned 2 siblings"]],
   ["one-difference-among-many-keys&step=5", ["The root hashes differ.", "n1 wins: n2 lacks basket"]],
   ["r-plus-w-and-still-stale&step=6", [/^strict quorum$/, /^stale \([1-9]\d% of reads\)$/, /^failed \([1-9]\d%\)$/]],

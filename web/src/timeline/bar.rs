@@ -47,7 +47,7 @@ pub fn TimeBar(props: &TimeBarProps) -> Html {
     let (width, _) = use_size(&scrubber);
     let nearest = MARK / width.max(MARK) * 100.0;
     html! {
-        <section class={classes!("timebar", has_chart.then_some("has-chart"))} aria-label={say::time::TIME}>
+        <section class="timebar" aria-label={say::time::TIME}>
             <Transport playing={session.playback.playing} />
             <SpeedChoice speed={session.playback.speed} />
             <div class="scrubber" ref={scrubber}>

@@ -88,11 +88,11 @@ fn Hashing(HashingProps { rings, is_real, own }: &HashingProps) -> Html {
             <h2>{ format!("Keys that move {when} {changed} {verb}") }</h2>
             <p class="graph-key hint" aria-hidden="true">
                 <span><i class="key-square" />{ " stays" }</span>
-                <span><i class="key-square is-moved" />{ " moves here; its old node’s color" }</span>
+                <span><i class="key-square is-moved" />{ " moved, colored by its old node" }</span>
             </p>
             { panel(format!("Hash mod {old} → {new}"), by_modulo) }
             { panel("Ring".into(), on_ring) }
-            <p class="hint">{ format!("The same {KEYS} keys, each on its first replica: those of this run, then k1, k2 and so on.") }</p>
+            <p class="hint">{ format!("Each square is a key, shown at its first replica. Both charts use the same {KEYS} keys.") }</p>
         </section>
     }
 }

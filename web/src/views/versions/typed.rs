@@ -11,7 +11,7 @@ use crate::kit::fields::{Field, on_type};
 
 /// The ID, the label and the placeholder of each field.
 const FIELDS: [(&str, &str, &str); 2] =
-    [("clock-x", "Clock X", "[n1:2, n2:1]"), ("clock-y", "Clock Y", "[n1:2, n3:1]")];
+    [("clock-p", "Clock P", "[n1:2, n2:1]"), ("clock-q", "Clock Q", "[n1:2, n3:1]")];
 
 type Entries = [(String, u64)];
 
@@ -56,7 +56,7 @@ pub fn TypedClocks(TypedProps { first }: &TypedProps) -> Html {
         let [left, right, merged] = clocks(left, right);
         html! {
             <>
-                { comparison(&["X".into(), "Y".into()], &[left, right]) }
+                { comparison(&["P".into(), "Q".into()], &[left, right]) }
                 <p>{ "Merged: " }<code class="dot">{ merged.to_string() }</code></p>
             </>
         }
