@@ -4,7 +4,7 @@ use dynamo_core::{ClientId, NodeId};
 use dynamo_sim::{Moment, Run, Script, Time};
 
 use crate::markdown::{Block, Inline, plain};
-use crate::{Act, Lesson, Problem, Step};
+use crate::{Act, Lesson, Problem, Question, Step};
 
 /// A step has at most so many words.
 pub const MOST_WORDS: usize = 60;
@@ -59,7 +59,8 @@ pub fn problems(lesson: &Lesson) -> Vec<Problem> {
             }
         }
     }
-    if lesson.questions.len() < 2 || lesson.questions.iter().any(|it| it.answer.is_empty()) {
+    let is_unanswered = |it: &Question| it.answer.is_empty() && it.options().is_empty();
+    if lesson.questions.len() < 2 || lesson.questions.iter().any(is_unanswered) {
         let line = lesson.steps.last().map_or(1, |step| step.line);
         let text = "expected at least two questions with answers under `## Questions`".into();
         problems.push(Problem { line, text });

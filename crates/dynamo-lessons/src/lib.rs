@@ -17,6 +17,7 @@
 //! | judging an attempt at a goal | `attempt.rs` |
 //! | the view that a step selects | `live_view.rs` |
 //! | validating a lesson against its run | `check.rs` |
+//! | generated practice problems | `practice.rs` |
 //! | the built-in lessons and their order | `syllabus.rs` |
 
 mod attempt;
@@ -24,6 +25,8 @@ mod check;
 mod event;
 mod live_view;
 mod markdown;
+#[doc(hidden)]
+pub mod practice;
 mod read;
 mod requirement;
 mod syllabus;
@@ -109,6 +112,20 @@ pub struct Question {
     pub text: Vec<Block>,
     /// The answer.
     pub answer: Vec<Block>,
+}
+
+impl Question {
+    /// The options of a graded question: a task list in its text with at least one `[x]`.
+    #[doc(hidden)]
+    pub fn options(&self) -> Vec<Answer> {
+        self.text.iter().find_map(read::options).unwrap_or_default()
+    }
+
+    /// Its text without the options.
+    #[doc(hidden)]
+    pub fn prompt(&self) -> Vec<Block> {
+        self.text.iter().filter(|it| read::options(it).is_none()).cloned().collect()
+    }
 }
 
 /// What is wrong with a lesson, where, and what is expected.

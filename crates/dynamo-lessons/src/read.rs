@@ -163,6 +163,13 @@ fn step(line: usize, title: String, blocks: Vec<Placed>, setup: &Setup) -> Resul
     Ok(step)
 }
 
+/// The options of a graded question, if this block is a task list with a right one.
+pub fn options(block: &Block) -> Option<Vec<Answer>> {
+    let Block::List { items, .. } = block else { return None };
+    let has_right = items.iter().any(|(ticked, _)| *ticked == Some(true));
+    has_right.then(|| items.iter().cloned().map(answer).collect())
+}
+
 fn answer((ticked, blocks): (Option<bool>, Vec<Block>)) -> Answer {
     let mut blocks = blocks.into_iter();
     let text = match blocks.next() {
@@ -183,6 +190,12 @@ fn read_questions(blocks: Vec<Placed>) -> Vec<Question> {
     let (mut questions, mut text) = (Vec::new(), Vec::new());
     for (_, block) in blocks {
         let items = match (block.extension(), block.items()) {
+            // Options below a paragraph, instead of nested in a list item.
+            _ if options(&block).is_some() => {
+                text.push(block);
+                questions.push(Question { text: std::mem::take(&mut text), answer: Vec::new() });
+                continue;
+            }
             (_, Some(items)) => items,
             (Some(Extension::Details(_, body)), _)
                 if text.is_empty()

@@ -3,6 +3,7 @@
 mod claims;
 mod goals;
 mod markdown;
+mod practice;
 mod quizzes;
 
 use std::fs;

@@ -1,0 +1,135 @@
+//! The kinds of problems, and how many of each a teacher assigns.
+
+use std::fmt;
+use std::str::FromStr;
+
+use super::draw::Draw;
+use super::problem::{Problem, list};
+use super::{clocks, history, placement, quorum};
+
+/// The most problems of one kind. A full set still fits the 4,096 characters that SCORM stores.
+pub const MAX_PER_KIND: u8 = 8;
+
+/// A kind of problem.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Kind {
+    /// The preference list of a key, with virtual nodes and a node down.
+    PreferenceList,
+    /// The keys that move when a node joins or leaves.
+    Membership,
+    /// The order and the merge of two vector clocks.
+    Clocks,
+    /// The requests that succeed during a partition.
+    Quorum,
+    /// The values that a get returns after several puts.
+    History,
+}
+
+impl Kind {
+    /// All kinds, in the order of a set.
+    pub const ALL: &[Kind] =
+        &[Kind::PreferenceList, Kind::Membership, Kind::Clocks, Kind::Quorum, Kind::History];
+
+    /// Its name in links and gradebooks.
+    pub fn name(self) -> &'static str {
+        match self {
+            Kind::PreferenceList => "preference-list",
+            Kind::Membership => "membership",
+            Kind::Clocks => "clocks",
+            Kind::Quorum => "quorum",
+            Kind::History => "history",
+        }
+    }
+
+    /// Its heading.
+    pub fn title(self) -> &'static str {
+        match self {
+            Kind::PreferenceList => "Preference list",
+            Kind::Membership => "Keys that move",
+            Kind::Clocks => "Comparing vector clocks",
+            Kind::Quorum => "Quorums in a partition",
+            Kind::History => "What a get returns",
+        }
+    }
+
+    /// The problem of this kind with this index. Stored responses refer to it, so it must stay the
+    /// same in later versions.
+    pub fn problem(self, seed: u32, index: u8) -> Problem {
+        let draw = &mut Draw::new(seed, self.name(), index.into());
+        match self {
+            Kind::PreferenceList => placement::preference_list(draw),
+            Kind::Membership => placement::membership(draw),
+            Kind::Clocks => clocks::problem(draw),
+            Kind::Quorum => quorum::problem(draw),
+            Kind::History => history::problem(draw),
+        }
+    }
+}
+
+/// How many problems of each kind are posed, written as `clocks:2,quorum:1`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Set([u8; Kind::ALL.len()]);
+
+impl Default for Set {
+    /// One problem of each kind.
+    fn default() -> Self {
+        Set([1; _])
+    }
+}
+
+impl Set {
+    /// The number of problems of a kind.
+    pub fn count(self, kind: Kind) -> u8 {
+        self.0[kind as usize]
+    }
+
+    /// The set with another number of problems of a kind.
+    #[must_use]
+    pub fn with(mut self, kind: Kind, count: u8) -> Self {
+        self.0[kind as usize] = count.min(MAX_PER_KIND);
+        self
+    }
+
+    /// The kind of each problem, and its index within that kind.
+    pub fn entries(self) -> impl Iterator<Item = (Kind, u8)> {
+        Kind::ALL.iter().flat_map(move |&kind| (0..self.count(kind)).map(move |it| (kind, it)))
+    }
+}
+
+impl fmt::Display for Set {
+    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let used = Kind::ALL.iter().filter(|kind| self.count(**kind) > 0);
+        let used: Vec<_> = used.map(|it| format!("{}:{}", it.name(), self.count(*it))).collect();
+        to.write_str(&used.join(","))
+    }
+}
+
+impl FromStr for Set {
+    type Err = String;
+
+    /// A kind without a count has one problem. An empty text and `all` mean one of each kind.
+    fn from_str(text: &str) -> Result<Set, String> {
+        let text = text.trim().to_lowercase().replace('_', "-");
+        if matches!(text.as_str(), "" | "all") {
+            return Ok(Set::default());
+        }
+        let mut set = Set([0; _]);
+        for entry in text.split([',', ';', '+']).filter(|it| !it.trim().is_empty()) {
+            let (name, count) = entry.split_once([':', '=']).unwrap_or((entry, "1"));
+            let (name, names) = (name.trim(), Kind::ALL.iter().map(|it| it.name()));
+            let kind = Kind::ALL.iter().find(|it| it.name() == name);
+            let kind = *kind
+                .ok_or_else(|| format!("“{name}” is not a kind of problem; use {}", list(names)))?;
+            let count =
+                count.trim().parse::<u8>().ok().map(|it| it.saturating_add(set.count(kind)));
+            let count = count.filter(|it| *it <= MAX_PER_KIND);
+            let expected = || format!("expected a count from 0 to {MAX_PER_KIND} for {name}");
+            set = set.with(kind, count.ok_or_else(expected)?);
+        }
+        match set.entries().next() {
+            Some(_) => Ok(set),
+            None => Err("expected at least one problem, as in clocks:2".into()),
+        }
+    }
+}
