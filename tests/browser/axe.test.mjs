@@ -6,7 +6,7 @@ import { answer, ask, clean, conflict, fits, notice, onRing, tool } from "./page
 
 const TOOLS = ["Faults and partitions", "Settings", "Workload", "New cluster", "Message diagram", "Log",
   "Checks", "Step and run until", "Branches", "Find a counterexample",
-  "Examples", "Lessons", "Glossary"];
+  "Examples", "Lessons", "Practice", "Glossary"];
 const DIALOGS = ["Share", "Script", "Help and shortcuts"];
 const PHONE = { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true };
 

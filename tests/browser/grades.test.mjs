@@ -1,9 +1,9 @@
-// Navigation, reloads and slow or failed reads never lower a grade.
+// What is graded and reported, and that navigation, reloads and slow or failed reads never lower a grade.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { journey } from "./journey.mjs";
-import { button, step } from "./page.mjs";
+import { button, clean, END, seek, step, tool } from "./page.mjs";
 import { hosted } from "./released.mjs";
 import { platform, recorded } from "./scorm.mjs";
 import { BASE, DIST } from "./support.mjs";
@@ -32,7 +32,7 @@ journey("SCORM: reopening and the next lesson keep the score, and leaving record
     await page.waitForFunction(() => window.API.isTerminated());
     await isStillPerfect(page);
     const { core, suspend_data: state } = await recorded(page);
-    assert.deepEqual([core.exit, JSON.parse(state)], ["suspend", FINISHED]);
+    assert.deepEqual([core.exit, JSON.parse(state)], ["suspend", { ...FINISHED, best: 1 }]);
     assert.ok(core.session_time > "00:00:00", core.session_time);
   });
 });
@@ -89,7 +89,7 @@ journey("SPLICE: nothing is reported until the stored state has arrived, and bot
     await fail(frame, 3);
     await page.evaluate((state) => window.respond({ state }), FINISHED);
     await page.waitForFunction(() => window.reports.length > 0);
-    assert.deepEqual(await page.evaluate(() => window.reports.map(({ score, state }) => [score, state])), [[1, { ...FINISHED, step: 4 }]]);
+    assert.deepEqual(await page.evaluate(() => window.reports.map(({ score, state }) => [score, state])), [[1, { ...FINISHED, step: 4, best: 1 }]]);
   });
 });
 
@@ -107,4 +107,44 @@ journey("SPLICE: a host that stores no state gets the final score", async (visit
     await page.waitForFunction(() => window.reports.length > 0);
     assert.deepEqual(await page.evaluate(() => window.reports.map(({ state }) => state.is_done)), [true]);
   });
+});
+
+journey("SCORM: hints and the question count, a prediction does not, and each task is an interaction", async (visit) => {
+  await hosted(visit, platform(ZIP), async (page, frame) => {
+    await fail(frame, 4);
+    await button(frame, "Give me a hint").click();
+    await frame.getByText("Worth 0.75 of 1 point.").waitFor();
+    for (const name of ["Crash a replica", "Crash a replica", "Put"]) await button(frame, name).click();
+    await button(frame, "Next").click();
+    for (const name of [/^The hint records/, /^The hint is kept/]) await frame.getByRole("checkbox", { name }).check();
+    await button(frame, "Submit").click();
+    await frame.getByRole("heading", { name: "Your score: 88%" }).waitFor();
+    await page.waitForFunction(() => window.API.cmi.core.score.raw === "88");
+    const interactions = Object.values((await recorded(page)).interactions);
+    assert.deepEqual(interactions.map((it) => [it.id, it.type, it.student_response, it.result]), [
+      ["exercise-5", "performance", "solved, hints: 1", "0.75"],
+      ["question-1", "choice", "b,d", "correct"],
+    ]);
+  });
+});
+
+journey("one of two right options is not enough, and the score survives a reload until it is reset", { hash: `#lesson=${LESSON}&step=6` }, async ({ page }) => {
+  await page.getByRole("checkbox", { name: /^The hint records/ }).press("Space");
+  await button(page, "Submit").press("Enter");
+  await page.getByRole("status").getByText(/^Incorrect: you need all/).waitFor();
+  await clean(page, "a graded question");
+  await page.reload();
+  await page.getByText("Missed").waitFor();
+  await page.getByRole("row", { name: "Question 1 0 of 1" }).waitFor();
+  await tool(page, "Lessons");
+  await button(page, "Reset lesson progress").click();
+  await page.getByRole("row", { name: "Question 1 open" }).waitFor();
+});
+
+journey("a prediction closes when Play has shown the answer", { hash: `#lesson=${LESSON}&step=3` }, async ({ page }) => {
+  await button(page, "Play").click();
+  await seek(page, END);
+  const options = page.getByRole("list", { name: "What do you think?" });
+  await options.getByText("Correct").waitFor();
+  assert.equal(await options.locator("button:enabled").count(), 0);
 });

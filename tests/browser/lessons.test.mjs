@@ -181,7 +181,7 @@ journey("a wrong attempt is explained, and Start over keeps the hints", { hash: 
   await button(page, "Give me a hint").click();
   assert.equal(await button(page, "Start over").count(), 0);
   await ask(page, "Get");
-  await lesson(page).getByText(/^The get did not return the old value/).waitFor();
+  await page.getByText(/^The get did not return the old value/).waitFor();
   await button(page, "Start over").click();
   await button(page, "Start over").waitFor({ state: "detached" });
   await lesson(page).getByText("Which replica has not received the last write?").waitFor();
@@ -197,4 +197,13 @@ journey("a lesson links to the paper's figure", { hash: "#lesson=the-ring-and-it
 journey("an exercise can be solved after playing past its start", { hash: "#lesson=n-r-and-w&step=5" }, async ({ page }) => {
   await page.evaluate((end) => dynamo.seek(end), END);
   await readFromN3(page);
+});
+
+journey("on a phone the feedback is in sight, and outside the sheet with the controls", { hash: "#lesson=n-r-and-w&step=5", viewport: { width: 360, height: 780 } }, async ({ page }) => {
+  await ask(page, "Get");
+  await button(page, "Start over").waitFor();
+  const [feedback, sheet] = await Promise.all([".lesson-feedback", ".desk"].map((it) => page.locator(it).boundingBox()));
+  assert.ok(feedback.y >= 0 && feedback.y + feedback.height <= sheet.y);
+  await button(page, "Start over").click();
+  await button(page, "Start over").waitFor({ state: "detached" });
 });

@@ -7,6 +7,7 @@ const ROUTES = {
   "New cluster": ["Settings", { tab: "New cluster" }],
   "Message diagram": ["Message diagram and log"],
   "Log": ["Message diagram and log", { tab: "Log" }],
+  "Practice": ["Lessons", { tab: "Practice" }],
   "Glossary": ["Lessons", { tab: "Glossary" }],
   "Edit lesson": ["Lessons", { button: "Edit lesson" }],
   "Branches": ["Branches and comparison"],

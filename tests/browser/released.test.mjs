@@ -146,7 +146,7 @@ journey("an embed restores SPLICE state of 0.2.0 and sends the same messages", a
     await page.waitForFunction(() => window.messages.some((it) => it.height));
     const now = Object.fromEntries((await page.evaluate(() => window.messages)).map((it) => [it.subject, it]));
     assert.deepEqual(missing(fields(sent), fields(now)), []);
-    assert.deepEqual([now[subject].state, now[subject].score], [state, score]);
+    assert.deepEqual([now[subject].state, now[subject].score], [{ ...state, best: score }, score]);
     await page.evaluate(() => frames[0].postMessage({ subject: "dynamo.set", step: 2 }, "*"));
     await reported(2);
   });
@@ -157,7 +157,9 @@ journey("a SCORM package restores the score and completion stored by 0.2.0", asy
   await hosted(visit, scormHost(LESSON, stored), async (page) => {
     await page.waitForFunction(() => window.written["cmi.core.lesson_status"] === "completed");
     const written = await page.evaluate(() => window.written);
-    for (const name of Object.keys(stored)) assert.equal(written[name], stored[name], name);
+    const { "cmi.suspend_data": state, ...grade } = stored;
+    for (const name of Object.keys(grade)) assert.equal(written[name], grade[name], name);
+    assert.deepEqual(JSON.parse(written["cmi.suspend_data"]), { ...JSON.parse(state), best: 0.5 });
   });
 });
 

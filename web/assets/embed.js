@@ -10,7 +10,7 @@
       this.attachShadow({ mode: "open" }).innerHTML = "<slot name=frame>";
       const value = (part, name) => (this.hasAttribute(name) ? `${part}=${this.getAttribute(name)}` : "");
       this.append(Object.assign(document.createElement("iframe"), {
-        src: new URL("./?embed&theme&controls#&open&lesson&md&run&step&t&key&view".replace(/&(\w+)/g, value), this.getAttribute("home") || home),
+        src: new URL("./?embed&theme&controls#&open&lesson&practice&seed&md&run&step&t&key&view".replace(/&(\w+)/g, value), this.getAttribute("home") || home),
         title: this.title || "Dynamo",
         loading: "lazy",
         slot: "frame",

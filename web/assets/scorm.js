@@ -25,6 +25,27 @@
     return String(value ?? "");
   };
 
+  /** @param {string} name an element that a platform may lack */
+  const optional = (name) => String(api?.LMSGetValue(name) ?? "");
+
+  /** @type {Set<string>} */
+  const recorded = new Set();
+  let count = 0;
+
+  /**
+   * The elements that append the graded tasks to `cmi.interactions`, each task once.
+   * @param {{ id: string, type: string, response: string, solution: string, points: number }[]} tasks
+   */
+  const interactions = (tasks) => tasks.filter(({ id }) => !recorded.has(id)).flatMap(({ id, type, response, solution, points }) => {
+    recorded.add(id);
+    count = Math.max(count, Number(optional("cmi.interactions._count")) || 0);
+    const prefix = `cmi.interactions.${count}`;
+    count += 1;
+    const result = points === 1 ? "correct" : points || "wrong";
+    const fields = { id, type, weighting: 1, student_response: response, result, ...solution && { "correct_responses.0.pattern": solution } };
+    return Object.entries(fields).map(([name, value]) => [`${prefix}.${name}`, value]);
+  });
+
   /** @param {Record<string, string | number>} values */
   const commit = (values) => {
     const seconds = Math.round(performance.now() / 1000);
@@ -41,7 +62,7 @@
       best = Number(get("cmi.core.score.raw")) || 0;
       status = get("cmi.core.lesson_status");
       if (status === "not attempted") commit({ "cmi.core.lesson_status": "incomplete" });
-      return { state: get("cmi.suspend_data") };
+      return { state: get("cmi.suspend_data"), user_id: optional("cmi.core.student_id") };
     } catch (error) {
       return { error: { message: String(error) } };
     }
@@ -65,6 +86,7 @@
         "cmi.core.score.raw": best,
         "cmi.core.lesson_status": status,
         "cmi.suspend_data": JSON.stringify(data.state),
+        ...Object.fromEntries(interactions(data.interactions ?? [])),
       });
     }
   });

@@ -10,6 +10,10 @@ export interface DynamoPlaygroundAttributes {
   run?: string;
   /** A lesson, such as `the-hint-that-comes-home`. */
   lesson?: string;
+  /** A practice set, such as `clocks:2,quorum:1`. */
+  practice?: string;
+  /** The seed of the practice set. Without it, each student gets different problems. */
+  seed?: string | number;
   /** A custom lesson, as Share writes it after `md=`. */
   md?: string;
   /** A step of the lesson, from 1. */

@@ -8,5 +8,6 @@ pub mod files;
 mod lesson_link;
 pub mod package;
 pub mod pictures;
+pub mod practice_link;
 pub mod reload;
 pub mod trap;

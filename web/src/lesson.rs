@@ -1,9 +1,13 @@
 //! Lessons: their text beside the ring, one step at a time.
 
+mod ending;
 pub mod feedback;
 pub mod glossary;
 pub mod grading;
 pub mod list;
-mod score;
+mod options;
+pub mod practice;
+pub mod problem;
+pub mod score;
 pub mod step;
 pub mod text;

@@ -9,6 +9,7 @@ mod keyboard;
 mod notices;
 mod paper;
 mod ring;
+mod sheet;
 mod story;
 mod tool_list;
 mod tools;
@@ -27,6 +28,7 @@ use crate::kit::fields::submit_on_click;
 use crate::kit::hooks::{WIDE, find, focus_first, use_focus_return};
 use crate::kit::hooks::{use_media, use_readable, use_window_event};
 use crate::lesson::feedback::feedback;
+use crate::lesson::score::use_stored_results;
 use crate::lesson::step::LessonStep;
 use crate::panels::cluster::{ClusterControls, Part};
 use crate::panels::exercise;
@@ -109,6 +111,7 @@ struct PageProps {
 fn Page(props: &PageProps) -> Html {
     let PageProps { session, shown, open } = props;
     let theme = theme::use_theme();
+    use_stored_results(session);
     // What was typed and not applied stays while the dialog is closed.
     let draft = reload::use_draft();
     let is_held_over = files::use_dropped_files();
@@ -127,9 +130,12 @@ fn Page(props: &PageProps) -> Html {
     let is_minimal = !is_free && study.is_some_and(|study| study.step == 0);
     // The views are about one key. Without one, the totals take their place.
     let has_views = !is_minimal && shown.focus.is_some();
+    let is_text_only = session.is_text_only();
     let view = session.selection.view.or(has_views.then(LiveView::default));
     // A tool takes the place of the views, and so does the second ring of a comparison.
-    let view = view.filter(|_| session.selection.tool.is_none() && shown.comparison.is_none());
+    let view = view.filter(|_| {
+        session.selection.tool.is_none() && shown.comparison.is_none() && !is_text_only
+    });
     // With hundreds of messages in flight, a view would change faster than anyone can read it.
     let is_busy =
         session.is_fast() || session.playback.playing && dynamo_scene::is_crowd(&shown.view);
@@ -158,15 +164,19 @@ fn Page(props: &PageProps) -> Html {
         (views.is_some() || totals.is_some()).then_some("has-views"),
         shown.report.is_some().then_some("has-health"),
         (!is_free).then_some("has-lesson"),
+        is_text_only.then_some("is-text-only"),
     );
+    // The feedback hides the captions, so it waits for a pause, unless traffic runs without end.
+    let is_paused = !session.playback.playing || session.is_live();
+    let feedback = (!is_free).then(|| if is_paused { feedback(session) } else { Html::default() });
     html! {
         <div class="page">
             <Header can_undo={session.can_undo()} can_redo={session.can_redo()} {is_free} tool={session.selection.tool} on_open={on_open.clone()} />
             <main class={classes}>
                 <div class="desk" tabindex="-1">
                     if let Some(study) = session.document.study.clone() {
-                        <LessonStep {study} is_over={session.is_step_over()} is_playing={session.playback.playing}>
-                            { exercise::controls(session, shown) }{ feedback(session) }
+                        <LessonStep results={session.results(&study)} {study} is_over={session.is_step_over()} is_playing={session.playback.playing}>
+                            { exercise::controls(session, shown) }
                         </LessonStep>
                     }
                     if is_free {
@@ -179,13 +189,13 @@ fn Page(props: &PageProps) -> Html {
                     if !is_wide { { for story }{ for views.clone() }{ for totals_below } }
                     if is_free { { cluster(if is_wide { Part::All } else { Part::Rest }) } }
                 </div>
-                <RingArea session={session.clone()} shown={shown.clone()} />
+                if !is_text_only { <RingArea session={session.clone()} shown={shown.clone()} {feedback} /> }
                 if is_wide { { for views }{ for totals } }
                 if let Some(report) = shown.report.clone() { <HealthPanel {report} now={session.playback.playhead.time} /> }
                 <Tools tool={session.selection.tool} shown={shown.clone()} now={tools::now(session)} {theme} {on_open} />
                 if has_card { <Card shown={shown.clone()} tool={session.selection.tool} /> }
             </main>
-            <TimeBar session={session.clone()} chart_end={shown.report.as_ref().map(|it| it.end)} />
+            if !is_text_only { <TimeBar session={session.clone()} chart_end={shown.report.as_ref().map(|it| it.end)} /> }
             if is_held_over { <p class="drop-here">{ say::file::DROP_HERE }</p> }
             { dialog(session, open, draft) }
         </div>

@@ -8,7 +8,7 @@ use dynamo_words as say;
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
-use crate::adapters::{files, lesson_link, package, reload};
+use crate::adapters::{files, lesson_link, package, practice_link, reload};
 use crate::kit::hooks::use_window_event;
 use crate::kit::text::text;
 use crate::platform::location::{base, hash, is_embedded, parameter};
@@ -50,14 +50,22 @@ fn of_the_glossary(hash: &str) -> Option<Action> {
     Some(Action::Study(Box::new(Study::new(None, term.lesson())), 0))
 }
 
-/// A lesson by its name (`#lesson=gossip&step=3`), in the URL (`#md=...`), or packaged with the page.
+/// A lesson by its name (`#lesson=gossip&step=3`) or in the URL (`#md=...`), a practice set, or what
+/// is packaged with the page.
 fn of_the_syllabus(hash: &str) -> Option<Action> {
     let part = |prefix: &str| hash.split(['#', '&']).find_map(|part| part.strip_prefix(prefix));
     let step = part("step=").and_then(|it| it.parse().ok()).unwrap_or(1_usize).saturating_sub(1);
+    if let Some(study) = practice_link::decode(hash) {
+        let open = |study| Action::Study(Box::new(study), step);
+        return Some(study.map_or_else(|wrong| Action::Fail(say::link::not_opened(wrong)), open));
+    }
     let text = match (part("lesson="), part("md=")) {
         (Some(name), _) => return Some(lesson(name, step)),
         (_, Some(packed)) => lesson_link::decode(packed).map_err(|wrong| wrong.to_string()),
-        _ if hash.is_empty() => Ok(package::packaged_lesson()?),
+        _ if hash.is_empty() => match package::packaged_lesson()? {
+            set if set.starts_with("#practice=") => return of_the_syllabus(&set),
+            text => Ok(text),
+        },
         _ => return None,
     };
     Some(match text.and_then(|text| files::opening(&text).map_err(|wrong| wrong.to_string())) {
@@ -91,22 +99,25 @@ fn current_lesson() -> Option<Action> {
 pub fn use_lesson_address(session: &Session) {
     let study = session.document.study.as_ref().filter(|study| !study.is_free);
     let study = study.cloned();
-    use_effect_with(
-        study.as_ref().map(|it| (it.name.clone(), it.text.clone(), it.step)),
-        move |_| {
-            let fragment = match study.as_ref().and_then(|it| of_lesson(it)?.ok()) {
-                Some(place) => format!("#{place}"),
-                None if hash().starts_with("#lesson=") || hash().starts_with("#md=") => {
-                    "#free".to_string()
-                }
-                None => return,
-            };
-            // A page in a sandbox may not change its address. Everything else works there, too.
-            let _ = gloo_utils::window().history().and_then(|history| {
-                history.replace_state_with_url(&JsValue::NULL, "", Some(&fragment))
-            });
-        },
-    );
+    use_effect_with(study.as_ref().map(|it| (it.id.clone(), it.step)), move |_| {
+        let place = |study: &Study| match study.practice {
+            Some(_) => Some(format!("{}&step={}", study.id, study.step + 1)),
+            None => of_lesson(study)?.ok(),
+        };
+        let fragment = match study.as_ref().and_then(place) {
+            // In an embed, the host stores the student's seed.
+            Some(place) if is_embedded() && place.starts_with("practice=") => return,
+            Some(place) => format!("#{place}"),
+            None if ["#lesson=", "#md=", "#practice="].iter().any(|it| hash().starts_with(it)) => {
+                "#free".to_string()
+            }
+            None => return,
+        };
+        // A page in a sandbox may not change its address. Everything else works there, too.
+        let _ = gloo_utils::window().history().and_then(|history| {
+            history.replace_state_with_url(&JsValue::NULL, "", Some(&fragment))
+        });
+    });
 }
 
 /// "Choose N, R and W": `#tune&nodes=7&p99=80`. Its panel reads the inputs itself.
@@ -185,14 +196,18 @@ pub fn of(session: &Session, form: Form) -> Result<String, String> {
     let view = session
         .selection
         .view
-        .filter(|view| Some(*view) != implied)
+        .filter(|view| Some(*view) != implied && !fragment.starts_with("practice="))
         .map(|view| format!("&view={}", view.name()));
     let with_view = fragment.clone() + &view.unwrap_or_default();
     Ok(with_fragment(form, if with_view.len() <= MAX_CHARACTERS { &with_view } else { &fragment }))
 }
 
-/// The fragment that opens a lesson at its current step. A term of the glossary has none.
+/// The fragment that opens a lesson at its current step. A term of the glossary has none. That of a
+/// practice set leads to other problems, so that it cannot be used to look up the answers.
 fn of_lesson(study: &Study) -> Option<Result<String, String>> {
+    if let Some(practice) = &study.practice {
+        return Some(Ok(format!("practice={}", practice.set)));
+    }
     let lesson = match &study.name {
         Some(name) => Ok(format!("lesson={name}")),
         None => lesson_link::encode(study.text.as_ref()?).map(|it| format!("md={it}")),
@@ -200,7 +215,8 @@ fn of_lesson(study: &Study) -> Option<Result<String, String>> {
     Some(lesson.map(|lesson| format!("{lesson}&step={}", study.step + 1)))
 }
 
-fn with_fragment(form: Form, fragment: &str) -> String {
+/// The URL of this page in a form, with a fragment.
+pub fn with_fragment(form: Form, fragment: &str) -> String {
     let query = match form {
         Form::Page => "",
         Form::Embed => "?embed",
@@ -227,7 +243,8 @@ pub fn embed_line(session: &Session) -> Result<String, String> {
 /// What the frame may do: run scripts, save files, and open tabs that have no such limits.
 const SANDBOX: &str = "allow-scripts allow-popups allow-popups-to-escape-sandbox allow-downloads";
 
-fn frame(address: &str, title: &str) -> String {
+/// The line of HTML that embeds a URL.
+pub fn frame(address: &str, title: &str) -> String {
     let (address, title) = (attribute(address), attribute(title));
     format!(
         "<iframe src=\"{address}\" title=\"{title}\" width=\"100%\" height=\"560\" \

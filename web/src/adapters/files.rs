@@ -131,9 +131,7 @@ pub fn opening(text: &str) -> Result<Action, Unreadable> {
         if let Some(obstacle) = dynamo_lessons::obstacles(&lesson).into_iter().next() {
             return Err(Unreadable::Lesson(obstacle));
         }
-        let mut study = Study::new(None, lesson);
-        study.text = Some(text.into());
-        return Ok(Action::Study(Box::new(study), 0));
+        return Ok(Action::Study(Box::new(Study::custom(text, lesson)), 0));
     }
     Ok(Action::Open(Box::new(text.parse().map_err(Unreadable::Run)?)))
 }

@@ -54,7 +54,7 @@ impl Package {
     }
 }
 
-/// The lesson that this page was packaged with.
+/// The lesson that this page was packaged with, or the URL fragment of its practice set.
 pub fn packaged_lesson() -> Option<String> {
     document().query_selector("meta[name=lesson]").ok()??.get_attribute("content")
 }

@@ -2,17 +2,17 @@
 //! the host has stored, so it waits until that has been read and merged. The exceptions are a
 //! perfect score, and the final score for a host that never responds.
 
-use std::rc::Rc;
-
-use dynamo_lessons::Lesson;
 use gloo_timers::callback::Interval;
-use js_sys::JSON;
+use js_sys::{Array, JSON};
+use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
-use super::score::Results;
-use crate::platform::frame::{field, message_id, tell, use_messages};
-use crate::run::session::{Action, Reader, Session};
-use crate::run::store::use_dispatch;
+use crate::adapters::practice_link::seed_of;
+use crate::platform::frame::{field, message_id, object, tell, use_messages};
+use crate::run::results::Results;
+use crate::run::session::{Action, Reader, Session, Study};
+use crate::run::store::{Dispatch, use_dispatch};
+use crate::run::task::{Practice, Task, TaskKind};
 
 /// The time between two requests for the stored state, in milliseconds.
 const RETRY: u32 = 5_000;
@@ -21,35 +21,83 @@ const STATELESS_AFTER: u32 = 12;
 
 #[derive(Default)]
 struct Grade {
-    /// The lesson with which the embed opened, and its step. No other lesson is graded.
-    assigned: Option<(Rc<Lesson>, usize)>,
-    results: Results,
+    /// The lesson with which the embed opened, at its step. No other lesson is graded.
+    assigned: Option<Study>,
+    /// What the host had stored.
+    stored: Results,
+    /// The highest score that has been reported.
+    reported: f64,
     is_loaded: bool,
     has_failed: bool,
     retries: u32,
 }
 
+fn is_untouched(assigned: &Study, results: &Results) -> bool {
+    *results == Results { step: assigned.step + 1, ..Results::default() }
+}
+
 impl Grade {
-    fn is_open_in(&self, session: &Session) -> bool {
-        let both = self.assigned.as_ref().zip(session.document.study.as_ref());
-        both.is_some_and(|((lesson, _), it)| Rc::ptr_eq(lesson, &it.lesson) || *lesson == it.lesson)
-    }
-
-    fn is_untouched(&self) -> bool {
-        let step = self.assigned.as_ref().map_or(0, |(_, step)| step + 1);
-        self.results == Results { step, ..Results::default() }
-    }
-
-    /// The score, if it may be reported now.
-    fn reportable(&self) -> Option<f64> {
-        let score = self.results.score(&self.assigned.as_ref()?.0);
+    /// Whether the score may be reported now.
+    fn is_reportable(&self, assigned: &Study, results: &Results) -> bool {
         let is_stateless = !self.has_failed && self.retries >= STATELESS_AFTER;
-        let is_final = self.results.is_done && (is_stateless || score >= 1.0);
-        ((self.is_loaded && !self.is_untouched()) || is_final).then_some(score)
+        let is_final = results.is_done && (is_stateless || results.score(assigned) >= 1.0);
+        (self.is_loaded && !is_untouched(assigned, results)) || is_final
+    }
+
+    /// Takes in the host's state, and for a practice set the student's own problems.
+    fn load(&mut self, message: &JsValue, dispatch: &Dispatch) -> Option<()> {
+        let (assigned, session) = (self.assigned.as_mut()?, dispatch.session());
+        let text = |value: JsValue| {
+            value.as_string().or_else(|| JSON::stringify(&value).ok()?.as_string())
+        };
+        let stored = text(field(message, "state")).and_then(|it| Results::read(&it, assigned));
+        let is_open = session.document.study.as_ref().is_some_and(|it| it.id == assigned.id);
+        // A student who has already started is not interrupted.
+        let mut resumes = is_open && is_untouched(assigned, &session.results(assigned));
+        if let Some(practice) = assigned.practice.clone() {
+            let student = Some(field(message, "user_id")).filter(|it| resumes && it.is_truthy());
+            let own =
+                student.and_then(text).zip(practice.salt).map(|(id, salt)| seed_of(&id, salt));
+            let seed = stored.as_ref().and_then(|it| it.seed).or(own);
+            if let Some(seed) = seed.filter(|it| *it != practice.seed) {
+                *assigned = Study::of_practice(Practice::new(practice.set, seed, practice.salt));
+                dispatch.replace(session.begun_by(Action::Study(Box::new(assigned.clone()), 0)));
+                resumes = true;
+            }
+        }
+        self.stored = stored?;
+        dispatch.dispatch(Action::Restore(assigned.id.clone(), Box::new(self.stored.clone())));
+        if resumes {
+            dispatch.dispatch(Action::Read(Reader::Turns(self.stored.step - 1)));
+        }
+        Some(())
     }
 }
 
-/// Restores the reader's progress from the host, and reports each change of it.
+/// A graded task in the terms of SCORM's `cmi.interactions`.
+fn interaction(task: &Task, results: &Results) -> JsValue {
+    let response = results.responses.get(&task.number).cloned().unwrap_or_default();
+    let (kind, response) = match task.kind {
+        TaskKind::Question => ("choice", response),
+        TaskKind::Problem => ("fill-in", response),
+        TaskKind::Exercise if results.wrong.contains(&task.number) => {
+            ("performance", "solution shown".into())
+        }
+        TaskKind::Exercise => (
+            "performance",
+            format!("solved, hints: {}", results.hints.get(&task.number).unwrap_or(&0)),
+        ),
+    };
+    object(&[
+        ("id", task.id.as_str().into()),
+        ("type", kind.into()),
+        ("response", response.into()),
+        ("solution", task.solution.as_str().into()),
+        ("points", results.worth(task.number).into()),
+    ])
+}
+
+/// Restores the student's progress from the host, and reports each change of it.
 #[hook]
 pub fn use_grading(session: &Session) {
     let (shared, dispatch, render) =
@@ -63,26 +111,13 @@ pub fn use_grading(session: &Session) {
             }
             grade.has_failed = field(&message, "error").is_truthy();
             grade.is_loaded = !grade.has_failed;
-            let state = field(&message, "state");
-            let state = state.as_string().and_then(|text| JSON::parse(&text).ok()).unwrap_or(state);
-            if let Some(stored) = Results::of_object(&state) {
-                let step = stored.step.saturating_sub(1);
-                // A reader who has already started is not interrupted.
-                let resumes = grade.is_untouched() && grade.is_open_in(&dispatch.session());
-                grade.results.restore(stored);
-                if resumes {
-                    dispatch.dispatch(Action::Read(Reader::Turns(step)));
-                }
-            }
+            grade.load(&message, &dispatch);
             render.force_update();
         }
     });
     let mut grade = shared.borrow_mut();
-    if let Some(study) = &session.document.study {
-        grade.assigned.get_or_insert_with(|| (study.lesson.clone(), study.step));
-    }
-    if grade.is_open_in(session) {
-        grade.results.follow(session);
+    if grade.assigned.is_none() {
+        grade.assigned.clone_from(&session.document.study);
     }
     let counted = shared.clone();
     use_effect_with(grade.assigned.is_some() && !grade.is_loaded, move |is_waiting| {
@@ -98,19 +133,28 @@ pub fn use_grading(session: &Session) {
         });
         move || drop(retries)
     });
-    use_effect_with((grade.results.clone(), grade.reportable()), |(results, score)| {
-        let send = |subject: &str, one, other| {
-            tell(&[("subject", subject.into()), ("message_id", message_id()), one, other]);
+    let now = grade.assigned.as_ref().map(|assigned| {
+        let results = session.results(assigned);
+        (grade.is_reportable(assigned, &results), results)
+    });
+    let shared = shared.clone();
+    use_effect_with(now, move |now| {
+        let Grade { assigned, stored, reported, .. } = &mut *shared.borrow_mut();
+        let (Some(assigned), Some((is_reportable, results))) = (assigned, now) else { return };
+        let score = results.score(assigned).max(*reported);
+        let results = Results { best: Some(score), ..Results::clone(results) };
+        let state = JSON::parse(&results.written(assigned)).unwrap_or_default();
+        let send = |subject: &str, fields: &[(&str, JsValue)]| {
+            tell(&[&[("subject", subject.into()), ("message_id", message_id())], fields].concat());
         };
-        if results.step > 0 {
-            send("SPLICE.sendEvent", ("name", "step".into()), ("data", results.to_object()));
-        }
-        if let Some(score) = *score {
-            send(
-                "SPLICE.reportScoreAndState",
-                ("score", score.into()),
-                ("state", results.to_object()),
-            );
+        send("SPLICE.sendEvent", &[("name", "step".into()), ("data", state.clone())]);
+        if *is_reportable {
+            *reported = score;
+            let is_new = |it: &&Task| results.is_graded(it.number) && !stored.is_graded(it.number);
+            let new: Array =
+                assigned.tasks.iter().filter(is_new).map(|it| interaction(it, &results)).collect();
+            let fields = [("score", score.into()), ("state", state), ("interactions", new.into())];
+            send("SPLICE.reportScoreAndState", &fields);
         }
     });
 }

@@ -4,6 +4,7 @@ use dynamo_lessons::{Entry, syllabus};
 use dynamo_words as say;
 use yew::prelude::*;
 
+use crate::platform::location;
 use crate::platform::progress::{self, Progress};
 use crate::run::session::{Action, Study};
 use crate::run::store::{Dispatch, use_dispatch};
@@ -20,8 +21,13 @@ pub struct LessonsProps {
 pub fn Lessons(props: &LessonsProps) -> Html {
     let (dispatch, again) = (use_dispatch(), use_force_update());
     let mut number = 0;
+    let forgetful = dispatch.clone();
     let forget = Callback::from(move |_: MouseEvent| {
         progress::forget();
+        // In an embed, the results belong to the host.
+        if !location::is_embedded() {
+            forgetful.dispatch(Action::ForgetResults);
+        }
         again.force_update();
     });
     html! {

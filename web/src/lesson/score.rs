@@ -1,87 +1,82 @@
-//! What a reader has reached in a lesson, told to the page around a frame: a learning platform
-//! grades by it, and hands it back when the reader returns.
+//! The score and its rule as the student sees them, and their storage on the device.
 
-use dynamo_lessons::{Act, Lesson};
-use js_sys::Array;
-use wasm_bindgen::{JsCast, JsValue};
+use yew::prelude::*;
 
-use crate::platform::frame::{field, number, object};
-use crate::run::session::Session;
+use crate::platform::progress;
+use crate::run::results::{HINT_COST, Results};
+use crate::run::session::{Action, Session, Study};
+use crate::run::store::use_dispatch;
+use crate::run::task::TaskKind;
 
-/// How far a reader is, and what came of each task.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct Results {
-    /// The step, from 1.
-    pub step: usize,
-    /// Whether the lesson was read to its end.
-    pub is_done: bool,
-    /// The steps whose prediction was right, or whose goal was reached without the solution.
-    pub right: Vec<usize>,
-    /// The others that were tried.
-    pub wrong: Vec<usize>,
+/// Restores the open lesson's results from the device, and stores each change of them.
+#[hook]
+pub fn use_stored_results(session: &Session) {
+    let (dispatch, study) = (use_dispatch(), session.document.study.clone());
+    let now = study.as_ref().map(|it| (it.id.clone(), session.results(it)));
+    use_effect_with(now, move |now| {
+        let (Some(study), Some((id, results))) = (study, now) else { return };
+        let stored = progress::results(id).and_then(|it| Results::read(&it, &study));
+        match stored {
+            // Another tab may have added to them.
+            Some(stored) if results.after(stored.clone()) != **results => {
+                dispatch.dispatch(Action::Restore(id.clone(), Box::new(stored)));
+            }
+            _ if results.right.len() + results.wrong.len() + results.hints.len() == 0 => {}
+            _ => progress::keep_results(id, &results.written(&study)),
+        }
+    });
 }
 
-impl Results {
-    /// The results as a plain object, for the page around a frame to keep.
-    pub fn to_object(&self) -> JsValue {
-        let steps =
-            |steps: &[usize]| steps.iter().map(|step| JsValue::from(*step)).collect::<Array>();
-        object(&[
-            ("step", self.step.into()),
-            ("is_done", self.is_done.into()),
-            ("right", steps(&self.right).into()),
-            ("wrong", steps(&self.wrong).into()),
-        ])
-    }
+fn total(study: &Study, results: &Results) -> String {
+    format!("{}%", (results.score(study) * 100.0).round())
+}
 
-    /// Reads the results from such an object.
-    pub fn of_object(kept: &JsValue) -> Option<Self> {
-        let steps = |name: &str| {
-            let steps = field(kept, name).dyn_into::<Array>().unwrap_or_default();
-            steps.iter().filter_map(|step| Some(step.as_f64()? as usize)).collect()
+/// What the step's exercise or problem is worth, or what it has earned.
+pub fn points(study: &Study, results: &Results) -> Html {
+    let Some(task) = study.tasks.iter().find(|it| it.number == study.step + 1) else {
+        return html! {};
+    };
+    let worth = results.worth(task.number);
+    let text = match task.kind {
+        _ if results.is_graded(task.number) => format!("You earned {worth} of 1 point."),
+        TaskKind::Exercise => format!(
+            "Worth {worth} of 1 point. A hint costs {HINT_COST}, and showing the solution costs all."
+        ),
+        _ => "Worth 1 point if all parts are right. You can submit once.".into(),
+    };
+    html! { <p class="hint lesson-points">{ text }{ " Score so far: " }{ total(study, results) }{ "." }</p> }
+}
+
+/// The score, the points of each task, and the rule.
+pub fn summary(study: &Study, results: &Results) -> Html {
+    if study.tasks.is_empty() {
+        return html! {};
+    }
+    let rows = study.tasks.iter().map(|task| {
+        let points = match results.is_graded(task.number) {
+            true => format!("{} of 1", results.worth(task.number)),
+            false => "open".into(),
         };
-        let (step, is_done) = (number(kept, "step")?, field(kept, "is_done").is_truthy());
-        Some(Results { step, is_done, right: steps("right"), wrong: steps("wrong") })
-    }
-
-    /// The share of tasks that went right, from 0 to 1. A lesson without tasks is worth reading.
-    pub fn score(&self, lesson: &Lesson) -> f64 {
-        let is_task = |act: &Act| matches!(act, Act::Goal(_));
-        let tasks = lesson.steps.iter();
-        match tasks.filter(|step| is_task(&step.act) || !step.prediction.is_empty()).count() {
-            0 => f64::from(u8::from(self.is_done)),
-            // What a host hands back may speak of an older lesson.
-            tasks => (self.right.len() as f64 / tasks as f64).min(1.0),
-        }
-    }
-
-    /// Notes what came of a task; the first try counts.
-    fn note(&mut self, step: usize, is_right: bool) {
-        if !self.right.contains(&step) && !self.wrong.contains(&step) {
-            let these = if is_right { &mut self.right } else { &mut self.wrong };
-            these.push(step);
-        }
-    }
-
-    /// Adds the results of an earlier visit, whose attempts came first.
-    pub fn restore(&mut self, mut earlier: Results) {
-        for step in self.right.iter().chain(&self.wrong) {
-            earlier.note(*step, self.right.contains(step));
-        }
-        *self = Results { step: self.step, is_done: self.is_done || earlier.is_done, ..earlier };
-    }
-
-    /// Notes where the lesson stands.
-    pub fn follow(&mut self, session: &Session) -> Option<()> {
-        let study = session.document.study.as_ref()?;
-        self.step = study.step + 1;
-        self.is_done |= self.step > study.lesson.steps.len();
-        let step = study.lesson.steps.get(study.step)?;
-        if let Some(answer) = study.prediction.and_then(|chosen| step.prediction.get(chosen)) {
-            self.note(self.step, answer.is_right);
-        } else if matches!(step.act, Act::Goal(_)) && session.is_step_over() {
-            self.note(self.step, !study.has_given_up);
-        }
-        Some(())
+        html! { <tr><th scope="row">{ &task.title }</th><td>{ points }</td></tr> }
+    });
+    let is_kept =
+        Results { best: None, ..results.clone() }.score(study) + 0.001 < results.score(study);
+    html! {
+        <section class="lesson-score" aria-label="Score">
+            <h3>{ "Your score: " }{ total(study, results) }</h3>
+            <table class="table"><tbody>{ for rows }</tbody></table>
+            <p class="hint">
+                if study.practice.is_some() {
+                    { "Each problem is worth 1 point if all its parts are right." }
+                } else {
+                    { format!(
+                        "Each exercise and graded question is worth 1 point, and the first attempt \
+                         counts. A hint costs {HINT_COST}, and showing the solution costs all. \
+                         Predictions are not graded."
+                    ) }
+                }
+                if is_kept { { " Your higher score from an earlier visit is kept." } }
+            </p>
+        </section>
     }
 }

@@ -1,15 +1,21 @@
 //! One step of a lesson: its text, what the reader predicts or does, and the button that leads on.
 
 use std::iter::successors;
+use std::rc::Rc;
 
-use dynamo_lessons::{Act, Answer, Lesson, Step};
+use dynamo_lessons::{Act, Step};
 use dynamo_words as say;
 use web_sys::Element;
 use yew::prelude::*;
 
+use super::ending::ending;
+use super::options::Options;
+use super::problem::{self, ProblemForm};
+use super::score;
 use crate::kit::hooks::{focus_first, use_focus_kept};
 use crate::lesson::text::{Text, inlines};
 use crate::platform::progress;
+use crate::run::results::Results;
 use crate::run::session::{Action, Reader, Study};
 use crate::run::store::{Dispatch, use_dispatch};
 use crate::run::tool::Tool;
@@ -22,6 +28,8 @@ const LESSON: &str = ":is(.lesson, .lesson-back)";
 pub struct StepProps {
     /// The reader's progress in the lesson.
     pub study: Study,
+    /// What the reader has achieved in it.
+    pub results: Rc<Results>,
     /// Whether the event has happened or the goal is reached.
     pub is_over: bool,
     /// Whether playback runs.
@@ -33,7 +41,7 @@ pub struct StepProps {
 /// The step beside the ring.
 #[component]
 pub fn LessonStep(props: &StepProps) -> Html {
-    let StepProps { study, is_over, is_playing, children } = props;
+    let StepProps { study, results, is_over, is_playing, children } = props;
     let dispatch = use_dispatch();
     let lesson = &study.lesson;
     let count = lesson.steps.len();
@@ -42,11 +50,16 @@ pub fn LessonStep(props: &StepProps) -> Html {
     });
     let text = use_node_ref();
     // A new step is read from its heading. Within a step, the button that leads on is next.
-    let place = (study.name.clone(), study.step, study.is_free);
+    let place = (study.id.clone(), study.step, study.is_free);
     use_focus_kept(LESSON, place, &[".lesson > h2", ".lesson-back"]);
-    let progress = (*is_over, study.prediction, study.hints);
+    let progress = (*is_over, study.prediction.is_some(), study.hints);
     use_focus_kept(LESSON, progress, &[".lesson > .actions > .is-main:enabled", ".lesson > h2"]);
-    use_reading_place(&text, (study.step, *is_over, study.prediction));
+    let response = results.responses.get(&(study.step + 1));
+    use_focus_kept(LESSON, response.is_some(), &[".lesson-verdict"]);
+    use_reading_place(
+        &text,
+        ((study.step, response.is_some()), *is_over, study.prediction.is_some()),
+    );
     let reader = |reader: Reader| dispatch.callback::<MouseEvent>(Action::Read(reader));
     if study.is_free {
         return html! {
@@ -59,7 +72,7 @@ pub fn LessonStep(props: &StepProps) -> Html {
         <p class="lesson-place">{ &lesson.title }{ " · " }{ say::lesson::place((study.step + 1).min(count), count) }</p>
     };
     let Some(step) = lesson.steps.get(study.step) else {
-        return html! { <article ref={text} class="lesson">{ head }{ ending(&dispatch, study) }</article> };
+        return html! { <article ref={text} class="lesson">{ head }{ ending(&dispatch, study, results) }</article> };
     };
     let leave = {
         let dispatch = dispatch.clone();
@@ -72,6 +85,29 @@ pub fn LessonStep(props: &StepProps) -> Html {
     let back = study.step.checked_sub(1).map(|before| html! {
         <button type="button" class="button" onclick={reader(Reader::Turns(before))}>{ say::lesson::BACK }</button>
     });
+    let skip = html! {
+        <button type="button" class="link lesson-free" onclick={leave}>{ say::lesson::SKIP }</button>
+    };
+    if let (Some(practice), Some(problem)) = (study.practice.clone(), study.problem()) {
+        return html! {
+            <article ref={text} class="lesson">
+                { head }
+                <h2 tabindex="-1">{ &step.title }</h2>
+                if results.is_graded(study.step + 1) {
+                    { problem::result(problem, response.map_or("", |it| it), results.right.contains(&(study.step + 1))) }
+                    <p class="actions">
+                        { for back }
+                        <button type="button" class="button" onclick={reader(Reader::GoesOn)}>{ "Replay" }</button>
+                        { on(&dispatch, step, study, true, false) }
+                    </p>
+                } else {
+                    <ProblemForm key={format!("{} {}", study.id, study.step)} {practice} step={study.step}>{ back.unwrap_or_default() }</ProblemForm>
+                }
+                { score::points(study, results) }
+                { skip }
+            </article>
+        };
+    }
     html! {
         <article ref={text} class="lesson" aria-live="polite">
             { head }
@@ -79,10 +115,10 @@ pub fn LessonStep(props: &StepProps) -> Html {
             if study.step == 0 { <Text blocks={lesson.about.clone()} /> }
             // Keyed, so that an opened `<details>` does not stay open in the next step.
             <><Text key={study.step} blocks={step.text.clone()} /></>
-            { predictions(&dispatch, &step.prediction, study) }
-            if matches!(step.act, Act::Goal(_)) && !is_over { { goal(&dispatch, step, study, children.clone()) } }
+            { prediction(&dispatch, step, study, *is_over) }
+            if matches!(step.act, Act::Goal(_)) && !is_over { { goal(&dispatch, step, study, results, children.clone()) } }
             if *is_over {
-                if matches!(step.act, Act::Goal(_)) { <p class="lesson-reached" role="status">{ say::lesson::REACHED }</p> }
+                if matches!(step.act, Act::Goal(_)) { <p class="lesson-reached" role="status">{ say::lesson::REACHED }</p>{ score::points(study, results) } }
                 <Text blocks={step.after.clone()} />
             }
             <p class="actions">
@@ -90,7 +126,7 @@ pub fn LessonStep(props: &StepProps) -> Html {
                 { on(&dispatch, step, study, *is_over, *is_playing) }
             </p>
             if study.step == 0 {
-                <button type="button" class="link lesson-free" onclick={leave}>{ say::lesson::SKIP }</button>
+                { skip }
             } else {
                 <button type="button" class="link lesson-free" onclick={reader(Reader::PlaysFreely(true))}>{ say::lesson::FREE }</button>
             }
@@ -99,9 +135,10 @@ pub fn LessonStep(props: &StepProps) -> Html {
 }
 
 /// Keeps in sight what is to be read: a new step from its heading on, and what has appeared in it down
-/// to the button that leads on. `now` is the step, whether it is over, and what was predicted.
+/// to the button that leads on. `now` is the step and whether its problem is answered, whether it is
+/// over, and whether a prediction was made.
 #[hook]
-fn use_reading_place(text: &NodeRef, now: (usize, bool, Option<usize>)) {
+fn use_reading_place(text: &NodeRef, now: ((usize, bool), bool, bool)) {
     let before = use_mut_ref(|| None);
     use_effect_with(now, {
         let text = text.clone();
@@ -141,43 +178,28 @@ fn on(dispatch: &Dispatch, step: &Step, study: &Study, is_over: bool, is_playing
     }
 }
 
-/// The answers to choose from. After the choice, the right one is shown.
-fn predictions(dispatch: &Dispatch, answers: &[Answer], study: &Study) -> Html {
-    if answers.is_empty() {
+/// The options of a prediction. They close once the run has shown the answer.
+fn prediction(dispatch: &Dispatch, step: &Step, study: &Study, is_over: bool) -> Html {
+    if step.prediction.is_empty() {
         return html! {};
     }
+    let is_shown = is_over && step.act != Act::Read;
+    let submitted = study.prediction.clone().or(is_shown.then(Vec::new));
+    let dispatch = dispatch.clone();
+    let on_submit = move |options| dispatch.dispatch(Action::Read(Reader::Predicts(options)));
     html! {
-        <ul class="plain lesson-answers" aria-label={say::lesson::PREDICT}>
-            { for answers.iter().enumerate().map(|(index, answer)| {
-                let is_chosen = study.prediction == Some(index);
-                let is_told = study.prediction.is_some() && (is_chosen || answer.is_right);
-                let class = classes!(
-                    "lesson-answer",
-                    is_chosen.then_some("is-chosen"),
-                    is_told.then_some(if answer.is_right { "is-right" } else { "is-wrong" }),
-                );
-                let onclick = dispatch.callback::<MouseEvent>(Action::Read(Reader::Predicts(index)));
-                let said = match (is_told, answer.is_right) {
-                    (false, _) => "",
-                    (true, true) => say::lesson::RIGHT,
-                    (true, false) => say::lesson::WRONG,
-                };
-                html! {
-                    <li key={index}>
-                        <button type="button" {class} disabled={study.prediction.is_some()} aria-pressed={is_chosen.to_string()} {onclick}>
-                            <span>{ inlines(dispatch, &answer.text) }</span>
-                            if !said.is_empty() { <b>{ said }</b> }
-                        </button>
-                        if is_told { <Text blocks={answer.why.clone()} /> }
-                    </li>
-                }
-            }) }
-        </ul>
+        <><Options key={format!("{} {}", study.id, study.step)} options={step.prediction.clone()} {submitted} is_graded=false {on_submit} /></>
     }
 }
 
 /// The controls, the hints that were asked for, and a button for the next hint or the solution.
-fn goal(dispatch: &Dispatch, step: &Step, study: &Study, controls: Html) -> Html {
+fn goal(
+    dispatch: &Dispatch,
+    step: &Step,
+    study: &Study,
+    results: &Results,
+    controls: Html,
+) -> Html {
     let reader = |reader: Reader| dispatch.callback::<MouseEvent>(Action::Read(reader));
     let has_more = study.hints < step.hints.len();
     html! {
@@ -195,38 +217,8 @@ fn goal(dispatch: &Dispatch, step: &Step, study: &Study, controls: Html) -> Html
                     <button type="button" class="button" onclick={reader(Reader::GivesUp)}>{ say::lesson::SHOW }</button>
                 }
             </p>
+            { score::points(study, results) }
             { controls }
         </div>
-    }
-}
-
-/// The questions, and a button for the next lesson.
-fn ending(dispatch: &Dispatch, study: &Study) -> Html {
-    let Lesson { questions, .. } = &*study.lesson;
-    let next = study.name.as_deref().and_then(progress::after);
-    let next = next.and_then(|entry| {
-        let lesson = dynamo_lessons::named(&entry.name)?.ok()?;
-        Some((entry.title, Study::new(Some(entry.name), lesson)))
-    });
-    html! {
-        <>
-            <h2 tabindex="-1">{ if questions.is_empty() { say::lesson::DONE_TITLE } else { say::lesson::QUESTIONS } }</h2>
-            <ol class="lesson-questions">
-                { for questions.iter().map(|question| html! {
-                    <li>
-                        <Text blocks={question.text.clone()} />
-                        if !question.answer.is_empty() {
-                            <details><summary>{ say::lesson::ANSWER }</summary><Text blocks={question.answer.clone()} /></details>
-                        }
-                    </li>
-                }) }
-            </ol>
-            <p class="actions">
-                <button type="button" class="button" onclick={dispatch.callback::<MouseEvent>(Action::Read(Reader::Turns(study.step - 1)))}>{ say::lesson::BACK }</button>
-                if let Some((title, study)) = next {
-                    <button type="button" class="button is-main" onclick={dispatch.callback::<MouseEvent>(Action::Study(Box::new(study), 0))}>{ say::watch::next(title) }</button>
-                }
-            </p>
-        </>
     }
 }

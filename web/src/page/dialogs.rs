@@ -7,7 +7,7 @@ use yew::prelude::*;
 use super::help::Help;
 use super::paper::Preview;
 use crate::panels::run_text::RunText;
-use crate::panels::share::Share;
+use crate::panels::share::{Share, SharePractice};
 use crate::run::session::Session;
 use crate::timeline::diagram;
 
@@ -40,6 +40,12 @@ pub fn dialog(
     };
     match **open {
         None => html! {},
+        Some(Open::Share)
+            if let Some(practice) =
+                session.document.lesson().and_then(|it| it.practice.clone()) =>
+        {
+            html! { <SharePractice {practice} {on_close} /> }
+        }
         Some(Open::Share) => {
             html! { <Share session={session.clone()} diagram={diagram::picture as fn() -> _} {on_edit} {on_close} /> }
         }

@@ -58,9 +58,13 @@ pub fn Embed(props: &EmbedProps) -> Html {
     let (node, dispatch, theme) = (use_node_ref(), use_dispatch(), use_theme());
     let controls = *use_memo((), |()| Controls::of_the_address());
     use_no_drops();
-    let view = session.selection.view;
-    use_height(&node, (view.is_some(), shown.report.as_ref().map(|it| it.runs.len())));
-    use_ring_in_view(&node, session.playback.playing);
+    let is_text_only = session.is_text_only();
+    let view = session.selection.view.filter(|_| !is_text_only);
+    let problem = session.document.study.as_ref().filter(|_| is_text_only).map(|it| it.step);
+    use_height(&node, (view.is_some(), shown.report.as_ref().map(|it| it.runs.len()), problem));
+    // After a problem is submitted, its verdict comes first.
+    let is_practice = session.document.study.as_ref().is_some_and(|it| it.practice.is_some());
+    use_ring_in_view(&node, session.playback.playing && !is_practice);
     use_grading(session);
     use_messages({
         let dispatch = dispatch.clone();
@@ -78,7 +82,11 @@ pub fn Embed(props: &EmbedProps) -> Html {
     let is_lesson = session.document.study.is_some();
     let (is_all, is_timed) = (controls == Controls::All || is_lesson, controls != Controls::None);
     let has_card = shown.why.is_some() || (is_all && shown.pick.is_some());
-    let class = classes!("embed", is_all.then_some("has-text"), view.map(|_| "has-views"));
+    let class = classes!(
+        "embed",
+        (is_all && !is_text_only).then_some("has-text"),
+        view.map(|_| "has-views")
+    );
     html! {
         <div class="page is-embed">
             <main {class} ref={node}>
@@ -92,11 +100,11 @@ pub fn Embed(props: &EmbedProps) -> Html {
                     </header>
                 }
                 if let Some(study) = session.document.study.clone() {
-                    <LessonStep is_over={session.is_step_over()} is_playing={session.playback.playing} {study}>
+                    <LessonStep results={session.results(&study)} is_over={session.is_step_over()} is_playing={session.playback.playing} {study}>
                         { exercise::controls(session, shown) }{ feedback(session) }
                     </LessonStep>
                 }
-                <RingArea session={session.clone()} shown={shown.clone()} is_drawn_on={false} />
+                if !is_text_only { <RingArea session={session.clone()} shown={shown.clone()} is_drawn_on={false} /> }
                 if is_all && !is_lesson {
                     <Write shown={shown.clone()}><ClusterControls shown={shown.clone()} can_reset=false /></Write>
                 }
@@ -109,7 +117,7 @@ pub fn Embed(props: &EmbedProps) -> Html {
                         <HealthPanel {report} now={session.playback.playhead.time} />
                     </div>
                 }
-                if is_timed { <TimeBar session={session.clone()} chart_end={shown.report.as_ref().map(|it| it.end)} /> }
+                if is_timed && !is_text_only { <TimeBar session={session.clone()} chart_end={shown.report.as_ref().map(|it| it.end)} /> }
             </main>
             { dialog(session, open, draft) }
         </div>
@@ -145,7 +153,7 @@ fn set_playing(dispatch: &Dispatch, play: bool) {
 
 /// The page around hears, now and whenever the width changes, how high the frame should be.
 #[hook]
-fn use_height(node: &NodeRef, parts: (bool, Option<usize>)) {
+fn use_height(node: &NodeRef, parts: (bool, Option<usize>, Option<usize>)) {
     let size = use_size(node);
     use_effect_with((size, parts, node.clone()), |(.., node)| {
         let embed = node.cast::<HtmlElement>();
@@ -208,7 +216,11 @@ fn OpenLink() -> Html {
 
 /// Everything around the stage as it is, and the stage as high as its width asks for.
 fn wanted_height(embed: &HtmlElement) -> Option<f64> {
-    let stage = embed.query_selector("svg.stage").ok()??.get_bounding_client_rect();
+    let Some(stage) = embed.query_selector("svg.stage").ok()? else {
+        // An unanswered problem has no stage.
+        return Some(f64::from(embed.scroll_height()));
+    };
+    let stage = stage.get_bounding_client_rect();
     let around = f64::from(embed.scroll_height()) - stage.height();
     Some((around + (stage.width() * HEIGHT / WIDTH).min(HIGHEST_STAGE)).ceil())
 }

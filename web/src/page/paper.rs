@@ -1,7 +1,7 @@
 //! Lessons for printing (`?print`): a handout with pictures, or the overview for teachers.
 
 use dynamo_core::Key;
-use dynamo_lessons::{Act, Answer, Block, Entry, Lesson, Question, Step, named, source, syllabus};
+use dynamo_lessons::{Act, Answer, Entry, Lesson, Question, Step, named, source, syllabus};
 use dynamo_scene::{Item, stage, svg};
 use dynamo_sim::{Moment, Run};
 use dynamo_words as say;
@@ -9,6 +9,7 @@ use gloo_timers::callback::Timeout;
 use gloo_utils::window;
 use yew::prelude::*;
 
+use super::sheet::Sheet;
 use crate::adapters::package::Package;
 use crate::adapters::{address, files};
 use crate::kit::shapes;
@@ -36,7 +37,13 @@ pub fn Paper(props: &PaperProps) -> Html {
     html! {
         <main class="paper-page">
             <p class="no-print"><button type="button" class="button is-main" onclick={print}>{ say::paper::PRINT }</button></p>
-            if let Some(study) = &props.study { <Handout study={study.clone()} /> } else { <Teachers /> }
+            if let Some(practice) = props.study.as_ref().and_then(|it| it.practice.clone()) {
+                <Sheet {practice} />
+            } else if let Some(study) = &props.study {
+                <Handout study={study.clone()} />
+            } else {
+                <Teachers />
+            }
         </main>
     }
 }
@@ -93,7 +100,7 @@ fn Handout(props: &HandoutProps) -> Html {
             <section key={index}>
                 <h2>{ &step.title }</h2>
                 <Text blocks={step.text.clone()} />
-                { choices(&dispatch, step, false) }
+                { choices(&dispatch, &step.prediction, false) }
                 if !asks(step) { { end(index, step) } }
             </section>
         }
@@ -103,15 +110,17 @@ fn Handout(props: &HandoutProps) -> Html {
         html! {
             <section key={index}>
                 <h3>{ &step.title }</h3>
-                { choices(&dispatch, step, true) }
+                { choices(&dispatch, &step.prediction, true) }
                 { end(index, step) }
             </section>
         }
     });
-    let questions = |part: fn(&Question) -> &Vec<Block>| {
-        html! {
-            <ol>{ for lesson.questions.iter().map(|it| html! { <li><Text blocks={part(it).clone()} /></li> }) }</ol>
-        }
+    let questions = |is_solution: bool| {
+        let question = |it: &Question| {
+            let blocks = if is_solution { it.answer.clone() } else { it.prompt() };
+            html! { <li><Text {blocks} />{ choices(&dispatch, &it.options(), is_solution) }</li> }
+        };
+        html! { <ol>{ for lesson.questions.iter().map(question) }</ol> }
     };
     html! {
         <article>
@@ -119,12 +128,12 @@ fn Handout(props: &HandoutProps) -> Html {
             <Text blocks={lesson.about.clone()} />
             { for steps }
             if !lesson.questions.is_empty() { <h2>{ say::lesson::QUESTIONS }</h2> }
-            { questions(|it| &it.text) }
+            { questions(false) }
             <section class="paper-answers">
                 <h2>{ say::paper::ANSWERS }</h2>
                 { for answers }
                 if !lesson.questions.is_empty() { <h3>{ say::lesson::QUESTIONS }</h3> }
-                { questions(|it| &it.answer) }
+                { questions(true) }
             </section>
         </article>
     }
@@ -136,7 +145,7 @@ fn asks(step: &Step) -> bool {
 }
 
 /// The answers to choose from: boxes to tick, or the solution.
-fn choices(dispatch: &Dispatch, step: &Step, is_solution: bool) -> Html {
+fn choices(dispatch: &Dispatch, options: &[Answer], is_solution: bool) -> Html {
     let choice = |answer: &Answer| {
         html! {
             <li>
@@ -146,7 +155,7 @@ fn choices(dispatch: &Dispatch, step: &Step, is_solution: bool) -> Html {
         }
     };
     html! {
-        if !step.prediction.is_empty() { <ul class="plain">{ for step.prediction.iter().map(choice) }</ul> }
+        if !options.is_empty() { <ul class="plain">{ for options.iter().map(choice) }</ul> }
     }
 }
 
@@ -172,6 +181,10 @@ fn Teachers() -> Html {
             <h1>{ say::paper::TEACHERS }</h1>
             <p>{ say::paper::TEACHERS_ABOUT }</p>
             <pre class="mono">{ address::lesson_frame("NAME", say::page::NAME) }</pre>
+            <p>
+                { "For exam-style problems that differ for each student, choose Lessons, Practice on the page, or open " }
+                <a href="./#practice=all">{ "one problem of each kind" }</a>{ " and click Share." }
+            </p>
             { for syllabus().into_iter().map(|chapter| html! {
                 <section key={chapter.title.clone()}>
                     <h2>{ chapter.title }</h2>
@@ -186,8 +199,8 @@ fn taught(dispatch: &Dispatch, entry: Entry) -> Html {
     let Entry { name, title, aim } = entry;
     let Some(Ok(Lesson { questions, .. })) = named(&name) else { return html! {} };
     let package = Package::Scorm.download(&title, source(&name).unwrap_or_default(), dispatch);
-    let question = |Question { text, answer }: &Question| {
-        html! { <li><Text blocks={text.clone()} /><Text blocks={answer.clone()} /></li> }
+    let question = |it: &Question| {
+        html! { <li><Text blocks={it.prompt()} />{ choices(dispatch, &it.options(), true) }<Text blocks={it.answer.clone()} /></li> }
     };
     html! {
         <section key={name.clone()}>

@@ -26,6 +26,9 @@ pub struct RingProps {
     /// Whether a line across the ring cuts it at once.
     #[prop_or(true)]
     pub is_drawn_on: bool,
+    /// The feedback on an exercise, to be shown in place of the captions.
+    #[prop_or_default]
+    pub feedback: Option<Html>,
 }
 
 /// The ring with what belongs to it. A notice takes the place of the captions, where it covers no
@@ -38,6 +41,7 @@ pub fn RingArea(props: &RingProps) -> Html {
             <Legend shown={shown.clone()} />
             <Ring ..props.clone() />
             <Captions shown={shown.clone()} playing={session.playback.playing} />
+            if let Some(feedback) = props.feedback.clone() { <div class="stage-feedback" aria-live="polite">{ feedback }</div> }
             <Notices notice={session.notice.clone()} />
         </section>
     }
@@ -46,7 +50,7 @@ pub fn RingArea(props: &RingProps) -> Html {
 /// The ring, or two of them; a press on it selects and acts.
 #[component]
 fn Ring(props: &RingProps) -> Html {
-    let RingProps { session, shown, is_drawn_on } = props;
+    let RingProps { session, shown, is_drawn_on, .. } = props;
     let dispatch = crate::run::store::use_dispatch();
     // With reduced motion, playback is a series of stills, and each must be complete.
     let is_animated = !use_media(REDUCED_MOTION) && session.playback.playing;

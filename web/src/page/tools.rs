@@ -10,6 +10,7 @@ use crate::kit::hooks::use_focus_kept;
 use crate::kit::tabs::{Tabs, tab_id};
 use crate::lesson::glossary::Glossary;
 use crate::lesson::list::Lessons;
+use crate::lesson::practice::PracticeForm;
 use crate::panels::{compare, faults, findings, laboratory, load, log, new_run, runs};
 use crate::panels::{search, settings};
 use crate::platform::theme::Theme;
@@ -130,6 +131,9 @@ fn Kept(props: &KeptProps) -> Html {
         Tool::Checks => html! { <findings::Checks {shown} /> },
         Tool::Time => html! { <TimeTools {shown} now={props.now} /> },
         Tool::Lessons => html! { <Lessons on_edit={props.on_open.reform(|_| Open::Lesson)} /> },
+        Tool::Practice => {
+            html! { <PracticeForm on_share={props.on_open.reform(|()| Open::Share)} /> }
+        }
         Tool::Glossary => html! { <Glossary /> },
         Tool::Runs => html! { <runs::Runs {shown} /> },
         Tool::Branches => {

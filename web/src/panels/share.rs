@@ -8,13 +8,15 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::adapters::address::{self, Form};
-use crate::adapters::files;
 use crate::adapters::package::Package;
 use crate::adapters::pictures::{EXPORTS, Export, take_along};
+use crate::adapters::{files, practice_link};
 use crate::kit::dialog::Dialog;
+use crate::kit::fields::Switch;
 use crate::platform::clipboard;
 use crate::run::session::Session;
 use crate::run::store::use_dispatch;
+use crate::run::task::Practice;
 
 /// The props of [`Share`].
 #[derive(Clone, Properties)]
@@ -115,6 +117,64 @@ pub fn Share(props: &ShareProps) -> Html {
                     { for EXPORTS.iter().map(|(what, name)| html! {
                         <button type="button" class="button" onclick={export(*what)}>{ *name }</button>
                     }) }
+                </div>
+            </section>
+        </div>
+        </Dialog>
+    }
+}
+
+/// The props of [`SharePractice`].
+#[derive(PartialEq, Properties)]
+pub struct SharePracticeProps {
+    /// The open set.
+    pub practice: Rc<Practice>,
+    /// Called when the dialog closes.
+    pub on_close: Callback<()>,
+}
+
+/// The dialog for assigning a practice set.
+#[component]
+pub fn SharePractice(SharePracticeProps { practice, on_close }: &SharePracticeProps) -> Html {
+    const TITLE: &str = "Practice problems";
+    let (dispatch, is_same, copied) =
+        (use_dispatch(), use_state_eq(|| false), use_state_eq(|| None));
+    let fragment = if *is_same { practice.fragment() } else { practice_link::assignment(practice) };
+    let on_change = {
+        let (is_same, copied) = (is_same.setter(), copied.setter());
+        move |on| {
+            is_same.set(on);
+            copied.set(None);
+        }
+    };
+    let package = |name: &'static str, package: Package| {
+        html! {
+            <button type="button" class="button" onclick={package.download(TITLE, &format!("#{fragment}"), &dispatch)}>{ name }</button>
+        }
+    };
+    let embed = address::frame(&address::with_fragment(Form::Embed, &fragment), TITLE);
+    html! {
+        <Dialog id="share" title={say::header::SHARE} on_close={on_close.clone()}>
+        <div class="share">
+            <section>
+                <Switch label="Same problems for everyone" on={*is_same} {on_change} />
+                <p class="hint">{ if *is_same { "Everyone gets the problems that are open now." } else { "Each student gets different problems of these kinds." } }</p>
+            </section>
+            <section>
+                <h3>{ say::share::LINK }</h3>
+                { line(LINK, "Link to these problems", &Ok(address::with_fragment(Form::Page, &fragment)), &copied) }
+            </section>
+            <section>
+                <h3>{ say::share::EMBED }</h3>
+                { line(EMBED, say::share::LINE_OF_HTML, &Ok(embed), &copied) }
+            </section>
+            <section>
+                <h3>{ "Files and paper" }</h3>
+                <p class="hint">{ "The SCORM package reports each answer and the score. Answers are computed in the student's browser, so use paper for exams." }</p>
+                <div class="actions">
+                    { package(say::author::SCORM, Package::Scorm) }
+                    { package(say::author::HTML, Package::Html) }
+                    <a class="button" href={address::with_fragment(Form::Paper, &practice.fragment())} target="_blank" rel="noopener">{ "Printable sheet and key" }</a>
                 </div>
             </section>
         </div>

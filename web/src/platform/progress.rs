@@ -6,6 +6,9 @@ use crate::platform::storage;
 
 /// The name in storage. Each line is `NAME STEP`, or `NAME done` for a finished lesson.
 const NAME: &str = "lessons";
+/// The name in storage of the results. Each line is `ID JSON`, the latest first.
+const RESULTS: &str = "results";
+const MAX_RESULTS: usize = 200;
 const DONE: &str = "done";
 /// The line of a reader who plays freely. It is the last one.
 const FREE: &str = "free";
@@ -66,8 +69,23 @@ pub fn keep(name: Option<&str>, step: usize, count: usize) {
     write(others.chain([(name.to_string(), far)]));
 }
 
+/// The stored results of the lesson with this ID.
+pub fn results(id: &str) -> Option<String> {
+    let all = storage::read(RESULTS)?;
+    all.lines().find_map(|line| line.strip_prefix(id)?.strip_prefix(' ')).map(String::from)
+}
+
+/// Stores a lesson's results.
+pub fn keep_results(id: &str, json: &str) {
+    let all = storage::read(RESULTS).unwrap_or_default();
+    let others =
+        all.lines().filter(|line| line.split(' ').next() != Some(id)).take(MAX_RESULTS - 1);
+    storage::keep(RESULTS, &format!("{id} {json}\n{}", others.collect::<Vec<_>>().join("\n")));
+}
+
 /// Forgets all progress.
 pub fn forget() {
+    storage::keep(RESULTS, "");
     storage::keep(NAME, "");
 }
 

@@ -4,6 +4,7 @@
 mod action;
 mod branches;
 mod commands;
+mod grades;
 mod open;
 mod pacing;
 mod seek;
@@ -13,11 +14,13 @@ mod until;
 mod variant;
 mod why;
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use crate::run::document::Document;
 use crate::run::playback::Playback;
 use crate::run::problems;
+use crate::run::results::Results;
 use crate::run::selection::Selection;
 pub use crate::run::study::{Reader, Study};
 pub use action::{Action, Way};
@@ -38,6 +41,8 @@ pub struct Session {
     pub notice: Option<Notice>,
     notices: u32,
     history: Rc<History>,
+    /// The results of each lesson, by its ID.
+    grades: Rc<BTreeMap<Rc<str>, Rc<Results>>>,
 }
 
 /// A short message to the user.
@@ -65,6 +70,7 @@ impl Session {
             next.say(dynamo_words::exercise::REWOUND.into(), false);
         }
         next.sync_comparison();
+        next.follow_lesson();
         let was_at_limit = self.is_at_limit() && self.document.run == next.document.run;
         if next.is_at_limit() && !was_at_limit {
             next.say(problems::run_ends(&next.document.run), true);

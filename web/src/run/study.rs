@@ -2,30 +2,37 @@
 
 use std::rc::Rc;
 
-use dynamo_lessons::{Act, Lesson};
-use dynamo_sim::{EventId, Moment, Run};
+use dynamo_core::wire;
+use dynamo_lessons::practice::Problem;
+use dynamo_lessons::{Act, Lesson, Step};
+use dynamo_sim::{EventId, Moment, Run, Script, Setup, Time};
 
 use crate::run::shared::SharedRun;
+use crate::run::task::{Practice, Task};
 
 /// The progress in an open lesson.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Study {
     /// Its name in links. Lessons from files and terms of the glossary have none.
     pub name: Option<String>,
+    /// What its results are stored under.
+    pub id: Rc<str>,
     /// The lesson.
     pub lesson: Rc<Lesson>,
     /// The text of a custom lesson.
     pub text: Option<Rc<str>>,
+    /// The problems, if the lesson is a practice set.
+    pub practice: Option<Rc<Practice>>,
+    /// What is graded.
+    pub tasks: Rc<[Task]>,
     /// For each step, the moment at which it is over and the event that it waits for.
     places: Rc<Vec<(Moment, Option<EventId>)>>,
     /// The step, from 0. After the last one come the questions.
     pub step: usize,
-    /// The answer that the reader predicted.
-    pub prediction: Option<usize>,
+    /// The options that the reader predicted.
+    pub prediction: Option<Vec<usize>>,
     /// How many hints are shown.
     pub hints: usize,
-    /// Whether the reader has asked for the solution of this step.
-    pub has_given_up: bool,
     /// Whether the reader has left the text to play freely.
     pub is_free: bool,
 }
@@ -33,9 +40,11 @@ pub struct Study {
 /// What the reader does in a lesson.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Reader {
-    /// Predicts an answer.
-    Predicts(usize),
-    /// Lets the run go on to the event of the step.
+    /// Predicts these options.
+    Predicts(Vec<usize>),
+    /// Submits a response to the question or problem with this task number.
+    Answers(usize, String),
+    /// Lets the run go on to the event of the step, or replays an answered problem.
     GoesOn,
     /// Turns to a step.
     Turns(usize),
@@ -69,18 +78,58 @@ impl Study {
             Act::Read => (last, None),
         });
         let places = Rc::new(places.collect());
-        let lesson = Rc::new(lesson);
         Study {
+            id: name.clone().unwrap_or_else(|| format!("term={}", lesson.title)).into(),
             name,
-            lesson,
+            tasks: Task::of_lesson(&lesson).into(),
+            lesson: Rc::new(lesson),
             text: None,
+            practice: None,
             places,
             step: 0,
             prediction: None,
             hints: 0,
-            has_given_up: false,
             is_free: false,
         }
+    }
+
+    /// A lesson that exists only as this text.
+    pub fn custom(text: &str, lesson: Lesson) -> Self {
+        let id = format!("md={}", wire::hash(text).0).into();
+        Study { id, text: Some(text.into()), ..Study::new(None, lesson) }
+    }
+
+    /// A practice set, as a lesson about an empty cluster with one step for each problem.
+    pub fn of_practice(practice: Practice) -> Self {
+        const TITLE: &str = "Practice problems";
+        let step = |title: &str| Step {
+            line: 1,
+            title: title.into(),
+            text: Vec::new(),
+            prediction: Vec::new(),
+            act: Act::Read,
+            hints: Vec::new(),
+            after: Vec::new(),
+        };
+        let script = Script::new(Setup::default().evenly_spaced());
+        let lesson = Lesson {
+            title: TITLE.into(),
+            about: Vec::new(),
+            script: Script {
+                about: vec![format!("# {TITLE}")],
+                until: Some(Time(1_000)),
+                ..script
+            },
+            steps: practice.problems.iter().map(|(kind, _)| step(kind.title())).collect(),
+            questions: Vec::new(),
+        };
+        let (id, tasks) = (practice.fragment().into(), practice.tasks().into());
+        Study { id, tasks, practice: Some(Rc::new(practice)), ..Study::new(None, lesson) }
+    }
+
+    /// The step's problem, in a practice set.
+    pub fn problem(&self) -> Option<&Problem> {
+        Some(&self.practice.as_ref()?.problems.get(self.step)?.1)
     }
 
     /// Its Markdown. A term of the glossary has none.

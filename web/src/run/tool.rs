@@ -17,6 +17,7 @@ pub enum Tool {
     Checks,
     Time,
     Lessons,
+    Practice,
     Glossary,
     Runs,
     Branches,
@@ -38,6 +39,7 @@ impl Tool {
             Tool::Checks => say::tool::CHECKS,
             Tool::Time => say::toolbox::STEPPING,
             Tool::Lessons => say::lesson::LESSONS,
+            Tool::Practice => "Practice",
             Tool::Glossary => say::glossary::GLOSSARY,
             Tool::Runs => say::tool::RUNS,
             Tool::Branches => say::toolbox::BRANCHES,
@@ -51,7 +53,9 @@ impl Tool {
         match self {
             Tool::Settings | Tool::New => &[Tool::Settings, Tool::New],
             Tool::Diagram | Tool::Log => &[Tool::Diagram, Tool::Log],
-            Tool::Lessons | Tool::Glossary => &[Tool::Lessons, Tool::Glossary],
+            Tool::Lessons | Tool::Practice | Tool::Glossary => {
+                &[Tool::Lessons, Tool::Practice, Tool::Glossary]
+            }
             _ => &[],
         }
     }

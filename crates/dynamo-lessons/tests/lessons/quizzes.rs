@@ -1,6 +1,8 @@
 //! Guessing by position or length does no better than chance, and every option is explained.
 
-use dynamo_lessons::{Answer, plain};
+use std::collections::BTreeMap;
+
+use dynamo_lessons::{Act, Answer, Lesson, plain};
 
 fn quizzes() -> Vec<(String, Vec<Answer>)> {
     let steps = crate::all_lessons().flat_map(|(name, lesson)| {
@@ -53,5 +55,34 @@ fn length_does_not_reveal_the_answer() {
             lengths.sort_unstable();
             length(&options[index]) == lengths[rank]
         });
+    }
+}
+
+#[test]
+fn every_lesson_grades_an_exercise_and_a_question_that_no_fixed_guess_solves() {
+    let mut patterns = BTreeMap::<Vec<bool>, usize>::new();
+    for (name, lesson) in crate::all_lessons() {
+        assert!(lesson.steps.iter().any(|it| matches!(it.act, Act::Goal(_))), "{name}");
+        let options = lesson.questions[0].options();
+        assert_eq!(options.len(), 4, "{name}");
+        assert!(options.iter().all(|it| !it.why.is_empty()), "{name}: explain each option");
+        *patterns.entry(options.iter().map(|it| it.is_right).collect()).or_default() += 1;
+    }
+    assert!(patterns.values().all(|count| *count <= 3), "{patterns:?}");
+}
+
+#[test]
+fn the_options_of_a_question_may_be_nested_or_follow_a_paragraph() {
+    for question in
+        ["- Which?\n  - [x] A\n  - [ ] B\n  - [x] C\n", "Which?\n\n* [X] A\n* [ ] B\n* [X] C\n"]
+    {
+        let text = format!("# T\n```dynamo\ndynamo 1\n```\n## Step\n## Questions\n{question}");
+        let lesson: Lesson = text.parse().expect("a lesson");
+        let [question] = &lesson.questions[..] else { panic!("{:?}", lesson.questions) };
+        assert_eq!(
+            question.options().iter().map(|it| it.is_right).collect::<Vec<_>>(),
+            [true, false, true]
+        );
+        assert_eq!(question.prompt().len(), 1);
     }
 }

@@ -1,5 +1,7 @@
 //! The actions: everything that can change the session.
 
+use std::rc::Rc;
+
 use dynamo_core::{Key, NodeId};
 use dynamo_lab::health::variant::Variant;
 use dynamo_lessons::LiveView;
@@ -12,6 +14,7 @@ use dynamo_sim::{Command, EventId, Moment, Place, Saved, Setup};
 use super::{Session, pacing};
 use crate::run::playback::Speed;
 use crate::run::presets::Preset;
+use crate::run::results::Results;
 use crate::run::study::{Reader, Study};
 use crate::run::tool::Tool;
 
@@ -117,6 +120,10 @@ pub enum Action {
     Study(Box<Study>, usize),
     /// Applies what the reader does in the lesson.
     Read(Reader),
+    /// Merges stored results into those of the lesson with this ID.
+    Restore(Rc<str>, Box<Results>),
+    /// Forgets the results of all lessons.
+    ForgetResults,
     /// Highlights what a text refers to, or nothing.
     Light(Option<Pick>),
     /// Opens another tool, or closes it.
@@ -196,6 +203,8 @@ impl Session {
             Action::Quiet(number) => drop(self.notice.take_if(|it| it.number == number)),
             Action::Study(study, step) => self.open_lesson(*study, step),
             Action::Read(reader) => self.read(reader),
+            Action::Restore(id, stored) => self.restore_results(id, *stored),
+            Action::ForgetResults => self.forget_results(),
         }
     }
 

@@ -24,6 +24,7 @@ impl Session {
     pub fn with_command(&self, command: Command) -> Result<Session, String> {
         let mut next = self.clone();
         next.act(command)?;
+        next.follow_lesson();
         Ok(next)
     }
 

@@ -60,6 +60,7 @@ impl Session {
             notice: None,
             notices: 0,
             history: Rc::default(),
+            grades: Rc::default(),
         };
         session.pause_at(moment);
         session
@@ -115,7 +116,8 @@ impl Session {
         next.playback.speed = self.playback.speed;
         let selection = next.selection_mut();
         (selection.tool, selection.view) = (self.selection.tool, self.selection.view);
-        *self = Session { history: self.history.clone(), notices: self.notices, ..next };
+        let (history, grades) = (self.history.clone(), self.grades.clone());
+        *self = Session { history, grades, notices: self.notices, ..next };
         let run = &self.document.run;
         // The author of a recorded run has seen which lines do nothing.
         let notice = match recorded {

@@ -15,6 +15,7 @@ impl Session {
         next.seek(moment);
         next.playback.playing = false;
         next.sync_comparison();
+        next.follow_lesson();
         next
     }
 

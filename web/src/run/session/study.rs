@@ -48,10 +48,14 @@ impl Session {
     }
 
     fn turn_to(&mut self, step: usize) {
+        let results = self.document.study.as_ref().map(|study| self.results(study));
+        let hints = results.and_then(|it| it.hints.get(&step.saturating_add(1)).copied());
         let Some(study) = &mut self.document_mut().study else { return };
         study.step = step.min(study.lesson.steps.len());
-        (study.prediction, study.hints) = (None, 0);
-        (study.has_given_up, study.is_free) = (false, false);
+        (study.prediction, study.hints, study.is_free) = (None, hints.unwrap_or(0), false);
+        if study.practice.is_some() {
+            return self.load_problem();
+        }
         let (moment, view) = (study.begins(study.step), study.lesson.view_at(study.step));
         self.switch(Place::Trunk);
         self.pause_at(moment);
@@ -64,6 +68,13 @@ impl Session {
     pub(super) fn play_step(&mut self) -> bool {
         let document = self.document.clone();
         let Some(study) = document.lesson() else { return false };
+        if study.practice.is_some() {
+            let is_at_end = self.playback.playhead.time >= document.run.horizon();
+            if is_at_end {
+                self.play_problem();
+            }
+            return is_at_end;
+        }
         let steps = &study.lesson.steps;
         let act = steps.get(study.step).map(|step| &step.act);
         match (act, self.playback.playhead.cmp(&study.ends(study.step))) {
@@ -84,8 +95,19 @@ impl Session {
         let Some(study) = &mut self.document_mut().study else { return };
         let (step, end, lesson) = (study.step, study.ends(study.step), study.lesson.clone());
         match reader {
-            Reader::Predicts(answer) => study.prediction = Some(answer),
-            Reader::AsksForHint => study.hints += 1,
+            Reader::Predicts(options) => study.prediction = Some(options),
+            Reader::Answers(number, response) => {
+                let Some(task) = study.tasks.iter().find(|it| it.number == number) else { return };
+                let is_right = response == task.solution;
+                self.grade(|results| results.note(number, is_right, Some(response)));
+                self.play_problem();
+            }
+            Reader::AsksForHint => {
+                study.hints += 1;
+                let count = study.hints;
+                self.grade(|results| results.note_hints(step + 1, count));
+            }
+            Reader::GoesOn if study.practice.is_some() => self.play_problem(),
             Reader::Turns(step) => self.turn_to(step),
             Reader::StartsOver => {
                 let start = study.begins(step);
@@ -104,10 +126,20 @@ impl Session {
             }
             Reader::GivesUp => {
                 if let Some(Act::Goal(goal)) = lesson.steps.get(step).map(|it| &it.act) {
-                    study.has_given_up = true;
+                    self.grade(|results| results.note(step + 1, false, None));
                     self.play_solution(&lesson.steps[step], goal);
                 }
             }
+        }
+    }
+
+    /// Plays the run of an answered problem.
+    fn play_problem(&mut self) {
+        let problem = self.document.study.as_ref().and_then(Study::problem);
+        if let Some(start) = problem.map(|it| it.start).filter(|_| !self.is_asking()) {
+            self.load_problem();
+            self.pause_at(Moment::at(start));
+            self.play_to(Moment::at(self.document.run.horizon()));
         }
     }
 

@@ -1,0 +1,39 @@
+//! A practice set in a URL: `#practice=clocks:2,quorum:1`, with `&seed=7` for fixed problems.
+
+use dynamo_core::wire;
+use dynamo_lessons::practice::Set;
+
+use crate::run::session::Study;
+use crate::run::task::Practice;
+
+/// New problems, which are replaced by the student's own once a host says who that is.
+pub fn fresh(set: Set, salt: u32) -> Study {
+    Study::of_practice(Practice::new(set, (js_sys::Math::random() * 1e9) as u32, Some(salt)))
+}
+
+/// The seed of the student with this ID.
+pub fn seed_of(student: &str, salt: u32) -> u32 {
+    (wire::hash(&(student, salt)).0 % 1_000_000_000) as u32
+}
+
+/// The URL fragment that gives each student other problems than these.
+pub fn assignment(practice: &Practice) -> String {
+    format!("practice={}&salt={}", practice.set, seed_of("", practice.seed) % 10_000)
+}
+
+/// The set that a hash asks for; `None` if it asks for something else.
+pub(super) fn decode(hash: &str) -> Option<Result<Study, String>> {
+    let hash = hash.replace("%3A", ":").replace("%2C", ",").replace("%20", " ");
+    let part = |name: &str| {
+        let mut parts = hash.split(['#', '&']).map(|it| it.split_once('=').unwrap_or((it, "")));
+        parts.find(|it| it.0 == name).map(|it| it.1)
+    };
+    let number = |name: &str| {
+        let expected = |_| format!("expected a {name} from 0 to {}", u32::MAX);
+        part(name).map(|it| it.trim().parse::<u32>().map_err(expected)).transpose()
+    };
+    Some(part("practice")?.parse().and_then(|set| match number("seed")? {
+        Some(seed) => Ok(Study::of_practice(Practice::new(set, seed, None))),
+        None => Ok(fresh(set, number("salt")?.unwrap_or(0))),
+    }))
+}

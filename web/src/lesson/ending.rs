@@ -1,0 +1,67 @@
+//! What follows the last step: the review questions, the score, and where to go next.
+
+use dynamo_lessons::Question;
+use dynamo_words as say;
+use yew::prelude::*;
+
+use super::options::Options;
+use super::score;
+use super::text::Text;
+use crate::adapters::practice_link;
+use crate::platform::{location, progress};
+use crate::run::results::Results;
+use crate::run::session::{Action, Reader, Study};
+use crate::run::store::Dispatch;
+use crate::run::task::{Task, letters, selected};
+
+pub fn ending(dispatch: &Dispatch, study: &Study, results: &Results) -> Html {
+    let questions = &study.lesson.questions;
+    let title = match (&study.practice, questions.is_empty()) {
+        (Some(_), _) => "Results",
+        (None, true) => say::lesson::DONE_TITLE,
+        (None, false) => say::lesson::QUESTIONS,
+    };
+    let next = study.name.as_deref().and_then(progress::after).and_then(|entry| {
+        let lesson = dynamo_lessons::named(&entry.name)?.ok()?;
+        let study = Box::new(Study::new(Some(entry.name), lesson));
+        Some((say::watch::next(entry.title), dispatch.callback(Action::Study(study, 0))))
+    });
+    // An embed grades only the problems that it assigned.
+    let again = study.practice.as_ref().filter(|_| !location::is_embedded()).map(|practice| {
+        let (dispatch, set) = (dispatch.clone(), practice.set);
+        let open =
+            move |_| dispatch.dispatch(Action::Study(Box::new(practice_link::fresh(set, 0)), 0));
+        ("New problems".to_string(), Callback::from(open))
+    });
+    let question = |(index, question): (usize, &Question)| {
+        let (task, options) = (Task::of_question(index), question.options());
+        let submitted = results.responses.get(&task).map(|it| selected(it, options.len()));
+        let dispatch = dispatch.clone();
+        let on_submit = move |chosen: Vec<usize>| {
+            dispatch.dispatch(Action::Read(Reader::Answers(task, letters(&chosen))));
+        };
+        let is_open = !options.is_empty() && submitted.is_none();
+        html! {
+            <li key={format!("{} {index}", study.id)}>
+                <Text blocks={question.prompt()} />
+                if !options.is_empty() { <Options {options} {submitted} is_graded=true {on_submit} /> }
+                if !question.answer.is_empty() && !is_open {
+                    <details><summary>{ say::lesson::ANSWER }</summary><Text blocks={question.answer.clone()} /></details>
+                }
+            </li>
+        }
+    };
+    html! {
+        <>
+            <h2 tabindex="-1">{ title }</h2>
+            if !questions.is_empty() { <ol class="lesson-questions">{ for questions.iter().enumerate().map(question) }</ol> }
+            { score::summary(study, results) }
+            <p class="actions">
+                <button type="button" class="button" onclick={dispatch.callback::<MouseEvent>(Action::Read(Reader::Turns(study.step - 1)))}>{ say::lesson::BACK }</button>
+                if let Some((name, onclick)) = next.or(again) {
+                    <button type="button" class="button is-main" {onclick}>{ name }</button>
+                }
+            </p>
+        </>
+    }
+}

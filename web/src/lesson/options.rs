@@ -1,0 +1,95 @@
+//! The options of a prediction or a graded question.
+
+use dynamo_lessons::Answer;
+use dynamo_words as say;
+use yew::prelude::*;
+
+use super::text::{Text, inlines};
+use crate::run::store::use_dispatch;
+use crate::run::task::right_options;
+
+/// The props of [`Options`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct OptionsProps {
+    pub options: Vec<Answer>,
+    /// The submitted options. Empty if the answer was revealed before a choice.
+    pub submitted: Option<Vec<usize>>,
+    /// A graded question does not reveal how many options are right.
+    pub is_graded: bool,
+    pub on_submit: Callback<Vec<usize>>,
+}
+
+/// One click answers a prediction with one right option. Otherwise, all right options are needed.
+#[component]
+pub fn Options(props: &OptionsProps) -> Html {
+    let OptionsProps { options, submitted, is_graded, on_submit } = props;
+    let (dispatch, ticked) = (use_dispatch(), use_state_eq(Vec::<usize>::new));
+    let right = right_options(options);
+    let (is_multiple, is_closed) = (*is_graded || right.len() > 1, submitted.is_some());
+    let chosen = submitted.as_ref().unwrap_or(&ticked);
+    let option = |(index, option): (usize, &Answer)| {
+        let is_chosen = chosen.contains(&index);
+        let is_told = is_closed && (is_chosen || option.is_right);
+        let class = classes!(
+            "lesson-answer",
+            is_chosen.then_some("is-chosen"),
+            is_told.then_some(if option.is_right { "is-right" } else { "is-wrong" }),
+        );
+        let verdict = match option.is_right {
+            true if is_multiple && !is_chosen => "Missed",
+            true => say::lesson::RIGHT,
+            false => say::lesson::WRONG,
+        };
+        let content = html! {
+            <><span>{ inlines(&dispatch, &option.text) }</span>if is_told { <b>{ verdict }</b> }</>
+        };
+        let toggle = {
+            let (ticked, all) = (ticked.clone(), 0..options.len());
+            move |_| {
+                ticked.set(all.clone().filter(|it| ticked.contains(it) != (*it == index)).collect())
+            }
+        };
+        html! {
+            <li key={index}>
+                if is_multiple {
+                    <label {class}><input type="checkbox" checked={is_chosen} disabled={is_closed} onchange={toggle} />{ content }</label>
+                } else {
+                    <button type="button" {class} disabled={is_closed} aria-pressed={is_chosen.to_string()}
+                        onclick={on_submit.reform(move |_| vec![index])}>{ content }</button>
+                }
+                if is_told { <Text blocks={option.why.clone()} /> }
+            </li>
+        }
+    };
+    let rule = match (is_graded, is_multiple) {
+        (true, _) => "Select all that apply. Worth 1 point, and you can submit once.",
+        (false, true) => "Select all that apply. Predictions are not graded.",
+        (false, false) => "Predictions are not graded.",
+    };
+    let verdict = match submitted {
+        Some(chosen) if *chosen == right => "Correct.",
+        Some(chosen) if !chosen.is_empty() => {
+            "Incorrect: you need all right options and no others."
+        }
+        _ => "",
+    };
+    // Not `disabled`, which would drop the keyboard focus.
+    let submit = (!is_closed && !chosen.is_empty()).then(|| {
+        let chosen = chosen.clone();
+        on_submit.reform(move |_: MouseEvent| chosen.clone())
+    });
+    html! {
+        <div class="lesson-options">
+            <p class="hint">{ rule }</p>
+            <ul class="plain lesson-answers" aria-label={if *is_graded { "Options" } else { say::lesson::PREDICT }}>
+                { for options.iter().enumerate().map(option) }
+            </ul>
+            if is_multiple {
+                <p class="actions">
+                    <button type="button" class="button" aria-disabled={submit.is_none().then_some("true")} onclick={submit}>{ "Submit" }</button>
+                    <b role="status">{ verdict }</b>
+                </p>
+            }
+        </div>
+    }
+}

@@ -1,0 +1,51 @@
+//! The form for a practice set: how many problems of each kind.
+
+use dynamo_lessons::practice::{Kind, MAX_PER_KIND, Set};
+use yew::prelude::*;
+
+use crate::adapters::practice_link;
+use crate::kit::fields::on_choose;
+use crate::run::session::Action;
+use crate::run::store::use_dispatch;
+
+/// The props of [`PracticeForm`].
+#[derive(PartialEq, Properties)]
+pub struct PracticeFormProps {
+    /// Opens the Share dialog.
+    pub on_share: Callback<()>,
+}
+
+/// The counts, and buttons to solve or to assign the set.
+#[component]
+pub fn PracticeForm(props: &PracticeFormProps) -> Html {
+    let (dispatch, set) = (use_dispatch(), use_state_eq(Set::default));
+    let row = |&kind: &Kind| {
+        let (set, now) = (set.clone(), set.count(kind));
+        html! {
+            <label class="labelled">
+                { kind.title() }
+                <select class="input" onchange={on_choose(move |it| set.set(set.with(kind, it.parse().unwrap_or(0))))}>
+                    { for (0..=MAX_PER_KIND).map(|it| html! { <option selected={it == now}>{ it }</option> }) }
+                </select>
+            </label>
+        }
+    };
+    let button = |name: &'static str, class: &'static str, then: Callback<()>| {
+        let (dispatch, set) = (dispatch.clone(), *set);
+        let onclick = move |_| {
+            dispatch.dispatch(Action::Study(Box::new(practice_link::fresh(set, 0)), 0));
+            then.emit(());
+        };
+        html! { <button type="button" {class} disabled={set.entries().next().is_none()} {onclick}>{ name }</button> }
+    };
+    html! {
+        <div class="form practice-form">
+            <p class="hint">{ "Exam-style problems, newly generated each time. Choose how many of each kind." }</p>
+            { for Kind::ALL.iter().map(row) }
+            <p class="actions">
+                { button("Start", "button is-main", Callback::noop()) }
+                { button("Assign to a class", "button", props.on_share.clone()) }
+            </p>
+        </div>
+    }
+}

@@ -1,0 +1,178 @@
+//! A practice problem: its statement and form, and after submission its result.
+
+use std::rc::Rc;
+
+use dynamo_lessons::practice::{Figure, Input, Part, Problem};
+use dynamo_words as say;
+use itertools::Itertools;
+use yew::prelude::*;
+
+use super::text::Text;
+use crate::kit::fields::{on_submit, on_type};
+use crate::run::session::{Action, Reader};
+use crate::run::store::use_dispatch;
+use crate::run::task::{Practice, SEPARATOR};
+
+/// The statement with its figure. It is the same on the screen and on paper.
+pub fn statement(problem: &Problem) -> Html {
+    html! {
+        <div class="problem-statement">
+            <Text blocks={problem.statement_blocks()} />
+            { for problem.figure.as_ref().map(figure) }
+        </div>
+    }
+}
+
+/// Only what the statement gives: unlike the stage, it marks no range and no replica.
+fn figure(figure: &Figure) -> Html {
+    // The parts are rotated about the centre, and then upright again.
+    let at = |position: usize, radius: u32| {
+        let angle = position as f64 * 3.6;
+        format!("rotate({angle:.1}) translate(0 -{radius}) rotate(-{angle:.1})")
+    };
+    let number = |position: usize| html! { <text class="is-position" transform={at(position, 142)}>{ position }</text> };
+    let (marked, word) = figure.marked;
+    html! {
+        <svg class="problem-ring" viewBox="-155 -155 310 310" role="img" aria-label="The tokens and keys of the statement on a ring">
+            <circle r="116" />
+            <text class="is-position" y="-12">{ "clockwise ↻" }</text>
+            <text y="12">{ format!("{marked} {word}") }</text>
+            { for figure.tokens.iter().map(|(position, node)| html! {
+                <>
+                    <g class={classes!("is-token", (*node == marked).then_some("is-marked"))} transform={at(*position, 116)}>
+                        <circle r="13" /><text>{ node.to_string() }</text>
+                    </g>
+                    { number(*position) }
+                </>
+            }) }
+            { for figure.keys.iter().map(|(position, key)| html! {
+                <g class="is-key">
+                    <path d="M0 -7 7 0 0 7 -7 0Z" transform={at(*position, 116)} />
+                    <text transform={at(*position, 92)}>{ key }</text>
+                    { number(*position) }
+                </g>
+            }) }
+        </svg>
+    }
+}
+
+/// The props of [`ProblemForm`].
+#[derive(PartialEq, Properties)]
+pub struct ProblemFormProps {
+    /// The set.
+    pub practice: Rc<Practice>,
+    /// The problem's step, from 0.
+    pub step: usize,
+    /// Further buttons.
+    pub children: Html,
+}
+
+/// The statement, and a control for each part of the answer.
+#[component]
+pub fn ProblemForm(props: &ProblemFormProps) -> Html {
+    let (problem, task) = (&props.practice.problems[props.step].1, props.step + 1);
+    let (dispatch, render) = (use_dispatch(), use_force_update());
+    let responses = use_mut_ref(|| vec![String::new(); problem.parts.len()]);
+    let is_tried = use_state_eq(|| false);
+    let onsubmit = on_submit({
+        let (parts, responses, is_tried) =
+            (problem.parts.clone(), responses.clone(), is_tried.clone());
+        move || {
+            let read =
+                parts.iter().zip(responses.borrow().clone()).map(|(part, it)| part.read(&it));
+            match read.collect::<Result<Vec<_>, _>>() {
+                Ok(read) => {
+                    dispatch.dispatch(Action::Read(Reader::Answers(task, read.join(SEPARATOR))))
+                }
+                Err(_) => is_tried.set(true),
+            }
+        }
+    });
+    let fields = problem.parts.iter().enumerate().map(|(index, part)| {
+        let (response, responses, render) =
+            (responses.borrow()[index].clone(), responses.clone(), render.clone());
+        let set = Callback::from(move |text| {
+            responses.borrow_mut()[index] = text;
+            render.force_update();
+        });
+        html! {
+            <fieldset class="choices">
+                <legend>{ &part.label }</legend>
+                { control(part, index, &response, set) }
+                if let Some(error) = part.read(&response).err().filter(|_| *is_tried) {
+                    <p class="error" role="alert">{ error }</p>
+                }
+            </fieldset>
+        }
+    });
+    html! {
+        <div class="problem">
+            { statement(problem) }
+            <form class="form" {onsubmit}>
+                { for fields }
+                <p class="actions">{ props.children.clone() }<button type="submit" class="button is-main">{ "Submit" }</button></p>
+            </form>
+        </div>
+    }
+}
+
+fn control(part: &Part, index: usize, response: &str, set: Callback<String>) -> Html {
+    if part.input == Input::Clock {
+        return html! {
+            <>
+                <input class="input mono" aria-label={part.label.clone()} autocomplete="off" autocapitalize="off" spellcheck="false"
+                    value={response.to_string()} oninput={on_type(move |text| set.emit(text))} />
+                <p class="hint">{ "Write it like the clocks above, or as one counter for each of " }{ part.options.join(", ") }{ "." }</p>
+            </>
+        };
+    }
+    let selected: Vec<&str> = response.split_terminator(',').collect();
+    let option = |option: &String| {
+        let rank = selected.iter().position(|it| it == option);
+        let next = match (part.input, rank) {
+            (Input::One, _) => option.clone(),
+            (_, Some(_)) => selected.iter().filter(|it| *it != option).join(","),
+            (_, None) => selected.iter().chain([&option.as_str()]).join(","),
+        };
+        html! {
+            <label class={classes!("choice", rank.map(|_| "is-chosen"))}>
+                <input type={if part.input == Input::One { "radio" } else { "checkbox" }} name={format!("part-{index}")}
+                    checked={rank.is_some()} onchange={set.reform(move |_| next.clone())} />
+                { option }
+            </label>
+        }
+    };
+    html! {
+        <>
+            { for part.options.iter().map(option) }
+            if part.input == Input::Sequence {
+                <p class="hint" role="status">
+                    if selected.is_empty() { { "Select them one after the other." } } else { { "Your order: " }{ selected.join(", ") } }
+                </p>
+            }
+        </>
+    }
+}
+
+/// The verdict, the right answer beside the student's, and the explanation.
+pub fn result(problem: &Problem, response: &str, is_right: bool) -> Html {
+    let rows = problem.parts.iter().zip(response.split(SEPARATOR)).map(|(part, given)| html! {
+        <>
+            <dt>{ &part.label }</dt>
+            <dd>
+                <b>{ &part.answer }</b>
+                if given != part.answer { <span class="error">{ " You answered: " }{ given }</span> }
+            </dd>
+        </>
+    });
+    html! {
+        <>
+            <p class={classes!("lesson-reached", "lesson-verdict", (!is_right).then_some("is-wrong"))} tabindex="-1">
+                { if is_right { say::lesson::RIGHT } else { say::lesson::WRONG } }
+            </p>
+            <dl class="problem-answers">{ for rows }</dl>
+            <Text blocks={problem.explanation_blocks()} />
+            <details class="problem-again"><summary>{ "The problem" }</summary>{ statement(problem) }</details>
+        </>
+    }
+}

@@ -1,0 +1,68 @@
+//! A practice set for printing. The problems and their key are separate printouts.
+
+use std::rc::Rc;
+
+use dynamo_lessons::practice::{Input, Kind, Part, Problem};
+use yew::prelude::*;
+
+use crate::adapters::practice_link;
+use crate::kit::fields::Switch;
+use crate::lesson::problem::statement;
+use crate::lesson::text::Text;
+use crate::run::session::Action;
+use crate::run::store::use_dispatch;
+use crate::run::task::Practice;
+
+#[derive(PartialEq, Properties)]
+pub struct SheetProps {
+    pub practice: Rc<Practice>,
+}
+
+#[component]
+pub fn Sheet(SheetProps { practice }: &SheetProps) -> Html {
+    let (dispatch, is_key, set) = (use_dispatch(), use_state_eq(|| false), practice.set);
+    let onclick =
+        move |_| dispatch.dispatch(Action::Study(Box::new(practice_link::fresh(set, 0)), 0));
+    let on_change = {
+        let is_key = is_key.setter();
+        move |on| is_key.set(on)
+    };
+    let part = |part: &Part| {
+        html! {
+            <li>
+                { &part.label }{ ": " }
+                if *is_key {
+                    <b>{ &part.answer }</b>
+                } else if matches!(part.input, Input::One | Input::Subset) {
+                    { for part.options.iter().map(|it| html! { <span class="sheet-option">{ "☐ " }{ it }</span> }) }
+                } else {
+                    <span class="sheet-blank" />
+                }
+            </li>
+        }
+    };
+    let problem = |(number, (kind, problem)): (usize, &(Kind, Problem))| {
+        html! {
+            <section>
+                <h2>{ number }{ ". " }{ kind.title() }</h2>
+                if !*is_key { { statement(problem) } }
+                <ul class="sheet-parts">{ for problem.parts.iter().map(part) }</ul>
+                if *is_key { <Text blocks={problem.explanation_blocks()} /> }
+            </section>
+        }
+    };
+    html! {
+        <article class="sheet">
+            <p class="actions no-print">
+                <Switch label="Show the answer key instead" on={*is_key} {on_change} />
+                <button type="button" class="button" {onclick}>{ "Another version" }</button>
+            </p>
+            <h1>{ if *is_key { "Answer key" } else { "Practice problems" } }</h1>
+            <p>
+                { "Version " }{ practice.seed }
+                if !*is_key { { " · Name: " }<span class="sheet-blank" /> }
+            </p>
+            { for (1..).zip(&practice.problems).map(problem) }
+        </article>
+    }
+}

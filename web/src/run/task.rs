@@ -1,0 +1,119 @@
+//! The graded tasks of a lesson or a practice set. Predictions are not among them.
+
+use dynamo_lessons::practice::{Kind, Problem, Set};
+use dynamo_lessons::{Act, Answer, Lesson};
+use itertools::Itertools;
+
+/// Separates the parts of a response to a problem.
+pub const SEPARATOR: &str = "; ";
+
+/// Something that is worth one point.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Task {
+    /// Its number in stored results: that of its step, or [`Task::of_question`].
+    pub number: usize,
+    /// Its ID in a gradebook.
+    pub id: String,
+    /// What a student knows it as.
+    pub title: String,
+    /// What the student does.
+    pub kind: TaskKind,
+    /// The only right response. An exercise has none, since the engine judges it.
+    pub solution: String,
+}
+
+/// What a student does in a task.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum TaskKind {
+    /// Reaches a goal.
+    Exercise,
+    /// Selects all right options of a review question.
+    Question,
+    /// Solves a practice problem.
+    Problem,
+}
+
+impl Task {
+    /// The number of the review question with this index. It is above that of any step.
+    pub fn of_question(index: usize) -> usize {
+        101 + index
+    }
+
+    /// The exercises of a lesson, and its review questions that have options.
+    pub fn of_lesson(lesson: &Lesson) -> Vec<Task> {
+        let steps = (1..).zip(&lesson.steps).filter(|(_, it)| matches!(it.act, Act::Goal(_)));
+        let exercises = steps.map(|(number, step)| Task {
+            number,
+            id: format!("exercise-{number}"),
+            title: step.title.clone(),
+            kind: TaskKind::Exercise,
+            solution: String::new(),
+        });
+        let questions = lesson.questions.iter().enumerate().map(|(index, question)| Task {
+            number: Task::of_question(index),
+            id: format!("question-{}", index + 1),
+            title: format!("Question {}", index + 1),
+            kind: TaskKind::Question,
+            solution: letters(&right_options(&question.options())),
+        });
+        exercises.chain(questions.filter(|it| !it.solution.is_empty())).collect()
+    }
+}
+
+/// The indices of the right options.
+pub fn right_options(options: &[Answer]) -> Vec<usize> {
+    options.iter().positions(|it| it.is_right).collect()
+}
+
+/// An option's letter, as SCORM names it. Beyond `z`, its number.
+fn letter(index: usize) -> String {
+    ('a'..='z').nth(index).map_or_else(|| index.to_string(), String::from)
+}
+
+/// Selected options as a response: `a,c`.
+pub fn letters(selected: &[usize]) -> String {
+    selected.iter().map(|it| letter(*it)).join(",")
+}
+
+/// The options, out of `count`, that a response selects.
+pub fn selected(response: &str, count: usize) -> Vec<usize> {
+    (0..count).filter(|index| response.split(',').contains(&letter(*index).as_str())).collect()
+}
+
+/// The problems that one student gets.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Practice {
+    /// The kinds and counts.
+    pub set: Set,
+    /// The seed of the problems.
+    pub seed: u32,
+    /// Present if each student is to get another seed. It tells two assignments of one set apart.
+    pub salt: Option<u32>,
+    /// The problems, one for each step.
+    pub problems: Vec<(Kind, Problem)>,
+}
+
+impl Practice {
+    /// Generates the problems.
+    pub fn new(set: Set, seed: u32, salt: Option<u32>) -> Self {
+        let problems = set.entries().map(|(kind, index)| (kind, kind.problem(seed, index)));
+        Practice { set, seed, salt, problems: problems.collect() }
+    }
+
+    /// The URL fragment that opens exactly these problems.
+    pub fn fragment(&self) -> String {
+        format!("practice={}&seed={}", self.set, self.seed)
+    }
+
+    /// Each problem as a task.
+    pub fn tasks(&self) -> Vec<Task> {
+        let task = |(number, (kind, problem)): (usize, &(Kind, Problem))| Task {
+            number,
+            id: format!("problem-{number}-{}", kind.name()),
+            title: format!("{number}. {}", kind.title()),
+            kind: TaskKind::Problem,
+            solution: problem.parts.iter().map(|it| &it.answer).join(SEPARATOR),
+        };
+        (1..).zip(&self.problems).map(task).collect()
+    }
+}
