@@ -18,6 +18,7 @@
 //! | the view that a step selects | `live_view.rs` |
 //! | validating a lesson against its run | `check.rs` |
 //! | generated practice problems | `practice.rs` |
+//! | vector clocks that a student types | `typed_clock.rs` |
 //! | the built-in lessons and their order | `syllabus.rs` |
 
 mod attempt;
@@ -30,6 +31,8 @@ pub mod practice;
 mod read;
 mod requirement;
 mod syllabus;
+#[doc(hidden)]
+pub mod typed_clock;
 
 use dynamo_sim::Script;
 

@@ -162,8 +162,8 @@ mod tests {
             ["chart pie", "clocks [a:1]", "compare n=2", "compare versions=x", "traffic rate=fast"]
         {
             let block = format!("replicas\nhealth off\n{line}");
-            assert_eq!(LiveView::read(&block).expect_err(line).0, 2);
-            assert!(lesson(&block).parse::<Lesson>().is_err(), "{line}");
+            let problem = lesson(&block).parse::<Lesson>().expect_err(line).to_string();
+            assert!(problem.starts_with("line 11: expected "), "{problem}");
         }
     }
 }

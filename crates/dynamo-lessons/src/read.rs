@@ -121,6 +121,11 @@ fn step(line: usize, title: String, blocks: Vec<Placed>, setup: &Setup) -> Resul
             if language == "dynamo" && matches!(act(*line, code, setup), Ok(Act::Goal(_))))
     });
     for (line, block) in blocks {
+        if let Block::Code(language, code) = &block
+            && language == LiveView::BLOCK
+        {
+            LiveView::read(code).map_err(|(index, why)| problem(line + 1 + index, why))?;
+        }
         let is_hint = is_exercise && block.extension().is_none();
         match block {
             Block::Code(language, code) if language == "dynamo" => {
@@ -131,12 +136,6 @@ fn step(line: usize, title: String, blocks: Vec<Placed>, setup: &Setup) -> Resul
                     ));
                 }
                 step.act = act(line, &code, setup)?;
-            }
-            Block::Code(language, name)
-                if language == LiveView::BLOCK && LiveView::named(&name).is_none() =>
-            {
-                let names = LiveView::ALL.map(LiveView::name).join(", ");
-                return Err(problem(line + 1, format!("expected a view: {names}")));
             }
             Block::Code(language, code) if language == Step::REQUIREMENTS => {
                 if !matches!(step.act, Act::Goal(_)) {

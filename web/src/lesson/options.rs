@@ -34,6 +34,7 @@ pub fn Options(props: &OptionsProps) -> Html {
             "lesson-answer",
             is_chosen.then_some("is-chosen"),
             is_told.then_some(if option.is_right { "is-right" } else { "is-wrong" }),
+            (is_told && is_multiple && !is_chosen).then_some("is-missed"),
         );
         let verdict = match option.is_right {
             true if is_multiple && !is_chosen => "Missed",
@@ -62,7 +63,7 @@ pub fn Options(props: &OptionsProps) -> Html {
         }
     };
     let rule = match (is_graded, is_multiple) {
-        (true, _) => "Select all that apply. Worth 1 point, and you can submit once.",
+        (true, _) => "Select all that apply. Worth 1 point if all are right. You can submit once.",
         (false, true) => "Select all that apply. Predictions are not graded.",
         (false, false) => "Predictions are not graded.",
     };

@@ -122,7 +122,7 @@ fn control(part: &Part, index: usize, response: &str, set: Callback<String>) -> 
             <>
                 <input class="input mono" aria-label={part.label.clone()} autocomplete="off" autocapitalize="off" spellcheck="false"
                     value={response.to_string()} oninput={on_type(move |text| set.emit(text))} />
-                <p class="hint">{ "Write it like the clocks above, or as one counter for each of " }{ part.options.join(", ") }{ "." }</p>
+                <p class="hint">{ "Write it like the clocks above, or list the counters of " }{ part.options.join(", ") }{ " in this order." }</p>
             </>
         };
     }
@@ -161,7 +161,7 @@ pub fn result(problem: &Problem, response: &str, is_right: bool) -> Html {
             <dt>{ &part.label }</dt>
             <dd>
                 <b>{ &part.answer }</b>
-                if given != part.answer { <span class="error">{ " You answered: " }{ given }</span> }
+                if given == part.answer { { " ✓" } } else { <span class="error">{ format!(" (you answered: {given})") }</span> }
             </dd>
         </>
     });

@@ -44,7 +44,7 @@ pub fn points(study: &Study, results: &Results) -> Html {
         ),
         _ => "Worth 1 point if all parts are right. You can submit once.".into(),
     };
-    html! { <p class="hint lesson-points">{ text }{ " Score so far: " }{ total(study, results) }{ "." }</p> }
+    html! { <p class="hint lesson-points">{ text }{ " Your score, out of all tasks: " }{ total(study, results) }{ "." }</p> }
 }
 
 /// The score, the points of each task, and the rule.
@@ -55,7 +55,7 @@ pub fn summary(study: &Study, results: &Results) -> Html {
     let rows = study.tasks.iter().map(|task| {
         let points = match results.is_graded(task.number) {
             true => format!("{} of 1", results.worth(task.number)),
-            false => "open".into(),
+            false => "not answered".into(),
         };
         html! { <tr><th scope="row">{ &task.title }</th><td>{ points }</td></tr> }
     });
@@ -70,8 +70,8 @@ pub fn summary(study: &Study, results: &Results) -> Html {
                     { "Each problem is worth 1 point if all its parts are right." }
                 } else {
                     { format!(
-                        "Each exercise and graded question is worth 1 point, and the first attempt \
-                         counts. A hint costs {HINT_COST}, and showing the solution costs all. \
+                        "Each exercise and graded question is worth 1 point. A question can be \
+                         answered once. A hint costs {HINT_COST}, and showing the solution costs all. \
                          Predictions are not graded."
                     ) }
                 }

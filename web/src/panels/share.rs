@@ -158,7 +158,7 @@ pub fn SharePractice(SharePracticeProps { practice, on_close }: &SharePracticePr
         <div class="share">
             <section>
                 <Switch label="Same problems for everyone" on={*is_same} {on_change} />
-                <p class="hint">{ if *is_same { "Everyone gets the problems that are open now." } else { "Each student gets different problems of these kinds." } }</p>
+                <p class="hint">{ if *is_same { "On: Everyone gets the problems that are open now." } else { "Off: Each student gets different problems of these kinds." } }</p>
             </section>
             <section>
                 <h3>{ say::share::LINK }</h3>
@@ -170,7 +170,7 @@ pub fn SharePractice(SharePracticeProps { practice, on_close }: &SharePracticePr
             </section>
             <section>
                 <h3>{ "Files and paper" }</h3>
-                <p class="hint">{ "The SCORM package reports each answer and the score. Answers are computed in the student's browser, so use paper for exams." }</p>
+                <p class="hint">{ "The SCORM package reports each answer and the score to your platform; links and HTML files report nothing. A determined student can look up the answers, so use paper for exams." }</p>
                 <div class="actions">
                     { package(say::author::SCORM, Package::Scorm) }
                     { package(say::author::HTML, Package::Html) }

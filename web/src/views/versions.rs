@@ -3,7 +3,6 @@
 
 mod comparison;
 mod graph;
-mod parse;
 mod schemes;
 mod typed;
 

@@ -1,5 +1,7 @@
 //! The parts of an answer, and how a student's response to each is read.
 
+use crate::typed_clock;
+
 /// One thing that a problem asks for.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -56,36 +58,20 @@ impl Part {
         }
     }
 
-    /// Accepts `[n1:2, n3:1]`, `(N3,1) (N1,2)` and `2 0 1`, with any punctuation.
     fn read_clock(&self, text: &str) -> Result<String, String> {
-        let words = text.split(|it: char| !it.is_alphanumeric() && it != '-');
-        let words: Vec<&str> = words.filter(|it| !it.is_empty()).collect();
-        let nodes = self.options.join(", ");
-        let is_vector = words.iter().all(|it| it.starts_with(|it: char| it.is_ascii_digit()));
-        let pairs: Vec<(&str, &str)> = match is_vector {
-            true if words.len() == self.options.len() => {
-                self.options.iter().map(String::as_str).zip(words).collect()
-            }
-            true => {
-                return Err(format!(
-                    "Enter pairs of node and counter, or one counter for each of {nodes}."
-                ));
-            }
-            false => words.chunks(2).map(|it| (it[0], it.get(1).copied().unwrap_or(""))).collect(),
-        };
-        let mut counters = vec![None; self.options.len()];
-        for (name, counter) in pairs {
-            let index = self.options.iter().position(|it| it.eq_ignore_ascii_case(name));
-            let index = index.ok_or_else(|| format!("“{name}” is not a node. Use {nodes}."))?;
-            let counter = counter.parse::<u8>();
-            let counter =
-                counter.map_err(|_| format!("Enter a counter from 0 to 255 for {name}."))?;
-            if counters[index].replace(counter).is_some() {
-                return Err(format!("{name} appears twice. Enter one counter for each node."));
-            }
+        let (typed, nodes) = (typed_clock::clock(text)?, self.options.join(", "));
+        if !text.contains(char::is_alphabetic) && typed.len() != self.options.len() {
+            return Err(format!(
+                "Enter pairs of node and counter, or one counter for each of {nodes}."
+            ));
         }
-        let entries = self.options.iter().zip(counters).filter_map(|(node, counter)| {
-            counter.filter(|it| *it > 0).map(|counter| format!("{node}:{counter}"))
+        let is_node = |name: &str| self.options.iter().any(|it| typed_clock::is_same(it, name));
+        if let Some((name, _)) = typed.iter().find(|(name, _)| !is_node(name)) {
+            return Err(format!("“{name}” is not a node. Use {nodes}."));
+        }
+        let entries = self.options.iter().filter_map(|node| {
+            let (_, counter) = typed.iter().find(|(name, _)| typed_clock::is_same(name, node))?;
+            (*counter > 0).then(|| format!("{node}:{counter}"))
         });
         Ok(format!("[{}]", entries.collect::<Vec<_>>().join(", ")))
     }

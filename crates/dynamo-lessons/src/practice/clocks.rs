@@ -93,7 +93,7 @@ pub(super) fn problem(draw: &mut Draw) -> Problem {
         parts: vec![
             Part::new("How the versions are related", Input::One, strings(RELATIONS), relation),
             Part::new(
-                "Their merge: the smallest clock that covers both",
+                "The smallest clock that covers both, whatever their relation",
                 Input::Clock,
                 strings(nodes(count)),
                 &printed(&merged),

@@ -59,8 +59,9 @@ pub(super) fn problem(draw: &mut Draw) -> Problem {
         let versions = view.nodes.values().find_map(|node| node.replica(&cart));
         list(versions.iter().flat_map(|it| it.siblings()).filter_map(|(_, it)| it.text()))
     };
-    let states = requests.iter().enumerate().filter_map(|(index, (_, value))| {
-        Some(format!("{} | put {} | {}", index + 1, (*value)?, stored(index + 1)))
+    let states = requests.iter().enumerate().map(|(index, (client, value))| {
+        let request = value.map_or("get".into(), |it| format!("put {it}"));
+        format!("{} | c{client} {request} | {}", index + 1, stored(index + 1))
     });
     Problem {
         statement: format!(
@@ -78,7 +79,8 @@ pub(super) fn problem(draw: &mut Draw) -> Problem {
             &list(last_read(&run)),
         )],
         explanation: format!(
-            "A put replaces the values that its context covers. All others remain as siblings.\n\n{}",
+            "A put replaces what its client has read or written. A get reads all stored values. \
+             Values that the client has not seen remain as siblings.\n\n{}",
             table("Step | Request | Stored afterwards", states)
         ),
         script: run.script().clone(),

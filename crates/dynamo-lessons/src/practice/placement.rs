@@ -109,7 +109,7 @@ pub(super) fn preference_list(draw: &mut Draw) -> Problem {
                 &list(primaries),
             ),
             Part::new(
-                "The nodes that store the put, including any hint",
+                "The nodes that store the value, including any fallback",
                 Input::Subset,
                 all,
                 &list(&stored),
@@ -119,7 +119,9 @@ pub(super) fn preference_list(draw: &mut Draw) -> Problem {
             "The walk from {at} meets {}. It skips any node that it has already met. {}",
             list(walk[..length].iter().map(|(at, node)| format!("{node} at {at}"))),
             match fallback {
-                Some(node) => format!("The next distinct node, {node}, stores a hint for {down}."),
+                Some(node) => format!(
+                    "{node} is the first node after the {n} replicas, so it stores a hint for {down}."
+                ),
                 None => format!("{down} is not among the first {n}, so no hint is needed."),
             }
         ),

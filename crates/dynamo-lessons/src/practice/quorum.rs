@@ -97,8 +97,8 @@ fn with_outcomes(draw: &mut Draw, outcomes: [bool; 4]) -> Option<Problem> {
         statement: format!(
             "N = {n}, R = {r} and W = {w}. The primary replicas of a key are {}. A network \
              partition splits the cluster:\n\n{}\n\nEach client reaches the node that it contacts, \
-             and waits until that node has tried all others. A reply without a value counts toward R. \
-             Which requests for the key succeed?",
+             and no request times out before every node was tried. A reply without a value counts toward R. \
+             The requests are independent. Which of them succeed?",
             list(&primaries),
             table("One side | The other side", [sides.map(list).join(" | ")]),
         ),

@@ -199,9 +199,9 @@ fn a_clock_is_read_in_any_common_notation() {
         ("", "one counter for each of n1, n2, n3"),
         ("2 1", "one counter for each of n1, n2, n3"),
         ("n7:1", "“n7” is not a node"),
-        ("n1:-2", "counter from 0 to 255 for n1"),
-        ("n1:2 n2", "counter from 0 to 255 for n2"),
-        ("n1:2 n1:3", "n1 appears twice"),
+        ("n1:-2", "“-2” is not a counter"),
+        ("n1:2 n2", "“n2” has no counter"),
+        ("n1:2 n1:3", "n1 occurs twice"),
     ] {
         assert!(part.read(text).expect_err(text).contains(error), "{text}");
     }

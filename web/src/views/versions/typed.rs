@@ -1,12 +1,12 @@
 //! Compares any two vector clocks that the user types.
 
 use dynamo_core::{Actor, NodeId};
+use dynamo_lessons::typed_clock;
 use dynamo_scene::replicas::{Clock, Entry};
 use itertools::Itertools;
 use yew::prelude::*;
 
 use super::comparison::comparison;
-use super::parse;
 use crate::kit::fields::{Field, on_type};
 
 /// The ID, the label and the placeholder of each field.
@@ -19,11 +19,12 @@ type Entries = [(String, u64)];
 fn clocks(left: &Entries, right: &Entries) -> [Clock; 3] {
     let mut names: Vec<&String> = Vec::new();
     for (name, _) in left.iter().chain(right) {
-        names.extend(names.iter().all(|it| !parse::is_same(it, name)).then_some(name));
+        names.extend(names.iter().all(|it| !typed_clock::is_same(it, name)).then_some(name));
     }
     let clock = |parts: &[&Entries]| {
         let entries = names.iter().zip(1..).filter_map(|(name, node)| {
-            let own = parts.iter().copied().flatten().filter(|it| parse::is_same(&it.0, name));
+            let own =
+                parts.iter().copied().flatten().filter(|it| typed_clock::is_same(&it.0, name));
             let counter = own.map(|it| it.1).max().filter(|it| *it > 0)?;
             let actor = Actor::named(NodeId(node));
             Some(Entry { actor, name: (*name).clone(), counter, beyond: Vec::new() })
@@ -42,7 +43,7 @@ pub struct TypedProps {
 #[component]
 pub fn TypedClocks(TypedProps { first }: &TypedProps) -> Html {
     let texts = [use_state_eq(|| first[0].clone()), use_state_eq(|| first[1].clone())];
-    let parsed = texts.each_ref().map(|it| (!it.trim().is_empty()).then(|| parse::clock(it)));
+    let parsed = texts.each_ref().map(|it| (!it.trim().is_empty()).then(|| typed_clock::clock(it)));
     let fields = FIELDS.into_iter().zip(&texts).zip(&parsed).map(|(((id, label, placeholder), typed), parsed)| {
         let error = parsed.as_ref().and_then(|it| it.as_ref().err()).map(String::as_str);
         let setter = typed.setter();

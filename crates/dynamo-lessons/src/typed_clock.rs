@@ -1,12 +1,19 @@
 //! Vector clocks as people write them: `[n1:2, n2:1]`, the paper's `([Sx, 2], [Sy, 1])`,
 //! `{A=2, B=1}`, or only the counters, as in `(2, 1, 0)`.
 
-use crate::kit::text::text;
-
 const MOST: usize = 64;
 const EXAMPLE: &str = "Enter nodes with their counters, such as [n1:2, n2:1].";
 
+/// The start of a word, for an error.
+fn text(word: &str) -> String {
+    word.chars().take(MOST).collect()
+}
+
 /// The names and counters of a clock. Counters without names belong to n1, n2 and so on.
+///
+/// # Errors
+///
+/// What to enter instead.
 pub fn clock(typed: &str) -> Result<Vec<(String, u64)>, String> {
     let is_separator = |it: char| it.is_whitespace() || "[](){}<>⟨⟩,;:=→\"“”".contains(it);
     let typed = typed.replace("->", ":");
