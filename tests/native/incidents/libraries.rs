@@ -70,3 +70,13 @@ fn a_former_owner_does_not_answer_a_stale_library_before_the_key_has_moved_back(
         assert_ne!(results(&play(&text))[2], "", "{text}");
     }
 }
+
+#[test]
+fn a_library_gives_up_a_ring_that_no_node_has_any_more() {
+    // Only n2 and the library knew that n1 was removed. k3 belongs to n1 again.
+    let text = "nodes=2 n=1 driven=client seed=1; at 0s c1 put k3 v; at 1s crash n1; \
+                at 1s remove n1; at 2s c1 get k3; at 3s wipe n2; at 3s restart n1; \
+                at 4s restart n2; at 6s c1 get k3; \
+                at 25s c1 get k3; until 26s";
+    assert_eq!(results(&play(text))[2..], ["failed", "v"]);
+}

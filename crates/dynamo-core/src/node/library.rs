@@ -70,6 +70,8 @@ pub struct Library {
     asked: Option<(NodeId, bool)>,
     /// The number of successive polls without an answer.
     silent_polls: u32,
+    /// Whether the last regular poll, and every reply since, had an older ring than the library.
+    is_unconfirmed: bool,
 }
 
 /// The name of a node that is in no ring.
@@ -95,6 +97,7 @@ impl Library {
             due: LocalTime::default(),
             asked: None,
             silent_polls: 0,
+            is_unconfirmed: false,
         }
     }
 
@@ -310,7 +313,11 @@ impl Library {
         let open = self.asked.take_if(|_| reply.poll.number > self.closed_polls);
         // This node may have an older ring than the one before.
         let (epoch, known) = (ring.epoch(), self.coordinator.membership.ring.epoch());
-        if !self.is_ready || epoch > known || epoch == known && open.is_some() {
+        // A ring that nobody confirms for a whole interval may have been lost with a disk.
+        let is_regular = open.is_some_and(|(_, was_due)| was_due);
+        let is_lost = is_regular && self.is_unconfirmed;
+        self.is_unconfirmed = epoch < known && !is_lost && (is_regular || self.is_unconfirmed);
+        if !self.is_ready || is_lost || epoch > known || epoch == known && open.is_some() {
             effects.note(Fact::LearnsRing { from, epoch });
             let members = ring.members().iter().map(|member| member.node).collect();
             let former = core::mem::replace(&mut self.contacts, members);

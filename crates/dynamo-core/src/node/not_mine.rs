@@ -30,7 +30,9 @@ impl Node {
             Endpoint::Node(_) => membership.is_read_owner(self.id(), key),
             Endpoint::Client(_) => membership.ring.is_primary(self.id(), key, membership.n()),
         };
-        if membership.history.is_empty() || is_owner() {
+        // A library may have a ring from a history that this node never had, or has lost.
+        let is_trusted = membership.history.is_empty() && matches!(from, Endpoint::Node(_));
+        if is_trusted || is_owner() {
             return true;
         }
         // Other nodes may have switched already. Only a library can still have an earlier ring.
