@@ -5,16 +5,16 @@
 //! least R distinct nodes, and as many primaries, had told the coordinator what they hold. Judged
 //! when the answer leaves the coordinator.
 //!
-//! An answer may be repeated late, so a node also counts if it had the put until a fault or until
-//! its tombstone was erased. While a range moves, old and new primaries count. With a local
-//! quorum, only primaries in the zone of the coordinator do.
+//! An answer may be repeated late, so a node also counts if it had the put until a fault, until
+//! its tombstone was erased, or until it passed its replica on. While a range moves, old and new
+//! primaries count. With a local quorum, only primaries in the zone of the coordinator do.
 
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::node::get::GetOutcome;
 use dynamo_core::node::not_mine::NotMine;
 use dynamo_core::node::put::PutOutcome;
 use dynamo_core::{
-    Endpoint, Fact, Message, MessageName, NodeId, Operation, RequestId, Shared, Strictness,
+    Endpoint, Fact, Message, MessageName, NodeId, Operation, RequestId, Shared, Store, Strictness,
     Subject, Timer,
 };
 use dynamo_sim::trace::Ended;
@@ -43,7 +43,7 @@ pub struct Quorum {
     own_reads: Map<EventId, (RequestId, NodeId)>,
     /// For each request and its coordinator, the nodes that have told it what they hold.
     told: Map<(RequestId, Endpoint), Shared<Set<NodeId>>>,
-    /// Nodes that had a put until a fault or the end of its tombstone.
+    /// Nodes that had a put until a fault, the end of its tombstone or a transfer.
     had: Map<RequestId, Shared<Set<NodeId>>>,
 }
 
@@ -152,7 +152,8 @@ impl Check for Quorum {
             known.oracle.operation(*request).is_some_and(|it| it.strictness == Strictness::Local)
         };
         for change in &known.changes {
-            if matches!(change.cause, Cause::Fault(_) | Cause::Erasure) {
+            let is_transfer = change.cause == Cause::Removal && change.place.1 == Store::Main;
+            if is_transfer || matches!(change.cause, Cause::Fault(_) | Cause::Erasure) {
                 self.lost(change, &known.oracle.puts);
             }
         }
