@@ -216,7 +216,18 @@ impl Cluster {
         // A node that is being removed is meant to be down, so any other is named first.
         let is_removed =
             |node: &NodeId| self.memberships.stored().any(|(_, it)| it.is_removed(*node));
-        self.members().into_iter().filter(|node| !self.works(*node)).min_by_key(is_removed)
+        let impaired = self.members().into_iter().filter(|node| !self.works(*node));
+        impaired.min_by_key(is_removed).or_else(|| self.silent_contact())
+    }
+
+    /// A faulty node that wiped members wait for. If no member has the ring, any node may.
+    fn silent_contact(&self) -> Option<NodeId> {
+        let members = self.memberships.newest().ring.members();
+        if !members.iter().all(|it| self.memberships.has_lost_ring(it.node)) {
+            return None;
+        }
+        let mut nodes = self.down.iter().chain(self.machines.keys()).copied();
+        nodes.find(|node| !self.works(*node) && !self.memberships.of(*node).has_left(*node))
     }
 
     /// Whether a node is up and has no machine fault.
