@@ -10,7 +10,8 @@ use crate::memberships::Memberships;
 
 #[derive(Clone, Debug)]
 struct Removal {
-    stamp: Stamp,
+    /// None once no disk has the removal. If a message in flight brings it back, it begins again.
+    stamp: Option<Stamp>,
     node: NodeId,
     /// The event since which all members use the ring without the node.
     ended: Option<EventId>,
@@ -83,6 +84,9 @@ impl Transitions {
                 self.all.age() > 0 && holders.all(|(node, _)| self.retired.contains(&node))
             }
         };
+        for removal in &mut self.removals {
+            removal.stamp.take_if(|stamp| self.all.history.get(stamp).is_none());
+        }
         let known = self.removals.len();
         let mut former = Set::new();
         self.unaware.clear();
@@ -95,9 +99,9 @@ impl Transitions {
                 self.unaware.insert(node);
             }
             if let Some(node) = entry.change.dead_node()
-                && self.removals.iter().all(|it| it.stamp != *stamp)
+                && self.removals.iter().all(|it| it.stamp != Some(*stamp))
             {
-                self.removals.push(Removal { stamp: *stamp, node, ended: None });
+                self.removals.push(Removal { stamp: Some(*stamp), node, ended: None });
             }
             if let (Change::Replicas(n), Some(pending)) = (&entry.change, &self.all.pending)
                 && *stamp >= pending.stamp
