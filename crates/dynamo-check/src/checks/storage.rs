@@ -126,11 +126,17 @@ impl Expected {
             (_, Outcome::Keys { found, .. }) => {
                 found.iter().all(|(key, hash)| self.has_hash(key, Some(*hash)))
             }
-            (Operation::Merge { slot, versions: offered }, Outcome::Merged { versions, .. }) => {
+            (
+                Operation::Merge { slot, versions: offered },
+                Outcome::Merged { versions, changed },
+            ) => {
                 let mut joined = self.at(slot).unwrap_or_default();
                 joined.merge(offered);
                 let was_known = !self.rotten.contains(slot);
+                // A merge that changes nothing appends no record, so a bad one stays the newest.
+                let stays_bad = !changed && self.bad_records.contains(slot);
                 self.set(slot, Some(versions));
+                self.bad_records.extend(stays_bad.then(|| slot.clone()));
                 was_known && joined == *versions
             }
             (Operation::Update { slot, .. }, Outcome::Updated { versions, .. }) => {
