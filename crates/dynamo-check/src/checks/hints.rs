@@ -14,9 +14,9 @@ mod policy;
 use alloc::vec::Vec;
 
 use dynamo_core::collections::{Map, Set};
-use dynamo_core::{Key, NodeId, RequestId, Store, Versions};
+use dynamo_core::{Key, NodeId, Operation, RequestId, Store, Versions};
 use dynamo_sim::disk::DiskFault;
-use dynamo_sim::{Finding, Status, Time};
+use dynamo_sim::{Finding, Status, Time, TraceEvent};
 
 use crate::check::{Check, Step};
 use crate::known::Known;
@@ -41,16 +41,38 @@ pub struct Hints {
     destroyed: Map<(Key, Place), (DiskFault, Set<RequestId>)>,
     /// What each node stored as a primary, and then passed on to the primaries of its own ring.
     returned: Map<(Key, NodeId), Set<RequestId>>,
+    /// The primaries that got a hint in place of its owner, when its keeper decided to delete it.
+    rerouted: Map<(Key, Place), Vec<NodeId>>,
     policy: policy::Policy,
 }
 
 impl Hints {
+    /// The keeper's membership can change while its disk deletes the hint.
+    fn follow_decision(&mut self, step: &Step) {
+        let TraceEvent::DiskAsked { node, operation: Operation::Remove { slot, .. }, .. } =
+            &step.record.event
+        else {
+            return;
+        };
+        let Store::Hints(owner) = slot.store else { return };
+        let membership = step.known.cluster.memberships.of(*node);
+        let hint = (slot.key.clone(), (*node, slot.store));
+        match membership.keeps(owner, &slot.key) {
+            true => self.rerouted.remove(&hint),
+            false => self.rerouted.insert(hint, membership.owners(&slot.key)),
+        };
+    }
+
     fn judge_removal(&self, keeper: NodeId, owner: NodeId, change: &Change, step: &mut Step) {
         let (oracle, key) = (&step.known.oracle, &change.key);
         let membership = step.known.cluster.memberships.of(keeper);
         let destroyed = || self.destroyed.iter().filter(|((of, _), _)| of == key);
+        let rerouted = self.rerouted.get(&(key.clone(), change.place));
         let is_delivered = |places: &[Place]| {
             let has = |node: &NodeId| places.contains(&(*node, Store::Main));
+            if rerouted.is_some_and(|primaries| primaries.iter().all(has)) {
+                return true;
+            }
             if !membership.keeps(owner, key) {
                 return has(&owner) || membership.owners(key).iter().all(has);
             }
@@ -109,6 +131,7 @@ impl Check for Hints {
 
     fn see(&mut self, step: &mut Step) {
         self.policy.see(step);
+        self.follow_decision(step);
         for change in &step.known.changes {
             match (change.place, change.cause) {
                 ((keeper, Store::Hints(owner)), Cause::Removal) => {
