@@ -275,6 +275,13 @@ impl Oracle {
         self.asked.values().find(|(_, operation)| is_it(operation)).map(|(node, _)| *node)
     }
 
+    /// The nodes whose disks were asked to store a put of a key and have not answered.
+    pub(crate) fn writers(&self, key: &Key) -> impl Iterator<Item = NodeId> {
+        self.asked.values().filter_map(move |(node, operation)| {
+            matches!(operation, Operation::Update { slot, .. } if slot.key == *key).then_some(*node)
+        })
+    }
+
     /// Every key that a disk has ever held.
     pub fn keys(&self) -> impl Iterator<Item = &Key> {
         self.contents.keys()

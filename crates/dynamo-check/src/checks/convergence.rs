@@ -99,7 +99,9 @@ impl Convergence {
         self.reviewed = Some(since);
         if cluster.replicas_not_yet_due(now.since(since), cluster.handoff_bound()).is_none() {
             let mut keys = core::mem::take(&mut self.left_behind);
-            keys.retain(|key| self.odd_node(key, known).is_some());
+            // A slow disk can store a put long after its coordinator has given up.
+            let is_written = |key: &Key| known.oracle.writers(key).any(|it| !cluster.is_down(it));
+            keys.retain(|key| self.odd_node(key, known).is_some() || is_written(key));
             (self.left_behind, self.has_new_n) = (keys, false);
         }
     }
