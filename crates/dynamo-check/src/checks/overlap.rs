@@ -7,7 +7,7 @@
 //!   does not count disks that lost the put, nor the owners that the key had beyond N because
 //!   members were changing. Each removal that had not ended when the put began takes one away.
 //! - S is the number of owners that seemed down to the coordinator of the get, so that it asked
-//!   others in their place.
+//!   others in their place, or for which a fallback answered from its hints.
 //! - N is the largest since the put began.
 //!
 //! All three come from what happened, not from what a ring says. A node that gave its copy away
@@ -66,6 +66,8 @@ struct Reading {
     began: EventId,
     /// Owners that said that the key is not their own.
     declined: Set<NodeId>,
+    /// The owner that each fallback was asked for.
+    fallbacks: Map<NodeId, NodeId>,
     /// Owners that seemed down, so that others were asked.
     down: Set<NodeId>,
     /// Removed nodes that a client's library asked as owners.
@@ -148,11 +150,10 @@ impl Overlap {
             Fact::SeemsUp { node } => {
                 self.suspects.remove(&(by, *node));
             }
-            Fact::StandsIn { request, missing, .. } => {
-                if let Some(reading) = self.reads.get_mut(request)
-                    && (!reading.declined.contains(missing)
-                        || self.suspects.contains(&(by, *missing)))
-                {
+            Fact::StandsIn { request, fallback, missing } => {
+                let Some(reading) = self.reads.get_mut(request) else { return };
+                reading.fallbacks.insert(*fallback, *missing);
+                if !reading.declined.contains(missing) || self.suspects.contains(&(by, *missing)) {
                     reading.down.insert(*missing);
                 }
             }
@@ -168,6 +169,14 @@ impl Overlap {
                     && ack.slot.store == Store::Main
                 {
                     self.stored(id, put, coordinator, from, known);
+                }
+            }
+            // A hint counts in a sloppy quorum, also in place of an owner that declined.
+            (Message::ReadReply(reply), _) if !reply.versions.is_empty() => {
+                if let Some(reading) = self.reads.get_mut(&reply.request)
+                    && known.oracle.at(&reply.key, &(from, Store::Main)).is_none()
+                {
+                    reading.down.extend(reading.fallbacks.get(&from).copied());
                 }
             }
             (Message::NotMine(answer), _) => {
@@ -322,6 +331,7 @@ impl Check for Overlap {
                 let reading = Reading {
                     began: id,
                     declined: Set::new(),
+                    fallbacks: Map::new(),
                     down: Set::new(),
                     gone: Set::new(),
                     is_misled: false,
