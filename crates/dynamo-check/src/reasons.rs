@@ -109,6 +109,7 @@ pub(crate) fn clause(breach: &Finding, predicate: &str, cause: &str, known: &Kno
 /// A fault as the cause of a breach of this check.
 pub(crate) fn fault(fault: Fault, check: &str, known: &Known) -> String {
     match fault {
+        Fault::Disk(DiskFault::Wiped) if check == "resurrection" => cause::MEMBER_FORGOTTEN.into(),
         Fault::Disk(_) if check == "resurrection" => reason::BACKUP.into(),
         Fault::Disk(fault) => disk_fault(fault, None, known),
         Fault::OldWrite => reason::OLD_WRITE.into(),

@@ -37,7 +37,7 @@ pub const NAME: &str = "resurrection";
 /// The cases in which a breach is no violation.
 const EXCEPTIONS: &[Exception] = &[
     Exception::counted(|_, fault| match fault {
-        Some(Fault::Disk(fault)) => fault.brings_back(),
+        Some(Fault::Disk(fault)) => fault.brings_back() || fault == DiskFault::Wiped,
         Some(
             Fault::OldWrite
             | Fault::ShortTombstoneLife
@@ -85,6 +85,13 @@ fn life(known: &Known) -> Duration {
 /// Whether the cluster collects tombstones without this node.
 fn is_fenced(node: NodeId, known: &Known) -> bool {
     known.transitions.membership().history.is_fenced(node)
+}
+
+/// Whether a wipe has made the collector of a tombstone forget a node that had joined.
+fn is_forgotten(node: NodeId, collector: NodeId, known: &Known) -> bool {
+    let memberships = &known.cluster.memberships;
+    memberships.of(node).ring.member(node).is_some()
+        && !memberships.of(collector).everybody().contains(&node)
 }
 
 impl Resurrection {
@@ -190,6 +197,8 @@ impl Resurrection {
                 self.faults.insert(put, Fault::GraceExpired(holder));
             } else if life(known) < cluster.setup().shortest_tombstone_life() {
                 self.faults.insert(put, Fault::ShortTombstoneLife);
+            } else if holder.is_some_and(|it| is_forgotten(it, change.place.0, known)) {
+                self.faults.insert(put, Fault::Disk(DiskFault::Wiped));
             } else if holder.is_none() {
                 self.faults.remove(&put);
             }

@@ -109,6 +109,7 @@ texts! {
     partition(winner) = "last write wins kept {winner}, which was written on the other side of a partition; use versions=dotted to keep both";
     duplicate(winner) = "the earlier {winner} was coordinated again with a new timestamp; raise answer-within or use versions=dotted";
     twice(first, second) = "the put was coordinated twice, by {first} and by {second}, and one version outlived the write that replaced it; read the key, then overwrite or delete it again";
+    MEMBER_FORGOTTEN = "a wipe destroyed the record of a node that still had the value, so its tombstone was collected without that node; wipe a removed node before it restarts";
     DELETE_LOST = "no disk has the delete any more; see the durability result";
     COLLECTED = "an older value outlived the tombstone; see the resurrection result";
     WRITE_LOST = "no disk has that write any more; see the durability result";
