@@ -75,8 +75,11 @@ impl Transitions {
             self.all = memberships.with_history(node, &history);
         }
         self.last_change = id;
-        let knows_all =
-            |node: &NodeId| memberships.of(*node).history.len() == self.all.history.len();
+        // A node that starts over can issue a change again under its old stamp.
+        let knows_all = |node: &NodeId| {
+            let own = memberships.of(*node);
+            own.history.len() == self.all.history.len() && own.age() == self.all.age()
+        };
         self.is_orphaned = match self.is_orphaned {
             true => !self.all.participants().iter().all(knows_all),
             false => {
