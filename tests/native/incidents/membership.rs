@@ -132,3 +132,16 @@ fn a_setting_that_changes_while_a_node_fetches_the_ring_takes_effect() {
     assert_eq!(noted(&run(""), "hint-kept"), [2]);
     assert_eq!(noted(&run("at 1s set detector=timeouts"), "hint-kept").len(), 0);
 }
+
+/// n1 comes back without knowing that n6 replaced it, and has the deleted value.
+const REPLACED: &str = "nodes=2 n=1 seed=1 latency=constant-3ms tombstone-life=600ms; \
+    at 4s c1 put k1 v; at 5s c1 get k1; at 6s crash n1; at 6s replace n1 with n6; \
+    at 8s c1 delete k1; at 13s restart n1; at 13s wipe n2; at 13.01s restart n2; \
+    at 13.2s c2 get k1 via n2; until 13.3s";
+
+#[test]
+fn a_wiped_node_does_not_take_the_ring_from_a_replaced_node_alone() {
+    let run = play(REPLACED);
+    assert_eq!(results(&run)[3], "");
+    assert_ok(&run, &["resurrection"]);
+}

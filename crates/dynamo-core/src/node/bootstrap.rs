@@ -47,9 +47,19 @@ impl Bootstrap {
         self.known.participants().iter().any(|node| self.replied.contains(node))
     }
 
+    /// A contact that the history does not mention may have replaced the members that replied.
+    fn awaits_stranger(&self) -> bool {
+        let known = self.known.everybody();
+        self.may_skip_silent_members()
+            && self.contacts.iter().any(|node| !known.contains(node) && self.is_silent(node))
+    }
+
     fn is_complete(&self) -> bool {
         match self.has_heard_a_member() {
-            true => !self.known.participants().iter().any(|node| self.is_silent(node)),
+            true => {
+                !self.known.participants().iter().any(|node| self.is_silent(node))
+                    && !self.awaits_stranger()
+            }
             false => !self.contacts.iter().any(|node| self.is_silent(node)),
         }
     }
