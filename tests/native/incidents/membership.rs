@@ -145,3 +145,10 @@ fn a_wiped_node_does_not_take_the_ring_from_a_replaced_node_alone() {
     assert_eq!(results(&run)[3], "");
     assert_ok(&run, &["resurrection"]);
 }
+
+#[test]
+fn a_wiped_node_that_reaches_only_a_replaced_node_reads_a_counted_resurrection() {
+    let run = play(&REPLACED.replace("at 13s restart", "at 12s crash n6; at 13s restart"));
+    assert_eq!(results(&run)[3], "v");
+    assert_eq!(finding(&run, "resurrection").status.name(), "counted");
+}

@@ -64,6 +64,8 @@ pub struct Resurrection {
     has_skew: bool,
     /// The acknowledged deletes of each key. Plain strings keep this type `Send`.
     acknowledged: Map<String, Vec<RequestId>>,
+    /// Nodes that may have forgotten a fence.
+    wiped: Set<NodeId>,
     /// Puts that `count_undeleted` has counted.
     undeleted: Set<RequestId>,
     collection: collection::Collection,
@@ -134,20 +136,31 @@ impl Resurrection {
         }
     }
 
+    /// Clients know of no fences, and a wiped node may have fetched an outdated history.
+    fn misses_fence(&self, receiver: Endpoint, fenced: NodeId, known: &Known) -> bool {
+        let Endpoint::Node(node) = receiver else { return true };
+        self.wiped.contains(&node) && !known.cluster.memberships.of(node).history.is_fenced(fenced)
+    }
+
     /// Looks for writes that are in flight for longer than tombstones live, and for values that a
-    /// fenced node gives to clients, which know of no fences.
+    /// fenced node gives to a receiver that misses its fence.
     fn follow_messages(&mut self, id: EventId, record: &Record, known: &Known) {
         let now = record.moment.time;
         match &record.event {
             TraceEvent::MessageSent { name, message, .. } => {
                 if let Some(write) = message.as_write() {
                     self.writes.insert(id, (now, puts_in(&write.versions)));
-                } else if let (Endpoint::Node(node), Endpoint::Client(_)) = (name.from, name.to)
+                }
+                if let Endpoint::Node(node) = name.from
                     && is_fenced(node, known)
                     && !known.cluster.memberships.knows_its_fence(node)
+                    && self.misses_fence(name.to, node, known)
                 {
-                    self.blame(Fault::FormerMember, returned_by(message));
+                    self.blame(Fault::FormerMember, carried_by(message));
                 }
+            }
+            TraceEvent::DiskChanged { node, fault: DiskFault::Wiped, .. } => {
+                self.wiped.insert(*node);
             }
             TraceEvent::MessageCopied { original, .. } => {
                 if let Some(write) = self.writes.get(original).cloned() {
@@ -240,14 +253,14 @@ impl Resurrection {
     }
 }
 
-/// The puts in the response to a read.
-fn returned_by(message: &Message) -> Set<RequestId> {
+/// The puts in a write, or in the response to a read.
+fn carried_by(message: &Message) -> Set<RequestId> {
     match message {
         Message::ReadReply(reply) => puts_in(&reply.versions),
         Message::GetReply(GetReply { outcome: GetOutcome::Found { siblings, .. }, .. }) => {
             siblings.iter().map(|sibling| sibling.request).collect()
         }
-        _ => Set::new(),
+        _ => message.as_write().map(|write| puts_in(&write.versions)).unwrap_or_default(),
     }
 }
 
