@@ -111,7 +111,8 @@ impl Overlap {
                 reading.is_outside = true;
             }
         } else if let Some(reading) = self.reads.get_mut(&request) {
-            reading.is_misled |= is_wrong_on_purpose(known.cluster.setup().config.detector);
+            let is_wrong = is_wrong_on_purpose(known.cluster.setup().config.detector);
+            reading.is_misled |= is_wrong;
             for replica in replicas {
                 if transitions.is_gone(replica.node) {
                     reading.gone.insert(replica.node);
@@ -119,6 +120,8 @@ impl Overlap {
                     reading.down.insert(replica.node);
                 }
                 match replica.role {
+                    // A wrong detector asks suspects, who stay suspects once it is replaced.
+                    Role::Primary if is_wrong && matches!(coordinator, Endpoint::Node(_)) => {}
                     // A node that is asked does not seem down.
                     Role::Primary => {
                         self.suspects.remove(&(coordinator, replica.node));
