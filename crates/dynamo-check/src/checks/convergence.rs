@@ -5,9 +5,9 @@
 //! nothing is lost by chance, after a quiet time (`quiescence.rs`).
 //!
 //! Some replicas are left behind: by a put that did not fill every place of its list or whose
-//! coordinator died, by a disk fault, and by a change of N. Anti-entropy (4.7) repairs them within a
-//! longer time. Where nodes do not compare trees, such keys are counted until their replicas have
-//! been equal at rest.
+//! coordinator died, by a disk fault, by a hint on a removed node, and by a change of N.
+//! Anti-entropy (4.7) repairs them within a longer time. Where nodes do not compare trees, such keys
+//! are counted until their replicas have been equal at rest.
 
 use alloc::vec::Vec;
 
@@ -194,7 +194,12 @@ impl Check for Convergence {
         let settled = Some(Settled { took, bound: bound.unwrap_or(usual) });
         for key in oracle.keys() {
             let Some(node) = self.odd_node(key, known) else { continue };
-            if bound.is_none() && self.left_behind.contains(key) {
+            // Only a former member can be down here.
+            let is_stuck = |((keeper, store), _): (&Place, &Versions)| {
+                *store != Store::Main && cluster.is_down(*keeper)
+            };
+            let is_behind = self.left_behind.contains(key) || oracle.places(key).any(is_stuck);
+            if bound.is_none() && is_behind {
                 first.get_or_insert((key, node));
                 counted += 1;
                 continue;
