@@ -54,8 +54,8 @@ const EXCEPTIONS: &[Exception] = &[
 /// What one coordinator made of a put.
 #[derive(Clone, Debug, Default)]
 struct Attempt {
-    /// How many owners the key had, by every ring that the coordinator went by.
-    owners: usize,
+    /// The owners of the key, by every ring that the coordinator went by.
+    owners: Set<NodeId>,
     /// The owners that stored the put for it, and when.
     stored: Map<NodeId, EventId>,
 }
@@ -137,8 +137,8 @@ impl Overlap {
         } else if let Endpoint::Node(node) = coordinator {
             // A coordinator may hear of new owners; what is stored stays stored.
             let attempts = Shared::make_mut(self.puts.entry(request).or_default());
-            let owners = known.cluster.memberships.owners(node, key).len();
-            attempts.entry(node).or_default().owners = owners;
+            let owners = known.cluster.memberships.owners(node, key);
+            attempts.entry(node).or_default().owners.extend(owners);
         }
     }
 
@@ -224,7 +224,7 @@ impl Overlap {
         let copies = |attempt: &Attempt| {
             let n = known.transitions.largest_n_since(since).into();
             let stored = attempt.stored.values().filter(|stored| **stored < began).count();
-            stored.saturating_sub(attempt.owners.saturating_sub(n))
+            stored.saturating_sub(attempt.owners.len().saturating_sub(n))
         };
         let mut attempts = self.puts.get(&put).into_iter().flat_map(|attempts| attempts.values());
         let recovery = known
