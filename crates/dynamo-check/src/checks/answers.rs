@@ -78,7 +78,9 @@ impl Check for Answers {
                 Fact::Refuses { request, .. } => {
                     self.refused.insert(*request, id);
                 }
-                Fact::Coordinates { request, .. } | Fact::HandsOn { request, .. } => {
+                Fact::Coordinates { request, .. }
+                | Fact::HandsOn { request, .. }
+                | Fact::Chooses { request, .. } => {
                     self.taken(*node, *request);
                 }
                 _ => {}
