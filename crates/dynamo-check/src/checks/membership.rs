@@ -47,6 +47,8 @@ pub struct MembershipCheck {
     last_order: Option<(Change, Option<NodeId>)>,
     /// How many earlier changes the node knew that issued a change.
     issued: Map<Stamp, usize>,
+    /// Removals that were accepted to call off a join, which may take effect all the same.
+    cancellations: Set<Stamp>,
     /// Changes without effect that were reported.
     reported: Set<Stamp>,
     blockers: blockers::Blockers,
@@ -67,6 +69,9 @@ impl MembershipCheck {
         for (earlier, (stamp, entry)) in membership.history.iter().enumerate() {
             if stamp.by == node && !self.issued.contains_key(stamp) {
                 self.issued.insert(*stamp, earlier);
+                if entry.change.dead_node().is_some_and(|dead| is_joining(dead, membership)) {
+                    self.cancellations.insert(*stamp);
+                }
                 self.accepted.insert(entry.change.clone(), Some(*stamp));
             }
         }
@@ -92,10 +97,11 @@ impl MembershipCheck {
     }
 
     /// Whether the node that accepted a change could not foresee the ring before it: it did not know
-    /// of an earlier change, or an earlier join was called off.
+    /// of an earlier change, or it tried to call off an earlier join.
     fn was_overtaken(&self, stamp: Stamp, membership: &Membership) -> bool {
         let earlier = || membership.history.iter().take_while(|(it, _)| **it < stamp);
         self.issued.get(&stamp) != Some(&earlier().count())
+            || self.cancellations.contains(&stamp)
             || earlier().any(|(_, entry)| entry.stage != Stage::InEffect)
     }
 
@@ -133,6 +139,11 @@ impl MembershipCheck {
         let node = self.orders.get(change).and_then(|(_, via)| *via);
         node.map_or_else(|| operation::A_NODE.into(), |node| known.cluster.setup().name(node))
     }
+}
+
+fn is_joining(node: NodeId, membership: &Membership) -> bool {
+    let mut open = membership.history.iter().filter(|(_, entry)| entry.stage != Stage::InEffect);
+    open.any(|(_, entry)| entry.change.joiner() == Some(node))
 }
 
 /// The changes that are in effect, are the last of their kind, and do not show in the ring.
