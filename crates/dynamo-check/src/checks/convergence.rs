@@ -122,7 +122,15 @@ fn are_equal(oracle: &Oracle, key: &Key, one: Option<&Versions>, other: Option<&
         puts.retain(|put| !oracle.puts.is_erased(*put));
         puts
     };
-    one == other || oracle.puts.has_erased(key) && live(one) == live(other)
+    // A retry after a lost write buffer repeats a plain clock with later times, which replicas ignore.
+    let is_same_version = |(one, other): (&Versions, &Versions)| {
+        let clocks = one.siblings().map(|(dot, it)| (one.mark(dot), it));
+        matches!(one, Versions::Clocks(_))
+            && clocks.eq(other.siblings().map(|(dot, it)| (other.mark(dot), it)))
+    };
+    one == other
+        || one.zip(other).is_some_and(is_same_version)
+        || oracle.puts.has_erased(key) && live(one) == live(other)
 }
 
 impl Check for Convergence {
