@@ -81,6 +81,10 @@ impl Puts {
                 continue;
             }
             lower.insert(*index);
+            // The old put may have superseded others under a second, higher timestamp.
+            if live.contains(&old.put) && self.has_two_dots(old.put) {
+                self.puts.get(&old.put).into_iter().for_each(|it| lower.extend(it.superseded()));
+            }
             if !live.contains(&old.put) || all.overwritten.contains(*index) {
                 continue;
             }
