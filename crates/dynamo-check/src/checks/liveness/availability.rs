@@ -6,8 +6,9 @@
 //! counted, with the reason. Any other failure is a violation.
 
 use dynamo_core::collections::{Map, Set};
+use dynamo_core::node::put::{PutOutcome, PutReply};
 use dynamo_core::{
-    ClientId, Duration, Endpoint, Fact, MessageName, NodeId, NotFound, Refusal, RequestId,
+    ClientId, Duration, Endpoint, Fact, Message, MessageName, NodeId, NotFound, Refusal, RequestId,
     Strictness, Subject,
 };
 use dynamo_sim::script::ContextChoice;
@@ -65,6 +66,11 @@ fn message_limit(setup: &Setup, has_faulty: bool) -> u64 {
     }
 }
 
+/// Whether a response takes so long that the client may have given up.
+fn is_late(sent: Time, due: Time, known: &Known) -> bool {
+    due.since(sent).as_micros() > message_limit(known.cluster.setup(), true)
+}
+
 fn health(known: &Known) -> Health {
     let cluster = &known.cluster;
     let is_stable = cluster.unsettled().is_none()
@@ -119,7 +125,15 @@ impl Availability {
                 self.suspects.retain(|(by, _), _| *by != boot.node.into());
             }
             TraceEvent::OperationStarted(started) => self.begin(now, started, known),
-            TraceEvent::MessageSent { name, due, .. } => self.sent(now, name, *due, known),
+            TraceEvent::MessageSent { name, due, message } => match &**message {
+                // Nobody but the client learns of a success, so no other node takes over.
+                Message::PutReply(PutReply { request, outcome: PutOutcome::Stored(_), .. })
+                    if self.is_faulty(name.from) && is_late(now, *due, known) =>
+                {
+                    self.excuse(*request, reason::TOO_SLOW);
+                }
+                _ => self.sent(now, name, *due, known),
+            },
             TraceEvent::DiskAsked { node, due, .. }
                 if due.since(now).as_micros() > disk_limit(known.cluster.setup())
                     && !self.is_faulty((*node).into()) =>
