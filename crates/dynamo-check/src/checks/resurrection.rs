@@ -89,11 +89,12 @@ fn is_fenced(node: NodeId, known: &Known) -> bool {
     known.transitions.membership().history.is_fenced(node)
 }
 
-/// Whether a wipe has made the collector of a tombstone forget a node that had joined.
+/// Whether no node that the collector of a tombstone knows has a record of this one. A node gets
+/// data only after a member has stored its join, so wipes have destroyed those records.
 fn is_forgotten(node: NodeId, collector: NodeId, known: &Known) -> bool {
     let memberships = &known.cluster.memberships;
-    memberships.of(node).ring.member(node).is_some()
-        && !memberships.of(collector).everybody().contains(&node)
+    let voters = memberships.of(collector).everybody();
+    voters.iter().all(|it| !memberships.of(*it).everybody().contains(&node))
 }
 
 impl Resurrection {
