@@ -12,7 +12,7 @@
 use alloc::vec::Vec;
 
 use dynamo_core::collections::{Map, Set};
-use dynamo_core::{Change, Duration, Fact, Key, NodeId, Store, Timer, Versions};
+use dynamo_core::{Change, Duration, Fact, Key, NodeId, Store, Timer, Versioning, Versions};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Command, EventId, Finding, Settled, Setup, Status, Time, TraceEvent, Wait};
 use dynamo_words as say;
@@ -147,6 +147,13 @@ impl Check for Convergence {
             self.changed.insert(change.key.clone(), step.id);
         }
         let puts = &known.oracle.puts;
+        // A leftover tombstone covers a plain clock that started over after its collection.
+        if let Some(ignored) = known.oracle.ignored()
+            && known.cluster.setup().config.versions == Versioning::Clocks
+            && ignored.offered.iter().any(|put| !puts.is_covered(*put, &ignored.held))
+        {
+            self.left_behind.insert(ignored.key.clone());
+        }
         match &step.record.event {
             // Owners go on serving while they transfer a range. What is written meanwhile, or comes
             // home late, reaches new owners by anti-entropy alone.
