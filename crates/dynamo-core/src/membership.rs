@@ -16,10 +16,12 @@
 //! | over | the new owners | the new owners | |
 //!
 //! So a write reaches W owners of every ring that any coordinator may read by, and R + W > N holds
-//! throughout. Changes take effect one after the other, in the order of their stamps (P32, P36).
+//! throughout. Changes take effect one after the other, in the order of their stamps (P32, P36),
+//! unless one is late (`membership/late.rs`).
 
 mod fences;
 mod history;
+mod late;
 mod moves;
 mod pending;
 #[cfg(test)]
@@ -195,6 +197,7 @@ impl Membership {
             }
         }
         self.applied = now.iter().map(|(stamp, _)| *stamp).collect();
+        self.place_late_changes(history);
     }
 
     /// The ring that a change makes; the same ring if the change is no longer possible.

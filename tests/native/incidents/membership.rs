@@ -152,3 +152,16 @@ fn a_wiped_node_that_reaches_only_a_replaced_node_reads_a_counted_resurrection()
     assert_eq!(results(&run)[3], "v");
     assert_eq!(finding(&run, "resurrection").status.name(), "counted");
 }
+
+#[test]
+fn a_join_that_arrives_after_a_later_one_moves_data_to_the_final_ring() {
+    for heal in (1_200..4_000).step_by(200) {
+        let run = play(&format!(
+            "nodes=2 n=1 r=1 w=1 seed={heal} transfer-retry=300ms loss=0.1; \
+             at 0s workload clients=3 rate=100 reads=0.7 keys=30 skew=0 length=8s; \
+             at 500ms join n4 via n4; at 500ms partition n4 from n1 n2; at 1s join n3 via n1; \
+             at {heal}ms heal; at 8s set loss=0; until 25s"
+        ));
+        assert_ok(&run, &["membership", "ring", "durability"]);
+    }
+}

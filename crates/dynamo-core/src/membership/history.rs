@@ -299,11 +299,18 @@ impl History {
         all.map(|(stamp, entry)| (*stamp, entry))
     }
 
-    /// The change that is under way: the first one that some nodes do not follow yet.
+    /// The number of stages that a change has yet to reach.
+    pub(super) fn steps_left(&self, stamp: &Stamp, entry: &Entry) -> u8 {
+        match entry.stage {
+            Stage::Announced(_) => 3,
+            Stage::Agreed(_) => 2,
+            Stage::InEffect => u8::from(self.followers.contains_key(stamp)),
+        }
+    }
+
+    /// The change that is under way: the first of the most advanced ones that are not over.
     pub(super) fn first_open(&self) -> Option<(Stamp, &Entry)> {
-        let is_open = |stamp: &Stamp, entry: &Entry| {
-            entry.stage != Stage::InEffect || self.followers.contains_key(stamp)
-        };
-        self.valid().find(|(stamp, entry)| is_open(stamp, entry))
+        let steps_left = |(stamp, entry): &(Stamp, &Entry)| self.steps_left(stamp, entry);
+        self.valid().filter(|it| steps_left(it) > 0).min_by_key(steps_left)
     }
 }
