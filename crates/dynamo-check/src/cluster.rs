@@ -217,7 +217,18 @@ impl Cluster {
         let is_removed =
             |node: &NodeId| self.memberships.stored().any(|(_, it)| it.is_removed(*node));
         let impaired = self.members().into_iter().filter(|node| !self.works(*node));
-        impaired.min_by_key(is_removed).or_else(|| self.silent_contact())
+        impaired
+            .min_by_key(is_removed)
+            .or_else(|| self.silent_contact())
+            .or_else(|| self.last_witness())
+    }
+
+    /// A faulty node that has the newest ring, if wipes have left it on no working one.
+    fn last_witness(&self) -> Option<NodeId> {
+        let age = self.memberships.newest().age();
+        let holders = || self.memberships.stored().filter(|(_, it)| age > 0 && it.age() == age);
+        let (first, _) = holders().next()?;
+        holders().all(|(node, _)| !self.works(node)).then_some(first)
     }
 
     /// A faulty node that wiped members wait for. If no member has the ring, any node may.
