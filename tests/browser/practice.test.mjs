@@ -108,6 +108,24 @@ journey("a teacher gets a link, an iframe and a sheet with a separate key", { ha
   assert.equal((await paper.innerText()).match(/X is ahead in/g).length, 2);
 });
 
+journey("the HTML file poses its problems offline, and embed.js takes a set and a seed", { hash: "#free" }, async (visit) => {
+  await assign(visit.page);
+  const [download] = await Promise.all([visit.page.waitForEvent("download"), button(visit.page, "HTML file").click()]);
+  // Without the extension, a browser would not open it as a page.
+  const file = `${await download.path()}.html`;
+  await download.saveAs(file);
+  const offline = await (await visit.browser.newContext({ offline: true })).newPage();
+  await opened(offline, `file://${file}`);
+  await offline.getByText("1 of 2").waitFor();
+  await solveClocks(offline);
+  await offline.context().close();
+
+  await visit.page.goto("about:blank");
+  await opened(visit.page, `${visit.origin}${BASE}#practice=clocks:2&seed=7`);
+  const html = `<script src="${visit.origin}${BASE}embed.js"></script><dynamo-playground practice="clocks:2" seed="7"></dynamo-playground>`;
+  await hosted(visit, { html }, async (_, frame) => assert.equal(await solveClocks(frame), await statement(visit.page)));
+});
+
 journey("a SCORM package gives each student their own problems, and reports each answer once", { hash: "#free" }, async (visit) => {
   await assign(visit.page);
   const [file] = await Promise.all([visit.page.waitForEvent("download"), button(visit.page, "SCORM package").click()]);
