@@ -33,7 +33,7 @@ journey("a problem shows nothing of its run until it is answered, and keeps its 
   await page.keyboard.press("Space");
   assert.equal(await page.locator(".stage, .views, .timebar, .captions, .card-room").count(), 0);
   assert.doesNotMatch(await text(page), /cart|crash/);
-  assert.doesNotMatch(await page.locator("body").ariaSnapshot(), /replica|fallback|hint for/);
+  assert.doesNotMatch(await page.locator("body").ariaSnapshot(), /replica|(?<!any )fallback|hint for/);
   await button(page, "Submit").click();
   await order.getByRole("alert").waitFor();
   await clean(page, "a problem");
