@@ -4,7 +4,7 @@ import { randomBytes } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { unzipSync } from "fflate";
 import { journey } from "./journey.mjs";
-import { answer, button, card, clean, notice, step, tool } from "./page.mjs";
+import { END, answer, button, card, clean, notice, seek, step, tool } from "./page.mjs";
 import { hosted } from "./released.mjs";
 import { platform, recorded } from "./scorm.mjs";
 import { BASE, opened } from "./support.mjs";
@@ -102,7 +102,13 @@ journey("a lesson with named nodes is applied and played", FREE, async ({ page }
   await step(page);
   await lesson(page).locator("code").getByText("B", { exact: true }).click();
   await card(page).getByRole("heading", { name: /\bn2\b/ }).waitFor();
-  await step(page);
+  // This prediction has three right options.
+  for (const name of ["A", "C"]) await lesson(page).getByRole("checkbox", { name, exact: true }).check();
+  await button(page, "Submit").click();
+  await lesson(page).getByText("Incorrect: you need all right options and no others.").waitFor();
+  await button(page, "See what happens").click();
+  await seek(page, END);
+  await button(page, "Next").click();
   await step(page);
   await page.getByRole("heading", { name: "Review questions" }).waitFor();
 });

@@ -138,7 +138,7 @@ journey("one of two right options is not enough, and the score survives a reload
   await page.getByRole("row", { name: "Question 1 0 of 1" }).waitFor();
   await tool(page, "Lessons");
   await button(page, "Reset lesson progress").click();
-  await page.getByRole("row", { name: "Question 1 open" }).waitFor();
+  await page.getByRole("row", { name: "Question 1 not answered" }).waitFor();
 });
 
 journey("a prediction closes when Play has shown the answer", { hash: `#lesson=${LESSON}&step=3` }, async ({ page }) => {
