@@ -220,11 +220,11 @@ impl Cluster {
         impaired
             .min_by_key(is_removed)
             .or_else(|| self.silent_contact())
-            .or_else(|| self.last_witness())
+            .or_else(|| self.sole_ring_holder())
     }
 
     /// A faulty node that has the newest ring, if wipes have left it on no working one.
-    fn last_witness(&self) -> Option<NodeId> {
+    fn sole_ring_holder(&self) -> Option<NodeId> {
         let age = self.memberships.newest().age();
         let holders = || self.memberships.stored().filter(|(_, it)| age > 0 && it.age() == age);
         let (first, _) = holders().next()?;

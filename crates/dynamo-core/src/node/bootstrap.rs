@@ -48,7 +48,7 @@ impl Bootstrap {
     }
 
     /// A contact that the history does not mention may have replaced the members that replied.
-    fn awaits_stranger(&self) -> bool {
+    fn awaits_unknown_contact(&self) -> bool {
         let known = self.known.everybody();
         self.may_skip_silent_members()
             && self.contacts.iter().any(|node| !known.contains(node) && self.is_silent(node))
@@ -58,7 +58,7 @@ impl Bootstrap {
         match self.has_heard_a_member() {
             true => {
                 !self.known.participants().iter().any(|node| self.is_silent(node))
-                    && !self.awaits_stranger()
+                    && !self.awaits_unknown_contact()
             }
             false => !self.contacts.iter().any(|node| self.is_silent(node)),
         }
