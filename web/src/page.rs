@@ -17,7 +17,6 @@ mod tools;
 
 use std::rc::Rc;
 
-use dynamo_lessons::LiveView;
 use dynamo_words as say;
 use yew::prelude::*;
 
@@ -33,10 +32,13 @@ use crate::lesson::score::{Credit, use_stored_results};
 use crate::lesson::step::LessonStep;
 use crate::panels::cluster::{ClusterControls, Part};
 use crate::panels::exercise;
+use crate::panels::modes::Modes;
 use crate::panels::next::NextStep;
 use crate::panels::totals::Totals;
 use crate::panels::write::Write;
 use crate::platform::theme;
+use crate::run::chapter::Chapter;
+use crate::run::selection::Mode;
 use crate::run::session::{Action, Session};
 use crate::run::shown::{Shown, use_shown};
 use crate::run::store::{Dispatch, use_dispatch, use_session};
@@ -130,10 +132,9 @@ fn Page(props: &PageProps) -> Html {
     let is_free = study.is_none_or(|study| study.is_free);
     // The first step of a lesson keeps to the essentials, unless it selects a view.
     let is_minimal = !is_free && study.is_some_and(|study| study.step == 0);
-    // The views are about one key. Without one, the totals take their place.
-    let has_views = !is_minimal && shown.focus.is_some();
     let is_text_only = session.is_text_only();
-    let view = session.selection.view.or(has_views.then_some(LiveView::Versions));
+    let view = Some(shown.tab(session.selection.view))
+        .filter(|_| !is_minimal || session.selection.view.is_some());
     // A tool takes the place of the views, and so does the second ring of a comparison.
     let view = view.filter(|_| {
         session.selection.tool.is_none() && shown.comparison.is_none() && !is_text_only
@@ -142,6 +143,7 @@ fn Page(props: &PageProps) -> Html {
     let is_busy =
         session.is_fast() || session.playback.playing && dynamo_scene::is_crowd(&shown.view);
     let readable = use_readable(vec![shown.clone()], is_busy).pop();
+    let readable = readable.map(|it| if it.mode == shown.mode { it } else { shown.clone() });
     let (tool, enlarged) = (session.selection.tool, session.selection.enlarged);
     let is_staged = match view {
         Some(_) => enlarged.unwrap_or(shown.step_view.takes_stage),
@@ -154,28 +156,26 @@ fn Page(props: &PageProps) -> Html {
             desk.set_scroll_top(0);
         }
     });
-    let chosen = use_state_eq(|| None);
-    let views = view
-        .zip(readable)
-        .map(|(view, shown)| html! { <Views {shown} {view} {is_staged} {chosen} /> });
     let is_wide = use_media(WIDE);
+    let totals = |shown: &Shown| shown.report.clone().map(|report| html! { <Totals {report} /> });
+    let views = view.zip(readable).map(|(view, shown)| {
+        html! { <Views totals={totals(&shown).filter(|_| is_wide)} {shown} {view} {is_staged} /> }
+    });
     // The laboratory makes room for the ring while a card explains one of its runs.
     let is_covered = tool.is_some_and(|it| {
         it.is_gallery() || !has_card && (it.is_full_width() || it == Tool::All && !is_wide)
     });
     let has_room = !is_wide || views.is_none() && session.selection.tool.is_none();
-    let totals = shown.report.clone().filter(|_| has_room).map(|report| {
-        html! {
-            <Totals {report} has_key={!is_wide && shown.focus.is_some()} />
-        }
-    });
+    let totals = totals(shown).filter(|_| has_room);
     // On a narrow screen the totals follow the faults, unless the user is working with a key.
-    let (totals, totals_above, totals_below) = match (is_wide, is_free && shown.focus.is_none()) {
+    let (totals, totals_above, totals_below) = match (is_wide, is_free && shown.mode != Mode::Key) {
         (true, _) => (totals, None, None),
         (false, true) => (None, totals, None),
         (false, false) => (None, None, totals),
     };
-    let title = session.document.title().filter(|_| study.is_none());
+    // The guide names its chapter itself.
+    let is_chapter = Chapter::of(session.document.tree.trunk()).is_some();
+    let title = session.document.title().filter(|_| study.is_none() && !is_chapter);
     let story = title.map(|title| html! { <Story shown={shown.clone()} {title} {is_over} /> });
     // Two rings are there to be watched, so their story comes before the form on a phone, too.
     let is_first = is_wide || shown.comparison.as_ref().is_some_and(|it| it.is_variant);
@@ -208,6 +208,7 @@ fn Page(props: &PageProps) -> Html {
                         </LessonStep>
                     }
                     if is_free {
+                        <Modes mode={shown.mode} />
                         { for story_above }
                         { for totals_above }
                         <Write shown={shown.clone()} faults={(!is_wide).then(|| cluster(Part::Faults))}>

@@ -2,6 +2,7 @@
 //! and its reducer, `store` makes both available to the components.
 
 pub mod caption;
+pub mod chapter;
 pub mod cluster;
 pub mod document;
 pub mod enlarge;
@@ -27,6 +28,7 @@ pub mod step_view;
 pub mod store;
 pub mod study;
 pub mod suggestion;
+pub mod tab;
 pub mod task;
 pub mod things;
 pub mod tool;

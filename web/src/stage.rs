@@ -25,9 +25,12 @@ use yew::prelude::*;
 
 use crate::kit::hooks::use_size;
 use crate::kit::shapes::element;
+use crate::run::selection::Mode;
+use crate::run::session::Action;
 use crate::run::shared::SharedRun;
 use crate::run::sight::Frame;
 pub use crate::run::sight::Sight;
+use crate::run::store::use_dispatch;
 use crate::run::why::Why;
 use hand::{HandBar, use_hand};
 use layers::Layers;
@@ -35,9 +38,6 @@ use pointer::{Press, item_at, place_in};
 
 /// A larger stage is magnified, so that it can be read from a distance.
 const LARGEST: (f64, f64) = (900.0, 700.0);
-/// A narrower stage has no room for the choice of keys, which covers this much of a wider one.
-const ROOMY: f64 = 520.0;
-const KEYS: (f64, f64) = (114.0, 48.0);
 /// More messages in flight than this would hide the arrows of an explanation.
 const BUSY: usize = 8;
 
@@ -55,9 +55,6 @@ pub struct StageProps {
     /// Whether nodes have a button that crashes or restarts them.
     #[prop_or_default]
     pub has_power: bool,
-    /// Whether the choice of keys covers a corner.
-    #[prop_or_default]
-    pub has_keys: bool,
     /// The name of the run, if two runs are compared.
     #[prop_or_default]
     pub name: Option<String>,
@@ -88,7 +85,6 @@ impl PartialEq for StageProps {
             && self.name == other.name
             && self.differences == other.differences
             && self.has_power == other.has_power
-            && self.has_keys == other.has_keys
             && why(self) == why(other)
     }
 }
@@ -100,13 +96,15 @@ pub fn Stage(props: &StageProps) -> Html {
         sight, why, differences, name, cutting, on_cutting, on_pick, on_command, ..
     } = props;
     let (field, press) = (use_node_ref(), use_mut_ref(|| None::<Press>));
-    let size = size(use_size(&field), props.has_keys);
+    let size = Size { mode: sight.mode, ..size(use_size(&field)) };
     let frame = Frame { size, has_power: props.has_power };
     let hand = use_hand(*cutting, size, on_cutting.clone(), on_command.clone());
+    let dispatch = use_dispatch();
     let is_drawn_on = props.is_drawn_on || hand.is_out;
     let act = {
         let (on_pick, on_command) = (on_pick.clone(), on_command.clone());
         let (hand, view) = (hand.clone(), sight.view.clone());
+        let followed = sight.focus.clone().filter(|_| sight.mode == Mode::Key);
         move |touched: Option<Touch>, is_power: bool| {
             if hand.is_out && hand.mark(&view, touched.as_ref()) {
                 return;
@@ -119,6 +117,9 @@ pub fn Stage(props: &StageProps) -> Html {
                     } else {
                         Command::Restart(node)
                     });
+                }
+                Some(Touch::Pick(Pick::Key(key))) if followed.as_ref() != Some(&key) => {
+                    dispatch.dispatch(Action::Focus(key))
                 }
                 Some(Touch::Pick(pick)) => on_pick.emit(pick),
                 Some(Touch::Heal) => on_command.emit(Command::Heal),
@@ -225,7 +226,7 @@ pub fn Stage(props: &StageProps) -> Html {
     let items = why
         .iter()
         .flat_map(|(why, run)| on_the_ring_at(&sight.view, size, run.get().trace(), &why.told));
-    let marks = if differences.is_empty() {
+    let marks = if differences.is_empty() || sight.mode != Mode::Key {
         Vec::new()
     } else {
         compare::marks_at(&sight.view, size, differences)
@@ -237,7 +238,7 @@ pub fn Stage(props: &StageProps) -> Html {
         if hand.is_out { <HandBar view={sight.view.clone()} hand={hand.clone()} /> }
         <div
             ref={field}
-            class={classes!("stage-field", is_drawn.then_some("cutting"), (!is_drawn_on).then_some("is-quiet"), props.is_event.then_some("is-event"), is_dimmed.then_some("is-dimmed"), (size.width < ROOMY).then_some("is-tight"))}
+            class={classes!("stage-field", is_drawn.then_some("cutting"), (!is_drawn_on).then_some("is-quiet"), props.is_event.then_some("is-event"), is_dimmed.then_some("is-dimmed"))}
             role="group"
             // Can have the keyboard focus, so that Escape works while a line is drawn.
             tabindex="-1"
@@ -261,13 +262,12 @@ pub fn Stage(props: &StageProps) -> Html {
 }
 
 /// The size of the scene for an element of some size, which is zero until it is measured.
-fn size((width, height): (f64, f64), has_keys: bool) -> Size {
+fn size((width, height): (f64, f64)) -> Size {
     if width < 1.0 || height < 1.0 {
         return Size::default();
     }
     let zoom = (width / LARGEST.0).min(height / LARGEST.1).max(1.0);
-    let covered = if has_keys && width >= ROOMY { KEYS } else { (0.0, 0.0) };
-    Size { width: width / zoom, height: height / zoom, covered }
+    Size::new(width / zoom, height / zoom)
 }
 
 /// The whole stage in a sentence, for screen readers.

@@ -1,25 +1,25 @@
-//! The live views beside the ring, as tabs.
+//! The live views beside the stage, as tabs.
 
 mod gossip;
-mod hashing;
 mod hints;
 mod keys;
 mod latency;
+mod load;
 mod merkle;
 mod replicas;
 mod versions;
 mod walk;
 
-use dynamo_lessons::LiveView;
 use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::dialog::focus;
 use crate::run::enlarge::SizeButton;
+use crate::run::selection::Mode;
 use crate::run::session::Action;
 use crate::run::shown::Shown;
-use crate::run::step_view::Chart;
 use crate::run::store::use_dispatch;
+use crate::run::tab::Tab;
 
 /// The props of [`Views`].
 #[derive(Clone, PartialEq, Properties)]
@@ -27,115 +27,62 @@ pub struct ViewsProps {
     /// The run at the current moment.
     pub shown: Shown,
     /// The selected tab.
-    pub view: LiveView,
+    pub view: Tab,
     /// Whether the view has the stage.
     pub is_staged: bool,
-    /// The user's tab. The page keeps it, because on a phone the views move when they are enlarged.
-    pub chosen: UseStateHandle<Option<Chosen>>,
+    /// What Traffic shows above the latency.
+    #[prop_or_default]
+    pub totals: Option<Html>,
 }
 
-/// A tab, with the view and the lesson step that it was chosen at.
-#[derive(Clone, Copy, PartialEq)]
-pub struct Chosen((LiveView, Option<usize>), Tab);
-
-/// A live view, or the charts. Links and lessons select a view, and a lesson may add a chart.
-#[derive(Clone, Copy, PartialEq)]
-enum Tab {
-    View(LiveView),
-    Charts,
-}
-
-impl Tab {
-    fn all() -> Vec<Tab> {
-        use LiveView::{Gossip, Merkle, Replicas, Versions};
-        [Versions, Replicas, Merkle, Gossip]
-            .into_iter()
-            .map(Tab::View)
-            .chain([Tab::Charts])
-            .collect()
-    }
-
-    fn id(self) -> String {
-        match self {
-            Tab::View(view) => format!("tab-{}", view.name()),
-            Tab::Charts => "tab-charts".into(),
-        }
-    }
-
-    fn label(self) -> &'static str {
-        match self {
-            Tab::View(LiveView::Replicas) => say::views::REPLICAS,
-            Tab::View(LiveView::Versions) => say::views::VERSIONS,
-            Tab::View(LiveView::Merkle) => say::views::MERKLE,
-            Tab::View(LiveView::Gossip) => say::views::GOSSIP,
-            Tab::Charts => "Charts",
-        }
-    }
+fn id(tab: Tab) -> String {
+    format!("tab-{}", tab.name())
 }
 
 /// The tabs and the selected view.
 #[component]
-pub fn Views(ViewsProps { shown, view, is_staged, chosen }: &ViewsProps) -> Html {
-    let (shown, dispatch) = (shown.clone(), use_dispatch());
+pub fn Views(ViewsProps { shown, view, is_staged, totals }: &ViewsProps) -> Html {
+    let (shown, dispatch, selected) = (shown.clone(), use_dispatch(), *view);
     let (opened, step) = (dispatch.session().document.opened, shown.step_view.step);
-    // The user's tab holds until something else selects a view.
-    let chosen = chosen.clone();
-    let implied = if shown.step_view.chart.is_some() { Tab::Charts } else { Tab::View(*view) };
-    let selected = chosen.filter(|it| it.0 == (*view, step)).map_or(implied, |it| it.1);
-    use_effect_with((*view, step), {
-        let chosen = chosen.clone();
-        move |now| chosen.set(chosen.filter(|it| it.0 == *now))
-    });
-    let on_select = use_callback((*view, step), move |tab: Tab, &(view, step)| {
-        let view = if let Tab::View(view) = tab { view } else { view };
-        chosen.set(Some(Chosen((view, step), tab)));
-        dispatch.dispatch(Action::View(view));
-    });
+    let (mode, has_traffic) = (shown.mode, shown.report.is_some() || selected == Tab::Traffic);
     // What was chosen in a view applies to one key of one document.
     let key = format!("{opened} {step:?} {}", shown.focus.as_ref().map_or("", |key| key.as_str()));
-    let body = match selected {
-        Tab::View(LiveView::Replicas) => html! { <replicas::Replicas {shown} /> },
-        Tab::View(LiveView::Versions) => html! { <versions::Versions {key} {shown} /> },
-        Tab::View(LiveView::Merkle) => html! { <merkle::Merkle {key} {shown} /> },
-        Tab::View(LiveView::Gossip) => html! { <gossip::Gossip {shown} {is_staged} /> },
-        Tab::Charts => charts(&shown),
+    let body = match (selected, shown.report.clone()) {
+        (Tab::Replicas, _) => html! { <replicas::Replicas {shown} /> },
+        (Tab::Versions, _) => html! { <versions::Versions {key} {shown} /> },
+        (Tab::Merkle, _) => html! { <merkle::Merkle {key} {shown} /> },
+        (Tab::Gossip, _) => html! { <gossip::Gossip {shown} /> },
+        (Tab::Load, _) => html! { <load::Load {shown} /> },
+        (Tab::Traffic, Some(report)) => {
+            html! { <>{ for totals.clone() }<latency::Latency {report} /></> }
+        }
+        (Tab::Traffic, None) => html! { <p class="nothing">{ "This run has no traffic." }</p> },
     };
     html! {
         <section class={classes!("views", is_staged.then_some("is-staged"))} aria-label={say::views::NAME}>
-            <div class="views-head"><Tabs {selected} {on_select} /><SizeButton is_large={*is_staged} /></div>
-            <div id="view" class="view" role="tabpanel" tabindex="0" aria-labelledby={selected.id()}>{ body }</div>
+            <div class="views-head"><Tabs {selected} {mode} {has_traffic} /><SizeButton is_large={*is_staged} /></div>
+            <div id="view" class="view" role="tabpanel" tabindex="0" aria-labelledby={id(selected)}>{ body }</div>
         </section>
-    }
-}
-
-/// The chart that a lesson asks for, or else all that the run has data for.
-fn charts(shown: &Shown) -> Html {
-    let has = |chart| shown.step_view.chart.is_none_or(|it| it == chart);
-    let report = shown.report.clone().filter(|_| has(Chart::Latency));
-    let has_hashing = report.is_none() || has(Chart::Hashing);
-    html! {
-        <>
-            if let Some(report) = report { <latency::Latency {report} /> }
-            if has_hashing { { hashing::chart(shown) } }
-        </>
     }
 }
 
 #[derive(PartialEq, Properties)]
 struct TabsProps {
     selected: Tab,
-    on_select: Callback<Tab>,
+    mode: Mode,
+    has_traffic: bool,
 }
 
 #[component]
-fn Tabs(TabsProps { selected, on_select }: &TabsProps) -> Html {
-    let (all, selected) = (Tab::all(), *selected);
+fn Tabs(&TabsProps { selected, mode, has_traffic }: &TabsProps) -> Html {
+    let dispatch = use_dispatch();
+    let all: Vec<Tab> =
+        Tab::of(mode).iter().copied().chain(has_traffic.then_some(Tab::Traffic)).collect();
     let tabs: Html = all.iter().map(|&tab| html! {
-        <button type="button" role="tab" class="tab" id={tab.id()} aria-controls="view"
+        <button type="button" role="tab" class="tab" id={id(tab)} aria-controls="view"
             aria-selected={(tab == selected).to_string()} tabindex={if tab == selected { "0" } else { "-1" }}
-            onclick={on_select.reform(move |_: MouseEvent| tab)}>{ tab.label() }</button>
+            onclick={dispatch.callback::<MouseEvent>(Action::View(tab))}>{ tab.label() }</button>
     }).collect();
-    let on_select = on_select.clone();
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
         let (at, count) = (all.iter().position(|it| *it == selected).unwrap_or(0), all.len());
         let next = match event.key().as_str() {
@@ -146,8 +93,8 @@ fn Tabs(TabsProps { selected, on_select }: &TabsProps) -> Html {
             _ => return,
         };
         event.prevent_default();
-        on_select.emit(all[next]);
-        focus(&all[next].id());
+        dispatch.dispatch(Action::View(all[next]));
+        focus(&id(all[next]));
     });
     html! { <div class="tabs" role="tablist" aria-label={say::views::NAME} {onkeydown}>{ tabs }</div> }
 }

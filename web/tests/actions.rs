@@ -128,7 +128,7 @@ fn a_blocked_change_names_the_node_and_completes_after_its_restart() {
 fn a_membership_change_plays_until_the_keys_have_moved() {
     for nodes in [4, 5, 12, 63] {
         let written = after(&cluster(&format!("nodes={nodes}")), command("c1 put basket milk"));
-        let presets = [Preset::AddNode, Preset::VirtualNodes(true)].map(Action::Preset);
+        let presets = [Preset::AddNode, Preset::Tokens(8)].map(Action::Preset);
         for action in presets.into_iter().chain([command("leave n2")]) {
             let changed = after(&written, action.clone());
             let view = view(&changed);

@@ -1,6 +1,7 @@
 //! Tests of the public API. `src/lib.rs` includes them, so that the page is compiled only once.
 
 mod actions;
+mod chapters;
 mod grades;
 mod index;
 mod layers;

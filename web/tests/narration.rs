@@ -191,7 +191,7 @@ fn no_caption_of_a_command_contains_script_syntax() {
 fn a_membership_change_has_a_few_captions_at_any_size() {
     for nodes in [5, 30] {
         let written = after(&cluster(&format!("nodes={nodes}")), &[PUT]);
-        let captions = watch(written.reduce(Action::Preset(Preset::VirtualNodes(true)))).captions;
+        let captions = watch(written.reduce(Action::Preset(Preset::Tokens(8)))).captions;
         assert!((3..=4).contains(&captions.len()), "{captions:#?}");
     }
 }

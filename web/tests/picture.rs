@@ -18,6 +18,7 @@ use dynamo_web::run::session::{Action, Session};
 
 use shapes::{Bounds, Picture, has};
 
+mod overview;
 mod shapes;
 
 /// The stage on a laptop, beside a lesson and a view, on two phones, in the documented iframe and
@@ -92,7 +93,7 @@ fn action(view: &View, dice: &mut Dice) -> Action {
         14 | 15 => command(&format!("restart {node}")),
         16 if nodes.len() < 12 => Action::Preset(Preset::AddNode),
         17 => command(&format!("leave {node}")),
-        18 => Action::Preset(Preset::VirtualNodes(dice.below(2) == 0)),
+        18 => Action::Preset(Preset::Tokens([8, 1][dice.below(2)])),
         _ => Action::Preset(Preset::Conflict),
     }
 }
@@ -172,7 +173,7 @@ fn check_room(picture: &Picture) {
             if let dynamo_scene::Shape::Text { size, .. } = item.shape { size } else { 12.0 };
         assert!(size >= 12.0, "{} has {size} px", item.id);
     }
-    let classes = ["node", "client", "region-name", "key-name", "heal"];
+    let classes = ["node", "client", "region-name", "key-name", "heal", "arrow-plate", "headline"];
     let is_solid =
         |it: &&Item| it.id == "quorum.plate" || classes.iter().any(|class| has(it, class));
     let (solid, boundary): (Vec<&Item>, _) =
@@ -202,23 +203,29 @@ fn sides_of(view: &View) -> usize {
 }
 
 /// A reader concludes that a link works unless a boundary or a blocked link says otherwise.
-fn check_reach(view: &View, picture: &Picture) {
+fn check_node_reach<'a>(view: &View, picture: &'a Picture) -> Option<BTreeMap<NodeId, &'a str>> {
     // Beyond four sides the colours repeat.
     if sides_of(view) > 4 {
-        return;
+        return None;
     }
-    let is_cut = |a: Endpoint, b: Endpoint| view.links.cuts.holds_back(a, b);
-    let looks_blocked = |a: Endpoint, b: Endpoint| {
-        let both =
-            |id: String| picture.find(&id).is_some() && picture.find(&(id + ".head")).is_none();
-        picture.find(&format!("cut.link.{a}.{b}")).is_some() || both(format!("cut.link.{b}.{a}"))
-    };
     let sides: BTreeMap<NodeId, &str> =
         view.nodes.keys().map(|node| (*node, picture.side(picture.node(*node)))).collect();
     for (a, b) in sides.keys().flat_map(|a| sides.keys().map(move |b| (*a, *b))) {
-        let looks_cut = sides[&a] != sides[&b] || looks_blocked(a.into(), b.into());
-        assert_eq!(looks_cut, is_cut(a.into(), b.into()), "from {a} to {b}");
+        let looks_cut = sides[&a] != sides[&b] || looks_blocked(picture, a.into(), b.into());
+        assert_eq!(looks_cut, view.links.cuts.holds_back(a.into(), b.into()), "from {a} to {b}");
     }
+    Some(sides)
+}
+
+fn looks_blocked(picture: &Picture, a: Endpoint, b: Endpoint) -> bool {
+    let both = |id: String| picture.find(&id).is_some() && picture.find(&(id + ".head")).is_none();
+    picture.find(&format!("cut.link.{a}.{b}")).is_some() || both(format!("cut.link.{b}.{a}"))
+}
+
+/// The same holds between clients and nodes.
+fn check_reach(view: &View, picture: &Picture) {
+    let Some(sides) = check_node_reach(view, picture) else { return };
+    let is_cut = |a: Endpoint, b: Endpoint| view.links.cuts.holds_back(a, b);
     for client in (1..=3).map(ClientId) {
         let Some(tile) = picture.find(&format!("client.{client}")).map(Bounds::of) else {
             assert!(!view.clients.contains_key(&client), "{client} is not drawn");
@@ -237,7 +244,7 @@ fn check_reach(view: &View, picture: &Picture) {
         assert!(is_noted || reached.len() == 1 || !has_room, "{client} reaches {reached:?}");
         for (node, _) in sides.iter().filter(|it| *it.1 == side && !reached.is_empty()) {
             assert_eq!(
-                looks_blocked(client.into(), (*node).into()),
+                looks_blocked(picture, client.into(), (*node).into()),
                 is_cut(client.into(), (*node).into())
             );
         }

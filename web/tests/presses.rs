@@ -34,8 +34,7 @@ fn buttons(session: &Session) -> Vec<Action> {
         true => Action::Preset(Preset::Partition),
         false => Action::Do(Command::Heal),
     };
-    let presets =
-        [Preset::CrashReplica, Preset::Conflict, Preset::AddNode, Preset::VirtualNodes(true)];
+    let presets = [Preset::CrashReplica, Preset::Conflict, Preset::AddNode, Preset::Tokens(8)];
     let commands = commands.chain([Command::Set(Setting::Mode(mode))]).map(Action::Do);
     commands.chain(presets.map(Action::Preset)).chain([network]).collect()
 }

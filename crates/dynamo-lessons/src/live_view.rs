@@ -1,11 +1,11 @@
 //! The live view that a step shows beside the ring. The first line of its block names the view, and
-//! each further line is an option.
+//! each further line is an option. A block that only sets the mode of the stage needs no view.
 
 use dynamo_sim::Script;
 
 use crate::{Block, Lesson};
 
-const OPTIONS: &str = "expected a view option: chart hashing, chart latency, clocks A vs B, \
+const OPTIONS: &str = "expected a view option: mode key, mode keys, mode gossip, chart hashing, chart latency, clocks A vs B, \
     compare SETTING=VALUE, trees before-repair, traffic FIELD=VALUE ..., health off, \
     layout stage, layout side";
 const SETTINGS: &str = "expected a setting to compare with: versions=dotted, versions=clocks, \
@@ -44,17 +44,18 @@ impl LiveView {
 
     /// The view with this name, in any case. Valid options may follow on further lines.
     pub fn named(name: &str) -> Option<Self> {
-        Self::read(name).ok()
+        Self::read(name).ok()?
     }
 
     /// Reads a block. An error has the index of its line.
-    pub(crate) fn read(block: &str) -> Result<Self, (usize, String)> {
-        let mut lines = lines(block);
-        let (index, name) = lines.next().unwrap_or_default();
+    pub(crate) fn read(block: &str) -> Result<Option<Self>, (usize, String)> {
+        let (index, name) = lines(block).next().unwrap_or_default();
         let view = Self::ALL.into_iter().find(|view| view.name().eq_ignore_ascii_case(name));
-        let names = || Self::ALL.map(Self::name).join(", ");
-        let view = view.ok_or_else(|| (index, format!("expected a view: {}", names())))?;
-        for (index, line) in lines {
+        if view.is_none() && option(name).0 != "mode" {
+            let names = Self::ALL.map(Self::name).join(", ");
+            return Err((index, format!("expected a view: {names}; or a mode, such as mode keys")));
+        }
+        for (index, line) in lines(block).skip(usize::from(view.is_some())) {
             let (name, value) = option(line);
             check(&name, &value).map_err(|expected| (index, expected))?;
         }
@@ -85,7 +86,7 @@ fn check(name: &str, value: &str) -> Result<(), String> {
     };
     match (name, value) {
         ("chart", "hashing" | "latency") | ("trees", "before-repair") | ("health", "off") => Ok(()),
-        ("layout", "stage" | "side") => Ok(()),
+        ("layout", "stage" | "side") | ("mode", "key" | "keys" | "gossip") => Ok(()),
         ("clocks", _) if value.contains(" vs ") => Ok(()),
         ("traffic", _) => parse(format!("at 0s workload {value}")),
         ("compare", _) => match value.split_once('=') {
@@ -108,7 +109,10 @@ impl Lesson {
     #[doc(hidden)]
     pub fn view_options_at(&self, step: usize) -> Vec<(String, String)> {
         let block = self.view_block(step).unwrap_or_default();
-        lines(block).skip(1).map(|(_, line)| option(line)).collect()
+        lines(block)
+            .skip(usize::from(LiveView::named(block).is_some()))
+            .map(|(_, line)| option(line))
+            .collect()
     }
 
     fn view_block(&self, step: usize) -> Option<&str> {
@@ -144,7 +148,7 @@ mod tests {
         let problem = lesson("trees").parse::<Lesson>().expect_err("no such view");
         assert_eq!(
             problem.to_string(),
-            "line 9: expected a view: replicas, versions, merkle, gossip"
+            "line 9: expected a view: replicas, versions, merkle, gossip; or a mode, such as mode keys"
         );
     }
 
@@ -159,10 +163,23 @@ mod tests {
     }
 
     #[test]
+    fn a_block_can_set_only_the_mode() {
+        let lesson: Lesson = lesson("Mode Keys\nhealth off").parse().expect("a lesson");
+        assert_eq!(lesson.view_at(1), None);
+        let expected = [("mode", "keys"), ("health", "off")];
+        assert_eq!(lesson.view_options_at(1), expected.map(|(a, b)| (a.into(), b.into())));
+    }
+
+    #[test]
     fn an_invalid_option_is_rejected_with_its_line() {
-        for line in
-            ["chart pie", "clocks [a:1]", "compare n=2", "compare versions=x", "traffic rate=fast"]
-        {
+        for line in [
+            "mode all",
+            "chart pie",
+            "clocks [a:1]",
+            "compare n=2",
+            "compare versions=x",
+            "traffic rate=fast",
+        ] {
             let block = format!("replicas\nhealth off\n{line}");
             let problem = lesson(&block).parse::<Lesson>().expect_err(line).to_string();
             assert!(problem.starts_with("line 11: expected "), "{problem}");

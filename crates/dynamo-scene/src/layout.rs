@@ -25,6 +25,7 @@ use dynamo_core::collections::{Map, map};
 use dynamo_core::{ClientId, Endpoint, NodeId, Position};
 use dynamo_sim::View;
 
+use crate::overview::Mode;
 use crate::shape::{Point, number, place};
 use area::Area;
 use detail::Detail;
@@ -45,7 +46,7 @@ pub const CLIENTS: f64 = 592.0;
 /// The distance that everything keeps from the edge of the picture.
 pub(crate) const MARGIN: f64 = 4.0;
 
-/// The size of a picture in CSS pixels.
+/// The size of a picture in CSS pixels, and the mode that it is laid out for.
 #[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Size {
@@ -53,14 +54,14 @@ pub struct Size {
     pub width: f64,
     /// Its height.
     pub height: f64,
-    /// The width and height of the lower left corner that a control of the page covers.
-    pub covered: (f64, f64),
+    /// Its mode.
+    pub mode: Mode,
 }
 
 impl Size {
-    /// A picture that nothing covers.
+    /// A picture of one key.
     pub const fn new(width: f64, height: f64) -> Self {
-        Size { width, height, covered: (0.0, 0.0) }
+        Size { width, height, mode: Mode::Key }
     }
 
     /// The SVG attribute `viewBox`.
@@ -72,11 +73,9 @@ impl Size {
         Area::new(Point::new(self.width / 2.0, self.height / 2.0), (self.width, self.height))
     }
 
-    /// Whether an area is inside the picture and not covered.
+    /// Whether an area is inside the picture.
     pub(crate) fn shows(self, area: &Area) -> bool {
-        let (width, height) = self.covered;
-        let covered = Area::new(Point::new(width / 2.0, self.height - height / 2.0), self.covered);
-        self.area().grown(-1.0).holds(area) && !covered.overlaps(area)
+        self.area().grown(-1.0).holds(area)
     }
 }
 
@@ -145,6 +144,17 @@ pub(crate) fn spread(angles: &[f64], gap: f64) -> Vec<f64> {
     (0..=last)
         .map(|it| level(it).max(middle - slack).min(middle + slack) + gap * it as f64)
         .collect()
+}
+
+/// Moves ascending angles apart to a gap, or as far as they fit between zero and an end.
+pub(crate) fn spread_between(angles: &[f64], gap: f64, end: f64) -> Vec<f64> {
+    let gap = gap.min(end / angles.len() as f64);
+    let last = end - gap * (angles.len() as f64 - 0.5);
+    let within = |(index, angle): (usize, f64)| {
+        let before = gap * index as f64;
+        (angle - before).min(last).max(gap / 2.0) + before
+    };
+    spread(angles, gap).into_iter().enumerate().map(within).collect()
 }
 
 /// An arc around any centre, clockwise, as path commands. A full turn is drawn as two halves.

@@ -23,6 +23,7 @@
 //! | `compare` | the differences between two runs |
 //! | `chart` | charts with confidence intervals, for the laboratory |
 //! | `inspect` | the versions of a key, an anti-entropy session, the cost of an operation |
+//! | `overview` | where all keys are, what a membership change moved, and who told whom |
 //! | `replicas`, `gossip` | the replicas of a key with their clocks; the progress of a membership change |
 //! | `words` | captions, explanations and other descriptions |
 //! | `layout`, `network`, `mark`, `letters`, `pick`, `shape`, `svg` | positions, reachability, message styles, version labels, selection, shapes and SVG output |
@@ -42,6 +43,8 @@ pub mod letters;
 mod mark;
 #[doc(hidden)]
 pub mod network;
+#[doc(hidden)]
+pub mod overview;
 mod palette;
 pub mod pick;
 pub mod replicas;

@@ -8,7 +8,8 @@
 //! |---|---|
 //! | what to show | `scene.rs`, `preference.rs`, `belief.rs`, `trail.rs` |
 //! | ranges, keys, the walk from the focused key | `ring.rs`, `keys.rs`, `walk.rs` |
-//! | what nodes and clients say, also under traffic | `nodes.rs`, `clients.rs`, `traffic.rs` |
+//! | what nodes and clients say | `nodes.rs`, `clients.rs` |
+//! | All keys and Gossip, and what they share | `all_keys.rs`, `spokes.rs`, `gossip.rs`, `card.rs`, `arrows.rs` |
 //! | how that fits on a tile | `tile.rs`, `chip.rs`, `text.rs` |
 //! | what is placed around the tiles | `board.rs`, `room.rs`, `quorum.rs`, `labels.rs` |
 //! | messages; hundreds of them; the lines that they leave | `messages.rs`, `crowd.rs`, `flight.rs`, `paths.rs` |
@@ -17,8 +18,11 @@
 //! | what can be selected, and what a selection shows | `stops.rs`, `selection.rs`, `causes.rs` |
 //! | the symbols of the legend | `symbols.rs` |
 
+mod all_keys;
+mod arrows;
 pub mod belief;
 mod board;
+mod card;
 mod causes;
 mod changes;
 mod chip;
@@ -26,6 +30,7 @@ mod clients;
 mod content;
 mod crowd;
 mod flight;
+mod gossip;
 mod keys;
 mod knife;
 mod labels;
@@ -40,11 +45,11 @@ mod ring;
 mod room;
 mod scene;
 mod selection;
+mod spokes;
 mod stops;
 mod symbols;
 mod text;
 mod tile;
-mod traffic;
 mod trail;
 mod transfers;
 mod walk;
@@ -58,11 +63,13 @@ use dynamo_sim::View;
 
 use crate::layout::Size;
 use crate::layout::plan::Plan;
+use crate::overview::Overview;
 use crate::pick::Pick;
 use crate::shape::Item;
 use board::Board;
-use changes::Moves;
+use preference::Walk;
 use scene::Scene;
+use spokes::Spokes;
 
 pub use causes::on_the_ring;
 pub use crowd::{in_crowd, is_crowd};
@@ -72,8 +79,6 @@ pub use lasso::{Lasso, NoCut, Stops, cut_off, lasso, marks};
 pub use symbols::{SYMBOL, symbol};
 #[doc(hidden)]
 pub use text::{fitted, text_width};
-#[doc(hidden)]
-pub use traffic::{Summary, Traffic};
 #[doc(hidden)]
 pub use {causes::on_the_ring_at, crowd::in_crowd_at, knife::knife_at, stops::POWER, trail::Trail};
 #[doc(hidden)]
@@ -125,7 +130,6 @@ pub fn is_same_ring(one: &View, other: &View) -> bool {
         && one.nodes.keys().eq(other.nodes.keys())
         && one.clients.keys().eq(other.clients.keys())
         && keys::drawn(one).eq(keys::drawn(other))
-        && Moves::of(one) == Moves::of(other)
 }
 
 /// Some layers of what is [`seen`].
@@ -159,8 +163,12 @@ pub struct Drawing<'a> {
     pub puts: &'a [RequestId],
     /// A short label for each client whose last request had a wrong result.
     pub flags: &'a [(RequestId, String)],
-    /// What is known of a workload.
-    pub traffic: Option<&'a Traffic>,
+    /// What All keys or Gossip is drawn from, if the size is for that mode.
+    pub overview: Option<Overview<'a>>,
+    /// Whether messages pass too quickly to be followed.
+    pub is_fast: bool,
+    /// Whether the focused key has been typed since the last command.
+    pub is_typed: bool,
     /// Whether nodes have a button that crashes or restarts them.
     pub has_power: bool,
 }
@@ -177,7 +185,9 @@ impl<'a> Drawing<'a> {
             trail: None,
             puts: &[],
             flags: &[],
-            traffic: None,
+            overview: None,
+            is_fast: false,
+            is_typed: false,
             has_power: false,
         }
     }
@@ -194,18 +204,28 @@ impl<'a> Drawing<'a> {
     }
 
     fn paint(&self, wanted: &[Layer]) -> Vec<Vec<Item>> {
-        let Drawing { view, focus, pick, puts, flags, .. } = *self;
+        let Drawing { view, focus, pick, puts, flags, overview, is_fast, has_power, .. } = *self;
+        if let Some(overview) = overview {
+            let plan = Plan::of(view, self.size);
+            let plain = Scene::of(view, &plan, None, None, pick);
+            let walk = followed(overview, focus, self.is_typed)
+                .map(|key| Walk::of(view, key, None, false));
+            let scene =
+                Scene { focus, walk, has_power, is_fast, overview: Some(overview), ..plain };
+            let mut board = None;
+            return wanted
+                .iter()
+                .map(|it| paint_overview(*it, &scene, overview, &mut board))
+                .collect();
+        }
         let eyes = self.eyes.filter(|eyes| view.nodes.contains_key(eyes));
         let differences = eyes.map(|it| belief::differences(view, it, focus)).unwrap_or_default();
         let believed = eyes.map(|it| belief::believed(view, it));
         let view = believed.as_ref().unwrap_or(view);
         let plan = Plan::of(view, self.size);
-        // One node cannot see which of its replicas are stale.
-        let summary = self.traffic.and_then(|it| it.summary.as_ref()).filter(|_| eyes.is_none());
-        let is_fast = self.traffic.is_some_and(|it| it.is_fast);
-        let has_power = self.has_power && eyes.is_none();
+        let has_power = has_power && eyes.is_none();
         let plain = Scene::of(view, &plan, eyes, focus, pick);
-        let scene = Scene { differences, flags, puts, has_power, summary, is_fast, ..plain };
+        let scene = Scene { differences, flags, puts, has_power, is_fast, ..plain };
         // In a crowd requests change too often to follow, unless one is selected.
         let is_followed = matches!(pick, Some(Pick::Request(_))) || !(is_fast || is_crowd(view));
         let trail = match self.trail.filter(|_| eyes.is_none()) {
@@ -219,22 +239,65 @@ impl<'a> Drawing<'a> {
     }
 }
 
+/// The key whose walk All keys shows: one that was just requested, or is being typed.
+fn followed<'a>(overview: Overview<'_>, focus: Option<&'a Key>, is_typed: bool) -> Option<&'a Key> {
+    let Overview::Keys(placement) = overview else { return None };
+    let spokes = &placement.inventory.spokes;
+    focus.filter(|key| {
+        let is_subject = placement.requested.as_ref() == Some(key) || spokes.is_empty();
+        is_typed || is_subject && placement.shown_rebalance().is_none()
+    })
+}
+
+fn paint_overview(
+    which: Layer,
+    scene: &Scene<'_>,
+    overview: Overview<'_>,
+    board: &mut Option<Board>,
+) -> Vec<Item> {
+    let mut items = Vec::new();
+    let new = || Board::of(scene, &Trail::default());
+    match (which, overview) {
+        (Layer::Ring, _) => {
+            partition::paint_regions(scene, &mut items);
+            let boundaries = items.split_off(scene.plan.regions.len());
+            zones::paint(scene, &mut items);
+            ring::paint(scene, &mut items);
+            items.extend(boundaries);
+        }
+        (Layer::Waits, Overview::Keys(placement)) => {
+            Spokes::of(scene, placement).paint(scene, &mut items)
+        }
+        (Layer::Waits, Overview::Gossip(_)) => {}
+        (Layer::Nodes, _) => {
+            ring::paint_pointers(scene, &mut items);
+            walk::paint_line(scene, &mut items);
+            walk::paint_steps(scene, &mut items);
+            partition::paint_links(scene, &mut items);
+            board.get_or_insert_with(new).paint_nodes(scene, &mut items);
+        }
+        (Layer::Holds, _) => board.get_or_insert_with(new).paint_rest(scene, &mut items),
+        (Layer::Stops, _) => stops::paint(scene, board.get_or_insert_with(new), &mut items),
+        (Layer::Messages, Overview::Keys(_)) => all_keys::paint_writes(scene, &mut items),
+        (Layer::Messages, Overview::Gossip(rumour)) => {
+            gossip::paint_messages(scene, rumour, &mut items)
+        }
+    }
+    items
+}
+
 fn paint(which: Layer, scene: &Scene<'_>, trail: &Trail, board: &mut Option<Board>) -> Vec<Item> {
     let mut items = Vec::new();
     let new = || Board::of(scene, trail);
     match which {
         Layer::Ring => {
-            let moves = Moves::of(scene.view);
             partition::paint_regions(scene, &mut items);
             let boundaries = items.split_off(scene.plan.regions.len());
             zones::paint(scene, &mut items);
             ring::paint(scene, &mut items);
-            if let Some(moves) = &moves {
-                moves.paint(scene, &mut items);
-            }
             walk::paint_line(scene, &mut items);
             items.extend(boundaries);
-            keys::paint_dots(scene, moves.as_ref(), &mut items);
+            keys::paint_dots(scene, &mut items);
         }
         Layer::Waits if scene.is_fast => {}
         Layer::Waits => messages::paint_ways(scene, &mut items),
@@ -245,7 +308,7 @@ fn paint(which: Layer, scene: &Scene<'_>, trail: &Trail, board: &mut Option<Boar
             transfers::paint(scene, &mut items);
             selection::paint_suspicions(scene, &mut items);
             paths::paint(scene, trail, &mut items);
-            board.get_or_insert_with(new).paint_nodes(&mut items);
+            board.get_or_insert_with(new).paint_nodes(scene, &mut items);
         }
         Layer::Holds => {
             let board = board.get_or_insert_with(new);

@@ -15,6 +15,8 @@ pub mod machines;
 pub mod members;
 mod messages;
 mod names;
+#[doc(hidden)]
+pub mod overview;
 mod settings;
 mod source;
 pub mod tally;

@@ -209,26 +209,9 @@ fn the_quorum_bar_follows_the_coordinator_until_the_next_fault() {
 }
 
 #[test]
-fn a_join_highlights_exactly_the_keys_whose_replicas_change() {
+fn a_join_marks_the_nodes_that_know_it() {
     for kind in KINDS {
-        let puts: String = (0..30).map(|it| format!("at 0s c1 put k{it} v\n")).collect();
-        let run = run(&format!("nodes=7 {kind}"), &(puts + "at 1s join n8\nat 5.5s c1 get k1"));
-        let (before, after) = (at(&run, 900), at(&run, 5_400));
-        assert!(after.ring.member(NodeId(8)).is_some());
-        for view in [&at(&run, 1_050), &after] {
-            let items = stage(view, None, None);
-            let ranges = arcs(find(&items, "moved").unwrap());
-            for key in view.minted.keys() {
-                let moves =
-                    before.primaries(key).iter().any(|it| !after.primaries(key).contains(it));
-                let dot =
-                    items.iter().find(|it| it.pick() == Some(&Pick::Key(key.clone()))).unwrap();
-                let is_inside =
-                    ranges.iter().any(|(from, to)| turn(*from, point(dot)) < turn(*from, *to));
-                assert_eq!((has(dot, "moved"), is_inside), (moves, moves), "{kind}: {key}");
-            }
-        }
-        assert!(find(&stage(&at(&run, 5_600), None, None), "moved").is_none());
+        let run = run(&format!("nodes=7 {kind}"), "at 1s join n8");
         let view = at(&run, 1_010);
         let (items, spread) = (stage(&view, None, None), gossip::latest(&view).unwrap());
         for node in view.nodes.keys() {

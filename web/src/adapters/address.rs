@@ -1,7 +1,6 @@
 //! The address of the page: which run or lesson it opens, and in which form.
 
 use dynamo_lab::tune::Inputs;
-use dynamo_lessons::LiveView;
 use dynamo_sim::link::{BadLink, Link, MAX_CHARACTERS};
 use dynamo_sim::script::nearest;
 use dynamo_words as say;
@@ -13,9 +12,13 @@ use crate::kit::hooks::use_window_event;
 use crate::kit::text::text;
 use crate::platform::location::{base, hash, is_embedded, parameter};
 use crate::platform::progress;
+use crate::run::chapter::Chapter;
 use crate::run::famous;
+use crate::run::selection::Mode;
 use crate::run::session::{Action, Session, Study};
+use crate::run::step_view::StepView;
 use crate::run::store::Dispatch;
+use crate::run::tab::Tab;
 use crate::run::tool::Tool;
 use crate::words;
 
@@ -40,6 +43,15 @@ fn opened(link: Result<Link, BadLink>) -> Action {
             Action::Fail(say::link::not_opened(wrong))
         }
     }
+}
+
+/// A chapter of the guided path: `#chapter=scaling`.
+fn of_the_guide(hash: &str) -> Option<Action> {
+    let name = hash.split(['#', '&']).find_map(|part| part.strip_prefix("chapter="))?;
+    let names = Chapter::ALL.map(Chapter::name).join(", ");
+    let unknown =
+        || Action::Fail(format!("There is no chapter “{}”. Choose one of: {names}.", text(name)));
+    Some(Chapter::named(name).map_or_else(unknown, Action::Chapter))
 }
 
 /// The run of a term in the glossary: `#term=hint`.
@@ -132,19 +144,29 @@ fn of_the_laboratory(hash: &str) -> Option<Action> {
 pub fn asked(hash: &str) -> Option<Action> {
     let lesson = || of_the_syllabus(hash).or_else(|| of_the_glossary(hash));
     let run = || of_the_gallery(hash).or_else(|| Link::read(hash).map(opened));
-    of_the_laboratory(hash).or_else(lesson).or_else(run)
+    of_the_laboratory(hash).or_else(lesson).or_else(|| of_the_guide(hash)).or_else(run)
 }
 
 /// The action that selects a live view by its name.
 pub fn view(name: &str) -> Action {
-    let names = || LiveView::ALL.map(LiveView::name).join(", ");
+    let names = || Tab::ALL.map(Tab::name).join(", ");
     let unknown = || Action::Fail(say::views::unknown(text(name), names()));
-    LiveView::named(name).map_or_else(unknown, Action::View)
+    Tab::named(name).map_or_else(unknown, Action::View)
 }
 
-/// The view that the URL selects: `#free&view=merkle`.
-fn asked_view() -> Option<Action> {
-    hash().split(['#', '&']).find_map(|part| part.strip_prefix("view=")).map(view)
+/// The action that selects a mode of the stage by its name.
+pub fn mode(name: &str) -> Action {
+    let names = Mode::ALL.map(Mode::name).join(", ");
+    let unknown =
+        || Action::Fail(format!("There is no mode “{}”. Choose one of: {names}.", text(name)));
+    Mode::named(name).map_or_else(unknown, Action::Mode)
+}
+
+/// The mode and the view that the URL selects: `#free&mode=keys&view=merkle`.
+fn asked_view() -> impl Iterator<Item = Action> {
+    let hash = hash();
+    let part = |prefix: &str| hash.split(['#', '&']).find_map(|part| part.strip_prefix(prefix));
+    [part("mode=").map(mode), part("view=").map(view)].into_iter().flatten()
 }
 
 /// The session that the page begins with.
@@ -192,13 +214,17 @@ pub fn of(session: &Session, form: Form) -> Result<String, String> {
         Some(lesson) => lesson?,
         None => session.link().fragment().map_err(say::link::too_long)?,
     };
-    let implied = session.document.shared_lesson().and_then(|it| it.lesson.view_at(it.step));
-    let view = session
-        .selection
-        .view
-        .filter(|view| Some(*view) != implied && !fragment.starts_with("practice="))
-        .map(|view| format!("&view={}", view.name()));
-    let with_view = fragment.clone() + &view.unwrap_or_default();
+    let implied = session.document.shared_lesson().map(|it| StepView::of(&it.lesson, it.step));
+    let (mode, view) = (session.mode(), session.selection.view);
+    let mut with_view = fragment.clone();
+    if !fragment.starts_with("practice=") {
+        if mode != implied.as_ref().map_or_else(|| session.default_mode(), |it| it.mode) {
+            with_view += &format!("&mode={}", mode.name());
+        }
+        if let Some(view) = view.filter(|_| view != implied.and_then(|it| it.tab)) {
+            with_view += &format!("&view={}", view.name());
+        }
+    }
     Ok(with_fragment(form, if with_view.len() <= MAX_CHARACTERS { &with_view } else { &fragment }))
 }
 

@@ -6,7 +6,6 @@ use dynamo_scene::film::{self, CAPTION, Film};
 use dynamo_scene::layout::Size;
 
 use crate::adapters::standalone::written_out;
-use crate::run::caption;
 use crate::run::playback::Speed;
 use crate::run::session::{Action, Session};
 use crate::run::sight::{Frame, Sight};
@@ -25,16 +24,14 @@ pub fn of(session: &Session, stage: Option<(f64, f64)>) -> String {
     let (mut film, frame) = (Film::default(), Frame { size, has_power: false });
     for scene in 0..MOST_SCENES {
         let mut sight = Sight::of(&session, session.playback.playhead);
-        let line = caption::line(&sight.run, &sight.view, session.caption());
+        let line = sight.caption(session.caption());
         let focus = sight.focus.clone();
         Rc::make_mut(&mut sight.view).flights.retain(|_, it| {
             !it.message.is_background() || focus.is_some() && it.message.key() == focus.as_ref()
         });
         let mut items = sight.items(frame);
         items.extend(
-            line.filter(|_| stage.is_none())
-                .into_iter()
-                .flat_map(|it| film::caption(&it.text, size)),
+            line.filter(|_| stage.is_none()).into_iter().flat_map(|it| film::caption(&it, size)),
         );
         film.push((scene * FRAMES) as f64 * FRAME / 1_000.0, items);
         if !session.playback.playing || film.is_full() {

@@ -154,9 +154,9 @@ pub fn use_select(now: String, chosen: Callback<String>) -> (NodeRef, Callback<E
 #[derive(PartialEq, Properties)]
 pub struct NumberChoiceProps {
     /// Its visible label.
-    pub label: &'static str,
+    pub label: AttrValue,
     /// What the label stands for.
-    pub about: &'static str,
+    pub about: AttrValue,
     /// The current number.
     pub now: u8,
     /// The highest number.
@@ -172,9 +172,9 @@ pub fn NumberChoice(props: &NumberChoiceProps) -> Html {
     let (node, onchange) =
         use_select(props.now.to_string(), Callback::from(move |text| _ = chosen.emit(text)));
     html! {
-        <label class="labelled" title={props.about}>
-            { props.label }
-            <select ref={node} class="input" aria-label={props.about} {onchange}>
+        <label class="labelled" title={&props.about}>
+            { &props.label }
+            <select ref={node} class="input" aria-label={&props.about} {onchange}>
                 { for (1..=props.most).map(|it| html! { <option selected={it == props.now}>{ it }</option> }) }
             </select>
         </label>

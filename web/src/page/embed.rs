@@ -25,6 +25,7 @@ use crate::lesson::score::{Credit, UNGRADED};
 use crate::lesson::step::LessonStep;
 use crate::panels::cluster::ClusterControls;
 use crate::panels::exercise;
+use crate::panels::modes::Modes;
 use crate::panels::next::NextStep;
 use crate::panels::totals::Totals;
 use crate::panels::write::Write;
@@ -69,7 +70,6 @@ pub fn Embed(props: &EmbedProps) -> Html {
     let problem = session.document.study.as_ref().filter(|_| is_text_only).map(|it| it.step);
     let is_staged =
         view.is_some() && session.selection.enlarged.unwrap_or(shown.step_view.takes_stage);
-    let chosen = use_state_eq(|| None);
     use_height(
         &node,
         (view.map(|_| is_staged), shown.report.as_ref().map(|it| it.runs.len()), problem),
@@ -121,15 +121,16 @@ pub fn Embed(props: &EmbedProps) -> Html {
                 if is_all && !is_lesson {
                     <Write shown={shown.clone()}>
                         <NextStep shown={shown.clone()} />
+                        <Modes mode={shown.mode} />
                         <ClusterControls shown={shown.clone()} can_reset=false />
                     </Write>
                 }
-                if let Some(view) = view { <Views shown={shown.clone()} {view} {is_staged} {chosen} /> }
+                if let Some(view) = view { <Views shown={shown.clone()} {view} {is_staged} /> }
                 if has_card { <Card shown={shown.clone()} tool={session.selection.tool} /> }
                 if is_lesson { <Tools tool={session.selection.tool} shown={shown.clone()} now={tools::now(session)} {theme} {on_open} /> }
                 if let Some(report) = shown.report.clone().filter(|_| is_timed && !is_text_only) {
                     <div class="embed-health">
-                        <Totals report={report.clone()} has_key={is_all && shown.focus.is_some()} />
+                        <Totals report={report.clone()} />
                         <HealthPanel {report} now={session.playback.playhead.time} />
                     </div>
                 }
@@ -140,7 +141,7 @@ pub fn Embed(props: &EmbedProps) -> Html {
     }
 }
 
-/// Does what the page around this one asks for: `{ play, t, step, view }`, each of which may be missing.
+/// Does what the page around this one asks for: `{ play, t, step, mode, view }`, each of which may be missing.
 fn set(dispatch: &Dispatch, asked: &JsValue) {
     if let Some(step) = number(asked, "step") {
         dispatch.dispatch(Action::Read(Reader::Turns(step.saturating_sub(1))));
@@ -152,6 +153,9 @@ fn set(dispatch: &Dispatch, asked: &JsValue) {
         if let Some(bookmark) = link.and_then(|link| link.bookmark) {
             dispatch.dispatch(Action::Seek(bookmark.moment));
         }
+    }
+    if let Some(name) = field(asked, "mode").as_string() {
+        dispatch.dispatch(address::mode(&name));
     }
     if let Some(name) = field(asked, "view").as_string() {
         dispatch.dispatch(address::view(&name));

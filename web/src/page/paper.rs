@@ -3,7 +3,7 @@
 use dynamo_core::Key;
 use dynamo_lessons::{Act, Answer, Entry, Lesson, Question, Step, named, source, syllabus};
 use dynamo_scene::layout::Size;
-use dynamo_sim::{Moment, Run};
+use dynamo_sim::Run;
 use dynamo_words as say;
 use gloo_timers::callback::Timeout;
 use gloo_utils::{document_element, window};
@@ -16,7 +16,11 @@ use crate::adapters::package::Package;
 use crate::adapters::{address, files};
 use crate::lesson::text::{Text, inlines};
 use crate::platform::theme::use_theme;
+use crate::run::selection::Selection;
 use crate::run::session::{Action, Study, first_key};
+use crate::run::shared::SharedRun;
+use crate::run::sight::Sight;
+use crate::run::step_view::StepView;
 use crate::run::store::{Dispatch, use_dispatch};
 use crate::stage::still;
 
@@ -96,12 +100,12 @@ struct HandoutProps {
 fn Handout(props: &HandoutProps) -> Html {
     let dispatch = use_dispatch();
     let (study, lesson) = (&props.study, &props.study.lesson);
-    let run = use_memo(lesson.script.clone(), |script| Run::new(script.clone()));
+    let run = use_memo(lesson.script.clone(), |script| SharedRun::new(Run::new(script.clone())));
     let focus = first_key(&lesson.script);
     let end = |index: usize, step: &Step| {
         html! {
             <>
-                if matches!(step.act, Act::Until(_)) { { picture(&run, study.ends(index), focus.as_ref()) } }
+                if matches!(step.act, Act::Until(_)) { { picture(&run, study, index, focus.clone()) } }
                 <Text blocks={step.after.clone()} />
             </>
         }
@@ -170,9 +174,11 @@ fn choices(dispatch: &Dispatch, options: &[Answer], is_solution: bool) -> Html {
     }
 }
 
-/// The ring at a moment. It has this size in `lesson.css`.
-fn picture(run: &Run, moment: Moment, focus: Option<&Key>) -> Html {
-    html! { <figure class="paper-picture">{ still::of_run(run, moment, focus, Size::new(400.0, 400.0)) }</figure> }
+/// The stage at the end of a step. It has this size in `lesson.css`.
+fn picture(run: &SharedRun, study: &Study, step: usize, focus: Option<Key>) -> Html {
+    let selection = Selection::of(StepView::of(&study.lesson, step).mode, focus);
+    let sight = Sight::at(run, study.ends(step), &selection);
+    html! { <figure class="paper-picture">{ still::picture(&sight, Size::new(400.0, 400.0)) }</figure> }
 }
 
 /// All lessons with their aims, questions and answers, and the line of HTML that embeds one.

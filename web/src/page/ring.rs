@@ -10,10 +10,11 @@ use yew::prelude::*;
 
 use super::notices::Notices;
 use crate::kit::hooks::{REDUCED_MOTION, use_media};
+use crate::run::selection::Mode;
 use crate::run::session::{Action, Session};
 use crate::run::shown::Shown;
 use crate::stage::captions::Captions;
-use crate::stage::notes::{Notes, has_keys};
+use crate::stage::notes::Notes;
 use crate::stage::pair::Rings;
 use crate::stage::{Sight, Stage};
 
@@ -44,7 +45,7 @@ pub fn RingArea(props: &RingProps) -> Html {
         <section class="stage-room" aria-label={say::room::STAGE}>
             <Notes shown={shown.clone()} />
             <Ring ..props.clone() />
-            <Captions shown={shown.clone()} held={session.caption()} />
+            <Captions shown={shown.clone()} held={session.caption()} playing={session.playback.playing} />
             if let Some(feedback) = props.feedback.clone() { <div class="stage-feedback" aria-live="polite">{ feedback }</div> }
             <Notices notice={session.notice.clone()} />
         </section>
@@ -72,14 +73,10 @@ fn Ring(props: &RingProps) -> Html {
         return html! { <Rings shown={shown.clone()} {beside} {cutting} {on_cutting} {on_pick} {on_command} /> };
     }
     let sight = Sight {
-        run: shown.run.clone(),
-        view: shown.view.clone(),
-        events: shown.events,
         is_animated,
         is_fast: is_animated && session.is_fast(),
-        focus: shown.focus.clone(),
         pick: lit(session, shown),
-        eyes: shown.eyes,
+        ..Sight::new(&shown.run, shown.view.clone(), shown.events, &session.selection)
     };
     let is_event = session.selection.lit.is_none() && shown.pick.is_none();
     let why = shown.why.clone().map(|why| (why, shown.run.clone()));
@@ -90,12 +87,16 @@ fn Ring(props: &RingProps) -> Html {
         }
         _ => props.is_editable,
     };
-    let has_keys = has_keys(&shown.run, shown.focus.as_ref());
-    html! { <Stage {sight} {why} {has_power} {has_keys} {is_event} {cutting} {is_drawn_on} {on_cutting} {on_pick} {on_command} /> }
+    html! { <Stage {sight} {why} {has_power} {is_event} {cutting} {is_drawn_on} {on_cutting} {on_pick} {on_command} /> }
 }
 
 /// What is marked on the ring: what a text speaks of, what its step has led to, or what is picked.
 fn lit(session: &Session, shown: &Shown) -> Option<Pick> {
+    // In the other modes a selected node changes the subject of the picture.
+    if shown.mode != Mode::Key {
+        let lit = session.selection.lit.clone().filter(|_| shown.mode == Mode::Keys);
+        return lit.or_else(|| shown.pick.clone());
+    }
     let event = session.document.lesson().and_then(|study| study.event(session.playback.playhead));
     let event = || event.and_then(|event| session.document.run.row_of(event)?.pick);
     session.selection.lit.clone().or_else(|| shown.pick.clone()).or_else(event)

@@ -1,6 +1,7 @@
 //! The main controls of free play: N, R, W, membership and the most common faults.
 
 use dynamo_core::{Change, NodeId, Quorum, Strategy, Strictness};
+use dynamo_scene::Pick;
 use dynamo_scene::members::change_named;
 use dynamo_scene::words::Names;
 use dynamo_sim::script::{Setting, Workload};
@@ -9,15 +10,20 @@ use dynamo_words as say;
 use itertools::Itertools;
 use yew::prelude::*;
 
+use super::ring::{RingProps, RingSettings};
 use crate::kit::fields::{NumberChoice, Switch};
 use crate::run::cluster::{is_changing, unreachable};
 use crate::run::presets::Preset;
+use crate::run::selection::Mode;
 use crate::run::session::Action;
 use crate::run::shown::Shown;
 use crate::run::store::use_dispatch;
 use crate::run::things::process_button;
 use crate::run::tool::Tool;
 use crate::words;
+
+/// How many keys one press adds.
+const BATCH: u16 = 48;
 
 /// Which controls are shown. A phone has the most common faults directly below the ring.
 #[derive(Clone, Copy, Default, PartialEq)]
@@ -54,7 +60,8 @@ pub fn ClusterControls(ClusterProps { shown, can_reset, part }: &ClusterProps) -
         strictness: view.settings.strictness,
         has_hints: view.settings.config.hinted_handoff,
         members: u8::try_from(view.ring.members().len()).unwrap_or(u8::MAX),
-        has_virtual_nodes: requested_strategy(view) != Strategy::RandomRanges { tokens: 1 },
+        mode: shown.mode,
+        ring: ring_settings(shown),
         is_partitioned: !view.links.cuts.is_empty(),
         down: down.map(|(id, _)| (*id, view.name(*id))).collect(),
         change: change_status(view),
@@ -64,6 +71,19 @@ pub fn ClusterControls(ClusterProps { shown, can_reset, part }: &ClusterProps) -
         part: *part,
     };
     html! { <Controls ..props /> }
+}
+
+/// What the controls of All keys and Gossip apply to.
+fn ring_settings(shown: &Shown) -> Option<RingProps> {
+    let (view, members) = (&shown.view, shown.view.ring.members());
+    let selected = members.iter().find(|it| shown.pick == Some(Pick::Node(it.node)));
+    let member = selected.or(members.last()).filter(|_| shown.mode != Mode::Key)?;
+    Some(RingProps {
+        strategy: requested_strategy(view),
+        is_even: view.ring.layout().even,
+        node: (member.node, view.name(member.node), member.weight),
+        replicas: [view.settings.quorum.n(), u8::try_from(members.len()).unwrap_or(u8::MAX)],
+    })
 }
 
 /// The partitioning strategy once all membership changes are complete.
@@ -96,7 +116,8 @@ struct ControlsProps {
     strictness: Strictness,
     has_hints: bool,
     members: u8,
-    has_virtual_nodes: bool,
+    mode: Mode,
+    ring: Option<RingProps>,
     is_partitioned: bool,
     down: Vec<(NodeId, String)>,
     change: Option<String>,
@@ -116,7 +137,7 @@ fn Controls(props: &ControlsProps) -> Html {
     };
     let set = send.reform(|setting| Action::Do(Command::Set(setting)));
     let preset = send.reform(Action::Preset);
-    let button = |name: &'static str, action: Action| {
+    let button = |name: &str, action: Action| {
         html! {
             <button type="button" class="button" onclick={dispatch.callback::<MouseEvent>(action)}>{ name }</button>
         }
@@ -136,6 +157,17 @@ fn Controls(props: &ControlsProps) -> Html {
         false => button(say::controls::PARTITION, Action::Preset(Preset::Partition)),
     };
     let crash = button(say::controls::CRASH, Action::Preset(Preset::CrashReplica));
+    let add = button(say::controls::ADD_NODE, Action::Preset(Preset::AddNode));
+    // Under traffic, the quorum decides what clients experience in any mode.
+    let has_quorum = props.mode == Mode::Key || props.traffic.is_some();
+    let ring = props.ring.clone().filter(|_| props.mode == Mode::Keys && !has_quorum);
+    let members = match &props.ring {
+        None => [button(say::controls::CONFLICT, Action::Preset(Preset::Conflict)), add],
+        Some(_) if ring.is_some() => [button("Add keys", Action::AddKeys(BATCH)), add],
+        Some(RingProps { node: (node, name, _), .. }) => {
+            [button(&format!("Remove {name}"), Action::Preset(Preset::RemoveNode(*node))), add]
+        }
+    };
     if props.part == Part::Faults {
         let (label, name, action) = match props.down.first() {
             Some((id, name)) => {
@@ -160,14 +192,18 @@ fn Controls(props: &ControlsProps) -> Html {
             <ul class="plain cluster-down">{ for props.down.iter().skip(usize::from(!has_faults)).map(|(id, name)| html! {
                 <li key={id.0}>{ say::controls::is_down(name) }{ process_button(&dispatch, *id, false) }</li>
             }) }</ul>
-            <h2>{ say::controls::QUORUM }</h2>
-            <div class="quorum-numbers">
-                <NumberChoice label="N" about={say::controls::N} now={n} most={props.members.max(n)} on_choose={preset.reform(Preset::Replicas)} />
-                <NumberChoice label="R" about={say::controls::R} now={r} most={n} on_choose={set.reform(Setting::R)} />
-                <NumberChoice label="W" about={say::controls::W} now={w} most={n} on_choose={set.reform(Setting::W)} />
-            </div>
-            <p class="hint overlap">{ overlap }</p>
-            <Switch label={say::controls::SLOPPY} on={is_sloppy} on_change={set.reform(mode)} />
+            if has_quorum {
+                <h2>{ say::controls::QUORUM }</h2>
+                <div class="quorum-numbers">
+                    <NumberChoice label="N" about={say::controls::N} now={n} most={props.members.max(n)} on_choose={preset.reform(Preset::Replicas)} />
+                    <NumberChoice label="R" about={say::controls::R} now={r} most={n} on_choose={set.reform(Setting::R)} />
+                    <NumberChoice label="W" about={say::controls::W} now={w} most={n} on_choose={set.reform(Setting::W)} />
+                </div>
+                <p class="hint overlap">{ overlap }</p>
+                <Switch label={say::controls::SLOPPY} on={is_sloppy} on_change={set.reform(mode)} />
+            } else if let Some(ring) = ring {
+                <RingSettings ..ring />
+            }
             <div class="cluster-head">
                 <h2>{ say::controls::CLUSTER }</h2>
                 if props.can_reset {
@@ -177,10 +213,8 @@ fn Controls(props: &ControlsProps) -> Html {
             <div class="cluster-actions">
                 if has_faults || !props.down.is_empty() { { crash } }
                 if has_faults { { network } }
-                { button(say::controls::CONFLICT, Action::Preset(Preset::Conflict)) }
-                { button(say::controls::ADD_NODE, Action::Preset(Preset::AddNode)) }
+                { for members }
             </div>
-            <Switch label={say::controls::VIRTUAL_NODES} on={props.has_virtual_nodes} on_change={preset.reform(Preset::VirtualNodes)} />
             <div class="traffic" title={say::traffic::ABOUT}>
                 if let Some(Workload { rate, keys, .. }) = props.traffic {
                     if props.can_reset {

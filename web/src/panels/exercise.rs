@@ -8,6 +8,7 @@ use yew::prelude::*;
 
 use super::cluster::ClusterControls;
 use super::commands::AnyCommand;
+use super::modes::Modes;
 use super::settings::Settings;
 use super::strategy::StrategyForm;
 use super::write::Write;
@@ -23,6 +24,7 @@ pub fn controls(session: &Session, shown: &Shown) -> Html {
         <>
             // An open tool may show the same form, with the same element IDs.
             if let Some(form) = extra.filter(|_| session.selection.tool.is_none()) { <div>{ form }</div> }
+            <Modes mode={shown.mode} />
             <Write shown={shown.clone()} />
             <ClusterControls shown={shown.clone()} can_reset=false />
         </>

@@ -6,7 +6,6 @@ mod lists;
 mod outlook;
 
 use dynamo_core::{ClientId, Key, RequestId, Sibling};
-use dynamo_lessons::LiveView;
 use dynamo_sim::trace::Ended;
 use dynamo_words as say;
 use itertools::Itertools;
@@ -84,7 +83,7 @@ pub fn Merge(MergeProps { shown, client, on_open }: &MergeProps) -> Html {
         if !session.document.run.index().loads.is_live(session.playback.playhead) {
             dispatch.dispatch(Action::Pause);
         }
-        dispatch.dispatch(Action::View(LiveView::Versions));
+        dispatch.dispatch(Action::View(crate::run::tab::Tab::Versions));
     });
     html! { <button type="button" id="merge-open" class="button" {onclick}>{ say::merge::NAME }</button> }
 }

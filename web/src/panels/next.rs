@@ -1,10 +1,13 @@
-//! The button that takes the suggested next step of free play.
+//! The button that takes the suggested next step, and the menu of chapters beside it.
 
 use yew::prelude::*;
 
+use crate::kit::fields::use_select;
+use crate::run::chapter::Chapter;
 use crate::run::session::Action;
 use crate::run::shown::PanelProps;
 use crate::run::store::use_dispatch;
+use crate::run::suggestion::Step;
 
 /// The button, if there is a suggestion.
 #[component]
@@ -16,11 +19,25 @@ pub fn NextStep(PanelProps { shown }: &PanelProps) -> Html {
     let inputs = (shown.run.clone(), shown.run.events_at(until), shown.focus.clone());
     let suggestion = use_memo(inputs, |_| session.suggestion());
     let onclick = dispatch.callback::<MouseEvent>(Action::Next);
+    // No option stays chosen, so that the current chapter can be entered again.
+    let enter = Callback::from(move |name: String| {
+        Chapter::named(&name).into_iter().for_each(|it| dispatch.dispatch(Action::Chapter(it)));
+    });
+    let (select, onchange) = use_select(String::new(), enter);
+    let Some(it) = &*suggestion else { return Html::default() };
+    let option = |it: Chapter| html! { <option value={it.name()}>{ it.title() }</option> };
     html! {
-        if let Some(it) = &*suggestion {
+        <div class="guide">
             <button type="button" class="button next" {onclick}>
-                <b>{ "Next: " }{ &it.label }</b>{ " " }<small>{ it.purpose }</small>
+                <b>{ if it.step == Step::End { "The end: " } else { "Next: " } }{ &it.label }</b>{ " " }<small>{ it.purpose }</small>
             </button>
-        }
+            <label class="chapters" title={it.chapter.title()}>
+                <span aria-hidden="true"><b>{ format!("{}/{}", it.chapter as usize + 1, Chapter::ALL.len()) }</b><small>{ "chapter" }</small></span>
+                <select ref={select} aria-label={format!("{}. Go to a chapter", it.chapter.title())} {onchange}>
+                    <option value="" selected=true disabled=true>{ "Go to a chapter" }</option>
+                    { for Chapter::ALL.map(option) }
+                </select>
+            </label>
+        </div>
     }
 }

@@ -26,13 +26,11 @@ const TAILS: [(u64, &str); 3] = [(999, "p99.9"), (990, "p99"), (900, "p90")];
 pub struct TotalsProps {
     /// The health of the runs.
     pub report: Rc<Report>,
-    /// Whether to offer the way from a focused key back to all keys.
-    pub has_key: bool,
 }
 
 /// What clients have experienced so far.
 #[component]
-pub fn Totals(TotalsProps { report, has_key }: &TotalsProps) -> Html {
+pub fn Totals(TotalsProps { report }: &TotalsProps) -> Html {
     let dispatch = use_dispatch();
     let is_open = use_state_eq(|| false);
     let choose = {
@@ -75,9 +73,6 @@ pub fn Totals(TotalsProps { report, has_key }: &TotalsProps) -> Html {
                 <button type="button" class="link" aria-expanded={is_open.to_string()} onclick={toggle}>{ say::TABLE }</button>
                 { save(say::SVG, "svg", |report, title| chart::svg(&report.runs, title, &theme::colour)) }
                 { save(say::CSV, "csv", |report, _| as_csv(report)) }
-                if *has_key && !report.is_added {
-                    <button type="button" class="link" onclick={dispatch.callback::<MouseEvent>(Action::AllKeys)}>{ dynamo_words::traffic::ALL_KEYS }</button>
-                }
             </div>
             if *is_open { { for (0..report.runs.len()).map(|run| intervals(report, run, &dispatch)) } }
         </section>

@@ -139,6 +139,12 @@ struct RequestProps {
 fn Request(props: &RequestProps) -> Html {
     let RequestProps { run, client, form, value, on_value, errors, ask } = props;
     let on_value = on_value.clone();
+    let (dispatch, set_key) = (use_dispatch(), change(form, |form, text| form.key = text));
+    let on_key = move |text: String| {
+        let key = Key::new(text.as_str()).ok().filter(|_| !text.is_empty());
+        set_key(text);
+        key.into_iter().for_each(|it| dispatch.dispatch(Action::Type(it)));
+    };
     let keys = run.index().keys.iter().map(|key| key.as_str().to_string());
     let button = |name: &'static str, verb: Verb| {
         let onclick = ask.reform(move |_: MouseEvent| verb);
@@ -151,7 +157,7 @@ fn Request(props: &RequestProps) -> Html {
                 { Field { id: "put-key", label: say::common::KEY, error: errors.key.as_deref(), ..Field::default() }.around(html! { <>
                     <input id="put-key" class="input" list="known-keys" autocomplete="off" spellcheck="false"
                         autocapitalize="none" aria-describedby="put-key-more" value={form.key.clone()}
-                        oninput={on_type(change(form, |form, text| form.key = text))} />
+                        oninput={on_type(on_key)} />
                     <datalist id="known-keys">
                         { for keys.map(|key| html! { <option key={key.clone()} value={key} /> }) }
                     </datalist>

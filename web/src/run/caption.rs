@@ -2,12 +2,14 @@
 
 use dynamo_check::audit::Anomaly;
 use dynamo_scene::Pick;
+use dynamo_scene::overview::Mode;
 use dynamo_scene::words::hops::{is_current, narrate, versions};
+use dynamo_scene::words::overview;
 use dynamo_sim::trace::{Ended, TraceEvent};
 use dynamo_sim::{EventId, Moment, Time, View};
 use dynamo_words as say;
 
-use crate::kit::text::text;
+use crate::kit::text;
 use crate::run::index::{LogRow, Look};
 use crate::run::shared::SharedRun;
 use crate::words;
@@ -70,6 +72,21 @@ pub fn line(run: &SharedRun, view: &View, held: Option<EventId>) -> Option<Line>
     })
 }
 
+/// The caption under the stage. All keys and Gossip describe their state if they can.
+pub fn text(
+    run: &SharedRun,
+    view: &View,
+    mode: Mode,
+    pick: Option<&Pick>,
+    held: Option<EventId>,
+) -> Option<String> {
+    let mut text = None;
+    run.with_overview(mode, view, pick, &mut |it| {
+        text = it.and_then(|it| overview::caption(view, it))
+    });
+    text.or_else(|| Some(line(run, view, held)?.text))
+}
+
 /// The caption of a response that the audit flags for missing a write.
 fn missed(run: &SharedRun, view: &View, id: EventId) -> Option<String> {
     let (audit, run) = (run.audit(), run.get());
@@ -121,7 +138,7 @@ fn tell(run: &SharedRun, view: &View, LogRow { row, pick, look }: LogRow) -> Cap
     let (who, text, note) = match told {
         Some(told) if told.section.is_empty() => (String::new(), told.text, String::new()),
         Some(told) => (String::new(), told.text, say::badge::paper(told.section)),
-        None => (words::who(&row.who), text(&row.what), row.note),
+        None => (words::who(&row.who), text::text(&row.what), row.note),
     };
     let (id, time) = (row.id, row.moment.time);
     Caption { id, time, who, text, note, pick, look }

@@ -4,9 +4,11 @@
 use std::borrow::Cow;
 
 use dynamo_lab::health::variant::Variant;
-use dynamo_lessons::LiveView;
 use dynamo_sim::{Script, Time};
 use dynamo_words as say;
+
+use crate::run::selection::Mode;
+use crate::run::tab::Tab;
 
 /// A run of the gallery.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -118,8 +120,10 @@ const VARIATIONS: [(&str, Famous); 5] = [
 pub struct Staging {
     /// The setting of a second run beside it.
     pub variant: Option<Variant>,
+    /// The mode that it opens with.
+    pub mode: Mode,
     /// The view that it opens with.
-    pub view: Option<LiveView>,
+    pub view: Option<Tab>,
     /// The time at which it opens.
     pub start: Time,
 }
@@ -127,13 +131,18 @@ pub struct Staging {
 /// The staging of an example. It goes by the title, which links and saved files keep.
 pub fn staging(script: &Script) -> Option<Staging> {
     let title = script.title()?;
-    if title == SLOPPY_AGAINST_STRICT.title() {
-        Some(Staging { variant: Some(Variant::Sloppy(false)), view: None, start: Time::ZERO })
-    } else if title == MERKLE_REPAIR.title() {
-        // After the workload has written the keys.
-        Some(Staging { variant: None, view: Some(LiveView::Merkle), start: Time(1_900_000) })
-    } else {
-        None
+    let plain = Staging { variant: None, mode: Mode::Keys, view: None, start: Time::ZERO };
+    match titled(title)?.name {
+        "sloppy-against-strict" => Some(Staging { variant: Some(Variant::Sloppy(false)), ..plain }),
+        // It starts after the workload has written the keys.
+        "merkle-repair" => Some(Staging {
+            mode: Mode::Key,
+            view: Some(Tab::Merkle),
+            start: Time(1_900_000),
+            ..plain
+        }),
+        "a-newcomer-moves-in" | "replace-a-node" => Some(plain),
+        _ => None,
     }
 }
 

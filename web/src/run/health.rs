@@ -3,13 +3,11 @@
 use std::rc::Rc;
 
 use dynamo_check::audit::health::Outcome;
-use dynamo_core::Duration;
 use dynamo_lab::health::variant::Variant;
 use dynamo_lab::health::{Interval, Timeline, interval_for};
-use dynamo_scene::stage::Summary;
 use dynamo_sim::explain::Question;
 use dynamo_sim::script::Workload;
-use dynamo_sim::{EventId, Moment, Script, Time, View};
+use dynamo_sim::{EventId, Moment, Script, Time};
 use dynamo_words as say;
 use yew::prelude::*;
 
@@ -206,21 +204,6 @@ pub fn counts(run: &SharedRun, now: Time) -> [usize; 3] {
     let mut counts = [0; 3];
     run.health().responses(now).iter().for_each(|it| counts[it.outcome as usize] += 1);
     counts
-}
-
-/// What the cards show while no key is focused.
-pub fn summary(run: &SharedRun, view: &View) -> Summary {
-    let (health, now) = (run.health(), view.moment.time);
-    let stale = health.backlog(now).stale.into_iter().collect();
-    let mut clients: Vec<(_, [u32; 3])> = view.clients.keys().map(|it| (*it, [0; 3])).collect();
-    let responses = health.responses(now).iter().rev();
-    for response in responses.take_while(|it| now.since(it.time) < Duration::seconds(1)) {
-        if let Ok(at) = clients.binary_search_by_key(&response.client, |it| it.0) {
-            clients[at].1[response.outcome as usize] += 1;
-        }
-    }
-    clients.retain(|(_, counts)| *counts != [0; 3]);
-    Summary { stale, clients }
 }
 
 #[cfg(test)]

@@ -10,6 +10,7 @@ use crate::kit::sort::InOrder;
 use dynamo_core::collections::sorted;
 use dynamo_core::{ClientId, Endpoint, Fact, Key, NodeId, Operation, Outcome, RequestId};
 use dynamo_scene::ladder::Life;
+use dynamo_scene::overview::Chronicle;
 use dynamo_scene::{Letters, Pick};
 use dynamo_sim::trace::{Ended, Record, TraceEvent};
 use dynamo_sim::transcript::{self, DotNames, Row, RowFilter};
@@ -33,6 +34,8 @@ pub struct RunIndex {
     /// The records that have a caption, in order, with the moments at which playback shows them.
     pub story: Vec<(Moment, EventId)>,
     narration: Narration,
+    /// What All keys and Gossip know of the past.
+    pub chronicle: Chronicle,
     /// The moments at which the messages of scripted requests have just been sent, in order.
     pub hops: Vec<Moment>,
     /// The anti-entropy exchanges that found a difference, in order.
@@ -197,6 +200,7 @@ impl RunIndex {
                 self.told_before_acts.push(self.told.len());
             }
             self.names.see(trace, record);
+            self.chronicle.see(trace, id, record);
             self.see(trace, record);
             if self.news.has(trace, record) {
                 self.rows.push(id);

@@ -12,10 +12,8 @@ use dynamo_sim::script::{
 use dynamo_sim::{Command, View};
 use dynamo_words as say;
 
-use crate::run::cluster::{are_connected, is_running};
+use crate::run::cluster::{are_connected, is_running, unreachable};
 
-/// The tokens per node when virtual nodes are switched on.
-const VIRTUAL_NODES: u16 = 8;
 /// What the two clients of a conflict add to a shopping list.
 const GROCERIES: [&str; 10] =
     ["eggs", "bread", "tea", "jam", "rice", "figs", "salt", "oats", "nuts", "milk"];
@@ -25,10 +23,16 @@ const GROCERIES: [&str; 10] =
 pub enum Preset {
     /// Changes N, and lowers R and W if they would exceed it.
     Replicas(u8),
-    /// Switches between one token and several tokens per node.
-    VirtualNodes(bool),
+    /// Gives every node this many tokens for each unit of its weight.
+    Tokens(u16),
     /// Lets a new node join.
     AddNode,
+    /// Lets a new node of weight 2 join.
+    AddLargeNode,
+    /// Lets a node leave, or removes it if it cannot hand over its keys.
+    RemoveNode(NodeId),
+    /// Changes the weight of a node. As in Cassandra, it has to leave and join again.
+    Weight(NodeId, u8),
     /// Crashes the last primary replica of the key that is up.
     CrashReplica,
     /// Partitions off c2 with a minority that contains the key's last primary replica.
@@ -38,20 +42,28 @@ pub enum Preset {
 }
 
 impl Preset {
-    /// Its commands, in stages. The commands of a stage are simultaneous.
+    /// Its commands, in stages. The commands of a stage are simultaneous. There are none if the
+    /// cluster is as asked.
     ///
     /// # Errors
     ///
     /// Why the action is impossible in this state, and what to do about it.
     pub fn stages(self, view: &View, key: &Key) -> Result<Vec<Vec<Command>>, String> {
         let command = match self {
+            Preset::Replicas(n) if n == view.settings.quorum.n() => return Ok(Vec::new()),
             Preset::Replicas(n) => return Ok(vec![replicas(view, n)]),
             Preset::Conflict => return conflict(view, key),
-            Preset::VirtualNodes(on) => {
-                let tokens = if on { VIRTUAL_NODES } else { 1 };
-                membership(Change::Strategy(Strategy::RandomRanges { tokens }))
+            Preset::Tokens(tokens) => match (Strategy::RandomRanges { tokens }) {
+                strategy if strategy == view.ring.strategy() => return Ok(Vec::new()),
+                strategy => membership(Change::Strategy(strategy)),
+            },
+            Preset::AddNode | Preset::AddLargeNode => {
+                let weight = if self == Preset::AddNode { 1 } else { 2 };
+                return Ok(vec![partition::join(view, Member { weight, ..new_member(view)? })]);
             }
-            Preset::AddNode => return Ok(vec![partition::join(view, new_member(view)?)]),
+            Preset::RemoveNode(node) if is_running(view, node) => membership(Change::Leave(node)),
+            Preset::RemoveNode(node) => membership(Change::Remove(node)),
+            Preset::Weight(node, weight) => return reweigh(view, node, weight),
             Preset::CrashReplica => {
                 let is_up = |node: &NodeId| view.nodes.get(node).is_some_and(|it| it.is_up());
                 let last = view.primaries(key).into_iter().rfind(is_up);
@@ -65,6 +77,21 @@ impl Preset {
 
 fn membership(change: Change) -> Command {
     Command::Membership { change, via: None }
+}
+
+fn reweigh(view: &View, node: NodeId, weight: u8) -> Result<Vec<Vec<Command>>, String> {
+    let Some(member) = view.ring.member(node).filter(|it| it.weight != weight) else {
+        return Ok(Vec::new());
+    };
+    let needs = format!("To change its weight, {} leaves and joins again.", view.name(node));
+    if view.ring.members().len() <= view.settings.quorum.n().into() {
+        return Err(format!("{needs} That needs more than N nodes: add one, or lower N."));
+    }
+    if !unreachable(view).is_empty() {
+        return Err(format!("{needs} That needs every node: restart them and heal the network."));
+    }
+    let join = Change::Join(Member { weight, ..member.clone() });
+    Ok(vec![vec![membership(Change::Leave(node))], vec![membership(join)]])
 }
 
 fn replicas(view: &View, n: u8) -> Vec<Command> {

@@ -1,18 +1,23 @@
 //! The selection: what the user is looking at.
 
 use dynamo_core::{Key, NodeId};
-use dynamo_lessons::LiveView;
 use dynamo_scene::Pick;
+pub use dynamo_scene::overview::Mode;
 use dynamo_sim::Moment;
 use dynamo_sim::explain::Question;
 
+use crate::run::tab::Tab;
 use crate::run::tool::Tool;
 
 /// What is selected, highlighted and open.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Selection {
-    /// The focused key. Only a run with a workload can be without one.
+    /// What the stage is about.
+    pub mode: Mode,
+    /// The focused key.
     pub focus: Option<Key>,
+    /// Whether that key has been typed since the last command.
+    pub is_typed: bool,
     /// The selected node, client, key, message or request.
     pub pick: Option<Pick>,
     /// What the text under the pointer refers to. The ring highlights it.
@@ -22,7 +27,7 @@ pub struct Selection {
     /// The question that the open explanation answers.
     pub why: Option<Question>,
     /// The live view that the user, a lesson or a link has chosen.
-    pub view: Option<LiveView>,
+    pub view: Option<Tab>,
     /// The open tool. It takes the place of the live views.
     pub tool: Option<Tool>,
     /// Whether the view or the diagram takes the stage, if the user has chosen.
@@ -36,23 +41,44 @@ pub struct Selection {
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(super) struct BeforeWhy {
     pub moment: Moment,
-    pub had_focus: bool,
+    pub mode: Mode,
     pub was_live: bool,
 }
 
 impl Selection {
+    /// A mode and a key, with nothing selected.
+    pub fn of(mode: Mode, focus: Option<Key>) -> Self {
+        Selection { mode, focus, ..Selection::default() }
+    }
+
     pub(super) fn select(&mut self, pick: Option<Pick>) {
         if let Some(Pick::Key(key)) = &pick {
-            self.focus = Some(key.clone());
+            self.follow(key.clone());
         }
         // The selection and an explanation share a card.
         self.why.take_if(|_| pick.is_some());
         self.pick = pick;
     }
 
-    pub(super) fn show_all_keys(&mut self) {
-        self.pick.take_if(|pick| matches!(pick, Pick::Key(_)));
-        (self.focus, self.view) = (None, None);
+    /// Shows the versions of a key.
+    pub(super) fn follow(&mut self, key: Key) {
+        self.show_mode(Mode::Key);
+        self.focus = Some(key);
+    }
+
+    /// Changes the mode, and closes what only another one can show.
+    pub(super) fn show_mode(&mut self, mode: Mode) {
+        if mode != self.mode {
+            self.pick.take_if(|pick| !matches!(pick, Pick::Node(_)));
+            (self.mode, self.eyes, self.why, self.is_typed) = (mode, None, None, false);
+            self.view =
+                self.view.map(|it| if it.mode(mode) == mode { it } else { Tab::of(mode)[0] });
+        }
+    }
+
+    /// Forgets what a new command outdates. Event IDs are valid in one run only.
+    pub(super) fn forget_command(&mut self) {
+        (self.why, self.is_typed) = (None, false);
     }
 
     /// Closes the card, or else the tool.
@@ -62,7 +88,8 @@ impl Selection {
         }
     }
 
-    pub(super) fn show_view(&mut self, view: LiveView) {
+    pub(super) fn show_view(&mut self, view: Tab) {
+        self.show_mode(view.mode(self.mode));
         (self.view, self.tool) = (Some(view), None);
     }
 

@@ -8,6 +8,7 @@ mod grades;
 mod next;
 mod open;
 mod pacing;
+mod scaling;
 mod seek;
 mod study;
 mod undo;
@@ -22,10 +23,10 @@ use crate::run::document::Document;
 use crate::run::playback::Playback;
 use crate::run::problems;
 use crate::run::results::Results;
-use crate::run::selection::Selection;
+use crate::run::selection::{Mode, Selection};
 pub use crate::run::study::{Reader, Study};
 pub use action::{Action, Way};
-pub use open::first_key;
+pub use open::{default_mode, first_key};
 use undo::History;
 
 /// The state of the page. Successive states share the parts that an action leaves unchanged, so a
@@ -77,6 +78,11 @@ impl Session {
             next.say(problems::run_ends(&next.document.run), true);
         }
         next
+    }
+
+    /// The mode of the stage.
+    pub fn mode(&self) -> Mode {
+        self.selection.mode
     }
 
     /// Whether traffic without a set end is running.

@@ -6,7 +6,9 @@ use std::rc::Rc;
 use dynamo_check::audit::Audit;
 use dynamo_check::audit::health::Health;
 use dynamo_core::Duration;
-use dynamo_sim::{Command, EventId, Moment, Run, Script, Time, script::MAX_TIME};
+use dynamo_scene::Pick;
+use dynamo_scene::overview::{Mode, Overview, Placement, Rumour};
+use dynamo_sim::{Command, EventId, Moment, Run, Script, Time, View, script::MAX_TIME};
 
 use crate::run::index::{LogRow, RunIndex};
 
@@ -25,6 +27,8 @@ pub struct SharedRun {
     run: Rc<RefCell<Run>>,
     index: Rc<RunIndex>,
     health: Rc<RefCell<Health>>,
+    /// Where the keys were when that was last asked.
+    placement: Rc<RefCell<Placement>>,
     /// The last two readings. The later one can be ahead of the playhead.
     saved: Rc<RefCell<Vec<Reading>>>,
 }
@@ -45,7 +49,7 @@ impl SharedRun {
     fn of(run: Run, index: RunIndex) -> Self {
         let health = Rc::new(RefCell::new(Health::new(&run.script().setup)));
         let (run, saved) = (Rc::new(RefCell::new(run)), Rc::default());
-        SharedRun { run, index: Rc::new(index), health, saved }
+        SharedRun { run, index: Rc::new(index), health, placement: Rc::default(), saved }
     }
 
     /// The same run with one more command.
@@ -114,6 +118,33 @@ impl SharedRun {
     /// The flags of all results so far.
     pub fn audit(&self) -> Ref<'_, Audit> {
         Ref::map(self.health(), Health::audit)
+    }
+
+    /// Where all keys are in a view of this run. Drop the borrow before asking again.
+    pub fn placement(&self, view: &View) -> Ref<'_, Placement> {
+        self.placement.borrow_mut().follow(self.get().trace(), &self.index.chronicle, view);
+        self.placement.borrow()
+    }
+
+    /// The subject of Gossip in a view of this run, given the selection.
+    pub fn rumour(&self, view: &View, pick: Option<&Pick>) -> Rumour {
+        let node = if let Some(Pick::Node(node)) = pick { Some(*node) } else { None };
+        Rumour::of(self.get().trace(), &self.index.chronicle, view, node)
+    }
+
+    /// Passes what a mode is drawn from to a function. One key needs only the view.
+    pub fn with_overview(
+        &self,
+        mode: Mode,
+        view: &View,
+        pick: Option<&Pick>,
+        with: &mut dyn FnMut(Option<Overview<'_>>),
+    ) {
+        match mode {
+            Mode::Key => with(None),
+            Mode::Keys => with(Some(Overview::Keys(&self.placement(view)))),
+            Mode::Gossip => with(Some(Overview::Gossip(&self.rumour(view, pick)))),
+        }
     }
 
     /// The log row of a record.

@@ -15,10 +15,12 @@ use crate::kit::sort::InOrder;
 use crate::run::flags;
 use crate::run::health::{Report, use_report};
 use crate::run::pair::{Beside, use_beside};
+use crate::run::selection::Mode;
 use crate::run::session::Session;
 use crate::run::shared::SharedRun;
 use crate::run::step_view::{StepView, use_step_view};
 pub use crate::run::store::Dispatch;
+use crate::run::tab::Tab;
 use crate::run::why::{Why, use_why};
 use crate::words;
 
@@ -35,6 +37,8 @@ pub struct Shown {
     pub view: Rc<View>,
     /// How many records that view includes.
     pub events: usize,
+    /// The mode of the stage.
+    pub mode: Mode,
     /// The key in focus: its versions have colours.
     pub focus: Option<Key>,
     /// The selection.
@@ -76,6 +80,7 @@ pub fn use_shown(session: &Session) -> Shown {
         run: run.clone(),
         view,
         events,
+        mode: session.mode(),
         focus: session.selection.focus.clone(),
         pick: session.selection.pick.clone(),
         eyes: session.selection.eyes,
@@ -100,6 +105,7 @@ impl PartialEq for Shown {
             && self.place == other.place
             && self.tree == other.tree
             && self.events == other.events
+            && self.mode == other.mode
             && self.focus == other.focus
             && self.pick == other.pick
             && self.eyes == other.eyes
@@ -119,6 +125,13 @@ pub fn same_why(one: Option<&Rc<Why>>, other: Option<&Rc<Why>>) -> bool {
 }
 
 impl Shown {
+    /// The view beside the stage: the chosen one, or else the first of the mode.
+    pub fn tab(&self, chosen: Option<Tab>) -> Tab {
+        let is_watched =
+            self.mode == Mode::Keys && self.report.as_ref().is_some_and(|it| !it.is_added);
+        chosen.unwrap_or(if is_watched { Tab::Traffic } else { Tab::of(self.mode)[0] })
+    }
+
     /// The zones, if there are several.
     pub fn zones(&self) -> Vec<Zone> {
         let mut zones: Vec<Zone> = Vec::new();

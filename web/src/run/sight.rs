@@ -4,13 +4,14 @@ use std::rc::Rc;
 
 use dynamo_core::{Key, NodeId};
 use dynamo_scene::layout::Size;
-use dynamo_scene::stage::{Drawing, Traffic, Trail};
+use dynamo_scene::stage::{Drawing, Trail};
 use dynamo_scene::{Item, LAYERS, Layer, Pick, Touch};
-use dynamo_sim::{Moment, View};
+use dynamo_sim::{EventId, Moment, View};
 
+use crate::run::selection::{Mode, Selection};
 use crate::run::session::Session;
 use crate::run::shared::SharedRun;
-use crate::run::{flags, health};
+use crate::run::{caption, flags};
 
 /// A view of the run, and how it is drawn.
 #[derive(Clone, Debug)]
@@ -25,8 +26,12 @@ pub struct Sight {
     pub is_animated: bool,
     /// Whether a workload passes too quickly for single messages to be followed.
     pub is_fast: bool,
+    /// The mode.
+    pub mode: Mode,
     /// The key in focus: its versions have letters.
     pub focus: Option<Key>,
+    /// Whether it has been typed since the last command.
+    pub is_typed: bool,
     /// The selection.
     pub pick: Option<Pick>,
     /// The node whose view is shown. Without one, the actual state is shown.
@@ -54,23 +59,42 @@ impl PartialEq for Sight {
 impl Sight {
     /// A session's run at a moment, with its selection.
     pub fn of(session: &Session, moment: Moment) -> Self {
-        let (run, selection) = (session.document.run.clone(), &session.selection);
+        Sight::at(&session.document.run, moment, &session.selection)
+    }
+
+    /// A run at a moment, with a selection.
+    pub fn at(run: &SharedRun, moment: Moment, selection: &Selection) -> Self {
         let view = Rc::new(run.get().view_at(moment));
+        Sight::new(run, view, run.events_at(moment), selection)
+    }
+
+    /// A view of a run that includes this many records, with a selection.
+    pub fn new(run: &SharedRun, view: Rc<View>, events: usize, selection: &Selection) -> Self {
         Sight {
-            events: run.events_at(moment),
-            run,
+            run: run.clone(),
             view,
+            events,
             is_animated: false,
             is_fast: false,
+            mode: selection.mode,
             focus: selection.focus.clone(),
+            is_typed: selection.is_typed,
             pick: selection.pick.clone(),
             eyes: selection.eyes,
         }
     }
 
-    /// Whether both have the same key in focus, selection and local view.
+    /// The caption below it.
+    pub fn caption(&self, held: Option<EventId>) -> Option<String> {
+        caption::text(&self.run, &self.view, self.mode, self.pick.as_ref(), held)
+    }
+
+    /// Whether both have the same mode, key in focus, selection and local view.
     pub fn has_selection_of(&self, other: &Sight) -> bool {
-        self.focus == other.focus && self.pick == other.pick && self.eyes == other.eyes
+        (self.mode, self.is_typed) == (other.mode, other.is_typed)
+            && self.focus == other.focus
+            && self.pick == other.pick
+            && self.eyes == other.eyes
     }
 
     /// Some layers. The trail is brought up to date if they need it.
@@ -81,9 +105,8 @@ impl Sight {
         wanted: [Layer; N],
     ) -> [Vec<Item>; N] {
         let (view, focus, pick) = (&*self.view, self.focus.as_ref(), self.pick.as_ref());
-        let has_tiles =
-            wanted.iter().any(|it| matches!(it, Layer::Nodes | Layer::Holds | Layer::Stops));
-        let summary = (has_tiles && focus.is_none()).then(|| health::summary(&self.run, view));
+        let has_tiles = self.mode == Mode::Key
+            && wanted.iter().any(|it| matches!(it, Layer::Nodes | Layer::Holds | Layer::Stops));
         let flags =
             if has_tiles { flags::of_clients(&self.run, view, self.events) } else { Vec::new() };
         if has_tiles {
@@ -91,17 +114,23 @@ impl Sight {
         }
         let drawing = Drawing {
             view,
-            size: frame.size,
+            size: Size { mode: self.mode, ..frame.size },
             eyes: self.eyes,
             focus,
             pick,
             trail: Some(trail),
             puts: self.run.index().puts(focus),
             flags: &flags,
-            traffic: Some(&Traffic { summary, is_fast: self.is_fast }),
+            overview: None,
+            is_fast: self.is_fast,
+            is_typed: self.is_typed,
             has_power: frame.has_power,
         };
-        drawing.layers(wanted)
+        let mut layers = wanted.map(|_| Vec::new());
+        self.run.with_overview(self.mode, view, pick, &mut |overview| {
+            layers = Drawing { overview, ..drawing }.layers(wanted);
+        });
+        layers
     }
 
     /// All shapes, from the back to the front.

@@ -4,20 +4,13 @@ use std::rc::Rc;
 
 use dynamo_core::Versioning;
 use dynamo_lab::health::variant::Variant;
-use dynamo_lessons::{Act, Lesson, LiveView};
+use dynamo_lessons::{Act, Lesson};
 use dynamo_sim::{Command, Script, Setup};
 use yew::prelude::*;
 
+use crate::run::selection::Mode;
 use crate::run::session::Session;
-
-/// A chart of the Charts tab.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Chart {
-    /// The keys that a join moves on the ring, and under modulo hashing.
-    Hashing,
-    /// The distribution of the latency.
-    Latency,
-}
+use crate::run::tab::Tab;
 
 /// A way to version a key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -48,8 +41,12 @@ impl Scheme {
 pub struct StepView {
     /// The step, if it has options.
     pub step: Option<usize>,
-    /// The chart that takes the place of the view.
-    pub chart: Option<Chart>,
+    /// Whether this step or an earlier one has a block.
+    pub has_block: bool,
+    /// The mode of the stage.
+    pub mode: Mode,
+    /// The view beside it.
+    pub tab: Option<Tab>,
     /// The clocks that are entered in the Versions view.
     pub clocks: Option<[String; 2]>,
     /// The scheme that the Versions view compares the run's own with.
@@ -71,11 +68,14 @@ impl StepView {
     pub fn of(lesson: &Lesson, step: usize) -> Self {
         let script = |line: String| format!("dynamo 1\n{line}\n").parse::<Script>().ok();
         let (mut it, mut is_large) = (StepView::default(), None);
-        for (name, value) in lesson.view_options_at(step) {
+        let (view, options, mut mode) = (lesson.view_at(step), lesson.view_options_at(step), None);
+        (it.tab, it.has_block) = (view.map(Tab::from), view.is_some() || !options.is_empty());
+        for (name, value) in options {
             it.step = Some(step);
             match (name.as_str(), value.as_str()) {
-                ("chart", "latency") => it.chart = Some(Chart::Latency),
-                ("chart", _) => it.chart = Some(Chart::Hashing),
+                ("mode", _) => mode = Mode::named(&value),
+                ("chart", "latency") => it.tab = Some(Tab::Traffic),
+                ("chart", _) => it.tab = Some(Tab::Load),
                 ("clocks", _) => {
                     it.clocks = value.split_once(" vs ").map(|(a, b)| [a.into(), b.into()]);
                 }
@@ -96,14 +96,18 @@ impl StepView {
                 _ => {}
             }
         }
-        // The ring shows none of these, so a step that selects one is about it.
-        let is_subject = matches!(lesson.view_at(step), Some(LiveView::Merkle | LiveView::Gossip))
-            || it.chart.is_some()
+        it.mode = mode.or(it.tab.map(|tab| tab.mode(Mode::Key))).unwrap_or_default();
+        // The stage says all that the list of Gossip does.
+        it.tab = it.tab.filter(|tab| {
+            tab.mode(it.mode) == it.mode && (*tab != Tab::Gossip || is_large == Some(false))
+        });
+        // The stage shows none of these, so a step that selects one is about it.
+        let is_subject = matches!(it.tab, Some(Tab::Merkle | Tab::Traffic))
             || it.clocks.is_some()
             || it.scheme.is_some();
         // Exercises are solved on the ring.
         let is_watched = lesson.steps.get(step).is_some_and(|it| !matches!(it.act, Act::Goal(_)));
-        it.takes_stage = is_watched && is_large.unwrap_or(is_subject);
+        it.takes_stage = is_watched && it.tab.is_some() && is_large.unwrap_or(is_subject);
         it
     }
 }
@@ -127,8 +131,9 @@ mod tests {
             ("replicas", false),
             ("versions", false),
             ("merkle", true),
-            ("gossip", true),
-            ("replicas\nchart hashing", true),
+            ("gossip", false),
+            ("replicas\nchart hashing", false),
+            ("replicas\nchart latency", true),
             ("versions\ncompare versions=clocks", true),
             ("versions\nlayout stage", true),
             ("merkle\nlayout side", false),

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use dynamo_core::wire;
 use dynamo_lessons::practice::Problem;
-use dynamo_lessons::{Act, Lesson, Step};
+use dynamo_lessons::{Act, Event, Lesson, Step};
 use dynamo_sim::{EventId, Moment, Run, Script, Setup, Time};
 
 use crate::run::shared::SharedRun;
@@ -66,9 +66,14 @@ impl Study {
         let shared = SharedRun::new(Run::new(lesson.script.clone()));
         let (mut count, mut last) = (0, shared.start());
         let run = shared.get();
-        let places = lesson.steps.iter().map(|step| match &step.act {
+        let places = lesson.steps.iter().enumerate().map(|(index, step)| match &step.act {
             Act::Until(event) => {
-                let id = event.first(run.trace(), count);
+                let mut id = event.first(run.trace(), count);
+                // All keys shows what a change has moved, which is complete only later.
+                let is_change = matches!(event, Event::Fact(it) if it.fact == "change-in-effect");
+                if is_change && lesson.view_options_at(index).iter().any(|it| it.1 == "keys") {
+                    id = id.and_then(|it| shared.index().chronicle.end_of_change(it)).or(id);
+                }
                 if let Some((id, record)) = id.and_then(|id| Some((id, run.trace().get(id)?))) {
                     (count, last) = (id.0 as usize + 1, record.moment.max(last));
                 }

@@ -1,16 +1,19 @@
 //! The suggested next step of free play. Following it shows one mechanism after the other:
 //!
 //! ```text
-//! put                                  replication
-//! crash a replica, put, restart        sloppy quorum, hinted handoff
-//! get, get, partition, put, put, get   a stale read
-//! heal, get, merge                     siblings and their merge
-//! wipe a replica, restart, get         read repair
-//! open an example                      anti-entropy
+//! 1  put                                  replication
+//!    crash replicas, put, put, restart    sloppy and strict quorum, hinted handoff
+//! 2  get, get, partition, put, put, get   a stale read
+//!    heal, get, merge                     siblings and their merge
+//! 3  wipe a replica, restart, get         read repair
+//!    open an example                      anti-entropy
+//! 4  see `suggestion/cluster.rs`          scaling
+//! 5                                       gossip
 //! ```
 //!
 //! It is a function of the run and the current moment, so it also fits after any detour.
 
+mod cluster;
 mod facts;
 
 use dynamo_core::{ClientId, Key, Knob, NodeId, RequestId, Strictness, Value};
@@ -19,8 +22,10 @@ use dynamo_sim::machine::MachineFault;
 use dynamo_sim::script::{ContextChoice, OperationCommand, OperationKind, Setting};
 use dynamo_sim::{Command, View};
 
+use crate::run::chapter::Chapter;
 use crate::run::cluster::is_running;
 use crate::run::famous::{Famous, MERKLE_REPAIR};
+use crate::run::presets::Preset;
 use crate::run::presets::partition::{self, CLIENTS};
 use crate::run::proposal;
 use crate::run::shared::SharedRun;
@@ -35,6 +40,8 @@ pub enum Mechanism {
     Replication,
     /// A put succeeds, and a fallback stores it for an unreachable replica.
     SloppyQuorum,
+    /// A put fails, because too few primary replicas are reachable and fallbacks do not count.
+    StrictQuorum,
     /// A hint updates a replica.
     HintedHandoff,
     /// A get misses the last acknowledged put.
@@ -58,6 +65,14 @@ pub enum Step {
     Resume,
     /// Opens an example and plays it.
     Open(Famous),
+    /// Performs a one-click action.
+    Preset(Preset),
+    /// Puts this many new keys.
+    AddKeys(u16),
+    /// Starts the next chapter.
+    Enter(Chapter),
+    /// Leads from the last chapter to the lessons.
+    End,
 }
 
 /// A suggested step.
@@ -71,21 +86,30 @@ pub struct Suggestion {
     pub mechanism: Option<Mechanism>,
     /// What it does.
     pub step: Step,
+    /// The chapter that it is part of.
+    pub chapter: Chapter,
 }
 
 impl Suggestion {
-    fn new(label: impl Into<String>, purpose: &'static str, command: Command) -> Self {
-        Suggestion { label: label.into(), purpose, mechanism: None, step: Step::Do(vec![command]) }
+    fn with(label: impl Into<String>, purpose: &'static str, step: Step) -> Self {
+        Suggestion {
+            label: label.into(),
+            purpose,
+            mechanism: None,
+            step,
+            chapter: Chapter::Handoff,
+        }
     }
 
-    fn resume(label: &str, purpose: &'static str) -> Self {
-        Suggestion { label: label.into(), purpose, mechanism: None, step: Step::Resume }
+    fn new(label: impl Into<String>, purpose: &'static str, command: Command) -> Self {
+        Suggestion::with(label, purpose, Step::Do(vec![command]))
     }
 
     fn showing(self, mechanism: Mechanism) -> Self {
         let purpose = match mechanism {
             Mechanism::Replication => "see replication",
             Mechanism::SloppyQuorum => "see the sloppy quorum",
+            Mechanism::StrictQuorum => "fallbacks do not count",
             Mechanism::HintedHandoff => "see hinted handoff",
             Mechanism::StaleRead => "see a stale read",
             Mechanism::Siblings => "see the siblings",
@@ -100,20 +124,55 @@ impl Suggestion {
 /// The step to take with a key at the moment of a view.
 pub fn suggest(run: &SharedRun, view: &View, key: &Key) -> Suggestion {
     let facts = Facts::new(run, view, key);
+    let is_example = run.get().script().title() == Some(MERKLE_REPAIR.title());
+    let chapter = match facts.first_chapter() {
+        _ if is_example => Chapter::Repair,
+        Chapter::Handoff if !facts.has_seen_handoff() => Chapter::Handoff,
+        Chapter::Handoff | Chapter::Conflicts if !facts.has_seen_conflict() => Chapter::Conflicts,
+        first => first.max(Chapter::Repair),
+    };
+    let scaling =
+        || Suggestion::with("scaling", "see all keys at once", Step::Enter(Chapter::Scaling));
+    let step = if is_example { scaling() } else { step(&facts) };
+    Suggestion { chapter, ..step }
+}
+
+fn step(facts: &Facts) -> Suggestion {
     if facts.has_later_commands() {
-        return Suggestion::resume("skip to your last action", "you have gone back in time");
+        return Suggestion::with(
+            "skip to your last action",
+            "you have gone back in time",
+            Step::Resume,
+        );
     }
     if facts.is_unsettled() {
-        return Suggestion::resume("let time pass", "the cluster is still reacting");
+        return Suggestion::with("let time pass", "the cluster is still reacting", Step::Resume);
     }
+    let first = facts.first_chapter();
     if facts.has_network_fault() {
-        return while_partitioned(&facts).unwrap_or_else(|| heal(&facts));
+        return while_partitioned(facts)
+            .filter(|_| first < Chapter::Scaling)
+            .unwrap_or_else(|| heal(facts));
     }
-    let scenes = [outage, divergence, crash, split, wipe];
-    scenes.into_iter().find_map(|scene| scene(&facts)).unwrap_or_else(|| {
-        let last = Suggestion::resume("find 1 stale key in 400", "");
-        Suggestion { step: Step::Open(MERKLE_REPAIR), ..last.showing(Mechanism::AntiEntropy) }
-    })
+    match first {
+        Chapter::Scaling => cluster::scaling(facts).unwrap_or_else(|| {
+            Suggestion::with(
+                "gossip",
+                "how do nodes learn of a change?",
+                Step::Enter(Chapter::Gossip),
+            )
+        }),
+        Chapter::Gossip => cluster::gossip(facts).unwrap_or_else(|| {
+            Suggestion::with("open the lessons", "you have seen all five chapters", Step::End)
+        }),
+        _ => [outage, divergence, crash, split, wipe]
+            .into_iter()
+            .find_map(|scene| scene(facts))
+            .unwrap_or_else(|| {
+                Suggestion::with("find 1 stale key in 400", "", Step::Open(MERKLE_REPAIR))
+                    .showing(Mechanism::AntiEntropy)
+            }),
+    }
 }
 
 fn request(facts: &Facts, client: ClientId, kind: OperationKind, needed: Option<u8>) -> Command {
@@ -205,7 +264,8 @@ fn while_partitioned(facts: &Facts) -> Option<Suggestion> {
         .then(|| get(facts, reader, "").showing(Mechanism::StaleRead))
 }
 
-/// A put leaves a hint for a replica that is down. Otherwise the nodes come back, fallbacks first.
+/// A put leaves hints for the replicas that are down, and fails under a strict quorum if it needed
+/// them. Otherwise the nodes come back, fallbacks first.
 fn outage(facts: &Facts) -> Option<Suggestion> {
     let down = facts.down();
     let is_fallback = |node: &&NodeId| !facts.primaries.contains(node);
@@ -213,12 +273,35 @@ fn outage(facts: &Facts) -> Option<Suggestion> {
         return Some(restart(facts, *node));
     }
     let node = *down.first()?;
-    let is_due = !facts.has_seen_handoff()
-        && facts.missed_hints().next().is_none()
-        && !facts.has_written_since_crash()
-        && facts.can_serve(C1)
-        && facts.uses_fallback(C1);
-    Some(if is_due { put(facts, C1, Some(Mechanism::SloppyQuorum)) } else { restart(facts, node) })
+    let is_new = facts.is_handoff_due() && facts.can_serve(C1) && facts.uses_fallback(C1);
+    if is_new && facts.missed_hints().next().is_none() && !facts.has_written_since_crash() {
+        return Some(put(facts, C1, Some(Mechanism::SloppyQuorum)));
+    }
+    if is_new && facts.would_refuse_strict_put(C1) && facts.is_informed(C1) {
+        let mut command = write(facts, C1, Some(proposal::value(facts.view, facts.key, C1)));
+        if let Command::Operation(it) = &mut command {
+            it.strictness = Some(Strictness::Strict);
+        }
+        return Some(
+            Suggestion::new("put with a strict quorum", "", command)
+                .showing(Mechanism::StrictQuorum),
+        );
+    }
+    if down.len() == 1 || down.iter().any(|it| facts.view.nodes.get(it).is_none_or(|it| it.is_up()))
+    {
+        return Some(restart(facts, node));
+    }
+    let all = Step::Do(down.iter().copied().map(Command::Restart).collect());
+    let step = Suggestion::with(format!("restart {}", names(facts, &down)), "bring them back", all);
+    Some(recover(facts, step, &|holder, _| is_running(facts.view, holder)))
+}
+
+fn names(facts: &Facts, nodes: &[NodeId]) -> String {
+    match nodes {
+        [only] => facts.view.name(*only),
+        [one, other] => format!("{} and {}", facts.view.name(*one), facts.view.name(*other)),
+        _ => format!("{} replicas", nodes.len()),
+    }
 }
 
 /// With all nodes reachable, brings the replicas to one version.
@@ -258,23 +341,30 @@ fn sloppy_quorum(facts: &Facts) -> Option<Suggestion> {
         .then(|| Suggestion::new("turn on the sloppy quorum", "so that fallbacks count", sloppy))
 }
 
+/// So many replicas crash that a put needs a fallback, if the cluster can still serve it then.
 fn crash(facts: &Facts) -> Option<Suggestion> {
-    let (view, node) = (facts.view, *facts.primaries.last()?);
-    let has_fallback = view.ring.members().len() > facts.primaries.len();
-    if facts.has_seen_handoff() || !has_fallback || !view.settings.config.hinted_handoff {
+    let (view, n) = (facts.view, facts.primaries.len());
+    let has_fallback = view.ring.members().len() > n;
+    if !facts.is_handoff_due() || !has_fallback || !view.settings.config.hinted_handoff {
         return None;
     }
     let walk = partition::Walk::of(view, facts.key);
-    let is_possible = walk.has_quorum(facts.quorum(), &|it| it != node)
-        && walk.responses(&|it| it != node)[1] > 0;
-    let label = format!("crash {}", view.name(node));
-    let crash = Suggestion::new(label, "can clients still write?", Command::Crash(node));
-    sloppy_quorum(facts).or(is_possible.then_some(crash))
+    let is_possible = |down: &&[NodeId]| {
+        let is_up = |it| !down.contains(&it);
+        walk.has_quorum(facts.quorum(), &is_up) && walk.responses(&is_up)[1] > 0
+    };
+    // One replica stays up to coordinate, unless there is only one.
+    let kept = [usize::from(view.settings.quorum.w()).max(2) - 1, n - 1].map(|it| it.min(n - 1));
+    let crash = kept.map(|it| &facts.primaries[it..]).into_iter().find(is_possible).map(|down| {
+        let step = Step::Do(down.iter().copied().map(Command::Crash).collect());
+        Suggestion::with(format!("crash {}", names(facts, down)), "can clients still write?", step)
+    });
+    sloppy_quorum(facts).or(crash)
 }
 
 /// Both clients read the same version, and the network splits between them.
 fn split(facts: &Facts) -> Option<Suggestion> {
-    if facts.has_seen_conflict() {
+    if facts.has_seen_conflict() || facts.first_chapter() > Chapter::Conflicts {
         return None;
     }
     let cut = partition::cut(facts.view, facts.key).ok()?;

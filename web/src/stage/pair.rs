@@ -16,7 +16,6 @@ use crate::run::session::Action;
 use crate::run::shown::Shown;
 use crate::run::shown::{Side, sides};
 use crate::run::store::use_dispatch;
-use crate::stage::notes::has_keys;
 use crate::stage::{Sight, Stage};
 
 /// The props of [`Rings`].
@@ -75,19 +74,10 @@ pub fn Rings(props: &RingsProps) -> Html {
         let onclick = Callback::from(move |_: MouseEvent| here());
         let why = shown.why.clone().filter(|_| is_shown).map(|why| (why, shown.run.clone()));
         let differences = beside.differences.clone();
-        let (focus, pick, eyes) = (shown.focus.clone(), shown.pick.clone(), shown.eyes);
         let (run, events) = if is_shown { (&shown.run, shown.events) } else { beside.run() };
-        let sight = Sight {
-            run: run.clone(),
-            view,
-            events,
-            is_animated,
-            is_fast: is_animated && session.is_fast(),
-            focus,
-            pick,
-            eyes,
-        };
-        let has_keys = index == 0 && has_keys(&shown.run, shown.focus.as_ref());
+        let is_fast = is_animated && session.is_fast();
+        let sight =
+            Sight { is_animated, is_fast, ..Sight::new(run, view, events, &session.selection) };
         html! {
             <div key={index} class={classes!("twin-side", is_shown.then_some("is-shown"))}>
                 if is_variant {
@@ -98,7 +88,7 @@ pub fn Rings(props: &RingsProps) -> Html {
                     </button>
                 }
                 <div class="twin-ring">
-                    <Stage {sight} {why} {differences} {has_keys} {name} cutting={*cutting && is_shown} on_cutting={on_cutting.clone()} {on_pick} {on_command} />
+                    <Stage {sight} {why} {differences} {name} cutting={*cutting && is_shown} on_cutting={on_cutting.clone()} {on_pick} {on_command} />
                 </div>
             </div>
         }

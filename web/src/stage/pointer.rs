@@ -7,6 +7,7 @@ use dynamo_scene::{Pick, Touch};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, MouseEvent, PointerEvent};
 
+use crate::run::selection::Mode;
 use crate::run::sight::{Frame, Sight};
 
 /// In a crowd of messages, a press selects the nearest one within this distance; in units of the
@@ -54,6 +55,7 @@ impl Press {
         let (place, item) = (place_in(&field?, frame.size, event), item_at(event));
         let touch = match &item {
             Some(item) => sight.touch(frame, item),
+            None if sight.mode != Mode::Key => None,
             None => in_crowd_at(&sight.view, frame.size, place, REACH).map(Touch::Pick),
         };
         let is_on = |prefix| item.as_ref().is_some_and(|it| it.starts_with(prefix));

@@ -4,6 +4,7 @@ use dynamo_lab::health::variant::Variant;
 use dynamo_sim::{Moment, Time};
 use dynamo_web::run::health::Report;
 use dynamo_web::run::presets::Preset;
+use dynamo_web::run::selection::Mode;
 use dynamo_web::run::session::{Action, Session};
 use dynamo_web::run::shared::SharedRun;
 
@@ -30,7 +31,7 @@ fn report(session: &Session) -> std::rc::Rc<Report> {
 fn traffic_plays_in_real_time_and_no_action_stops_it() {
     let mut session = watched(switched_on(), 12);
     assert_eq!(session.playback.playhead.time, Time(12_000_000));
-    assert_eq!(session.selection.focus, None, "cards summarize all keys");
+    assert_eq!(session.mode(), Mode::Keys);
     let actions = [
         Action::Preset(Preset::CrashReplica),
         Action::Preset(Preset::Partition),
@@ -97,10 +98,10 @@ fn the_same_run_with_a_strict_quorum_gets_the_same_traffic_and_faults() {
     let failure = other.total.examples[1].expect("a failed request");
     let asking = session.reduce(both.why(1, failure));
     assert!(asking.text().starts_with(&session.document.tree.trunk().to_string()));
-    assert!(asking.document.shown_variant().is_some() && asking.selection.focus.is_some());
+    assert!(asking.document.shown_variant().is_some() && asking.mode() == Mode::Key);
     let back = asking.reduce(Action::Close);
     assert!(back.document.run.is_same_run(&session.document.run) && back.playback.playing);
-    assert_eq!((back.playback.playhead, &back.selection.focus), (session.playback.playhead, &None));
+    assert_eq!((back.playback.playhead, back.mode()), (session.playback.playhead, Mode::Keys));
 
     // A command during the explanation goes to both runs, and the script keeps its setting.
     let healed = act(&asking, "heal");

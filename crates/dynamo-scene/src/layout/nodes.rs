@@ -4,6 +4,9 @@
 //! that, all nodes move inside, keep their order and point to their tokens: shifted along the ring,
 //! a node could appear on the wrong side of a key. With virtual nodes they are always inside.
 //!
+//! All keys keeps the outside of the ring for its spokes, so its nodes are always inside. Gossip does
+//! not depend on tokens, so its nodes are evenly spaced on the ring.
+//!
 //! Each node gets a sector of its own, so a straight line from the centre separates any two.
 
 use alloc::vec::Vec;
@@ -16,6 +19,7 @@ use dynamo_sim::View;
 use super::detail::Detail;
 use super::{BAND, CENTRE, MARGIN, Size, angle_of, spread_around};
 use crate::network;
+use crate::overview::Mode;
 use crate::shape::Point;
 
 /// The least distance between two nodes that show more than a name.
@@ -65,11 +69,24 @@ pub(super) struct Seat {
 pub(super) fn place(view: &View, size: Size) -> Nodes {
     use Detail::{Large, Letters, Mini, Name, Number, Small};
     let has_tokens = has_single_tokens(&view.ring);
-    let wanted = if has_tokens { by_token(view) } else { evenly(view) };
+    let mut wanted = if has_tokens { by_token(view) } else { evenly(view) };
     let inside = if has_tokens { Form::Pointing } else { Form::Virtual };
+    let forms = match size.mode {
+        Mode::Key if has_tokens => &[Form::OnRing, inside][..],
+        Mode::Key | Mode::Keys => &[inside],
+        Mode::Gossip => &[Form::OnRing],
+    };
+    let inside = forms[forms.len() - 1];
+    if size.mode == Mode::Gossip {
+        let (count, skipped) = (wanted.len() as f64, f64::from(wanted[0].0 > 0.0));
+        for (index, seat) in wanted.iter_mut().enumerate() {
+            seat.0 = TAU * (index as f64 + skipped) / count;
+        }
+    }
     // Values matter more than a seat on the ring, and that matters more than large type.
-    for details in [&[Large, Small][..], &[Letters], &[Mini], &[Name], &[Number]] {
-        for form in [Form::OnRing, inside].into_iter().skip(usize::from(!has_tokens)) {
+    let levels = [&[Large, Small][..], &[Letters], &[Mini], &[Name], &[Number]];
+    for details in levels.into_iter().skip(usize::from(size.mode != Mode::Key)) {
+        for &form in forms {
             let mut attempts = details.iter().map(|detail| attempt(&wanted, size, *detail, form));
             if let Some((nodes, _)) = attempts.find(|(_, fits)| *fits) {
                 return nodes;
@@ -90,6 +107,9 @@ pub(super) fn place(view: &View, size: Size) -> Nodes {
 fn attempt(wanted: &[(f64, NodeId)], size: Size, detail: Detail, form: Form) -> (Nodes, bool) {
     let is_small = size.width.min(size.height) < 460.0;
     let (half, rim) = match (form, is_small) {
+        _ if size.mode == Mode::Keys => {
+            (if is_small { 4.5 } else { 7.0 }, (size.width.min(size.height) * 0.135).min(72.0))
+        }
         (Form::Virtual, true) => (9.0, 29.0),
         (Form::Virtual, false) => (12.0, 36.0),
         (_, true) => (3.0, RIM),
@@ -100,20 +120,29 @@ fn attempt(wanted: &[(f64, NodeId)], size: Size, detail: Detail, form: Form) -> 
     let (centre, band) = ring(size, detail, on_ring, rim);
     let orbit = match form {
         Form::OnRing => band,
+        _ if size.mode == Mode::Keys => {
+            band - half - if is_small { 1.0 } else { 10.0 } - detail.reach()
+        }
         Form::Pointing => band - 16.0 - detail.reach(),
         Form::Virtual => band - half - 3.0 - detail.reach(),
     }
     .max(1.0);
     let reach = detail.reach() + if detail.has_body() { GAP / 2.0 } else { 0.5 };
     let sector = 2.0 * libm::asin((reach / orbit).min(1.0));
-    let angles = spread_around(&tokens, sector);
+    // An arrow between two neighbours needs room, too.
+    let roomy = (1.35 * sector).min(TAU / tokens.len() as f64).max(sector);
+    let angles = spread_around(&tokens, if size.mode == Mode::Keys { roomy } else { sector });
     let is_near = |(angle, token): (&f64, &f64)| {
         (angle - token).abs() * band <= SHIFT.min(detail.reach() / 3.0)
     };
     let seat = |(&(token, node), angle): (_, &f64)| Seat { node, token, angle: *angle, orbit };
     let seats: Vec<Seat> = wanted.iter().zip(&angles).map(seat).collect();
     // The inside of the ring has to stay free for messages.
-    let least = if detail == Detail::Large && form == Form::OnRing { 2.25 } else { 1.7 };
+    let least = match size.mode {
+        Mode::Key if detail == Detail::Large && form == Form::OnRing => 2.25,
+        Mode::Key => 1.7,
+        Mode::Keys | Mode::Gossip => 2.2,
+    };
     let is_shown = |angle: &f64| {
         let at = super::around(centre, *angle, orbit);
         size.area().holds(&super::Area::new(at, detail.size()))
@@ -139,6 +168,7 @@ fn ring(size: Size, detail: Detail, angles: &[f64], rim: f64) -> (Point, f64) {
     // Clients show values even where the nodes cannot.
     let has_room = size.width.min(size.height) >= 340.0 && size.width.max(size.height) >= 400.0;
     let client = if has_room { detail.min(Detail::Small).size() } else { (width, height) };
+    let client = if size.mode == Mode::Key { client } else { (0.0, 0.0) };
     let mut radius = (size.width.min(size.height) / 2.0 - rim).max(16.0);
     loop {
         let (above, below) = (extent(radius, up, height), extent(radius, down, height));

@@ -14,6 +14,7 @@ pub(crate) use super::nodes::Form;
 use super::regions::{self, Region};
 use super::{Size, Spot, Way, arc, around, bearing, clients, nodes, way};
 use crate::network::Sides;
+use crate::overview::Mode;
 use crate::shape::Point;
 
 /// With more messages in flight than this, their ways do not go around nodes.
@@ -59,9 +60,13 @@ impl Plan {
             clients: Map::new(),
             sides: Sides::of(view),
             regions: Vec::new(),
-            is_routed: detail.has_body() && view.flights.len() <= MOST_ROUTED,
+            // The arrows of the other modes must not bend with the number of messages.
+            is_routed: detail.has_body()
+                && (size.mode != Mode::Key || view.flights.len() <= MOST_ROUTED),
         };
-        plan.clients = clients::place(view, &plan);
+        if size.mode == Mode::Key {
+            plan.clients = clients::place(view, &plan);
+        }
         plan.regions = regions::place(view, &plan);
         plan
     }
@@ -80,7 +85,8 @@ impl Plan {
 
     /// The radius of the focused key's walk. Coloured ranges leave no room for it on the ring.
     pub fn walk(&self) -> f64 {
-        if self.form == Form::Virtual { self.band + self.rim - 9.0 } else { self.band }
+        let is_outside = self.form == Form::Virtual && self.size.mode == Mode::Key;
+        if is_outside { self.band + self.rim - 9.0 } else { self.band }
     }
 
     /// The most room that each node can take.
@@ -107,8 +113,9 @@ impl Plan {
     /// The way of a message. It goes around other nodes, which it would otherwise seem to visit.
     pub fn way(&self, from: Endpoint, to: Endpoint) -> Option<Way> {
         let (start, end) = (self.port(from)?, self.port(to)?);
-        let mut ways =
-            way::bends(from, to).filter_map(|it| Way::between(start, end, self.centre, it));
+        let straight = (self.size.mode != Mode::Key).then_some(way::STRAIGHT);
+        let bends = straight.into_iter().chain(way::bends(from, to));
+        let mut ways = bends.filter_map(|it| Way::between(start, end, self.centre, it));
         if !self.is_routed {
             return ways.next();
         }

@@ -16,6 +16,8 @@ const CLEAR: f64 = 12.0;
 /// How strongly a way bends toward the centre of the ring, and how far to its right.
 pub(super) type Bend = (f64, f64);
 
+pub(super) const STRAIGHT: Bend = (0.0, 0.0);
+
 /// The bends of a way, in order of preference. The last two avoid a node on the line to the centre.
 pub(super) fn bends(from: Endpoint, to: Endpoint) -> impl Iterator<Item = Bend> {
     let pulls = match (from, to) {
@@ -46,9 +48,14 @@ impl Way {
         let middle = mix(from.at, to.at, 0.5);
         let pull = pull.min((length + 20.0) / middle.distance(centre).max(1.0));
         let control = mix(middle, centre, pull).shifted(-y * side, x * side);
+        let clear = if side == 0.0 { 3.0 } else { CLEAR };
         let hidden = |end: Area| {
-            let reach = end.reach(control.x - end.at.x, control.y - end.at.y) + CLEAR;
-            (reach / (2.0 * end.at.distance(control)).max(1.0)).min(0.42)
+            let reach = end.reach(control.x - end.at.x, control.y - end.at.y) + clear;
+            (reach / (2.0 * end.at.distance(control)).max(1.0)).min(if side == 0.0 {
+                0.49
+            } else {
+                0.42
+            })
         };
         Some(Way { points: [from.at, control, to.at], span: (hidden(from), 1.0 - hidden(to)) })
     }

@@ -4,19 +4,22 @@
 use alloc::format;
 use alloc::vec::Vec;
 
-use dynamo_core::Endpoint;
+use dynamo_core::{Endpoint, Key};
 use dynamo_words as say;
 
+use super::arrows::Arrow;
 use super::quorum::Quorum;
 use super::room::{Room, beside, edges, inward};
 use super::scene::Scene;
+use super::spokes::Spokes;
 use super::text::{SMALLEST, text_width};
 use super::tile::Tile;
 use super::trail::Trail;
-use super::{clients, keys, labels, nodes, paths};
+use super::{all_keys, clients, gossip, keys, labels, nodes, paths};
 use crate::layout::area::Area;
 use crate::layout::detail::Detail;
 use crate::layout::spread_around;
+use crate::overview::Overview;
 use crate::pick::Pick;
 use crate::shape::{Item, Point, Shape};
 
@@ -33,11 +36,31 @@ pub(super) struct Board {
     pub heal: Option<(&'static str, Area)>,
     /// The area of the focused key's label, or else of its marker.
     pub key: Area,
+    /// The labels of the other keys.
+    pub other_keys: Vec<(Key, Area)>,
+    arrows: Vec<Arrow>,
     labels: Vec<Item>,
 }
 
 impl Board {
+    fn new(tiles: Vec<Tile>) -> Self {
+        let (enlarged, other_keys, arrows, labels) = Default::default();
+        Board {
+            tiles,
+            enlarged,
+            quorum: None,
+            heal: None,
+            key: Area::default(),
+            other_keys,
+            arrows,
+            labels,
+        }
+    }
+
     pub fn of(scene: &Scene<'_>, trail: &Trail) -> Self {
+        if let Some(overview) = scene.overview {
+            return Board::of_overview(scene, overview);
+        }
         let (plan, quorum) = (scene.plan, Quorum::of(scene.view, trail));
         let coordinator = match quorum.as_ref().map(|it| it.at) {
             Some(Endpoint::Node(node)) => Some(node),
@@ -55,14 +78,7 @@ impl Board {
             tiles.push(tile);
         }
         let mut room = Room::new(plan, tiles.iter().map(|it| it.area).collect());
-        let mut board = Board {
-            tiles,
-            enlarged: Vec::new(),
-            quorum: None,
-            heal: None,
-            key: Area::default(),
-            labels: Vec::new(),
-        };
+        let mut board = Board::new(tiles);
         let marker = keys::paint_marker(scene, &mut room, &mut board.labels);
         for at in paths::losses(scene, trail).into_iter().filter(|_| plan.detail.has_body()) {
             room.reserve(Area::new(at, (12.0, 12.0)));
@@ -72,12 +88,41 @@ impl Board {
             board.enlarge(scene, coordinator, &mut room);
         }
         board.quorum = quorum.and_then(|it| board.place_quorum(scene, it, &mut room));
-        board.key =
-            keys::paint_labels(scene, marker.at, &mut room, &mut board.labels).unwrap_or(marker);
+        board.other_keys = keys::paint_labels(scene, marker.at, &mut room, &mut board.labels);
+        let focused = board.other_keys.iter().position(|it| scene.focus == Some(&it.0));
+        board.key = focused.map_or(marker, |it| board.other_keys.remove(it).1);
         labels::paint(scene, trail, &mut room, &mut board.labels);
-        if plan.detail.has_body() && board.tiles.iter().any(|it| it.content.bar.is_some()) {
-            labels::paint_bar_key(scene, &mut room, &mut board.labels);
+        board
+    }
+
+    fn of_overview(scene: &Scene<'_>, overview: Overview<'_>) -> Self {
+        let (plan, mut tiles) = (scene.plan, Vec::new());
+        for (node, state) in &scene.view.nodes {
+            let content = match overview {
+                Overview::Keys(placement) => all_keys::content(scene, placement, *node, state),
+                Overview::Gossip(rumour) => gossip::content(scene, rumour, *node, state),
+            };
+            tiles.push(Tile::new(content, plan.detail, plan.nodes[node].at));
         }
+        let mut room = Room::new(plan, tiles.iter().map(|it| it.area).collect());
+        let mut board = Board::new(tiles);
+        board.heal = heal(scene, &mut room);
+        let labels = &mut board.labels;
+        match overview {
+            Overview::Keys(placement) => {
+                let spokes = Spokes::of(scene, placement);
+                board.arrows = all_keys::arrows(scene, placement);
+                spokes.reserve(plan, &mut room);
+                spokes.paint_names(scene, &mut room, labels);
+                all_keys::paint_notes(scene, placement, &spokes, &mut room, labels);
+            }
+            Overview::Gossip(rumour) => {
+                board.arrows = gossip::arrows(scene, rumour);
+                gossip::paint_count(scene, rumour, &board.arrows, &mut room, labels);
+            }
+        }
+        board.arrows.iter().for_each(|it| it.paint_label(plan, &mut room, labels));
+        labels::paint(scene, &Trail::default(), &mut room, labels);
         board
     }
 
@@ -139,8 +184,9 @@ impl Board {
         Some((quorum, area))
     }
 
-    /// Draws the frames and the names of the nodes.
-    pub fn paint_nodes(&self, items: &mut Vec<Item>) {
+    /// Draws the arrows, and the frames and the names of the nodes.
+    pub fn paint_nodes(&self, scene: &Scene<'_>, items: &mut Vec<Item>) {
+        self.arrows.iter().for_each(|it| it.paint(scene.plan, items));
         for (from, tile) in &self.enlarged {
             let line = Shape::Line { from: *from, to: tile.area.at };
             items.push(Item::new(format!("{}.tether", tile.content.id), "tether strong", line));

@@ -19,16 +19,13 @@ use crate::words::{self, Tone, shortened};
 pub(super) fn content(scene: &Scene<'_>, client: ClientId) -> Content {
     let mut tile =
         Content::new(format!("client.{client}"), Pick::Client(client), client.to_string());
-    let last = scene.view.requests.last_of(client).filter(|_| scene.summary.is_none());
+    let last = scene.view.requests.last_of(client);
     let flag = last.and_then(|(id, _)| scene.flag(id));
     // In a crowd, results would only flicker.
     let last =
         last.filter(|_| flag.is_some() || scene.is_picked(&tile.pick) || !is_crowd(scene.view));
     let mut tone = "new";
-    if let Some((class, counts)) = scene.summary.and_then(|it| it.results(client)) {
-        tile.roles.push(Note::new("action", "role", say::traffic::LAST_SECOND).or("last 1 s"));
-        (tone, tile.notes) = (class, counts);
-    } else if let Some((_, request)) = last {
+    if let Some((_, request)) = last {
         tone = request.ended.as_ref().map_or("waits", |(_, ended, _)| words::tone(ended).class());
         describe(scene, request, &mut tile);
     } else {

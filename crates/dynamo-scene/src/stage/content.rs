@@ -83,8 +83,10 @@ pub(super) struct Content {
     pub groups: Vec<Group>,
     /// An empty place for a version, and what is written in it.
     pub slot: Option<&'static str>,
-    /// Its current keys, stale keys and hints.
-    pub bar: Option<[u32; 3]>,
+    /// Whether it is a card, with only its name and its first note.
+    pub is_card: bool,
+    /// All that a card would say, for screen readers.
+    pub summary: String,
     pub notes: Vec<Note>,
     pub has_power: bool,
 }
@@ -101,7 +103,8 @@ impl Content {
             roles: Vec::new(),
             groups: Vec::new(),
             slot: None,
-            bar: None,
+            is_card: false,
+            summary: String::new(),
             notes: Vec::new(),
             has_power: false,
         }

@@ -5,15 +5,14 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use dynamo_core::Key;
+use dynamo_core::{Key, Position};
 use dynamo_sim::View;
 use dynamo_words as say;
 
-use super::changes::Moves;
 use super::ring::tokens;
 use super::room::{Room, inward, touching};
 use super::scene::Scene;
-use super::text::{SMALLEST, centred, fitted, text_width};
+use super::text::{REGULAR, SMALLEST, centred, fitted, text_width};
 use crate::layout::area::Area;
 use crate::layout::detail::Detail;
 use crate::layout::plan::{Form, Plan};
@@ -43,17 +42,16 @@ fn dot(plan: &Plan, angle: f64) -> Point {
 }
 
 /// Draws the keys that are not in focus.
-pub(super) fn paint_dots(scene: &Scene<'_>, moves: Option<&Moves<'_>>, items: &mut Vec<Item>) {
+pub(super) fn paint_dots(scene: &Scene<'_>, items: &mut Vec<Item>) {
     for key in drawn(scene.view).filter(|key| scene.focus != Some(key)) {
         let position = scene.view.ring.position(key);
         let at = dot(scene.plan, angle_of(position));
         let name = with_position(scene.view, key, shortened(key.as_str(), 40));
-        let (class, radius, title) = match moves.is_some_and(|it| it.includes(position)) {
-            true => ("key-mark other moved", 4.5, say::ring_label::moved_key(name)),
-            false => ("key-mark other", 3.0, say::ring_label::other_key(name)),
-        };
+        let is_named = scene.view.minted.len() <= LABELLED || scene.view.ring.is_key_placed(key);
+        let (class, radius) =
+            if is_named { ("key-mark named", 4.5) } else { ("key-mark other", 3.0) };
         let item = Item::new(format!("key.dot.{key}"), class, Shape::Circle { at, radius });
-        items.push(item.titled(title).picking(Pick::Key(key.clone())));
+        items.push(item.titled(say::ring_label::other_key(name)).picking(Pick::Key(key.clone())));
     }
 }
 
@@ -62,6 +60,21 @@ fn with_position(view: &View, key: &Key, name: String) -> String {
         Some(number) => say::ring_label::at(name, tokens::short(number)),
         None => name,
     }
+}
+
+/// How a key gets its position, in two lines.
+pub(super) fn hash_lines(view: &View, key: &Key) -> [String; 2] {
+    let (position, name) = (view.ring.position(key), fitted(key.as_str(), SMALLEST, 70.0));
+    let percent = format!("{}% round the ring", ((position.0 >> 112) * 100) >> 16);
+    match view.ring.is_key_placed(key) {
+        true => [with_position(view, key, name), percent],
+        false => [format!("MD5({name}) = {}…", hash(key)), percent],
+    }
+}
+
+/// The first digits of a key's hash.
+fn hash(key: &Key) -> String {
+    format!("{:04x}", Position::of(key).0 >> 112)
 }
 
 /// Draws the focused key's marker, which points clockwise, and returns its area. If a tile covers
@@ -105,18 +118,19 @@ pub(super) fn paint_marker(scene: &Scene<'_>, room: &mut Room<'_>, items: &mut V
     area
 }
 
-/// Labels the focused key and the keys whose positions the script has chosen. Returns the area of
-/// the first label.
+/// Labels the focused key with its hash, and the other keys while they are few. Returns the area of
+/// each label.
 pub(super) fn paint_labels(
     scene: &Scene<'_>,
     marker: Point,
     room: &mut Room<'_>,
     items: &mut Vec<Item>,
-) -> Option<Area> {
+) -> Vec<(Key, Area)> {
     let (ring, plan) = (&scene.view.ring, scene.plan);
-    let placed = ring.layout().keys.iter().map(|(key, _)| key);
-    let others = placed.filter(|key| scene.focus != Some(key)).take(LABELLED);
-    let mut focused = None;
+    let is_named = |key: &&Key| scene.view.minted.len() <= LABELLED || ring.is_key_placed(key);
+    let others =
+        drawn(scene.view).filter(|key| scene.focus != Some(key)).filter(is_named).take(LABELLED);
+    let mut areas = Vec::new();
     for key in scene.focus.into_iter().chain(others) {
         let is_focus = scene.focus == Some(key);
         let at = if is_focus { marker } else { dot(plan, angle_of(ring.position(key))) };
@@ -126,7 +140,11 @@ pub(super) fn paint_labels(
         if is_focus && plan.band > 190.0 {
             text = format!("key: {text}");
         }
-        let size = (text_width(&text, font), font + 3.0);
+        let has_hash = is_focus && plan.band > 110.0 && !ring.is_key_placed(key);
+        let hash = has_hash.then(|| format!("MD5 {}…", hash(key)));
+        let below = if has_hash { 14.0 } else { 0.0 };
+        let width = hash.as_ref().map_or(0.0, |it| text_width(it, SMALLEST * REGULAR));
+        let size = (text_width(&text, font).max(width), font + 3.0 + below);
         let near = |radius: f64, side: f64| {
             [0.0, -0.06, 0.06, -0.14, 0.14, -0.24, 0.24]
                 .map(|it| touching(plan, angle + it, radius, side, size))
@@ -142,14 +160,18 @@ pub(super) fn paint_labels(
         };
         let (id, class) = match is_focus {
             true => ("key.name".into(), format!("key-name{}", scene.mark(&Pick::Key(key.clone())))),
-            false => (format!("key.label.{key}"), String::from("note plain")),
+            false => (format!("key.label.{key}"), String::from("key-name other")),
         };
-        if area.distance(at) > 40.0 {
+        if area.distance(at) > if is_focus { 40.0 } else { 22.0 } {
             let line = Shape::Line { from: at, to: area.nearest(at) };
             items.insert(0, Item::new(format!("tether.{id}"), "tether", line));
         }
-        items.push(Item::new(id, class, centred(area.at, text, font)));
-        focused = focused.or(is_focus.then_some(area));
+        items.push(Item::new(id, class, centred(area.at.shifted(0.0, -below / 2.0), text, font)));
+        let second = area.at.shifted(0.0, font / 2.0 + 2.0);
+        items.extend(
+            hash.map(|it| Item::new("key.hash", "note plain", centred(second, it, SMALLEST))),
+        );
+        areas.push((key.clone(), area));
     }
-    focused
+    areas
 }

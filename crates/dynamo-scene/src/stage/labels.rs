@@ -4,19 +4,19 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
+use dynamo_core::{Ring, Strategy};
 use dynamo_words as say;
 
 use super::belief::Difference;
-use super::changes::Moves;
 use super::room::{Room, beside, edges, inward, touching};
 use super::scene::Scene;
-use super::text::{REGULAR, SMALLEST, centred, starting, text_width};
+use super::text::{REGULAR, SMALLEST, centred, text_width};
 use super::trail::Trail;
 use super::{paths, walk, zones};
 use crate::layout::area::Area;
 use crate::layout::detail::Detail;
 use crate::layout::plan::Form;
-use crate::shape::{Item, Point};
+use crate::shape::Item;
 
 fn size(text: &str, class: &str) -> (f64, f64) {
     (text_width(text, SMALLEST * if class == "note plain" { REGULAR } else { 1.0 }), 15.0)
@@ -81,18 +81,10 @@ pub(super) fn paint(scene: &Scene<'_>, trail: &Trail, room: &mut Room<'_>, items
     }
 }
 
-/// Says what the colours of the nodes' bars mean.
-pub(super) fn paint_bar_key(scene: &Scene<'_>, room: &mut Room<'_>, items: &mut Vec<Item>) {
-    let rows = [("current", "current keys"), ("stale", "stale keys"), ("hints", "hints")];
-    let places = edges(scene.plan, (size(rows[0].1, "note plain").0 + 14.0, 46.0));
-    let Some(area) = room.take_clear(places) else { return };
-    for (index, (class, text)) in rows.into_iter().enumerate() {
-        let at = Point::new(area.left() + 5.0, area.top() + 8.0 + 15.0 * index as f64);
-        let swatch = Area::new(at, (9.0, 9.0)).shape(2.0);
-        items.push(Item::new(format!("bars.{class}"), format!("keys-bar {class}"), swatch));
-        let name = starting(at.shifted(9.0, 0.0), text.into(), SMALLEST);
-        items.push(Item::new(format!("bars.{class}.name"), "note plain", name));
-    }
+/// Whether nodes have different weights, and so few tokens that chance decides their shares.
+fn has_too_few_tokens(ring: &Ring) -> bool {
+    let has_weights = ring.members().iter().any(|it| it.weight != ring.members()[0].weight);
+    has_weights && matches!(ring.strategy(), Strategy::RandomRanges { tokens: ..8 })
 }
 
 /// The notes by importance, each with its ID and its classes.
@@ -116,9 +108,11 @@ fn notes(scene: &Scene<'_>) -> Vec<(&'static str, &'static str, String)> {
         notes.push(("held.links", "note held", say::region::HELD.into()));
     }
     notes.extend(zones::latency(scene).map(|it| ("zone.latency", "note plain", it)));
-    if let Some(moves) = Moves::of(scene.view) {
-        let text = if moves.is_done { say::ring_label::MOVED } else { say::ring_label::MOVING };
-        notes.push(("moved.note", "note plain", format!("═ {text}")));
+    if scene.overview.is_some() {
+        return notes;
+    }
+    if has_too_few_tokens(&scene.view.ring) {
+        notes.push(("weights.note", "note plain", "Weights need more tokens per node".into()));
     }
     if let Some(spread) = &scene.spread {
         let (known, all) = (spread.informed.len(), spread.informed.len() + spread.uninformed.len());

@@ -13,16 +13,13 @@ use dynamo_words as say;
 use super::belief::said_named;
 use super::content::{Content, Group, Note};
 use super::preference::Choice;
+use super::ring;
 use super::scene::Scene;
-use super::{ring, traffic, transfers};
 use crate::layout::plan::Form;
 use crate::node_class;
 use crate::pick::Pick;
 use crate::replicas;
 use crate::words::{Names, machines, members, shortened};
-
-/// With at least this many keys in the cluster, nodes say how many they store.
-const MANY_KEYS: usize = 10;
 
 /// The contents of all nodes, given the one that coordinates the shown request.
 pub(super) fn contents(scene: &Scene<'_>, coordinator: Option<NodeId>) -> Vec<(NodeId, Content)> {
@@ -75,29 +72,50 @@ fn content(scene: &Scene<'_>, node: NodeId, state: &NodeView, is_coordinator: bo
         let line = if tile.roles.is_empty() { &mut tile.roles } else { &mut tile.notes };
         line.push(Note::new("standing", "standing", standing));
     }
-    if let Some(summary) = scene.summary {
-        summary.describe(node, state, &mut tile);
-    }
     let has_holder = tile.groups.iter().any(|it| it.holder.is_some());
     tile.notes.extend(conditions(scene, node, state));
     tile.notes.extend(other_hints(scene, node, state));
-    tile.notes.extend(transfers::note(scene, node));
     tile.notes.extend(clock(scene, state));
-    if scene.summary.is_none() && scene.view.minted.len() >= MANY_KEYS && scene.sees_into(node) {
-        let keys = say::number::keys(traffic::keys(state));
-        tile.notes.push(Note::new("keys", "remark", keys).optional());
-    }
+    tile.notes.extend(other_keys(scene, node, state));
     let flag = |is: bool, class| if is { class } else { "" };
     tile.class = format!(
-        "node {}{}{}{}{}{}",
+        "node {}{}{}{}{}",
         if state.is_up() { "up" } else { "down" },
         flag(is_primary, " primary"),
         flag(scene.view.ring.member(node).is_none(), " outside"),
         flag(has_holder && !scene.plan.detail.has_body(), " hinted"),
-        flag(tile.bar.is_some_and(|it| it[1] > 0) && !scene.plan.detail.has_body(), " behind"),
         scene.mark(&tile.pick)
     );
     tile
+}
+
+/// What the card of a node says in both All keys and Gossip: that it is down or hindered.
+pub(super) fn card(scene: &Scene<'_>, node: NodeId, state: &NodeView) -> Content {
+    let mut tile = Content::new(format!("node.{node}"), Pick::Node(node), scene.view.name(node));
+    (tile.is_card, tile.has_power) = (true, scene.has_power);
+    let up = if state.is_up() { "up" } else { "down" };
+    let outside = if scene.view.ring.member(node).is_none() { " outside" } else { "" };
+    tile.class = format!("node card {up}{outside}{}", scene.mark(&tile.pick));
+    if state.is_up() {
+        tile.notes.extend(conditions(scene, node, state).into_iter().filter(|it| it.is_essential));
+    } else {
+        tile.notes.push(Note::new("role", "down-word", say::common::DOWN));
+    }
+    tile
+}
+
+/// How many replicas of other keys than the focused one a node has, so that it does not look empty.
+fn other_keys(scene: &Scene<'_>, node: NodeId, state: &NodeView) -> Option<Note> {
+    let own = usize::from(scene.focus.is_some_and(|it| state.replica(it).is_some()));
+    let count = state.disk.len() - replicas::hints(state).count() - own;
+    let (keys, other) = (say::number::keys(count), if count == 1 { "key" } else { "keys" });
+    let note = match scene.focus {
+        Some(_) => {
+            Note::new("keys", "remark", format!("{count} other {other}")).or(format!("+{keys}"))
+        }
+        None => Note::new("keys", "remark", keys),
+    };
+    (count > 0 && scene.sees_into(node)).then(|| note.optional())
 }
 
 fn role(
@@ -112,6 +130,13 @@ fn role(
         return Some(Note::new("role", "down-word", say::common::DOWN));
     }
     let step = scene.walk.as_ref().and_then(|walk| walk.step(node));
+    let is_next_owner = || {
+        scene.focus.is_some_and(|key| {
+            scene.view.newest().pending.as_ref().is_some_and(|it| {
+                it.next.preference(key, scene.view.founding.n()).primaries().contains(&node)
+            })
+        })
+    };
     let mut role = match step.map(|it| (it.choice, say::ring::place(it.rank))) {
         Some((Choice::Primary, rank)) => note(&say::ring_label::primary(&rank)).or(rank),
         Some((Choice::Fallback(owner), _)) => {
@@ -128,6 +153,7 @@ fn role(
             note(say::card::SKIPPED).titled(say::ring_label::SKIPPED_ZONE.into())
         }
         Some((Choice::Unused, rank)) => note(&say::card::listed(&rank)).or(rank),
+        None if is_next_owner() => note("new replica").or("new"),
         None if !groups.is_empty() => note(say::ring_label::NOT_REPLICA).or("extra"),
         None if is_coordinator => return Some(note(say::card::COORDINATOR)),
         None => return None,

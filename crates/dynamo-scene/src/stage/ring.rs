@@ -13,23 +13,28 @@ use dynamo_words as say;
 
 use super::scene::Scene;
 use super::text::{SMALLEST, centred, fitted_name};
-use crate::layout::plan::Form;
+use crate::layout::plan::{Form, Plan};
 use crate::layout::{angle_of, clockwise};
 use crate::node_class;
+use crate::overview::Mode;
 use crate::pick::Pick;
-use crate::shape::{Item, Shape};
+use crate::shape::{Item, Shape, place};
 
 /// The most ranges or tokens that are separate items.
 pub(super) const MOST_ITEMS: usize = 256;
 /// Beyond this many ranges each is about a pixel long, so the ring is sampled instead.
-pub(super) const SAMPLES: usize = 1024;
+const SAMPLES: usize = 1024;
 /// The space between two ranges, and the length that a range needs for a label.
 const GAP: f64 = 2.0;
 const LABELLED: f64 = 14.0;
 
 pub(super) fn paint(scene: &Scene<'_>, items: &mut Vec<Item>) {
     let (numbers, plan) = (tokens::Labels::of(scene), scene.plan);
-    if plan.form == Form::Virtual {
+    if plan.size.mode == Mode::Gossip {
+        let shape = Shape::Path { d: plan.arc(plan.band, 0.0, TAU) };
+        return items.push(Item::new("ring", "vnode single", shape));
+    }
+    if is_coloured(plan) {
         // Ranges are translucent, and a side's colour must not show through them.
         let shape = Shape::Dots { d: plan.arc(plan.band, 0.0, TAU), size: 2.0 * plan.half };
         items.push(Item::new("ring", "vnode-base", shape));
@@ -41,10 +46,16 @@ pub(super) fn paint(scene: &Scene<'_>, items: &mut Vec<Item>) {
     paint_tokens(scene, items);
 }
 
+fn is_coloured(plan: &Plan) -> bool {
+    plan.form == Form::Virtual || plan.size.mode == Mode::Keys
+}
+
 /// The classes of a range.
 fn class(scene: &Scene<'_>, owner: NodeId) -> String {
-    let look = if scene.plan.form == Form::Virtual { node_class(owner) } else { "single" };
-    let narrow = if scene.plan.half < 4.0 || (5.0..12.0).contains(&scene.plan.half) {
+    let look = if is_coloured(scene.plan) { node_class(owner) } else { "single" };
+    let narrow = if scene.plan.size.mode == Mode::Keys {
+        if scene.plan.half < 5.0 { " thin narrow" } else { " thin" }
+    } else if scene.plan.half < 4.0 || (5.0..12.0).contains(&scene.plan.half) {
         " narrow"
     } else {
         ""
@@ -63,6 +74,15 @@ pub(super) fn paint_pointers(scene: &Scene<'_>, items: &mut Vec<Item>) {
             None if is_next() => " joining",
             None => continue,
         };
+        if plan.size.mode == Mode::Keys {
+            let ends = [-plan.half - 3.0, plan.half]
+                .map(|it| place(plan.polar(spot.angle, plan.band + it)));
+            let d = format!("M{}L{}L{}", place(spot.at), ends[0], ends[1]);
+            let class = format!("pointer{state} {}", node_class(*node));
+            let item = Item::new(format!("token.{node}"), class, Shape::Path { d });
+            items.push(item.titled(say::ring_label::token(view.name(*node))));
+            continue;
+        }
         let (at, class) = (plan.polar(spot.angle, plan.band), format!("tether token{state}"));
         items.push(Item::new(
             format!("stalk.{node}"),
@@ -87,7 +107,8 @@ fn paint_ranges(scene: &Scene<'_>, numbers: &tokens::Labels, items: &mut Vec<Ite
         let item = Item::new(format!("vnode.{}", partition.0), class(scene, owner), shape);
         items.push(item.titled(say::ring_label::range(&name)).picking(Pick::Node(owner)));
         let (middle, room) = (plan.polar(from + sweep / 2.0, plan.band), sweep * plan.band);
-        if is_coloured && room >= LABELLED && !numbers.cover(middle) {
+        if is_coloured && plan.size.mode == Mode::Key && room >= LABELLED && !numbers.cover(middle)
+        {
             let text = fitted_name(&name, SMALLEST, room.min(2.0 * plan.half + 6.0));
             if text.len() == 1 || room >= 1.3 * LABELLED {
                 let shape = centred(middle, text, SMALLEST);
@@ -120,7 +141,7 @@ fn paint_samples(scene: &Scene<'_>, items: &mut Vec<Item>) {
 }
 
 /// The ring in [`SAMPLES`] equal ranges.
-pub(super) fn samples() -> impl Iterator<Item = Range> {
+fn samples() -> impl Iterator<Item = Range> {
     let at = |index: usize| Position((u128::MAX / SAMPLES as u128 + 1).wrapping_mul(index as u128));
     (0..SAMPLES).map(move |index| Range { start: at(index), end: at(index + 1) })
 }
@@ -145,8 +166,12 @@ fn paint_tokens(scene: &Scene<'_>, items: &mut Vec<Item>) {
     }
     for node in ring.members().iter().map(|member| member.node) {
         for (index, angle) in ring.marks_of(node).map(angle_of).enumerate() {
-            let shape =
-                Shape::Circle { at: plan.polar(angle, plan.band + plan.half + 4.0), radius: 3.0 };
+            // All keys has its spokes outside the ring.
+            let side = if plan.size.mode == Mode::Keys { -1.0 } else { 1.0 };
+            let shape = Shape::Circle {
+                at: plan.polar(angle, plan.band + side * (plan.half + 4.0)),
+                radius: 3.0,
+            };
             let class = format!("walk token {}", node_class(node));
             let item = Item::new(format!("token.{node}.{index}"), class, shape);
             items.push(item.titled(say::ring_label::token(scene.view.name(node))));

@@ -3,7 +3,7 @@
 use alloc::vec::Vec;
 
 use crate::layout::area::Area;
-use crate::layout::plan::{Form, Plan};
+use crate::layout::plan::Plan;
 use crate::shape::Point;
 
 /// The least distance between a label and anything else.
@@ -38,7 +38,7 @@ impl<'a> Room<'a> {
     /// The same for bare text, which must not lie on the ring or on a boundary either.
     pub fn take_clear(&mut self, places: impl IntoIterator<Item = Area>) -> Option<Area> {
         let plan = self.plan;
-        let outer = if plan.form == Form::Virtual { plan.walk() } else { plan.band + plan.half };
+        let outer = plan.walk().max(plan.band + plan.half);
         self.take(places.into_iter().filter(|area| {
             let farthest =
                 area.corners().map(|it| it.distance(plan.centre)).into_iter().fold(0.0, f64::max);

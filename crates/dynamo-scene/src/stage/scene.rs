@@ -14,10 +14,10 @@ use dynamo_words as say;
 use super::belief::Difference;
 use super::chip::Chip;
 use super::preference::Walk;
-use super::traffic::Summary;
 use crate::gossip::{self, Phase, Spread};
 use crate::layout::plan::Plan;
 use crate::letters::{Letters, hue};
+use crate::overview::Overview;
 use crate::pick::Pick;
 use crate::replicas::{self, Status};
 use crate::words::{Names, listed, message_title, shortened};
@@ -46,8 +46,8 @@ pub(super) struct Scene<'a> {
     pub puts: &'a [RequestId],
     /// Whether nodes have a button that crashes or restarts them.
     pub has_power: bool,
-    /// What tiles show in place of a key.
-    pub summary: Option<&'a Summary>,
+    /// What All keys or Gossip is drawn from.
+    pub overview: Option<Overview<'a>>,
     /// Whether messages pass too quickly to be followed.
     pub is_fast: bool,
 }
@@ -77,7 +77,7 @@ impl<'a> Scene<'a> {
             flags: &[],
             puts: &[],
             has_power: false,
-            summary: None,
+            overview: None,
             is_fast: false,
         }
     }

@@ -12,11 +12,13 @@ use dynamo_words as say;
 use super::board::Board;
 use super::preference::OTHERS;
 use super::scene::Scene;
+use super::spokes::Spokes;
 use super::text::{SMALLEST, centred};
 use super::tile::Tile;
 use super::{changes, partition, ring};
 use crate::layout::area::Area;
 use crate::network;
+use crate::overview::Overview;
 use crate::pick::Pick;
 use crate::replicas::{self, Status};
 use crate::shape::{Item, Shape, Touch, place};
@@ -32,7 +34,18 @@ pub(super) fn paint(scene: &Scene<'_>, board: &Board, items: &mut Vec<Item>) {
         let class = format!("stop{}", scene.mark(&pick));
         Item::new(id, class, area.shape(13.0)).titled(title).picking(pick).stopping()
     };
-    if let (Some(key), Some(walk)) = (scene.focus, &scene.walk) {
+    if let Some(Overview::Keys(placement)) = scene.overview {
+        Spokes::of(scene, placement).paint_stops(scene, items);
+    } else if let (Some(key), Some(walk)) = (scene.focus, &scene.walk) {
+        for (key, area) in &board.other_keys {
+            let title = say::ring_label::other_key(words::shortened(key.as_str(), 40));
+            items.push(stop(
+                format!("stop.key.{key}"),
+                area.at_least((24.0, 24.0)),
+                Pick::Key(key.clone()),
+                title,
+            ));
+        }
         let title = say::ring::key(key, scene.names(walk.list.primaries()));
         items.push(stop(
             "stop.key".into(),
@@ -98,14 +111,17 @@ fn paint_power(tile: &Tile, node: NodeId, view: &NodeView, items: &mut Vec<Item>
 fn state(scene: &Scene<'_>, board: &Board, node: NodeId, view: &NodeView) -> String {
     let mut parts: Vec<String> = Vec::new();
     parts.push(if view.is_up() { say::common::UP.into() } else { say::ring::DOWN.into() });
-    if let (Some(key), Some(walk)) = (scene.focus, &scene.walk) {
+    let summary = board.tile(node.into()).map(|it| it.content.summary.clone());
+    parts.extend(summary.filter(|it| !it.is_empty()));
+    let focus = scene.focus.filter(|_| scene.overview.is_none());
+    if let (Some(key), Some(walk)) = (focus, &scene.walk) {
         if let Some(rank) = walk.rank(node) {
             parts.push(say::ring::primary(say::ring::place(rank), key));
         } else if walk.list.others().iter().take(OTHERS).any(|other| *other == node) {
             parts.push(say::ring::not_primary(key));
         }
     }
-    if let Some(key) = scene.focus.filter(|_| scene.sees_into(node)) {
+    if let Some(key) = focus.filter(|_| scene.sees_into(node)) {
         let held = view.replica(key).map(|held| scene.letters.versions(held)).unwrap_or_default();
         match held.as_slice() {
             [] if scene.rank(node).is_some() => {

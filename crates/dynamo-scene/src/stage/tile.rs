@@ -4,9 +4,9 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use super::chip;
 use super::content::{Content, Group, Note};
 use super::text::{SMALLEST, centred, fitted_name, starting, text_width};
+use super::{card, chip};
 use crate::layout::area::Area;
 use crate::layout::detail::Detail;
 use crate::shape::{Item, Point, Shape, number, place};
@@ -40,7 +40,7 @@ impl Tile {
     pub fn new(content: Content, detail: Detail, at: Point) -> Self {
         let area = Area::new(at, detail.size());
         let mut tile = Tile { content, detail, area, rows: Rows::One, notes: 0 };
-        if !detail.has_body() {
+        if !detail.has_body() || tile.content.is_card {
             return tile;
         }
         let room = area.height - detail.head() - GAP;
@@ -63,13 +63,12 @@ impl Tile {
 
     /// The height of everything between the name and the notes.
     fn height(&self, rows: Rows) -> f64 {
-        let (Content { groups, slot, bar, .. }, row) = (&self.content, self.detail.row() + GAP);
+        let (Content { groups, slot, .. }, row) = (&self.content, self.detail.row() + GAP);
         let group = |it: &Group| {
             let count = if rows == Rows::EachVersion { it.chips.len() } else { 1 };
             row * count as f64 + if it.holder.is_some() { LINE } else { 0.0 }
         };
         match rows {
-            _ if bar.is_some() => 14.0,
             _ if groups.is_empty() => slot.map_or(0.0, |_| row),
             Rows::One => row,
             _ => groups.iter().map(group).sum(),
@@ -135,6 +134,9 @@ impl Tile {
 
     /// Draws the frame and the name.
     pub fn paint_frame(&self, items: &mut Vec<Item>) {
+        if self.content.is_card {
+            return card::paint_frame(&self.content, self.detail, self.area, items);
+        }
         let (Content { id, class, title, pick, tint, .. }, area) = (&self.content, self.area);
         let round = if self.content.is_client() { 5.0 } else { 0.0 };
         let corner = (self.detail.corner() + round).min(area.height / 2.0);
@@ -196,7 +198,9 @@ impl Tile {
     /// Draws the rest.
     pub fn paint_body(&self, items: &mut Vec<Item>) {
         let (Content { id, notes, pick, .. }, area) = (&self.content, self.area);
-        if self.detail.has_body() {
+        if self.content.is_card {
+            card::paint_line(&self.content, self.detail, area, items);
+        } else if self.detail.has_body() {
             let mut x = self.after_name();
             for (role, text, next) in self.roles() {
                 items.push(role.item(
@@ -229,10 +233,7 @@ impl Tile {
     }
 
     fn paint_held(&self, body: Area, items: &mut Vec<Item>) {
-        let (Content { id, groups, slot, bar, pick, .. }, row) = (&self.content, self.detail.row());
-        if let Some(counts) = bar {
-            return paint_bar(id, *counts, body.upper(10.0), items);
-        }
+        let (Content { id, groups, slot, pick, .. }, row) = (&self.content, self.detail.row());
         if let (Some(word), true) = (slot, groups.is_empty()) {
             items.push(Item::new(format!("{id}.slot"), "slot", body.upper(row).shape(6.0)));
             if !word.is_empty() && text_width(word, SMALLEST) + 8.0 <= body.width {
@@ -281,18 +282,5 @@ impl Tile {
                 (left, top) = (frame.right() + 3.0, start);
             }
         }
-    }
-}
-
-/// Draws the shares of current keys, stale keys and hints.
-fn paint_bar(id: &str, counts: [u32; 3], area: Area, items: &mut Vec<Item>) {
-    let (all, mut left) = (f64::from(counts.iter().sum::<u32>().max(1)), area.left());
-    items.push(Item::new(format!("{id}.slot"), "slot", area.shape(2.0)));
-    for (count, class) in counts.into_iter().zip(["current", "stale", "hints"]) {
-        let width = area.width * f64::from(count) / all;
-        let shape = Area::from_corner(left, area.top(), (width, area.height)).shape(2.0);
-        let item = || Item::new(format!("{id}.bar.{class}"), format!("keys-bar {class}"), shape);
-        items.extend((count > 0).then(item));
-        left += width;
     }
 }

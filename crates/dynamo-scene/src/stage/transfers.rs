@@ -1,46 +1,26 @@
-//! Ranges that move to new owners (4.9). The tiles say who gives and gets how many; arrows are
-//! drawn only while they are few.
+//! The transfer of the focused key to a new owner (4.9). All keys shows what else moves.
 
 use alloc::format;
 use alloc::vec::Vec;
 
-use dynamo_core::NodeId;
 use dynamo_words as say;
 
-use super::content::Note;
 use super::scene::Scene;
 use crate::shape::{Item, Shape};
+use crate::words::shortened;
 
-/// The most moves that are drawn as arrows.
-const MOST_ARROWS: usize = 3;
-
-/// Draws the moves that are not complete.
+/// Draws an arrow from each old owner of the key to a new one that still lacks it.
 pub(super) fn paint(scene: &Scene<'_>, items: &mut Vec<Item>) {
-    let pending = scene.view.newest().agreed();
-    let Some(pending) = pending.filter(|it| it.moves.len() <= MOST_ARROWS) else { return };
-    for ((from, to), ranges) in
-        pending.moves.iter().filter(|(it, _)| !pending.given.contains(&it.0))
-    {
-        let Some(way) = scene.plan.way((*from).into(), (*to).into()) else { continue };
-        let moved = say::number::ranges(*ranges);
-        let title = say::ring::transfer(scene.view.name(*from), moved, scene.view.name(*to));
-        let shape = Shape::Path { d: way.line(Some(1.0)) + &way.arrow(1.0, 11.0) };
-        items.push(Item::new(format!("transfer.{from}.{to}"), "transfer", shape).titled(title));
+    let (view, known) = (scene.view, scene.view.newest());
+    let Some(key) = scene.focus.filter(|_| known.agreed().is_some()) else { return };
+    for (from, _) in view.nodes.iter().filter(|(_, it)| it.replica(key).is_some()) {
+        let lacks = |to: &_| view.nodes.get(to).is_some_and(|it| it.replica(key).is_none());
+        for to in known.new_owners(*from, key).into_iter().filter(lacks) {
+            let Some(way) = scene.plan.way((*from).into(), to.into()) else { continue };
+            let title =
+                say::ring::transfer(view.name(*from), shortened(key.as_str(), 40), view.name(to));
+            let shape = Shape::Path { d: way.line(Some(1.0)) + &way.arrow(1.0, 11.0) };
+            items.push(Item::new(format!("transfer.{from}.{to}"), "transfer", shape).titled(title));
+        }
     }
-}
-
-/// How many ranges a node gets, or else gives.
-pub(super) fn note(scene: &Scene<'_>, node: NodeId) -> Option<Note> {
-    let pending = scene.view.newest().agreed()?;
-    let count = |is_own: &dyn Fn(NodeId, NodeId) -> bool| -> u32 {
-        pending.moves.iter().filter(|((from, to), _)| is_own(*from, *to)).map(|it| *it.1).sum()
-    };
-    let (verb, count) = match (count(&|_, to| to == node), count(&|from, _| from == node)) {
-        (0, 0) => return None,
-        (0, given) if pending.given.contains(&node) => ("gave", given),
-        (0, given) => ("gives", given),
-        (gets, _) => ("gets", gets),
-    };
-    let long = format!("{verb} {}", say::number::ranges(count));
-    Some(Note::new("transfer", "transfer-word", long).or(format!("{verb} {count}")).optional())
 }

@@ -62,7 +62,8 @@ pub(super) fn parts(scene: &Scene<'_>) -> Vec<(&'static str, &'static str, f64, 
 }
 
 fn class(scene: &Scene<'_>, part: &str) -> String {
-    format!("walk {part}{}", if scene.plan.form == Form::Virtual { "" } else { " on-ring" })
+    let is_thin = scene.plan.form == Form::Virtual || scene.overview.is_some();
+    format!("walk {part}{}", if is_thin { "" } else { " on-ring" })
 }
 
 /// Draws the part that depends only on the ring: the line to the last primary, and a cross at each
@@ -79,6 +80,10 @@ pub(super) fn paint_line(scene: &Scene<'_>, items: &mut Vec<Item>) {
         items.push(item.titled(say::ring_label::PARTITION_END));
     }
     items.push(Item::new("walk.line", class(scene, "route"), line(start, end)));
+    if scene.overview.is_some() {
+        let shape = Shape::Circle { at: plan.polar(angle, radius), radius: 5.5 };
+        items.push(Item::new("key.mark", "key-mark", shape));
+    }
     let mut crosses = String::new();
     for step in &walk.steps {
         let met = sweep(scene, walk, step.token);
@@ -99,11 +104,11 @@ pub(super) fn paint_steps(scene: &Scene<'_>, items: &mut Vec<Item>) {
     let (Some(walk), plan) = (&scene.walk, scene.plan) else { return };
     let (radius, angle) = (plan.walk(), angle_of(walk.position));
     let (end, last) = (angle + last_primary(scene, walk), angle + last_step(scene, walk));
-    if last > end {
+    if last > end && scene.overview.is_none() {
         let shape = Shape::Path { d: plan.arc(radius, end, last) };
         items.push(Item::new("walk.fallbacks", class(scene, "route beyond"), shape));
     }
-    if plan.form != Form::Virtual {
+    if plan.form != Form::Virtual && scene.overview.is_none() {
         return;
     }
     let met: Vec<f64> = walk.steps.iter().map(|it| angle + sweep(scene, walk, it.token)).collect();
@@ -115,6 +120,9 @@ pub(super) fn paint_steps(scene: &Scene<'_>, items: &mut Vec<Item>) {
         *it = it.max(angle + gap * (index + 1) as f64);
     }
     for ((step, met), shown) in walk.steps.iter().zip(met).zip(shown) {
+        if scene.overview.is_some() && step.choice != Choice::Primary {
+            continue;
+        }
         let class = if step.choice == Choice::Primary { "walk" } else { "walk other" };
         let line = Shape::Line {
             from: plan.polar(met, plan.band + plan.half),

@@ -50,7 +50,11 @@ pub const BADGES: [Badge; 23] = [
         Origin::Drawn,
     ),
     badge(&["cross", "down-word", "power", "power-sign"], say::badge::DOWN, Origin::Drawn),
-    badge(&["belief", "belief-line"], say::badge::BELIEF, Origin::Paper("4.8.3")),
+    badge(
+        &["belief", "belief-line", "arrow timeout", "arrow reply"],
+        say::badge::BELIEF,
+        Origin::Paper("4.8.3"),
+    ),
     badge(&["chip tombstone", "chip-letter tombstone"], say::badge::TOMBSTONE, Origin::Ours),
     badge(
         &["chip unflushed", "chip-letter unflushed", "condition buffer", "timer flush"],
@@ -58,16 +62,16 @@ pub const BADGES: [Badge; 23] = [
         Origin::Paper("6.1"),
     ),
     badge(
-        &["chip", "chip-letter", "value", "vector", "current", "stale", "keys-bar"],
+        &["chip", "chip-letter", "value", "vector", "current", "stale"],
         say::badge::VERSION,
         Origin::Paper("4.4"),
     ),
     badge(&["hint-chip", "hint-owner", "timer scan"], say::badge::HINT, Origin::Paper("4.6")),
-    badge(&["timer gossip"], say::badge::GOSSIP, Origin::Paper("4.8.1")),
+    badge(&["timer gossip", "told"], say::badge::GOSSIP, Origin::Paper("4.8.1")),
     badge(&["timer exchange"], say::badge::EXCHANGE, Origin::Paper("4.7")),
     badge(&["timer"], say::badge::DEADLINE, Origin::Ours),
     badge(&["gather", "ack"], say::badge::ANSWERS, Origin::Paper("4.5")),
-    badge(&["transfer", "transfer-word"], say::badge::TRANSFER, Origin::Paper("4.9")),
+    badge(&["transfer", "move"], say::badge::TRANSFER, Origin::Paper("4.9")),
     badge(&["condition slices"], say::badge::BACKGROUND, Origin::Paper("6.5")),
     badge(&["condition", "disk"], say::badge::MACHINE, Origin::Ours),
     badge(

@@ -1,10 +1,8 @@
-//! The picture on a gallery's card: the ring at the most telling moment of its run.
+//! The picture on a gallery's card: the stage at the moment that its run is about.
 
 use std::collections::BTreeSet;
-use std::rc::Rc;
 
 use dynamo_core::Key;
-use dynamo_scene::stage::Trail;
 use dynamo_sim::script::Trigger;
 use dynamo_sim::{Moment, Run, Script, Time, View};
 use gloo_timers::callback::Timeout;
@@ -13,11 +11,29 @@ use yew::prelude::*;
 use crate::kit::hooks::use_intersection;
 use crate::run::cluster::is_changing;
 use crate::run::famous::Famous;
-use crate::run::session::first_key;
+use crate::run::selection::{Mode, Selection};
+use crate::run::session::{Study, default_mode, first_key};
+use crate::run::shared::SharedRun;
+use crate::run::sight::Sight;
+use crate::run::step_view::StepView;
 use crate::stage::still::Still;
 
 /// How many records are simulated for one picture. Runs with a workload have far more.
 const MOST_RECORDS: usize = 8_000;
+
+/// The lessons whose subject is not their most eventful state, each with the step that shows it.
+const COVERS: [(&str, usize); 10] = [
+    ("a-write-while-a-node-is-dead", 3),
+    ("the-hint-that-comes-home", 3),
+    ("when-the-keeper-dies-too", 2),
+    ("the-ring-and-its-walk", 3),
+    ("strong-and-weak-machines", 2),
+    ("gossip", 4),
+    ("who-seems-down-and-to-whom", 1),
+    ("a-node-joins", 5),
+    ("a-node-leaves", 2),
+    ("three-ways-to-cut-a-ring", 3),
+];
 
 /// What a card opens.
 #[derive(Clone, PartialEq)]
@@ -27,11 +43,19 @@ pub enum Subject {
 }
 
 impl Subject {
-    fn script(&self) -> Option<Script> {
-        match self {
-            Subject::Lesson(name) => Some(dynamo_lessons::named(name)?.ok()?.script),
-            Subject::Example(run) => run.script().parse().ok(),
-        }
+    fn sight(&self) -> Option<Sight> {
+        let (name, lesson) = match self {
+            Subject::Lesson(name) => (name, dynamo_lessons::named(name)?.ok()?),
+            Subject::Example(run) => return Some(telling_sight(run.script().parse().ok()?)),
+        };
+        let Some(step) = COVERS.iter().find(|it| it.0 == name).map(|it| it.1 - 1) else {
+            return Some(telling_sight(lesson.script));
+        };
+        let selection = Selection::of(StepView::of(&lesson, step).mode, first_key(&lesson.script));
+        let mut run = Run::begin(lesson.script.clone());
+        let end = Study::new(None, lesson).ends(step);
+        run.approach(end.time + dynamo_core::Duration::micros(1), usize::MAX);
+        Some(Sight::at(&SharedRun::new(run), end, &selection))
     }
 }
 
@@ -55,8 +79,8 @@ fn interest(view: &View, key: Option<&Key>) -> usize {
 }
 
 /// The most interesting of the states before each command and at the end.
-fn telling_view(script: Script) -> (Rc<View>, Option<Key>, Rc<Trail>) {
-    let (key, end) = (first_key(&script), script.horizon());
+fn telling_sight(script: Script) -> Sight {
+    let (key, end, mode) = (first_key(&script), script.horizon(), default_mode(&script, false));
     let commands = script.lines.iter().filter_map(|line| match line.trigger {
         Trigger::At(moment) => moment.time.as_micros().checked_sub(1).map(Time),
         Trigger::When(_) => None,
@@ -64,20 +88,23 @@ fn telling_view(script: Script) -> (Rc<View>, Option<Key>, Rc<Trail>) {
     let times: BTreeSet<_> = commands.chain([end]).collect();
     let mut run = Run::begin(script);
     let mut cursor = run.cursor();
-    let mut best = (0, cursor.view().clone());
+    let mut best = (0, Moment::default());
     for time in times {
         if !run.approach(time, MOST_RECORDS.saturating_sub(run.trace().len())) {
             break;
         }
         cursor.seek(&run, Moment::end_of(time));
         let interest = interest(cursor.view(), key.as_ref());
-        if interest >= best.0 {
-            best = (interest, cursor.view().clone());
+        // In All keys, a membership change is at its best when its keys have moved.
+        let has_moved = mode == Mode::Keys && cursor.view().age > 0;
+        if has_moved || interest >= best.0 {
+            best = (interest, Moment::end_of(time));
+        }
+        if has_moved {
+            break;
         }
     }
-    let mut trail = Trail::default();
-    trail.follow(run.trace(), &best.1, key.as_ref(), None);
-    (Rc::new(best.1), key, Rc::new(trail))
+    Sight::at(&SharedRun::new(run), best.1, &Selection::of(mode, key))
 }
 
 #[derive(PartialEq, Properties)]
@@ -93,14 +120,14 @@ pub fn Picture(PictureProps { subject }: &PictureProps) -> Html {
     use_effect_with(is_seen && still.is_none(), {
         let (still, subject) = (still.setter(), subject.clone());
         move |is_due| {
-            let simulate = move || still.set(subject.script().map(telling_view));
+            let simulate = move || still.set(subject.sight());
             let task = is_due.then(|| Timeout::new(0, simulate));
             move || drop(task)
         }
     });
     html! {
         <span ref={node} class="gallery-picture" aria-hidden="true">
-            if let Some((view, focus, trail)) = (*still).clone() { <Still {view} {focus} {trail} /> }
+            if let Some(sight) = (*still).clone() { <Still {sight} /> }
         </span>
     }
 }
@@ -110,9 +137,9 @@ mod tests {
     use super::*;
     use crate::run::famous;
 
-    fn view_of(subject: Subject) -> (Rc<View>, Option<Key>) {
-        let (view, key, _) = telling_view(subject.script().expect("a script"));
-        (view, key)
+    fn view_of(subject: Subject) -> (std::rc::Rc<View>, Option<Key>) {
+        let sight = subject.sight().expect("a script");
+        (sight.view, sight.focus)
     }
 
     #[test]
@@ -122,6 +149,20 @@ mod tests {
         assert!(survives.nodes.values().any(|it| !it.is_up()));
         assert!(survives.nodes.values().any(|it| it.hints().next().is_some()));
         assert!(!example("two-halves-of-a-cluster").links.cuts.is_empty());
+    }
+
+    #[test]
+    fn the_first_lessons_and_those_about_the_whole_cluster_each_have_their_own_picture() {
+        let sights = COVERS.map(|it| Subject::Lesson(it.0.into()).sight().expect(it.0));
+        // The state of a tile is in its classes, so these say what one sees at a glance.
+        let look = |it: &Sight| {
+            it.items(Default::default()).into_iter().map(|it| it.class).collect::<BTreeSet<_>>()
+        };
+        for (index, sight) in sights.iter().enumerate().skip(1) {
+            let differences = look(sight).symmetric_difference(&look(&sights[index - 1])).count();
+            assert!(differences >= 4, "{}", COVERS[index].0);
+        }
+        assert_eq!(sights.iter().filter(|it| it.mode != Mode::Key).count(), 7);
     }
 
     #[test]

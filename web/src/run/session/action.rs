@@ -4,7 +4,6 @@ use std::rc::Rc;
 
 use dynamo_core::{Key, NodeId};
 use dynamo_lab::health::variant::Variant;
-use dynamo_lessons::LiveView;
 use dynamo_scene::Pick;
 use dynamo_sim::explain::Question;
 use dynamo_sim::link::Link;
@@ -12,11 +11,14 @@ use dynamo_sim::until::Condition;
 use dynamo_sim::{Command, EventId, Moment, Place, Saved, Setup};
 
 use super::{Session, pacing};
+use crate::run::chapter::Chapter;
 use crate::run::famous::Famous;
 use crate::run::playback::Speed;
 use crate::run::presets::Preset;
 use crate::run::results::Results;
+use crate::run::selection::Mode;
 use crate::run::study::{Reader, Study};
+use crate::run::tab::Tab;
 use crate::run::tool::Tool;
 
 /// A direction in time.
@@ -37,6 +39,12 @@ pub enum Action {
     Preset(Preset),
     /// Takes the suggested next step of free play.
     Next,
+    /// Starts a chapter of the guided path.
+    Chapter(Chapter),
+    /// Puts this many new keys.
+    AddKeys(u16),
+    /// Gives every node this many tokens.
+    Tokens(u16),
     /// Applies a command at the current moment; time stands still.
     Act(Command),
     /// Opens a run at its bookmark or at its start.
@@ -75,10 +83,12 @@ pub enum Action {
     Close,
     /// Explains something, or closes the explanation.
     Why(Option<Question>),
-    /// Puts another key in focus.
+    /// Shows the versions of a key.
     Focus(Key),
-    /// Takes the focus off the key, so that cards summarize all keys.
-    AllKeys,
+    /// Puts a key in focus as it is typed, in any mode.
+    Type(Key),
+    /// Changes the mode of the stage.
+    Mode(Mode),
     /// Compares the shown run with itself under another setting.
     Vary(Variant),
     /// Explains a response of the second run.
@@ -114,7 +124,7 @@ pub enum Action {
     /// Starts over with the default cluster.
     Reset,
     /// Shows a live view in place of the open tool.
-    View(LiveView),
+    View(Tab),
     /// Gives the stage to the view or the diagram, or back to the ring.
     Enlarge(bool),
     /// Shows a notice.
@@ -146,6 +156,9 @@ impl Session {
             Action::Do(command) => self.attempt(|it| it.submit(command)),
             Action::Preset(preset) => self.attempt(|it| it.submit_preset(preset)),
             Action::Next => self.attempt(Session::follow_suggestion),
+            Action::Chapter(chapter) => self.enter(chapter),
+            Action::AddKeys(count) => self.attempt(|it| it.add_keys(count)),
+            Action::Tokens(count) => self.attempt(|it| it.set_tokens(count)),
             Action::Act(command) => self.attempt(|it| it.act(command)),
             Action::Open(saved) => self.show_run(*saved),
             Action::PlayExample(example) => self.attempt(|it| it.play_example(example)),
@@ -207,9 +220,18 @@ impl Session {
             Action::Close => self.selection_mut().close(),
             Action::Why(Some(question)) => self.ask_why(question),
             Action::Why(None) => self.close_why(),
-            Action::Focus(key) => self.selection_mut().focus = Some(key),
-            Action::AllKeys => self.selection_mut().show_all_keys(),
-            Action::Eyes(eyes) => self.selection_mut().eyes = eyes,
+            Action::Focus(key) => self.selection_mut().follow(key),
+            Action::Type(key) => {
+                let selection = self.selection_mut();
+                selection.pick.take_if(|it| matches!(it, Pick::Key(_)));
+                (selection.focus, selection.is_typed) = (Some(key), true);
+            }
+            Action::Mode(mode) => self.selection_mut().show_mode(mode),
+            Action::Eyes(eyes) => {
+                let mode = if eyes.is_some() { Mode::Key } else { self.mode() };
+                self.selection_mut().show_mode(mode);
+                self.selection_mut().eyes = eyes;
+            }
             Action::Light(lit) => self.selection_mut().lit = lit,
             Action::Tool(tool) => {
                 self.playback.playing &= !tool.is_some_and(Tool::is_gallery);

@@ -11,6 +11,7 @@ use crate::run::cluster;
 use crate::run::outcome::Outcome;
 use crate::run::presets::{Preset, partition};
 use crate::run::problems::{self, refusals};
+use crate::run::selection::Mode;
 use crate::run::shared::SharedRun;
 use crate::words;
 
@@ -63,10 +64,11 @@ impl Session {
         }
         let Some(key) = self.preset_key() else { return Ok(()) };
         let view = self.document.run.get().view_at(self.playback.playhead);
-        if preset == Preset::Replicas(view.settings.quorum.n()) {
+        let stages = preset.stages(&view, &key)?;
+        if stages.is_empty() {
             return Ok(());
         }
-        self.submit_all(preset.stages(&view, &key)?)?;
+        self.submit_all(stages)?;
         if preset == Preset::Partition {
             let view = self.document.run.get().view_at(self.playback.playhead);
             partition::warning(&view, &key).into_iter().for_each(|it| self.say(it, false));
@@ -134,7 +136,8 @@ impl Session {
             }
             if let Command::Workload(workload) = &command {
                 if !workload.is_off() && self.document.study.as_ref().is_none_or(|it| it.is_free) {
-                    self.selection_mut().show_all_keys();
+                    self.selection_mut().show_mode(Mode::Keys);
+                    self.selection_mut().view = None;
                 }
                 // A workload has no single result: it is there to be watched.
                 self.playback.playing = true;
@@ -178,8 +181,7 @@ impl Session {
         if let Some(other) = &mut document.comparison {
             other.follow(place, at, &command);
         }
-        // Event IDs are valid in one run only.
-        self.selection_mut().why = None;
+        self.selection_mut().forget_command();
         if let Command::Operation(operation) = &command {
             self.selection_mut().focus = Some(operation.key.clone());
         }

@@ -81,7 +81,8 @@ impl Session {
         self.open(Saved::from(script));
         (self.history, self.notice) = (history, None);
         let selection = self.selection_mut();
-        (selection.focus, selection.view) = problem.map(|it| (it.key.clone(), it.view)).unzip();
+        (selection.focus, selection.view) =
+            problem.map(|it| (it.key.clone(), it.view.into())).unzip();
         self.pause_at(end);
         self.document_mut().study = Some(study);
     }

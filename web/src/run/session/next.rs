@@ -4,20 +4,26 @@ use dynamo_core::Duration;
 use dynamo_sim::Moment;
 
 use super::Session;
+use crate::run::chapter::Chapter;
+use crate::run::famous::MERKLE_REPAIR;
 use crate::run::index::has_workload;
 use crate::run::outcome::{Awaited, Outcome};
+use crate::run::selection::Mode;
 use crate::run::suggestion::{Step, Suggestion, suggest};
+use crate::run::tool::Tool;
 
 /// Resuming plays at least this long, so that it always gets somewhere.
 const SHORTEST_RESUME: Duration = Duration::millis(20);
 
 impl Session {
-    /// Whether steps are suggested. Lessons, examples and workloads have their own course.
+    /// Whether steps are suggested. Lessons, examples and workloads have their own course, except
+    /// for the example that is part of a chapter.
     pub fn is_guided(&self) -> bool {
-        let document = &self.document;
+        let (document, trunk) = (&self.document, self.document.tree.trunk());
+        let is_own = trunk.title().is_none() || Chapter::of(trunk).is_some();
         document.study.is_none()
-            && document.tree.trunk().title().is_none()
-            && !has_workload(document.run.get().script())
+            && (is_own && !has_workload(document.run.get().script())
+                || trunk.title() == Some(MERKLE_REPAIR.title()))
     }
 
     /// The step that follows the result of the action that is playing.
@@ -37,9 +43,17 @@ impl Session {
         let Some(suggestion) = self.suggestion() else { return Ok(()) };
         // Time may have been running freely, but a step ends at its result.
         self.playback.playing = false;
+        // The later chapters make sense in their own mode only.
+        if suggestion.chapter.mode() != Mode::Key {
+            self.selection_mut().show_mode(suggestion.chapter.mode());
+        }
         match suggestion.step {
             Step::Do(commands) => return self.submit_all(vec![commands]),
+            Step::Preset(preset) => return self.submit_preset(preset),
+            Step::AddKeys(count) => return self.add_keys(count),
             Step::Resume => self.resume(),
+            Step::Enter(chapter) => self.enter(chapter),
+            Step::End => self.selection_mut().tool = Some(Tool::Lessons),
             Step::Open(example) => return self.play_example(example),
         }
         Ok(())

@@ -10,12 +10,13 @@ use dynamo_sim::{Bookmark, Command, Moment, Place, Saved, Script, Setup, Time, T
 use dynamo_words as say;
 
 use super::{Action, Session};
+use crate::run::chapter::Chapter;
 use crate::run::document::{Comparison, Document};
 use crate::run::famous::{self, Famous};
 use crate::run::index::{FIRST_WORKLOAD_KEY, has_workload};
 use crate::run::playback::Playback;
 use crate::run::problems;
-use crate::run::selection::Selection;
+use crate::run::selection::{Mode, Selection};
 use crate::run::shared::SharedRun;
 use crate::words;
 
@@ -52,16 +53,18 @@ impl Session {
         let Saved { tree, shown: place, bookmark, .. } = saved;
         let Bookmark { moment, key, pick, eyes } = bookmark.unwrap_or_default();
         let run = run.known_to(moment.time);
-        let focus = key.or_else(|| first_key(run.get().script()));
-        let focus = focus
-            .or_else(|| Key::new(FIRST_KEY).ok().filter(|_| !has_workload(run.get().script())));
+        let (first, is_loaded) =
+            (key.or_else(|| first_key(run.get().script())), has_workload(run.get().script()));
+        let mode = default_mode(run.get().script(), first.is_some());
+        let focus =
+            first.or_else(|| Key::new(if is_loaded { FIRST_WORKLOAD_KEY } else { FIRST_KEY }).ok());
         let pick = pick.and_then(|name| Pick::named(&name, focus.as_ref()));
         let tree = Rc::new(tree);
         let document = Document { tree, place, run, comparison: None, study: None, opened: 0 };
         let mut session = Session {
             document: Rc::new(document),
             playback: Playback::default(),
-            selection: Rc::new(Selection { focus, pick, eyes, ..Selection::default() }),
+            selection: Rc::new(Selection { mode, focus, pick, eyes, ..Selection::default() }),
             notice: None,
             notices: 0,
             history: Rc::default(),
@@ -96,11 +99,10 @@ impl Session {
 
     /// Opens a cluster without commands. The key stays focused, so it is the next to be written.
     pub(super) fn begin(&mut self, setup: Setup) {
-        let focus = self.selection.focus.clone();
+        let (focus, mode) = (self.selection.focus.clone(), self.mode());
         self.open(fresh(setup));
-        if focus.is_some() {
-            self.selection_mut().focus = focus;
-        }
+        self.selection_mut().focus = focus;
+        self.selection_mut().show_mode(mode);
     }
 
     /// The key that one-click actions apply to: the focused one, or else one of the workload.
@@ -120,7 +122,8 @@ impl Session {
         next.document_mut().opened = self.document.opened + 1;
         next.playback.speed = self.playback.speed;
         let selection = next.selection_mut();
-        (selection.tool, selection.view) = (self.selection.tool, self.selection.view);
+        let view = self.selection.view.filter(|it| it.mode(selection.mode) == selection.mode);
+        (selection.tool, selection.view) = (self.selection.tool, view);
         let (history, grades) = (self.history.clone(), self.grades.clone());
         *self = Session { history, grades, notices: self.notices, ..next };
         self.stage_example(has_bookmark);
@@ -133,6 +136,15 @@ impl Session {
         if let Some((text, is_error)) = problems::cut_short(run).map(|it| (it, true)).or(notice) {
             self.say(text, is_error);
         }
+    }
+
+    /// Starts a chapter of the guided path on a cluster of its own.
+    pub(super) fn enter(&mut self, chapter: Chapter) {
+        let script =
+            Script { until: Some(FRESH_RUN), ..chapter.script(free_play().script().setup) };
+        self.open(Saved { tree: Tree::begin(script.clone()), ..script.into() });
+        let selection = self.selection_mut();
+        (selection.tool, selection.view) = (None, None);
     }
 
     pub(super) fn play_example(&mut self, example: Famous) -> Result<(), String> {
@@ -152,6 +164,11 @@ impl Session {
         if !has_bookmark {
             self.pause_at(Moment::at(staging.start));
         }
+    }
+
+    /// The mode in which a link to the run opens, unless it names one.
+    pub fn default_mode(&self) -> Mode {
+        default_mode(self.document.run.get().script(), self.bookmark().key.is_some())
     }
 
     /// What a saved file contains.
@@ -180,8 +197,23 @@ impl Session {
     fn bookmark(&self) -> Bookmark {
         let Selection { focus, pick, eyes, .. } = &*self.selection;
         let pick = pick.as_ref().and_then(|pick| pick.name(focus.as_ref()));
-        Bookmark { moment: self.playback.playhead, key: focus.clone(), pick, eyes: *eyes }
+        // A run with a workload and no focused key opens in All keys.
+        let is_whole = self.mode() == Mode::Keys && has_workload(self.document.run.get().script());
+        Bookmark {
+            moment: self.playback.playhead,
+            key: focus.clone().filter(|_| !is_whole),
+            pick,
+            eyes: *eyes,
+        }
     }
+}
+
+/// The mode of a chapter or an example. Other runs are about a key, unless they have only a workload.
+pub fn default_mode(script: &Script, has_key: bool) -> Mode {
+    let is_whole = !has_key && first_key(script).is_none() && has_workload(script);
+    let staged =
+        famous::staging(script).map(|it| it.mode).or(Chapter::of(script).map(Chapter::mode));
+    staged.unwrap_or(if is_whole { Mode::Keys } else { Mode::Key })
 }
 
 /// The key that the script reads or writes first.

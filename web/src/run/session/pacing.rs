@@ -1,12 +1,14 @@
 //! Advances playback: slow near events, fast where nothing happens.
 
 use dynamo_core::Duration;
+use dynamo_sim::script::Workload;
 use dynamo_sim::{EventId, Moment, Time};
 use itertools::Itertools;
 
 use super::Session;
 use crate::run::caption;
 use crate::run::playback::{Rate, SLOWEST, STILL_FRAME, Speed};
+use crate::run::selection::Mode;
 use crate::run::shared::SharedRun;
 
 /// At this distance from an event, time passes twice as fast as next to it; in milliseconds.
@@ -31,6 +33,16 @@ const MOST_IN_A_FRAME: usize = 3;
 /// The longest step of one frame, so that time does not jump after the tab was suspended; in
 /// milliseconds.
 const LONGEST_FRAME: f64 = 100.0;
+
+/// How many times faster than One key the other modes play, and how they play a single request or
+/// the spread of a change.
+const OVERVIEW_PACE: f64 = 10.0;
+const FOLLOWED_PACE: f64 = 2.0;
+/// About how long all transfers of a change take to play, in milliseconds, and their lowest pace.
+const TRAVEL: f64 = 3_000.0;
+const SLOWEST_TRAVEL: f64 = 0.5;
+/// Transfers and gossip within this time belong to one change.
+const NEARBY: Duration = Duration::seconds(2);
 
 /// The automatic rate at this distance from the nearest event, in milliseconds. A hop takes long
 /// enough to be followed, and any idle time less than a second. A workload's hops are not followed.
@@ -109,10 +121,14 @@ pub(super) fn tick(session: &mut Session, millis: f64) {
         _ => automatic_rate(far(before).min(far(next)), run.index().loads.at(now).is_some()),
     };
     let pace = if is_automatic { pace(session) } else { 1.0 };
-    let hurry = if is_automatic { hurry(&run, now).max(pace) } else { 1.0 };
+    let hurry = match session.mode() {
+        _ if !is_automatic => 1.0,
+        Mode::Keys | Mode::Gossip if run.index().loads.at(now).is_none() => pace,
+        _ => hurry(&run, now).max(pace),
+    };
     // A workload speeds up to real time at most.
     let fastest = pace * MOST_REQUESTS / run.index().loads.rate(now).max(MOST_REQUESTS);
-    rate = rate.max((rate * hurry).min(fastest));
+    rate = (rate * hurry.min(1.0)).max((rate * hurry).min(fastest));
     if is_automatic && next.is_none() {
         // Nothing more happens until the run ends. Behind its end there is no reason to speed up.
         let left =
@@ -124,7 +140,8 @@ pub(super) fn tick(session: &mut Session, millis: f64) {
         rate = rate.min(hurry / SLOWEST + far(next) / millis.max(1.0) / 2.0);
     }
     let is_compound = !session.playback.queue.is_empty();
-    let caption = next_caption(&run, now).filter(|_| is_automatic && !is_compound);
+    let caption = next_caption(&run, now)
+        .filter(|_| is_automatic && !is_compound && session.mode() == Mode::Key);
     if let Some(caption) = caption
         && reading > 0.0
     {
@@ -183,9 +200,29 @@ impl Session {
     }
 }
 
-/// How many times faster than usual the awaited result plays.
+/// How many times faster than usual the run plays. All keys and Gossip do not draw most events, so
+/// they hurry, except while their subject is in flight.
 fn pace(session: &Session) -> f64 {
-    session.playback.outcome.as_ref().map_or(1.0, |outcome| outcome.pace)
+    let awaited = session.playback.outcome.as_ref().map_or(1.0, |outcome| outcome.pace);
+    let (run, now) = (&session.document.run, session.playback.playhead);
+    let (index, time) = (run.index(), now.time);
+    let travel =
+        |from, until| index.chronicle.transfer_time(from, until).as_micros() as f64 / 1_000.0;
+    // A short workload of writes only fills the cluster, and is not there to be watched.
+    let is_batch = |it: Workload| {
+        it.reads == dynamo_sim::rate::Rate::NEVER && it.length < Duration::seconds(1)
+    };
+    match session.mode() {
+        Mode::Key => awaited,
+        _ if index.loads.at(now).is_some_and(|it| !is_batch(it)) => awaited,
+        Mode::Keys if travel(time, time + Duration::millis(2)) > 0.0 => {
+            let all = travel(Time(time.0.saturating_sub(NEARBY.as_micros())), time + NEARBY);
+            (all * SLOWEST / TRAVEL).max(SLOWEST_TRAVEL)
+        }
+        Mode::Gossip if index.chronicle.is_spreading(time, time + NEARBY) => FOLLOWED_PACE,
+        _ if index.chronicle.requested(run.events_at(now)).is_some() => awaited.max(FOLLOWED_PACE),
+        _ => awaited.max(OVERVIEW_PACE),
+    }
 }
 
 /// Moves the playhead, but not past the awaited result.
@@ -234,7 +271,9 @@ pub(super) fn still(session: &mut Session) {
         let (time, playing) = stop(session, &run, time);
         return advance(session, run, Moment::at(time), playing);
     }
-    if reading > 0.0 && session.playback.queue.is_empty() {
+    // The other modes describe states and not events, so their stills are further apart.
+    let skipped = Duration::millis(if session.mode() == Mode::Key { 0 } else { 250 });
+    if reading > 0.0 && session.playback.queue.is_empty() && session.mode() == Mode::Key {
         return;
     }
     let run = session
@@ -244,7 +283,8 @@ pub(super) fn still(session: &mut Session) {
         .known_to(session.playback.playhead.time + Duration::millis(500));
     let behind = |run: &SharedRun| {
         let mut moments = run.index().story.iter().map(|(moment, _)| *moment);
-        moments.find(|moment| *moment > session.playback.playhead)
+        let now = session.playback.playhead;
+        moments.find(|moment| *moment > now && moment.time >= now.time + skipped)
     };
     let next = runs(session, &run).iter().filter_map(behind).min();
     let next = next.unwrap_or(Moment::at(run.known_until()));

@@ -9,6 +9,7 @@ use dynamo_sim::{Command, Moment, Place, Saved};
 
 use super::Session;
 use crate::run::outcome::Outcome;
+use crate::run::step_view::StepView;
 use crate::run::study::{Reader, Study};
 
 impl Session {
@@ -56,11 +57,15 @@ impl Session {
         if study.practice.is_some() {
             return self.load_problem();
         }
-        let (moment, view) = (study.begins(study.step), study.lesson.view_at(study.step));
+        let (moment, view) = (study.begins(study.step), StepView::of(&study.lesson, study.step));
         self.switch(Place::Trunk);
         self.pause_at(moment);
         let selection = self.selection_mut();
-        (selection.why, selection.pick, selection.view) = (None, None, view.or(selection.view));
+        (selection.why, selection.pick) = (None, None);
+        selection.show_mode(view.mode);
+        if view.has_block {
+            selection.view = view.tab;
+        }
     }
 
     /// What Play does in a lesson: it plays to the end of the step, and then through the next one,

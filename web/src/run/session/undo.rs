@@ -10,6 +10,7 @@ use dynamo_words as say;
 use super::Session;
 use crate::run::document::{Comparison, Document};
 use crate::run::playback::Playback;
+use crate::run::selection::Mode;
 use crate::run::shared::SharedRun;
 use crate::run::study::Study;
 
@@ -33,6 +34,7 @@ struct Snapshot {
     opened: u32,
     playback: Playback,
     focus: Option<Key>,
+    mode: Mode,
 }
 
 // With `Eq`, `Rc` compares pointers first.
@@ -91,7 +93,17 @@ impl Session {
         let (playback, focus) = (self.playback.clone(), self.selection.focus.clone());
         let comparison = comparison.map(|it| (it.place, it.is_first, it.variant));
         let known_until = run.known_until();
-        Snapshot { tree, place, known_until, comparison, study, opened, playback, focus }
+        Snapshot {
+            tree,
+            place,
+            known_until,
+            comparison,
+            study,
+            opened,
+            playback,
+            focus,
+            mode: self.mode(),
+        }
     }
 
     fn restore(&mut self, snapshot: &Snapshot) {
@@ -106,6 +118,10 @@ impl Session {
             Comparison { place: other, run, is_first, variant }
         });
         let (study, opened) = (snapshot.study.clone(), snapshot.opened);
+        // The mode belongs to a document, and is not a change of it.
+        if opened != self.document.opened {
+            self.selection_mut().show_mode(snapshot.mode);
+        }
         self.document = Rc::new(Document { tree, place, run, comparison, study, opened });
         // An action that was still playing runs on to its result.
         let playing = snapshot.playback.playing && snapshot.playback.outcome.is_some();

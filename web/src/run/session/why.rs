@@ -5,20 +5,21 @@ use dynamo_sim::explain::Question;
 use dynamo_sim::{Moment, TraceEvent};
 
 use super::Session;
-use crate::run::selection::BeforeWhy;
+use crate::run::selection::{BeforeWhy, Mode};
 
 impl Session {
     /// Opens an explanation at its moment.
     pub(super) fn ask_why(&mut self, question: Question) {
         self.close_why();
         let now = self.playback.playhead;
-        let had_focus = self.selection.focus.is_some();
-        let before =
-            BeforeWhy { moment: now, had_focus, was_live: self.playback.playing && self.is_live() };
+        let was_live = self.playback.playing && self.is_live();
+        let before = BeforeWhy { moment: now, mode: self.mode(), was_live };
         self.playback.playhead = self.moment_of(&question).unwrap_or(now);
         self.playback.playing = false;
         let key = self.workload_key(&question);
         let selection = self.selection_mut();
+        // Only One key draws the messages of a request.
+        selection.show_mode(Mode::Key);
         selection.focus = key.or(selection.focus.take());
         (selection.why, selection.before_why) = (Some(question), before);
     }
@@ -28,10 +29,10 @@ impl Session {
     pub(super) fn close_why(&mut self) {
         let Some(question) = self.selection_mut().why.take() else { return };
         if self.moment_of(&question) == Some(self.playback.playhead) {
-            let BeforeWhy { moment, had_focus, was_live } = self.selection.before_why;
+            let BeforeWhy { moment, mode, was_live } = self.selection.before_why;
             self.playback.playhead = moment;
             self.playback.playing = was_live || self.playback.outcome.is_some();
-            self.selection_mut().focus.take_if(|_| !had_focus);
+            self.selection_mut().show_mode(mode);
         }
     }
 

@@ -8,12 +8,14 @@ use dynamo_sim::{Command, EventId, View};
 use itertools::Itertools;
 
 use crate::kit::sort::InOrder;
+use crate::run::chapter::Chapter;
 use crate::run::cluster::{self, are_connected, is_running};
 use crate::run::index::{Mark, MarkKind};
 use crate::run::outcome::has_open_requests;
 use crate::run::presets::partition::{CLIENTS, Walk};
 use crate::run::proposal;
 use crate::run::shared::SharedRun;
+use crate::run::shown::is_put;
 
 pub struct Facts<'a> {
     pub view: &'a View,
@@ -194,6 +196,38 @@ impl Facts<'_> {
 
 // What has happened.
 impl<'a> Facts<'a> {
+    /// The chapter with which the run began.
+    pub fn first_chapter(&self) -> Chapter {
+        Chapter::of(self.run.get().script()).unwrap_or(Chapter::Handoff)
+    }
+
+    /// How many commands of a kind the script has.
+    pub fn commands(&self, is_kind: &dyn Fn(&Command) -> bool) -> usize {
+        self.run.get().script().lines.iter().filter(|it| is_kind(&it.command)).count()
+    }
+
+    pub fn is_handoff_due(&self) -> bool {
+        self.first_chapter() == Chapter::Handoff && !self.has_seen_handoff()
+    }
+
+    /// Whether a strict put would be refused without any effect, and none has failed yet.
+    pub fn would_refuse_strict_put(&self, client: ClientId) -> bool {
+        let Some(node) = self.coordinator(client).and_then(|it| self.view.nodes.get(&it)) else {
+            return false;
+        };
+        let trusted = self.primaries.iter().filter(|it| !node.suspects.contains_key(it)).count();
+        trusted < self.view.settings.quorum.w().into() && self.failures(self.last_crash()) == 0
+    }
+
+    fn last_crash(&self) -> EventId {
+        self.marks().rfind(|it| it.kind == MarkKind::Crash).map_or(EventId(0), |it| it.id)
+    }
+
+    pub fn has_written_since_crash_to_any_key(&self) -> bool {
+        let since = self.last_crash();
+        self.view.requests.values().any(|it| it.event > since && is_put(it))
+    }
+
     pub fn has_later_commands(&self) -> bool {
         self.run.index().acts.last().is_some_and(|it| it.0 as usize >= self.events)
     }
@@ -221,8 +255,7 @@ impl<'a> Facts<'a> {
     }
 
     pub fn has_written_since_crash(&self) -> bool {
-        let crash = self.marks().rfind(|it| it.kind == MarkKind::Crash);
-        let since = crash.map_or(EventId(0), |it| it.id);
+        let since = self.last_crash();
         self.requests(since).any(is_stored) || self.failures(since) > 1
     }
 

@@ -1,0 +1,235 @@
+//! What a view has forgotten: who copied which key, who told whom, and why a node changed its mind.
+
+use alloc::vec::Vec;
+
+use dynamo_core::collections::Map;
+use dynamo_core::membership::{History, Stamp};
+use dynamo_core::{
+    Duration, Endpoint, Fact, Key, Message, NodeId, Operation, Outcome, Stage, Store, Subject,
+    TaskKind,
+};
+use dynamo_sim::trace::{DiskFault, Record};
+use dynamo_sim::{Command, EventId, Time, Trace, TraceEvent};
+
+/// How many records are searched for the message that timed out.
+const MOST_SEARCHED: usize = 4_000;
+/// Requests that follow each other this closely are a batch, and not about one key.
+const BATCH: Duration = Duration::millis(10);
+
+/// Events of a run, in order. It only grows, so it answers for any earlier time as well.
+#[derive(Clone, Debug, Default)]
+pub struct Chronicle {
+    /// The commands, except for settings.
+    commands: Vec<(EventId, Time, Option<Key>)>,
+    /// Everything that a membership change has caused, with that change.
+    pub(super) changes: Vec<(EventId, Stamp, Step)>,
+    /// Suspicions and crashes.
+    pub(super) suspicions: Vec<Suspicion>,
+    /// The first and the last time of each period in which transfers or hints are in flight.
+    transfers: Vec<(Time, Time)>,
+    nodes: Map<NodeId, Knowledge>,
+}
+
+/// A step of a membership change.
+#[derive(Clone, Debug)]
+pub(super) enum Step {
+    /// A node has stored the change, which another told it. The first node was told by a command.
+    Learned { node: NodeId, from: Option<NodeId>, at: Time },
+    /// A node has seen the change advance to a stage at which data moves.
+    Advanced,
+    /// A node has stored data that it lacked.
+    Copied { from: NodeId, to: NodeId, key: Key },
+    /// A node has deleted a replica that is no longer its own.
+    Dropped(NodeId),
+}
+
+/// A node has changed its mind about another. If both are the same, it has crashed.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Suspicion {
+    pub id: EventId,
+    pub by: NodeId,
+    pub about: NodeId,
+    pub is_down: bool,
+    /// How long it waited for a response.
+    pub waited: Option<Duration>,
+}
+
+#[derive(Clone, Debug, Default)]
+struct Knowledge {
+    stored: Vec<Stamp>,
+    /// The changes that have arrived and are not stored yet, with their senders.
+    arrived: Vec<(Stamp, NodeId)>,
+    /// The change for which the node moves data, and whether it is in effect.
+    working: Option<(Stamp, bool)>,
+}
+
+impl Chronicle {
+    /// Reads the next record.
+    pub fn see(&mut self, trace: &Trace, id: EventId, record: &Record) {
+        let now = record.moment.time;
+        match &record.event {
+            TraceEvent::CommandApplied { command, .. } => match command {
+                Command::Set(_) | Command::Gossip(..) => {}
+                Command::Operation(it) => self.commands.push((id, now, Some(it.key.clone()))),
+                _ => self.commands.push((id, now, None)),
+            },
+            TraceEvent::MessageSent { name, message, due } if message.as_write().is_some() => {
+                let Subject::Task(task) = &name.subject else { return };
+                if !matches!(task.kind, TaskKind::Transfer { .. } | TaskKind::Handoff { .. }) {
+                    return;
+                }
+                match self.transfers.last_mut() {
+                    Some((_, end)) if now <= *end => *end = (*due).max(*end),
+                    _ => self.transfers.push((now, *due)),
+                }
+            }
+            TraceEvent::MessageArrived { sent } => {
+                if let Some((name, Message::History(news))) = trace.message(*sent)
+                    && let (Endpoint::Node(from), Endpoint::Node(to)) = (name.from, name.to)
+                {
+                    let known = self.nodes.entry(to).or_default();
+                    let stamps = news.history.iter().map(|it| (*it.0, from));
+                    known.arrived.extend(stamps.filter(|it| !known.stored.contains(&it.0)));
+                }
+            }
+            TraceEvent::DiskCompleted { asked, node, outcome } => {
+                match (trace.operation(*asked), outcome) {
+                    (Some(Operation::Keep { history }), _) => self.store(id, now, *node, history),
+                    (Some(Operation::Merge { .. }), Outcome::Merged { changed: true, .. }) => {
+                        _ = self.copy(trace, id, *asked, *node);
+                    }
+                    _ => {}
+                }
+            }
+            TraceEvent::DiskChanged { node, fault: DiskFault::Wiped, .. } => {
+                self.nodes.remove(node);
+            }
+            TraceEvent::NodeCrashed { node } => {
+                self.nodes.entry(*node).or_default().arrived.clear();
+                self.believe(id, [*node; 2], true, None);
+            }
+            TraceEvent::Noted { node, fact } => match fact {
+                Fact::ReplicaDropped { .. } => _ = self.work(id, *node, Step::Dropped(*node)),
+                Fact::SeemsUp { node: about } => self.believe(id, [*node, *about], false, None),
+                Fact::SeemsDown { node: about, because } => {
+                    let asked = asked_at(trace, id, [*node, *about], because);
+                    self.believe(id, [*node, *about], true, asked.map(|it| now.since(it)));
+                }
+                _ => {}
+            },
+            _ => {}
+        }
+    }
+
+    fn believe(
+        &mut self,
+        id: EventId,
+        nodes: [NodeId; 2],
+        is_down: bool,
+        waited: Option<Duration>,
+    ) {
+        self.suspicions.push(Suspicion { id, by: nodes[0], about: nodes[1], is_down, waited });
+    }
+
+    fn store(&mut self, id: EventId, at: Time, node: NodeId, history: &History) {
+        let known = self.nodes.entry(node).or_default();
+        let mut working = None;
+        for (stamp, entry) in history.iter() {
+            if !known.stored.contains(stamp) {
+                let from = known.arrived.iter().find(|it| it.0 == *stamp).map(|it| it.1);
+                known.stored.push(*stamp);
+                known.arrived.retain(|it| it.0 != *stamp);
+                self.changes.push((id, *stamp, Step::Learned { node, from, at }));
+            }
+            if !matches!(entry.stage, Stage::Announced(_)) && !matches!(working, Some((_, false))) {
+                working = Some((*stamp, entry.stage == Stage::InEffect));
+            }
+        }
+        if core::mem::replace(&mut known.working, working) != working {
+            self.work(id, node, Step::Advanced);
+        }
+    }
+
+    /// Notes a merge that has changed a disk, if it was part of a membership change.
+    fn copy(&mut self, trace: &Trace, id: EventId, asked: EventId, to: NodeId) -> Option<()> {
+        let arrival = trace.get(trace.get(asked)?.cause?)?;
+        let TraceEvent::MessageArrived { sent } = arrival.event else { return None };
+        let (name, message) = trace.message(sent)?;
+        let Endpoint::Node(from) = name.from else { return None };
+        let slot = &message.as_write().filter(|_| is_transfer(&name.subject))?.slot;
+        let key = (slot.store == Store::Main).then(|| slot.key.clone())?;
+        self.work(id, from, Step::Copied { from, to, key })
+    }
+
+    /// Notes a step of the change that a node works on.
+    fn work(&mut self, id: EventId, node: NodeId, step: Step) -> Option<()> {
+        let (stamp, _) = self.nodes.get(&node)?.working?;
+        self.changes.push((id, stamp, step));
+        Some(())
+    }
+
+    /// The steps of a change among the first records.
+    pub(super) fn steps(&self, of: Stamp, events: usize) -> impl Iterator<Item = (EventId, &Step)> {
+        let until = self.changes.partition_point(|it| is_among(it.0, events));
+        self.changes[..until].iter().filter(move |it| it.1 == of).map(|it| (it.0, &it.2))
+    }
+
+    /// The last command among the first records.
+    pub(super) fn last_command(&self, events: usize) -> Option<EventId> {
+        Some(self.commands.iter().rfind(|it| is_among(it.0, events))?.0)
+    }
+
+    /// The key of the last command among the first records, if it is a request of its own.
+    pub fn requested(&self, events: usize) -> Option<&Key> {
+        let at = self.commands.iter().rposition(|it| is_among(it.0, events))?;
+        let (_, time, key) = &self.commands[at];
+        let near = &self.commands[at.saturating_sub(1)..self.commands.len().min(at + 2)];
+        let is_batch = near.iter().any(|(_, other, of)| {
+            of.is_some() && of != key && time.0.abs_diff(other.0) <= BATCH.as_micros()
+        });
+        key.as_ref().filter(|_| !is_batch)
+    }
+
+    /// The last record of the membership change that a record has advanced.
+    pub fn end_of_change(&self, id: EventId) -> Option<EventId> {
+        let advanced =
+            self.changes.iter().rfind(|it| it.0 <= id && matches!(it.2, Step::Advanced))?;
+        Some(self.changes.iter().rfind(|it| it.1 == advanced.1)?.0.max(id))
+    }
+
+    /// Whether a node learns of a membership change between two times.
+    pub fn is_spreading(&self, from: Time, until: Time) -> bool {
+        let is_between =
+            |step: &Step| matches!(step, Step::Learned { at, .. } if (from..until).contains(at));
+        self.changes.iter().any(|it| is_between(&it.2))
+    }
+
+    /// For how long transfers or hints are in flight between two times.
+    pub fn transfer_time(&self, from: Time, until: Time) -> Duration {
+        let overlap = |it: &(Time, Time)| it.1.min(until).0.saturating_sub(it.0.max(from).0);
+        Duration::micros(self.transfers.iter().map(overlap).sum())
+    }
+}
+
+pub(super) fn is_among(id: EventId, events: usize) -> bool {
+    (id.0 as usize) < events
+}
+
+/// Whether a message copies a key to a new owner.
+fn is_transfer(subject: &Subject) -> bool {
+    let Subject::Task(task) = subject else { return false };
+    matches!(task.kind, TaskKind::Transfer { .. } | TaskKind::Return { .. })
+}
+
+/// When the first node last sent the second a message about a subject.
+fn asked_at(trace: &Trace, before: EventId, ends: [NodeId; 2], about: &Subject) -> Option<Time> {
+    let mut earlier =
+        (0..before.0).rev().take(MOST_SEARCHED).map_while(|it| trace.get(EventId(it)));
+    let sent = earlier.find(|record| match &record.event {
+        TraceEvent::MessageSent { name, .. } => {
+            [name.from, name.to] == ends.map(Endpoint::Node) && name.subject == *about
+        }
+        _ => false,
+    });
+    Some(sent?.moment.time)
+}

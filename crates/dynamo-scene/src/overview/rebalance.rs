@@ -1,0 +1,163 @@
+//! What a membership change has moved, and what modulo hashing would have moved instead (4.2, 4.9).
+
+use alloc::vec::Vec;
+
+use dynamo_core::collections::{Map, sorted};
+use dynamo_core::{Change, Key, Member, NodeId, Position, Ring, Shared, Stage};
+use dynamo_sim::View;
+
+use super::chronicle::{Chronicle, Step};
+use super::inventory::{Inventory, Spoke};
+
+/// The membership change in progress, or else the last one.
+#[derive(Clone, Debug)]
+pub struct Rebalance {
+    /// The change.
+    pub change: Change,
+    /// The rings before and after it.
+    pub rings: [Shared<Ring>; 2],
+    /// Whether all nodes know it, so that keys may move.
+    pub is_agreed: bool,
+    /// Whether the new owners have all their keys.
+    pub is_done: bool,
+    /// Whether it is in progress, or no command has followed it.
+    pub is_latest: bool,
+    /// How many replicas each sender has given each receiver.
+    pub flows: Map<(NodeId, NodeId), u32>,
+    /// How many replicas there are of the keys that existed then.
+    pub replicas: u32,
+    /// How many of them modulo hashing would move, if the number of nodes changes.
+    pub modulo: Option<u32>,
+    /// The replicas that were copied, in order.
+    moved: Vec<(NodeId, Key)>,
+    dropped: Map<NodeId, u32>,
+}
+
+impl Rebalance {
+    pub(super) fn of(
+        view: &View,
+        chronicle: &Chronicle,
+        events: usize,
+        inventory: &Inventory,
+    ) -> Option<Self> {
+        let known = view.newest();
+        let pending = known.pending.as_ref();
+        let stamp =
+            pending.map(|it| it.stamp).or(known.history.iter().next_back().map(|it| *it.0))?;
+        let entry = known.history.get(&stamp).filter(|_| known.rejection(&stamp).is_none())?;
+        let is_done = entry.stage == Stage::InEffect;
+        let rings = match pending.filter(|_| !is_done) {
+            Some(pending) => [known.ring.clone(), pending.next.clone()],
+            None => [known.previous_ring().clone(), known.ring.clone()],
+        };
+        let (mut copies, mut dropped, mut agreed, mut last) = (Vec::new(), Map::new(), None, None);
+        for (id, step) in chronicle.steps(stamp, events) {
+            last = Some(id);
+            match step {
+                Step::Copied { from, to, key } => copies.push((*to, key, id, *from)),
+                Step::Dropped(node) => *dropped.entry(*node).or_default() += 1,
+                Step::Advanced => agreed = agreed.or(Some(id)),
+                Step::Learned { .. } => {}
+            }
+        }
+        // A key that is written during its transfer is copied twice, but moves once.
+        let mut copies = sorted(copies);
+        copies.dedup_by_key(|it| (it.0, it.1));
+        let mut flows = Map::new();
+        copies.iter().for_each(|it| *flows.entry((it.3, it.0)).or_default() += 1);
+        let existed = |spoke: &&Spoke| {
+            let first = view.dot_events.get(&spoke.key).and_then(|it| it.first());
+            agreed.is_none_or(|agreed| first.is_some_and(|it| *it < agreed))
+        };
+        let spokes: Vec<&Spoke> = inventory.spokes.iter().filter(existed).collect();
+        let n = rings[1].replicas(view.founding.n());
+        let resizes = rings[0].members().len() != rings[1].members().len();
+        Some(Rebalance {
+            change: entry.change.clone(),
+            is_agreed: agreed.is_some(),
+            is_done,
+            is_latest: pending.is_some() || last >= chronicle.last_command(events),
+            flows,
+            replicas: spokes.len() as u32 * u32::from(n),
+            modulo: resizes.then(|| by_modulo([&rings[0], &rings[1]], n, &spokes)),
+            moved: copies.into_iter().map(|it| (it.0, it.1.clone())).collect(),
+            dropped,
+            rings,
+        })
+    }
+
+    /// How many replicas have been copied.
+    pub fn moved(&self) -> u32 {
+        self.moved.len() as u32
+    }
+
+    /// Whether a node has received a key.
+    pub fn has_moved(&self, node: NodeId, key: &Key) -> bool {
+        self.moved.binary_search_by(|it| (it.0, &it.1).cmp(&(node, key))).is_ok()
+    }
+
+    /// How many replicas a node has received, less those that it has deleted.
+    pub fn gain(&self, node: NodeId) -> i64 {
+        let received: u32 = self.flows.iter().filter(|it| it.0.1 == node).map(|it| *it.1).sum();
+        i64::from(received) - i64::from(self.dropped.get(&node).copied().unwrap_or_default())
+    }
+}
+
+/// What the next join would move.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Forecast {
+    /// The node that would join.
+    pub node: NodeId,
+    /// The replicas that the ring would move.
+    pub ring: u32,
+    /// Those that modulo hashing would move.
+    pub modulo: u32,
+}
+
+impl Forecast {
+    /// The forecast for the keys of an inventory, if the ring has room for another node.
+    pub fn of(view: &View, inventory: &Inventory) -> Option<Self> {
+        let node = (1..).map(NodeId).find(|it| !view.nodes.contains_key(it))?;
+        let (old, n) = (&*view.ring, view.ring.replicas(view.founding.n()));
+        let zone = old.members().first()?.zone.clone();
+        let new = old.with_member(Member { zone, ..node.into() }).ok()?;
+        let spokes: Vec<&Spoke> = inventory.spokes.iter().collect();
+        let gained = |spoke: &&Spoke| {
+            let [old, new] =
+                [old, &new].map(|it| it.preference_of(it.partition_of(spoke.position), n));
+            new.primaries().iter().filter(|it| !old.primaries().contains(it)).count() as u32
+        };
+        let ring = spokes.iter().map(gained).sum();
+        Some(Forecast { node, ring, modulo: by_modulo([old, &new], n, &spokes) })
+    }
+}
+
+/// The replicas that move if a key is stored on member number (hash mod size) and the next N - 1.
+/// A chosen position counts as the hash.
+fn by_modulo(rings: [&Ring; 2], n: u8, spokes: &[&Spoke]) -> u32 {
+    let holders = |ring: &Ring, spoke: &Spoke| -> Vec<NodeId> {
+        let (members, Position(hash)) = (ring.members(), spoke.position);
+        let first = match ring.number(spoke.position).filter(|_| ring.is_key_placed(&spoke.key)) {
+            Some(number) => number.rem_euclid(members.len() as i64) as usize,
+            None => (hash % members.len() as u128) as usize,
+        };
+        let count = members.len().min(n.into());
+        (first..first + count).map(|it| members[it % members.len()].node).collect()
+    };
+    let gained = |spoke: &&Spoke| {
+        let [old, new] = rings.map(|ring| holders(ring, spoke));
+        new.iter().filter(|it| !old.contains(it)).count() as u32
+    };
+    spokes.iter().map(gained).sum()
+}
+
+/// The percentage of the ring that a node owns.
+pub fn share(ring: &Ring, node: NodeId) -> u32 {
+    (ring.share(node) + 5_000) / 10_000
+}
+
+/// The smallest and the largest of those.
+pub fn share_range(ring: &Ring) -> [u32; 2] {
+    let shares = ring.members().iter().map(|it| share(ring, it.node));
+    shares.fold([100, 0], |[least, most], it| [least.min(it), most.max(it)])
+}

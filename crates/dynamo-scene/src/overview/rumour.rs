@@ -1,0 +1,114 @@
+//! What Gossip shows: the spread of a membership change (4.8.1), or what the nodes believe about one
+//! of them (4.8.3).
+
+use alloc::vec::Vec;
+
+use dynamo_core::{Duration, NodeId};
+use dynamo_sim::{Time, Trace, View};
+
+use super::chronicle::{Chronicle, Step, Suspicion, is_among};
+use crate::gossip::{self, Spread};
+
+/// The subject of Gossip.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Rumour {
+    /// No change and no failure so far.
+    Nothing,
+    /// The latest membership change, and how each informed node learned of it, in order.
+    Change(Spread, Vec<Telling>),
+    /// A node, and what each other running node believes about it.
+    Health(NodeId, Vec<Belief>),
+}
+
+/// How a node learned of a change.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Telling {
+    /// The node.
+    pub node: NodeId,
+    /// The node that told it; none if an administrator did.
+    pub from: Option<NodeId>,
+    /// When it stored the change.
+    pub at: Time,
+}
+
+/// What a node believes about another.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Belief {
+    /// The node that believes it.
+    pub by: NodeId,
+    /// Whether it suspects the other.
+    pub is_down: bool,
+    /// Why.
+    pub reason: Reason,
+}
+
+/// The evidence for a belief.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Reason {
+    /// Nodes are believed to be up until a message times out.
+    None,
+    /// A response or a heartbeat was overdue, perhaps after a known wait.
+    Timeout(Option<Duration>),
+    /// The other node has responded.
+    Reply,
+}
+
+impl Rumour {
+    /// The beliefs about the selected node. Without one, the latest change or failure.
+    pub fn of(trace: &Trace, chronicle: &Chronicle, view: &View, selected: Option<NodeId>) -> Self {
+        let events = trace.count_until(view.moment);
+        let past = &chronicle.suspicions;
+        let past = &past[..past.partition_point(|it| is_among(it.id, events))];
+        let selected = selected.filter(|it| view.nodes.contains_key(it));
+        let change = gossip::latest(view).filter(|_| selected.is_none()).map(|spread| {
+            let told = chronicle
+                .steps(spread.stamp, events)
+                .filter(|it| matches!(it.1, Step::Learned { .. }));
+            (told.last().map(|it| it.0), spread)
+        });
+        let failure = past.iter().rfind(|it| it.is_down);
+        match (selected, change, failure) {
+            (Some(node), ..) => health(view, past, node),
+            // A failure is part of the story of a change that it may be holding up.
+            (_, Some((told, spread)), _)
+                if !spread.uninformed.is_empty() || told > failure.map(|it| it.id) =>
+            {
+                let mut tellings: Vec<Telling> = Vec::new();
+                for (_, step) in chronicle.steps(spread.stamp, events) {
+                    if let Step::Learned { node, from, at } = *step {
+                        // A node that has lost its disk learns it again.
+                        tellings.retain(|it| it.node != node);
+                        tellings.push(Telling { node, from, at });
+                    }
+                }
+                tellings.retain(|it| spread.informed.contains(&it.node));
+                Rumour::Change(spread, tellings)
+            }
+            (.., Some(failure)) => health(view, past, failure.about),
+            _ => Rumour::Nothing,
+        }
+    }
+}
+
+fn health(view: &View, past: &[Suspicion], about: NodeId) -> Rumour {
+    let requests = view.clients.keys().filter_map(|it| Some(view.requests.last_of(*it)?.1));
+    let request = requests.max_by_key(|it| it.event).filter(|it| it.answered.contains(&about));
+    // A response from before a crash says nothing about the present.
+    let crash = past.iter().rfind(|it| it.by == about && it.about == about).map(|it| it.id);
+    let answered = request.filter(|it| Some(it.event) > crash).and_then(|it| it.coordinator);
+    let others = view.nodes.iter().filter(|(node, it)| **node != about && it.is_up());
+    let beliefs = others.map(|(&by, state)| {
+        // Its own crash makes a node forget what it believed.
+        let last = past.iter().rfind(|it| it.by == by && (it.about == about || it.about == by));
+        let last = last.filter(|it| it.about == about);
+        let is_down = state.suspects.contains_key(&about);
+        let reason = match last {
+            _ if is_down => Reason::Timeout(last.and_then(|it| it.waited)),
+            Some(it) if Some(it.id) > crash => Reason::Reply,
+            _ if answered == Some(by) => Reason::Reply,
+            _ => Reason::None,
+        };
+        Belief { by, is_down, reason }
+    });
+    Rumour::Health(about, beliefs.collect())
+}

@@ -1,0 +1,29 @@
+//! The switch between the modes of the stage.
+
+use yew::prelude::*;
+
+use crate::run::selection::Mode;
+use crate::run::session::Action;
+use crate::run::store::use_dispatch;
+
+/// The props of [`Modes`].
+#[derive(PartialEq, Properties)]
+pub struct ModesProps {
+    /// The current mode.
+    pub mode: Mode,
+}
+
+/// One key, All keys and Gossip.
+#[component]
+pub fn Modes(ModesProps { mode }: &ModesProps) -> Html {
+    let dispatch = use_dispatch();
+    let segment = |it: Mode| {
+        html! {
+            <label>
+                <input type="radio" name="mode" value={it.name()} checked={it == *mode} onchange={dispatch.callback::<Event>(Action::Mode(it))} />
+                { it.label() }
+            </label>
+        }
+    };
+    html! { <div class="segments modes" role="radiogroup" aria-label="Stage">{ for Mode::ALL.map(segment) }</div> }
+}

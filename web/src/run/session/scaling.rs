@@ -1,0 +1,103 @@
+//! Changes of the whole cluster that are more than a few commands at one time.
+
+use std::rc::Rc;
+
+use dynamo_core::{ClientId, Duration, Key, RequestId, Value};
+use dynamo_sim::script::{ContextChoice, OperationCommand, OperationKind};
+use dynamo_sim::{Command, Moment, Place, Tree};
+
+use super::Session;
+use crate::run::outcome::{Awaited, Outcome};
+use crate::run::presets::Preset;
+use crate::run::problems::{self, refusals};
+use crate::run::shared::SharedRun;
+use crate::words;
+
+/// The time between two puts of a batch. All at once would queue at the disks and time out.
+const PAUSE: Duration = Duration::millis(3);
+/// The most keys that batches add up to.
+const MOST_KEYS: usize = 1_000;
+
+impl Session {
+    /// Puts new keys `k1`, `k2` and so on, one after the other.
+    pub(super) fn add_keys(&mut self, count: u16) -> Result<(), String> {
+        self.skip_to_result();
+        self.checkpoint();
+        let (now, old, client) = (self.playback.playhead, self.document.clone(), ClientId(1));
+        let (view, known) = (old.run.get().view_at(now), &old.run.index().keys);
+        if known.len() >= MOST_KEYS {
+            return Err(format!("This run has {} keys. Add further ones with Put.", known.len()));
+        }
+        let first = old.run.get().script().next_operation(client);
+        let keys = (1..).filter_map(|it| Key::new(format!("k{it}")).ok());
+        let keys = keys.filter(|it| known.binary_search(it).is_err()).take(count.into());
+        let (mut tree, mut place, mut at) = (Tree::clone(&old.tree), old.place, now);
+        let (mut awaited, mut commands) = (Awaited::default(), Vec::new());
+        for (operation, key) in (first..).zip(keys) {
+            let command = Command::Operation(OperationCommand {
+                request: RequestId { client, operation },
+                kind: OperationKind::Put {
+                    value: Value::new("v1").ok(),
+                    context: ContextChoice::Held,
+                },
+                key,
+                via: None,
+                needed: None,
+                strictness: None,
+            });
+            let forks = operation == first && old.is_about_to_fork();
+            let act = if forks { Tree::fork } else { Tree::act };
+            place = act(&mut tree, place, at, command.clone()).map_err(words::unfit)?;
+            awaited.add(&view, &command);
+            commands.push((at, command));
+            at = Moment::at(at.time + PAUSE);
+        }
+        let mut run =
+            SharedRun::play_beyond(tree.script(place), old.run.known_until().max(at.time));
+        if let Some(refused) = refusals(&run).get(refusals(&old.run).len()) {
+            return Err(problems::refused(refused));
+        }
+        if !self.is_live() {
+            self.playback.outcome = Some(Outcome::of(&mut run, at, awaited));
+        }
+        let document = self.document_mut();
+        (document.tree, document.place, document.run) = (Rc::new(tree), place, run);
+        if let Some(other) = &mut document.comparison {
+            commands.iter().for_each(|(at, command)| other.follow(place, *at, command));
+        }
+        self.playback.playing = true;
+        self.selection_mut().forget_command();
+        Ok(())
+    }
+
+    /// Gives every node so many hashed tokens. Evenly spaced ones are perfectly balanced already, so
+    /// more tokens could only look worse: the run is first replayed with hashed ones.
+    pub(super) fn set_tokens(&mut self, tokens: u16) -> Result<(), String> {
+        self.skip_to_result();
+        let document = self.document.clone();
+        let mut script = document.tree.trunk().clone();
+        let is_plain = document.place == Place::Trunk && document.tree.branches().is_empty();
+        let hashes = script.setup.layout.even
+            && is_plain
+            && document.study.is_none()
+            && document.comparison.is_none();
+        if !hashes {
+            return self.submit_preset(Preset::Tokens(tokens));
+        }
+        self.checkpoint();
+        script.setup.layout.even = false;
+        let run = SharedRun::play_beyond(script.clone(), document.run.known_until());
+        let document = self.document_mut();
+        (document.tree, document.run) = (Rc::new(Tree::begin(script)), run);
+        self.selection_mut().forget_events();
+        // One undo takes back both.
+        let history = self.history.clone();
+        self.submit_preset(Preset::Tokens(tokens))?;
+        self.history = history;
+        self.say(
+            "The run now starts from hashed tokens, as in Dynamo. They were evenly spaced.".into(),
+            false,
+        );
+        Ok(())
+    }
+}

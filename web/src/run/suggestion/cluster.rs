@@ -1,0 +1,109 @@
+//! The steps of the chapters about the whole cluster. A step is done once the script has its command,
+//! so it does not matter whether Next or the user has given it.
+
+use dynamo_core::{Change, NodeId, Strategy};
+use dynamo_sim::Command;
+
+use super::facts::Facts;
+use super::{C1, Step, Suggestion, put, restart};
+use crate::run::presets::Preset;
+
+/// Enough keys for a node's count to follow its share of the ring.
+const KEYS: u16 = 96;
+const TOKENS: u16 = 32;
+
+fn step(label: impl Into<String>, purpose: &'static str, step: Step) -> Option<Suggestion> {
+    Some(Suggestion::with(label, purpose, step))
+}
+
+/// How many membership changes of a kind the script has.
+fn changes(facts: &Facts, is_kind: fn(&Change) -> bool) -> usize {
+    facts.commands(&|it| matches!(it, Command::Membership { change, .. } if is_kind(change)))
+}
+
+fn has_crashed(facts: &Facts) -> bool {
+    facts.commands(&|it| matches!(it, Command::Crash(_))) > 0
+}
+
+/// Hashing with one replica of each key, then virtual nodes, weights, replication and an outage.
+pub(super) fn scaling(facts: &Facts) -> Option<Suggestion> {
+    let (view, down) = (facts.view, facts.down());
+    let (members, n) = (view.ring.members(), view.settings.quorum.n());
+    if let Some(node) = down.first() {
+        return match n > 1 && !facts.has_written_since_crash_to_any_key() {
+            true => step("write 24 more keys", "hints pile up", Step::AddKeys(24)),
+            false => Some(Suggestion {
+                purpose: "the hints drain",
+                mechanism: None,
+                ..restart(facts, *node)
+            }),
+        };
+    }
+    let preset = |label: &str, purpose, preset| step(label, purpose, Step::Preset(preset));
+    let departures = changes(facts, |it| matches!(it, Change::Leave(_) | Change::Remove(_)));
+    // The newest member stays, since it has just taken its keys.
+    let leaver =
+        members.iter().nth_back(1).map(|it| it.node).filter(|_| members.len() > 3.max(n.into()));
+    let remove = |node: NodeId, purpose| {
+        preset(&format!("remove {}", view.name(node)), purpose, Preset::RemoveNode(node))
+    };
+    match leaver {
+        _ if view.minted.len() < KEYS.into() => {
+            step(format!("add {KEYS} keys"), "a hash picks each key’s node", Step::AddKeys(KEYS))
+        }
+        _ if changes(facts, |it| matches!(it, Change::Join(_))) == 0 => {
+            preset("add a node", "few keys move", Preset::AddNode)
+        }
+        Some(node) if departures == 0 => remove(node, "one neighbour inherits it all"),
+        _ if changes(facts, |it| matches!(it, Change::Strategy(Strategy::RandomRanges { .. })))
+            == 0 =>
+        {
+            preset(
+                &format!("use {TOKENS} tokens per node"),
+                "virtual nodes even out the load",
+                Preset::Tokens(TOKENS),
+            )
+        }
+        Some(node) if departures == 1 => remove(node, "now all others share its keys"),
+        _ if changes(facts, |it| matches!(it, Change::Join(it) if it.weight > 1)) == 0 => {
+            preset("add a node of weight 2", "it takes a double share", Preset::AddLargeNode)
+        }
+        _ if n == 1 && members.len() >= 3 => {
+            preset("keep 3 replicas", "copies go to the next nodes", Preset::Replicas(3))
+        }
+        _ if !has_crashed(facts) && members.len() > n.into() => {
+            let node = members[members.len() / 2].node;
+            step(
+                format!("crash {}", view.name(node)),
+                "its keys have other replicas",
+                Step::Do(vec![Command::Crash(node)]),
+            )
+        }
+        _ => None,
+    }
+}
+
+/// A join spreads. Then a node crashes, and only the coordinator of a put notices.
+pub(super) fn gossip(facts: &Facts) -> Option<Suggestion> {
+    if let Some(node) = facts.down().first() {
+        let is_noticed = facts.view.nodes.values().any(|it| it.suspects.contains_key(node));
+        let is_asked = facts.primaries.contains(node) && facts.can_serve(C1);
+        return Some(match is_asked && !is_noticed && !facts.has_written_since_crash() {
+            true => Suggestion { purpose: "its coordinator gets no reply", ..put(facts, C1, None) },
+            false => Suggestion {
+                purpose: "a reply ends the suspicion",
+                mechanism: None,
+                ..restart(facts, *node)
+            },
+        });
+    }
+    if changes(facts, |_| true) == 0 {
+        return step("add a node", "see who tells whom", Step::Preset(Preset::AddNode));
+    }
+    let node = *facts.primaries.last().filter(|_| !has_crashed(facts))?;
+    step(
+        format!("crash {}", facts.view.name(node)),
+        "who notices?",
+        Step::Do(vec![Command::Crash(node)]),
+    )
+}

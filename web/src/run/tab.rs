@@ -1,0 +1,68 @@
+//! The views beside the stage. Each mode of the stage has its own.
+
+use dynamo_lessons::LiveView;
+use dynamo_scene::overview::Mode;
+
+/// A view beside the stage.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Tab {
+    /// The causal graph of the focused key.
+    Versions,
+    /// What each node stores.
+    Replicas,
+    /// The Merkle trees of two replicas.
+    Merkle,
+    /// Who told whom, as a list.
+    Gossip,
+    /// The keys on each node, and what a membership change moves.
+    Load,
+    /// The totals and the latency of a workload.
+    Traffic,
+}
+
+impl Tab {
+    /// All views.
+    pub const ALL: [Tab; 6] =
+        [Tab::Versions, Tab::Replicas, Tab::Merkle, Tab::Gossip, Tab::Load, Tab::Traffic];
+
+    /// Its name on the page. Links have it in any case.
+    pub fn label(self) -> &'static str {
+        ["Versions", "Replicas", "Merkle", "Gossip", "Load", "Traffic"][self as usize]
+    }
+
+    /// Its name in links.
+    pub fn name(self) -> String {
+        self.label().to_ascii_lowercase()
+    }
+
+    /// The view with this name.
+    pub fn named(name: &str) -> Option<Tab> {
+        Tab::ALL.into_iter().find(|it| it.label().eq_ignore_ascii_case(name.trim()))
+    }
+
+    /// The views of a mode, the default first. A run with a workload has Traffic, too.
+    pub fn of(mode: Mode) -> &'static [Tab] {
+        match mode {
+            Mode::Key => &[Tab::Versions, Tab::Replicas, Tab::Merkle],
+            Mode::Keys => &[Tab::Load, Tab::Replicas, Tab::Merkle],
+            Mode::Gossip => &[Tab::Gossip],
+        }
+    }
+
+    /// The mode in which it is shown, given the current one.
+    pub fn mode(self, current: Mode) -> Mode {
+        let has_it = |mode: &Mode| self == Tab::Traffic || Tab::of(*mode).contains(&self);
+        [current].into_iter().chain(Mode::ALL).find(has_it).unwrap_or(current)
+    }
+}
+
+impl From<LiveView> for Tab {
+    fn from(view: LiveView) -> Self {
+        match view {
+            LiveView::Replicas => Tab::Replicas,
+            LiveView::Versions => Tab::Versions,
+            LiveView::Merkle => Tab::Merkle,
+            LiveView::Gossip => Tab::Gossip,
+        }
+    }
+}

@@ -1,0 +1,113 @@
+//! The Load view: the keys on each node, and what a membership change moves, on the ring and under
+//! modulo hashing (4.2).
+
+use dynamo_core::NodeId;
+use dynamo_scene::node_class;
+use dynamo_scene::overview::{Forecast, Placement, share};
+use dynamo_scene::words::overview::{counted, unit};
+use dynamo_sim::View;
+use dynamo_words::number;
+use yew::prelude::*;
+
+use crate::run::shown::PanelProps;
+use crate::run::store::{Dispatch, use_dispatch};
+use crate::run::things::node;
+
+/// The most transfers that are listed.
+const MOST_FLOWS: usize = 12;
+
+#[component]
+pub fn Load(PanelProps { shown }: &PanelProps) -> Html {
+    let (dispatch, view) = (use_dispatch(), &*shown.view);
+    let placement = shown.run.placement(view);
+    let resized = placement.rebalance.as_ref().filter(|it| it.is_agreed && it.replicas > 0);
+    let keys = placement.inventory.spokes.len();
+    let forecast =
+        use_memo((resized.is_none() && keys > 0).then(|| (view.ring.clone(), keys)), |needed| {
+            needed.as_ref().and_then(|_| Forecast::of(view, &placement.inventory))
+        });
+    let units = if unit(view) == "key" { "Keys" } else { "Replicas" };
+    let moves = match (resized, *forecast) {
+        (Some(it), _) => {
+            let flow = |(&(from, to), &count): (&(NodeId, NodeId), &u32)| {
+                html! { <li>{ format!("{} → {}: {}", view.name(from), view.name(to), number::keys(count)) }</li> }
+            };
+            let more = it.flows.len().saturating_sub(MOST_FLOWS) as u32;
+            html! {
+                <>
+                    { comparison(format!("{units} that the last change moved, of {}", it.replicas), it.moved(), it.modulo) }
+                    <ul class="plain flows">
+                        { for it.flows.iter().take(MOST_FLOWS).map(flow) }
+                        if more > 0 { <li>{ counted(more, "more transfer") }</li> }
+                    </ul>
+                </>
+            }
+        }
+        (_, Some(it)) => comparison(
+            format!("{units} that would move if {} joined", view.name(it.node)),
+            it.ring,
+            Some(it.modulo),
+        ),
+        _ => Html::default(),
+    };
+    html! {
+        <>
+            { loads(view, &placement, &dispatch) }
+            { moves }
+            <p class="hint">{ "Select a key to follow its versions, or a node to see its keys." }</p>
+        </>
+    }
+}
+
+fn bar(class: &'static str, value: u32, before: u32, most: u32) -> Html {
+    let width = |it: u32| format!("{}%", it * 1_000 / most.max(1) / 10);
+    html! {
+        <td class="load-bar">
+            <svg {class} aria-hidden="true">
+                <rect width={width(value)} height="100%" rx="4" />
+                if before != value { <rect class="before" width={width(before)} height="100%" rx="4" /> }
+            </svg>
+        </td>
+    }
+}
+
+/// A row for each node. While the stage shows a change, it has the count before that, too.
+fn loads(view: &View, placement: &Placement, dispatch: &Dispatch) -> Html {
+    let counts = |id: &NodeId| {
+        let now = placement.inventory.load(*id).keys;
+        let gain = placement.shown_rebalance().map_or(0, |it| it.gain(*id));
+        (*id, now, u32::try_from(i64::from(now) - gain).unwrap_or(0))
+    };
+    let is_listed = |it: &(NodeId, u32, u32)| it.1 + it.2 > 0 || view.ring.member(it.0).is_some();
+    let rows: Vec<_> = view.nodes.keys().map(counts).filter(is_listed).collect();
+    let most = rows.iter().map(|it| it.1.max(it.2)).max().unwrap_or(0);
+    let row = |&(id, now, before): &(NodeId, u32, u32)| {
+        html! {
+            <tr>
+                <th scope="row">{ node(dispatch, id) }</th>
+                { bar(node_class(id), now, before, most) }
+                <td>{ if before == now { now.to_string() } else { format!("{before} → {now}") } }</td>
+                <td class="hint">{ format!("{}%", share(&view.ring, id)) }</td>
+            </tr>
+        }
+    };
+    html! {
+        <table class="load">
+            <thead><tr><th colspan="3" scope="col">{ "Keys on each node" }</th><th scope="col" class="hint" title="The share of the ring that it owns">{ "ring" }</th></tr></thead>
+            <tbody>{ for rows.iter().map(row) }</tbody>
+        </table>
+    }
+}
+
+fn comparison(title: String, ring: u32, modulo: Option<u32>) -> Html {
+    let most = ring.max(modulo.unwrap_or(0));
+    let row = |name: &str, class, count: u32| {
+        html! { <tr><th scope="row">{ name }</th>{ bar(class, count, count, most) }<td>{ count }</td></tr> }
+    };
+    html! {
+        <table class="load moves">
+            <caption>{ title }</caption>
+            <tbody>{ row("this ring", "by-ring", ring) }{ for modulo.map(|it| row("hash mod N", "by-modulo", it)) }</tbody>
+        </table>
+    }
+}
