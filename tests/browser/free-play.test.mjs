@@ -51,20 +51,6 @@ journey("a change of N that waits for a crashed node says so, and W cannot outru
   assert.equal(await quorum(page, "W").inputValue(), "2");
 });
 
-journey("a node joins, and virtual nodes can be switched on and off", FREE, async ({ page }) => {
-  const gossip = await view(page, "Gossip");
-  await perform(page, "Add node");
-  await gossip.getByText("Known to 6 of 6 nodes. It is in effect.").waitFor();
-  assert.ok(await page.locator(".moved-range").count() > 0);
-  for (const ranges of [48, 6]) {
-    await page.getByRole("switch", { name: "Virtual nodes" }).click();
-    await rested(await rendered(page));
-    await rendered(page);
-    assert.equal(await page.locator(".stage .vnode").count(), ranges);
-    assert.equal(await page.locator(".stage text", { hasText: /^\d+%$/ }).count(), 6);
-  }
-});
-
 journey("a strict quorum fails in a partition and succeeds after healing; reset can be undone and redone", FREE, async ({ page }) => {
   const sloppy = page.getByRole("switch", { name: "Sloppy quorum" });
   await sloppy.click();

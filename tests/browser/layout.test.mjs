@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { journey } from "./journey.mjs";
 import { button, card, conflict, END, fits, notice, onRing, seek, settled, tool } from "./page.mjs";
 import { opened } from "./support.mjs";
-import { FREE, openAt, view } from "./views.mjs";
+import { FREE, mode, openAt, view } from "./views.mjs";
 
 // The controls that a click would miss, and the parts of the page that overlap the ring.
 const covered = (page, { scroll = true } = {}) => page.evaluate((scroll) => {
@@ -86,7 +86,8 @@ journey("at 360 px no text is smaller than 12 px", { viewport: { width: 360, hei
     assert.deepEqual(await smallTexts(page), [], where);
   };
   await conflict(page);
-  for (const name of ["Versions", "Replicas", "Merkle", "Gossip", "Charts"]) {
+  for (const name of ["Versions", "Replicas", "Merkle", "Load", "Gossip"]) {
+    await mode(page, { Load: "All keys", Gossip: "Gossip" }[name] ?? "One key");
     await view(page, name);
     await check(name);
   }
@@ -111,7 +112,7 @@ for (const [width, height] of [[1366, 768], [390, 844]]) {
   journey(`at ${width} px a view and the diagram take the stage, and give it back`, { viewport: { width, height } }, async ({ page }) => {
     assert.equal(await page.getByRole("tab", { selected: true }).innerText(), "Versions");
     const ring = await area(page, ".stage-field");
-    for (const [open, part] of [[() => view(page, "Charts"), ".view:has(.placement)"], [() => tool(page, "Message diagram"), ".ladder-field"]]) {
+    for (const [open, part] of [[() => view(page, "Replicas"), ".view:has(.replicas)"], [() => tool(page, "Message diagram"), ".ladder-field"]]) {
       await open();
       await button(page, "Enlarge this view").press("Enter");
       await button(page, "Shrink this view").waitFor();

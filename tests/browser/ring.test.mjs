@@ -23,8 +23,8 @@ journey("the ring follows a join, the selection and the key in focus", async ({ 
   await onRing(page, "n5").click();
   await page.locator(".vnode.lit").first().waitFor();
   assert.equal(await page.locator(".vnode.lit").count(), await owned.count());
-  await page.locator(".focus").getByRole("combobox").selectOption("tea");
-  await page.locator(".stage .key-name").getByText("tea").waitFor();
+  await page.locator('[data-id="stop.key.tea"]').click();
+  await page.locator(".stage .key-name").getByText("key: tea").waitFor();
 });
 
 const partitioned = (nodes) => `setup nodes=${nodes} positions=even key-positions="basket: 1"
@@ -85,15 +85,6 @@ journey("on a touch screen a tap crashes a node, and a long press inspects it", 
   await session.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [], timestamp: now + 0.7 });
   await card(page).getByRole("heading", { name: "Node n2" }).waitFor();
   assert.deepEqual((await text(page)).match(/crash n\d/g), ["crash n3"]);
-});
-
-journey("All keys returns from one key to the counts of a workload", async ({ page }) => {
-  await openAt(page, "setup nodes=5 positions=even\nat 0s workload rate=50 keys=9 length=2s", 1_500_000);
-  const keys = page.locator(".focus select");
-  await keys.selectOption("k2");
-  await page.locator(".stage .key-name").waitFor();
-  await keys.selectOption({ label: "All keys" });
-  await page.locator(".stage .keys-bar").first().waitFor();
 });
 
 journey("the legend shows a symbol for everything that it describes", async ({ page }) => {

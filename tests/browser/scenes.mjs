@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { conflict, menu, seek, tool } from "./page.mjs";
-import { view } from "./views.mjs";
+import { mode, view } from "./views.mjs";
 
 const open = (page, text) => page.evaluate((text) => dynamo.open(text), text);
 
@@ -69,8 +69,9 @@ export const SCENES = {
   "gossip": async (page) => {
     await open(page, "dynamo 1\nsetup nodes=8 positions=even\nat 0s join n9\n");
     await seek(page, 100_000);
-    await view(page, "Gossip");
+    await mode(page, "Gossip");
   },
+  "all-keys": { hash: "#lesson=the-ring-and-its-walk&step=3", go: (page) => seek(page, 2_000_000) },
   "cost": async (page) => {
     await seek(page, 3_100_000);
     await page.getByRole("button", { name: /^Why/ }).first().click();

@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { rested, seek } from "./page.mjs";
 import { launch, opened, openTab, serve } from "./support.mjs";
-import { rendered } from "./views.mjs";
+import { perform, rendered } from "./views.mjs";
 
 async function follow(page, steps) {
   for (let step = 0; step < steps; step += 1) {
@@ -13,12 +13,15 @@ async function follow(page, steps) {
 
 // Each picture's name, theme and URL fragment, and what leads to it.
 const PICTURES = [
-  ["light", "light", "#free", (page) => follow(page, 10)],
-  ["dark", "dark", "#free", (page) => follow(page, 10)],
+  ["light", "light", "#free", (page) => follow(page, 11)],
+  ["dark", "dark", "#free", (page) => follow(page, 11)],
   ["merge", "light", "#free", async (page) => {
-    await follow(page, 12);
+    await follow(page, 13);
     await page.getByRole("button", { name: "Merge siblings" }).click();
   }],
+  ...["light", "dark"].map((theme) => [`join-${theme}`, theme, "#free&mode=keys", async (page) => {
+    for (const name of ["Add keys", "Add node"]) await perform(page, name);
+  }]),
   ["traffic", "light", "#open=sloppy-against-strict", (page) => seek(page, 8_000_000)],
   ["merkle", "light", "#open=merkle-repair", (page) => seek(page, 20_000_000)],
 ];

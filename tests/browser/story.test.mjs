@@ -12,9 +12,10 @@ const PHONE = { viewport: { width: 360, height: 640 }, hasTouch: true, isMobile:
 // step interrupts it.
 const STEPS = [
   ["put as c1"],
-  ["crash n3"],
+  ["crash n2 and n3"],
   ["put as c1"],
-  ["restart n3"],
+  ["put with a strict quorum"],
+  ["restart n2 and n3"],
   ["get as c1"],
   ["get as c2"],
   ["partition the network", /separates/],
@@ -38,7 +39,7 @@ journey("on a phone, the suggested button alone leads from a put to the merge", 
     await rested(await rendered(page));
     assert.match(await page.locator(".caption").textContent(), caption);
   }
-  assert.deepEqual((await facts(page, "HintDelivered")).map(({ owner }) => owner), [3, 3, 1]);
+  assert.deepEqual((await facts(page, "HintDelivered")).map(({ owner }) => owner).sort(), [1, 2, 3, 3]);
   assert.deepEqual(await facts(page, "KeyRepaired"), []);
   assert.match(await text(page), /put basket "milk, tea, jam, ham"/);
   assert.equal(await page.getByLabel("Value", { exact: true }).inputValue(), "milk, tea, jam, ham, rice");

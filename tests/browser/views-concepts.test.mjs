@@ -1,35 +1,30 @@
 // A step's view draws the concept that the step names, and free play offers the same.
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { journey } from "./journey.mjs";
-import { button, clean, seek } from "./page.mjs";
+import { button, clean, seek, step } from "./page.mjs";
 import { opened } from "./support.mjs";
 import { FREE, openAt, rendered, rows, view } from "./views.mjs";
 
 const panel = (page) => page.getByRole("tabpanel");
 const lines = async (locator) => (await locator.allInnerTexts()).map((text) => text.replace(/\s+/g, " ").trim());
-const moved = async (page) => (await lines(page.locator(".placement strong"))).map((text) => parseInt(text));
 
-journey("modulo hashing moves more keys than the ring, in its step only", { hash: "#lesson=the-ring-and-its-walk&step=3" }, async ({ page }) => {
-  await panel(page).getByRole("heading", { name: "Keys that move if n6 joins" }).waitFor();
-  const [modulo, ring] = await moved(page);
-  assert.ok(modulo > 40 && ring > 0 && ring < 15, `${modulo} ${ring}`);
-  assert.equal(await page.locator(".placement .is-moved").count(), modulo + ring);
-  assert.deepEqual(await lines(page.locator(".placement").last().locator("li:has(.is-moved) .coloured-node")), ["n6"]);
-  await view(page, "Replicas");
-  await panel(page).getByText("Replicas of basket").waitFor();
-  await view(page, "Charts");
+journey("a lesson's step chooses the mode, and a released hashing chart compares the run's own keys", { hash: "#lesson=the-ring-and-its-walk&step=3" }, async ({ page }) => {
+  await seek(page, 2_000_000);
+  const [ring, modulo] = (await lines(page.locator(".moves td:last-child"))).map(Number);
+  assert.ok(ring > 0 && modulo > 2 * ring, `${modulo} ${ring}`);
   await button(page, "Back").click();
-  await panel(page).getByText("Replicas of basket").waitFor();
+  await page.locator(".stage .key-name").getByText("key: basket").waitFor();
+  const lesson = readFileSync(new URL("../released/c7d3a3f/lessons/the-ring-and-its-walk.md", import.meta.url), "utf8");
+  await page.locator("html").evaluate((_, text) => dynamo.open(text), lesson);
+  for (let steps = 0; steps < 2; steps += 1) await step(page);
+  await panel(page).getByText("Replicas that would move if n6 joined").waitFor();
 });
 
-journey("Charts follows the run's own change of membership, and its workload", FREE, async ({ page }) => {
-  await page.getByRole("tab", { name: "Replicas" }).press("End");
-  await openAt(page, "setup nodes=4 names=\"A B C D\"\nat 0s c1 put cart a\nat 1s decommission B", 9_000_000);
-  await panel(page).getByRole("heading", { name: "Keys that move when B leaves" }).waitFor();
-  assert.deepEqual(await lines(page.locator(".placement").first().locator(".coloured-node")), ["A", "C", "D"]);
+journey("Traffic has the latency of a workload", FREE, async ({ page }) => {
   await openAt(page, "at 0s workload rate=50 length=1s\nuntil 2s", 0);
   await panel(page).getByRole("img", { name: /^Histogram of the latency\. median [\d.]+ ms$/ }).waitFor();
-  await clean(page, "Charts", { part: ".views" });
+  await clean(page, "Traffic", { part: ".views" });
 });
 
 journey("Versions replays the run under another scheme", FREE, async ({ page }) => {
@@ -70,7 +65,7 @@ journey("Merkle says which replica wins, or that neither does", FREE, async ({ p
 });
 
 for (const [step, texts, micros] of [
-  ["the-ring-and-its-walk&step=3", [/^Hash mod 5 → 6/, /^Ring:/]],
+  ["the-ring-and-its-walk&step=3", [/^\d+% moved$/, /mod N: \d+%$/], 2_000_000],
   ["strong-and-weak-machines&step=5", [/^skipped$/, /^replica 3$/], 10_000_000],
   ["what-a-vector-clock-knows&step=6", ["Truncation dropped n1:2.", "False conflict: its client had read B.", "returned 2 siblings"]],
   ["what-a-vector-clock-knows&step=7", ["P and Q are concurrent", "[Sx:2, Sy:1, Sz:1]"]],
@@ -86,7 +81,7 @@ for (const [step, texts, micros] of [
     await rendered(page);
     const floor = (await page.locator(".timebar").boundingBox()).y;
     for (const text of texts) {
-      const { x, y, width, height } = await page.locator(".view, .health").getByText(text).first().boundingBox();
+      const { x, y, width, height } = await page.locator(".view, .health, .stage-field:has(.bead)").getByText(text).first().boundingBox();
       assert.ok(x + width <= 800 && y + height <= floor, `${text} ends at ${x + width}, ${y + height}`);
     }
   });

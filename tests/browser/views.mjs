@@ -17,6 +17,9 @@ export async function view(page, name) {
   return page.getByRole("tabpanel", { name });
 }
 
+// Switches the stage to One key, All keys or Gossip.
+export const mode = (page, name) => page.getByRole("radio", { name }).check();
+
 // The rows of the table in the open view, each as one line of text.
 export async function rows(page) {
   await rendered(page);

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { journey } from "./journey.mjs";
 import { button, card, clean, facts, moment, notice, seek, trace } from "./page.mjs";
 import { opened } from "./support.mjs";
-import { openAt, rendered, rows, view } from "./views.mjs";
+import { mode, openAt, rendered, rows, view } from "./views.mjs";
 
 const read = (path) => readFileSync(new URL(path, import.meta.url), "utf8");
 const selected = (page) => page.getByRole("tab", { selected: true }).textContent();
@@ -133,23 +133,13 @@ journey("Merkle follows the comparison down to the differing key, and counts as 
   await card(page).getByRole("heading", { name: "Message compare" }).waitFor();
 });
 
-journey("Gossip shows who knows a change and who suspects whom", async ({ page }) => {
-  await openAt(page, "setup nodes=3\nat 0s cut n1 n2 from n3\nat 0s c1 put cart a via n1\nat 1s replicas 2 via n1", 10_000_000);
-  const panel = await view(page, "Gossip");
-  await panel.getByText("Known to 2 of 3 nodes.").waitFor();
-  const [first, , third] = await rows(page);
-  assert.equal(first, "n1 ✓ yes n3 (is up)");
-  assert.match(third, /^n3 not yet/);
-  assert.equal(await page.locator(".stage circle.uninformed").count(), 1);
-});
-
-journey("a link, an embed, a lesson step and the keyboard select a view", { hash: "#free&view=Gossip" }, async ({ page, url }) => {
+journey("a link, an embed, a lesson step and the keyboard select a view", { hash: "#free&view=Versions" }, async ({ page, url }) => {
   const visit = async (address) => {
     await page.goto("about:blank");
     await opened(page, new URL(address, url).href);
   };
-  assert.equal(await selected(page), "Gossip");
-  await page.getByRole("tab", { name: "Gossip" }).press("ArrowLeft");
+  assert.equal(await selected(page), "Versions");
+  await page.getByRole("tab", { name: "Versions" }).press("ArrowLeft");
   await button(page, "Share").click();
   const link = await page.locator("#share-link").inputValue();
   const embed = (await page.locator("#share-embed").inputValue()).match(/src="(.*?)"/)[1].replaceAll("&amp;", "&");
@@ -160,13 +150,14 @@ journey("a link, an embed, a lesson step and the keyboard select a view", { hash
   await page.evaluate(() => postMessage({ subject: "dynamo.set", view: "versions" }, "*"));
   await page.getByRole("tabpanel", { name: "Versions" }).waitFor();
   await visit("#free&view=trees");
-  await notice(page).getByText(/“trees”.*replicas, versions, merkle, gossip/).waitFor();
+  await notice(page).getByText(/“trees”.*versions, replicas, merkle, gossip/).waitFor();
 });
 
 for (const colorScheme of ["light", "dark"]) {
   journey(`every view is accessible and fits a phone, ${colorScheme}`, { colorScheme, viewport: { width: 360, height: 740 }, hasTouch: true }, async ({ page }) => {
     await openAt(page, `setup nodes=5\nat 0s crash n4\n${FORK}\nat 400ms join n6`, 500_000);
-    for (const name of ["Replicas", "Versions", "Merkle", "Gossip", "Charts"]) {
+    for (const name of ["Replicas", "Versions", "Merkle", "Load", "Gossip"]) {
+      await mode(page, { Load: "All keys", Gossip: "Gossip" }[name] ?? "One key");
       const panel = await view(page, name);
       await clean(page, name, { part: ".views" });
       assert.ok(await panel.evaluate((it) => it.scrollWidth <= it.clientWidth), name);

@@ -22,11 +22,20 @@ until 60s
 const TRAFFIC = "workload clients=3 rate=100 reads=0.5 keys=20 skew=0";
 const TWELVE = "dynamo 1\nsetup nodes=12 n=3 r=2 w=2 seed=5\n";
 const LIVE = `${TWELVE}at 0s ${TRAFFIC} length=unlimited\n`;
+// All of 1,000 keys are written within 8 s, and then read and written in real time while a node is down.
+const KEYS = `dynamo 1
+setup nodes=32 n=3 r=2 w=2 seed=5 anti-entropy=off
+${[0, 4].map((at) => `at ${at}s workload clients=1 rate=900 reads=0 keys=1000 skew=0 length=4s`).join("\n")}
+at 9s workload clients=3 rate=100 reads=0.5 keys=1000 skew=0 length=unlimited
+at 9s crash n3
+`;
 const BEGIN = 400_000;
 const PLAY_MS = 4_000;
 
 export const usual = async (build) => ({ "frame, usual load, p95, ms": await frameTime(build, USUAL) });
 export const crowd = async (build) => ({ "frame, crowd, p95, ms": await frameTime(build, CROWD) });
+
+export const keys = (build) => inTab(build, KEYS, async (tab) => ({ "all keys frame, p95, ms": await play(tab, 10e6, PLAY_MS) }));
 
 export const traffic = (build) => inTab(build, LIVE, async (tab) => {
   const [start, end] = [await play(tab, 10e6, 2 * PLAY_MS), await play(tab, 112e6, 2 * PLAY_MS)];

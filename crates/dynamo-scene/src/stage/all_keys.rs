@@ -6,7 +6,7 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
 use dynamo_core::collections::Map;
-use dynamo_core::{Endpoint, Message, NodeId, Store, Subject};
+use dynamo_core::{Change, Endpoint, Message, NodeId, Store, Subject};
 use dynamo_sim::view::NodeView;
 use dynamo_words::{self as say, number};
 
@@ -133,7 +133,8 @@ pub(super) fn paint_notes(
         let percent = |count: u32| (200 * count + it.replicas) / (2 * it.replicas);
         let (moved, all) = (it.moved(), counted(it.replicas, unit(view)));
         let font = if is_roomy { 24.0 } else { 15.0 };
-        head.push(("moved", "headline", font, format!("{}% moved", percent(moved)), None));
+        let verb = if matches!(it.change, Change::Replicas(_)) { "new" } else { "moved" };
+        head.push(("moved", "headline", font, format!("{}% {verb}", percent(moved)), None));
         let count = pick(format!("{moved} of {all}"), format!("{moved} of {}", it.replicas));
         head.push(("moved.count", "note", SMALLEST, count, Some(State::Current)));
         if let Some(modulo) = it.modulo.map(percent) {

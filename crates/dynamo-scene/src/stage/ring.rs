@@ -101,7 +101,11 @@ fn paint_ranges(scene: &Scene<'_>, numbers: &tokens::Labels, items: &mut Vec<Ite
     let is_coloured = plan.form == Form::Virtual;
     for (partition, owner) in ring.partitions() {
         let (from, sweep) = extent(ring.range(partition));
-        let gap = if is_coloured { (GAP / plan.band).min(sweep / 3.0) / 2.0 } else { 0.0 };
+        let gap = if is_coloured && plan.size.mode == Mode::Key {
+            (GAP / plan.band).min(sweep / 3.0) / 2.0
+        } else {
+            0.0
+        };
         let shape = Shape::Path { d: plan.arc(plan.band, from + gap, from + sweep - gap) };
         let name = scene.view.name(owner);
         let item = Item::new(format!("vnode.{}", partition.0), class(scene, owner), shape);

@@ -8,8 +8,8 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use core::f64::consts::TAU;
 
-use dynamo_core::NodeId;
 use dynamo_core::collections::Map;
+use dynamo_core::{NodeId, Ring};
 
 use super::ring::extent;
 use super::room::{Room, beside};
@@ -17,7 +17,7 @@ use super::scene::Scene;
 use super::text::{SMALLEST, centred, fitted, fitted_name, text_width};
 use crate::layout::area::Area;
 use crate::layout::plan::Plan;
-use crate::layout::{angle_of, clockwise, spread_around, spread_between};
+use crate::layout::{angle_of, clockwise, spread_around, spread_between, turn};
 use crate::node_class;
 use crate::overview::{Dot, Placement, Spoke, State};
 use crate::pick::Pick;
@@ -29,6 +29,8 @@ const MOST_NAMED: usize = 12;
 /// The least distance between two spokes, and between two dots that contain a name.
 const NARROWEST: f64 = 6.5;
 const NAMED: f64 = 14.5;
+/// How far the dots of a key may be from its position.
+const LEAN: f64 = 26.0;
 /// The distance between the ring and the first dot.
 const STALK: f64 = 5.0;
 
@@ -67,6 +69,28 @@ pub(super) fn outline(state: State, at: Point, radius: f64) -> String {
     }
 }
 
+/// Moves the angles of keys apart to a gap, and tells whether all have room for that. With one token
+/// per node, a key stays beside its range. Shorter ranges leave that to the foot of its spoke.
+fn apart(ring: &Ring, spokes: &[Spoke], exact: &[f64], gap: f64) -> (Vec<f64>, bool) {
+    if ring.partitions().len() > ring.members().len() {
+        return (spread_around(exact, gap), true);
+    }
+    let (mut angles, mut is_apart) = (exact.to_vec(), true);
+    for (partition, _) in ring.partitions() {
+        let (from, sweep) = extent(ring.range(partition));
+        let first = spokes.partition_point(|it| it.position <= ring.range(partition).start);
+        let is_inside = |it: &usize| ring.partition_of(spokes[*it].position) == partition;
+        let inside: Vec<usize> =
+            (first..spokes.len()).chain(0..first).take_while(is_inside).collect();
+        let offsets: Vec<f64> = inside.iter().map(|it| clockwise(from, exact[*it])).collect();
+        for (index, offset) in inside.iter().zip(spread_between(&offsets, gap, sweep)) {
+            angles[*index] = from + offset;
+        }
+        is_apart &= inside.len() < 2 || gap * inside.len() as f64 <= sweep * 1.1;
+    }
+    (angles, is_apart)
+}
+
 impl<'a> Spokes<'a> {
     pub fn of(scene: &Scene<'_>, placement: &'a Placement) -> Self {
         let (plan, spokes) = (scene.plan, &placement.inventory.spokes);
@@ -78,30 +102,28 @@ impl<'a> Spokes<'a> {
         let pitch =
             (room / if is_few { longest } else { lanes }).min(if is_few { 20.0 } else { 14.0 });
         let each = 0.86 * TAU * base / spokes.len().max(1) as f64;
-        let mut angles: Vec<f64> = spokes.iter().map(|it| angle_of(it.position)).collect();
+        let exact: Vec<f64> = spokes.iter().map(|it| angle_of(it.position)).collect();
         if each < NARROWEST {
-            return Spokes { placement, angles, pitch, radius: 0.0 };
+            return Spokes { placement, angles: exact, pitch, radius: 0.0 };
         }
-        let width = pitch.min(each);
-        let (gap, ring) = ((width + 1.0).min(each * 1.1) / (base + width / 2.0), &scene.view.ring);
-        // Ranges are too short for that with many tokens. The foot of a spoke is always exact.
-        if ring.partitions().len() > ring.members().len() {
-            angles = spread_around(&angles, gap);
-        } else {
-            for (partition, _) in ring.partitions() {
-                let (from, sweep) = extent(ring.range(partition));
-                let is_inside = |it: &usize| ring.partition_of(spokes[*it].position) == partition;
-                let first = spokes.partition_point(|it| it.position <= ring.range(partition).start);
-                let inside: Vec<usize> =
-                    (first..spokes.len()).chain(0..first).filter(is_inside).collect();
-                let offset = |it: &usize| clockwise(from, angle_of(spokes[*it].position));
-                let offsets: Vec<f64> = inside.iter().map(offset).collect();
-                for (index, offset) in inside.iter().zip(spread_between(&offsets, gap, sweep)) {
-                    angles[*index] = from + offset;
-                }
+        // Hashes cluster. Dots shrink until no spoke has to lean far to make room for its neighbours.
+        let mut width = pitch.min(each);
+        loop {
+            let gap = (width + 1.0).min(each * 1.1) / (base + width / 2.0);
+            let (angles, is_apart) = apart(&scene.view.ring, spokes, &exact, gap);
+            let is_upright =
+                |(shown, exact): (&f64, &f64)| turn(*shown, *exact).abs() * base <= LEAN;
+            if is_few || width <= NARROWEST || is_apart && angles.iter().zip(&exact).all(is_upright)
+            {
+                return Spokes {
+                    placement,
+                    angles,
+                    pitch,
+                    radius: width * if is_few { 0.52 } else { 0.47 },
+                };
             }
+            width = (width * 0.88).max(NARROWEST);
         }
-        Spokes { placement, angles, pitch, radius: width * if is_few { 0.52 } else { 0.44 } }
     }
 
     fn all(&self) -> impl Iterator<Item = (&'a Spoke, f64)> + '_ {

@@ -49,33 +49,33 @@ pub(super) fn scaling(facts: &Facts) -> Option<Suggestion> {
     };
     match leaver {
         _ if view.minted.len() < KEYS.into() => {
-            step(format!("add {KEYS} keys"), "a hash picks each key’s node", Step::AddKeys(KEYS))
+            step(format!("add {KEYS} keys"), "hashes place them", Step::AddKeys(KEYS))
         }
         _ if changes(facts, |it| matches!(it, Change::Join(_))) == 0 => {
             preset("add a node", "few keys move", Preset::AddNode)
         }
-        Some(node) if departures == 0 => remove(node, "one neighbour inherits it all"),
+        Some(node) if departures == 0 => remove(node, "one node inherits it all"),
         _ if changes(facts, |it| matches!(it, Change::Strategy(Strategy::RandomRanges { .. })))
             == 0 =>
         {
             preset(
-                &format!("use {TOKENS} tokens per node"),
-                "virtual nodes even out the load",
+                &format!("use {TOKENS} tokens each"),
+                "the load evens out",
                 Preset::Tokens(TOKENS),
             )
         }
-        Some(node) if departures == 1 => remove(node, "now all others share its keys"),
+        Some(node) if departures == 1 => remove(node, "its keys spread out"),
         _ if changes(facts, |it| matches!(it, Change::Join(it) if it.weight > 1)) == 0 => {
-            preset("add a node of weight 2", "it takes a double share", Preset::AddLargeNode)
+            preset("add a large node", "weight 2, twice the share", Preset::AddLargeNode)
         }
         _ if n == 1 && members.len() >= 3 => {
-            preset("keep 3 replicas", "copies go to the next nodes", Preset::Replicas(3))
+            preset("keep 3 replicas", "see replication", Preset::Replicas(3))
         }
         _ if !has_crashed(facts) && members.len() > n.into() => {
             let node = members[members.len() / 2].node;
             step(
                 format!("crash {}", view.name(node)),
-                "its keys have other replicas",
+                "other replicas remain",
                 Step::Do(vec![Command::Crash(node)]),
             )
         }
@@ -89,7 +89,7 @@ pub(super) fn gossip(facts: &Facts) -> Option<Suggestion> {
         let is_noticed = facts.view.nodes.values().any(|it| it.suspects.contains_key(node));
         let is_asked = facts.primaries.contains(node) && facts.can_serve(C1);
         return Some(match is_asked && !is_noticed && !facts.has_written_since_crash() {
-            true => Suggestion { purpose: "its coordinator gets no reply", ..put(facts, C1, None) },
+            true => Suggestion { purpose: "a request times out", ..put(facts, C1, None) },
             false => Suggestion {
                 purpose: "a reply ends the suspicion",
                 mechanism: None,
