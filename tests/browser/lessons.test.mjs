@@ -125,7 +125,7 @@ journey("a link to a lesson leads to its step", { hash: "#lesson=gossip&step=2" 
 journey("a handout shows the values of its versions, and keeps the answers for its last page", { hash: "?print#lesson=a-write-while-a-node-is-dead" }, async ({ page }) => {
   const text = await page.getByRole("article").innerText();
   const [questions, answers] = text.split(/^Answers$/m);
-  for (const answer of ["after 24 ms", "Four of five", "Rejecting the put", "Nothing at all"]) {
+  for (const answer of ["after 20 ms", "Four of five", "Rejecting the put", "Nothing at all"]) {
     assert.ok(!questions.includes(answer) && answers.includes(answer), answer);
   }
   assert.ok((await page.locator("figure").first().locator("text.value").allTextContents()).includes("milk"));

@@ -2,8 +2,9 @@
 
 use std::rc::Rc;
 
-use dynamo_core::Key;
+use dynamo_core::{Duration, Key};
 use dynamo_scene::Pick;
+use dynamo_sim::latency::Model;
 use dynamo_sim::link::Link;
 use dynamo_sim::recorded::Recorded;
 use dynamo_sim::{Bookmark, Command, Moment, Place, Saved, Script, Setup, Time, Tree};
@@ -33,9 +34,12 @@ fn fresh(setup: Setup) -> Saved {
 }
 
 /// Anti-entropy is off. It runs on its own timer, and would often repair a replica before the hint
-/// or the read that the user is watching.
+/// or the read that the user is watching. The latency has a short tail: with the default one, about
+/// one response in a hundred misses the replica timeout, and a healthy cluster stores hints.
 fn free_play() -> Saved {
     let mut setup = Setup::default().evenly_spaced();
+    setup.latency =
+        Model::Lognormal { median: Duration::millis(4), p99: Duration::millis(7) }.into();
     setup.config.exchange_every = None;
     fresh(setup)
 }
