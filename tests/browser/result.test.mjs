@@ -85,7 +85,7 @@ journey("with last write wins, a put that loses to a clock that is ahead says so
 journey("a missed own write and a resurrected value are flagged", async ({ page }) => {
   await open(page, `nodes=5 positions=even; at 0s cut n1 n2 n5 from n3 n4; at 1s c1 put basket tea via n3;
     at 2s c1 get basket via n1`, 3);
-  assert.match(await said(page), /^Missed own write c1 got nothing and missed its own A tea\./);
+  assert.match(await said(page), /^Read-your-writes violation c1 got nothing and missed its own A tea\./);
   await open(page, `nodes=3 gc-grace=1s; at 0s c1 put basket milk; at 1s crash n3; at 2s c1 delete basket;
     at 20s restart n3; at 25s c1 get basket r=3`, 26);
   assert.match(await said(page), /^Resurrected value c1 got A milk after the delete B /);

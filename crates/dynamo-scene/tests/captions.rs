@@ -98,8 +98,8 @@ fn a_change_of_n_is_reported_node_by_node() {
         "setup nodes=4\nat 0s replicas 4 via n2\nuntil 20s\n",
         &[
             "An administrator requests the change to N = 4 through n2.",
-            "n1 applies the change to N = 4 to its own view of the ring.",
-            "n4 applies the change to N = 4 to its own view of the ring.",
+            "n1 updates its ring after the change to N = 4.",
+            "n4 updates its ring after the change to N = 4.",
         ],
     );
 }

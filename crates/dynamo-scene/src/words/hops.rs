@@ -112,6 +112,10 @@ impl Narrator<'_> {
     fn fact(&self, actor: Endpoint, fact: &Fact) -> Option<String> {
         let (by, name) = (self.names.endpoint(actor), |node: &NodeId| self.names.node(*node));
         Some(match fact {
+            Fact::StandsIn { fallback, missing, .. } if self.is_slow(*missing) => {
+                let (missing, fallback) = (name(missing), name(fallback));
+                format!("{missing} is up but too slow, so {fallback} is its fallback.")
+            }
             Fact::StandsIn { fallback, missing, .. } => {
                 format!(
                     "{} does not respond, so {} is its fallback.",
@@ -124,7 +128,11 @@ impl Narrator<'_> {
                 let mut hints = self.view.nodes.get(&holder)?.hints();
                 let (.., hint) = hints.find(|(to, of, _)| (to, *of) == (owner, key))?;
                 let kept = versions(self.view, key, hint.siblings().map(|(_, it)| it.request));
-                format!("Sloppy quorum: {by} keeps {kept} as a hint for {}.", name(owner))
+                let (is_slow, owner) = (self.is_slow(*owner), name(owner));
+                match is_slow {
+                    true => format!("{owner} is up but too slow, so {by} keeps {kept} as a hint."),
+                    false => format!("Sloppy quorum: {by} keeps {kept} as a hint for {owner}."),
+                }
             }
             Fact::HintForgotten { owner, .. } => {
                 format!("Handoff complete: {by} deletes its hint for {}.", name(owner))
@@ -147,11 +155,30 @@ impl Narrator<'_> {
     }
 
     fn change_in_effect(&self, change: &Change) -> String {
-        let (view, change) = (self.view, change_named(change, self.names));
+        let (view, name) = (self.view, |node: NodeId| self.names.node(node));
+        let ring = match change {
+            Change::Join(member) => format!("the ring with {}", name(member.node)),
+            Change::Leave(node) | Change::Remove(node) => {
+                format!("the ring without {}", name(*node))
+            }
+            Change::Replace { new, .. } => format!("the ring with {}", name(*new)),
+            Change::Replicas(n) => format!("N = {n}"),
+            Change::Strategy(_) => "the new tokens".into(),
+        };
         match view.ring.members().iter().all(|it| view.membership(it.node).age() == view.age) {
-            true => format!("Every node has applied {change}."),
-            false => format!("Nodes apply {change}, one by one."),
+            true => format!("Every node now uses {ring}."),
+            false => format!("Nodes switch to {ring}, one by one."),
         }
+    }
+
+    /// Whether only a delay explains that a node missed a timeout: it is up, no link is blocked, and no
+    /// message was lost recently.
+    fn is_slow(&self, node: NodeId) -> bool {
+        let is_up = self.view.nodes.get(&node).is_some_and(|it| it.is_up());
+        let mut earlier =
+            (0..self.id.0).rev().take(MOST_READ).filter_map(|it| self.trace.get(EventId(it)));
+        let is_lost = |it: &Record| matches!(it.event, TraceEvent::MessageLost { .. });
+        is_up && self.view.links.cuts.is_empty() && !earlier.any(is_lost)
     }
 
     fn message(&self, name: &MessageName, message: &Message) -> Option<String> {

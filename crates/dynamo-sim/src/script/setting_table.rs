@@ -78,23 +78,23 @@ pub static SETTINGS: &[SettingSpec] = &[
         .in_setup(layout::show_positions, layout::read_positions)
         .about(Placement, "Token positions",
             "“hashed”, “even”, or a list such as A: 10, B: 45, C: 72. A node can have several: A: 1 5 -1.",
-            "Paper: random (4.2); default: hashed."),
+            "In the paper (section 4.2): random. Default: hashed."),
     SettingSpec::new("key-positions", "Cart: 50, basket: 7", || Input::CaseSensitive)
         .in_setup(layout::show_keys, layout::read_keys)
         .about(Placement, "Key positions", "A list such as cart: 50, basket: 7.",
             "By default, keys are hashed."),
     setting!("strategy", strategy, Number(1, 3), "1")
         .about(Placement, text::STRATEGY, new_run::STRATEGY_ABOUT,
-            "Paper: initially 1, later 3 (6.2); default: 3."),
+            "In the paper (section 6.2): initially 1, later 3. Default: 3."),
     setting!("tokens", tokens, Number(1, 256), "4")
         .about(Placement, text::TOKENS, new_run::TOKENS_ABOUT, "Default: 16."),
     setting!("partitions", partitions, POWER_OF_TWO, "16")
         .about(Placement, text::PARTITIONS, new_run::PARTITIONS_ABOUT, "Default: 64."),
     setting!("weights", weights, custom(lists::weights, lists::show_weights), "n1: 2, n3-n5: 3")
         .about(Placement, new_run::WEIGHTS, new_run::WEIGHTS_ABOUT,
-            "Paper: more virtual nodes for more capacity (4.2)."),
+            "In the paper (section 4.2): more virtual nodes for more capacity."),
     setting!("zones", zones, zones::<NodeId>(), "East: n1-n3, West: n4 n5")
-        .about(Placement, new_run::ZONES, new_run::ZONES_ABOUT, "Paper: data centers (4.6)."),
+        .about(Placement, new_run::ZONES, new_run::ZONES_ABOUT, "In the paper (section 4.6): data centres."),
     setting!("client-zones", client_zones, zones::<ClientId>(), "east: c1 c2")
         .about(Placement, "Client zones",
             "A client uses the nodes of its zone, and its messages to other zones take the zone delay.",
@@ -144,7 +144,7 @@ pub static SETTINGS: &[SettingSpec] = &[
         .about(Requests, text::DEADLINE, text::DEADLINE_ABOUT, text::DEADLINE_PAPER),
     setting!("read-repair", config.read_repair, OnOff, "off")
         .about(Requests, "Read repair",
-            "Whether a coordinator updates stale replicas after a read.", "Paper: on (5)."),
+            "Whether a coordinator updates stale replicas after a read.", "In the paper (section 5): on."),
     setting!("detector", config.detector, OneOf(&Detector::ALL), "phi",
         |it| Setting::Knob(Knob::Detector(it)))
         .about(Detection, text::DETECTOR, text::DETECTOR_ABOUT, text::DETECTOR_PAPER),
@@ -173,7 +173,7 @@ pub static SETTINGS: &[SettingSpec] = &[
     setting!("clock-pairs", config.clock_pairs, Number(1, 64), "3")
         .about(Storage, "Vector clock limit",
             "A plain vector clock with more (node, counter) pairs is truncated.",
-            "Paper: 10 (4.4)."),
+            "In the paper (section 4.4): 10."),
     setting!("tombstone-life", config.tombstone_life, INTERVAL, "30s",
         |it| Setting::Knob(Knob::Interval(Interval::TombstoneLife, it)))
         .about(Intervals, text::TOMBSTONE_LIFE, text::TOMBSTONE_LIFE_ABOUT,
@@ -193,7 +193,7 @@ pub static SETTINGS: &[SettingSpec] = &[
     setting!("hinted-handoff", config.hinted_handoff, OnOff, "off")
         .about(Background, "Hinted handoff",
             "Whether fallback nodes store hints for unreachable replicas. Without it, quorums are strict.",
-            "Paper: on (4.6). In Cassandra (hinted_handoff_enabled), hints do not count toward W, \
+            "In the paper (section 4.6): on. In Cassandra (hinted_handoff_enabled), hints do not count toward W, \
              so a put that succeeds here through fallbacks fails there."),
     setting!("max-hint-window", config.max_hint_window,
         Optional("unlimited", Span(MILLISECOND, LONGEST, "3h")), "30s")
@@ -216,7 +216,7 @@ pub static SETTINGS: &[SettingSpec] = &[
             text::TRANSFER_RETRY_PAPER),
     setting!("seeds", config.seeds, custom(lists::seeds, |seeds| lists::show_ids(seeds)), "n1-n3")
         .about(Background, "Seed nodes", "Up to 8 nodes that every node knows and gossips with.",
-            "Paper: from static configuration (4.8.2); default: n1 n2."),
+            "In the paper (section 4.8.2): from static configuration. Default: n1 n2."),
 ];
 
 /// The setting to blame, and a test that says what it should be if the setup breaks the rule. The

@@ -6,7 +6,7 @@ texts! {
     mod result_card;
 
     STALE_READ = "Stale read";
-    MISSED_OWN_WRITE = "Missed own write";
+    MISSED_OWN_WRITE = "Read-your-writes violation";
     MISSED_SIBLING = "Incomplete read";
     RESURRECTED = "Resurrected value";
     LOST_WRITE = "Write lost";
@@ -25,7 +25,7 @@ texts! {
     older_context(client) = "{client} wrote with an outdated context";
 
     short_stale(version) = "stale: missed {version}";
-    short_own(version) = "missed own {version}";
+    short_own(version) = "stale: missed {version}";
     short_sibling(version) = "missed {version}";
     short_resurrected(version) = "resurrected {version}";
     SHORT_LOST = "write lost";

@@ -193,7 +193,7 @@ texts! {
     change_heard(by, change) = "{by} learns of {change}.";
     change_agreed(by, change) =
         "{by} learns that all members know of {change}: data transfer can start.";
-    change_in_effect(by, change) = "{by} applies {change} to its own view of the ring.";
+    change_in_effect(by, change) = "{by} updates its ring after {change}.";
     change_refused(by, change, why) = "{by} rejects {change}. {why}";
     ranges_offered(by, ranges, to) = "{by} offers to transfer {ranges} to {to}.";
     ranges_confirmed(by, ranges, from) = "{by} accepts {ranges} from {from}.";
@@ -335,7 +335,7 @@ texts! {
     FOUND_ONE = "Get returned one version.";
     found_conflict(many) =
         "Get returned {many} concurrent versions (siblings) for the client to merge.";
-    failed(why) = "Failed with no effect: {why}.";
+    failed(why) = "Failed: {why}.";
     timed_out(doubt) = "Timed out: {doubt}. The write may or may not be stored.";
     read_timed_out(doubt) = "Timed out: {doubt}.";
     too_few_acks(answers, needed) = "{answers} of {needed} acknowledgements";
