@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { journey } from "./journey.mjs";
 import { answer, ask, clean, conflict, fits, menu, notice, onRing, tool } from "./page.mjs";
 
-const TOOLS = ["Faults and partitions", "Settings", "Workload", "New cluster", "Message diagram", "Log",
+const TOOLS = ["Faults and partitions", "Settings", "Traffic", "Message diagram", "Log",
   "Checks", "Step and run until", "Branches", "Find a counterexample",
   "Examples", "Lessons", "Practice", "Glossary"];
 const DIALOGS = ["Share", "Script", "Help and shortcuts"];

@@ -37,7 +37,7 @@ journey("markup and every script of the world are shown as typed", async ({ page
 });
 
 journey("a new cluster that cannot be says so at its field", async ({ page }) => {
-  await tool(page, "New cluster");
+  await tool(page, "Settings");
   for (const [nodes, said] of [
     ["2", "Expected a number from 1 to the number of nodes, 2."],
     ["65", "Expected a number from 1 to 64."],
@@ -57,8 +57,8 @@ journey("a wrong setting stays typed and says what was expected", async ({ page 
     ["Loss rate", "2", "Expected a rate from 0 to 0.9, such as 0.05."],
   ]) {
     await field(page, name).fill(typed);
-    await page.getByRole("button", { name: `Set ${name}`, exact: true }).click();
-    await page.getByText(said).waitFor();
+    await page.getByRole("button", { name: "Apply", exact: true }).click();
+    await page.getByRole("alert").getByText(said).waitFor();
     assert.equal(await field(page, name).inputValue(), typed);
   }
   assert.doesNotMatch(await text(page), /set /);

@@ -101,7 +101,7 @@ journey("a run is compared with its branch, and W makes the difference", { viewp
   await seek(page, 500_000);
   await tool(page, "Settings");
   await page.getByRole("textbox", { name: "W", exact: true }).fill("3");
-  await page.getByRole("button", { name: "Set W", exact: true }).click();
+  await page.getByRole("button", { name: "Apply", exact: true }).click();
   await tool(page, "Branches and comparison");
   await page.getByRole("button", { name: "Compare with “Original run”" }).click();
   await seek(page, 3_000_000);

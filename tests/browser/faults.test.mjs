@@ -99,15 +99,15 @@ journey("every command can be typed, and what is wrong with it is said", async (
 
 journey("a load of clients fills the run, and a wrong field is named", async ({ page }) => {
   await seek(page, 5_000_000);
-  await tool(page, "Workload");
+  await tool(page, "Traffic");
   await page.getByLabel("Read fraction").fill("2");
   await page.getByRole("button", { name: "Start", exact: true }).click();
   await page.getByRole("alert").getByText("Expected a fraction from 0 to 1, such as 0.5.").waitFor();
   await page.getByLabel("Read fraction").fill("0.8");
-  await page.getByLabel("Operations per second").fill("50");
+  await page.getByLabel("Duration").fill("10s");
   await page.getByRole("button", { name: "Start", exact: true }).click();
   await page.getByRole("alert").waitFor({ state: "detached" });
-  assert.match(await text(page), /workload clients=3 rate=50 reads=0.8 keys=5 skew=1 length=10s/);
+  assert.match(await text(page), /workload clients=3 rate=50 reads=0.8 keys=20 skew=0 length=10s/);
   await seek(page, 15_500_000);
   const begun = (await trace(page)).filter(({ event }) => event.OperationStarted);
   assert.ok(begun.length > 400, `${begun.length} operations`);

@@ -1,7 +1,7 @@
 // The first minute of somebody who has heard of Dynamo and does only what the page suggests.
 import assert from "node:assert/strict";
 import { journey } from "./journey.mjs";
-import { answer, fits, onRing } from "./page.mjs";
+import { answer, fits } from "./page.mjs";
 
 const MOST_CONTROLS = 15;
 const MOST_WORDS = 80;
@@ -56,7 +56,7 @@ for (const [screen, options] of Object.entries(SCREENS)) {
 
     await page.getByText("Next: crash n3").waitFor();
     const node = "n3";
-    await press(options.hasTouch ? onRing(page, node) : page.locator(`[data-id="power.${node}"]`));
+    await press(options.hasTouch ? page.getByRole("button", { name: "Crash a replica" }) : page.locator(`[data-id="power.${node}"]`));
 
     await page.getByText("see the sloppy quorum").waitFor();
     await press(put);

@@ -82,6 +82,10 @@ journey("with the keyboard alone: settings, a load of clients, and a new run fro
   await type(page, "N", "4", { enter: true });
   await type(page, "R", "1", { enter: true });
   await type(page, "W", "3", { enter: true });
+  for (const name of ["Failure detection", "Intervals", "Storage", "Repartition the running cluster"]) {
+    await reach(page, page.locator(".settings-group > summary", { hasText: name }));
+    await page.keyboard.press("Enter");
+  }
   await choose(page, "Failure detector", "Phi");
   await type(page, "Latency", "constant-5ms", { enter: true });
   await type(page, "Hint delivery interval", "300ms", { enter: true });
@@ -89,11 +93,11 @@ journey("with the keyboard alone: settings, a load of clients, and a new run fro
   await type(page, "Tokens", "4", { enter: true });
   assert.match(await text(page), new RegExp(["replicas 4", "set r=1", "set w=3", "set detector=phi",
     "set latency=constant-5ms", "set hint-scan-every=300ms", "strategy 1 tokens=4"].join("\\n.*"), "s"));
-  await openTool(page, "Workload");
+  await openTool(page, "Traffic");
   await type(page, "Operations per second", "50");
   await type(page, "Duration", "2s", { enter: true });
   assert.match(await text(page), /workload clients=3 rate=50 .* length=2s/);
-  await openTool(page, "New cluster");
+  await openTool(page, "Settings");
   await choose(page, "Storage engine", "Append-only");
   await choose(page, "Reconciliation", "Last write");
   await push(page, "button", "Replay the same actions");

@@ -310,11 +310,11 @@ journey("an engineer chooses W for the run on the stage", async ({ page }) => {
 });
 
 journey("a load shows how long its requests take", async ({ page }) => {
-  await tool(page, "Workload");
+  await tool(page, "Traffic");
   await page.getByLabel("Delete fraction").fill("0.5");
   await page.getByRole("button", { name: "Start", exact: true }).click();
   await seek(page, 5_000_000);
-  const took = page.getByRole("region", { name: "Workload" }).getByRole("table", { name: "Request latency in this run" });
+  const took = page.getByRole("region", { name: "Traffic" }).getByRole("table", { name: "Request latency in this run" });
   assert.ok(await took.evaluate((table) => {
     const { left, top } = table.getBoundingClientRect();
     return table.contains(document.elementFromPoint(left + 5, top + 5));

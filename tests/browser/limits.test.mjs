@@ -1,7 +1,7 @@
 // The page names the cause when timeouts are too short or a run is cut short.
 import assert from "node:assert/strict";
 import { journey } from "./journey.mjs";
-import { answer, ask, notice, rested, seek, tool } from "./page.mjs";
+import { allSettings, answer, ask, notice, rested, seek, tool } from "./page.mjs";
 
 const open = (page, lines) => page.evaluate((script) => dynamo.open(script), ["dynamo 1", ...lines].join("\n"));
 
@@ -11,10 +11,8 @@ journey("a failed put names the timeouts below the round trip, and the suggested
   const hint = await answer(page).getByText(/longer than answer-within=25ms and deadline=60ms/).textContent();
   const [, replica, quorum] = hint.match(/Try answer-within=(\w+) deadline=(\w+)\./);
   assert.match(hint, /“Replica timeout” \(answer-within\), “Quorum timeout” \(deadline\)/);
-  await tool(page, "Settings");
+  await allSettings(page);
   await page.getByRole("textbox", { name: "Replica timeout" }).fill(replica);
-  await page.getByRole("button", { name: "Set Replica timeout" }).click();
-  await page.getByRole("tab", { name: "New cluster" }).click();
   await page.getByRole("textbox", { name: "Quorum timeout" }).fill(quorum);
   await page.getByRole("button", { name: "Start new run" }).click();
   await page.getByRole("button", { name: "Close" }).click();

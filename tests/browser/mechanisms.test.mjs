@@ -1,7 +1,7 @@
 // The mechanisms from Cassandra and Riak, used on the page.
 import assert from "node:assert/strict";
 import { journey } from "./journey.mjs";
-import { button, card, facts, onRing, seek, text, tool } from "./page.mjs";
+import { allSettings, button, card, facts, onRing, seek, text, tool } from "./page.mjs";
 
 const FAULTS = "Faults and partitions";
 
@@ -47,8 +47,7 @@ journey("a local quorum and the zone of a client are shown", { hash: "#open=two-
 });
 
 journey("a new cluster explains an invalid combination and keeps the input", async ({ page }) => {
-  await tool(page, "New cluster");
-  await page.locator("summary", { hasText: "More settings" }).click();
+  await allSettings(page);
   await page.getByRole("combobox", { name: "Hinted handoff" }).selectOption("off");
   const window = page.getByRole("textbox", { name: "Hint window" });
   await window.fill("5s");

@@ -4,7 +4,6 @@ import AxeBuilder from "@axe-core/playwright";
 
 // The buttons and tabs that lead to what has no entry of its own.
 const ROUTES = {
-  "New cluster": ["Settings", { tab: "New cluster" }],
   "Message diagram": ["Message diagram and log"],
   "Log": ["Message diagram and log", { tab: "Log" }],
   "Practice": ["Lessons", { tab: "Practice" }],
@@ -34,6 +33,12 @@ export async function tool(page, name, press = (control) => control.click()) {
   }
   for (const [role, name] of Object.entries(inside ?? {})) await press(page.getByRole(role, { name, exact: true }));
   await settled(page);
+}
+
+// Opens Settings with all of its sections.
+export async function allSettings(page) {
+  await tool(page, "Settings");
+  await page.locator(".settings-group").evaluateAll((all) => all.forEach((it) => { it.open = true; }));
 }
 
 // After a slow render Yew defers its remaining work to a timer, so the DOM can lag behind the state.

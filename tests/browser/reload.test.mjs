@@ -1,7 +1,7 @@
 // A run survives a reload of the page; a link wins over it; without storage all else works.
 import assert from "node:assert/strict";
 import { journey } from "./journey.mjs";
-import { answer, ask, branches, conflict, moment, notice, seek, text, tool } from "./page.mjs";
+import { allSettings, answer, ask, branches, conflict, moment, notice, seek, text, tool } from "./page.mjs";
 import { begun } from "./support.mjs";
 
 const value = (page) => page.getByLabel("Value", { exact: true });
@@ -27,7 +27,7 @@ journey("run, branches, moment and what was typed are there again after a reload
   await value(page).fill("half typed");
   await page.getByText("More options").click();
   await page.getByLabel("Send to", { exact: true }).selectOption("n4");
-  await tool(page, "New cluster");
+  await allSettings(page);
   await page.getByLabel("Seed", { exact: true }).fill("4711");
   await tool(page, "Script");
   await page.getByLabel("Script of this run").fill("dynamo 1\nhalf");
@@ -44,7 +44,7 @@ journey("run, branches, moment and what was typed are there again after a reload
   await tool(page, "Script");
   assert.equal(await page.getByLabel("Script of this run").inputValue(), "dynamo 1\nhalf");
   await page.keyboard.press("Escape");
-  await tool(page, "New cluster");
+  await allSettings(page);
   assert.equal(await page.getByLabel("Seed", { exact: true }).inputValue(), "4711");
   await page.getByRole("button", { name: "Undo" }).click();
   await page.getByRole("button", { name: "Undo" }).click();
@@ -120,15 +120,18 @@ journey("a run is there again after the program has stopped, unless it stops it 
   problems.length = 0;
 });
 
-journey("who comes back another day finds the last run", { hash: "#free" }, async ({ page, url }) => {
+journey("who comes back another day finds their run, and the example that they edited", { hash: "#free" }, async ({ page, url, context }) => {
   await ask(page, "Put", { key: "list", value: "nails" });
-  await answer(page).getByText(/^Put succeeded in/).waitFor();
-  const left = await text(page);
-  await page.goto("about:blank");
-  await page.goto(url);
-  await begun(page);
-  assert.notEqual(await text(page), left);
-  await tool(page, "Examples");
-  await page.getByRole("button", { name: /^Your last run/ }).click();
-  assert.equal(await text(page), left);
+  const own = await text(page);
+  await page.evaluate(() => { location.hash = "open=two-carts-merged-by-hand"; });
+  await page.getByRole("heading", { name: "Two carts, merged by hand" }).waitFor();
+  const [edited] = await change(page);
+  const later = await context.newPage();
+  await later.goto(url);
+  await begun(later);
+  assert.equal(await text(later), own);
+  await answer(later).getByText(/^Put succeeded in/).waitFor();
+  await tool(later, "Examples");
+  await later.getByRole("button", { name: /^Your last run/ }).click();
+  assert.equal(await text(later), edited);
 });

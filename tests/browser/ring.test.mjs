@@ -73,19 +73,16 @@ journey("a node's power button crashes and restarts it, and only empty space can
   await page.getByText("Drag across the ring to partition it").waitFor();
 });
 
-const PHONE = { ...FREE, viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
-
-journey("on a touch screen a tap crashes a node, and a long press inspects it", PHONE, async ({ page }) => {
-  await onRing(page, "n3").tap();
-  await page.locator(".node.down").waitFor();
-  const [x, y] = await centre(onRing(page, "n2"));
-  const session = await page.context().newCDPSession(page);
-  const now = Date.now() / 1000;
-  await session.send("Input.dispatchTouchEvent", { type: "touchStart", touchPoints: [{ x, y }], timestamp: now });
-  await session.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [], timestamp: now + 0.7 });
-  await card(page).getByRole("heading", { name: "Node n2" }).waitFor();
-  assert.deepEqual((await text(page)).match(/crash n\d/g), ["crash n3"]);
-});
+for (const [width, height] of [[390, 844], [820, 1180]]) {
+  journey(`at ${width} px a tap on a node inspects it, as a click does`, { ...FREE, viewport: { width, height }, hasTouch: true, isMobile: true }, async ({ page }) => {
+    const { x, y, height } = await onRing(page, "n3").boundingBox();
+    await page.touchscreen.tap(x + 14, y + height / 2);
+    await card(page).getByRole("heading", { name: "Node n3" }).waitFor();
+    assert.doesNotMatch(await text(page), /crash/);
+    await page.locator('[data-id="power.n3"]').tap();
+    await page.locator(".node.down").waitFor();
+  });
+}
 
 journey("All keys returns from one key to the counts of a workload", async ({ page }) => {
   await openAt(page, "setup nodes=5 positions=even\nat 0s workload rate=50 keys=9 length=2s", 1_500_000);

@@ -78,14 +78,13 @@ export const SCENES = {
   "faults": (page) => tool(page, "Faults and partitions"),
   "settings": (page) => tool(page, "Settings"),
   "stepping": (page) => tool(page, "Step and run until"),
-  "load": (page) => tool(page, "Workload"),
+  "load": (page) => tool(page, "Traffic"),
   "counterexample": (page) => tool(page, "Find a counterexample"),
   "laboratory": async (page) => {
     await tool(page, "Laboratory");
     await page.getByRole("combobox", { name: "Question" }).selectOption({ label: "How long does a read take?" });
     await page.getByText(/^Based on/).waitFor();
   },
-  "new-run": (page) => tool(page, "New cluster"),
   "runs": (page) => tool(page, "Examples"),
   "branches": async (page) => {
     for (const [at, act] of [[500_000, "crash n2"], [200_000, "crash n4"], [2_000_000, "c2 put basket eggs"]]) {

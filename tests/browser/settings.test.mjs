@@ -1,7 +1,7 @@
 // What changes while a run goes on, and what only a new run can have.
 import assert from "node:assert/strict";
 import { journey } from "./journey.mjs";
-import { answer, facts, seek, text, tool, trace } from "./page.mjs";
+import { allSettings, answer, button, facts, seek, text, tool, trace } from "./page.mjs";
 import { opened, openTab } from "./support.mjs";
 
 const undo = (page) => page.getByRole("button", { name: "Undo" }).click();
@@ -15,14 +15,19 @@ const woken = async (page, timer, from) => (await trace(page)).filter(({ moment,
 
 async function set(page, name, value) {
   await page.getByRole("textbox", { name, exact: true }).fill(value);
-  await page.getByRole("button", { name: `Set ${name}`, exact: true }).click();
+  await button(page, "Apply").click();
+}
+
+async function choose(page, name, value) {
+  await page.getByRole("combobox", { name, exact: true }).selectOption(value);
+  await button(page, "Apply").click();
 }
 
 journey("W changes from this moment on, clients feel it, and undo takes it back", async ({ page }) => {
   await seek(page, 50_000);
-  await tool(page, "Settings");
+  await allSettings(page);
   await set(page, "W", "3");
-  await page.getByRole("combobox", { name: "Quorum" }).selectOption("strict");
+  await choose(page, "Quorum", "strict");
   assert.match(await text(page), /at 50ms set w=3\nat 50ms set mode=strict\n/);
   await seek(page, 1_000_000);
   await answer(page).getByText(/^Timed out/).waitFor();
@@ -34,10 +39,10 @@ journey("W changes from this moment on, clients feel it, and undo takes it back"
 
 journey("intervals, the detector and the patience of clients change, and nodes follow", async ({ page, url, origin, browser }) => {
   await seek(page, 1_000_000);
-  await tool(page, "Settings");
+  await allSettings(page);
   await page.getByRole("textbox", { name: "Hint delivery" }).fill("200ms");
   await page.getByRole("textbox", { name: "Hint delivery" }).press("Enter");
-  await page.getByRole("combobox", { name: "Failure detector" }).selectOption("phi");
+  await choose(page, "Failure detector", "phi");
   await set(page, "Probe interval", "100ms");
   await set(page, "Client timeout", "1s");
   assert.match(await text(page),
@@ -56,9 +61,9 @@ journey("intervals, the detector and the patience of clients change, and nodes f
 
 journey("the tool says what holds at this moment", async ({ page }) => {
   await seek(page, 1_000_000);
-  await tool(page, "Settings");
+  await allSettings(page);
   const detector = page.getByRole("combobox", { name: "Failure detector" });
-  await detector.selectOption("erratic");
+  await choose(page, "Failure detector", "erratic");
   await seek(page, 500_000);
   assert.equal(await detector.inputValue(), "timeouts");
   await seek(page, 1_500_000);
@@ -70,13 +75,14 @@ journey("the tool says what holds at this moment", async ({ page }) => {
 
 journey("a wrong value is told what it can be, and nothing typed is lost", async ({ page }) => {
   await seek(page, 1_000_000);
-  await tool(page, "Settings");
+  await allSettings(page);
   const gossip = page.getByRole("textbox", { name: "Gossip" });
   await gossip.fill("often");
   await gossip.press("Enter");
   await page.getByRole("alert").getByText("Expected a duration from 1us to 3650d, such as 25ms.").waitFor();
   assert.equal(await gossip.inputValue(), "often");
   assert.doesNotMatch(await text(page), /set /);
+  await gossip.fill("1s");
   await page.getByRole("combobox", { name: "Checksums" }).selectOption("off");
   await set(page, "Corruption rate", "0.3");
   await set(page, "Link capacity", "none");
@@ -85,8 +91,8 @@ journey("a wrong value is told what it can be, and nothing typed is lost", async
 });
 
 journey("every setting has a word and says what the paper has", async ({ page }) => {
-  await tool(page, "New cluster");
-  const hints = await page.locator("[id^=set-] .hint, [id^=new-]:not(#new-preset-more) .hint").allTextContents();
+  await allSettings(page);
+  const hints = await page.locator("[id^=set-]:not(#set-preset-more) .hint").allTextContents();
   assert.ok(hints.length >= 28, `${hints.length}`);
   for (const hint of hints) assert.match(hint, /aper|[Dd]efault/, hint);
 });
@@ -94,27 +100,26 @@ journey("every setting has a word and says what the paper has", async ({ page })
 journey("N and the strategy change while the run goes on: told by gossip, drawn once in effect", async ({ page }) => {
   await openHashedRing(page);
   await seek(page, 8_000_000);
-  await tool(page, "Settings");
+  await allSettings(page);
   await set(page, "N", "4");
-  await page.getByRole("combobox", { name: "Strategy" }).selectOption("1: T tokens, partition by token");
-  await page.getByRole("textbox", { name: "Tokens" }).fill("0");
+  await page.locator("#strategy").selectOption("1: T tokens, partition by token");
+  await page.locator("#strategy-tokens").fill("0");
   await page.getByRole("button", { name: "Change the strategy" }).click();
   await page.getByRole("alert").getByText("Expected a number from 1 to 256.").waitFor();
-  await page.getByRole("textbox", { name: "Tokens" }).fill("4");
+  await page.locator("#strategy-tokens").fill("4");
   await page.getByRole("button", { name: "Change the strategy" }).click();
   assert.match(await text(page), /replicas 4\n.*strategy 1 tokens=4\n/);
   await seek(page, 30_000_000);
   assert.equal((await facts(page, "ChangeInEffect")).length, 10, "both at five nodes");
   assert.equal(await page.getByRole("button", { name: /in the preference list of basket/ }).count(), 4);
-  assert.equal(await page.getByRole("combobox", { name: "Strategy" }).inputValue(), "1");
+  assert.equal(await page.locator("#strategy").inputValue(), "1");
 });
 
 journey("what holds for a whole run begins a new one, without the acts or with them", async ({ page }) => {
   await seek(page, 2_000_000);
-  await tool(page, "Settings");
+  await allSettings(page);
   await set(page, "Loss rate", "0.1");
   const acts = await text(page);
-  await page.getByRole("tab", { name: "New cluster" }).click();
   await page.getByRole("combobox", { name: "Storage engine" }).selectOption("log");
   await page.getByRole("combobox", { name: "Reconciliation" }).selectOption("lww");
   await page.getByRole("button", { name: "Replay the same actions" }).click();
@@ -131,7 +136,7 @@ journey("what holds for a whole run begins a new one, without the acts or with t
 });
 
 journey("a new cluster starts from its own setup, and undo leads back", async ({ page }) => {
-  await tool(page, "New cluster");
+  await allSettings(page);
   await page.getByLabel("Nodes", { exact: true }).fill("9");
   await page.getByLabel("Seed", { exact: true }).fill("42");
   await page.getByRole("button", { name: "Start new run" }).click();
@@ -142,13 +147,13 @@ journey("a new cluster starts from its own setup, and undo leads back", async ({
 });
 
 journey("a tool is found as it was left, behind another one and after it was closed", async ({ page }) => {
-  await tool(page, "New cluster");
+  await allSettings(page);
   await page.getByLabel("Nodes", { exact: true }).fill("9");
   await tool(page, "Log");
-  await tool(page, "New cluster");
+  await allSettings(page);
   assert.equal(await page.getByLabel("Nodes", { exact: true }).inputValue(), "9");
   await page.getByRole("button", { name: "Close" }).click();
-  await tool(page, "New cluster");
+  await allSettings(page);
   assert.equal(await page.getByLabel("Nodes", { exact: true }).inputValue(), "9");
 });
 
@@ -166,26 +171,36 @@ const declared = (page) => page.evaluate(() => {
 journey("every declared setting has a form field with a label and help", async ({ page }) => {
   const { setup, set } = await declared(page);
   assert.ok(setup.includes("read-repair") && set.includes("capacity"));
-  for (const [name, prefix, settings] of [["New cluster", "new", setup], ["Settings", "set", set]]) {
-    await tool(page, name);
-    const incomplete = await page.evaluate((ids) => ids.filter((id) => {
-      const field = document.getElementById(id);
-      const help = document.getElementById(field?.getAttribute("aria-describedby"));
-      return !field?.labels[0]?.textContent || !help?.textContent;
-    }), settings.map((setting) => `${prefix}-${setting}`));
-    assert.deepEqual(incomplete, []);
-  }
+  await tool(page, "Settings");
+  const incomplete = await page.evaluate((ids) => ids.filter((id) => {
+    const field = document.getElementById(id);
+    const help = document.getElementById(field?.getAttribute("aria-describedby"));
+    return !field?.labels[0]?.textContent || !help?.textContent;
+  }), [...setup, ...set].map((setting) => `set-${setting}`));
+  assert.deepEqual(incomplete, []);
+  assert.ok(await page.locator(".tool-body:not([hidden])").evaluate((it) => it.scrollHeight) < 1500, "the rare ones are folded");
+});
+
+journey("several changes apply together, unless one needs a new run", { hash: "#free" }, async ({ page }) => {
+  await tool(page, "Settings");
+  for (const name of ["W", "N"]) await page.getByRole("textbox", { name, exact: true }).fill("5");
+  await button(page, "Apply").click();
+  assert.match(await text(page), /replicas 5\n.*set w=5\n/);
+  await page.getByLabel("Nodes", { exact: true }).fill("7");
+  await page.getByText("“Nodes” needs a new run.").waitFor();
+  assert.ok(await button(page, "Apply").isDisabled());
+  await page.keyboard.press("Enter");
+  assert.match(await text(page), /^dynamo 1\nsetup nodes=7 n=5 r=2 w=5 /);
 });
 
 journey("settings in the closed sections of a new cluster take effect, and their errors are shown", async ({ page }) => {
   await openHashedRing(page);
-  await tool(page, "New cluster");
+  await allSettings(page);
   const start = page.getByRole("button", { name: "Start new run" });
-  for (const section of ["Partitioning", "More settings"]) await page.locator("summary", { hasText: section }).click();
   await page.getByRole("textbox", { name: "Token positions" }).fill("even");
   await page.getByRole("combobox", { name: "Read repair" }).selectOption("off");
   await page.getByRole("textbox", { name: "Disk write time" }).fill("slow");
-  await page.locator("summary", { hasText: "More settings" }).click();
+  await page.locator("summary", { hasText: "Storage" }).click();
   await start.click();
   await page.getByRole("alert").getByText(/^Expected a duration, such as 1ms/).waitFor();
   await page.getByRole("textbox", { name: "Disk write time" }).fill("5MS");
@@ -205,7 +220,7 @@ const slowRenders = (page) => page.evaluate(() => {
 });
 
 journey("a value that is typed right after a slow render is applied", { timeout: 120_000 }, async ({ page }) => {
-  await tool(page, "Settings");
+  await allSettings(page);
   await page.getByRole("textbox", { name: "R", exact: true }).selectText();
   await slowRenders(page);
   await page.keyboard.type("21");
@@ -217,17 +232,17 @@ journey("a value that is typed right after a slow render is applied", { timeout:
 
 journey("a deferred render resets neither a choice nor pasted text", { timeout: 120_000 }, async ({ page }) => {
   await openHashedRing(page);
-  await tool(page, "Settings");
+  await allSettings(page);
   await slowRenders(page);
   for (const micros of [200_000, 1_500_000]) await page.evaluate((micros) => dynamo.seek(micros), micros);
   // As for a choice from the open list, microtasks run between the two events.
-  await page.getByRole("combobox", { name: "Strategy" }).evaluate(async (select) => {
+  await page.locator("#strategy").evaluate(async (select) => {
     select.value = "1";
     select.dispatchEvent(new Event("input", { bubbles: true }));
     await new Promise(requestAnimationFrame);
     select.dispatchEvent(new Event("change", { bubbles: true }));
   });
-  await page.getByRole("textbox", { name: "Tokens" }).selectText();
+  await page.locator("#strategy-tokens").selectText();
   await page.evaluate(() => dynamo.seek(3_500_000));
   await page.keyboard.insertText("4");
   await page.keyboard.press("Enter");

@@ -49,18 +49,17 @@ journey("the speed is chosen in the playback bar", async ({ page }) => {
 
 journey("a new cluster starts from the current settings, or from their defaults", FREE, async ({ page }) => {
   await openAt(page, "setup nodes=5 read-repair=off\nat 0s set loss=0.1\nuntil 2s", 1_000_000);
-  await tool(page, "New cluster");
+  await tool(page, "Settings");
   await button(page, "Start new run").click();
   assert.match(await text(page), /^setup .* loss=0.1 read-repair=off$/m);
-  await page.getByText("More settings").click();
   await button(page, "Restore their defaults").click();
   await button(page, "Start new run").click();
-  assert.doesNotMatch(await text(page), /loss|read-repair/);
+  assert.doesNotMatch(await text(page), /read-repair/);
 });
 
 journey("a replay on a smaller cluster names the actions that no longer apply", FREE, async ({ page }) => {
   await openAt(page, "setup nodes=5\nat 0s crash n5\nuntil 2s", 1_000_000);
-  await tool(page, "New cluster");
+  await tool(page, "Settings");
   await page.getByLabel("Nodes", { exact: true }).fill("3");
   await button(page, "Replay the same actions").click();
   await page.locator(".caption").getByText(/was rejected. There is no n5/).waitFor();
@@ -69,7 +68,7 @@ journey("a replay on a smaller cluster names the actions that no longer apply", 
 
 journey("no list or menu shows a script keyword as a label", async ({ page }) => {
   await seek(page, 500_000);
-  for (const name of ["Settings", "New cluster", "Workload", "Step and run until", "Find a counterexample", "Faults and partitions"]) {
+  for (const name of ["Settings", "Traffic", "Step and run until", "Find a counterexample", "Faults and partitions"]) {
     await tool(page, name);
   }
   // Tools stay in the document once opened. Names of nodes and clients are their own labels.

@@ -6,6 +6,7 @@ pub mod api;
 pub mod back;
 pub mod clock;
 pub mod files;
+pub mod history;
 mod lesson_link;
 pub mod package;
 pub mod pictures;

@@ -23,7 +23,7 @@ use yew::prelude::*;
 use crate::adapters::address::{self, Form};
 use crate::adapters::back::use_back_button;
 use crate::adapters::clock::{use_playback, use_search};
-use crate::adapters::{api, files, reload, trap};
+use crate::adapters::{api, files, history, reload, trap};
 use crate::kit::fields::submit_on_click;
 use crate::kit::hooks::{WIDE, find, focus_first, use_focus_kept, use_focus_return};
 use crate::kit::hooks::{use_intersection, use_media, use_readable, use_window_event};
@@ -70,8 +70,7 @@ pub fn App() -> Html {
     use_search(session.playback.search.is_some(), &dispatch);
     keyboard::use_keys(&dispatch, open.setter(), form);
     use_window_event("click", |click| _ = submit_on_click(click));
-    address::use_links(&dispatch);
-    address::use_lesson_address(&session);
+    history::use_history(&session, &dispatch);
     reload::use_reload(&session, &dispatch);
     api::use_scripts(&dispatch);
     use_early_press(&dispatch, form);
@@ -122,7 +121,12 @@ fn Page(props: &PageProps) -> Html {
     // One callback for good: what gets another one is drawn again with every frame.
     let on_open = use_callback(open.setter(), |what: Open, open| open.set(Some(what)));
     let has_card = shown.why.is_some() || shown.pick.is_some();
-    let open_parts = [shown.why.is_some(), shown.pick.is_some(), session.selection.tool.is_some()];
+    let has_panel = session.selection.tool.is_some_and(|it| !it.is_full_width());
+    let open_parts = [shown.why.is_some(), shown.pick.is_some(), has_panel];
+    use_window_event("popstate", {
+        let open = open.setter();
+        move |_| open.set(None)
+    });
     let dispatch = use_dispatch();
     use_back_button(open_parts.into_iter().filter(|it| *it).count(), &dispatch);
     use_focus_return(has_card);
@@ -199,7 +203,7 @@ fn Page(props: &PageProps) -> Html {
     let feedback = (!is_free).then(|| if is_paused { feedback(session) } else { Html::default() });
     html! {
         <div class="page">
-            <Header can_undo={session.can_undo()} can_redo={session.can_redo()} {is_free} tool={session.selection.tool} on_open={on_open.clone()} />
+            <Header can_undo={session.can_undo()} can_redo={session.can_redo()} {is_free} is_own={session.is_own()} tool={session.selection.tool} on_open={on_open.clone()} />
             <main class={classes}>
                 <div class="desk" tabindex="-1">
                     if let Some(study) = session.document.study.clone() {

@@ -16,7 +16,6 @@ pub mod log;
 pub mod merge;
 pub mod meter;
 pub mod modes;
-pub mod new_run;
 pub mod next;
 pub mod operations;
 mod ring;

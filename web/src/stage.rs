@@ -160,23 +160,12 @@ pub fn Stage(props: &StageProps) -> Html {
     let onpointerup = {
         let (press, hand, act) = (press.clone(), hand.clone(), act.clone());
         let view = sight.view.clone();
-        Callback::from(move |event: PointerEvent| {
+        Callback::from(move |_: PointerEvent| {
             let Some(press) = press.borrow_mut().take() else { return };
             if !press.line.is_empty() {
                 hand.finish(&view, &press.line);
             } else if !press.has_moved {
-                act(press.touch.clone(), press.is_power(&event));
-            }
-        })
-    };
-    let oncontextmenu = {
-        let (press, act) = (press.clone(), act.clone());
-        // Android ends a long press this way.
-        Callback::from(move |event: MouseEvent| {
-            let held = press.borrow_mut().take_if(|it| it.is_finger());
-            if let Some(held) = held {
-                event.prevent_default();
-                act(held.touch, false);
+                act(press.touch.clone(), press.is_power);
             }
         })
     };
@@ -244,7 +233,7 @@ pub fn Stage(props: &StageProps) -> Html {
             tabindex="-1"
             aria-label={label(&sight.view, name.as_deref())}
             data-nodes={sight.view.nodes.len().to_string()}
-            {onpointerdown} {onpointermove} {onpointerup} {onpointercancel} {oncontextmenu} {onclick} {onkeydown}
+            {onpointerdown} {onpointermove} {onpointerup} {onpointercancel} {onclick} {onkeydown}
         >
             <Layers sight={sight.clone()} {frame} />
             <svg class="stage is-over" viewBox={size.view_box()} aria-hidden="true">

@@ -3,6 +3,7 @@
 mod actions;
 mod chapters;
 mod grades;
+mod habits;
 mod index;
 mod layers;
 mod mechanisms;

@@ -283,13 +283,13 @@ fn behind_the_end_of_the_script_the_world_goes_on() {
 fn a_run_that_is_taken_up_again_stands_where_it_was_left() {
     let left = page().reduce(at(500_000)).reduce(Action::Act(Command::Crash(NodeId(2))));
     let left = left.reduce(at(700_000));
-    let again = page().resumed(left.saved());
+    let again = page().resumed(left.saved(), true);
     assert_eq!(again.saved(), left.saved());
     let undone = again.reduce(Action::Undo);
     assert_eq!(text(&undone), famous::RUNS[1].script(), "undo leads to what the address says");
 
     let looked = page().reduce(at(900_000));
-    let again = page().resumed(looked.saved());
+    let again = page().resumed(looked.saved(), true);
     assert_eq!(again.playback.playhead, looked.playback.playhead);
     assert!(!again.can_undo() && again.notice.is_none(), "nothing was done to it");
 }
@@ -413,7 +413,7 @@ fn a_load_plays_at_once_and_is_undone_to_the_same_run() {
 #[test]
 fn what_was_done_in_an_empty_cluster_is_not_undone_by_a_reload() {
     let left = played(Session::default().reduce(put("milk")));
-    let again = Session::default().resumed(left.saved());
+    let again = Session::default().resumed(left.saved(), true);
     assert_eq!(text(&again), text(&left));
     assert!(!again.can_undo(), "there is nothing before it");
 }

@@ -357,7 +357,7 @@ fn every_proposed_value_is_new_and_extends_the_last_one() {
         (session, last) = (session.reduce(command(&format!("c1 put basket \"{value}\""))), value);
     }
     let json = after(&Session::default(), command("c1 put basket \"{}\""));
-    assert_eq!(proposal::value(&view(&json), &basket(), ClientId(1)), "milk");
+    assert_eq!(proposal::value(&view(&json), &basket(), ClientId(1)), "{}");
 }
 
 #[test]

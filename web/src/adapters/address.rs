@@ -4,11 +4,8 @@ use dynamo_lab::tune::Inputs;
 use dynamo_sim::link::{BadLink, Link, MAX_CHARACTERS};
 use dynamo_sim::script::nearest;
 use dynamo_words as say;
-use wasm_bindgen::JsValue;
-use yew::prelude::*;
 
 use crate::adapters::{files, lesson_link, package, practice_link, reload};
-use crate::kit::hooks::use_window_event;
 use crate::kit::text::text;
 use crate::platform::location::{base, hash, is_embedded, parameter};
 use crate::platform::progress;
@@ -17,7 +14,6 @@ use crate::run::famous;
 use crate::run::selection::Mode;
 use crate::run::session::{Action, Session, Study};
 use crate::run::step_view::StepView;
-use crate::run::store::Dispatch;
 use crate::run::tab::Tab;
 use crate::run::tool::Tool;
 use crate::words;
@@ -106,30 +102,37 @@ fn current_lesson() -> Option<Action> {
     Some(lesson(&name, step))
 }
 
-/// Puts the lesson into the address, so that a reload and a copied address lead to the same step.
-#[hook]
-pub fn use_lesson_address(session: &Session) {
-    let study = session.document.study.as_ref().filter(|study| !study.is_free);
-    let study = study.cloned();
-    use_effect_with(study.as_ref().map(|it| (it.id.clone(), it.step)), move |_| {
-        let place = |study: &Study| match study.practice {
-            Some(_) => Some(format!("{}&step={}", study.id, study.step + 1)),
-            None => of_lesson(study)?.ok(),
-        };
-        let fragment = match study.as_ref().and_then(place) {
-            // In an embed, the host stores the student's seed.
-            Some(place) if is_embedded() && place.starts_with("practice=") => return,
-            Some(place) => format!("#{place}"),
-            None if ["#lesson=", "#md=", "#practice="].iter().any(|it| hash().starts_with(it)) => {
-                "#free".to_string()
-            }
-            None => return,
-        };
-        // A page in a sandbox may not change its address. Everything else works there, too.
-        let _ = gloo_utils::window().history().and_then(|history| {
-            history.replace_state_with_url(&JsValue::NULL, "", Some(&fragment))
-        });
-    });
+/// The sections of the page, by their name in `#page=examples`.
+const SECTIONS: [(&str, Tool); 5] = [
+    ("lessons", Tool::Lessons),
+    ("practice", Tool::Practice),
+    ("glossary", Tool::Glossary),
+    ("examples", Tool::Runs),
+    ("laboratory", Tool::Laboratory),
+];
+
+/// The hash that opens a gallery or the laboratory.
+pub(super) fn of_section(tool: Tool) -> Option<String> {
+    SECTIONS.iter().find(|it| it.1 == tool).map(|(name, _)| format!("#page={name}"))
+}
+
+fn section(hash: &str) -> Option<Action> {
+    let name = hash.strip_prefix("#page=")?;
+    Some(match SECTIONS.iter().find(|it| it.0 == name) {
+        Some((_, tool)) => Action::Tool(Some(*tool)),
+        None => {
+            let names = SECTIONS.map(|it| it.0).join(", ");
+            Action::Fail(format!("There is no page “{}”. The pages are: {names}.", text(name)))
+        }
+    })
+}
+
+/// The hash that leads to a lesson at its step. That of a practice set leads to the same problems.
+pub(super) fn of_step(study: &Study) -> Option<String> {
+    match study.practice {
+        Some(_) => Some(format!("#{}&step={}", study.id, study.step + 1)),
+        None => Some(format!("#{}", of_lesson(study)?.ok()?)),
+    }
 }
 
 /// "Choose N, R and W": `#tune&nodes=7&p99=80`. Its panel reads the inputs itself.
@@ -144,7 +147,11 @@ fn of_the_laboratory(hash: &str) -> Option<Action> {
 pub fn asked(hash: &str) -> Option<Action> {
     let lesson = || of_the_syllabus(hash).or_else(|| of_the_glossary(hash));
     let run = || of_the_gallery(hash).or_else(|| Link::read(hash).map(opened));
-    of_the_laboratory(hash).or_else(lesson).or_else(|| of_the_guide(hash)).or_else(run)
+    section(hash)
+        .or_else(|| of_the_laboratory(hash))
+        .or_else(lesson)
+        .or_else(|| of_the_guide(hash))
+        .or_else(run)
 }
 
 /// The action that selects a live view by its name.
@@ -163,7 +170,7 @@ pub fn mode(name: &str) -> Action {
 }
 
 /// The mode and the view that the URL selects: `#free&mode=keys&view=merkle`.
-fn asked_view() -> impl Iterator<Item = Action> {
+pub(super) fn asked_view() -> impl Iterator<Item = Action> {
     let hash = hash();
     let part = |prefix: &str| hash.split(['#', '&']).find_map(|part| part.strip_prefix(prefix));
     [part("mode=").map(mode), part("view=").map(view)].into_iter().flatten()
@@ -171,19 +178,9 @@ fn asked_view() -> impl Iterator<Item = Action> {
 
 /// The session that the page begins with.
 pub fn session() -> Session {
-    let actions = asked(&hash()).or_else(current_lesson).into_iter().chain(asked_view());
-    reload::resumed(actions.fold(Session::default(), |session, action| session.begun_by(action)))
-}
-
-/// Opens a link that is put into the address while the page is open.
-#[hook]
-pub fn use_links(dispatch: &Dispatch) {
-    let dispatch = dispatch.clone();
-    use_window_event("hashchange", move |_| {
-        for action in asked(&hash()).into_iter().chain(asked_view()) {
-            dispatch.dispatch(action);
-        }
-    });
+    let asked = asked(&hash()).or_else(current_lesson).into_iter();
+    let begun = asked.fold(Session::default(), |session, action| session.begun_by(action));
+    asked_view().fold(reload::resumed(begun), |session, action| session.reduce(action))
 }
 
 /// The form in which the page is shown.

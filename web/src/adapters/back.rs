@@ -1,5 +1,5 @@
-//! A phone's Back button closes what lies over the page. In browsers without close watchers it
-//! leaves the page; the run is there again when the reader comes back.
+//! A phone's Back button closes a card or a tool, which have no entry in the history. In browsers
+//! without close watchers it goes to the previous entry.
 
 use wasm_bindgen::prelude::*;
 use yew::prelude::*;

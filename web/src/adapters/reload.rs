@@ -1,10 +1,12 @@
-//! Keeps the run during a reload. When the page closes, the run and the typed fields are stored for
-//! this tab. They are restored if the same address is loaded again. New visits and links show what
-//! the address says, and so does every page if storage is blocked.
+//! Stores the user's work. Their own run is stored after each change, and free play resumes it in
+//! this tab or a new one. When the page closes, the open run and the typed fields are stored for
+//! this tab, and restored if the same address is loaded again. Without storage, the page shows what
+//! the address says.
 
 use std::cell::Cell;
 use std::rc::Rc;
 
+use dynamo_sim::Saved;
 use gloo_timers::callback::Timeout;
 use wasm_bindgen::JsCast;
 use web_sys::{
@@ -15,11 +17,18 @@ use yew::prelude::*;
 use crate::adapters::files::opening;
 use crate::kit::hooks::use_window_event;
 use crate::platform::{location, storage};
+use crate::run::selection::Mode;
 use crate::run::session::{Action, Session};
 use crate::run::store::Dispatch;
 
 /// In storage: the hash of the address, then the text of the run.
 const RUN: &str = "run";
+/// In storage: set if that run is not the user's own.
+const VISITING: &str = "visiting";
+/// In storage: the mode of the stage.
+const MODE: &str = "mode";
+/// In the storage of the tab, and of the browser for new tabs: the user's own run.
+const OWN: &str = "own-run";
 /// In the storage of the browser: the last run in which somebody did something.
 const LAST: &str = "last-run";
 /// In storage: the typed fields, one `ID=TEXT` in each line.
@@ -38,6 +47,8 @@ thread_local! {
     static IS_AFTER_STOP: Cell<bool> = const { Cell::new(false) };
     /// Whether it has stopped on this page. Its listeners still run when the page closes.
     static HAS_STOPPED: Cell<bool> = const { Cell::new(false) };
+    /// Whether the user's own run is open, or is being loaded.
+    static SHOWS_OWN: Cell<bool> = const { Cell::new(true) };
 }
 
 /// The run that was shown before the reload, if this is one.
@@ -55,7 +66,11 @@ pub fn keep_after_stop(run: &str) {
     HAS_STOPPED.set(true);
     if IS_AFTER_STOP.get() {
         storage::keep_here(RUN, "");
+        if SHOWS_OWN.get() {
+            keep_own("");
+        }
     } else {
+        storage::keep_here(VISITING, if SHOWS_OWN.get() { "" } else { "yes" });
         storage::keep_here(RUN, &format!("{}\n{run}", location::hash()));
         storage::keep_here(STOPPED, "yes");
     }
@@ -66,24 +81,74 @@ pub fn is_resumed() -> bool {
     text().is_some()
 }
 
-/// The page as it was before a reload. `begun` is the page that the address asks for.
+fn keep_own(text: &str) {
+    storage::keep_here(OWN, text);
+    storage::keep(OWN, text);
+}
+
+fn own_text() -> String {
+    storage::read_here(OWN).or_else(|| storage::read(OWN)).unwrap_or_default()
+}
+
+/// The page with the user's own run, and as it was before a reload. `begun` is the page that the
+/// address asks for.
 pub fn resumed(begun: Session) -> Session {
     IS_AFTER_STOP.set(storage::read_here(STOPPED).is_some_and(|it| !it.is_empty()));
     storage::keep_here(STOPPED, "");
+    // From now on this tab has its own copy, whatever other tabs do.
+    let own = own_text();
+    storage::keep_here(OWN, &own);
     // A lesson in the URL starts again at its step.
-    match text()
-        .filter(|_| begun.document.study.is_none() || location::hash().is_empty())
-        .and_then(|text| opening(&text).ok())
-    {
-        Some(Action::Open(saved)) => begun.resumed(*saved),
+    let text = text().filter(|_| begun.document.study.is_none() || location::hash().is_empty());
+    let shown = text.and_then(|text| opening(&text).ok());
+    let was_visiting =
+        shown.is_some() && storage::read_here(VISITING).is_some_and(|it| it == "yes");
+    let is_own = begun.is_own() && !was_visiting && location::parameter("print").is_none();
+    let tool = begun.selection.tool;
+    SHOWS_OWN.set(is_own);
+    let (begun, shown) = match own.parse::<Saved>() {
+        Ok(own) if is_own => (begun, shown.or(Some(Action::Open(Box::new(own))))),
+        Ok(own) => (begun.with_own(own), shown),
+        Err(_) => (begun, shown),
+    };
+    let resumed = match shown {
+        Some(Action::Open(saved)) => begun.resumed(*saved, is_own),
         Some(lesson) => begun.begun_by(lesson),
         None => begun,
-    }
+    };
+    let is_restored = is_resumed() && resumed.document.study.is_none();
+    let mode = storage::read_here(MODE).filter(|_| is_restored).and_then(|it| Mode::named(&it));
+    let mode = mode.filter(|it| *it != resumed.mode() && tool.is_none()).map(Action::Mode);
+    resumed.reduce(mode.unwrap_or(Action::Tool(tool)))
 }
 
 /// What opens the last run in which somebody did something, in this tab or another.
 pub fn last_run() -> Option<Action> {
-    opening(&storage::read(LAST)?).ok()
+    let text = storage::read(LAST)?;
+    let last = text.parse::<Saved>().ok()?;
+    let own = own_text().parse::<Saved>();
+    let is_own = own.is_ok_and(|own| own.tree == last.tree);
+    Some(if is_own { Action::FreePlay } else { Action::Open(Box::new(last)) })
+}
+
+/// Stores the user's work after each change of the run. A tab that is killed gets no `pagehide`.
+#[hook]
+fn use_autosave(session: &Rc<Session>) {
+    let (is_first, session) = (use_mut_ref(|| true), session.clone());
+    let document = &session.document;
+    use_effect_with((Rc::as_ptr(&document.tree), document.place, session.is_own()), move |_| {
+        SHOWS_OWN.set(session.is_own());
+        if is_first.replace(false) || location::is_embedded() {
+            return;
+        }
+        let text = session.autosave().to_string();
+        if session.is_own() {
+            keep_own(&text);
+        }
+        if session.has_work() {
+            storage::keep(LAST, &text);
+        }
+    });
 }
 
 /// The text of a run that was being edited before the reload. Changes are stored from now on.
@@ -101,6 +166,7 @@ pub fn use_draft() -> UseStateHandle<Option<String>> {
 /// Restores the typed fields, and stores run and fields when the page closes.
 #[hook]
 pub fn use_reload(session: &Rc<Session>, dispatch: &Dispatch) {
+    use_autosave(session);
     // The fields of a tool or of the merge form exist once it is open, which renews the selection.
     let waiting = use_mut_ref(|| {
         let typed = storage::read_here(TYPED).filter(|_| is_resumed()).unwrap_or_default();
@@ -122,10 +188,16 @@ pub fn use_reload(session: &Rc<Session>, dispatch: &Dispatch) {
         }
         let session = dispatch.session();
         let text = session.text();
-        if session.document.study.is_none() && session.can_undo() {
-            storage::keep(LAST, &text);
+        if session.is_own() {
+            storage::keep_here(OWN, &text);
         }
-        storage::keep_here(RUN, &format!("{}\n{text}", location::hash()));
+        // Without its lesson, a lesson's script is of no use behind a gallery.
+        let is_lesson = session.document.lesson().is_some_and(|it| it.text.is_none());
+        let is_covered = session.selection.tool.is_some_and(|it| it.is_full_width());
+        let run = if is_lesson && is_covered { "" } else { &text };
+        storage::keep_here(VISITING, if session.is_own() { "" } else { "yes" });
+        storage::keep_here(RUN, &format!("{}\n{run}", location::hash()));
+        storage::keep_here(MODE, session.mode().name());
         let later: String = waiting.borrow().iter().map(|line| format!("{line}\n")).collect();
         storage::keep_here(TYPED, &(typed().unwrap_or_default() + &later));
     });

@@ -11,6 +11,7 @@ use dynamo_words as say;
 use itertools::Itertools;
 use yew::prelude::*;
 
+use crate::kit::fields::is_within;
 use crate::run::session::{Action, Session};
 use crate::run::shown::written;
 use crate::run::store::{Dispatch, use_dispatch};
@@ -133,10 +134,16 @@ fn code(dispatch: &Dispatch, name: &str) -> Html {
     }
     match meant(name, &session.document.tree.trunk().setup.layout.names) {
         None => html! { <code>{ name }</code> },
-        Some(pick) => html! {
-            <code class="is-on-ring" onpointerenter={light(Some(pick.clone()))} onpointerleave={light(None)}
-                onclick={dispatch.callback::<MouseEvent>(Action::Pick(Some(pick)))}>{ name }</code>
-        },
+        Some(pick) => {
+            let (dispatch, picked) = (dispatch.clone(), pick.clone());
+            // In the option of a question, a press only answers.
+            let onclick = move |event: MouseEvent| {
+                if !is_within(&event, ".lesson-answer") {
+                    dispatch.dispatch(Action::Pick(Some(picked.clone())));
+                }
+            };
+            html! { <code class="is-on-ring" onpointerenter={light(Some(pick))} onpointerleave={light(None)} {onclick}>{ name }</code> }
+        }
     }
 }
 

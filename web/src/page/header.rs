@@ -21,29 +21,30 @@ pub struct HeaderProps {
     pub can_redo: bool,
     /// Whether the user is in free play, where undo and redo are always shown.
     pub is_free: bool,
+    /// Whether the user's own run is open.
+    pub is_own: bool,
     /// The open tool.
     pub tool: Option<Tool>,
     /// Opens a dialog.
     pub on_open: Callback<Open>,
 }
 
-/// Closes the open tool, and leaves a lesson for a new cluster. Undo returns to the lesson.
+/// Closes the open tool, and returns to the user's own run.
 #[hook]
 pub fn use_free_play() -> Callback<MouseEvent> {
     let dispatch = use_dispatch();
     Callback::from(move |_| {
-        dispatch.dispatch(Action::Tool(None));
-        if dispatch.session().document.study.as_ref().is_some_and(|it| !it.is_free) {
+        if dispatch.session().document.study.is_some() {
             progress::leave();
-            dispatch.dispatch(Action::Reset);
         }
+        dispatch.dispatch(Action::FreePlay);
     })
 }
 
 /// The header. On a phone, the menu has the entries of class `is-wide`.
 #[component]
 pub fn Header(props: &HeaderProps) -> Html {
-    let HeaderProps { can_undo, can_redo, is_free, tool, on_open } = props;
+    let HeaderProps { can_undo, can_redo, is_free, is_own, tool, on_open } = props;
     let (dispatch, free_play) = (use_dispatch(), use_free_play());
     let section = tool.filter(|it| it.is_full_width()).or((!is_free).then_some(Tool::Lessons));
     let includes = |of: Tool, it: Tool| it == of || it.tabs().contains(&of);
@@ -82,7 +83,7 @@ pub fn Header(props: &HeaderProps) -> Html {
                 </div>
             }
             <nav class="nav">
-                <button type="button" class="nav-item is-wide" aria-current={section.is_none().then_some("page")} onclick={free_play}>{ FREE_PLAY }</button>
+                <button type="button" class="nav-item is-wide" aria-current={(section.is_none() && *is_own).then_some("page")} onclick={free_play}>{ FREE_PLAY }</button>
                 { opener(say::lesson::LESSONS.into(), Tool::Lessons, None) }
                 { opener(say::top::RUNS.into(), Tool::Runs, Some("is-wide")) }
                 { opener(say::lab::NAME.into(), Tool::Laboratory, Some("is-wide")) }

@@ -11,7 +11,7 @@ use crate::kit::hooks::use_focus_kept;
 use crate::kit::tabs::{Tabs, tab_id};
 use crate::lesson::glossary::Glossary;
 use crate::lesson::practice::PracticeForm;
-use crate::panels::{compare, faults, findings, laboratory, load, log, new_run};
+use crate::panels::{compare, faults, findings, laboratory, load, log};
 use crate::panels::{search, settings};
 use crate::platform::theme::Theme;
 use crate::run::enlarge::SizeButton;
@@ -131,7 +131,6 @@ fn Kept(props: &KeptProps) -> Html {
         Tool::Faults => html! { <faults::Faults {shown} /> },
         Tool::Settings => html! { <settings::Settings {shown} /> },
         Tool::Load => html! { <load::Load {shown} /> },
-        Tool::New => html! { <new_run::NewRun {shown} /> },
         Tool::Diagram => html! { <Diagram {shown} {moment} {playing} /> },
         Tool::Log => html! { <log::Log {shown} /> },
         Tool::Checks => html! { <findings::Checks {shown} /> },

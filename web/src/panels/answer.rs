@@ -42,13 +42,17 @@ pub fn Answer(props: &AnswerProps) -> Html {
     let AnswerProps { shown, client } = props;
     let dispatch = use_dispatch();
     let requests = shown.view.clients.keys().filter_map(|it| last_request(shown, *it));
-    let latest = requests.max_by_key(|it| it.event);
+    // After a request in the past, later ones of the script may begin before it has its response.
+    let asked = dispatch.session().playback.request.filter(|(_, end)| shown.view.moment <= *end);
+    let asked = asked.and_then(|(id, _)| shown.view.requests.get(&id)).map(|it| &**it);
+    let latest = asked.or_else(|| requests.max_by_key(|it| it.event));
     let id = latest.map(|it| (it.started.request, it.event));
     let selected = use_mut_ref(|| (*client, None));
     if selected.borrow().0 != *client {
         selected.replace((*client, id));
     }
-    let last = if selected.borrow().1 == id { last_request(shown, *client) } else { latest };
+    let is_selected = selected.borrow().1 == id && id.is_none_or(|it| it.0.client != *client);
+    let last = if is_selected { last_request(shown, *client) } else { latest };
     let Some(last) = last else { return html! {} };
     let request = last.started.request;
     let audit = shown.run.audit();

@@ -63,9 +63,8 @@ fn acts(
             { for acts.map(|(spec, dose, command)| {
                 let name = labels::menu_item(spec.name, dose);
                 html! {
-                    <div key={name.clone()} class="menu-item">
+                    <div key={name.clone()} class="menu-item" title={command_help(spec.help)}>
                         { act_button(dispatch, &name, format!("{name}: {id}"), command) }
-                        <p class="hint">{ command_help(spec.help) }</p>
                     </div>
                 }
             }) }

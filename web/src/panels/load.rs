@@ -1,4 +1,4 @@
-//! A form for a workload: a steady mix of reads, writes and deletes, applied as one command.
+//! The form behind the Traffic switch: a steady mix of reads, writes and deletes.
 
 use crate::kit::fields::{Field, on_submit, on_type};
 use crate::run::shown::PanelProps;
@@ -22,11 +22,11 @@ fn all_fields() -> impl Iterator<Item = (&'static str, &'static str, &'static st
 #[component]
 pub fn Load(props: &PanelProps) -> Html {
     let dispatch = &use_dispatch();
+    let (loads, now) = (&props.shown.run.index().loads, props.shown.view.moment);
+    let stop = dispatch.callback::<MouseEvent>(Action::Do(Command::Workload(Workload::off())));
     // The text of the command has fields such as `clients=3`.
     let fields = use_state_eq(|| {
-        let running = props.shown.run.index().loads.at(props.shown.view.moment);
-        let usual =
-            running.filter(Workload::is_unlimited).unwrap_or_default().to_string() + " deletes=0";
+        let usual = loads.next_traffic(now).to_string() + " deletes=0";
         let fields = usual.split(' ').skip(1).filter_map(|field| field.split_once('='));
         fields.map(|(_, text)| text.to_string()).take(all_fields().count()).collect::<Vec<String>>()
     });
@@ -38,6 +38,11 @@ pub fn Load(props: &PanelProps) -> Html {
         move || match read(&fields) {
             Ok(command) => {
                 error.set(None);
+                // Traffic with an end would be added to the running traffic, and not replace it.
+                let has_end = matches!(&command, Command::Workload(it) if !it.is_unlimited());
+                if has_end && dispatch.session().is_live() {
+                    dispatch.dispatch(Action::Act(Command::Workload(Workload::off())));
+                }
                 dispatch.dispatch(Action::Do(command));
                 // There the percentiles appear.
                 if let Some(top) = top.cast::<Element>() {
@@ -48,7 +53,7 @@ pub fn Load(props: &PanelProps) -> Html {
         }
     };
     html! {
-        <form class="form" onsubmit={on_submit(start)}>
+        <form class="form settings" onsubmit={on_submit(start)}>
             <p class="hint" ref={top.clone()}>{ say::load::ABOUT }</p>
             { meter(&props.shown) }
             { for all_fields().enumerate().map(|(index, (name, label, hint))| {
@@ -70,7 +75,10 @@ pub fn Load(props: &PanelProps) -> Html {
                         aria-describedby={format!("{id}-more")} value={fields.get(index).cloned()} {oninput} />
                 })
             }) }
-            <div class="actions"><button type="submit" class="button is-main">{ say::load::START }</button></div>
+            <div class="actions settings-submit">
+                <button type="submit" class="button is-main">{ if loads.is_live(now) { "Apply" } else { say::load::START } }</button>
+                if loads.at(now).is_some() { <button type="button" class="button" onclick={stop}>{ "Stop" }</button> }
+            </div>
         </form>
     }
 }

@@ -38,7 +38,7 @@ pub fn meter(shown: &Shown) -> Html {
 fn row(name: &'static str, it: &Percentiles) -> Html {
     let cell = |took: Option<dynamo_core::Duration>| {
         let Some(took) = took else {
-            return html! { <td class="hint" title={TOO_FEW_SAMPLES}>{ say::health::TOO_FEW }</td> };
+            return html! { <td class="is-missing" title={TOO_FEW_SAMPLES}>{ say::health::TOO_FEW }</td> };
         };
         let class = (took > TARGET).then_some("is-over");
         html! { <td {class}>{ length(took) }

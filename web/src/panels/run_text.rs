@@ -36,7 +36,10 @@ pub fn RunText(props: &RunTextProps) -> Html {
             Ok(action) => {
                 error.set(None);
                 draft.set(None);
-                dispatch.dispatch(action);
+                dispatch.dispatch(match action {
+                    Action::Open(saved) => Action::Edit(saved),
+                    lesson => lesson,
+                });
                 on_close.emit(());
             }
             Err(wrong) => {

@@ -1,7 +1,7 @@
 //! Form fields generated from the table of settings.
 
-use dynamo_sim::Setup;
 use dynamo_sim::script::{SETTINGS, SettingGroup, SettingSpec};
+use dynamo_sim::{Command, Setup};
 use dynamo_words as say;
 use yew::prelude::*;
 
@@ -9,13 +9,18 @@ use crate::kit::fields::{Field, on_type, use_select};
 use crate::run::forms::{self, SetupError};
 use crate::words::{STRATEGIES, labels};
 
+/// Whether a command changes a setting: `set`, or `replicas` for N.
+pub fn is_live(spec: &SettingSpec) -> bool {
+    spec.is_live() || spec.name == "n"
+}
+
 /// The label, help and error of a setting around its control.
-pub fn labelled(id: &str, spec: &SettingSpec, error: Option<&str>, control: Html) -> Html {
+fn labelled(id: &str, spec: &SettingSpec, error: Option<&str>, control: Html) -> Html {
     Field { id, label: spec.label(), error, hint: &spec.help(), ..Field::default() }.around(control)
 }
 
 /// A list of a setting's choices, or a text field if it has none.
-pub fn control(id: &str, spec: &SettingSpec, value: &str, on_change: Callback<String>) -> Html {
+fn control(id: &str, spec: &SettingSpec, value: &str, on_change: Callback<String>) -> Html {
     let (id, value) = (id.to_string(), value.to_string());
     let choices = match spec.name {
         "strategy" => STRATEGIES.map(|it| it.0.to_string()).to_vec(),
@@ -70,7 +75,10 @@ pub fn grouped(
 pub struct Draft {
     /// The prefix of the fields' element IDs.
     prefix: &'static str,
-    base: Setup,
+    /// What the fields show until they are edited.
+    pub base: Setup,
+    /// The same for the settings that are no part of a setup.
+    live: Vec<(&'static str, String)>,
     edits: UseStateHandle<Vec<(&'static str, String)>>,
     errors: UseStateHandle<Vec<SetupError>>,
 }
@@ -78,14 +86,66 @@ pub struct Draft {
 /// A form whose fields show `base` until they are edited.
 #[hook]
 pub fn use_draft(prefix: &'static str, base: Setup) -> Draft {
-    Draft { prefix, base, edits: use_state_eq(Vec::new), errors: use_state_eq(Vec::new) }
+    Draft {
+        prefix,
+        base,
+        live: Vec::new(),
+        edits: use_state_eq(Vec::new),
+        errors: use_state_eq(Vec::new),
+    }
 }
 
 impl Draft {
+    /// Adds the values of settings that only `set` changes.
+    pub fn with_live(self, live: Vec<(&'static str, String)>) -> Self {
+        Draft { live, ..self }
+    }
+
+    fn unedited(&self, name: &str) -> String {
+        let live = self.live.iter().find(|it| it.0 == name);
+        live.map_or_else(|| forms::value(&self.base, name), |(_, text)| text.clone())
+    }
+
+    /// The settings whose fields have been changed.
+    pub fn changed(&self) -> impl Iterator<Item = &'static SettingSpec> {
+        let changed = self.edits.iter().filter(|(name, text)| *text != self.unedited(name));
+        changed.filter_map(|(name, _)| SettingSpec::find(name))
+    }
+
+    /// Whether a field shows an error.
+    pub fn is_wrong(&self, spec: &SettingSpec) -> bool {
+        self.errors.iter().any(|(name, _)| *name == spec.name)
+    }
+
+    /// The commands that apply the selected changes to a running cluster, or shows what is wrong.
+    pub fn commands(
+        &self,
+        members: usize,
+        is_selected: impl Fn(&SettingSpec) -> bool,
+    ) -> Option<Vec<Command>> {
+        let now = self.base.quorum.n();
+        let n = self.value("n").trim().parse().unwrap_or(now);
+        let (mut commands, mut errors) = (Vec::new(), Vec::new());
+        for spec in self.changed().filter(|it| is_selected(it)) {
+            match forms::setting(spec.name, &self.value(spec.name), n, members) {
+                Ok(command) => commands.push(command),
+                Err(wrong) => errors.push((spec.name, wrong)),
+            }
+        }
+        // R and W never exceed N, so a higher N comes first and a lower one last.
+        let change = commands.iter().position(|it| matches!(it, Command::Membership { .. }));
+        if let Some(change) = change.map(|index| commands.remove(index)) {
+            commands.insert(if n > now { 0 } else { commands.len() }, change);
+        }
+        let is_valid = errors.is_empty();
+        self.errors.set(errors);
+        is_valid.then_some(commands)
+    }
+
     /// The text of a field.
     pub fn value(&self, name: &str) -> String {
         let edit = self.edits.iter().find(|(edited, _)| *edited == name);
-        edit.map_or_else(|| forms::value(&self.base, name), |(_, text)| text.clone())
+        edit.map_or_else(|| self.unedited(name), |(_, text)| text.clone())
     }
 
     /// Replaces the text of some fields.

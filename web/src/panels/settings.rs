@@ -1,21 +1,33 @@
-//! The settings that a command changes from the current moment on. All others need a new run; see
-//! `new_run.rs`.
+//! The form with all settings. Its changes apply to the running cluster, or start a new run.
 
-use dynamo_sim::script::SettingSpec;
+use dynamo_sim::script::{SETTINGS, SettingGroup, SettingSpec};
+use dynamo_sim::{Script, Seed, Setup};
 use dynamo_words as say;
 use yew::prelude::*;
 
-use crate::kit::fields::on_submit;
-use crate::panels::setting_fields::{control, grouped, labelled};
+use crate::kit::fields::{Field, on_choose, on_submit};
+use crate::panels::setting_fields::{Draft, grouped, is_live, use_draft};
 use crate::panels::strategy::StrategyForm;
 use crate::run::forms;
 use crate::run::session::Action;
 use crate::run::shown::Shown;
 use crate::run::store::{Dispatch, use_dispatch};
 
-/// Whether a command changes it: `set`, or `replicas` for N.
-fn is_live(spec: &SettingSpec) -> bool {
-    spec.is_live() || spec.name == "n"
+const APPLY: &str = "Apply";
+
+/// The settings at the top of the form. All others are in sections that are closed at first.
+const COMMON: [&str; 7] = ["nodes", "n", "r", "w", "mode", "latency", "loss"];
+
+/// Values of N, R and W that the paper names (6): label, then the three. `N` is the number in the
+/// field for N.
+const PRESETS: [(&str, [&str; 3]); 3] = [
+    (say::new_run::USUAL, ["3", "2", "2"]),
+    (say::new_run::READ_ENGINE, ["N", "1", "N"]),
+    (say::new_run::NEVER_REFUSE, ["N", "N", "1"]),
+];
+
+fn is_rare(spec: &SettingSpec) -> bool {
+    !COMMON.contains(&spec.name)
 }
 
 /// The props of [`Settings`].
@@ -28,82 +40,176 @@ pub struct SettingsProps {
     pub only: Option<String>,
 }
 
-/// The live settings.
+/// The settings as they are at the current moment.
 #[component]
-pub fn Settings(props: &SettingsProps) -> Html {
-    let shown = &props.shown;
-    let dispatch = &use_dispatch();
+pub fn Settings(SettingsProps { shown, only }: &SettingsProps) -> Html {
     let settings = &shown.view.settings;
-    let (n, members) = (settings.quorum.n(), shown.view.newest().ring.members().len());
-    let row = |spec: &'static SettingSpec| {
-        // Only N has no `Setting`.
-        let now = spec.current(settings).map_or_else(|| n.to_string(), |it| it.describe().1);
-        html! { <SettingRow key={spec.name} name={spec.name} {now} {n} {members} dispatch={dispatch.clone()} /> }
+    let live = SETTINGS.iter().filter(|spec| spec.field.is_none());
+    let props = FormProps {
+        current: settings.over(&shown.run.get().script().setup),
+        live: live.filter_map(|it| Some((it.name, it.current(settings)?.describe().1))).collect(),
+        members: shown.view.newest().ring.members().len(),
+        only: only.clone(),
     };
-    if let Some(only) = &props.only {
-        return SettingSpec::find(only).filter(|spec| is_live(spec)).map(row).unwrap_or_default();
-    }
     html! {
         <>
-            <p class="hint">{ say::settings::ABOUT }</p>
-            { for grouped(is_live).map(|(group, specs)| html! {
-                <section key={group}>
-                    <h3>{ group }</h3>
-                    { for specs.into_iter().map(row) }
-                </section>
-            }) }
-            <section>
-                <h3>{ say::settings::RING }</h3>
-                <StrategyForm shown={shown.clone()} />
-            </section>
+            <Form ..props />
+            if only.is_none() {
+                <details class="settings-group">
+                    <summary>{ say::new_run::WHERE_KEYS_LIE }</summary>
+                    <StrategyForm shown={shown.clone()} />
+                </details>
+            }
         </>
     }
 }
 
-/// One setting. Typed text stays until it is applied or equals the current value.
-#[derive(Clone, PartialEq, Properties)]
-struct SettingRowProps {
-    name: &'static str,
-    now: String,
-    n: u8,
+/// Separate from [`Settings`], so that the fields are not rendered again at every event.
+#[derive(PartialEq, Properties)]
+struct FormProps {
+    /// The setup with the live settings as they are now.
+    current: Setup,
+    /// The values of the settings that are no part of a setup.
+    live: Vec<(&'static str, String)>,
     members: usize,
-    dispatch: Dispatch,
+    only: Option<String>,
+}
+
+/// What a button of the form does.
+#[derive(Clone, Copy, PartialEq)]
+enum Use {
+    Apply,
+    Start,
+    Replay,
+    NextSeed,
+}
+
+fn submit(how: Use, draft: &Draft, dispatch: &Dispatch, members: usize) -> Option<()> {
+    let script = dispatch.session().document.run.get().script().clone();
+    let commands = draft.commands(members, |spec| how == Use::Apply || spec.field.is_none())?;
+    match how {
+        Use::Apply => {}
+        Use::Start => dispatch.dispatch(Action::NewRun(Box::new(draft.apply(draft.base.clone())?))),
+        Use::Replay | Use::NextSeed => {
+            let mut setup = draft.apply(script.setup.clone())?;
+            setup.seed = Seed(setup.seed.0.wrapping_add((how == Use::NextSeed).into()));
+            dispatch.dispatch(Action::Edit(Box::new(Script { setup, ..script }.into())));
+        }
+    }
+    for command in commands {
+        dispatch.dispatch(Action::Do(command));
+        // The notice says why, and what was typed stays.
+        dispatch.session().notice.as_ref().is_none_or(|it| !it.is_error).then_some(())?;
+    }
+    draft.clear();
+    Some(())
 }
 
 #[component]
-fn SettingRow(props: &SettingRowProps) -> Html {
-    let draft = use_state_eq(|| None::<String>);
-    let error = use_state_eq(|| None::<String>);
-    let Some(spec) = SettingSpec::find(props.name) else { return html! {} };
-    let text = (*draft).clone().unwrap_or_else(|| props.now.clone());
-    let set = {
-        let (dispatch, now) = (props.dispatch.clone(), props.now.clone());
-        let (n, members) = (props.n, props.members);
-        let (draft, error) = (draft.clone(), error.clone());
-        move |text: String| match forms::setting(spec.name, &text, n, members) {
-            Ok(_) if text == now => draft.set(None),
-            Ok(command) => {
-                error.set(None);
-                draft.set(None);
-                dispatch.dispatch(Action::Do(command));
-            }
-            Err(wrong) => error.set(Some(wrong)),
+fn Form(FormProps { current, live, members, only }: &FormProps) -> Html {
+    let dispatch = use_dispatch();
+    let draft = use_draft("set", current.clone()).with_live(live.clone());
+    let run = {
+        let (draft, members) = (draft.clone(), *members);
+        Callback::from(move |how| _ = submit(how, &draft, &dispatch, members))
+    };
+    let fixed = draft.changed().find(|spec| !is_live(spec));
+    let main = if fixed.is_some() { Use::Start } else { Use::Apply };
+    let button = |name: &'static str, how: Use| {
+        let is_off = how == Use::Apply && fixed.is_some();
+        let onclick = (how != main && !is_off).then(|| run.reform(move |_: MouseEvent| how));
+        html! {
+            <button type={if how == main { "submit" } else { "button" }} {onclick}
+                class={classes!("button", (how == main).then_some("is-main"))} aria-disabled={is_off.then_some("true")}>{ name }</button>
         }
     };
-    let id = format!("set-{}", spec.name);
-    let control = if spec.choices().is_empty() {
+    let onsubmit = on_submit({
+        let run = run.clone();
+        move || run.emit(main)
+    });
+    let field = |spec| draft.field(spec);
+    if let Some(only) = only {
+        let field = SettingSpec::find(only).filter(|spec| is_live(spec)).map(field);
+        return html! { <form class="form" {onsubmit}>{ for field }{ button(APPLY, Use::Apply) }</form> };
+    }
+    let restore_defaults = {
+        let draft = draft.clone();
+        Callback::from(move |_| {
+            let defaults = Setup::default();
+            let is_reset = |it: &&SettingSpec| {
+                it.field.is_some() && is_rare(it) && it.group != SettingGroup::Placement
+            };
+            let names = SETTINGS.iter().filter(is_reset).map(|spec| spec.name);
+            draft
+                .edit(&names.map(|name| (name, forms::value(&defaults, name))).collect::<Vec<_>>());
+        })
+    };
+    let section = |(title, specs): (&'static str, Vec<&'static SettingSpec>)| {
         html! {
-            <span class="with-button">
-                { control(&id, spec, &text, Callback::from(move |text| draft.set(Some(text)))) }
-                <button type="submit" class="button" aria-label={say::settings::set(spec.label())}>{ say::settings::SET }</button>
-            </span>
+            <details class="settings-group" open={specs.iter().any(|it| draft.is_wrong(it))}>
+                <summary>{ title }</summary>
+                { for specs.into_iter().map(field) }
+            </details>
         }
-    } else {
-        control(&id, spec, &text, Callback::from(set.clone()))
     };
     html! {
-        <form class="setting" onsubmit={on_submit(move || set(text.clone()))}>
-            { labelled(&id, spec, error.as_deref(), control) }
+        <form class="form settings" {onsubmit}>
+            <p class="hint">{ say::settings::ABOUT }</p>
+            <div class="settings-common">
+                { for COMMON.into_iter().filter_map(SettingSpec::find).map(field) }
+                { presets(&draft) }
+            </div>
+            <div>
+                <h3>{ say::new_run::MORE }</h3>
+                { for grouped(is_rare).map(section) }
+            </div>
+            <div class="actions">
+                <button type="button" class="button" onclick={restore_defaults}>{ say::toolbox::RESTORE_DEFAULTS }</button>
+                { button(say::settings::SAME_ACTS, Use::Replay) }
+                { button(say::new_run::SAME_ACTS_NEXT_SEED, Use::NextSeed) }
+            </div>
+            <div class="actions settings-submit">
+                // The wrong field may be out of view.
+                { for draft.errors(|_| true).iter().map(|error| html! { <p class="error">{ error }</p> }) }
+                if let Some(spec) = fixed {
+                    <p class="hint">{ format!("“{}” needs a new run. {}", spec.label(), say::new_run::UNDO_ABOUT) }</p>
+                }
+                { button(APPLY, Use::Apply) }
+                { button(say::new_run::START, Use::Start) }
+            </div>
         </form>
     }
+}
+
+/// The fields that a preset fills in.
+fn preset(draft: &Draft, [n, r, w]: [&str; 3]) -> [(&'static str, String); 3] {
+    [("n", n), ("r", r), ("w", w)]
+        .map(|(name, value)| (name, if value == "N" { draft.value("n") } else { value.into() }))
+}
+
+fn presets(draft: &Draft) -> Html {
+    let choose = {
+        let draft = draft.clone();
+        move |label: String| {
+            if let Some((_, values)) = PRESETS.iter().find(|(other, _)| *other == label) {
+                draft.edit(&preset(&draft, *values));
+            }
+        }
+    };
+    let field = Field {
+        id: "set-preset",
+        label: say::new_run::PRESET,
+        hint: say::new_run::PRESET_ABOUT,
+        class: "is-wide",
+        ..Field::default()
+    };
+    field.around(html! {
+        <select id="set-preset" class="input" aria-describedby="set-preset-more" onchange={on_choose(choose)}>
+            <option value="">{ say::new_run::AS_BELOW }</option>
+            { for PRESETS.iter().map(|(label, values)| {
+                let selected = preset(draft, *values).iter().all(|(name, value)| draft.value(name) == *value);
+                html! { <option value={*label} {selected}>{ *label }</option> }
+            }) }
+        </select>
+    })
 }

@@ -2,7 +2,7 @@
 
 use dynamo_core::{ClientId, Key, NodeId, Quorum, RequestId};
 use dynamo_scene::replicas::latest_request;
-use dynamo_sim::View;
+use dynamo_sim::{Command, View};
 use dynamo_words as say;
 use yew::prelude::*;
 
@@ -62,30 +62,37 @@ pub fn Write(props: &WriteProps) -> Html {
         let client = client.setter();
         move |last| last.iter().for_each(|it| client.set(it.client))
     });
-    // Until it is put, a typed value takes the place of the proposed one.
+    // Once the user has typed a value, none is proposed.
     let typed = use_state_eq(|| None::<String>);
     let proposed =
         || Some(proposal::value(&shown.view, &Key::new(form.key.as_str()).ok()?, *client));
     let value = (*typed).clone().or_else(proposed).unwrap_or_default();
     let on_value = use_callback(typed.setter(), |text, typed| typed.set(Some(text)));
+    // An error is about what was typed before.
+    use_effect_with(((*form).clone(), (*typed).clone()), {
+        let errors = errors.setter();
+        move |_| errors.set(OperationErrors::default())
+    });
     let n = shown.view.settings.quorum.n();
     let ask =
         use_callback((*client, OperationForm { value: value.clone(), ..(*form).clone() }, n), {
-            let (errors, typed) = (errors.setter(), typed.setter());
+            let errors = errors.setter();
             move |verb: Verb, (client, form, n)| {
                 let request = RequestId { client: *client, operation: 0 };
                 match form.command(verb, request, *n) {
                     Ok(command) => {
                         errors.set(OperationErrors::default());
-                        dispatch.dispatch(Action::Do(command));
-                        if verb == Verb::Put {
-                            typed.set(None);
+                        if let Command::Operation(request) = command {
+                            dispatch.dispatch(Action::Request(request));
                         }
                     }
                     Err(wrong) => errors.set(wrong),
                 }
             }
         });
+    // The options open to show an error, and stay open while it is corrected.
+    let was_wrong = use_mut_ref(|| false);
+    *was_wrong.borrow_mut() |= errors.needed.is_some();
     let select_client = use_callback(client.setter(), |id, client| client.set(id));
     let submit = {
         let ask = ask.clone();
@@ -96,7 +103,7 @@ pub fn Write(props: &WriteProps) -> Html {
             <form class="form" onsubmit={submit}>
                 <Request run={shown.run.clone()} client={client.clone()} form={form.clone()}
                     {value} {on_value} errors={errors.clone()} {ask} />
-                <details class="more" open={errors.needed.is_some()}>
+                <details class="more" open={*was_wrong.borrow()}>
                     <summary>{ say::play::MORE }</summary>
                     <Options quorum={shown.view.settings.quorum}
                         nodes={node_labels(&shown.view)} form={form.clone()} errors={errors.clone()} />

@@ -22,7 +22,7 @@ pub struct Document {
     pub comparison: Option<Comparison>,
     /// The open lesson.
     pub study: Option<Study>,
-    /// Counts the scripts that were opened, so that forms know when to reset.
+    /// Identifies the opened script, so that forms know when to reset.
     pub opened: u32,
 }
 

@@ -2,6 +2,7 @@
 
 use std::collections::VecDeque;
 
+use dynamo_core::RequestId;
 use dynamo_sim::until::Condition;
 use dynamo_sim::{Command, EventId, Moment, Time};
 use dynamo_words as say;
@@ -26,6 +27,8 @@ pub struct Playback {
     /// The later stages of a compound action. Each starts once the previous one has had all its
     /// effects.
     pub queue: VecDeque<Vec<Command>>,
+    /// The user's last request, and the end of its effects. Until then its result is the one shown.
+    pub request: Option<(RequestId, Moment)>,
     /// The record whose caption is being read.
     pub(super) caption: Option<EventId>,
     /// The time left to read it, in milliseconds.
@@ -36,7 +39,7 @@ impl Playback {
     /// Moves to a moment and stops waiting for a result.
     pub(super) fn jump(&mut self, moment: Moment) {
         self.playhead = moment;
-        self.outcome = None;
+        (self.outcome, self.request) = (None, None);
         self.queue.clear();
         (self.caption, self.reading) = (None, 0.0);
     }

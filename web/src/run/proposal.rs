@@ -8,6 +8,8 @@ use itertools::Itertools;
 /// Short, so that two lists still differ on a narrow chip.
 const ITEMS: [&str; 12] =
     ["milk", "tea", "jam", "ham", "rice", "figs", "eggs", "oats", "nuts", "salt", "oil", "peas"];
+/// The other items of lessons, examples and one-click actions.
+const OTHER_ITEMS: [&str; 2] = ["bread", "honey"];
 /// A longer value is not extended, in bytes.
 const LONGEST: usize = 200;
 /// An item is new if this many of the key's last versions lack it.
@@ -50,10 +52,20 @@ pub(super) fn union(view: &View, puts: &[RequestId]) -> Option<String> {
     (union.len() <= LONGEST && union.chars().all(is_plain)).then_some(union)
 }
 
-/// What a client has read of a key, extended by an item that no version has had.
+fn is_shopping_list(value: &str) -> bool {
+    items(value)
+        .all(|it| ITEMS.contains(&it) || OTHER_ITEMS.contains(&it) || it.starts_with("item "))
+}
+
+/// What a client has read of a key, extended by an item that no version has had. A value that the
+/// user has made up is proposed unchanged.
 pub fn value(view: &View, key: &Key, client: ClientId) -> String {
     let held = held(view, key, client);
     let minted = view.minted.get(key).map_or(&[][..], |it| it.as_slice());
+    let last = held.last().or(minted.last()).and_then(|put| written(view, *put));
+    if let Some(own) = last.filter(|it| !is_shopping_list(it)) {
+        return own.into();
+    }
     let puts = minted.iter().rev().take(MOST_SEARCHED).chain(&view.under_way).chain(&held);
     let used = puts.filter_map(|put| written(view, *put)).flat_map(items).collect_vec();
     let numbered = (ITEMS.len() + 1..).map(|number| format!("item {number}"));

@@ -7,7 +7,9 @@ mod commands;
 mod grades;
 mod next;
 mod open;
+mod own;
 mod pacing;
+mod routing;
 mod scaling;
 mod seek;
 mod study;
@@ -28,6 +30,7 @@ pub use crate::run::study::{Reader, Study};
 pub use action::{Action, Way};
 pub use open::{default_mode, first_key};
 use undo::History;
+pub use undo::Snapshot;
 
 /// The state of the page. Successive states share the parts that an action leaves unchanged, so a
 /// frame of playback copies neither the document nor the undo history.
@@ -43,6 +46,12 @@ pub struct Session {
     pub notice: Option<Notice>,
     notices: u32,
     history: Rc<History>,
+    /// The user's own run, while something else is open.
+    own: Option<Rc<Snapshot>>,
+    /// Whether the user has changed the open run.
+    is_edited: bool,
+    /// The number of runs that have been opened.
+    opened: u32,
     /// The results of each lesson, by its ID.
     grades: Rc<BTreeMap<Rc<str>, Rc<Results>>>,
 }
@@ -65,7 +74,10 @@ impl Session {
         if !matches!(action, Action::SearchOn | Action::Quiet(_)) {
             next.playback.search = None;
         }
-        let is_command = matches!(action, Action::Do(_) | Action::Preset(_) | Action::Act(_));
+        let is_command = matches!(
+            action,
+            Action::Do(_) | Action::Request(_) | Action::Preset(_) | Action::Act(_)
+        );
         let has_rewound = is_command && next.rewind_exercise();
         next.apply(action);
         if has_rewound && next.notice.is_none() {

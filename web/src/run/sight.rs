@@ -142,9 +142,4 @@ impl Sight {
     pub fn touch(&self, frame: Frame, id: &str) -> Option<Touch> {
         self.items(frame).into_iter().find(|item| item.id == id)?.touch
     }
-
-    /// Whether the tiles are large enough to show their power buttons.
-    pub fn shows_power(&self, Frame { size, has_power }: Frame) -> bool {
-        self.eyes.is_none() && Drawing { size, has_power, ..Drawing::of(&self.view) }.shows_power()
-    }
 }

@@ -56,7 +56,7 @@ pub enum Reader {
     StartsOver,
     /// Leaves the text to play freely, or returns to it.
     PlaysFreely(bool),
-    /// Leaves the lesson for a new cluster.
+    /// Leaves the lesson for the user's own run.
     Leaves,
 }
 

@@ -11,7 +11,6 @@ pub enum Tool {
     Faults,
     Settings,
     Load,
-    New,
     Diagram,
     Log,
     Checks,
@@ -33,7 +32,6 @@ impl Tool {
             Tool::Faults => say::tool::FAULTS,
             Tool::Settings => say::tool::SETTINGS,
             Tool::Load => say::tool::LOAD,
-            Tool::New => say::tool::NEW,
             Tool::Diagram => say::tool::DIAGRAM,
             Tool::Log => say::tool::LOG,
             Tool::Checks => say::tool::CHECKS,
@@ -66,7 +64,6 @@ impl Tool {
     /// The tabs of the tool that this one belongs to. Empty if it has none.
     pub fn tabs(self) -> &'static [Tool] {
         match self {
-            Tool::Settings | Tool::New => &[Tool::Settings, Tool::New],
             Tool::Diagram | Tool::Log => &[Tool::Diagram, Tool::Log],
             Tool::Lessons | Tool::Practice | Tool::Glossary => {
                 &[Tool::Lessons, Tool::Practice, Tool::Glossary]

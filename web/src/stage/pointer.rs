@@ -1,9 +1,9 @@
 //! Pointers on the stage: what they press, where, and when a press becomes a line.
 
+use dynamo_scene::Touch;
 use dynamo_scene::layout::Size;
 use dynamo_scene::shape::Point;
 use dynamo_scene::stage::{POWER, in_crowd_at};
-use dynamo_scene::{Pick, Touch};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, MouseEvent, PointerEvent};
 
@@ -15,9 +15,6 @@ use crate::run::sight::{Frame, Sight};
 const REACH: f64 = 14.0;
 /// A pointer that has moved less than this has clicked; in pixels of the page.
 const CLICK: f64 = 8.0;
-
-/// A finger that stays this long selects a node instead of crashing it; in milliseconds.
-const HOLD: f64 = 500.0;
 
 /// The points of a line are at least this far apart; in units of the scene.
 const STEP: f64 = 5.0;
@@ -33,9 +30,8 @@ pub struct Press {
     /// What a click does. It is known from the start, because the item under the pointer may move
     /// on.
     pub touch: Option<Touch>,
-    /// Whether that is to crash or restart the node, and since when for a finger.
-    is_power: bool,
-    finger: Option<f64>,
+    /// Whether that is to crash or restart the node.
+    pub is_power: bool,
     /// Whether it has moved too far for a click.
     pub has_moved: bool,
     /// Whether it began on empty space, so that it may draw a partition.
@@ -58,34 +54,17 @@ impl Press {
             None if sight.mode != Mode::Key => None,
             None => in_crowd_at(&sight.view, frame.size, place, REACH).map(Touch::Pick),
         };
-        let is_on = |prefix| item.as_ref().is_some_and(|it| it.starts_with(prefix));
-        // The power button is too small for a finger, so the whole node takes its place.
-        let is_finger = event.pointer_type() == "touch"
-            && is_on("stop.")
-            && matches!(touch, Some(Touch::Pick(Pick::Node(_))))
-            && sight.shows_power(frame);
         Some(Press {
             pointer: event.pointer_id(),
             x: f64::from(event.client_x()),
             y: f64::from(event.client_y()),
             place,
             touch,
-            is_power: is_on(POWER) || is_finger,
-            finger: is_finger.then(|| event.time_stamp()),
+            is_power: item.as_ref().is_some_and(|it| it.starts_with(POWER)),
             has_moved: false,
             is_free: item.is_none(),
             line: Vec::new(),
         })
-    }
-
-    /// Whether ending it now crashes or restarts a node.
-    pub fn is_power(&self, end: &Event) -> bool {
-        self.is_power && self.finger.is_none_or(|since| end.time_stamp() - since < HOLD)
-    }
-
-    /// Whether a finger is down on a node with a power button.
-    pub fn is_finger(&self) -> bool {
-        self.finger.is_some()
     }
 
     /// Draws the line on to a place.

@@ -104,6 +104,7 @@ texts! {
     #[deprecated = "The page no longer shows this text."]
     mod tool;
 
+    NEW = "New cluster";
     BRANCHES = "Branches";
     COMPARE = "Compare two runs";
     TEXT = "Script";
@@ -213,4 +214,13 @@ texts! {
 
     older(older) = "{older} older";
     VERSIONS = "Versions of the selected key";
+}
+
+texts! {
+    #[deprecated = "The page no longer shows this text."]
+    mod toolbox;
+
+    NEW_CLUSTER_ABOUT =
+        "The form starts from the current settings. Start an empty run with your changes, or \
+         replay the actions of this run with them.";
 }

@@ -57,7 +57,7 @@ texts! {
     RUN = "This run";
     FAULTS = "Faults and partitions";
     SETTINGS = "Settings";
-    LOAD = "Workload";
+    LOAD = "Traffic";
     SEARCH = "Find a counterexample";
     DIAGRAM = "Message diagram";
     LOG = "Log";
@@ -66,7 +66,6 @@ texts! {
     CHECKS = "Checks";
     OPEN = "Open a file";
     SAVE = "Save as a file";
-    NEW = "New cluster";
     RUNS = "Examples";
     HELP = "Help and shortcuts";
     BACK = "Tools";

@@ -3,7 +3,7 @@
 texts! {
     /// The list of tools and the labels of their controls.
     #[doc(hidden)]
-    mod toolbox;
+    mod toolbox + deprecated;
 
     EVENTS = "Message diagram and log";
     STEPPING = "Step and run until";
@@ -14,9 +14,6 @@ texts! {
     AUTOMATIC_SPEED = "Auto";
     faster(factor) = "{factor}×";
     slower(divisor) = "1/{divisor}×";
-    NEW_CLUSTER_ABOUT =
-        "The form starts from the current settings. Start an empty run with your changes, or \
-         replay the actions of this run with them.";
     RESTORE_DEFAULTS = "Restore their defaults";
     link_overrides(from, to, overrides, blocked) = "{from} to {to} has {overrides}.{blocked}";
     link_latency(latency) = "latency {latency}";

@@ -159,8 +159,8 @@ texts! {
     mod settings + deprecated;
 
     ABOUT =
-        "Changes apply to all nodes immediately, unless they spread by gossip. Requests in flight \
-         keep the old settings. “New cluster” has the settings that are fixed at startup.";
+        "Apply changes the running cluster from the current time on. Some settings, such as the \
+         number of nodes, need a new run.";
     CLUSTER = "Cluster";
     REQUESTS = "Requests";
     NETWORK = "Network";
@@ -171,18 +171,18 @@ texts! {
     N_ABOUT =
         "Replicas per key. A change spreads by gossip and takes effect once the new replicas have \
          the data.";
-    N_PAPER = "Paper: usually 3 (6).";
+    N_PAPER = "In the paper (section 6): typically 3.";
     R = "R";
     R_ABOUT = "Replicas that must respond before a read succeeds.";
-    R_PAPER = "Paper: usually 2 (6).";
+    R_PAPER = "In the paper (section 6): typically 2.";
     W = "W";
     W_ABOUT = "Replicas that must acknowledge before a write succeeds. In a sloppy quorum, hints count too; in Cassandra they do not.";
-    W_PAPER = "Paper: usually 2 (6).";
+    W_PAPER = "In the paper (section 6): typically 2.";
     MODE = "Quorum";
     MODE_ABOUT =
         "Which responses count toward R and W. A sloppy quorum uses the first N healthy nodes, \
          including fallbacks.";
-    MODE_PAPER = "Paper: sloppy (4.6).";
+    MODE_PAPER = "In the paper (section 4.6): sloppy.";
     NOT_FOUND = "“Not found” responses";
     NOT_FOUND_ABOUT = "How a read treats the replicas that do not have the key.";
     NOT_FOUND_PAPER = "Not specified in the paper; by default they count.";
@@ -190,7 +190,7 @@ texts! {
     COORDINATOR_ABOUT =
         "Which node coordinates a write. The node that the client contacted may be outside the \
          preference list.";
-    COORDINATOR_PAPER = "Paper: any, first or fastest (4.5, 5, 6.4); default: any.";
+    COORDINATOR_PAPER = "In the paper (sections 4.5, 5, 6.4): any, first or fastest. Default: any.";
     CLIENT_TIMEOUT = "Client timeout";
     CLIENT_TIMEOUT_ABOUT = "How long a client waits for a response.";
     CLIENT_TIMEOUT_PAPER = "Not specified in the paper; default: 250ms.";
@@ -207,7 +207,7 @@ texts! {
     ZONE_LATENCY = "Latency between zones";
     ZONE_LATENCY_ABOUT =
         "A distribution such as lognormal-40ms-60ms, or “same” to use the latency within a zone.";
-    ZONE_LATENCY_PAPER = "Paper: data centers, no figures (4.6); default: same.";
+    ZONE_LATENCY_PAPER = "In the paper (section 4.6): data centres, no figures. Default: same.";
     LOSS = "Loss rate";
     LOSS_ABOUT = "Fraction of messages that are lost, from 0 to 0.9.";
     LOSS_PAPER = "Default: 0.";
@@ -231,7 +231,7 @@ texts! {
     DETECTOR_ABOUT =
         "A node suspects a peer when a request to it times out, or with phi accrual after 19 \
          missed heartbeats. The faulty detectors show that safety does not depend on suspicions.";
-    DETECTOR_PAPER = "Paper: from failed messages (4.8.3); default: timeouts.";
+    DETECTOR_PAPER = "In the paper (section 4.8.3): from failed messages. Default: timeouts.";
     ANSWER_WITHIN = "Replica timeout";
     ANSWER_WITHIN_ABOUT =
         "How long a coordinator waits for a replica before suspecting it and trying a fallback.";
@@ -240,16 +240,16 @@ texts! {
     PROBE_EVERY_ABOUT =
         "Interval between pings to a suspected node. With phi, also the heartbeat interval: a \
          failed node is suspected after 18 to 20 intervals.";
-    PROBE_EVERY_PAPER = "Paper: periodically (4.8.3); default: 500ms, so phi takes about 9.5s.";
+    PROBE_EVERY_PAPER = "In the paper (section 4.8.3): periodically. Default: 500ms, so phi takes about 9.5s.";
     HINT_SCAN_EVERY = "Hint delivery interval";
     HINT_SCAN_EVERY_ABOUT = "Interval between attempts to deliver hints.";
-    HINT_SCAN_EVERY_PAPER = "Paper: periodically (4.6); default: 2s.";
+    HINT_SCAN_EVERY_PAPER = "In the paper (section 4.6): periodically. Default: 2s.";
     EXCHANGE_EVERY = "Anti-entropy interval";
     EXCHANGE_EVERY_ABOUT = "Interval between Merkle tree comparisons, such as 5s, or “off”.";
     EXCHANGE_EVERY_PAPER = "Not specified in the paper (4.7); default: 5s.";
     GOSSIP_EVERY = "Gossip interval";
     GOSSIP_EVERY_ABOUT = "Interval between gossip rounds while a membership update is spreading.";
-    GOSSIP_EVERY_PAPER = "Paper: every second (4.8.1).";
+    GOSSIP_EVERY_PAPER = "In the paper (section 4.8.1): every second.";
     TRANSFER_RETRY = "Transfer retry interval";
     TRANSFER_RETRY_ABOUT =
         "How long a node waits before retrying an unacknowledged range transfer.";
@@ -257,10 +257,10 @@ texts! {
     FLUSH_EVERY = "Flush interval";
     FLUSH_EVERY_ABOUT =
         "Maximum time that a write stays in the write buffer, if the engine has one.";
-    FLUSH_EVERY_PAPER = "Paper: periodically (6.1); default: 1s.";
+    FLUSH_EVERY_PAPER = "In the paper (section 6.1): periodically. Default: 1s.";
     RING_POLL_EVERY = "Ring polling interval";
     RING_POLL_EVERY_ABOUT = "Interval at which a coordinating client library polls the ring.";
-    RING_POLL_EVERY_PAPER = "Paper: 10 seconds (6.4).";
+    RING_POLL_EVERY_PAPER = "In the paper (section 6.4): 10 seconds.";
     TOMBSTONE_LIFE = "Tombstone collection interval";
     TOMBSTONE_LIFE_ABOUT = "Interval between attempts to garbage-collect a tombstone.";
     TOMBSTONE_LIFE_PAPER = "The paper has no deletes; default: 10s.";
@@ -271,15 +271,15 @@ texts! {
     FOREGROUND_TARGET = "Disk latency target";
     FOREGROUND_TARGET_ABOUT =
         "Background tasks are throttled while the p99 disk latency exceeds this.";
-    FOREGROUND_TARGET_PAPER = "Paper: 50 ms (6.5).";
+    FOREGROUND_TARGET_PAPER = "In the paper (section 6.5): 50 ms.";
     HEALTH_WINDOW = "Monitoring window";
     HEALTH_WINDOW_ABOUT = "The period over which disk latency is measured.";
-    HEALTH_WINDOW_PAPER = "Paper: 60 seconds (6.5).";
+    HEALTH_WINDOW_PAPER = "In the paper (section 6.5): 60 seconds.";
     RING = "Partitioning";
     STRATEGY = "Strategy";
     STRATEGY_ABOUT =
         "How the ring is partitioned. A change spreads by gossip, and keys move to their new \
-         replicas. Paper: initially 1, later 3 (6.2); script default: 3.";
+         replicas. In the paper (section 6.2): initially 1, later 3. Default in scripts: 3.";
     STRATEGY_1 = "1: T tokens, partition by token";
     STRATEGY_2 = "2: T tokens, equal partitions";
     STRATEGY_3 = "3: Q/S tokens, equal partitions";
@@ -297,15 +297,15 @@ texts! {
     VERSIONS_ABOUT =
         "Dotted version vectors keep all concurrent writes. The paper's plain vector clocks can \
          lose one of two puts with the same context. Last write wins keeps no siblings.";
-    VERSIONS_PAPER = "Paper: vector clocks, or timestamps (4.4, 6).";
+    VERSIONS_PAPER = "In the paper (sections 4.4, 6): vector clocks, or timestamps.";
     ENGINE = "Storage engine";
     ENGINE_ABOUT =
         "With a write buffer, one of N replicas writes durably and the others flush later. An \
          append-only log is replayed after a crash.";
-    ENGINE_PAPER = "Paper: pluggable (5), buffered in 6.1; default: memory.";
+    ENGINE_PAPER = "In the paper (sections 5, 6.1): pluggable, with an optional write buffer. Default: memory.";
     DRIVEN = "Coordinated by";
     DRIVEN_ABOUT = "Who sends a request to the replicas and waits for the quorum.";
-    DRIVEN_PAPER = "Paper: both (6.4); default: server.";
+    DRIVEN_PAPER = "In the paper (section 6.4): both. Default: server.";
     set(label) = "Set {label}";
     SET = "Set";
 }
@@ -325,7 +325,7 @@ texts! {
     KEYS_ABOUT = "k1, k2, ...; at most 1000.";
     SKEW_ABOUT = "Zipf exponent. 0: uniform. 1: k1 is used twice as often as k2.";
     LENGTH = "Duration";
-    LENGTH_ABOUT = "For example, 10s; at most 5000 operations.";
+    LENGTH_ABOUT = "“unlimited”, or a duration such as 10s with at most 5000 operations.";
     DELETES = "Delete fraction";
     DELETES_ABOUT = "The fraction of writes that are deletes, from 0 to 1.";
     START = "Start";
@@ -401,18 +401,18 @@ texts! {
 
     NODES = "Nodes";
     NODES_ABOUT = "From 1 to 64.";
-    N_ABOUT = "Replicas per key. Paper: 3.";
-    R_ABOUT = "Read quorum size. Paper: 2.";
-    W_ABOUT = "Write quorum size. Paper: 2.";
+    N_ABOUT = "Replicas per key. In the paper: 3.";
+    R_ABOUT = "Read quorum size. In the paper: 2.";
+    W_ABOUT = "Write quorum size. In the paper: 2.";
     RETRIES_ABOUT = "Client retries after a timeout.";
     SEED = "Seed";
     SEED_ABOUT = "Determines all randomness: the same seed gives the same run.";
-    EXCHANGE_ABOUT = "An interval such as 5s, or “never”. Paper 4.7.";
-    DETECTOR_ABOUT = "How nodes detect failures. Paper: timeouts (4.8.3).";
-    COORDINATOR_ABOUT = "Which node in the preference list coordinates a write. Paper 5.";
+    EXCHANGE_ABOUT = "An interval such as 5s, or “never”. See section 4.7 of the paper.";
+    DETECTOR_ABOUT = "How nodes detect failures. In the paper (section 4.8.3): timeouts.";
+    COORDINATOR_ABOUT = "Which node in the preference list coordinates a write. See section 5 of the paper.";
     NOT_FOUND_ABOUT = "Whether a “not found” response counts toward R.";
     STORAGE = "Storage";
-    STORAGE_ABOUT = "Buffered: only one of N replicas writes durably. Paper 6.1.";
+    STORAGE_ABOUT = "Buffered: only one of N replicas writes durably. See section 6.1 of the paper.";
     VERSIONS = "Versions";
     VERSIONS_ABOUT = "Plain vector clocks and last-write-wins (lww) can lose writes.";
     USUAL = "3, 2, 2: default";
@@ -426,12 +426,12 @@ texts! {
     ZONES = "Zones";
     ZONES_ABOUT = "Replicas are spread across zones, such as east: n1-n3, west: n4 n5.";
     ZONE_LATENCY_ABOUT = "“same”, or a distribution such as lognormal-40ms-60ms.";
-    QUORUM_ABOUT = "Whether fallbacks count. Paper: sloppy.";
-    DRIVEN_BY_ABOUT = "Client: the client library coordinates. Paper 6.4.";
+    QUORUM_ABOUT = "Whether fallbacks count. In the paper: sloppy.";
+    DRIVEN_BY_ABOUT = "Client: the client library coordinates. See section 6.4 of the paper.";
     PRESET = "N, R, W preset";
     PRESET_ABOUT = "Configurations from section 6 of the paper.";
     AS_BELOW = "custom";
-    WHERE_KEYS_LIE = "Partitioning";
+    WHERE_KEYS_LIE = "Repartition the running cluster";
     MORE = "More settings";
     START = "Start new run";
     SAME_ACTS_NEXT_SEED = "Replay with the next seed";

@@ -15,12 +15,11 @@ use crate::run::store::{Dispatch, use_dispatch};
 #[component]
 pub fn Examples(props: &PanelProps) -> Html {
     let dispatch = use_dispatch();
-    let last = use_memo((), |()| last_run());
     html! {
         <div class="gallery">
             <div class="gallery-head">
                 <p class="hint">{ say::share::OPEN_ABOUT }</p>
-                if let Some(last) = (*last).clone() {
+                if let Some(last) = last_run() {
                     <button type="button" class="button famous" title={say::share::LAST_RUN_ABOUT} onclick={dispatch.callback::<MouseEvent>(last)}>
                         { say::share::LAST_RUN }
                     </button>

@@ -7,10 +7,11 @@ use dynamo_lab::health::variant::Variant;
 use dynamo_scene::Pick;
 use dynamo_sim::explain::Question;
 use dynamo_sim::link::Link;
+use dynamo_sim::script::OperationCommand;
 use dynamo_sim::until::Condition;
 use dynamo_sim::{Command, EventId, Moment, Place, Saved, Setup};
 
-use super::{Session, pacing};
+use super::{Session, Snapshot, pacing};
 use crate::run::chapter::Chapter;
 use crate::run::famous::Famous;
 use crate::run::playback::Speed;
@@ -35,6 +36,9 @@ pub enum Way {
 pub enum Action {
     /// Applies a command, then lets time run on until its outcome is there.
     Do(Command),
+    /// Like `Do`, but fills in what the request form leaves open: the coordinator, and the side of
+    /// a new client.
+    Request(OperationCommand),
     /// Performs a one-click action on the focused key, and plays it to its result.
     Preset(Preset),
     /// Takes the suggested next step of free play.
@@ -47,13 +51,19 @@ pub enum Action {
     Tokens(u16),
     /// Applies a command at the current moment; time stands still.
     Act(Command),
-    /// Opens a run at its bookmark or at its start.
+    /// Opens a run at its bookmark or at its start. The user's own run is put aside.
     Open(Box<Saved>),
+    /// Replaces the open run with an edited version of it.
+    Edit(Box<Saved>),
+    /// Returns to the user's own run.
+    FreePlay,
+    /// Returns to a run that was open earlier.
+    Revisit(Rc<Snapshot>),
     /// Opens an example and plays it.
     PlayExample(Famous),
     /// Opens the run of a link.
     OpenLink(Box<Link>),
-    /// Starts a new run without commands.
+    /// Replaces the open run with one without commands.
     NewRun(Box<Setup>),
     /// Goes to a moment.
     Seek(Moment),
@@ -121,7 +131,7 @@ pub enum Action {
     Undo,
     /// Restores what was undone last.
     Redo,
-    /// Starts over with the default cluster.
+    /// Replaces the user's own run with the default cluster.
     Reset,
     /// Shows a live view in place of the open tool.
     View(Tab),
@@ -155,12 +165,16 @@ impl Session {
         match action {
             Action::Do(command) => self.attempt(|it| it.submit(command)),
             Action::Preset(preset) => self.attempt(|it| it.submit_preset(preset)),
+            Action::Request(request) => self.attempt(|it| it.submit_request(request)),
             Action::Next => self.attempt(Session::follow_suggestion),
             Action::Chapter(chapter) => self.enter(chapter),
             Action::AddKeys(count) => self.attempt(|it| it.add_keys(count)),
             Action::Tokens(count) => self.attempt(|it| it.set_tokens(count)),
             Action::Act(command) => self.attempt(|it| it.act(command)),
             Action::Open(saved) => self.show_run(*saved),
+            Action::Edit(saved) => self.edit(*saved),
+            Action::FreePlay => self.return_to_own(),
+            Action::Revisit(snapshot) => self.revisit(&snapshot),
             Action::PlayExample(example) => self.attempt(|it| it.play_example(example)),
             Action::OpenLink(link) => {
                 let Link { script, bookmark, recorded } = *link;

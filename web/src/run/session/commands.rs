@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use dynamo_sim::script::{Line, Trigger};
 use dynamo_sim::trace::{Record, TraceEvent};
-use dynamo_sim::{Command, Moment, Tree};
+use dynamo_sim::{Command, Moment, Time, Tree};
 
 use super::Session;
 use crate::run::cluster;
@@ -85,7 +85,7 @@ impl Session {
         self.start(first)
     }
 
-    fn skip_to_response(&mut self) {
+    pub(super) fn skip_to_response(&mut self) {
         let playback = &mut self.playback;
         let Some(outcome) = &playback.outcome else { return };
         // In free play, a request would repair a restarted node before its hint arrives. Whoever
@@ -124,12 +124,14 @@ impl Session {
             false => self.playback.playing && previous.is_none() && !is_compound,
         };
         let mut awaited = previous.map(|it| it.awaited).unwrap_or_default();
+        let mut request = None;
         for mut command in commands {
             {
                 let (run, now) = (self.document.run.get(), self.playback.playhead);
                 let view = run.view_at(now);
                 if let Command::Operation(it) = &mut command {
                     it.request.operation = run.script().next_operation(it.request.client);
+                    request = Some(it.request);
                 }
                 cluster::check_quorum(&view, &command)?;
                 self.playback.playing |= awaited.add(&view, &command);
@@ -152,7 +154,13 @@ impl Session {
         } else if !awaited.is_empty() {
             // Every command changes the future, and with it the result of those before it.
             let mut run = self.document.run.clone();
-            let outcome = Outcome::of(&mut run, self.playback.playhead, awaited);
+            let mut outcome = Outcome::of(&mut run, self.playback.playhead, awaited);
+            if request.is_some() && self.document.study.as_ref().is_none_or(|it| it.is_free) {
+                // In the past, the script's later commands would replace the user's result.
+                let later = next_command(&run, self.playback.playhead).unwrap_or(outcome.end);
+                outcome.end = outcome.end.min(later.max(outcome.response));
+            }
+            self.playback.request = request.map(|it| (it, outcome.end));
             self.playback.outcome = Some(if is_compound { outcome.hurried() } else { outcome });
             self.extend(run);
         }
@@ -181,6 +189,7 @@ impl Session {
         if let Some(other) = &mut document.comparison {
             other.follow(place, at, &command);
         }
+        self.is_edited = true;
         self.selection_mut().forget_command();
         if let Command::Operation(operation) = &command {
             self.selection_mut().focus = Some(operation.key.clone());
@@ -194,6 +203,13 @@ impl Session {
         }
         Ok(())
     }
+}
+
+/// The last microsecond before the script's next command.
+fn next_command(run: &SharedRun, now: Moment) -> Option<Moment> {
+    let (acts, run) = (&run.index().acts, run.get());
+    let mut times = acts.iter().filter_map(|id| Some(run.trace().get(*id)?.moment.time));
+    times.find(|time| *time > now.time).map(|time| Moment::at(Time(time.as_micros() - 1)))
 }
 
 /// The moment after everything that follows from a line at the same instant, so that a person who

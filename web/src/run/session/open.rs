@@ -72,6 +72,9 @@ impl Session {
             notice: None,
             notices: 0,
             history: Rc::default(),
+            own: None,
+            is_edited: false,
+            opened: 0,
             grades: Rc::default(),
         };
         session.pause_at(moment);
@@ -85,11 +88,12 @@ impl Session {
 
     /// The state after a reload. If the URL asks for another run than the saved one, undo leads to
     /// that run.
-    pub fn resumed(&self, saved: Saved) -> Session {
+    pub fn resumed(&self, saved: Saved, is_own: bool) -> Session {
         let is_same = saved.tree == *self.document.tree && saved.shown == self.document.place;
         let mut next = self.clone();
         next.open(saved);
-        if is_same {
+        next.own.take_if(|_| is_own);
+        if is_same || self.notice.as_ref().is_some_and(|it| it.is_error) {
             next.notice = self.notice.clone();
         } else {
             next.say(say::page::RESUMED.to_string(), false);
@@ -104,7 +108,7 @@ impl Session {
     /// Opens a cluster without commands. The key stays focused, so it is the next to be written.
     pub(super) fn begin(&mut self, setup: Setup) {
         let (focus, mode) = (self.selection.focus.clone(), self.mode());
-        self.open(fresh(setup));
+        self.edit(fresh(setup));
         self.selection_mut().focus = focus;
         self.selection_mut().show_mode(mode);
     }
@@ -115,15 +119,29 @@ impl Session {
     }
 
     pub(super) fn reset(&mut self) {
+        let was_hidden = self.own.as_ref().is_some_and(|it| it.has_commands());
         self.open(free_play());
+        self.own = None;
+        if was_hidden {
+            self.say("This is a new cluster. Undo brings your run back.".into(), false);
+        }
     }
 
-    /// Replaces the document. Shows a notice if the run differs from its recording.
+    /// Replaces the document, which stays the user's own run if it was that.
+    pub(super) fn edit(&mut self, saved: Saved) {
+        let own = self.own.clone();
+        self.open(saved);
+        (self.own, self.is_edited) = (own, true);
+    }
+
+    /// Replaces the document, and puts the user's own run aside. Shows a notice if the run differs from its recording.
     pub(super) fn open(&mut self, saved: Saved) {
         let (recorded, has_bookmark) = (saved.recorded.clone(), saved.bookmark.is_some());
         let mut next = Session::of(saved);
         self.checkpoint();
-        next.document_mut().opened = self.document.opened + 1;
+        next.opened = self.opened + 1;
+        next.document_mut().opened = next.opened;
+        next.own = Some(self.own_snapshot());
         next.playback.speed = self.playback.speed;
         let selection = next.selection_mut();
         let view = self.selection.view.filter(|it| it.mode(selection.mode) == selection.mode);
@@ -198,7 +216,7 @@ impl Session {
         Link { script, bookmark: Some(self.bookmark()), recorded: Some(Recorded::of(&run)) }
     }
 
-    fn bookmark(&self) -> Bookmark {
+    pub(super) fn bookmark(&self) -> Bookmark {
         let Selection { focus, pick, eyes, .. } = &*self.selection;
         let pick = pick.as_ref().and_then(|pick| pick.name(focus.as_ref()));
         // A run with a workload and no focused key opens in All keys.

@@ -1,7 +1,6 @@
 //! Plays a lesson.
 
 use std::cmp::Ordering;
-use std::rc::Rc;
 
 use dynamo_lessons::{Act, Goal, Step};
 use dynamo_sim::script::Trigger;
@@ -120,8 +119,10 @@ impl Session {
                 self.pause_at(start);
             }
             Reader::Leaves => {
-                self.reset();
-                self.history = Rc::default();
+                // A newcomer who skips the first lesson has nothing to undo.
+                let history = (!self.can_undo()).then(|| self.history.clone());
+                self.return_to_own();
+                self.history = history.unwrap_or_else(|| self.history.clone());
             }
             Reader::PlaysFreely(true) => study.is_free = true,
             Reader::PlaysFreely(false) => self.turn_to(step),

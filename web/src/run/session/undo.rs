@@ -4,13 +4,14 @@ use std::rc::Rc;
 
 use dynamo_core::Key;
 use dynamo_lab::health::variant::Variant;
-use dynamo_sim::{Place, Time, Tree};
+use dynamo_sim::{Bookmark, Place, Saved, Time, Tree};
 use dynamo_words as say;
 
-use super::Session;
+use super::{Session, default_mode};
 use crate::run::document::{Comparison, Document};
+use crate::run::index::FIRST_WORKLOAD_KEY;
 use crate::run::playback::Playback;
-use crate::run::selection::Mode;
+use crate::run::selection::Selection;
 use crate::run::shared::SharedRun;
 use crate::run::study::Study;
 
@@ -25,7 +26,7 @@ pub(super) struct History {
 
 /// A state without its runs: traces are large, and the scripts reproduce them.
 #[derive(Debug, PartialEq)]
-struct Snapshot {
+pub struct Snapshot {
     tree: Rc<Tree>,
     place: Place,
     known_until: Time,
@@ -33,8 +34,35 @@ struct Snapshot {
     study: Option<Study>,
     opened: u32,
     playback: Playback,
-    focus: Option<Key>,
-    mode: Mode,
+    pub(super) selection: Rc<Selection>,
+    pub(super) own: Option<Rc<Snapshot>>,
+    is_edited: bool,
+}
+
+impl Snapshot {
+    /// A stored run, which is not simulated until it is restored.
+    pub(super) fn of(saved: Saved, opened: u32) -> Self {
+        let Bookmark { moment, key, .. } = saved.bookmark.unwrap_or_default();
+        let script = saved.tree.script(saved.shown);
+        let mode = default_mode(&script, key.is_some());
+        let focus = key.or_else(|| Key::new(FIRST_WORKLOAD_KEY).ok());
+        Snapshot {
+            tree: Rc::new(saved.tree),
+            place: saved.shown,
+            known_until: moment.time,
+            comparison: None,
+            study: None,
+            opened,
+            playback: Playback { playhead: moment, ..Playback::default() },
+            selection: Rc::new(Selection { mode, focus, ..Selection::default() }),
+            own: None,
+            is_edited: false,
+        }
+    }
+
+    pub(super) fn has_commands(&self) -> bool {
+        !self.tree.script(self.place).lines.is_empty()
+    }
 }
 
 // With `Eq`, `Rc` compares pointers first.
@@ -87,10 +115,12 @@ impl Session {
         true
     }
 
-    fn snapshot(&self) -> Snapshot {
+    /// The open run and what is shown of it.
+    pub fn snapshot(&self) -> Snapshot {
         let Document { tree, place, run, comparison, study, opened } =
             Document::clone(&self.document);
-        let (playback, focus) = (self.playback.clone(), self.selection.focus.clone());
+        let (playback, selection) = (self.playback.clone(), self.selection.clone());
+        let (own, is_edited) = (self.own.clone(), self.is_edited);
         let comparison = comparison.map(|it| (it.place, it.is_first, it.variant));
         let known_until = run.known_until();
         Snapshot {
@@ -101,12 +131,13 @@ impl Session {
             study,
             opened,
             playback,
-            focus,
-            mode: self.mode(),
+            selection,
+            own,
+            is_edited,
         }
     }
 
-    fn restore(&mut self, snapshot: &Snapshot) {
+    pub(super) fn restore(&mut self, snapshot: &Snapshot) {
         let (tree, place) = (snapshot.tree.clone(), snapshot.place);
         let run = SharedRun::play_beyond(tree.script(place), snapshot.known_until);
         let comparison = snapshot.comparison.map(|(other, is_first, variant)| {
@@ -120,14 +151,16 @@ impl Session {
         let (study, opened) = (snapshot.study.clone(), snapshot.opened);
         // The mode belongs to a document, and is not a change of it.
         if opened != self.document.opened {
-            self.selection_mut().show_mode(snapshot.mode);
+            self.selection_mut().show_mode(snapshot.selection.mode);
         }
         self.document = Rc::new(Document { tree, place, run, comparison, study, opened });
         // An action that was still playing runs on to its result.
         let playing = snapshot.playback.playing && snapshot.playback.outcome.is_some();
         self.playback =
             Playback { playing, speed: self.playback.speed, ..snapshot.playback.clone() };
+        (self.own, self.is_edited) = (snapshot.own.clone(), snapshot.is_edited);
         let selection = self.selection_mut();
-        (selection.focus, selection.pick, selection.why) = (snapshot.focus.clone(), None, None);
+        selection.focus = snapshot.selection.focus.clone();
+        (selection.pick, selection.why) = (None, None);
     }
 }

@@ -1,0 +1,192 @@
+// The page behaves like other web pages, keeps what the user has made, and fits real windows.
+import assert from "node:assert/strict";
+import { journey } from "./journey.mjs";
+import { answer, ask, button, card, fits, menu, onRing, rested, settled, text, tool } from "./page.mjs";
+import { begun } from "./support.mjs";
+
+const FREE = { hash: "#free", reducedMotion: "reduce" };
+const TOUCH = { hasTouch: true, isMobile: true };
+const SCREENS = {
+  laptop: { viewport: { width: 1280, height: 620 } },
+  phone: { viewport: { width: 390, height: 664 }, ...TOUCH },
+  tablet: { viewport: { width: 820, height: 1180 }, ...TOUCH },
+};
+
+const value = (page) => page.getByLabel("Value", { exact: true });
+const at = (page, hash) => page.waitForURL((url) => url.hash === hash);
+
+async function reload(page) {
+  await page.reload();
+  await begun(page);
+}
+
+async function freePlay(page) {
+  if (await button(page, "Free play").count() === 0) await menu(page).click();
+  await button(page, "Free play").click();
+  await settled(page);
+}
+
+journey("Back and Forward lead between free play, galleries, lessons and the laboratory", FREE, async ({ page }) => {
+  await ask(page, "Put", { value: "Alice" });
+  const own = await text(page);
+  await tool(page, "Lessons");
+  await page.getByRole("button", { name: /^2\. Hinted handoff/ }).click();
+  await at(page, "#lesson=the-hint-that-comes-home&step=1");
+  await tool(page, "Examples");
+  await page.getByRole("button", { name: /^Two carts, merged by hand/ }).click();
+  await button(page, "Crash a replica").click();
+  const edited = await text(page);
+  await tool(page, "Laboratory");
+  const entries = [
+    ["#free", async () => assert.equal(await text(page), own)],
+    ["#page=lessons", () => page.getByText(/lessons completed$/).waitFor()],
+    ["#lesson=the-hint-that-comes-home&step=1", () => page.getByText(/^Hinted handoff · 1 of/).waitFor()],
+    ["#page=examples", () => page.getByRole("region", { name: "Examples" }).waitFor()],
+    ["#open=two-carts-merged-by-hand", async () => assert.equal(await text(page), edited)],
+    ["#page=laboratory", () => page.getByRole("region", { name: "Laboratory" }).waitFor()],
+  ];
+  for (const [go, expected] of [["goBack", entries.toReversed().slice(1)], ["goForward", entries.slice(1, 4)]]) {
+    for (const [hash, check] of expected) {
+      await page[go]();
+      await at(page, hash);
+      await settled(page);
+      await check();
+      assert.equal(await page.locator(".is-covered").count(), Number(hash.startsWith("#page=")), hash);
+    }
+  }
+  await reload(page);
+  await entries[3][1]();
+  await page.goBack();
+  await entries[2][1]();
+  await reload(page);
+  await freePlay(page);
+  assert.equal(await text(page), own);
+});
+
+journey("Reset is undone, and after a reload the run is still among the examples", FREE, async ({ page }) => {
+  await ask(page, "Put", { value: "Alice" });
+  const own = await text(page);
+  await button(page, "Reset").click();
+  await button(page, "Undo").click();
+  assert.equal(await text(page), own);
+  await button(page, "Reset").click();
+  await reload(page);
+  assert.doesNotMatch(await text(page), /Alice/);
+  await tool(page, "Examples");
+  await button(page, "Your last run").click();
+  assert.equal(await text(page), own);
+});
+
+journey("an embed adds nothing to the history", { hash: "?embed&controls=all#lesson=gossip" }, async ({ page }) => {
+  const length = () => page.evaluate(() => history.length);
+  const before = await length();
+  await page.evaluate(() => dynamo.open("dynamo 1\n# Another run\nsetup nodes=3\n"));
+  await settled(page);
+  assert.equal(await length(), before);
+});
+
+journey("a typed value stays, and an error goes once the field is corrected", FREE, async ({ page }) => {
+  for (const typed of ["Alice", '{"name": "Alice"}', "milk"]) {
+    await ask(page, "Put", { value: typed });
+    await rested(page);
+    assert.equal(await value(page).inputValue(), typed);
+  }
+  await ask(page, "Put", { key: "" });
+  await page.getByText("Enter a key").waitFor();
+  await page.getByLabel("Key", { exact: true }).fill("k");
+  await page.getByText("Enter a key").waitFor({ state: "detached" });
+});
+
+journey("a node's name in an answer only answers", { hash: "#lesson=when-the-keeper-dies-too&step=3" }, async ({ page }) => {
+  await page.locator(".lesson-answer .is-on-ring").first().click();
+  await page.locator(".lesson-answer.is-chosen").waitFor();
+  assert.equal(await card(page).count(), 0);
+});
+
+// Whether all of an element can be seen without scrolling.
+const isWhole = (element) => element.evaluate((it) => {
+  const { x, y, width, height } = it.getBoundingClientRect();
+  return [y + 2, y + height - 2].every((at) => it.contains(document.elementFromPoint(x + width / 2, at)));
+});
+
+for (const [name, screen] of Object.entries(SCREENS)) {
+  journey(`on a ${name} the controls keep their place, and results are whole`, { ...FREE, ...screen }, async ({ page }) => {
+    const names = name === "laptop" ? ["Put", "Crash a replica", "Add node", "Reset"] : ["Put", "Partition"];
+    const places = () => Promise.all(names.map((it) => button(page, it).boundingBox()));
+    const before = await places();
+    for (const act of [["Put"], ["Put", { client: "c2" }], ["Get"], ["Crash a replica"], ["Put"]]) {
+      await (act[0].startsWith("Crash") ? button(page, act[0]).click() : ask(page, ...act));
+      await rested(page);
+      assert.deepEqual((await places()).map((it) => it.y), before.map((it) => it.y), `after ${act[0]}`);
+      const merge = act[0] === "Get" ? [button(page, "Merge siblings")] : [];
+      for (const it of [answer(page), ...merge, ...names.map((it) => button(page, it))]) assert.ok(await isWhole(it), `${it} after ${act[0]}`);
+    }
+    await onRing(page, "n2").press("Enter");
+    await button(page, "More for n2").click();
+    assert.ok((await page.locator(".menu-list").boundingBox()).height < 700);
+  });
+}
+
+// Text that is squeezed to a word per line, or cut off by a box that does not scroll.
+const brokenText = (page) => page.evaluate(() => {
+  const found = [];
+  const walker = document.createTreeWalker(document.querySelector("dialog[open]") ?? document.querySelector(".page"), NodeFilter.SHOW_TEXT);
+  while (walker.nextNode()) {
+    const { data, parentElement: parent } = walker.currentNode;
+    if (!data.trim() || parent.closest("svg, select, textarea, .hidden, .gallery-card, .version") || !parent.checkVisibility({ visibilityProperty: true })) continue;
+    const range = document.createRange();
+    range.selectNode(walker.currentNode);
+    const box = range.getBoundingClientRect();
+    const lines = new Set([...range.getClientRects()].map((it) => Math.round(it.top))).size;
+    if (lines > 3 && box.width < 90) found.push(`collapsed: ${data}`);
+    for (let frame = parent; frame; frame = frame.parentElement) {
+      const { overflowX, overflowY, clipPath, textOverflow } = getComputedStyle(frame);
+      if (clipPath !== "none" || textOverflow === "ellipsis" || /auto|scroll/.test(overflowY)) break;
+      const { left, right, top, bottom } = frame.getBoundingClientRect();
+      const isOutside = box.left < left - 2 || box.right > right + 2 || box.top < top - 4 || box.bottom > bottom + 4;
+      if (overflowX !== "visible" && box.width > 0 && isOutside) found.push(`clipped by ${frame.className}: ${data}`);
+    }
+  }
+  return found;
+});
+
+// Everything that opens or closes something, and nothing that changes a run.
+const MENUS = ".nav-item, .tool-list button, .tool-head button, [role=tab], .gallery-card, summary, .menu, .why, .is-close, .dialog-head button";
+const STEPS = Number(process.env.WALK_STEPS ?? 30);
+
+for (const [index, [name, screen]] of Object.entries(SCREENS).entries()) {
+  const seed = Number(process.env.WALK_SEED ?? 1) + index;
+  journey(`a random walk on a ${name} finds no broken text, and leads back to the user's run`, { ...FREE, ...screen }, async ({ page }) => {
+    let state = seed * 7919;
+    const random = (count) => (state = (state * 48271) % 2147483647) % count;
+    await ask(page, "Put", { value: "Alice" });
+    const own = await text(page);
+    const path = [`seed ${seed}`];
+    const moves = {
+      back: () => page.evaluate(() => navigation.canGoBack && navigation.back().finished.then(() => {})),
+      forward: () => page.evaluate(() => navigation.canGoForward && navigation.forward().finished.then(() => {})),
+      reload: () => reload(page),
+      inspect: () => page.locator('[data-id="stop.n2"]').evaluateAll((all) => all[0]?.dispatchEvent(new MouseEvent("click", { bubbles: true }))),
+    };
+    for (let step = 0; step < STEPS; step += 1) {
+      const move = ["back", "back", "forward", "reload", "inspect"][random(20)];
+      if (move) {
+        path.push(move);
+        await moves[move]();
+      } else {
+        path.push(await page.evaluate(([selector, draw]) => {
+          const all = [...(document.querySelector("dialog[open]") ?? document).querySelectorAll(selector)].filter((it) => it.checkVisibility({ visibilityProperty: true }));
+          const control = all[draw % all.length];
+          control.click();
+          return control.textContent.slice(0, 30);
+        }, [MENUS, random(10_007)]));
+      }
+      await settled(page);
+      assert.deepEqual(await brokenText(page), [], path.join(" > "));
+      await fits(page, path.join(" > "));
+    }
+    await page.keyboard.press("Escape");
+    await freePlay(page);
+    assert.equal(await text(page), own, path.join(" > "));
+  });
+}
