@@ -137,13 +137,16 @@ fn use_autosave(session: &Rc<Session>) {
     let (is_first, session) = (use_mut_ref(|| true), session.clone());
     let document = &session.document;
     use_effect_with((Rc::as_ptr(&document.tree), document.place, session.is_own()), move |_| {
-        SHOWS_OWN.set(session.is_own());
+        let was_own = SHOWS_OWN.replace(session.is_own());
         if is_first.replace(false) || location::is_embedded() {
             return;
         }
         let text = session.autosave().to_string();
-        if session.is_own() {
-            keep_own(&text);
+        match session.is_own() {
+            true if was_own => keep_own(&text),
+            // Merely returning to it must not overwrite newer work of another tab.
+            true => storage::keep_here(OWN, &text),
+            false => {}
         }
         if session.has_work() {
             storage::keep(LAST, &text);
