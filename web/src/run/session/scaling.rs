@@ -23,6 +23,7 @@ impl Session {
     pub(super) fn add_keys(&mut self, count: u16) -> Result<(), String> {
         self.skip_to_result();
         self.checkpoint();
+        self.is_edited = true;
         let (now, old, client) = (self.playback.playhead, self.document.clone(), ClientId(1));
         let (view, known) = (old.run.get().view_at(now), &old.run.index().keys);
         if known.len() >= MOST_KEYS {
@@ -85,6 +86,7 @@ impl Session {
             return self.submit_preset(Preset::Tokens(tokens));
         }
         self.checkpoint();
+        self.is_edited = true;
         script.setup.layout.even = false;
         let run = SharedRun::play_beyond(script.clone(), document.run.known_until());
         let document = self.document_mut();
