@@ -2,8 +2,9 @@
 
 use std::rc::Rc;
 
-use dynamo_core::Key;
+use dynamo_core::{Duration, Key};
 use dynamo_scene::Pick;
+use dynamo_sim::latency::Model;
 use dynamo_sim::link::Link;
 use dynamo_sim::recorded::Recorded;
 use dynamo_sim::{Bookmark, Command, Moment, Place, Saved, Script, Setup, Time, Tree};
@@ -33,9 +34,12 @@ fn fresh(setup: Setup) -> Saved {
 }
 
 /// Anti-entropy is off. It runs on its own timer, and would often repair a replica before the hint
-/// or the read that the user is watching.
+/// or the read that the user is watching. The latency has a short tail: with the default one, about
+/// one response in a hundred misses the replica timeout, and a healthy cluster stores hints.
 fn free_play() -> Saved {
     let mut setup = Setup::default().evenly_spaced();
+    setup.latency =
+        Model::Lognormal { median: Duration::millis(4), p99: Duration::millis(7) }.into();
     setup.config.exchange_every = None;
     fresh(setup)
 }
@@ -68,6 +72,9 @@ impl Session {
             notice: None,
             notices: 0,
             history: Rc::default(),
+            own: None,
+            is_edited: false,
+            opened: 0,
             grades: Rc::default(),
         };
         session.pause_at(moment);
@@ -81,11 +88,12 @@ impl Session {
 
     /// The state after a reload. If the URL asks for another run than the saved one, undo leads to
     /// that run.
-    pub fn resumed(&self, saved: Saved) -> Session {
+    pub fn resumed(&self, saved: Saved, is_own: bool) -> Session {
         let is_same = saved.tree == *self.document.tree && saved.shown == self.document.place;
         let mut next = self.clone();
         next.open(saved);
-        if is_same {
+        next.own.take_if(|_| is_own);
+        if is_same || self.notice.as_ref().is_some_and(|it| it.is_error) {
             next.notice = self.notice.clone();
         } else {
             next.say(say::page::RESUMED.to_string(), false);
@@ -100,7 +108,7 @@ impl Session {
     /// Opens a cluster without commands. The key stays focused, so it is the next to be written.
     pub(super) fn begin(&mut self, setup: Setup) {
         let (focus, mode) = (self.selection.focus.clone(), self.mode());
-        self.open(fresh(setup));
+        self.edit(fresh(setup));
         self.selection_mut().focus = focus;
         self.selection_mut().show_mode(mode);
     }
@@ -111,15 +119,29 @@ impl Session {
     }
 
     pub(super) fn reset(&mut self) {
+        let was_hidden = self.own.as_ref().is_some_and(|it| it.has_commands());
         self.open(free_play());
+        self.own = None;
+        if was_hidden {
+            self.say("This is a new cluster. Undo brings your run back.".into(), false);
+        }
     }
 
-    /// Replaces the document. Shows a notice if the run differs from its recording.
+    /// Replaces the document, which stays the user's own run if it was that.
+    pub(super) fn edit(&mut self, saved: Saved) {
+        let own = self.own.clone();
+        self.open(saved);
+        (self.own, self.is_edited) = (own, true);
+    }
+
+    /// Replaces the document, and puts the user's own run aside. Shows a notice if the run differs from its recording.
     pub(super) fn open(&mut self, saved: Saved) {
         let (recorded, has_bookmark) = (saved.recorded.clone(), saved.bookmark.is_some());
         let mut next = Session::of(saved);
         self.checkpoint();
-        next.document_mut().opened = self.document.opened + 1;
+        next.opened = self.opened + 1;
+        next.document_mut().opened = next.opened;
+        next.own = Some(self.own_snapshot());
         next.playback.speed = self.playback.speed;
         let selection = next.selection_mut();
         let view = self.selection.view.filter(|it| it.mode(selection.mode) == selection.mode);
@@ -194,7 +216,7 @@ impl Session {
         Link { script, bookmark: Some(self.bookmark()), recorded: Some(Recorded::of(&run)) }
     }
 
-    fn bookmark(&self) -> Bookmark {
+    pub(super) fn bookmark(&self) -> Bookmark {
         let Selection { focus, pick, eyes, .. } = &*self.selection;
         let pick = pick.as_ref().and_then(|pick| pick.name(focus.as_ref()));
         // A run with a workload and no focused key opens in All keys.
