@@ -13,16 +13,16 @@ const passes = (label, figures) => compare(...[[100, 9, 900], figures].map((side
 
 test("a median above the budget of its measure fails", () => {
   for (const [label, limit] of [
-    ["slow first visit, until it responds, ms", 115],
+    ["slow first visit, until it responds, ms", 105],
     ["repeat visit, until it responds, ms", 105],
     ["fast first visit, until it responds, ms", 105],
-    ["frame, usual load, p95, ms", 120],
-    ["frame, crowd, p95, ms", 120],
-    ["traffic frame, at 10 s, p95, ms", 120],
-    ["seek, p95, ms", 120],
-    ["first paint, ms", 120],
-    ["click to first feedback, ms", 100],
-    ["memory, MB", 100],
+    ["frame, usual load, p95, ms", 115],
+    ["frame, crowd, p95, ms", 115],
+    ["traffic frame, at 10 s, p95, ms", 115],
+    ["seek, p95, ms", 115],
+    ["first paint, ms", 115],
+    ["click to first feedback, ms", 115],
+    ["memory, MB", 115],
   ]) {
     assert.equal(passes(label, [5_000, limit, 90]), true, label);
     assert.equal(passes(label, [1, limit + 1, limit + 2]), false, label);

@@ -13,7 +13,7 @@ const LESSON = "the-hint-that-comes-home";
 const POLL = { polling: 50 };
 
 // The distinct lines of a sample over all versions.
-const released = (name, versions = [...VERSIONS, "678c2f7", "c7d3a3f"]) => [...new Set(versions.flatMap((version) => lines(`${version}/${name}`)))];
+const released = (name, versions = [...VERSIONS, "678c2f7", "c7d3a3f", "43bc9ec"]) => [...new Set(versions.flatMap((version) => lines(`${version}/${name}`)))];
 const missing = (wanted, present) => wanted.filter((item) => !present.includes(item));
 const has = async (page, selector) => await page.locator(selector).count() > 0;
 // A saved file without the line that names the version that wrote it.
@@ -60,7 +60,7 @@ journey("released examples, lessons and glossary terms open by name", async ({ p
     await follow(page, `open=${name}&t=${400 + index}ms`);
     scripts.add(await text(page));
   }
-  assert.equal(scripts.size, 19);
+  assert.equal(scripts.size, 21);
 
   const lessons = lines("0.2.0/lesson-steps.txt").map((line) => `lesson=${line.split(" ")[0]}`);
   const terms = released("terms.txt", ["0.2.0", "678c2f7"]).map((term) => `term=${term}`);
@@ -97,7 +97,7 @@ journey("released URLs show what they ask for", async ({ browser, origin }) => {
 });
 
 journey("window.dynamo keeps its functions and the fields of their results", async ({ page }) => {
-  const names = released("window-dynamo.txt", VERSIONS);
+  const names = released("window-dynamo.txt", [...VERSIONS, "43bc9ec"]);
   assert.deepEqual(await page.evaluate((names) => names.filter((name) => typeof dynamo[name] !== "function"), names), []);
   // A node's first scan reads its whole disk, so only a longer run has a scan of hints alone.
   const longer = await results(page, "dynamo 1\nat 0s crash n3\nat 1s c1 put basket v\nat 7s restart n3\nuntil 9s\nshow at 9s\n");
@@ -107,6 +107,8 @@ journey("window.dynamo keeps its functions and the fields of their results", asy
   assert.deepEqual(missing(lines("678c2f7/window-dynamo-fields.txt"), added), []);
   const traffic = fields(await results(page, `${sample("c7d3a3f/runs/traffic.txt")}show at 2s\n`));
   assert.deepEqual(missing(lines("c7d3a3f/window-dynamo-fields.txt"), traffic), []);
+  const repair = fields(await results(page, `${sample("43bc9ec/examples/merkle-repair.txt")}show at 6s\n`));
+  assert.deepEqual(missing(lines("43bc9ec/window-dynamo-fields.txt"), repair), []);
   await page.evaluate((saved) => {
     dynamo.open(saved);
     dynamo.switch("pause n5");

@@ -8,6 +8,7 @@
 #[path = "../released/0.1.0/dynamo_core.rs"]
 mod dynamo_core_0_1_0;
 
+mod commit_43bc9ec;
 mod commit_678c2f7;
 mod commit_c7d3a3f;
 mod v0_2_0;

@@ -11,7 +11,7 @@ use dynamo_web::run::famous;
 use dynamo_web::run::results::Results;
 use dynamo_web::run::session::{Action, Session, Study};
 
-const NAMES: &str = include_str!("../../tests/released/c7d3a3f/famous-runs.txt");
+const NAMES: &str = include_str!("../../tests/released/43bc9ec/famous-runs.txt");
 const LINKS: &str = include_str!("../../tests/released/0.1.0/links.txt");
 const BRANCHES: &str = include_str!("../../tests/released/0.1.0/saved/nested-branches.txt");
 const LESSON_LINK: &str = include_str!("../../tests/released/678c2f7/lesson-link.txt");
@@ -43,7 +43,7 @@ fn every_name_of_a_famous_run_leads_to_a_run_of_its_own() {
         assert!(!titles.contains(&run.title()), "{name}");
         titles.push(run.title());
     }
-    assert_eq!(titles.len(), 19);
+    assert_eq!(titles.len(), 21);
 }
 
 #[test]

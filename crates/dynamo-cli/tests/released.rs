@@ -53,7 +53,8 @@ fn fields(value: &Value, path: &str) -> BTreeSet<String> {
 
 #[test]
 fn subcommands_keep_their_flags() {
-    let flags = ["0.2.0", "678c2f7", "c7d3a3f"].map(|it| sample(&format!("{it}/cli/flags.txt")));
+    let flags =
+        ["0.2.0", "678c2f7", "c7d3a3f", "43bc9ec"].map(|it| sample(&format!("{it}/cli/flags.txt")));
     for line in flags.concat().lines() {
         let (subcommand, flags) = line.split_once(' ').expect("a subcommand and flags");
         let help = dynamo(&[subcommand, "--help"], 0);
@@ -74,6 +75,8 @@ fn json_output_keeps_its_fields() {
         ("678c2f7", "check", TRUNCATED, 3),
         ("c7d3a3f", "run", PASSING, 0),
         ("c7d3a3f", "check", PASSING, 0),
+        ("43bc9ec", "run", PASSING, 0),
+        ("43bc9ec", "check", PASSING, 0),
     ] {
         let released = fields(&json(&sample(&format!("{version}/cli/{subcommand}.json"))), "");
         let now = fields(&json(&dynamo(&[subcommand, file, "--json"], code)), "");
@@ -96,7 +99,7 @@ fn cells(lines: &str) -> Vec<CellResult> {
 
 #[test]
 fn released_sweep_results_merge_without_loss() {
-    for version in ["0.2.0", "678c2f7"] {
+    for version in ["0.2.0", "678c2f7", "43bc9ec"] {
         let [first, second] = [1, 2].map(|part| format!("{version}/sweeps/part-{part}.jsonl"));
         let now = dynamo(&["merge", &first, &second, "--output", "-"], 0);
         let released = sample(&format!("{version}/sweeps/merged.jsonl"));
@@ -146,14 +149,17 @@ fn timeline_csv_keeps_its_columns_intervals_and_faults() {
 /// Which row is recommended may be corrected, and rows may be added.
 #[test]
 fn tune_csv_keeps_its_columns_and_configurations() {
-    let now = dynamo(&sample("c7d3a3f/cli/tune.txt").split_whitespace().collect::<Vec<_>>(), 0);
-    let released = sample("c7d3a3f/cli/tune.csv");
-    assert_keeps_columns(&released, &now);
-    let configurations = |csv| -> BTreeSet<_> {
+    let configurations = |csv: &str| -> BTreeSet<_> {
         let [n, r, w, mode] = ["n", "r", "w", "mode"].map(|name| column(csv, name));
-        (0..n.len()).map(|row| [n[row], r[row], w[row], mode[row]]).collect()
+        (0..n.len()).map(|row| [n[row], r[row], w[row], mode[row]].join(" ")).collect()
     };
-    assert_eq!(&configurations(&released) - &configurations(&now), BTreeSet::new());
+    for version in ["c7d3a3f", "43bc9ec"] {
+        let arguments = sample(&format!("{version}/cli/tune.txt"));
+        let now = dynamo(&arguments.split_whitespace().collect::<Vec<_>>(), 0);
+        let released = sample(&format!("{version}/cli/tune.csv"));
+        assert_keeps_columns(&released, &now);
+        assert_eq!(&configurations(&released) - &configurations(&now), BTreeSet::new());
+    }
 }
 
 #[test]

@@ -7,11 +7,13 @@ const HELP: &str = concat!(
     include_str!("../../../tests/released/0.2.0/cli/xtask-help.txt"),
     include_str!("../../../tests/released/678c2f7/cli/xtask-help.txt"),
     include_str!("../../../tests/released/c7d3a3f/cli/xtask-help.txt"),
+    include_str!("../../../tests/released/43bc9ec/cli/xtask-help.txt"),
 );
 const STEPS: &str = concat!(
     include_str!("../../../tests/released/0.2.0/cli/xtask-steps.txt"),
     include_str!("../../../tests/released/678c2f7/cli/xtask-steps.txt"),
     include_str!("../../../tests/released/c7d3a3f/cli/xtask-steps.txt"),
+    include_str!("../../../tests/released/43bc9ec/cli/xtask-steps.txt"),
 );
 
 fn xtask(arguments: &[&str]) -> String {
@@ -33,7 +35,7 @@ fn usages(help: &str) -> impl Iterator<Item = Vec<&str>> {
 #[test]
 fn subcommands_keep_their_flags() {
     let help = xtask(&["help"]);
-    assert_eq!(usages(HELP).count(), 14 + 15 + 15);
+    assert_eq!(usages(HELP).count(), 14 + 15 + 15 + 17);
     for released in usages(HELP) {
         let now = usages(&help).find(|now| now[0] == released[0]).expect(released[0]);
         assert!(released.iter().all(|word| now.contains(word)), "{released:?} became {now:?}");

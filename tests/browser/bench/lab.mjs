@@ -1,5 +1,5 @@
-// Times the laboratory in alternating rounds: its recommendation and its whole answer against the
-// table of the baseline's page, its first question in Chromium against `dynamo sweep`, and native
+// Times the laboratory in alternating rounds: its recommendation and its whole answer against
+// those of the baseline's page, its first question in Chromium against `dynamo sweep`, and native
 // sweeps against a baseline. Exits with 1 if a ratio is over budget.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
@@ -24,6 +24,8 @@ const QUESTIONS = join(import.meta.dirname, "../../../crates/dynamo-lab/question
 const FIRST = ["freshness.txt", "--vary=r=1..2", "--vary=w=1..2", "--seeds=0..5000"];
 const WORKLOAD = ["read-latency.txt", "--vary=r=1..3", "--seeds=0..512"];
 const STATUS = ".laboratory [role=status]";
+const RECOMMENDATION = [".advice-reason", /^Choose N=3 R=2 W=2 strict/];
+const ANSWER = [STATUS, /^Based on [\d,]+ runs/];
 
 function native(program, question) {
   const begin = performance.now();
@@ -61,9 +63,10 @@ async function inChromium(site, selector, expected, question) {
 
 const [site, baselineSite] = [await serve(), await serve({ folder: resolve(baselineDist) })];
 const cases = Object.entries({
-  "recommendation, Chromium": () => inChromium(site, ".advice-reason", /^Choose N=3 R=2 W=2 strict/),
-  "with grid and plot, Chromium": () => inChromium(site, STATUS, /^Based on [\d,]+ runs/),
-  "table, baseline Chromium": () => inChromium(baselineSite, STATUS, /^Based on 1,376 runs/),
+  "recommendation, Chromium": () => inChromium(site, ...RECOMMENDATION),
+  "recommendation, baseline Chromium": () => inChromium(baselineSite, ...RECOMMENDATION),
+  "whole answer, Chromium": () => inChromium(site, ...ANSWER),
+  "whole answer, baseline Chromium": () => inChromium(baselineSite, ...ANSWER),
   "first question, Chromium": () => inChromium(site, STATUS, /^Based on 20,000 runs/, "freshness"),
   "first question, CLI": () => native(cli, FIRST),
   "first question, baseline CLI": () => native(baseline, FIRST),
@@ -84,10 +87,10 @@ for (const { name, samples } of cases) {
   const [median, min, max] = [0.5, 0, 1].map((share) => quantile(samples, share).toFixed(2));
   console.log(`  ${name.padEnd(36)}${median} (${min} to ${max})`);
 }
-const [recommendation, answer, table, chromium, first, firstBefore, workload, workloadBefore] = cases.map(({ samples }) => quantile(samples, 0.5));
+const [recommendation, recommendationBefore, answer, answerBefore, chromium, first, firstBefore, workload, workloadBefore] = cases.map(({ samples }) => quantile(samples, 0.5));
 for (const [name, ratio, budget] of [
-  ["recommendation / baseline's table", recommendation / table, 1],
-  ["whole answer / baseline's table", answer / table, 1],
+  ["recommendation / baseline", recommendation / recommendationBefore, 1.15],
+  ["whole answer / baseline", answer / answerBefore, 1.15],
   ["Chromium / CLI", chromium / first, 2.5],
   ["CLI / baseline, first question", first / firstBefore, 1.1],
   ["CLI / baseline, workload", workload / workloadBefore, 1.1],

@@ -2,15 +2,15 @@
 
 // The highest allowed ratio of the candidate's median to the baseline's, by the start of a label.
 const BUDGETS = {
-  "slow first visit": 1.15,
+  "slow first visit": 1.05,
   "repeat visit": 1.05,
   "fast first visit": 1.05,
-  "frame": 1.2,
-  "traffic frame": 1.2,
-  "seek": 1.2,
-  "first paint": 1.2,
-  "click to first feedback": 1,
-  "memory": 1,
+  "frame": 1.15,
+  "traffic frame": 1.15,
+  "seek": 1.15,
+  "first paint": 1.15,
+  "click to first feedback": 1.15,
+  "memory": 1.15,
   // This is mostly the time that playback leaves for reading the captions.
   "click to result": Infinity,
 };

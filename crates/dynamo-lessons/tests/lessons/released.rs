@@ -1,4 +1,4 @@
-//! Practice sets and lesson files of commit c7d3a3f. Gradebooks and printed keys refer to them.
+//! Practice sets and lesson files of earlier commits. Gradebooks and printed keys refer to them.
 
 use dynamo_lessons::Lesson;
 use dynamo_lessons::practice::{Problem, Set};
@@ -69,5 +69,28 @@ fn lesson_files_play_to_their_end() {
     for name in ["one-coordinator-two-clients", "what-a-vector-clock-knows"] {
         let lesson: Lesson = sample(&format!("lessons/{name}.md")).parse().expect(name);
         assert_eq!(dynamo_lessons::obstacles(&lesson), [], "{name}");
+    }
+}
+
+/// Teachers' lessons began as copies of these, with their views and goal requirements.
+#[test]
+fn lesson_files_of_43bc9ec_keep_their_views_and_solutions() {
+    let files = std::fs::read_dir(format!("{SAMPLES}/../43bc9ec/lessons")).expect("a folder");
+    let files: Vec<_> = files.flatten().map(|file| file.path()).collect();
+    assert_eq!(files.len(), 11);
+    for file in files {
+        let (name, text) = (file.display(), std::fs::read_to_string(&file).expect("a lesson"));
+        let lesson: Lesson = text.parse().unwrap_or_else(|error| panic!("{name}: {error:?}"));
+        assert_eq!(dynamo_lessons::unsolved(&text), None, "{name}");
+        let view = |step| {
+            let options = lesson.view_options_at(step).into_iter();
+            let options: String = options.map(|it| format!("{} {}\n", it.0, it.1)).collect();
+            Some(format!("{}\n{options}", lesson.view_at(step)?.name()))
+        };
+        let views: Vec<_> = (0..lesson.steps.len()).filter_map(view).collect();
+        for rest in text.split("```dynamo-view\n").skip(1) {
+            let (block, _) = rest.split_once("```").expect("a block");
+            assert!(views.iter().any(|it| it == block), "{name}: {block}");
+        }
     }
 }
