@@ -169,3 +169,11 @@ export async function useSecondFallback(page) {
   await button(page, "Put").click();
   await page.getByText("Goal reached.").waitFor();
 }
+
+// Retries until a condition outside the page holds, such as one on a server's state.
+export async function until(holds) {
+  for (let tries = 0; !await holds(); tries += 1) {
+    assert.ok(tries < 3_000, `Never true: ${holds}`);
+    await new Promise((resolve) => setTimeout(resolve, 20));
+  }
+}

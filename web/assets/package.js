@@ -102,7 +102,7 @@
     <meta charset="utf-8" />
     <meta name="viewport" content="width=device-width, initial-scale=1" />
     <title>${title}</title>
-    <style>html, body { height: 100%; margin: 0; } iframe { border: 0; display: block; height: 100%; width: 100%; }</style>
+    <style>html, body { height: 100%; margin: 0; } body { display: flex; flex-direction: column; } iframe { border: 0; flex: 1; min-height: 0; width: 100%; }</style>
   </head>
   <body>
     ${tag("script", "", ' src="scorm.js"')}

@@ -2,6 +2,10 @@
 //
 // A platform gives each tab its own copy of the record, and the last commit wins. So the tabs of one
 // attempt share each report, and a tab writes a score or a status only when it is an improvement.
+//
+// Moodle's player posts only the values that changed since its last commit, even if that one failed,
+// and reports success without a network. So a commit counts only if the server then responds, and
+// after a failure the unsaved values are changed and changed back.
 {
   /**
    * @typedef {Record<string, (...values: string[]) => string>} Api
@@ -60,23 +64,93 @@
 
   const warning = Object.assign(document.createElement("p"), {
     role: "alert",
-    textContent: "Your latest work is not saved yet. Keep this tab open and check your connection: saving is retried every few seconds.",
+    textContent: "Your latest work is not saved yet. Keep this tab open and check your connection: saving is retried every few seconds. "
+      + "If this message stays while you are online, log in again, reopen the activity and repeat your last answers.",
   });
-  warning.style.cssText = "background: #a4161a; color: #fff; font: 600 15px system-ui, sans-serif; inset: 0 0 auto; margin: 0; padding: 9px 16px; position: fixed";
-  /** @type {ReturnType<typeof setTimeout> | undefined} */
-  let retry;
+  warning.style.cssText = "background: #a4161a; color: #fff; flex: none; font: 600 15px/1.35 system-ui, sans-serif; margin: 0; order: -1; padding: 9px 16px";
 
-  /** @param {Record<string, string | number>} values */
-  const commit = (values) => {
+  /** @type {Map<string, string>} What the server is known to have. */
+  const saved = new Map();
+  /** @type {Map<string, string>} What has been set since then. */
+  const unsaved = new Map();
+  /** @type {ReturnType<typeof setTimeout> | undefined} Set from a failure until the next commit. */
+  let retry;
+  let openChecks = 0;
+  let hasResponded = false;
+
+  // Whether the package's server responds. If it never has, the platform may forbid this request or
+  // be an offline player, and only the browser's own status counts.
+  const isReachable = async () => {
+    try {
+      const response = await fetch(location.href, { method: "HEAD", cache: "no-store", redirect: "manual", signal: AbortSignal.timeout(15_000) });
+      if (response.status < 500) return hasResponded = true;
+    } catch {
+      // No response.
+    }
+    return !hasResponded && (navigator.onLine || !location.protocol.startsWith("http"));
+  };
+
+  /**
+   * Sets values, and returns whether the platform took those that make up the grade and the work.
+   * @param {[string, string][]} values
+   */
+  const set = (values) => values
+    .filter(([name, value]) => String(api?.LMSSetValue(name, value)) === "false")
+    .every(([name]) => !/score\.raw|lesson_status|suspend_data/.test(name));
+
+  /** Returns whether the platform claims to have stored the unsaved values. */
+  const commit = () => {
     const seconds = Math.round(performance.now() / 1000);
     const time = [seconds / 3600, (seconds / 60) % 60, seconds % 60].map((it) => String(Math.floor(it)).padStart(2, "0"));
+    const isSet = set([...unsaved, ["cmi.core.session_time", time.join(":")]]);
+    return String(api?.LMSCommit("")) !== "false" && isSet;
+  };
+
+  /**
+   * Another valid value for an element, which does little harm if it reaches the server.
+   * @param {string} name
+   * @param {string} value
+   */
+  const placeholder = (name, value) => {
+    if (/score|weighting/.test(name)) return Math.abs(Number(value) - 0.01).toFixed(2);
+    if (name.endsWith("status")) return value === "incomplete" ? "browsed" : "incomplete";
+    if (name.endsWith(".id")) return `${value}-`;
+    return { exit: "", type: "numeric", result: "neutral" }[name.replace(/.*\./, "")] ?? `${value} `;
+  };
+
+  /** Makes the next commit post the unsaved values again, even if that is the platform's own on leaving. */
+  const markUnsent = () => {
+    set([...unsaved].map(([name, value]) => [name, placeholder(name, value)]));
+    api?.LMSCommit("");
+    set([...unsaved]);
+  };
+
+  /**
+   * Commits these values and all earlier unsaved ones, until the server has them.
+   * @param {Record<string, string | number>} values
+   */
+  const save = async (values = {}) => {
     // Without "suspend", a platform may start a new attempt next time.
-    const all = { ...values, "cmi.core.exit": "suspend", "cmi.core.session_time": time.join(":") };
-    for (const [name, value] of Object.entries(all)) api?.LMSSetValue(name, String(value));
+    for (const [name, value] of Object.entries({ ...values, "cmi.core.exit": "suspend" })) {
+      if (unsaved.has(name) || saved.get(name) !== String(value)) unsaved.set(name, String(value));
+    }
     clearTimeout(retry);
-    if (String(api?.LMSCommit("")) !== "false" || !isGraded) return warning.remove();
-    document.body.append(warning);
-    retry = setTimeout(() => commit({}), 5_000);
+    retry = undefined;
+    const isAccepted = commit();
+    if (!isGraded) return;
+    openChecks += 1;
+    const hasArrived = isAccepted && await isReachable();
+    openChecks -= 1;
+    if (retry !== undefined) return;
+    if (!hasArrived) {
+      markUnsent();
+      document.body.append(warning);
+      retry = setTimeout(save, 5_000);
+    } else if (openChecks === 0 && !(document.hidden && warning.isConnected)) {
+      for (const [name, value] of unsaved) saved.set(name, value);
+      unsaved.clear();
+      warning.remove();
+    }
   };
 
   let [best, status, state] = [0, "", ""];
@@ -92,15 +166,16 @@
   const share = (news) => tabs?.postMessage({ ...news, ids: [...ids], isBlank: !state });
 
   const begin = () => {
-    const stored = optional("cmi.core.lesson_location");
+    const stored = optional("cmi.core.lesson_location").trim();
     const isResumed = state || status === "incomplete" && (stored || optional("cmi.core.entry") === "resume");
     attempt = isResumed ? stored : Math.random().toString(36).slice(2);
     ids.add(attempt);
+    saved.set("cmi.core.lesson_status", status).set("cmi.core.score.raw", optional("cmi.core.score.raw"));
     // Moodle completes an activity that finishes as "not attempted", even a preview.
     const isNew = ["", "not attempted", "browsed"].includes(status);
     if (isNew) status = isGraded ? "incomplete" : "browsed";
     const values = { ...isNew && { "cmi.core.lesson_status": status }, ...isGraded && !isResumed && { "cmi.core.lesson_location": attempt } };
-    if (Object.keys(values).length > 0) commit(values);
+    if (Object.keys(values).length > 0) save(values);
     share({ hasOpened: true });
   };
 
@@ -123,7 +198,7 @@
     const isBetter = raw > best || completed && !["completed", "passed"].includes(status);
     if (completed && status !== "passed") status = "completed";
     [best, state] = [Math.max(best, raw), JSON.stringify(next)];
-    commit({
+    save({
       ...isBetter && { "cmi.core.score.min": 0, "cmi.core.score.max": 100, "cmi.core.score.raw": best },
       ...isBetter && completed && { "cmi.core.lesson_status": status },
       "cmi.suspend_data": state,
@@ -135,6 +210,7 @@
   /** @param {string} [id] */
   const respond = (id) => lesson()?.postMessage({ subject: "SPLICE.getState.response", message_id: id, ...load() }, "*");
 
+  if (isGraded) isReachable();
   // Before the lesson has loaded, in case the student leaves at once.
   load();
 
@@ -157,9 +233,18 @@
       share({ report: data });
     }
   });
+  addEventListener("online", () => warning.isConnected && save());
+  // From a hidden tab Moodle posts without waiting for the result, so such a retry is repeated.
+  document.addEventListener("visibilitychange", () => {
+    if (document.hidden || !warning.isConnected) return;
+    markUnsent();
+    save();
+  });
+  addEventListener("beforeunload", (event) => warning.isConnected && event.preventDefault());
   addEventListener("pagehide", ({ persisted }) => {
     if (!status) load();
-    commit({});
+    unsaved.set("cmi.core.exit", "suspend");
+    commit();
     if (!persisted) api?.LMSFinish("");
   });
 }
