@@ -5,6 +5,7 @@ pub mod animation;
 pub mod api;
 pub mod back;
 pub mod clock;
+pub mod embed_code;
 pub mod files;
 mod lesson_link;
 pub mod package;

@@ -250,35 +250,3 @@ pub fn with_fragment(form: Form, fragment: &str) -> String {
     };
     format!("{}{query}#{fragment}", base())
 }
-
-/// The line of HTML that embeds a lesson in another page.
-pub fn lesson_frame(name: &str, title: &str) -> String {
-    frame(&with_fragment(Form::Embed, &format!("lesson={name}")), title)
-}
-
-/// The line of HTML that embeds the shown run in another page.
-pub fn embed_line(session: &Session) -> Result<String, String> {
-    let lesson = session.document.shared_lesson().map(|study| study.lesson.title.as_str());
-    let title = lesson.or(session.document.tree.trunk().title()).unwrap_or(say::page::NAME);
-    // Free play has no story to watch, so its embed has all controls.
-    let is_free = session.document.study.is_none() && session.document.title().is_none();
-    let options = if is_free { "?embed&controls=all#" } else { "?embed#" };
-    Ok(frame(&of(session, Form::Embed)?.replacen("?embed#", options, 1), title))
-}
-
-/// What the frame may do: run scripts, save files, and open tabs that have no such limits.
-const SANDBOX: &str = "allow-scripts allow-popups allow-popups-to-escape-sandbox allow-downloads";
-
-/// The line of HTML that embeds a URL.
-pub fn frame(address: &str, title: &str) -> String {
-    let (address, title) = (attribute(address), attribute(title));
-    format!(
-        "<iframe src=\"{address}\" title=\"{title}\" width=\"100%\" height=\"560\" \
-         loading=\"lazy\" sandbox=\"{SANDBOX}\"></iframe>"
-    )
-}
-
-/// Escapes a text for a quoted attribute.
-fn attribute(text: &str) -> String {
-    text.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;")
-}

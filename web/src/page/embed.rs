@@ -29,8 +29,9 @@ use crate::panels::modes::Modes;
 use crate::panels::next::NextStep;
 use crate::panels::totals::Totals;
 use crate::panels::write::Write;
-use crate::platform::frame::{Controls, field, number, tell, use_messages};
-use crate::platform::theme::use_theme;
+use crate::platform::frame::{Controls, field, number, tell, text_option, use_messages};
+use crate::platform::location::hash;
+use crate::platform::theme::{Theme, use_theme};
 use crate::run::session::{Action, Reader, Session};
 use crate::run::shown::Shown;
 use crate::run::store::{Dispatch, use_dispatch};
@@ -79,9 +80,9 @@ pub fn Embed(props: &EmbedProps) -> Html {
     use_ring_in_view(&node, session.playback.playing && !is_practice);
     let credit = use_grading(session);
     use_messages({
-        let dispatch = dispatch.clone();
+        let (dispatch, theme) = (dispatch.clone(), theme.clone());
         move |message| match field(&message, "subject").as_string().as_deref() {
-            Some("dynamo.set") => set(&dispatch, &message),
+            Some("dynamo.set") => set(&dispatch, &theme, &message),
             // What reveal.js says when a slide comes and goes.
             _ if message == "slide:start" => set_playing(&dispatch, true),
             _ if message == "slide:stop" => set_playing(&dispatch, false),
@@ -94,8 +95,20 @@ pub fn Embed(props: &EmbedProps) -> Html {
     let is_lesson = session.document.study.is_some();
     let (is_all, is_timed) = (controls == Controls::All || is_lesson, controls != Controls::None);
     let has_card = shown.why.is_some() || (is_all && shown.pick.is_some());
+    // A lesson rewrites the URL at each step, so its texts are read once. They do not apply to the next.
+    let opened =
+        session.document.study.as_ref().map(|it| it.id.clone()).ok_or(session.document.opened);
+    let (heading, description) =
+        &*use_memo(opened, |_| (text_option("heading"), text_option("description")));
+    let lesson = session.document.shared_lesson().map(|it| it.lesson.title.clone());
+    let title = heading.clone().or(lesson).or_else(|| session.document.title());
+    let reset = {
+        let dispatch = dispatch.clone();
+        Callback::from(move |_| dispatch.dispatch(address::asked(&hash()).unwrap_or(Action::Reset)))
+    };
     let class = classes!(
         "embed",
+        (!is_all).then_some("is-read-only"),
         (is_all && !is_text_only).then_some("has-text"),
         view.map(|_| "has-views"),
         is_staged.then_some("has-inset"),
@@ -103,13 +116,19 @@ pub fn Embed(props: &EmbedProps) -> Html {
     html! {
         <div class="page is-embed">
             <main {class} ref={node}>
-                if is_timed {
+                if is_timed || heading.is_some() || description.is_some() {
                     <header class="embed-head">
-                        <h1 class="title">{ session.document.title().unwrap_or_else(|| say::page::NAME.to_string()) }</h1>
-                        if session.can_undo() {
+                        if is_timed || heading.is_some() {
+                            <h1 class="title">{ title.as_deref().unwrap_or(say::page::NAME) }</h1>
+                        }
+                        if is_timed && session.can_undo() {
                             <button type="button" class="button is-small is-quiet" onclick={dispatch.callback::<MouseEvent>(Action::Undo)}>{ say::top::UNDO }</button>
                         }
-                        <OpenLink is_graded={credit != Credit::Private} />
+                        if is_all && !is_lesson {
+                            <button type="button" class="button is-small is-quiet" onclick={reset}>{ say::controls::RESET }</button>
+                        }
+                        if is_timed { <OpenLink is_graded={credit != Credit::Private} /> }
+                        if let Some(description) = description { <p class="embed-description">{ description }</p> }
                     </header>
                 }
                 if let Some(study) = session.document.study.clone() {
@@ -141,8 +160,12 @@ pub fn Embed(props: &EmbedProps) -> Html {
     }
 }
 
-/// Does what the page around this one asks for: `{ play, t, step, mode, view }`, each of which may be missing.
-fn set(dispatch: &Dispatch, asked: &JsValue) {
+/// Does what the page around this one asks for: `{ play, t, step, mode, view, theme }`, each of which may
+/// be missing.
+fn set(dispatch: &Dispatch, theme: &UseStateHandle<Theme>, asked: &JsValue) {
+    if let Some(asked) = field(asked, "theme").as_string().and_then(|it| Theme::named(&it)) {
+        theme.set(asked);
+    }
     if let Some(step) = number(asked, "step") {
         dispatch.dispatch(Action::Read(Reader::Turns(step.saturating_sub(1))));
     }

@@ -13,7 +13,7 @@ use yew::prelude::*;
 
 use super::sheet::Sheet;
 use crate::adapters::package::Package;
-use crate::adapters::{address, files};
+use crate::adapters::{address, embed_code, files};
 use crate::lesson::text::{Text, inlines};
 use crate::platform::theme::use_theme;
 use crate::run::selection::Selection;
@@ -189,7 +189,7 @@ fn Teachers() -> Html {
         <article>
             <h1>{ say::paper::TEACHERS }</h1>
             <p>{ say::paper::TEACHERS_ABOUT }</p>
-            <pre class="mono">{ address::lesson_frame("NAME", say::page::NAME) }</pre>
+            <pre class="mono">{ embed_code::iframe(&address::with_fragment(address::Form::Embed, "lesson=NAME"), say::page::NAME) }</pre>
             <p>
                 { "For exam-style problems that differ for each student, choose Lessons, Practice on the page, or open " }
                 <a href="./#practice=all">{ "one problem of each kind" }</a>{ " and click Share." }

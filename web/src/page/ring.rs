@@ -4,7 +4,6 @@ use std::rc::Rc;
 
 use dynamo_lessons::Act;
 use dynamo_scene::Pick;
-use dynamo_sim::Command;
 use dynamo_words as say;
 use yew::prelude::*;
 
@@ -28,7 +27,7 @@ pub struct RingProps {
     /// Whether a line across the ring cuts it at once.
     #[prop_or(true)]
     pub is_drawn_on: bool,
-    /// Whether the user may crash nodes outside a lesson.
+    /// Whether the user may change the run on the ring.
     #[prop_or(true)]
     pub is_editable: bool,
     /// The feedback on an exercise, to be shown in place of the captions.
@@ -63,11 +62,11 @@ fn Ring(props: &RingProps) -> Html {
         let dispatch = dispatch.clone();
         Callback::from(move |pick: Pick| dispatch.dispatch(Action::Pick(Some(pick))))
     };
-    let on_command = {
-        let dispatch = dispatch.clone();
-        Callback::from(move |command: Command| dispatch.dispatch(Action::Do(command)))
+    let edit = match props.is_editable {
+        true => Callback::from(move |action| dispatch.dispatch(action)),
+        false => Callback::noop(),
     };
-    let on_cutting = Callback::from(move |cutting| dispatch.dispatch(Action::Cutting(cutting)));
+    let (on_command, on_cutting) = (edit.reform(Action::Do), edit.reform(Action::Cutting));
     let cutting = session.selection.cutting;
     if let Some(beside) = shown.comparison.clone() {
         return html! { <Rings shown={shown.clone()} {beside} {cutting} {on_cutting} {on_pick} {on_command} /> };

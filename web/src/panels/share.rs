@@ -1,13 +1,16 @@
 //! The dialog for sharing a run: a link, a line of HTML for another page, a file.
 
+mod builder;
+mod copy;
+
 use std::rc::Rc;
 
 use dynamo_scene::svg::Picture;
 use dynamo_words as say;
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::adapters::address::{self, Form};
+use crate::adapters::embed_code::{Embedding, Kind};
 use crate::adapters::package::Package;
 use crate::adapters::pictures::{EXPORTS, Export, take_along};
 use crate::adapters::{files, practice_link};
@@ -17,6 +20,8 @@ use crate::platform::clipboard;
 use crate::run::session::Session;
 use crate::run::store::use_dispatch;
 use crate::run::task::Practice;
+use builder::Builder;
+use copy::line;
 
 /// The props of [`Share`].
 #[derive(Clone, Properties)]
@@ -48,7 +53,7 @@ pub fn Share(props: &ShareProps) -> Html {
     });
     let refusal = || (*unsolved).clone().filter(|_| session.document.custom_lesson().is_some());
     let link = use_state_eq(|| refusal().map_or_else(|| address::of(&session, Form::Page), Err));
-    let embed = use_state_eq(|| refusal().map_or_else(|| address::embed_line(&session), Err));
+    let embedding = use_memo((), |()| refusal().map_or_else(|| Embedding::of(&session), Err));
     let copied = use_state_eq(|| None::<(&'static str, bool)>);
     use_effect_with((), {
         let (link, copied) = (link.clone(), copied.clone());
@@ -85,11 +90,7 @@ pub fn Share(props: &ShareProps) -> Html {
                     <p class="hint">{ say::share::long_link(long) }</p>
                 }
             </section>
-            <section>
-                <h3>{ say::share::EMBED }</h3>
-                if !is_lesson { <p class="hint">{ say::share::EMBED_ABOUT }</p> }
-                { line(EMBED, say::share::LINE_OF_HTML, &embed, &copied) }
-            </section>
+            <Builder embedding={(*embedding).clone()} copied={copied.clone()} />
             if let Some((title, source)) = lesson {
                 <section>
                     <h3>{ say::author::LESSON }</h3>
@@ -152,7 +153,7 @@ pub fn SharePractice(SharePracticeProps { practice, on_close }: &SharePracticePr
             <button type="button" class="button" onclick={package.download(TITLE, &format!("#{fragment}"), &dispatch)}>{ name }</button>
         }
     };
-    let embed = address::frame(&address::with_fragment(Form::Embed, &fragment), TITLE);
+    let embedding = Ok(Embedding::new(Kind::Practice, &fragment, TITLE));
     html! {
         <Dialog id="share" title={say::header::SHARE} on_close={on_close.clone()}>
         <div class="share">
@@ -164,10 +165,7 @@ pub fn SharePractice(SharePracticeProps { practice, on_close }: &SharePracticePr
                 <h3>{ say::share::LINK }</h3>
                 { line(LINK, "Link to these problems", &Ok(address::with_fragment(Form::Page, &fragment)), &copied) }
             </section>
-            <section>
-                <h3>{ say::share::EMBED }</h3>
-                { line(EMBED, say::share::LINE_OF_HTML, &Ok(embed), &copied) }
-            </section>
+            <Builder {embedding} copied={copied.clone()} />
             <section>
                 <h3>{ "Files and paper" }</h3>
                 <p class="hint">{ "The SCORM package reports each answer and the score to your platform; links and HTML files report nothing. A determined student can look up the answers, so use paper for exams." }</p>
@@ -185,43 +183,3 @@ pub fn SharePractice(SharePracticeProps { practice, on_close }: &SharePracticePr
 /// Links up to this many characters open everywhere.
 const SAFE: usize = 2_000;
 const LINK: &str = "share-link";
-const EMBED: &str = "share-embed";
-
-/// A text with a button to copy it, or why there is none.
-fn line(
-    id: &'static str,
-    label: &'static str,
-    text: &Result<String, String>,
-    copied: &UseStateHandle<Option<(&'static str, bool)>>,
-) -> Html {
-    let text = match text {
-        Ok(text) => text.clone(),
-        Err(long) => return html! { <p class="error" role="alert">{ long }</p> },
-    };
-    let select = Callback::from(|event: FocusEvent| {
-        if let Some(input) = event.target_dyn_into::<HtmlInputElement>() {
-            input.select();
-        }
-    });
-    let copy = {
-        let (text, copied) = (text.clone(), copied.clone());
-        Callback::from(move |_: MouseEvent| {
-            let copied = copied.clone();
-            clipboard::copy(&text, move |is_done| copied.set(Some((id, is_done))));
-        })
-    };
-    let told = (**copied).filter(|(copied, _)| *copied == id).map(|(_, is_done)| is_done);
-    html! {
-        <>
-            <div class="with-button">
-                <input {id} class="input mono" readonly=true aria-label={label} value={text} onfocus={select} />
-                <button type="button" class="button" onclick={copy}>{ say::share::COPY }</button>
-            </div>
-            <p class="hint" role="status">{ match told {
-                Some(true) => say::share::COPIED,
-                Some(false) => say::share::NOT_COPIED,
-                None => "",
-            } }</p>
-        </>
-    }
-}

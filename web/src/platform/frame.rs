@@ -11,7 +11,7 @@ use web_sys::MessageEvent;
 use yew::prelude::*;
 
 use crate::kit::hooks::use_window_event;
-use crate::platform::location::parameters;
+use crate::platform::location::{hash, parameters};
 use crate::platform::theme::Theme;
 
 /// What a reader can do in a frame.
@@ -41,7 +41,8 @@ impl Controls {
         let mut controls = Controls::default();
         for (name, value) in parameters() {
             let is_known = match name.as_str() {
-                "embed" => true,
+                // The second is set by `retryAfterRedeploy` in `web/publish/head.mjs`.
+                "embed" | "retry" => true,
                 "theme" => Theme::named(&value).is_some(),
                 "controls" => Controls::named(&value).map(|it| controls = it).is_some(),
                 _ => false,
@@ -53,6 +54,14 @@ impl Controls {
         }
         controls
     }
+}
+
+/// The author's text in the fragment, such as that of `description=`.
+pub fn text_option(name: &str) -> Option<String> {
+    let hash = hash();
+    let text = hash.split(['#', '&']).find_map(|it| it.strip_prefix(name)?.strip_prefix('='))?;
+    let text = js_sys::decode_uri_component(text).map_or_else(|_| text.into(), String::from);
+    Some(text).filter(|it| !it.is_empty())
 }
 
 /// A plain object with these fields.

@@ -179,6 +179,13 @@ texts! {
 
 texts! {
     #[deprecated = "The page no longer shows this text."]
+    mod share;
+
+    EMBED_ABOUT = "Shows only the cluster and its controls, in an iframe of any size.";
+}
+
+texts! {
+    #[deprecated = "The page no longer shows this text."]
     mod siblings;
 
     holds(client, values, key) =

@@ -154,12 +154,11 @@ texts! {
 
 texts! {
     /// What can be taken along.
-    mod share;
+    mod share + deprecated;
 
     LINK_ABOUT =
         "The link contains the whole run and opens it at the current simulation time. Nothing is \
          uploaded.";
-    EMBED_ABOUT = "Shows only the cluster and its controls, in an iframe of any size.";
     FILE_ABOUT =
         "The script with all its branches. Open it here, or run it in a terminal with “dynamo \
          run”.";

@@ -1,0 +1,152 @@
+//! The URL and the line of HTML that embed a run, a lesson or a practice set in another page.
+
+use dynamo_sim::link::MAX_CHARACTERS;
+use dynamo_sim::{Moment, Place, Time};
+use dynamo_words as say;
+
+use crate::adapters::address::{self, Form};
+use crate::platform::location::base;
+use crate::run::famous;
+use crate::run::session::Session;
+
+/// An iframe without `allow-same-origin` has no cache, so each one would download the module.
+const SANDBOX: &str =
+    "allow-scripts allow-same-origin allow-popups allow-popups-to-escape-sandbox allow-downloads";
+
+/// What is embedded.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Kind {
+    /// A run, and the time at which it begins.
+    Run(Time),
+    /// A lesson.
+    Lesson,
+    /// A practice set, which has no stage to choose options for.
+    Practice,
+}
+
+/// What an author chooses for an embed, as the text of each field.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Options {
+    /// The visible title.
+    pub title: String,
+    /// The text below it.
+    pub description: String,
+    /// [`Options::BEGINNING`], or anything else for the current time or step.
+    pub start: String,
+    /// The name of the stage's mode; empty for the one that is shown.
+    pub mode: String,
+    /// The value of `controls=`.
+    pub controls: String,
+}
+
+impl Options {
+    /// The start before anything has happened.
+    pub const BEGINNING: &str = "beginning";
+    /// The start at the current time or step.
+    pub const CURRENT: &str = "current";
+}
+
+/// Something to embed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Embedding {
+    /// What it is.
+    pub kind: Kind,
+    /// The options to begin with.
+    pub defaults: Options,
+    /// The URL fragment that opens it as it is shown.
+    fragment: String,
+}
+
+impl Embedding {
+    /// The open lesson, or else the shown run. Fails if it does not fit in a URL.
+    pub fn of(session: &Session) -> Result<Self, String> {
+        let address = address::of(session, Form::Embed)?;
+        let fragment = address.split_once('#').unwrap_or_default().1;
+        let (document, trunk) = (&session.document, session.document.tree.trunk());
+        if let Some(study) = document.shared_lesson() {
+            return Ok(Self::new(Kind::Lesson, fragment, &study.lesson.title));
+        }
+        let beginning = famous::staging(trunk).map_or(Time::ZERO, |it| it.start);
+        let title = document.title();
+        let mut run =
+            Self::new(Kind::Run(beginning), fragment, title.as_deref().unwrap_or(say::page::NAME));
+        run.defaults.start = Options::BEGINNING.into();
+        // The description is about the run that was opened, not about its branches.
+        if document.place == Place::Trunk {
+            let lines = trunk.about.iter().skip(1).map(|it| it.trim_start_matches('#').trim());
+            run.defaults.description = lines.collect::<Vec<_>>().join(" ");
+        }
+        // Free play has no story to watch, so its embed has all controls.
+        if document.study.is_none() && title.is_none() {
+            run.defaults.controls = "all".into();
+        }
+        Ok(run)
+    }
+
+    /// What this fragment opens, which has this title.
+    pub fn new(kind: Kind, fragment: &str, title: &str) -> Self {
+        let (title, start, controls) = (title.into(), Options::CURRENT.into(), "time".into());
+        let defaults = Options { title, start, controls, ..Options::default() };
+        Embedding { kind, defaults, fragment: fragment.into() }
+    }
+
+    fn title<'a>(&'a self, options: &'a Options) -> &'a str {
+        Some(options.title.trim()).filter(|it| !it.is_empty()).unwrap_or(&self.defaults.title)
+    }
+
+    /// The URL of the embed. Fails if the options make it too long.
+    pub fn url(&self, options: &Options) -> Result<String, String> {
+        let mut parts: Vec<String> = self.fragment.split('&').map(String::from).collect();
+        let mut set = |name: &str, value: &str| {
+            parts.retain(|part| part.split('=').next() != Some(name));
+            if !value.is_empty() {
+                parts.push(format!("{name}={}", String::from(js_sys::encode_uri_component(value))));
+            }
+        };
+        match self.kind {
+            _ if options.start != Options::BEGINNING => {}
+            // What is selected now may not exist yet, and a lesson selects its own views.
+            Kind::Run(beginning) => {
+                set("t", &Moment::at(beginning).to_string());
+                set("pick", "");
+                set("eyes", "");
+            }
+            _ => ["step", "view", "mode"].into_iter().for_each(|name| set(name, "")),
+        }
+        if !options.mode.is_empty() {
+            set("mode", &options.mode);
+        }
+        if self.title(options) != self.defaults.title {
+            set("heading", self.title(options));
+        }
+        set("description", options.description.trim());
+        let fragment = parts.join("&");
+        if fragment.len() > MAX_CHARACTERS.max(self.fragment.len()) {
+            return Err("The embed's URL is too long. Shorten the title or the description.".into());
+        }
+        let controls = match options.controls.as_str() {
+            "time" => String::new(),
+            other => format!("&controls={other}"),
+        };
+        Ok(format!("{}?embed{controls}#{fragment}", base()))
+    }
+
+    /// The line of HTML.
+    pub fn code(&self, options: &Options) -> Result<String, String> {
+        Ok(iframe(&self.url(options)?, self.title(options)))
+    }
+}
+
+/// The line of HTML that embeds a URL.
+pub fn iframe(url: &str, title: &str) -> String {
+    let (url, title) = (attribute(url), attribute(title));
+    format!(
+        "<iframe src=\"{url}\" title=\"{title}\" width=\"100%\" height=\"560\" \
+         loading=\"lazy\" sandbox=\"{SANDBOX}\"></iframe>"
+    )
+}
+
+/// Escapes a text for a quoted attribute.
+fn attribute(text: &str) -> String {
+    text.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;")
+}
