@@ -1,39 +1,103 @@
-// Types of <dynamo-playground>, the element that embed.js defines.
+// Types of <dynamo-playground>, the element that embed.js defines, and of an embed's messages.
 
-/** What a frame of the playground shows, and how. */
+/** The attributes of the element. Each may change at any time. */
 export interface DynamoPlaygroundAttributes {
-  /** Where the playground is published; wanted only where a bundler has packed the script. */
+  /** Where the playground is published. It is needed only if a bundler has packed the script. */
   home?: string;
-  /** A run of the gallery, such as `the-write-that-survives`. */
+  /** A built-in example, such as `the-write-that-survives`. */
   open?: string;
-  /** Any run, as Share writes it behind `run=`. */
+  /** Any run, as Share writes it after `run=`. */
   run?: string;
-  /** A lesson, such as `the-hint-that-comes-home`. */
+  /** A built-in lesson, such as `the-hint-that-comes-home`. */
   lesson?: string;
   /** A practice set, such as `clocks:2,quorum:1`. */
   practice?: string;
   /** The seed of the practice set. Without it, each student gets different problems. */
   seed?: string | number;
+  /** Gives a student different problems in two assignments of the same set. */
+  salt?: string | number;
   /** A custom lesson, as Share writes it after `md=`. */
   md?: string;
   /** A step of the lesson, from 1. */
   step?: string | number;
-  /** The moment, such as `2s`. */
+  /** The simulation time, such as `2s`. */
   t?: string;
   /** The key in focus. */
   key?: string;
   /** The live view beside the ring. */
   view?: "replicas" | "versions" | "merkle" | "gossip";
-  /** Without it, the system's. */
+  /** What the stage shows: one key, all keys or gossip. */
+  mode?: "key" | "keys" | "gossip";
+  /** The default follows the system. */
   theme?: "light" | "dark";
-  /** What a reader can do: everything, play and go to a moment, or look. `time` without it. */
+  /** What a reader can do: everything, play and seek (the default), or only look. */
   controls?: "all" | "time" | "none";
-  /** What the frame is called for readers who do not see it. */
+  /** The visible title, in place of that of the run. */
+  heading?: string;
+  /** Plain text below the title. */
+  description?: string;
+  /** The iframe's sandbox, in place of the default one. */
+  sandbox?: string;
+  /** The iframe's name for screen readers. The default is `heading`. */
   title?: string;
 }
 
+type Properties = {
+  [Name in Exclude<keyof DynamoPlaygroundAttributes, "title">]: Required<DynamoPlaygroundAttributes>[Name] | null;
+};
+
+/** The element. Each attribute is also a property, which reads as a string; `null` removes it. */
+export interface DynamoPlaygroundElement extends HTMLElement, Properties {}
+
+/** A student's work. A host stores it as it is. */
+export interface DynamoState {
+  step: number;
+  is_done: boolean;
+  [field: string]: unknown;
+}
+
+/** A graded task, in the terms of SCORM's `cmi.interactions`. */
+export interface DynamoInteraction {
+  id: string;
+  type: "choice" | "fill-in" | "performance";
+  response: string;
+  solution: string;
+  points: number;
+}
+
+/** What an embed posts to its parent. */
+export type DynamoEmbedMessage =
+  | { subject: "lti.frameResize"; type: "dynamo-playground-height"; height: number }
+  | { subject: "SPLICE.getState"; message_id: string }
+  | { subject: "SPLICE.sendEvent"; message_id: string; name: "step"; data: DynamoState }
+  | {
+    subject: "SPLICE.reportScoreAndState";
+    message_id: string;
+    /** From 0 to 1. */
+    score: number;
+    state: DynamoState;
+    completed: boolean;
+    interactions: DynamoInteraction[];
+  };
+
+/** What a host can post to an embed. */
+export type DynamoHostMessage =
+  | "slide:start"
+  | "slide:stop"
+  | ({ subject: "dynamo.set"; play?: boolean; step?: number } & Pick<DynamoPlaygroundAttributes, "t" | "view" | "theme">)
+  | {
+    subject: "SPLICE.getState.response";
+    message_id?: string;
+    /** As reported, or as JSON text. */
+    state?: DynamoState | string | null;
+    user_id?: string | number;
+    new_problems?: boolean;
+    ungraded?: boolean;
+    error?: unknown;
+  };
+
 declare global {
   interface HTMLElementTagNameMap {
-    "dynamo-playground": HTMLElement;
+    "dynamo-playground": DynamoPlaygroundElement;
   }
 }
