@@ -51,6 +51,8 @@
   const program = async () => {
     if (files.wasm && window.origin !== "null") {
       const response = await fetch(new URL(files.wasm, document.baseURI));
+      // Reported like a missing script, for `retryAfterRedeploy` in web/publish/head.mjs.
+      if (!response.ok) document.querySelector('meta[name="program"]').dispatchEvent(new Event("error"));
       if (!response.ok) throw new Error(`${files.wasm}: ${response.status}`);
       // `compile` reports a download that breaks off.
       showProgress(response).catch(() => {});
@@ -141,6 +143,7 @@
   root.classList.toggle("is-plain", isPlain);
 
   (isFrame ? wanted().then(run) : run()).catch((error) => {
+    if ("retrying" in root.dataset) return;
     console.error(error);
     const card = document.createElement("p");
     card.setAttribute("role", "alert");

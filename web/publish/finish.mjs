@@ -6,21 +6,9 @@ import { DIST } from "./browser.mjs";
 import { bundle } from "./bundle.mjs";
 import { executable } from "./chrome.mjs";
 import { draw } from "./drawings.mjs";
+import { HEAD_SCRIPT } from "./head.mjs";
 import { release } from "./release.mjs";
 import { packLessons } from "./scorm.mjs";
-
-// What the published page may do: its own files and nothing else. It stands here and not in index.html
-// because the live reload of `trunk serve` is an inline script.
-const POLICY = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; connect-src 'self'; "
-  + "img-src 'self' data:; base-uri 'none'; form-action 'none'";
-
-// Runs before anything else in the page. In a sandboxed iframe, WebKit matches nothing against 'self',
-// so the policy must name the origin, which is known only then.
-function applyPolicy(policy) {
-  const isSandboxed = origin === "null" && location.protocol.startsWith("http");
-  const content = isSandboxed ? policy.replaceAll("'self'", `'self' ${location.origin}`) : policy;
-  document.head.append(Object.assign(document.createElement("meta"), { httpEquiv: "Content-Security-Policy", content }));
-}
 
 const index = join(DIST, "index.html");
 const insert = (mark, text) => {
@@ -48,7 +36,7 @@ for (const name of readdirSync(DIST).filter((name) => name.endsWith(".wasm"))) {
   insert("</title>", `$&<meta name="program-size" content="${statSync(join(DIST, name)).size}" />`);
 }
 joinStyles();
-insert('<meta charset="?utf-8"?( /)?>', `$&<script id="policy">(${applyPolicy})("${POLICY}")</script>`);
+insert('<meta charset="?utf-8"?( /)?>', `$&<script id="policy">${HEAD_SCRIPT}</script>`);
 if (executable()) {
   const drawn = await draw();
   insert("</body>", () => `${drawn}</body>`);
