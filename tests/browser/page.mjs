@@ -100,7 +100,8 @@ export async function fits(page, where = "the page") {
 // Axe finds nothing on the page, or in a part of it. `rules` are all unless some are named.
 export async function clean(page, where = "the page", { part = "html", rules } = {}) {
   // The other mode opens a page of its own for frames of other sites, each time.
-  const axe = new AxeBuilder({ page }).setLegacyMode(true).include(part);
+  // The preview in Share may still be loading, and embeds have their own checks.
+  const axe = new AxeBuilder({ page }).setLegacyMode(true).include(part).exclude(".embed-preview > iframe");
   const { violations } = await (rules ? axe.withRules(rules) : axe).analyze();
   assert.deepEqual(violations.map(({ id, nodes }) => `${where}: ${id}: ${nodes[0].html}`), []);
 }

@@ -96,7 +96,7 @@ pub fn Builder(BuilderProps { embedding, copied }: &BuilderProps) -> Html {
                 <section class="embed-preview">
                     <h3>{ "Preview" }</h3>
                     // The key replaces the iframe, because a new `src` would add to the history.
-                    <iframe key={url.clone()} src={url.clone()} title="Preview of the embed" loading="lazy" />
+                    <iframe key={url.clone()} src={url.clone()} title="Preview of the embed" />
                 </section>
             }
         </>
