@@ -8,6 +8,7 @@ import { hosted } from "./released.mjs";
 const field = (page, name) => page.getByRole("dialog").getByLabel(name, { exact: true });
 const code = (page) => field(page, "Embed code").inputValue();
 const url = async (page) => (await code(page)).match(/src="(.*?)"/)[1].replaceAll("&amp;", "&");
+const showsMode = (page, name) => page.getByRole("radio", { name, checked: true }).waitFor({ state: "attached" });
 
 // The preview, once it shows the URL of the code.
 async function preview(page) {
@@ -18,7 +19,7 @@ async function preview(page) {
   return frame;
 }
 
-journey("Share embeds a run at its beginning with its description, and previews each choice", { hash: "#open=the-write-that-survives&t=4s" }, async (visit) => {
+journey("Share embeds a run at its beginning with its description, and previews each choice", { hash: "#open=the-write-that-survives&t=4s&view=versions" }, async (visit) => {
   const { page } = visit;
   const story = await page.locator(".story p").innerText();
   await button(page, "Share").click();
@@ -33,10 +34,10 @@ journey("Share embeds a run at its beginning with its description, and previews 
   await field(page, "Start at").selectOption("This time");
   await field(page, "Mode").selectOption("All keys");
   await field(page, "Controls").selectOption("All");
-  assert.deepEqual((await url(page)).match(/&mode=\w*/g), ["&mode=keys"]);
   const isChosen = async (frame) => {
     await frame.getByRole("heading", { name: title }).waitFor();
     await button(frame, "Put").waitFor();
+    await showsMode(frame, "All keys");
     assert.equal(await frame.locator(".embed-description").innerText(), description);
     assert.equal((await moment(frame)).micros, 4_000_000);
   };
@@ -92,11 +93,12 @@ journey("with controls=time a reader cannot heal or cut the network", { hash: "?
   }
 });
 
-journey("with controls=all, Reset returns to the author's run, and can be undone", { hash: "?embed&controls=all#open=the-write-that-survives&t=1s" }, async ({ page }) => {
+journey("with controls=all, Reset returns to the author's run, and can be undone", { hash: "?embed&controls=all#open=the-write-that-survives&t=1s&mode=keys" }, async ({ page }) => {
   const before = [await text(page), await moment(page)];
   await ask(page, "Put", { key: "list", value: "nails" });
   await button(page, "Reset").click();
   assert.deepEqual([await text(page), await moment(page)], before);
+  await showsMode(page, "All keys");
   await button(page, "Undo").click();
   assert.match(await text(page), /put list "nails"/);
 });

@@ -65,9 +65,10 @@ journey("the element follows its attributes, keeps the reader's work where it ca
     const entries = await page.evaluate(() => history.length);
     await page.waitForFunction(() => document.querySelector("iframe").style.height !== "560px", null, POLL);
     await frame.evaluate(() => dynamo.act("crash n5"));
-    await change(page, { theme: "dark", t: "2s", view: "replicas", title: "Figure 1" });
+    await change(page, { theme: "dark", t: "2s", mode: "keys", view: "replicas", title: "Figure 1" });
     await frame.locator("html[data-theme=dark] #tab-replicas[aria-selected=true]").waitFor();
     await frame.waitForFunction(() => dynamo.moment().micros === 2_000_000, null, POLL);
+    await frame.getByRole("radio", { name: "All keys", checked: true }).waitFor({ state: "attached" });
     assert.match(await text(frame), /crash n5/);
     assert.equal(await page.locator("iframe").getAttribute("title"), "Figure 1");
 

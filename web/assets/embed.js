@@ -7,7 +7,7 @@ if (globalThis.customElements && !customElements.get("dynamo-playground")) {
   const FRAGMENT = ["open", "lesson", "practice", "seed", "salt", "md", "run", "step", "t", "key", "view", "mode", "heading", "description"];
   const OPTIONS = [...QUERY, ...FRAGMENT, "home", "sandbox"];
   // A running embed changes these without a reload, which would discard what the reader has done.
-  const LIVE = ["theme", "step", "t", "view"];
+  const LIVE = ["theme", "step", "t", "mode", "view"];
   const SANDBOX = "allow-scripts allow-same-origin allow-popups allow-popups-to-escape-sandbox allow-downloads";
   const running = new WeakSet();
 

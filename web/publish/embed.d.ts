@@ -25,7 +25,7 @@ export interface DynamoPlaygroundAttributes {
   /** The key in focus. */
   key?: string;
   /** The live view beside the ring. */
-  view?: "replicas" | "versions" | "merkle" | "gossip";
+  view?: "replicas" | "versions" | "merkle" | "gossip" | "load" | "traffic";
   /** What the stage shows: one key, all keys or gossip. */
   mode?: "key" | "keys" | "gossip";
   /** The default follows the system. */
@@ -84,7 +84,7 @@ export type DynamoEmbedMessage =
 export type DynamoHostMessage =
   | "slide:start"
   | "slide:stop"
-  | ({ subject: "dynamo.set"; play?: boolean; step?: number } & Pick<DynamoPlaygroundAttributes, "t" | "view" | "theme">)
+  | ({ subject: "dynamo.set"; play?: boolean; step?: number } & Pick<DynamoPlaygroundAttributes, "t" | "mode" | "view" | "theme">)
   | {
     subject: "SPLICE.getState.response";
     message_id?: string;

@@ -163,7 +163,7 @@ pub fn mode(name: &str) -> Action {
 }
 
 /// The mode and the view that the URL selects: `#free&mode=keys&view=merkle`.
-fn asked_view() -> impl Iterator<Item = Action> {
+pub fn asked_view() -> impl Iterator<Item = Action> {
     let hash = hash();
     let part = |prefix: &str| hash.split(['#', '&']).find_map(|part| part.strip_prefix(prefix));
     [part("mode=").map(mode), part("view=").map(view)].into_iter().flatten()

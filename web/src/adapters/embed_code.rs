@@ -33,7 +33,7 @@ pub struct Options {
     pub description: String,
     /// [`Options::BEGINNING`], or anything else for the current time or step.
     pub start: String,
-    /// The name of the stage's mode; empty for the one that is shown.
+    /// The name of the stage's mode. It is empty if a lesson's steps select it.
     pub mode: String,
     /// The value of `controls=`.
     pub controls: String,
@@ -70,7 +70,8 @@ impl Embedding {
         let title = document.title();
         let mut run =
             Self::new(Kind::Run(beginning), fragment, title.as_deref().unwrap_or(say::page::NAME));
-        run.defaults.start = Options::BEGINNING.into();
+        (run.defaults.start, run.defaults.mode) =
+            (Options::BEGINNING.into(), session.mode().name().into());
         // The description is about the run that was opened, not about its branches.
         if document.place == Place::Trunk {
             let lines = trunk.about.iter().skip(1).map(|it| it.trim_start_matches('#').trim());
@@ -113,7 +114,9 @@ impl Embedding {
             }
             _ => ["step", "view", "mode"].into_iter().for_each(|name| set(name, "")),
         }
-        if !options.mode.is_empty() {
+        if options.mode != self.defaults.mode {
+            // The view belongs to the other mode, and would select it again.
+            set("view", "");
             set("mode", &options.mode);
         }
         if self.title(options) != self.defaults.title {

@@ -104,7 +104,10 @@ pub fn Embed(props: &EmbedProps) -> Html {
     let title = heading.clone().or(lesson).or_else(|| session.document.title());
     let reset = {
         let dispatch = dispatch.clone();
-        Callback::from(move |_| dispatch.dispatch(address::asked(&hash()).unwrap_or(Action::Reset)))
+        Callback::from(move |_| {
+            dispatch.dispatch(address::asked(&hash()).unwrap_or(Action::Reset));
+            address::asked_view().for_each(|action| dispatch.dispatch(action));
+        })
     };
     let class = classes!(
         "embed",

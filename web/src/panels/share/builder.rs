@@ -8,12 +8,11 @@ use super::copy::{Copied, line};
 use crate::adapters::embed_code::{Embedding, Kind, Options};
 use crate::kit::fields::{Choice, Field, on_type};
 use crate::kit::hooks::find;
+use crate::run::selection::Mode;
 
 const CODE: &str = "share-embed";
 /// The preview reloads once the options have not changed for this long, in milliseconds.
 const PAUSE: u32 = 400;
-const MODES: [(&str, &str); 4] =
-    [("", "As shown"), ("key", "One key"), ("keys", "All keys"), ("gossip", "Gossip")];
 
 #[derive(PartialEq, Properties)]
 pub struct BuilderProps {
@@ -73,9 +72,13 @@ pub fn Builder(BuilderProps { embedding, copied }: &BuilderProps) -> Html {
         };
         if *kind != Kind::Practice {
             let starts = [(Options::BEGINNING, first), (Options::CURRENT, current)];
+            let mut modes = Mode::ALL.map(|it| (it.name(), it.label())).to_vec();
+            if *kind == Kind::Lesson {
+                modes.insert(0, ("", "Automatic"));
+            }
             fields.extend([
                 choice("embed-start", "Start at", &starts, &options.start, |it| &mut it.start),
-                choice("embed-mode", "Mode", &MODES, &options.mode, |it| &mut it.mode),
+                choice("embed-mode", "Mode", &modes, &options.mode, |it| &mut it.mode),
                 choice("embed-controls", "Controls", controls, &options.controls, |it| {
                     &mut it.controls
                 }),
