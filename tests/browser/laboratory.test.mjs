@@ -27,13 +27,18 @@ const finished = (page) => said(page).getByText(/^Based on [\d,]+ runs\.$/).wait
 
 journey("the first screen advises on N, R and W for the current cluster", SLOW, async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
-  await page.evaluate(() => dynamo.open("dynamo 1\nsetup nodes=3 latency=lognormal-20ms-80ms\n"));
+  await page.evaluate(() => dynamo.open("dynamo 1\nsetup nodes=3 latency=lognormal-20ms-80ms\nat 0s partition n1 from n2 n3\n"));
   await page.getByRole("banner").getByRole("button", { name: "Laboratory" }).click();
   const values = () => room(page).getByRole("textbox").evaluateAll((all) => all.map((it) => it.value));
-  assert.deepEqual(await values(), ["300", "50", "3", "1", "20", "80", "1"]);
-  await page.getByLabel("Percentile").selectOption("p95");
+  assert.deepEqual(await values(), ["900", "50", "3", "1", "20", "80", "1"]);
   await finished(page);
-  await room(page).getByText(/95% of reads and writes succeed within 300\sms/).waitFor();
+  const advice = await room(page).locator(".advice").innerText();
+  assert.match(advice, /^Choose N=3 R=2 W=2 strict/, "a fault in the run is no requirement");
+  assert.deepEqual([...new Set(advice.match(/\bp\d+(\.\d)?/g))], ["p99"]);
+  await page.getByLabel("Percentile").selectOption("p95");
+  await picks(page).first().getByText(/^p95:/).waitFor(SLOW);
+  await finished(page);
+  await room(page).getByText(/95% of reads and writes succeed within 900\sms/).waitFor();
   assert.match(await picks(page).first().innerText(), /^Recommended\s+N=3 R=2 W=2 strict\s+Riak: n_val=3 .*pr=2 pw=2\s+p95: reads \d+ ms/);
   await room(page).getByRole("button", { name: /^N=3 R=1 W=1 strict: p95 [\d.]+ ms, risk \d+$/ }).waitFor();
   assert.ok(await room(page).locator(".tool-body").evaluate((it) => it.scrollHeight <= it.clientHeight), "it fits one screen");

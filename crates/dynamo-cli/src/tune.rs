@@ -63,7 +63,7 @@ pub struct Arguments {
     /// The percentile at which the target applies: 95, 99 or 99.9 [default: 99.9]
     #[arg(long, value_name = "PERCENTILE")]
     percentile: Option<String>,
-    /// Runs for each row [default: enough for the percentile]
+    /// Runs for each row [default: enough for the percentile, if reads and writes are each at least 5%]
     #[arg(long, value_name = "COUNT", value_parser = clap::value_parser!(u64).range(1..=1_000_000))]
     runs: Option<u64>,
     /// The seed of the first run

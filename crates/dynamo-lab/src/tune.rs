@@ -15,8 +15,10 @@ mod fit;
 mod grid;
 mod guarantees;
 mod inputs;
+mod measured;
 mod parse;
 mod plot;
+mod systems;
 mod traffic;
 
 use alloc::string::{String, ToString};
@@ -40,6 +42,9 @@ pub use guarantees::{Requirement, Requirements};
 pub(crate) use inputs::quantiles;
 pub use inputs::{Input, Inputs, Scenario, System};
 pub use plot::Plot;
+
+/// The smallest share of reads or of writes for which the default runs give enough samples.
+const RAREST: f64 = 0.05;
 
 /// How much to simulate. Each level includes the earlier ones.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -111,7 +116,7 @@ impl Tuning {
     pub fn new(inputs: Inputs) -> Tuning {
         let (timing, rows) = (Timing::of(&inputs), configuration::sensible(&inputs));
         let runs = Traffic::new(&inputs, timing, inputs.scenario)
-            .runs(samples_needed(inputs.percentile).max(2_000));
+            .runs(samples_needed(inputs.percentile).max(2_000), RAREST);
         Tuning {
             inputs,
             timing,
@@ -131,6 +136,12 @@ impl Tuning {
     /// The finished trials.
     pub fn trials(&self) -> &[Trial] {
         &self.trials
+    }
+
+    /// The runs that give enough reads and writes for the target percentile, however rare one is.
+    #[doc(hidden)]
+    pub fn runs_needed(&self) -> u64 {
+        self.traffic(self.inputs.scenario).runs(samples_needed(self.inputs.percentile), 0.0)
     }
 
     /// What is simulated, in a few sentences.
@@ -197,7 +208,7 @@ impl Tuning {
         }
         // Under the chosen failure, half of the requests of some rows fail.
         let samples = samples_needed(990) * (1 + u64::from(self.inputs.scenario != Scenario::None));
-        let short = self.traffic(Scenario::None).runs(samples);
+        let short = self.traffic(Scenario::None).runs(samples, RAREST);
         let runs = if self.stage.1 { self.runs } else { short.min(self.runs) };
         let experiment = Experiment { cells, left_out: Vec::new() };
         (!scopes.is_empty())

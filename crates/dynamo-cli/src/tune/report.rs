@@ -4,7 +4,7 @@ use std::iter::once;
 
 use dynamo_lab::tune::{Advice, Figure, Figures, Input, Outcome, Tuning};
 
-/// The conclusion, and each configuration with its weaknesses.
+/// The conclusion, each configuration with its weaknesses, and the conditions.
 pub fn choice(advice: &Advice) -> String {
     let mut text = format!("{}. {}\n", advice.headline, advice.reason);
     for pick in &advice.picks {
@@ -13,6 +13,10 @@ pub fn choice(advice: &Advice) -> String {
         for (weakness, breaks_a_requirement) in &pick.weaknesses {
             text += &format!("  {} {weakness}\n", if *breaks_a_requirement { '✕' } else { '-' });
         }
+    }
+    let conditions = advice.conditions.iter().map(|it| format!("Condition: {it}\n"));
+    if !advice.conditions.is_empty() {
+        text.extend(once("\n".into()).chain(conditions));
     }
     text
 }
@@ -30,6 +34,9 @@ pub fn text(tuning: &Tuning, advice: &Advice, has_all: bool) -> String {
     }
     if inputs.text(Input::MeasuredAt).is_empty() {
         text += "If --p50 and --p99 are latencies of whole reads, add --measured-at N/R/W.\n";
+    }
+    if tuning.runs < tuning.runs_needed() {
+        text += &format!("For enough samples, add --runs {}.\n", tuning.runs_needed());
     }
     if !has_all {
         text += "For all configurations, add --all.\n";

@@ -27,13 +27,23 @@ fn it_prints_the_advice_and_the_grid_and_all_configurations_only_on_request() {
         "--nodes 3 --p50 1502.50us --p99 36365.00us --percentile 95 --runs 1 --system cassandra";
     let [(code, short, _), (_, long, _)] = [tune(options), tune(&format!("{options} --all"))];
     assert!(code == 0 && short.starts_with("Choose N=3 R=2 W=2 strict."), "{short}");
-    for part in
-        ["RF=3, read QUORUM, write QUORUM", "\nLost disk ", "disk time 1 ms", "own disk first"]
-    {
+    for part in [
+        "RF=3, read QUORUM, write QUORUM",
+        "\nLost disk ",
+        "disk time 1 ms",
+        "own disk first",
+        "Condition: Fresh",
+    ] {
         assert!(short.contains(part), "{part} in {short}");
     }
     assert!(short.lines().count() <= 40 && !short.contains("verdict"), "{short}");
     assert!(long.contains("verdict") && long.contains("Can lose writes"), "{long}");
+}
+
+#[test]
+fn too_few_runs_get_the_option_that_suffices() {
+    let (_, output, _) = tune("--nodes 1 --reads 99% --percentile 95 --runs 1");
+    assert!(output.contains("For enough samples, add --runs 35."), "{output}");
 }
 
 #[test]
@@ -60,6 +70,7 @@ fn impossible_input_names_the_option_and_what_to_enter() {
             "--p50 2 --p99 9 --measured-at 3/2/2 --data-centres 3",
             "waits 80 ms for another data centre",
         ),
+        ("--p50 2 --p99 9 --measured-at 3/LOCAL_QUORUM/EACH_QUORUM", "EACH_QUORUM is not modelled"),
         ("--write-p50 2", "--write-p99: Enter both"),
         ("--write-p50 2 --write-p99 3", "--measured-at: Enter the N/R/W at which"),
     ] {

@@ -8,13 +8,15 @@ use dynamo_core::Strictness;
 
 use super::figures::{KINDS, Punctuality, millis};
 use super::{
-    Configuration, Input, Outcome, Requirement, Requirements, Role, Scenario, System, Trial, Tuning,
+    Configuration, Input, Outcome, Requirement, Requirements, Role, Scenario, Trial, Tuning,
+    systems,
 };
 use crate::csv::decimal;
 use crate::histogram::samples_needed;
 use crate::picture::thousands;
 
 pub(super) const DISJOINT: &str = "Local quorums need not overlap";
+const LOW_RF: &str = "ScyllaDB advises against an RF below 3 in any data centre.";
 
 /// The answer.
 #[derive(Clone, Debug)]
@@ -32,6 +34,8 @@ pub struct Advice {
     pub failures: Vec<&'static str>,
     /// What the model does differently from a real system.
     pub differences: Vec<&'static str>,
+    /// What the real system needs to give the same guarantees.
+    pub conditions: Vec<&'static str>,
 }
 
 /// A configuration of the advice.
@@ -80,7 +84,7 @@ impl Scenario {
         match self {
             Scenario::TwoDown => "with two nodes down",
             Scenario::Partition => "in a partition",
-            Scenario::DataCentreLost => "without a data centre",
+            Scenario::DataCentreLost => "with a data centre lost",
             Scenario::None => "while healthy",
             _ => "with one node down",
         }
@@ -99,12 +103,16 @@ impl Tuning {
                 configuration,
                 role,
                 terms: configuration.terms(inputs),
-                latency: self.latency(trial),
+                latency: String::new(),
                 unmet,
                 weaknesses: self.weaknesses(configuration, unmet),
                 outcomes: inputs.failures().map(|it| self.outcome(row, it)).collect(),
             });
             trials.push(trial);
+        }
+        let percentile = self.common_percentile(&trials);
+        for (pick, trial) in picks.iter_mut().zip(&trials) {
+            pick.latency = self.latency(trial, percentile);
         }
         let (headline, mut reason) = self.conclusion(&picks, trials[0]);
         let deciding = if picks[0].role == Role::KeepsData { 2 } else { 1 };
@@ -116,9 +124,11 @@ impl Tuning {
                     pick.configuration
                 ),
                 Punctuality::Unknown if !is_tie => format!(
-                    " Too few samples to confirm the target: p{} needs {} reads and as many writes.",
+                    " Too few samples to confirm the target: p{} needs {} reads and as many writes, \
+                     which takes {} runs.",
                     inputs.text(Input::Percentile),
-                    thousands(samples_needed(inputs.percentile))
+                    thousands(samples_needed(inputs.percentile)),
+                    thousands(self.runs_needed())
                 ),
                 _ => continue,
             };
@@ -126,7 +136,9 @@ impl Tuning {
             is_tie = true;
         }
         let failures = inputs.failures().map(Scenario::label).collect();
-        Some(Advice { headline, reason, is_tie, picks, failures, differences: self.differences() })
+        let (differences, conditions) =
+            (systems::differences(inputs), systems::conditions(inputs, &picks));
+        Some(Advice { headline, reason, is_tie, picks, failures, differences, conditions })
     }
 
     /// The kinds of request that were simulated.
@@ -134,26 +146,32 @@ impl Tuning {
         ["reads", "writes"].into_iter().enumerate().filter(|it| trial.figures.requests[it.0] > 0)
     }
 
-    /// At the target percentile, or at the highest one that has enough successful requests.
-    fn latency(&self, trial: &Trial) -> String {
-        for percentile in [self.inputs.percentile, self.inputs.short_percentile(), 500] {
-            let mut text = format!("p{}", decimal(percentile as f64 / 10.0));
-            let mut is_complete = true;
-            for ((kind, name), separator) in Tuning::kinds(trial).zip([": ", ", "]) {
-                let took = trial.result.of(KINDS[kind]);
-                match took.estimate(percentile).and_then(|it| it.value) {
-                    Some(micros) => {
-                        text.extend([separator, name, " ", &millis(micros as f64 / 1_000.0)])
-                    }
-                    None if took.total() == 0 => text.extend([separator, "all ", name, " fail"]),
-                    None => is_complete = false,
+    /// The target percentile, or the highest one for which all these trials have enough samples.
+    fn common_percentile(&self, trials: &[&Trial]) -> u64 {
+        let has = |trial: &Trial, percentile| {
+            let successes = KINDS.map(|kind| trial.result.of(kind).total());
+            successes.iter().all(|it| *it == 0 || *it >= samples_needed(percentile))
+        };
+        let mut all = [self.inputs.percentile, self.inputs.short_percentile()].into_iter();
+        all.find(|it| trials.iter().all(|trial| has(trial, *it))).unwrap_or(500)
+    }
+
+    fn latency(&self, trial: &Trial, percentile: u64) -> String {
+        let mut text = format!("p{}", decimal(percentile as f64 / 10.0));
+        for ((kind, name), separator) in Tuning::kinds(trial).zip([": ", ", "]) {
+            let measured = self.inputs.measured_p99(self.rows[trial.row], trial.scenario, kind);
+            let source = if measured.is_some() && percentile == 990 { " (measured)" } else { "" };
+            match self.percentile(trial, kind, percentile) {
+                Some(micros) => {
+                    text.extend([separator, name, " ", &millis(micros as f64 / 1_000.0), source])
                 }
-            }
-            if is_complete {
-                return text;
+                None if trial.result.of(KINDS[kind]).total() == 0 => {
+                    text.extend([separator, "all ", name, " fail"])
+                }
+                None => return "Too few requests succeed to measure their latency.".into(),
             }
         }
-        "Too few requests succeed to measure their latency.".into()
+        text
     }
 
     fn conclusion(&self, picks: &[Pick], trial: &Trial) -> (String, String) {
@@ -186,16 +204,24 @@ impl Tuning {
             ),
             _ => {
                 let kinds: Vec<&str> = Tuning::kinds(trial).map(|it| it.1).collect();
-                let mut reason = String::from("It has the required guarantees at the lowest cost");
+                let mut reason = format!(
+                    "It has the required guarantees {}",
+                    self.merit(picks[0].configuration)
+                );
                 if self.punctuality(trial) == Punctuality::Meets {
                     let (share, kinds) = (inputs.text(Input::Percentile), list(&kinds, "and"));
-                    reason += &format!(
-                        ", and {share}% of {kinds} succeed within {target}\u{a0}ms {during}"
-                    );
+                    reason +=
+                        &format!(". {share}% of {kinds} succeed within {target}\u{a0}ms {during}");
                 }
                 (format!("Choose {}", picks[0].configuration), reason + ".")
             }
         };
+        reason.extend(inputs.measured_shortfall());
+        if picks[1..].iter().any(|it| it.configuration.uses_racks(inputs))
+            && !picks[0].configuration.uses_racks(inputs)
+        {
+            reason += " Sites this close can instead be racks of one data centre.";
+        }
         if picks[0].unmet.has(Requirement::Target)
             && 8 * self.timing.disk >= inputs.target.as_micros()
         {
@@ -241,6 +267,7 @@ impl Tuning {
         };
         let slow = match it.crosses_wan(it.r.max(it.w), inputs) {
             _ if unmet.has(Requirement::Target) => "Misses the latency target.",
+            true if it.uses_racks(inputs) => "Requests wait for another rack.",
             true => "Requests wait for another data centre.",
             false => "",
         };
@@ -252,6 +279,7 @@ impl Tuning {
             ),
             (stale, unmet.has(Requirement::Fresh) || unmet.has(Requirement::FreshEverywhere)),
             (slow, unmet.has(Requirement::Target)),
+            (if it.missing_replicas(inputs) > 0 { LOW_RF } else { "" }, false),
         ];
         let mut weaknesses = Vec::new();
         for breaks in [true, false] {
@@ -260,21 +288,5 @@ impl Tuning {
             }
         }
         weaknesses
-    }
-
-    fn differences(&self) -> Vec<&'static str> {
-        let (disk, wan) = match self.inputs.system {
-            System::Dynamo => (
-                "The coordinator writes to its own disk first, so one slow disk can fail writes that \
-                 two healthy replicas could acknowledge. Cassandra writes in parallel.",
-                "Without a local quorum, a write can be forwarded across the WAN past a local replica.",
-            ),
-            System::Cassandra => (
-                "The model’s coordinator writes to its own disk first, so one slow disk can fail \
-                 writes that Cassandra would acknowledge. Disk time is halved to offset the second write.",
-                "Forwarding a write across the WAN past a local replica is turned off, as in Cassandra.",
-            ),
-        };
-        [disk, wan][..1 + usize::from(self.inputs.data_centres > 1)].into()
     }
 }

@@ -23,7 +23,7 @@ pub enum Role {
     FreshEverywhere,
     /// It allows stale reads, and serves requests under more failures.
     MoreAvailable,
-    /// It allows stale reads, and waits for fewer replicas.
+    /// It allows stale reads, and waits for fewer or nearer replicas.
     Faster,
     /// The requirements conflict, and this side keeps data fresh and durable.
     KeepsData,
@@ -74,8 +74,10 @@ type Key = [u32; 4];
 impl Tuning {
     pub(super) fn punctuality(&self, trial: &Trial) -> Punctuality {
         // Failures that the arithmetic predicts break another requirement.
-        let counts_failures = !self.rows[trial.row].harms(trial.scenario, &self.inputs).fails;
-        trial.figures.punctuality(self.inputs.percentile, counts_failures, trial.is_full)
+        let (it, inputs) = (self.rows[trial.row], &self.inputs);
+        let counts_failures = !it.harms(trial.scenario, inputs).fails;
+        let measured = inputs.measured_punctuality(it, trial.scenario);
+        trial.figures.punctuality(inputs.percentile, counts_failures, trial.is_full, measured)
     }
 
     pub(super) fn misses_target(&self, row: usize) -> bool {
@@ -99,17 +101,32 @@ impl Tuning {
         u32::from(of_reads) * (reads + 1) + u32::from(of_writes) * (101 - reads)
     }
 
-    /// Lower is better: no waiting for the WAN, then fewer replicas, then smaller quorums.
-    fn cost(&self, it: Configuration) -> u32 {
+    /// Lower is better: no loss, the vendor's minimum of replicas, no waiting for the WAN, then
+    /// fewer replicas, then smaller quorums.
+    fn cost(&self, it: Configuration) -> Key {
         let inputs = &self.inputs;
         let loses =
             inputs.requires(Requirement::Durable) && it.harms(inputs.scenario, inputs).loses;
         let weakness = u32::from(!it.overlaps(inputs)) + u32::from(it.mode == Strictness::Sloppy);
-        u32::from(loses) << 28
-            | self.wan(it) << 20
-            | u32::from(it.n) << 16
-            | self.weighted(it.r, it.w) << 2
-            | weakness
+        let size = u32::from(it.n) << 16 | self.weighted(it.r, it.w) << 2 | weakness;
+        [loses.into(), it.missing_replicas(inputs).into(), self.wan(it), size]
+    }
+
+    /// Why this recommendation is preferred to the others that meet every requirement.
+    pub(super) fn merit(&self, it: Configuration) -> &'static str {
+        let rival = self
+            .best(&|row, other| (other.n < it.n && self.unmet(row).is_empty()).then_some([0; 4]));
+        let Some(rival) = rival else { return "with the fewest replicas" };
+        let (ours, theirs) = (self.cost(it), self.cost(self.rows[rival]));
+        match (0..3).find(|at| ours[*at] != theirs[*at]) {
+            Some(0) => "and keeps every acknowledged write if a data centre is lost",
+            Some(1) if ours[1] == 0 => {
+                "with the three replicas per data centre that ScyllaDB advises"
+            }
+            Some(1) => "with more than one replica per data centre",
+            _ if ours[2] == 0 => "without waiting for another data centre",
+            _ => "with the least waiting for another data centre",
+        }
     }
 
     /// The advisable row with the lowest key, and then the lowest cost.
@@ -155,9 +172,9 @@ impl Tuning {
         }
         let mut picks = Vec::from([(first, Role::Recommended)]);
         let mut add = |row: Option<usize>, role: &dyn Fn(Configuration) -> Role| {
-            let is_new = |row: &usize| picks.len() < 3 && picks.iter().all(|it| it.0 != *row);
-            if let Some(row) = row.filter(is_new) {
-                picks.push((row, role(self.rows[row])));
+            let Some((row, role)) = row.map(|row| (row, role(self.rows[row]))) else { return };
+            if picks.len() < 3 && picks.iter().all(|it| it.0 != row && it.1 != role) {
+                picks.push((row, role));
             }
         };
         if self
@@ -168,13 +185,20 @@ impl Tuning {
                 self.best(&|row, _| (row != first && self.unmet(row).is_empty()).then_some([0; 4]));
             add(next, &|_| Role::Tied);
         }
+        let local = self.best(&|row, it| {
+            let unmet = self.unmet(row).with(Requirement::FreshEverywhere, false);
+            (self.wan(leader) > 0 && it.mode == Strictness::Local && unmet.is_empty())
+                .then_some([0; 4])
+        });
+        add(local, &|_| Role::Faster);
         let widens = |it: Configuration| {
             leader.mode == Strictness::Local && it.mode == Strictness::Strict && it.overlaps(inputs)
         };
         let safer = self.best(&|_, it| {
             let is_safer = it.risk(inputs) < leader.risk(inputs) || widens(it);
             // Its cost in latency is shown, so it may miss the target.
-            (is_safer && it.unmet(inputs).is_empty())
+            let has_replicas = it.missing_replicas(inputs) <= leader.missing_replicas(inputs);
+            (is_safer && has_replicas && it.unmet(inputs).is_empty())
                 .then(|| [(!it.overlaps(inputs)).into(), it.n.into(), it.risk(inputs).into(), 0])
         });
         add(safer, &|it| if widens(it) { Role::FreshEverywhere } else { Role::Safer });

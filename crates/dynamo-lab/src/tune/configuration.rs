@@ -1,6 +1,5 @@
 //! The rows of the table: which N, R, W and quorum modes are worth comparing.
 
-use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::fmt;
@@ -28,29 +27,6 @@ impl Configuration {
             [("n", &n), ("r", &r), ("w", &w), ("mode", &mode)];
         values.iter().map(|(name, value)| (name.to_string(), value.to_string())).collect()
     }
-
-    /// The same as Riak's bucket properties, or as Cassandra's replication factor and levels.
-    pub(super) fn terms(self, inputs: &Inputs) -> String {
-        let Configuration { n, r, w, mode } = self;
-        let (counted, is_local) = (self.counted(inputs), mode == Strictness::Local);
-        if inputs.system == System::Dynamo {
-            let (pr, pw) = if mode == Strictness::Sloppy { (0, 0) } else { (r, w) };
-            // Riak has no local quorum; it replicates between separate clusters.
-            let scope = if is_local { ", one cluster per data centre" } else { "" };
-            return format!("Riak: n_val={counted} r={r} w={w} dw={w} pr={pr} pw={pw}{scope}");
-        }
-        let [read, write] = [r, w].map(|count| match count {
-            1 if is_local => "LOCAL_ONE",
-            _ if is_local => "LOCAL_QUORUM",
-            1 => "ONE",
-            _ if count == n => "ALL",
-            _ if count == n / 2 + 1 => "QUORUM",
-            // Other quorums are not among the rows.
-            _ => "TWO",
-        });
-        let scope = if inputs.data_centres > 1 { " per data centre" } else { "" };
-        format!("RF={}{scope}, read {read}, write {write}", n / inputs.data_centres as u8)
-    }
 }
 
 impl fmt::Display for Configuration {
@@ -63,13 +39,13 @@ impl fmt::Display for Configuration {
 pub(super) fn sensible(inputs: &Inputs) -> Vec<Configuration> {
     let (nodes, centres) = (inputs.nodes as u8, inputs.data_centres as u8);
     let mut all = Vec::new();
-    for n in 1..=nodes.min(15) {
+    for n in 1..=nodes.min(5 * centres) {
         let per_centre = if centres > 1 && n % centres == 0 { n / centres } else { 0 };
         let is_usual = match n {
             1 => nodes == 1,
             2 => centres <= 2,
             3 => true,
-            _ => (1..=3).contains(&per_centre) || n == 5 && centres != 2,
+            _ => matches!(per_centre, 1..=3 | 5) || n == 5 && centres != 2,
         };
         // Cassandra sets the replication factor of each data centre.
         let is_dynamo = inputs.system == System::Dynamo;
@@ -77,8 +53,11 @@ pub(super) fn sensible(inputs: &Inputs) -> Vec<Configuration> {
         let is_level = |count: u8, of: u8| count == 1 || count == of / 2 + 1;
         for (r, w) in (1..=n).flat_map(|r| (1..=n).map(move |w| (r, w))).filter(|_| is_usual) {
             // Above N = 3, waiting for all replicas is only worth it if the other side waits for one.
-            let is_global =
-                n <= 3 || is_level(r, n) && is_level(w, n) || r * w == n && r.min(w) == 1;
+            let is_global = match per_centre {
+                // So many replicas are only worth it to keep a majority with two nodes down.
+                5 => r == w && r == n / 2 + 1,
+                _ => n <= 3 || is_level(r, n) && is_level(w, n) || (r.min(w), r.max(w)) == (1, n),
+            };
             let modes = [
                 // Without a spare node there is no fallback, so sloppy equals strict.
                 (Strictness::Sloppy, is_global && n < nodes && is_dynamo),

@@ -83,21 +83,27 @@ impl Figures {
         Figures { columns, medians, harms, requests, missed }
     }
 
-    /// That of reads or of writes, whichever is worse.
+    /// That of reads or of writes, whichever is worse. A measured one replaces the simulated one.
     pub(super) fn punctuality(
         &self,
         percentile: u64,
         counts_failures: bool,
         is_full: bool,
+        measured: [Option<Punctuality>; 2],
     ) -> Punctuality {
         let allowed = (1_000 - percentile) as f64 / 1_000.0;
         // Many short trials are compared with the target, so chance must not rule one out.
         let clearly = if is_full { allowed } else { 2.0 * allowed };
         let mut worst = Punctuality::Meets;
-        for ((failed, late), all) in self.missed.into_iter().zip(self.requests) {
+        for (kind, measured) in measured.into_iter().enumerate() {
+            let ((failed, late), all) = (self.missed[kind], self.requests[kind]);
             let (missed, all) =
                 if counts_failures { (failed + late, all) } else { (late, all - failed) };
             let (low, high) = share_range(missed, all);
+            if let Some(measured) = measured {
+                worst = worst.max(measured);
+                continue;
+            }
             worst = worst.max(match all {
                 0 => continue,
                 _ if low > clearly && missed > 2 => Punctuality::Misses,

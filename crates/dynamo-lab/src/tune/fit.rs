@@ -14,7 +14,7 @@ use super::inputs::MAX_LATENCY;
 use super::{Configuration, Inputs, System};
 
 const SAMPLES: u32 = 6_000;
-const ITERATIONS: u32 = 5;
+const ITERATIONS: u32 = 7;
 
 /// The times of the model, in microseconds.
 #[derive(Clone, Copy, Debug)]
@@ -81,7 +81,7 @@ impl Request<'_> {
         for _ in 0..ITERATIONS {
             let (got, got_spread) = rest(self.quantiles(message(median, spread)));
             median *= wanted / got;
-            spread = (spread * wanted_spread / got_spread.max(0.01)).min(7.0);
+            spread = (spread * wanted_spread / got_spread.max(0.01)).min(11.0);
         }
         message(median, spread)
     }

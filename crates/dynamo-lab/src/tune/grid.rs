@@ -6,8 +6,8 @@ use alloc::vec::Vec;
 
 use dynamo_core::Strictness;
 
-use super::figures::{self, FAILED, LOST, Punctuality, STALE};
-use super::{Scenario, Tuning};
+use super::figures::{self, FAILED, KINDS, LOST, Punctuality, STALE};
+use super::{Scenario, Trial, Tuning};
 use crate::histogram::Example;
 
 /// The worst thing in a cell.
@@ -44,6 +44,20 @@ pub struct Outcome {
 }
 
 impl Tuning {
+    /// A percentile of reads (0) or writes (1) in microseconds: the user's measurement of it, or
+    /// else the estimate.
+    pub(super) fn percentile(&self, trial: &Trial, kind: usize, thousandths: u64) -> Option<u64> {
+        match self.inputs.measured_p99(self.rows[trial.row], trial.scenario, kind) {
+            Some(p99) if thousandths == 990 => Some(p99.as_micros()),
+            _ => trial.result.of(KINDS[kind]).estimate(thousandths)?.value,
+        }
+    }
+
+    /// The percentile of the grid and the plot, for the slower kind of request.
+    pub(super) fn tail(&self, trial: &Trial) -> Option<u64> {
+        (0..2).filter_map(|kind| self.percentile(trial, kind, self.inputs.short_percentile())).max()
+    }
+
     pub(super) fn outcome(&self, row: usize, scenario: Scenario) -> Option<Outcome> {
         let index = self.trials.iter().rposition(|it| (it.row, it.scenario) == (row, scenario))?;
         let (trial, it, inputs) = (&self.trials[index], self.rows[row], &self.inputs);
@@ -68,6 +82,9 @@ impl Tuning {
             _ if harms.is_stale => (Tone::Possible, "Stale possible".into()),
             _ if self.punctuality(trial) == Punctuality::Misses => (Tone::Slow, "Too slow".into()),
             _ if is_excused => (Tone::Holds, "OK locally".into()),
+            _ if is_split && it.needs_locations(inputs) => {
+                (Tone::Holds, "OK with locations".into())
+            }
             _ => (Tone::Holds, "OK".into()),
         });
         let percentile = inputs.short_percentile();
@@ -75,10 +92,9 @@ impl Tuning {
             match (observed.get(1), remote.filter(|_| observed.is_empty() && tone != Tone::Slow)) {
                 (Some((_, text)), _) => text.clone(),
                 (None, Some((_, stale))) => stale + " across DCs",
-                (None, None) => figures::tail(&trial.result, percentile)
-                    .map_or_else(String::new, |it| {
-                        format!("p{} {}", percentile / 10, figures::millis(it.0 as f64 / 1_000.0))
-                    }),
+                (None, None) => self.tail(trial).map_or_else(String::new, |micros| {
+                    format!("p{} {}", percentile / 10, figures::millis(micros as f64 / 1_000.0))
+                }),
             };
         Some(Outcome { tone, text, detail, trial: index, example: trial.example })
     }

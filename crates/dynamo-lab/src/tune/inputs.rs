@@ -5,7 +5,7 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
 use dynamo_core::collections::Set;
-use dynamo_core::{Duration, NodeId, Strictness};
+use dynamo_core::{Duration, Strictness};
 use dynamo_sim::latency::Model;
 use dynamo_sim::script::{MAX_NODES, Rate, Workload};
 use dynamo_sim::time::duration;
@@ -226,6 +226,7 @@ impl Inputs {
             Input::WriteP99 => self.write_p99 = optional()?,
             Input::MeasuredAt if text.is_empty() => self.measured_at = None,
             Input::MeasuredAt => {
+                parse::check_levels(text)?;
                 self.measured_at = Some(parse::configuration(text, self).ok_or(
                     "Enter N/R/W such as 3/2/2, 6/2/2/local or 3/QUORUM/ONE, with R and W at most N \
                      and both local or neither.",
@@ -296,7 +297,7 @@ impl Inputs {
         all.into_iter().filter(|it| self.allows(*it))
     }
 
-    /// The percentile of the grid, whose trials are too short for p99.9.
+    /// The percentile of the grid and the plot, whose trials are too short for p99.9.
     pub(super) fn short_percentile(&self) -> u64 {
         self.percentile.min(990)
     }
@@ -412,7 +413,8 @@ impl Inputs {
         Some(Inputs::read(&texts).map_err(|(input, error)| say::wrong_input(input.name(), error)))
     }
 
-    /// The inputs that come closest to a run at the time of this view.
+    /// The cluster of a run at the time of this view, with requirements that it can meet. A fault in
+    /// the run is no requirement; the grid shows every failure.
     pub fn of(script: &Script, view: &View) -> Inputs {
         let mut inputs = Inputs::default();
         let members = view.ring.members();
@@ -433,20 +435,14 @@ impl Inputs {
                 inputs.reads = workload.reads;
             }
         }
-        let is_down = |node: NodeId| view.nodes.get(&node).is_some_and(|it| !it.is_up());
-        let is_lost = |zone| members.iter().all(|it| it.zone != zone || is_down(it.node));
-        inputs.scenario = match members.iter().filter(|it| is_down(it.node)).count() {
-            0 if view.links.cuts.is_empty() => Scenario::None,
-            0 => Scenario::Partition,
-            _ if zones.len() > 1 && zones.iter().any(|zone| is_lost((*zone).clone())) => {
-                Scenario::DataCentreLost
-            }
-            1 => Scenario::OneDown,
-            _ => Scenario::TwoDown,
-        };
-        if inputs.contradiction().is_some() {
-            inputs.scenario = Scenario::None;
-        }
+        // The grid and the plot cannot show p99.9.
+        inputs.percentile = 990;
+        let wan = if zones.len() > 1 { inputs.delay.as_micros() } else { 0 };
+        let slowest = 10 * inputs.p99.as_micros() + 4 * (wan + inputs.disk.as_micros());
+        inputs.target = inputs.target.max(Duration::micros(slowest.next_multiple_of(100_000)));
+        inputs.required = (inputs.required)
+            .with(Requirement::Durable, inputs.nodes > 1)
+            .with(Requirement::Available, inputs.nodes > 2);
         inputs
     }
 }

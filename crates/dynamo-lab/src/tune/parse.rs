@@ -45,6 +45,19 @@ pub(super) fn requirements(text: &str) -> Option<Requirements> {
     Some(all)
 }
 
+/// Refuses the consistency levels of Cassandra that the model lacks.
+pub(super) fn check_levels(text: &str) -> Result<(), String> {
+    let text = text.to_ascii_uppercase();
+    let is_missing = |it: &&str| matches!(*it, "EACH_QUORUM" | "ANY" | "SERIAL" | "LOCAL_SERIAL");
+    match text.split('/').map(str::trim).find(is_missing) {
+        Some(level) => Err(format!(
+            "{level} is not modelled. Enter latencies measured at ONE, TWO, THREE, QUORUM, ALL, \
+             LOCAL_ONE or LOCAL_QUORUM."
+        )),
+        None => Ok(()),
+    }
+}
+
 /// `3/2/2` or `6/2/2/local`; or Cassandra's `3/QUORUM/ONE`, with the RF of each data centre.
 pub(super) fn configuration(text: &str, inputs: &Inputs) -> Option<Configuration> {
     let text = text.to_ascii_lowercase();

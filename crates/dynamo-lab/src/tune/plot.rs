@@ -9,9 +9,6 @@ use dynamo_scene::chart::{Chart, Line, Mark, Scale};
 use super::{Tuning, figures};
 use crate::histogram::Example;
 
-/// Most rows have only a short trial, in which a higher percentile would differ by chance.
-const PERCENTILE: u64 = 950;
-
 /// A scatter plot. Its first line has the rows that are not part of the advice, and each further
 /// line is one of [`super::Advice::picks`].
 #[derive(Clone, Debug, PartialEq)]
@@ -27,6 +24,7 @@ impl Tuning {
     /// The plot, once every configuration has been simulated.
     pub fn plot(&self) -> Option<Plot> {
         let (inputs, picks) = (&self.inputs, self.picks());
+        let percentile = inputs.short_percentile();
         let mut lines = alloc::vec![Line::default(); 1 + picks.len()];
         let mut examples = alloc::vec![Vec::new(); lines.len()];
         let (mut slowest, mut riskiest) = (0.0_f64, 0.0_f64);
@@ -35,12 +33,14 @@ impl Tuning {
                 .trials
                 .iter()
                 .rposition(|it| (it.row, it.scenario) == (row, inputs.scenario))?;
-            let Some((micros, example)) = figures::tail(&self.trials[index].result, PERCENTILE)
+            let trial = &self.trials[index];
+            let Some((micros, (_, example))) =
+                self.tail(trial).zip(figures::tail(&trial.result, percentile))
             else {
                 continue;
             };
             let (y, risk) = (micros as f64 / 1_000.0, it.risk(inputs));
-            let title = format!("{it}: p{} {}, risk {risk}", PERCENTILE / 10, figures::millis(y));
+            let title = format!("{it}: p{} {}, risk {risk}", percentile / 10, figures::millis(y));
             let line = picks.iter().position(|it| it.0 == row).map_or(0, |it| it + 1);
             lines[line].marks.push(Mark { x: risk.into(), y, low: y, high: y, title });
             examples[line].push((index, example));
@@ -50,7 +50,7 @@ impl Tuning {
             |title: String, most| Scale { title, ..Scale::linear(most, &crate::csv::decimal) };
         let x =
             titled("Risk: ways to fail, be stale or lose writes".to_string(), riskiest.max(4.0));
-        let y = titled(format!("p{} latency (ms)", PERCENTILE / 10), slowest);
+        let y = titled(format!("p{} latency (ms)", percentile / 10), slowest);
         Some(Plot {
             chart: Chart { x, y, lines, published: Vec::new() },
             examples: examples.concat(),

@@ -23,8 +23,6 @@ const REQUESTS_PER_KEY: u64 = 20;
 const MIN_REQUESTS: u64 = 400;
 /// Keeps the largest cluster within the limit on the requests of a workload.
 const MAX_UNCOUNTED: u64 = 1_500;
-/// The smallest share of reads or of writes that gets enough samples for a percentile.
-const RAREST: f64 = 0.1;
 /// How many times as long a slow node takes. More would overload its disk with this workload.
 const SLOWDOWN: u8 = 5;
 
@@ -83,11 +81,12 @@ impl<'a> Traffic<'a> {
         }
     }
 
-    /// Enough runs for this many samples of both reads and writes, unless one kind is rare.
-    pub(super) fn runs(&self, samples: u64) -> u64 {
+    /// Enough runs for this many samples of both reads and writes, unless the share of one is below
+    /// `rarest`.
+    pub(super) fn runs(&self, samples: u64, rarest: f64) -> u64 {
         let reads = self.inputs.read_share();
         let rarer = reads.min(1.0 - reads);
-        let rarer = if rarer > 0.0 { rarer.max(RAREST) } else { 1.0 };
+        let rarer = if rarer > 0.0 { rarer.max(rarest) } else { 1.0 };
         // The number of each kind varies by chance.
         let needed = samples as f64;
         (((needed + 4.0 * libm::sqrt(needed)) / rarer) as u64).div_ceil(self.requests)

@@ -12,11 +12,11 @@ use dynamo_sim::{EventId, Run, Script, TraceEvent};
 
 use super::tune::{inputs, tuned, tuned_from};
 
-fn advice(text: &str, runs: u64) -> Advice {
+pub fn advice(text: &str, runs: u64) -> Advice {
     tuned(text, runs, Depth::Advice).advice().expect(text)
 }
 
-fn picks(advice: &Advice) -> Vec<(Role, String)> {
+pub fn picks(advice: &Advice) -> Vec<(Role, String)> {
     advice.picks.iter().map(|it| (it.role, it.configuration.to_string())).collect()
 }
 
@@ -145,7 +145,10 @@ fn the_answer_is_given_in_the_terms_of_the_system() {
     let riak = terms("system=riak");
     assert_eq!(
         [&riak[0], &riak[2]],
-        ["Riak: n_val=3 r=2 w=2 dw=2 pr=2 pw=2", "Riak: n_val=3 r=2 w=2 dw=2 pr=0 pw=0"]
+        [
+            "Riak: n_val=3 r=2 w=2 dw=2 pr=2 pw=2",
+            "Riak: n_val=3 r=2 w=2 dw=2 pr=0 pw=0 node_confirms=2"
+        ]
     );
     assert_eq!(
         terms("system=scylladb"),

@@ -249,11 +249,23 @@ fn inputs_start_from_the_cluster_as_it_is_now() {
     };
     let changed = "nodes=6\nat 0s set latency=lognormal-9ms-30ms\nat 0s join n7\n\
                    at 0s workload reads=0.8 length=1s\nat 15s crash n2";
-    assert_eq!(of(changed), inputs("nodes=7&p50=9&p99=30&reads=80&failure=one-down"));
+    assert_eq!(of(changed), inputs("nodes=7&p50=9&p99=30&reads=80&percentile=99&target=400"));
     let zones = "nodes=4 zones=\"a: n1 n2, b: n3 n4\" zone-delay=25ms\nat 1s crash zone b";
-    assert_eq!(of(zones), inputs("nodes=4&data-centres=2&delay=25&failure=data-centre-lost"));
+    assert_eq!(of(zones), inputs("nodes=4&data-centres=2&delay=25&percentile=99"));
     let other = of("latency=exponential-10ms\nat 1s cut n1 from n2");
     let number = |input| other.text(input).parse::<f64>().expect("a number");
     assert!((number(Input::Median) - 6.9).abs() < 0.5 && (number(Input::P99) - 46.0).abs() < 5.0);
-    assert_eq!(other.text(Input::Failure), "partition");
+
+    for cluster in [
+        "nodes=3\nat 1s cut n1 from n2 n3",
+        "nodes=3\nat 1s crash n1\nat 1s crash n2",
+        "nodes=1",
+        "nodes=2",
+        "latency=constant-200ms",
+        "nodes=3 zones=\"a: n1, b: n2, c: n3\" zone-delay=200ms",
+    ] {
+        let advice = tuned(&of(cluster).fragment()["tune&".len()..], 3, Depth::Advice).advice();
+        let advice = advice.expect(cluster);
+        assert!(advice.headline.starts_with("Choose") && !advice.is_tie, "{cluster}: {advice:?}");
+    }
 }

@@ -62,7 +62,7 @@ pub fn Answer(props: &AnswerProps) -> Html {
             { advice.as_ref().map(|advice| grid(advice, &props.tuning, &opener)) }
             <div ref={room} class="advice-plot chart">{ plot(&props.tuning, &frame, &opener) }</div>
             if let Some(advice) = &advice {
-                <p class="advice-model hint"><b>{ "Where the model differs. " }</b>{ advice.differences.join(" ") }</p>
+                { note("Where the model differs. ", &advice.differences) }
                 <div class="advice-more">
                     <button type="button" class="button" aria-expanded={props.has_all.to_string()} onclick={&props.on_all}>{ "All configurations" }</button>
                     <p class="hint">{ tuning.description() }</p>
@@ -71,6 +71,11 @@ pub fn Answer(props: &AnswerProps) -> Html {
             }
         </>
     }
+}
+
+fn note(title: &'static str, sentences: &[&str]) -> Option<Html> {
+    (!sentences.is_empty())
+        .then(|| html! { <p class="advice-model hint"><b>{ title }</b>{ sentences.join(" ") }</p> })
 }
 
 /// The marker of a pick in the plot.
@@ -101,6 +106,7 @@ fn picks(advice: &Advice) -> Html {
                 <b>{ &advice.headline }{ ". " }</b>{ &advice.reason }
             </p>
             <div>{ for advice.picks.iter().enumerate().map(card) }</div>
+            { note("Conditions. ", &advice.conditions) }
         </>
     }
 }

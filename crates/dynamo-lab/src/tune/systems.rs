@@ -1,0 +1,145 @@
+//! The advice for Riak and Cassandra: their settings, the conditions that their guarantees need, and
+//! where the model differs from them. `docs/laboratory.md` lists the sources.
+
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+use dynamo_core::{Duration, Strictness};
+
+use super::{Configuration, Inputs, Pick, System};
+
+/// ScyllaDB warns about a lower replication factor in any data centre.
+const MIN_RF: u8 = 3;
+/// Sites this close are availability zones, which Cassandra treats as racks.
+const MAX_RACK_DELAY: Duration = Duration::millis(2);
+
+impl Configuration {
+    /// Whether it is one Cassandra data centre with a replica in each site, as a rack.
+    pub(super) fn uses_racks(self, inputs: &Inputs) -> bool {
+        inputs.system == System::Cassandra
+            && inputs.delay <= MAX_RACK_DELAY
+            && self.mode == Strictness::Strict
+            && self.n >= MIN_RF
+            && u16::from(self.n) == inputs.data_centres
+    }
+
+    /// Cassandra's replication factor, which is set for each data centre.
+    fn rf(self, inputs: &Inputs) -> u8 {
+        if self.uses_racks(inputs) { self.n } else { self.n / inputs.data_centres as u8 }
+    }
+
+    /// By how much its replication factor is below the vendor's minimum.
+    pub(super) fn missing_replicas(self, inputs: &Inputs) -> u8 {
+        match inputs.system {
+            System::Dynamo => 0,
+            System::Cassandra => MIN_RF.saturating_sub(self.rf(inputs)),
+        }
+    }
+
+    /// Whether it is one Riak cluster across sites, which needs locations to survive losing one.
+    pub(super) fn needs_locations(self, inputs: &Inputs) -> bool {
+        inputs.system == System::Dynamo && inputs.data_centres > 1 && self.mode != Strictness::Local
+    }
+
+    /// The same as Riak's bucket properties, or as Cassandra's replication factor and levels.
+    pub(super) fn terms(self, inputs: &Inputs) -> String {
+        let Configuration { n, r, w, mode } = self;
+        let (counted, is_local) = (self.counted(inputs), mode == Strictness::Local);
+        if inputs.system == System::Dynamo {
+            let is_sloppy = mode == Strictness::Sloppy;
+            let (pr, pw) = if is_sloppy { (0, 0) } else { (r, w) };
+            let mut text = format!("Riak: n_val={counted} r={r} w={w} dw={w} pr={pr} pw={pw}");
+            if is_sloppy && r == 1 {
+                text += " notfound_ok=false";
+            }
+            if is_sloppy && w > 1 {
+                text += &format!(" node_confirms={w}");
+            }
+            // Riak has no local quorum; it replicates between separate clusters.
+            return text + if is_local { ", one cluster per data centre" } else { "" };
+        }
+        let [read, write] = [r, w].map(|count| match count {
+            1 if is_local => "LOCAL_ONE",
+            _ if is_local => "LOCAL_QUORUM",
+            1 => "ONE",
+            _ if count == n => "ALL",
+            _ if count == n / 2 + 1 => "QUORUM",
+            // Other quorums are not among the rows.
+            _ => "TWO",
+        });
+        let scope = match inputs.data_centres {
+            1 => String::new(),
+            racks if self.uses_racks(inputs) => format!(" in one data centre with {racks} racks"),
+            _ => " per data centre".into(),
+        };
+        format!("RF={}{scope}, read {read}, write {write}", self.rf(inputs))
+    }
+}
+
+fn applicable(notes: &[(bool, &'static str)]) -> Vec<&'static str> {
+    notes.iter().filter(|it| it.0).map(|it| it.1).collect()
+}
+
+/// What the real system needs to give the guarantees of these configurations.
+pub(super) fn conditions(inputs: &Inputs, picks: &[Pick]) -> Vec<&'static str> {
+    let any = |test: &dyn Fn(Configuration) -> bool| picks.iter().any(|it| test(it.configuration));
+    let is_cassandra = inputs.system == System::Cassandra;
+    applicable(&[
+        (
+            is_cassandra,
+            "Fresh reads need synchronized clocks: the highest timestamp wins, so a clock that is \
+             ahead can hide a later write. The model uses version vectors.",
+        ),
+        (
+            is_cassandra && inputs.data_centres > 1,
+            "Only NetworkTopologyStrategy places replicas by data centre and rack.",
+        ),
+        (
+            any(&|it| it.needs_locations(inputs)),
+            "One Riak cluster spreads replicas over sites only once each node has a location, and \
+             not always then: 8 nodes in 3 locations need n_val=4 to reach every site. Verify the \
+             ring with riak_core_location:check_ring.",
+        ),
+        (
+            any(&|it| it.mode == Strictness::Sloppy),
+            "A sloppy quorum in Riak counts vnodes, so only node_confirms assures distinct nodes. \
+             Unless notfound_ok=false, its empty fallbacks can make a read “not found”; the model \
+             waits for a primary.",
+        ),
+    ])
+}
+
+/// What the model does differently, as far as it affects latency and failures.
+pub(super) fn differences(inputs: &Inputs) -> Vec<&'static str> {
+    let has_centres = inputs.data_centres > 1;
+    match inputs.system {
+        System::Dynamo => applicable(&[
+            (
+                true,
+                "The coordinator writes to its own disk first, so one slow disk can fail writes that \
+                 two healthy replicas could acknowledge. Cassandra writes in parallel.",
+            ),
+            (
+                has_centres,
+                "Without a local quorum, a write can be forwarded across the WAN past a local replica.",
+            ),
+        ]),
+        System::Cassandra => applicable(&[
+            (
+                true,
+                "The model’s coordinator writes to its own disk first, so one slow disk can fail \
+                 writes that Cassandra would acknowledge. Disk time is halved to offset the second write.",
+            ),
+            (
+                has_centres,
+                "Forwarding a write across the WAN past a local replica is turned off, as in Cassandra.",
+            ),
+            (
+                true,
+                "The model reads all N replicas and takes the fastest R. Cassandra normally reads only \
+                 R, so a slow replica delays its reads until a speculative retry.",
+            ),
+        ]),
+    }
+}

@@ -1,0 +1,104 @@
+//! The advice for several data centres, for Riak and Cassandra, and for measured latencies.
+
+use dynamo_lab::tune::{Advice, Depth, Requirement, Role, Tuning};
+
+use super::advice::{advice, picks};
+use super::tune::{inputs, tuned};
+
+fn terms(advice: &Advice) -> Vec<&str> {
+    advice.picks.iter().map(|it| it.terms.as_str()).collect()
+}
+
+#[test]
+fn cassandra_gets_three_replicas_in_each_data_centre_or_a_warning() {
+    let sites = "system=scylladb&data-centres=3&failure=data-centre-lost&percentile=95";
+    let warns = |advice: &Advice| {
+        let weaknesses = advice.picks.iter().flat_map(|it| &it.weaknesses);
+        weaknesses.filter(|it| it.0.contains("advises against")).count()
+    };
+    let nine = advice(&format!("{sites}&nodes=9"), 1);
+    assert_eq!(
+        terms(&nine),
+        [
+            "RF=3 per data centre, read QUORUM, write QUORUM",
+            "RF=3 per data centre, read LOCAL_QUORUM, write LOCAL_QUORUM"
+        ]
+    );
+    assert!(warns(&nine) == 0 && nine.reason.contains("three replicas"), "{nine:?}");
+    let three = advice(&format!("{sites}&nodes=3"), 1);
+    assert_eq!(warns(&three), three.picks.len());
+}
+
+#[test]
+fn two_nodes_down_need_five_replicas_in_each_data_centre() {
+    let text = "system=cassandra&nodes=12&data-centres=2&failure=two-down&target=50&percentile=95";
+    let tuning = tuned(text, 1, Depth::Advice);
+    let advice = tuning.advice().expect("advice");
+    assert_eq!(advice.picks[0].role, Role::Recommended);
+    assert_eq!(terms(&advice)[0], "RF=5 per data centre, read LOCAL_QUORUM, write LOCAL_QUORUM");
+    assert_eq!(tuning.trials()[0].figures.columns[2].value, Some(0.0), "no request fails");
+}
+
+#[test]
+fn nine_replicas_get_their_real_reason_and_near_sites_are_offered_as_racks() {
+    let near = advice("system=scylladb&nodes=9&data-centres=3&delay=1&percentile=95", 1);
+    assert!(near.reason.contains("without waiting for another data centre"), "{}", near.reason);
+    assert_eq!(terms(&near)[1], "RF=3 in one data centre with 3 racks, read QUORUM, write QUORUM");
+    assert!(advice("percentile=95", 1).reason.contains("with the fewest replicas"));
+}
+
+#[test]
+fn the_conditions_of_the_real_systems_are_stated() {
+    let cassandra = advice("system=cassandra&nodes=3&percentile=95", 1);
+    assert!(cassandra.conditions.concat().contains("synchronized clocks"));
+    assert!(cassandra.differences.concat().contains("reads only R"));
+
+    let sloppy = advice("system=riak&require=durable,available&percentile=95", 1);
+    assert!(
+        terms(&sloppy)[0].ends_with("r=1 w=2 dw=2 pr=0 pw=0 notfound_ok=false node_confirms=2")
+    );
+    assert!(!sloppy.conditions.concat().contains("location"));
+
+    let text = "system=riak&nodes=4&data-centres=3&failure=data-centre-lost&percentile=95";
+    let sites = advice(text, 1);
+    assert!(sites.conditions.concat().contains("each node has a location"));
+    let lost = sites.picks[0].outcomes.last().and_then(Option::as_ref).expect("a cell");
+    assert_eq!(lost.text, "OK with locations");
+}
+
+#[test]
+fn a_measurement_overrules_the_simulation() {
+    let measured = "system=cassandra&nodes=3&measured-at=3/QUORUM/QUORUM&percentile=99";
+    for (latencies, misses, shown) in [
+        ("p50=1.5&p99=36&target=35.9", true, "reads 36 ms (measured)"),
+        ("p50=1.5&p99=36&target=36&reads=100", false, "reads 36 ms (measured)"),
+        ("p50=1&p99=4&write-p50=2&write-p99=200&target=199", true, "writes 200 ms (measured)"),
+    ] {
+        let advice = advice(&format!("{measured}&{latencies}"), 3);
+        let quorum = advice.picks.iter().find(|it| it.terms.ends_with("read QUORUM, write QUORUM"));
+        let quorum = quorum.expect(latencies);
+        assert_eq!(quorum.unmet.has(Requirement::Target), misses, "{:?}", picks(&advice));
+        assert_eq!(advice.reason.contains("You measured"), misses, "{}", advice.reason);
+        assert!(quorum.latency.replace('\u{a0}', " ").contains(shown), "{}", quorum.latency);
+    }
+}
+
+#[test]
+fn rare_writes_get_enough_runs_or_the_number_that_suffices() {
+    let common = Tuning::new(inputs("nodes=3&reads=95"));
+    assert!(common.runs >= common.runs_needed());
+    let text = "nodes=3&reads=99&percentile=95";
+    let needed = Tuning::new(inputs(text)).runs_needed();
+    assert!(advice(text, 1).reason.contains(&format!("takes {needed} runs")));
+    assert!(advice(text, needed).reason.contains("95% of reads and writes succeed"));
+}
+
+#[test]
+fn compared_rows_use_one_percentile() {
+    // So many requests of the safe side fail that it has too few for p99.
+    let conflict = advice("nodes=3&failure=partition&percentile=99", 3);
+    let percentiles: Vec<_> = conflict.picks.iter().map(|it| &it.latency[..4]).collect();
+    assert_eq!(percentiles, ["p50:", "p50:"]);
+    let plot = tuned("nodes=2&percentile=99", 3, Depth::Plot).plot().expect("a plot");
+    assert_eq!(plot.chart.y.title, "p99 latency (ms)");
+}
