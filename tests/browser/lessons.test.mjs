@@ -91,7 +91,7 @@ journey("a lesson from a file is played, and markup in it stays text", { hash: "
   await tool(page, "Script");
   assert.equal(await page.getByLabel("Lesson in Markdown").inputValue(), text);
   for (const [event, wrong] of [
-    ["change-herd by=n1", /^line \d+: change-herd is not an event; did you mean `change-heard`\?/],
+    ["change-herd by=n1", /^line \d+: change-herd is not an event; did you mean `change-received`\?/],
     ["hint-kept", /^line \d+: this step's event never occurs in this run/],
   ]) {
     await page.getByLabel("Lesson in Markdown").fill(text.replace("until change-received by=n1\n", `until ${event}\n`));

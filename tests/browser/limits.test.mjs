@@ -8,9 +8,9 @@ const open = (page, lines) => page.evaluate((script) => dynamo.open(script), ["d
 journey("a failed put names the timeouts below the round trip, and the suggested values work", async ({ page }) => {
   await open(page, ['setup nodes=3 zones="a: n1, b: n2, c: n3" zone-delay=40ms']);
   await ask(page, "Put", { key: "k", value: "v" });
-  const hint = await answer(page).getByText(/longer than answer-within=25ms and deadline=60ms/).textContent();
-  const [, replica, quorum] = hint.match(/Try answer-within=(\w+) deadline=(\w+)\./);
-  assert.match(hint, /“Replica timeout” \(answer-within\), “Quorum timeout” \(deadline\)/);
+  const hint = await answer(page).getByText(/longer than replica-timeout=25ms and deadline=60ms/).textContent();
+  const [, replica, quorum] = hint.match(/Try replica-timeout=(\w+) deadline=(\w+)\./);
+  assert.match(hint, /“Quorum timeout” \(deadline\), “Replica timeout” \(replica-timeout\)/);
   await tool(page, "Settings");
   await page.getByRole("textbox", { name: "Replica timeout" }).fill(replica);
   await page.getByRole("button", { name: "Set Replica timeout" }).click();
@@ -27,7 +27,7 @@ journey("a failed get has the hint when the network has just become slow", async
   await seek(page, 4_000_000);
   await ask(page, "Get", { key: "k1" });
   await answer(page).getByText(/longer than client-timeout=250ms/).waitFor();
-  await answer(page).getByText(/longer than answer-within=25ms/).waitFor();
+  await answer(page).getByText(/longer than replica-timeout=25ms/).waitFor();
 });
 
 journey("a put that fails because nodes are down does not blame the timeouts", async ({ page }) => {

@@ -81,7 +81,7 @@ fn an_error_names_line_column_and_what_was_expected() {
         line 3, column 26: expected a closing quote, found the end of the line
         line 3, column 24: expected a JSON escape, such as \n or \u00e9, found \
         line 3, column 21: expected via NODE, r=2, mode=strict or not-found=waits, found w=2
-        line 3, column 7: frobnicate is not recognized, did you mean `duplicate`, `replicas` or `rot`?
+        line 3, column 7: expected one of: a client's put, get or delete (c1 put cart "milk"), crash, restart, partition, heal, set, drop, delay, duplicate, deliver, wipe, corrupt, misplace, tear, join, decommission, remove, replace, repair, strategy, replicas, gossip, hold, link, workload, pause, resume, slow, clock, fill, free, snapshot, restore, reuse, found frobnicate
         line 3, column 6: hint-lost is not recognized, did you mean `hint-sent`, `hint-stored` or `hint-updated`?
         line 3, column 4: expected a simulation time, such as 2s or 2.0004s+3, found 1.0000001s
         line 3, column 4: expected at most 3600s, found 2h
@@ -158,7 +158,7 @@ fn a_setup_that_cannot_be_is_refused() {
         line 2, column 7: expected nodes to be a number from 1 to 64, found nodes=0
         line 2, column 15: expected nodes only once, found nodes=6
         line 2, column 7: expected nodes to be a number from 1 to 64, found nodes=five
-        line 2, column 7: colour is not recognized, did you mean `not-found`, `loss` or `copies`?
+        line 2, column 7: expected NAME=VALUE, where NAME is one of: nodes, n, r, w, mode, not-found, coordinator, driven, ring-poll-every, seed, names, scale, positions, key-positions, strategy, tokens, partitions, weights, zones, client-zones, latency, zone-latency, latencies, loss, duplicates, zone-delay, disk-write, disk-read, client-timeout, retries, replica-timeout, deadline, read-repair, detector, probe-every, hint-scan-every, anti-entropy, engine, flush-every, buffer-write, versions, clock-pairs, tombstone-life, foreground-target, health-window, background-slices, hinted-handoff, max-hint-window, gc-grace, gossip-every, transfer-retry, seeds, found colour
         line 2, column 7: expected partitions to be a power of two from 2 to 1024, found partitions=100
         line 2, column 7: expected exchange-every to be off or a duration from 100ms to 3650d, such as 5s, found exchange-every=10ms
         line 2, column 16: expected partitions to be at least nodes=60, found partitions=32

@@ -11,6 +11,7 @@ use std::path::{Path, PathBuf};
 use dynamo_lab::result::none_played;
 use dynamo_lab::{Axis, CellResult, Experiment, measure, result};
 use dynamo_sim::Seed;
+use dynamo_sim::script::unused_settings;
 use rayon::prelude::*;
 
 use crate::panics::with_seed;
@@ -95,8 +96,21 @@ pub fn sweep(source: &Source, arguments: &Arguments) -> Outcome<Verdict> {
     for why in &experiment.left_out {
         eprintln!("skipped: {why}");
     }
+    warn_about_unused_settings(&experiment);
     let results = play(&experiment, &part(&arguments.seeds, arguments.shard))?;
     outputs.write(&results)
+}
+
+/// Warns about the settings that have no effect in any cell.
+fn warn_about_unused_settings(experiment: &Experiment) {
+    let Some(first) = experiment.cells.first() else { return };
+    let varied: Vec<&str> = first.values.iter().map(|it| it.0.as_str()).collect();
+    let mut warnings = unused_settings(&first.script, &varied);
+    for cell in &experiment.cells {
+        let own = unused_settings(&cell.script, &varied);
+        warnings.retain(|it| own.contains(it));
+    }
+    warnings.iter().for_each(|warning| eprintln!("warning: {warning}"));
 }
 
 /// Runs these seeds of every cell on all cores.

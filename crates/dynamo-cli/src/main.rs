@@ -18,7 +18,7 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
-use dynamo_sim::script::{MAX_TEXT_BYTES, decode};
+use dynamo_sim::script::{MAX_TEXT_BYTES, decode, setting_name, unused_settings};
 use dynamo_sim::{ParseError, Saved, Script};
 
 mod experiment;
@@ -162,9 +162,25 @@ fn read_script(input: impl Read) -> io::Result<Vec<u8>> {
     Ok(bytes)
 }
 
+/// A parsed script cannot tell `num_tokens=16` from the default, so only its text shows that the user
+/// expects an effect.
+fn warn_about_unused_defaults(text: &str, script: &Script) {
+    let text = text.to_ascii_lowercase();
+    let setup = text.lines().find(|line| line.trim_start().starts_with("setup"));
+    let fields = setup.and_then(|it| it.split('#').next()).unwrap_or_default().split('=');
+    // The name of a field is the last word before its equals sign.
+    let words = fields.rev().skip(1).filter_map(|it| it.split_whitespace().last());
+    let given: Vec<&str> = words.filter_map(setting_name).collect();
+    let known = unused_settings(script, &[]);
+    for warning in unused_settings(script, &given).iter().filter(|it| !known.contains(it)) {
+        eprintln!("warning: {warning}");
+    }
+}
+
 /// The branch of this name, or the run that was shown when the file was saved.
 fn choose(text: &str, branch: Option<&str>) -> Outcome<Saved> {
     let saved: Saved = text.parse().map_err(|error: ParseError| error.to_string())?;
+    warn_about_unused_defaults(text, &saved.script());
     let Some(name) = branch else { return Ok(saved) };
     let place = saved.tree.named(name).ok_or_else(|| {
         let names = saved.tree.branches().iter().map(|branch| branch.name.as_str());

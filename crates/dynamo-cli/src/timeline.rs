@@ -6,6 +6,7 @@ use dynamo_core::Duration;
 use dynamo_lab::csv;
 use dynamo_lab::health::{Timeline, chart, describe, interval_for};
 use dynamo_sim::Run;
+use dynamo_sim::script::unused_settings;
 use dynamo_words::health as say;
 
 use crate::{Outcome, Source, Verdict, print, write};
@@ -43,6 +44,7 @@ pub fn timeline(arguments: &Arguments) -> Outcome<Verdict> {
     let mut script = saved.script();
     // The page plays live traffic past the end of its script.
     script.until = script.horizon().max(saved.bookmark.unwrap_or_default().moment.time).into();
+    unused_settings(&script, &[]).iter().for_each(|warning| eprintln!("warning: {warning}"));
     let run = Run::new(script);
     let until = run.script().horizon().min(run.known_until());
     let timeline = Timeline::of(&run, until, interval.unwrap_or_else(|| interval_for(until)));

@@ -286,3 +286,19 @@ fn a_timeline_of_saved_traffic_reaches_as_far_as_it_was_watched() {
     let csv = dynamo(&["timeline", "-", "--csv", "-"], text).1;
     assert!(csv.lines().last().is_some_and(|row| row.starts_with("24500,25000,")), "{csv}");
 }
+
+#[test]
+fn a_setting_without_effect_gets_one_warning() {
+    let warnings = |arguments: &str, setup: &str| {
+        let script = format!("dynamo 1\nsetup {setup}\nat 0s c1 get k\nuntil 1s\n");
+        let (code, output, errors) = dynamo(&arguments.split(' ').collect::<Vec<_>>(), &script);
+        assert_eq!(code, 0, "{errors}");
+        (output + &errors).matches("has no effect without strategy=1").count()
+    };
+    for command in ["run -", "check -", "check - --json", "timeline -", "sweep - --seeds 0..1"] {
+        let counts = ["num_tokens=256", "num_tokens = 16", "num_tokens=16 strategy=1"];
+        assert_eq!(counts.map(|it| warnings(command, it)), [1, 1, 0], "{command}");
+    }
+    assert_eq!(warnings("sweep - --seeds 0..1 --vary num_tokens=1,16", "nodes=3"), 1);
+    assert_eq!(warnings("sweep - --seeds 0..1 --vary strategy=1..3", "tokens=4"), 0);
+}

@@ -16,7 +16,9 @@ use core::fmt;
 use core::str::FromStr;
 
 use dynamo_core::Change;
-use dynamo_sim::script::{FIELDS, Line, OperationKind, SETTINGS, Trigger, nearest, setting_name};
+use dynamo_sim::script::{
+    FIELDS, Line, OperationKind, SETTINGS, Trigger, nearest, setting_name, standard_term,
+};
 use dynamo_sim::settings::Settings;
 use dynamo_sim::{Command, Moment, Script, Seed, Setup};
 use dynamo_words as say;
@@ -50,7 +52,7 @@ impl FromStr for Axis {
         let name = name.trim().to_ascii_lowercase();
         let name = setting_name(&name).map_or(name, String::from);
         if !names().any(|it| it == name) {
-            return Err(match nearest(&name, names()) {
+            return Err(match nearest(&name, names().map(standard_term)) {
                 Some(meant) => say::script::did_you_mean(name, meant),
                 None => say::experiment::cannot_vary(name),
             });

@@ -40,12 +40,13 @@ mod source;
 mod suggest;
 mod syntax;
 mod token;
+mod unused;
 mod values;
 mod words;
 mod workload;
 
 #[doc(hidden)]
-pub use aliases::{aliased_command, event_name, setting_name};
+pub use aliases::{aliased_command, event_name, setting_name, standard_term};
 pub use command::{
     Command, ContextChoice, Cut, LinkCommand, MessageFault, MessageRef, OperationCommand,
     OperationKind,
@@ -64,6 +65,8 @@ pub use source::decode;
 pub(crate) use source::is_space;
 #[doc(hidden)]
 pub use suggest::closest_events;
+#[doc(hidden)]
+pub use unused::unused_settings;
 pub use values::node;
 pub(crate) use values::{moment, named_node};
 pub(crate) use words::Words;

@@ -1,5 +1,6 @@
 //! The integration tests, in one binary because each binary is linked with every dependency.
 
 mod idle;
+mod messages;
 mod models;
 mod typed;

@@ -112,10 +112,7 @@ fn what_can_mean_one_thing_only_is_read_and_printed_clean() {
 fn what_is_wrong_gets_the_nearest_right_form() {
     for (typed, said) in [
         ("at 1s crahs n3", "line 3, column 7: crahs is not recognized, did you mean `crash`?"),
-        (
-            "at 1s clok n3 1s",
-            "line 3, column 7: clok is not recognized, did you mean `clog` or `clock`?",
-        ),
+        ("at 1s clok n3 1s", "line 3, column 7: clok is not recognized, did you mean `clock`?"),
         ("at 1s put cart \"x\"", "line 3, column 7: put is not recognized, did you mean `c1 put`?"),
         (
             "at 1s c1 put cart \"x\" vai n1",
@@ -132,7 +129,7 @@ fn what_is_wrong_gets_the_nearest_right_form() {
         ),
         (
             "when hint-kpet restart n3",
-            "line 3, column 6: hint-kpet is not recognized, did you mean `hint-kept`?",
+            "line 3, column 6: hint-kpet is not recognized, did you mean `hint-stored`?",
         ),
         ("at 1s set loss=0,05", "line 3, column 17: expected a decimal point, as in 0.05, found ,"),
         ("at 1s set loss 0.1", "line 3, column 11: loss is not recognized, did you mean `loss=`?"),

@@ -14,7 +14,7 @@ fn a_timeout_below_the_round_trip_is_named_and_the_suggestion_works() {
     let with = |setup: &str| play(&format!("nodes=3 {setup}; at 0s c1 put k v; at 1s c1 get k"));
     let far = "zones=\"a: n1, b: n2, c: n3\" zone-delay=40ms";
     for (kept, short, named) in [
-        (far, "", "answer-within=25ms and deadline=60ms"),
+        (far, "", "replica-timeout=25ms and deadline=60ms"),
         ("", "deadline=3ms", "than deadline=3ms"),
         ("", "client-timeout=5ms", "client-timeout=5ms"),
     ] {

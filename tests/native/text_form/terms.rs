@@ -138,15 +138,15 @@ fn an_unknown_word_gets_the_closest_candidates() {
         line 3, column 7: isolate is not recognized, did you mean `partition`, `hold` or `link`?
         line 3, column 7: kil is not recognized, did you mean `kill`?
         line 3, column 7: decomission is not recognized, did you mean `decommission`?
-        line 3, column 11: timeout is not recognized, did you mean `replica-timeout`, `deadline` or `client-timeout`?
+        line 3, column 11: timeout is not recognized, did you mean `replica-timeout` or `client-timeout`?
         line 3, column 12: writes-ack is not recognized, did you mean `write-ack`?
-        line 3, column 6: hint-replayed is not recognized, did you mean `hint-delivered`, `hint-sent` or `hint-deleted`?
-        line 3, column 6: node-down is not recognized, did you mean `suspected`, `not-found` or `disk-full`?
+        line 3, column 6: hint-replayed is not recognized, did you mean `hint-delivered` or `hint-sent`?
+        line 3, column 6: node-down is not recognized, did you mean `suspected`?
         line 3, column 6: tombstone-deleted is not recognized, did you mean `tombstone-collected`, `tombstone-retained` or `hint-deleted`?
         line 2, column 7: consistency is not recognized, did you mean `r`, `w` or `mode`?
-        line 2, column 7: gc_grace_seconds is not recognized, did you mean `gc-grace`, `tombstone-life` or `client-zones`?
-        line 2, column 7: max_hint_window_in_ms is not recognized, did you mean `max-hint-window`, `health-window` or `hint-scan-every`?
-        line 2, column 7: hinted_handoff_enabled is not recognized, did you mean `hinted-handoff`, `hint-scan-every` or `ring-poll-every`?
+        line 2, column 7: gc_grace_seconds is not recognized, did you mean `gc-grace`?
+        line 2, column 7: max_hint_window_in_ms is not recognized, did you mean `max-hint-window`?
+        line 2, column 7: hinted_handoff_enabled is not recognized, did you mean `hinted-handoff`?
         line 2, column 7: datacenters is not recognized, did you mean `zones`, `client-zones` or `zone-delay`?
         line 2, column 7: antientropy is not recognized, did you mean `anti-entropy`?"#]].assert_eq(&errors.join("\n"));
 }

@@ -3,6 +3,7 @@
 use dynamo_scene::words::instant;
 use dynamo_sim::EventId;
 use dynamo_sim::explain::Question;
+use dynamo_sim::script::unused_settings;
 use dynamo_sim::trace::timeouts;
 use dynamo_words as say;
 use yew::prelude::*;
@@ -37,7 +38,7 @@ pub fn Checks(props: &PanelProps) -> Html {
     let warnings = use_memo((shown.run.clone(), now.as_micros() / 1_000_000), |(run, _)| {
         let run = run.get();
         match run.script().setup.zones.is_empty() {
-            true => Vec::new(),
+            true => unused_settings(run.script(), &[]),
             false => timeouts::warnings(run.script(), run.trace(), now),
         }
     });

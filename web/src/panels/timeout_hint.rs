@@ -1,7 +1,7 @@
 //! Explains a failed request whose timeouts are shorter than its round trips.
 
 use dynamo_sim::EventId;
-use dynamo_sim::script::SettingSpec;
+use dynamo_sim::script::{SettingSpec, setting_name, standard_term};
 use dynamo_sim::trace::timeouts;
 use dynamo_words as say;
 use itertools::Itertools;
@@ -28,8 +28,11 @@ pub fn TimeoutHint(TimeoutHintProps { shown, started }: &TimeoutHintProps) -> Ht
     });
     let hint = |warning: &String| {
         let names = warning.split(' ').filter_map(|word| Some(word.split_once('=')?.0));
-        let specs = names.in_order(|it| *it).dedup().filter_map(SettingSpec::find);
-        let labels = specs.map(|spec| say::mismatch::labelled(spec.label(), spec.name)).join(", ");
+        let specs =
+            names.in_order(|it| *it).dedup().filter_map(|it| SettingSpec::find(setting_name(it)?));
+        let labels = specs
+            .map(|spec| say::mismatch::labelled(spec.label(), standard_term(spec.name)))
+            .join(", ");
         html! { <p class="hint">{ warning }{ " " }{ say::mismatch::in_settings(labels) }</p> }
     };
     warnings.iter().map(hint).collect()

@@ -342,7 +342,7 @@ mod tests {
                 "branch a at 2s of b\nat 2s heal\n",
                 "line 6, column 1: expected the name of a branch",
             ),
-            ("branch a at 2s\nat 2s fly\n", "line 7, column 7: fly is not recognized"),
+            ("branch a at 2s\nat 2s fly\n", "line 7, column 7: expected one of"),
             ("branch a at 2s\nat 2s c1.1 get a\n", "line 7, column 1: expected a request number"),
             ("branch at\n", "line 6, column 10: expected at"),
             (

@@ -62,6 +62,21 @@ pub(super) const EVENTS: Aliases = &[
     ("ring-received", "learns-ring"),
 ];
 
+/// Keywords that are standard terms although they have an alias.
+const STANDARD: [&str; 7] = ["crash", "restart", "join", "remove", "replicas", "n", "tokens"];
+
+/// The term that messages use for a keyword: `partition` for `cut`.
+pub(super) fn standard(keyword: &'static str, aliases: Aliases) -> &'static str {
+    let alias = aliases.iter().find(|it| it.1 == keyword && !STANDARD.contains(&keyword));
+    alias.map_or(keyword, |it| it.0)
+}
+
+/// The standard term for a setting, command or event: `replica-timeout` for `answer-within`.
+#[doc(hidden)]
+pub fn standard_term(keyword: &'static str) -> &'static str {
+    [SETTINGS, COMMANDS, EVENTS].into_iter().fold(keyword, standard)
+}
+
 /// Whether a word is this name. Configuration files write `_` for `-`.
 fn is(word: &str, name: &str) -> bool {
     word.bytes().map(|byte| if byte == b'_' { b'-' } else { byte }).eq(name.bytes())
@@ -80,7 +95,7 @@ pub(super) fn keyword(
 /// The released name of a setting: `n` for `rf`.
 #[doc(hidden)]
 pub fn setting_name(word: &str) -> Option<&'static str> {
-    keyword(word, &super::setting::names(), SETTINGS)
+    keyword(word, &super::setting::names(false), SETTINGS)
 }
 
 /// The released name of a protocol event: `hint-kept` for `hint-stored`.

@@ -6,6 +6,7 @@ use alloc::vec::Vec;
 use dynamo_core::Change;
 use dynamo_words as say;
 
+use super::aliases::standard_term;
 use super::command::{Command, MessageFault};
 use super::error::ParseError;
 use super::parse_command as parse;
@@ -332,7 +333,7 @@ fn machine(words: &mut Words, fault: MachineFault) -> Result<Command, ParseError
 
 /// The names of all commands, for error messages.
 pub(super) fn names() -> String {
-    let mut names: Vec<&str> = COMMANDS.iter().map(|spec| spec.name).collect();
+    let mut names: Vec<&str> = COMMANDS.iter().map(|spec| standard_term(spec.name)).collect();
     names.insert(0, say::script::CLIENT_COMMAND);
     names.join(", ")
 }

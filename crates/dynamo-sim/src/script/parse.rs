@@ -10,21 +10,22 @@ use dynamo_core::collections::{Map, Set};
 use dynamo_core::{ClientId, Duration, Fact, RequestId};
 use dynamo_words as say;
 
-use super::aliases::{self, event_name};
+use super::aliases::{self, event_name, standard_term};
 use super::command::{Command, OperationCommand};
 use super::command_table::{self, COMMANDS};
 use super::error::ParseError;
 use super::levels::Levels;
-use super::limits::{MAX_COMMANDS, MAX_TEXT_BYTES};
+use super::limits::{MAX_CLIENTS, MAX_COMMANDS, MAX_TEXT_BYTES};
 use super::names::NODE_FIELDS;
 use super::parse_command::{OPERATIONS, operation};
 use super::setting_spec::{FIELDS, Field};
+use super::setting_table::read_n;
 use super::setup::Setup;
 use super::source::{self, is_space};
 use super::token::Token;
 use super::values::{client, named_node, node, request};
 use super::words::Words;
-use super::{Expectation, Line, Pattern, Script, Trigger};
+use super::{Expectation, Line, Pattern, Script, Trigger, setting};
 
 fn command(words: &mut Words) -> Result<Command, ParseError> {
     let expected = say::script::one_of(command_table::names());
@@ -37,14 +38,26 @@ fn command(words: &mut Words) -> Result<Command, ParseError> {
     }
     let names = COMMANDS.each_ref().map(|spec| spec.name);
     let name = aliases::keyword(&token.text, &names, aliases::COMMANDS);
-    match COMMANDS.iter().find(|spec| Some(spec.name) == name) {
-        Some(spec) => (spec.parse)(words),
-        None if OPERATIONS.contains(&&*token.text) => {
-            let meant = Some(format!("`c1 {}`", token.text));
-            Err(ParseError { meant, ..words.error(&token, expected) })
-        }
-        None => Err(words.unknown_keyword(&token, &names, aliases::COMMANDS, expected)),
+    if let Some(spec) = COMMANDS.iter().find(|spec| Some(spec.name) == name) {
+        return (spec.parse)(words);
     }
+    let next = words.peek().unwrap_or_default().to_string();
+    let live = aliases::keyword(token.name(), &setting::names(true), aliases::SETTINGS);
+    let meant = if OPERATIONS.contains(&&*token.text) {
+        format!("`c1 {}`", token.text)
+    } else if OPERATIONS.contains(&&*next) {
+        let is_request = token.text.split_once('.').is_some_and(|it| client(it.0).is_some());
+        let expected =
+            if is_request { say::terms::REQUEST.into() } else { say::terms::client(MAX_CLIENTS) };
+        return Err(words.error(&token, expected));
+    } else if let Some(setting) = live.filter(|_| token.is_field()) {
+        format!("`set {}={}`", standard_term(setting), token.value())
+    } else if named_node(&token.text, &words.names).is_some() {
+        return Err(words.error(&token, say::terms::command_first(&token.written)));
+    } else {
+        return Err(words.unknown_keyword(&token, &names, aliases::COMMANDS, expected));
+    };
+    Err(ParseError { meant: Some(meant), ..words.error(&token, expected) })
 }
 
 fn pattern(words: &mut Words) -> Result<Pattern, ParseError> {
@@ -84,7 +97,8 @@ fn read_setup(words: &mut Words) -> Result<Setup, ParseError> {
         let name = token.text.split_once('=').map_or("", |(name, _)| name);
         let keyword = aliases::keyword(name, &names, aliases::SETTINGS);
         let Some(field) = FIELDS.iter().find(|field| Some(field.name) == keyword) else {
-            let expected = say::script::fact_field(names.join(", "));
+            let terms: Vec<&str> = names.iter().map(|it| standard_term(it)).collect();
+            let expected = say::script::fact_field(terms.join(", "));
             return Err(match aliases::setting_name(name) {
                 Some(_) => words.error(&token, say::terms::only_in_set(&token.written)),
                 None => words.unknown_keyword(&token, &names, aliases::SETTINGS, expected),
@@ -107,6 +121,11 @@ fn read_setup(words: &mut Words) -> Result<Setup, ParseError> {
         };
         (field.read)(&mut setup, &value)
             .map_err(|expected| words.error(token, say::script::to_be(token.name(), expected)))?;
+        // A small cluster lowers the default N, as a small N lowers R and W.
+        let has_n = || given.iter().any(|(_, field)| field.name == "n");
+        if field.name == "nodes" && setup.nodes < setup.quorum.n().into() && !has_n() {
+            read_n(&mut setup, &value).map_err(|expected| words.error(token, expected))?;
+        }
     }
     // The list may include nodes that join later, so it does not tell the size of the cluster.
     if !setup.layout.tokens.is_empty() && given.iter().all(|(_, field)| field.name != "nodes") {
@@ -116,7 +135,12 @@ fn read_setup(words: &mut Words) -> Result<Setup, ParseError> {
         let blamed = given.iter().find(|(_, field)| field.name == name);
         return Err(match blamed {
             Some((token, _)) => words.error(token, say::script::to_be(token.name(), expected)),
-            None => words.error_at(words.end, "", say::script::to_be(name, expected)),
+            None => {
+                let field = FIELDS.iter().find(|field| field.name == name);
+                let default = field.map(|it| say::terms::default(name, (it.show)(&setup)));
+                let expected = say::script::to_be(name, expected);
+                words.error_at(words.end, &default.unwrap_or_default(), expected)
+            }
         });
     }
     Ok(setup)

@@ -101,7 +101,7 @@ pub(super) fn link(words: &mut Words) -> Result<Command, ParseError> {
             }
             _ => Err(say::script::LINK_RULE.to_string()),
         };
-        let names = ["latency", "loss", "copies"];
+        let names = ["latency", "loss", "duplicates"];
         read.map_err(|expected| words.unknown(&token, names, expected))?;
     }
     Ok(Command::Link(link))

@@ -3,7 +3,7 @@
 //! N and the ring change by commands of their own, because they move data. The storage engine and
 //! the kind of versions hold for a whole run.
 
-use alloc::string::{String, ToString};
+use alloc::string::String;
 use alloc::vec::Vec;
 use core::fmt;
 
@@ -11,7 +11,7 @@ use dynamo_core::{Duration, Knob, NotFound, Strictness};
 use dynamo_words as say;
 use serde::{Deserialize, Serialize};
 
-use super::aliases::setting_name;
+use super::aliases::{setting_name, standard_term};
 use super::levels::{self, Levels};
 use super::setting_spec::SettingSpec;
 use super::setting_table::SETTINGS;
@@ -94,25 +94,31 @@ const fn write_examples(bytes: &mut [u8]) -> usize {
     length
 }
 
-/// Names to suggest for a misspelled one. Those of the setup that cannot change are among them:
-/// their errors say why.
-pub(super) fn names() -> Vec<&'static str> {
-    SETTINGS.iter().map(|spec| spec.name).collect()
+/// The names of all settings, or of those that `set` accepts.
+pub(super) fn names(only_live: bool) -> Vec<&'static str> {
+    SETTINGS.iter().filter(|spec| spec.is_live() || !only_live).map(|spec| spec.name).collect()
 }
 
-/// Reads NAME=VALUE.
-pub(super) fn read(text: &str, levels: Option<Levels>) -> Result<Setting, String> {
-    let (name, value) = text.split_once('=').ok_or(EXPECTED)?;
-    let name = setting_name(name).unwrap_or(name);
-    match (SettingSpec::find(name).map(|spec| spec.live), name) {
-        (_, "r") => levels::read(value, levels).map(Setting::R),
-        (_, "w") => levels::read(value, levels).map(Setting::W),
-        (None, _) => Err(EXPECTED.to_string()),
-        (Some(Some(live)), _) => (live.read)(value),
-        (_, "n") => Err(say::script::not_n(EXPECTED)),
-        (_, "strategy" | "tokens" | "partitions") => Err(say::script::not_ring(EXPECTED)),
-        _ => Err(say::script::not_changing(name, EXPECTED)),
-    }
+/// [`EXPECTED`] in standard terms.
+pub(super) fn expected() -> String {
+    let live = SETTINGS.iter().filter(|spec| spec.is_live());
+    let examples: Vec<_> = live.map(|it| [standard_term(it.name), it.example].join("=")).collect();
+    examples.join(", ")
+}
+
+/// Reads NAME=VALUE. The error is none if the name is unknown or the value is missing.
+pub(super) fn read(text: &str, levels: Option<Levels>) -> Result<Setting, Option<String>> {
+    let (name, value) = text.split_once('=').map_or((text, None), |it| (it.0, Some(it.1)));
+    let spec = setting_name(name).and_then(SettingSpec::find).ok_or(None)?;
+    let read = match (spec.live, spec.name) {
+        (_, "r") => levels::read(value.ok_or(None)?, levels).map(Setting::R),
+        (_, "w") => levels::read(value.ok_or(None)?, levels).map(Setting::W),
+        (Some(live), _) => (live.read)(value.ok_or(None)?),
+        (_, "n") => Err(say::script::not_n(expected())),
+        (_, "strategy" | "tokens" | "partitions") => Err(say::script::not_ring(expected())),
+        _ => Err(say::script::not_changing(name, expected())),
+    };
+    read.map_err(Some)
 }
 
 impl fmt::Display for Setting {

@@ -294,7 +294,7 @@ fn ring_error(setup: &Setup) -> Option<BadRing> {
 }
 
 /// A smaller N also lowers R and W.
-fn read_n(setup: &mut Setup, text: &str) -> Result<(), String> {
+pub(super) fn read_n(setup: &mut Setup, text: &str) -> Result<(), String> {
     let (n, (_, r, w)) = (number(text, 1, 64)?, setup.quorum.into());
     set_quorum(setup, n, u8::min(r, n), u8::min(w, n))
 }
@@ -315,7 +315,8 @@ fn level(setup: &Setup, text: &str) -> Result<u8, String> {
     let n = setup.quorum.n();
     match levels::read(text, Some(Levels::of(setup))) {
         Ok(needed) if needed <= n => Ok(needed),
-        Err(expected) if expected == say::terms::LOCAL_LEVEL => Err(expected),
+        // A level of Cassandra has an error of its own.
+        Err(expected) if !expected.starts_with(say::script::NUMBER_OF_NODES) => Err(expected),
         _ => Err(say::terms::or_level(say::script::number_to_n(n))),
     }
 }

@@ -40,34 +40,42 @@ const RELATED: &[(&str, &str)] = &[
     ("stream streaming", "ranges-transferred ranges-offered transfer-retry"),
 ];
 
-/// The keyword that a word misspells by one letter, or else the three closest keywords or aliases.
+/// The keyword that a word misspells by one letter, or else up to three that resemble it, each as
+/// its standard term.
 pub(super) fn closest(word: &str, keywords: &[&'static str], aliases: Aliases) -> Option<String> {
     if word.is_empty() || aliases::keyword(word, keywords, aliases).is_some() {
         return None;
     }
     let word = word.replace('_', "-");
     let word = &word[..word.floor_char_boundary(LONGEST_NAME)];
-    // Aliases come first, so that a tie goes to the standard term.
     let released = keywords.iter().map(|keyword| (*keyword, *keyword));
-    let names = aliases.iter().copied().chain(released);
-    let mut left: Vec<_> = names.map(|(name, it)| (remoteness(word, name), name, it)).collect();
-    let is_typo = |remoteness: usize| remoteness == TYPO;
-    if left.iter().any(|it| is_typo(it.0)) && left.iter().all(|it| it.0 >= TYPO) {
-        left.retain(|it| is_typo(it.0));
+    let mut left = Vec::new();
+    for (name, keyword) in aliases.iter().copied().chain(released) {
+        let term = if name == keyword { aliases::standard(name, aliases) } else { name };
+        if let Some(rank) = remoteness(word, name).filter(|_| keywords.contains(&keyword)) {
+            // A resemblance to a standard term counts for more.
+            left.push((rank + usize::from(term != name), term, keyword));
+        }
+    }
+    let least = left.iter().map(|it| it.0).min()?;
+    match least {
+        ..TYPO => left.retain(|it| it.0 < TYPO),
+        _ if least <= TYPO + 1 => left.retain(|it| it.0 == least),
+        // Fewer shared parts than another name has are a coincidence.
+        _ => left.retain(|it| it.0 / PART == least / PART),
     }
     let mut found = Vec::new();
     while found.len() < CANDIDATES
-        && let Some(&(rank, name, keyword)) = left.iter().min_by_key(|it| it.0)
+        && let Some(&(_, term, keyword)) = left.iter().min_by_key(|it| it.0)
     {
-        let standard = aliases::EVENTS.iter().find(|it| it.1 == name && !is_typo(rank));
-        found.push(format!("`{}`", standard.map_or(name, |it| it.0)));
+        found.push(format!("`{term}`"));
         left.retain(|it| it.2 != keyword);
     }
     let last = found.pop()?;
     Some(if found.is_empty() { last } else { found.join(", ") + say::script::OR + &last })
 }
 
-/// The three closest names of events, among these.
+/// The closest names of events, among these.
 #[doc(hidden)]
 pub fn closest_events(word: &str, names: &[&'static str]) -> Option<String> {
     closest(word, names, aliases::EVENTS)
@@ -75,23 +83,27 @@ pub fn closest_events(word: &str, names: &[&'static str]) -> Option<String> {
 
 /// The remoteness of a name that differs by one letter. Only synonyms are closer.
 const TYPO: usize = 10;
+/// What a shared part, such as `hint` in `hint-lost`, takes off the remoteness. Spelling adds less.
+const PART: usize = 200;
 
 /// Ranks a name: synonyms, typos, then by the parts that it shares with the word and by spelling.
-fn remoteness(word: &str, name: &str) -> usize {
+/// None if it has no resemblance.
+fn remoteness(word: &str, name: &str) -> Option<usize> {
     let distance = |a: &str, b: &str| edit_distance(a.as_bytes(), b.as_bytes());
     if let Some(rank) = related(word, name) {
-        return rank;
+        return Some(rank);
     }
     let letters = distance(word, name);
     if letters == 1 && word.len() > 2 {
-        return TYPO;
+        return Some(TYPO);
     }
     let is_shared = |part: &&str| {
         let is_like = |other| distance(part, other) <= usize::from(part.len() > 3);
         name.split('-').any(is_like) || related(part, name).is_some()
     };
     let shared = word.split('-').filter(is_shared).count().min(9);
-    1_000 - 50 * shared + 100 * letters / word.len().max(name.len())
+    let percent = 100 * letters / word.len().max(name.len());
+    (shared > 0 || percent <= 34).then_some((10 - shared) * PART + percent)
 }
 
 fn related(word: &str, name: &str) -> Option<usize> {

@@ -12,7 +12,7 @@ use super::aliases::{self, Aliases};
 use super::command::MessageRef;
 use super::error::{ParseError, nearest};
 use super::levels::Levels;
-use super::limits::MAX_TIME;
+use super::limits::{MAX_CLIENTS, MAX_TIME};
 use super::setting::{self, Setting};
 use super::setup::Setup;
 use super::suggest::closest;
@@ -144,7 +144,8 @@ impl Words {
         let error = self.error_at(token.column, name, expected);
         match aliases::keyword(name, keywords, aliases) {
             // Only a field can be a right name in the wrong form.
-            Some(_) if !token.text.contains('=') => {
+            Some(keyword) if !token.text.contains('=') => {
+                let name = aliases::standard(keyword, aliases);
                 ParseError { meant: Some(format!("`{name}=`")), ..error }
             }
             None if !name.is_empty() => {
@@ -264,7 +265,11 @@ impl Words {
     }
 
     pub(super) fn endpoint(&mut self) -> Result<Endpoint, ParseError> {
-        self.read_named(say::script::ENDPOINT, endpoint)
+        let number = self.peek().and_then(|it| it.strip_prefix('c')).and_then(count);
+        match number {
+            Some(_) => self.read_named(&say::terms::client(MAX_CLIENTS), endpoint),
+            None => self.read_named(say::script::ENDPOINT, endpoint),
+        }
     }
 
     pub(super) fn request(&mut self) -> Result<RequestId, ParseError> {
@@ -350,13 +355,12 @@ impl Words {
     }
 
     pub(super) fn setting(&mut self) -> Result<Setting, ParseError> {
-        let token = self.next().ok_or_else(|| self.error_at(self.end, "", setting::EXPECTED))?;
-        setting::read(&token.text, self.levels).map_err(|expected| {
-            match expected == setting::EXPECTED {
-                true => {
-                    self.unknown_keyword(&token, &setting::names(), aliases::SETTINGS, expected)
-                }
-                false => self.error(&token, expected),
+        let token = self.next().ok_or_else(|| self.error_at(self.end, "", setting::expected()))?;
+        setting::read(&token.text, self.levels).map_err(|expected| match expected {
+            Some(expected) => self.error(&token, expected),
+            None => {
+                let names = setting::names(true);
+                self.unknown_keyword(&token, &names, aliases::SETTINGS, setting::expected())
             }
         })
     }

@@ -9,7 +9,7 @@ use dynamo_core::{Duration, Endpoint, MessageKind, RequestId, Subject};
 use dynamo_words::mismatch as say;
 
 use super::{EventId, Record, Trace, TraceEvent, local_quorums};
-use crate::script::Script;
+use crate::script::{Script, unused_settings};
 use crate::settings::Settings;
 use crate::time::{Moment, Time};
 
@@ -41,7 +41,7 @@ impl Trips {
 }
 
 /// One sentence, with better values, for each timeout that most round trips up to a time exceeded,
-/// and for each local quorum that did not fit its zone.
+/// for each local quorum that did not fit its zone, and for each setting without effect.
 pub fn warnings(script: &Script, trace: &Trace, until: Time) -> Vec<String> {
     let trips = measure(Settings::of(&script.setup), trace, 0, until, None);
     trips.all_warnings(script, trace, until)
@@ -130,7 +130,8 @@ impl RoundTrips {
 
     /// The same as [`warnings`], once it has seen the trace up to this time.
     pub fn all_warnings(self, script: &Script, trace: &Trace, until: Time) -> Vec<String> {
-        let mut all = self.warnings();
+        let mut all = unused_settings(script, &[]);
+        all.append(&mut self.warnings());
         all.append(&mut local_quorums::warnings(&script.setup, trace, until));
         all
     }
@@ -140,7 +141,7 @@ impl RoundTrips {
         let (ms, deadline) = (Duration::millis, settings.config.deadline);
         let of_replicas = replicas.typical().map(|trip| {
             let (first, second) =
-                (format!("answer-within={}", replicas.timeout), format!("deadline={deadline}"));
+                (format!("replica-timeout={}", replicas.timeout), format!("deadline={deadline}"));
             let short = match deadline {
                 _ if deadline == replicas.timeout => second,
                 _ if deadline < ms(trip) => say::both(first, second),

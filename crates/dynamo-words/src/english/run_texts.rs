@@ -136,7 +136,7 @@ texts! {
     at_least_nodes(nodes) = "at least nodes={nodes}";
     at_least_weights(weights) = "at least {weights}, the sum of the weights";
     ANOTHER_KEY = "another key";
-    LINK_RULE = "latency=constant-5ms, loss=0.05 or copies=0.05";
+    LINK_RULE = "latency=constant-5ms, loss=0.05 or duplicates=0.05";
     weight(most) = "a weight from 1 to {most}";
     JOIN = "weight=2, zone=east or via NODE";
     N = "N, a number from 1 to 64";
@@ -205,6 +205,11 @@ texts! {
     EVENT = "a protocol event, such as hint-stored or suspected";
     or_level(number) = "{number}, or one, quorum or all";
     LOCAL_LEVEL = "one, quorum or all (mode=local-quorum counts them within a zone)";
+    unmodelled_level(level) = "a number, one, quorum or all ({level} is not modelled)";
+    client(most) = "a client (clients are called c1, c2 and so on, up to c{most})";
+    REQUEST = "a request number of at least 1, as in c1.1";
+    command_first(node) = "the command before its node, as in `crash {node}`";
+    default(name, value) = "the default {name}={value}";
     only_in_set(setting) = "a field of the setup (write this one as `at 0s set {setting}`)";
     new_name(node) =
         "a new name for the replacement (to rebuild {node} under its own name, use `wipe {node}`, \

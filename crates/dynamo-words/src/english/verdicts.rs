@@ -238,7 +238,7 @@ texts! {
     LOCAL_WITHOUT_ZONES = "another mode: local-quorum needs zones, such as zones=\"east: n1-n3, west: n4-n6\"";
     local_too_few(zone, replicas, needed) = "another mode, or N to be larger: local-quorum needs {needed} replicas in each zone, but some keys have {replicas} in {zone}";
     unknown_zone(zone) = "zones that have nodes: zones= does not name {zone}";
-    replica_timeout(short, trip, answer_within, deadline) = "Most round trips to replicas take longer than {short} (about {trip}), so nodes that are up time out. Try answer-within={answer_within} deadline={deadline}.";
+    replica_timeout(short, trip, answer_within, deadline) = "Most round trips to replicas take longer than {short} (about {trip}), so nodes that are up time out. Try replica-timeout={answer_within} deadline={deadline}.";
     client_timeout(short, trip, better) = "Most requests take longer than client-timeout={short} (about {trip}). Try client-timeout={better}.";
     labelled(label, name) = "“{label}” ({name})";
     in_settings(labels) = "See Tools › Settings: {labels}.";
