@@ -53,7 +53,7 @@ if (executable()) {
   const drawn = await draw();
   insert("</body>", () => `${drawn}</body>`);
 } else {
-  console.log("Without Chromium the page and its frames have no picture until their program is there.");
+  console.log("Chromium was not found, so the page and its embeds have no static preview while the Wasm module loads.");
 }
 // Pages of others download this one: it goes without comments and indentation.
 const embed = join(DIST, "embed.js");

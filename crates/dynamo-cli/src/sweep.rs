@@ -14,6 +14,7 @@ use std::sync::{Mutex, PoisonError};
 use clap::ArgMatches;
 use clap::parser::ValueSource;
 use dynamo_lab::{Coverage, failure, judge_until_violation};
+use dynamo_sim::script::standard_term;
 use dynamo_sim::{Script, swarm};
 use rayon::prelude::*;
 
@@ -129,6 +130,7 @@ pub fn sweep(arguments: &Arguments) -> Outcome<Verdict> {
     if arguments.calm || arguments.count < WHOLE_SWEEP || missed.is_empty() {
         return Ok(Verdict::Holds);
     }
+    let missed: Vec<&str> = missed.into_iter().map(standard_term).collect();
     eprintln!("not covered by {} seeds: {}", arguments.count, missed.join(", "));
     Ok(Verdict::Violated)
 }
@@ -208,7 +210,7 @@ fn play(
     let (played, resume) = shared.into_inner().unwrap_or_else(PoisonError::into_inner);
     save(resume.next)?;
     print(&format!(
-        "{done} seeds in {seconds:.1} s: {:.0} runs/s, {:.0} records/s on {} threads\n",
+        "{done} seeds in {seconds:.1} s: {:.0} runs/s, {:.0} events/s on {} threads\n",
         done as f64 / seconds,
         played.records as f64 / seconds,
         rayon::current_num_threads()
@@ -218,8 +220,11 @@ fn play(
 
 /// The coverage counts in three columns.
 fn table(coverage: &Coverage) -> String {
-    let cells: Vec<String> =
-        coverage.counts().iter().map(|(name, count)| format!("{name:<28}{count:>9}")).collect();
+    let cells: Vec<String> = coverage
+        .counts()
+        .iter()
+        .map(|(name, count)| format!("{:<28}{count:>9}", standard_term(name)))
+        .collect();
     cells.chunks(3).map(|row| format!("{}\n", row.join("   "))).collect()
 }
 

@@ -21,28 +21,28 @@ const OTHERS: [&str; 25] = [
     "put",
     "get",
     "delete",
-    "lost by chance",
-    "lost by command",
-    "lost at a cut",
-    "lost at a node that is down",
-    "lost with a turned bit",
-    "lost on a full link",
-    "buffer lost",
-    "append finished by a crash",
+    "message lost at random",
+    "message dropped by command",
+    "message lost in a partition",
+    "message to a crashed node",
+    "message corrupted",
+    "message lost on a full link",
+    "write buffer lost",
+    "append complete at a crash",
     "append torn by a crash",
     "disk wiped",
-    "sector rotten",
+    "sector corrupted",
     "disk restored",
-    "write outdated",
-    "hint lost with its keeper",
+    "disk write lost",
+    "hint lost with its fallback",
     "crash between store and ack",
     "two joins at once",
     "siblings returned",
-    "nothing found",
+    "key not found",
     "read failed",
     "write failed",
-    "write unknown",
-    "retried",
+    "write outcome unknown",
+    "request retried",
 ];
 
 /// Everything that must come up, in the order in which it is shown.
@@ -76,25 +76,25 @@ impl Coverage {
                 }
             }
             TraceEvent::MessageLost { why, .. } => self.count(match why {
-                Loss::Dropped => "lost by chance",
-                Loss::Taken => "lost by command",
-                Loss::Cut => "lost at a cut",
-                Loss::ReceiverDown => "lost at a node that is down",
-                Loss::Corrupt => "lost with a turned bit",
-                Loss::Overflow => "lost on a full link",
+                Loss::Dropped => "message lost at random",
+                Loss::Taken => "message dropped by command",
+                Loss::Cut => "message lost in a partition",
+                Loss::ReceiverDown => "message to a crashed node",
+                Loss::Corrupt => "message corrupted",
+                Loss::Overflow => "message lost on a full link",
             }),
             TraceEvent::DiskChanged { fault, slots, .. } => {
                 self.count(match fault {
-                    DiskFault::BufferLost => "buffer lost",
-                    DiskFault::Finished => "append finished by a crash",
+                    DiskFault::BufferLost => "write buffer lost",
+                    DiskFault::Finished => "append complete at a crash",
                     DiskFault::Wiped => "disk wiped",
-                    DiskFault::Rotten => "sector rotten",
+                    DiskFault::Rotten => "sector corrupted",
                     DiskFault::Restored => "disk restored",
-                    DiskFault::Outdated => "write outdated",
+                    DiskFault::Outdated => "disk write lost",
                 });
                 let is_hint = |store: Store| matches!(store, Store::Hints(_));
                 if *fault == DiskFault::Wiped && slots.iter().any(|(slot, _)| is_hint(slot.store)) {
-                    self.count("hint lost with its keeper");
+                    self.count("hint lost with its fallback");
                 }
             }
             TraceEvent::DiskRecovered { found, .. } if found.torn_bytes > 0 => {
@@ -117,7 +117,7 @@ impl Coverage {
                 }
                 self.unheard.retain(|_, it| it != node);
             }
-            TraceEvent::OperationRetried { .. } => self.count("retried"),
+            TraceEvent::OperationRetried { .. } => self.count("request retried"),
             TraceEvent::OperationEnded { ended, .. } => self.ended(ended),
             _ => {}
         }
@@ -169,9 +169,9 @@ impl Coverage {
 
     fn ended(&mut self, ended: &Ended) {
         match ended {
-            Ended::Found { siblings } if siblings.is_empty() => self.count("nothing found"),
+            Ended::Found { siblings } if siblings.is_empty() => self.count("key not found"),
             Ended::Found { siblings } if siblings.len() > 1 => self.count("siblings returned"),
-            Ended::Unknown(_) => self.count("write unknown"),
+            Ended::Unknown(_) => self.count("write outcome unknown"),
             Ended::Failed(Refusal::TooFewAnswers { .. } | Refusal::NoAnswer) => {
                 self.count("read failed");
             }

@@ -43,7 +43,7 @@ pub fn small_with<A: Actor + Clone + 'static>(
     most_tries: u32,
 ) -> Failure {
     let small = shrink(script, most_tries, |script| violates_with::<A>(script, check));
-    let about = format!("# Breaks {check}; made smaller from {from}.");
+    let about = format!("# Violates {check}; minimized from {from}.");
     Failure { check, small: label(small, check, about) }
 }
 
@@ -52,9 +52,9 @@ impl Failure {
     pub fn explain(&self, from: &str, play: &str, whole: &str) -> String {
         let Failure { check, small } = self;
         format!(
-            "{from} breaks {check}. The small run:\n\n{small}\n\
-             play it:       {play}\n\
-             the whole one: {whole}"
+            "{from} violates {check}. The minimized script:\n\n{small}\n\
+             run it:           {play}\n\
+             run the original: {whole}"
         )
     }
 }

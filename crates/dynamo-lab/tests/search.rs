@@ -50,7 +50,7 @@ fn what_is_found_is_what_the_checks_find_there() {
     };
     assert!(finds(&verdict(Goal::StaleRead), "register", "counted"), "not one copy");
     assert!(finds(&verdict(Goal::LostWrite), "durability", "excused"), "disks were taken");
-    assert!(reaches(&verdict(Goal::LostHint), "hint lost with its keeper"));
+    assert!(reaches(&verdict(Goal::LostHint), "hint lost with its fallback"));
     assert!(reaches(&verdict(Goal::ThreeSiblings), "siblings returned"));
     let risen = verdict(Goal::ResurrectedValue);
     assert!(reaches(&risen, "delete"));

@@ -64,7 +64,10 @@ pub fn run(args: &[String]) -> Outcome {
     let (options, names) = page::Options::parse(args)?;
     let known: Vec<_> = BENCHES.iter().map(|bench| bench.name).chain(["page", "lab"]).collect();
     if let Some(unknown) = names.iter().find(|name| !known.contains(name)) {
-        return Err(format!("There is no bench `{unknown}`; there are: {}.", known.join(" ")));
+        return Err(format!(
+            "Unknown benchmark `{unknown}`. Available benchmarks: {}.",
+            known.join(" ")
+        ));
     }
     let is_chosen = |name| names.is_empty() || names.contains(&name);
     let (rounds, has_others) = options.rounds();

@@ -25,7 +25,8 @@ fn require_node() -> Outcome {
 
 /// Installs Chromium from Debian's packages, or says what a person has to install.
 pub fn install() -> Outcome {
-    let wanted = "The browser tests need Chromium or Chrome: install one, or name it in CHROME.";
+    let wanted =
+        "The browser tests need Chromium or Chrome: install one, or set CHROME to its path.";
     // Without a font of its own a bare machine would show boxes for letters.
     apt_install(&["chromium-headless-shell", "fonts-dejavu-core"], wanted)
 }
@@ -78,7 +79,7 @@ pub fn install_packages() -> Outcome {
     capture(command("npm").args(["ci", "--ignore-scripts", "--loglevel=error"]))?.ok()?;
     fs::copy(dir.join("package-lock.json"), dir.join(STAMP))
         .map(drop)
-        .map_err(|error| format!("Cannot note what npm installed: {error}."))
+        .map_err(|error| format!("Cannot record the installed npm packages: {error}."))
 }
 
 /// Node running one script of `tests/browser`.

@@ -17,7 +17,7 @@ fn dynamo(verb: &str, args: &[String], more: &[&str]) -> Outcome {
     // A file is named as seen from where the person is.
     dynamo.current_dir(".").args(["run", "--quiet", "--package", "dynamo-cli", "--", verb]);
     let status = dynamo.args(args).args(more).status();
-    match status.map_err(|error| format!("cargo cannot be started: {error}."))?.success() {
+    match status.map_err(|error| format!("Cannot start cargo: {error}."))?.success() {
         true => Ok(()),
         false => Err(String::new()),
     }
@@ -62,7 +62,7 @@ pub fn transcripts(args: &[String]) -> Outcome {
     let writes = match args {
         [] => false,
         [flag] if flag == "--write" => true,
-        _ => return Err("transcripts takes nothing or --write".into()),
+        _ => return Err("Usage: cargo xtask transcripts [--write]".into()),
     };
     golden(&["transcripts::", "replay::"], writes)
 }
@@ -71,7 +71,9 @@ pub fn transcripts(args: &[String]) -> Outcome {
 pub fn fuzz(args: &[String]) -> Outcome {
     tools::ensure(&[Tool::CargoFuzz])?;
     if tools::locate("CXX", &["c++"]).is_none() {
-        return Err("libFuzzer is C++: install a C++ compiler, or let CXX name one.".to_owned());
+        return Err(
+            "libFuzzer needs a C++ compiler: install one, or set CXX to its path.".to_owned()
+        );
     }
     let mut fuzz = command("cargo");
     fuzz.args(["run", "--quiet", "--package", "dynamo-tests", "--bin", "fuzz", "--"]);

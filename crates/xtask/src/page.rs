@@ -36,7 +36,7 @@ pub fn serve(args: &[String]) -> Outcome {
 pub fn dist(_: &[String]) -> Outcome {
     let module = build()?;
     println!("{}", root().join("dist").display());
-    println!("Wasm module: {module} bytes uncompressed, of at most {MODULE_BUDGET}");
+    println!("Wasm module: {module} bytes uncompressed (budget: {MODULE_BUDGET})");
     println!("Download before the page responds: {} bytes with gzip", weigh()?);
     Ok(())
 }
@@ -109,14 +109,16 @@ pub fn check_release(module: u64) -> Outcome {
     }
     match module <= MODULE_BUDGET {
         true => Ok(()),
-        false => Err(format!("The Wasm module takes {module} bytes, more than {MODULE_BUDGET}.")),
+        false => {
+            Err(format!("The Wasm module is {module} bytes, over the budget of {MODULE_BUDGET}."))
+        }
     }
 }
 
 /// Node brings gzip along; compiling it would slow every verb down.
 fn weigh() -> Outcome<u64> {
     let said = capture(&mut browser::publish("size.mjs"))?.ok()?.stdout;
-    said.trim().parse().map_err(|_| format!("size.mjs said no number: {said}"))
+    said.trim().parse().map_err(|_| format!("size.mjs did not print a number: {said}"))
 }
 
 /// Panic messages name source files. Without these flags the page would carry the builder's home

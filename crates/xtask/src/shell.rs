@@ -117,5 +117,5 @@ fn name(command: &Command) -> String {
 }
 
 fn not_started(command: &Command, error: &std::io::Error) -> String {
-    format!("{} cannot be started: {error}.", name(command))
+    format!("Cannot start {}: {error}.", name(command))
 }

@@ -59,7 +59,7 @@ fn parse(mut implied: BTreeSet<&'static str>, args: &[String]) -> Outcome<Chosen
         }
         steps.iter().copied().find(|step| step.name == name).ok_or_else(|| {
             let names: Vec<_> = steps.iter().map(|step| step.name).collect();
-            format!("There is no step `{name}`; the steps: {}.", names.join(" "))
+            format!("There is no step `{name}`. Available steps: {}.", names.join(" "))
         })
     };
     let (mut effort, mut from, mut rest) = (Effort::Usual, None, false);
@@ -74,7 +74,7 @@ fn parse(mut implied: BTreeSet<&'static str>, args: &[String]) -> Outcome<Chosen
             "--from" => from = Some(known(args.next().ok_or("--from needs the name of a step.")?)?),
             flag if flag.starts_with('-') => {
                 let options = "--full, --lint, --browsers, --rest, --from";
-                return Err(format!("There is no option {flag}; the options: {options}."));
+                return Err(format!("There is no option {flag}. Available options: {options}."));
             }
             _ => {
                 let step = known(arg)?;
@@ -261,7 +261,10 @@ mod tests {
     #[test]
     fn a_wrong_name_is_refused_with_the_right_ones() {
         let error = chosen("jorneys").unwrap_err();
-        assert!(error.starts_with("There is no step `jorneys`; the steps: format "), "{error}");
+        assert!(
+            error.starts_with("There is no step `jorneys`. Available steps: format "),
+            "{error}"
+        );
         assert!(chosen("--from").is_err() && chosen("--ful").is_err());
     }
 }

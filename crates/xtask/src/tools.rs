@@ -162,7 +162,7 @@ impl Tool {
 /// The version of wasm-bindgen that the page is built with: its CLI must be the same.
 fn wasm_bindgen() -> Outcome<String> {
     let lock = shell::read(&shell::root().join("Cargo.lock"))?;
-    locked_version(&lock, "wasm-bindgen").ok_or("Cargo.lock does not name wasm-bindgen.".to_owned())
+    locked_version(&lock, "wasm-bindgen").ok_or("Cargo.lock does not list wasm-bindgen.".to_owned())
 }
 
 fn locked_version(lock: &str, package: &str) -> Option<String> {

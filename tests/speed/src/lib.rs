@@ -62,7 +62,7 @@ pub fn measure(line: &str, millis: fn() -> f64) -> String {
             .map(|(nodes, operations)| nodes_of(nodes as u16, operations, millis)),
         _ => None,
     };
-    let Some(it) = measured else { return format!("nobody understands `{line}`") };
+    let Some(it) = measured else { return format!("unknown benchmark `{line}`") };
     let mut answer = String::new();
     let _ = write!(answer, "{it}");
     answer

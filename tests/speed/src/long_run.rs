@@ -46,10 +46,10 @@ fn main() {
     let places = places(&run);
     let records = run.trace().len() as f64;
     let rate = |millis: f64| records / millis * 1e3;
-    println!("a run: {records} records");
-    println!("play it: {:.0} records a second", rate(millis(|| Run::new(script.clone()))));
+    println!("trace: {records} events");
+    println!("simulate: {:.0} events per second", rate(millis(|| Run::new(script.clone()))));
     let judging = rate(millis(|| judge(run.script())));
-    println!("play it under all checks, no trace kept: {judging:.0} records a second");
+    println!("simulate and check, without a trace: {judging:.0} events per second");
     let mut cursor = run.cursor();
     let mut seek = |at: &Moment| {
         millis(|| {
@@ -60,12 +60,12 @@ fn main() {
     tell_spread("seek (p95 < 50 ms)", places.iter().map(&mut seek).collect());
     let mut cursor = CheckCursor::new(run.script());
     let first = millis(|| cursor.findings(&run, Moment::at(run.known_until())));
-    println!("judge all of it once: {first:.1} ms");
+    println!("check the whole trace: {first:.1} ms");
     let judge_at = |at: &Moment| millis(|| cursor.findings(&run, *at));
-    tell_spread("seek and judge (p95 < 50 ms)", places.iter().map(judge_at).collect());
+    tell_spread("seek and check (p95 < 50 ms)", places.iter().map(judge_at).collect());
     let act = |at: Moment| millis(|| run.with_act(at, Command::Heal));
-    tell_spread("act anywhere", places.iter().map(|at| act(*at)).collect());
+    tell_spread("add a command at a random time", places.iter().map(|at| act(*at)).collect());
     let end = run.known_until().as_micros();
     let late = (1..=20).map(|back| act(Moment::at(Time(end - back * 1_000))));
-    tell_spread("act near the end", late.collect());
+    tell_spread("add a command near the end", late.collect());
 }

@@ -35,7 +35,7 @@ fn main() -> io::Result<()> {
                 drop(world);
                 println!("{}", Measured { bytes, ..measured });
             }
-            None => println!("nobody understands `{line}`"),
+            None => println!("unknown benchmark `{line}`"),
         }
         io::stdout().flush()?;
     }

@@ -56,7 +56,7 @@ fn main() -> io::Result<()> {
         let line = line?;
         match line.strip_prefix("worlds ").and_then(|count| count.parse().ok()) {
             Some(worlds) => println!("{}", play(worlds)),
-            None => println!("nobody understands `{line}`"),
+            None => println!("unknown benchmark `{line}`"),
         }
         io::stdout().flush()?;
     }

@@ -45,5 +45,5 @@ pub fn rows() -> Outcome<Vec<Row>> {
     shell::write(&short, &script(1))?;
     shell::write(&long, &script(10))?;
     let ratios = rounds(ROUNDS, &mut || Ok(cost(&dynamo, &long, 1)? / cost(&dynamo, &short, 10)?))?;
-    Ok(vec![Row::new("CPU for 300 s of traffic, times 30 s", spread(ratios)).with_bar("<= 12")])
+    Ok(vec![Row::new("CPU time, 300 s of traffic / 30 s", spread(ratios)).with_bar("<= 12")])
 }

@@ -67,12 +67,13 @@ pub fn rows() -> Outcome<Vec<Row>> {
     let slower = rounds.iter().map(|(_, native, wasm)| wasm.micros / native.micros).collect();
     let rate = median(rounds.iter().map(|(_, native, _)| native.events_a_second()).collect());
     rows.push(
-        Row::new("D8, of simcore's Q8", format!("{}   {}", spread(ratios), millions(rate)))
-            .with_bar("> 0.15, aim 0.3"),
+        Row::new(
+            "D8 throughput / simcore's Q8",
+            format!("{}   {}", spread(ratios), millions(rate)),
+        )
+        .with_bar("> 0.15, goal 0.3"),
     );
-    rows.push(
-        Row::new("D8, wasm: times slower than native", spread(slower)).with_bar("<= 1.6, aim 1.4"),
-    );
+    rows.push(Row::new("D8: Wasm time / native time", spread(slower)).with_bar("<= 1.6, goal 1.4"));
     Ok(rows)
 }
 
@@ -84,16 +85,25 @@ fn q8_rows(what: &str, rounds: &[Round]) -> Vec<Row> {
     Vec::from([
         Row::new(format!("{what}: simcore"), millions(reference)),
         Row::new(
-            format!("{what}: times simcore"),
+            format!("{what}: throughput / simcore"),
             format!("{}   {}", each(|it| it.simcore.micros / it.ours.micros), millions(rate)),
         )
-        .with_bar("> 1.0, aim 2.0"),
-        Row::new(format!("{what}, a whole world"), each(|it| it.simcore.micros / it.world.micros)),
-        Row::new(format!("{what}, trace kept"), each(|it| it.simcore.micros / it.traced.micros)),
-        Row::new(format!("{what}: bytes of trace a message"), format!("{bytes:6.0}"))
-            .with_bar("<= 150, aim 64"),
-        Row::new(format!("{what}, wasm: times slower"), each(|it| it.wasm.micros / it.ours.micros))
-            .with_bar("<= 1.6, aim 1.4"),
+        .with_bar("> 1.0, goal 2.0"),
+        Row::new(
+            format!("{what}: with the full simulator"),
+            each(|it| it.simcore.micros / it.world.micros),
+        ),
+        Row::new(
+            format!("{what}: with a stored trace"),
+            each(|it| it.simcore.micros / it.traced.micros),
+        ),
+        Row::new(format!("{what}: trace bytes per message"), format!("{bytes:6.0}"))
+            .with_bar("<= 150, goal 64"),
+        Row::new(
+            format!("{what}: Wasm time / native time"),
+            each(|it| it.wasm.micros / it.ours.micros),
+        )
+        .with_bar("<= 1.6, goal 1.4"),
     ])
 }
 
@@ -108,7 +118,7 @@ pub fn median(mut of: Vec<f64>) -> f64 {
 }
 
 pub fn millions(a_second: f64) -> String {
-    format!("{:6.2} M a second", a_second / 1e6)
+    format!("{:6.2} M per second", a_second / 1e6)
 }
 
 fn command_of(program: PathBuf) -> std::process::Command {
@@ -147,7 +157,7 @@ fn wasm() -> Outcome {
 
 fn wasm_in_node() -> Outcome<std::process::Command> {
     if shell::find("node").is_none() {
-        return Err("Node.js 20 or newer is needed to time wasm: see that it is on PATH.".into());
+        return Err("The Wasm benchmark needs Node.js 20 or newer on PATH.".into());
     }
     wasm()?;
     let folder = root().join("target/speed");

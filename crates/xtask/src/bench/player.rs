@@ -51,9 +51,9 @@ impl Player {
     pub fn start(command: &mut Command) -> Outcome<Player> {
         let name = command.get_program().to_string_lossy().into_owned();
         let piped = command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn();
-        let mut child = piped.map_err(|error| format!("{name} cannot be started: {error}."))?;
+        let mut child = piped.map_err(|error| format!("Cannot start {name}: {error}."))?;
         let (Some(asked), Some(answers)) = (child.stdin.take(), child.stdout.take()) else {
-            return Err(format!("{name} has no input or output."));
+            return Err(format!("Cannot open the standard input and output of {name}."));
         };
         Ok(Player { child, asked, answers: BufReader::new(answers) })
     }
@@ -64,12 +64,14 @@ impl Player {
         let asked = writeln!(self.asked, "{load}").and_then(|()| self.asked.flush());
         asked
             .and_then(|()| self.answers.read_line(&mut answer))
-            .map_err(|error| format!("Nobody plays {load}: {error}."))?;
+            .map_err(|error| format!("Cannot run the benchmark `{load}`: {error}."))?;
         let numbers: Result<Vec<f64>, _> = answer.split_whitespace().map(str::parse).collect();
-        let numbers = numbers.map_err(|_| format!("Asked for {load}: {}", answer.trim()))?;
+        let numbers = numbers.map_err(|_| {
+            format!("The benchmark `{load}` returned invalid output: {}", answer.trim())
+        })?;
         let at = |index: usize| numbers.get(index).copied().unwrap_or_default();
         if numbers.len() < 4 {
-            return Err(format!("Asked for {load}: no answer."));
+            return Err(format!("The benchmark `{load}` returned no result."));
         }
         Ok(Measured {
             micros: at(0),

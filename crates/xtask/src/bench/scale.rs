@@ -39,8 +39,8 @@ fn by_nodes() -> Outcome<Vec<Row>> {
         let ratios = rounds.iter().map(|round| cost(&round[index]) / cost(&round[0])).collect();
         let rate = median(rounds.iter().map(|round| round[index].events_a_second()).collect());
         let figure = format!("{}   {}", spread(ratios), millions(rate));
-        let row = Row::new(format!("{nodes} nodes: cost of an event, times that of 5"), figure);
-        if *nodes == 1_000 { row.with_bar("<= 3, aim 2") } else { row }
+        let row = Row::new(format!("{nodes} nodes: time per event / 5 nodes"), figure);
+        if *nodes == 1_000 { row.with_bar("<= 3, goal 2") } else { row }
     };
     Ok(NODES.iter().enumerate().map(row).collect())
 }
@@ -53,7 +53,7 @@ fn by_keys() -> Outcome<Vec<Row>> {
         let each = measured.bytes / (*keys as f64 * REPLICAS);
         let rate = millions(measured.events_a_second());
         let figure = format!("{each:6.0} bytes   {rate}");
-        Ok(Row::new(format!("{keys} keys: memory of a stored version"), figure))
+        Ok(Row::new(format!("{keys} keys: memory per stored version"), figure))
     };
     KEYS.iter().map(row).collect()
 }
@@ -63,6 +63,6 @@ fn worlds() -> Outcome<Row> {
     let mut player = Player::start(&mut Command::new(built("dynamo-worlds")?))?;
     let measured = player.ask(&format!("worlds {WORLDS}"))?;
     let seconds = measured.micros / 1e6 * 10_000.0 / WORLDS as f64;
-    let what = "10,000 worlds of 5 nodes and 200 operations, with faults and checks";
-    Ok(Row::new(what, format!("{seconds:6.1} s")).with_bar("< 120 s, aim 30"))
+    let what = "10,000 runs of 5 nodes and 200 operations, with faults and checks";
+    Ok(Row::new(what, format!("{seconds:6.1} s")).with_bar("< 120 s, goal 30"))
 }

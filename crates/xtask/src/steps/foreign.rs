@@ -1,4 +1,4 @@
-//! No committed file may name a place that only one machine has.
+//! No committed file may contain a machine-specific path or host.
 
 use crate::Outcome;
 use crate::shell::{capture, command};
@@ -16,7 +16,7 @@ pub fn check() -> Outcome {
     let in_locks = find(SOURCES, "*lock*")?;
     match everywhere + &in_locks {
         found if found.is_empty() => Ok(()),
-        found => Err(format!("These lines name a place that only one machine has:\n{found}")),
+        found => Err(format!("These lines contain a machine-specific path or host:\n{found}")),
     }
 }
 

@@ -71,7 +71,7 @@ fn wrong_arrows(members: &[Member]) -> Vec<String> {
     for member in members {
         let Some(from) = layer(&member.name) else {
             sentences.push(format!(
-                "{} stands on no layer: give it one in crates/xtask/src/steps/layers.rs.",
+                "{} belongs to no layer: add it to one in crates/xtask/src/steps/layers.rs.",
                 member.name
             ));
             continue;
@@ -122,7 +122,7 @@ mod tests {
     #[test]
     fn a_crate_without_a_layer_is_named() {
         assert!(
-            sentences("0dynamo-new v0.1.0 (x)")[0].starts_with("dynamo-new stands on no layer")
+            sentences("0dynamo-new v0.1.0 (x)")[0].starts_with("dynamo-new belongs to no layer")
         );
     }
 }
