@@ -30,7 +30,7 @@ use crate::kit::hooks::{use_intersection, use_media, use_readable, use_window_ev
 use crate::lesson::feedback::feedback;
 use crate::lesson::score::{Credit, use_stored_results};
 use crate::lesson::step::LessonStep;
-use crate::panels::cluster::{ClusterControls, Part};
+use crate::panels::cluster::{ClusterControls, Part, is_scaling};
 use crate::panels::exercise;
 use crate::panels::modes::Modes;
 use crate::panels::next::NextStep;
@@ -187,6 +187,8 @@ fn Page(props: &PageProps) -> Html {
     let is_in_sheet = !is_wide && !is_staged;
     let (views, views_in_sheet) = if is_in_sheet { (None, views) } else { (views, None) };
     let cluster = |part| html! { <ClusterControls shown={shown.clone()} can_reset=true {part} /> };
+    let (is_scaling, next) =
+        (!is_wide && is_scaling(shown), html! { <NextStep shown={shown.clone()} /> });
     let classes = classes!(
         "rooms",
         session.selection.tool.is_some().then_some("has-tool"),
@@ -213,10 +215,11 @@ fn Page(props: &PageProps) -> Html {
                     }
                     if is_free {
                         <Modes mode={shown.mode} />
+                        if is_scaling { <div class="scaling">{ next.clone() }{ cluster(Part::Members) }</div> }
                         { for story_above }
                         { for totals_above }
                         <Write shown={shown.clone()} faults={(!is_wide).then(|| cluster(Part::Faults))}>
-                            <NextStep shown={shown.clone()} />
+                            if !is_scaling { { next } }
                         </Write>
                     }
                     if !is_wide { { for story }{ for views_in_sheet }{ for totals_below } }

@@ -95,12 +95,34 @@ fn a_chapter_that_is_entered_directly_is_about_its_own_subject() {
 
 #[test]
 fn scaling_shows_why_virtual_nodes_exist() {
-    assert_eq!(follow(enter(Chapter::Scaling), Chapter::Scaling), [""]);
+    assert_eq!(
+        follow(enter(Chapter::Scaling), Chapter::Scaling),
+        [
+            "add 96 keys: Every replica is current. Nodes store from 4 to 31 keys.",
+            "add a node: n6 got 7 keys from n4. Nothing else moved.",
+            "remove n5: n5 left. 24 keys went to n6.",
+            "use 32 tokens each: Nodes now own 18% to 26% of the ring; before, 2% to 40%.",
+            "remove n4: n4 left. 15 keys went to n1, n2, n3 and n6.",
+            "add a large node: With weight 2, n7 owns 33% of the ring, and took 34 keys.",
+            "keep 3 replicas: N is now 3, so 192 replicas were copied to the next nodes.",
+            "crash n3: n3 is down. No replica has missed a write.",
+            "write 24 more keys: n3 is down. 18 replicas behind and 18 hints waiting.",
+            "restart n3: Every replica is current. Nodes store from 64 to 98 keys."
+        ]
+    );
 }
 
 #[test]
 fn gossip_shows_the_spread_of_a_join_and_a_local_suspicion() {
-    assert_eq!(follow(enter(Chapter::Gossip), Chapter::Gossip), [""]);
+    assert_eq!(
+        follow(enter(Chapter::Gossip), Chapter::Gossip),
+        [
+            "add a node: Gossip between random pairs reached every node in 0.52 s.",
+            "crash n2: n2 is down, but no node notices until a request to it times out.",
+            "put as c1: Failure detection is local: only n8 suspects n2.",
+            "restart n2: n2 has replied, so no node suspects it."
+        ]
+    );
 }
 
 #[test]

@@ -6,9 +6,7 @@ use dynamo_core::{Fact, Key, NodeId};
 use dynamo_scene::layout::{BAND, CENTRE};
 use dynamo_scene::shape::Point;
 use dynamo_scene::stage::{Drawing, Trail};
-use dynamo_scene::{
-    Item, LAYERS, Layer, Shape, gossip, is_same_ring, layers, node_class, stage,
-};
+use dynamo_scene::{Item, LAYERS, Layer, Shape, gossip, is_same_ring, layers, node_class, stage};
 use dynamo_sim::trace::TraceEvent;
 use dynamo_sim::{Moment, Run, Time, View};
 use proptest::prelude::*;

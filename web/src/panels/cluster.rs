@@ -33,6 +33,8 @@ pub enum Part {
     All,
     /// Crash, or Restart for the first node that is down, and Partition or Heal.
     Faults,
+    /// Adding and removing keys and nodes, in the modes that are about that.
+    Members,
     /// The others.
     Rest,
 }
@@ -61,6 +63,7 @@ pub fn ClusterControls(ClusterProps { shown, can_reset, part }: &ClusterProps) -
         has_hints: view.settings.config.hinted_handoff,
         members: u8::try_from(view.ring.members().len()).unwrap_or(u8::MAX),
         mode: shown.mode,
+        is_scaling: is_scaling(shown),
         ring: ring_settings(shown),
         is_partitioned: !view.links.cuts.is_empty(),
         down: down.map(|(id, _)| (*id, view.name(*id))).collect(),
@@ -71,6 +74,11 @@ pub fn ClusterControls(ClusterProps { shown, can_reset, part }: &ClusterProps) -
         part: *part,
     };
     html! { <Controls ..props /> }
+}
+
+/// Whether a phone has [`Part::Members`] directly below the stage. Under traffic, faults matter more.
+pub fn is_scaling(shown: &Shown) -> bool {
+    shown.mode != Mode::Key && shown.report.is_none()
 }
 
 /// What the controls of All keys and Gossip apply to.
@@ -117,6 +125,7 @@ struct ControlsProps {
     has_hints: bool,
     members: u8,
     mode: Mode,
+    is_scaling: bool,
     ring: Option<RingProps>,
     is_partitioned: bool,
     down: Vec<(NodeId, String)>,
@@ -168,6 +177,12 @@ fn Controls(props: &ControlsProps) -> Html {
             [button(&format!("Remove {name}"), Action::Preset(Preset::RemoveNode(*node))), add]
         }
     };
+    if props.part == Part::Members {
+        let remove = ring.map(|it| {
+            button(&format!("Remove {}", it.node.1), Action::Preset(Preset::RemoveNode(it.node.0)))
+        });
+        return html! { <div class="quick-faults" role="group" aria-label={say::controls::CLUSTER}>{ for members }{ for remove }</div> };
+    }
     if props.part == Part::Faults {
         let (label, name, action) = match props.down.first() {
             Some((id, name)) => {
@@ -213,7 +228,7 @@ fn Controls(props: &ControlsProps) -> Html {
             <div class="cluster-actions">
                 if has_faults || !props.down.is_empty() { { crash } }
                 if has_faults { { network } }
-                { for members }
+                if has_faults || !props.is_scaling { { for members } }
             </div>
             <div class="traffic" title={say::traffic::ABOUT}>
                 if let Some(Workload { rate, keys, .. }) = props.traffic {

@@ -13,6 +13,7 @@ use crate::panels::merge::Merge;
 use crate::run::forms::{OperationErrors, OperationForm, Verb};
 use crate::run::index::{FIRST_WORKLOAD_KEY, clients};
 use crate::run::proposal;
+use crate::run::selection::Mode;
 use crate::run::session::Action;
 use crate::run::shared::SharedRun;
 use crate::run::shown::Shown;
@@ -93,6 +94,9 @@ pub fn Write(props: &WriteProps) -> Html {
     // The options open to show an error, and stay open while it is corrected.
     let was_wrong = use_mut_ref(|| false);
     *was_wrong.borrow_mut() |= errors.needed.is_some();
+    // In the other modes, the stage shows the result of a batch or a membership change.
+    let has_result =
+        shown.mode == Mode::Key || shown.run.index().chronicle.requested(shown.events).is_some();
     let select_client = use_callback(client.setter(), |id, client| client.set(id));
     let submit = {
         let ask = ask.clone();
@@ -111,7 +115,7 @@ pub fn Write(props: &WriteProps) -> Html {
             </form>
             { props.faults.clone().unwrap_or_default() }
             <div class="write-result" data-empty="Results appear here.">
-                <Answer shown={shown.clone()} client={*client} />
+                if has_result { <Answer shown={shown.clone()} client={*client} /> }
                 <Merge shown={shown.clone()} client={*client} on_open={select_client} />
             </div>
             <div class="write-after">{ props.children.clone() }</div>

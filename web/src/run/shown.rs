@@ -18,7 +18,7 @@ use crate::run::pair::{Beside, use_beside};
 use crate::run::selection::Mode;
 use crate::run::session::Session;
 use crate::run::shared::SharedRun;
-use crate::run::step_view::{StepView, use_step_view};
+use crate::run::step_view::StepView;
 pub use crate::run::store::Dispatch;
 use crate::run::tab::Tab;
 use crate::run::why::{Why, use_why};
@@ -89,6 +89,15 @@ pub fn use_shown(session: &Session) -> Shown {
         report,
         step_view,
     }
+}
+
+/// The options of the open step.
+#[hook]
+fn use_step_view(session: &Session) -> Rc<StepView> {
+    let study = session.document.study.as_ref().filter(|study| !study.is_free);
+    use_memo(study.map(|it| (Rc::as_ptr(&it.lesson), session.document.opened, it.step)), |_| {
+        study.map(|it| StepView::of(&it.lesson, it.step)).unwrap_or_default()
+    })
 }
 
 /// The props of a panel.

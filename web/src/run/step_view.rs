@@ -1,15 +1,11 @@
 //! What a lesson's step asks the live views and the health chart to show.
 
-use std::rc::Rc;
-
 use dynamo_core::Versioning;
 use dynamo_lab::health::variant::Variant;
 use dynamo_lessons::{Act, Lesson};
 use dynamo_sim::{Command, Script, Setup};
-use yew::prelude::*;
 
 use crate::run::selection::Mode;
-use crate::run::session::Session;
 use crate::run::tab::Tab;
 
 /// A way to version a key.
@@ -110,15 +106,6 @@ impl StepView {
         it.takes_stage = is_watched && it.tab.is_some() && is_large.unwrap_or(is_subject);
         it
     }
-}
-
-/// The options of the open step.
-#[hook]
-pub fn use_step_view(session: &Session) -> Rc<StepView> {
-    let study = session.document.study.as_ref().filter(|study| !study.is_free);
-    use_memo(study.map(|it| (Rc::as_ptr(&it.lesson), session.document.opened, it.step)), |_| {
-        study.map(|it| StepView::of(&it.lesson, it.step)).unwrap_or_default()
-    })
 }
 
 #[cfg(test)]

@@ -181,7 +181,7 @@ pub(super) fn paint_notes(
         },
     };
     let size = (text_width(&lines[0], 13.0 * 0.9), 2.0 * LINE);
-    if let Some(area) = room.take([Area::new(plan.centre, size)]) {
+    if let Some(area) = room.take_clear([Area::new(plan.centre, size)]) {
         let [first, second] = lines;
         items.push(Item::new("centre", "note", centred(area.at.shifted(0.0, -9.0), first, 13.0)));
         let second = centred(area.at.shifted(0.0, 9.0), second, SMALLEST);
@@ -218,7 +218,7 @@ fn paint_lines(
     let elsewhere = counts().flat_map(|count| edges(plan, size(count)).map(move |it| (count, it)));
     // The outermost lane is rarely used, and the round ring leaves a corner's tip free.
     let is_free = |area: &Area| {
-        room.is_free(area) && area.distance(plan.centre) > plan.band + plan.rim * 0.72
+        room.is_open(area) && area.distance(plan.centre) > plan.band + plan.rim * 0.72
     };
     let Some((count, area)) = counts().map(in_corner).chain(elsewhere).find(|it| is_free(&it.1))
     else {

@@ -59,7 +59,7 @@ impl Arrow {
         let near =
             self.texts.iter().flat_map(|text| beside(middle, size(text), 2.0).map(|it| (text, it)));
         let mut places = on_line.chain(near);
-        if let Some((text, area)) = places.find(|it| !it.1.overlaps(&tip) && room.is_free(&it.1)) {
+        if let Some((text, area)) = places.find(|it| !it.1.overlaps(&tip) && room.is_open(&it.1)) {
             room.reserve(area);
             let id = self.id();
             items.push(Item::new(format!("{id}.plate"), "arrow-plate", area.shape(10.0)));

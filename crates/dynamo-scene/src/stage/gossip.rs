@@ -121,10 +121,11 @@ pub(super) fn paint_count(
         // A corner stays free as arrows appear, so the count does not jump.
         let corner = Area::from_corner(small - 8.0, small - 8.0, size);
         let outside = [corner].into_iter().chain(edges(plan, size));
-        let middle = Area::new(plan.centre, size);
-        let area = room.take_clear(outside).or_else(|| {
-            room.take([middle].into_iter().filter(|it| !is_crossed(it) || small == SMALLEST))
-        });
+        let middle =
+            [0.0, -1.0, 1.0].map(|it| Area::new(plan.centre.shifted(0.0, it * size.1), size));
+        let inside = middle.into_iter().filter(|it| !is_crossed(it));
+        let last = middle.into_iter().filter(|_| small == SMALLEST);
+        let area = room.take_clear(outside.chain(inside).chain(last));
         let Some(area) = area else { continue };
         let [above, below] =
             [-large / 2.0 - 2.0, small / 2.0 + 2.0].map(|y| area.at.shifted(0.0, y));

@@ -4,6 +4,7 @@ use alloc::vec::Vec;
 
 use crate::layout::area::Area;
 use crate::layout::plan::Plan;
+use crate::layout::regions::Region;
 use crate::shape::Point;
 
 /// The least distance between a label and anything else.
@@ -22,6 +23,12 @@ impl<'a> Room<'a> {
     pub fn is_free(&self, area: &Area) -> bool {
         let grown = area.grown(CLEAR);
         self.plan.size.shows(area) && !self.taken.iter().any(|it| it.overlaps(&grown))
+    }
+
+    /// Whether an area is free, and leaves the boundaries of a partition visible.
+    pub fn is_open(&self, area: &Area) -> bool {
+        let is_crossed = |it: &Region| area.grown(3.0).is_crossed_by(&it.boundary);
+        self.is_free(area) && !self.plan.regions.iter().any(is_crossed)
     }
 
     pub fn reserve(&mut self, area: Area) {

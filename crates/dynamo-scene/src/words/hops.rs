@@ -94,9 +94,7 @@ impl Narrator<'_> {
                 self.response(self.view.requests.get(request)?, ended)
             }
             TraceEvent::MessageSent { name, message, .. } => self.message(name, message),
-            TraceEvent::NodeCrashed { node } => {
-                Some(format!("{} crashes.", self.names.node(*node)))
-            }
+            TraceEvent::NodeCrashed { .. } => Some(self.crashes()),
             TraceEvent::CommandRefused { why, .. } => Some(match why {
                 Refused::OnlyEngine(_) => "Rejected: this needs another storage engine.".into(),
                 Refused::NeedsHints => "Rejected: this needs hinted handoff.".into(),
@@ -152,6 +150,24 @@ impl Narrator<'_> {
             Fact::ChangeInEffect { change, .. } => self.change_in_effect(change),
             _ => return None,
         })
+    }
+
+    /// The nodes that have crashed at the time of this record.
+    fn crashes(&self) -> String {
+        let earlier =
+            (0..=self.id.0).rev().take(MOST_READ).map_while(|it| self.trace.get(EventId(it)));
+        let instant = earlier.take_while(|it| it.moment.time == self.record.moment.time);
+        let crashed = instant.filter_map(|it| match it.event {
+            TraceEvent::NodeCrashed { node } => Some(self.names.node(node)),
+            _ => None,
+        });
+        let mut names: Vec<String> = crashed.collect();
+        names.reverse();
+        match &names[..] {
+            [only] => format!("{only} crashes."),
+            _ if names.len() > MOST_NAMED => format!("{} crash.", say::number::nodes(names.len())),
+            _ => format!("{} crash.", listed(&names)),
+        }
     }
 
     fn change_in_effect(&self, change: &Change) -> String {

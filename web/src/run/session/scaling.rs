@@ -66,7 +66,7 @@ impl Session {
         if let Some(other) = &mut document.comparison {
             commands.iter().for_each(|(at, command)| other.follow(place, *at, command));
         }
-        self.playback.playing = true;
+        (self.playback.playing, self.is_edited) = (true, true);
         self.selection_mut().forget_command();
         Ok(())
     }
@@ -91,6 +91,7 @@ impl Session {
         let run = SharedRun::play_beyond(script.clone(), document.run.known_until());
         let document = self.document_mut();
         (document.tree, document.run) = (Rc::new(Tree::begin(script)), run);
+        self.is_edited = true;
         self.selection_mut().forget_events();
         // One undo takes back both.
         let history = self.history.clone();

@@ -15,7 +15,6 @@ use crate::run::outcome::has_open_requests;
 use crate::run::presets::partition::{CLIENTS, Walk};
 use crate::run::proposal;
 use crate::run::shared::SharedRun;
-use crate::run::shown::is_put;
 
 pub struct Facts<'a> {
     pub view: &'a View,
@@ -225,7 +224,10 @@ impl<'a> Facts<'a> {
 
     pub fn has_written_since_crash_to_any_key(&self) -> bool {
         let since = self.last_crash();
-        self.view.requests.values().any(|it| it.event > since && is_put(it))
+        self.view
+            .requests
+            .values()
+            .any(|it| it.event > since && matches!(it.started.access, Access::Put { .. }))
     }
 
     pub fn has_later_commands(&self) -> bool {
