@@ -147,8 +147,10 @@ fn attempt(wanted: &[(f64, NodeId)], size: Size, detail: Detail, form: Form) -> 
         let at = super::around(centre, *angle, orbit);
         size.area().holds(&super::Area::new(at, detail.size()))
     };
+    // Gossip prefers smaller cards to arrows that are too short to be seen.
+    let spacing = if size.mode == Mode::Gossip && detail == Detail::Letters { 1.2 } else { 1.0 };
     let fits = orbit >= least * detail.reach()
-        && sector * seats.len() as f64 <= TAU
+        && sector * spacing * seats.len() as f64 <= TAU
         && (form != Form::OnRing
             || angles.iter().zip(&tokens).all(is_near) && angles.iter().all(is_shown));
     (Nodes { form, detail, centre, band, half, rim, orbit, seats }, fits)

@@ -190,11 +190,12 @@ impl Chronicle {
         key.as_ref().filter(|_| !is_batch)
     }
 
-    /// The last record of the membership change that a record has advanced.
+    /// The last record that copies or drops a replica for the change that a record has advanced.
     pub fn end_of_change(&self, id: EventId) -> Option<EventId> {
         let advanced =
             self.changes.iter().rfind(|it| it.0 <= id && matches!(it.2, Step::Advanced))?;
-        Some(self.changes.iter().rfind(|it| it.1 == advanced.1)?.0.max(id))
+        let moves_data = |it: &Step| matches!(it, Step::Copied { .. } | Step::Dropped(_));
+        Some(self.changes.iter().rfind(|it| it.1 == advanced.1 && moves_data(&it.2))?.0.max(id))
     }
 
     /// Whether a node learns of a membership change between two times.

@@ -50,7 +50,7 @@ pub(super) fn content(
     let standing = members::standing(scene.view, node);
     let keys = number::keys(load.keys);
     tile.notes.push(match standing.filter(|_| load.keys == 0) {
-        Some(standing) => Note::new("standing", "remark", standing),
+        Some(standing) => Note::new("standing", "remark", standing).or("–"),
         None => Note::new("keys", "load", keys.clone()).or(load.keys.to_string()),
     });
     if state.is_up() && standing != Some(say::members::HAS_LEFT) {
@@ -126,13 +126,13 @@ pub(super) fn paint_notes(
     items: &mut Vec<Item>,
 ) {
     let (view, plan) = (scene.view, scene.plan);
-    let is_roomy = plan.size.width > 600.0;
+    let is_roomy = plan.size.width > 500.0;
     let pick = |long: String, short: String| if is_roomy { long } else { short };
     let mut head: Vec<Line> = Vec::new();
     if let Some(it) = placement.shown_rebalance().filter(|it| it.is_agreed && it.replicas > 0) {
         let percent = |count: u32| (200 * count + it.replicas) / (2 * it.replicas);
         let (moved, all) = (it.moved(), counted(it.replicas, unit(view)));
-        let font = if is_roomy { 24.0 } else { 15.0 };
+        let font = if plan.size.width > 600.0 { 24.0 } else { 15.0 };
         let verb = if matches!(it.change, Change::Replicas(_)) { "new" } else { "moved" };
         head.push(("moved", "headline", font, format!("{}% {verb}", percent(moved)), None));
         let count = pick(format!("{moved} of {all}"), format!("{moved} of {}", it.replicas));
@@ -200,9 +200,11 @@ fn paint_lines(
 ) {
     let indent = |line: &Line| if line.4.is_some() { 15.0 } else { 0.0 };
     let height = |line: &Line| line.2 + LINE - SMALLEST;
-    let margin = if plan.size.width > 600.0 { 12.0 } else { 3.0 };
+    let margin = ((plan.size.width - 300.0) / 30.0).clamp(3.0, 12.0);
     let size = |count: usize| {
-        let width = |it: &Line| text_width(&it.3, it.2 * 0.86) + indent(it);
+        let width = |it: &Line| {
+            text_width(&it.3, it.2 * if it.1 == "note plain" { 0.86 } else { 0.97 }) + indent(it)
+        };
         (
             lines[..count].iter().map(width).fold(0.0, f64::max),
             lines[..count].iter().map(height).sum(),

@@ -5,7 +5,7 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use dynamo_core::{Message, NodeId};
+use dynamo_core::{Endpoint, Message, NodeId};
 use dynamo_sim::view::NodeView;
 
 use super::arrows::Arrow;
@@ -21,6 +21,9 @@ use crate::overview::{Belief, Reason, Rumour, Telling};
 use crate::shape::{Item, Shape};
 use crate::words::length;
 use crate::words::overview::news;
+
+/// With more informed nodes than this, times would hide the arrows.
+const MOST_TIMED: usize = 8;
 
 /// The tile of a node: what it knows or believes.
 pub(super) fn content(
@@ -75,7 +78,8 @@ pub(super) fn arrows(scene: &Scene<'_>, rumour: &Rumour) -> Vec<Arrow> {
             let told = |it: &Telling| {
                 let (from, after) = (it.from?, length(it.at.since(tellings[0].at)));
                 let title = format!("{} told {} after {after}", name(from), name(it.node));
-                let texts = scene.plan.detail.has_body().then_some(after);
+                let texts =
+                    (scene.plan.detail.has_body() && tellings.len() <= MOST_TIMED).then_some(after);
                 Some(arrow(from, it.node, "told", texts.into_iter().collect(), title))
             };
             tellings.iter().filter_map(told).collect()
@@ -150,7 +154,9 @@ pub(super) fn paint_messages(scene: &Scene<'_>, rumour: &Rumour, items: &mut Vec
         return;
     }
     let mut d = String::new();
-    for flight in scene.view.flights.values() {
+    // What waits at a paused node is no longer on its way.
+    let is_paused = |to| matches!(to, Endpoint::Node(it) if scene.view.nodes.get(&it).is_some_and(|it| it.machine.paused));
+    for flight in scene.view.flights.values().filter(|it| !is_paused(it.name.to)) {
         let (from, to) = (flight.name.from, flight.name.to);
         let is_relevant = match rumour {
             Rumour::Health(about, _) => [from, to].contains(&(*about).into()),

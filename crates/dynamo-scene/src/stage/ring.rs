@@ -99,13 +99,13 @@ pub(super) fn paint_pointers(scene: &Scene<'_>, items: &mut Vec<Item>) {
 fn paint_ranges(scene: &Scene<'_>, numbers: &tokens::Labels, items: &mut Vec<Item>) {
     let (ring, plan) = (&scene.view.ring, scene.plan);
     let is_coloured = plan.form == Form::Virtual;
+    // In All keys, gaps are worth their noise only where they show fixed partitions.
+    let has_gaps =
+        plan.size.mode == Mode::Key || !matches!(ring.strategy(), Strategy::RandomRanges { .. });
     for (partition, owner) in ring.partitions() {
         let (from, sweep) = extent(ring.range(partition));
-        let gap = if is_coloured && plan.size.mode == Mode::Key {
-            (GAP / plan.band).min(sweep / 3.0) / 2.0
-        } else {
-            0.0
-        };
+        let gap =
+            if is_coloured && has_gaps { (GAP / plan.band).min(sweep / 3.0) / 2.0 } else { 0.0 };
         let shape = Shape::Path { d: plan.arc(plan.band, from + gap, from + sweep - gap) };
         let name = scene.view.name(owner);
         let item = Item::new(format!("vnode.{}", partition.0), class(scene, owner), shape);
@@ -170,13 +170,15 @@ fn paint_tokens(scene: &Scene<'_>, items: &mut Vec<Item>) {
     }
     for node in ring.members().iter().map(|member| member.node) {
         for (index, angle) in ring.marks_of(node).map(angle_of).enumerate() {
-            // All keys has its spokes outside the ring.
-            let side = if plan.size.mode == Mode::Keys { -1.0 } else { 1.0 };
-            let shape = Shape::Circle {
-                at: plan.polar(angle, plan.band + side * (plan.half + 4.0)),
-                radius: 3.0,
+            let at = |offset: f64| plan.polar(angle, plan.band + offset);
+            // In All keys a dot is a replica, and the outside of the ring is for those.
+            let (class, shape) = match plan.size.mode {
+                Mode::Keys => {
+                    ("pointer", Shape::Line { from: at(-plan.half), to: at(-plan.half - 7.0) })
+                }
+                _ => ("walk token", Shape::Circle { at: at(plan.half + 4.0), radius: 3.0 }),
             };
-            let class = format!("walk token {}", node_class(node));
+            let class = format!("{class} {}", node_class(node));
             let item = Item::new(format!("token.{node}.{index}"), class, shape);
             items.push(item.titled(say::ring_label::token(scene.view.name(node))));
         }

@@ -41,6 +41,7 @@ impl Tile {
         let area = Area::new(at, detail.size());
         let mut tile = Tile { content, detail, area, rows: Rows::One, notes: 0 };
         if !detail.has_body() || tile.content.is_card {
+            tile.notes = tile.content.notes.len().min(detail.has_body().into());
             return tile;
         }
         let room = area.height - detail.head() - GAP;

@@ -21,6 +21,8 @@ use crate::shape::{Item, Shape};
 
 /// The radius of the disc with a rank.
 const RANK: f64 = 9.0;
+/// The most skipped tokens that get discs.
+const MOST_SKIPPED: usize = 3;
 
 /// The angle from the key to where the walk shows a token. A token at the boundary of two ranges
 /// would be ambiguous, so the middle of its range stands for it, or the key if that is later.
@@ -66,6 +68,17 @@ fn class(scene: &Scene<'_>, part: &str) -> String {
     format!("walk {part}{}", if is_thin { "" } else { " on-ring" })
 }
 
+/// The angles from the key to the tokens on the way to its last primary whose nodes were met before.
+fn repeats(scene: &Scene<'_>, walk: &Walk) -> Vec<f64> {
+    let (mut all, end) = (Vec::new(), last_primary(scene, walk));
+    for step in &walk.steps {
+        let met = sweep(scene, walk, step.token);
+        let sweeps = scene.view.ring.marks_of(step.node).map(|it| sweep(scene, walk, it));
+        all.extend(sweeps.filter(|it| met < *it && *it < end).take(MOST_ITEMS));
+    }
+    all
+}
+
 /// Draws the part that depends only on the ring: the line to the last primary, and a cross at each
 /// token on it whose node was met before.
 pub(super) fn paint_line(scene: &Scene<'_>, items: &mut Vec<Item>) {
@@ -84,14 +97,8 @@ pub(super) fn paint_line(scene: &Scene<'_>, items: &mut Vec<Item>) {
         let shape = Shape::Circle { at: plan.polar(angle, radius), radius: 5.5 };
         items.push(Item::new("key.mark", "key-mark", shape));
     }
-    let mut crosses = String::new();
-    for step in &walk.steps {
-        let met = sweep(scene, walk, step.token);
-        let sweeps = ring.marks_of(step.node).map(|it| sweep(scene, walk, it));
-        for sweep in sweeps.filter(|it| met < *it && *it < end).take(MOST_ITEMS) {
-            crosses += &cross(plan.polar(angle + sweep, radius), 4.5);
-        }
-    }
+    let crosses: String =
+        repeats(scene, walk).iter().map(|it| cross(plan.polar(angle + it, radius), 4.5)).collect();
     if !crosses.is_empty() {
         let item = Item::new("walk.repeats", "walk repeat", Shape::Path { d: crosses });
         items.push(item.titled(say::ring_label::SKIPPED_TOKENS));
@@ -111,7 +118,17 @@ pub(super) fn paint_steps(scene: &Scene<'_>, items: &mut Vec<Item>) {
     if plan.form != Form::Virtual && scene.overview.is_none() {
         return;
     }
-    let met: Vec<f64> = walk.steps.iter().map(|it| angle + sweep(scene, walk, it.token)).collect();
+    let mut met: Vec<f64> =
+        walk.steps.iter().map(|it| angle + sweep(scene, walk, it.token)).collect();
+    let mut steps: Vec<Option<&Step>> = walk.steps.iter().map(Some).collect();
+    // The discs would hide the crosses between them, so a few of those get discs of their own.
+    let repeats =
+        Some(repeats(scene, walk)).filter(|it| it.len() <= MOST_SKIPPED).unwrap_or_default();
+    for repeat in repeats.into_iter().map(|it| angle + it) {
+        let at = met.partition_point(|it| *it <= repeat);
+        met.insert(at, repeat);
+        steps.insert(at, None);
+    }
     // The first disc keeps clear of the key's marker.
     let gap = 2.15 * RANK / radius;
     let mut shown = spread(&met, gap);
@@ -119,7 +136,22 @@ pub(super) fn paint_steps(scene: &Scene<'_>, items: &mut Vec<Item>) {
     for (index, it) in shown.iter_mut().enumerate().filter(|_| shift > 0.0) {
         *it = it.max(angle + gap * (index + 1) as f64);
     }
-    for ((step, met), shown) in walk.steps.iter().zip(met).zip(shown) {
+    for (index, ((step, met), shown)) in steps.into_iter().zip(met).zip(shown).enumerate() {
+        let Some(step) = step else {
+            let at = plan.polar(shown, radius);
+            let disc = Item::new(
+                format!("skip.{index}"),
+                "place skipped",
+                Shape::Circle { at, radius: RANK },
+            );
+            items.push(disc.titled(say::ring_label::SKIPPED_TOKENS));
+            items.push(Item::new(
+                format!("skip.{index}.sign"),
+                "walk skip",
+                Shape::Path { d: cross(at, 3.5) },
+            ));
+            continue;
+        };
         if scene.overview.is_some() && step.choice != Choice::Primary {
             continue;
         }

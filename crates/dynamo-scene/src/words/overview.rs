@@ -145,10 +145,11 @@ fn moves(view: &View, it: &Rebalance) -> String {
         }
         _ if !it.is_done => format!("{}. Keys travel to their new owners.", news(view, &it.change)),
         Change::Strategy(_) => {
-            let ([least, most], [was_least, was_most]) = (share_range(new), share_range(old));
-            format!(
-                "Nodes now own {least}% to {most}% of the ring; before, {was_least}% to {was_most}%."
-            )
+            let [now, before] = [new, old].map(|ring| match share_range(ring) {
+                [least, most] if least == most => format!("{most}%"),
+                [least, most] => format!("{least}% to {most}%"),
+            });
+            format!("Nodes now own {now} of the ring; before, {before}.")
         }
         Change::Replicas(n) if it.moved() == 0 => format!("N is now {n}. Nothing was copied."),
         Change::Replicas(n) => format!("N is now {n}, so {moved} were copied to the next nodes."),
