@@ -10,11 +10,16 @@ function player(record) {
   const sent = { ...values };
   let isClosing = false;
   for (const kind of ["beforeunload", "pagehide"]) addEventListener(kind, () => { isClosing = true; });
+  Object.assign(window, { commits: 0, beacons: 0 });
   const commit = () => {
+    window.commits += 1;
     const changes = Object.entries(values).filter(([name, value]) => value !== sent[name] && !name.endsWith("session_time"));
     Object.assign(sent, values);
     const body = JSON.stringify(Object.fromEntries(changes));
-    const beacon = () => String(navigator.sendBeacon("commit", body));
+    const beacon = () => {
+      window.beacons += 1;
+      return String(navigator.sendBeacon("commit", body));
+    };
     if (isClosing || document.hidden) return beacon();
     const request = new XMLHttpRequest();
     request.open("POST", "commit", false);

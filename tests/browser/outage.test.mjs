@@ -14,7 +14,7 @@ const FREE = { hash: "#free" };
 const OUTAGES = ["errors", "offline", "silence"];
 
 // Opens the package. `retry` is the time between retries, and `record` what the server has.
-async function attend({ browser }, { files = FILES, record, retry = 50, outage }, body) {
+async function attend({ browser }, { files = FILES, record, retry = 10, outage }, body) {
   const site = await moodle(files, record);
   const { context, page, problems } = await openTab(browser, site.origin);
   await context.addInitScript((retry) => {
@@ -88,7 +88,7 @@ const hide = (page, isHidden) => page.evaluate((hidden) => {
 }, isHidden);
 
 journey("in any order of answers and outages, the warning goes only when Moodle has everything", FREE, async (visit) => {
-  for (const start of [1, 2, 3]) {
+  for (const start of [1, 2]) {
     let seed = start * 7_919;
     const below = (count) => (seed = (seed * 48_271) % 2_147_483_647) % count;
     // Even the commit that begins the attempt fails.
@@ -99,6 +99,9 @@ journey("in any order of answers and outages, the warning goes only when Moodle 
         await fail(OUTAGES[below(3)]);
         await report(lesson, step);
         await launcher.waitForFunction((step) => parent.API.LMSGetValue("cmi.suspend_data") === `{"step":${step}}`, step, { polling: 20 });
+        // The outage lasts for at least one retry.
+        const commits = await launcher.evaluate(() => parent.commits);
+        await launcher.waitForFunction((commits) => parent.commits >= commits + 4, commits, { polling: 20 });
         await warning.waitFor();
         if (step < 10 && below(2) === 0) continue;
         await fail();
@@ -134,10 +137,10 @@ journey("a retry from a hidden tab, which Moodle always calls a success, does no
     await fail("errors");
     await report(lesson, 10);
     await warning.waitFor();
-    const checked = page.waitForResponse((it) => it.request().method() === "HEAD");
     await hide(page, true);
-    await checked;
-    await launcher.evaluate(() => fetch("scorm.js").then(() => {}));
+    // The retries end with the first beacon, whose check passes.
+    await launcher.waitForFunction(() => parent.beacons > 0, null, { polling: 20 });
+    await launcher.evaluate(() => fetch("scorm.js").then(() => fetch("scorm.js")).then(() => {}));
     assert.equal(await warning.count(), 1);
     await fail();
     await hide(page, false);

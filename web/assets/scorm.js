@@ -4,8 +4,8 @@
 // attempt share each report, and a tab writes a score or a status only when it is an improvement.
 //
 // Moodle's player posts only the values that changed since its last commit, even if that one failed,
-// and reports success without a network. So a commit counts only if the server then responds, and
-// after a failure the unsaved values are changed and changed back.
+// and reports success without a network. So a commit counts only if the server responds around
+// it, and after a failure the unsaved values are changed and changed back.
 {
   /**
    * @typedef {Record<string, (...values: string[]) => string>} Api
@@ -77,17 +77,18 @@
   let retry;
   let openChecks = 0;
   let hasResponded = false;
+  let wasReachable = true;
 
   // Whether the package's server responds. If it never has, the platform may forbid this request or
   // be an offline player, and only the browser's own status counts.
   const isReachable = async () => {
     try {
       const response = await fetch(location.href, { method: "HEAD", cache: "no-store", redirect: "manual", signal: AbortSignal.timeout(15_000) });
-      if (response.status < 500) return hasResponded = true;
+      if (response.status < 500) return wasReachable = hasResponded = true;
     } catch {
       // No response.
     }
-    return !hasResponded && (navigator.onLine || !location.protocol.startsWith("http"));
+    return wasReachable = !hasResponded && (navigator.onLine || !location.protocol.startsWith("http"));
   };
 
   /**
@@ -136,7 +137,8 @@
     }
     clearTimeout(retry);
     retry = undefined;
-    const isAccepted = commit();
+    // An outage may end between a commit and its check, so the check before it must have passed, too.
+    const isAccepted = commit() && wasReachable;
     if (!isGraded) return;
     openChecks += 1;
     const hasArrived = isAccepted && await isReachable();
@@ -145,12 +147,17 @@
     if (!hasArrived) {
       markUnsent();
       document.body.append(warning);
-      retry = setTimeout(save, 5_000);
+      retry = setTimeout(saveAgain, 5_000);
     } else if (openChecks === 0 && !(document.hidden && warning.isConnected)) {
       for (const [name, value] of unsaved) saved.set(name, value);
       unsaved.clear();
       warning.remove();
     }
+  };
+
+  const saveAgain = async () => {
+    await isReachable();
+    if (warning.isConnected) save();
   };
 
   let [best, status, state] = [0, "", ""];
@@ -233,12 +240,12 @@
       share({ report: data });
     }
   });
-  addEventListener("online", () => warning.isConnected && save());
+  addEventListener("online", () => warning.isConnected && saveAgain());
   // From a hidden tab Moodle posts without waiting for the result, so such a retry is repeated.
   document.addEventListener("visibilitychange", () => {
     if (document.hidden || !warning.isConnected) return;
     markUnsent();
-    save();
+    saveAgain();
   });
   addEventListener("beforeunload", (event) => warning.isConnected && event.preventDefault());
   addEventListener("pagehide", ({ persisted }) => {
