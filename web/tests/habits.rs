@@ -106,16 +106,8 @@ fn only_shopping_lists_are_extended() {
     }
 }
 
-/// The lessons about placement and membership, which may keep the default latency.
-const DEFAULT_LATENCY: [&str; 7] = [
-    "the-ring-and-its-walk",
-    "strong-and-weak-machines",
-    "gossip",
-    "who-seems-down-and-to-whom",
-    "a-node-joins",
-    "a-node-leaves",
-    "three-ways-to-cut-a-ring",
-];
+/// The lessons that keep the default latency.
+const DEFAULT_LATENCY: [&str; 2] = ["gossip", "who-seems-down-and-to-whom"];
 
 fn with_traffic(setup: Setup) -> Run {
     let script: Script =
