@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { journey } from "./journey.mjs";
 import { answer, ask, button, clean, fits, notice, onRing, rested, seek, text } from "./page.mjs";
 import { opened } from "./support.mjs";
-import { FREE, mode, openAt, perform, rendered, rows } from "./views.mjs";
+import { FREE, mode, openAt, rendered, rows } from "./views.mjs";
 
 const STILL = { reducedMotion: "reduce" };
 const PHONE = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true };
