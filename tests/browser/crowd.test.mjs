@@ -32,6 +32,7 @@ async function isComplete(page, { micros, after, shown }) {
 
 journey("a crowd moves, and all is complete once time stands still", async ({ page }) => {
   await page.evaluate((text) => dynamo.open(text), CROWD);
+  await page.getByRole("radio", { name: "One key" }).check();
   await seek(page, 400_000);
   const places = () => page.locator(".stage-field .dots.plain").first().getAttribute("d");
   const before = await places();

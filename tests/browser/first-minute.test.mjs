@@ -54,16 +54,16 @@ for (const [screen, options] of Object.entries(SCREENS)) {
     await press(put);
     await answer(page).getByText(/^Put succeeded/).waitFor();
 
-    await page.getByText("Next: crash n3").waitFor();
     const node = "n3";
-    await press(options.hasTouch ? page.getByRole("button", { name: "Crash a replica" }) : page.locator(`[data-id="power.${node}"]`));
+    await press(page.getByText(`Next: crash n2 and ${node}`));
 
     await page.getByText("see the sloppy quorum").waitFor();
     await press(put);
     await answer(page).getByText(/^Put succeeded/).waitFor();
     await page.locator(".stage text", { hasText: `hint for ${node}` }).first().waitFor();
 
-    await press(page.getByText(`Next: restart ${node}`));
+    await press(page.getByText("Next: put with a strict quorum"));
+    await press(page.getByText(`Next: restart n2 and ${node}`));
     await page.locator(".caption").getByText(/^Handoff complete/).waitFor();
 
     const seconds = decisions * A_DECISION + await page.evaluate(() => performance.now()) / 1000;

@@ -96,7 +96,7 @@ journey("every act in a frame can be undone there", { hash: "?embed&controls=all
   assert.equal(await page.getByRole("button", { name: "Undo" }).count(), 0);
   await ask(page, "Put", { key: "cart", value: "tea" });
   await page.getByRole("group", { name: /^The ring/ }).getByRole("button", { name: /^n3\b/ }).first().click();
-  await page.getByRole("button", { name: "Crash n3" }).click();
+  await page.getByRole("button", { name: "Crash n3", exact: true }).click();
   assert.match(await text(page), /put cart "tea"[^]*crash n3/);
   for (let acts = 2; acts > 0; acts -= 1) await page.getByRole("button", { name: "Undo" }).click();
   assert.equal(await text(page), before);

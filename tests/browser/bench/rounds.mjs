@@ -7,6 +7,7 @@ const BUDGETS = {
   "fast first visit": 1.05,
   "frame": 1.15,
   "traffic frame": 1.15,
+  "all keys frame": 1.5,
   "seek": 1.15,
   "first paint": 1.15,
   "click to first feedback": 1.15,

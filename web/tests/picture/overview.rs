@@ -1,5 +1,6 @@
 //! All keys and Gossip agree with the disks and the trace, in seeded random runs with joins,
 //! departures and faults.
+#![allow(clippy::disallowed_methods, reason = "measures angles with a tolerance")]
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::f64::consts::TAU;

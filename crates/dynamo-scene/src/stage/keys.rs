@@ -163,7 +163,8 @@ pub(super) fn paint_labels(
             false => (format!("key.label.{key}"), String::from("key-name other")),
         };
         if area.distance(at) > if is_focus { 40.0 } else { 22.0 } {
-            let line = Shape::Line { from: at, to: area.nearest(at) };
+            let from = if is_focus { at } else { room.exit(at, &area) };
+            let line = Shape::Line { from, to: area.nearest(from) };
             items.insert(0, Item::new(format!("tether.{id}"), "tether", line));
         }
         items.push(Item::new(id, class, centred(area.at.shifted(0.0, -below / 2.0), text, font)));

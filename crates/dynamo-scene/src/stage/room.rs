@@ -31,6 +31,12 @@ impl<'a> Room<'a> {
         self.is_free(area) && !self.plan.regions.iter().any(is_crossed)
     }
 
+    /// Where a line to a label leaves the tile that covers its start.
+    pub fn exit(&self, from: Point, label: &Area) -> Point {
+        let tile = self.taken.iter().find(|it| it.distance(from) == 0.0);
+        tile.map_or(from, |it| it.nearest(label.at))
+    }
+
     pub fn reserve(&mut self, area: Area) {
         self.taken.push(area);
     }
