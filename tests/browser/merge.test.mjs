@@ -44,7 +44,7 @@ journey("a merge of lists says which items it loses or brings back", async ({ pa
 
 journey("on a phone, single items are united into the version that the form showed", { viewport: { width: 360, height: 740 }, hasTouch: true }, async ({ page }) => {
   await merge(page, ["tea", "coffee"]);
-  assert.equal(await page.getByRole("radio", { checked: true }).count(), 0);
+  assert.equal(await page.locator(".merge").getByRole("radio", { checked: true }).count(), 0);
   await option(page, "Union").tap();
   const promised = page.locator(".merge-result p").last();
   await promised.getByText("tea, coffee").waitFor();
@@ -60,7 +60,7 @@ journey("on a phone, single items are united into the version that the form show
 
 journey("other values are picked or edited, and picking a tombstone deletes", async ({ page }) => {
   await merge(page, ["1,000", " 2,500 "]);
-  assert.equal(await page.getByRole("radio").count(), 2);
+  assert.equal(await page.locator(".merge").getByRole("radio").count(), 2);
   await page.getByLabel("Merged value").fill("x".repeat(4097));
   await button(page, "Put merged value").click();
   await page.getByRole("alert").getByText(/4,?096/).waitFor();

@@ -90,7 +90,7 @@ journey("Gossip shows who told whom, and what nodes believe about the selected o
   await page.getByRole("tabpanel").getByText(/n2 heard it from n1 at/).waitFor();
   assert.match(await onRing(page, "n3").getAttribute("aria-label"), /not yet/);
   await onRing(page, "n3").click();
-  await stage(page).getByText("no reply in 25 ms").first().waitFor();
+  await stage(page).locator("text", { hasText: "no reply in 25 ms" }).first().waitFor();
   await caption(page, "n3 is running, but n1 suspects it");
   await clean(page, "Gossip");
 });
@@ -114,7 +114,7 @@ journey("every mode, view and chapter can be chosen by a link, and exports show 
   await mode(page, "Gossip");
   await page.reload();
   await isIn(page, "Gossip");
-  await visit(await page.evaluate(() => dynamo.link()));
+  await visit(`#${await page.evaluate(() => dynamo.link())}`);
   await isIn(page, "Gossip");
   await visit("#free&mode=all");
   await notice(page).getByText(/“all”.*key, keys, gossip/).waitFor();

@@ -113,7 +113,7 @@ fn a_node_that_forgets_hints_is_found_and_its_run_made_small() {
     assert!(judge(&read).violation().is_none(), "{read}");
     let told = failure.explain("seed 9", "dynamo run x.txt", "dynamo sweep --seed 9");
     for part in
-        ["seed 9 breaks hints", &small.to_string(), "dynamo run x.txt", "dynamo sweep --seed 9"]
+        ["seed 9 violates hints", &small.to_string(), "dynamo run x.txt", "dynamo sweep --seed 9"]
     {
         assert!(told.contains(part), "{told}");
     }

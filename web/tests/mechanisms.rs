@@ -157,7 +157,9 @@ impl Period {
     fn repairs(&self, setup: &Setup) -> String {
         let is_repair = |it: &&Update| !matches!(it.cause, Cause::Replication | Cause::Hint);
         let repairs = self.updates.iter().filter(is_repair);
-        repairs.map(|it| format!("{} {:?}", setup.name(it.node), it.cause)).dedup().join(", ")
+        // The transfers of many keys interleave.
+        let named = repairs.map(|it| format!("{} {:?}", setup.name(it.node), it.cause));
+        named.unique().join(", ")
     }
 }
 
@@ -310,7 +312,7 @@ fn no_other_mechanism_overtakes_the_one_that_a_lesson_teaches() {
         ("values-that-rise-again", "n3 ReadRepair"),
         ("who-seems-down-and-to-whom", "n3 Handoff"),
         ("a-node-joins", "n5 Transfer"),
-        ("a-node-leaves", "n4 Transfer"),
+        ("a-node-leaves", "n4 Transfer, n5 Transfer, n3 Transfer"),
         ("r-plus-w-and-still-stale", "n2 Handoff, n1 Handoff"),
         ("the-write-buffer", "n1 ReadRepair, n3 ReadRepair"),
     ] {

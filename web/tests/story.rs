@@ -146,9 +146,10 @@ fn the_button_alone_tells_the_story_of_one_key() {
         told,
         [
             "put as c1: Put succeeded: write quorum reached.",
-            "crash n3: n3 crashes.",
-            "put as c1: Sloppy quorum: n4 keeps B as a hint for n3.",
-            "restart n3: Handoff complete: n4 deletes its hint for n3.",
+            "crash n2 and n3: n2 and n3 crash.",
+            "put as c1: Put succeeded: fallback n4 counted toward W.",
+            "put with a strict quorum: c1: Failed: only 1 of 2 required replicas appeared reachable.",
+            "restart n2 and n3: Handoff complete: n4 deletes its hint for n2.",
             "get as c1: c1 gets B, “milk, tea”.",
             "get as c2: c2 gets B, “milk, tea”.",
             "partition the network: A network partition separates n1, n2, n5 and c1 from n3, n4 and c2.",

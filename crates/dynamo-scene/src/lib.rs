@@ -48,6 +48,7 @@ pub mod overview;
 mod palette;
 pub mod pick;
 pub mod replicas;
+mod request;
 pub mod shape;
 pub mod stage;
 pub mod svg;

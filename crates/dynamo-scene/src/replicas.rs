@@ -13,6 +13,7 @@ use dynamo_sim::view::{NodeView, RequestView};
 use dynamo_words as say;
 
 use crate::letters::{Letters, hue, letter};
+pub use crate::request::latest_request;
 pub(crate) use clocks::Clocks;
 #[doc(hidden)]
 pub use clocks::Dotted;
@@ -166,16 +167,6 @@ pub fn statuses(view: &View, key: &Key) -> Vec<Row> {
         })
     };
     members.chain(others).filter_map(row).collect()
-}
-
-/// The request for a key that started last, among each client's last request and last successful
-/// read and the last stored put. Older ones are not searched, since a run may have thousands.
-pub fn latest_request<'a>(view: &'a View, key: &Key) -> Option<&'a RequestView> {
-    let last = view.clients.keys().filter_map(|client| Some(view.requests.last_of(*client)?.1));
-    let reads = view.clients.values().filter_map(|client| client.answers.get(key));
-    let put = view.minted.get(key).and_then(|puts| puts.last());
-    let all = last.chain(reads.chain(put).filter_map(|id| view.requests.get(id)));
-    all.filter(|it| it.started.key == *key).max_by_key(|it| it.event).map(|it| &**it)
 }
 
 pub(crate) fn role(

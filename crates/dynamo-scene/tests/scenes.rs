@@ -431,6 +431,7 @@ at 500ms crash n5
 at 1s join n9 via n2
 at 2s restart n5
 at 3s c1.2 delete cart via n1
+at 8s leave n2
 until 20s
 ";
 

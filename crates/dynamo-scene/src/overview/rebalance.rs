@@ -52,7 +52,10 @@ impl Rebalance {
         };
         let (mut copies, mut dropped, mut agreed, mut last) = (Vec::new(), Map::new(), None, None);
         for (id, step) in chronicle.steps(stamp, events) {
-            last = Some(id);
+            // Nodes go on learning of a change long after its keys have moved.
+            if agreed.is_none() || matches!(step, Step::Copied { .. }) {
+                last = Some(id);
+            }
             match step {
                 Step::Copied { from, to, key } => copies.push((*to, key, id, *from)),
                 Step::Dropped(node) => *dropped.entry(*node).or_default() += 1,

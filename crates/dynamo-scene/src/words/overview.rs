@@ -105,7 +105,7 @@ fn keys(view: &View, placement: &Placement) -> Option<String> {
 
 /// Where a key is, once its request has succeeded.
 fn stored(view: &View, placement: &Placement, key: &Key) -> Option<String> {
-    let request = crate::replicas::latest_request(view, key)?;
+    let request = crate::request::latest_request(view, key)?;
     let dynamo_sim::trace::Ended::Stored = request.ended.as_ref()?.1 else { return None };
     let spoke = placement.inventory.spokes.iter().find(|it| it.key == *key)?;
     let with = |wanted: &dyn Fn(State) -> bool| {
