@@ -60,7 +60,7 @@ journey("scaling is direct: keys, tokens, a weight and a removal", { hash: "#fre
   await page.getByLabel("Tokens per node").selectOption("32");
   await notice(page).getByText("hashed tokens").waitFor();
   await later(page, 8);
-  await caption(page, /^Nodes now own \d\d% to \d\d% of the ring; before, 3% to 30%/);
+  await caption(page, /^With the new tokens, nodes own \d\d% to \d\d% of the ring; before, 3% to 30%/);
   await onRing(page, "n2").click();
   await page.locator(".stage .bead.strong.h1").waitFor();
   await page.getByLabel("Weight of n2").selectOption("2");
@@ -114,7 +114,8 @@ journey("every mode, view and chapter can be chosen by a link, and exports show 
   await mode(page, "Gossip");
   await page.reload();
   await isIn(page, "Gossip");
-  await visit(`#${await page.evaluate(() => dynamo.link())}`);
+  await page.getByRole("button", { name: "Share", exact: true }).click();
+  await visit(await page.locator("#share-link").inputValue());
   await isIn(page, "Gossip");
   await visit("#free&mode=all");
   await notice(page).getByText(/“all”.*key, keys, gossip/).waitFor();

@@ -147,8 +147,7 @@ journey("a shared link opens the same run at the same place for somebody else", 
     assert.equal(await trace(other), seen);
     assert.deepEqual(await moment(other), place);
     assert.equal(await text(other), script.replace(/^(#.*)\n(#.*\n)+/m, "$1 (modified)\n"), "with a title of its own");
-    const stage = other.getByRole("region", { name: "Cluster" });
-    assert.equal(await stage.getByRole("combobox", { name: "Key" }).inputValue(), "cart");
+    assert.equal(await other.locator('[data-id="key.name"]').textContent(), "key: cart");
     await other.getByRole("heading", { name: "Node n4" }).waitFor();
     assert.equal(await notice(other).count(), 0);
     assert.ok(await button(other, "Undo").isDisabled(), "there is nothing to undo");

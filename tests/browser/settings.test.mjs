@@ -168,6 +168,9 @@ const declared = (page) => page.evaluate(() => {
   };
 });
 
+// Errors name these settings by their standard terms, and fields by their keywords.
+const KEYWORDS = { "duplicates": "copies", "replica-timeout": "answer-within", "anti-entropy": "exchange-every" };
+
 journey("every declared setting has a form field with a label and help", async ({ page }) => {
   const { setup, set } = await declared(page);
   assert.ok(setup.includes("read-repair") && set.includes("capacity"));
@@ -176,7 +179,7 @@ journey("every declared setting has a form field with a label and help", async (
     const field = document.getElementById(id);
     const help = document.getElementById(field?.getAttribute("aria-describedby"));
     return !field?.labels[0]?.textContent || !help?.textContent;
-  }), [...setup, ...set].map((setting) => `set-${setting}`));
+  }), [...setup, ...set].map((setting) => `set-${KEYWORDS[setting] ?? setting}`));
   assert.deepEqual(incomplete, []);
   assert.ok(await page.locator(".tool-body:not([hidden])").evaluate((it) => it.scrollHeight) < 1500, "the rare ones are folded");
 });

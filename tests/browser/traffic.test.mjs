@@ -38,16 +38,17 @@ async function select(page, micros) {
   await page.mouse.click(axis.x + 10 + (axis.width - 20) * micros / end, area.y + 55);
 }
 
-journey("traffic keeps playing through a crash, and cards summarize until a key is picked", { hash: "#free" }, async ({ page }) => {
+journey("traffic keeps playing through a crash, and shows all keys until one is picked", { hash: "#free" }, async ({ page }) => {
   const traffic = page.getByRole("switch", { name: "Traffic" });
   await traffic.click();
   await passes(page, 1);
   await button(page, "Crash a replica").click();
-  await page.locator(".stage").getByText(/\d+ stale keys/).waitFor();
+  await page.locator(".stage").getByText(/^\d+ (stale|missing)$/).first().waitFor();
   await chart(page).getByText(/^n\d down$/).last().waitFor();
   await button(page, "Pause").waitFor();
-  assert.match(await cards(page), /\d+ keys.*hints? for n\d/);
-  await page.getByRole("combobox", { name: "Key", exact: true }).and(page.locator("select")).selectOption("k2");
+  assert.match(await cards(page), /\d+ keys/);
+  await page.locator(".stage").getByText(/^\d+ hints?$/).waitFor();
+  await page.locator('[data-id="stop.key.k2"]').dispatchEvent("click");
   await page.locator(".stage").getByText("1st replica").waitFor();
   await traffic.click();
   assert.match(await text(page), /workload .* length=unlimited\n.* crash n\d\n.* workload off\n/);

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { journey } from "./journey.mjs";
-import { button, clean, seek, step } from "./page.mjs";
+import { button, clean, seek, step, tool } from "./page.mjs";
 import { opened } from "./support.mjs";
 import { FREE, openAt, rendered, rows, view } from "./views.mjs";
 
@@ -15,8 +15,11 @@ journey("a lesson's step chooses the mode, and a released hashing chart compares
   assert.ok(ring > 0 && modulo > 2 * ring, `${modulo} ${ring}`);
   await button(page, "Back").click();
   await page.locator(".stage .key-name").getByText("key: basket").waitFor();
-  const lesson = readFileSync(new URL("../released/c7d3a3f/lessons/the-ring-and-its-walk.md", import.meta.url), "utf8");
-  await page.locator("html").evaluate((_, text) => dynamo.open(text), lesson);
+  const buffer = readFileSync(new URL("../released/c7d3a3f/lessons/the-ring-and-its-walk.md", import.meta.url));
+  const chooser = page.waitForEvent("filechooser");
+  await tool(page, "Open a file");
+  await (await chooser).setFiles({ name: "lesson.md", mimeType: "text/markdown", buffer });
+  await page.waitForURL(/#md=/);
   for (let steps = 0; steps < 2; steps += 1) await step(page);
   await panel(page).getByText("Replicas that would move if n6 joined").waitFor();
 });

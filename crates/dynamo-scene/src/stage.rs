@@ -272,7 +272,13 @@ fn paint_overview(
         (Layer::Nodes, _) => {
             ring::paint_pointers(scene, &mut items);
             walk::paint_line(scene, &mut items);
-            walk::paint_steps(scene, &mut items);
+            // The digit in a dot is a node, and a rank beside it would be misread.
+            let keys = &scene.view.minted;
+            if keys.len() > spokes::MOST_NAMED
+                || scene.focus.is_none_or(|it| !keys.contains_key(it))
+            {
+                walk::paint_steps(scene, &mut items);
+            }
             partition::paint_links(scene, &mut items);
             board.get_or_insert_with(new).paint_nodes(scene, &mut items);
         }

@@ -52,7 +52,7 @@ pub fn Story(props: &StoryProps) -> Html {
                 <p>{ about }</p>
             }
             { for alternatives.iter().map(|(label, run)| button(label, *run, true)) }
-            if let Some(next) = next.filter(|_| *is_over) {
+            if let Some(next) = next.filter(|_| *is_over && !dispatch.session().is_guided()) {
                 { button(&say::watch::next(next.title()), next, false) }
             }
         </section>

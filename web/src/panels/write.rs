@@ -7,7 +7,7 @@ use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::fields::{Field, on_choose, on_submit, on_type, use_select};
-use crate::kit::hooks::{WIDE, use_media};
+use crate::kit::hooks::{WIDE, find, use_media};
 use crate::panels::answer::Answer;
 use crate::panels::merge::Merge;
 use crate::run::forms::{OperationErrors, OperationForm, Verb};
@@ -152,7 +152,9 @@ fn Request(props: &RequestProps) -> Html {
     let on_value = on_value.clone();
     let (dispatch, set_key) = (use_dispatch(), change(form, |form, text| form.key = text));
     let on_key = move |text: String| {
-        let key = Key::new(text.as_str()).ok().filter(|_| !text.is_empty());
+        // A reload restores the field too, but the run has its own focused key.
+        let is_typed = !text.is_empty() && find("#put-key:focus").is_some();
+        let key = Key::new(text.as_str()).ok().filter(|_| is_typed);
         set_key(text);
         key.into_iter().for_each(|it| dispatch.dispatch(Action::Type(it)));
     };

@@ -33,9 +33,12 @@ pub fn Load(PanelProps { shown }: &PanelProps) -> Html {
                 html! { <li>{ format!("{} → {}: {}", view.name(from), view.name(to), number::keys(count)) }</li> }
             };
             let more = it.flows.len().saturating_sub(MOST_FLOWS) as u32;
+            let (which, when) =
+                if it.is_latest { ("the last", "") } else { ("an earlier", " at that time") };
+            let title = format!("{units} that {which} change moved, of {}{when}", it.replicas);
             html! {
                 <>
-                    { comparison(format!("{units} that the last change moved, of {}", it.replicas), it.moved(), it.modulo) }
+                    { comparison(title, it.moved(), it.modulo) }
                     <ul class="plain flows">
                         { for it.flows.iter().take(MOST_FLOWS).map(flow) }
                         if more > 0 { <li>{ counted(more, "more transfer") }</li> }

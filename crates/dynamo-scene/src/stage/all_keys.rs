@@ -165,6 +165,9 @@ pub(super) fn paint_notes(
     };
     let parts = parts.into_iter().filter(|_| plan.size.width > 350.0);
     legend.extend(parts.map(|(id, text)| (id, "note plain", SMALLEST, text.into(), None)));
+    if is_roomy && !head.is_empty() {
+        legend.push(("strong", "note plain", SMALLEST, "strong colour: moved".into(), None));
+    }
     if count > 0 {
         paint_lines(plan, &legend, [0.0, 1.0], room, items);
     }

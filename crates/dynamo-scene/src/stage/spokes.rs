@@ -25,7 +25,7 @@ use crate::shape::{Item, Point, Shape, number, place};
 use crate::words::{listed, shortened};
 
 /// The most keys that have names.
-const MOST_NAMED: usize = 12;
+pub(super) const MOST_NAMED: usize = 12;
 /// The least distance between two spokes, and between two dots that contain a name.
 const NARROWEST: f64 = 6.5;
 const NAMED: f64 = 14.5;

@@ -85,7 +85,12 @@ fn keys(view: &View, placement: &Placement) -> Option<String> {
     };
     let Damage { stale, missing, hints, conflicts } = inventory.damage;
     let mut parts = Vec::new();
-    parts.extend((stale + missing > 0).then(|| counted(stale + missing, "replica") + " behind"));
+    let state = match (stale, missing) {
+        (_, 0) => " stale",
+        (0, _) => " missing",
+        _ => " stale or missing",
+    };
+    parts.extend((stale + missing > 0).then(|| counted(stale + missing, "replica") + state));
     parts.extend((hints > 0).then(|| counted(hints, "hint") + " waiting"));
     parts.extend((conflicts > 0).then(|| counted(conflicts, "key") + " with siblings"));
     let loads = view.ring.members().iter().map(|it| inventory.load(it.node).keys);
@@ -149,7 +154,7 @@ fn moves(view: &View, it: &Rebalance) -> String {
                 [least, most] if least == most => format!("{most}%"),
                 [least, most] => format!("{least}% to {most}%"),
             });
-            format!("Nodes now own {now} of the ring; before, {before}.")
+            format!("With the new tokens, nodes own {now} of the ring; before, {before}.")
         }
         Change::Replicas(n) if it.moved() == 0 => format!("N is now {n}. Nothing was copied."),
         Change::Replicas(n) => format!("N is now {n}, so {moved} were copied to the next nodes."),

@@ -17,13 +17,13 @@ const SHORTEST_RESUME: Duration = Duration::millis(20);
 
 impl Session {
     /// Whether steps are suggested. Lessons, examples and workloads have their own course, except
-    /// for the example that is part of a chapter.
+    /// for an example that a chapter has opened.
     pub fn is_guided(&self) -> bool {
         let (document, trunk) = (&self.document, self.document.tree.trunk());
         let is_own = trunk.title().is_none() || Chapter::of(trunk).is_some();
         document.study.is_none()
             && (is_own && !has_workload(document.run.get().script())
-                || trunk.title() == Some(MERKLE_REPAIR.title()))
+                || self.selection.is_step && trunk.title() == Some(MERKLE_REPAIR.title()))
     }
 
     /// The step that follows the result of the action that is playing.
@@ -54,7 +54,10 @@ impl Session {
             Step::Resume => self.resume(),
             Step::Enter(chapter) => self.enter(chapter),
             Step::End => self.selection_mut().tool = Some(Tool::Lessons),
-            Step::Open(example) => return self.play_example(example),
+            Step::Open(example) => {
+                self.play_example(example)?;
+                self.selection_mut().is_step = true;
+            }
         }
         Ok(())
     }
