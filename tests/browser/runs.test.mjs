@@ -147,7 +147,7 @@ journey("a shared link opens the same run at the same place for somebody else", 
     assert.equal(await trace(other), seen);
     assert.deepEqual(await moment(other), place);
     assert.equal(await text(other), script.replace(/^(#.*)\n(#.*\n)+/m, "$1 (modified)\n"), "with a title of its own");
-    assert.equal(await other.locator('[data-id="key.name"]').textContent(), "key: cart");
+    await other.locator(".stage .key-name:not(.other)").getByText("cart").waitFor();
     await other.getByRole("heading", { name: "Node n4" }).waitFor();
     assert.equal(await notice(other).count(), 0);
     assert.ok(await button(other, "Undo").isDisabled(), "there is nothing to undo");

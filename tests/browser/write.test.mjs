@@ -72,7 +72,7 @@ journey("the ring shows the versions of one key, and another key can be chosen",
   await seek(page, 3_500_000);
   await shows("x").waitFor();
   await shows("milk").waitFor({ state: "detached" });
-  await page.getByRole("region", { name: "Cluster" }).getByRole("combobox", { name: "Key" }).selectOption("basket");
+  await page.getByRole("region", { name: "Cluster" }).getByRole("button", { name: /^Key basket/ }).press("Enter");
   await shows("milk").waitFor();
 });
 
