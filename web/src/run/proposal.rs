@@ -62,7 +62,9 @@ fn is_shopping_list(value: &str) -> bool {
 pub fn value(view: &View, key: &Key, client: ClientId) -> String {
     let held = held(view, key, client);
     let minted = view.minted.get(key).map_or(&[][..], |it| it.as_slice());
-    let last = held.last().or(minted.last()).and_then(|put| written(view, *put));
+    // A workload writes the names of its requests, which nobody has typed.
+    let by_hand = |put: &RequestId| written(view, *put).filter(|it| *it != put.to_string());
+    let last = held.last().or(minted.last()).and_then(by_hand);
     if let Some(own) = last.filter(|it| !is_shopping_list(it)) {
         return own.into();
     }

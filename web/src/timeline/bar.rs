@@ -12,6 +12,7 @@ use super::speed::SpeedChoice;
 use crate::kit::fields::on_type;
 use crate::kit::hooks::use_size;
 use crate::kit::text::length;
+use crate::run::selection::Mode;
 use crate::run::session::{Action, Session, Way};
 use crate::run::shared::SharedRun;
 use crate::run::store::use_dispatch;
@@ -59,7 +60,7 @@ pub fn TimeBar(props: &TimeBarProps) -> Html {
                 <input type="range" class="range" min="0" max={end.as_micros().to_string()} step="any"
                     value={thumb.to_string()} aria-label={say::time::PLACE_IN_TIME}
                     aria-valuetext={said.clone()} oninput={seek} />
-                if !has_chart { <Marks run={run.clone()} focus={session.selection.focus.clone()} {end} {width} /> }
+                if !has_chart { <Marks run={run.clone()} focus={session.selection.focus.clone().filter(|_| session.mode() == Mode::Key)} {end} {width} /> }
             </div>
             <span class="clock">{ said }</span>
         </section>
