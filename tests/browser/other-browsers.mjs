@@ -62,6 +62,8 @@ for (const [name, [[program, ...args], capabilities]] of Object.entries(BROWSERS
     };
     const sharedLine = async (fragment) => {
       await visit(fragment);
+      // Free play resumes the run of an earlier test.
+      if (fragment === "#free") await click("Reset");
       await click("Share");
       return (await find(By.id("share-embed"))).getProperty("value");
     };
