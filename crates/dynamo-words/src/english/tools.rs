@@ -159,7 +159,7 @@ texts! {
     mod settings + deprecated;
 
     ABOUT =
-        "Apply changes the running cluster from the current time on. Some settings, such as the \
+        "“Apply” changes the running cluster from the current time on. Some settings, such as the \
          number of nodes, need a new run.";
     CLUSTER = "Cluster";
     REQUESTS = "Requests";
