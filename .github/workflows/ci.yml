@@ -63,6 +63,22 @@ jobs:
         with:
           path: target/site
 
+  # The README's test command, which also builds the page as `cargo xtask serve` does.
+  platforms:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [macos-latest, windows-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 24
+      # No cache, so that the tools are installed as on a new machine.
+      - run: cargo xtask test
+
   release:
     if: startsWith(github.ref, 'refs/tags/v')
     needs: test

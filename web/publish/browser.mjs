@@ -1,10 +1,11 @@
 // The release page served under a sub path, and a Chromium to visit it.
-import { existsSync, readFileSync } from "node:fs";
-import { readFile } from "node:fs/promises";
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
-import { extname, join, normalize, sep } from "node:path";
+import { tmpdir } from "node:os";
+import { extname, join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { chromium } from "playwright-core";
+import sirv from "sirv";
 import { executable } from "./chrome.mjs";
 
 // What `cargo xtask dist` makes; `PAGE` names another folder, such as one by `trunk build --dist`.
@@ -22,24 +23,25 @@ const TYPES = {
   ".wasm": "application/wasm",
 };
 
-// Serves a folder under a path, on this machine only. Everything else is not found. With `packed`, files are sent with gzip and may be cached, as GitHub Pages does.
+// Serves the files at the top of a folder with gzip and lets them be cached, as GitHub Pages does.
+function compressed(folder) {
+  const copy = mkdtempSync(join(tmpdir(), "dynamo-gzip-"));
+  process.once("exit", () => rmSync(copy, { recursive: true }));
+  for (const { name } of readdirSync(folder, { withFileTypes: true }).filter((it) => it.isFile())) {
+    writeFileSync(join(copy, `${name}.gz`), gzipSync(readFileSync(join(folder, name))));
+  }
+  return sirv(copy, { gzip: true, maxAge: 600 });
+}
+
+// Serves a folder under a path, on this machine only. `packed` adds compression and caching.
 export async function serve({ folder = DIST, base = BASE, packed = false } = {}) {
   if (!existsSync(folder)) throw new Error("There is no dist/: run `cargo xtask dist` first.");
-  const sent = new Map();
-  const pack = (path, bytes) => sent.get(path) ?? sent.set(path, gzipSync(bytes)).get(path);
-  const server = createServer(async (request, response) => {
-    const { pathname } = new URL(request.url, "http://localhost");
-    const name = pathname.endsWith("/") ? `${pathname}index.html` : pathname;
-    const path = normalize(join(folder, decodeURIComponent(name.slice(base.length))));
-    const bytes = name.startsWith(base) && path.startsWith(folder + sep)
-      ? await readFile(path).catch(() => null)
-      : null;
-    const type = TYPES[extname(path)] ?? "application/octet-stream";
-    // No header that a plain server would not send.
-    const headers = { "content-type": type, "cache-control": "no-store" };
-    if (packed && bytes) Object.assign(headers, { "content-encoding": "gzip", "cache-control": "max-age=600" });
-    response.writeHead(bytes ? 200 : 404, headers);
-    response.end(packed && bytes ? pack(path, bytes) : bytes);
+  const plain = sirv(folder, { dev: true });
+  const first = packed ? compressed(folder) : plain;
+  const server = createServer((request, response) => {
+    if (!request.url.startsWith(base)) return response.writeHead(404).end();
+    request.url = request.url.slice(base.length - 1);
+    first(request, response, () => plain(request, response));
   });
   await new Promise((ready) => server.listen(0, "127.0.0.1", ready));
   const origin = `http://127.0.0.1:${server.address().port}`;

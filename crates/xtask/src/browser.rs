@@ -1,15 +1,15 @@
 //! The browser side: Chromium, Node and the npm packages, and pictures of the page.
 
-use std::fs;
 use std::path::PathBuf;
 use std::process::Command;
+use std::{env, fs};
 
 use crate::Outcome;
 use crate::page;
 use crate::shell::{self, browser_tests, capture, command, find, root};
 use crate::tools::{self, Tool};
 
-/// Whether `web/publish/chrome.mjs` finds Chromium or Chrome.
+/// Whether `web/publish/chrome.mjs` finds a browser.
 pub fn is_installed() -> Outcome<bool> {
     require_node()?;
     let script = "import('./chrome.mjs').then(it => process.stdout.write(it.executable() ?? ''))";
@@ -23,12 +23,53 @@ fn require_node() -> Outcome {
     }
 }
 
-/// Installs Chromium from Debian's packages, or says what a person has to install.
+/// Installs Chromium from Debian's packages as root, or else through Playwright, which needs no root.
 pub fn install() -> Outcome {
-    let wanted =
-        "The browser tests need Chromium or Chrome: install one, or set CHROME to its path.";
     // Without a font of its own a bare machine would show boxes for letters.
-    apt_install(&["chromium-headless-shell", "fonts-dejavu-core"], wanted)
+    if apt_install(&["chromium-headless-shell", "fonts-dejavu-core"], "").is_ok() {
+        return Ok(());
+    }
+    eprintln!("No browser was found, so Playwright will download one. Otherwise:\n{}", advice());
+    if !packages_are_current() {
+        install_packages()?;
+    }
+    let mut playwright = command("node");
+    playwright.args(["node_modules/playwright-core/cli.js", "install", "chromium-headless-shell"]);
+    // It tries five times, by default for 30 s each.
+    playwright.env("PLAYWRIGHT_DOWNLOAD_CONNECTION_TIMEOUT", "5000");
+    capture(&mut playwright)?.ok().map(drop).map_err(|output| {
+        let cause = output.lines().rfind(|line| line.starts_with("Error")).unwrap_or(output.trim());
+        format!("Playwright cannot download a browser. {cause}\n{}", advice())
+    })
+}
+
+/// Fails unless the browser starts. One that Playwright has downloaded may lack system libraries.
+pub fn check_launch() -> Outcome {
+    let script = "import('./browser.mjs').then(it => it.launch()).then(it => it.close(), error => { \
+                  console.error(error.message); process.exitCode = 1; })";
+    capture(publish("--eval").arg(script))?.ok().map(drop).map_err(|output| {
+        let libraries = match cfg!(target_os = "linux") {
+            true => {
+                "If libraries are missing, run `sudo npx playwright-core install-deps chromium`.\n"
+            }
+            false => "",
+        };
+        format!("{output}The browser does not start. {libraries}{}", advice())
+    })
+}
+
+fn advice() -> String {
+    let install = match env::consts::OS {
+        "macos" => "brew install --cask google-chrome",
+        "windows" => "winget install Google.Chrome",
+        _ if find("dnf").is_some() => "sudo dnf install chromium",
+        _ if find("pacman").is_some() => "sudo pacman -S chromium",
+        _ => "sudo apt install chromium",
+    };
+    format!(
+        "Run `{install}`, or set CHROME to the path of Chrome, Chromium or Edge.\n\
+         `cargo xtask test native` needs no browser."
+    )
 }
 
 /// Installs Debian packages if run as root; otherwise fails with the advice in `wanted`. Of

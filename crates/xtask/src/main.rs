@@ -19,7 +19,9 @@ mod bugs;
 mod engine;
 mod licenses;
 mod page;
+mod progress;
 mod report;
+mod rustc_wrapper;
 mod shell;
 mod steps;
 mod test;
@@ -108,7 +110,7 @@ const VERBS: &[Verb] = &[
         name: "bugs",
         args: "[--count N] [--from SEED] [BUG ...]",
         help: "Plant the bugs of tests/planted-bugs.txt in a copy of the core, and report which ones \
-               random runs find.",
+               random runs find in each of three seed ranges.",
         run: bugs::run,
     },
     Verb {
@@ -151,6 +153,9 @@ const GONE: &[(&str, &str)] = &[(
 
 fn main() -> ExitCode {
     let args: Vec<String> = env::args().skip(1).collect();
+    if let Some(code) = rustc_wrapper::intercept(&args) {
+        return code;
+    }
     let Some((name, rest)) = args.split_first() else {
         print!("{}", help());
         return ExitCode::SUCCESS;

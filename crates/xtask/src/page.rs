@@ -4,12 +4,12 @@
 use std::env;
 use std::fs;
 use std::path::PathBuf;
-use std::process::Stdio;
+use std::thread;
 
 use crate::baseline::{self, RELEASE_0_2_0};
 use crate::shell::{self, capture, cargo_home, command, command_with, root};
 use crate::tools::{self, Tool};
-use crate::{Outcome, browser};
+use crate::{Outcome, browser, progress};
 
 /// The budget for the uncompressed Wasm module, in bytes.
 const MODULE_BUDGET: u64 = 4_000_000;
@@ -17,19 +17,29 @@ const MODULE_BUDGET: u64 = 4_000_000;
 /// The verb `serve`.
 pub fn serve(args: &[String]) -> Outcome {
     tools::ensure(&[Tool::Targets])?;
-    if !tools::missing(&[Tool::WasmBindgen, Tool::Trunk])?.is_empty() {
-        // Installing the tools leaves a core idle now and then: it compiles the page meanwhile, as
-        // Trunk would. If that fails, Trunk says why.
-        let mut build = command("cargo");
-        build.args(["build", "--quiet", "--profile=serve", "--target=wasm32-unknown-unknown"]);
-        build.args(["--manifest-path=web/Cargo.toml", "--bin=playground"]);
-        let _ = build.stdout(Stdio::null()).stderr(Stdio::null()).spawn();
-    }
-    tools::ensure(&[Tool::WasmBindgen, Tool::Trunk])?;
+    thread::scope(|scope| {
+        if !args.iter().any(|arg| arg.starts_with("--release") || arg == "--help") {
+            scope.spawn(|| progress::watch("page", compile_ahead));
+        }
+        // Printed at once, because the scope waits for the page.
+        tools::ensure(&[Tool::WasmBindgen, Tool::Trunk]).map_err(|error| {
+            eprintln!("{error}");
+            String::new()
+        })
+    })?;
     let mut trunk = command("trunk");
     // All that Trunk would look for elsewhere has just been put in place.
     trunk.env("TRUNK_SKIP_VERSION_CHECK", "true").arg("serve").args(args);
     shell::run(&mut trunk)
+}
+
+/// Compiles what Trunk would, but with progress and while the tools are installed. If this fails,
+/// Trunk says why.
+fn compile_ahead() {
+    eprintln!("Compiling the page, which takes a few minutes the first time.");
+    let mut build = command("cargo");
+    build.args(["build", "--profile=serve", "--target=wasm32-unknown-unknown"]);
+    let _ = capture(build.args(["--manifest-path=web/Cargo.toml", "--bin=playground"]));
 }
 
 /// The verb `dist`.
@@ -64,8 +74,11 @@ pub fn build() -> Outcome<u64> {
     trunk.args(["build", "--release", "--locked", "--offline"]);
     trunk.env("TRUNK_SKIP_VERSION_CHECK", "true").env("RUST_BACKTRACE", "0");
     trunk.env_remove("RUSTFLAGS").env("CARGO_ENCODED_RUSTFLAGS", flags()?);
-    capture(&mut trunk)?.ok()?;
-    print!("{}", capture(&mut browser::publish("finish.mjs"))?.ok()?.stdout);
+    let finished = progress::watch("dist", || {
+        capture(&mut trunk)?.ok()?;
+        capture(&mut browser::publish("finish.mjs"))?.ok()
+    })?;
+    print!("{}", finished.stdout);
     module_size()
 }
 

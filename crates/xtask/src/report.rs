@@ -90,9 +90,8 @@ fn read(finished: Outcome<Finished>, read_line: fn(&mut Report, &str)) -> Report
 /// Drops the progress lines, which would bury the failures.
 fn without_progress(output: &str) -> String {
     let is_progress = |line: &&str| {
-        let starts = ["   Compiling ", " Downloading ", "  Downloaded ", "running 0 tests"];
         let passed = line.starts_with("test ") && line.ends_with(" ... ok");
-        passed || line.is_empty() || starts.iter().any(|start| line.starts_with(start))
+        passed || line.is_empty() || *line == "running 0 tests"
     };
     output.lines().filter(|line| !is_progress(line)).map(|line| format!("{line}\n")).collect()
 }

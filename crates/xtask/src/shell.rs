@@ -3,15 +3,23 @@
 use std::env;
 use std::ffi::OsString;
 use std::fs;
+use std::io::{BufRead, BufReader, Read};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
+use std::sync::LazyLock;
+use std::thread;
 
 use crate::Outcome;
+use crate::progress::Progress;
 
 /// The root of the repository.
 pub fn root() -> &'static Path {
-    let manifest = Path::new(env!("CARGO_MANIFEST_DIR"));
-    manifest.ancestors().nth(2).unwrap_or(manifest)
+    // `cargo run` sets the variable, which stays right if the repository is moved after a build.
+    static MANIFEST: LazyLock<PathBuf> = LazyLock::new(|| {
+        let set = env::var_os("CARGO_MANIFEST_DIR").map(PathBuf::from);
+        set.filter(|it| it.ends_with("crates/xtask")).unwrap_or(env!("CARGO_MANIFEST_DIR").into())
+    });
+    MANIFEST.ancestors().nth(2).unwrap_or(&MANIFEST)
 }
 
 /// Where the browser tests and the packages from npm are.
@@ -25,7 +33,12 @@ pub fn cargo_home() -> PathBuf {
     env::var_os("CARGO_HOME").map_or_else(|| home.join(".cargo"), PathBuf::from)
 }
 
-/// A command that runs in the root and finds what `cargo install` has installed.
+/// Where a tool goes if the user has another version of it.
+pub fn own_tools() -> PathBuf {
+    root().join("target").join("tools").join("bin")
+}
+
+/// A command that runs in the root and finds the installed tools.
 pub fn command(program: &str) -> Command {
     command_with(program, &[])
 }
@@ -47,7 +60,7 @@ pub fn find(program: &str) -> Option<PathBuf> {
 fn search_path(first: &[PathBuf]) -> OsString {
     let inherited = env::var_os("PATH").unwrap_or_default();
     let mut dirs = first.to_vec();
-    dirs.push(cargo_home().join("bin"));
+    dirs.extend([own_tools(), cargo_home().join("bin")]);
     dirs.extend(env::split_paths(&inherited));
     env::join_paths(dirs).unwrap_or(inherited)
 }
@@ -88,14 +101,47 @@ impl Finished {
     }
 }
 
-/// Runs a command to its end, keeping what it prints.
+/// Runs a command to its end, keeping what it prints and following its progress.
 pub fn capture(command: &mut Command) -> Outcome<Finished> {
-    let output =
-        command.stdin(Stdio::null()).output().map_err(|error| not_started(command, &error))?;
-    let stdout = String::from_utf8_lossy(&output.stdout).into_owned();
-    let stderr = String::from_utf8_lossy(&output.stderr);
-    let all = format!("{stdout}{stderr}");
-    Ok(Finished { success: output.status.success(), stdout, all })
+    // Cargo names the crates that it is compiling only in its progress bar.
+    command.env("CARGO_TERM_PROGRESS_WHEN", "always").env("CARGO_TERM_PROGRESS_WIDTH", "160");
+    command.env("CARGO_TERM_COLOR", "never");
+    command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped());
+    let mut child = command.spawn().map_err(|error| not_started(command, &error))?;
+    let (progress, stdout, stderr) =
+        (Progress::current(), child.stdout.take(), child.stderr.take());
+    let (stdout, stderr) = thread::scope(|scope| {
+        let stderr = scope.spawn(|| {
+            let mut kept = String::new();
+            each_line(stderr, |line| kept += if progress.read(line) { line } else { "" });
+            kept
+        });
+        let mut kept = String::new();
+        each_line(stdout, |line| {
+            progress.read(line);
+            kept += line;
+        });
+        (kept, stderr.join().unwrap_or_default())
+    });
+    let status = child.wait().map_err(|error| not_started(command, &error))?;
+    Ok(Finished { success: status.success(), all: format!("{stdout}{stderr}"), stdout })
+}
+
+/// Passes on each line with its end as soon as it arrives. A progress bar ends in a carriage return.
+fn each_line(stream: Option<impl Read>, mut take: impl FnMut(&str)) {
+    let Some(mut stream) = stream.map(BufReader::new) else { return };
+    let mut line = Vec::new();
+    while let Ok(bytes @ [_, ..]) = stream.fill_buf() {
+        let end = bytes.iter().position(|byte| matches!(byte, b'\n' | b'\r'));
+        let length = end.map_or(bytes.len(), |at| at + 1);
+        line.extend(&bytes[..length]);
+        stream.consume(length);
+        if end.is_some() {
+            take(&String::from_utf8_lossy(&line));
+            line.clear();
+        }
+    }
+    take(&String::from_utf8_lossy(&line));
 }
 
 /// Reads a text file of the repository.

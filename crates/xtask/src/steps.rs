@@ -10,7 +10,7 @@ use crate::report::{self, Report};
 use crate::shell::{capture, command, root};
 use crate::test::{Effort, Step};
 use crate::tools::{self, Tool};
-use crate::{Outcome, page};
+use crate::{Outcome, browser, page, rustc_wrapper};
 
 mod browsers;
 mod chromium;
@@ -65,7 +65,10 @@ pub const GONE: &[(&str, &str)] = &[
 /// Later steps ask again for what they need, so that each can also run alone.
 fn install() -> Outcome {
     use Tool::{Browser, NodePackages, Targets, Trunk, WasmBindgen};
-    tools::ensure(&[Targets, WasmBindgen, Trunk, NodePackages, Browser])
+    // The browser comes first, because only the user may be able to provide it.
+    tools::ensure(&[Browser, NodePackages])?;
+    browser::check_launch()?;
+    tools::ensure(&[Targets, WasmBindgen, Trunk])
 }
 
 fn cargo(args: &str) -> Outcome {
@@ -73,7 +76,7 @@ fn cargo(args: &str) -> Outcome {
 }
 
 fn quiet(command: &mut Command) -> Outcome {
-    capture(command.env("CARGO_TERM_QUIET", "true"))?.ok().map(drop)
+    capture(command)?.ok().map(drop)
 }
 
 fn deny() -> Outcome {
@@ -137,9 +140,9 @@ fn cargo_test(effort: Effort) -> Command {
     let mut test = command("cargo");
     test.args(["test", "--locked", "--workspace", "--no-fail-fast"]);
     match effort {
-        Effort::Usual => test.arg("--profile=suite"),
+        Effort::Usual => rustc_wrapper::enable(test.arg("--profile=suite")),
         // Run time dominates here, so it pays to optimise the tests too.
-        Effort::Full => test.env("DYNAMO_FULL", "1"),
-    };
+        Effort::Full => _ = test.env("DYNAMO_FULL", "1"),
+    }
     test
 }

@@ -7,10 +7,9 @@ use std::path::PathBuf;
 use std::thread::{self, ScopedJoinHandle};
 use std::time::Instant;
 
-use crate::Outcome;
 use crate::report::Report;
-use crate::shell;
 use crate::steps::{DEFAULT, GONE, LINT, TEST};
+use crate::{Outcome, progress, shell};
 
 /// One thing that is checked.
 pub struct Step {
@@ -146,6 +145,10 @@ fn run(Chosen { steps, effort }: Chosen) -> Outcome {
             }
         }
         write_times(&times);
+        // Otherwise the advice on a missing tool would be buried under minutes of compilation.
+        if broken.contains("tools") {
+            break;
+        }
     }
     println!("{:<10} {:>30.1} s", "total", begin.elapsed().as_secs_f64());
     for name in total.skipped {
@@ -171,7 +174,7 @@ fn perform(
     let begin = Instant::now();
     let report = match step.needs.filter(|name| broken.contains(name)) {
         Some(name) => Err(format!("`{}` needs `{name}`, which failed.\n", step.name)).into(),
-        None => (step.run)(effort),
+        None => progress::watch(step.name, || (step.run)(effort)),
     };
     let seconds = begin.elapsed().as_secs_f64();
     let verdict = if report.failed == 0 { "ok" } else { "FAILED" };

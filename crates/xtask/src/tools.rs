@@ -1,17 +1,16 @@
-//! The tools that verbs need: which versions, how to tell, how to install.
-//!
-//! [`ensure`] installs what is missing and says so; nothing is installed twice. Tools go where
-//! `cargo install` puts them, so that plain `trunk serve` works afterwards.
+//! The tools that subcommands need, and their versions. [`ensure`] installs the missing ones.
 
 use std::env;
-use std::fs;
-use std::io::IsTerminal;
 use std::path::{Path, PathBuf};
 use std::sync::Mutex;
 
-use crate::Outcome;
-use crate::browser;
 use crate::shell::{self, capture, command, find};
+use crate::{Outcome, browser, progress};
+
+mod install;
+mod prebuilt;
+
+pub use install::from_conda;
 
 /// Something that a verb needs.
 #[derive(Clone, Copy, PartialEq)]
@@ -41,9 +40,6 @@ pub enum Tool {
 const TRUNK: &str = "0.21.14";
 /// Every later Trunk reads `Trunk.toml`, too.
 const TRUNK_SERIES: &str = "0.21.0";
-/// Trunk pins libdeflate-sys 1.23.1, whose AVX-512 code has attributes that GCC 16 rejects.
-const WITHOUT_AVX512: &str = "-DLIBDEFLATE_ASSEMBLER_DOES_NOT_SUPPORT_AVX512VNNI \
-                              -DLIBDEFLATE_ASSEMBLER_DOES_NOT_SUPPORT_VPCLMULQDQ";
 const CARGO_DENY: &str = "0.20.2";
 const CARGO_ABOUT: &str = "0.9.3";
 const CARGO_FUZZ: &str = "0.13.2";
@@ -52,7 +48,7 @@ const CARGO_SEMVER_CHECKS: &str = "0.51.0";
 const TARGETS: [&str; 2] = ["wasm32-unknown-unknown", "wasm32v1-none"];
 
 /// Those of the tools that are not there in a usable version.
-pub fn missing(tools: &[Tool]) -> Outcome<Vec<Tool>> {
+fn missing(tools: &[Tool]) -> Outcome<Vec<Tool>> {
     let mut missing = Vec::new();
     for tool in tools {
         if !tool.is_present()? {
@@ -62,7 +58,7 @@ pub fn missing(tools: &[Tool]) -> Outcome<Vec<Tool>> {
     Ok(missing)
 }
 
-/// Installs those of the tools that are missing, in order, saying which and how long it takes.
+/// Installs those of the tools that are missing, in order.
 pub fn ensure(tools: &[Tool]) -> Outcome {
     // Steps that run side by side may need the same tool.
     static INSTALLING: Mutex<()> = Mutex::new(());
@@ -71,12 +67,10 @@ pub fn ensure(tools: &[Tool]) -> Outcome {
     let count = missing.len();
     for (index, tool) in missing.into_iter().enumerate() {
         let name = tool.name()?;
-        eprintln!("[{}/{count}] {name} ({}, once)", index + 1, tool.duration());
-        tool.install()?;
+        eprintln!("[{}/{count}] Installing {name}", index + 1);
+        progress::watch("tools", || tool.install())?;
         if !tool.is_present()? {
-            return Err(format!(
-                "{name} is installed, but PATH finds another version first: remove that one."
-            ));
+            return Err(format!("{name} was installed, but does not run."));
         }
     }
     Ok(())
@@ -119,40 +113,25 @@ impl Tool {
         })
     }
 
-    /// Measured on two cores.
-    fn duration(self) -> &'static str {
-        match self {
-            Tool::Targets | Tool::NodePackages => "seconds",
-            Tool::Trunk | Tool::CargoAbout | Tool::CargoSemverChecks => "up to 3 minutes",
-            Tool::WasmBindgen
-            | Tool::CargoDeny
-            | Tool::CargoFuzz
-            | Tool::CargoMutants
-            | Tool::Browser => "about 1 minute",
-        }
-    }
-
     fn install(self) -> Outcome {
+        use install::{compile, from_makers};
+        let cargo = |name, version, features| compile(name, name, version, features);
         match self {
             Tool::Targets => add_targets(),
-            // That takes seconds.
-            Tool::Trunk if conda_install("trunk", TRUNK) && self.is_present()? => Ok(()),
-            Tool::Trunk => {
-                // Its default features also ask for newer versions, which we never let it do.
-                let features = ["--no-default-features", "--features=rustls"];
-                cargo_install("trunk", TRUNK, &features)
-            }
+            Tool::Trunk if from_makers("trunk", TRUNK) || from_conda("trunk", TRUNK) => Ok(()),
+            // Its default features also ask for newer versions, which we never let it do.
+            Tool::Trunk => cargo("trunk", TRUNK, "--no-default-features --features=rustls"),
+            Tool::WasmBindgen if from_makers("wasm-bindgen", &wasm_bindgen()?) => Ok(()),
             Tool::WasmBindgen => {
-                // What it would do over TLS is to test in a browser on another machine.
-                cargo_install("wasm-bindgen-cli", &wasm_bindgen()?, &["--no-default-features"])
+                // Only its test runner needs TLS.
+                let features = "--no-default-features";
+                compile("wasm-bindgen-cli", "wasm-bindgen", &wasm_bindgen()?, features)
             }
-            Tool::CargoDeny => cargo_install("cargo-deny", CARGO_DENY, &[]),
-            Tool::CargoAbout => cargo_install("cargo-about", CARGO_ABOUT, &["--features=cli"]),
-            Tool::CargoFuzz => cargo_install("cargo-fuzz", CARGO_FUZZ, &[]),
-            Tool::CargoMutants => cargo_install("cargo-mutants", CARGO_MUTANTS, &[]),
-            Tool::CargoSemverChecks => {
-                cargo_install("cargo-semver-checks", CARGO_SEMVER_CHECKS, &[])
-            }
+            Tool::CargoDeny => cargo("cargo-deny", CARGO_DENY, ""),
+            Tool::CargoAbout => cargo("cargo-about", CARGO_ABOUT, "--features=cli"),
+            Tool::CargoFuzz => cargo("cargo-fuzz", CARGO_FUZZ, ""),
+            Tool::CargoMutants => cargo("cargo-mutants", CARGO_MUTANTS, ""),
+            Tool::CargoSemverChecks => cargo("cargo-semver-checks", CARGO_SEMVER_CHECKS, ""),
             Tool::NodePackages => browser::install_packages(),
             Tool::Browser => browser::install(),
         }
@@ -215,53 +194,6 @@ fn add_targets() -> Outcome {
         ));
     }
     shell::run(command("rustup").args(["target", "add"]).args(missing))
-}
-
-/// Takes a program from conda-forge and puts it where `cargo install` would. False if this machine
-/// cannot.
-pub fn conda_install(program: &str, version: &str) -> bool {
-    let names = ["micromamba", "mamba", "conda"];
-    let Some(conda) = names.into_iter().find(|name| find(name).is_some()) else { return false };
-    let folder = shell::root().join("target").join("tools").join(format!("conda-{program}"));
-    let mut create = command(conda);
-    create.args(["create", "--yes", "--override-channels", "--channel=conda-forge", "--prefix"]);
-    create.arg(&folder).arg(format!("{program}={version}"));
-    let bin = shell::cargo_home().join("bin");
-    capture(&mut create).and_then(shell::Finished::ok).is_ok()
-        && fs::create_dir_all(&bin).is_ok()
-        && fs::copy(folder.join("bin").join(program), bin.join(program)).is_ok()
-}
-
-/// These programs run for seconds but compile for minutes, so they are built without optimising:
-/// on two cores trunk takes 2 min 20 s in place of 5 min 44 s.
-fn cargo_install(package: &str, version: &str, more: &[&str]) -> Outcome {
-    let mut install = command("cargo");
-    install.args(["install", "--locked", "--force", package, "--version", version]);
-    install.args(more);
-    if !std::io::stderr().is_terminal() {
-        install.arg("--quiet");
-    }
-    for (key, value) in [("OPT_LEVEL", "0"), ("LTO", "off"), ("CODEGEN_UNITS", "4"), ("DEBUG", "0")]
-    {
-        install.env(format!("CARGO_PROFILE_RELEASE_{key}"), value);
-    }
-    // The tools share many dependencies, which one directory compiles once.
-    install.env("CARGO_TARGET_DIR", shell::root().join("target").join("tools"));
-    install.env_remove("RUSTFLAGS");
-    let flags = env::var("CFLAGS").unwrap_or_default();
-    install.env("CFLAGS", format!("{flags} {WITHOUT_AVX512}"));
-    shell::run(&mut install).map_err(|error| format!("{error}\n{}", advice(package, version)))
-}
-
-/// What to do after a tool has failed to compile.
-fn advice(package: &str, version: &str) -> String {
-    let bin = shell::cargo_home().join("bin");
-    format!(
-        "Cannot install {package} {version}. Fix the error above, or put a prebuilt binary of that \
-         version into {} (for example with `cargo binstall {package}@{version}`). Then repeat \
-         this command.",
-        bin.display()
-    )
 }
 
 /// The first of these programs that exists: the one an environment variable names, then by name.

@@ -3,34 +3,93 @@
 
 use std::fs;
 use std::os::unix::fs::PermissionsExt;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
-/// What `serve` prints if only Trunk is missing, and Cargo fails after printing its C flags.
-fn failed_installation(folder: &str) -> String {
-    let home = Path::new(env!("CARGO_TARGET_TMPDIR")).join(folder);
-    let bin = home.join("bin");
-    fs::create_dir_all(&bin).expect("a folder");
-    let version = include_str!("../../../Cargo.lock").split("name = \"wasm-bindgen\"\n").nth(1);
-    let version = version.and_then(|rest| rest.split('"').nth(1)).expect("a locked version");
-    let cargo = "echo \"CFLAGS=$CFLAGS\" >&2; exit 101";
-    for (name, body) in
-        [("rustc", "echo /"), ("wasm-bindgen", &format!("echo {version}")), ("cargo", cargo)]
-    {
-        fs::write(bin.join(name), format!("#!/bin/sh\n{body}\n")).expect("a script");
-        fs::set_permissions(bin.join(name), fs::Permissions::from_mode(0o755)).expect("a mode");
+/// A repository and a Cargo home on a machine that has only the given scripts as programs.
+struct Machine(PathBuf);
+
+impl Machine {
+    /// Rust and wasm-bindgen are installed, and Trunk is not.
+    fn new(name: &str, scripts: &[(&str, &str)]) -> Self {
+        let home = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
+        let _ = fs::remove_dir_all(&home);
+        for folder in ["bin", "crates/xtask", "web/publish", "node_modules"] {
+            fs::create_dir_all(home.join(folder)).expect("a folder");
+        }
+        let lock = "name = \"wasm-bindgen\"\nversion = \"0.2.0\"\n";
+        for file in ["Cargo.lock", "package-lock.json", "node_modules/installed-lock.json"] {
+            fs::write(home.join(file), lock).expect("a lock file");
+        }
+        for (name, body) in
+            [("rustc", "echo /"), ("wasm-bindgen", "echo 0.2.0")].iter().chain(scripts)
+        {
+            let path = home.join("bin").join(name);
+            fs::write(&path, format!("#!/bin/sh\n{body}\n")).expect("a script");
+            fs::set_permissions(path, fs::Permissions::from_mode(0o755)).expect("a mode");
+        }
+        Machine(home)
     }
-    let mut xtask = Command::new(env!("CARGO_BIN_EXE_xtask"));
-    xtask.arg("serve").env("PATH", &bin).env("CARGO_HOME", &home).env("CFLAGS", "-pipe");
-    let output = xtask.output().expect("it starts");
-    assert!(!output.status.success());
-    String::from_utf8_lossy(&output.stderr).into_owned()
+
+    /// Whether a subcommand succeeds, and what it prints.
+    fn run(&self, subcommand: &str) -> (bool, String) {
+        let mut xtask = Command::new(env!("CARGO_BIN_EXE_xtask"));
+        xtask.arg(subcommand).env_clear().env("PATH", self.0.join("bin")).env("CFLAGS", "-pipe");
+        xtask.env("CARGO_HOME", &self.0).env("CARGO_MANIFEST_DIR", self.0.join("crates/xtask"));
+        let output = xtask.output().expect("it starts");
+        let text = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
+        (output.status.success(), text)
+    }
+}
+
+/// Installs a Trunk into the folder that is its last argument.
+const WORKING_CARGO: &str = r#"[ "$1" = install ] || exit 0
+for root; do :; done
+PATH=/bin:/usr/bin:$PATH
+mkdir -p "$root/bin"
+printf '#!/bin/sh\necho trunk 0.21.14 "$1"\n' > "$root/bin/trunk"
+chmod +x "$root/bin/trunk""#;
+
+/// What `serve` prints if Cargo fails after printing its C flags.
+fn failed_installation(name: &str) -> String {
+    let cargo = "echo \"CFLAGS=$CFLAGS\" >&2; exit 101";
+    let (success, output) = Machine::new(name, &[("cargo", cargo)]).run("serve");
+    assert!(!success);
+    output
+}
+
+#[test]
+fn a_failed_download_is_explained_and_the_compiled_tool_goes_to_cargos_folder() {
+    let curl = ("curl", "echo 'Could not resolve host' >&2; exit 6");
+    let machine = Machine::new("fallback", &[("cargo", WORKING_CARGO), curl]);
+    let (success, output) = machine.run("serve");
+    assert!(success && output.contains("No prebuilt trunk: Could not resolve host"), "{output}");
+    assert!(machine.0.join("bin/trunk").is_file());
+}
+
+#[test]
+fn the_users_own_version_of_a_tool_is_kept() {
+    let machine = Machine::new("own", &[("cargo", WORKING_CARGO), ("trunk", "echo trunk 0.17.0")]);
+    let (success, output) = machine.run("serve");
+    assert!(success && output.contains("trunk 0.21.14 serve"), "{output}");
+    assert!(fs::read_to_string(machine.0.join("bin/trunk")).expect("it").contains("0.17.0"));
+}
+
+#[test]
+fn without_a_browser_the_tests_stop_before_anything_is_compiled() {
+    let node = ("node", "[ \"$2\" != install ] || { echo 'Error: offline'; exit 1; }");
+    let machine = Machine::new("browser", &[node, ("npm", ""), ("cargo", ": > compiled")]);
+    let (success, output) = machine.run("test");
+    assert!(!success && !machine.0.join("compiled").exists(), "{output}");
+    for advice in ["Error: offline", " install ", "set CHROME", "cargo xtask test native"] {
+        assert!(output.contains(advice), "{advice}: {output}");
+    }
 }
 
 #[test]
 fn a_failed_installation_says_what_to_do() {
     let error = failed_installation("advice");
-    for advice in ["Cannot install trunk", "advice/bin", "cargo binstall trunk@"] {
+    for advice in ["Cannot install trunk", "a C compiler", "advice/bin", "cargo binstall trunk@"] {
         assert!(error.contains(advice), "{advice}: {error}");
     }
 }

@@ -22,7 +22,7 @@ pub fn run() -> Outcome<Finished> {
         let advice = format!("Install these Debian packages or their equivalents: {names}.");
         browser::apt_install(&packages, &advice)?;
     }
-    if find("geckodriver").is_none() && !tools::conda_install("geckodriver", "0") {
+    if find("geckodriver").is_none() && !tools::from_conda("geckodriver", "0") {
         return Err("Install geckodriver, for example with `cargo install geckodriver`.".into());
     }
     capture(&mut browser::node(&["--test", "--test-reporter=tap", "other-browsers.mjs"]))
