@@ -17,6 +17,7 @@ const TAKEN: u32 = 2;
 pub const ENDS_ONCE: &str = "a process ends an operation at most once";
 pub const FRESH: &str = "a read sees what was acknowledged before it began";
 pub const DROPPED_RIGHTLY: &str = "nothing is dropped but what a later put had seen";
+pub const KNOWN: &str = "every member knows a put's coordinator, and so asks it about tombstones";
 pub const ONE_NAME: &str = "one dot names one put";
 
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -4,9 +4,10 @@ use std::collections::{BTreeSet, VecDeque};
 use std::fmt::{self, Debug};
 use std::sync::Arc;
 
+use dynamo_core::node::gossip::News;
 use dynamo_core::{
-    Boot, Config, Effect, Effects, Engine, Input, Key, LocalTime, NodeId, Operation, Outcome, Ring,
-    Slot, Ticket, Timer, Versions,
+    Boot, Change, Config, Effect, Effects, Engine, Input, Key, LocalTime, Membership, Message,
+    NodeId, Operation, Outcome, Ring, Slot, Task, TaskKind, Ticket, Timer, Versions,
 };
 use dynamo_sim::Actor;
 
@@ -19,6 +20,8 @@ const NOW: LocalTime = LocalTime(0);
 pub struct Setup {
     pub config: Arc<Config>,
     pub ring: Arc<Ring>,
+    /// The nodes that join, each with the node that announces it at the start.
+    pub joins: Vec<(NodeId, NodeId)>,
 }
 
 /// One node: the process, if it is up, and the disk under it.
@@ -79,7 +82,22 @@ impl<A: Actor + Clone + Debug> Machine<A> {
         let (asked, timers) = (VecDeque::new(), BTreeSet::new());
         let mut machine = Machine { id, process: None, disk, asked, timers, boots: 0 };
         machine.start(setup);
+        for (node, _) in setup.joins.iter().filter(|(_, via)| *via == id) {
+            machine.step(Input::Told(Change::Join((*node).into())), setup);
+        }
         machine
+    }
+
+    /// The membership history, as a message that gets no reply.
+    pub fn history_for(&self, to: NodeId) -> Option<Packet> {
+        let history = self.membership()?.history.clone();
+        let task = Task { boot: self.boot(), kind: TaskKind::Gossip(to), firing: 0 };
+        let message = Message::History(News { task, history });
+        Some(Packet { from: self.id.into(), to: to.into(), message })
+    }
+
+    pub fn membership(&self) -> Option<&Membership> {
+        self.process.as_ref()?.membership()
     }
 
     pub fn boot(&self) -> Boot {
@@ -152,11 +170,22 @@ impl<A: Actor + Clone + Debug> Machine<A> {
         let Some(process) = &mut self.process else { return Vec::new() };
         let mut effects = Effects::default();
         process.step(NOW, input, &mut effects);
-        let mut sent = Vec::new();
+        let (mut sent, mut done) = (Vec::new(), Vec::new());
+        let is_for_membership = |it: &Operation| {
+            !setup.joins.is_empty()
+                && matches!(it, Operation::Keep { .. } | Operation::ScanAll { .. })
+        };
         for effect in effects.drain() {
             match effect {
+                // `Action::Gossip` stands for all exchanges of histories.
+                Effect::Send { message: Message::Gossip(_), .. } => {}
                 Effect::Send { to, message } => {
                     sent.push(Shared::new(Packet { from: self.id.into(), to, message }));
+                }
+                // Only requests wait for the disk. Otherwise joins would have too many states.
+                Effect::Disk { ticket, operation } if is_for_membership(&operation) => {
+                    let outcome = self.disk.apply(NOW, operation);
+                    done.push(Input::Done { ticket, outcome });
                 }
                 Effect::Disk { ticket, operation } => self.asked.push_back((ticket, operation)),
                 // Where all nodes own all keys, there is no hint to look for.
@@ -170,6 +199,9 @@ impl<A: Actor + Clone + Debug> Machine<A> {
                 }
                 Effect::Note(_) => {}
             }
+        }
+        for input in done {
+            sent.extend(self.step(input, setup));
         }
         sent
     }

@@ -5,6 +5,7 @@
 //! the world that was explored.
 
 mod ghost;
+mod joins;
 mod machine;
 mod promises;
 mod state;
@@ -33,7 +34,7 @@ use crate::world::World;
 
 type Calls<'a> = &'a [&'a [Call]];
 
-const NO_FAULTS: Faults = Faults { crashes: 0, losses: 0, copies: 0, timers: 0 };
+const NO_FAULTS: Faults = Faults { crashes: 0, losses: 0, copies: 0, timers: 0, gossip: 0 };
 
 const PUT: Calls = &[&[Put("a", 1)]];
 const PUT_PUT: Calls = &[&[Put("a", 1), Put("a", 1)]];
@@ -107,7 +108,7 @@ fn a_crash_falls_between_any_two_effects() {
 
 #[test]
 fn one_put() {
-    let faults = Faults { crashes: 1, losses: 1, copies: 1, timers: 2 };
+    let faults = Faults { crashes: 1, losses: 1, copies: 1, timers: 2, gossip: 0 };
     let more = Faults { timers: 3, ..faults };
     explore(&all_keep_all(), PUT, [(faults, 248_763), (more, 1_776_503)]);
 }
@@ -116,15 +117,15 @@ fn one_put() {
 fn two_puts_side_by_side() {
     let calls: Calls = &[&[Put("a", 1)], &[Put("a", 2)]];
     let faults = Faults { crashes: 1, timers: 1, ..NO_FAULTS };
-    let others = Faults { crashes: 1, losses: 1, copies: 1, timers: 0 };
+    let others = Faults { crashes: 1, losses: 1, copies: 1, timers: 0, gossip: 0 };
     explore(&all_keep_all(), calls, [(faults, 187_532), (others, 2_016_902)]);
 }
 
 #[test]
 fn two_puts_of_one_client() {
     let calls: Calls = &[&[Put("a", 1), Put("a", 2)]];
-    let faults = Faults { crashes: 1, losses: 1, copies: 1, timers: 0 };
-    let others = Faults { crashes: 1, losses: 1, copies: 0, timers: 1 };
+    let faults = Faults { crashes: 1, losses: 1, copies: 1, timers: 0, gossip: 0 };
+    let others = Faults { crashes: 1, losses: 1, copies: 0, timers: 1, gossip: 0 };
     explore(&all_keep_all(), calls, [(faults, 200_393), (others, 130_475)]);
 }
 
@@ -132,14 +133,14 @@ fn two_puts_of_one_client() {
 fn two_puts_of_two_keys() {
     let calls: Calls = &[&[Put("a", 1)], &[Put("b", 2)]];
     let faults = Faults { crashes: 1, timers: 1, ..NO_FAULTS };
-    let others = Faults { crashes: 1, losses: 1, copies: 1, timers: 0 };
+    let others = Faults { crashes: 1, losses: 1, copies: 1, timers: 0, gossip: 0 };
     explore(&all_keep_all(), calls, [(faults, 108_212), (others, 931_690)]);
 }
 
 #[test]
 fn a_read_of_what_was_written() {
     let faults = Faults { crashes: 1, timers: 1, ..NO_FAULTS };
-    let others = Faults { crashes: 1, losses: 1, copies: 1, timers: 0 };
+    let others = Faults { crashes: 1, losses: 1, copies: 1, timers: 0, gossip: 0 };
     explore(&all_keep_all(), PUT_GET, [(faults, 147_510), (others, 549_192)]);
 }
 
@@ -161,14 +162,14 @@ fn a_put_of_what_was_read_beside_another() {
 #[test]
 fn a_put_that_is_handed_on() {
     let config = Config { coordinator: CoordinatorChoice::First, ..all_keep_all() };
-    let faults = Faults { crashes: 1, losses: 0, copies: 0, timers: 1 };
+    let faults = Faults { crashes: 1, losses: 0, copies: 0, timers: 1, gossip: 0 };
     let more = Faults { losses: 1, ..faults };
     explore(&config, &[&[Put("a", 3)]], [(faults, 317_854), (more, 1_112_403)]);
 }
 
 #[test]
 fn a_hint_and_its_way_home() {
-    let faults = Faults { crashes: 1, losses: 1, copies: 0, timers: 3 };
+    let faults = Faults { crashes: 1, losses: 1, copies: 0, timers: 3, gossip: 0 };
     let more = Faults { timers: 4, ..faults };
     explore(&two_keep_each(), PUT, [(faults, 188_224), (more, 1_679_903)]);
 }

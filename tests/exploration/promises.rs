@@ -4,14 +4,16 @@ use std::fmt::Debug;
 
 use dynamo_core::node::get::GetOutcome;
 use dynamo_core::node::put::PutOutcome;
-use dynamo_core::{Boot, ContextToken, Key, Message, Operation, Outcome, RequestId, Versions};
+use dynamo_core::{
+    Boot, ContextToken, Key, Message, NodeId, Operation, Outcome, RequestId, Versions,
+};
 use dynamo_sim::Actor;
 use stateright::Property;
 
-use crate::ghost::{DROPPED_RIGHTLY, ENDS_ONCE, Events, FRESH, Ghost, ONE_NAME};
+use crate::ghost::{DROPPED_RIGHTLY, ENDS_ONCE, Events, FRESH, Ghost, KNOWN, ONE_NAME};
 use crate::machine::Machine;
 use crate::state::{Shared, State};
-use crate::world::{NEEDED, World};
+use crate::world::World;
 
 pub const HELD: &str = "W nodes have stored what is acknowledged, or what covers it";
 pub const COVERED: &str = "all disks together cover what is acknowledged";
@@ -33,12 +35,13 @@ impl<A: Actor + Clone + Debug> World<A> {
             Property::always(FRESH, |_, state| is_kept(state, FRESH)),
             Property::always(DROPPED_RIGHTLY, |_, state| is_kept(state, DROPPED_RIGHTLY)),
             Property::always(ONE_NAME, |_, state| is_kept(state, ONE_NAME)),
+            Property::always(KNOWN, |_, state| is_kept(state, KNOWN)),
             Property::sometimes("all is done", |world, state| world.is_done(state)),
         ]
     }
 
     fn all_are_held(&self, state: &State<A>) -> bool {
-        let needed = usize::from(NEEDED);
+        let needed = usize::from(self.needed());
         state.ghost.acknowledged.iter().all(|put| self.holders(state, *put) >= needed)
     }
 
@@ -85,7 +88,9 @@ impl<A: Actor + Clone + Debug> World<A> {
     ) {
         match (operation, outcome) {
             (Operation::Update { slot, request, .. }, Outcome::Updated { dot, versions }) => {
+                let is_known = is_known(state, before.boot().node);
                 state.note(|ghost| {
+                    ghost.broken.extend((!is_known).then_some(KNOWN));
                     ghost.writes(*request, *dot);
                     ghost.changes(&before.at(slot), &Versions::default(), versions);
                 });
@@ -142,6 +147,15 @@ impl<A: Actor + Clone + Debug> World<A> {
 /// Whether a set has a put, or one whose writer had seen it.
 fn is_in(ghost: &Ghost, put: RequestId, versions: &Versions) -> bool {
     Ghost::is_in(put, ghost.closed(ghost.live(versions)))
+}
+
+/// Whether every node that considers itself a member has heard of this node.
+fn is_known<A: Actor + Clone + Debug>(state: &State<A>, node: NodeId) -> bool {
+    state.machines.iter().all(|machine| {
+        machine.membership().is_none_or(|it| {
+            it.ring.member(machine.boot().node).is_none() || it.everybody().contains(&node)
+        })
+    })
 }
 
 fn is_kept<A>(state: &State<A>, promise: &str) -> bool {

@@ -142,6 +142,8 @@ pub struct Faults {
     /// Timers that run out, of nodes and of clients, too early or too late or in between. All
     /// others run out after everything else has happened.
     pub timers: u8,
+    /// Membership histories that one node passes to another, which does not reply.
+    pub gossip: u8,
 }
 
 /// What happens next.
@@ -150,6 +152,11 @@ pub enum Action {
     /// Something happens to a node; if a number stands behind it, the node dies after so many of
     /// the messages that it sends.
     Step(usize, Event, Option<usize>),
+    /// A node passes its membership history to another.
+    Gossip {
+        from: usize,
+        to: usize,
+    },
     /// An answer reaches its client.
     Answer(Shared<Packet>),
     Lose(Shared<Packet>),
@@ -166,6 +173,7 @@ impl Debug for Action {
                 write!(f, "n{}  {event}", node + 1)?;
                 dies.map_or(Ok(()), |sends| write!(f, ", and it dies after {sends} messages"))
             }
+            Action::Gossip { from, to } => write!(f, "n{} -> n{} history", from + 1, to + 1),
             Action::Answer(packet) => write!(f, "{packet}"),
             Action::Lose(packet) => write!(f, "{packet} is lost"),
             Action::Copy(packet) => write!(f, "{packet} is doubled"),

@@ -17,9 +17,6 @@ use crate::ghost::Ghost;
 use crate::machine::{Event, Machine, Setup, Step};
 use crate::state::{Action, Client, Faults, Held, NODES, Packet, Shared, State};
 
-/// R and W.
-pub const NEEDED: u8 = 2;
-
 /// One operation of a client, on a key and through a node.
 #[derive(Clone, Copy, Debug)]
 pub enum Call {
@@ -51,15 +48,43 @@ pub struct World<A> {
 
 impl<A: Actor + Clone + Debug> World<A> {
     pub fn new(config: Config, calls: &[&[Call]], faults: Faults) -> Self {
-        let members: Vec<Member> = (1..=NODES as u16).map(|node| NodeId(node).into()).collect();
+        Self::with_joins(config, calls, faults, &[])
+    }
+
+    /// A world in which some nodes are not members yet: each pair is a node and the one through
+    /// which it joins. Its quorums are strict, and no node may crash.
+    pub fn with_joins(
+        config: Config,
+        calls: &[&[Call]],
+        faults: Faults,
+        joins: &[(u16, u16)],
+    ) -> Self {
+        let founders = (1..=NODES as u16).filter(|node| joins.iter().all(|it| it.0 != *node));
+        let members: Vec<Member> = founders.map(|node| NodeId(node).into()).collect();
+        let joins = joins.iter().map(|(node, via)| (NodeId(*node), NodeId(*via))).collect();
         let ring = Ring::new(&members, Strategy::EqualShares { partitions: 4 }).expect("a ring");
-        let setup = Setup { config: Arc::new(config), ring: Arc::new(ring) };
+        let setup = Setup { config: Arc::new(config), ring: Arc::new(ring), joins };
         let calls: Vec<Vec<Call>> = calls.iter().map(|calls| calls.to_vec()).collect();
         let mut names: Vec<&str> = calls.iter().flatten().map(|call| call.key()).collect();
         names.sort();
         names.dedup();
         let keys = names.into_iter().map(|name| Key::new(name).expect("a key")).collect();
         World { calls, keys, faults, setup, known: RwLock::default() }
+    }
+
+    /// R and W: a majority.
+    pub fn needed(&self) -> u8 {
+        self.setup.config.replicas / 2 + 1
+    }
+
+    /// Whether a node's history has something that another's lacks.
+    fn has_news(state: &State<A>, from: usize, to: usize) -> bool {
+        let [Some(from), Some(to)] = [from, to].map(|it| state.machines[it].membership()) else {
+            return false;
+        };
+        let mut merged = (*to.history).clone();
+        merged.merge(&from.history);
+        merged != *to.history
     }
 
     /// Which of the keys a request is about.
@@ -135,7 +160,9 @@ impl<A: Actor + Clone + Debug> World<A> {
         let request = client.newest();
         let place = self.key_of(request);
         let key = self.keys[place].clone();
-        let (needed, strictness) = (NEEDED, Strictness::Sloppy);
+        let needed = self.needed();
+        let strictness =
+            if self.setup.joins.is_empty() { Strictness::Sloppy } else { Strictness::Strict };
         let (to, message) = match *call {
             Call::Put(_, via) => {
                 let Held { token: context, seen } = client.held[place].clone();
@@ -210,6 +237,10 @@ impl<A: Actor + Clone + Debug> Model for World<A> {
                 actions.push(Action::Step(node, Event::Dies, None));
             }
         }
+        for from in (0..NODES).filter(|_| state.left.gossip > 0) {
+            let lacking = (0..NODES).filter(|to| Self::has_news(state, from, *to));
+            actions.extend(lacking.map(|to| Action::Gossip { from, to }));
+        }
         for (number, client) in state.clients.iter().enumerate() {
             let has_more = (client.begun as usize) < self.calls[number].len();
             if client.waits && has_more && state.left.timers > 0 {
@@ -225,6 +256,11 @@ impl<A: Actor + Clone + Debug> Model for World<A> {
                 state.left.crashes -= u8::from(event == Event::Dies || dies.is_some());
                 state.left.timers -= u8::from(matches!(event, Event::Fires(_)));
                 self.happen(&mut state, node, &event, dies);
+            }
+            Action::Gossip { from, to } => {
+                state.left.gossip -= 1;
+                let packet = state.machines[from].history_for(NodeId(to as u16 + 1))?;
+                self.happen(&mut state, to, &Event::Arrives(Shared::new(packet)), None);
             }
             Action::Answer(packet) => {
                 let Endpoint::Client(ClientId(id)) = packet.to else { return None };

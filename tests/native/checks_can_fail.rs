@@ -161,6 +161,7 @@ until 20s
 fn a_read_of_a_key_that_its_owners_disown_fails_instead_of_finding_nothing() {
     let found = judge::<Wrapped<DisownsItsKeys>>(READ_BY_ANOTHER);
     assert_eq!([found["overlap"], found["register"]], [Status::Holds; 2]);
+    assert_eq!(found["quorum"], Status::Violated);
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! Situations from operators' incident reports, one module per class of fault.
 
 mod availability;
+mod causes;
 mod citations;
 mod duplicates;
 mod evidence;
@@ -10,6 +11,7 @@ mod libraries;
 mod mechanisms;
 mod membership;
 mod messages;
+mod rules;
 mod sentences;
 mod vacuity;
 mod verdicts;

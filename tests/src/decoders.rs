@@ -146,7 +146,8 @@ fn saved(bytes: &[u8]) -> Option<Check> {
 fn link(bytes: &[u8]) -> Option<Check> {
     let mut read = Link::read(str::from_utf8(bytes).ok()?)?.ok()?;
     Some(Box::new(move || {
-        read.script = read.script.without_comments();
+        read.script.about.truncate(1);
+        read.script.closing.clear();
         // Whoever packs worse than we do sends what we would not.
         let Ok(written) = read.fragment() else { return };
         assert_same(Link::read(&written).and_then(Result::ok), read, written.as_bytes());

@@ -17,7 +17,7 @@ use std::collections::BTreeMap;
 use dynamo_core::node::put::{Write, WriteAck};
 use dynamo_core::{
     Boot, CausalContext, Config, Dot, Effect, Effects, Endpoint, Input, LocalTime, Membership,
-    Message, Node, Operation, Outcome, Ring, Shared, Sibling, Slot, Ticket, Versions, wire,
+    Message, Node, NodeId, Operation, Outcome, Ring, Shared, Sibling, Slot, Ticket, Versions, wire,
 };
 use dynamo_lab::{Failure, small_with, violates_with};
 use dynamo_sim::{Actor, Script};
@@ -36,6 +36,11 @@ pub trait Tamper: Default + Clone + 'static {
 
     /// The node's clock before a step.
     fn tick(&mut self, _now: LocalTime) {}
+
+    /// Replaces the nodes that service discovery reports.
+    fn discover(&mut self, started: Vec<NodeId>) -> Vec<NodeId> {
+        started
+    }
 
     /// Replaces an input; may have effects of its own.
     fn input(&mut self, input: Input, _effects: &mut Effects) -> Vec<Input> {
@@ -73,6 +78,10 @@ impl<T: Tamper> Actor for Wrapped<T> {
 
     fn membership(&self) -> Option<&Membership> {
         Some(self.node.latest_membership())
+    }
+
+    fn discover(&mut self, started: Vec<NodeId>) {
+        self.node.discover(self.tamper.discover(started));
     }
 }
 
@@ -176,7 +185,7 @@ pub const BUGS: &[Bug] = &[
     Bug::of::<trees::MendsForEver>("mends what is equal", "merkle"),
     Bug::of::<members::KeepsNewsToItself>("tells nobody of new members", "ring"),
     Bug::of::<members::GivesNothing>("says that a range is given and gives nothing", "convergence"),
-    Bug::of::<members::DisownsItsKeys>("says to readers that its keys are not its own", "overlap"),
+    Bug::of::<members::DisownsItsKeys>("says to readers that its keys are not its own", "quorum"),
     Bug::of::<members::NeverGives>("never gives the ranges that it loses", "membership"),
     Bug::of::<members::IgnoresOrders>("does not listen to administrators", "membership"),
     Bug::of::<availability::GivesUpAtOnce>("tells the client when its disk is full", "liveness"),

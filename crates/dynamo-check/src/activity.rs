@@ -1,21 +1,12 @@
 //! How much happened that the checks look at, so that an `ok` can say what it covers.
 
-use dynamo_core::collections::Map;
 use dynamo_core::node::sync::{Compare, Places};
-use dynamo_core::{Fact, Key, Message, RequestId, Store};
+use dynamo_core::{Fact, Message, RequestId, Store};
 use dynamo_sim::machine::MachineFault;
 use dynamo_sim::trace::{Access, Ended};
-use dynamo_sim::{Command, EventId, Record, TraceEvent};
+use dynamo_sim::{Command, Record, TraceEvent};
 
 use crate::oracle::{Cause, Change, Oracle};
-
-/// A request as it began.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Begun {
-    pub(crate) event: EventId,
-    /// The write of its key that was acknowledged last.
-    pub(crate) latest: Option<RequestId>,
-}
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Activity {
@@ -35,21 +26,10 @@ pub(crate) struct Activity {
     pub(crate) exchanges: u32,
     pub(crate) has_clone: bool,
     pub(crate) has_corruption: bool,
-    /// The request that the last event ended.
-    pub(crate) ended: Option<Begun>,
-    open: Map<RequestId, Begun>,
-    latest: Map<Key, RequestId>,
 }
 
 impl Activity {
-    pub(crate) fn see(
-        &mut self,
-        id: EventId,
-        record: &Record,
-        oracle: &Oracle,
-        changes: &[Change],
-    ) {
-        self.ended = None;
+    pub(crate) fn see(&mut self, record: &Record, oracle: &Oracle, changes: &[Change]) {
         for Change { place: (_, store), cause, .. } in changes {
             self.hints += u32::from(*store != Store::Main && *cause == Cause::Write);
         }
@@ -59,8 +39,6 @@ impl Activity {
                     self.writes += 1;
                     self.deletes += u32::from(value.is_none());
                 }
-                let latest = self.latest.get(&started.key).copied();
-                self.open.insert(started.request, Begun { event: id, latest });
             }
             TraceEvent::OperationEnded { request, ended } => self.end(*request, ended, oracle),
             TraceEvent::CommandApplied { command, .. } => match command {
@@ -83,15 +61,9 @@ impl Activity {
     }
 
     fn end(&mut self, request: RequestId, ended: &Ended, oracle: &Oracle) {
-        self.ended = self.open.remove(&request);
         let written = oracle.puts.key_of(request);
         match ended {
-            Ended::Stored => {
-                self.acknowledged += 1;
-                if let Some(key) = written {
-                    self.latest.insert(key.clone(), request);
-                }
-            }
+            Ended::Stored => self.acknowledged += 1,
             Ended::Found { siblings } => {
                 let stale = oracle.read(siblings).and_then(|it| it.stale());
                 self.reads += 1;
@@ -113,10 +85,4 @@ impl Activity {
     pub(crate) fn requests(&self) -> u32 {
         self.acknowledged + self.reads + self.failed
     }
-}
-
-/// Whether an event is a command that may interrupt or delay what nodes do.
-pub(crate) fn is_disturbance(event: &TraceEvent) -> bool {
-    matches!(event, TraceEvent::CommandApplied { command, .. }
-        if !matches!(command, Command::Operation(_) | Command::Workload(_)))
 }

@@ -10,7 +10,7 @@ use alloc::vec::Vec;
 use dynamo_core::Key;
 use dynamo_sim::{EventId, Finding, Record, Status, Time, TraceEvent};
 
-use crate::evidence::Evidence;
+use crate::causes::Evidence;
 use crate::known::Known;
 use crate::reasons;
 use crate::severity::{Exception, Fault, Severity};

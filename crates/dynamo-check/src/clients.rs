@@ -9,7 +9,7 @@
 //!
 //! A successor is a write whose client had seen the other one. With last write wins, the first rule
 //! applies in runs without faults, where any write may win that did not end before the other began.
-//! Plain vector clocks lose writes without any fault; `exemptions/schemes.rs` covers them.
+//! Plain vector clocks lose writes without any fault; `model/schemes.rs` covers them.
 //!
 //! No exemption applies to these rules.
 
@@ -140,11 +140,6 @@ impl ClientHistory {
             open: Map::new(),
             breach: None,
         }
-    }
-
-    /// Whether there were only requests, on a network that delivers every message once and in time.
-    pub(crate) fn is_faultless(&self) -> bool {
-        self.faults.is_faultless
     }
 
     pub(crate) fn see(&mut self, record: &Record) {

@@ -176,12 +176,9 @@ impl Cluster {
         zone.or_else(|| membership.ring.members().first().map(|member| &member.zone))
     }
 
-    pub(crate) fn links(&self) -> &Links {
-        &self.links
-    }
-
-    pub(crate) fn settings(&self) -> &Settings {
-        &self.settings
+    /// Whether every link that is not cut delivers what it carries.
+    pub(crate) fn loses_nothing(&self) -> bool {
+        self.settings.loses_nothing() && self.links.are_only_cut()
     }
 
     /// The setup with the settings of now.

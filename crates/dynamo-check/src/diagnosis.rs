@@ -2,23 +2,24 @@
 //!
 //! [`dynamo_sim::explain`] lists the events of the request in question. A root cause often lies in
 //! another request, such as the write that a read missed, so this module starts from the flags of
-//! an [`Audit`].
+//! an [`Audit`]. It finds their faults as the checks do (`causes.rs`).
 
-mod evidence;
 mod results;
 
 use alloc::string::String;
 use alloc::vec::Vec;
 
 use dynamo_core::collections::{Set, sorted};
-use dynamo_core::{Endpoint, Fact, Key, NodeId, RequestId, Store};
+use dynamo_core::{Endpoint, NodeId, Replica, RequestId, Subject};
 use dynamo_sim::explain::{Question, Role, Step, explain};
-use dynamo_sim::trace::Loss;
+use dynamo_sim::script::Setting;
 use dynamo_sim::{Command, EventId, Run, TraceEvent, View};
 use dynamo_words::root_cause as say;
 
 use crate::audit::Audit;
-use evidence::{Evidence, Trail};
+use crate::causes::{Source, source_of};
+use crate::known::Known;
+use crate::model::Round;
 
 /// The most faults that are named. The latest are kept.
 const MOST_FAULTS: usize = 5;
@@ -52,13 +53,13 @@ pub fn diagnose(
         }
         Question::Replica { at, .. } => (trace.count_until(*at), *at),
     };
-    let key = key_of(run, audit, question);
-    let evidence = Evidence::of(trace, key.as_ref(), records);
+    let mut known = Known::new(&run.script().setup);
+    trace.show(0, records, |id, record| known.see(id, record));
     let mut inquiry = Inquiry {
         run,
         audit,
         view: &run.view_at(moment),
-        evidence: &evidence,
+        known: &known,
         version,
         end: EventId(records as u32),
         faults: Set::new(),
@@ -81,34 +82,13 @@ pub fn diagnose(
     Diagnosis { faults, notes, steps }
 }
 
-/// The key that a question is about.
-fn key_of(run: &Run, audit: &Audit, question: &Question) -> Option<Key> {
-    let id = match question {
-        Question::Replica { key, .. } => return Some(key.clone()),
-        Question::Event(id) => *id,
-    };
-    if let Some(flag) = audit.flags().iter().find(|flag| flag.event == id) {
-        return Some(flag.key.clone());
-    }
-    match &run.trace().get(id)?.event {
-        TraceEvent::OperationEnded { request, .. } => {
-            audit.oracle().operation(*request).map(|it| it.key.clone())
-        }
-        TraceEvent::DiskChanged { slots, .. } => {
-            let hint = slots.iter().find(|(slot, _)| slot.store != Store::Main);
-            hint.or(slots.first()).map(|(slot, _)| slot.key.clone())
-        }
-        _ => None,
-    }
-}
-
 /// A diagnosis in progress.
 struct Inquiry<'a> {
     run: &'a Run,
     audit: &'a Audit,
     /// The state at the time in question.
     view: &'a View,
-    evidence: &'a Evidence<'a>,
+    known: &'a Known,
     version: &'a dyn Fn(RequestId) -> String,
     /// Records from here on are not causes.
     end: EventId,
@@ -126,80 +106,86 @@ impl<'a> Inquiry<'a> {
         }
     }
 
-    fn trail(&self, request: RequestId) -> Option<&'a Trail> {
-        self.evidence.trails.get(&request)
+    /// Adds a fault. Randomness is no fault, but a loss rate is named.
+    fn blame(&mut self, source: Option<Source>) {
+        let Some(Source::Fault(index)) = source else { return };
+        match &self.known.faults.all[index] {
+            fault if fault.time.is_some() => self.faults.extend([fault.event]),
+            fault if let Command::Set(Setting::Loss(rate)) = fault.command => {
+                self.note(say::random_loss(rate))
+            }
+            _ => {}
+        }
+    }
+
+    /// The round that a request's response came from.
+    fn round(&self, request: RequestId) -> Option<&'a Round> {
+        let rounds = self.known.requests.rounds(request);
+        rounds.iter().find(|it| it.decided.is_some()).or(rounds.last())
     }
 
     /// Adds the faults that a chain of events shows or implies.
     fn blame_steps(&mut self, steps: &[Step]) {
+        let (trace, faults) = (self.run.trace(), &self.known.faults);
         for step in steps {
-            let Some(record) = self.run.trace().get(step.id) else { continue };
-            match &record.event {
-                TraceEvent::MessageLost { sent, .. } => self.blame_message(*sent),
-                TraceEvent::MessageSent { .. } if step.role == Role::UnderWay => {
-                    self.blame_message(step.id);
+            self.blame(trace.get(step.id).and_then(|record| match &record.event {
+                TraceEvent::MessageLost { sent, why } => {
+                    faults.lost(trace.message(*sent)?.0, *why, (*sent, step.id))
                 }
-                TraceEvent::NodeCrashed { .. } | TraceEvent::DiskChanged { .. } => {
-                    self.faults.insert(step.id);
+                // Which partitions and message faults matter follows from the messages.
+                TraceEvent::CommandApplied { command, .. }
+                    if matches!(command, Command::Cut(_) | Command::Message(..))
+                        || step.role == Role::Outcome =>
+                {
+                    None
                 }
-                // Which of several partitions matters follows from the messages.
-                TraceEvent::CommandApplied { command: Command::Cut(_), .. } => {}
-                TraceEvent::CommandApplied { .. } if step.role != Role::Outcome => {
-                    self.faults.insert(step.id);
-                }
-                TraceEvent::Noted { fact: Fact::SeemsDown { node, .. }, .. } => {
-                    self.faults.extend(self.evidence.slowed((*node).into(), step.id));
-                }
-                _ => {}
-            }
+                _ => faults.at(step.id),
+            }));
         }
     }
 
-    /// Adds why a message was lost or late.
-    fn blame_message(&mut self, sent: EventId) {
-        if let Some(fault) = self.evidence.blame(sent, self.end) {
-            self.faults.insert(fault);
-        } else if let Some((_, Loss::Dropped)) = self.evidence.losses.get(&sent) {
-            self.note(say::random_loss(self.run.script().setup.loss));
-        }
-    }
-
-    /// Adds what kept a request from its replicas, or from one of them: undelivered messages, and
-    /// the faults for which its coordinator used fallbacks.
+    /// Adds what kept a request from its replicas, or from one of them: lost and late messages, and
+    /// the faults for which its coordinators passed over a node.
     fn blame_request(&mut self, request: RequestId, only: Option<NodeId>) {
-        let Some(trail) = self.trail(request) else { return };
-        for (sent, to) in trail.undelivered.iter() {
-            if only.is_none_or(|node| *to == Endpoint::Node(node)) {
-                self.blame_message(*sent);
+        let (known, concerns) =
+            (self.known, |end: Endpoint| only.is_none_or(|it| end == it.into()));
+        let lost = known.trails.of(request).into_iter().flat_map(|it| &it.lost);
+        lost.filter(|((_, to), _)| concerns(*to)).for_each(|it| self.blame(Some(it.1)));
+        for name in known.io.flights.values().map(|it| &it.name) {
+            if let (true, Endpoint::Node(to)) =
+                (name.subject == Subject::Request(request) && concerns(name.to), name.to)
+            {
+                self.blame(known.trails.silence(name.from, to, &name.subject, known));
             }
         }
-        let concerns = |primary, fallback| only.is_none_or(|it| it == primary || it == fallback);
-        let fallbacks = trail.fallbacks.iter().filter(|it| concerns(it.primary, it.node));
-        for fallback in fallbacks.take(MOST_FALLBACKS) {
-            self.blame_steps(&explain(self.run.trace(), &Question::Event(fallback.event)));
-            self.events.push(fallback.event);
-        }
+        let fallbacks = known.requests.rounds(request).iter().flat_map(|it| &it.asked);
+        let fallbacks = fallbacks.filter(|(it, _)| {
+            it.hint().is_some_and(|of| concerns(of.into()) || concerns(it.node.into()))
+        });
+        self.events.extend(fallbacks.clone().take(MOST_FALLBACKS).map(|(_, event)| *event));
+        let is_replaced = |node| fallbacks.clone().any(|(it, _)| it.place() == node);
+        let missed = known.trails.missed(request).iter();
+        missed
+            .filter(|it| concerns(it.1.into()) || is_replaced(it.1))
+            .for_each(|it| self.blame(Some(it.2)));
     }
 
-    /// Adds the faults that changed the key on disks since a put began, or on one disk.
+    /// Adds the faults that took a put from disks, or from one disk. Returns whether there are any.
     fn blame_disks(&mut self, put: RequestId, only: Option<NodeId>) -> bool {
-        let since = self.audit.oracle().puts.began(put);
-        let faults = self.evidence.disk_faults.iter();
-        let faults =
-            faults.filter(|(id, node, _)| *id > since && only.is_none_or(|it| it == *node));
-        let faults: Vec<EventId> = faults.map(|(id, ..)| *id).collect();
-        let has_any = !faults.is_empty();
-        self.faults.extend(faults);
-        has_any
+        let known = self.known;
+        let mut losses = known.losses.taken(put, &known.oracle);
+        losses.retain(|(_, it)| only.is_none_or(|node| node == it.node));
+        losses.iter().for_each(|(_, it)| self.blame(source_of(*it, known)));
+        !losses.is_empty()
     }
 
-    /// Nodes by name, each fallback of the request with its primary.
-    fn nodes(&self, nodes: &mut dyn Iterator<Item = NodeId>, trail: &Trail) -> String {
-        let name = |node| match trail.fallbacks.iter().find(|it| it.node == node) {
-            Some(it) => say::fallback_for(self.view.name(node), self.view.name(it.primary)),
-            None => self.view.name(node),
+    /// Replicas by name, each fallback with its primary.
+    fn nodes(&self, replicas: &mut dyn Iterator<Item = Replica>) -> String {
+        let name = |it: Replica| match it.hint() {
+            Some(primary) => say::fallback_for(self.view.name(it.node), self.view.name(primary)),
+            None => self.view.name(it.node),
         };
-        let mut names: Vec<String> = nodes.map(name).collect();
+        let mut names: Vec<String> = sorted(replicas.collect()).into_iter().map(name).collect();
         match names.pop() {
             Some(last) if !names.is_empty() => dynamo_words::common::and(names.join(", "), last),
             last => last.unwrap_or_default(),

@@ -1,21 +1,14 @@
 //! Checks of safety and liveness properties over the trace of a run. Data comes from what the
 //! simulator executed; some checks also use the protocol events that nodes report.
 //!
-//! | File | Contents |
-//! |---|---|
-//! | `checks/` | One property per file, defined in its module documentation |
-//! | `checks.rs` | The list of all checks, and a set of checks that consumes a trace |
-//! | `cursor.rs` | Check results at any simulation time |
-//! | `check.rs` | The [`Check`] trait |
-//! | `severity.rs` | The exceptions that a custom check can declare |
-//! | `evidence.rs` | The causes without which no built-in check is counted or excused |
-//! | `exemptions/` | The faults, losses and reference models in which they are looked up |
-//! | `clients.rs` | An independent check of client histories |
-//! | `reasons.rs` | The sentence of each result |
-//! | `summary.rs` | What clients experienced in a run |
-//! | `audit.rs` | Flags on single results: stale reads, resurrected values, lost writes |
-//! | `diagnosis.rs` | The faults, fallbacks and settings behind a result |
-//! | `known.rs` | Shared state: the test oracle (`oracle.rs`), the cluster (`cluster.rs`, `memberships.rs`) and the required quiet period (`quiescence.rs`) |
+//! Each layer uses only those above it.
+//!
+//! | Layer | Files | Contents |
+//! |---|---|---|
+//! | Model | `oracle.rs`, `cluster.rs`, `memberships.rs`, `model/` | What was written, read, sent and stored, and who was a member. [`Known`] updates it once per event. |
+//! | Causes | `causes.rs` | From a result back to its command or setting. Without one, no built-in check is counted or excused. |
+//! | Checks | `checks/`, `clients.rs`, `check.rs`, `severity.rs`, `cursor.rs` | One property per file, an independent check of client histories, and the [`Check`] trait with its exceptions |
+//! | Report | `reasons.rs`, `summary.rs`, `audit.rs`, `diagnosis.rs` | The sentence of each result, what clients experienced, flags on single results, and "Why?" |
 //!
 //! Run all checks:
 //!
@@ -80,6 +73,7 @@ mod activity;
 #[doc(hidden)]
 pub mod audit;
 mod by_request;
+mod causes;
 pub mod check;
 pub mod checks;
 mod clients;
@@ -87,10 +81,9 @@ pub mod cluster;
 mod cursor;
 #[doc(hidden)]
 pub mod diagnosis;
-mod evidence;
-mod exemptions;
 pub mod known;
 pub mod memberships;
+mod model;
 pub mod oracle;
 pub mod quiescence;
 mod reasons;

@@ -3,9 +3,11 @@
 use alloc::vec::Vec;
 
 use dynamo_core::collections::{Map, Set};
-use dynamo_core::{History, Key, Membership, NodeId, Operation, Outcome, Shared};
+use dynamo_core::{History, Key, Membership, NodeId, Operation, Outcome, Shared, Stage};
 use dynamo_sim::disk::DiskFault;
 use dynamo_sim::{EventId, Record, Setup, TraceEvent};
+
+use crate::by_request::insert_all;
 
 /// The memberships of all nodes.
 #[derive(Clone, Debug)]
@@ -17,8 +19,8 @@ pub struct Memberships {
     asked: Map<EventId, (NodeId, Shared<History>)>,
     /// Nodes that were wiped and have not stored a history since.
     wiped: Set<NodeId>,
-    /// Nodes whose join was in a history that a wipe destroyed.
-    forgotten: Set<NodeId>,
+    /// Nodes whose agreed join was in a history that a wipe destroyed, with the last such wipe.
+    forgotten: Map<NodeId, EventId>,
 }
 
 fn rank(membership: &Membership) -> (usize, bool) {
@@ -31,8 +33,8 @@ impl Memberships {
         let n = setup.quorum.n();
         let founding = Shared::new(Membership::founding(Shared::new(setup.ring()), n));
         let newest = founding.clone();
-        let (wiped, forgotten) = (Set::new(), Set::new());
-        Memberships { founding, kept: Map::new(), newest, asked: Map::new(), wiped, forgotten }
+        let (kept, asked, wiped, forgotten) = Default::default();
+        Memberships { founding, kept, newest, asked, wiped, forgotten }
     }
 
     /// Takes the next event; returns the node whose membership it changed.
@@ -55,8 +57,10 @@ impl Memberships {
             TraceEvent::DiskChanged { node, fault: DiskFault::Wiped, .. } => {
                 self.wiped.insert(*node);
                 if let Some(lost) = self.kept.remove(node) {
-                    self.forgotten
-                        .extend(lost.history.iter().filter_map(|(_, it)| it.change.joiner()));
+                    let changes = lost.history.iter().map(|(_, it)| it);
+                    let agreed = changes.filter(|it| !matches!(it.stage, Stage::Announced(_)));
+                    let joiners = agreed.filter_map(|it| Some((it.change.joiner()?, id)));
+                    insert_all(&mut self.forgotten, joiners);
                 }
                 let newest = self.kept.values().chain([&self.founding]).max_by_key(|it| rank(it));
                 let is_lost = self.kept.values().all(|it| it.history != self.newest.history);
@@ -89,9 +93,9 @@ impl Memberships {
         self.wiped.contains(&node)
     }
 
-    /// Whether a wipe has destroyed a record of a node's join.
-    pub(crate) fn lost_record_of(&self, node: NodeId) -> bool {
-        self.forgotten.contains(&node)
+    /// The last wipe that destroyed a record of a node's join.
+    pub(crate) fn lost_record_of(&self, node: NodeId) -> Option<EventId> {
+        self.forgotten.get(&node).copied()
     }
 
     /// Whether a node is a former member and knows that it is fenced.

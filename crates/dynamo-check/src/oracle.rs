@@ -119,12 +119,14 @@ pub struct Oracle {
     skewed: Set<NodeId>,
     links: Links,
     now: Time,
+    event: u32,
 }
 
 impl Oracle {
     /// Takes the next event; returns what it changed on disks.
     pub fn see(&mut self, id: EventId, record: &Record) -> Vec<Change> {
         (self.ignored, self.ended_read, self.now) = (None, None, record.moment.time);
+        self.event = id.0;
         self.written.clear();
         match &record.event {
             TraceEvent::CommandApplied {
@@ -240,16 +242,19 @@ impl Oracle {
             self.written.push(Written { put, dot, scheme });
             let (cuts, here) = (&self.links.cuts, dot.actor.node().into());
             let places = self.contents.get(key);
-            let is_hidden = |other| {
+            let hidden = |other| {
                 let holders =
                     places.into_iter().flatten().filter(|(_, it)| it.dot_of(other).is_some());
-                let mut holders = holders.map(|((node, _), _)| (*node).into());
-                holders.all(|it| cuts.holds_back(here, it) || cuts.holds_back(it, here))
+                let mut holders = holders.map(|((node, _), _)| *node);
+                let is_cut = |it: NodeId| {
+                    cuts.holds_back(here, it.into()) || cuts.holds_back(it.into(), here)
+                };
+                holders.clone().next().filter(|_| holders.all(is_cut))
             };
-            let is_in_partition = !cuts.is_empty();
-            let stamp = Stamp { put, dot, at: self.now, is_in_partition, is_exact, is_skewed };
+            let (at, event, is_in_partition) = (self.now, EventId(self.event), !cuts.is_empty());
+            let stamp = Stamp { put, dot, at, event, is_in_partition, is_exact, is_skewed };
             let live = self.live(key);
-            self.puts.stamp(key, stamp, &live, &is_hidden);
+            self.puts.stamp(key, stamp, &live, &hidden);
         }
         self.puts.store(put, dot, context);
     }
@@ -343,13 +348,6 @@ impl Oracle {
     pub fn writer_of(&self, put: RequestId) -> Option<NodeId> {
         let is_it = |operation: &Operation| matches!(operation, Operation::Update { request, .. } if *request == put);
         self.asked.values().find(|(_, operation, _)| is_it(operation)).map(|(node, ..)| *node)
-    }
-
-    /// The nodes whose disks were asked to store a put of a key and have not answered.
-    pub(crate) fn writers(&self, key: &Key) -> impl Iterator<Item = NodeId> {
-        self.asked.values().filter_map(move |(node, operation, _)| {
-            matches!(operation, Operation::Update { slot, .. } if slot.key == *key).then_some(*node)
-        })
     }
 
     /// Every key that a disk has ever held.

@@ -1,6 +1,7 @@
 //! The sentence of a result: which request, key or node it concerns, what happened, why, and the
 //! remedy.
 
+mod exempt;
 mod holds;
 
 use alloc::string::{String, ToString};
@@ -34,6 +35,15 @@ pub(crate) fn sentence(found: &Finding, skipped: u32, known: &Known) -> Option<S
     });
     // A custom check need not have a text.
     let clause = clause.unwrap_or_else(|| verdict::BROKEN.into());
+    // A late message or a restored backup can bring a lost write back.
+    let is_back = found.check == "durability"
+        && found
+            .key
+            .iter()
+            .zip(found.request)
+            .any(|(key, put)| !known.oracle.lost(key).contains(&put));
+    let clause =
+        if is_back { clause.replace("is on no disk", "was on no disk for a time") } else { clause };
     let needs_remedy = found.status == Status::Violated && !clause.contains("; ");
     let clause = with_names(found, clause, known);
     Some(match &known.activity {
@@ -46,7 +56,9 @@ pub(crate) fn sentence(found: &Finding, skipped: u32, known: &Known) -> Option<S
 
 /// Puts in front of a clause what its finding concerns and it does not name.
 fn with_names(found: &Finding, clause: String, known: &Known) -> String {
-    let lacks = |name: &dyn ToString| !names(&clause, &name.to_string());
+    // A cited command does not say what the result is about.
+    let own = clause.split(" (see `").next().unwrap_or_default();
+    let lacks = |name: &dyn ToString| !names(own, &name.to_string());
     let key = found.key.as_ref().filter(|it| lacks(it));
     let subject = match (&found.change, found.request.filter(|it| lacks(it))) {
         (Some(change), _) if lacks(change) => Some(verdict::change(change)),

@@ -1,5 +1,5 @@
 //! How severe it is that a property is broken. A custom check declares its exceptions with these
-//! types; the built-in checks need evidence for each (`evidence.rs`).
+//! types; the built-in checks need evidence for each (`causes.rs`).
 
 use dynamo_core::{Detector, Duration, Interval, Key, Knob, NodeId, Versioning};
 use dynamo_sim::disk::DiskFault;

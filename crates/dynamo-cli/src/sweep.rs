@@ -44,7 +44,7 @@ pub struct Arguments {
     /// Print the script for --seed instead of running it
     #[arg(long, requires = "seed")]
     print: bool,
-    /// Generate calm scripts: many requests around at most two faults or membership changes
+    /// Generate calm scripts: many requests around a few faults that overlap with repairs
     #[arg(long)]
     calm: bool,
     /// Continue after a violation, and group the failing seeds by check and cause

@@ -84,18 +84,9 @@ fn text(timeline: &Timeline) -> String {
     rows.iter().map(line).chain([String::new()]).chain(notes).map(|it| it + "\n").collect()
 }
 
-/// The light colours of `web/styles/tokens.css`.
+/// A colour of the page's light theme, which its style sheet declares first.
 fn colour(name: &str) -> String {
-    let value = match name {
-        "--paper-raised" => "#ffffff",
-        "--ink-soft" => "#545e69",
-        "--line" => "#d8d5cb",
-        "--accent" => "#1c5aa6",
-        "--good" => "#1d6b45",
-        "--stale" => "#c47f00",
-        "--bad" => "#ae2430",
-        "--sibling" => "#6a3fa0",
-        _ => "#1b2027",
-    };
-    value.into()
+    const TOKENS: &str = include_str!("../../../web/styles/tokens.css");
+    let value = TOKENS.split(&format!(" {name}: ")).nth(1).and_then(|it| it.split(';').next());
+    value.unwrap_or_default().into()
 }

@@ -127,7 +127,8 @@ facts! {
         request: RequestId, key: Key, replicas: Vec<Replica>, needed: u8, strictness: Strictness
     } => "coordinates", "4.5", [request, key, needed, mode: strictness];
 
-    /// This node is not in the key's preference list and forwards the write, once.
+    /// This node forwards the request, once: it is not a member, or not in the key's preference
+    /// list for a write.
     HandsOn { request: RequestId, to: NodeId } => "hands-on", "4.5", [request, to];
 
     /// The node has this request already and ignores the copy.

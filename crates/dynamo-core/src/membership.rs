@@ -385,19 +385,18 @@ impl Membership {
         all
     }
 
-    /// Whether a member has stored that a node belongs, or once belonged, to the cluster.
-    pub(crate) fn is_admitted(&self, node: NodeId) -> bool {
-        let is_member = |it: &NodeId| self.ring.member(*it).is_some();
-        let admits = |Entry { change, stage }: &Entry| {
-            (change.node() == Some(node) || change.dead_node() == Some(node))
-                && !matches!(stage, Stage::Announced(seen) if !seen.iter().any(is_member))
-        };
-        is_member(&node) || self.history.iter().any(|(_, entry)| admits(entry))
+    /// Whether the ring cannot change without this node: it is a member, or the agreed change that
+    /// adds or removes it is not over. An announced join is not enough, because earlier changes do
+    /// not wait for its node, and the members that know of it may be removed.
+    pub(crate) fn waits_for(&self, node: NodeId) -> bool {
+        let change = self.pending.as_ref().filter(|it| it.is_agreed || it.is_switching);
+        self.ring.member(node).is_some()
+            || change.is_some_and(|it| it.audience().any(|it| it == node))
     }
 
-    /// The nodes that must agree before a tombstone is collected: everybody but those whose fence
-    /// all the others enforce.
-    pub(crate) fn voters(&self) -> Set<NodeId> {
+    /// The nodes that must agree before a tombstone is collected: everybody and the `started` nodes,
+    /// but not those whose fence all the others enforce.
+    pub(crate) fn voters(&self, started: &[NodeId]) -> Set<NodeId> {
         let (mut voters, history) = (self.everybody(), &self.history);
         let unfenced: Vec<NodeId> =
             voters.iter().copied().filter(|node| !history.is_fenced(*node)).collect();
@@ -405,6 +404,7 @@ impl Membership {
             let seen = history.fences.get(node).map(|fence| &fence.seen);
             seen.is_some_and(|seen| unfenced.iter().all(|it| seen.contains(it)))
         };
+        voters.extend(started.iter().copied());
         voters.retain(|node| !history.is_fenced(*node) || !is_enforced(node));
         voters
     }

@@ -87,11 +87,11 @@ messages! {
     Put(it: Put) => "put", it.request, Some(&it.key);
     /// The result of a write, to the client.
     PutReply(it: PutReply) => "put-reply", it.request, Some(&it.key);
-    /// A client reads.
+    /// A client reads, or a node that is not a member forwards the read.
     Get(it: Get) => "get", it.request, Some(&it.key);
     /// The result of a read, to the client.
     GetReply(it: GetReply) => "get-reply", it.request, Some(&it.key);
-    /// A forwarded write has arrived, and its receiver takes care of it.
+    /// A forwarded request has arrived, and its receiver takes care of it.
     Taken(it: RequestId) => "taken", it, None;
     /// A replica is to merge these versions.
     Write(it: Write) => "write", it.subject, Some(&it.slot.key);

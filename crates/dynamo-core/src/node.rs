@@ -43,6 +43,7 @@ use crate::shared::Shared;
 use crate::time::LocalTime;
 use buffer::Durability;
 use disk::Continuation;
+use retry::Attempt;
 
 /// The old place of a setting.
 #[deprecated(note = "use `dynamo_core::config`")]
@@ -210,8 +211,8 @@ impl Node {
         match message {
             Message::Put(put) => self.on_put(put, effects),
             Message::PutAgain(put) => self.on_put_again(put, effects),
-            Message::Get(get) => self.on_get(get, effects),
-            Message::GetAgain(get) => self.on_get_again(get, effects),
+            Message::Get(get) => self.on_get(from, get, Attempt::First, effects),
+            Message::GetAgain(get) => self.on_get(from, get, Attempt::Again, effects),
             Message::Taken(request) => self.on_taken(from, request, effects),
             Message::PutReply(reply) => self.on_forward_failed(from, reply, effects),
             Message::Write(write) if write.subject.is_repair() => {

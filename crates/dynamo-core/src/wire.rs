@@ -3,7 +3,6 @@
 mod context;
 mod digest;
 
-use alloc::vec;
 use alloc::vec::Vec;
 use core::fmt;
 
@@ -26,15 +25,39 @@ impl fmt::Display for Hash {
 /// The bytes of a value, in postcard's format.
 pub fn bytes<T: Serialize + ?Sized>(value: &T) -> Vec<u8> {
     // Postcard fails only on unknown lengths and custom errors. Our types have neither.
-    postcard::to_extend(value, Vec::with_capacity(64)).unwrap_or_default()
+    bytes_within(value, usize::MAX).unwrap_or_default()
 }
 
 /// The bytes of a value, if there are at most `most`.
 pub fn bytes_within<T: Serialize + ?Sized>(value: &T, most: usize) -> Option<Vec<u8>> {
-    let mut bytes = vec![0; most];
-    let length = postcard::to_slice(value, &mut bytes).ok()?.len();
-    bytes.truncate(length);
-    Some(bytes)
+    postcard::serialize_with_flavor(value, Bounded(Vec::with_capacity(64), most)).ok()
+}
+
+/// Bytes, and how many there may be. Each further kind of output would compile every serializer again.
+struct Bounded(Vec<u8>, usize);
+
+impl postcard::ser_flavors::Flavor for Bounded {
+    type Output = Vec<u8>;
+
+    fn try_push(&mut self, byte: u8) -> postcard::Result<()> {
+        if self.0.len() >= self.1 {
+            return Err(postcard::Error::SerializeBufferFull);
+        }
+        self.0.push(byte);
+        Ok(())
+    }
+
+    fn try_extend(&mut self, bytes: &[u8]) -> postcard::Result<()> {
+        if bytes.len() > self.1 - self.0.len() {
+            return Err(postcard::Error::SerializeBufferFull);
+        }
+        self.0.extend_from_slice(bytes);
+        Ok(())
+    }
+
+    fn finalize(self) -> postcard::Result<Vec<u8>> {
+        Ok(self.0)
+    }
 }
 
 /// Reads a value from its bytes. None if they are malformed.

@@ -8,8 +8,10 @@ use alloc::vec::Vec;
 
 use dynamo_check::audit::health::{Band, Health, Outcome, Response};
 use dynamo_core::Duration;
+use dynamo_scene::cost::TARGET;
 use dynamo_scene::words::instant;
-use dynamo_sim::{EventId, Run, Time, Trace};
+use dynamo_sim::view::requests::Completed;
+use dynamo_sim::{EventId, Run, Time, Trace, View};
 use dynamo_words::health as say;
 
 use crate::csv;
@@ -57,11 +59,34 @@ impl Interval {
                 it.examples[outcome as usize - 1].get_or_insert(event);
             }
             if outcome != Outcome::Failed {
-                it.latencies.count(Some(latency.as_micros()), Example { seed: 0, event: event.0 });
-                it.slowest = it.slowest.max(Some((latency, event)));
+                it.add_latency(latency, event);
             }
         }
         it
+    }
+
+    /// The gets and the puts that have ended in a view, each with the number of them, failed or not,
+    /// that took longer than the paper's target. Stale reads count as ok.
+    #[doc(hidden)]
+    pub fn gets_and_puts(view: &View) -> [(Interval, usize); 2] {
+        let mut both = <[(Interval, usize); 2]>::default();
+        for request in view.requests.values().filter_map(|it| Completed::of(it)) {
+            let (it, missed) = &mut both[usize::from(!request.is_get)];
+            *missed += usize::from(request.waited > TARGET);
+            match request.latency() {
+                Some(latency) => {
+                    it.counts[Outcome::Ok as usize] += 1;
+                    it.add_latency(latency, request.event);
+                }
+                None => it.counts[Outcome::Failed as usize] += 1,
+            }
+        }
+        both
+    }
+
+    fn add_latency(&mut self, latency: Duration, event: EventId) {
+        self.latencies.count(Some(latency.as_micros()), Example { seed: 0, event: event.0 });
+        self.slowest = self.slowest.max(Some((latency, event)));
     }
 
     /// The number of requests.

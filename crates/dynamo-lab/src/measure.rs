@@ -11,6 +11,7 @@ use dynamo_check::oracle::{Oracle, puts_in};
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{Change, Fact, Key, NodeId, RequestId, Sibling, Store};
 use dynamo_sim::trace::{Access, Ended, Started};
+use dynamo_sim::view::requests::{Completed, Requests};
 use dynamo_sim::{Command, EventId, Record, Recorder, Script, Time, TraceEvent, World};
 use serde::{Deserialize, Serialize};
 
@@ -69,13 +70,6 @@ pub struct Sample {
     pub event: EventId,
 }
 
-/// An operation that goes on.
-#[derive(Clone, Debug)]
-struct Open {
-    started: Started,
-    at: Time,
-}
-
 /// A change of the members, and who has heard of it.
 #[derive(Clone, Debug)]
 struct News {
@@ -102,7 +96,7 @@ pub struct Meter {
     oracle: Oracle,
     /// Only followed if the script takes nodes out of the ring.
     cluster: Option<Cluster>,
-    open: Map<RequestId, Open>,
+    open: Requests,
     /// Writes that succeeded and are not on all replicas.
     spreading: Map<RequestId, (Key, Time, EventId)>,
     lost: Set<RequestId>,
@@ -131,14 +125,12 @@ impl Recorder for Meter {
         if let Some(moves) = &mut self.moves {
             moves.event(id, &record, &self.oracle);
         }
+        let is_late = now > self.end && matches!(record.event, TraceEvent::OperationStarted(_));
+        let completed = if is_late { None } else { self.open.see(id, &record) };
         match &record.event {
-            TraceEvent::OperationStarted(started) if now <= self.end => {
-                let open = Open { started: started.clone(), at: now };
-                self.open.insert(started.request, open);
-            }
-            TraceEvent::OperationEnded { request, ended } => {
-                if let Some(open) = self.open.remove(request) {
-                    self.ended(id, now, open, ended);
+            TraceEvent::OperationEnded { ended, .. } => {
+                if let Some((started, completed)) = completed {
+                    self.ended(now, &started, &completed, ended);
                 }
             }
             TraceEvent::Noted { node, fact } => self.noted(id, now, *node, fact),
@@ -171,7 +163,7 @@ impl Meter {
             nodes: setup.nodes,
             oracle: Oracle::default(),
             cluster: shrinks.then(|| Cluster::new(setup)),
-            open: Map::new(),
+            open: Requests::default(),
             spreading: Map::new(),
             lost: Set::new(),
             hints: Map::new(),
@@ -193,41 +185,39 @@ impl Meter {
         self.samples.push(Sample { measure, value, event });
     }
 
-    fn ended(&mut self, id: EventId, now: Time, open: Open, ended: &Ended) {
-        let took = Some(now.since(open.at).as_micros());
-        let is_get = matches!(open.started.access, Access::Get { .. });
-        let measure = match ended {
+    fn ended(&mut self, now: Time, started: &Started, it: &Completed, ended: &Ended) {
+        match ended {
             Ended::Found { siblings } => {
-                self.read(id, &open, siblings);
+                self.read(it, siblings);
                 if !siblings.is_empty() {
-                    self.note_request(&open, Measure::Siblings, Some(siblings.len() as u64), id);
+                    self.note_request(it, Measure::Siblings, siblings.len() as u64);
                 }
-                Measure::Get
             }
             Ended::Stored => {
-                let (put, key) = (open.started.request, open.started.key.clone());
-                if matches!(open.started.access, Access::Put { value: None, .. }) {
-                    self.resurrections.deleted(id);
+                if matches!(started.access, Access::Put { value: None, .. }) {
+                    self.resurrections.deleted(it.event);
                 }
-                self.spreading.insert(put, (key.clone(), now, id));
-                self.changed(id, now, &key);
-                Measure::Put
+                self.spreading.insert(it.request, (started.key.clone(), now, it.event));
+                self.changed(it.event, now, &started.key);
             }
-            Ended::Failed(_) | Ended::Unknown(_) if is_get => Measure::GetFailed,
-            Ended::Failed(_) | Ended::Unknown(_) => Measure::PutFailed,
+            Ended::Failed(_) | Ended::Unknown(_) => {}
+        }
+        let (measure, took) = match it.latency() {
+            Some(latency) => (if it.is_get { Measure::Get } else { Measure::Put }, latency),
+            None => (if it.is_get { Measure::GetFailed } else { Measure::PutFailed }, it.waited),
         };
-        self.note_request(&open, measure, took, id);
+        self.note_request(it, measure, took.as_micros());
     }
 
-    fn read(&mut self, id: EventId, open: &Open, returned: &[Sibling]) {
+    fn read(&mut self, get: &Completed, returned: &[Sibling]) {
         let Some(read) = self.oracle.read(returned) else { return };
         let Some(newest) = read.acks.last() else { return };
-        let since = Some(open.at.since(newest.time).as_micros());
+        let since = get.began.since(newest.time).as_micros();
         let is_stale = read.stale().is_some();
-        self.resurrections.read(id, &read);
-        self.note_request(open, Measure::Read, since, id);
+        self.resurrections.read(get.event, &read);
+        self.note_request(get, Measure::Read, since);
         if is_stale {
-            self.note_request(open, Measure::StaleRead, since, id);
+            self.note_request(get, Measure::StaleRead, since);
         }
     }
 

@@ -115,6 +115,33 @@ fn a_failure_names_the_crashes_and_the_strict_quorum() {
 }
 
 #[test]
+fn a_failure_says_when_every_node_is_down() {
+    let crashes: String = (1..=5).map(|it| format!("at 0s crash n{it}; ")).collect();
+    let text = last_response(
+        &format!("nodes=5; {crashes}at 1s c1 put basket milk"),
+        &["crash n1", "crash n5", "Every node is down"],
+    );
+    assert!(!text.contains("waits only"), "{text}");
+}
+
+#[test]
+fn a_stale_read_uses_the_n_in_effect() {
+    // Each last change of N waits for the node that is down.
+    let raised = "at 0s c1.1 put basket tea; at 1s replicas 5; at 8s set w=5; at 9s crash n5; \
+                  at 9s c1.2 put basket jam; at 10s set w=1; at 10s replicas 2";
+    let pending = "at 0s crash n5; at 0s replicas 4";
+    for (changes, first, n) in [(raised, "crash n5", 5), (pending, "delay write", 3)] {
+        let script = format!(
+            "nodes=5 r=1 w=1 positions=\"n1: 10, n2: 30, n3: 50, n4: 70, n5: 90\" \
+             key-positions=\"basket: 5\" latency=constant-4ms; {changes}; \
+             at 20s delay write c3.1 n1 n2 by 1s; at 20s c3.1 put basket milk via n1; \
+             at 20015ms c2.1 get basket via n2"
+        );
+        last_response(&script, &[first, "delay write", &format!("R = 1, W = 1 and N = {n}")]);
+    }
+}
+
+#[test]
 fn a_read_of_a_lost_write_names_what_lost_it() {
     last_response(
         "nodes=3 versions=lww; at 0s clock n1 +10s; at 0s c1.1 put basket milk via n1; \

@@ -2,6 +2,8 @@
 
 mod apply;
 mod by_request;
+#[doc(hidden)]
+pub mod requests;
 mod tree_diff;
 mod trees;
 

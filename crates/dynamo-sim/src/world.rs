@@ -58,6 +58,9 @@ pub trait Actor {
     fn membership(&self) -> Option<&Membership> {
         None
     }
+
+    /// Learns which nodes were ever started; see [`Node::discover`].
+    fn discover(&mut self, _started: Vec<NodeId>) {}
 }
 
 impl Actor for Node {
@@ -71,6 +74,10 @@ impl Actor for Node {
 
     fn membership(&self) -> Option<&Membership> {
         Some(self.latest_membership())
+    }
+
+    fn discover(&mut self, started: Vec<NodeId>) {
+        Node::discover(self, started);
     }
 }
 

@@ -15,7 +15,9 @@ use catalog::{CORE, Catalog, VARIABLE};
 
 const USAGE: &str = "Usage: cargo xtask bugs [--count N] [--from SEED] [BUG ...]";
 /// Calm and ordinary runs take turns in batches of this many seeds.
-const BATCH: u64 = 100;
+const BATCH: u64 = 25;
+/// Where the seed ranges begin, after `--from`. Luck finds a rare bug in one range, seldom in all.
+const RANGES: [u64; 3] = [0, 1_000_000, 2_000_000];
 
 pub fn run(args: &[String]) -> Outcome {
     let catalog = Catalog::load()?;
@@ -32,28 +34,43 @@ pub fn run(args: &[String]) -> Outcome {
     }
     let folder = root().join("target").join("planted");
     let dynamo = build(&catalog, &folder)?;
-    let search = |bug| search(&dynamo, &folder, bug, from, count);
+    let search = |bug| -> Outcome<Vec<_>> {
+        RANGES.iter().map(|start| search(&dynamo, &folder, bug, from + start, count)).collect()
+    };
     // A run that fails without a bug would count for every bug.
     if names.is_empty()
-        && let Some(found) = search("")?
+        && let Some(found) = search("")?.into_iter().flatten().next()
     {
         return Err(format!("Without a planted bug: {found}\nFix that, or choose another --from."));
     }
     for group in catalog.bugs.chunk_by(|one, next| one.group == next.group) {
-        let (mut found, mut all) = (0, 0);
+        let mut results = Vec::new();
         for bug in group.iter().filter(|it| names.is_empty() || names.contains(&&*it.name)) {
-            let result = search(&bug.name)?;
-            (found, all) = (found + usize::from(result.is_some()), all + 1);
-            let result = result.as_deref().unwrap_or("NOT FOUND");
-            println!("{:<13}{:<53}{result}", bug.area, bug.name);
+            let found = search(&bug.name)?;
+            let cells: Vec<_> =
+                found.iter().map(|it| it.as_deref().unwrap_or("NOT FOUND")).collect();
+            println!("{:<13}{:<53}{}", bug.area, bug.name, cells.join("; "));
+            results.push(found);
         }
-        if all > 0 {
-            let bugs = format!("{} bugs", group[0].group);
-            println!("{found} of {all} {} were found within {count} runs each.", bugs.trim_start());
+        if !results.is_empty() {
+            println!("{}", summary(&group[0].group, &results, count));
         }
     }
     println!("To reproduce one: {VARIABLE}=BUG {} sweep [--calm] --seed SEED", dynamo.display());
     Ok(())
+}
+
+/// How many bugs of a group were found, given each bug's result in each range.
+fn summary(group: &str, results: &[Vec<Option<String>>], count: u64) -> String {
+    let everywhere = results.iter().filter(|it| it.iter().all(Option::is_some)).count();
+    let in_range = |range: usize| results.iter().filter(|it| it[range].is_some()).count();
+    let by_range: Vec<_> = (0..RANGES.len()).map(|it| in_range(it).to_string()).collect();
+    let (all, bugs) = (results.len(), format!("{group} bugs"));
+    format!(
+        "{everywhere} of {all} {} were found within {count} runs in every seed range (by range: {}).",
+        bugs.trim_start(),
+        by_range.join(", ")
+    )
 }
 
 /// Copies the workspace, plants the bugs and builds `dynamo`. Unchanged files are not rewritten, so
@@ -126,5 +143,18 @@ fn first_violation(sweep: &mut Command) -> Outcome<Option<String>> {
     match found.is_some() || matches!(status.code(), Some(0 | 3)) {
         true => Ok(found),
         false => Err(format!("The planted `dynamo` failed ({status}).")),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn a_bug_counts_as_found_only_if_every_range_finds_it() {
+        let seed = || Some(String::from("calm seed 1: hints"));
+        let results = [vec![seed(), seed(), seed()], vec![seed(), None, seed()]];
+        assert_eq!(
+            super::summary("rule", &results, 50),
+            "1 of 2 rule bugs were found within 50 runs in every seed range (by range: 2, 1, 2)."
+        );
     }
 }

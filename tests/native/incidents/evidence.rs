@@ -9,11 +9,11 @@ use super::citations::assert_cause_is_in_script;
 use super::{assert_ok, finding, play, results};
 
 /// `k` is on n1, n2 and n3.
-const RING: &str = "nodes=5 positions=\"n1: 10, n2: 30, n3: 50, n4: 70, n5: 90, n6: 7\" \
+pub const RING: &str = "nodes=5 positions=\"n1: 10, n2: 30, n3: 50, n4: 70, n5: 90, n6: 7\" \
                     key-positions=\"k: 5\" latency=constant-4ms";
 
 /// The result of a check on a trace whose events `edit` may change, or drop by returning false.
-fn status(run: &Run, check: &str, mut edit: impl FnMut(&mut TraceEvent) -> bool) -> Status {
+pub fn status(run: &Run, check: &str, mut edit: impl FnMut(&mut TraceEvent) -> bool) -> Status {
     let mut checks = Checks::one::<Node>(run.script(), check).expect("a check");
     for (id, record) in run.trace().iter() {
         let mut record = record.clone();
@@ -54,6 +54,41 @@ fn a_second_coordinator_needs_a_cause() {
         true
     };
     assert_eq!(status(&run, "provenance", arrives_after_all), Status::Violated);
+}
+
+#[test]
+fn a_process_that_gives_one_put_two_dots_is_noticed() {
+    let run = play(&format!("{RING}; at 0s c1 put k v via n1"));
+    let mut checks = Checks::one::<Node>(run.script(), "provenance").expect("a check");
+    run.trace().iter().for_each(|(id, record)| checks.see(id, record));
+    assert_eq!(checks.findings(run.known_until())[0].status, Status::Holds);
+    // The coordinator's disk reports the same put again, under its next dot.
+    for (id, record) in run.trace().iter() {
+        let mut record = record.clone();
+        if let TraceEvent::DiskCompleted { outcome: Outcome::Updated { dot, versions }, .. } =
+            &mut record.event
+        {
+            let sibling = versions.siblings().next().expect("a value").1.clone();
+            *dot = versions.write(&Default::default(), dot.actor, sibling);
+            checks.see(id, &record);
+        }
+    }
+    assert_eq!(checks.findings(run.known_until())[0].status, Status::Violated);
+}
+
+#[test]
+fn an_operation_that_does_not_end_in_time_is_noticed() {
+    for (until, expected) in [("250ms", Status::Holds), ("250.001ms", Status::Violated)] {
+        let run =
+            play(&format!("{RING} client-timeout=250ms; at 0s c1 get k via n1; until {until}"));
+        let mut checks = Checks::one::<Node>(run.script(), "liveness").expect("a check");
+        let open = run
+            .trace()
+            .iter()
+            .filter(|it| !matches!(it.1.event, TraceEvent::OperationEnded { .. }));
+        open.for_each(|(id, record)| checks.see(id, record));
+        assert_eq!(checks.findings(run.script().horizon())[0].status, expected);
+    }
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Membership changes complete, or say why they wait or were rejected. No replica is stranded.
 
-use dynamo_tests::planted::members::{AssumesTheInitialRing, NeverFences};
+use dynamo_tests::planted::members::{AsksOnlyKnownNodes, AssumesTheInitialRing, NeverFences};
 
 use super::{assert_caught, assert_ok, finding, noted, play, rejections, results};
 
@@ -91,6 +91,29 @@ fn a_former_member_neither_blocks_tombstones_nor_brings_values_back() {
             assert_eq!(results(&run), ["ok", "ok", ""]);
             assert_eq!(noted(&run, "fence-lifted").is_empty(), back.is_empty());
             assert_ok(&run, &["resurrection", "membership", "convergence"]);
+        }
+    }
+}
+
+#[test]
+fn a_joining_node_that_no_member_remembers_does_not_bring_a_value_back() {
+    // n6 stores the put, and stops before or after it has heard of its own join.
+    for outage in [
+        "at 1.05s crash n2; at 1.05s crash n6",
+        "at 1.03s partition n2 n6 from n1 n3 n4 n5; at 3s crash n2; at 3s crash n6; at 3s heal",
+    ] {
+        for loss in ["at 4s remove n2 via n1", "at 4s wipe n2; at 5s restart n2"] {
+            let text = format!(
+                "nodes=5 positions=\"n1: 10, n2: 30, n3: 50, n4: 70, n5: 90, n6: 7\" \
+                 key-positions=\"k: 5\" latency=constant-4ms; at 1s join n6 via n2; \
+                 at 1.01s c1 put k v via n2; {outage}; {loss}; at 10s c1 delete k via n1; \
+                 at 110s restart n6; at 130s c2 get k r=3 via n1; until 200s"
+            );
+            let run = play(&text);
+            assert_eq!(results(&run), ["ok", "ok", ""], "{text}");
+            assert_eq!(noted(&run, "discards"), [6], "{text}");
+            assert_ok(&run, &["resurrection", "convergence"]);
+            assert_caught::<AsksOnlyKnownNodes>("resurrection", &text);
         }
     }
 }

@@ -139,7 +139,7 @@ fn a_missed_write_names_the_read_the_key_the_cause_and_the_remedy() {
     for (text, cause) in [
         (
             format!("{ring}; {split}"),
-            "sloppy quorums count fallbacks and need not overlap; use mode=strict",
+            "count fallbacks and need not overlap (see `cut n1 n4 from n2 n3 n5` at 0s); use mode=strict",
         ),
         (format!("{ring} mode=strict w=1; {split}"), "R + W = 2 + 1 does not exceed N = 3; raise"),
         (

@@ -130,7 +130,10 @@ fn a_result_says_what_it_left_out_or_waits_for() {
         result(&format!("; {put}; at 1s repair n1; until 1.005s"), "repair"),
         result(&format!("; {put}; at 1s repair n1; at 1s join n6"), "repair"),
         result(
-            &format!("max-hint-window=5s; at 0s partition n1 from n3; {put}; at 1s heal"),
+            "nodes=5 max-hint-window=5s latency=constant-4ms \
+             positions=\"n1: 10, n2: 30, n3: 50, n4: 70, n5: 90, n6: 7\" \
+             key-positions=\"basket: 5\"; at 0s join n6 via n1; at 0s crash n6; at 0s crash n3; \
+             at 1s c1 put basket v via n1; at 3s restart n6; at 3s restart n3",
             "hints",
         ),
         result("nodes=3; at 0s decommission n1", "membership"),
@@ -142,7 +145,7 @@ fn a_result_says_what_it_left_out_or_waits_for() {
         ok repair: no read could be checked; the repair of n1 was not checked, because it failed at n2; repeat `repair n1` once n2 is healthy.
         ok repair: no read could be checked; the repair of n1 was not checked, because it is still running; run longer.
         ok repair: repairs updated the stale replicas and no others (checked: 1 manual repair and no successful reads); the result of the repair of n1 was not checked, because the membership changed meanwhile; repeat `repair n1`.
-        ok hints: every hint was delivered (checked: 1 hint; not checked: the hint window of 1 hint whose primary was not a crashed member of a stable ring).
+        ok hints: every hint was delivered (checked: 2 hints; not checked: the hint window of 1 hint whose primary was not a member).
         ok membership: nothing was checked, since the check leaves out the reason for 1 rejection.
         not-yet-due membership: for `replace n2 with n4`, the change waits for n4, which is down; restart n4, or give it up with `remove n4`.
         not-yet-due convergence: the check waits because n4 is down; restart or remove it."#]].assert_eq(&results.join("\n"));

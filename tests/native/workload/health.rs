@@ -107,6 +107,22 @@ fn a_percentile_needs_enough_samples() {
 }
 
 #[test]
+fn the_meter_the_chart_and_the_laboratory_leave_failed_requests_out_of_latency() {
+    let script = "dynamo 1\nsetup nodes=5 seed=7 mode=strict\nat 0s crash n2\nat 0s crash n3\n\
+        at 0s crash n4\nat 10ms workload clients=3 rate=100 reads=1 keys=20 length=10s\nuntil 12s\n";
+    let (run, end) = (Run::new(script.parse().expect("a script")), Time(12_000_000));
+    let view = run.view_at(dynamo_sim::Moment::end_of(end));
+    let [(meter, _), (puts, _)] = dynamo_lab::health::Interval::gets_and_puts(&view);
+    let chart = Timeline::of(&run, end, Duration::millis(500)).total;
+    assert!(meter.counts[2] > 100 && puts.requests() == 0, "{:?}", meter.counts);
+    assert_eq!((meter.counts, meter.slowest), (chart.counts, chart.slowest));
+    let measured = dynamo_lab::CellResult::of_run(run.script());
+    let laboratory = measured.of(dynamo_lab::Measure::Get).estimate(500).and_then(|it| it.value);
+    assert_eq!([meter.percentile(500), chart.percentile(500)], [laboratory; 2]);
+    assert_eq!(laboratory.map(|micros| (micros + 50) / 100), Some(183));
+}
+
+#[test]
 fn faults_and_membership_changes_are_bands() {
     let run = play(
         "at 0s workload length=1s\nat 1s join n6\nat 20s crash n2\nat 21s pause n3\n\

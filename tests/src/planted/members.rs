@@ -3,8 +3,8 @@
 use dynamo_core::node::gossip::News;
 use dynamo_core::node::not_mine::NotMine;
 use dynamo_core::{
-    Boot, Config, Effect, Effects, Fact, History, Input, LocalTime, Message, Operation, Shared,
-    Store, Subject, Task, TaskKind,
+    Boot, Config, Effect, Effects, Fact, History, Input, LocalTime, Message, NodeId, Operation,
+    Shared, Store, Subject, Task, TaskKind,
 };
 
 use super::{Tamper, ack_of, heard};
@@ -136,5 +136,15 @@ impl Tamper for NeverFences {
             Effect::Disk { operation: Operation::Keep { .. }, .. } if self.has_fenced => vec![],
             other => vec![other],
         }
+    }
+}
+
+/// Collects tombstones without the nodes that its history does not mention.
+#[derive(Clone, Default)]
+pub struct AsksOnlyKnownNodes;
+
+impl Tamper for AsksOnlyKnownNodes {
+    fn discover(&mut self, _: Vec<NodeId>) -> Vec<NodeId> {
+        Vec::new()
     }
 }

@@ -6,7 +6,7 @@ use alloc::vec::Vec;
 
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{ClientId, Duration, NodeId, RequestId, Sibling, Store};
-use dynamo_sim::trace::Ended;
+use dynamo_sim::view::requests::{Completed, Requests};
 use dynamo_sim::{EventId, Moment, Record, Setup, Time, Trace, TraceEvent};
 
 use super::{Anomaly, Audit};
@@ -65,8 +65,9 @@ pub struct Health {
     audit: Audit,
     memberships: Memberships,
     bands: Bands,
-    /// When each open request began, and whether its key had been written.
-    open: Map<RequestId, (Time, bool)>,
+    requests: Requests,
+    /// The open requests whose key had been written when they began.
+    written: Set<RequestId>,
     responses: Vec<Response>,
     /// Only the samples that differ from the one before.
     backlogs: Vec<(Time, Backlog)>,
@@ -81,7 +82,8 @@ impl Health {
             audit: Audit::new(setup),
             memberships: Memberships::new(setup),
             bands: Bands::new(setup),
-            open: Map::new(),
+            requests: Requests::default(),
+            written: Set::new(),
             responses: Vec::new(),
             backlogs: Vec::new(),
             due: None,
@@ -135,29 +137,33 @@ impl Health {
         self.audit.see(id, record);
         let has_new_ring = self.memberships.see(id, record).is_some();
         self.bands.see(record, &self.memberships, has_new_ring);
+        if let Some((_, completed)) = self.requests.see(id, record) {
+            self.end(now, completed);
+        }
         match &record.event {
             TraceEvent::OperationStarted(started) => {
                 let is_written = !self.audit.oracle().acks(&started.key).is_empty();
-                self.open.insert(started.request, (now, is_written));
-                return;
+                return self.written.extend(is_written.then_some(started.request));
             }
-            TraceEvent::OperationEnded { request, ended } => self.end(id, now, *request, ended),
-            TraceEvent::DiskCompleted { .. } | TraceEvent::DiskChanged { .. } => {}
+            TraceEvent::OperationEnded { .. }
+            | TraceEvent::DiskCompleted { .. }
+            | TraceEvent::DiskChanged { .. } => {}
             _ => return,
         }
         self.due = Some(Time(now.as_micros().next_multiple_of(SAMPLE_EVERY.as_micros())));
     }
 
-    fn end(&mut self, event: EventId, time: Time, request: RequestId, ended: &Ended) {
-        let Some((began, is_written)) = self.open.remove(&request) else { return };
+    fn end(&mut self, time: Time, completed: Completed) {
+        let Completed { request, event, is_get, waited: latency, .. } = completed;
+        let is_written = self.written.remove(&request);
         let is_stale = self.audit.flag(request, self.audit.records()).is_some_and(|it| it.is_stale);
-        let outcome = match ended {
-            Ended::Failed(_) | Ended::Unknown(_) => Outcome::Failed,
-            _ if is_stale => Outcome::Stale,
-            _ => Outcome::Ok,
+        let outcome = match completed.latency() {
+            None => Outcome::Failed,
+            Some(_) if is_stale => Outcome::Stale,
+            Some(_) => Outcome::Ok,
         };
-        let could_be_stale = is_written && matches!(ended, Ended::Found { .. });
-        let (client, latency) = (request.client, time.since(began));
+        let could_be_stale = is_written && is_get && outcome != Outcome::Failed;
+        let client = request.client;
         self.responses.push(Response { time, event, client, latency, outcome, could_be_stale });
     }
 

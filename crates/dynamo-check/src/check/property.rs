@@ -3,12 +3,12 @@
 
 use alloc::vec;
 
-use dynamo_core::RequestId;
+use dynamo_core::{Operation, RequestId};
 use dynamo_sim::{EventId, Finding, Record, Status, Time};
 
 use super::{Breaches, Check};
+use crate::causes::Evidence;
 use crate::clients::Rule;
-use crate::evidence::Evidence;
 use crate::known::Known;
 use crate::reasons;
 use crate::severity::Severity;
@@ -68,10 +68,20 @@ pub(crate) struct Step<'a> {
     breaches: &'a mut Breaches,
 }
 
-impl Step<'_> {
+impl<'a> Step<'a> {
+    /// The disk operation that this event is about.
+    pub(crate) fn operation(&self) -> Option<&'a Operation> {
+        self.known.io.disks.get(&self.id).map(|it| &it.operation)
+    }
+
     /// A finding that blames this event; to be filled in and reported.
     pub(crate) fn breach(&self) -> Finding {
         Finding { guilty: vec![self.id], ..Finding::plain(self.breaches.check, Status::Violated) }
+    }
+
+    /// The same with the rule that the event broke.
+    pub(crate) fn broken(&self, rule: &str) -> Finding {
+        Finding { detail: Some(rule.into()), ..self.breach() }
     }
 
     /// The same for a put and its key.

@@ -9,8 +9,8 @@ use dynamo_core::{Fact, NodeId, RequestId};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{EventId, Finding, TraceEvent};
 
+use crate::causes::Evidence;
 use crate::check::property::{Property, Step};
-use crate::evidence::Evidence;
 use crate::known::Known;
 
 /// The name in run texts and links.

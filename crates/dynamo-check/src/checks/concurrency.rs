@@ -10,8 +10,8 @@ use dynamo_core::{RequestId, Versioning};
 use dynamo_sim::TraceEvent;
 use dynamo_sim::trace::Ended;
 
+use crate::causes::Evidence;
 use crate::check::property::{Property, Step};
-use crate::evidence::Evidence;
 use crate::oracle::{Change, Oracle};
 
 /// The name in run texts and links.

@@ -7,8 +7,8 @@
 use dynamo_core::{Dot, RequestId, Versioning};
 use dynamo_sim::{Finding, Setup};
 
+use crate::causes::Evidence;
 use crate::check::property::{Property, Step};
-use crate::evidence::Evidence;
 use crate::oracle::{Cause, Change, Oracle};
 
 /// The name in run texts and links.

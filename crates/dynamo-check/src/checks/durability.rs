@@ -7,18 +7,17 @@
 //! A put that survives only on former members is not durable: it is excused while they are down,
 //! and not yet due while one of them can still hand it off.
 
-use dynamo_core::collections::{Map, Set};
+use dynamo_core::collections::Set;
 use dynamo_core::{Key, RequestId};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Finding, Status, Time, TraceEvent, Wait};
 use dynamo_words as say;
 
+use crate::causes::Evidence;
 use crate::check::property::{Property, Step, Verdict};
 use crate::clients::Rule;
-use crate::evidence::Evidence;
-use crate::exemptions::Loss;
 use crate::known::Known;
-use crate::oracle::{Cause, Change};
+use crate::oracle::Cause;
 
 /// The name in run texts and links.
 pub const NAME: &str = "durability";
@@ -26,29 +25,10 @@ pub const NAME: &str = "durability";
 /// The check.
 #[derive(Clone, Debug, Default)]
 pub struct Durability {
-    /// Puts whose last copy was destroyed by a fault, and where.
-    destroyed: Map<RequestId, Loss>,
     lost: Set<RequestId>,
 }
 
 impl Durability {
-    /// Adds the puts whose last copy this change destroyed, and removes those that are back.
-    fn update_destroyed(&mut self, change: &Change, step: &Step) {
-        let oracle = &step.known.oracle;
-        if self.destroyed.is_empty() && !matches!(change.cause, Cause::Fault(_)) {
-            return;
-        }
-        let live = oracle.live(&change.key);
-        self.destroyed.retain(|put, _| !oracle.puts.is_covered(*put, &live));
-        let Some(loss) = Loss::of(step.id, change, &step.known.transitions) else { return };
-        for put in oracle.puts.of_key(&change.key) {
-            let was_there = oracle.puts.is_covered(put, &change.offered);
-            if was_there && !oracle.puts.is_covered(put, &live) {
-                self.destroyed.insert(put, loss);
-            }
-        }
-    }
-
     /// Looks for acknowledged puts of this key that no disk covers.
     fn judge(&mut self, key: &Key, is_handed_off: bool, step: &mut Step) {
         let oracle = &step.known.oracle;
@@ -62,7 +42,11 @@ impl Durability {
             breach.guilty.extend(oracle.puts.acknowledged(put));
             // The recipient may have lost its copy while its acknowledgement was in flight.
             let recipient = step.known.losses.disk_fault(put, step.id).filter(|_| is_handed_off);
-            let destroyed = self.destroyed.get(&put).copied();
+            // A fault takes the last copy now, or took it before the client saw the put succeed.
+            let is_late = oracle.puts.acknowledged(put) == Some(step.id);
+            let last = step.known.losses.taken(put, oracle).first().map(|it| it.1);
+            let is_discarded = || Evidence::discarded(put, step.known).is_some();
+            let destroyed = last.filter(|it| it.at == step.id || is_late && !is_discarded());
             breach.node = destroyed.map(|loss| loss.node);
             let evidence =
                 destroyed.or(recipient).and_then(|it| Evidence::destroyed(it, step.known));
@@ -107,10 +91,6 @@ impl Property for Durability {
 
     fn see(&mut self, step: &mut Step) {
         let known = step.known;
-        // One fault may destroy the replica and the hints of a key.
-        for change in &known.changes {
-            self.update_destroyed(change, step);
-        }
         for change in &known.changes {
             if change.offered.difference(&change.held).next().is_some() {
                 self.judge(&change.key, change.cause == Cause::Removal, step);

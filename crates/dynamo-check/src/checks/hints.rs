@@ -5,22 +5,23 @@
 //! all owners cover the puts; if its keeper has left the ring, the hint of another keeper may.
 //! A write buffer does not count. Judged at every removal of a hint.
 //!
-//! Always: no hint is sent that the settings forbid (`hints/policy.rs`).
+//! Always: hints are stored as the settings demand (`hints/policy.rs`), and offered to every primary
+//! that can be reached (`hints/handoff.rs`).
 //!
 //! Eventually: nobody keeps a hint. Judged after a quiet time (`quiescence.rs`).
 
 mod flushed;
+mod handoff;
 mod policy;
 
 use alloc::vec::Vec;
 
-use dynamo_core::collections::{Map, Set};
-use dynamo_core::{Key, NodeId, Operation, RequestId, Store, Versions};
+use dynamo_core::collections::Map;
+use dynamo_core::{Key, NodeId, Operation, Store, Versions};
 use dynamo_sim::{Finding, Status, Time, TraceEvent};
 
+use crate::causes::Evidence;
 use crate::check::property::{Property, Step, Verdict};
-use crate::evidence::Evidence;
-use crate::exemptions::Loss;
 use crate::known::Known;
 use crate::oracle::{Cause, Change, Place, puts_in};
 
@@ -30,14 +31,11 @@ pub const NAME: &str = "hints";
 /// The check.
 #[derive(Clone, Debug, Default)]
 pub struct Hints {
-    /// What disk faults took from each place, and the last such fault.
-    destroyed: Map<(Key, Place), (Loss, Set<RequestId>)>,
-    /// What each node stored as a primary, and then passed on to the primaries of its own ring.
-    returned: Map<(Key, NodeId), Set<RequestId>>,
     /// The primaries that got a hint in place of its owner, when its keeper decided to delete it.
     rerouted: Map<(Key, Place), Vec<NodeId>>,
     flushed: flushed::Flushed,
     policy: policy::Policy,
+    handoff: handoff::Handoff,
 }
 
 impl Hints {
@@ -60,7 +58,6 @@ impl Hints {
     fn judge_removal(&self, keeper: NodeId, owner: NodeId, change: &Change, step: &mut Step) {
         let (oracle, key) = (&step.known.oracle, &change.key);
         let membership = step.known.cluster.memberships.of(keeper);
-        let destroyed = || self.destroyed.iter().filter(|((of, _), _)| of == key);
         let rerouted = self.rerouted.get(&(key.clone(), change.place));
         let is_delivered = |places: &[Place]| {
             let has = |node: &NodeId| places.contains(&(*node, Store::Main));
@@ -83,19 +80,20 @@ impl Hints {
             let mut places: Vec<Place> = holding.map(|(place, _)| *place).collect();
             places.retain(|place| self.flushed.has(*put, key, *place, step.known));
             // The owner may have passed it on while its acknowledgement was in flight.
-            let returned = self.returned.get(&(key.clone(), owner));
-            if is_delivered(&places) || returned.is_some_and(|it| oracle.puts.is_covered(*put, it))
-            {
+            let mut removed = step.known.losses.removed(key, oracle.puts.began(*put));
+            let is_returned = removed.any(|(it, ..)| {
+                (it.place.0, it.cause) == (owner, Cause::Removal)
+                    && oracle.puts.is_covered(*put, &it.offered)
+            });
+            if is_delivered(&places) || is_returned {
                 continue;
             }
             // A receiver may lose its disk while its acknowledgement is in flight.
             let mut fault = None;
-            for ((_, place), (loss, puts)) in destroyed() {
-                if oracle.puts.is_covered(*put, puts)
-                    && self.flushed.has(*put, key, *place, step.known)
-                {
-                    places.push(*place);
-                    fault = Some(*loss);
+            for (place, loss) in step.known.losses.taken(*put, oracle) {
+                if self.flushed.has(*put, key, place, step.known) {
+                    places.push(place);
+                    fault = fault.or(Some(loss));
                 }
             }
             dropped.insert(*put, fault.filter(|_| is_delivered(&places)));
@@ -128,26 +126,12 @@ impl Property for Hints {
 
     fn see(&mut self, step: &mut Step) {
         self.policy.see(step);
+        self.handoff.see(step);
         self.follow_decision(step);
         self.flushed.see(&step.record.event, step.known);
         for change in &step.known.changes {
-            match (change.place, change.cause) {
-                ((keeper, Store::Hints(owner)), Cause::Removal) => {
-                    self.judge_removal(keeper, owner, change, step);
-                }
-                ((node, Store::Main), Cause::Removal) => {
-                    let puts = self.returned.entry((change.key.clone(), node)).or_default();
-                    puts.extend(change.offered.iter().copied());
-                }
-                (place, _)
-                    if let Some(fault) = Loss::of(step.id, change, &step.known.transitions) =>
-                {
-                    let entry = self.destroyed.entry((change.key.clone(), place));
-                    let (last, puts) = entry.or_insert((fault, Set::new()));
-                    *last = fault;
-                    puts.extend(change.offered.iter().copied());
-                }
-                _ => {}
+            if let ((keeper, Store::Hints(owner)), Cause::Removal) = (change.place, change.cause) {
+                self.judge_removal(keeper, owner, change, step);
             }
         }
     }

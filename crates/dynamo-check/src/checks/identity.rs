@@ -4,16 +4,16 @@
 //! grow. A put that is stored already keeps its dot. Judged whenever a disk gives a dot.
 //!
 //! A plain vector clock or a timestamp is the one that the reference model gives the put
-//! (`exemptions/schemes.rs`).
+//! (`model/schemes.rs`).
 
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{Actor, Boot, ClientId, Dot, Key, NodeId, Operation, Outcome, RequestId};
 use dynamo_sim::disk::DiskFault;
-use dynamo_sim::{EventId, Finding, TraceEvent};
+use dynamo_sim::{Finding, TraceEvent};
 
 use crate::by_request::by_age;
+use crate::causes::Evidence;
 use crate::check::property::{Property, Step};
-use crate::evidence::Evidence;
 
 /// The name in run texts and links.
 pub const NAME: &str = "identity";
@@ -24,7 +24,6 @@ const DEVIATION: &str =
 /// The check.
 #[derive(Clone, Debug, Default)]
 pub struct Identity {
-    asked: Map<EventId, (Key, RequestId)>,
     processes: Map<NodeId, Boot>,
     /// The last counter of every actor on a key.
     counters: Map<(Key, Actor), u64>,
@@ -65,23 +64,16 @@ impl Property for Identity {
 
     fn see(&mut self, step: &mut Step) {
         if let Some(put) = step.known.schemes.deviation {
-            let detail = Some(DEVIATION.into());
-            step.violate(Finding { request: Some(put), detail, ..step.breach() });
+            step.violate(Finding { request: Some(put), ..step.broken(DEVIATION) });
         }
         match &step.record.event {
             TraceEvent::NodeStarted { boot } => {
                 self.processes.insert(boot.node, *boot);
             }
-            TraceEvent::DiskAsked {
-                operation: Operation::Update { slot, request, .. }, ..
-            } => {
-                self.asked.insert(step.id, (slot.key.clone(), *request));
-            }
-            TraceEvent::DiskCompleted { asked, node, outcome } => {
-                let write = self.asked.remove(asked);
-                if let (Some((key, put)), Outcome::Updated { dot, .. }) = (write, outcome) {
-                    self.judge(*node, key, put, *dot, step);
-                }
+            TraceEvent::DiskCompleted { node, outcome: Outcome::Updated { dot, .. }, .. }
+                if let Some(Operation::Update { slot, request, .. }) = step.operation() =>
+            {
+                self.judge(*node, slot.key.clone(), *request, *dot, step);
             }
             // The disk had finished the write before the crash, though no process heard of it.
             TraceEvent::DiskChanged { fault: DiskFault::Finished, slots, .. } => {

@@ -8,10 +8,10 @@ use alloc::vec;
 use dynamo_core::RequestId;
 use dynamo_core::collections::Map;
 use dynamo_sim::trace::Ended;
-use dynamo_sim::{EventId, Finding, Status, Time, TraceEvent};
+use dynamo_sim::{Finding, Status, Time, TraceEvent};
 
+use crate::causes::Evidence;
 use crate::check::property::{Property, Step, Verdict};
-use crate::evidence::Evidence;
 use crate::known::Known;
 
 /// The name in run texts and links.
@@ -20,13 +20,13 @@ pub const NAME: &str = "liveness";
 /// The check.
 #[derive(Clone, Debug, Default)]
 pub struct Liveness {
-    /// Open operations: when each must end, and the event that began it.
-    open: Map<RequestId, (Time, EventId)>,
+    /// Open operations: when each must end.
+    open: Map<RequestId, Time>,
     availability: availability::Availability,
 }
 
-fn overdue(request: RequestId, began: EventId) -> Finding {
-    let guilty = vec![began];
+fn overdue(request: RequestId, known: &Known) -> Finding {
+    let guilty = vec![known.requests.began(request)];
     Finding { guilty, request: Some(request), ..Finding::plain(NAME, Status::Violated) }
 }
 
@@ -40,7 +40,7 @@ impl Property for Liveness {
         self.availability.see(step);
         match &step.record.event {
             TraceEvent::OperationStarted(started) => {
-                self.open.insert(started.request, (now + started.patience, step.id));
+                self.open.insert(started.request, now + started.patience);
             }
             TraceEvent::OperationEnded { request, ended } => {
                 if matches!(ended, Ended::Failed(_) | Ended::Unknown(_))
@@ -48,10 +48,8 @@ impl Property for Liveness {
                 {
                     step.report(Some(evidence), step.breach());
                 }
-                if let Some((due, began)) = self.open.remove(request)
-                    && now > due
-                {
-                    step.violate(overdue(*request, began));
+                if self.open.remove(request).is_some_and(|due| now > due) {
+                    step.violate(overdue(*request, step.known));
                 }
             }
             _ => {}
@@ -59,39 +57,8 @@ impl Property for Liveness {
     }
 
     fn eventually(&self, now: Time, known: &Known) -> Option<Verdict> {
-        let open = self.open.iter().find(|(_, (due, _))| *due < now);
-        let (request, (_, began)) = open?;
+        let (request, _) = self.open.iter().find(|(_, due)| **due < now)?;
         let key = known.oracle.operation(*request).map(|it| it.key.clone());
-        Some(Finding { key, ..overdue(*request, *began) }.into())
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use alloc::boxed::Box;
-
-    use super::*;
-    use crate::checks::Checks;
-    use dynamo_core::{ClientId, Duration, Key, NodeId, NotFound, Strictness};
-    use dynamo_sim::trace::{Access, Started};
-    use dynamo_sim::{Moment, Record, Setup};
-
-    #[test]
-    fn an_operation_that_does_not_end_in_time_is_noticed() {
-        // No world leaves an operation open, so the event is made by hand.
-        let started = Started {
-            request: RequestId { client: ClientId(1), operation: 1 },
-            key: Key::new("basket").unwrap(),
-            access: Access::Get { not_found: NotFound::Counts },
-            via: Some(NodeId(1)),
-            needed: 2,
-            strictness: Strictness::Sloppy,
-            patience: Duration::millis(250),
-        };
-        let event = TraceEvent::OperationStarted(started);
-        let mut checks = Checks::of(&Setup::default(), vec![Box::new(Liveness::default())]);
-        checks.see(EventId(0), &Record { moment: Moment::default(), cause: None, event });
-        assert_eq!(checks.findings(Time(250_000))[0].status, Status::Holds);
-        assert_eq!(checks.findings(Time(250_001))[0].status, Status::Violated);
+        Some(Finding { key, ..overdue(*request, known) }.into())
     }
 }

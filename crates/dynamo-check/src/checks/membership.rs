@@ -13,8 +13,10 @@
 //! membership and at every refusal.
 //!
 //! A former member that is down does not block tombstone collection, see `membership/blockers.rs`.
+//! `membership/stages.rs` checks agreement, transfers and the start of a wiped node.
 
 mod blockers;
+mod stages;
 mod waiting;
 
 use alloc::string::String;
@@ -28,8 +30,8 @@ use dynamo_sim::trace::Refused;
 use dynamo_sim::{Command, EventId, Finding, Status, Time, TraceEvent, Wait};
 use dynamo_words::{self as say, operation};
 
+use crate::causes::Evidence;
 use crate::check::property::{Property, Step, Verdict};
-use crate::evidence::Evidence;
 use crate::known::Known;
 
 /// The name in run texts and links.
@@ -53,6 +55,7 @@ pub struct MembershipCheck {
     /// Changes without effect that were reported.
     reported: Set<Stamp>,
     blockers: blockers::Blockers,
+    stages: stages::Stages,
     /// The number of changes in effect in the newest ring that was judged.
     judged: usize,
     /// Nodes that are transferring ranges to others.
@@ -203,6 +206,7 @@ impl Property for MembershipCheck {
     fn see(&mut self, step: &mut Step) {
         let known = step.known;
         self.blockers.see(step);
+        self.stages.see(step);
         if let Some(node) = known.new_membership {
             self.judge(node, known.cluster.memberships.of(node), step);
         }

@@ -40,7 +40,6 @@ type Change = (NodeId, Key, Option<Hash>);
 pub struct Merkle {
     ring: Ring,
     scope: Scope,
-    asked: Map<EventId, (NodeId, Operation)>,
     /// Completed by a disk, but its node has not heard of it.
     completed: Map<EventId, Change>,
     held: Map<NodeId, Map<Partition, Contents>>,
@@ -75,7 +74,6 @@ impl Merkle {
         Merkle {
             ring,
             scope,
-            asked: Map::new(),
             completed: Map::new(),
             held: Map::new(),
             rotten: Set::new(),
@@ -106,10 +104,9 @@ impl Merkle {
         };
     }
 
-    fn complete(&mut self, id: EventId, asked: EventId, outcome: &Outcome) {
-        let Some((node, operation)) = self.asked.remove(&asked) else { return };
+    fn complete(&mut self, id: EventId, node: NodeId, operation: &Operation, outcome: &Outcome) {
         let (slot, hash) = match (operation, outcome) {
-            (_, Outcome::Damaged { slot, .. }) => (slot.clone(), None),
+            (_, Outcome::Damaged { slot, .. }) => (slot, None),
             (Operation::Update { slot, .. }, Outcome::Updated { versions, .. })
             | (Operation::Merge { slot, .. }, Outcome::Merged { versions, .. }) => {
                 (slot, (!versions.is_empty()).then(|| versions.fingerprint()))
@@ -118,7 +115,7 @@ impl Merkle {
             _ => return,
         };
         if let Slot { store: Store::Main, key } = slot {
-            self.completed.insert(id, (node, key, hash));
+            self.completed.insert(id, (node, key.clone(), hash));
         }
     }
 
@@ -131,7 +128,6 @@ impl Merkle {
                 self.completed.insert(id, change);
             }
         }
-        self.asked.retain(|_, (of, _)| *of != node);
         self.exchanges.remove(&node);
     }
 
@@ -178,8 +174,7 @@ impl Merkle {
             && !self.was_on
             && step.known.activity.repairs == 0
         {
-            let detail = Some(mechanism::ANTI_ENTROPY_OFF.into());
-            step.violate(Finding { node: Some(from), detail, ..step.breach() });
+            step.violate(Finding { node: Some(from), ..step.broken(mechanism::ANTI_ENTROPY_OFF) });
         }
         match message {
             Message::Compare(Compare { scope, at, .. }) if *scope != self.scope => {
@@ -304,11 +299,8 @@ impl Property for Merkle {
     fn see(&mut self, step: &mut Step) {
         self.was_on |= step.known.cluster.setup().config.exchange_every.is_some();
         match &step.record.event {
-            TraceEvent::DiskAsked { node, operation, .. } => {
-                self.asked.insert(step.id, (*node, operation.clone()));
-            }
-            TraceEvent::DiskCompleted { asked, outcome, .. } => {
-                self.complete(step.id, *asked, outcome);
+            TraceEvent::DiskCompleted { node, outcome, .. } if let Some(it) = step.operation() => {
+                self.complete(step.id, *node, it, outcome);
             }
             TraceEvent::DiskAnswered { completed, .. } => {
                 if let Some(change) = self.completed.remove(completed) {

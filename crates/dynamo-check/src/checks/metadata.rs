@@ -8,10 +8,10 @@ use dynamo_core::collections::Map;
 use dynamo_core::versions::Mark;
 use dynamo_core::{Actor, Dot, Key, Operation, Outcome, VectorClock, Versions};
 use dynamo_sim::disk::DiskFault;
-use dynamo_sim::{EventId, Finding, Setup, TraceEvent};
+use dynamo_sim::{Finding, Setup, TraceEvent};
 
+use crate::causes::Evidence;
 use crate::check::property::{Property, Step};
-use crate::evidence::Evidence;
 
 /// The name in run texts and links.
 pub const NAME: &str = "metadata";
@@ -20,8 +20,6 @@ pub const NAME: &str = "metadata";
 #[derive(Clone, Debug)]
 pub struct Metadata {
     most_pairs: usize,
-    /// The keys of open writes.
-    asked: Map<EventId, Key>,
     /// For every key the last counter of every actor.
     counters: Map<Key, VectorClock>,
 }
@@ -30,7 +28,7 @@ impl Metadata {
     /// The check for runs with this setup.
     pub fn new(setup: &Setup) -> Self {
         let most_pairs = setup.config.clock_pairs.into();
-        Metadata { most_pairs, asked: Map::new(), counters: Map::new() }
+        Metadata { most_pairs, counters: Map::new() }
     }
 
     fn judge(&mut self, key: &Key, held: &Versions, step: &mut Step) {
@@ -61,22 +59,18 @@ impl Property for Metadata {
 
     fn see(&mut self, step: &mut Step) {
         match &step.record.event {
-            TraceEvent::DiskAsked {
-                operation: Operation::Update { slot, .. } | Operation::Merge { slot, .. },
-                ..
-            } => {
-                self.asked.insert(step.id, slot.key.clone());
-            }
-            TraceEvent::DiskCompleted { asked, outcome, .. } => {
-                let Some(key) = self.asked.remove(asked) else { return };
+            TraceEvent::DiskCompleted { outcome, .. }
+                if let Some(Operation::Update { slot, .. } | Operation::Merge { slot, .. }) =
+                    step.operation() =>
+            {
                 if let Outcome::Updated { dot, .. } = outcome {
-                    let counters = self.counters.entry(key.clone()).or_default();
+                    let counters = self.counters.entry(slot.key.clone()).or_default();
                     counters.raise(dot.actor, dot.counter);
                 }
                 if let Outcome::Updated { versions, .. } | Outcome::Merged { versions, .. } =
                     outcome
                 {
-                    self.judge(&key, versions, step);
+                    self.judge(&slot.key, versions, step);
                 }
             }
             TraceEvent::DiskChanged { fault, slots, .. } => {

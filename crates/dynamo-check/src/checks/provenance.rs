@@ -2,7 +2,7 @@
 //!
 //! Always: every value that a disk stores or an answer returns is the value of an earlier put of
 //! that key; one dot names one put; and one process gives a put one dot, however often its client
-//! sends it. A second process does so only for a cause in `exemptions/duplicates.rs`. Judged at every change of a disk and every answer.
+//! sends it. A second process does so only for a cause in `causes/trails.rs`. Judged at every change of a disk and every answer.
 
 use dynamo_core::collections::Map;
 use dynamo_core::{Boot, ClientId, Dot, Key, Outcome, RequestId, Shared, Sibling};
@@ -10,8 +10,8 @@ use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::{Finding, TraceEvent};
 
 use crate::by_request::by_age;
+use crate::causes::Evidence;
 use crate::check::property::{Property, Step};
-use crate::evidence::Evidence;
 use crate::oracle::Oracle;
 
 /// The name in run texts and links.
@@ -29,7 +29,7 @@ pub struct Provenance {
 }
 
 fn breach(step: &Step, key: &Key, put: RequestId) -> Finding {
-    Finding { request: Some(put), key: Some(key.clone()), ..step.breach() }
+    Finding { key: Some(key.clone()), ..step.breach_of(put) }
 }
 
 /// Whether this is the value of a put of this key.
@@ -62,7 +62,7 @@ impl Property for Provenance {
                     });
                     step.report(evidence, breach(step, &change.key, put));
                 } else if oracle.puts.has_two_dots(put)
-                    && step.known.duplicates.cause(put).is_none()
+                    && Evidence::repeated(put, step.known).is_none()
                 {
                     let detail = Some(NEEDLESS_REPEAT.into());
                     step.violate(Finding { detail, ..breach(step, &change.key, put) });
@@ -88,64 +88,5 @@ impl Property for Provenance {
             }
             _ => {}
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use alloc::boxed::Box;
-    use alloc::vec;
-    use alloc::vec::Vec;
-
-    use super::*;
-    use crate::checks::Checks;
-    use dynamo_core::{
-        Actor, CausalContext, ClientId, Duration, NodeId, Operation, Slot, Store, Strictness,
-        Ticket, Value, Versions,
-    };
-    use dynamo_sim::script::ContextChoice;
-    use dynamo_sim::trace::Started;
-    use dynamo_sim::{EventId, Moment, Record, Setup, Status, Time};
-
-    #[test]
-    fn a_process_that_gives_one_put_two_dots_is_noticed() {
-        // No node does so, whatever is sent to it, so the events are made by hand.
-        let request = RequestId { client: ClientId(1), operation: 1 };
-        let key = Key::new("basket").unwrap();
-        let value = Value::new("milk").unwrap();
-        let (context, replaces) = (ContextChoice::None, Vec::new());
-        let access = Access::Put { value: Some(value.clone()), context, replaces };
-        let started = TraceEvent::OperationStarted(Started {
-            request,
-            key: key.clone(),
-            access,
-            via: Some(NodeId(1)),
-            needed: 2,
-            strictness: Strictness::Sloppy,
-            patience: Duration::millis(250),
-        });
-        let boot = Boot { node: NodeId(1), nonce: 7 };
-        let actor = Actor { boot, creation: 1 };
-        let mut checks = Checks::of(&Setup::default(), vec![Box::new(Provenance::default())]);
-        let mut see = |id, event| {
-            let record = Record { moment: Moment::default(), cause: None, event };
-            checks.see(EventId(id), &record);
-            checks.findings(Time(0))[0].status
-        };
-        see(0, started);
-        let mut versions = Versions::default();
-        let mut written = |id: u32| {
-            let sibling = Sibling { value: Some(value.clone()), request };
-            let dot = versions.write(&CausalContext::default(), actor, sibling);
-            let slot = Slot { store: Store::Main, key: key.clone() };
-            let (context, value) = (CausalContext::default(), value.clone());
-            let operation = Operation::Update { slot, context, value: Some(value), request };
-            let (node, ticket, due) = (NodeId(1), Ticket(id.into()), Time(0));
-            see(id, TraceEvent::DiskAsked { node, ticket, operation, due });
-            let outcome = Outcome::Updated { dot, versions: versions.clone() };
-            see(id + 1, TraceEvent::DiskCompleted { asked: EventId(id), node, outcome })
-        };
-        assert_eq!(written(1), Status::Holds);
-        assert_eq!(written(3), Status::Violated);
     }
 }

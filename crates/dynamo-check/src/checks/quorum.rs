@@ -8,23 +8,25 @@
 //! An answer may be repeated late, so a node also counts if it had the put until a fault, until
 //! its tombstone was erased, or until it passed its replica on. While a range moves, old and new
 //! primaries count. With a local quorum, only primaries in the zone of the coordinator do.
+//!
+//! `quorum/slots.rs` checks the rules for slots, fallbacks and empty responses.
 
-use dynamo_core::collections::{Map, Set};
+mod slots;
+
+use dynamo_core::collections::Set;
 use dynamo_core::node::get::GetOutcome;
-use dynamo_core::node::not_mine::NotMine;
 use dynamo_core::node::put::PutOutcome;
-use dynamo_core::{
-    Endpoint, Fact, Message, MessageName, NodeId, Operation, RequestId, Shared, Store, Strictness,
-    Subject, Timer,
-};
+use dynamo_core::{Endpoint, Fact, Message, NodeId, RequestId, Shared, Strictness};
 use dynamo_sim::trace::Ended;
-use dynamo_sim::{EventId, Finding, TraceEvent};
+use dynamo_sim::{Finding, TraceEvent};
 
-use crate::by_request::{Age, ByRequest, by_age};
+use crate::by_request::ByRequest;
+use crate::causes::Evidence;
 use crate::check::property::{Property, Step};
-use crate::evidence::Evidence;
 use crate::known::Known;
-use crate::oracle::{Cause, Change, Puts};
+use crate::model::{Reply, noted};
+
+const ALTERED: &str = "a replica responded with other versions than its disk had, hints included";
 
 /// The name in run texts and links.
 pub const NAME: &str = "quorum";
@@ -34,15 +36,6 @@ pub const NAME: &str = "quorum";
 pub struct Quorum {
     /// The nodes whose replicas count for a request, by the membership of its coordinator.
     owners: ByRequest<Shared<Set<NodeId>>>,
-    /// Messages on their way that tell a coordinator something, or make it read its own disk.
-    flights: Map<EventId, (Endpoint, Endpoint, Message)>,
-    /// Inputs on which a coordinator may read its own disk for a get.
-    inputs: Map<EventId, RequestId>,
-    own_reads: Map<EventId, (RequestId, NodeId)>,
-    /// For each request and its coordinator, the nodes that have told it what they hold.
-    told: Map<(Age, Endpoint), Shared<Set<NodeId>>>,
-    /// Nodes that had a put until a fault, the end of its tombstone or a transfer.
-    had: Map<RequestId, Shared<Set<NodeId>>>,
 }
 
 impl Quorum {
@@ -64,64 +57,39 @@ impl Quorum {
     }
 
     fn judge_get(&mut self, request: RequestId, coordinator: Endpoint, step: &mut Step) {
-        let told = self.told.get(&(by_age(request), coordinator)).cloned().unwrap_or_default();
-        self.judge(request, &told, step);
+        let round = step.known.requests.round(request, coordinator);
+        let responses = round.into_iter().flat_map(|it| &it.responses);
+        let told = responses.filter(|(_, reply, _)| matches!(reply, Reply::Read(_))).map(|it| it.0);
+        self.judge(request, &told.collect(), step);
     }
 
-    fn lost(&mut self, change: &Change, puts: &Puts) {
-        for put in puts.of_key(&change.key) {
-            if puts.is_covered(put, &change.offered) {
-                Shared::make_mut(self.had.entry(put).or_default()).insert(change.place.0);
-            }
-        }
-    }
-
-    fn sent(&mut self, name: &MessageName, message: &Message, step: &mut Step) {
-        // The node may have become a primary while the library's request was in flight.
-        if let (Endpoint::Node(node), Endpoint::Client(_), Message::ReadReply(reply)) =
-            (name.from, name.to, message)
-            && owners_for_library(reply.request, step.known).contains(&node)
-        {
-            self.add_owners(reply.request, Set::from([node]));
-        }
+    fn sent(&mut self, from: Endpoint, to: Endpoint, message: &Message, step: &mut Step) {
+        let (known, puts) = (step.known, &step.known.oracle.puts);
         match message {
-            Message::Get(_)
-            | Message::GetAgain(_)
-            | Message::ReadReply(_)
-            | Message::NotMine(_) => {
-                self.flights.insert(step.id, (name.from, name.to, message.clone()));
+            Message::ReadReply(reply) => {
+                // The node may have become a primary while the library's request was in flight.
+                if let (Endpoint::Node(node), Endpoint::Client(_)) = (from, to)
+                    && owners(reply.request, to, known).contains(&node)
+                {
+                    self.add_owners(reply.request, Set::from([node]));
+                }
+                let read = step.record.cause.and_then(|it| known.io.disks.get(&it)?.reply.as_ref());
+                if matches!(read, Some(Reply::Read(it)) if *it != reply.versions) {
+                    step.violate(Finding { request: Some(reply.request), ..step.broken(ALTERED) });
+                }
             }
             Message::PutReply(reply) if matches!(reply.outcome, PutOutcome::Stored(_)) => {
-                let mut nodes = step.known.oracle.nodes_with(reply.request, &reply.key);
-                let had = self.had.get(&reply.request);
-                nodes.extend(had.into_iter().flat_map(|had| had.iter().copied()));
+                let mut nodes = known.oracle.nodes_with(reply.request, &reply.key);
+                let removed = known.losses.removed(&reply.key, puts.began(reply.request));
+                let had = removed.filter(|it| puts.is_covered(reply.request, &it.0.offered));
+                nodes.extend(had.map(|it| it.0.place.0));
                 self.judge(reply.request, &nodes, step);
             }
             Message::GetReply(reply) if matches!(reply.outcome, GetOutcome::Found { .. }) => {
-                self.judge_get(reply.request, name.from, step);
+                self.judge_get(reply.request, from, step);
             }
             _ => {}
         }
-    }
-
-    fn arrived(&mut self, id: EventId, sent: EventId) {
-        match self.flights.remove(&sent) {
-            Some((_, _, Message::Get(get) | Message::GetAgain(get))) => {
-                self.inputs.insert(id, get.request);
-            }
-            Some((_, _, Message::NotMine(NotMine { subject: Subject::Request(request), .. }))) => {
-                self.inputs.insert(id, request);
-            }
-            Some((Endpoint::Node(node), coordinator, Message::ReadReply(reply))) => {
-                self.learns(reply.request, coordinator, node);
-            }
-            _ => {}
-        }
-    }
-
-    /// A coordinator learns what a node holds.
-    fn learns(&mut self, request: RequestId, coordinator: Endpoint, node: NodeId) {
-        Shared::make_mut(self.told.entry((by_age(request), coordinator)).or_default()).insert(node);
     }
 
     fn add_owners(&mut self, request: RequestId, owners: Set<NodeId>) {
@@ -129,14 +97,21 @@ impl Quorum {
     }
 }
 
-/// A client library goes by what some node told it, and whoever answers it by its own membership.
-fn owners_for_library(request: RequestId, known: &Known) -> Set<NodeId> {
+/// The primaries that count for a coordinator now. A client library goes by what some node told
+/// it, and whoever answers it by its own membership.
+fn owners(request: RequestId, by: Endpoint, known: &Known) -> Set<NodeId> {
     let Some(started) = known.oracle.operation(request) else { return Set::new() };
-    let memberships = &known.cluster.memberships;
-    let zone = known.cluster.setup().client_zones.get(&request.client);
+    let (memberships, zones) = (&known.cluster.memberships, &known.cluster.setup().client_zones);
+    let (mut owners, zone, node) = match by {
+        Endpoint::Node(it) => {
+            (memberships.owners(it, &started.key), known.cluster.zone_of(by), Some(it))
+        }
+        Endpoint::Client(it) => {
+            (memberships.owners_by_themselves(&started.key), zones.get(&it), None)
+        }
+    };
     let zone = zone.filter(|_| started.strictness == Strictness::Local);
-    let mut owners = memberships.owners_by_themselves(&started.key);
-    owners.retain(|it| zone.is_none() || memberships.of(*it).zone_of(*it) == zone);
+    owners.retain(|it| zone.is_none() || memberships.of(node.unwrap_or(*it)).zone_of(*it) == zone);
     owners
 }
 
@@ -146,26 +121,11 @@ impl Property for Quorum {
     }
 
     fn see(&mut self, step: &mut Step) {
-        let (id, known) = (step.id, step.known);
-        let is_local = |request: &RequestId| {
-            known.oracle.operation(*request).is_some_and(|it| it.strictness == Strictness::Local)
-        };
-        for change in &known.changes {
-            let is_transfer = change.cause == Cause::Removal && change.place.1 == Store::Main;
-            if is_transfer || matches!(change.cause, Cause::Fault(_) | Cause::Erasure) {
-                self.lost(change, &known.oracle.puts);
-            }
-        }
+        let known = step.known;
+        slots::see(step);
         match &step.record.event {
-            TraceEvent::Noted { node, fact: Fact::Coordinates { request, key, .. } } => {
-                let mut owners = known.cluster.memberships.owners(*node, key);
-                let (membership, zone) =
-                    (known.cluster.memberships.of(*node), known.cluster.zone_of((*node).into()));
-                owners.retain(|it| !is_local(request) || membership.zone_of(*it) == zone);
-                self.add_owners(*request, owners);
-            }
-            TraceEvent::ClientNoted { fact: Fact::Coordinates { request, .. }, .. } => {
-                self.add_owners(*request, owners_for_library(*request, known));
+            event if let Some((by, Fact::Coordinates { request, .. })) = noted(event) => {
+                self.add_owners(*request, owners(*request, by, known));
             }
             // What a client coordinates itself ends without a message.
             TraceEvent::OperationEnded { request, ended: Ended::Found { .. } }
@@ -173,29 +133,8 @@ impl Property for Quorum {
             {
                 self.judge_get(*request, request.client.into(), step);
             }
-            TraceEvent::MessageSent { name, message, .. } => self.sent(name, message, step),
-            TraceEvent::MessageCopied { original, .. } => {
-                if let Some(flight) = self.flights.get(original).cloned() {
-                    self.flights.insert(id, flight);
-                }
-            }
-            TraceEvent::MessageArrived { sent } => self.arrived(id, *sent),
-            TraceEvent::MessageLost { sent, .. } => {
-                self.flights.remove(sent);
-            }
-            TraceEvent::TimerFired { timer: Timer::Silence(request), .. } => {
-                self.inputs.insert(id, *request);
-            }
-            TraceEvent::DiskAsked { node, operation: Operation::Read { .. }, .. } => {
-                let input = step.record.cause.and_then(|cause| self.inputs.get(&cause));
-                if let Some(request) = input {
-                    self.own_reads.insert(id, (*request, *node));
-                }
-            }
-            TraceEvent::DiskCompleted { asked, .. } => {
-                if let Some((request, node)) = self.own_reads.remove(asked) {
-                    self.learns(request, node.into(), node);
-                }
+            TraceEvent::MessageSent { name, message, .. } => {
+                self.sent(name.from, name.to, message, step)
             }
             _ => {}
         }

@@ -24,8 +24,8 @@ use dynamo_sim::trace::{Access, Ended, Started};
 use dynamo_sim::{EventId, Finding, TraceEvent};
 use dynamo_words::predicate;
 
+use crate::causes::Evidence;
 use crate::check::property::{Property, Step};
-use crate::evidence::Evidence;
 use crate::reasons;
 
 /// The name in run texts and links.
@@ -51,8 +51,6 @@ type Spans = Map<Option<RequestId>, Span>;
 /// The check.
 #[derive(Clone, Debug, Default)]
 pub struct Register {
-    /// Open operations, and the event that began each.
-    open: Map<RequestId, EventId>,
     keys: Map<Key, Spans>,
     /// Keys that have answered with siblings or were counted already.
     left_out: Set<Key>,
@@ -70,11 +68,10 @@ impl Register {
             let spans = self.keys.entry(started.key.clone()).or_default();
             spans.insert(Some(started.request), span);
         }
-        self.open.insert(started.request, id);
     }
 
     fn ended(&mut self, request: RequestId, ended: &Ended, step: &mut Step) {
-        let Some(began) = self.open.remove(&request) else { return };
+        let began = step.known.requests.began(request);
         let Some(Started { key, .. }) = step.known.oracle.operation(request) else { return };
         if self.reads.ended(request, ended, step) {
             self.left_out.insert(key.clone());

@@ -2,7 +2,8 @@
 //!
 //! Always: a node that the coordinator of a get writes to has answered this get, its answer lacked
 //! something of what is written, and all that is written was in some answer. Judged when the write
-//! is sent, or when the coordinator writes to its own disk.
+//! is sent, or when the coordinator writes to its own disk. A fallback gets a hint, and none if a
+//! hint window is set.
 //!
 //! With `read-repair=off` nothing is written. Otherwise, every stale primary that answered in time
 //! is written to (`repair/omissions.rs`).
@@ -12,20 +13,15 @@
 mod manual;
 mod omissions;
 
-use alloc::vec::Vec;
-
-use dynamo_core::collections::Map;
-use dynamo_core::node::not_mine::NotMine;
-use dynamo_core::node::put::Write;
 use dynamo_core::{
-    Endpoint, Message, MessageName, NodeId, Operation, Outcome, RequestId, Shared, Subject, Timer,
-    Versions,
+    Endpoint, Message, NodeId, Operation, RequestId, Slot, Store, Subject, Versions,
 };
-use dynamo_sim::{EventId, Finding, Status, Time, TraceEvent};
+use dynamo_sim::{Finding, Status, Time, TraceEvent};
 use dynamo_words::mechanism;
 
 use crate::check::property::{Property, Step, Verdict};
 use crate::known::Known;
+use crate::model::Reply;
 
 /// The name in run texts and links.
 pub const NAME: &str = "repair";
@@ -33,82 +29,46 @@ pub const NAME: &str = "repair";
 /// A get and its coordinator.
 type Reading = (RequestId, Endpoint);
 
-/// What each node has answered.
-type Answers = Map<NodeId, Vec<Versions>>;
-
-/// A message on its way that tells a coordinator something, or makes it turn to its own disk.
-#[derive(Clone, Debug)]
-struct Flight {
-    request: RequestId,
-    answer: Option<(Endpoint, Endpoint, Versions)>,
-}
+const WRONG_STORE: &str =
+    "read repair gave a fallback a replica, or a hint despite the hint window";
 
 /// The check.
 #[derive(Clone, Debug, Default)]
 pub struct Repair {
-    flights: Map<EventId, Flight>,
-    answers: Map<Reading, Shared<Answers>>,
-    /// Inputs on which a coordinator may read or repair its own copy.
-    inputs: Map<EventId, RequestId>,
-    own_reads: Map<EventId, RequestId>,
     manual: manual::ManualRepairs,
     omissions: omissions::Omissions,
 }
 
 impl Repair {
-    fn heard(&mut self, reading: Reading, from: NodeId, versions: Versions, now: Time) {
-        self.omissions.heard(reading, from, &versions, now);
-        let answers = Shared::make_mut(self.answers.entry(reading).or_default());
-        answers.entry(from).or_default().push(versions);
-    }
-
-    fn judge(&mut self, reading: Reading, to: NodeId, written: &Versions, step: &mut Step) {
+    fn judge(
+        &mut self,
+        reading: Reading,
+        to: NodeId,
+        (slot, written): (&Slot, &Versions),
+        step: &mut Step,
+    ) {
+        let (known, config) = (step.known, &step.known.cluster.setup().config);
+        let Some(key) = known.oracle.key_of_get(reading.0) else { return };
         self.omissions.repaired(reading, to);
-        let answers = self.answers.get(&reading);
-        let of_target = answers.and_then(|answers| answers.get(&to));
-        let was_behind =
-            of_target.is_some_and(|said| said.iter().any(|versions| !versions.includes(written)));
-        let mut all = Versions::default();
-        for versions in answers.into_iter().flat_map(|answers| answers.values()).flatten() {
+        let (mut all, mut was_behind) = (Versions::default(), false);
+        let round = known.requests.round(reading.0, reading.1);
+        for (node, reply, _) in round.into_iter().flat_map(|it| &it.responses) {
+            let Reply::Read(versions) = reply else { continue };
+            was_behind |= *node == to && !versions.includes(written);
             all.merge(versions);
         }
-        let is_off = !step.known.cluster.setup().config.read_repair;
-        if is_off || !was_behind || !all.includes(written) {
-            let detail = is_off.then(|| mechanism::READ_REPAIR_OFF.into());
-            let key = step.known.oracle.key_of_get(reading.0).cloned();
-            let (request, node) = (Some(reading.0), Some(to));
-            step.violate(Finding { request, key, node, detail, ..step.breach() });
-        }
-    }
-
-    fn sent(&mut self, name: &MessageName, message: &Message, step: &mut Step) {
-        let (request, answer) = match message {
-            Message::Get(get) | Message::GetAgain(get) => (get.request, None),
-            Message::NotMine(NotMine { subject: Subject::Request(request), .. }) => {
-                (*request, None)
-            }
-            Message::ReadReply(reply) => {
-                (reply.request, Some((name.from, name.to, reply.versions.clone())))
-            }
-            Message::Write(Write { subject: Subject::Request(request), versions, .. }) => {
-                if let Endpoint::Node(node) = name.to
-                    && step.known.oracle.key_of_get(*request).is_some()
-                {
-                    self.judge((*request, name.from), node, versions, step);
-                }
-                return;
-            }
+        let is_allowed = |store| match store {
+            Store::Main => round.is_some_and(|it| it.replicas().any(|it| it.place() == to)),
+            Store::Hints(_) => config.max_hint_window.is_none(),
+        };
+        let detail = match () {
+            _ if !config.read_repair => Some(mechanism::READ_REPAIR_OFF.into()),
+            _ if !was_behind || !all.includes(written) => None,
+            _ if !is_allowed(slot.store) => Some(WRONG_STORE.into()),
             _ => return,
         };
-        self.flights.insert(step.id, Flight { request, answer });
-    }
-
-    fn arrived(&mut self, id: EventId, sent: EventId, now: Time) {
-        let Some(Flight { request, answer }) = self.flights.remove(&sent) else { return };
-        self.inputs.insert(id, request);
-        if let Some((Endpoint::Node(from), to, versions)) = answer {
-            self.heard((request, to), from, versions, now);
-        }
+        let (request, key, node) = (Some(reading.0), Some(key.clone()), Some(to));
+        step.violate(Finding { request, key, node, detail, ..step.breach() });
     }
 }
 
@@ -123,52 +83,19 @@ impl Property for Repair {
     }
 
     fn see(&mut self, step: &mut Step) {
-        let (id, now) = (step.id, step.record.moment.time);
         self.manual.see(step);
         self.omissions.see(step);
         match &step.record.event {
-            TraceEvent::MessageSent { name, message, .. } => self.sent(name, message, step),
-            TraceEvent::MessageCopied { original, .. } => {
-                if let Some(flight) = self.flights.get(original).cloned() {
-                    self.flights.insert(id, flight);
-                }
+            TraceEvent::MessageSent { name, message, .. }
+                if let (Message::Write(it), Subject::Request(get), Endpoint::Node(to)) =
+                    (&**message, &name.subject, name.to) =>
+            {
+                self.judge((*get, name.from), to, (&it.slot, &it.versions), step);
             }
-            TraceEvent::MessageArrived { sent } => self.arrived(id, *sent, now),
-            TraceEvent::MessageLost { sent, .. } => {
-                self.flights.remove(sent);
-            }
-            TraceEvent::TimerFired {
-                timer:
-                    Timer::Silence(request) | Timer::Deadline(request) | Timer::Stragglers(request),
-                ..
-            } => {
-                self.inputs.insert(id, *request);
-            }
-            TraceEvent::DiskAsked { node, operation, .. } => {
-                let input = step.record.cause.and_then(|cause| self.inputs.get(&cause).copied());
-                match (input, operation) {
-                    (Some(request), Operation::Read { .. }) => {
-                        self.own_reads.insert(id, request);
-                    }
-                    (Some(request), Operation::Merge { versions, .. })
-                        if step.known.oracle.key_of_get(request).is_some() =>
-                    {
-                        self.judge((request, (*node).into()), *node, versions, step);
-                    }
-                    _ => {}
-                }
-            }
-            TraceEvent::DiskCompleted { asked, node, outcome } => {
-                let Some(request) = self.own_reads.remove(asked) else { return };
-                if let Outcome::Read(versions) = outcome {
-                    self.heard((request, (*node).into()), *node, versions.clone(), now);
-                }
-                self.own_reads.insert(id, request);
-            }
-            TraceEvent::DiskAnswered { completed, .. } => {
-                if let Some(request) = self.own_reads.remove(completed) {
-                    self.inputs.insert(id, request);
-                }
+            TraceEvent::DiskAsked {
+                node, operation: Operation::Merge { slot, versions }, ..
+            } if let Some(get) = step.known.io.disks.get(&step.id).and_then(|it| it.request) => {
+                self.judge((get, (*node).into()), *node, (slot, versions), step);
             }
             _ => {}
         }

@@ -9,24 +9,23 @@
 //! although its delete was acknowledged, unless the read is merely stale.
 //!
 //! A value is only counted if something is known to have carried that very put past its tombstone
-//! (`known/revivals.rs`).
+//! (`causes/revivals.rs`).
 //!
 //! Tombstones are collected neither too early nor never (`resurrection/collection.rs`).
 
 mod collection;
 
-use alloc::string::String;
 use alloc::vec::Vec;
 
-use dynamo_core::collections::{Map, Set};
+use dynamo_core::collections::Set;
 use dynamo_core::{RequestId, Sibling};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{EventId, TraceEvent};
 
+use crate::causes::Evidence;
+use crate::causes::is_fenced;
 use crate::check::property::{Property, Step};
 use crate::clients::Rule;
-use crate::evidence::Evidence;
-use crate::known::revivals::is_fenced;
 use crate::oracle::Change;
 
 /// The name in run texts and links.
@@ -35,8 +34,6 @@ pub const NAME: &str = "resurrection";
 /// The check.
 #[derive(Clone, Debug, Default)]
 pub struct Resurrection {
-    /// The acknowledged deletes of each key. Plain strings keep this type `Send`.
-    acknowledged: Map<String, Vec<RequestId>>,
     /// Puts that `count_undeleted` has counted.
     undeleted: Set<RequestId>,
     collection: collection::Collection,
@@ -55,17 +52,17 @@ impl Resurrection {
     fn count_undeleted(&mut self, siblings: &[Sibling], since: EventId, step: &mut Step) {
         let (known, oracle) = (step.known, &step.known.oracle);
         for put in siblings.iter().filter(|it| it.value.is_some()).map(|it| it.request) {
-            let deletes =
-                oracle.puts.key_of(put).and_then(|key| self.acknowledged.get(key.as_str()));
-            let is_undone = |delete: &&RequestId| {
-                oracle.puts.acknowledged(**delete).is_some_and(|it| it < since)
-                    && oracle.resurrects(siblings, put, **delete)
+            let acks = oracle.puts.key_of(put).map_or(&[][..], |key| oracle.acks(key));
+            let is_undone = |delete: &RequestId| {
+                oracle.puts.acknowledged(*delete).is_some_and(|it| it < since)
+                    && oracle.resurrects(siblings, put, *delete)
             };
-            let Some(delete) = deletes.into_iter().flatten().find(is_undone) else { continue };
+            let mut deletes = acks.iter().filter(|it| it.is_delete).map(|it| it.write);
+            let Some(delete) = deletes.find(is_undone) else { continue };
             if !self.undeleted.insert(put) {
                 continue;
             }
-            step.report(Evidence::undeleted(put, *delete, known), step.breach_of(put));
+            step.report(Evidence::undeleted(put, delete, known), step.breach_of(put));
         }
     }
 
@@ -100,26 +97,19 @@ impl Property for Resurrection {
         for change in &known.changes {
             self.disk_changed(change, step);
         }
-        if !known.revivals.has_skew {
-            self.collection.see(&known.revivals.deletes, step);
-        }
-        let TraceEvent::OperationEnded { request, ended } = &step.record.event else { return };
-        let puts = &known.oracle.puts;
-        match (ended, puts.key_of(*request)) {
-            (Ended::Stored, Some(key)) if known.revivals.deletes.contains_key(request) => {
-                self.acknowledged.entry(key.as_str().into()).or_default().push(*request);
+        self.collection.see(step);
+        if let TraceEvent::OperationEnded { request, ended: Ended::Found { siblings } } =
+            &step.record.event
+        {
+            let puts = &known.oracle.puts;
+            let values = siblings.iter().filter(|it| it.value.is_some()).map(|it| it.request);
+            let back: Vec<RequestId> =
+                values.filter(|put| puts.is_erased(*put) && !puts.has_two_dots(*put)).collect();
+            if back.is_empty() {
+                self.count_undeleted(siblings, known.requests.began(*request), step);
             }
-            (Ended::Found { siblings }, _) => {
-                let values = siblings.iter().filter(|it| it.value.is_some()).map(|it| it.request);
-                let back: Vec<RequestId> =
-                    values.filter(|put| puts.is_erased(*put) && !puts.has_two_dots(*put)).collect();
-                if let Some(began) = known.activity.ended.filter(|_| back.is_empty()) {
-                    self.count_undeleted(siblings, began.event, step);
-                }
-                report(back, step);
-                step.enforce(Rule::NoReturn);
-            }
-            _ => {}
+            report(back, step);
+            step.enforce(Rule::NoReturn);
         }
     }
 }

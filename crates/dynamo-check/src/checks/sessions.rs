@@ -1,7 +1,7 @@
 //! **sessions**: a client reads its own writes and does not read backwards.
 //!
 //! Always: a get that a client began after its own put succeeded covers the put. This is guaranteed
-//! if their quorums must overlap (`known/quorums.rs`), and counted with its cause otherwise.
+//! if their quorums must overlap (`causes/reads.rs`), and counted with its cause otherwise.
 //!
 //! A get also covers what earlier answers returned to the client. For a put that had not succeeded,
 //! only a strict read of all replicas guarantees that. Judged at every answer.
@@ -9,11 +9,11 @@
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{ClientId, Key, RequestId, Shared};
 use dynamo_sim::trace::{Ended, Started};
-use dynamo_sim::{EventId, Finding, Status, Time, TraceEvent};
+use dynamo_sim::{Finding, Status, Time, TraceEvent};
 use dynamo_words::missed as say;
 
+use crate::causes::Evidence;
 use crate::check::property::{Property, Step, Verdict};
-use crate::evidence::Evidence;
 use crate::known::Known;
 use crate::oracle::{PutSet, writers};
 
@@ -28,21 +28,12 @@ struct Session {
     read: PutSet,
 }
 
-/// An operation that has not ended.
-#[derive(Clone, Debug)]
-struct Open {
-    began: EventId,
-    /// What its client had seen then.
-    before: Shared<Session>,
-}
-
 /// The check.
 #[derive(Clone, Debug, Default)]
 pub struct Sessions {
     sessions: Map<(ClientId, Key), Shared<Session>>,
-    open: Map<RequestId, Open>,
-    /// The number of requests that failed or timed out.
-    skipped: u32,
+    /// What the client of each open request had seen when it began.
+    open: Map<RequestId, Shared<Session>>,
     has_breach: bool,
 }
 
@@ -51,12 +42,12 @@ impl Sessions {
         Shared::make_mut(self.sessions.entry(of).or_default())
     }
 
-    fn judge(&mut self, get: &Started, open: &Open, found: &Set<RequestId>, step: &mut Step) {
+    fn judge(&mut self, get: &Started, open: &Session, found: &Set<RequestId>, step: &mut Step) {
         let (known, puts) = (step.known, &step.known.oracle.puts);
-        let Session { written, read } = &*open.before;
+        let Session { written, read } = open;
         let [own, read] = [written, read].map(|it| puts.uncovered(it, found, &get.key));
         let mut missed = read.iter().chain(&own).copied().rev();
-        let evidence = |put| Evidence::missed(put, get, open.began, known);
+        let evidence = |put| Evidence::missed(put, get, known);
         let Some((put, evidence)) = Evidence::weakest(&mut missed, &evidence) else { return };
         self.has_breach = true;
         let why = if evidence.is_none() { say::BUG } else { "" };
@@ -85,7 +76,7 @@ impl Sessions {
                 let read = &mut self.session(of).read;
                 found.iter().for_each(|put| puts.add_to(read, *put));
             }
-            Ended::Failed(_) | Ended::Unknown(_) => self.skipped += 1,
+            Ended::Failed(_) | Ended::Unknown(_) => {}
         }
     }
 }
@@ -100,20 +91,16 @@ impl Property for Sessions {
             TraceEvent::OperationStarted(started) => {
                 let of = (started.request.client, started.key.clone());
                 let before = self.sessions.entry(of).or_default().clone();
-                self.open.insert(started.request, Open { began: step.id, before });
+                self.open.insert(started.request, before);
             }
             TraceEvent::OperationEnded { request, ended } => self.end(*request, ended, step),
             _ => {}
         }
     }
 
-    fn eventually(&self, _: Time, _: &Known) -> Option<Verdict> {
-        (self.skipped > 0 && !self.has_breach).then(|| {
-            Finding {
-                detail: Some(say::incomplete(self.skipped)),
-                ..Finding::plain(NAME, Status::Holds)
-            }
-            .into()
-        })
+    fn eventually(&self, _: Time, known: &Known) -> Option<Verdict> {
+        let skipped = Some(known.activity.failed).filter(|it| *it > 0 && !self.has_breach)?;
+        let detail = Some(say::incomplete(skipped));
+        Some(Finding { detail, ..Finding::plain(NAME, Status::Holds) }.into())
     }
 }

@@ -12,10 +12,9 @@ use dynamo_core::{
     EngineKind, Hash, Key, NodeId, Operation, Outcome, Removal, Slot, Store, Versions,
 };
 use dynamo_sim::disk::DiskFault;
-use dynamo_sim::{EventId, Finding, Time, TraceEvent};
+use dynamo_sim::{Command, Finding, Time, TraceEvent};
 use dynamo_words::mechanism;
 
-use crate::activity::is_disturbance;
 use crate::check::property::{Property, Step};
 
 /// The name in run texts and links.
@@ -24,7 +23,6 @@ pub const NAME: &str = "storage";
 /// The check.
 #[derive(Clone, Debug, Default)]
 pub struct Storage {
-    asked: Map<EventId, Operation>,
     disks: Map<NodeId, Expected>,
     /// Since when each write buffer waits for a flush.
     buffered: Map<NodeId, Time>,
@@ -36,7 +34,7 @@ impl Storage {
         let config = &cluster.setup().config;
         match &step.record.event {
             _ if config.engine != EngineKind::Buffered => {}
-            event if is_disturbance(event) => self.buffered.clear(),
+            TraceEvent::CommandApplied { command: Command::Set(_), .. } => self.buffered.clear(),
             TraceEvent::DiskCompleted {
                 node,
                 outcome: Outcome::Updated { .. } | Outcome::Merged { .. },
@@ -45,14 +43,14 @@ impl Storage {
                 self.buffered.entry(*node).or_insert(now);
             }
             TraceEvent::DiskAsked { node, operation: Operation::Sync, .. }
+            | TraceEvent::CommandApplied { command: Command::Machine(node, _), .. }
             | TraceEvent::NodeCrashed { node } => {
                 self.buffered.remove(node);
             }
             TraceEvent::TimerFired { node, .. } => {
                 let waited = self.buffered.get(node).map_or(0, |it| now.since(*it).as_micros());
                 if waited / 2 > config.flush_every.as_micros() {
-                    let detail = Some(mechanism::NO_FLUSH.into());
-                    step.violate(Finding { node: Some(*node), detail, ..step.breach() });
+                    step.violate(Finding { node: Some(*node), ..step.broken(mechanism::NO_FLUSH) });
                 }
             }
             _ => {}
@@ -164,12 +162,9 @@ impl Property for Storage {
     fn see(&mut self, step: &mut Step) {
         self.follow_buffers(step);
         match &step.record.event {
-            TraceEvent::DiskAsked { operation, .. } => {
-                self.asked.insert(step.id, operation.clone());
-            }
-            TraceEvent::DiskCompleted { asked, node, outcome } => {
-                let Some(operation) = self.asked.remove(asked) else { return };
-                if !self.disks.entry(*node).or_default().take(&operation, outcome) {
+            TraceEvent::DiskCompleted { node, outcome, .. } => {
+                let Some(operation) = step.operation() else { return };
+                if !self.disks.entry(*node).or_default().take(operation, outcome) {
                     step.violate(Finding { node: Some(*node), ..step.breach() });
                 }
             }

@@ -1,7 +1,7 @@
 //! What the script has done to the cluster so far.
 
 use dynamo_core::collections::{Map, Set};
-use dynamo_core::{Change, Detector, Duration, EngineKind, NodeId, Strictness, Versioning};
+use dynamo_core::{Change, Duration, EngineKind, NodeId, Strictness, Versioning};
 use dynamo_sim::links::Links;
 use dynamo_sim::machine::{MachineFault, MachineState};
 use dynamo_sim::script::{ContextChoice, Rate};
@@ -10,6 +10,7 @@ use dynamo_sim::trace::{Access, Started};
 use dynamo_sim::{Command, Record, Setup, Time, TraceEvent};
 
 use crate::quiescence::{handoff_bound, membership_bound};
+use crate::severity::is_wrong_on_purpose;
 
 #[derive(Clone, Debug)]
 pub(super) struct Faults {
@@ -33,10 +34,6 @@ pub(super) struct Faults {
     pub(super) is_faultless: bool,
 }
 
-fn has_sound_detector(setup: &Setup) -> bool {
-    !matches!(setup.config.detector, Detector::Contrary | Detector::Erratic)
-}
-
 impl Faults {
     pub(super) fn new(setup: &Setup) -> Self {
         let config = &setup.config;
@@ -55,7 +52,7 @@ impl Faults {
             has_destroyed_data: false,
             is_faultless: [setup.loss, setup.copies] == [Rate::NEVER; 2]
                 && round_trip < config.answer_within.as_micros()
-                && has_sound_detector(setup)
+                && !is_wrong_on_purpose(setup.config.detector)
                 && config.gc_grace.is_none()
                 && config.tombstone_life >= setup.shortest_tombstone_life(),
         }
@@ -147,7 +144,7 @@ impl Faults {
             && self.machines.values().all(MachineState::is_well)
             && self.links.are_well()
             && self.settings.loses_nothing()
-            && has_sound_detector(setup);
+            && !is_wrong_on_purpose(setup.config.detector);
         let members = usize::from(setup.nodes) + self.changes as usize;
         // A throttled node hands off one hint per second.
         let hints = Duration::seconds(keys as u64 * u64::from(self.n));

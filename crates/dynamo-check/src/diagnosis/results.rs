@@ -2,20 +2,24 @@
 
 use alloc::format;
 use alloc::string::String;
+use alloc::vec::Vec;
 
-use dynamo_core::{Key, NodeId, Refusal, RequestId, Sibling, Store, Strictness, Versioning};
-use dynamo_sim::explain::{Question, Step, explain};
-use dynamo_sim::machine::MachineFault;
+use dynamo_core::{
+    Key, NodeId, Refusal, RequestId, Sibling, Store, Strictness, Subject, Versioning,
+};
+use dynamo_sim::explain::Step;
 use dynamo_sim::trace::{Doubt, Ended, Started, timeouts};
-use dynamo_sim::{Command, EventId, Moment, TraceEvent};
+use dynamo_sim::{EventId, Moment, TraceEvent};
 use dynamo_words::root_cause as say;
 
 use super::Inquiry;
 use crate::audit::{Anomaly, Flag, Unseen};
-use crate::oracle::puts_in;
+use crate::causes::{Evidence, NOW, ring_change};
+use crate::oracle::{Cause, puts_in};
 
 /// The most puts whose concurrency or loss is explained.
 const MOST_PUTS: usize = 3;
+const ALL_DOWN: &str = "Every node is down, so none could take the request.";
 
 impl Inquiry<'_> {
     pub(super) fn event(&mut self, id: EventId, steps: &[Step]) {
@@ -41,7 +45,7 @@ impl Inquiry<'_> {
                     Ended::Failed(_) | Ended::Unknown(_) => self.failure(started, ended),
                 }
             }
-            TraceEvent::DiskChanged { .. } => self.lost_hints(id),
+            TraceEvent::DiskChanged { node, .. } => self.lost_hints(*node),
             _ => {}
         }
     }
@@ -49,7 +53,7 @@ impl Inquiry<'_> {
     /// Why a read did not return an acknowledged write.
     fn missed_write(&mut self, flag: &Flag) {
         let oracle = self.audit.oracle();
-        let (Some(write), Some(read)) = (self.trail(flag.write), self.trail(flag.request)) else {
+        let (Some(write), Some(read)) = (self.round(flag.write), self.round(flag.request)) else {
             return;
         };
         let (Some(put), Some(get)) = (oracle.operation(flag.write), oracle.operation(flag.request))
@@ -64,27 +68,25 @@ impl Inquiry<'_> {
         self.blame_request(flag.request, None);
         self.blame_disks(flag.write, None);
         let version = (self.version)(flag.write);
-        let writers = self.nodes(&mut write.quorum.iter().copied(), write);
-        if !read.quorum.is_empty() {
-            let readers = self.nodes(&mut read.quorum.iter().copied(), read);
-            self.note(say::quorums(&version, writers, readers));
-        }
-        let (n, r, w) = (self.view.settings.quorum.n(), get.needed, put.needed);
-        let has_fallback = [write, read]
-            .iter()
-            .any(|trail| trail.fallbacks.iter().any(|it| trail.quorum.contains(&it.node)));
-        let shared = write.quorum.iter().find(|node| read.quorum.contains(node));
-        let written = self.run.view_at(Moment::at(flag.acknowledged));
-        if written.primaries(&flag.key) != self.view.primaries(&flag.key) {
-            let is_change = |it: &Command| matches!(it, Command::Membership { .. });
-            self.faults.extend(self.evidence.last_command(self.end, &is_change));
+        let writers = self.nodes(&mut write.quorum());
+        let readers = self.nodes(&mut read.quorum());
+        self.note(say::quorums(&version, writers, readers));
+        let (known, since) = (self.known, self.known.requests.began(flag.write));
+        self.blame(Evidence::missed(flag.write, get, known).map(|it| it.source));
+        let (n, r, w) = (known.transitions.largest_n_since(since), get.needed, put.needed);
+        let has_fallback = write.quorum().chain(read.quorum()).any(|it| it.hint().is_some());
+        let shared = write.quorum().find(|it| read.quorum().any(|other| other.node == it.node));
+        if self.run.view_at(Moment::at(flag.acknowledged)).primaries(&flag.key)
+            != self.view.primaries(&flag.key)
+        {
+            self.blame(ring_change(&flag.key, since, known));
             self.note(say::REPLICAS_CHANGED);
         }
-        if let Some(node) = shared {
-            let name = self.view.name(*node);
-            if self.blame_disks(flag.write, Some(*node)) {
+        if let Some(replica) = shared {
+            let name = self.view.name(replica.node);
+            if self.blame_disks(flag.write, Some(replica.node)) {
                 self.note(say::disk_lost(name, version));
-            } else if write.fallbacks.iter().any(|it| it.node == *node) {
+            } else if replica.hint().is_some() {
                 self.note(say::handed_off(name, version));
             } else {
                 self.overwritten(flag.write);
@@ -100,7 +102,7 @@ impl Inquiry<'_> {
 
     fn resurrected(&mut self, flag: &Flag, value: RequestId) {
         if let Some((first, second)) = self.audit.oracle().puts.coordinators(value) {
-            self.blame_request(value, None);
+            self.blame(Evidence::repeated(value, self.known).map(|it| it.source));
             let (first, second) = (self.view.name(first), self.view.name(second));
             return self.note(format!(
                 "{} was coordinated twice, by {first} and by {second}. The delete replaced only one \
@@ -108,14 +110,15 @@ impl Inquiry<'_> {
                 (self.version)(value)
             ));
         }
-        let (value, delete) = ((self.version)(value), flag.write);
-        if !self.audit.oracle().puts.is_erased(delete) || self.evidence.collected.is_none() {
+        let (known, delete) = (self.known, flag.write);
+        if !known.oracle.puts.is_erased(delete) {
             return self.missed_write(flag);
         }
         self.blame_request(delete, None);
-        self.blame_disks(delete, None);
-        self.events.extend(self.evidence.collected);
-        let delete = (self.version)(delete);
+        self.blame(Evidence::undeleted(value, delete, known).map(|it| it.source));
+        let removed = known.losses.removed(&flag.key, known.requests.began(delete));
+        self.events.extend(removed.filter(|it| it.0.cause == Cause::Erasure).last().map(|it| it.1));
+        let (value, delete) = ((self.version)(value), (self.version)(delete));
         self.note(match self.view.settings.config.gc_grace {
             Some(grace) => say::grace_expired(delete, grace, value),
             None => say::collected(delete, value),
@@ -126,14 +129,15 @@ impl Inquiry<'_> {
         let puts = &self.audit.oracle().puts;
         self.events
             .extend([puts.began(flag.write)].into_iter().chain(puts.acknowledged(flag.write)));
-        let by_fault = self.evidence.disk_faults.iter().any(|(id, ..)| *id == flag.event);
+        let taken = self.known.losses.taken(flag.write, &self.known.oracle);
+        let by_fault = taken.iter().any(|(_, it)| it.at == flag.event);
         let is_dotted = self.view.settings.config.versions == Versioning::Dotted;
         if !by_fault && !is_dotted {
             return self.overwritten(flag.write);
         }
         self.blame_request(flag.write, None);
-        if let (true, Some(trail)) = (self.blame_disks(flag.write, None), self.trail(flag.write)) {
-            let nodes = self.nodes(&mut trail.quorum.iter().copied(), trail);
+        if let (true, Some(round)) = (self.blame_disks(flag.write, None), self.round(flag.write)) {
+            let nodes = self.nodes(&mut round.quorum());
             self.note(say::copies_destroyed((self.version)(flag.write), nodes));
         } else if puts.is_victim_of_forgery(flag.write) {
             self.note(say::forged_context((self.version)(flag.write)));
@@ -146,17 +150,13 @@ impl Inquiry<'_> {
         match self.view.settings.config.versions {
             Versioning::Dotted => return,
             Versioning::Clocks => self.note(say::plain_clocks(version)),
-            Versioning::Newest => {
-                let sets_clock =
-                    |it: &Command| matches!(it, Command::Machine(_, MachineFault::Clock(_)));
-                self.faults.extend(self.evidence.last_command(self.end, &sets_clock));
-                self.note(say::last_write_wins(version));
-            }
+            Versioning::Newest => self.note(say::last_write_wins(version)),
         }
-        let audit = self.audit;
-        let is_rival = |put: &&RequestId| audit.concurrent(**put).iter().any(|it| it.with == write);
-        if let Some(rival) = self.evidence.trails.keys().find(is_rival) {
-            self.concurrent(*rival, &|other| other == write);
+        self.blame(Evidence::model_loss(write, self.known).map(|it| it.source));
+        let (puts, audit) = (&self.known.oracle.puts, self.audit);
+        let is_rival = |put: &RequestId| audit.concurrent(*put).iter().any(|it| it.with == write);
+        if let Some(rival) = puts.key_of(write).and_then(|key| puts.of_key(key).find(is_rival)) {
+            self.concurrent(rival, &|other| other == write);
         }
     }
 
@@ -177,12 +177,10 @@ impl Inquiry<'_> {
                 continue;
             }
             if other.reason == Unseen::Partitioned
-                && let Some(trail) = self.trail(put)
-                && let (Some(here), Some(there)) = (trail.coordinator, puts.coordinator(other.with))
+                && let (Some(round), Some(there)) = (self.round(put), puts.coordinator(other.with))
             {
-                let (here, there, at) = (here.into(), there.into(), trail.coordinated);
-                let blocked = |from, to| self.evidence.blocked(from, to, at?);
-                self.faults.extend(blocked(here, there).or(blocked(there, here)));
+                let span = (round.began, round.began);
+                self.blame(self.known.faults.partition(round.by, there.into(), span));
                 self.fallbacks(put, None);
             }
             let (own, with) = ((self.version)(put), (self.version)(other.with));
@@ -192,12 +190,14 @@ impl Inquiry<'_> {
 
     /// Names the fallbacks of a put, or those that concern one node.
     fn fallbacks(&mut self, put: RequestId, only: Option<NodeId>) {
-        let Some(trail) = self.trail(put) else { return };
+        let Some(round) = self.round(put) else { return };
         // A fallback that did not respond was followed by another for the same primary.
-        let last_for = |primary| trail.fallbacks.iter().rfind(|it| it.primary == primary);
-        let used = trail.primaries.iter().filter_map(|primary| last_for(*primary));
-        let used = used.filter(|it| only.is_none_or(|node| node == it.primary || node == it.node));
-        let nodes = self.nodes(&mut used.map(|it| it.node), trail);
+        let mut used = round.replicas().filter(|it| {
+            it.hint().is_some()
+                && round.replicas().filter(|other| other.place() == it.place()).last() == Some(*it)
+                && only.is_none_or(|node| node == it.place() || node == it.node)
+        });
+        let nodes = self.nodes(&mut used);
         if !nodes.is_empty() {
             self.blame_request(put, only);
             self.note(say::sent_to_fallbacks((self.version)(put), nodes));
@@ -207,30 +207,31 @@ impl Inquiry<'_> {
     fn failure(&mut self, started: &Started, ended: &Ended) {
         let Started { request, needed, strictness, .. } = *started;
         self.blame_request(request, None);
+        let (known, since) = (self.known, self.known.requests.began(request));
+        let members = known.cluster.members();
+        let outage = |it: &NodeId| known.faults.outage((*it).into(), (self.end, NOW));
+        let crashes: Option<Vec<_>> = members.iter().map(outage).collect();
+        let is_down = |it: &NodeId| known.cluster.is_down(*it);
+        if known.requests.rounds(request).is_empty() && members.iter().all(is_down) {
+            crashes.into_iter().flatten().for_each(|it| self.blame(Some(it)));
+            return self.note(ALL_DOWN);
+        }
+        self.blame(known.trails.setback(request, known));
         // A message that did arrive may have been late, or its receiver crashed before responding.
-        for sent in self.trail(request).into_iter().flat_map(|it| &it.messages) {
-            self.blame_message(*sent);
-            self.faults.extend(self.evidence.crash_after(*sent));
-            let wiped = self.evidence.wiped_receiver(*sent);
-            if let Some((node, wipe)) = wiped.filter(|_| !self.evidence.losses.contains_key(sent)) {
-                self.faults.insert(wipe);
+        for (by, node) in known.requests.forwards(request).iter().copied() {
+            self.blame(known.trails.silence(by, node, &Subject::Request(request), known));
+            if known.cluster.memberships.has_lost_ring(node) && !known.cluster.is_down(node) {
                 self.note(say::without_ring(self.view.name(node)));
             }
         }
         let settings = &self.view.settings;
-        if let Some(begun) = self.view.requests.get(&request) {
-            for warning in timeouts::request_warnings(settings, self.run.trace(), begun.event) {
-                self.note(warning);
-            }
+        for warning in timeouts::request_warnings(settings, self.run.trace(), since) {
+            self.note(warning);
         }
         let is_put = self.audit.oracle().puts.key_of(request).is_some();
         let quorum = if is_put { "W" } else { "R" };
         let note: String = match (ended, strictness) {
-            (Ended::Failed(Refusal::BadContext(_)), _) => return,
-            (Ended::Failed(Refusal::NoRoom), _) => {
-                let is_fill = |it: &Command| matches!(it, Command::Machine(_, MachineFault::Fill));
-                return self.faults.extend(self.evidence.last_command(self.end, &is_fill));
-            }
+            (Ended::Failed(Refusal::BadContext(_) | Refusal::NoRoom), _) => return,
             (Ended::Failed(Refusal::NoAnswer) | Ended::Unknown(Doubt::NoAnswer), _) => {
                 say::client_timeout(request.client, settings.client_timeout)
             }
@@ -244,25 +245,14 @@ impl Inquiry<'_> {
     }
 
     /// Why the hints that a fault destroyed were on that disk.
-    fn lost_hints(&mut self, id: EventId) {
-        let evidence = self.evidence;
-        for (_, node, store) in evidence.disk_faults.iter().filter(|(event, ..)| *event == id) {
-            let Store::Hints(primary) = *store else { continue };
-            if let Some(put) = self.last_hinted(*node, Some(primary)) {
-                self.fallbacks(put, Some(primary));
+    fn lost_hints(&mut self, node: NodeId) {
+        for change in &self.known.changes {
+            let Store::Hints(primary) = change.place.1 else { continue };
+            for put in change.offered.iter().take(MOST_PUTS) {
+                self.fallbacks(*put, Some(primary));
             }
-            self.note(say::hint_destroyed(self.view.name(*node), self.view.name(primary)));
+            self.note(say::hint_destroyed(self.view.name(node), self.view.name(primary)));
         }
-    }
-
-    /// The last put for which a node was a fallback.
-    fn last_hinted(&self, node: NodeId, primary: Option<NodeId>) -> Option<RequestId> {
-        let puts = &self.audit.oracle().puts;
-        let hinted = self.evidence.trails.iter().filter(|(request, trail)| {
-            let mut own = trail.fallbacks.iter().filter(|it| it.node == node);
-            puts.was_stored(**request) && own.any(|it| primary.is_none_or(|of| of == it.primary))
-        });
-        hinted.map(|(put, _)| *put).max_by_key(|put| puts.began(*put))
     }
 
     /// Why a node lacks the newest version of a key, or stores a hint for it.
@@ -270,10 +260,8 @@ impl Inquiry<'_> {
         let Some(state) = self.view.nodes.get(&node) else { return };
         let puts = &self.audit.oracle().puts;
         if !self.view.primaries(key).contains(&node) {
-            let has_hint = state.hints().any(|(_, of, _)| of == key);
-            if let Some(put) = self.last_hinted(node, None).filter(|_| has_hint) {
-                self.fallbacks(put, Some(node));
-            }
+            let hints = state.hints().filter(|(_, of, _)| *of == key).flat_map(|it| puts_in(it.2));
+            hints.take(MOST_PUTS).for_each(|put| self.fallbacks(put, Some(node)));
             return;
         }
         let held = state.replica(key).map(puts_in).unwrap_or_default();
@@ -286,21 +274,17 @@ impl Inquiry<'_> {
         else {
             return;
         };
-        let Some(trail) = self.trail(put) else { return };
+        let Some(round) = self.round(put) else { return };
         self.blame_steps(steps);
         self.blame_request(put, Some(node));
         self.fallbacks(put, Some(node));
         let (name, version) = (self.view.name(node), (self.version)(put));
-        let mut sent = trail.undelivered.iter().filter(|(_, to)| **to == node.into());
-        let was_asked = trail.primaries.contains(&node);
+        let mut flights = self.known.io.flights.values().map(|it| &it.name);
         if self.blame_disks(put, Some(node)) {
             self.note(say::disk_lost(name, version));
-        } else if sent.any(|(sent, _)| !self.evidence.losses.contains_key(sent)) {
+        } else if flights.any(|it| it.subject == Subject::Request(put) && it.to == node.into()) {
             self.note(say::in_flight(version, name));
-        } else if trail.fallbacks.iter().all(|it| it.primary != node) {
-            if let Some(coordinated) = trail.coordinated.filter(|_| !was_asked) {
-                self.blame_steps(&explain(self.run.trace(), &Question::Event(coordinated)));
-            }
+        } else if round.replicas().all(|it| it.hint() != Some(node)) {
             self.note(say::no_hint(name, version));
         }
     }

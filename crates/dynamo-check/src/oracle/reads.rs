@@ -17,7 +17,7 @@ pub struct Ack {
     pub write: RequestId,
     /// When its client saw it succeed.
     pub time: Time,
-    pub(super) is_delete: bool,
+    pub(crate) is_delete: bool,
 }
 
 /// A read that has just succeeded.

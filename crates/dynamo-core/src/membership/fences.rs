@@ -35,6 +35,12 @@ impl History {
         self.fences.get(&node).is_some_and(|it| !it.is_lifted && it.joins == self.joins(node))
     }
 
+    /// Whether there is nothing to gossip about. A node whose join was lost can be fenced without
+    /// any change.
+    pub(crate) fn is_blank(&self) -> bool {
+        self.is_empty() && self.fences.is_empty()
+    }
+
     fn joins(&self, node: NodeId) -> u32 {
         let done = self.changes.values().filter(|entry| entry.stage == Stage::InEffect);
         done.filter(|entry| entry.change.joiner() == Some(node)).count() as u32

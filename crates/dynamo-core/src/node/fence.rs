@@ -1,7 +1,7 @@
 //! Fencing: how tombstones are collected although a former member is gone. The paper has no deletes.
 //!
-//! A node that left or was removed may still store a deleted value. While it responds, it votes on
-//! tombstones like a member. If it does not, the cluster gives up its data instead of waiting:
+//! A node that left, was removed or whose join was lost may still store a deleted value. While it
+//! responds, it votes on tombstones like a member. If it does not, the cluster gives up its data:
 //!
 //! ```text
 //! n1  !      fences n5      n5 missed two rounds of votes; the membership history records it

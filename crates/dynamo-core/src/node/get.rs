@@ -1,7 +1,7 @@
 //! The life of a read at its coordinator (paper 4.5, 5).
 //!
 //! ```text
-//! c1 -> n5   get            any node coordinates a read
+//! c1 -> n5   get            any member coordinates a read
 //! n5 -> n1   read           it asks the N replicas
 //! n5 -> n2   read
 //! n5 -> n4   read           n4 is the fallback for n3, which seems down; it has n3's hints
@@ -23,7 +23,9 @@ use crate::message::{Message, Refusal};
 use crate::node::Node;
 use crate::node::coordinator::{Answer, Round};
 use crate::node::disk::Continuation;
+use crate::node::library::NO_NODE;
 use crate::node::put::slot_for;
+use crate::node::retry::Attempt;
 use crate::quorum::{Demand, Standing};
 use crate::ring::Replica;
 use crate::storage::{Operation, Outcome};
@@ -71,25 +73,48 @@ fn count(round: &mut Round, from: NodeId, versions: &Versions) -> bool {
 
 // The read arrives, and the coordinator asks the replicas.
 impl Node {
-    pub(super) fn on_get(&mut self, get: Get, effects: &mut Effects) {
+    pub(super) fn on_get(
+        &mut self,
+        from: Endpoint,
+        get: Get,
+        attempt: Attempt,
+        effects: &mut Effects,
+    ) {
         let request = get.request;
-        if !self.recent.add(request) {
-            return effects.note(Fact::KnowsAlready { request });
+        // A read has no effect, so a retry repeats it unless it is still running.
+        let is_new = self.recent.add(request)
+            || attempt == Attempt::Again && !self.reads.contains_key(&request);
+        match from {
+            Endpoint::Node(by) if !self.accept_forwarded(by, request, &get.key, effects) => {}
+            _ if !is_new => effects.note(Fact::KnowsAlready { request }),
+            Endpoint::Client(_) if !self.is_member() && self.id() != NO_NODE => {
+                self.forward_get(get, attempt, &[], effects);
+            }
+            _ => self.coordinate_get(get, effects),
         }
-        self.begin_get(get, effects);
     }
 
-    pub(super) fn begin_get(&mut self, get: Get, effects: &mut Effects) {
-        let Get { request, key, needed, strictness, not_found } = get;
+    /// Chooses the replicas without the nodes that were `tried` as coordinators, or refuses the read.
+    pub(super) fn plan_get(
+        &self,
+        get: &Get,
+        tried: &[NodeId],
+        effects: &mut Effects,
+    ) -> Option<Round> {
+        let Get { request, ref key, needed, strictness, not_found } = *get;
         let demand = Demand { needed, strictness, not_found };
-        let seems_down = |node| self.detector.seems_down(node);
-        let round = match Round::plan(self.list_for_read(&key, strictness), demand, seems_down) {
-            Ok(round) => round,
-            Err(why) => {
-                effects.note(Fact::Refuses { request, why });
-                return Self::reply_get(request, key, GetOutcome::Failed(why), effects);
-            }
-        };
+        let seems_down = |node| self.detector.seems_down(node) || tried.contains(&node);
+        let round = Round::plan(self.list_for_read(key, strictness), demand, seems_down);
+        if let Err(why) = round {
+            effects.note(Fact::Refuses { request, why });
+            Self::reply_get(request, key.clone(), GetOutcome::Failed(why), effects);
+        }
+        round.ok()
+    }
+
+    fn coordinate_get(&mut self, get: Get, effects: &mut Effects) {
+        let Some(round) = self.plan_get(&get, &[], effects) else { return };
+        let Get { request, key, needed, strictness, .. } = get;
         let replicas: Vec<Replica> = round.replicas().collect();
         effects.note(Fact::Coordinates {
             request,

@@ -53,7 +53,7 @@ pub struct Gossip {
 impl Node {
     /// Loads the history that the last process stored.
     pub(super) fn load_history(&mut self, kept: Option<Shared<History>>, effects: &mut Effects) {
-        let Some(kept) = kept.filter(|kept| !kept.is_empty()) else { return };
+        let Some(kept) = kept.filter(|kept| !kept.is_blank()) else { return };
         self.membership = self.membership.with((*kept).clone());
         self.schedule_gossip(effects);
         self.ring_changed(effects);
@@ -67,7 +67,7 @@ impl Node {
     /// Sets the timer of the next round at a random moment of the period, if there is a history to
     /// gossip about.
     pub(super) fn schedule_gossip(&mut self, effects: &mut Effects) {
-        if !self.membership.history.is_empty() {
+        if !self.membership.history.is_blank() {
             let period = self.config.gossip_every.as_micros().max(1);
             effects.arm(Timer::Gossip, Duration::micros(1 + self.boot.nonce % period));
         }

@@ -75,7 +75,7 @@ pub struct Library {
 }
 
 /// The name of a node that is in no ring.
-const NO_NODE: NodeId = NodeId(0);
+pub(super) const NO_NODE: NodeId = NodeId(0);
 
 impl Library {
     /// A library that knows only which nodes it can ask for the ring.

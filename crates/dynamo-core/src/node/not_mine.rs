@@ -25,22 +25,20 @@ impl Node {
     /// a coordinator with an old ring can ask it as a former owner.
     pub(super) fn serves_read(&self, from: Endpoint, key: &Key) -> bool {
         let membership = &self.membership;
-        // A change waits neither for libraries nor for a joining node that no member knows, so
-        // writes may bypass an old owner while they ask it.
-        let is_owner = || match from {
-            Endpoint::Node(node) if membership.is_admitted(node) => {
-                membership.is_read_owner(self.id(), key)
-            }
-            _ => membership.ring.is_primary(self.id(), key, membership.n()),
-        };
+        let is_node = matches!(from, Endpoint::Node(_));
         // A library may have a ring from a history that this node never had, or has lost.
-        let is_trusted = membership.history.is_empty() && matches!(from, Endpoint::Node(_));
-        if is_trusted || is_owner() {
+        if is_node && membership.history.is_empty() {
             return true;
         }
-        // Other nodes may have switched already. Only a library can still have an earlier ring.
-        let has_next_ring = matches!(from, Endpoint::Node(_)) || membership.age() == 0;
-        has_next_ring && membership.is_next_owner(self.id(), key)
+        // A coordinator that changes wait for is at most one ring behind or ahead. Any other may
+        // still ask an old owner after writes have begun to bypass it.
+        let is_current = matches!(from, Endpoint::Node(node) if membership.waits_for(node));
+        let is_owner = match is_current {
+            true => membership.is_read_owner(self.id(), key),
+            false => membership.ring.is_primary(self.id(), key, membership.n()),
+        };
+        is_owner
+            || (is_current || membership.age() == 0) && membership.is_next_owner(self.id(), key)
     }
 
     pub(super) fn reply_not_mine(
@@ -58,6 +56,7 @@ impl Node {
         let Endpoint::Node(node) = from else { return };
         match answer.subject {
             Subject::Request(request) => {
+                self.forward_declined(request, node, effects);
                 self.write_declined(request, node, effects);
                 self.read_declined(request, node, effects);
             }

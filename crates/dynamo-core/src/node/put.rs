@@ -77,7 +77,9 @@ impl Node {
         let attempt = match put.hop {
             Hop::Direct => Attempt::First,
             Hop::HandedOn { by } => {
-                effects.send(by, Message::Taken(request));
+                if !self.accept_forwarded(by, request, &put.key, effects) {
+                    return;
+                }
                 // That node may have tried another one before.
                 Attempt::Again
             }
@@ -111,13 +113,12 @@ impl Node {
             Err(_) if is_full => return Self::refuse_put(put, Refusal::NoRoom, attempt, effects),
             Err(why) => return Self::refuse_put(put, why, attempt, effects),
         };
-        // Tombstones are collected without a node that no member knows, so it must store nothing.
-        let coordinator = match is_full || !self.membership.is_admitted(self.id()) {
+        let coordinator = match is_full || !self.is_member() {
             true => rounds.first(),
             false => self.choose_coordinator(put.context.fastest(), &rounds),
         };
         if put.hop == Hop::Direct && coordinator != self.id() {
-            return self.forward(put, attempt, coordinator, tried, &rounds, effects);
+            return self.forward_put(put, attempt, coordinator, tried, &rounds, effects);
         }
         self.coordinate_put(put, attempt, seen, rounds, tried, effects);
     }

@@ -15,8 +15,8 @@
 //!
 //! One round is not enough, since a message may pass nodes that have just agreed. After
 //! `tombstone_life` all earlier messages and requests are gone. A member that is down cannot agree,
-//! so tombstones outlive every outage; for former members see `fence.rs`. If a `reap` is lost, that
-//! tombstone stays and is asked about again when the node next reads it.
+//! so tombstones outlive every outage; for nodes outside the ring see `fence.rs`. If a `reap` is
+//! lost, that tombstone stays and is asked about again when the node next reads it.
 //!
 //! With `gc_grace` there are no votes: the first primary at which the tombstone reaches that age
 //! orders its erasure. A node that missed the delete then brings the value back.
@@ -37,7 +37,7 @@ use crate::time::{Duration, LocalTime};
 use crate::versions::Versions;
 use crate::wire::Hash;
 
-/// A former member that blocks this many successive rounds is fenced.
+/// A node outside the ring that blocks this many successive rounds is fenced.
 const ROUNDS_BEFORE_FENCE: u8 = 2;
 
 /// The tombstones that this node collects.
@@ -45,6 +45,8 @@ const ROUNDS_BEFORE_FENCE: u8 = 2;
 pub struct Reaping {
     rounds: u32,
     tombstones: Map<Key, Tombstone>,
+    /// See [`Node::discover`].
+    started: Vec<NodeId>,
 }
 
 impl Reaping {
@@ -71,6 +73,15 @@ struct Tombstone {
 
 // The first primary.
 impl Node {
+    /// Sets the nodes that were ever started, as service discovery records them. Call it before
+    /// [`Timer::Reap`] fires.
+    ///
+    /// A joining node stores replicas as soon as its join is announced, and the members that know of
+    /// that may be removed or wiped. The history alone therefore cannot tell who must vote.
+    pub fn discover(&mut self, started: Vec<NodeId>) {
+        self.reaping.started = started;
+    }
+
     /// Keeps track of a key's tombstone, if the key has one now and this node is its first primary.
     pub(super) fn note_tombstone(&mut self, key: &Key, versions: &Versions, effects: &mut Effects) {
         let tombstone = versions.is_deleted().then(|| versions.fingerprint());
@@ -176,7 +187,7 @@ impl Node {
         if self.membership.pending.is_some() {
             return;
         }
-        let members = self.membership.voters();
+        let members = self.membership.voters(&self.reaping.started);
         let task = self.reap_task(key.clone());
         let Some(tombstone) = self.reaping.tombstones.get_mut(&key) else { return };
         let content = tombstone.content;

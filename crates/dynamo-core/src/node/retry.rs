@@ -15,7 +15,7 @@ use alloc::collections::VecDeque;
 use crate::collections::Map;
 use crate::effect::{Effects, Fact};
 use crate::id::{ClientId, RequestId};
-use crate::message::{Get, Hop, Message, Put, PutOutcome};
+use crate::message::{Hop, Message, Put, PutOutcome};
 use crate::node::Node;
 
 /// The number of write results that a node remembers for each client.
@@ -91,8 +91,10 @@ impl RecentRequests {
 impl Node {
     pub(super) fn on_put_again(&mut self, put: Put, effects: &mut Effects) {
         let request = put.request;
-        if let Hop::HandedOn { by } = put.hop {
-            effects.send(by, Message::Taken(request));
+        if let Hop::HandedOn { by } = put.hop
+            && !self.accept_forwarded(by, request, &put.key, effects)
+        {
+            return;
         }
         if let Some(outcome) = self.recent.outcome(request) {
             effects.note(Fact::AnswersAgain { request });
@@ -109,16 +111,6 @@ impl Node {
         // This node has forwarded or refused the write before, or does not know it.
         self.recent.add(request);
         self.begin_put(put, Attempt::Again, &[], effects);
-    }
-
-    /// A read has no effect, so it can be repeated.
-    pub(super) fn on_get_again(&mut self, get: Get, effects: &mut Effects) {
-        let request = get.request;
-        if self.reads.contains_key(&request) {
-            return effects.note(Fact::KnowsAlready { request });
-        }
-        self.recent.add(request);
-        self.begin_get(get, effects);
     }
 }
 

@@ -305,3 +305,27 @@ fn attributes(classes: &str, paint: &dyn Fn(&str) -> String) -> Vec<(&'static st
     all.extend(optional.iter().filter(|it| it.0).map(|(_, name, it)| (*name, it.to_string())));
     all
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_export_paints_each_class_as_the_page_does() {
+        let css = include_str!("../../../../web/styles/health.css");
+        let mut compared = 0;
+        for rule in css.lines().filter_map(|line| line.strip_prefix(".health-")) {
+            let Some((selector, body)) = rule.split_once(" {") else { continue };
+            let classes = match selector {
+                "band" => "health-band node".into(),
+                _ => alloc::format!("health-{}", selector.replace('.', " ")),
+            };
+            let (property, token) = &attributes(&classes, &|name| name.into())[0];
+            if let Some((_, value)) = body.split_once(&alloc::format!(" {property}: var(")) {
+                assert_eq!(value.split(')').next(), Some(&**token), "{classes}");
+                compared += 1;
+            }
+        }
+        assert_eq!(compared, 10);
+    }
+}

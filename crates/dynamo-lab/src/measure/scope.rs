@@ -3,10 +3,11 @@
 use alloc::vec::Vec;
 
 use dynamo_core::ClientId;
+use dynamo_sim::view::requests::Completed;
 use dynamo_sim::{EventId, Progress, Script, Time, World};
 use serde::{Deserialize, Serialize};
 
-use super::{Measure, Meter, Open, Sample};
+use super::{Measure, Meter, Sample};
 
 /// The default counts every request and has no sides.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -25,15 +26,9 @@ impl Meter {
         Meter { scope, ..Meter::new(script) }
     }
 
-    pub(super) fn note_request(
-        &mut self,
-        open: &Open,
-        measure: Measure,
-        value: Option<u64>,
-        event: EventId,
-    ) {
-        if open.at >= self.scope.from {
-            self.note_client(open.started.request.client, measure, value, event);
+    pub(super) fn note_request(&mut self, it: &Completed, measure: Measure, value: u64) {
+        if it.began >= self.scope.from {
+            self.note_client(it.request.client, measure, Some(value), it.event);
         }
     }
 

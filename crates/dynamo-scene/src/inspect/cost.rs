@@ -7,8 +7,9 @@ use dynamo_core::collections::sorted;
 use dynamo_core::{
     ClientId, Duration, Endpoint, MessageKind, NodeId, RequestId, Subject, Timer, wire,
 };
-use dynamo_sim::trace::{Access, Ended, TraceEvent};
+use dynamo_sim::trace::TraceEvent;
 use dynamo_sim::view::RequestView;
+use dynamo_sim::view::requests::Completed;
 use dynamo_sim::{EventId, Time, Trace, View};
 
 /// The paper's target for the slowest of a thousand operations.
@@ -150,7 +151,7 @@ pub enum Sort {
     Puts,
 }
 
-/// How long operations took, by nearest rank.
+/// How long successful operations took, by nearest rank.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Percentiles {
     /// How many ended.
@@ -163,31 +164,22 @@ pub struct Percentiles {
     pub p99: Duration,
     /// 999 of 1000 took no longer.
     pub p999: Duration,
-    /// How many took longer than the target.
+    /// How many took longer than the target, failed or not.
     pub missed: usize,
 }
 
-/// How long the operations of one sort took that ended so far, however they ended: whoever waited
-/// in vain has waited too.
+/// The exact latencies of the operations of one sort that have succeeded so far, if there are any.
+#[deprecated(note = "use `dynamo_lab::health::Timeline`, whose figures the page and the CLI show")]
 pub fn percentiles(view: &View, sort: Sort) -> Option<Percentiles> {
-    let mut times = Vec::new();
-    let mut failed = 0;
-    for request in view.requests.values() {
-        let is_get = matches!(request.started.access, Access::Get { .. });
-        if let Some((at, ended, _)) = &request.ended
-            && is_get == (sort == Sort::Gets)
-        {
-            times.push(at.since(request.at).as_micros());
-            failed += usize::from(matches!(ended, Ended::Failed(_) | Ended::Unknown(_)));
-        }
-    }
-    let times = sorted(times);
-    let ended = times.len();
+    let all = view.requests.values().filter_map(|it| Completed::of(it));
+    let all: Vec<Completed> = all.filter(|it| it.is_get == (sort == Sort::Gets)).collect();
+    let times = sorted(all.iter().filter_map(|it| Some(it.latency()?.as_micros())).collect());
+    let (ended, failed) = (all.len(), all.len() - times.len());
     let rank = |thousandths: usize| {
-        let rank = (ended * thousandths).div_ceil(1_000).max(1);
+        let rank = (times.len() * thousandths).div_ceil(1_000).max(1);
         times.get(rank - 1).map(|micros| Duration::micros(*micros))
     };
-    let missed = times.iter().filter(|micros| **micros > TARGET.as_micros()).count();
+    let missed = all.iter().filter(|it| it.waited > TARGET).count();
     let (p50, p99, p999) = (rank(500)?, rank(990)?, rank(999)?);
     Some(Percentiles { ended, failed, p50, p99, p999, missed })
 }
@@ -201,8 +193,7 @@ pub fn place(length: Duration) -> f64 {
 
 /// An operation with the time that it took.
 pub fn length(view: &RequestView) -> Option<(RequestId, Duration)> {
-    let (at, ..) = view.ended.as_ref()?;
-    Some((view.started.request, at.since(view.at)))
+    Completed::of(view).map(|it| (it.request, it.waited))
 }
 
 #[cfg(test)]
@@ -278,7 +269,8 @@ mod tests {
     }
 
     #[test]
-    fn percentiles_are_nearest_ranks_and_count_what_missed_the_target() {
+    #[expect(deprecated)]
+    fn percentiles_leave_out_a_request_that_timed_out() {
         let mut script = String::from(
             "dynamo 1\nsetup nodes=3 n=3 r=1 w=1 seed=7 latency=constant-3ms client-timeout=400ms\n",
         );
@@ -289,7 +281,7 @@ mod tests {
         let (_, view) = at_end(&script);
         let gets = percentiles(&view, Sort::Gets).expect("a hundred");
         assert_eq!((gets.ended, gets.failed, gets.missed), (100, 1, 1));
-        assert!(gets.p50 < TARGET && gets.p99 < TARGET && gets.p999 > TARGET, "{gets:?}");
+        assert!(gets.p50 == gets.p999 && gets.p999 < TARGET, "{gets:?}");
         assert_eq!(percentiles(&view, Sort::Puts), None);
     }
 

@@ -104,6 +104,21 @@ impl Tree {
         }
     }
 
+    /// Replaces the comments above a line of a run, in whichever branch has that line.
+    #[doc(hidden)]
+    pub fn comment(&mut self, place: Place, line: &Line, comments: Vec<String>) {
+        for place in self.ancestry(place) {
+            let lines = match place {
+                Place::Trunk => &mut Shared::make_mut(&mut self.trunk).lines,
+                Place::Branch(index) => &mut self.branches[index].lines,
+            };
+            if let Some(own) = lines.iter_mut().find(|it| *it == line) {
+                own.comments = comments;
+                return;
+            }
+        }
+    }
+
     /// All branches.
     pub fn branches(&self) -> &[Branch] {
         &self.branches

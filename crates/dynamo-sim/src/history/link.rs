@@ -69,7 +69,9 @@ pub enum BadLink {
 impl Link {
     /// The text behind the `#`.
     pub fn fragment(&self) -> Result<String, TooLong> {
-        let text = self.script.without_comments().to_string();
+        // The comments above commands are captions.
+        let lines = self.script.lines.clone();
+        let text = Script { lines, ..self.script.without_comments() }.to_string();
         let packed = pack(&text);
         let mut fragment = format!("run={VERSION}.{packed}");
         if let Some(Bookmark { moment, key, pick, eyes }) = &self.bookmark {

@@ -278,8 +278,18 @@ fn local_quorum_error(setup: &Setup) -> Option<String> {
     if setup.zones.is_empty() {
         return Some(say::mismatch::LOCAL_WITHOUT_ZONES.into());
     }
-    let (ring, (n, r, w)) = (setup.ring(), setup.quorum.into());
+    let (n, r, w) = setup.quorum.into();
     let needed = u8::max(r, w);
+    // Replicas are dealt to the zones in rounds. If enough whole rounds fit into N, every ring will
+    // do, and building one would cost far more than reading the script.
+    let nodes_of = |zone| setup.zones.iter().filter(move |it| it.1 == zone).map(|it| it.0);
+    let mut zones = setup.zones.iter().filter(|it| nodes_of(it.1).next() == Some(it.0));
+    if zones.clone().count() * usize::from(needed) <= n.into()
+        && zones.all(|(_, zone)| nodes_of(zone).count() >= needed.into())
+    {
+        return None;
+    }
+    let ring = setup.ring();
     ring.partitions().find_map(|(partition, _)| {
         let list = ring.preference_of(partition, n);
         setup.zones.values().find_map(|zone| {

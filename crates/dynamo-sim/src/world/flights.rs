@@ -81,10 +81,9 @@ impl Flights {
         let here = self.places.iter().enumerate();
         let found = here.filter_map(|(place, flight)| {
             let flight = flight.as_ref().filter(|flight| is_meant(flight))?;
-            Some(FlightId { sent: flight.sent, place: place as u32 })
+            Some((flight.sent, place as u32))
         });
-        let mut found: Vec<_> = found.collect();
-        found.sort_by_key(|id| id.sent);
-        found
+        let found = dynamo_core::collections::sorted(found.collect());
+        found.into_iter().map(|(sent, place)| FlightId { sent, place }).collect()
     }
 }

@@ -153,7 +153,11 @@ impl<A: Actor> World<A> {
     }
 
     pub(super) fn timer_due(&mut self, node: NodeId, timer: Timer, recorder: &mut dyn Recorder) {
+        let started = (timer == Timer::Reap).then(|| self.nodes.names().collect());
         let Some(host) = self.nodes.get_mut(node) else { return };
+        if let (Some(process), Some(started)) = (&mut host.process, started) {
+            process.discover(started);
+        }
         host.timers.remove(&timer);
         let firing = host.firings.entry(timer).or_default();
         *firing += 1;

@@ -81,10 +81,10 @@ texts! {
     STORED = "was reported as failed but was stored";
     DISCARDED = "was discarded for a version that does not supersede it";
     RESURRECTED = "reappeared after it had been deleted";
-    FALSE_SIBLING = "is kept beside a version that supersedes it";
+    FALSE_SIBLING = "was kept beside a version that supersedes it";
     SAME_ID = "got a version ID that was used before";
     TOO_FEW = "succeeded although too few replicas had it";
-    HINT_DROPPED = "lost its hint although the primary does not have it";
+    HINT_DROPPED = "lost its hint although the primary did not have it";
     UNKNOWN_ENTRY = "has a context entry that no coordinator issued";
     BROKEN = "broke the property";
     missed(write) = "did not return {write}";
@@ -110,9 +110,9 @@ texts! {
     duplicate(winner) = "the earlier {winner} was coordinated again with a new timestamp; raise answer-within or use versions=dotted";
     twice(first, second) = "the put was coordinated twice, by {first} and by {second}, and one version outlived the write that replaced it; read the key, then overwrite or delete it again";
     MEMBER_FORGOTTEN = "a wipe destroyed the record of a node that still had the value, so its tombstone was collected without that node; wipe a removed node before it restarts";
-    DELETE_LOST = "no disk has the delete any more; see the durability result";
+    DELETE_LOST = "the delete had been lost; see the durability result";
     COLLECTED = "an older value outlived the tombstone; see the resurrection result";
-    WRITE_LOST = "no disk has that write any more; see the durability result";
+    WRITE_LOST = "that write had been lost; see the durability result";
     STILL_SPREADING = "an earlier read returned that write before it had reached a quorum; read with R = N, since no smaller quorum prevents this";
     small_quorums(r, w, n) = "R = {r} and W = {w} need not overlap with N = {n}; choose R + W > N";
     FALLBACKS = "a sloppy quorum used fallback nodes in place of primaries; use mode=strict";

@@ -1,92 +1,156 @@
-//! A coordinator sends no hint while hinted handoff is off, and none for a node that has been down
-//! for longer than the hint window.
+//! When a coordinator stores a hint. It must for a replica that does not respond in time, also after
+//! W is met. It must not while hinted handoff is off, or for a node that has been silent for longer
+//! than the hint window.
+
+use alloc::collections::VecDeque;
+use alloc::vec::Vec;
 
 use dynamo_core::collections::Map;
-use dynamo_core::{Duration, Endpoint, NodeId, Store, Subject};
+use dynamo_core::{Duration, Endpoint, Fact, NodeId, RequestId, Store, Strictness, Subject};
 use dynamo_sim::machine::MachineFault;
 use dynamo_sim::{Command, Finding, Time, TraceEvent};
 use dynamo_words::operation;
 
+use crate::by_request::insert_all;
+use crate::causes::NOW;
 use crate::check::property::Step;
+use crate::model::Reply;
+
+const NO_HINT: &str = "no fallback got a hint for this primary, although it had timed out";
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Policy {
-    /// When the last message from each node arrives anywhere.
-    last_heard: Map<NodeId, Time>,
-    /// The last event after which a coordinator may measure outages anew.
-    disturbed: Time,
-    has_clock_step: bool,
+    /// When each node last heard from another.
+    heard: Map<(Endpoint, Endpoint), Time>,
+    /// When each node, or all of them, last began to measure outages anew.
+    restarted: Map<Option<NodeId>, Time>,
+    /// Sloppy writes before their deadlines, oldest first.
+    writes: VecDeque<Write>,
+}
+
+#[derive(Clone, Debug)]
+struct Write {
+    put: RequestId,
+    by: NodeId,
+    deadline: Time,
+    /// When the first replicas time out.
+    timeout: Option<Time>,
+    /// The primaries within the hint window for which no hint was sent from then on.
+    unhinted: Vec<NodeId>,
 }
 
 impl Policy {
     pub(super) fn see(&mut self, step: &mut Step) {
-        let (now, cluster) = (step.record.moment.time, &step.known.cluster);
-        let config = &cluster.setup().config;
-        if config.hinted_handoff && config.max_hint_window.is_none() {
-            return;
+        let (now, known) = (step.record.moment.time, step.known);
+        let config = &known.cluster.setup().config;
+        while let Some(write) = self.writes.pop_front_if(|it| it.deadline < now) {
+            write.judge(step);
         }
-        if step.known.new_membership.is_some() {
-            self.disturbed = self.disturbed.max(now);
-        }
+        insert_all(&mut self.restarted, known.new_membership.map(|it| (Some(it), now)));
         match &step.record.event {
-            TraceEvent::CommandApplied {
-                command: Command::Machine(_, MachineFault::Clock(_)),
-                ..
-            } => self.has_clock_step = true,
-            TraceEvent::CommandApplied { command, .. }
-                if !matches!(command, Command::Operation(_)) =>
-            {
-                self.disturbed = self.disturbed.max(now);
-            }
-            TraceEvent::MessageCopied { due, .. } => self.disturbed = self.disturbed.max(*due),
-            TraceEvent::MessageSent { name, message, due } => {
-                if let Endpoint::Node(from) = name.from {
-                    let last = self.last_heard.entry(from).or_default();
-                    *last = (*last).max(*due);
+            TraceEvent::CommandApplied { command, .. } => match *command {
+                Command::Set(_) | Command::RestartZone(_) => {
+                    insert_all(&mut self.restarted, [(None, now)])
                 }
-                let Some(write) = message.as_write() else { return };
-                let (Subject::Request(request), Store::Hints(owner)) =
-                    (&write.subject, write.slot.store)
+                Command::Restart(node) | Command::Machine(node, MachineFault::Resume) => {
+                    self.restarted.insert(Some(node), now);
+                }
+                _ => {}
+            },
+            TraceEvent::MessageArrived { .. } if config.max_hint_window.is_some() => {
+                let name = known.io.landed.as_ref().map(|it| &it.name);
+                insert_all(&mut self.heard, name.map(|it| ((it.to, it.from), now)));
+            }
+            &TraceEvent::Noted {
+                node: by,
+                fact: Fact::Coordinates { request: put, strictness, .. },
+            } => {
+                let is_sloppy = config.hinted_handoff && strictness != Strictness::Strict;
+                let Some(key) = known.oracle.puts.key_of(put).filter(|_| is_sloppy) else { return };
+                // Outages are measured in heartbeats, and a clock step can add one.
+                let latest = now + config.probe_every + config.probe_every;
+                let is_recent = |node, window| latest.since(self.last_heard(by, node)) <= window;
+                let mut unhinted = known.cluster.memberships.of(by).owners(key);
+                unhinted
+                    .retain(|node| config.max_hint_window.is_none_or(|it| is_recent(*node, it)));
+                let deadline = now + config.deadline;
+                self.writes.push_back(Write { put, by, deadline, timeout: None, unhinted });
+            }
+            TraceEvent::MessageSent { name, message, .. } => {
+                let (Some(sent), Subject::Request(put), Endpoint::Node(by)) =
+                    (message.as_write(), &name.subject, name.from)
                 else {
                     return;
                 };
-                let heard = self
-                    .last_heard
-                    .get(&owner)
-                    .map_or(self.disturbed, |it| self.disturbed.max(*it));
-                // A coordinator starts to measure with its first heartbeat, and decides when it
-                // takes the request. A clock that is set can hide one more heartbeat period.
-                let periods = if self.has_clock_step { 2 } else { 1 };
-                let slack = periods * config.probe_every.as_micros() + config.deadline.as_micros();
-                let has_passed = |window: Duration| {
-                    now.since(heard).as_micros()
-                        > window.as_micros() + slack + window.as_micros() / 100
-                };
-                // Only a crash tells when an outage began for every coordinator.
-                let is_measurable = cluster.is_down(owner)
-                    && cluster.memberships.newest().ring.member(owner).is_some()
-                    && cluster.unsettled().is_none();
-                if config.max_hint_window.is_some() && !is_measurable {
-                    return step.skip(1);
+                if let Some(write) =
+                    self.writes.iter_mut().rfind(|it| (it.put, it.by) == (*put, by))
+                    && *write.timeout.get_or_insert(now + config.answer_within) <= now
+                {
+                    write.unhinted.retain(|it| sent.slot.store != Store::Hints(*it));
                 }
-                if config.max_hint_window.is_none_or(has_passed) {
-                    let name = cluster.setup().name(owner);
-                    let detail = match config.max_hint_window {
-                        Some(window) => operation::hint_after_window(name, window),
-                        None => operation::hint_while_off(name),
-                    };
-                    let (key, detail) = (Some(write.slot.key.clone()), Some(detail));
-                    // No kind of versions excuses this.
-                    step.violate(Finding {
-                        request: Some(*request),
-                        key,
-                        node: Some(owner),
-                        detail,
-                        ..step.breach()
-                    });
+                if let Store::Hints(owner) = sent.slot.store {
+                    self.judge_hint(*put, by, owner, step);
                 }
             }
             _ => {}
         }
+    }
+
+    fn last_heard(&self, by: NodeId, from: NodeId) -> Time {
+        self.heard.get(&(by.into(), from.into())).copied().unwrap_or_default()
+    }
+
+    fn judge_hint(&self, request: RequestId, by: NodeId, owner: NodeId, step: &mut Step) {
+        let (known, setup) = (step.known, step.known.cluster.setup());
+        let (config, name) = (&setup.config, setup.name(owner));
+        let restarted = self.restarted.get(&Some(by)).max(self.restarted.get(&None));
+        let since = self.last_heard(by, owner).max(*restarted.unwrap_or(&Time::ZERO));
+        let silent = step.record.moment.time.since(since);
+        // A coordinator starts to measure with its first heartbeat, and decides when it takes the
+        // request. A clock that is set can hide one more heartbeat period.
+        let periods = 1 + u64::from(known.faults.clock(by, NOW).is_some());
+        let slack = periods * config.probe_every.as_micros() + config.deadline.as_micros();
+        let has_passed =
+            |window: Duration| silent.as_micros() > window.as_micros() * 101 / 100 + slack;
+        let detail = match config.max_hint_window {
+            // A request keeps the settings with which it began.
+            _ if !config.hinted_handoff
+                && !known.faults.interrupts(by.into(), known.requests.began(request)) =>
+            {
+                operation::hint_while_off(name)
+            }
+            // Only members get heartbeats.
+            Some(_) if known.cluster.memberships.of(by).ring.member(owner).is_none() => {
+                return step.skip(1);
+            }
+            Some(window) if has_passed(window) => operation::hint_after_window(name, window),
+            _ => return,
+        };
+        let (request, node, detail) = (Some(request), Some(owner), Some(detail));
+        step.violate(Finding { request, node, detail, ..step.breach() });
+    }
+}
+
+impl Write {
+    /// Only a fault of the coordinator itself releases it from storing hints.
+    fn judge(&self, step: &mut Step) -> Option<()> {
+        let known = step.known;
+        let round = known.requests.round(self.put, self.by.into())?;
+        let is_stored = |node| node == self.by || round.reply(node) == Some(&Reply::Stored);
+        let is_filled = |slot| round.replicas().any(|it| it.place() == slot && is_stored(it.node));
+        let node = Some(*self.unhinted.iter().find(|it| !is_filled(**it))?);
+        let membership = known.cluster.memberships.of(self.by);
+        let list = membership.ring.preference(known.oracle.puts.key_of(self.put)?, membership.n());
+        let is_free = |it: &NodeId| {
+            !round.has_asked(*it) && !known.trails.may_skip(self.put, round, *it, known)
+        };
+        let is_due = round.is_simple
+            && self.timeout? < self.deadline
+            && list.others().iter().any(is_free)
+            && round.responses.iter().all(|(_, reply, _)| *reply != Reply::NotMine)
+            && !known.transitions.changed_since(round.began)
+            && !known.faults.interrupts(round.by, round.began);
+        let (guilty, request) = (Vec::from([round.began]), Some(self.put));
+        is_due.then(|| step.violate(Finding { guilty, request, node, ..step.broken(NO_HINT) }))
     }
 }

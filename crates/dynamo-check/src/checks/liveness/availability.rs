@@ -5,7 +5,7 @@
 //! healthy node was suspected a moment before, or because its library had an outdated ring. That is
 //! counted if the script explains the delay, suspicion or ring. Any other failure is a violation.
 
-use dynamo_core::collections::{Map, Set};
+use dynamo_core::collections::Map;
 use dynamo_core::node::put::{PutOutcome, PutReply};
 use dynamo_core::{
     ClientId, Duration, Endpoint, Fact, Message, MessageName, NodeId, NotFound, Refusal, RequestId,
@@ -16,9 +16,10 @@ use dynamo_sim::trace::{Access, Ended, Started};
 use dynamo_sim::{Command, Finding, Setup, Time, TraceEvent};
 use dynamo_words::reason;
 
+use crate::causes::{Evidence, NOW};
 use crate::check::property::Step;
-use crate::evidence::Evidence;
 use crate::known::Known;
+use crate::model::noted;
 use crate::severity::is_wrong_on_purpose;
 
 /// The state of the cluster between two faults or repairs.
@@ -36,10 +37,6 @@ pub(super) struct Availability {
     health: Option<Health>,
     /// Open requests that must succeed, with the reason why they may not.
     open: Map<RequestId, Option<Evidence>>,
-    /// Requests whose messages a script loses or delays.
-    tampered: Set<RequestId>,
-    /// Since when each endpoint suspects each node, and why.
-    suspects: Map<(Endpoint, NodeId), (Time, Option<Evidence>)>,
     epochs: Map<ClientId, u32>,
     /// When the last slow poll or disk operation ends.
     slow_until: Option<(Time, Evidence)>,
@@ -116,15 +113,9 @@ impl Availability {
         match &step.record.event {
             TraceEvent::CommandApplied { command, .. } => match command {
                 Command::Operation(_) | Command::Workload(_) => {}
-                Command::Message(message, _) => {
-                    self.tampered.insert(message.request);
-                    self.open.remove(&message.request);
-                }
+                Command::Message(message, _) => self.open.retain(|it, _| *it != message.request),
                 _ => self.disturb(),
             },
-            TraceEvent::NodeStarted { boot } => {
-                self.suspects.retain(|(by, _), _| *by != boot.node.into());
-            }
             TraceEvent::OperationStarted(started) => self.begin(now, started, known),
             TraceEvent::MessageSent { name, due, message } => match &**message {
                 // Nobody but the client learns of a success, so no other node takes over.
@@ -143,10 +134,7 @@ impl Availability {
             {
                 self.slow(*due, why);
             }
-            TraceEvent::Noted { node, fact } => self.noted(now, (*node).into(), fact, known),
-            TraceEvent::ClientNoted { client, fact } => {
-                self.noted(now, (*client).into(), fact, known)
-            }
+            event if let Some((by, fact)) = noted(event) => self.noted(now, by, fact, known),
             TraceEvent::OperationEnded { request, ended } => self.end(*request, ended, step),
             _ => {}
         }
@@ -169,8 +157,10 @@ impl Availability {
     }
 
     fn begin(&mut self, now: Time, started: &Started, known: &Known) {
+        let tampers =
+            |it: &_| matches!(it, Command::Message(it, _) if it.request == started.request);
         if let Health::Serving(faulty) = *self.health.get_or_insert_with(|| health(known))
-            && !self.tampered.contains(&started.request)
+            && known.faults.ever(&tampers).is_none()
             && can_be_served(started, faulty, known)
         {
             let slow = self.slow_until.filter(|(until, _)| *until >= now);
@@ -213,18 +203,13 @@ impl Availability {
     fn noted(&mut self, now: Time, by: Endpoint, fact: &Fact, known: &Known) {
         match fact {
             Fact::SeemsDown { node, .. } => {
-                let why = Evidence::suspicion(by, *node, known);
-                self.suspects.insert((by, *node), (now, why));
                 // The node may be needed as the fallback for the faulty one.
                 if self.faulty().is_some_and(|faulty| faulty != *node)
                     && !self.is_faulty(by)
-                    && let Some(why) = why
+                    && let Some(why) = Evidence::suspicion(by, *node, known)
                 {
                     self.excuse_all(why);
                 }
-            }
-            Fact::SeemsUp { node } => {
-                self.suspects.remove(&(by, *node));
             }
             Fact::LearnsRing { epoch, .. } => {
                 if let Endpoint::Client(client) = by {
@@ -242,7 +227,7 @@ impl Availability {
             | Fact::Drives { request, .. }
                 if self.open.contains_key(request) =>
             {
-                if let Some(why) = self.handicap(now, by, known) {
+                if let Some(why) = self.handicap(now, by, *request, known) {
                     self.excuse(*request, why);
                 }
             }
@@ -251,23 +236,30 @@ impl Availability {
     }
 
     /// Why a node or library may choose the wrong replicas now.
-    fn handicap(&self, now: Time, by: Endpoint, known: &Known) -> Option<Evidence> {
+    fn handicap(
+        &self,
+        now: Time,
+        by: Endpoint,
+        request: RequestId,
+        known: &Known,
+    ) -> Option<Evidence> {
         let (setup, ring) = (known.cluster.setup(), &known.transitions.membership().ring);
         if let Endpoint::Client(client) = by
             && self.epochs.get(&client) != Some(&ring.epoch())
-            && let Some(why) = Evidence::outdated_ring(client, known)
+            && let Some(why) = Evidence::outdated_ring(&known.oracle.operation(request)?.key, known)
         {
             return Some(why);
         }
         // One probe and its response must end the suspicion of a healthy node.
         let trip = 2 * setup.slowest(setup.latency).as_micros();
         let probe = Duration::micros(setup.config.probe_every.as_micros() + trip);
-        self.suspects.iter().find_map(|((suspecter, node), (since, why))| {
+        known.trails.suspicions.iter().find_map(|((suspecter, node), suspicion)| {
             let is_fresh = *suspecter == by
+                && suspicion.ended == NOW
                 && !self.is_faulty(by)
                 && self.faulty() != Some(*node)
-                && now.since(known.cluster.stable_since().max(*since)) <= probe;
-            why.filter(|_| is_fresh)
+                && now.since(known.cluster.stable_since().max(suspicion.since)) <= probe;
+            Evidence::suspicion(by, *node, known).filter(|_| is_fresh)
         })
     }
 
@@ -278,8 +270,8 @@ impl Availability {
         }
         // The sentences of the exemptions speak of a healthy cluster.
         if excuse.is_none() || self.faulty().is_none() {
-            let detail = Some(reason::UNAVAILABLE.into());
-            step.report(excuse, Finding { request: Some(request), detail, ..step.breach() });
+            let breach = Finding { request: Some(request), ..step.broken(reason::UNAVAILABLE) };
+            step.report(excuse, breach);
         }
     }
 }

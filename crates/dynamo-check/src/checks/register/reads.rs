@@ -9,8 +9,8 @@ use dynamo_sim::trace::{Access, Ended, Started};
 use dynamo_sim::{Finding, TraceEvent};
 use dynamo_words::predicate;
 
+use crate::causes::Evidence;
 use crate::check::property::Step;
-use crate::evidence::Evidence;
 use crate::known::Known;
 use crate::oracle::writers;
 use crate::reasons;
@@ -51,12 +51,9 @@ impl Reads {
         returned.retain(is_missed);
         returned.extend(found.iter().copied());
         let Some(put) = anomaly else { return false };
-        let (name, began) = (reasons::name(put, known), known.activity.ended);
+        let name = reasons::name(put, known);
         let (what, evidence) = match missed {
-            Some(_) => {
-                let began = began.map_or(step.id, |it| it.event);
-                (predicate::missed(name), Evidence::stale(put, (get, &found), began, known))
-            }
+            Some(_) => (predicate::missed(name), Evidence::stale(put, get, &found, known)),
             None => (predicate::returned(name), Evidence::repeated(put, known)),
         };
         let breach =
@@ -74,9 +71,9 @@ fn missed_write(
     found: &Set<RequestId>,
     known: &Known,
 ) -> Option<RequestId> {
-    let (began, oracle) = (known.activity.ended?, &known.oracle);
-    let is_earlier =
-        |put: &RequestId| oracle.puts.acknowledged(*put).is_some_and(|it| it < began.event);
-    let stale = began.latest.filter(|it| oracle.misses(siblings, *it));
+    let (began, oracle) = (known.requests.began(get.request), &known.oracle);
+    let is_earlier = |put: &RequestId| oracle.puts.acknowledged(*put).is_some_and(|it| it < began);
+    let newest = oracle.read(siblings)?.acks.last().map(|it| it.write);
+    let stale = newest.filter(|it| oracle.misses(siblings, *it));
     stale.or_else(|| oracle.puts.missing_from(found, &get.key).into_iter().rfind(is_earlier))
 }

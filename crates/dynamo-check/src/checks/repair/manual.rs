@@ -6,7 +6,7 @@ use alloc::string::String;
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{Fact, Key, NodeId, RequestId, Store, Versioning};
 use dynamo_sim::disk::DiskFault;
-use dynamo_sim::{Finding, TraceEvent};
+use dynamo_sim::{EventId, Finding, TraceEvent};
 use dynamo_words::operation;
 
 use crate::check::property::Step;
@@ -17,8 +17,6 @@ use crate::oracle::Cause;
 pub(super) struct ManualRepairs {
     /// For each repair in progress, the puts that it must spread.
     running: Map<NodeId, Map<Key, Set<RequestId>>>,
-    /// Bad sectors that are not repaired. The tree of a peer does not show them.
-    rotten: Set<(Key, NodeId)>,
     /// The nodes whose last repair has not ended with a checked success, and why.
     unchecked: Map<NodeId, Unchecked>,
 }
@@ -37,16 +35,8 @@ impl ManualRepairs {
         if known.new_membership.is_some() {
             self.running.clear();
         }
-        for change in &known.changes {
-            let place = (change.key.clone(), change.place.0);
-            match change.cause {
-                Cause::Fault(DiskFault::Rotten) => drop(self.rotten.insert(place)),
-                _ if change.place.1 == Store::Main => drop(self.rotten.remove(&place)),
-                _ => {}
-            }
-            if change.cause != Cause::Write {
-                self.running.iter_mut().for_each(|(_, keys)| drop(keys.remove(&change.key)));
-            }
+        for change in known.changes.iter().filter(|it| it.cause != Cause::Write) {
+            self.running.iter_mut().for_each(|(_, keys)| drop(keys.remove(&change.key)));
         }
         if let TraceEvent::NodeCrashed { node } = &step.record.event
             && self.unchecked.get(node) == Some(&Unchecked::Running)
@@ -98,7 +88,12 @@ impl ManualRepairs {
         let mut due = Map::new();
         for key in known.oracle.keys() {
             let owners = membership.owners(key);
-            if owners.contains(&node) && self.rotten.iter().all(|(it, _)| it != key) {
+            // The tree of a peer does not show a bad sector until it is repaired.
+            let is_rotten = known.losses.removed(key, EventId(0)).any(|(it, ..)| {
+                it.cause == Cause::Fault(DiskFault::Rotten)
+                    && known.oracle.at(key, &it.place).is_none()
+            });
+            if owners.contains(&node) && !is_rotten {
                 let held = |owner| known.oracle.puts_at(key, &(owner, Store::Main));
                 due.insert(key.clone(), owners.into_iter().flat_map(held).collect());
             }
@@ -117,10 +112,7 @@ fn judge(repairer: NodeId, key: Key, due: &Set<RequestId>, step: &mut Step) {
             let setup = known.cluster.setup();
             let detail = operation::repair_missed(setup.name(repairer), setup.name(node));
             let (key, detail) = (Some(key.clone()), Some(detail));
-            step.report(
-                None,
-                Finding { request: Some(*put), key, node: Some(node), detail, ..step.breach() },
-            );
+            step.violate(Finding { key, node: Some(node), detail, ..step.breach_of(*put) });
         }
     }
 }

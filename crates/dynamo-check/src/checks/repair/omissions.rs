@@ -1,21 +1,19 @@
-//! Read repair writes to every primary whose response to a successful read lacked something that
-//! another primary returned. Responses count until half of `stragglers` after the read has ended.
+//! Read repair writes to every primary whose response lacked something that another primary
+//! returned, unless the read timed out. Responses count until half of `stragglers` after its end.
 //!
-//! A read is left out if it is coordinated again, or if a fault or a membership change may keep its
-//! coordinator from finishing.
+//! A read is left out if its ring or its settings change, or if its own coordinator is interrupted.
 
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
 
-use dynamo_core::node::get::GetOutcome;
-use dynamo_core::{Duration, Endpoint, Fact, Message, NodeId, Replica, Versions};
-use dynamo_sim::trace::Ended;
-use dynamo_sim::{EventId, Finding, Time, TraceEvent};
+use dynamo_core::collections::Set;
+use dynamo_core::{Endpoint, Fact, NodeId, Versions};
+use dynamo_sim::{Finding, Time};
 use dynamo_words::mechanism;
 
 use super::Reading;
-use crate::activity::is_disturbance;
 use crate::check::property::Step;
+use crate::model::noted;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Omissions {
@@ -26,58 +24,35 @@ pub(super) struct Omissions {
 #[derive(Clone, Debug)]
 struct Open {
     reading: Reading,
-    /// When its coordinator must be done.
-    due: Time,
-    /// The response to the client, and until when later responses of replicas count.
-    answered: Option<(EventId, Time)>,
-    primaries: Vec<Primary>,
-    is_disturbed: bool,
-}
-
-#[derive(Clone, Debug)]
-struct Primary {
-    node: NodeId,
-    response: Option<Versions>,
-    is_repaired: bool,
+    ended: Time,
+    /// How many responses came in time.
+    responses: usize,
+    repaired: Set<NodeId>,
 }
 
 impl Omissions {
     pub(super) fn see(&mut self, step: &mut Step) {
-        let (now, known, event) = (step.record.moment.time, step.known, &step.record.event);
-        if !known.cluster.setup().config.read_repair {
-            return;
-        }
-        while let Some(open) = self.open.pop_front_if(|it| it.due < now) {
+        let (ended, known) = (step.record.moment.time, step.known);
+        let config = &known.cluster.setup().config;
+        while let Some(open) = self.open.pop_front_if(|it| ended > it.ended + config.stragglers) {
             open.judge(step);
         }
-        if is_disturbance(event)
-            || known.new_membership.is_some()
-            || matches!(event, TraceEvent::NodeCrashed { .. } | TraceEvent::MessageAltered { .. })
+        let count =
+            |(get, by): Reading| known.requests.round(get, by).map_or(0, |it| it.responses.len());
+        if let Some((by, fact)) = noted(&step.record.event)
+            && let Fact::QuorumMet { request, .. }
+            | Fact::NothingThere { request, .. }
+            | Fact::OutOfReach { request, .. } = fact
+            && config.read_repair
+            && known.oracle.key_of_get(*request).is_some()
         {
-            self.open.iter_mut().for_each(|it| it.is_disturbed = true);
-        }
-        match event {
-            TraceEvent::Noted { node, fact: Fact::Coordinates { request, replicas, .. } } => {
-                self.begin((*request, (*node).into()), replicas, step);
-            }
-            TraceEvent::ClientNoted {
-                client,
-                fact: Fact::Coordinates { request, replicas, .. },
-            } => {
-                self.begin((*request, (*client).into()), replicas, step);
-            }
-            TraceEvent::MessageSent { name, message, .. } => {
-                if let Message::GetReply(reply) = &**message
-                    && matches!(reply.outcome, GetOutcome::Found { .. })
-                {
-                    self.answered((reply.request, name.from), step);
-                }
-            }
-            // A library responds without a message.
-            TraceEvent::OperationEnded { request, ended: Ended::Found { .. } } => {
-                self.answered((*request, request.client.into()), step);
-            }
-            _ => {}
+            let reading = (*request, by);
+            let (responses, repaired) = (count(reading), Set::new());
+            self.open.push_back(Open { reading, ended, responses, repaired });
+        } else if let Some(open) = known.requests.responded.and_then(|it| self.find(it))
+            && ended.since(open.ended).as_micros() < config.stragglers.as_micros() / 2
+        {
+            open.responses = count(open.reading);
         }
     }
 
@@ -85,71 +60,27 @@ impl Omissions {
         self.open.iter_mut().rfind(|it| it.reading == reading)
     }
 
-    fn begin(&mut self, reading: Reading, replicas: &[Replica], step: &Step) {
-        let cluster = &step.known.cluster;
-        if step.known.oracle.key_of_get(reading.0).is_none() {
-            return;
-        }
-        let is_again = self.find(reading).map(|earlier| earlier.is_disturbed = true).is_some();
-        let is_impaired = matches!(reading.1, Endpoint::Node(node) if !cluster.works(node));
-        let config = &cluster.setup().config;
-        // Twice the time allows for a clock that drifts.
-        let patience = 2 * (config.deadline.as_micros() + config.stragglers.as_micros());
-        let primaries = replicas.iter().filter(|it| it.hint().is_none());
-        self.open.push_back(Open {
-            reading,
-            due: step.record.moment.time + Duration::micros(patience),
-            answered: None,
-            primaries: primaries
-                .map(|it| Primary { node: it.node, response: None, is_repaired: false })
-                .collect(),
-            is_disturbed: is_again || is_impaired,
-        });
-    }
-
-    fn answered(&mut self, reading: Reading, step: &Step) {
-        let wait = Duration::micros(step.known.cluster.setup().config.stragglers.as_micros() / 2);
-        if let Some(open) = self.find(reading) {
-            open.answered.get_or_insert((step.id, step.record.moment.time + wait));
-        }
-    }
-
-    pub(super) fn heard(&mut self, reading: Reading, from: NodeId, versions: &Versions, now: Time) {
-        let open = self.find(reading).filter(|it| it.answered.is_none_or(|(_, until)| now < until));
-        if let Some(primary) = open.and_then(|it| it.primary(from)) {
-            primary.response.get_or_insert_with(|| versions.clone());
-        }
-    }
-
     pub(super) fn repaired(&mut self, reading: Reading, node: NodeId) {
-        if let Some(primary) = self.find(reading).and_then(|it| it.primary(node)) {
-            primary.is_repaired = true;
-        }
+        self.find(reading).into_iter().for_each(|it| it.repaired.extend([node]));
     }
 }
 
 impl Open {
-    fn primary(&mut self, node: NodeId) -> Option<&mut Primary> {
-        self.primaries.iter_mut().find(|it| it.node == node)
-    }
-
     fn judge(&self, step: &mut Step) {
-        let Some((answered, _)) = self.answered else { return };
-        let responses = || self.primaries.iter().filter_map(|it| it.response.as_ref());
-        let is_stale = |own: &Versions| responses().any(|other| !own.includes(other));
-        let mut unrepaired = self.primaries.iter().filter(|it| !it.is_repaired);
-        let Some(stale) = unrepaired.find(|it| it.response.as_ref().is_some_and(is_stale)) else {
-            return;
-        };
-        if self.is_disturbed {
+        let (known, (get, by)) = (step.known, self.reading);
+        let Some(round) = known.requests.round(get, by) else { return };
+        let is_primary = |node| round.replicas().any(|it| it.node == node && it.hint().is_none());
+        let in_time = round.responses.iter().take(self.responses).filter(|it| is_primary(it.0));
+        let heard: Vec<_> = in_time.filter_map(|it| Some((it.0, round.read(it.0)?))).collect();
+        let is_stale = |own: &Versions| heard.iter().any(|(_, other)| !own.includes(other));
+        let mut unrepaired = heard.iter().filter(|(node, _)| !self.repaired.contains(node));
+        let Some((stale, _)) = unrepaired.find(|(_, it)| is_stale(it)) else { return };
+        // A coordinator does not repair itself once it has lost the key.
+        let is_own = by == Endpoint::Node(*stale) && known.transitions.changed_since(round.began);
+        if !round.is_simple || is_own || known.faults.interrupts(by, round.began) {
             return step.skip(1);
         }
-        step.violate(Finding {
-            guilty: Vec::from([answered]),
-            request: Some(self.reading.0),
-            node: Some(stale.node),
-            detail: Some(mechanism::NO_READ_REPAIR.into()),
-            ..step.breach()
-        });
+        let (guilty, request, node) = (Vec::from_iter(round.decided), Some(get), Some(*stale));
+        step.violate(Finding { guilty, request, node, ..step.broken(mechanism::NO_READ_REPAIR) });
     }
 }

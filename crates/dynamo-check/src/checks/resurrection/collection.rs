@@ -1,14 +1,13 @@
 //! No tombstone is collected before `tombstone-life` or `gc-grace` has passed since its delete began.
 //! In a cluster that stays healthy, some node tries to collect one within twice that time.
 
-use dynamo_core::collections::Map;
 use dynamo_core::{Operation, RequestId, Store, Versions};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Finding, Time, TraceEvent};
 use dynamo_words::mechanism;
 
+use crate::causes::{deleted_at, tombstone_life};
 use crate::check::property::Step;
-use crate::known::revivals::tombstone_life;
 use crate::oracle::Cause;
 
 #[derive(Clone, Debug, Default)]
@@ -26,8 +25,7 @@ struct Waiting {
 }
 
 impl Collection {
-    /// `deletes` tells when each delete began.
-    pub(super) fn see(&mut self, deletes: &Map<RequestId, Time>, step: &mut Step) {
+    pub(super) fn see(&mut self, step: &mut Step) {
         let (now, known) = (step.record.moment.time, step.known);
         for change in &known.changes {
             if let Some(waiting) = self
@@ -38,25 +36,25 @@ impl Collection {
                 waiting.changed = now;
             }
             let is_young = |put: &&RequestId| {
-                deletes.get(*put).is_some_and(|it| now.since(*it) < tombstone_life(known))
+                deleted_at(**put, known).is_some_and(|it| now.since(it) < tombstone_life(known))
             };
             if change.cause == Cause::Erasure
                 && let Some(delete) = change.offered.iter().find(is_young)
+                && !known.faults.has_skew()
             {
-                let (node, detail) =
-                    (Some(change.place.0), Some(mechanism::EARLY_COLLECTION.into()));
-                step.violate(Finding { node, detail, ..step.breach_of(*delete) });
+                let breach = Finding { node: Some(change.place.0), ..step.breach_of(*delete) };
+                step.violate(Finding {
+                    detail: Some(mechanism::EARLY_COLLECTION.into()),
+                    ..breach
+                });
             }
         }
         match &step.record.event {
             TraceEvent::OperationEnded { request, ended: Ended::Stored }
                 if self.waiting.is_none() =>
             {
-                self.waiting = deletes.get(request).map(|began| Waiting {
-                    delete: *request,
-                    began: *began,
-                    changed: now,
-                });
+                let began = deleted_at(*request, known);
+                self.waiting = began.map(|began| Waiting { delete: *request, began, changed: now });
             }
             TraceEvent::DiskAsked {
                 operation: Operation::Examine { .. } | Operation::Remove { for_good: true, .. },
@@ -83,12 +81,13 @@ impl Collection {
         let owners = cluster.memberships.newest().owners(key);
         if cluster.stable_since() < began
             && cluster.is_healthy()
+            && !known.faults.has_skew()
             && cluster.unsettled().is_none()
             && owners.iter().all(is_deleted)
         {
             step.violate(Finding {
-                detail: Some(mechanism::NO_COLLECTION.into()),
-                ..step.breach_of(delete)
+                request: Some(delete),
+                ..step.broken(mechanism::NO_COLLECTION)
             });
         }
     }

@@ -7,17 +7,18 @@ use alloc::vec::Vec;
 
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{Dot, Key, NodeId, RequestId, Shared};
-use dynamo_sim::Time;
+use dynamo_sim::{EventId, Time};
 
 use super::{PutSet, Puts};
 
 /// Why a put gives way to one that is no ordinary overwrite.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Overruled {
-    /// An earlier put has a higher timestamp.
-    Skew { by: RequestId, ahead: NodeId, behind: NodeId },
-    /// This later put was written where a partition hid every copy.
-    Partition(RequestId),
+    /// An earlier put has a higher timestamp, because a node's clock was wrong in this event.
+    Skew { by: RequestId, ahead: NodeId, behind: NodeId, clock: (NodeId, EventId) },
+    /// This later put was written where a partition hid every copy. It separated these two nodes in
+    /// this event.
+    Partition(RequestId, [NodeId; 2], EventId),
     /// This earlier put was coordinated again after it had succeeded.
     Duplicate(RequestId),
 }
@@ -29,6 +30,7 @@ pub(in crate::oracle) struct Stamp {
     /// The coordinator and its timestamp.
     pub dot: Dot,
     pub at: Time,
+    pub event: EventId,
     pub is_in_partition: bool,
     /// Whether the timestamp is the true time.
     pub is_exact: bool,
@@ -49,14 +51,14 @@ pub(super) struct Timestamps {
 }
 
 impl Puts {
-    /// A put gets a timestamp. `live` are the puts on disks before, and `is_hidden` tells whether a
-    /// partition separates the coordinator from all copies of one.
+    /// A put gets a timestamp. `live` are the puts on disks before, and `hidden` names a node
+    /// with one of them if a partition separates the coordinator from all its copies.
     pub(in crate::oracle) fn stamp(
         &mut self,
         key: &Key,
         new: Stamp,
         live: &Set<RequestId>,
-        is_hidden: &dyn Fn(RequestId) -> bool,
+        hidden: &dyn Fn(RequestId) -> Option<NodeId>,
     ) {
         let Some(own) = self.puts.get(&new.put).cloned() else { return };
         let Some(of_key) = self.keys.get_mut(key) else { return };
@@ -78,7 +80,14 @@ impl Puts {
                 other.into_iter().for_each(|it| Shared::make_mut(it).insert(own.index));
             } else if old.dot.counter >= new.dot.counter && (old.is_skewed || new.is_skewed) {
                 let (ahead, behind) = (old.dot.actor.node(), new.dot.actor.node());
-                all.overruled.insert(new.put, Overruled::Skew { by: old.put, ahead, behind });
+                let is_ahead = old.is_skewed && old.dot.counter >= new.at.as_micros();
+                let clock = if is_ahead || !new.is_skewed {
+                    (ahead, old.event)
+                } else {
+                    (behind, new.event)
+                };
+                all.overruled
+                    .insert(new.put, Overruled::Skew { by: old.put, ahead, behind, clock });
             }
             if old.dot.counter > new.dot.counter {
                 continue;
@@ -95,9 +104,16 @@ impl Puts {
             if !live.contains(&old.put) || all.overwritten.contains(*index) {
                 continue;
             }
-            if old.is_in_partition && !own.seen.contains(*index) && is_hidden(old.put) {
+            if old.is_in_partition
+                && !own.seen.contains(*index)
+                && let Some(holder) = hidden(old.put)
+            {
                 all.forfeited.insert(*index);
-                all.overruled.entry(old.put).or_insert(Overruled::Partition(new.put));
+                all.overruled.entry(old.put).or_insert(Overruled::Partition(
+                    new.put,
+                    [new.dot.actor.node(), holder],
+                    new.event,
+                ));
             } else {
                 all.overwritten.insert(*index);
                 all.forfeited.remove(*index);

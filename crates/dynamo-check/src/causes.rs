@@ -1,33 +1,41 @@
-//! The fault or setting that permits a result.
+//! The fault or setting behind a result, for the checks and for "Why?".
 //!
-//! Only this module and its children can build [`Evidence`]. Each constructor looks its cause up in
-//! the run and returns `None` if it is not there, which makes the breach a violation.
-//! `docs/checks.md` lists the causes. This file has those of single writes.
+//! A cause is found by following the run: from the result to the replica, message, disk operation
+//! or timestamp that went wrong (`trails.rs`), and from there to its command (`faults.rs`).
+//!
+//! Only this module can build [`Evidence`]. A constructor returns `None` if the run shows no such
+//! path, which makes the breach a violation. This file has the causes of single writes.
 
 mod cluster;
+mod faults;
+mod known;
 mod reads;
-mod sentence;
+mod replicas;
+mod revivals;
+mod trails;
 
 use dynamo_core::{BadChange, Dot, Key, NodeId, RequestId};
+use dynamo_sim::EventId;
 use dynamo_sim::disk::DiskFault;
-use dynamo_sim::machine::MachineFault;
-use dynamo_sim::{Command, EventId};
 
-use crate::exemptions::{Injection, Loss, Source};
-use crate::known::Known;
-use crate::known::quorums::Gap;
-use crate::known::revivals::Revival;
+use crate::model::Loss;
 use crate::oracle::Overruled;
+pub(crate) use faults::{Faults, NOW, Source};
+pub use known::Known;
+pub(crate) use reads::{Gap, gap};
+pub(crate) use replicas::ring_change;
+pub(crate) use revivals::{Revival, Revivals, deleted_at, is_fenced, tombstone_life};
+pub(crate) use trails::{Repeat, Trails};
 
 /// Why a breach is no violation, and where the script causes that.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Evidence {
     reason: Reason,
-    source: Source,
+    pub(crate) source: Source,
 }
 
 #[derive(Clone, Copy, Debug)]
-enum Reason {
+pub(crate) enum Reason {
     /// A fault took the last copy of the write.
     Destroyed(Loss),
     /// A fault took a replica of the write, which has not recovered.
@@ -42,7 +50,7 @@ enum Reason {
     /// The coordinator had given this earlier put the same or a higher counter or timestamp.
     Reused(RequestId),
     /// This put was coordinated twice.
-    Repeated(RequestId),
+    Repeated(RequestId, Repeat),
     ForgottenRejection,
     Revived(Revival),
     /// It follows from another result, to which this text refers.
@@ -76,6 +84,10 @@ impl Evidence {
 
     fn named(reason: Reason) -> Self {
         Evidence { reason, source: Source::Named }
+    }
+
+    pub(crate) fn reason(&self) -> Reason {
+        self.reason
     }
 
     fn consequence(self, text: &'static str) -> Self {
@@ -120,7 +132,7 @@ impl Evidence {
 
     /// A write survives only on this node, which must have left the ring by a command.
     pub(crate) fn stranded(holder: NodeId, known: &Known) -> Option<Self> {
-        Evidence::new(Reason::Stranded, known.injections.departure(Some(holder)))
+        Evidence::new(Reason::Stranded, known.faults.departure(holder))
     }
 
     /// A forged context claims this put, or one that replaced it.
@@ -146,23 +158,22 @@ impl Evidence {
     }
 
     fn overruled(put: RequestId, known: &Known) -> Option<Self> {
-        let (puts, injections) = (&known.oracle.puts, &known.injections);
-        let why = puts.overruled(put)?;
+        let why = known.oracle.puts.overruled(put)?;
         let source = match why {
-            Overruled::Skew { ahead, behind, .. } => clock_change(&[ahead, behind], known),
-            Overruled::Partition(by) => {
-                let end = puts.acknowledged(by).unwrap_or(EventId(u32::MAX));
-                injections.last(&|it| matches!(it.command, Command::Cut(_)) && it.event() < end)
+            Overruled::Skew { clock: (node, at), .. } => known.faults.clock(node, at),
+            Overruled::Partition(_, [one, other], at) => {
+                known.faults.partition(one.into(), other.into(), (at, at))
             }
-            Overruled::Duplicate(by) => known.duplicates.cause(by).map(|_| Source::Named),
+            Overruled::Duplicate(by) => known.trails.of(by)?.repeat.map(|it| it.1),
         };
         Evidence::new(Reason::Overruled(why), source)
     }
 
-    /// A put has a second version, for one of the causes in `duplicates.rs`.
+    /// A put has a second version, for one of the causes in `trails.rs`.
     pub(crate) fn repeated(put: RequestId, known: &Known) -> Option<Self> {
-        known.duplicates.cause(put).filter(|_| known.oracle.puts.has_two_dots(put))?;
-        Some(Evidence::named(Reason::Repeated(put)))
+        let (why, source) =
+            known.trails.of(put)?.repeat.filter(|_| known.oracle.puts.has_two_dots(put))?;
+        Some(Evidence { reason: Reason::Repeated(put, why), source })
     }
 
     /// The reference model truncates the clock of a successor of this put.
@@ -175,7 +186,11 @@ impl Evidence {
     pub(crate) fn reused_id(put: RequestId, known: &Known) -> Option<Self> {
         let (earlier, node) = known.schemes.reused_by(put, &known.oracle.puts)?;
         let skew = known.oracle.puts.is_skewed(put) || known.oracle.puts.is_skewed(earlier);
-        let source = if skew { clock_change(&[node], known) } else { Some(Source::Named) };
+        let lost = known.losses.taken(earlier, &known.oracle).into_iter().find(|it| it.0.0 == node);
+        let source = match skew {
+            true => known.faults.clock(node, NOW),
+            false => lost.and_then(|(_, it)| source_of(it, known)).or(Some(Source::Named)),
+        };
         Evidence::new(Reason::Reused(earlier), source)
     }
 
@@ -185,25 +200,13 @@ impl Evidence {
         rejected: EventId,
         known: &Known,
     ) -> Option<Self> {
-        let restarts = |it: &Injection| it.event() > rejected && it.started.contains(&node);
-        Evidence::new(Reason::ForgottenRejection, known.injections.last(&restarts))
+        Evidence::new(Reason::ForgottenRejection, known.faults.outage(node.into(), (rejected, NOW)))
     }
 
     /// Something has carried this put past the collection of its tombstone.
     pub(crate) fn revived(put: RequestId, known: &Known) -> Option<Self> {
-        let revived = known.revivals.of(put).and_then(|revival| {
-            let source = match revival {
-                Revival::OldCopy(loss) => source_of(loss, known),
-                Revival::OldWrite(delay) => Some(Source::Delay(delay)),
-                Revival::ShortLife | Revival::Grace(_) => Some(Source::Named),
-                Revival::Forgotten => {
-                    known.injections.last(&|it| matches!(it.command, Command::Wipe(_)))
-                }
-                Revival::FormerMember(node) => known.injections.departure(Some(node)),
-            };
-            Evidence::new(Reason::Revived(revival), source)
-        });
-        revived.or_else(|| Evidence::forgery(put, known))
+        let revived = |(why, source)| Evidence { reason: Reason::Revived(why), source };
+        known.revivals.of(put).map(revived).or_else(|| Evidence::forgery(put, known))
     }
 
     /// What let a value outlive this delete, whether or not its tombstone was collected.
@@ -223,29 +226,7 @@ impl Evidence {
     }
 }
 
-fn clock_change(nodes: &[NodeId], known: &Known) -> Option<Source> {
-    known.injections.last(&|it| {
-        matches!(&it.command, Command::Machine(node, MachineFault::Clock(_)) if nodes.contains(node))
-    })
-}
-
 /// The command that made a disk lose something.
-fn source_of(loss: Loss, known: &Known) -> Option<Source> {
-    if loss.is_fence {
-        return known.injections.departure(Some(loss.node));
-    }
-    let causes_it = |it: &Injection| match (loss.fault, &it.command) {
-        (DiskFault::BufferLost, _) => it.crashed.contains(&loss.node),
-        (DiskFault::Wiped, Command::Wipe(node))
-        | (
-            DiskFault::Rotten | DiskFault::Outdated | DiskFault::Restored,
-            Command::Machine(node, MachineFault::Restore),
-        )
-        | (
-            DiskFault::Rotten | DiskFault::Outdated,
-            Command::Rot(node, _) | Command::Misplace(node, ..) | Command::Tear(node, _),
-        ) => *node == loss.node,
-        _ => false,
-    };
-    known.injections.last(&|it| it.event() <= loss.at && causes_it(it))
+pub(crate) fn source_of(loss: Loss, known: &Known) -> Option<Source> {
+    if loss.is_fence { known.faults.departure(loss.node) } else { known.faults.at(loss.at) }
 }

@@ -2,7 +2,7 @@
 
 use alloc::vec::Vec;
 
-use dynamo_core::collections::Set;
+use dynamo_core::collections::{Map, Set};
 use dynamo_core::{Change, History, Key, Membership, NodeId, Ring, Shared, Stage, Stamp, Zone};
 use dynamo_sim::EventId;
 
@@ -23,14 +23,16 @@ pub(crate) struct Transitions {
     /// The union of all stored histories.
     all: Shared<Membership>,
     removals: Vec<Removal>,
-    /// The largest N that some node may use now.
-    n: u8,
-    /// Earlier values of that, each with the event that ended it.
-    earlier_n: Vec<(EventId, u8)>,
     /// Every ring so far, with the event since which no member uses it.
     rings: Vec<(Shared<Ring>, Option<EventId>)>,
+    /// Each N that has been in effect, with the event since which no member uses it.
+    sizes: Map<u8, EventId>,
     /// Nodes that were told to leave or were removed.
     retired: Set<NodeId>,
+    /// The same, also after they have joined again.
+    pub(crate) departed: Set<NodeId>,
+    /// The last wipe that destroyed the only record of a stage.
+    pub(crate) regressed: Option<EventId>,
     /// Former members that are to join again, but have not heard of it and may use an old ring.
     unaware: Set<NodeId>,
     /// Whether wipes have left the history on such nodes only, so that the others start over.
@@ -39,7 +41,7 @@ pub(crate) struct Transitions {
     last_change: EventId,
 }
 
-pub(super) fn departing(change: &Change) -> Option<NodeId> {
+pub(crate) fn departing(change: &Change) -> Option<NodeId> {
     match change {
         Change::Leave(node) => Some(*node),
         _ => change.dead_node(),
@@ -50,12 +52,13 @@ impl Transitions {
     pub(crate) fn new(memberships: &Memberships) -> Self {
         let all = memberships.founding().clone();
         Transitions {
-            n: all.n(),
             rings: Vec::from([(all.ring.clone(), None)]),
             all,
+            sizes: Map::new(),
             removals: Vec::new(),
-            earlier_n: Vec::new(),
             retired: Set::new(),
+            departed: Set::new(),
+            regressed: None,
             unaware: Set::new(),
             is_orphaned: false,
             last_change: EventId(0),
@@ -64,15 +67,20 @@ impl Transitions {
 
     pub(crate) fn ordered(&mut self, change: &Change) {
         self.retired.extend(departing(change));
+        self.departed.extend(departing(change));
         self.retired.retain(|node| change.joiner() != Some(*node));
     }
 
     /// A node has stored or lost its history. Returns whether a removal began.
     pub(crate) fn see(&mut self, id: EventId, node: NodeId, memberships: &Memberships) -> bool {
+        self.sizes.insert(self.n(), EventId(u32::MAX));
         let mut history = History::default();
         memberships.stored().for_each(|(_, it)| history.merge(&it.history));
         if history != *self.all.history {
-            self.all = memberships.with_history(node, &history);
+            let before =
+                core::mem::replace(&mut self.all, memberships.with_history(node, &history));
+            history.merge(&before.history);
+            self.regressed = (history != *self.all.history).then_some(id).or(self.regressed);
         }
         self.last_change = id;
         // A node that starts over can issue a change again under its old stamp.
@@ -106,34 +114,24 @@ impl Transitions {
             {
                 self.removals.push(Removal { stamp: Some(*stamp), node, ended: None });
             }
-            if let (Change::Replicas(n), Some(pending)) = (&entry.change, &self.all.pending)
-                && *stamp >= pending.stamp
-            {
-                self.n = self.n.max(*n);
-            }
         }
-        let n = self.all.ring.replicas(self.all.n());
-        if self.is_settled() {
-            self.removals.iter_mut().for_each(|it| it.ended = it.ended.or(Some(id)));
-            self.earlier_n.extend((self.n != n).then_some((id, self.n)));
-            self.n = n;
-        }
-        self.n = self.n.max(n);
-        self.update_rings(id);
-        self.removals.len() > known
-    }
-
-    fn update_rings(&mut self, id: EventId) {
         for ring in self.all.rings() {
             if !self.rings.iter().any(|(it, ended)| ended.is_none() && it == ring) {
                 self.rings.push((ring.clone(), None));
             }
         }
         if self.is_settled() {
+            self.sizes.iter_mut().for_each(|(_, until)| *until = id.min(*until));
+            self.removals.iter_mut().for_each(|it| it.ended = it.ended.or(Some(id)));
             for (ring, ended) in self.rings.iter_mut().filter(|(_, ended)| ended.is_none()) {
                 *ended = (*ring != self.all.ring).then_some(id);
             }
         }
+        self.removals.len() > known
+    }
+
+    fn rings_since(&self, since: EventId) -> impl Iterator<Item = &Shared<Ring>> {
+        self.rings.iter().filter(move |it| it.1.is_none_or(|it| it > since)).map(|it| &it.0)
     }
 
     /// The membership that follows from all that any node knows.
@@ -145,9 +143,9 @@ impl Transitions {
         self.all.pending.is_none() && !self.is_orphaned
     }
 
-    /// Whether a node stored or lost its history in this event.
-    pub(crate) fn changed_at(&self, id: EventId) -> bool {
-        self.last_change == id
+    /// Whether a node has stored or lost its history in this event or later.
+    pub(crate) fn changed_since(&self, since: EventId) -> bool {
+        self.last_change >= since
     }
 
     /// Whether no member that is in service knows the current ring.
@@ -177,17 +175,29 @@ impl Transitions {
             && self.removals.iter().all(|it| it.node != node || it.ended.is_some())
     }
 
-    /// The number of removals that had not ended at this event.
-    pub(crate) fn removals_since(&self, since: EventId) -> usize {
-        self.removals.iter().filter(|it| it.ended.is_none_or(|ended| ended > since)).count()
+    /// The nodes whose removals had not ended at this event.
+    pub(crate) fn removals_since(&self, since: EventId) -> Vec<NodeId> {
+        let open = self.removals.iter().filter(|it| it.ended.is_none_or(|ended| ended > since));
+        open.map(|it| it.node).collect()
+    }
+
+    /// The primaries of a key on any ring since this event, and those on all of them.
+    pub(crate) fn owners_since(&self, since: EventId, key: &Key) -> (Set<NodeId>, Set<NodeId>) {
+        let (mut any, mut all) = (Set::new(), Set::from(self.all.owners(key)));
+        for ring in self.rings_since(since) {
+            let list = ring.preference(key, self.all.n());
+            any.extend(list.primaries().iter().copied());
+            all.retain(|it| list.primaries().contains(it));
+        }
+        (any, all)
     }
 
     /// The most replicas that a key has had in a zone since this event, and how many of them a change
     /// of N may have dropped without a transfer.
     pub(crate) fn local_replicas_since(&self, since: EventId, key: &Key, zone: &Zone) -> (u8, u8) {
-        let (n, mut changed_n) = (self.all.ring.replicas(self.all.n()), false);
+        let (n, mut changed_n) = (self.n(), false);
         let (mut fewest, mut most) = (u8::MAX, 0);
-        for (ring, _) in self.rings.iter().filter(|(_, ended)| ended.is_none_or(|it| it > since)) {
+        for ring in self.rings_since(since) {
             let list = ring.preference(key, self.all.n());
             let members = list.primaries().iter().filter_map(|node| ring.member(*node));
             let local = members.filter(|it| it.zone == *zone).count() as u8;
@@ -197,9 +207,12 @@ impl Transitions {
         (most, if changed_n { most - fewest } else { 0 })
     }
 
-    /// The largest N since this event.
+    fn n(&self) -> u8 {
+        self.all.ring.replicas(self.all.n())
+    }
+
+    /// The largest N in effect since this event. One that is only pending serves no reads.
     pub(crate) fn largest_n_since(&self, since: EventId) -> u8 {
-        let earlier = self.earlier_n.iter().filter(|(ended, _)| *ended > since);
-        earlier.fold(self.n, |most, (_, n)| most.max(*n))
+        self.sizes.iter().filter(|it| *it.1 > since).map(|it| *it.0).fold(self.n(), u8::max)
     }
 }

@@ -4,12 +4,12 @@
 use alloc::vec::Vec;
 
 use dynamo_core::collections::Map;
-use dynamo_core::{NodeId, RequestId, Store};
+use dynamo_core::{Key, NodeId, RequestId, Shared, Store};
 use dynamo_sim::EventId;
 use dynamo_sim::disk::DiskFault;
 
 use super::Transitions;
-use crate::oracle::{Cause, Change, Oracle};
+use crate::oracle::{Cause, Change, Oracle, Place};
 
 /// A disk fault, or a fenced node that discards its data.
 #[derive(Clone, Copy, Debug)]
@@ -25,10 +25,13 @@ impl Loss {
     pub(crate) fn of(at: EventId, change: &Change, transitions: &Transitions) -> Option<Self> {
         let Cause::Fault(fault) = change.cause else { return None };
         // A real wipe also takes the node's history.
-        let is_fence = fault == DiskFault::Wiped && !transitions.changed_at(at);
+        let is_fence = fault == DiskFault::Wiped && !transitions.changed_since(at);
         Some(Loss { fault, node: change.place.0, at, is_fence })
     }
 }
+
+/// A change that is no write, with its event and its fault.
+type Removed = (Change, EventId, Option<Loss>);
 
 /// The state of every put that has lost a replica.
 #[derive(Clone, Debug, Default)]
@@ -36,6 +39,7 @@ pub(crate) struct Losses {
     /// Puts that have not recovered, with their last disk fault if they had one.
     open: Map<RequestId, Option<Loss>>,
     recovered: Map<RequestId, Recovery>,
+    changes: Map<Key, Shared<Vec<Removed>>>,
 }
 
 /// The last time that a put recovered.
@@ -62,8 +66,12 @@ impl Losses {
         oracle: &Oracle,
         transitions: &Transitions,
     ) {
-        let puts = &oracle.puts;
-        if let Some(loss) = Loss::of(id, change, transitions) {
+        let (puts, loss) = (&oracle.puts, Loss::of(id, change, transitions));
+        if loss.is_some() || change.cause != Cause::Write && change.place.1 == Store::Main {
+            let changes = self.changes.entry(change.key.clone()).or_default();
+            Shared::make_mut(changes).push((change.clone(), id, loss));
+        }
+        if let Some(loss) = loss {
             let is_lost = |put: &RequestId| {
                 puts.is_covered(*put, &change.offered) && !puts.is_covered(*put, &change.held)
             };
@@ -102,6 +110,21 @@ impl Losses {
                 self.recovered.insert(put, Recovery { at, replicas: owners.len(), fault });
             }
         }
+    }
+
+    /// What took replicas of a key since this event, the newest first: faults, transfers and the
+    /// collection of tombstones.
+    pub(crate) fn removed(&self, key: &Key, since: EventId) -> impl Iterator<Item = &Removed> {
+        let all = self.changes.get(key).map_or(&[][..], |it| it);
+        all.iter().rev().take_while(move |it| it.1 >= since)
+    }
+
+    /// Every place from which a fault has taken a put, the last first.
+    pub(crate) fn taken(&self, put: RequestId, oracle: &Oracle) -> Vec<(Place, Loss)> {
+        let (puts, has) = (&oracle.puts, |held| oracle.puts.is_covered(put, held));
+        let all = puts.key_of(put).into_iter().flat_map(|key| self.removed(key, puts.began(put)));
+        let lost = all.filter(|(it, _, loss)| loss.is_some() && has(&it.offered) && !has(&it.held));
+        lost.filter_map(|(it, _, loss)| Some((it.place, (*loss)?))).collect()
     }
 
     /// Whether a put lacked a replica at any time since this event.

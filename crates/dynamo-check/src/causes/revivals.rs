@@ -3,42 +3,36 @@
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::node::get::{GetOutcome, GetReply};
 use dynamo_core::{Duration, Endpoint, Message, NodeId, RequestId};
-use dynamo_sim::machine::MachineFault;
 use dynamo_sim::trace::{Access, DiskFault};
-use dynamo_sim::{Command, EventId, Record, Time, TraceEvent};
+use dynamo_sim::{EventId, Record, Time, TraceEvent};
 
-use crate::exemptions::Loss;
-use crate::known::Known;
+use super::{Known, NOW, Source, source_of};
+use crate::by_request::insert_all;
+use crate::model::Loss;
 use crate::oracle::{Cause, Change, puts_in};
 
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Revival {
     /// A backup or an old log record has the value.
-    OldCopy(Loss),
-    /// The value was in flight for this long, which is longer than tombstones live.
-    OldWrite(Duration),
+    OldCopy,
+    /// The value was in flight for longer than tombstones live.
+    OldWrite,
     /// Its tombstone was collected while `tombstone-life` was shorter than messages travel.
     ShortLife,
     /// Its tombstone was collected after `gc-grace` while this node still had it, or after a fault.
     Grace(Option<NodeId>),
     /// A wipe destroyed every record of a node that has it.
     Forgotten,
-    /// This fenced node gave it to a client.
-    FormerMember(NodeId),
+    /// A fenced node gave it to a client.
+    FormerMember,
 }
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Revivals {
-    /// Writes in flight: when they were sent, and their puts.
-    writes: Map<EventId, (Time, Set<RequestId>)>,
     /// What may bring each put back.
-    faults: Map<RequestId, Revival>,
+    faults: Map<RequestId, (Revival, Source)>,
     /// Puts that a collected tombstone covers.
     erased: Set<RequestId>,
-    /// When each delete began.
-    pub(crate) deletes: Map<RequestId, Time>,
-    /// Whether a clock was set, so that nodes may misjudge the age of a tombstone.
-    pub(crate) has_skew: bool,
 }
 
 /// How long a tombstone lives at least.
@@ -46,120 +40,119 @@ pub(crate) fn tombstone_life(known: &Known) -> Duration {
     known.cluster.setup().config.gc_grace.unwrap_or(known.conditions.tombstone_life())
 }
 
+/// When a request began, if it is a delete.
+pub(crate) fn deleted_at(request: RequestId, known: &Known) -> Option<Time> {
+    let is_delete =
+        matches!(known.oracle.operation(request)?.access, Access::Put { value: None, .. });
+    Some(known.requests.get(request)?.began.1).filter(|_| is_delete)
+}
+
 /// Whether the cluster collects tombstones without this node.
 pub(crate) fn is_fenced(node: NodeId, known: &Known) -> bool {
     known.transitions.membership().history.is_fenced(node)
 }
 
-/// Whether a wipe has destroyed a record of this node, and no node that the collector of a tombstone
-/// knows has another.
+/// Whether no node that the collector of a tombstone knows has a record of this one.
 fn is_forgotten(node: NodeId, collector: NodeId, known: &Known) -> bool {
     let memberships = &known.cluster.memberships;
     let voters = memberships.of(collector).everybody();
-    memberships.lost_record_of(node)
-        && voters.iter().all(|it| !memberships.of(*it).everybody().contains(&node))
+    voters.iter().all(|it| !memberships.of(*it).everybody().contains(&node))
 }
 
 impl Revivals {
     pub(crate) fn see(&mut self, id: EventId, record: &Record, known: &Known) {
-        self.follow_messages(id, record, known);
+        self.follow_messages(record, known);
         for change in &known.changes {
             match Loss::of(id, change, &known.transitions) {
                 Some(loss) if loss.fault.brings_back() => {
-                    self.blame(Revival::OldCopy(loss), change.held.iter().copied());
+                    self.blame(Revival::OldCopy, source_of(loss, known), change.held.clone());
                 }
                 // A write buffer may hold the tombstone for longer than the grace period.
-                Some(Loss { fault: DiskFault::BufferLost, node, .. })
+                Some(loss @ Loss { fault: DiskFault::BufferLost, node, .. })
                     if known.cluster.setup().config.gc_grace.is_some() =>
                 {
                     let erased = change.held.iter().filter(|it| known.oracle.puts.is_erased(**it));
-                    self.blame(Revival::Grace(Some(node)), erased.copied());
+                    let source = source_of(loss, known);
+                    self.blame(Revival::Grace(Some(node)), source, erased.copied().collect());
                 }
                 _ if change.cause == Cause::Erasure => {
-                    self.collected(record.moment.time, change, known);
+                    self.collected((id, record.moment.time), change, known);
                 }
                 _ => {}
             }
         }
     }
 
-    pub(crate) fn of(&self, put: RequestId) -> Option<Revival> {
+    pub(crate) fn of(&self, put: RequestId) -> Option<(Revival, Source)> {
         self.faults.get(&put).copied()
     }
 
-    fn blame(&mut self, fault: Revival, puts: impl IntoIterator<Item = RequestId>) {
-        for put in puts {
-            self.faults.insert(put, fault);
-        }
+    fn blame(&mut self, why: Revival, source: Option<Source>, puts: Set<RequestId>) {
+        insert_all(&mut self.faults, puts.into_iter().filter_map(|it| Some((it, (why, source?)))));
     }
 
     /// Looks for writes that are in flight for longer than tombstones live, and for values that a
     /// fenced node gives to a client, which knows of no fences.
-    fn follow_messages(&mut self, id: EventId, record: &Record, known: &Known) {
+    fn follow_messages(&mut self, record: &Record, known: &Known) {
         let now = record.moment.time;
         match &record.event {
             TraceEvent::MessageSent { name, message, .. } => {
-                if let Some(write) = message.as_write() {
-                    self.writes.insert(id, (now, puts_in(&write.versions)));
-                }
                 if let Endpoint::Node(node) = name.from
                     && is_fenced(node, known)
                     && !known.cluster.memberships.knows_its_fence(node)
                     && matches!(name.to, Endpoint::Client(_))
                 {
-                    self.blame(Revival::FormerMember(node), carried_by(message));
+                    let source = known.faults.departure(node);
+                    self.blame(Revival::FormerMember, source, carried_by(message));
                 }
             }
-            TraceEvent::MessageCopied { original, .. } => {
-                if let Some(write) = self.writes.get(original).cloned() {
-                    self.writes.insert(id, write);
-                }
-            }
-            TraceEvent::MessageArrived { sent } => match self.writes.remove(sent) {
-                Some((then, puts)) if now.since(then) > tombstone_life(known) => {
-                    self.blame(Revival::OldWrite(now.since(then)), puts);
-                }
-                _ => {}
-            },
-            TraceEvent::OperationStarted(started)
-                if matches!(started.access, Access::Put { value: None, .. }) =>
+            TraceEvent::MessageArrived { .. }
+                if let Some(flight) = &known.io.landed
+                    && let (Some(write), delay) =
+                        (flight.message.as_write(), now.since(flight.sent))
+                    && delay > tombstone_life(known) =>
             {
-                self.deletes.insert(started.request, now);
-            }
-            TraceEvent::CommandApplied {
-                command: Command::Machine(_, MachineFault::Clock(_)),
-                ..
-            } => {
-                self.has_skew = true;
-            }
-            TraceEvent::MessageLost { sent, .. } => {
-                self.writes.remove(sent);
+                self.blame(Revival::OldWrite, Some(Source::Delay(delay)), puts_in(&write.versions));
             }
             _ => {}
         }
     }
 
     /// A node has collected a tombstone. Older faults of its puts end, unless a disk has the value.
-    fn collected(&mut self, now: Time, change: &Change, known: &Known) {
+    fn collected(&mut self, (id, now): (EventId, Time), change: &Change, known: &Known) {
         let (oracle, cluster, key) = (&known.oracle, &known.cluster, &change.key);
-        let deleted = change.offered.iter().filter_map(|put| self.deletes.get(put)).min();
-        let expired = deleted.copied().filter(|deleted| {
+        let deleted = change.offered.iter().filter_map(|put| deleted_at(*put, known)).min();
+        let expired = deleted.filter(|deleted| {
             let grace = cluster.setup().config.gc_grace;
-            grace.is_some_and(|grace| self.has_skew || now.since(*deleted) >= grace)
+            grace.is_some_and(|grace| known.faults.has_skew() || now.since(*deleted) >= grace)
         });
         let was_disturbed = |deleted| !cluster.is_healthy() || cluster.stable_since() >= deleted;
-        for put in oracle.puts.of_key(key).filter(|put| oracle.puts.is_erased(*put)) {
+        // A tombstone also stood for the puts that a plain clock wrongly covered.
+        let is_erased = |put: &RequestId| {
+            let replacing = known.schemes.replaced_by(*put, &oracle.puts);
+            replacing.into_iter().chain([*put]).any(|it| oracle.puts.is_erased(it))
+        };
+        for put in oracle.puts.of_key(key).filter(is_erased) {
             if !self.erased.insert(put) {
                 continue;
             }
             let mut holders = oracle.places(key).filter(|(_, it)| puts_in(it).contains(&put));
             let holder = holders.next().map(|((node, _), _)| *node);
             if expired.is_some_and(|deleted| holder.is_some() || was_disturbed(deleted)) {
-                self.faults.insert(put, Revival::Grace(holder));
+                let mut missed = change.offered.iter().flat_map(|it| known.trails.missed(*it));
+                let missed = missed.find(|it| Some(it.1) == holder).map(|it| it.2);
+                let collector = change.place.0.into();
+                let source =
+                    missed.or_else(|| known.faults.obstacle(collector, holder?.into(), (id, NOW)));
+                self.blame(Revival::Grace(holder), source.or(Some(Source::Named)), [put].into());
             } else if tombstone_life(known) < cluster.setup().shortest_tombstone_life() {
-                self.faults.insert(put, Revival::ShortLife);
-            } else if holder.is_some_and(|it| is_forgotten(it, change.place.0, known)) {
-                self.faults.insert(put, Revival::Forgotten);
+                self.blame(Revival::ShortLife, Some(Source::Named), [put].into());
+            } else if let Some(holder) =
+                holder.filter(|it| is_forgotten(*it, change.place.0, known))
+            {
+                let wipe =
+                    cluster.memberships.lost_record_of(holder).and_then(|it| known.faults.at(it));
+                self.blame(Revival::Forgotten, wipe, [put].into());
             } else if holder.is_none() {
                 self.faults.remove(&put);
             }

@@ -7,7 +7,7 @@
 
 use alloc::vec::Vec;
 
-use dynamo_core::collections::{Map, Set};
+use dynamo_core::collections::{Map, Set, map};
 use dynamo_core::{Key, NodeId, RequestId, Shared};
 
 use crate::oracle::{Oracle, Puts, Scheme, Written};
@@ -66,9 +66,9 @@ impl Schemes {
             Scheme::Clock { clock, context, counter } => (clock, context, *counter),
         };
         let (put, coordinator) = (written.put, written.dot.actor.node());
-        let clock: Clock = clock.iter().map(|(actor, counter)| (actor.node(), counter)).collect();
+        let clock: Clock = map(clock.iter().map(|(actor, counter)| (actor.node(), counter)));
         let mut whole: Clock =
-            context.actors().iter().map(|it| (it.node(), context.highest(it))).collect();
+            map(context.actors().iter().map(|it| (it.node(), context.highest(it))));
         let own = whole.entry(coordinator).or_default();
         *own = counter.max(*own).saturating_add(1);
         let is_right = clock.len() == whole.len().min(most_pairs.max(1))

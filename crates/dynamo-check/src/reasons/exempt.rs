@@ -8,11 +8,10 @@ use dynamo_core::{RequestId, Versioning};
 use dynamo_sim::{Command, Finding};
 use dynamo_words::{cause, local_quorum, missed, operation, reason};
 
-use super::{Evidence, Gap, Loss, Reason, Revival, Source};
-use crate::exemptions::Repeat;
-use crate::known::Known;
+use super::{because, disk_fault, name};
+use crate::causes::{Evidence, Gap, Known, Reason, Repeat, Revival, Source};
+use crate::model::Loss;
 use crate::oracle::Overruled;
-use crate::reasons::{self, name};
 
 impl Evidence {
     /// The detail of the breach, if it has one, says what happened.
@@ -21,12 +20,12 @@ impl Evidence {
         let source = match self.source {
             Source::Named => return sentence,
             Source::Delay(delay) => format!(" (after a delay of {delay})"),
-            Source::Injection(index) => {
-                let injection = known.injections.get(index);
-                let command = known.cluster.setup().print_command(&injection.command);
-                match (injection.applied, &injection.command) {
+            Source::Fault(index) => {
+                let fault = &known.faults.all[index];
+                let command = known.cluster.setup().print_command(&fault.command);
+                match (fault.time, &fault.command) {
                     (None, Command::Set(setting)) => format!(" (see `{setting}`)"),
-                    (Some((_, time)), _) => format!(" (see `{command}` at {time})"),
+                    (Some(time), _) => format!(" (see `{command}` at {time})"),
                     _ => return sentence,
                 }
             }
@@ -39,7 +38,7 @@ impl Evidence {
         let setup = known.cluster.setup();
         let node = || breach.node.map(|it| setup.name(it)).unwrap_or_default();
         let key = breach.key.as_ref().map_or("", |it| it.as_str());
-        let cause: String = match self.reason {
+        let cause: String = match self.reason() {
             Reason::Unrecovered(loss) if breach.missed_by.is_some() => match loss.is_fence {
                 true => missed::fence(setup.name(loss.node)),
                 false => missed::DISK_FAULT.into(),
@@ -64,17 +63,19 @@ impl Evidence {
                 name(earlier, known)
             ),
             Reason::Reused(_) => cause::SAME_TIMESTAMP.into(),
-            Reason::Repeated(put) if breach.check == "concurrency" => return twice(put, known),
-            Reason::Repeated(put) => twice(put, known),
+            Reason::Repeated(put, why) if breach.check == "concurrency" => {
+                return twice(put, why, known);
+            }
+            Reason::Repeated(put, why) => twice(put, why, known),
             Reason::ForgottenRejection => cause::RESTARTED.into(),
             Reason::Revived(revival) => match revival {
-                Revival::OldCopy(_) => reason::BACKUP.into(),
-                Revival::OldWrite(_) => reason::OLD_WRITE.into(),
+                Revival::OldCopy => reason::BACKUP.into(),
+                Revival::OldWrite => reason::OLD_WRITE.into(),
                 Revival::ShortLife => reason::SHORT_LIFE.into(),
                 Revival::Grace(Some(node)) => reason::grace_expired(setup.name(node)),
                 Revival::Grace(None) => reason::GRACE_AFTER_FAULT.into(),
                 Revival::Forgotten => cause::MEMBER_FORGOTTEN.into(),
-                Revival::FormerMember(_) => reason::FORMER_MEMBER.into(),
+                Revival::FormerMember => reason::FORMER_MEMBER.into(),
             },
             Reason::Consequence(text) => text.into(),
             Reason::Missed { put, get, gap } => {
@@ -108,7 +109,7 @@ impl Evidence {
             // The texts for missed writes end where their cause belongs.
             Some(what) if what.ends_with(' ') => format!("{what}because {cause}"),
             Some(what) => format!("{what}, because {cause}"),
-            None => reasons::because(breach, cause, known),
+            None => because(breach, cause, known),
         }
     }
 }
@@ -119,26 +120,24 @@ const COLLECTED: &str = "its tombstone was collected before a concurrent write a
 fn lost(loss: Loss, known: &Known) -> String {
     match loss.is_fence {
         true => cause::fence(known.cluster.setup().name(loss.node)),
-        false => reasons::disk_fault(loss.fault, Some(loss.node), known),
+        false => disk_fault(loss.fault, Some(loss.node), known),
     }
 }
 
 fn overruled(why: Overruled, known: &Known) -> String {
     let node = |node| known.cluster.setup().name(node);
     match why {
-        Overruled::Skew { by, ahead, behind } => {
+        Overruled::Skew { by, ahead, behind, .. } => {
             cause::skew(name(by, known), node(ahead), node(behind))
         }
-        Overruled::Partition(by) => cause::partition(name(by, known)),
+        Overruled::Partition(by, ..) => cause::partition(name(by, known)),
         Overruled::Duplicate(by) => cause::duplicate(name(by, known)),
     }
 }
 
-fn twice(put: RequestId, known: &Known) -> String {
+fn twice(put: RequestId, why: Repeat, known: &Known) -> String {
     let setup = known.cluster.setup();
-    let (Some((first, second)), Some(why)) =
-        (known.oracle.puts.coordinators(put), known.duplicates.cause(put))
-    else {
+    let Some((first, second)) = known.oracle.puts.coordinators(put) else {
         return reason::COORDINATED_TWICE.into();
     };
     let why = match why {
@@ -159,7 +158,7 @@ fn no_overlap(
     known: &Known,
 ) -> String {
     let [r, w] = [get, put].map(|it| known.oracle.operation(it).map_or(0, |it| it.needed));
-    let zones = known.quorums.zone(get).zip(known.quorums.zone(put));
+    let zones = known.requests.zone(get).zip(known.requests.zone(put));
     let text = match (gap, is_detailed, zones) {
         (Gap::FormerMember, ..) => missed::FORMER_MEMBER,
         (Gap::DiskFault, ..) => missed::DISK_FAULT,
