@@ -30,3 +30,19 @@ test("CHROME takes precedence over PATH", () => {
   assert.equal(executable({ PATH: dirname(onPath) }, "linux"), onPath);
   assert.equal(executable({ PATH: dirname(onPath), CHROME: own }, "linux"), own);
 });
+
+test("Edge is found on Linux and Windows", () => {
+  const linux = install("edge/microsoft-edge");
+  assert.equal(executable({ PATH: dirname(linux) }, "linux"), linux);
+  const windows = install("edge/Microsoft/Edge/Application/msedge.exe");
+  assert.equal(executable({ "PROGRAMFILES(X86)": join(root, "edge") }, "win32"), windows);
+});
+
+test("the newest of Playwright's Chromiums is found", () => {
+  install("user/.cache/ms-playwright/chromium-999/chrome-linux/chrome");
+  const linux = install("user/.cache/ms-playwright/chromium_headless_shell-1200/chrome-headless-shell-linux64/chrome-headless-shell");
+  assert.equal(executable({ HOME: join(root, "user") }, "linux"), linux);
+  assert.equal(executable({ PLAYWRIGHT_BROWSERS_PATH: join(root, "user/.cache/ms-playwright") }, "linux"), linux);
+  const windows = install("local/ms-playwright/chromium-1200/chrome-win64/chrome.exe");
+  assert.equal(executable({ LOCALAPPDATA: join(root, "local") }, "win32"), windows);
+});

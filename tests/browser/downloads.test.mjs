@@ -24,7 +24,7 @@ async function course({ browser, origin }, html, body) {
     const built = await fetch(origin + BASE + request.url.slice(1).replace(`.${suffix}`, ""));
     const [type, bytes] = [built.headers.get("content-type"), Buffer.from(await built.arrayBuffer())];
     response.writeHead(built.status, { "content-type": type, "content-encoding": "gzip", "cache-control": "max-age=600" });
-    response.end(gzipSync(type === "text/html" ? String(bytes).replace(HASH, `$&.${suffix}`) : bytes, { level: 1 }));
+    response.end(gzipSync(type?.startsWith("text/html") ? String(bytes).replace(HASH, `$&.${suffix}`) : bytes, { level: 1 }));
   });
   await new Promise((ready) => server.listen(0, "127.0.0.1", ready));
   site.url = `http://127.0.0.1:${server.address().port}/`;

@@ -1,6 +1,8 @@
 // The page as a picture in somebody else's page.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
+import { eventually } from "./expect.mjs";
+import { frames } from "./frame-clock.mjs";
 import { journey } from "./journey.mjs";
 import { button, clean, fits, menu, moment, notice, rested } from "./page.mjs";
 import { begun, openTab, serveText } from "./support.mjs";
@@ -158,12 +160,11 @@ async function frame(page, index) {
 // Chromium learns late where a frame of another site has moved to: what is pressed at once may
 // go where the frame was. Who looks first sees it arrive.
 async function press(page, target) {
-  for (let look = 0; look < 100; look++) {
-    await target.hover();
-    if (await target.evaluate((it) => it.matches(":hover"))) break;
+  await eventually(async () => {
     await page.mouse.move(0, 0);
-    await page.waitForTimeout(50);
-  }
+    await target.hover();
+    assert.ok(await target.evaluate((it) => it.matches(":hover")));
+  });
   await target.click();
 }
 
@@ -188,15 +189,18 @@ journey("a frame takes no key before somebody is in it, and Escape gives the key
   await chapter(visit, async (page) => {
     const inside = await frame(page, 0);
     const before = await moment(inside);
-    for (const key of ["Space", "ArrowRight", "Shift+ArrowRight"]) await page.keyboard.press(key);
+    for (const key of ["Space", "ArrowRight", "Shift+ArrowRight", "PageDown", "PageUp", "p"]) await page.keyboard.press(key);
     assert.deepEqual(await moment(inside), before);
     await press(page, inside.locator("h1"));
     await page.keyboard.press("ArrowRight");
     await inside.waitForFunction((before) => dynamo.moment().micros > before, before.micros, POLL);
+    await page.keyboard.press("PageDown");
+    await inside.locator(".caption").getByText(/^Put succeeded/).waitFor();
+    await rested(inside);
     await page.keyboard.press("Escape");
     await page.waitForFunction(() => document.hasFocus() && document.activeElement?.tagName !== "IFRAME", null, POLL);
     const after = await moment(inside);
-    await page.keyboard.press("ArrowRight");
+    for (const key of ["ArrowRight", "PageDown"]) await page.keyboard.press(key);
     assert.deepEqual(await moment(inside), after);
   });
 });
@@ -210,10 +214,12 @@ journey("a frame that is scrolled out of sight rests, and goes on when it is see
       document.body.style.paddingBottom = "300vh";
       scrollTo(0, document.body.scrollHeight);
     });
-    await page.waitForTimeout(500);
-    const rests = await moment(inside);
-    await page.waitForTimeout(500);
-    assert.deepEqual(await moment(inside), rests);
+    let rests;
+    await eventually(async () => {
+      rests = await moment(inside);
+      await frames(page, 30);
+      assert.deepEqual(await moment(inside), rests);
+    });
     await page.evaluate(() => scrollTo(0, 0));
     await inside.waitForFunction((micros) => dynamo.moment().micros > micros, rests.micros, POLL);
   });

@@ -1,5 +1,6 @@
 // The first minute of somebody who has heard of Dynamo and does only what the page suggests.
 import assert from "node:assert/strict";
+import { animated } from "./frame-clock.mjs";
 import { journey } from "./journey.mjs";
 import { answer, fits } from "./page.mjs";
 
@@ -38,7 +39,7 @@ for (const [screen, options] of Object.entries(SCREENS)) {
     assert.ok(words.length <= MOST_WORDS, `${words.length} words`);
   });
 
-  journey(`within a minute on ${screen} a write survives a dead node, and its hint comes home`, first, async ({ page }) => {
+  journey(`within a minute on ${screen} a write survives a dead node, and its hint comes home`, { ...first, frame: 50 }, async ({ page }) => {
     await watchTheRing(page);
     let decisions = 0;
     const press = async (control) => {
@@ -47,26 +48,28 @@ for (const [screen, options] of Object.entries(SCREENS)) {
     };
     const put = page.getByRole("button", { name: "Put", exact: true });
 
-    await press(page.getByRole("button", { name: "Skip to free play" }));
-    await page.getByText("Next: put as c1").waitFor();
-    decisions += 1;
-    await page.getByLabel("Value", { exact: true }).fill("bread");
-    await press(put);
-    await answer(page).getByText(/^Put succeeded/).waitFor();
+    const watched = await animated(page, async () => {
+      await press(page.getByRole("button", { name: "Skip to free play" }));
+      await page.getByText("Next: put as c1").waitFor();
+      decisions += 1;
+      await page.getByLabel("Value", { exact: true }).fill("bread");
+      await press(put);
+      await answer(page).getByText(/^Put succeeded/).waitFor();
 
-    const node = "n3";
-    await press(page.getByText(`Next: crash n2 and ${node}`));
+      const node = "n3";
+      await press(page.getByText(`Next: crash n2 and ${node}`));
 
-    await page.getByText("see the sloppy quorum").waitFor();
-    await press(put);
-    await answer(page).getByText(/^Put succeeded/).waitFor();
-    await page.locator(".stage text", { hasText: `hint for ${node}` }).first().waitFor();
+      await page.getByText("see the sloppy quorum").waitFor();
+      await press(put);
+      await answer(page).getByText(/^Put succeeded/).waitFor();
+      await page.locator(".stage text", { hasText: `hint for ${node}` }).first().waitFor();
 
-    await press(page.getByText("Next: put with a strict quorum"));
-    await press(page.getByText(`Next: restart n2 and ${node}`));
-    await page.locator(".caption").getByText(/^Handoff complete/).waitFor();
+      await press(page.getByText("Next: put with a strict quorum"));
+      await press(page.getByText(`Next: restart n2 and ${node}`));
+      await page.locator(".caption").getByText(/^Handoff complete/).waitFor();
+    });
 
-    const seconds = decisions * A_DECISION + await page.evaluate(() => performance.now()) / 1000;
+    const seconds = decisions * A_DECISION + watched / 1000;
     assert.ok(seconds < A_MINUTE, `${seconds.toFixed()} s with ${decisions} decisions`);
     assert.deepEqual(await page.evaluate(() => window.unseen), {});
     await fits(page);

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { frames } from "./frame-clock.mjs";
 import { journey } from "./journey.mjs";
 import { answer, ask, menu, notice, step, text } from "./page.mjs";
 import { BASE, begun, DIST, openTab, serveText } from "./support.mjs";
@@ -23,9 +24,11 @@ async function around({ browser, origin }, html, look, { files, ...options } = {
     await frame.waitForFunction(() => globalThis.dynamo, null, POLL);
     return frame;
   };
+  const requests = [];
+  tab.page.on("request", (request) => requests.push(request));
   try {
     await tab.page.goto(host.origin);
-    await look({ ...tab, host, inside });
+    await look({ ...tab, host, inside, requests });
     assert.deepEqual(tab.problems, []);
   } finally {
     await tab.context.close();
@@ -79,7 +82,7 @@ hosted("a drag or a swipe over the ring cuts nothing, and a swipe scrolls the pa
       await touch("touchStart", [{ x: x + 400, y: middle }]);
       for (let step = 1; step <= 12; step += 1) {
         await touch("touchMove", [{ x: x + 400 + right * step, y: middle + down * step }]);
-        await page.waitForTimeout(16);
+        await frames(page, 1);
       }
       await touch("touchEnd", []);
     };
@@ -147,15 +150,11 @@ hosted("a press on the picture of a frame plays it once the program is there", a
 });
 
 hosted("of ten frames only those that somebody looks at load the program", async (visit) => {
-  const ten = Array(10).fill(line(visit.url, RUN)).join('<p style="height: 60vh">');
-  await around(visit, ten, async ({ page, inside }) => {
-    await inside();
-    let programs = 0;
-    page.on("request", (request) => { programs += request.url().endsWith(".wasm"); });
-    await page.waitForTimeout(500);
-    assert.equal(programs, 0);
-    await inside(9);
-    assert.ok(programs >= 1 && programs <= 2, `${programs} run, though eight were only scrolled past`);
+  const ten = Array(10).fill(line(visit.url, RUN)).join('<div style="height: 60vh"></div>');
+  await around(visit, ten, async ({ inside, requests }) => {
+    const seen = [await inside(0), await inside(9)];
+    const loaders = requests.filter((it) => it.url().endsWith(".wasm")).map((it) => seen.indexOf(it.frame()));
+    assert.deepEqual(loaders, [0, 1], "-1 is a frame that was only scrolled past");
   });
 });
 

@@ -1,5 +1,6 @@
 // The controls of free play. No test here presses Play: every action runs to its result.
 import assert from "node:assert/strict";
+import { FAST } from "./frame-clock.mjs";
 import { journey } from "./journey.mjs";
 import { answer, ask, button, notice, rested, text } from "./page.mjs";
 import { FREE, perform, rendered, rows, view } from "./views.mjs";
@@ -8,7 +9,7 @@ const statuses = async (page) => (await rendered(page)).locator(".replicas .stat
 const quorum = (page, letter) => page.getByRole("combobox", { name: new RegExp(`^${letter}:`) });
 const CURRENT = ["current", "current", "current"];
 
-journey("the main job: put, crash a replica, put, hand off the hint, create siblings, merge them", FREE, async ({ page }) => {
+journey("the main job: put, crash a replica, put, hand off the hint, create siblings, merge them", { ...FREE, frame: FAST }, async ({ page }) => {
   await perform(page, "Put");
   await view(page, "Replicas");
   assert.deepEqual(await statuses(page), CURRENT);
@@ -51,7 +52,7 @@ journey("a change of N that waits for a crashed node says so, and W cannot outru
   assert.equal(await quorum(page, "W").inputValue(), "2");
 });
 
-journey("a strict quorum fails in a partition and succeeds after healing; reset can be undone and redone", FREE, async ({ page }) => {
+journey("a strict quorum fails in a partition and succeeds after healing; reset can be undone and redone", { ...FREE, frame: FAST }, async ({ page }) => {
   const sloppy = page.getByRole("switch", { name: "Sloppy quorum" });
   await sloppy.click();
   await quorum(page, "W").selectOption("3");

@@ -6,7 +6,7 @@ import { begun } from "./support.mjs";
 
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 
-journey("arrows step from event to event, with Shift from one interesting event to the next", async ({ page }) => {
+journey("arrows step from event to event, with Shift from step to step", async ({ page }) => {
   await page.keyboard.press("ArrowRight");
   const first = await moment(page);
   assert.ok(first.micros >= 100_000);
@@ -85,16 +85,14 @@ journey("what happened is spoken, politely", async ({ page }) => {
 });
 
 journey("whoever asked for less motion sees still frames", { reducedMotion: "reduce" }, async ({ page }) => {
+  await page.clock.install({ time: 0 });
+  await page.clock.pauseAt(3_600_000);
   await page.keyboard.press("Space");
-  const took = await page.evaluate(() => new Promise((done) => {
-    const [begun, seen] = [performance.now(), new Set()];
-    const look = () => {
-      seen.add(JSON.stringify(dynamo.moment()));
-      if (seen.size > 3) done(performance.now() - begun);
-      else requestAnimationFrame(look);
-    };
-    look();
-  }));
+  let took = 0;
+  for (const seen = new Set(); seen.add(JSON.stringify(await moment(page))).size <= 3; took += 200) {
+    assert.ok(took < 60_000, "playback does not advance");
+    await page.clock.runFor(200);
+  }
   assert.ok(took > 1_000, `3 changes in ${took} ms are a motion`);
 });
 

@@ -158,12 +158,14 @@ journey("with the keyboard alone: time, branches and two runs", async ({ page })
 
 journey("with the keyboard alone: why, and a counterexample", async ({ page }) => {
   await stepUntil(page, "dynamo.trace().some(({ event }) => event.OperationEnded)");
-  const end = await micros(page);
   await push(page, "button", /^Why\?/, answer(page));
+  const end = await micros(page);
   const why = page.getByRole("region", { name: "Why?" });
   await why.waitFor();
   assert.ok(await why.evaluate((it) => it.contains(document.activeElement)), "the keyboard is at the answer");
-  await reach(page, why.getByRole("listitem").first().getByRole("button"));
+  await reach(page, why.locator("summary"));
+  await page.keyboard.press("Enter");
+  await reach(page, why.locator(".chain-row").first());
   await page.keyboard.press("Enter");
   assert.ok(await micros(page) < end, "a sentence leads to its moment");
   await page.keyboard.press("Escape");

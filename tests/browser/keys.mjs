@@ -1,7 +1,7 @@
 // Hands that have a keyboard alone: Tab leads to a control, the keys of the browser and of the page do
 // the rest. Nothing here clicks, and nothing is focused by the script.
 import assert from "node:assert/strict";
-import { settled, tool } from "./page.mjs";
+import { rested, settled, tool } from "./page.mjs";
 
 const isThere = (control) => control.evaluate((it) => it === document.activeElement);
 
@@ -92,6 +92,8 @@ export async function stepUntil(page, seen, key = "ArrowRight") {
   for (let presses = 0; presses < 200; presses += 1) {
     if (await page.evaluate(seen)) return;
     await page.keyboard.press(key);
+    // With Shift, a whole step plays.
+    if (key.startsWith("Shift")) await rested(page);
   }
   assert.fail(`not reached by ${key}: ${seen}`);
 }

@@ -7,14 +7,17 @@ import { FREE, openAt, perform, rendered, view } from "./views.mjs";
 /** @param {import("playwright-core").Page} page */
 const caption = async (page) => (await rendered(page)).locator(".caption").innerText();
 
-journey("Step forward visits each hop and the ring stays in place", FREE, async ({ page }) => {
+journey("the arrow key visits each hop and the ring stays in place", FREE, async ({ page }) => {
   await openAt(page, "setup nodes=5 positions=even latency=constant-4ms\nat 10ms c1 put basket milk via n1", 0);
   const ring = await page.locator(".stage-frame").boundingBox();
-  for (const words of [/c1 writes/, /sends A to n2 and n3/, /sends A/, /sends A/, /Put succeeded/]) {
-    await button(page, "Step forward").click();
-    assert.match(await caption(page), words);
+  const told = [];
+  while (!/^Put succeeded/.test(told.at(-1))) {
+    await page.keyboard.press("ArrowRight");
+    assert.ok(told.push(await caption(page)) < 30, told.join("\n"));
     assert.deepEqual(await page.locator(".stage-frame").boundingBox(), ring);
   }
+  assert.deepEqual([...new Set(told)], ["c1 writes basket.", "n1 sends A to n2 and n3.", "Put succeeded: write quorum reached."]);
+  assert.ok(told.filter((it) => it.includes("sends")).length >= 3, "the messages arrive one by one");
 });
 
 /** Wipes n3 with the buttons of its inspector. @param {import("playwright-core").Page} page */
@@ -39,8 +42,9 @@ journey("a wiped node stays empty until anti-entropy is turned on, and Merkle sh
   const panel = await view(page, "Merkle");
   await panel.getByText(/^The root hashes differ/).waitFor();
   await button(panel, "Turn on anti-entropy").click();
-  for (const words of [/Merkle trees of .* differ/, /lead to basket/, /synchronized basket/]) {
-    await button(page, "Step forward").click();
+  for (const words of [/lead to basket/, /synchronized basket/]) {
+    await button(page, "Next step").click();
+    await rested(await rendered(page));
     assert.match(await caption(page), words);
   }
   const pair = await panel.getByRole("combobox").evaluateAll((all) => all.map((it) => it.value));

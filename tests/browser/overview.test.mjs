@@ -1,5 +1,6 @@
 // All keys, Gossip and the chapters of the guided path.
 import assert from "node:assert/strict";
+import { FAST } from "./frame-clock.mjs";
 import { journey } from "./journey.mjs";
 import { answer, ask, button, clean, fits, notice, onRing, rested, seek, text } from "./page.mjs";
 import { opened } from "./support.mjs";
@@ -14,7 +15,7 @@ const isIn = (page, name) => page.getByRole("radio", { name, checked: true }).wa
 // Skips the animation of what has just been started.
 const later = async (page, seconds) => seek(page, (await page.evaluate(() => dynamo.moment().micros)) + seconds * 1e6);
 
-journey("the main job works on several keys: put, crash, handoff, partition, merge and join", { hash: "#free&mode=keys" }, async ({ page }) => {
+journey("the main job works on several keys: put, crash, handoff, partition, merge and join", { hash: "#free&mode=keys", frame: FAST }, async ({ page }) => {
   const put = async (request) => {
     await ask(page, "Put", request);
     await later(page, 1);
@@ -83,7 +84,7 @@ journey("the ring follows the Key field while one types, in both modes", FREE, a
   assert.doesNotMatch(await text(page), / put /);
 });
 
-journey("Gossip shows who told whom, and what nodes believe about the selected one", async ({ page }) => {
+journey("Gossip shows who told whom, and what nodes believe about the selected one", { frame: FAST }, async ({ page }) => {
   await openAt(page, "setup nodes=3\nat 0s cut n1 n2 from n3\nat 0s c1 put cart a via n1\nat 1s replicas 2 via n1", 10_000_000);
   await mode(page, "Gossip");
   await stage(page).getByText("2 of 3 know").waitFor();
@@ -142,4 +143,22 @@ journey("on a phone, Next leads through the last two chapters to the end", { ...
   await next.tap();
   await page.locator(".gallery-card").first().waitFor();
   assert.equal(await answer(page).isVisible(), false);
+});
+
+journey("under traffic, the caption counts the same conflicts as the stage in every frame", { ...FREE, frame: 50 }, async ({ page }) => {
+  await openAt(page, "setup nodes=5\nat 0s workload clients=3 rate=100 reads=0.5 keys=20 skew=0 length=unlimited", 5e6);
+  await page.locator(".timebar .is-play").click();
+  await page.waitForFunction(() => dynamo.moment().micros > 6e6);
+  const counts = await page.evaluate(async () => {
+    const count = (selector, words) => Number(document.querySelector(selector).textContent.match(words)?.[1] ?? 0);
+    const onStage = () => parseInt([...document.querySelectorAll(".stage-field text")].map((it) => it.textContent).find((it) => /conflict/.test(it)) ?? 0);
+    const seen = [];
+    while (dynamo.moment().micros < 10e6) {
+      await new Promise(requestAnimationFrame);
+      seen.push([onStage(), count(".caption", /(\d+) keys? with siblings/)]);
+    }
+    return seen;
+  });
+  assert.ok(new Set(counts.map(([stage]) => stage)).size > 1, "the count changes");
+  assert.deepEqual(counts.filter(([stage, caption]) => stage !== caption), []);
 });

@@ -70,7 +70,7 @@ journey("a merge that was being typed is there again after a reload", { hash: "#
 
 journey("a reader is at the same step of a lesson after a reload", { hash: "" }, async ({ page }) => {
   await page.getByRole("button", { name: "See what happens" }).click();
-  await page.getByRole("button", { name: "Next" }).click();
+  await page.getByRole("button", { name: "Next", exact: true }).click();
   await page.getByText(/ · 2 of \d$/).waitFor();
   await reload(page);
   await page.getByText(/ · 2 of \d$/).waitFor();

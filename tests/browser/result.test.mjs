@@ -41,10 +41,10 @@ journey("a stale read names the write that it missed, and Why starts with the pa
 
   await answer(page).getByRole("button", { name: "Why?" }).click();
   await card(page).getByText("Why did c1's get miss C?").waitFor();
-  const causes = await card(page).locator(".root-cause p").allTextContents();
+  const causes = await card(page).locator(".reason").allTextContents();
   assert.match(causes[0], /partition separates/);
-  assert.match(causes[1], /C was acknowledged by n3 and n4 \(fallback for n\d\), but the get used the responses of n1 and n\d/);
-  assert.match(causes[2], /quorum is sloppy/);
+  assert.match(causes[1], /n4 stood in for n1, so C reached W = 2/);
+  assert.match(causes[2], /do not overlap The get used n1 and n\d\. The quorum is sloppy/);
   await clean(page);
 });
 
@@ -73,7 +73,7 @@ journey("a write is flagged from the time it is lost", async ({ page }) => {
   await seek(page, 3_100_000);
   assert.equal(await said(page), `${before} Write lost A milk was acknowledged, but since 3 s no node has it. Why?`);
   await answer(page).getByRole("button", { name: "Why? loss of c1.1" }).click();
-  await card(page).locator(".root-cause").getByText("Disk faults destroyed every copy").waitFor();
+  await card(page).locator(".reasons").getByText("Disk faults destroyed every copy").waitFor();
 });
 
 journey("with last write wins, a put that loses to a clock that is ahead says so", async ({ page }) => {
@@ -95,11 +95,12 @@ journey("the time bar shows the partition and the write that was missed", async 
   await open(page, PARTITIONED, 5);
   const bar = page.getByRole("region", { name: "Time" });
   const band = bar.getByRole("img", { name: "partition from 500 ms to 4 s" });
-  const flag = bar.getByRole("img", { name: /c1, basket \(stale: missed C\)/ });
-  const [around, at] = [await band.locator("rect").boundingBox(), await flag.locator("path").boundingBox()];
-  assert.ok(around.x < at.x && at.x < around.x + around.width);
-  assert.equal(await band.locator("text").textContent(), "partition");
-  const chips = await Promise.all(["A", "B", "C"].map((name) => bar.getByRole("img", { name: `Version ${name} at` }).boundingBox()));
-  assert.deepEqual(chips.map(({ x }) => around.x < x && x < at.x), [false, true, true]);
+  const around = await band.locator("rect").boundingBox();
+  const isWithin = async (step) => {
+    const { x, width } = await step.boundingBox();
+    return around.x < x + width / 2 && x + width / 2 < around.x + around.width;
+  };
+  const steps = [...await bar.locator(".time-chip").all(), bar.getByText("⚠ stale get")];
+  assert.deepEqual(await Promise.all(steps.map(isWithin)), [false, true, true, true]);
   assert.ok((await bar.boundingBox()).height <= 54);
 });

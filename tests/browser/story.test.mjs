@@ -1,6 +1,7 @@
 // The story of free play, and the comparison of sloppy and strict quorums.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
+import { FAST } from "./frame-clock.mjs";
 import { journey } from "./journey.mjs";
 import { clean, facts, fits, rested, text } from "./page.mjs";
 import { openTab, serveText } from "./support.mjs";
@@ -24,10 +25,11 @@ const STEPS = [
   ["get as c1", /^Stale read/],
   ["heal the network"],
   ["get as c1", /siblings/],
-  ["merge C and D", /E replaces C and D on every replica/],
+  ["merge C and D"],
+  ["accept this merge", /E replaces C and D on every replica/],
 ];
 
-journey("on a phone, the suggested button alone leads from a put to the merge", { ...FREE, ...PHONE }, async ({ page }) => {
+journey("on a phone, the suggested button alone leads from a put to the merge", { ...FREE, ...PHONE, frame: FAST }, async ({ page }) => {
   const next = page.locator(".next");
   for (const [label, caption] of STEPS) {
     await next.getByText(`Next: ${label}`).waitFor();

@@ -1,18 +1,23 @@
 // Time: a story waits for its reader, and whoever has seen it goes on from there, or goes back.
 import assert from "node:assert/strict";
+import { expect } from "./expect.mjs";
+import { animated, FAST } from "./frame-clock.mjs";
 import { journey } from "./journey.mjs";
 import { card, onRing, rested, seek, text, tool, trace } from "./page.mjs";
 
-journey("a story plays to its end at a pace that can be read, and goes on when asked", async ({ page }) => {
+// How long the playback took on the page's clock, in milliseconds.
+const playToEnd = (page) => animated(page, async () => {
+  await page.getByRole("button", { name: "Play", exact: true }).click();
+  await expect.poll(() => page.evaluate(() => dynamo.moment().micros), { timeout: 120_000 }).toBe(8_000_000);
+  await rested(page);
+});
+
+journey("a story plays to its end at a pace that can be read, and goes on when asked", { frame: 50 }, async ({ page }) => {
   await page.getByRole("heading", { name: "The write that survives" }).waitFor();
   await page.getByRole("tab", { name: "Replicas" }).click();
   assert.match(await page.getByRole("row", { name: /^n3/ }).textContent(), /down/);
-  const begun = Date.now();
-  await page.getByRole("button", { name: "Play", exact: true }).click();
-  await page.getByRole("button", { name: "Play", exact: true }).waitFor({ timeout: 60_000 });
-  const took = Date.now() - begun;
+  const took = await playToEnd(page);
   assert.ok(took > 5_000, `nobody reads it in ${took} ms`);
-  assert.equal((await page.evaluate(() => dynamo.moment())).micros, 8_000_000);
   const facts = (await trace(page)).flatMap(({ event }) => Object.keys(event.Noted?.fact ?? {}));
   assert.ok(facts.includes("HintKept") && facts.includes("HintDelivered"), "the hint is home");
 
@@ -25,11 +30,10 @@ journey("a story plays to its end at a pace that can be read, and goes on when a
   assert.doesNotMatch(await text(page), /until/, "the text covers the act");
 });
 
-journey("whoever wants another pace chooses one", async ({ page }) => {
+journey("whoever wants another pace chooses one", { frame: FAST }, async ({ page }) => {
   await page.getByRole("combobox", { name: "Speed" }).selectOption("10:1");
-  await page.getByRole("button", { name: "Play", exact: true }).click();
-  await page.waitForFunction(() => dynamo.moment().micros === 8_000_000, null, { timeout: 5_000 });
-  await rested(page);
+  const took = await playToEnd(page);
+  assert.ok(took < 2_000, `8 s at 10:1 took ${took} ms`);
   await tool(page, "Step and run until");
   await page.getByText("8000.000 ms after the start").waitFor();
 });
@@ -42,7 +46,7 @@ journey("an act in the past keeps the later acts", async ({ page }) => {
 });
 
 journey("captions go on when the computer's clock is set back", async ({ page }) => {
-  await page.getByRole("button", { name: "Step forward" }).click();
+  await page.keyboard.press("ArrowRight");
   await page.evaluate(() => {
     const now = Date.now;
     Date.now = () => now() - 3_600_000;

@@ -9,7 +9,7 @@ const sentences = async (page) => {
   return card(page).locator(".log-what").allTextContents();
 };
 
-journey("a stale read is explained back to the cut, in words, on the ring, in the diagram and in the log",
+journey("a stale read is explained back to the cut, in words, in the diagram and in the log",
   { hash: "#open=the-read-that-missed" }, async ({ page }) => {
     await seek(page, 1_030_000);
     await chooseClient(page, "c2");
@@ -24,19 +24,17 @@ journey("a stale read is explained back to the cut, in words, on the ring, in th
     assert.ok(replies.some(({ request }) => request.client === 2));
 
     // Every sentence leads to its moment.
+    await card(page).getByText(`All ${told.length} events`).click();
     const times = await card(page).locator(".log-time").allTextContents();
     for (const place of [0, 5, told.length - 1]) {
-      const row = card(page).getByRole("listitem").nth(place).getByRole("button");
+      const row = card(page).locator(".chain-row").nth(place);
       await row.click();
       await row.and(page.locator("[aria-current]")).waitFor();
       const millis = Math.round((await moment(page)).micros / 1000);
       assert.equal(times[place], millis < 1000 ? `${millis} ms` : `${millis / 1000} s`);
     }
 
-    // Its number stands in the other faces.
-    const ring = page.getByRole("group", { name: /^The ring/ });
-    assert.ok((await ring.locator(".because-badge").count()) >= 4);
-    assert.ok((await ring.locator(".way.because").count()) >= 4);
+    // The diagram and the log number the events.
     await tool(page, "Message diagram");
     const picture = page.getByRole("group", { name: /^Message diagram/ });
     await picture.locator(".because-badge").nth(2).waitFor();
@@ -98,13 +96,14 @@ journey("an explanation shows the moment that it speaks of, and closing it leads
   for (const close of [() => page.keyboard.press("Escape"), () => card(page).getByRole("button", { name: "Close" }).click()]) {
     await why(page, "c1.1").click();
     await sentences(page);
-    assert.equal((await moment(page)).micros, 117_060);
+    assert.equal((await moment(page)).micros, 138_690);
     await close();
     assert.equal((await moment(page)).micros, 2_000_000);
   }
   // Whoever has gone to one of its causes stays there.
   await why(page, "c1.1").click();
-  await card(page).getByRole("button", { name: /c1 writes basket/ }).click();
+  await card(page).getByText(/^All \d+ events/).click();
+  await card(page).locator(".chain-row", { hasText: /c1 writes basket/ }).click();
   await page.keyboard.press("Escape");
   assert.equal((await moment(page)).micros, 100_000);
 });

@@ -1,11 +1,12 @@
 // Writing and reading: what a client asks for, what it is told, and what it does about a conflict.
 import assert from "node:assert/strict";
+import { FAST } from "./frame-clock.mjs";
 import { journey } from "./journey.mjs";
 import { answer, ask, card, onRing, rested, seek, text, trace } from "./page.mjs";
 
 const ends = async (page) => (await trace(page)).map(({ event }) => event.OperationEnded).filter(Boolean);
 
-journey("a first visitor writes, reads and deletes, and is told where it went", { hash: "" }, async ({ page }) => {
+journey("a first visitor writes, reads and deletes, and is told where it went", { hash: "", frame: FAST }, async ({ page }) => {
   await page.getByRole("button", { name: "Skip to free play" }).click();
   await ask(page, "Put");
   await answer(page).getByText(/^Put succeeded in \d+ ms\./).waitFor();

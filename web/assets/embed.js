@@ -51,6 +51,7 @@ if (globalThis.customElements && !customElements.get("dynamo-playground")) {
       const old = this.querySelector(":scope > iframe[slot=frame]");
       this.#frame = Object.assign(document.createElement("iframe"), {
         src,
+        allow: "fullscreen",
         loading: "lazy",
         slot: "frame",
         style: `border:0;display:block;height:${old?.style.height || "560px"};width:100%`,

@@ -56,6 +56,7 @@
 
   /**
    * A ZIP archive. A gzip stream has all that an entry needs: deflated data, CRC-32 and size.
+   * fflate would add 13 KB to every first visit, and `trunk serve` would need npm.
    * @param {Record<string, BlobPart>} files with ASCII names
    */
   const zip = async (files) => {

@@ -147,7 +147,11 @@ fn Page(props: &PageProps) -> Html {
     let is_busy =
         session.is_fast() || session.playback.playing && dynamo_scene::is_crowd(&shown.view);
     let readable = use_readable(vec![shown.clone()], is_busy).pop();
-    let readable = readable.map(|it| if it.mode == shown.mode { it } else { shown.clone() });
+    let readable = readable.map(|it| match it.mode == shown.mode {
+        // The totals must agree with the chart, which changes seldom enough.
+        true => Shown { report: shown.report.clone(), ..it },
+        false => shown.clone(),
+    });
     let (tool, enlarged) = (session.selection.tool, session.selection.enlarged);
     let is_staged = match view {
         Some(_) => enlarged.unwrap_or(shown.step_view.takes_stage),
@@ -193,6 +197,7 @@ fn Page(props: &PageProps) -> Html {
         "rooms",
         session.selection.tool.is_some().then_some("has-tool"),
         has_card.then_some("has-card"),
+        shown.why.is_some().then_some("has-why"),
         (views.is_some() || totals.is_some()).then_some("has-views"),
         shown.report.is_some().then_some("has-health"),
         (!is_free).then_some("has-lesson"),

@@ -1,7 +1,6 @@
 //! The state of the page: a run, the current moment and the selection. `session` holds the state
 //! and its reducer, `store` makes both available to the components.
 
-pub mod caption;
 pub mod chapter;
 pub mod cluster;
 pub mod document;
@@ -18,6 +17,7 @@ pub mod playback;
 pub mod presets;
 pub mod problems;
 pub mod proposal;
+pub mod replay;
 pub mod results;
 pub mod selection;
 pub mod session;

@@ -16,7 +16,7 @@ use std::rc::Rc;
 
 use dynamo_scene::compare::{self, Aspect};
 use dynamo_scene::layout::Size;
-use dynamo_scene::stage::{POWER, on_the_ring_at};
+use dynamo_scene::stage::POWER;
 use dynamo_scene::{Pick, Touch};
 use dynamo_sim::{Command, View};
 use dynamo_words as say;
@@ -27,28 +27,21 @@ use crate::kit::hooks::use_size;
 use crate::kit::shapes::element;
 use crate::run::selection::Mode;
 use crate::run::session::Action;
-use crate::run::shared::SharedRun;
 use crate::run::sight::Frame;
 pub use crate::run::sight::Sight;
 use crate::run::store::use_dispatch;
-use crate::run::why::Why;
-use hand::{HandBar, use_hand};
+use hand::{hand_bar, use_hand};
 use layers::Layers;
 use pointer::{Press, item_at, place_in};
 
 /// A larger stage is magnified, so that it can be read from a distance.
 const LARGEST: (f64, f64) = (900.0, 700.0);
-/// More messages in flight than this would hide the arrows of an explanation.
-const BUSY: usize = 8;
 
 /// The props of [`Stage`].
 #[derive(Clone, Properties)]
 pub struct StageProps {
     /// What is drawn.
     pub sight: Sight,
-    /// The open explanation, and the run that it is about.
-    #[prop_or_default]
-    pub why: Option<(Rc<Why>, SharedRun)>,
     /// What differs from the second run.
     #[prop_or_default]
     pub differences: Rc<[Aspect]>,
@@ -77,7 +70,6 @@ pub struct StageProps {
 
 impl PartialEq for StageProps {
     fn eq(&self, other: &Self) -> bool {
-        let why = |it: &Self| it.why.as_ref().map(|(why, _)| Rc::as_ptr(why));
         self.sight == other.sight
             && self.cutting == other.cutting
             && self.is_drawn_on == other.is_drawn_on
@@ -85,16 +77,14 @@ impl PartialEq for StageProps {
             && self.name == other.name
             && self.differences == other.differences
             && self.has_power == other.has_power
-            && why(self) == why(other)
     }
 }
 
 /// The ring and everything on it.
 #[component]
 pub fn Stage(props: &StageProps) -> Html {
-    let StageProps {
-        sight, why, differences, name, cutting, on_cutting, on_pick, on_command, ..
-    } = props;
+    let StageProps { sight, differences, name, cutting, on_cutting, on_pick, on_command, .. } =
+        props;
     let (field, press) = (use_node_ref(), use_mut_ref(|| None::<Press>));
     let size = Size { mode: sight.mode, ..size(use_size(&field)) };
     let frame = Frame { size, has_power: props.has_power };
@@ -212,22 +202,18 @@ pub fn Stage(props: &StageProps) -> Html {
         })
     };
 
-    let items = why
-        .iter()
-        .flat_map(|(why, run)| on_the_ring_at(&sight.view, size, run.get().trace(), &why.told));
     let marks = if differences.is_empty() || sight.mode != Mode::Key {
         Vec::new()
     } else {
         compare::marks_at(&sight.view, size, differences)
     };
-    let is_dimmed = why.is_some() && sight.view.flights.len() > BUSY;
     let is_drawn = !hand.stroke.is_empty() || hand.is_out;
     html! {
         <div class="stage-frame">
-        if hand.is_out { <HandBar view={sight.view.clone()} hand={hand.clone()} /> }
+        if hand.is_out { { hand_bar(&sight.view, &hand) } }
         <div
             ref={field}
-            class={classes!("stage-field", is_drawn.then_some("cutting"), (!is_drawn_on).then_some("is-quiet"), props.is_event.then_some("is-event"), is_dimmed.then_some("is-dimmed"))}
+            class={classes!("stage-field", is_drawn.then_some("cutting"), (!is_drawn_on).then_some("is-quiet"), props.is_event.then_some("is-event"))}
             role="group"
             // Can have the keyboard focus, so that Escape works while a line is drawn.
             tabindex="-1"
@@ -237,8 +223,6 @@ pub fn Stage(props: &StageProps) -> Html {
         >
             <Layers sight={sight.clone()} {frame} />
             <svg class="stage is-over" viewBox={size.view_box()} aria-hidden="true">
-                // Screen readers skip this: the explanation beside the stage has the words.
-                <g key="why" class="explains">{ for items.map(|item| element(&item)) }</g>
                 <g key="twins" class="twins-differ">{ for marks.iter().map(element) }</g>
                 { hand.preview(&sight.view) }
             </svg>

@@ -1,11 +1,12 @@
 //! Time: the time bar, the branches, and the run as a message diagram.
 
+mod axis;
 pub mod bar;
 pub mod branches;
 pub mod diagram;
 pub mod health;
 mod incidents;
-mod marks;
+mod labels;
 mod speed;
 pub mod tools;
 pub mod tracks;

@@ -13,8 +13,8 @@ mod walk;
 use dynamo_words as say;
 use yew::prelude::*;
 
-use crate::kit::dialog::focus;
-use crate::run::enlarge::SizeButton;
+use crate::kit::tabs::tab_row;
+use crate::run::enlarge::size_button;
 use crate::run::selection::Mode;
 use crate::run::session::Action;
 use crate::run::shown::Shown;
@@ -60,7 +60,7 @@ pub fn Views(ViewsProps { shown, view, is_staged, totals }: &ViewsProps) -> Html
     };
     html! {
         <section class={classes!("views", is_staged.then_some("is-staged"))} aria-label={say::views::NAME}>
-            <div class="views-head"><Tabs {selected} {mode} {has_traffic} /><SizeButton is_large={*is_staged} /></div>
+            <div class="views-head"><Tabs {selected} {mode} {has_traffic} />{ size_button(&dispatch, *is_staged) }</div>
             <div id="view" class="view" role="tabpanel" tabindex="0" aria-labelledby={id(selected)}>{ body }</div>
         </section>
     }
@@ -78,23 +78,8 @@ fn Tabs(&TabsProps { selected, mode, has_traffic }: &TabsProps) -> Html {
     let dispatch = use_dispatch();
     let all: Vec<Tab> =
         Tab::of(mode).iter().copied().chain(has_traffic.then_some(Tab::Traffic)).collect();
-    let tabs: Html = all.iter().map(|&tab| html! {
-        <button type="button" role="tab" class="tab" id={id(tab)} aria-controls="view"
-            aria-selected={(tab == selected).to_string()} tabindex={if tab == selected { "0" } else { "-1" }}
-            onclick={dispatch.callback::<MouseEvent>(Action::View(tab))}>{ tab.label() }</button>
-    }).collect();
-    let onkeydown = Callback::from(move |event: KeyboardEvent| {
-        let (at, count) = (all.iter().position(|it| *it == selected).unwrap_or(0), all.len());
-        let next = match event.key().as_str() {
-            "ArrowRight" => (at + 1) % count,
-            "ArrowLeft" => (at + count - 1) % count,
-            "Home" => 0,
-            "End" => count - 1,
-            _ => return,
-        };
-        event.prevent_default();
-        dispatch.dispatch(Action::View(all[next]));
-        focus(&id(all[next]));
-    });
-    html! { <div class="tabs" role="tablist" aria-label={say::views::NAME} {onkeydown}>{ tabs }</div> }
+    let tabs = all.iter().map(|it| (id(*it), it.label())).collect();
+    let at = all.iter().position(|it| *it == selected).unwrap_or(0);
+    let on_select = Callback::from(move |at: usize| dispatch.dispatch(Action::View(all[at])));
+    tab_row(say::views::NAME, "view", tabs, at, on_select)
 }

@@ -3,7 +3,7 @@
 
 use dynamo_core::{ClientId, Fact, Key};
 use dynamo_scene::network::reaches;
-use dynamo_scene::words::hops::{narrate, noted};
+use dynamo_scene::steps::noted;
 use dynamo_sim::{Command, Moment, Run, Script, Setup, View};
 use dynamo_web::run::chapter::Chapter;
 use dynamo_web::run::famous::RUNS;
@@ -142,8 +142,10 @@ fn a_hint_for_a_running_node_says_that_it_is_slow() {
         let run = session.document.run.get();
         let is_told = |fact: &Fact| matches!(fact, Fact::StandsIn { .. } | Fact::HintKept { .. });
         let told = run.trace().iter().filter(|it| noted(it.1).is_some_and(|it| is_told(it.1)));
-        told.filter_map(|(id, it)| narrate(run.trace(), &run.view_at(it.moment), id))
-            .collect::<Vec<_>>()
+        told.filter_map(|(id, it)| {
+            Some(session.document.run.caption(&run.view_at(it.moment), Some(id))?.text)
+        })
+        .collect::<Vec<_>>()
     };
     assert_eq!(
         captions("link n1 to n3 latency=constant-80ms"),

@@ -13,4 +13,5 @@ mod picture;
 mod presses;
 mod released;
 mod session;
+mod steps;
 mod story;

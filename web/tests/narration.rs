@@ -2,13 +2,14 @@
 #![cfg(not(target_arch = "wasm32"))]
 
 use dynamo_core::{Key, NodeId};
+use dynamo_scene::steps::{Caption, Cue};
 use dynamo_sim::script::SETTINGS;
-use dynamo_sim::{Script, Time, View};
-use dynamo_web::run::caption::line;
+use dynamo_sim::{EventId, Script, Time, View};
 use dynamo_web::run::famous::RUNS;
 use dynamo_web::run::playback::Speed;
 use dynamo_web::run::presets::Preset;
 use dynamo_web::run::session::{Action, Session, Way};
+use dynamo_web::run::shared::SharedRun;
 
 const FRAME: f64 = 1000.0 / 60.0;
 
@@ -19,6 +20,10 @@ fn cluster(fields: &str) -> Session {
 
 fn view(session: &Session) -> View {
     session.document.run.get().view_at(session.playback.playhead)
+}
+
+fn line(run: &SharedRun, view: &View, held: Option<EventId>) -> Option<Caption> {
+    run.caption(view, held)
 }
 
 fn caption(session: &Session) -> String {
@@ -54,10 +59,12 @@ pub fn watch(mut session: Session) -> Viewing {
         if (held != shown || !session.playback.playing)
             && let Some(it) = line(&session.document.run, &view(&session), held)
             && Some(it.id) != shown
+            && captions.last() != Some(&it.text)
         {
             assert!(millis >= read_at || !session.playback.playing, "{captions:#?}");
-            (shown, read_at) = (Some(it.id), millis.max(read_at) + it.words() as f64 * 240.0);
-            words += it.words();
+            let count = it.text.split(' ').filter(|it| it.contains(char::is_alphanumeric)).count();
+            (shown, read_at) = (Some(it.id), millis.max(read_at) + count as f64 * 240.0);
+            words += count;
             captions.push(it.text);
         }
         if !session.playback.playing {
@@ -98,19 +105,6 @@ fn a_put_has_three_captions_and_a_get_two() {
 fn versions_are_numbered_where_nodes_have_letters() {
     let captions = told(&cluster("nodes=3 names=\"A B C\""), "c1 put basket milk via n1");
     assert!(captions[1].starts_with("A sends version 1 to "), "{captions:?}");
-}
-
-#[test]
-fn step_forward_visits_each_hop_of_a_put() {
-    let mut session = start(&cluster("nodes=5 latency=constant-4ms"), PUT);
-    for (kind, count) in
-        [("put", 1), ("taken", 1), ("write", 2), ("write-ack", 2), ("put-reply", 1)]
-    {
-        session = session.reduce(Action::Caption(Way::Forward));
-        let view = view(&session);
-        let flights = view.flights.values().filter(|it| it.name.kind.name() == kind);
-        assert_eq!(flights.count(), count, "{}", caption(&session));
-    }
 }
 
 #[test]
@@ -172,8 +166,8 @@ fn no_caption_of_a_command_contains_script_syntax() {
         let opened =
             Session::default().reduce(Action::Open(Box::new(script.parse().expect(&command))));
         let run = &opened.document.run;
-        assert!(!run.index().story.is_empty(), "{command}");
-        for (moment, id) in &run.index().story {
+        assert!(!run.index().steps.cues().is_empty(), "{command}");
+        for Cue { moment, record: id, .. } in run.index().steps.cues() {
             let text = line(run, &run.get().view_at(*moment), Some(*id)).expect(&command).text;
             let is_syntax = |word: &str| {
                 word.len() > 1 && word.contains('=')
@@ -192,7 +186,7 @@ fn a_membership_change_has_a_few_captions_at_any_size() {
     for nodes in [5, 30] {
         let written = after(&cluster(&format!("nodes={nodes}")), &[PUT]);
         let captions = watch(written.reduce(Action::Preset(Preset::Tokens(8)))).captions;
-        assert!((3..=4).contains(&captions.len()), "{captions:#?}");
+        assert!((3..=6).contains(&captions.len()), "{captions:#?}");
     }
 }
 
@@ -202,7 +196,10 @@ fn a_workload_has_no_captions_for_its_requests() {
     let session = start(&cluster("nodes=5 exchange-every=100ms"), line);
     let run = session.document.run.clone().known_to(Time(2_000_000));
     assert!(run.index().keys.len() > 1);
-    assert_eq!(run.index().story.iter().filter(|(at, _)| at.time.0 < 2_000_000).count(), 1);
+    assert_eq!(
+        run.index().steps.cues().iter().filter(|it| it.moment.time.0 < 2_000_000).count(),
+        1
+    );
 }
 
 #[test]
@@ -223,7 +220,7 @@ fn an_outage_is_told_from_the_hint_to_its_handoff() {
         [
             "n3 starts.",
             "Hinted handoff: n4 delivers A to n3.",
-            "Handoff complete: n4 deletes its hint for n3."
+            "Handoff complete: n3 has A, and n4 deletes its hint."
         ]
     );
 }
@@ -279,8 +276,8 @@ fn after_a_wipe_and_restart_a_get_comes_before_anti_entropy() {
     let lines = [PUT, "wipe n3", "restart n3", "c1 get basket via n5"];
     let mut session = after(&cluster("nodes=5 read-repair=off"), &lines);
     assert!(!stores_basket(&session, 3));
-    for words in ["the Merkle trees of", "hashes lead to basket", "synchronized basket"] {
-        session = session.reduce(Action::Caption(Way::Forward));
+    for words in ["lead to basket", "synchronized basket"] {
+        session = watch(session.reduce(Action::Advance(Way::Forward))).session;
         assert!(caption(&session).contains(words), "{}", caption(&session));
     }
     assert!(stores_basket(&session, 3));

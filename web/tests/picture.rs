@@ -20,6 +20,7 @@ use shapes::{Bounds, Picture, has};
 
 mod overview;
 mod shapes;
+mod steps;
 
 /// The stage on a laptop, beside a lesson and a view, on two phones, in the documented iframe and
 /// as an inset.

@@ -51,6 +51,12 @@ fn after(session: &Session, action: Action) -> Session {
     session
 }
 
+/// Takes the suggested step. A merge needs a second press, which accepts the form.
+fn press(session: &Session) -> Session {
+    let pressed = session.reduce(Action::Next);
+    if pressed.selection.merging.is_some() { pressed.reduce(Action::Next) } else { pressed }
+}
+
 fn wait(session: &Session, millis: u64) -> Session {
     session
         .reduce(Action::Seek(Moment::at(session.playback.playhead.time + Duration::millis(millis))))
@@ -136,7 +142,7 @@ fn the_button_alone_tells_the_story_of_one_key() {
     let (mut session, mut told) = (Session::default(), Vec::new());
     let (mut seconds, mut words) = (0.0, 0);
     while let Some(next) = session.suggestion().filter(|it| !matches!(it.step, Step::Enter(_))) {
-        let seen = watch(session.reduce(Action::Next));
+        let seen = watch(press(&session));
         told.push(format!("{}: {}", next.label, seen.captions.last().expect("a caption")));
         // Two seconds to read the button and press it.
         (seconds, words) = (seconds + seen.seconds + 2.0, words + seen.words);
@@ -148,20 +154,20 @@ fn the_button_alone_tells_the_story_of_one_key() {
             "put as c1: Put succeeded: write quorum reached.",
             "crash n2 and n3: n2 and n3 crash.",
             "put as c1: Put succeeded: fallback n4 counted toward W.",
-            "put with a strict quorum: c1: Failed: only 1 of 2 required replicas appeared reachable.",
-            "restart n2 and n3: Handoff complete: n4 deletes its hint for n2.",
+            "put with a strict quorum: c1’s strict put fails: it needs 2 primaries and reaches 1.",
+            "restart n2 and n3: Handoff complete: n2 has B, and n4 deletes its hint.",
             "get as c1: c1 gets B, “milk, tea”.",
             "get as c2: c2 gets B, “milk, tea”.",
             "partition the network: A network partition separates n1, n2, n5 and c1 from n3, n4 and c2.",
             "put as c1: Sloppy quorum: n5 keeps C as a hint for n3.",
             "put as c2: Put succeeded: fallback n4 counted toward W.",
             "get as c1: Stale read: c1 gets C and misses D.",
-            "heal the network: Handoff complete: n4 deletes its hint for n1.",
+            "heal the network: Handoff complete: n1 has C and D, and n4 deletes its hint.",
             "get as c1: c1 gets C and D: siblings, written concurrently.",
             "merge C and D: Merged: E replaces C and D on every replica.",
             "wipe n3’s disk: n3's disk is wiped (1 entry lost). The node keeps its ID.",
             "restart n3: n3 is back, without its data.",
-            "get as c1: c1 gets E, “milk, tea, jam, ham”.",
+            "get as c1: Read repair: n3’s reply was stale, so n1 updates it.",
             "find 1 stale key in 400: Anti-entropy compared 25 hashes to repair 1 of 76 shared keys."
         ]
     );
@@ -188,6 +194,10 @@ fn detour(session: &Session, draw: &mut impl FnMut(u64) -> u64) -> Session {
             ["set mode=strict", "set w=3", "set r=1", "set exchange-every=1s"][draw(4) as usize],
         ),
         12 => command(&format!("pause n{node}")),
+        // The last step of the story would leave it.
+        _ if session.suggestion().is_some_and(|it| matches!(it.step, Step::Open(_))) => {
+            return session.clone();
+        }
         // The suggested step, paused half way.
         _ => {
             let frames = 0..draw(30);
@@ -225,7 +235,7 @@ fn follow(mut session: Session, seed: u64, mut detours: u32) -> BTreeSet<Mechani
             assert_eq!(replicas.flatten().sorted().dedup().count(), 1, "{}", script(&session));
             return seen;
         }
-        let pressed = session.reduce(Action::Next);
+        let pressed = press(&session);
         let context =
             format!("seed {seed}, {}, {:?}:\n{}", next.label, next.mechanism, script(&pressed));
         let refusal =
@@ -326,7 +336,10 @@ fn the_conflict_has_two_siblings_and_the_merge_keeps_every_item() {
         let siblings = view.nodes[&NodeId(node)].replica(&basket()).expect("a replica").siblings();
         siblings.filter_map(|(_, it)| it.text().map(String::from)).sorted().collect_vec()
     };
-    let merged = after(&session, Action::Next);
+    let form = after(&session, Action::Next);
+    assert!(form.selection.merging.is_some() && script(&form) == script(&session));
+    let merged = after(&form, Action::Next);
+    assert_eq!(merged.selection.merging, None);
     for node in 1..=3 {
         assert_eq!(values(&session, node), ["milk, tea, ham", "milk, tea, jam"]);
         assert_eq!(values(&merged, node), ["milk, tea, jam, ham"]);

@@ -28,7 +28,7 @@ use dynamo_sim::View;
 use crate::overview::Mode;
 use crate::shape::{Point, number, place};
 use area::Area;
-use detail::Detail;
+pub(crate) use detail::Detail;
 pub use way::Way;
 
 /// The width of a scene of the default size.

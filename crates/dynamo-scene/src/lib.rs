@@ -2,14 +2,14 @@
 //! on a browser; the same shapes become keyed SVG nodes on the page and standalone SVG files.
 //!
 //! ```
-//! use dynamo_scene::{stage, svg};
+//! use dynamo_scene::{STYLE, stage, svg};
 //! use dynamo_sim::{Moment, Run, Time};
 //!
 //! let run = Run::new("dynamo 1\nsetup nodes=5 seed=7\nat 1s c1 put basket milk\n".parse()?);
 //! let view = run.view_at(Moment::at(Time(1_010_000)));
-//! // The last argument takes the style sheet.
-//! let picture = svg::document(&stage(&view, None, None), "A write", "");
-//! assert!(picture.starts_with("<svg"), "{picture}");
+//! // A complete SVG file, with the page's colours.
+//! let picture = svg::document(&stage(&view, None, None), "A write", STYLE);
+//! assert!(picture.starts_with("<svg") && picture.contains(".stage {"), "{picture}");
 //! # Ok::<(), dynamo_sim::ParseError>(())
 //! ```
 //!
@@ -17,6 +17,7 @@
 //!
 //! | Module | Contents |
 //! |---|---|
+//! | `steps` | a run as steps with captions; an explanation as steps |
 //! | `film` | scenes as an animated SVG |
 //! | `stage` | the ring at one simulation time |
 //! | `ladder` | a message sequence diagram of a time interval |
@@ -26,13 +27,15 @@
 //! | `overview` | where all keys are, what a membership change moved, and who told whom |
 //! | `replicas`, `gossip` | the replicas of a key with their clocks; the progress of a membership change |
 //! | `words` | captions, explanations and other descriptions |
-//! | `layout`, `network`, `mark`, `letters`, `pick`, `shape`, `svg` | positions, reachability, message styles, version labels, selection, shapes and SVG output |
+//! | `layout`, `network`, `mark`, `letters`, `excerpt`, `pick`, `shape`, `svg` | positions, reachability, message styles, version labels, shortened values, selection, shapes and SVG output |
 #![no_std]
 
 extern crate alloc;
 
 pub mod chart;
 pub mod compare;
+#[doc(hidden)]
+pub mod excerpt;
 #[doc(hidden)]
 pub mod film;
 pub mod gossip;
@@ -51,6 +54,8 @@ pub mod replicas;
 mod request;
 pub mod shape;
 pub mod stage;
+#[doc(hidden)]
+pub mod steps;
 pub mod svg;
 pub mod words;
 
@@ -67,6 +72,15 @@ pub use stage::{
 };
 pub use words::captions::{Caption, caption, latest};
 pub use words::{badges, captions, machines, members};
+
+/// The style sheet for [`svg::document`], in light and dark. Without one, every shape is black.
+// The page links these files, and should not be compiled again when one changes.
+#[cfg(not(target_family = "wasm"))]
+pub const STYLE: &str = concat!(
+    include_str!("../../../web/styles/tokens.css"),
+    include_str!("../../../web/styles/versions.css"),
+    include_str!("../../../web/styles/stage.css"),
+);
 
 /// Why something happened: in words, and on the ring.
 pub mod why {

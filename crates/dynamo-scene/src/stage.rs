@@ -15,7 +15,7 @@
 //! | messages; hundreds of them; the lines that they leave | `messages.rs`, `crowd.rs`, `flight.rs`, `paths.rs` |
 //! | sides, blocked links and zones; a partition being drawn | `partition.rs`, `zones.rs`, `knife.rs`, `lasso.rs` |
 //! | membership changes and their transfers | `changes.rs`, `transfers.rs` |
-//! | what can be selected, and what a selection shows | `stops.rs`, `selection.rs`, `causes.rs` |
+//! | what can be selected, and what a selection shows | `stops.rs`, `selection.rs`, `overlap.rs` |
 //! | the symbols of the legend | `symbols.rs` |
 
 mod all_keys;
@@ -23,7 +23,6 @@ mod arrows;
 pub mod belief;
 mod board;
 mod card;
-mod causes;
 mod changes;
 mod chip;
 mod clients;
@@ -37,6 +36,7 @@ mod labels;
 mod lasso;
 mod messages;
 mod nodes;
+mod overlap;
 mod partition;
 mod paths;
 mod preference;
@@ -59,28 +59,30 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use dynamo_core::{Key, NodeId, RequestId};
-use dynamo_sim::View;
+use dynamo_sim::{Trace, TraceEvent, View};
 
 use crate::layout::Size;
 use crate::layout::plan::Plan;
 use crate::overview::Overview;
 use crate::pick::Pick;
 use crate::shape::Item;
+use crate::words::causes::Told;
 use board::Board;
 use preference::Walk;
 use scene::Scene;
 use spokes::Spokes;
 
-pub use causes::on_the_ring;
 pub use crowd::{in_crowd, is_crowd};
 pub use knife::{Knife, knife};
 pub use lasso::{Lasso, NoCut, Stops, cut_off, lasso, marks};
+#[doc(hidden)]
+pub use quorum::{Counted, Quorums, counted};
 #[doc(hidden)]
 pub use symbols::{SYMBOL, symbol};
 #[doc(hidden)]
 pub use text::{fitted, text_width};
 #[doc(hidden)]
-pub use {causes::on_the_ring_at, crowd::in_crowd_at, knife::knife_at, stops::POWER, trail::Trail};
+pub use {crowd::in_crowd_at, knife::knife_at, stops::POWER, trail::Trail};
 #[doc(hidden)]
 pub use {lasso::lasso_at, lasso::marks_at};
 
@@ -98,6 +100,24 @@ pub fn seen(
     pick: Option<&Pick>,
 ) -> Vec<Item> {
     layers(LAYERS, view, eyes, focus, pick).into_iter().flatten().collect()
+}
+
+/// What an explanation adds to the ring of a view: the nodes that counted for the last request in it.
+pub fn on_the_ring(view: &View, trace: &Trace, told: &[Told]) -> Vec<Item> {
+    let last = told.iter().rev().find_map(|it| match trace.get(it.id)?.event {
+        TraceEvent::OperationEnded { request, .. } => view.requests.get(&request),
+        _ => None,
+    });
+    let Some(started) = last.map(|it| &it.started) else { return Vec::new() };
+    let counted = Counted::of(trace, view, started.request);
+    let quorums = match started.access {
+        dynamo_sim::trace::Access::Get { .. } => Quorums { write: None, read: counted },
+        _ => Quorums { write: counted, read: None },
+    };
+    let drawing =
+        Drawing { focus: Some(&started.key), quorums: Some(&quorums), ..Drawing::of(view) };
+    let items = drawing.layers([Layer::Nodes, Layer::Holds]).into_iter().flatten();
+    items.filter(|it| it.class.starts_with("quorum-")).collect()
 }
 
 /// The layers, from the back to the front.
@@ -165,6 +185,8 @@ pub struct Drawing<'a> {
     pub flags: &'a [(RequestId, String)],
     /// What All keys or Gossip is drawn from, if the size is for that mode.
     pub overview: Option<Overview<'a>>,
+    /// The quorums that an explanation outlines.
+    pub quorums: Option<&'a Quorums>,
     /// Whether messages pass too quickly to be followed.
     pub is_fast: bool,
     /// Whether the focused key has been typed since the last command.
@@ -186,6 +208,7 @@ impl<'a> Drawing<'a> {
             puts: &[],
             flags: &[],
             overview: None,
+            quorums: None,
             is_fast: false,
             is_typed: false,
             has_power: false,
@@ -225,11 +248,12 @@ impl<'a> Drawing<'a> {
         let plan = Plan::of(view, self.size);
         let has_power = has_power && eyes.is_none();
         let plain = Scene::of(view, &plan, eyes, focus, pick);
-        let scene = Scene { differences, flags, puts, has_power, is_fast, ..plain };
+        let quorums = self.quorums;
+        let scene = Scene { differences, quorums, flags, puts, has_power, is_fast, ..plain };
         // In a crowd requests change too often to follow, unless one is selected.
         let is_followed = matches!(pick, Some(Pick::Request(_))) || !(is_fast || is_crowd(view));
         let trail = match self.trail.filter(|_| eyes.is_none()) {
-            _ if !is_followed => &Trail::default(),
+            _ if !is_followed || scene.compares_quorums() => &Trail::default(),
             Some(trail) if trail.is_overtaken(view) => &Trail::default(),
             Some(trail) => trail,
             None => &Trail::of_view(view, focus, pick),
@@ -305,9 +329,11 @@ fn paint(which: Layer, scene: &Scene<'_>, trail: &Trail, board: &mut Option<Boar
             items.extend(boundaries);
             keys::paint_dots(scene, &mut items);
         }
+        Layer::Waits | Layer::Messages if scene.compares_quorums() => {}
         Layer::Waits if scene.is_fast => {}
         Layer::Waits => messages::paint_ways(scene, &mut items),
         Layer::Nodes => {
+            overlap::paint(scene, &board.get_or_insert_with(new).tiles, &mut items);
             walk::paint_steps(scene, &mut items);
             ring::paint_pointers(scene, &mut items);
             partition::paint_links(scene, &mut items);

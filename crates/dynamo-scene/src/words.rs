@@ -9,8 +9,6 @@ mod commands;
 mod ends;
 mod facts;
 mod faults;
-#[doc(hidden)]
-pub mod hops;
 pub mod machines;
 pub mod members;
 mod messages;
@@ -35,4 +33,4 @@ pub use source::{Life, Source};
 pub use text::{instant, length};
 
 pub(crate) use messages::{label, message_title};
-pub(crate) use text::{listed, shortened};
+pub(crate) use text::{key_words, listed, shortened};

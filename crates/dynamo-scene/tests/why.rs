@@ -225,24 +225,18 @@ fn an_unknown_end_goes_back_to_the_coordinator_that_died() {
 }
 
 #[test]
-fn an_explanation_stands_on_the_ring_with_all_its_numbers() {
+fn an_explanation_outlines_the_nodes_that_counted() {
     let run = run!("a-sloppy-read-misses-a-write-on-fallbacks-and-finds-it-after-handoff");
     let chain = explain(run.trace(), &Question::Event(ended(&run, "c2.1")));
     let mut cursor = run.cursor();
-    cursor.seek(&run, Moment::at(Time(1_010_000)));
+    cursor.seek(&run, Moment::at(Time(1_030_000)));
     let letters = Letters::of(cursor.view(), Key::new("cart").as_ref().ok());
     let (trace, engine) = (run.trace(), EngineKind::Memory);
     let source = Source { trace, lives: &[], engine, letters: &letters, pick: None, because: &[] };
     let told = why::told(&source, &chain);
     let items = why::on_the_ring(cursor.view(), trace, &told);
-    let ways = items.iter().filter(|item| item.class == "way because").count();
-    let carried: usize = told.iter().map(|link| link.ways.len()).sum();
-    assert!(ways >= 4 && ways <= carried + told.len(), "{ways} ways");
-    let numbers: Vec<&str> = items.iter().filter_map(|item| item.shape.text()).collect();
-    // The first is an act of the script, which is nobody's.
-    for number in ["2, 9", "5, 6, 7", "8", "10, 14"] {
-        assert!(numbers.contains(&number), "{number} is among {numbers:?}");
-    }
+    let outlined = items.iter().filter(|item| item.class.starts_with("quorum-node read"));
+    assert_eq!(outlined.map(|it| it.id.as_str()).collect::<Vec<_>>(), ["read.n1", "read.n2"]);
     // Every event that is marked is one of the trace, and every link has its number.
     let events = why::numbered(&told);
     let numbered: Vec<usize> = events.iter().filter_map(|(_, number)| *number).collect();

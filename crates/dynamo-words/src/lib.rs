@@ -1,8 +1,8 @@
-//! The text of the page and the transcripts.
+//! The English text of the transcripts, and the released texts of the page.
 //!
-//! Other crates choose which message to show; this one holds the wording. A language is a module,
-//! such as `english.rs` with its submodules in `english/`. To translate, replace that module; the
-//! compiler reports any missing text.
+//! Other crates choose which message to show; this one holds the wording. It does not hold all
+//! text: newer parts of the page, the labels of settings, the checks and the CLI have their own, so
+//! replacing `english.rs` would not translate the product.
 //!
 //! ```
 //! assert_eq!(dynamo_words::number::keys(2), "2 keys");

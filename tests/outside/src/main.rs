@@ -6,7 +6,7 @@
 use std::error::Error;
 
 use dynamo_core::Key;
-use dynamo_scene::{stage, svg};
+use dynamo_scene::{STYLE, stage, svg};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Moment, Run, Status};
 
@@ -27,7 +27,8 @@ fn main() -> Result<(), Box<dyn Error>> {
     }
     assert!(dynamo_lab::judge(run.script()).violation().is_none());
     let view = run.view_at(Moment::end_of(run.known_until()));
-    let picture = svg::document(&stage(&view, Some(&Key::new("visits")?), None), "Visits", "");
+    let picture = svg::document(&stage(&view, Some(&Key::new("visits")?), None), "Visits", STYLE);
+    assert!(picture.contains(".stage {"), "the picture has no style");
     let records = dynamo_words::number::records(run.trace().len());
     println!("{seen} visits, {records}, a picture of {} bytes", picture.len());
     Ok(())

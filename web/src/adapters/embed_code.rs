@@ -145,7 +145,7 @@ pub fn iframe(url: &str, title: &str) -> String {
     let (url, title) = (attribute(url), attribute(title));
     format!(
         "<iframe src=\"{url}\" title=\"{title}\" width=\"100%\" height=\"560\" \
-         loading=\"lazy\" sandbox=\"{SANDBOX}\"></iframe>"
+         loading=\"lazy\" allow=\"fullscreen\" sandbox=\"{SANDBOX}\"></iframe>"
     )
 }
 

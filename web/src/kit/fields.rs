@@ -181,23 +181,10 @@ pub fn NumberChoice(props: &NumberChoiceProps) -> Html {
     }
 }
 
-/// The props of [`Switch`].
-#[derive(PartialEq, Properties)]
-pub struct SwitchProps {
-    /// Its label.
-    pub label: &'static str,
-    /// Whether it is on.
-    pub on: bool,
-    /// Called with the requested state.
-    pub on_change: Callback<bool>,
-}
-
 /// An on/off switch. Unlike a checkbox, it keeps its state if a change is rejected.
-#[component]
-pub fn Switch(props: &SwitchProps) -> Html {
-    let on = props.on;
+pub fn switch(label: &'static str, on: bool, on_change: Callback<bool>) -> Html {
     html! {
         <button type="button" class="switch" role="switch" aria-checked={on.to_string()}
-            onclick={props.on_change.reform(move |_: MouseEvent| !on)}>{ props.label }</button>
+            onclick={on_change.reform(move |_: MouseEvent| !on)}>{ label }</button>
     }
 }

@@ -130,7 +130,7 @@ fn code(dispatch: &Dispatch, name: &str) -> Html {
     let light = |pick: Option<Pick>| dispatch.callback::<PointerEvent>(Action::Light(pick));
     let session = dispatch.session();
     if let Some(chip) = version_of(&session, name) {
-        return chip.with_value(Some(name));
+        return chip.with_value(Some(name), &[]);
     }
     match meant(name, &session.document.tree.trunk().setup.layout.names) {
         None => html! { <code>{ name }</code> },

@@ -100,7 +100,8 @@ pub fn Embed(props: &EmbedProps) -> Html {
         session.document.study.as_ref().map(|it| it.id.clone()).ok_or(session.document.opened);
     let (heading, description) =
         &*use_memo(opened, |_| (text_option("heading"), text_option("description")));
-    let lesson = session.document.shared_lesson().map(|it| it.lesson.title.clone());
+    let lesson = session.document.study.as_ref().filter(|it| !it.is_free);
+    let lesson = lesson.map(|it| it.lesson.title.clone());
     let title = heading.clone().or(lesson).or_else(|| session.document.title());
     let reset = {
         let dispatch = dispatch.clone();

@@ -4,5 +4,5 @@ mod examples;
 mod lessons;
 mod picture;
 
-pub use examples::Examples;
+pub use examples::examples;
 pub use lessons::Lessons;

@@ -9,25 +9,41 @@ use super::dialogs::Open;
 use super::embed;
 use crate::adapters::address::Form;
 use crate::kit::fields::{is_within, keeps_all_keys};
-use crate::kit::hooks::use_window_event;
+use crate::kit::hooks::{find, use_window_event};
+use crate::platform::presentation;
 use crate::run::session::{Action, Way};
 use crate::run::store::Dispatch;
 
 /// The controls that keep only Space.
 const KEEPS_SPACE: &str = "button:not([aria-disabled]), a, summary, label";
 
+/// The parts that scroll with PageUp and PageDown, and the states in which the whole page does.
+const KEEPS_PAGE_KEYS: &str = "textarea, dialog, .tool";
+const SCROLLS_BY_PAGE: &str = ".is-covered, .is-text-only";
+
 /// What a key does.
 #[derive(Clone, Debug)]
 enum Asked {
     Act(Action),
     Help,
+    Present(bool),
 }
 
 fn asked(event: &KeyboardEvent) -> Option<Asked> {
-    if event.alt_key() || keeps_all_keys(event) {
-        return None;
-    }
     let act = |action: Action| Some(Asked::Act(action));
+    let is_plain = !(event.alt_key() || event.ctrl_key() || event.meta_key() || event.shift_key());
+    // A presenter's clicker must work wherever the last click has left the focus.
+    let turns = is_plain && !is_within(event, KEEPS_PAGE_KEYS) && find(SCROLLS_BY_PAGE).is_none();
+    match event.key().as_str() {
+        "PageDown" if turns => return act(Action::Page(Way::Forward)),
+        "PageUp" if turns => return act(Action::Page(Way::Back)),
+        "Escape" if presentation::is_on() => return Some(Asked::Present(false)),
+        // The positions of a slider of steps mean nothing, so its arrow keys go by events.
+        _ if event.alt_key() || keeps_all_keys(event) && !is_within(event, ".is-steps .range") => {
+            return None;
+        }
+        _ => {}
+    }
     if event.ctrl_key() || event.meta_key() {
         return match (event.key().to_ascii_lowercase().as_str(), event.shift_key()) {
             ("z", false) => act(Action::Undo),
@@ -40,9 +56,12 @@ fn asked(event: &KeyboardEvent) -> Option<Asked> {
         (" ", false) if !is_within(event, KEEPS_SPACE) => act(Action::Toggle),
         ("ArrowRight", false) => act(Action::Step(Way::Forward)),
         ("ArrowLeft", false) => act(Action::Step(Way::Back)),
-        ("ArrowRight", true) => act(Action::Jump(Way::Forward)),
-        ("ArrowLeft", true) => act(Action::Jump(Way::Back)),
+        ("ArrowRight", true) => act(Action::Advance(Way::Forward)),
+        ("ArrowLeft", true) => act(Action::Advance(Way::Back)),
         ("f" | "F", _) => act(Action::Fork),
+        ("p" | "P", _) if find(".timebar").is_some() => {
+            Some(Asked::Present(!presentation::is_on()))
+        }
         ("Home", false) => act(Action::Rewind),
         ("[", _) => act(Action::SwitchBy(-1)),
         ("]", _) => act(Action::SwitchBy(1)),
@@ -56,6 +75,7 @@ fn asked(event: &KeyboardEvent) -> Option<Asked> {
 #[hook]
 pub fn use_keys(dispatch: &Dispatch, open: UseStateSetter<Option<Open>>, form: Form) {
     let dispatch = dispatch.clone();
+    use_window_event("fullscreenchange", |_| presentation::follow_browser());
     use_window_event("keydown", move |event| {
         let Some(event) = event.dyn_ref::<KeyboardEvent>() else { return };
         if event.default_prevented() {
@@ -70,6 +90,7 @@ pub fn use_keys(dispatch: &Dispatch, open: UseStateSetter<Option<Open>>, form: F
                 dispatch.dispatch(action);
             }
             Some(Asked::Help) => open.set(Some(Open::Help)),
+            Some(Asked::Present(on)) => presentation::set(on),
             None => {}
         }
     });

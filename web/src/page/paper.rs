@@ -35,6 +35,7 @@ pub struct PaperProps {
 #[component]
 pub fn Paper(props: &PaperProps) -> Html {
     use_theme();
+    let dispatch = use_dispatch();
     let seed = props.study.as_ref().and_then(|it| Some(it.practice.as_ref()?.seed));
     use_effect_with(seed, |seed| {
         let product = concat!(" ", env!("CARGO_PKG_VERSION"));
@@ -57,7 +58,7 @@ pub fn Paper(props: &PaperProps) -> Html {
             } else if let Some(study) = &props.study {
                 <Handout study={study.clone()} />
             } else {
-                <Teachers />
+                { teachers(&dispatch) }
             }
         </main>
     }
@@ -182,9 +183,7 @@ fn picture(run: &SharedRun, study: &Study, step: usize, focus: Option<Key>) -> H
 }
 
 /// All lessons with their aims, questions and answers, and the line of HTML that embeds one.
-#[component]
-fn Teachers() -> Html {
-    let dispatch = use_dispatch();
+fn teachers(dispatch: &Dispatch) -> Html {
     html! {
         <article>
             <h1>{ say::paper::TEACHERS }</h1>
@@ -197,7 +196,7 @@ fn Teachers() -> Html {
             { for syllabus().into_iter().map(|chapter| html! {
                 <section key={chapter.title.clone()}>
                     <h2>{ chapter.title }</h2>
-                    { for chapter.lessons.into_iter().map(|entry| taught(&dispatch, entry)) }
+                    { for chapter.lessons.into_iter().map(|entry| taught(dispatch, entry)) }
                 </section>
             }) }
         </article>

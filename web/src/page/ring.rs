@@ -40,11 +40,13 @@ pub struct RingProps {
 #[component]
 pub fn RingArea(props: &RingProps) -> Html {
     let RingProps { session, shown, .. } = props;
+    let is_paced = !use_media(REDUCED_MOTION) && session.is_fast() && shown.mode == Mode::Keys;
     html! {
         <section class="stage-room" aria-label={say::room::STAGE}>
             <Notes shown={shown.clone()} />
             <Ring ..props.clone() />
-            <Captions shown={shown.clone()} held={session.caption()} playing={session.playback.playing} />
+            <Captions shown={shown.clone()} held={session.caption()} playing={session.playback.playing} {is_paced}
+                is_editable={props.is_drawn_on && session.document.study.as_ref().is_none_or(|it| it.is_free)} />
             if let Some(feedback) = props.feedback.clone() { <div class="stage-feedback" aria-live="polite">{ feedback }</div> }
             <Notices notice={session.notice.clone()} />
         </section>
@@ -71,14 +73,18 @@ fn Ring(props: &RingProps) -> Html {
     if let Some(beside) = shown.comparison.clone() {
         return html! { <Rings shown={shown.clone()} {beside} {cutting} {on_cutting} {on_pick} {on_command} /> };
     }
-    let sight = Sight {
+    let mut sight = Sight {
         is_animated,
         is_fast: is_animated && session.is_fast(),
         pick: lit(session, shown),
+        quorums: shown.reason().map(|it| it.quorums.clone()).filter(|it| *it != Default::default()),
+        focus: shown.why.as_ref().and_then(|it| it.key.clone()).or_else(|| shown.focus.clone()),
         ..Sight::new(&shown.run, shown.view.clone(), shown.events, &session.selection)
     };
+    if sight.pick.is_none() && !session.playback.playing && shown.why.is_none() {
+        sight.pick = sight.overlapped().map(Pick::Request);
+    }
     let is_event = session.selection.lit.is_none() && shown.pick.is_none();
-    let why = shown.why.clone().map(|why| (why, shown.run.clone()));
     // A lesson offers faults only in its exercises.
     let has_power = match &session.document.study {
         Some(study) if !study.is_free => {
@@ -86,7 +92,7 @@ fn Ring(props: &RingProps) -> Html {
         }
         _ => props.is_editable,
     };
-    html! { <Stage {sight} {why} {has_power} {is_event} {cutting} {is_drawn_on} {on_cutting} {on_pick} {on_command} /> }
+    html! { <Stage {sight} {has_power} {is_event} {cutting} {is_drawn_on} {on_cutting} {on_pick} {on_command} /> }
 }
 
 /// What is marked on the ring: what a text speaks of, what its step has led to, or what is picked.
@@ -98,5 +104,9 @@ fn lit(session: &Session, shown: &Shown) -> Option<Pick> {
     }
     let event = session.document.lesson().and_then(|study| study.event(session.playback.playhead));
     let event = || event.and_then(|event| session.document.run.row_of(event)?.pick);
-    session.selection.lit.clone().or_else(|| shown.pick.clone()).or_else(event)
+    if let Some(reason) = shown.reason() {
+        return reason.request.map(Pick::Request);
+    }
+    let picked = session.selection.lit.clone().or_else(|| shown.pick.clone());
+    picked.or_else(event)
 }

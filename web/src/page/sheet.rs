@@ -6,7 +6,7 @@ use dynamo_lessons::practice::{Input, Kind, Part, Problem};
 use yew::prelude::*;
 
 use crate::adapters::practice_link;
-use crate::kit::fields::Switch;
+use crate::kit::fields::switch;
 use crate::lesson::problem::statement;
 use crate::lesson::text::Text;
 use crate::run::session::Action;
@@ -54,7 +54,7 @@ pub fn Sheet(SheetProps { practice }: &SheetProps) -> Html {
     html! {
         <article class="sheet">
             <p class="actions no-print">
-                <Switch label="Show the answer key instead" on={*is_key} {on_change} />
+                { switch("Show the answer key instead", *is_key, on_change.into()) }
                 <button type="button" class="button" {onclick}>{ "Another version" }</button>
             </p>
             <h1>{ if *is_key { "Answer key" } else { "Practice problems" } }</h1>

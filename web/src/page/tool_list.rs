@@ -7,8 +7,8 @@ use super::dialogs::Open;
 use super::header::{FREE_PLAY, use_free_play};
 use crate::kit::fields::on_choose;
 use crate::kit::hooks::{WIDE, use_media};
-use crate::platform::location;
 use crate::platform::theme::Theme;
+use crate::platform::{location, presentation};
 use crate::run::session::Action;
 use crate::run::store::use_dispatch;
 use crate::run::tool::Tool;
@@ -58,6 +58,8 @@ pub fn ToolList(props: &ToolListProps) -> Html {
         overflow.push(if is_embedded { tool(Tool::Lessons) } else { (FREE_PLAY, free_play) });
         overflow.extend([Tool::Runs, Tool::Laboratory].map(tool));
         overflow.push(dialog(say::top::SHARE, Open::Share));
+        let present = dispatch.callback::<MouseEvent>(Action::Tool(None));
+        overflow.push(("Present", present.reform(|it| (presentation::set(true), it).1)));
     }
     let wear = {
         let theme = theme.clone();

@@ -5,23 +5,23 @@ use dynamo_words as say;
 use yew::prelude::*;
 
 use super::dialogs::Open;
-use super::gallery::{Examples, Lessons};
+use super::gallery::{Lessons, examples};
 use super::tool_list::ToolList;
 use crate::kit::hooks::use_focus_kept;
-use crate::kit::tabs::{Tabs, tab_id};
+use crate::kit::tabs::tab_row;
 use crate::lesson::glossary::Glossary;
 use crate::lesson::practice::PracticeForm;
 use crate::panels::{compare, faults, findings, laboratory, load, log};
 use crate::panels::{search, settings};
 use crate::platform::theme::Theme;
-use crate::run::enlarge::SizeButton;
+use crate::run::enlarge::size_button;
 use crate::run::session::{Action, Session};
 use crate::run::shown::Shown;
 use crate::run::store::use_dispatch;
 use crate::run::tool::Tool;
-use crate::timeline::branches::Branches;
+use crate::timeline::branches::branches;
 use crate::timeline::diagram::Diagram;
-use crate::timeline::tools::TimeTools;
+use crate::timeline::tools::time_tools;
 
 /// The ID of the element that holds the open tool.
 const PANEL: &str = "tool-panel";
@@ -80,6 +80,8 @@ pub fn Tools(props: &ToolsProps) -> Html {
         let dispatch = dispatch.clone();
         Callback::from(move |index: usize| dispatch.dispatch(Action::Tool(Some(tabs[index]))))
     };
+    let tab_id = |index: usize| format!("{PANEL}-tab-{index}");
+    let named = tabs.iter().enumerate().map(|(index, it)| (tab_id(index), it.name()));
     html! {
         <section {class} hidden={!is_open} aria-label={tool.name()}>
             <div class="tool-head">
@@ -88,15 +90,14 @@ pub fn Tools(props: &ToolsProps) -> Html {
                 }
                 <h2 id="tool-name" class={selected.map(|_| "hidden")} tabindex="-1">{ tool.name() }</h2>
                 if let Some(selected) = selected {
-                    <Tabs label={say::toolbox::SECTIONS} panel={PANEL} {selected} {on_select}
-                        names={tabs.iter().map(|it| it.name()).collect::<Vec<_>>()} />
+                    { tab_row(say::toolbox::SECTIONS, PANEL, named.collect(), selected, on_select) }
                 }
-                if let Some(is_large) = is_staged.filter(|_| tool.can_take_stage()) { <SizeButton {is_large} /> }
+                if let Some(is_large) = is_staged.filter(|_| tool.can_take_stage()) { { size_button(&dispatch, is_large) } }
                 <button type="button" class="button is-small is-quiet" onclick={to(None)}>{ say::common::CLOSE }</button>
             </div>
             if is_open && tool == Tool::All { <ToolList theme={theme.clone()} on_open={on_open.clone()} /> }
             <div id={PANEL} class="tool-room" hidden={tool == Tool::All} role={selected.map(|_| "tabpanel")}
-                aria-labelledby={selected.map(|index| tab_id(PANEL, index))}>
+                aria-labelledby={selected.map(tab_id)}>
                 { for opened.into_iter().map(|other| html! {
                     <Kept key={other.name()} tool={other} is_open={is_open && other == tool} shown={shown.clone()} now={*now} on_open={on_open.clone()} />
                 }) }
@@ -124,25 +125,25 @@ impl PartialEq for KeptProps {
 
 #[component]
 fn Kept(props: &KeptProps) -> Html {
-    let shown = props.shown.clone();
+    let (shown, dispatch) = (props.shown.clone(), use_dispatch());
     let (moment, playing, _) = props.now;
     let body = match props.tool {
         Tool::All => html! {},
         Tool::Faults => html! { <faults::Faults {shown} /> },
-        Tool::Settings => html! { <settings::Settings {shown} /> },
+        Tool::Settings => settings::settings(&shown, None),
         Tool::Load => html! { <load::Load {shown} /> },
         Tool::Diagram => html! { <Diagram {shown} {moment} {playing} /> },
         Tool::Log => html! { <log::Log {shown} /> },
         Tool::Checks => html! { <findings::Checks {shown} /> },
-        Tool::Time => html! { <TimeTools {shown} now={props.now} /> },
+        Tool::Time => time_tools(&shown, &dispatch),
         Tool::Lessons => html! { <Lessons on_edit={props.on_open.reform(|_| Open::Lesson)} /> },
         Tool::Practice => {
             html! { <PracticeForm on_share={props.on_open.reform(|()| Open::Share)} /> }
         }
         Tool::Glossary => html! { <Glossary /> },
-        Tool::Runs => html! { <Examples {shown} /> },
+        Tool::Runs => examples(&shown, &dispatch),
         Tool::Branches => {
-            html! { <><compare::Compare shown={shown.clone()} /><Branches {shown} /></> }
+            html! { <><compare::Compare shown={shown.clone()} />{ branches(&shown, &dispatch) }</> }
         }
         Tool::Search => html! { <search::FindCounterexample {shown} /> },
         Tool::Laboratory => html! { <laboratory::Laboratory {shown} /> },

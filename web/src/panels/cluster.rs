@@ -11,7 +11,7 @@ use itertools::Itertools;
 use yew::prelude::*;
 
 use super::ring::{RingProps, RingSettings};
-use crate::kit::fields::{NumberChoice, Switch};
+use crate::kit::fields::{NumberChoice, switch};
 use crate::run::cluster::{is_changing, unreachable};
 use crate::run::presets::Preset;
 use crate::run::selection::Mode;
@@ -215,7 +215,7 @@ fn Controls(props: &ControlsProps) -> Html {
                     <NumberChoice label="W" about={say::controls::W} now={w} most={n} on_choose={set.reform(Setting::W)} />
                 </div>
                 <p class="hint overlap">{ overlap }</p>
-                <Switch label={say::controls::SLOPPY} on={is_sloppy} on_change={set.reform(mode)} />
+                { switch(say::controls::SLOPPY, is_sloppy, set.reform(mode)) }
             } else if let Some(ring) = ring {
                 <RingSettings ..ring />
             }
@@ -240,7 +240,7 @@ fn Controls(props: &ControlsProps) -> Html {
                         <p class="traffic-rate">{ say::traffic::rate(rate, say::number::keys(keys)) }</p>
                     }
                 }
-                <Switch label={say::traffic::NAME} on={props.traffic.is_some()} on_change={send.reform(traffic)} />
+                { switch(say::traffic::NAME, props.traffic.is_some(), send.reform(traffic)) }
             </div>
         </section>
     }

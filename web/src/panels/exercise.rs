@@ -9,7 +9,7 @@ use yew::prelude::*;
 use super::cluster::ClusterControls;
 use super::commands::AnyCommand;
 use super::modes::Modes;
-use super::settings::Settings;
+use super::settings::settings;
 use super::strategy::StrategyForm;
 use super::write::Write;
 use crate::run::session::Session;
@@ -37,7 +37,7 @@ fn form_for(command: &Command, shown: Shown) -> Option<Html> {
         Command::Set(Setting::R(_) | Setting::W(_) | Setting::Mode(_)) => return None,
         Command::Set(setting) => {
             let only = setting.to_string().split('=').next().map(String::from);
-            html! { <Settings {shown} {only} /> }
+            settings(&shown, only)
         }
         Command::Membership { change: Change::Strategy(_), .. } => {
             html! { <StrategyForm {shown} /> }

@@ -1,15 +1,19 @@
-//! The answer to "why?": the root cause, then the chain of events. A step links to its time.
+//! The answer to "why?": a few steps, each with its picture, and all events behind a link.
 
+use dynamo_lab::health::variant::Variant;
+use dynamo_scene::steps::explanation::Reason;
 use dynamo_scene::words::instant;
 use dynamo_sim::explain::Question;
 use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::dialog::focus;
+use crate::run::replay::Replay;
 use crate::run::session::Action;
-use crate::run::shown::PanelProps;
-use crate::run::store::use_dispatch;
+use crate::run::shown::{PanelProps, Shown};
+use crate::run::store::{Dispatch, use_dispatch};
 use crate::run::things::step_number;
+use crate::run::why::Why;
 use crate::words;
 
 /// The id of the heading.
@@ -20,11 +24,14 @@ const HEADING: &str = "explanation";
 pub fn Explanation(props: &PanelProps) -> Html {
     let shown = &props.shown;
     let dispatch = &use_dispatch();
+    let question = shown.why.as_ref().map(|why| why.question.clone());
     // Moves the keyboard focus to the answer, so that screen readers go on there.
-    use_effect_with(shown.why.as_ref().map(|why| why.question.clone()), |_| focus(HEADING));
+    use_effect_with(question.clone(), |_| focus(HEADING));
+    // A comparison would be replaced, and a lesson has its own course.
+    let may_replay = shown.comparison.is_none() && dispatch.session().document.lesson().is_none();
+    let replay =
+        use_memo(question.filter(|_| may_replay), |it| Replay::find(&shown.run, it.as_ref()?));
     let Some(why) = &shown.why else { return html! {} };
-    let run = shown.run.get();
-    let moment = |id| run.trace().get(id).map(|record| record.moment).unwrap_or_default();
     let question = match &why.question {
         Question::Event(_) => {
             let outcome = why.told.last().map(|last| &last.text);
@@ -34,40 +41,68 @@ pub fn Explanation(props: &PanelProps) -> Html {
             words::replica_question(&shown.view.name(*node), key, *at)
         }
     };
-    let current = why.told.iter().rposition(|told| moment(told.id) <= shown.view.moment);
+    let reason = |(index, it): (usize, &Reason)| {
+        html! {
+            <li>
+                <button type="button" class="reason" onclick={dispatch.callback::<MouseEvent>(Action::Explain(it.moment))}
+                    aria-current={(it.moment == shown.view.moment).then_some("step")}>
+                    <b>{ format!("{}. {}", index + 1, it.title) }</b>{ " " }<span>{ it.text.join(" ") }</span>
+                </button>
+            </li>
+        }
+    };
+    let replay = (*replay).clone().map(|it| {
+        let (label, result) = (format!("Replay with {}", setting(it.variant)), it.result);
+        html! {
+            <>
+                <button type="button" class="button" onclick={dispatch.callback::<MouseEvent>(Action::Replay(it))}>{ label }</button>
+                <p class="hint">{ result }</p>
+            </>
+        }
+    });
     html! {
         <div class="explanation">
             <h2 id={HEADING} tabindex="-1">{ say::why::WHY }</h2>
             <p class="question">{ question }</p>
-            if !why.root_cause.is_empty() {
-                <div class="root-cause">
-                    <h3>{ say::root_cause::TITLE }</h3>
-                    { for why.root_cause.iter().map(|cause| html! { <p>{ cause }</p> }) }
-                </div>
-            }
-            if why.told.is_empty() {
-                <p class="nothing">{ say::why::NO_CAUSES }</p>
-            } else {
-                <p class="hint">{ say::why::ABOUT }</p>
-            }
-            <ol class="plain chain">
-                { for why.told.iter().enumerate().map(|(place, told)| {
-                    let (dispatch, id, pick) = (dispatch.clone(), told.id, told.pick.clone());
-                    let onclick = Callback::from(move |_: MouseEvent| {
-                        dispatch.dispatch(Action::Show(id, pick.clone()));
-                    });
-                    html! {
-                        <li key={id.0}>
-                            <button type="button" class="log-row chain-row" {onclick}
-                                aria-current={(current == Some(place)).then_some("step")}>
-                                { step_number(Some(place + 1)) }{ " " }
-                                <span class="log-time">{ instant(moment(id).time) }</span>{ " " }
-                                <span class="log-what">{ &told.text }</span>
-                            </button>
-                        </li>
-                    }
-                }) }
-            </ol>
+            <ol class="plain reasons">{ for why.reasons.iter().enumerate().map(reason) }</ol>
+            { for replay }
+            if why.told.is_empty() { <p class="nothing">{ say::why::NO_CAUSES }</p> } else { { chain(shown, dispatch, why) } }
         </div>
+    }
+}
+
+fn setting(variant: Variant) -> String {
+    match variant {
+        Variant::Sloppy(true) => "a sloppy quorum".into(),
+        Variant::Sloppy(false) => "a strict quorum".into(),
+        Variant::Handoff(_) => "hinted handoff".into(),
+        Variant::LastWriteWins(_) => "siblings".into(),
+        Variant::Quorum(..) => variant.name(),
+    }
+}
+
+/// Every event that led to the result. Each links to its time.
+fn chain(shown: &Shown, dispatch: &Dispatch, why: &Why) -> Html {
+    let run = shown.run.get();
+    let moment = |id| run.trace().get(id).map(|record| record.moment).unwrap_or_default();
+    let current = why.told.iter().rposition(|told| moment(told.id) <= shown.view.moment);
+    let rows = why.told.iter().enumerate().map(|(place, told)| {
+        let onclick = dispatch.callback::<MouseEvent>(Action::Show(told.id, told.pick.clone()));
+        html! {
+            <li key={told.id.0}>
+                <button type="button" class="log-row chain-row" {onclick}
+                    aria-current={(current == Some(place)).then_some("step")}>
+                    { step_number(Some(place + 1)) }{ " " }
+                    <span class="log-time">{ instant(moment(told.id).time) }</span>{ " " }
+                    <span class="log-what">{ &told.text }</span>
+                </button>
+            </li>
+        }
+    });
+    html! {
+        <details class="all-events">
+            <summary>{ match why.told.len() { 1 => "The event".into(), count => format!("All {count} events") } }</summary>
+            <ol class="plain chain">{ for rows }</ol>
+        </details>
     }
 }

@@ -10,9 +10,9 @@ mod runner;
 mod tune;
 
 use std::cell::RefCell;
-use std::collections::BTreeSet;
 use std::rc::Rc;
 
+use dynamo_core::collections::Set;
 use dynamo_lab::cluster::cluster;
 use dynamo_lab::picture::picture;
 use dynamo_lab::questions::{Published, question};
@@ -23,7 +23,7 @@ use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::adapters::files;
-use crate::kit::fields::{Choice, Field, Switch, on_submit, on_type};
+use crate::kit::fields::{Choice, Field, on_submit, on_type, switch};
 use crate::kit::hooks::use_size;
 use crate::run::shown::{PanelProps, Shown};
 use crate::run::store::use_dispatch;
@@ -163,8 +163,7 @@ pub fn Laboratory(props: &PanelProps) -> Html {
                 if !is_tuning {
                     <p class="hint">{ say::lab::ABOUT }</p>
                     if question(&form.question).is_some_and(Question::fits_any_cluster) {
-                        <Switch label={say::tune::USE_CLUSTER} on={form.own_cluster}
-                            on_change={ask.reform(move |_| toggled.clone())} />
+                        { switch(say::tune::USE_CLUSTER, form.own_cluster, ask.reform(move |_| toggled.clone())) }
                     }
                     if let Ok((script, axes)) = asked {
                         // What is still being typed does not vary yet.
@@ -300,7 +299,7 @@ fn asked(shown: &Shown, form: &Form) -> Result<Asked, String> {
 /// A repeated value counts once: its runs would be the same.
 fn read(axes: &str) -> Result<Vec<Axis>, String> {
     let distinct = |mut axis: Axis| {
-        let mut seen = BTreeSet::new();
+        let mut seen = Set::new();
         axis.values.retain(|value| seen.insert(value.clone()));
         axis
     };

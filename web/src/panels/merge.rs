@@ -12,6 +12,7 @@ use itertools::Itertools;
 use yew::prelude::*;
 
 use crate::kit::sort::InOrder;
+use crate::run::selection::Merging;
 use crate::run::session::Action;
 use crate::run::shown::Shown;
 use crate::run::store::use_dispatch;
@@ -55,7 +56,6 @@ fn are_stored(shown: &Shown, key: &Key, siblings: &[Sibling]) -> bool {
 #[component]
 pub fn Merge(MergeProps { shown, client, on_open }: &MergeProps) -> Html {
     let dispatch = use_dispatch();
-    let opened = use_state_eq(|| None::<RequestId>);
     let Some(key) = &shown.focus else { return html! {} };
     let mut others = shown.view.clients.keys().filter_map(|id| unmerged(shown, key, *id));
     // The clients of a workload reconcile by themselves.
@@ -63,27 +63,25 @@ pub fn Merge(MergeProps { shown, client, on_open }: &MergeProps) -> Html {
         others.find(|(read, it)| shown.run.index().is_scripted(*read) && are_stored(shown, key, it))
     };
     let own = unmerged(shown, key, *client).filter(|it| shown.run.index().is_scripted(it.0));
-    let Some((read, siblings)) = own.or_else(other) else {
+    let opened = shown.merging.as_ref();
+    let asked =
+        opened.and_then(|it| unmerged(shown, key, it.read.client).filter(|own| own.0 == it.read));
+    let Some((read, siblings)) = asked.or(own).or_else(other) else {
         return html! {};
     };
-    if *opened == Some(read) {
+    if let Some(opened) = opened.filter(|it| it.read == read) {
         let siblings =
             siblings.iter().cloned().in_order(|it| shown.version(key, it.request)).collect_vec();
         // Choices apply to one set of values only, and other branches reuse request IDs.
         let identity = siblings.iter().map(|it| it.text().unwrap_or("\u{1}")).join("\0");
-        let on_close = Callback::from(move |()| opened.set(None));
-        return html! { <MergeForm key={identity} shown={shown.clone()} client={read.client} of={key.clone()} {siblings} {on_close} /> };
+        let on_close = dispatch.callback::<()>(Action::Merge(None));
+        let proposal = opened.proposal.clone();
+        return html! { <MergeForm key={identity} shown={shown.clone()} client={read.client} of={key.clone()} {siblings} {proposal} {on_close} /> };
     }
     let on_open = on_open.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
-        opened.set(Some(read));
         on_open.emit(read.client);
-        // The form shows the outcome of a put at the current time. Traffic is left running.
-        let session = dispatch.session();
-        if !session.document.run.index().loads.is_live(session.playback.playhead) {
-            dispatch.dispatch(Action::Pause);
-        }
-        dispatch.dispatch(Action::View(crate::run::tab::Tab::Versions));
+        dispatch.dispatch(Action::Merge(Some(Merging { read, proposal: None })));
     });
     html! { <button type="button" id="merge-open" class="button" {onclick}>{ say::merge::NAME }</button> }
 }

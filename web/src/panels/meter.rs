@@ -1,7 +1,9 @@
 //! How long the operations took, compared with the paper's target, and the cost of one of them.
 
+use dynamo_core::Duration;
+use dynamo_lab::health::Interval;
 use dynamo_lab::histogram::TOO_FEW_SAMPLES;
-use dynamo_scene::cost::{self, Percentiles, Sort, TARGET, Wait};
+use dynamo_scene::cost::{self, TARGET, Wait};
 use dynamo_scene::shape::number;
 use dynamo_sim::view::RequestView;
 use dynamo_words as say;
@@ -13,9 +15,9 @@ use crate::words::inspect;
 
 /// The percentiles of gets and puts so far.
 pub fn meter(shown: &Shown) -> Html {
-    let sorts = [("get", Sort::Gets), ("put", Sort::Puts)];
-    let rows = sorts.map(|(name, sort)| (name, cost::percentiles(&shown.view, sort)));
-    if rows.iter().all(|(_, found)| found.is_none()) {
+    let [gets, puts] = Interval::gets_and_puts(&shown.view);
+    let rows = [("get", &gets), ("put", &puts)].into_iter().filter(|(_, it)| it.0.requests() > 0);
+    if gets.0.requests() + puts.0.requests() == 0 {
         return html! {};
     }
     html! {
@@ -29,14 +31,20 @@ pub fn meter(shown: &Shown) -> Html {
                     <th scope="col"><span class="mark-p99">{ "p99" }</span></th>
                     <th scope="col"><span class="mark-p999">{ "p99.9" }</span></th>
                 </tr></thead>
-                <tbody>{ for rows.iter().filter_map(|(name, found)| found.as_ref().map(|it| row(name, it))) }</tbody>
+                <tbody>{ for rows.map(|(name, it)| row(name, it)) }</tbody>
             </table>
         </section>
     }
 }
 
-fn row(name: &'static str, it: &Percentiles) -> Html {
-    let cell = |took: Option<dynamo_core::Duration>| {
+fn row(name: &'static str, (it, missed): &(Interval, usize)) -> Html {
+    let percentiles = [500, 990, 999].map(|of| it.percentile(of).map(Duration::micros));
+    let mut ended = say::meter::ended(it.requests());
+    if it.counts[2] > 0 {
+        ended.push_str(&say::meter::of_them_failed(it.counts[2]));
+        ended.push_str(" (not in the percentiles)");
+    }
+    let cell = |took: Option<Duration>| {
         let Some(took) = took else {
             return html! { <td class="is-missing" title={TOO_FEW_SAMPLES}>{ say::health::TOO_FEW }</td> };
         };
@@ -48,17 +56,23 @@ fn row(name: &'static str, it: &Percentiles) -> Html {
         <>
             <tr key={name}>
                 <th scope="row">{ name }</th>
-                { for inspect::estimates(it).map(cell) }
+                { for percentiles.map(cell) }
             </tr>
-            <tr key={format!("{name} line")} class="meter-line"><td colspan="4">{ line(it) }<span class="hint">{ inspect::ended(it) }</span></td></tr>
+            <tr key={format!("{name} line")} class="meter-line"><td colspan="4">{ line(percentiles, *missed) }<span class="hint">{ ended }</span></td></tr>
         </>
     }
 }
 
 /// The three percentiles and the target, on a logarithmic scale from 1 ms to 10 s.
-fn line(it: &Percentiles) -> Html {
+fn line(percentiles: [Option<Duration>; 3], missed: usize) -> Html {
+    let missed = match missed {
+        0 => say::meter::NONE_TOOK.into(),
+        missed => say::meter::some_took(missed),
+    };
+    let [p50, p99, p999] = percentiles.map(|it| it.map_or("unknown".into(), length));
+    let label = say::meter::percentiles(p50, p99, p999, missed);
+    let [p50, p99, p999] = percentiles;
     let at = |length| format!("{}%", number(cost::place(length)));
-    let [p50, p99, p999] = inspect::estimates(it);
     let mark = |class: &'static str, length: Option<_>, shape: Html| {
         let Some(length) = length else { return html! {} };
         let over = (length > TARGET).then_some("is-over");
@@ -66,7 +80,7 @@ fn line(it: &Percentiles) -> Html {
     };
     let target = at(TARGET);
     html! {
-        <svg class="meter-scale" width="100%" height="34" role="img" aria-label={inspect::meter_line(it)}>
+        <svg class="meter-scale" width="100%" height="34" role="img" aria-label={label}>
             <line class="meter-rail" x1="0" x2="100%" y1="12" y2="12" />
             { for ["25%", "50%", "75%"].map(|x| html! { <line class="meter-rail" x1={x} x2={x} y1="8" y2="16" /> }) }
             <text x="0" y="32">{ say::meter::ONE_MS }</text>
@@ -118,7 +132,7 @@ pub fn cost_of(shown: &Shown, view: &RequestView) -> Html {
 }
 
 /// The waits one after the other. Their widths show how long they were.
-fn bar(waits: &[Wait], whole: dynamo_core::Duration) -> Html {
+fn bar(waits: &[Wait], whole: Duration) -> Html {
     let whole = whole.as_micros().max(1) as f64;
     let mut from = 0.0;
     let parts = waits.iter().map(|wait| {

@@ -18,7 +18,9 @@ pub fn NextStep(PanelProps { shown }: &PanelProps) -> Html {
     let until = session.playback.outcome.as_ref().map_or(shown.view.moment, |it| it.end);
     let inputs = (shown.run.clone(), shown.run.events_at(until), shown.focus.clone());
     let suggestion = use_memo(inputs, |_| session.suggestion());
-    let onclick = dispatch.callback::<MouseEvent>(Action::Next);
+    // This press may turn the button into one that submits, which must take a press of its own.
+    let onclick =
+        dispatch.callback::<()>(Action::Next).reform(|it: MouseEvent| it.prevent_default());
     // No option stays chosen, so that the current chapter can be entered again.
     let enter = Callback::from(move |name: String| {
         Chapter::named(&name).into_iter().for_each(|it| dispatch.dispatch(Action::Chapter(it)));
@@ -26,10 +28,16 @@ pub fn NextStep(PanelProps { shown }: &PanelProps) -> Html {
     let (select, onchange) = use_select(String::new(), enter);
     let Some(it) = &*suggestion else { return Html::default() };
     let option = |it: Chapter| html! { <option value={it.name()}>{ it.title() }</option> };
+    // The open form has what the user made of the proposal, so the button submits that.
+    let is_merging = matches!(it.step, Step::Merge(read, _) if session.selection.is_merging(read));
+    let (kind, form, label) = match is_merging {
+        true => ("submit", Some("merge-form"), "accept this merge"),
+        false => ("button", None, it.label.as_str()),
+    };
     html! {
         <div class="guide">
-            <button type="button" class="button next" {onclick}>
-                <b>{ if it.step == Step::End { "The end: " } else { "Next: " } }{ &it.label }</b>{ " " }<small>{ it.purpose }</small>
+            <button type={kind} {form} class="button next" onclick={(!is_merging).then_some(onclick)}>
+                <b>{ if it.step == Step::End { "The end: " } else { "Next: " } }{ label }</b>{ " " }<small>{ it.purpose }</small>
             </button>
             <label class="chapters" title={it.chapter.title()}>
                 <span aria-hidden="true"><b>{ format!("{}/{}", it.chapter as usize + 1, Chapter::ALL.len()) }</b><small>{ "chapter" }</small></span>

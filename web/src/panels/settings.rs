@@ -30,19 +30,8 @@ fn is_rare(spec: &SettingSpec) -> bool {
     !COMMON.contains(&spec.name)
 }
 
-/// The props of [`Settings`].
-#[derive(PartialEq, Properties)]
-pub struct SettingsProps {
-    /// The run at the current moment.
-    pub shown: Shown,
-    /// The name of the only setting to show.
-    #[prop_or_default]
-    pub only: Option<String>,
-}
-
-/// The settings as they are at the current moment.
-#[component]
-pub fn Settings(SettingsProps { shown, only }: &SettingsProps) -> Html {
+/// The settings as they are at the current moment, or only the one with this name.
+pub fn settings(shown: &Shown, only: Option<String>) -> Html {
     let settings = &shown.view.settings;
     let live = SETTINGS.iter().filter(|spec| spec.field.is_none());
     let props = FormProps {
@@ -64,7 +53,7 @@ pub fn Settings(SettingsProps { shown, only }: &SettingsProps) -> Html {
     }
 }
 
-/// Separate from [`Settings`], so that the fields are not rendered again at every event.
+/// A component, so that the fields are not rendered again at every event.
 #[derive(PartialEq, Properties)]
 struct FormProps {
     /// The setup with the live settings as they are now.

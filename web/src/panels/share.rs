@@ -15,7 +15,7 @@ use crate::adapters::package::Package;
 use crate::adapters::pictures::{EXPORTS, Export, take_along};
 use crate::adapters::{files, practice_link};
 use crate::kit::dialog::Dialog;
-use crate::kit::fields::Switch;
+use crate::kit::fields::switch;
 use crate::platform::clipboard;
 use crate::run::session::Session;
 use crate::run::store::use_dispatch;
@@ -158,7 +158,7 @@ pub fn SharePractice(SharePracticeProps { practice, on_close }: &SharePracticePr
         <Dialog id="share" title={say::header::SHARE} on_close={on_close.clone()}>
         <div class="share">
             <section>
-                <Switch label="Same problems for everyone" on={*is_same} {on_change} />
+                { switch("Same problems for everyone", *is_same, on_change.into()) }
                 <p class="hint">{ if *is_same { "On: Everyone gets the problems that are open now." } else { "Off: Each student gets different problems of these kinds." } }</p>
             </section>
             <section>

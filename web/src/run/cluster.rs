@@ -1,6 +1,6 @@
 //! Whether the cluster has finished reacting to a membership change or a recovery.
 
-use dynamo_core::{NodeId, Store};
+use dynamo_core::{NodeId, Operation, Store};
 use dynamo_sim::script::Setting;
 use dynamo_sim::{Command, View};
 use dynamo_words as say;
@@ -55,6 +55,12 @@ pub fn is_recovering(view: &View) -> bool {
         let mut peers = node.hints().map(|(owner, ..)| owner).chain(node.suspects.keys().copied());
         peers.any(|peer| are_connected(view, *id, peer))
     })
+}
+
+/// Whether a disk is about to change a replica or a hint.
+pub fn is_writing(view: &View) -> bool {
+    let mut queued = view.nodes.values().flat_map(|it| it.disk_queue.values());
+    queued.any(|it| matches!(it.1, Operation::Update { .. } | Operation::Merge { .. }))
 }
 
 /// Whether a command is meant to follow the membership change that is in progress.

@@ -4,19 +4,11 @@ use yew::prelude::*;
 
 use crate::kit::icons::Icon;
 use crate::run::session::Action;
-use crate::run::store::use_dispatch;
+use crate::run::store::Dispatch;
 
-/// The props of [`SizeButton`].
-#[derive(PartialEq, Properties)]
-pub struct SizeProps {
-    /// Whether the view has the stage.
-    pub is_large: bool,
-}
-
-/// The button.
-#[component]
-pub fn SizeButton(&SizeProps { is_large }: &SizeProps) -> Html {
-    let onclick = use_dispatch().callback::<MouseEvent>(Action::Enlarge(!is_large));
+/// The button, for a view that has the stage or not.
+pub fn size_button(dispatch: &Dispatch, is_large: bool) -> Html {
+    let onclick = dispatch.callback::<MouseEvent>(Action::Enlarge(!is_large));
     let (name, icon) = if is_large {
         ("Shrink this view", Icon::Shrink)
     } else {

@@ -141,6 +141,7 @@ pub fn staging(script: &Script) -> Option<Staging> {
             start: Time(1_900_000),
             ..plain
         }),
+        "figure-3" => Some(Staging { mode: Mode::Key, view: Some(Tab::Versions), ..plain }),
         "a-newcomer-moves-in" | "replace-a-node" => Some(plain),
         _ => None,
     }
@@ -295,7 +296,7 @@ mod tests {
     #[test]
     fn a_variation_repeats_the_requests_of_its_example_and_leads_back_to_it() {
         let requests = |run| {
-            let mut lines = parsed(run).lines;
+            let mut lines = parsed(run).without_comments().lines;
             lines.retain(|line| line.command.request().is_some());
             lines
         };

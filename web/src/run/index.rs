@@ -1,47 +1,43 @@
 //! The run index: what the page reads from a trace, once, and extends when the run is played on. It
-//! holds the log rows, the marks of the time bar and the moments to stop at. Texts are made only
+//! holds the log rows, the steps and the moments to stop at. Texts are made only
 //! for rows that are shown.
 
 mod keys;
 mod loads;
-mod story;
 
 use crate::kit::sort::InOrder;
 use dynamo_core::collections::sorted;
 use dynamo_core::{ClientId, Endpoint, Fact, Key, NodeId, Operation, Outcome, RequestId};
 use dynamo_scene::ladder::Life;
 use dynamo_scene::overview::Chronicle;
+use dynamo_scene::steps::Steps;
+use dynamo_scene::words::Names;
 use dynamo_scene::{Letters, Pick};
-use dynamo_sim::trace::{Ended, Record, TraceEvent};
+use dynamo_sim::trace::{DiskFault, Ended, Record, TraceEvent};
 use dynamo_sim::transcript::{self, DotNames, Row, RowFilter};
 use dynamo_sim::{Command, EventId, Moment, Run, Time, Trace};
 use itertools::Itertools;
 
 use keys::{Reader, operation_key};
 pub use loads::{FIRST_WORKLOAD_KEY, Loads, has_workload, workloads};
-use story::Narration;
-pub use story::Repair;
 
 /// What the page has read from a trace.
 #[derive(Clone, Debug, Default)]
 pub struct RunIndex {
     /// The records that have a row in the log, in order.
     rows: Vec<EventId>,
-    /// The marks of the time bar, in order.
-    pub marks: Vec<Mark>,
+    /// The crashes and starts of nodes, and the hints that were stored and delivered, in order.
+    pub outages: Vec<EventId>,
     /// The moments at which something visible happens, in order.
     pub told: Vec<Moment>,
-    /// The records that have a caption, in order, with the moments at which playback shows them.
-    pub story: Vec<(Moment, EventId)>,
-    narration: Narration,
+    /// The steps and their captions.
+    pub steps: Steps,
     /// What All keys and Gossip know of the past.
     pub chronicle: Chronicle,
-    /// The moments at which the messages of scripted requests have just been sent, in order.
-    pub hops: Vec<Moment>,
-    /// The anti-entropy exchanges that found a difference, in order.
-    pub repairs: Vec<Repair>,
     /// When nodes started after losing data, in order.
     pub lossy_starts: Vec<(Time, NodeId)>,
+    /// The nodes that have lost data and not started since.
+    damaged: Vec<NodeId>,
     /// The requests that the script names, in order. Requests of a workload get no captions.
     own: Vec<RequestId>,
     /// When workloads run.
@@ -105,36 +101,6 @@ pub enum Look {
     Unknown,
 }
 
-/// What a mark of the time bar stands for, the most important kind first.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[expect(missing_docs, reason = "the names say it")]
-pub enum MarkKind {
-    Crash,
-    Failed,
-    QuorumMissed,
-    Unknown,
-    Conflict,
-    HintKept,
-    HintDelivered,
-    Restart,
-    ReadRepair,
-    KeyRepaired,
-    Stored,
-    Found,
-    Act,
-}
-
-/// A mark of the time bar.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Mark {
-    /// When it happened.
-    pub moment: Moment,
-    /// What happened.
-    pub kind: MarkKind,
-    /// The record that it marks.
-    pub id: EventId,
-}
-
 /// How many records are played and read at a time. The trace packs older records, so they are read
 /// in small parts before that happens.
 const PART: usize = 8_000;
@@ -179,12 +145,13 @@ impl RunIndex {
 
     fn read_until(&mut self, run: &mut Run, records: usize) {
         while self.read < records {
-            self.read_part(run.trace(), PART.min(records - self.read));
+            let names = Names::of_setup(&run.script().setup);
+            self.read_part(run.trace(), names, PART.min(records - self.read));
             run.tidy();
         }
     }
 
-    fn read_part(&mut self, trace: &Trace, count: usize) {
+    fn read_part(&mut self, trace: &Trace, names: Names<'_>, count: usize) {
         for (id, record) in trace.iter_from(self.read).take(count) {
             self.loads.see(record);
             if let TraceEvent::OperationStarted(started) = &record.event {
@@ -205,10 +172,10 @@ impl RunIndex {
             if self.news.has(trace, record) {
                 self.rows.push(id);
             }
-            if let Some(kind) = mark(&record.event) {
-                self.marks.push(Mark { moment: record.moment, kind, id });
-            }
-            let is_visible = self.narrate(trace, id, record) || is_told(trace, record);
+            self.follow_outages(id, record);
+            let is_loaded = self.loads.at(record.moment).is_some();
+            let is_visible =
+                self.steps.see(trace, names, (id, record), is_loaded) || is_told(trace, record);
             if is_visible && self.told.last() != Some(&record.moment) {
                 self.told.push(record.moment);
             }
@@ -230,6 +197,30 @@ impl RunIndex {
     /// The scripted requests of a client, in the order of their numbers.
     pub fn scripted_by(&self, client: ClientId) -> impl Iterator<Item = &RequestId> {
         self.own.iter().filter(move |it| it.client == client)
+    }
+
+    fn follow_outages(&mut self, id: EventId, record: &Record) {
+        match &record.event {
+            TraceEvent::DiskChanged {
+                node,
+                fault: DiskFault::Wiped | DiskFault::Restored | DiskFault::Outdated,
+                slots,
+            } if !slots.is_empty() => self.damaged.push(*node),
+            TraceEvent::NodeStarted { boot } => {
+                if self.damaged.contains(&boot.node) {
+                    self.damaged.retain(|node| *node != boot.node);
+                    self.lossy_starts.push((record.moment.time, boot.node));
+                }
+                self.outages.push(id);
+            }
+            TraceEvent::NodeCrashed { .. }
+            | TraceEvent::Noted {
+                fact: Fact::HintKept { .. } | Fact::HintDelivered { .. }, ..
+            } => {
+                self.outages.push(id);
+            }
+            _ => {}
+        }
     }
 
     fn see(&mut self, trace: &Trace, record: &Record) {
@@ -302,12 +293,6 @@ impl RunIndex {
         let told = self.told.partition_point(|it| *it <= moment);
         let acts = self.told_before_acts.partition_point(|before| *before < told);
         told - acts.checked_sub(1).map_or(0, |last| self.told_before_acts[last])
-    }
-
-    /// The last mark at or before a moment.
-    pub fn mark_at(&self, moment: Moment) -> Option<&Mark> {
-        let count = self.marks.partition_point(|mark| mark.moment <= moment);
-        self.marks[..count].last()
     }
 }
 
@@ -404,34 +389,6 @@ fn look(event: &TraceEvent) -> Look {
         }
         TraceEvent::DiskCompleted { .. } | TraceEvent::DiskRecovered { .. } => Look::Disk,
         _ => Look::Message,
-    }
-}
-
-fn mark(event: &TraceEvent) -> Option<MarkKind> {
-    match event {
-        TraceEvent::CommandApplied { command, .. } => match command {
-            Command::Crash(_) | Command::Restart(_) | Command::Tear(..) => None,
-            _ => Some(MarkKind::Act),
-        },
-        TraceEvent::CommandRefused { .. } => Some(MarkKind::Act),
-        TraceEvent::NodeCrashed { .. } => Some(MarkKind::Crash),
-        TraceEvent::NodeStarted { boot: _ } => Some(MarkKind::Restart),
-        TraceEvent::OperationEnded { ended, .. } => Some(match ended {
-            Ended::Stored => MarkKind::Stored,
-            Ended::Found { .. } => MarkKind::Found,
-            Ended::Failed(_) => MarkKind::Failed,
-            Ended::Unknown(_) => MarkKind::Unknown,
-        }),
-        TraceEvent::Noted { fact, .. } | TraceEvent::ClientNoted { fact, .. } => match fact {
-            Fact::Conflict { .. } => Some(MarkKind::Conflict),
-            Fact::QuorumMissed { .. } => Some(MarkKind::QuorumMissed),
-            Fact::HintKept { .. } => Some(MarkKind::HintKept),
-            Fact::HintDelivered { .. } => Some(MarkKind::HintDelivered),
-            Fact::ReadRepair { .. } => Some(MarkKind::ReadRepair),
-            Fact::KeyRepaired { .. } => Some(MarkKind::KeyRepaired),
-            _ => None,
-        },
-        _ => None,
     }
 }
 

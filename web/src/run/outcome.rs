@@ -6,7 +6,6 @@ use dynamo_sim::trace::TraceEvent;
 use dynamo_sim::{Command, Moment, View};
 
 use crate::run::cluster;
-use crate::run::index::RunIndex;
 use crate::run::shared::SharedRun;
 
 /// The effects of a command are over after this long without another one.
@@ -107,7 +106,12 @@ impl Outcome {
             };
             end = end.max(first(run, from, LONGEST, &is_over));
         }
-        end = last_caption(run, end);
+        end = last_step(run, end);
+        // A command that the user gives in the pause must not be part of this picture.
+        if end > from && end.after > 0 {
+            end = Moment::at(end.time + Duration::micros(1));
+        }
+        end = first(run, end, QUIET, &|view| !cluster::is_writing(view));
         let events = |until| run.index().told.partition_point(|moment| *moment <= until);
         let events = (events(end) - events(from)) as f64;
         let pace = awaited.changes.map_or(1.0, |_| (events / CHANGE_EVENTS).max(1.0));
@@ -213,20 +217,20 @@ fn hides_data_loss(run: &mut SharedRun, from: Moment, end: Moment) -> bool {
     let index = run.index();
     let starts =
         index.lossy_starts.iter().filter(|(at, _)| (*at..*at + QUIET).contains(&from.time));
-    let mut repairs =
-        index.repairs.iter().filter(|it| it.moment > from && it.moment.time <= end.time + GET);
+    let mut repairs = index
+        .steps
+        .repairs()
+        .iter()
+        .filter(|it| it.moment > from && it.moment.time <= end.time + GET);
     repairs.any(|repair| starts.clone().any(|(_, node)| repair.nodes.contains(node)))
 }
 
-/// The last of the captions that follow a moment without a pause. Anti-entropy runs on its own
-/// timer, so a new repair is not part of an action's result: the user can look first.
-fn last_caption(run: &mut SharedRun, mut end: Moment) -> Moment {
+/// The end of the steps that follow a moment without a pause.
+fn last_step(run: &mut SharedRun, mut end: Moment) -> Moment {
     loop {
         *run = run.clone().known_to(end.time + QUIET);
-        let RunIndex { story, repairs, .. } = &**run.index();
-        let begins_repair = |id| repairs.binary_search_by_key(id, |it| it.id).is_ok();
-        match story.get(story.partition_point(|(moment, _)| *moment <= end)) {
-            Some((next, id)) if next.time <= end.time + QUIET && !begins_repair(id) => end = *next,
+        match run.index().steps.result(end, QUIET) {
+            later if later > end => end = later,
             _ => return end,
         }
     }

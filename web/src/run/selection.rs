@@ -1,10 +1,10 @@
 //! The selection: what the user is looking at.
 
-use dynamo_core::{Key, NodeId};
+use dynamo_core::{Key, NodeId, RequestId};
 use dynamo_scene::Pick;
 pub use dynamo_scene::overview::Mode;
-use dynamo_sim::Moment;
 use dynamo_sim::explain::Question;
+use dynamo_sim::{Command, Moment};
 
 use crate::run::tab::Tab;
 use crate::run::tool::Tool;
@@ -36,13 +36,26 @@ pub struct Selection {
     pub enlarged: Option<bool>,
     /// Whether a click on the ring marks nodes and clients for a partition.
     pub cutting: bool,
+    /// The open merge form.
+    pub merging: Option<Merging>,
     pub(super) before_why: BeforeWhy,
+}
+
+/// What the merge form was opened for.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Merging {
+    /// The get that returned the siblings.
+    pub read: RequestId,
+    /// The put that the guided path proposes.
+    pub proposal: Option<Command>,
 }
 
 /// What was shown before the explanation was opened.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(super) struct BeforeWhy {
     pub moment: Moment,
+    /// The moment of the explanation's step that was chosen last.
+    pub explained: Moment,
     pub mode: Mode,
     pub was_live: bool,
 }
@@ -51,6 +64,11 @@ impl Selection {
     /// A mode and a key, with nothing selected.
     pub fn of(mode: Mode, focus: Option<Key>) -> Self {
         Selection { mode, focus, ..Selection::default() }
+    }
+
+    /// Whether the merge form is open for the siblings of this get.
+    pub fn is_merging(&self, read: RequestId) -> bool {
+        self.merging.as_ref().is_some_and(|it| it.read == read)
     }
 
     pub(super) fn select(&mut self, pick: Option<Pick>) {

@@ -12,13 +12,13 @@ mod pacing;
 mod routing;
 mod scaling;
 mod seek;
+mod steps;
 mod study;
 mod undo;
 mod until;
 mod variant;
 mod why;
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use crate::run::document::Document;
@@ -53,7 +53,7 @@ pub struct Session {
     /// The number of runs that have been opened.
     opened: u32,
     /// The results of each lesson, by its ID.
-    grades: Rc<BTreeMap<Rc<str>, Rc<Results>>>,
+    grades: Rc<dynamo_core::collections::Map<Rc<str>, Rc<Results>>>,
 }
 
 /// A short message to the user.

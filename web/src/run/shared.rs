@@ -8,6 +8,8 @@ use dynamo_check::audit::health::Health;
 use dynamo_core::Duration;
 use dynamo_scene::Pick;
 use dynamo_scene::overview::{Mode, Overview, Placement, Rumour};
+use dynamo_scene::steps::{Caption, Kind};
+use dynamo_scene::words::overview;
 use dynamo_sim::{Command, EventId, Moment, Run, Script, Time, View, script::MAX_TIME};
 
 use crate::run::index::{LogRow, RunIndex};
@@ -147,6 +149,38 @@ impl SharedRun {
         }
     }
 
+    /// The caption of the `held` record in a view of this run, or else the newest one.
+    pub fn caption(&self, view: &View, held: Option<EventId>) -> Option<Caption> {
+        self.index.steps.caption(&self.get(), &self.audit(), view, held)
+    }
+
+    /// The text below the stage. Unless an author has written one, All keys and Gossip describe
+    /// their state.
+    pub fn caption_in(
+        &self,
+        mode: Mode,
+        view: &View,
+        pick: Option<&Pick>,
+        held: Option<EventId>,
+    ) -> Option<String> {
+        let caption = self.caption(view, held);
+        let mut text = None;
+        // The state does not show a command until it has had its effect.
+        let step = self.index.steps.resting(view.moment).filter(|it| held == Some(it.record));
+        let is_request = mode == Mode::Keys && step.is_some_and(|it| it.kind == Kind::Command);
+        if !is_request && !caption.as_ref().is_some_and(|it| it.is_narrated) {
+            self.with_overview(mode, view, pick, &mut |it| {
+                text = it.and_then(|it| overview::caption(view, it));
+            });
+        }
+        text.or(caption.map(|it| it.text))
+    }
+
+    /// The records that have a caption at a moment, the newest first.
+    pub fn captioned(&self, now: Moment) -> impl Iterator<Item = EventId> {
+        self.index.steps.recent(now, self.events_at(now))
+    }
+
     /// The log row of a record.
     pub fn row_of(&self, id: EventId) -> Option<LogRow> {
         self.index.row(self.get().trace(), id)
@@ -201,6 +235,18 @@ impl SharedRun {
         index.follow(&mut run, target);
         drop(run);
         SharedRun { index: Rc::new(index), ..self }
+    }
+
+    /// Under live traffic, simulates and audits what [`SharedRun::known_to`] will need next. Called
+    /// at every frame, it spreads work that would otherwise stall one frame in each second.
+    pub fn work_ahead(&self, time: Time) {
+        if self.index.loads.is_live(Moment::at(time))
+            && let Ok(mut run) = self.run.try_borrow_mut()
+        {
+            run.extend_to((time + LIVE_SLICE).min(MAX_TIME));
+            drop(run);
+            self.health();
+        }
     }
 
     /// Whether both are handles of the same run.

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use dynamo_core::{Key, NodeId, RequestId, Zone};
 use dynamo_scene::Pick;
 pub use dynamo_scene::letters::letter;
+use dynamo_scene::steps::explanation::Reason;
 use dynamo_scene::words::Names;
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{Cursor, EventId, Place, Tree, View};
@@ -15,7 +16,7 @@ use crate::kit::sort::InOrder;
 use crate::run::flags;
 use crate::run::health::{Report, use_report};
 use crate::run::pair::{Beside, use_beside};
-use crate::run::selection::Mode;
+use crate::run::selection::{Merging, Mode};
 use crate::run::session::Session;
 use crate::run::shared::SharedRun;
 use crate::run::step_view::StepView;
@@ -45,6 +46,8 @@ pub struct Shown {
     pub pick: Option<Pick>,
     /// The node whose view is shown. Without one, the actual state is shown.
     pub eyes: Option<NodeId>,
+    /// The open merge form.
+    pub merging: Option<Merging>,
     /// The open explanation.
     pub why: Option<Rc<Why>>,
     /// The second run, if two runs are compared.
@@ -71,7 +74,7 @@ pub fn use_shown(session: &Session) -> Shown {
     cursor.replace(Some((run.clone(), now)));
     let events = run.events_at(session.playback.playhead);
     let comparison = use_beside(session, &view, events);
-    let why = use_why(session);
+    let why = use_why(run, &session.selection);
     let step_view = use_step_view(session);
     let report = use_report(session, &step_view);
     Shown {
@@ -84,6 +87,7 @@ pub fn use_shown(session: &Session) -> Shown {
         focus: session.selection.focus.clone(),
         pick: session.selection.pick.clone(),
         eyes: session.selection.eyes,
+        merging: session.selection.merging.clone(),
         why,
         comparison,
         report,
@@ -107,17 +111,19 @@ pub struct PanelProps {
     pub shown: Shown,
 }
 
-/// Panels show nothing that changes between two events, so they are rendered only at events.
+/// Panels are rendered only at events and at the ends of steps.
 impl PartialEq for Shown {
     fn eq(&self, other: &Self) -> bool {
         self.run == other.run
             && self.place == other.place
             && self.tree == other.tree
             && self.events == other.events
+            && self.step_place() == other.step_place()
             && self.mode == other.mode
             && self.focus == other.focus
             && self.pick == other.pick
             && self.eyes == other.eyes
+            && self.merging == other.merging
             && self.comparison == other.comparison
             && self.report == other.report
             && self.step_view == other.step_view
@@ -134,6 +140,11 @@ pub fn same_why(one: Option<&Rc<Why>>, other: Option<&Rc<Why>>) -> bool {
 }
 
 impl Shown {
+    /// A step or an explanation's picture can end without an event.
+    fn step_place(&self) -> (usize, bool) {
+        (self.run.index().steps.over(self.view.moment), self.reason().is_some())
+    }
+
     /// The view beside the stage: the chosen one, or else the first of the mode.
     pub fn tab(&self, chosen: Option<Tab>) -> Tab {
         let is_watched =
@@ -155,6 +166,11 @@ impl Shown {
     /// The events of the open explanation, with their step numbers.
     pub fn because(&self) -> &[(EventId, Option<usize>)] {
         self.why.as_ref().map_or(&[], |why| &why.events)
+    }
+
+    /// The step of the open explanation whose picture this is.
+    pub fn reason(&self) -> Option<&Reason> {
+        self.why.as_ref()?.reasons.iter().find(|it| it.moment == self.view.moment)
     }
 
     /// The step number of an event in the open explanation.

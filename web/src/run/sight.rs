@@ -2,16 +2,16 @@
 
 use std::rc::Rc;
 
-use dynamo_core::{Key, NodeId};
+use dynamo_core::{Key, NodeId, RequestId};
 use dynamo_scene::layout::Size;
-use dynamo_scene::stage::{Drawing, Trail};
+use dynamo_scene::stage::{Drawing, Quorums, Trail};
 use dynamo_scene::{Item, LAYERS, Layer, Pick, Touch};
 use dynamo_sim::{EventId, Moment, View};
 
+use crate::run::flags;
 use crate::run::selection::{Mode, Selection};
 use crate::run::session::Session;
 use crate::run::shared::SharedRun;
-use crate::run::{caption, flags};
 
 /// A view of the run, and how it is drawn.
 #[derive(Clone, Debug)]
@@ -36,6 +36,8 @@ pub struct Sight {
     pub pick: Option<Pick>,
     /// The node whose view is shown. Without one, the actual state is shown.
     pub eyes: Option<NodeId>,
+    /// The quorums that an explanation outlines.
+    pub quorums: Option<Quorums>,
 }
 
 /// The room that a stage has, and whether its nodes can be crashed on it.
@@ -81,12 +83,23 @@ impl Sight {
             is_typed: selection.is_typed,
             pick: selection.pick.clone(),
             eyes: selection.eyes,
+            quorums: None,
         }
     }
 
     /// The caption below it.
     pub fn caption(&self, held: Option<EventId>) -> Option<String> {
-        caption::text(&self.run, &self.view, self.mode, self.pick.as_ref(), held)
+        self.run.caption_in(self.mode, &self.view, self.pick.as_ref(), held)
+    }
+
+    /// The request of the step that has just ended, if One key would draw a later one instead.
+    pub fn overlapped(&self) -> Option<RequestId> {
+        let (steps, view) = (&self.run.index().steps, &self.view);
+        let step = steps.resting(view.moment).filter(|_| self.mode == Mode::Key)?;
+        let request = *step.requests.first().filter(|_| step.requests.len() == 1)?;
+        let began = view.requests.get(&request)?.event;
+        let mut others = view.clients.keys().filter_map(|it| view.requests.last_of(*it));
+        others.any(|it| it.1.event > began).then_some(request)
     }
 
     /// Whether both have the same mode, key in focus, selection and local view.
@@ -95,6 +108,7 @@ impl Sight {
             && self.focus == other.focus
             && self.pick == other.pick
             && self.eyes == other.eyes
+            && self.quorums == other.quorums
     }
 
     /// Some layers. The trail is brought up to date if they need it.
@@ -122,6 +136,7 @@ impl Sight {
             puts: self.run.index().puts(focus),
             flags: &flags,
             overview: None,
+            quorums: self.quorums.as_ref(),
             is_fast: self.is_fast,
             is_typed: self.is_typed,
             has_power: frame.has_power,

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use dynamo_core::wire;
+use dynamo_core::{Key, wire};
 use dynamo_lessons::practice::Problem;
-use dynamo_lessons::{Act, Event, Lesson, Step};
-use dynamo_sim::{EventId, Moment, Run, Script, Setup, Time};
+use dynamo_lessons::{Act, Event, Lesson, Step, Target};
+use dynamo_sim::{Command, EventId, Moment, Run, Script, Setup, Time};
 
 use crate::run::shared::SharedRun;
 use crate::run::task::{Practice, Task};
@@ -64,23 +64,25 @@ impl Study {
     /// A lesson at its first step.
     pub fn new(name: Option<String>, lesson: Lesson) -> Self {
         let shared = SharedRun::new(Run::new(lesson.script.clone()));
-        let (mut count, mut last) = (0, shared.start());
+        let (mut count, mut last, mut event) = (0, shared.start(), None);
         let run = shared.get();
         let places = lesson.steps.iter().enumerate().map(|(index, step)| match &step.act {
-            Act::Until(event) => {
-                let mut id = event.first(run.trace(), count);
+            Act::Until(awaited) => {
+                let mut id = awaited.first(run.trace(), count);
                 // All keys shows what a change has moved, which is complete only later.
-                let is_change = matches!(event, Event::Fact(it) if it.fact == "change-in-effect");
+                let is_change = matches!(awaited, Event::Fact(it) if it.fact == "change-in-effect");
                 if is_change && lesson.view_options_at(index).iter().any(|it| it.1 == "keys") {
                     id = id.and_then(|it| shared.index().chronicle.end_of_change(it)).or(id);
                 }
-                if let Some((id, record)) = id.and_then(|id| Some((id, run.trace().get(id)?))) {
-                    (count, last) = (id.0 as usize + 1, record.moment.max(last));
+                let visible = |id| Some((id, shared.index().steps.visible(run.trace(), id)?));
+                if let Some((id, moment)) = id.and_then(visible) {
+                    (count, last) = (id.0 as usize + 1, moment.max(last));
                 }
+                event = id.filter(|_| !is_change);
                 (last, id)
             }
             Act::Goal(goal) => (goal.from.max(last), None),
-            Act::Read => (last, None),
+            Act::Read => (last, event),
         });
         let places = Rc::new(places.collect());
         Study {
@@ -145,6 +147,17 @@ impl Study {
     /// The moment at which a step is over.
     pub fn ends(&self, step: usize) -> Moment {
         self.places.get(step).map_or(Moment::default(), |(moment, _)| *moment)
+    }
+
+    /// The key of an exercise: that of the last request in its solution, or else that of its goal.
+    pub(super) fn key(&self, step: usize) -> Option<Key> {
+        let Act::Goal(goal) = &self.lesson.steps.get(step)?.act else { return None };
+        let requested = goal.solution.iter().rev().find_map(|line| match &line.command {
+            Command::Operation(it) => Some(it.key.clone()),
+            _ => None,
+        });
+        let Target::Event(Event::Fact(awaited)) = &goal.target else { return requested };
+        requested.or_else(|| Key::new(&*awaited.fields.iter().find(|it| it.0 == "key")?.1).ok())
     }
 
     /// The moment at which a step begins.

@@ -17,7 +17,7 @@ mod cluster;
 mod facts;
 
 use dynamo_core::{ClientId, Key, Knob, NodeId, RequestId, Strictness, Value};
-use dynamo_scene::words::hops::versions;
+use dynamo_scene::steps::versions;
 use dynamo_sim::machine::MachineFault;
 use dynamo_sim::script::{ContextChoice, OperationCommand, OperationKind, Setting};
 use dynamo_sim::{Command, View};
@@ -61,6 +61,8 @@ pub enum Mechanism {
 pub enum Step {
     /// Applies commands, and plays them to their result.
     Do(Vec<Command>),
+    /// Opens the merge form for the siblings of this get, and then accepts its proposal.
+    Merge(RequestId, Command),
     /// Plays from the script's last command to its result.
     Resume,
     /// Opens an example and plays it.
@@ -314,14 +316,17 @@ fn divergence(facts: &Facts) -> Option<Suggestion> {
         let Some(client) = CLIENTS.into_iter().find(|it| facts.is_informed(*it)) else {
             return Some(get(facts, C1, "").showing(Mechanism::Siblings));
         };
-        let names = versions(view, facts.key, latest.iter().copied());
+        let names = versions(view, facts.key, &mut latest.iter().copied());
         let held = proposal::held(view, facts.key, client);
         // Only the user knows how to combine other values than lists.
         let (label, value) = match proposal::union(view, &held) {
             Some(union) => (format!("merge {names}"), Some(union).filter(|it| !it.is_empty())),
             None => (format!("keep the newest of {names}"), facts.value(*held.last()?)),
         };
-        let merge = Suggestion::new(label, "", write(facts, client, value));
+        let (read, put) =
+            (view.clients.get(&client)?.answers.get(facts.key), write(facts, client, value));
+        let step = read.map_or(Step::Do(vec![put.clone()]), |read| Step::Merge(*read, put));
+        let merge = Suggestion::with(label, "", step);
         return Some(merge.showing(Mechanism::Merge));
     }
     let stale = facts.stale_replica()?;

@@ -3,10 +3,10 @@
 use std::fmt::Display;
 
 use dynamo_core::{Key, NodeId, RequestId, Versions};
-use dynamo_scene::Pick;
 use dynamo_scene::letters::hue;
 use dynamo_scene::replicas::{Notation, merged};
 use dynamo_scene::words::instant;
+use dynamo_scene::{Pick, excerpt};
 use dynamo_sim::explain::Question;
 use dynamo_sim::{Command, Time};
 use dynamo_words as say;
@@ -27,9 +27,11 @@ pub fn time(time: Time) -> Html {
 /// A version as a chip with its name and value.
 pub fn chip(shown: &Shown, key: &Key, put: RequestId) -> Html {
     match look(shown, key, put) {
-        Some(look) => look.with_value(shown.value(put).as_deref()),
+        Some(look) => {
+            look.with_value(shown.value(put).as_deref(), &excerpt::values(&shown.view, key))
+        }
         None => {
-            html! { <span class="version is-unborn" title={say::common::not_stored(put)}>{ stored_value(shown.value(put).as_deref()) }</span> }
+            html! { <span class="version is-unborn" title={say::common::not_stored(put)}>{ stored_value(shown.value(put).as_deref(), &[]) }</span> }
         }
     }
 }

@@ -1,5 +1,7 @@
 //! A stored value and the chip of its version. A long value is shortened, and a dialog shows all of it.
 
+use dynamo_core::Value;
+use dynamo_scene::excerpt;
 use dynamo_words as say;
 use yew::prelude::*;
 
@@ -33,16 +35,19 @@ impl Chip {
         html! { <span {class} {title}><b>{ &self.name }</b>{ content }</span> }
     }
 
-    /// The chip with a value, or with the word for a tombstone.
-    pub fn with_value(&self, value: Option<&str>) -> Html {
-        self.with(html! { <>{ " " }{ stored_value(value) }</> })
+    /// The chip with a value, or with the word for a tombstone. A long one keeps what `others` lack.
+    pub fn with_value(&self, value: Option<&str>, others: &[Value]) -> Html {
+        self.with(html! { <>{ " " }{ stored_value(value, others) }</> })
     }
 }
 
 /// A value, or the word for a tombstone.
-pub fn stored_value(of: Option<&str>) -> Html {
+pub fn stored_value(of: Option<&str>, others: &[Value]) -> Html {
     match of.filter(|text| text.chars().count() > SHORT || text.contains('\n')) {
-        Some(text) => html! { <LongValue text={text.to_string()} /> },
+        Some(text) => {
+            let short = excerpt::of(text, others, &excerpt::within_characters(SHORT));
+            html! { <LongValue text={text.to_string()} {short} /> }
+        }
         None => {
             html! { <span class={classes!("value", of.is_none().then_some("is-tombstone"))}>{ value(of) }</span> }
         }
@@ -52,10 +57,11 @@ pub fn stored_value(of: Option<&str>) -> Html {
 #[derive(PartialEq, Properties)]
 struct LongValueProps {
     text: AttrValue,
+    short: AttrValue,
 }
 
 #[component]
-fn LongValue(LongValueProps { text }: &LongValueProps) -> Html {
+fn LongValue(LongValueProps { text, short }: &LongValueProps) -> Html {
     // While the dialog is open: what it says about copying.
     let status = use_state_eq(|| None::<&'static str>);
     let set = {
@@ -71,10 +77,9 @@ fn LongValue(LongValueProps { text }: &LongValueProps) -> Html {
             });
         })
     };
-    let start: String = text.chars().take(SHORT).map(|c| if c == '\n' { '↵' } else { c }).collect();
     html! {
         <>
-            <span class="value">{ start }if text.chars().count() > SHORT { { "…" } }</span>{ " " }
+            <span class="value">{ short }</span>{ " " }
             <button type="button" class="link" onclick={set.reform(|_: MouseEvent| Some(""))}>{ say::merge::SHOW_ALL }</button>
             if let Some(status) = *status {
                 <Dialog id="full-value" title={say::merge::FULL_VALUE} on_close={set.reform(|()| None)}>

@@ -1,4 +1,4 @@
-//! The open explanation: a question about the shown run, and its chain of causes.
+//! The open explanation: a question about the shown run, and its causes as steps.
 
 use std::rc::Rc;
 
@@ -6,6 +6,7 @@ use dynamo_check::audit::{Anomaly, Flag};
 use dynamo_check::diagnosis::diagnose;
 use dynamo_core::Key;
 use dynamo_scene::ladder::Source;
+use dynamo_scene::steps::explanation::{Case, Reason};
 use dynamo_scene::why::{Told, numbered, told_named};
 use dynamo_scene::words::Names;
 use dynamo_sim::EventId;
@@ -14,7 +15,7 @@ use dynamo_words::root_cause as say;
 use yew::prelude::*;
 
 use crate::run::flags;
-use crate::run::session::Session;
+use crate::run::selection::Selection;
 use crate::run::shared::SharedRun;
 
 /// A question and its answer.
@@ -24,8 +25,10 @@ pub struct Why {
     pub question: Question,
     /// The question in words, if it is about a flagged result.
     pub about_flag: Option<String>,
-    /// The faults, fallbacks and settings behind it.
-    pub root_cause: Vec<String>,
+    /// The key of a flagged result.
+    pub key: Option<Key>,
+    /// Its steps.
+    pub reasons: Vec<Reason>,
     /// The causes, in order of time.
     pub told: Vec<Told>,
     /// All events of the explanation, with their step numbers.
@@ -35,26 +38,25 @@ pub struct Why {
 
 /// The open explanation. It is computed once for each question, run and key in focus.
 #[hook]
-pub fn use_why(session: &Session) -> Option<Rc<Why>> {
+pub fn use_why(run: &SharedRun, selection: &Selection) -> Option<Rc<Why>> {
     let kept = use_mut_ref(|| None::<Rc<Why>>);
-    let question = session.selection.why.as_ref()?;
+    let question = selection.why.as_ref()?;
     let is_it = |why: &&Rc<Why>| {
-        why.question == *question
-            && why.of.0.is_same_run(&session.document.run)
-            && why.of.1 == session.selection.focus
+        why.question == *question && why.of.0.is_same_run(run) && why.of.1 == selection.focus
     };
     let known = kept.borrow().as_ref().filter(is_it).cloned();
-    let why = known.unwrap_or_else(|| Rc::new(find(session, question)));
+    let why = known.unwrap_or_else(|| Rc::new(find(run, selection, question)));
     *kept.borrow_mut() = Some(why.clone());
     Some(why)
 }
 
-fn find(session: &Session, question: &Question) -> Why {
-    let run = session.document.run.get();
-    let index = session.document.run.index();
-    let audit = session.document.run.audit();
+/// The answer to a question about the shown run.
+pub fn find(shared: &SharedRun, selection: &Selection, question: &Question) -> Why {
+    let run = shared.get();
+    let index = shared.index();
+    let audit = shared.audit();
     let flag = audit.flags().iter().rfind(|it| *question == Question::Event(it.event));
-    let key = flag.map(|it| &it.key).or(session.selection.focus.as_ref());
+    let key = flag.map(|it| &it.key).or(selection.focus.as_ref());
     let letters = index.letters(key);
     let source = Source {
         trace: run.trace(),
@@ -64,17 +66,16 @@ fn find(session: &Session, question: &Question) -> Why {
         pick: None,
         because: &[],
     };
-    let diagnosis = diagnose(&run, &audit, question, &|put| {
-        flags::version_name(&session.document.run, key, put)
-    });
+    let diagnosis = diagnose(&run, &audit, question, &|put| flags::version_name(shared, key, put));
     let names = Names::of_setup(&run.script().setup);
     let told = told_named(&source, &diagnosis.steps, names);
-    let faults = told.iter().filter(|it| diagnosis.faults.contains(&it.id));
-    let root_cause = faults.map(|it| it.text.clone()).chain(diagnosis.notes).collect();
-    let about_flag = flag.map(|it| about(it, flags::subject(&session.document.run, it)));
+    let (steps, diagnosis) = (index.steps.all(), &diagnosis);
+    let reasons = Case { run: &run, steps, question, flag, diagnosis, told: &told }.reasons();
+    let key = flag.map(|it| it.key.clone());
+    let about_flag = flag.map(|it| about(it, flags::subject(shared, it)));
     let events = numbered(&told);
-    let of = (session.document.run.clone(), session.selection.focus.clone());
-    Why { question: question.clone(), about_flag, root_cause, told, events, of }
+    let of = (shared.clone(), selection.focus.clone());
+    Why { question: question.clone(), about_flag, key, reasons, told, events, of }
 }
 
 fn about(flag: &Flag, version: String) -> String {

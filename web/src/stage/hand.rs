@@ -165,16 +165,8 @@ impl Hand {
     }
 }
 
-#[derive(Clone, PartialEq, Properties)]
-pub struct HandBarProps {
-    pub view: Rc<View>,
-    pub hand: Hand,
-}
-
 /// The buttons for marking, above the ring.
-#[component]
-pub fn HandBar(props: &HandBarProps) -> Html {
-    let HandBarProps { view, hand } = props;
+pub fn hand_bar(view: &Rc<View>, hand: &Hand) -> Html {
     let name = |of: Stops| words::STOPS.iter().find(|it| it.0 == of).map_or("", |it| it.1);
     let on_choose = {
         let stops = hand.stops.clone();
@@ -200,7 +192,7 @@ pub fn HandBar(props: &HandBarProps) -> Html {
                 of={words::STOPS.iter().map(|(_, name)| (*name, *name)).collect::<Vec<_>>()} />
             // Shown even without marks, so that the ring does not move at the first one.
             <button type="button" class="button is-main" disabled={hand.marked.is_empty()} onclick={cut}>
-                { if hand.marked.is_empty() { say::faults::CUT.to_string() } else { words::cut_off(&props.view, &hand.marked) } }
+                { if hand.marked.is_empty() { say::faults::CUT.to_string() } else { words::cut_off(view, &hand.marked) } }
             </button>
             <button type="button" class="button" onclick={close}>{ say::common::CLOSE }</button>
         </div>

@@ -10,6 +10,7 @@ use dynamo_sim::View;
 use yew::prelude::*;
 
 use crate::kit::shapes::elements;
+use crate::run::selection::Mode;
 use crate::run::sight::{Frame, Sight};
 
 /// The props of [`Layers`].
@@ -21,11 +22,14 @@ pub struct LayersProps {
     pub frame: Frame,
 }
 
-/// For how many frames of a crowd the tab stops keep their descriptions.
+/// For how many frames of a crowd or of fast traffic the tab stops keep their descriptions.
 const STOPS_LAST: usize = 40;
 
 /// How long tiles stay the same under fast traffic, so that they can be read; in microseconds.
 const TILES_LAST: u64 = 500_000;
+
+/// The same for All keys in a crowd, which plays slowly but changes as often; in frames.
+const KEYS_LAST: usize = 30;
 
 /// The layers that do not change with every frame.
 struct Kept {
@@ -37,6 +41,8 @@ struct Kept {
     layers: [Html; 4],
     /// The frames since the tab stops were described.
     age: usize,
+    /// The frames since the other layers were drawn.
+    unchanged: usize,
 }
 
 /// All layers, from the back to the front.
@@ -56,17 +62,20 @@ pub fn Layers(LayersProps { sight, frame }: &LayersProps) -> Html {
     });
     // Only messages move between two events.
     let is_current = |last: &Kept| {
-        last.sight.events == sight.events
+        last.sight.events == sight.events && last.unchanged == 0
             || sight.is_fast && is_same_period(&last.sight.view, &sight.view)
     };
+    let is_flickering = sight.mode == Mode::Keys && !sight.is_fast && is_crowd(&sight.view);
+    let unchanged = last.as_ref().filter(|it| is_flickering && it.unchanged < KEYS_LAST);
+    let unchanged = unchanged.map_or(0, |it| it.unchanged + 1);
     let drawn = |which, items| layer(which, frame.size, items);
     let (layers, messages, age) = match last {
-        Some(last) if is_current(&last) => {
+        Some(last) if unchanged > 0 || is_current(&last) => {
             let [messages] = sight.layers(frame, &mut trail, [Messages]);
             (last.layers, messages, last.age + 1)
         }
         Some(Kept { layers: [.., stops], age, .. })
-            if age < STOPS_LAST && is_crowd(&sight.view) =>
+            if age < STOPS_LAST && (sight.is_fast || is_crowd(&sight.view)) =>
         {
             let [waits, nodes, holds, messages] =
                 sight.layers(frame, &mut trail, [Waits, Nodes, Holds, Messages]);
@@ -91,7 +100,14 @@ pub fn Layers(LayersProps { sight, frame }: &LayersProps) -> Html {
             )
         }
     };
-    kept.replace(Some(Kept { sight: sight.clone(), frame, trail, layers: layers.clone(), age }));
+    kept.replace(Some(Kept {
+        sight: sight.clone(),
+        frame,
+        trail,
+        layers: layers.clone(),
+        age,
+        unchanged,
+    }));
     let [waits, nodes, holds, stops] = layers;
     html! {
         <>
@@ -101,7 +117,8 @@ pub fn Layers(LayersProps { sight, frame }: &LayersProps) -> Html {
     }
 }
 
-fn is_same_period(one: &View, other: &View) -> bool {
+/// Whether the tiles of two views are the same under fast traffic.
+pub(super) fn is_same_period(one: &View, other: &View) -> bool {
     one.moment.time.as_micros() / TILES_LAST == other.moment.time.as_micros() / TILES_LAST
 }
 

@@ -72,12 +72,17 @@ pub fn Rings(props: &RingsProps) -> Html {
             })
         };
         let onclick = Callback::from(move |_: MouseEvent| here());
-        let why = shown.why.clone().filter(|_| is_shown).map(|why| (why, shown.run.clone()));
+        let reason = shown.reason().filter(|_| is_shown);
+        let quorums = reason.map(|it| it.quorums.clone()).filter(|it| *it != Default::default());
         let differences = beside.differences.clone();
         let (run, events) = if is_shown { (&shown.run, shown.events) } else { beside.run() };
         let is_fast = is_animated && session.is_fast();
-        let sight =
-            Sight { is_animated, is_fast, ..Sight::new(run, view, events, &session.selection) };
+        let sight = Sight {
+            is_animated,
+            is_fast,
+            quorums,
+            ..Sight::new(run, view, events, &session.selection)
+        };
         html! {
             <div key={index} class={classes!("twin-side", is_shown.then_some("is-shown"))}>
                 if is_variant {
@@ -88,7 +93,7 @@ pub fn Rings(props: &RingsProps) -> Html {
                     </button>
                 }
                 <div class="twin-ring">
-                    <Stage {sight} {why} {differences} {name} cutting={*cutting && is_shown} on_cutting={on_cutting.clone()} {on_pick} {on_command} />
+                    <Stage {sight} {differences} {name} cutting={*cutting && is_shown} on_cutting={on_cutting.clone()} {on_pick} {on_command} />
                 </div>
             </div>
         }

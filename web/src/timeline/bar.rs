@@ -1,4 +1,4 @@
-//! The time bar: play, a step back or forward, the speed, and the current moment.
+//! The time bar: play, a step back or forward, the speed, and the steps of the run.
 
 use std::rc::Rc;
 
@@ -6,12 +6,15 @@ use dynamo_sim::{Moment, Time};
 use dynamo_words as say;
 use yew::prelude::*;
 
+use super::axis::Axis;
 use super::incidents::Incidents;
-use super::marks::Marks;
+use super::labels::{self, Label};
 use super::speed::SpeedChoice;
 use crate::kit::fields::on_type;
 use crate::kit::hooks::use_size;
+use crate::kit::icons::Icon;
 use crate::kit::text::length;
+use crate::platform::presentation;
 use crate::run::selection::Mode;
 use crate::run::session::{Action, Session, Way};
 use crate::run::shared::SharedRun;
@@ -22,7 +25,7 @@ use crate::run::store::use_dispatch;
 pub struct TimeBarProps {
     /// The state of the page.
     pub session: Rc<Session>,
-    /// The end of the health chart's axis. The chart takes the place of the marks.
+    /// The end of the health chart's axis. The chart takes the place of the steps.
     pub chart_end: Option<Time>,
 }
 
@@ -30,41 +33,99 @@ pub struct TimeBarProps {
 #[component]
 pub fn TimeBar(props: &TimeBarProps) -> Html {
     let session = &props.session;
-    let dispatch = use_dispatch();
-    let now = session.playback.playhead;
-    // The end changes in large steps, so that playback does not rescale the bar all the time.
-    let (run, has_chart) = (&session.document.run, props.chart_end.is_some());
-    let end =
-        props.chart_end.unwrap_or_else(|| span(run, session.document.title().is_none(), now.time));
+    let (dispatch, scrubber) = (use_dispatch(), use_node_ref());
+    let (run, now) = (&session.document.run, session.playback.playhead);
+    let (steps, has_chart) = (&run.index().steps, props.chart_end.is_some());
+    let is_linear = has_chart || steps.is_under_traffic() || steps.all().is_empty();
+    let focus = session.selection.focus.clone().filter(|_| session.mode() == Mode::Key);
+    let labels = use_memo((!is_linear).then(|| (run.clone(), focus)), |it| {
+        it.as_ref().map(|(run, focus)| labels::of(run, focus.as_ref())).unwrap_or_default()
+    });
+    // Where the pointer went down, and the step that was current then: cells must not move under it.
+    let press = use_state_eq(|| None::<(i32, usize)>);
+    let (width, current) = ((use_size(&scrubber).0 - THUMB).max(0.0), steps.current(now));
+    let axis = match props.chart_end {
+        Some(end) => Axis::Linear(end, width),
+        // The end changes in large steps, so that playback does not rescale the bar all the time.
+        None if is_linear => {
+            Axis::Linear(span(run, session.document.title().is_none(), now.time), width)
+        }
+        None => {
+            let widths: Vec<f64> = labels.iter().map(Label::width).collect();
+            Axis::of_steps(&widths, press.map_or(current.unwrap_or(0), |it| it.1), width)
+        }
+    };
+    let (axis, said) = (Rc::new(axis), length(now.time.since(Time::ZERO)));
+    // A lesson asks what will happen, so its bar must not tell.
+    let is_lesson = session.document.study.as_ref().is_some_and(|it| !it.is_free);
+    let known = match is_lesson {
+        true if session.is_step_over() => steps
+            .all()
+            .iter()
+            .rposition(|it| it.start < now)
+            .map_or(0, |it| it + 1)
+            .max(steps.over(now)),
+        true => steps.over(now),
+        false => labels.len(),
+    };
+    let (max, value) = match *axis {
+        Axis::Linear(end, _) => (end.as_micros() as f64, thumb(now.time, end) as f64),
+        Axis::Steps(..) => (width.max(1.0), axis.x(steps, now).round()),
+    };
     let seek = {
-        let dispatch = dispatch.clone();
+        let (dispatch, axis, run) = (dispatch.clone(), axis.clone(), run.clone());
         on_type(move |text| {
-            let micros = js_sys::parse_float(&text).max(0.0) as u64;
-            dispatch.dispatch(Action::Seek(Moment::at(Time(micros))));
+            let value = js_sys::parse_float(&text).max(0.0);
+            dispatch.dispatch(Action::Seek(match *axis {
+                Axis::Linear(..) => Moment::at(Time(value as u64)),
+                Axis::Steps(..) => axis.moment(&run.index().steps, value),
+            }));
         })
     };
-    let said = length(now.time.since(Time::ZERO));
-    let scrubber = use_node_ref();
-    let width = (use_size(&scrubber).0 - THUMB).max(0.0);
-    let thumb = thumb(now.time, end);
+    // A click goes to the end of a step, and only a drag to a time within it.
+    let onpointer = {
+        let (press, axis) = (press.clone(), axis.clone());
+        Callback::from(move |event: MouseEvent| {
+            let is_click = event.type_() == "click"
+                && press.is_some_and(|it| it.0.abs_diff(event.client_x()) < 5);
+            let step = axis.step_at(f64::from(event.offset_x()) - THUMB / 2.0).filter(|_| is_click);
+            press.set(
+                (event.type_() == "pointerdown").then(|| (event.client_x(), current.unwrap_or(0))),
+            );
+            step.into_iter().for_each(|it| dispatch.dispatch(Action::GoTo(it)));
+        })
+    };
+    let onpress = onpointer.reform(|it: PointerEvent| it.into());
+    let step =
+        current.and_then(|it| Some((it + 1, labels[..known.min(labels.len())].get(it)?.words())));
+    let spoken =
+        step.map(|(number, name)| format!("{said}, step {number} of {}: {name}", labels.len()));
     html! {
-        <section class="timebar" aria-label={say::time::TIME}>
+        <section class={classes!("timebar", (!is_linear).then_some("is-steps"))} aria-label={say::time::TIME}>
             <Transport playing={session.playback.playing} />
             <SpeedChoice speed={session.playback.speed} />
             <div class="scrubber" ref={scrubber}>
-                if !has_chart { <Incidents run={run.clone()} {end} {width} /> }
+                if !has_chart { <Incidents run={run.clone()} axis={axis.clone()} labels={labels.clone()} {known} {current} /> }
                 <svg class="time-track" aria-hidden="true">
-                    <line x2="100%" />
-                    <line class="is-past" x2={per_cent(thumb as f64 / end.as_micros().max(1) as f64 * 100.0)} />
+                    <line x2={format!("{:.0}", axis.width())} />
+                    <line class="is-past" x2={format!("{:.0}", axis.x(steps, now))} />
+                    <path d={gaps(&axis)} />
                 </svg>
-                <input type="range" class="range" min="0" max={end.as_micros().to_string()} step="any"
-                    value={thumb.to_string()} aria-label={say::time::PLACE_IN_TIME}
-                    aria-valuetext={said.clone()} oninput={seek} />
-                if !has_chart { <Marks run={run.clone()} focus={session.selection.focus.clone().filter(|_| session.mode() == Mode::Key)} {end} {width} /> }
+                <input type="range" class="range" min="0" max={max.to_string()} step="any"
+                    value={value.to_string()} aria-label={say::time::PLACE_IN_TIME}
+                    aria-valuetext={spoken.unwrap_or(said.clone())} oninput={seek}
+                    onpointerdown={onpress.clone()} onpointercancel={onpress} onclick={onpointer} />
             </div>
             <span class="clock">{ said }</span>
         </section>
     }
+}
+
+/// The gaps in the track between cells, unless these are too narrow to be told apart.
+fn gaps(axis: &Axis) -> String {
+    let Axis::Steps(edges, _) = axis else { return String::new() };
+    let inner = edges.windows(3).filter(|it| it[2] - it[0] > 10.0);
+    inner.map(|it| format!("M{:.0} -3v6", it[1])).collect()
 }
 
 /// The width of the thumb, in pixels. The track ends at its centre.
@@ -85,7 +146,7 @@ struct TransportProps {
     playing: bool,
 }
 
-/// Buttons for play and pause, and for one caption back or forward.
+/// Buttons for play and pause, and for one step back or forward.
 #[component]
 fn Transport(props: &TransportProps) -> Html {
     let dispatch = use_dispatch();
@@ -94,7 +155,7 @@ fn Transport(props: &TransportProps) -> Html {
         false => (PLAY, say::time::PLAY),
     };
     let step = |way: Way, name: &'static str, icon: &'static str| {
-        let onclick = dispatch.callback::<MouseEvent>(Action::Caption(way));
+        let onclick = dispatch.callback::<MouseEvent>(Action::Advance(way));
         html! {
             <button type="button" class="button is-icon is-quiet" aria-label={name} title={name} {onclick}>{ icon_html(icon) }</button>
         }
@@ -105,8 +166,10 @@ fn Transport(props: &TransportProps) -> Html {
                 onclick={dispatch.callback::<MouseEvent>(Action::Toggle)}>
                 { icon_html(icon) }<span>{ name }</span>
             </button>
-            { step(Way::Back, say::time::STEP_BACK, BACK) }
-            { step(Way::Forward, say::time::STEP_FORWARD, FORWARD) }
+            { step(Way::Back, "Previous step", BACK) }
+            { step(Way::Forward, "Next step", FORWARD) }
+            <button type="button" class="button is-icon is-quiet present" aria-label="Present" title="Present (P)" onclick={|_| presentation::set(true)}>{ Icon::Present.html() }</button>
+            <button type="button" class="button is-quiet present-exit" onclick={|_| presentation::set(false)}>{ "Exit" }</button>
         </div>
     }
 }
@@ -127,7 +190,7 @@ pub fn span(run: &SharedRun, is_made: bool, now: Time) -> Time {
     if !is_made && now <= horizon {
         return horizon.max(Time(1_000_000));
     }
-    let last = run.index().story.last().map_or(Time::ZERO, |(moment, _)| moment.time);
+    let last = run.index().steps.cues().last().map_or(Time::ZERO, |it| it.moment.time);
     let shown = now.max(last).as_micros().max(SHORTEST);
     // Rounded up to 1, 2 or 5 times a power of ten, so that it seldom changes.
     let steps = (0..).flat_map(|power| [1, 2, 5].map(|step| step * 10_u64.pow(power)));

@@ -8,7 +8,7 @@ use crate::kit::fields::{on_submit, on_type};
 use crate::kit::text::woven;
 use crate::run::problems::{does_not_apply, refusals};
 use crate::run::session::Action;
-use crate::run::shown::{PanelProps, Shown};
+use crate::run::shown::Shown;
 use crate::run::store::{Dispatch, use_dispatch};
 use crate::run::things::time;
 use crate::timeline::bar::span;
@@ -16,17 +16,14 @@ use crate::timeline::tracks::Tracks;
 use crate::words;
 
 /// The branches as tracks and as a list.
-#[component]
-pub fn Branches(props: &PanelProps) -> Html {
-    let shown = &props.shown;
-    let dispatch = use_dispatch();
+pub fn branches(shown: &Shown, dispatch: &Dispatch) -> Html {
     html! {
         <div class="branches">
             <h3>{ say::runs::BRANCHES_ABOUT }</h3>
             <Tracks tree={shown.tree.clone()} place={shown.place} comparison={shown.comparison.as_ref().filter(|it| !it.is_variant).map(|it| it.place)}
                 now={shown.view.moment.time} end={span(&shown.run, false, shown.view.moment.time)} dispatch={dispatch.clone()} />
             <ul class="plain">
-                { for shown.tree.places().into_iter().map(|(place, depth)| row(shown, &dispatch, place, depth)) }
+                { for shown.tree.places().into_iter().map(|(place, depth)| row(shown, dispatch, place, depth)) }
             </ul>
         </div>
     }

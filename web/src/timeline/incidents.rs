@@ -1,12 +1,16 @@
-//! Faults and flagged results on the time bar.
+//! What the time bar says: faults as bands, and the names of the steps or else flagged results.
+
+use std::rc::Rc;
 
 use dynamo_check::audit::health::{Band, BandKind};
 use dynamo_check::audit::{Anomaly, Flag};
 use dynamo_scene::words::instant;
-use dynamo_sim::Time;
+use dynamo_sim::{Moment, Time};
 use dynamo_words::result_card as say;
 use yew::prelude::*;
 
+use super::axis::Axis;
+use super::labels::Label;
 use crate::run::flags;
 use crate::run::shared::SharedRun;
 
@@ -15,70 +19,85 @@ use crate::run::shared::SharedRun;
 pub struct IncidentsProps {
     /// The run.
     pub run: SharedRun,
-    /// The time that the bar spans.
-    pub end: Time,
-    /// The width of the bar, in pixels.
-    pub width: f64,
+    /// The scale of the bar.
+    pub axis: Rc<Axis>,
+    /// The names of the steps.
+    pub labels: Rc<Vec<Label>>,
+    /// How many of them may be shown.
+    pub known: usize,
+    /// The index of the current step.
+    pub current: Option<usize>,
 }
 
 /// Flags that are closer together than this are drawn as one, in pixels.
 const FLAG_WIDTH: f64 = 16.0;
 /// The approximate width of a character of a label.
 const CHARACTER: f64 = 7.0;
-/// The least width of a band, in per cent of the bar.
-const NARROWEST: f64 = 0.5;
+/// The least width of a band, in pixels.
+const NARROWEST: f64 = 4.0;
 /// A triangle with an exclamation mark.
 const WARNING: &str = "M0 2L7 14H-7zM-.8 6H.8V10H-.8zM-.8 11H.8V12.6H-.8z";
 
-/// A band on the track for each fault, and a flag above it for each wrong result.
+/// Everything but the track itself.
 #[component]
-pub fn Incidents(IncidentsProps { run, end, width }: &IncidentsProps) -> Html {
-    let health = run.health();
-    let audit = health.audit();
-    let x = |time: Time| (time.as_micros() as f64 / end.as_micros().max(1) as f64).min(1.0) * 100.0;
-    // Where the last label ends, in pixels.
+pub fn Incidents(IncidentsProps { run, axis, labels, known, current }: &IncidentsProps) -> Html {
+    let (health, steps) = (run.health(), &run.index().steps);
+    let (end, width) = match **axis {
+        Axis::Linear(end, width) => (Some(end), width),
+        Axis::Steps(..) => (None, axis.width()),
+    };
+    // A fault begins and ends in the cells of its commands.
+    let x = |time: Time| axis.x(steps, Moment::at(Time(time.0.saturating_sub(1))));
+    // Where the last label ends.
     let mut taken = 0.0;
-    let band = |band: &Band| {
-        let (left, right) = (x(band.from), band.until.map_or(100.0, x));
+    let band = |group: &[&Band]| {
+        let band = group[0];
+        let (left, right) = (x(band.from), band.until.map_or(width, x));
+        let label = group.iter().map(|it| it.label.as_str()).collect::<Vec<_>>().join(", ");
         let title = match band.until {
-            Some(until) => {
-                format!("{} from {} to {}", band.label, instant(band.from), instant(until))
-            }
-            None => format!("{} since {}", band.label, instant(band.from)),
+            Some(until) => format!("{label} from {} to {}", instant(band.from), instant(until)),
+            None => format!("{label} since {}", instant(band.from)),
         };
-        let (start, length) = (left / 100.0 * width, band.label.chars().count() as f64 * CHARACTER);
-        let has_room = taken <= start && start + length <= *width;
+        let length = label.chars().count() as f64 * CHARACTER;
+        let has_room = end.is_some() && taken <= left && left + length <= width;
         if has_room {
-            taken = start + length + CHARACTER;
+            taken = left + length + CHARACTER;
         }
         let class =
             if band.kind == BandKind::Network { "fault-band is-network" } else { "fault-band" };
+        let (top, height) = if end.is_some() { ("-12", "24") } else { ("-7", "13") };
         html! {
             <g {class} role="img" aria-label={title.clone()}>
                 <title>{ title }</title>
-                <rect x={per_cent(left)} y="-12" width={per_cent((right - left).max(NARROWEST))} height="24" rx="5" />
-                if has_room { <text x={per_cent(left)} y="23">{ &band.label }</text> }
+                <rect x={px(left)} y={top} width={px((right - left).max(NARROWEST))} {height} rx="4" />
+                if has_room { <text x={px(left)} y="23">{ label }</text> }
             </g>
         }
     };
-    let is_fault =
-        |it: &&Band| matches!(it.kind, BandKind::Node | BandKind::Network) && it.from <= *end;
-    let bands: Html = health.bands().iter().filter(is_fault).map(band).collect();
-    let nearest = FLAG_WIDTH / width.max(FLAG_WIDTH) * 100.0;
-    let mut rest = &audit.flags()[..audit.flags().partition_point(|it| it.time <= *end)];
+    let is_fault = |it: &&Band| {
+        matches!(it.kind, BandKind::Node | BandKind::Network)
+            && end.is_none_or(|end| it.from <= end)
+    };
+    let bands: Vec<&Band> = health.bands().iter().filter(is_fault).collect();
+    let is_same = |one: &&Band, other: &&Band| {
+        (one.kind, one.from, one.until) == (other.kind, other.from, other.until)
+    };
+    let bands: Html = bands.chunk_by(is_same).map(band).collect();
+    let flags = health.audit().flags();
+    let mut rest = &flags[..flags.partition_point(|it| Some(it.time) <= end)];
     let mut drawn = Vec::new();
     while let Some(first) = rest.first() {
-        let count = rest.partition_point(|it| x(it.time) - x(first.time) < nearest);
+        let count = rest.partition_point(|it| x(it.time) - x(first.time) < FLAG_WIDTH);
         let (group, later) = rest.split_at(count);
         drawn.push(flag(run, group, x(first.time)));
         rest = later;
     }
-    html! {
-        <svg class="incidents" role="group">
-            { bands }
-            { for drawn }
-        </svg>
+    if let Axis::Steps(edges, page) = &**axis {
+        let label =
+            |it: usize| labels[it].html(it, [edges[it], edges[it + 1]], *current == Some(it));
+        drawn.extend(page.clone().filter(|it| it < known).map(label));
     }
+    html! { <svg class="incidents" role="group"><g>{ for drawn }</g>{ bands }</svg> }
 }
 
 /// The most serious of some flags.
@@ -95,13 +114,13 @@ fn flag(run: &SharedRun, group: &[Flag], x: f64) -> Html {
     }
     html! {
         <svg class={classes!("time-flag", flags::severity(flag.anomaly))} role="img"
-            aria-label={label.clone()} x={per_cent(x)} y="-27" width="1" height="16">
+            aria-label={label.clone()} x={px(x)} y="-27" width="1" height="16">
             <title>{ label }</title>
             <path d={WARNING} fill-rule="evenodd" />
         </svg>
     }
 }
 
-fn per_cent(share: f64) -> String {
-    format!("{share:.3}%")
+fn px(length: f64) -> String {
+    format!("{length:.1}")
 }

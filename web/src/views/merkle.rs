@@ -15,7 +15,7 @@ use dynamo_words as say;
 use itertools::Itertools;
 use yew::prelude::*;
 
-use crate::kit::fields::{Switch, use_select};
+use crate::kit::fields::{switch, use_select};
 use crate::kit::text::{fact, list, text, woven};
 use crate::run::cluster::are_connected;
 use crate::run::famous::MERKLE_REPAIR;
@@ -70,9 +70,7 @@ pub fn Merkle(PanelProps { shown }: &PanelProps) -> Html {
     // The last pair that differed stays, so that its repair can be seen. With the number of events
     // at that time.
     let last = use_mut_ref(|| None::<(Pair, usize)>);
-    let before_repair = use_state_eq(|| {
-        shown.step_view.before_repair || shown.tree.trunk().title() == Some(MERKLE_REPAIR.title())
-    });
+    let before_repair = use_state_eq(|| shown.step_view.before_repair);
     let on_change = use_callback(before_repair.setter(), |on, before| before.set(on));
     let Some(focus) = &shown.focus else { return html! {} };
     let replicas = view.primaries(focus);
@@ -80,7 +78,7 @@ pub fn Merkle(PanelProps { shown }: &PanelProps) -> Html {
         return html! { <p class="nothing">{ say::views::ONE_REPLICA }</p> };
     };
     let is_valid = |pair: &[NodeId; 2]| pair.iter().all(|node| replicas.contains(node));
-    let mut repairs = shown.run.index().repairs.iter().rev();
+    let mut repairs = shown.run.index().steps.repairs().iter().rev();
     let repair = repairs.find(|it| (it.id.0 as usize) < shown.events && is_valid(&it.nodes));
     let repaired = repair.map(|it| it.nodes);
     let pair = chosen.filter(is_valid).unwrap_or_else(|| {
@@ -97,7 +95,7 @@ pub fn Merkle(PanelProps { shown }: &PanelProps) -> Html {
     let begun = shown.run.index().exchanges.as_slice();
     let last_of = |begun| Exchange::last(shown.run.get().trace(), begun, shown.events, pair);
     // The exchange that last repaired this pair, and the trees that it found.
-    let mut repairs = shown.run.index().repairs.iter().rev();
+    let mut repairs = shown.run.index().steps.repairs().iter().rev();
     let own = repairs.find(|it| {
         (it.id.0 as usize) < shown.events && pair.iter().all(|node| it.nodes.contains(node))
     });
@@ -138,7 +136,7 @@ pub fn Merkle(PanelProps { shown }: &PanelProps) -> Html {
             { drawing::trees(&descent, &|key| steps::Winner::of(view, pair, key).arrow()) }
             <div class="merkle-text">
                 { steps::steps(view, pair, &descent) }
-                if own.is_some() { <div><Switch label="Before the last repair" on={*before_repair} {on_change} /></div> }
+                if own.is_some() { <div>{ switch("Before the last repair", *before_repair, on_change) }</div> }
                 if !named.is_empty() { <p>{ woven([list(named)], |[keys]| say::views::keys_differ(keys)) }</p> }
             </div>
             <div class="merkle-text">

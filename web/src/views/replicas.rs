@@ -13,7 +13,7 @@ use yew::prelude::*;
 use super::hints::Hints;
 use super::keys::{AllKeys, status_class};
 use super::walk::skipped_tokens;
-use crate::kit::fields::Switch;
+use crate::kit::fields::switch;
 use crate::kit::text::text;
 use crate::run::session::Action;
 use crate::run::shown::PanelProps;
@@ -42,7 +42,7 @@ pub fn Replicas(PanelProps { shown }: &PanelProps) -> Html {
         <>
             <div class="view-head">
                 <h2 id="replicas-title">{ title }</h2>
-                <Switch label={say::views::ALL_KEYS} on={*all_keys} {on_change} />
+                { switch(say::views::ALL_KEYS, *all_keys, on_change) }
             </div>
             if *all_keys {
                 <AllKeys shown={shown.clone()} />
@@ -85,6 +85,7 @@ fn summary(rows: &[Row]) -> String {
 #[derive(PartialEq)]
 struct Details {
     chip: Chip,
+    others: Vec<dynamo_core::Value>,
     clock: String,
     hint: Option<String>,
 }
@@ -103,7 +104,12 @@ fn details(
     let hint = version.hint_for.map(|owner| say::narration::hint_for(view.name(owner)));
     let name = Names::of(view).version(version.number);
     let chip = Chip { name, hue: Some(version.hue()), is_hollow: version.is_superseded };
-    Details { chip, clock: clock.unwrap_or_default(), hint }
+    Details {
+        chip,
+        others: dynamo_scene::excerpt::values(view, key),
+        clock: clock.unwrap_or_default(),
+        hint,
+    }
 }
 
 /// A node's replica, then a holder for each of its hints.
@@ -112,7 +118,7 @@ fn stored<'a>(versions: impl Iterator<Item = (&'a Version, &'a Details)>) -> Htm
     let slots = slots.into_iter().map(|(label, versions)| {
         let chips = versions.map(|(it, details)| html! {
             <div class="stored">
-                { details.chip.with_value(it.value.as_ref().map(|value| value.as_str())) }{ " " }
+                { details.chip.with_value(it.value.as_ref().map(|value| value.as_str()), &details.others) }{ " " }
                 <code class="dot">{ &details.clock }</code>
             </div>
         });

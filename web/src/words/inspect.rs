@@ -2,7 +2,7 @@
 
 use dynamo_core::node::sync::ExchangeEnd;
 use dynamo_core::{Duration, Key, MessageKind, NodeId, RequestId, Timer};
-use dynamo_scene::cost::{Awaited, Cost, Percentiles, Wait};
+use dynamo_scene::cost::{Awaited, Cost, Wait};
 use dynamo_scene::exchange::Sent;
 use dynamo_scene::eyes;
 use dynamo_scene::history::Holder;
@@ -11,8 +11,6 @@ use dynamo_scene::words::Names;
 use dynamo_sim::transcript;
 use dynamo_sim::{Time, View};
 use dynamo_words as say;
-
-use crate::kit::text::length;
 
 /// How a node holds a version, as the end of `n3 ...`.
 pub fn holder(view: &View, holder: &Holder) -> String {
@@ -93,32 +91,6 @@ pub fn eyes(view: &View, focus: Option<&Key>, node: NodeId) -> String {
 /// A length of time in milliseconds.
 pub fn millis(length: Duration) -> String {
     say::meter::millis(transcript::millis(Time(length.as_micros())))
-}
-
-/// How many operations have ended, and how many of them failed.
-pub fn ended(it: &Percentiles) -> String {
-    let mut text = say::meter::ended(it.ended);
-    if it.failed > 0 {
-        text.push_str(&say::meter::of_them_failed(it.failed));
-    }
-    text
-}
-
-/// The percentiles in words.
-pub fn meter_line(it: &Percentiles) -> String {
-    let missed = match it.missed {
-        0 => say::meter::NONE_TOOK.to_string(),
-        missed => say::meter::some_took(missed),
-    };
-    let [p50, p99, p999] = estimates(it).map(|it| it.map_or("unknown".into(), length));
-    say::meter::percentiles(p50, p99, p999, missed)
-}
-
-/// The median, p99 and p99.9, each if there are enough requests for it.
-pub fn estimates(it: &Percentiles) -> [Option<dynamo_core::Duration>; 3] {
-    let has_enough =
-        |thousandths| it.ended as u64 >= dynamo_lab::histogram::samples_needed(thousandths);
-    [(500, it.p50), (990, it.p99), (999, it.p999)].map(|(of, time)| has_enough(of).then_some(time))
 }
 
 /// How many messages an operation sent, and how many of them after its end.

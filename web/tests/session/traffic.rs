@@ -58,8 +58,8 @@ fn traffic_plays_in_real_time_and_no_action_stops_it() {
     let (run, until) = (&session.document.run, session.document.run.known_until());
     let anew = SharedRun::play_beyond(run.get().script().clone(), until);
     assert_eq!(
-        (&anew.index().story, &anew.index().marks),
-        (&run.index().story, &run.index().marks)
+        (anew.index().steps.all(), anew.index().steps.cues()),
+        (run.index().steps.all(), run.index().steps.cues())
     );
 
     let stopped = watched(act(&session, "workload off"), 30);

@@ -1,7 +1,6 @@
 //! Problems about the ring: a key's preference list, and the keys that a membership change moves.
 
-use std::collections::BTreeSet;
-
+use dynamo_core::collections::Set;
 use dynamo_core::{Duration, Fact, Key, NodeId};
 use dynamo_sim::{Record, Script, TraceEvent, View};
 
@@ -17,9 +16,9 @@ fn figure(draw: &mut Draw, count: usize, keys: &[&str], marked: &'static str) ->
     let slots = draw.shuffled(0..20);
     let positions: Vec<usize> = slots.iter().map(|it| it * 5 + draw.between(1, 2)).collect();
     let mut positions = positions.into_iter();
-    let mut tokens: Vec<_> =
+    let tokens =
         nodes(count).chain(nodes(count)).zip(&mut positions).map(|(node, at)| (at, node)).collect();
-    tokens.sort_unstable();
+    let tokens = dynamo_core::collections::sorted(tokens);
     let keys = positions.zip(strings(keys)).collect();
     Figure { tokens, keys, marked: (NodeId(count as u16), marked) }
 }
@@ -42,7 +41,7 @@ impl Figure {
     /// Whether fewer than `n` other nodes precede the marked one on the walk from a position.
     fn is_marked_within(&self, from: usize, n: usize) -> bool {
         let walk = self.walk(from).into_iter().map(|it| it.1);
-        walk.take_while(|it| *it != self.marked.0).collect::<BTreeSet<_>>().len() < n
+        walk.take_while(|it| *it != self.marked.0).collect::<Set<_>>().len() < n
     }
 
     fn setup(&self) -> String {

@@ -40,10 +40,9 @@ fn with_outcomes(draw: &mut Draw, outcomes: [bool; 4]) -> Option<Problem> {
     let count = draw.between(5, 7);
     let n = draw.between(3, count - 2);
     let (r, w) = (draw.between(1, n), draw.between(2, n));
-    let mut all = draw.shuffled(nodes(count));
-    let (left, right) = all.split_at_mut(draw.between(2, count - 2));
-    left.sort_unstable();
-    right.sort_unstable();
+    let all = draw.shuffled(nodes(count));
+    let (left, right) = all.split_at(draw.between(2, count - 2));
+    let [left, right] = [left, right].map(|it| dynamo_core::collections::sorted(it.to_vec()));
     let sides = [&*left, &*right];
     let setup = format!(
         "nodes={count} n={n} r={r} w={w} positions=even key-positions=\"cart: {}\" deadline=400ms \

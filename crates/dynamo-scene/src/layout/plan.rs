@@ -120,15 +120,20 @@ impl Plan {
             return ways.next();
         }
         let (width, height) = self.detail.usual();
-        let others = || self.nodes.values().filter(|it| it.at != start.at && it.at != end.at);
+        let nodes = self.nodes.values().map(|it| Area::new(it.at, (width, height)));
+        let clients = self.clients.keys().filter_map(|it| self.port((*it).into()));
+        let others: Vec<Area> =
+            nodes.chain(clients).filter(|it| it.at != start.at && it.at != end.at).collect();
         let mut best: Option<(usize, Way)> = None;
         for way in ways {
-            let is_covered = |step: &u8| {
-                let at = way.at(f64::from(*step) / 12.0);
-                !self.size.area().holds(&Area::new(at, (20.0, 20.0)))
-                    || others().any(|it| Area::new(it.at, (width, height)).distance(at) < 12.0)
+            // Passing close to a tile is much better than passing behind it.
+            let cost = |step: u8| {
+                let at = way.at(f64::from(step) / 20.0);
+                let nearest = others.iter().map(|it| it.distance(at)).fold(f64::MAX, f64::min);
+                let is_outside = !self.size.area().holds(&Area::new(at, (20.0, 20.0)));
+                if is_outside || nearest < 3.0 { 20 } else { usize::from(nearest < 14.0) }
             };
-            let covered = (0..=12).filter(is_covered).count();
+            let covered = (0..=20).map(cost).sum();
             if covered == 0 {
                 return Some(way);
             }

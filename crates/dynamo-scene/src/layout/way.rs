@@ -18,13 +18,15 @@ pub(super) type Bend = (f64, f64);
 
 pub(super) const STRAIGHT: Bend = (0.0, 0.0);
 
-/// The bends of a way, in order of preference. The last two avoid a node on the line to the centre.
+/// The bends of a way, in order of preference. The wide ones pass a node on the line to the centre.
 pub(super) fn bends(from: Endpoint, to: Endpoint) -> impl Iterator<Item = Bend> {
     let pulls = match (from, to) {
         (Endpoint::Node(_), Endpoint::Node(_)) => [0.6, 1.0, 1.3, 0.3],
         _ => [0.0, 0.5, 1.0, 1.5],
     };
-    pulls.into_iter().map(|pull| (pull, SIDE)).chain([(0.5, 170.0), (0.5, -170.0)])
+    let wide = (2..=7).map(|it| f64::from(it) * 40.0).flat_map(|side| [side, -side]);
+    let wide = wide.flat_map(|side| [0.0, 0.5].map(|pull| (pull, side)));
+    pulls.into_iter().map(|pull| (pull, SIDE)).chain(wide)
 }
 
 /// The way of a message: a curve that bends to the right, so that an answer does not meet its

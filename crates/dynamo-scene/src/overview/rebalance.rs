@@ -51,7 +51,13 @@ impl Rebalance {
             None => [known.previous_ring().clone(), known.ring.clone()],
         };
         let (mut copies, mut dropped, mut agreed, mut last) = (Vec::new(), Map::new(), None, None);
-        for (id, step) in chronicle.steps(stamp, events) {
+        // A removal completes a leave that was blocked, and the keys then move for that leave.
+        let earlier = known.history.iter().rev().find(|it| *it.0 < stamp);
+        let leave = earlier.filter(|(_, it)| {
+            matches!((&entry.change, &it.change), (Change::Remove(one), Change::Leave(other)) if one == other)
+        });
+        let of_leave = leave.into_iter().flat_map(|it| chronicle.steps(*it.0, events));
+        for (id, step) in of_leave.chain(chronicle.steps(stamp, events)) {
             // Nodes go on learning of a change long after its keys have moved.
             if agreed.is_none() || matches!(step, Step::Copied { .. }) {
                 last = Some(id);

@@ -15,7 +15,7 @@ use super::spokes::Spokes;
 use super::text::{SMALLEST, text_width};
 use super::tile::Tile;
 use super::trail::Trail;
-use super::{all_keys, clients, gossip, keys, labels, nodes, paths};
+use super::{all_keys, clients, gossip, keys, labels, nodes, overlap, paths};
 use crate::layout::area::Area;
 use crate::layout::detail::Detail;
 use crate::layout::spread_around;
@@ -67,7 +67,8 @@ impl Board {
             _ => None,
         };
         let mut tiles: Vec<Tile> = Vec::new();
-        for (node, content) in nodes::contents(scene, coordinator) {
+        for (node, mut content) in nodes::contents(scene, coordinator) {
+            nodes::add_history(scene, trail, node, &mut content);
             tiles.push(Tile::new(content, plan.detail, plan.nodes[&node].at));
         }
         for (client, place) in plan.clients.iter().filter(|(_, it)| !it.is_hidden) {
@@ -83,11 +84,14 @@ impl Board {
         for at in paths::losses(scene, trail).into_iter().filter(|_| plan.detail.has_body()) {
             room.reserve(Area::new(at, (12.0, 12.0)));
         }
+        overlap::paint_labels(scene, &board.tiles, &mut room, &mut board.labels);
         board.heal = heal(scene, &mut room);
         if !plan.detail.has_body() && !scene.is_fast {
             board.enlarge(scene, coordinator, &mut room);
         }
-        board.quorum = quorum.and_then(|it| board.place_quorum(scene, it, &mut room));
+        board.quorum = quorum
+            .filter(|_| scene.quorums.is_none())
+            .and_then(|it| board.place_quorum(scene, it, &mut room));
         board.other_keys = keys::paint_labels(scene, marker.at, &mut room, &mut board.labels);
         let focused = board.other_keys.iter().position(|it| scene.focus == Some(&it.0));
         board.key = focused.map_or(marker, |it| board.other_keys.remove(it).1);

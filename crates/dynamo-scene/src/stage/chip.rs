@@ -4,9 +4,11 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
+use dynamo_core::{Shared, Value};
 use dynamo_words as say;
 
-use super::text::{REGULAR, SMALLEST, centred, fitted_value, starting, text_width};
+use super::text::{REGULAR, SMALLEST, centred, starting, text_width, wrapped};
+use crate::excerpt;
 use crate::layout::area::Area;
 use crate::shape::{Anchor, Item, Point, Shape};
 
@@ -14,6 +16,8 @@ const OLD: &str = "old";
 /// The space before a chip's name, and between two chips without values.
 const PAD: f64 = 6.0;
 const GAP: f64 = 2.0;
+/// The height of a chip whose value has two lines.
+pub(super) const TWO_LINES: f64 = 33.0;
 
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Chip {
@@ -23,6 +27,8 @@ pub(super) struct Chip {
     pub hue: &'static str,
     /// None for a tombstone.
     pub value: Option<String>,
+    /// The values that a shortened one must differ from.
+    pub others: Shared<[Value]>,
     pub is_superseded: bool,
     pub is_unflushed: bool,
 }
@@ -30,8 +36,8 @@ pub(super) struct Chip {
 impl Chip {
     /// A chip that is no version.
     pub fn plain(name: String) -> Self {
-        let value = Some(String::new());
-        Chip { name, hue: "plain", value, is_superseded: false, is_unflushed: false }
+        let (value, others) = (Some(String::new()), Shared::from([]));
+        Chip { name, hue: "plain", value, others, is_superseded: false, is_unflushed: false }
     }
 
     pub fn class(&self, part: &str) -> String {
@@ -70,18 +76,30 @@ impl Chip {
         Item::new(id, self.class("chip"), area.shape(corner))
     }
 
-    /// The plate, then the name and as much of the value as fits.
+    /// The plate, then the name and as much of the value as fits: in smaller type before it is shortened.
     pub fn items(&self, id: &str, area: Area, font: f64) -> Vec<Item> {
+        let font = if self.width(font) > area.width + 4.0 { SMALLEST } else { font };
         let at = |x: f64| Point::new(area.left() + x, area.at.y);
         let mut items = Vec::from([self.plate(id, area)]);
         if !self.name.is_empty() {
             let name = starting(at(PAD), self.name.clone(), font);
             items.push(Item::new(format!("{id}.letter"), self.class("chip-letter"), name));
         }
-        let room = area.width - self.indent(font) - 2.0;
-        let value =
-            starting(at(self.indent(font)), fitted_value(self.text(), font * REGULAR, room), font);
-        items.push(Item::new(format!("{id}.value"), self.class("value"), value));
+        let (size, room) = (font * REGULAR, area.width - self.indent(font) - 2.0);
+        let is_tall = area.height >= TWO_LINES;
+        let fits = |text: &str| {
+            text_width(if is_tall { wrapped(text, size, room).1 } else { text }, size)
+                <= room + 1e-9
+        };
+        let text = excerpt::of(self.text(), &self.others, &fits);
+        let (first, second) = if is_tall { wrapped(&text, size, room) } else { (&*text, "") };
+        let shift = if second.is_empty() { 0.0 } else { 7.0 };
+        for (name, line, y) in [("value", first, -shift), ("value.rest", second, shift)] {
+            if name == "value" || !line.is_empty() {
+                let line = starting(at(self.indent(font)).shifted(0.0, y), line.into(), font);
+                items.push(Item::new(format!("{id}.{name}"), self.class("value"), line));
+            }
+        }
         if self.is_superseded && self.width(font) + text_width(OLD, SMALLEST) + 3.0 <= area.width {
             let (at, anchor) = (at(area.width - PAD), Anchor::End);
             let word = Shape::Text { at, text: OLD.into(), size: SMALLEST, anchor };

@@ -12,6 +12,7 @@ use dynamo_words as say;
 use super::content::{Content, Group, Note};
 use super::crowd::is_crowd;
 use super::scene::Scene;
+use crate::layout::Detail;
 use crate::network;
 use crate::pick::Pick;
 use crate::words::{self, Tone, shortened};
@@ -38,6 +39,7 @@ pub(super) fn content(scene: &Scene<'_>, client: ClientId) -> Content {
             0,
             Note::new("flag", "stale", format!("⚠ {flag}")).or(format!("⚠ {short}")).or(short),
         );
+        tile.roles.truncate(1);
         for role in &mut tile.roles {
             role.texts
                 .iter_mut()
@@ -46,6 +48,14 @@ pub(super) fn content(scene: &Scene<'_>, client: ClientId) -> Content {
         }
     }
     tile.notes.extend(reach(scene, client));
+    let ring = scene.view.clients.get(&client).and_then(|it| it.ring);
+    tile.notes.extend(ring.map(|(from, epoch, _)| {
+        let text = format!("ring from {}", scene.view.name(from));
+        match epoch < scene.view.ring.epoch() {
+            true => Note::new("ring", "stale", format!("old {text}")).or("old ring"),
+            false => Note::new("ring", "remark", text).or("has the ring").or("ring"),
+        }
+    }));
     let zone = scene.view.links.client_zones().get(&client);
     tile.notes.extend(zone.map(|it| Note::new("zone", "remark", format!("in {it}")).optional()));
     tile.class = format!("client {tone}{}", scene.mark(&tile.pick));
@@ -78,6 +88,16 @@ fn describe(scene: &Scene<'_>, request: &RequestView, tile: &mut Content) {
         Some(Tone::Bad) => action("down-word", say::card::FAILED).or("✗"),
         Some(Tone::Unknown) => action("stale", say::card::UNKNOWN).or("?"),
     });
+    if let Some((at, ..)) = &request.ended {
+        let latency = words::length(at.since(request.at));
+        // The first line of a small tile has no room for it.
+        match scene.plan.clients.get(&id.client).is_some_and(|it| it.detail == Detail::Small) {
+            true if scene.focus == Some(key) => {
+                tile.notes.push(Note::new("latency", "remark", format!("in {latency}")).optional());
+            }
+            _ => tile.roles.push(Note::new("latency", "role", latency).optional()),
+        }
+    }
     if scene.focus != Some(key) {
         let key = shortened(key.as_str(), 32);
         tile.notes.push(Note::new("result", "remark", say::ring_label::other_key(&key)).or(key));

@@ -6,7 +6,7 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
 use dynamo_core::collections::{Map, Set, map};
-use dynamo_core::{Key, NodeId, Slot, Store, Versioning};
+use dynamo_core::{EngineKind, Key, Message, NodeId, Slot, Store, Versioning};
 use dynamo_sim::view::NodeView;
 use dynamo_words as say;
 
@@ -15,6 +15,7 @@ use super::content::{Content, Group, Note};
 use super::preference::Choice;
 use super::ring;
 use super::scene::Scene;
+use super::trail::{Hop, Trail};
 use crate::layout::plan::Form;
 use crate::node_class;
 use crate::pick::Pick;
@@ -30,6 +31,18 @@ pub(super) fn contents(scene: &Scene<'_>, coordinator: Option<NodeId>) -> Vec<(N
         (*node, content)
     };
     scene.view.nodes.iter().map(|(node, state)| (node, &**state)).map(content).collect()
+}
+
+/// Adds what only the past tells: that a node forwarded the shown request, or lost its disk.
+pub(super) fn add_history(scene: &Scene<'_>, trail: &Trail, node: NodeId, tile: &mut Content) {
+    let is_forwarded =
+        |it: &Hop| it.name.from == node.into() && matches!(*it.message, Message::Put(_));
+    if tile.roles.iter().all(|it| it.name != "role") && trail.hops.iter().any(is_forwarded) {
+        tile.roles.insert(0, Note::new("role", "role", "forwarder").or("relay"));
+    }
+    if trail.wiped.contains(&node) && scene.view.nodes[&node].disk.is_empty() {
+        tile.notes.insert(0, Note::new("wiped", "down-word", "disk wiped").or("wiped"));
+    }
 }
 
 /// Each node's share of the ring, unless all are equal, or its position on a ring with a scale.
@@ -74,6 +87,7 @@ fn content(scene: &Scene<'_>, node: NodeId, state: &NodeView, is_coordinator: bo
     }
     let has_holder = tile.groups.iter().any(|it| it.holder.is_some());
     tile.notes.extend(conditions(scene, node, state));
+    tile.notes.extend(medium(scene, state));
     tile.notes.extend(other_hints(scene, node, state));
     tile.notes.extend(clock(scene, state));
     tile.notes.extend(other_keys(scene, node, state));
@@ -214,11 +228,24 @@ fn conditions(scene: &Scene<'_>, node: NodeId, state: &NodeView) -> Vec<Note> {
         }
     }
     for (index, sign) in machines::signs(state).into_iter().enumerate() {
+        if sign.class.ends_with("buffer") && medium(scene, state).is_some() {
+            continue;
+        }
         let title = format!("{}: {}", scene.view.name(node), sign.said);
         let note = Note::new(format!("sign{index}"), sign.class, sign.word).titled(title);
         notes.push(if sign.class == "condition" { note } else { note.optional() });
     }
     notes
+}
+
+/// Whether the focused key is only in memory or on disk, where a write buffer makes that a question.
+fn medium(scene: &Scene<'_>, state: &NodeView) -> Option<Note> {
+    let key = scene.focus.filter(|_| scene.view.engine == EngineKind::Buffered)?;
+    let note = match state.unflushed.contains(&Slot { store: Store::Main, key: key.clone() }) {
+        true => Note::new("medium", "stale", "in memory only").or("in memory").or("memory"),
+        false => Note::new("medium", "remark", "on disk"),
+    };
+    state.replica(key).map(|_| note)
 }
 
 /// The hints for keys that are not in focus.

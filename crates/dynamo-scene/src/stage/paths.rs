@@ -18,7 +18,7 @@ use crate::shape::{Item, Point, Shape};
 use crate::words;
 
 /// With more lines than this, none is named.
-const MOST_NAMED: usize = 3;
+const MOST_NAMED: usize = 4;
 
 /// The hops that get a line. An acknowledgement or a question would only double the line of the
 /// version that it belongs to.
@@ -26,6 +26,7 @@ fn drawn<'a>(scene: &Scene<'_>, trail: &'a Trail) -> Vec<&'a Hop> {
     let weight = |hop: &Hop| match &*hop.message {
         _ if hop.loss.is_some() => 3,
         message if !scene.carried(message).is_empty() => 3,
+        Message::ReadReply(_) if is_repaired(trail, hop) => 3,
         Message::ReadReply(_) | Message::GetReply(_) => 2,
         message => u8::from(message.is_request()),
     };
@@ -38,6 +39,12 @@ fn drawn<'a>(scene: &Scene<'_>, trail: &'a Trail) -> Vec<&'a Hop> {
             })
     };
     trail.hops.iter().filter(|hop| weight(hop) > 0 && !is_doubled(hop)).collect()
+}
+
+/// Whether a hop is a reply that caused a read repair.
+fn is_repaired(trail: &Trail, reply: &Hop) -> bool {
+    let is_repair = |it: &Hop| it.name.to == reply.name.from && it.message.as_write().is_some();
+    matches!(*reply.message, Message::ReadReply(_)) && trail.hops.iter().any(is_repair)
 }
 
 /// The part of its way at which a message was lost.
@@ -71,7 +78,8 @@ pub(super) fn paint(scene: &Scene<'_>, trail: &Trail, items: &mut Vec<Item>) {
         let hue = carried.last().map_or("plain", |it| it.hue);
         // A reply that came after the quorum did not affect the result.
         let has_counted = trail.responses.iter().any(|(node, _)| from == (*node).into());
-        let late = if matches!(*hop.message, Message::ReadReply(_)) && !has_counted {
+        let has_mattered = has_counted || is_repaired(trail, hop);
+        let late = if matches!(*hop.message, Message::ReadReply(_)) && !has_mattered {
             " late"
         } else {
             ""
@@ -101,8 +109,12 @@ pub(super) fn losses(scene: &Scene<'_>, trail: &Trail) -> Vec<Point> {
 pub(super) fn names(scene: &Scene<'_>, trail: &Trail) -> Vec<(u32, &'static str, [Point; 3])> {
     let name = |hop: &Hop| {
         let way = scene.plan.way(hop.name.from, hop.name.to).filter(|_| hop.loss.is_none())?;
-        let text = scene.mechanism(&hop.name, &hop.message)?;
-        Some((hop.id.0, text, [0.33, 0.2, 0.85].map(|part| way.at(part))))
+        let reply =
+            if scene.carried(&hop.message).is_empty() { "empty reply" } else { "stale reply" };
+        let reply = is_repaired(trail, hop).then_some(reply);
+        let text = scene.mechanism(&hop.name, &hop.message).or(reply)?;
+        // Behind its own arrow head, because a line in the other direction may run beside it.
+        Some((hop.id.0, text, [0.77, 0.86, 0.3].map(|part| way.at(part))))
     };
     let names: Vec<_> = drawn(scene, trail).into_iter().filter_map(name).collect();
     if names.len() <= MOST_NAMED { names } else { Vec::new() }

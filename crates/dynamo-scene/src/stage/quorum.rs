@@ -7,10 +7,10 @@ use alloc::vec::Vec;
 
 use dynamo_core::node::get::GetOutcome;
 use dynamo_core::node::put::PutOutcome;
-use dynamo_core::{Endpoint, Message, NodeId, NotFound, Refusal, Replica, RequestId};
-use dynamo_sim::View;
+use dynamo_core::{Endpoint, Message, NodeId, NotFound, Refusal, Replica, RequestId, Strictness};
 use dynamo_sim::trace::{Access, Doubt, Ended};
 use dynamo_sim::view::RequestView;
+use dynamo_sim::{Trace, View};
 use dynamo_words::ring_label as say;
 
 use super::text::{SMALLEST, centred, starting, text_width};
@@ -34,6 +34,8 @@ pub(super) struct Quorum {
     pub at: Endpoint,
     letter: char,
     needed: u8,
+    /// Whether it asked for a strict quorum in a cluster that uses sloppy ones.
+    is_strict: bool,
     /// The names of the nodes that count.
     voters: Vec<String>,
     /// `waiting`, `met` or `failed`.
@@ -89,6 +91,8 @@ impl Quorum {
             at: node.map_or(started.request.client.into(), Endpoint::Node),
             letter: if matches!(started.access, Access::Get { .. }) { 'R' } else { 'W' },
             needed: started.needed,
+            is_strict: started.strictness == Strictness::Strict
+                && view.settings.strictness == Strictness::Sloppy,
             voters: voters.into_iter().map(|it| view.name(it)).collect(),
             state,
             reason,
@@ -114,7 +118,9 @@ impl Quorum {
     /// The label, and the texts of the slots. An empty one waits for a response.
     fn texts(&self, detail: Detail) -> (String, Vec<String>) {
         let is_wide = detail == Detail::Large;
-        let label = format!("{}{}{}", self.letter, if is_wide { " = " } else { "=" }, self.needed);
+        let strict = if self.is_strict { "strict " } else { "" };
+        let label =
+            format!("{strict}{}{}{}", self.letter, if is_wide { " = " } else { "=" }, self.needed);
         let slot = |index: u8| match self.voters.get(usize::from(index)) {
             Some(name) if is_wide && self.needed <= 2 => format!("{name} ✓"),
             Some(name) if self.needed <= 2 => format!("{name}✓"),
@@ -161,6 +167,46 @@ impl Quorum {
 
 fn indent(label: &str) -> f64 {
     text_width(label, SMALLEST) + 12.0
+}
+
+/// The nodes that counted toward a request's R or W.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Counted {
+    /// The request.
+    pub request: RequestId,
+    /// R or W.
+    pub needed: u8,
+    /// The nodes.
+    pub nodes: Vec<NodeId>,
+}
+
+impl Counted {
+    /// Those of a request in a view that includes its response, unless no node counted.
+    pub fn of(trace: &Trace, view: &View, request: RequestId) -> Option<Self> {
+        let (needed, nodes) =
+            (view.requests.get(&request)?.started.needed, counted(trace, view, request));
+        (!nodes.is_empty()).then_some(Counted { request, needed, nodes })
+    }
+}
+
+/// The quorums that a picture outlines.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Quorums {
+    /// That of a put.
+    pub write: Option<Counted>,
+    /// That of a get.
+    pub read: Option<Counted>,
+}
+
+/// The nodes whose responses gave a request its result, in a view that includes that.
+pub fn counted(trace: &Trace, view: &View, request: RequestId) -> Vec<NodeId> {
+    let Some(state) = view.requests.get(&request) else { return Vec::new() };
+    let mut trail = Trail::default();
+    trail.follow(trace, view, None, Some(&Pick::Request(request)));
+    let voters = voters(view, state, &trail.responses);
+    // A get that finds nothing also ends on responses that do not count by themselves.
+    let is_short = voters.len() < state.started.needed.into();
+    if is_short { trail.responses.iter().map(|it| it.0).collect() } else { voters }
 }
 
 /// The nodes that count toward R or W, in the order of their responses. A primary and its fallback

@@ -5,7 +5,8 @@ use alloc::vec::Vec;
 
 use dynamo_core::node::get::GetOutcome;
 use dynamo_core::{
-    Duration, Key, Message, MessageName, NodeId, RequestId, Subject, TaskKind, Value, Versions,
+    Duration, Key, Message, MessageName, NodeId, RequestId, Shared, Subject, TaskKind, Value,
+    Versions,
 };
 use dynamo_sim::trace::Access;
 use dynamo_sim::{Time, View};
@@ -14,13 +15,15 @@ use dynamo_words as say;
 use super::belief::Difference;
 use super::chip::Chip;
 use super::preference::Walk;
+use super::quorum::Quorums;
+use crate::excerpt;
 use crate::gossip::{self, Phase, Spread};
 use crate::layout::plan::Plan;
 use crate::letters::{Letters, hue};
 use crate::overview::Overview;
 use crate::pick::Pick;
 use crate::replicas::{self, Status};
-use crate::words::{Names, listed, message_title, shortened};
+use crate::words::{Names, listed, message_title};
 
 /// In how many steps something fades.
 const FADES: u64 = 20;
@@ -48,6 +51,10 @@ pub(super) struct Scene<'a> {
     pub has_power: bool,
     /// What All keys or Gossip is drawn from.
     pub overview: Option<Overview<'a>>,
+    /// The quorums that an explanation outlines.
+    pub quorums: Option<&'a Quorums>,
+    /// The latest values of the focused key.
+    pub values: Shared<[Value]>,
     /// Whether messages pass too quickly to be followed.
     pub is_fast: bool,
 }
@@ -78,8 +85,15 @@ impl<'a> Scene<'a> {
             puts: &[],
             has_power: false,
             overview: None,
+            quorums: None,
+            values: focus.map(|key| excerpt::values(view, key)).unwrap_or_default().into(),
             is_fast: false,
         }
+    }
+
+    /// Whether the picture is about the quorums of a get and a put, and not about messages.
+    pub fn compares_quorums(&self) -> bool {
+        self.quorums.is_some_and(|it| it.write.is_some() && it.read.is_some())
     }
 
     /// The chip of a put of the focused key. It has its name and colour before a disk stores it.
@@ -89,11 +103,15 @@ impl<'a> Scene<'a> {
         Chip {
             name: number.map(|it| Names::of(self.view).version(it)).unwrap_or_default(),
             hue: number.map_or("plain", hue),
-            value: value.map(|it| shortened(it.as_str(), 200)),
+            value: value
+                .map(|it| excerpt::of(it.as_str(), &self.values, &excerpt::within_characters(200))),
+            others: self.values.clone(),
             // One node cannot see what has been superseded elsewhere.
             is_superseded: stored.is_some()
                 && self.eyes.is_none()
-                && self.latest.dot_of(put).is_none(),
+                && self.latest.dot_of(put).is_none()
+                // A tombstone that was garbage-collected is gone, but nothing has replaced it.
+                && (value.is_some() || self.letters.versions(&self.latest).last() > stored.as_ref()),
             is_unflushed: false,
         }
     }

@@ -48,12 +48,20 @@ pub fn fitted(text: &str, size: f64, width: f64) -> String {
     line
 }
 
-/// A value within a width. A list loses its first items, because versions differ in their last.
-pub(super) fn fitted_value(value: &str, size: f64, width: f64) -> String {
-    let ends = value.match_indices(", ").map(|(at, _)| alloc::format!("…{}", &value[at + 1..]));
-    let mut texts = [value.into()].into_iter().chain(ends);
-    let text = texts.find(|it| text_width(it, size) <= width);
-    fitted(text.as_deref().unwrap_or(value), size, width)
+/// A text as a first line that fits a width, broken between words if possible, and the rest.
+pub(super) fn wrapped(text: &str, size: f64, width: f64) -> (&str, &str) {
+    let (mut left, mut word) = (width / size, 0);
+    for (at, c) in text.char_indices() {
+        left -= advance(c);
+        if left < 0.0 && c != ' ' {
+            let (first, rest) = text.split_at(if word > 0 { word } else { at });
+            return (first.trim_end(), rest.trim_start());
+        }
+        if matches!(c, ' ' | ',') {
+            word = at + 1;
+        }
+    }
+    (text, "")
 }
 
 /// A name within a width. Where `n12` or `c12` is too long it becomes `12`.
@@ -87,9 +95,9 @@ mod tests {
     }
 
     #[test]
-    fn a_long_list_shows_its_last_items() {
-        assert_eq!(fitted_value("milk, tea", 10.0, 70.0), "milk, tea");
-        assert_eq!(fitted_value("milk, tea, jam, ham", 10.0, 70.0), "… jam, ham");
-        assert_eq!(fitted_value("a, unpronounceable", 10.0, 40.0), "a, un…");
+    fn a_line_breaks_between_words_if_it_can() {
+        assert_eq!(wrapped("milk, tea", 10.0, 70.0), ("milk, tea", ""));
+        assert_eq!(wrapped("milk, tea, jam, ham", 10.0, 70.0), ("milk, tea,", "jam, ham"));
+        assert_eq!(wrapped("unpronounceable", 10.0, 40.0), ("unpron", "ounceable"));
     }
 }

@@ -4,6 +4,7 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
+use super::chip::Chip;
 use super::content::{Content, Group, Note};
 use super::text::{SMALLEST, centred, fitted_name, starting, text_width};
 use super::{card, chip};
@@ -19,8 +20,10 @@ const ICON: f64 = 17.0;
 const POWER: f64 = 19.0;
 
 /// How the versions are arranged, from the most room to the least.
-#[derive(Clone, Copy, PartialEq)]
+#[derive(Clone, Copy, PartialEq, PartialOrd)]
 enum Rows {
+    /// A value that is too long for one line has two.
+    Wrapped,
     EachVersion,
     EachGroup,
     One,
@@ -47,7 +50,7 @@ impl Tile {
         let room = area.height - detail.head() - GAP;
         let essential = tile.content.notes.iter().filter(|it| it.is_essential).count().min(2);
         let fits = |rows: &Rows| tile.height(*rows) + LINE * essential as f64 <= room;
-        let roomy = [Rows::EachVersion, Rows::EachGroup].into_iter().find(fits);
+        let roomy = [Rows::Wrapped, Rows::EachVersion, Rows::EachGroup].into_iter().find(fits);
         tile.rows = roomy.filter(|_| detail.has_values()).unwrap_or(Rows::One);
         let held = tile.height(tile.rows);
         let lines = if detail == Detail::Mini { 0 } else { ((room - held) / LINE) as usize };
@@ -66,14 +69,20 @@ impl Tile {
     fn height(&self, rows: Rows) -> f64 {
         let (Content { groups, slot, .. }, row) = (&self.content, self.detail.row() + GAP);
         let group = |it: &Group| {
-            let count = if rows == Rows::EachVersion { it.chips.len() } else { 1 };
-            row * count as f64 + if it.holder.is_some() { LINE } else { 0.0 }
+            let chips = it.chips.iter().map(|chip| self.chip_height(rows, chip) + GAP);
+            (if rows <= Rows::EachVersion { chips.sum() } else { row })
+                + if it.holder.is_some() { LINE } else { 0.0 }
         };
         match rows {
             _ if groups.is_empty() => slot.map_or(0.0, |_| row),
             Rows::One => row,
             _ => groups.iter().map(group).sum(),
         }
+    }
+
+    fn chip_height(&self, rows: Rows, chip: &Chip) -> f64 {
+        let is_long = chip.width(SMALLEST) > self.detail.size().0 - 2.0 * self.pad() + 4.0;
+        if rows == Rows::Wrapped && is_long { chip::TWO_LINES } else { self.detail.row() }
     }
 
     fn pad(&self) -> f64 {
@@ -123,7 +132,8 @@ impl Tile {
         let mut shown = Vec::new();
         for (index, role) in self.content.roles.iter().enumerate() {
             let shortest = |it: &Note| text_width(it.texts.last().map_or("", |it| it), it.font());
-            let later: f64 = self.content.roles[index + 1..].iter().map(shortest).sum();
+            let later = self.content.roles[index + 1..].iter().filter(|it| it.is_essential);
+            let later: f64 = later.map(shortest).sum();
             if let Some(text) = role.within(end - x - later - 5.0).or_else(|| role.within(end - x))
             {
                 x += text_width(text, role.font()) + 5.0;
@@ -251,8 +261,9 @@ impl Tile {
                 top += LINE;
             }
             let mut frame = Area::from_corner(left, start, (body.width, 0.0));
-            if self.rows == Rows::EachVersion {
+            if self.rows <= Rows::EachVersion {
                 for (index, chip) in chips.iter().enumerate() {
+                    let row = self.chip_height(self.rows, chip);
                     let area = Area::from_corner(left, top, (body.width, row));
                     items.extend(chip.items(&format!("{name}{index}"), area, self.detail.font()));
                     top += row + GAP;

@@ -9,7 +9,7 @@ use dynamo_core::{
     Endpoint, Fact, Key, Message, MessageName, NodeId, Operation, Outcome, RequestId, Shared,
     Subject,
 };
-use dynamo_sim::trace::{Loss, TraceEvent};
+use dynamo_sim::trace::{DiskFault, Loss, TraceEvent};
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{Command, EventId, Trace, View};
 
@@ -27,6 +27,8 @@ pub struct Trail {
     pub(super) hops: Vec<Hop>,
     /// The nodes that responded before the quorum was met, and whether each had a version.
     pub(super) responses: Vec<(NodeId, bool)>,
+    /// The nodes whose disks were wiped since it began.
+    pub(super) wiped: Vec<NodeId>,
     in_flight: Vec<Hop>,
     coordinator: Option<NodeId>,
     is_met: bool,
@@ -123,6 +125,9 @@ impl Trail {
 
     fn apply(&mut self, trace: &Trace, id: EventId, event: &TraceEvent, key: &Key, stays: bool) {
         let own = self.request;
+        if let TraceEvent::DiskChanged { node, fault: DiskFault::Wiped, .. } = event {
+            self.wiped.push(*node);
+        }
         match event {
             TraceEvent::MessageSent { name, message, .. } => {
                 let is_repair = matches!(name.subject, Subject::Task(_))
@@ -157,6 +162,11 @@ impl Trail {
             {
                 (self.coordinator, self.is_met) = (Some(*node), false);
                 self.responses.clear();
+            }
+            TraceEvent::Noted { fact: Fact::TombstoneReaped { key: collected }, .. }
+                if collected == key && self.has_ended && !stays =>
+            {
+                self.clear();
             }
             TraceEvent::Noted { fact, .. } | TraceEvent::ClientNoted { fact, .. } => {
                 if let Fact::QuorumMet { request, .. } | Fact::QuorumMissed { request, .. } = fact {

@@ -253,8 +253,8 @@ texts! {
         "the result of the repair of {node} was not checked, because the membership changed \
          meanwhile; repeat `repair {node}`";
     windows(count) = {
-        1 => "the hint window of 1 hint whose primary was not a crashed member of a stable ring",
-        _ => "the hint window of {count} hints whose primary was not a crashed member of a stable ring",
+        1 => "the hint window of 1 hint whose primary was not a member",
+        _ => "the hint window of {count} hints whose primary was not a member",
     };
     rejections(count) = { 1 => "the reason for 1 rejection", _ => "the reasons for {count} rejections" };
     hint_while_off(node) = "a hint for {node} was sent although hinted handoff is off";

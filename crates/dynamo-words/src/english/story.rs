@@ -497,7 +497,7 @@ texts! {
     SECTOR_BROKEN = "a bad sector is found";
     RANGES_OFFERED = "a range transfer is offered";
     BACKGROUND_RECOVERS = "background tasks speed up";
-    HANDS_ON = "a write is forwarded";
+    HANDS_ON = "a request is forwarded";
     CLOCK_TRUNCATED = "a vector clock is truncated";
     TREES_BUILT = "Merkle trees are built";
     MESSAGE_LOST = "a message is lost";

@@ -7,7 +7,8 @@ use crate::shell::{capture, command};
 const LAYERS: &[&[&str]] = &[
     &["dynamo-core", "dynamo-words"],
     &["dynamo-sim"],
-    &["dynamo-check", "dynamo-scene"],
+    &["dynamo-check"],
+    &["dynamo-scene"],
     &["dynamo-lab"],
     &["dynamo-cli", "dynamo-lessons"],
     &["dynamo-web"],
@@ -17,7 +18,7 @@ const LAYERS: &[&[&str]] = &[
 ];
 
 /// The layers below this one do without the standard library.
-const FIRST_WITH_STD: usize = 4;
+const FIRST_WITH_STD: usize = 5;
 
 /// A crate of this workspace, and what it depends on, for any target and for tests too.
 struct Member {
@@ -116,7 +117,7 @@ mod tests {
 
     #[test]
     fn an_arrow_to_a_sibling_is_named() {
-        assert_eq!(sentences("0dynamo-scene v0.1.0 (x)\n1dynamo-check v0.1.0 (y)").len(), 1);
+        assert_eq!(sentences("0dynamo-cli v0.1.0 (x)\n1dynamo-lessons v0.1.0 (y)").len(), 1);
     }
 
     #[test]

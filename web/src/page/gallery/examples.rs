@@ -8,13 +8,11 @@ use super::picture::{Picture, Subject};
 use crate::adapters::reload::last_run;
 use crate::run::famous::{Famous, RUNS};
 use crate::run::session::Action;
-use crate::run::shown::{PanelProps, Shown};
-use crate::run::store::{Dispatch, use_dispatch};
+use crate::run::shown::Shown;
+use crate::run::store::Dispatch;
 
 /// The user's last run, and a card for each example.
-#[component]
-pub fn Examples(props: &PanelProps) -> Html {
-    let dispatch = use_dispatch();
+pub fn examples(shown: &Shown, dispatch: &Dispatch) -> Html {
     html! {
         <div class="gallery">
             <div class="gallery-head">
@@ -25,7 +23,7 @@ pub fn Examples(props: &PanelProps) -> Html {
                     </button>
                 }
             </div>
-            <ul class="plain gallery-cards">{ for RUNS.iter().map(|run| card(&props.shown, &dispatch, *run)) }</ul>
+            <ul class="plain gallery-cards">{ for RUNS.iter().map(|run| card(shown, dispatch, *run)) }</ul>
         </div>
     }
 }

@@ -1,8 +1,7 @@
 //! The picture on a gallery's card: the stage at the moment that its run is about.
 
-use std::collections::BTreeSet;
-
 use dynamo_core::Key;
+use dynamo_core::collections::Set;
 use dynamo_sim::script::Trigger;
 use dynamo_sim::{Moment, Run, Script, Time, View};
 use gloo_timers::callback::Timeout;
@@ -64,11 +63,8 @@ fn interest(view: &View, key: Option<&Key>) -> usize {
     let nodes = || view.nodes.values();
     let hints = nodes().flat_map(|it| it.hints()).filter(|it| Some(it.1) == key).map(|it| it.2);
     let stored = nodes().filter_map(|node| node.replica(key?)).chain(hints);
-    let versions = stored
-        .flat_map(|it| it.siblings())
-        .map(|(_, it)| it.request)
-        .collect::<BTreeSet<_>>()
-        .len();
+    let versions =
+        stored.flat_map(|it| it.siblings()).map(|(_, it)| it.request).collect::<Set<_>>().len();
     let features = [
         !view.links.cuts.is_empty(),
         nodes().any(|it| !it.is_up()),
@@ -85,7 +81,7 @@ fn telling_sight(script: Script) -> Sight {
         Trigger::At(moment) => moment.time.as_micros().checked_sub(1).map(Time),
         Trigger::When(_) => None,
     });
-    let times: BTreeSet<_> = commands.chain([end]).collect();
+    let times: Set<_> = commands.chain([end]).collect();
     let mut run = Run::begin(script);
     let mut cursor = run.cursor();
     let mut best = (0, Moment::default());
@@ -156,7 +152,10 @@ mod tests {
         let sights = COVERS.map(|it| Subject::Lesson(it.0.into()).sight().expect(it.0));
         // The state of a tile is in its classes, so these say what one sees at a glance.
         let look = |it: &Sight| {
-            it.items(Default::default()).into_iter().map(|it| it.class).collect::<BTreeSet<_>>()
+            it.items(Default::default())
+                .into_iter()
+                .map(|it| it.class)
+                .collect::<std::collections::BTreeSet<_>>()
         };
         for (index, sight) in sights.iter().enumerate().skip(1) {
             let differences = look(sight).symmetric_difference(&look(&sights[index - 1])).count();

@@ -2,6 +2,8 @@
 
 use dynamo_core::{ClientId, Key, Sibling, Value};
 use dynamo_scene::letters::hue;
+use dynamo_sim::Command;
+use dynamo_sim::script::{OperationCommand, OperationKind};
 use dynamo_sim::trace::Access;
 use dynamo_words as say;
 use yew::prelude::*;
@@ -23,6 +25,8 @@ pub struct MergeFormProps {
     pub client: ClientId,
     pub of: Key,
     pub siblings: Vec<Sibling>,
+    /// The put that the guided path proposes.
+    pub proposal: Option<Command>,
     pub on_close: Callback<()>,
 }
 
@@ -40,7 +44,7 @@ enum Method {
 
 #[component]
 pub fn MergeForm(
-    MergeFormProps { shown, client, of: key, siblings, on_close }: &MergeFormProps,
+    MergeFormProps { shown, client, of: key, siblings, proposal, on_close }: &MergeFormProps,
 ) -> Html {
     let dispatch = use_dispatch();
     let values: Vec<&str> = siblings.iter().filter_map(Sibling::text).collect();
@@ -52,7 +56,22 @@ pub fn MergeForm(
     let union = lists.filter(|_| values.len() > 1);
     let method = use_state_eq(|| {
         let obvious = union.filter(|it| it.overlap(&values)).map(|_| Method::Union);
-        by_field.clone().or(obvious).unwrap_or(Method::Undecided)
+        let chosen = by_field.clone().or(obvious).unwrap_or(Method::Undecided);
+        let Some(Command::Operation(OperationCommand {
+            kind: OperationKind::Put { value, .. },
+            ..
+        })) = proposal
+        else {
+            return chosen;
+        };
+        // One more press must be enough, so a choice that leaves a question open does not do.
+        let kept = siblings.iter().rposition(|it| it.value == *value).map(Method::Keep);
+        match (&chosen, kept) {
+            (Method::Union, _) => chosen,
+            (Method::ByField(fields), _) if !fields.contains(&None) => chosen,
+            (_, Some(kept)) => kept,
+            _ => Method::Edit(value.as_ref().map_or("", Value::as_str).into()),
+        }
     });
     let session = dispatch.session();
     // While time passes, nobody knows when the put will be sent.
@@ -63,7 +82,8 @@ pub fn MergeForm(
     });
     let outlook = (*outlook).as_ref();
     let error = use_state_eq(|| None::<String>);
-    use_effect_with((), |()| focus("merge-form"));
+    // The Next button keeps the focus, because it accepts what it has proposed.
+    use_effect_with(proposal.is_none(), |is_own| _ = is_own.then(|| focus("merge-form")));
     // `None` is a tombstone.
     let merged: Result<Option<String>, String> = match (&*method, &fields, lists) {
         (Method::Keep(index), ..) => Ok(siblings[*index].text().map(String::from)),
@@ -87,7 +107,9 @@ pub fn MergeForm(
     let new =
         Chip { name: shown.names().version(number), hue: Some(hue(number)), is_hollow: false };
     let new = match &merged {
-        Ok(value) => new.with_value(value.as_deref()),
+        Ok(value) => {
+            new.with_value(value.as_deref(), &dynamo_scene::excerpt::values(&shown.view, key))
+        }
         Err(_) => new.with(html! {}),
     };
     let promise = match (outlook.is_none_or(|it| it.replaces_all), siblings.len()) {
@@ -134,7 +156,7 @@ pub fn MergeForm(
     };
     let edit = choose.reform(Method::Edit);
     html! {
-        <form id="merge-form" class="form merge" tabindex="-1" aria-label={say::merge::NAME} onsubmit={submit}>
+        <form id="merge-form" class={classes!("form", "merge", proposal.is_some().then_some("is-proposed"))} tabindex="-1" aria-label={say::merge::NAME} onsubmit={submit}>
             <div class="merge-head">
                 <h2>{ format!("Merge {} siblings", siblings.len()) }</h2>
                 <button type="button" class="link" onclick={on_close.reform(|_: MouseEvent| ())}>{ say::merge::CANCEL }</button>
@@ -198,9 +220,9 @@ fn conflict(
 ) -> Html {
     let options = it.options.iter().enumerate().map(|(at, option)| {
         let label = match option {
-            Resolution::Value(text) => stored_value(Some(text)),
+            Resolution::Value(text) => stored_value(Some(text), &[]),
             Resolution::Union(text) => {
-                html! { <>{ stored_value(Some(text)) }{ say::merge::AS_UNION }</> }
+                html! { <>{ stored_value(Some(text), &[]) }{ say::merge::AS_UNION }</> }
             }
             Resolution::Omit => say::merge::OMIT.into(),
         };

@@ -1,7 +1,6 @@
 //! Values that are lists: their union, and what a merge of them loses or brings back.
 
-use std::collections::BTreeSet;
-
+use dynamo_core::collections::Set;
 use serde_json::value::RawValue;
 
 /// An item of a comma-separated list has at most this many words. More are probably prose.
@@ -84,7 +83,7 @@ impl Lists {
     /// What a merge of these siblings loses and brings back; nothing if the merge is not a list.
     pub fn effects(self, merge: &str, branches: &[Branch]) -> Effects {
         let Some(merged) = self.items(merge) else { return Effects::default() };
-        let (mut written, mut removed) = (BTreeSet::new(), BTreeSet::new());
+        let (mut written, mut removed) = (Set::new(), Set::new());
         for Branch { value, replaced } in branches {
             let kept = self.items(value).unwrap_or_default();
             let old = replaced.iter().filter_map(|old| self.items(old)).flatten();

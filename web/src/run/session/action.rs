@@ -16,8 +16,9 @@ use crate::run::chapter::Chapter;
 use crate::run::famous::Famous;
 use crate::run::playback::Speed;
 use crate::run::presets::Preset;
+use crate::run::replay::Replay;
 use crate::run::results::Results;
-use crate::run::selection::Mode;
+use crate::run::selection::{Merging, Mode};
 use crate::run::study::{Reader, Study};
 use crate::run::tab::Tab;
 use crate::run::tool::Tool;
@@ -71,10 +72,16 @@ pub enum Action {
     Show(EventId, Option<Pick>),
     /// Goes to the next event in this direction.
     Step(Way),
-    /// Goes to the next caption or hop of a request in this direction.
-    Caption(Way),
-    /// Goes to the next mark of the time bar in this direction.
-    Jump(Way),
+    /// Plays the next step of the run, or returns to the end of the previous one.
+    Advance(Way),
+    /// The same for a presenter, who also moves through a lesson or an explanation.
+    Page(Way),
+    /// Goes to the end of the step with this index.
+    GoTo(usize),
+    /// Replaces the caption of the step that begins with this record.
+    Narrate(EventId, String),
+    /// Opens the merge form, or closes it.
+    Merge(Option<Merging>),
     /// Goes to the start.
     Rewind,
     /// Starts or pauses playback.
@@ -93,6 +100,10 @@ pub enum Action {
     Close,
     /// Explains something, or closes the explanation.
     Why(Option<Question>),
+    /// Shows the step of the open explanation that has this moment.
+    Explain(Moment),
+    /// Plays a request beside the same one under another setting.
+    Replay(Replay),
     /// Shows the versions of a key.
     Focus(Key),
     /// Puts a key in focus as it is typed, in any mode.
@@ -207,21 +218,13 @@ impl Session {
             Action::SearchOn => self.search_on(),
             Action::Seek(moment) => self.pause_at(moment),
             Action::Show(id, pick) => self.show(id, pick),
-            Action::Step(way) => self.step(way, |index| index.told.clone()),
-            Action::Caption(way) => {
-                self.step(way, |index| {
-                    index
-                        .story
-                        .iter()
-                        .map(|(moment, _)| moment)
-                        .chain(&index.hops)
-                        .copied()
-                        .collect()
-                });
-            }
-            Action::Jump(way) => {
-                self.step(way, |index| index.marks.iter().map(|mark| mark.moment).collect());
-            }
+            Action::Step(way) => self.step(way),
+            Action::Advance(way) => self.advance(way),
+            Action::Page(way) => self.page(way),
+            Action::GoTo(step) => self.go_to(step),
+            Action::Narrate(step, text) => self.narrate(step, &text),
+            Action::Merge(Some(merging)) => self.open_merge(merging),
+            Action::Merge(None) => self.selection_mut().merging = None,
             Action::Rewind => self.pause_at(Moment::default()),
             Action::Toggle => self.toggle(),
             Action::Pause => self.playback.playing = false,
@@ -234,6 +237,8 @@ impl Session {
             Action::Close => self.selection_mut().close(),
             Action::Why(Some(question)) => self.ask_why(question),
             Action::Why(None) => self.close_why(),
+            Action::Explain(moment) => self.explain(moment),
+            Action::Replay(replay) => self.attempt(|it| it.replay(&replay)),
             Action::Focus(key) => self.selection_mut().follow(key),
             Action::Type(key) => {
                 let selection = self.selection_mut();

@@ -112,7 +112,12 @@ impl Session {
         }
         match self.playback.queue.pop_front() {
             Some(commands) => self.attempt(|it| it.start(commands)),
-            None => (self.playback.outcome, self.playback.playing) = (None, self.is_live()),
+            None => {
+                // Traffic goes on after the result of a command, but not after a presented step.
+                let is_result =
+                    self.playback.outcome.take().is_some_and(|it| !it.awaited.is_empty());
+                self.playback.playing = is_result && self.is_live();
+            }
         }
     }
 

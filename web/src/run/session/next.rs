@@ -8,8 +8,9 @@ use crate::run::chapter::Chapter;
 use crate::run::famous::MERKLE_REPAIR;
 use crate::run::index::has_workload;
 use crate::run::outcome::{Awaited, Outcome};
-use crate::run::selection::Mode;
+use crate::run::selection::{Merging, Mode};
 use crate::run::suggestion::{Step, Suggestion, suggest};
+use crate::run::tab::Tab;
 use crate::run::tool::Tool;
 
 /// Resuming plays at least this long, so that it always gets somewhere.
@@ -49,6 +50,11 @@ impl Session {
         }
         match suggestion.step {
             Step::Do(commands) => return self.submit_all(vec![commands]),
+            Step::Merge(read, put) if self.selection.is_merging(read) => {
+                self.selection_mut().merging = None;
+                return self.submit_all(vec![vec![put]]);
+            }
+            Step::Merge(read, put) => self.open_merge(Merging { read, proposal: Some(put) }),
             Step::Preset(preset) => return self.submit_preset(preset),
             Step::AddKeys(count) => return self.add_keys(count),
             Step::Resume => self.resume(),
@@ -60,6 +66,13 @@ impl Session {
             }
         }
         Ok(())
+    }
+
+    pub(super) fn open_merge(&mut self, merging: Merging) {
+        // The form shows the outcome of a put at the current time. Traffic is left running.
+        self.playback.playing &= self.is_live();
+        self.selection_mut().show_view(Tab::Versions);
+        self.selection_mut().merging = Some(merging);
     }
 
     fn resume(&mut self) {

@@ -19,6 +19,7 @@ use crate::run::playback::Playback;
 use crate::run::problems;
 use crate::run::selection::{Mode, Selection};
 use crate::run::shared::SharedRun;
+use crate::run::tab::Tab;
 use crate::words;
 
 /// The horizon of a new run.
@@ -182,7 +183,7 @@ impl Session {
         *comparison = staging.variant.map(|it| Comparison::with_variant(tree, *place, it));
         let selection = self.selection_mut();
         (selection.tool, selection.view) = (None, staging.view);
-        selection.enlarged = staging.view.map(|_| true);
+        selection.enlarged = (staging.view == Some(Tab::Merkle)).then_some(true);
         if !has_bookmark {
             self.pause_at(Moment::at(staging.start));
         }

@@ -6,7 +6,6 @@ use dynamo_sim::{EventId, Moment, Time};
 use itertools::Itertools;
 
 use super::Session;
-use crate::run::caption;
 use crate::run::playback::{Rate, SLOWEST, STILL_FRAME, Speed};
 use crate::run::selection::Mode;
 use crate::run::shared::SharedRun;
@@ -104,7 +103,9 @@ pub(super) fn tick(session: &mut Session, millis: f64) {
     }
     let millis = millis.clamp(0.0, LONGEST_FRAME);
     let now = session.playback.playhead;
-    let run = session.document.run.clone().known_to(now.time + Duration::millis(500));
+    let soon = now.time + Duration::millis(500);
+    let run = session.document.run.clone().known_to(soon);
+    run.work_ahead(soon);
     let reading = session.read_caption(millis);
     let runs = runs(session, &run);
     let speed = match session.playback.speed {
@@ -170,21 +171,29 @@ pub(super) fn tick(session: &mut Session, millis: f64) {
 
 impl Session {
     /// The record whose caption is shown in place of the newest one: the one that is being read
-    /// during playback, or the event that a lesson's step has led to.
+    /// during playback, or else the event that a step of the lesson or of the run has led to.
     pub fn caption(&self) -> Option<EventId> {
-        match self.playback.playing {
-            true => self.playback.caption,
-            false => self.document.lesson()?.event(self.playback.playhead),
+        let (document, now) = (&self.document, self.playback.playhead);
+        if self.playback.playing {
+            return self.playback.caption;
         }
+        let of_lesson = document.lesson().and_then(|it| it.event(now));
+        of_lesson.or_else(|| Some(document.run.index().steps.resting(now)?.record))
     }
 
     /// Shows the newest caption once the last one has been read. Any between them are skipped.
     pub(super) fn show_caption(&mut self) {
         let (run, playback) = (&self.document.run, &mut self.playback);
-        let newest = caption::recent(run, playback.playhead).next();
+        let newest = run.captioned(playback.playhead).next();
         if playback.reading <= 0.0 && newest != playback.caption {
             let view = run.get().view_at(playback.playhead);
-            let words = caption::line(run, &view, None).map_or(0, |it| it.words());
+            // An author's caption stays for a whole step, and is read only once.
+            let old = playback.caption.and_then(|it| run.caption(&view, Some(it)));
+            let read = old.filter(|it| it.is_narrated).map(|it| it.text);
+            let text =
+                run.caption(&view, None).map(|it| it.text).filter(|it| Some(it) != read.as_ref());
+            let is_word = |it: &&str| it.contains(char::is_alphanumeric);
+            let words = text.map_or(0, |it| it.split_whitespace().filter(is_word).count());
             (playback.caption, playback.reading) = (newest, words as f64 * READING);
         }
     }
@@ -193,8 +202,7 @@ impl Session {
     /// during a pause has been read.
     fn read_caption(&mut self, millis: f64) -> f64 {
         let (run, playback) = (&self.document.run, &mut self.playback);
-        playback.caption =
-            playback.caption.or_else(|| caption::recent(run, playback.playhead).next());
+        playback.caption = playback.caption.or_else(|| run.captioned(playback.playhead).next());
         playback.reading = (playback.reading - millis).max(0.0);
         playback.reading
     }
@@ -240,12 +248,12 @@ fn advance(session: &mut Session, run: SharedRun, to: Moment, playing: bool) {
 
 /// The moment of the next caption, unless so many follow that waiting for each would stall playback.
 fn next_caption(run: &SharedRun, now: Moment) -> Option<Moment> {
-    let story = &run.index().story;
-    let story = &story[story.partition_point(|(moment, _)| *moment <= now)..];
-    let (next, _) = story.first()?;
+    let cues = run.index().steps.cues();
+    let cues = &cues[cues.partition_point(|it| it.moment <= now)..];
+    let next = cues.first()?.moment;
     let is_crowded =
-        story.get(READABLE).is_some_and(|it| it.0.time <= next.time + Duration::millis(50));
-    (!is_crowded).then_some(*next)
+        cues.get(READABLE).is_some_and(|it| it.moment.time <= next.time + Duration::millis(50));
+    (!is_crowded).then_some(next)
 }
 
 /// Stops playback at the run's horizon and at the limit of its length.
@@ -264,6 +272,9 @@ fn stop(session: &Session, run: &SharedRun, time: Time) -> (Time, bool) {
 
 /// Jumps to the next caption, without motion in between.
 pub(super) fn still(session: &mut Session) {
+    if !session.playback.playing {
+        return;
+    }
     let reading = session.read_caption(STILL_FRAME.into());
     if session.is_live() {
         let time = session.playback.playhead.time + Duration::millis(STILL_FRAME.into());
@@ -282,7 +293,7 @@ pub(super) fn still(session: &mut Session) {
         .clone()
         .known_to(session.playback.playhead.time + Duration::millis(500));
     let behind = |run: &SharedRun| {
-        let mut moments = run.index().story.iter().map(|(moment, _)| *moment);
+        let mut moments = run.index().steps.cues().iter().map(|it| it.moment);
         let now = session.playback.playhead;
         moments.find(|moment| *moment > now && moment.time >= now.time + skipped)
     };

@@ -5,7 +5,6 @@ use dynamo_scene::Pick;
 use dynamo_sim::{EventId, Moment, Time};
 
 use super::{Session, Way};
-use crate::run::index::RunIndex;
 use crate::run::shared::SharedRun;
 
 impl Session {
@@ -47,15 +46,15 @@ impl Session {
         self.playback.playhead.time >= self.document.run.limit()
     }
 
-    /// Goes to the nearest stop in either of the compared runs.
-    pub(super) fn step(&mut self, way: Way, stops: fn(&RunIndex) -> Vec<Moment>) {
+    /// Goes to the nearest event in either of the compared runs.
+    pub(super) fn step(&mut self, way: Way) {
         let find = |session: &Session| {
             let (run, now) = (&session.document.run, session.playback.playhead);
-            let mut all = stops(run.index());
+            let mut all = run.index().told.clone();
             if let Some(other) =
                 session.document.comparison.as_ref().filter(|it| it.variant.is_none())
             {
-                all.extend(stops(other.run.clone().known_to(run.known_until()).index()));
+                all.extend(&other.run.clone().known_to(run.known_until()).index().told);
             }
             match way {
                 Way::Forward => all.into_iter().filter(|stop| *stop > now).min(),

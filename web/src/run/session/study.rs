@@ -2,14 +2,17 @@
 
 use std::cmp::Ordering;
 
+use dynamo_core::Duration;
 use dynamo_lessons::{Act, Goal, Step};
 use dynamo_sim::script::Trigger;
 use dynamo_sim::{Command, Moment, Place, Saved};
 
-use super::Session;
-use crate::run::outcome::Outcome;
+use super::{Session, Way};
 use crate::run::step_view::StepView;
 use crate::run::study::{Reader, Study};
+
+/// A shown solution plays on for as long as its effects follow each other this closely.
+const SOLUTION_SETTLES: Duration = Duration::seconds(3);
 
 impl Session {
     /// Whether the event of the lesson's step has happened, or its goal is reached.
@@ -57,9 +60,11 @@ impl Session {
             return self.load_problem();
         }
         let (moment, view) = (study.begins(study.step), StepView::of(&study.lesson, study.step));
+        let key = study.key(study.step);
         self.switch(Place::Trunk);
         self.pause_at(moment);
         let selection = self.selection_mut();
+        selection.focus = key.or(selection.focus.take());
         (selection.why, selection.pick) = (None, None);
         selection.show_mode(view.mode);
         if view.has_block {
@@ -91,6 +96,37 @@ impl Session {
                 }
             }
             _ => return false,
+        }
+        true
+    }
+
+    /// What a presenter's key does in a lesson: it plays the step, and then turns to the next. It
+    /// passes over exercises, because showing a solution would cost their points. False outside a lesson.
+    pub(super) fn turn_lesson(&mut self, way: Way) -> bool {
+        let document = self.document.clone();
+        let Some(study) = document.study.as_ref().filter(|it| !it.is_free) else { return false };
+        let steps = &study.lesson.steps;
+        let plays = |step: usize| steps.get(step).is_some_and(|it| matches!(it.act, Act::Until(_)));
+        match way {
+            Way::Back => {
+                let before = study.step.saturating_sub(1);
+                self.turn_to(before);
+                if plays(before) && before < study.step {
+                    self.pause_at(study.ends(before));
+                }
+            }
+            Way::Forward if plays(study.step) && !self.is_step_over() => {
+                match self.playback.playing {
+                    true => self.pause_at(study.ends(study.step)),
+                    false => self.read(Reader::GoesOn),
+                }
+            }
+            Way::Forward => {
+                self.turn_to(study.step + 1);
+                if plays(study.step + 1) && steps[study.step + 1].prediction.is_empty() {
+                    self.read(Reader::GoesOn);
+                }
+            }
         }
         true
     }
@@ -171,12 +207,8 @@ impl Session {
         let run = &self.document.run;
         let reached = step.goal_reached(&run.get(), Moment::end_of(run.horizon()));
         let reached = reached.unwrap_or(self.playback.playhead);
+        let end = run.index().steps.result(reached, SOLUTION_SETTLES);
         self.pause_at(goal.from);
-        self.play_to(reached);
-    }
-
-    fn play_to(&mut self, moment: Moment) {
-        self.playback.outcome = Some(Outcome::at(moment));
-        self.playback.playing = true;
+        self.play_to(end);
     }
 }

@@ -4,8 +4,12 @@ use dynamo_core::Key;
 use dynamo_sim::explain::Question;
 use dynamo_sim::{Moment, TraceEvent};
 
-use super::Session;
+use dynamo_scene::steps::explanation;
+
+use super::{Session, Way};
+use crate::run::replay::Replay;
 use crate::run::selection::{BeforeWhy, Mode};
+use crate::run::why;
 
 impl Session {
     /// Opens an explanation at its moment.
@@ -13,8 +17,9 @@ impl Session {
         self.close_why();
         let now = self.playback.playhead;
         let was_live = self.playback.playing && self.is_live();
-        let before = BeforeWhy { moment: now, mode: self.mode(), was_live };
-        self.playback.playhead = self.moment_of(&question).unwrap_or(now);
+        let explained = self.moment_of(&question).unwrap_or(now);
+        let before = BeforeWhy { moment: now, explained, mode: self.mode(), was_live };
+        self.playback.playhead = explained;
         self.playback.playing = false;
         let key = self.workload_key(&question);
         let selection = self.selection_mut();
@@ -27,13 +32,43 @@ impl Session {
     /// Closes the explanation. Unless the user has moved the playhead, it returns to where it was,
     /// and an interrupted action runs on to its result.
     pub(super) fn close_why(&mut self) {
-        let Some(question) = self.selection_mut().why.take() else { return };
-        if self.moment_of(&question) == Some(self.playback.playhead) {
-            let BeforeWhy { moment, mode, was_live } = self.selection.before_why;
+        let BeforeWhy { moment, explained, mode, was_live } = self.selection.before_why;
+        if self.selection_mut().why.take().is_some() && explained == self.playback.playhead {
             self.playback.playhead = moment;
             self.playback.playing = was_live || self.playback.outcome.is_some();
             self.selection_mut().show_mode(mode);
         }
+    }
+
+    /// Shows a step of the open explanation.
+    pub(super) fn explain(&mut self, moment: Moment) {
+        (self.playback.playhead, self.playback.playing) = (moment, false);
+        self.selection_mut().before_why.explained = moment;
+    }
+
+    /// Shows the next or the previous step of the open explanation. False if none is open.
+    pub(super) fn turn_explanation(&mut self, way: Way) -> bool {
+        let Some(question) = &self.selection.why else { return false };
+        let (why, now) =
+            (why::find(&self.document.run, &self.selection, question), self.playback.playhead);
+        let mut moments = why.reasons.iter().map(|it| it.moment);
+        match way {
+            Way::Forward => match moments.find(|it| *it > now) {
+                Some(next) => self.explain(next),
+                None => self.close_why(),
+            },
+            Way::Back => self.explain(moments.rfind(|it| *it < now).unwrap_or(now)),
+        }
+        true
+    }
+
+    /// Plays a request again, beside the same one under another setting.
+    pub(super) fn replay(&mut self, replay: &Replay) -> Result<(), String> {
+        self.vary(replay.variant)?;
+        self.selection_mut().show_mode(Mode::Key);
+        self.pause_at(replay.span[0]);
+        self.play_to(replay.span[1]);
+        Ok(())
     }
 
     /// The key of a workload's request, if the question is about its response.
@@ -46,10 +81,8 @@ impl Session {
     }
 
     fn moment_of(&self, question: &Question) -> Option<Moment> {
-        let moment = match question {
-            Question::Event(id) => self.document.run.get().trace().get(*id)?.moment,
-            Question::Replica { at, .. } => *at,
-        };
-        Some(moment.max(self.document.run.start()))
+        let run = &self.document.run;
+        let moment = explanation::moment(&run.get(), run.index().steps.all(), question)?;
+        Some(moment.max(run.start()))
     }
 }

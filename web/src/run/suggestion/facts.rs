@@ -1,6 +1,6 @@
 //! What a suggestion depends on: the state of one key, and what the run has shown so far.
 
-use dynamo_core::{ClientId, Fact, Key, NodeId, Operation, RequestId, Versioning, Versions};
+use dynamo_core::{ClientId, Fact, Key, NodeId, RequestId, Versioning, Versions};
 use dynamo_scene::network::reaches;
 use dynamo_sim::trace::{Access, Ended, TraceEvent};
 use dynamo_sim::view::RequestView;
@@ -10,7 +10,6 @@ use itertools::Itertools;
 use crate::kit::sort::InOrder;
 use crate::run::chapter::Chapter;
 use crate::run::cluster::{self, are_connected, is_running};
-use crate::run::index::{Mark, MarkKind};
 use crate::run::outcome::has_open_requests;
 use crate::run::presets::partition::{CLIENTS, Walk};
 use crate::run::proposal;
@@ -34,8 +33,7 @@ impl<'a> Facts<'a> {
     /// Whether something is about to happen by itself, as in a pause in the middle of a request.
     pub fn is_unsettled(&self) -> bool {
         let view = self.view;
-        let mut queued = view.nodes.values().flat_map(|it| it.disk_queue.values());
-        queued.any(|it| matches!(it.1, Operation::Update { .. } | Operation::Merge { .. }))
+        cluster::is_writing(view)
             || self.is_within_command()
             || cluster::is_recovering(view)
             || cluster::is_changing(view) && cluster::unreachable(view).is_empty()
@@ -219,7 +217,13 @@ impl<'a> Facts<'a> {
     }
 
     fn last_crash(&self) -> EventId {
-        self.marks().rfind(|it| it.kind == MarkKind::Crash).map_or(EventId(0), |it| it.id)
+        let run = self.run.get();
+        let is_crash = |id: &EventId| {
+            run.trace()
+                .get(*id)
+                .is_some_and(|it| matches!(it.event, TraceEvent::NodeCrashed { .. }))
+        };
+        self.outages().rfind(is_crash).unwrap_or(EventId(0))
     }
 
     pub fn has_written_since_crash_to_any_key(&self) -> bool {
@@ -234,8 +238,8 @@ impl<'a> Facts<'a> {
         self.run.index().acts.last().is_some_and(|it| it.0 as usize >= self.events)
     }
 
-    fn marks(&self) -> impl DoubleEndedIterator<Item = &Mark> {
-        self.run.index().marks.iter().filter(|it| (it.id.0 as usize) < self.events)
+    fn outages(&self) -> impl DoubleEndedIterator<Item = EventId> {
+        self.run.index().outages.iter().copied().filter(|it| (it.0 as usize) < self.events)
     }
 
     /// The requests for the key that began after an event.
@@ -270,7 +274,7 @@ impl<'a> Facts<'a> {
     /// Whether a hint that was stored during a crash has been delivered.
     pub fn has_seen_handoff(&self) -> bool {
         let (run, mut down, mut hinted) = (self.run.get(), Vec::new(), Vec::new());
-        self.marks().filter_map(|it| run.trace().get(it.id)).any(|record| {
+        self.outages().filter_map(|it| run.trace().get(it)).any(|record| {
             match &record.event {
                 TraceEvent::NodeCrashed { node } => down.push(*node),
                 TraceEvent::NodeStarted { boot } => down.retain(|it| *it != boot.node),

@@ -1,6 +1,7 @@
 //! The causal graph as chips with their clocks, and where a clock misrepresents history.
 
 use dynamo_core::{Key, Operation, RequestId, Versions};
+use dynamo_scene::excerpt;
 use dynamo_scene::history::{Birth, History, Version};
 use dynamo_scene::letters::hue;
 use dynamo_scene::replicas::{Notation, merged};
@@ -15,6 +16,9 @@ use super::levels::{Cell, levels};
 use crate::kit::text::value;
 use crate::run::shown::written;
 use crate::run::things::Chip;
+
+/// The most characters of a value in the graph.
+const SHORT: usize = 40;
 
 /// The selected puts, and what selects or deselects one.
 pub type Selection<'a> = (&'a [RequestId], &'a Callback<RequestId>);
@@ -92,6 +96,12 @@ impl<'a> Graph<'a> {
         html! { <div class="levels">{ for levels.iter().enumerate().map(level) }</div> }
     }
 
+    /// The values that a version's own must differ from.
+    pub fn values(&self, it: &Version) -> Vec<dynamo_core::Value> {
+        let put = self.view.requests.get(&it.put);
+        put.map(|put| excerpt::values(self.view, &put.started.key)).unwrap_or_default()
+    }
+
     fn cell(&self, cell: &Cell, goes_on: bool, selection: Option<Selection<'_>>) -> Html {
         let class = classes!("level-cell", goes_on.then_some("goes-on"));
         if cell.is_line {
@@ -99,7 +109,9 @@ impl<'a> Graph<'a> {
         }
         let it = &self.history.versions[cell.version];
         let names = |places| self.at(places).map(|other| self.name(other)).join(", ");
-        let text = value(written(self.view, it.put).as_deref());
+        let short =
+            |text: String| excerpt::of(&text, &self.values(it), &excerpt::within_characters(SHORT));
+        let text = value(written(self.view, it.put).map(short).as_deref());
         let tombstone = it.is_tombstone.then_some("is-tombstone");
         let content = html! {
             <>
@@ -135,8 +147,9 @@ impl<'a> Graph<'a> {
                 Some(found.map(|other| self.name(other)).join(", ")).filter(|it| !it.is_empty())
             };
             let dropped = it.births.first().and_then(|birth| dropped(self.trace, self.view, birth));
-            // Without a context, every overwrite is blind by design.
-            let has_context = it.births.iter().any(|birth| !birth.versions.context().is_empty());
+            // Without a context, an overwrite is blind by design, unless it updates what was read.
+            let has_context = it.births.iter().any(|birth| !birth.versions.context().is_empty())
+                || self.history.versions.iter().any(|other| had_seen(self.view, it.put, other.put));
             let notes = [
                 dropped.map(|entries| format!("Truncation dropped {entries}.")),
                 others(&it.in_conflict, true)

@@ -97,7 +97,7 @@ pub fn details(graph: &Graph<'_>, dispatch: &Dispatch, it: &Version) -> Html {
     });
     html! {
         <section class="version-details" aria-label={format!("Version {}", graph.name(it))}>
-            <p>{ graph.chip(it).with_value(written(graph.view, it.put).as_deref()) }{ graph.clocks(it) }</p>
+            <p>{ graph.chip(it).with_value(written(graph.view, it.put).as_deref(), &graph.values(it)) }{ graph.clocks(it) }</p>
             <p>
                 { request(dispatch, it.put) }
                 { for it.births.iter().map(|birth| woven([node(dispatch, birth.node)], |[node]| say::views::coordinated_by(node))) }

@@ -1,0 +1,243 @@
+//! A run as a sequence of steps. Each ends on a still picture that shows what its caption says.
+//!
+//! A step is a command or something that the cluster does by itself, such as a handoff. While it
+//! plays, it can have several captions, each of which appears at a *cue*. Every mechanism has a file
+//! that selects its records, words them, and decides where its steps end.
+
+pub mod explanation;
+mod faults;
+mod handoff;
+mod membership;
+mod narrator;
+mod repair;
+mod requests;
+mod timeline;
+
+use alloc::string::String;
+use alloc::vec::Vec;
+
+use dynamo_check::audit::Audit;
+use dynamo_core::{Duration, Subject};
+use dynamo_sim::trace::Record;
+use dynamo_sim::{EventId, Moment, Run, Trace, TraceEvent, View};
+
+use crate::words::Names;
+use narrator::Narrator;
+pub use narrator::{noted, versions};
+pub use repair::Repair;
+use timeline::{At, Timeline};
+pub use timeline::{Cue, Kind, Step};
+
+/// How many cues are searched for a caption that still applies.
+const LOOK_BACK: usize = 40;
+
+/// The steps of a run so far. It is a fold over the trace.
+#[derive(Clone, Debug, Default)]
+pub struct Steps {
+    timeline: Timeline,
+    requests: requests::Requests,
+    handoff: handoff::Handoff,
+    repair: repair::Repairs,
+    membership: membership::Changes,
+}
+
+/// The sentence below the stage.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Caption {
+    /// The record that it describes.
+    pub id: EventId,
+    /// What happened.
+    pub text: String,
+    /// Whether the script's author wrote it.
+    pub is_narrated: bool,
+}
+
+impl Steps {
+    /// Reads the next record, and returns whether it got a caption. While a workload runs, hints and
+    /// repairs happen all the time and are no steps.
+    pub fn see(
+        &mut self,
+        trace: &Trace,
+        names: Names<'_>,
+        (id, record): (EventId, &Record),
+        is_loaded: bool,
+    ) -> bool {
+        let (at, line) = (&At { trace, names, id, record, is_loaded }, &mut self.timeline);
+        let before = line.cues.len();
+        line.begin(at);
+        faults::see(line, at);
+        self.requests.see(line, at);
+        self.handoff.see(line, at, self.requests.is_reading);
+        self.repair.see(line, at, is_loaded || self.requests.is_batch());
+        self.membership.see(line, at);
+        line.include_send(at);
+        line.cues.len() > before
+    }
+
+    /// All steps, in the order of their ends.
+    pub fn all(&self) -> &[Step] {
+        &self.timeline.steps
+    }
+
+    /// The moments at which captions appear, in order.
+    pub fn cues(&self) -> &[Cue] {
+        &self.timeline.cues
+    }
+
+    /// The anti-entropy exchanges that found a difference, in order.
+    pub fn repairs(&self) -> &[Repair] {
+        &self.repair.found
+    }
+
+    /// Whether a command was given while a workload ran, or a workload has no end.
+    pub fn is_under_traffic(&self) -> bool {
+        self.timeline.is_under_traffic
+    }
+
+    /// How many steps are over at a moment.
+    pub fn over(&self, now: Moment) -> usize {
+        self.all().partition_point(|it| it.end <= now)
+    }
+
+    /// The index of the step that is playing, or else of the last one that is over.
+    pub fn current(&self, now: Moment) -> Option<usize> {
+        let over = self.over(now);
+        let has_begun = self.all().get(over).is_some_and(|it| it.start <= now);
+        if has_begun && self.resting(now).is_none() { Some(over) } else { over.checked_sub(1) }
+    }
+
+    /// Where playback pauses after a step. That is just after its last event if possible, so that a
+    /// command which the user gives there is not part of the step's picture.
+    pub fn rest(&self, step: &Step) -> Moment {
+        let after = Moment::at(step.end.time + Duration::micros(1));
+        let next = self.all().get(self.over(step.end));
+        let is_taken =
+            next.is_some_and(|it| it.end <= after || (step.end..after).contains(&it.start));
+        let is_instant = matches!(step.kind, Kind::Fault | Kind::Command) || step.end.after == 0;
+        if is_taken || is_instant { step.end } else { after }
+    }
+
+    /// The step whose still picture is shown at a moment.
+    pub fn resting(&self, now: Moment) -> Option<&Step> {
+        self.all()[..self.over(now)].last().filter(|it| now <= self.rest(it))
+    }
+
+    /// The end of what is going on at a moment, and of what follows from it with pauses of at most
+    /// `within`. Anti-entropy runs on its own timer, so a new exchange follows from nothing.
+    pub fn result(&self, now: Moment, within: Duration) -> Moment {
+        let mut end = now;
+        for step in &self.all()[self.over(now)..] {
+            let follows = step.commands.is_empty() && step.kind != Kind::Comparison;
+            let is_near = step.end.time <= end.time + within && step.kind != Kind::Traffic;
+            if !is_near || !(follows || step.start <= end) {
+                break;
+            }
+            end = step.end;
+        }
+        end
+    }
+
+    /// The first moment at which the picture shows what a record reports.
+    pub fn visible(&self, trace: &Trace, id: EventId) -> Option<Moment> {
+        let record = trace.get(id)?;
+        if let Some(step) = self.step_of(id).filter(|it| it.kind == Kind::ReadRepair) {
+            return Some(self.result(step.end, Duration::millis(50)));
+        }
+        // A decision is drawn as the messages that it sends.
+        let later = trace.iter_from(id.0 as usize).map(|it| it.1);
+        let instant = later.take_while(|it| it.moment.time == record.moment.time);
+        let is_drawn = |it: &&Record| match &it.event {
+            TraceEvent::MessageSent { name, message, .. } => {
+                (matches!(name.subject, Subject::Request(_)) || message.as_write().is_some())
+                    && (it.cause == Some(id) || it.cause == record.cause)
+            }
+            // A message that is about to arrive would cover the result.
+            TraceEvent::MessageArrived { .. } => {
+                matches!(record.event, TraceEvent::OperationEnded { .. })
+            }
+            _ => false,
+        };
+        Some(instant.filter(is_drawn).last().unwrap_or(record).moment)
+    }
+
+    /// The step in which a record has its cue, or which it ends.
+    pub fn step_of(&self, id: EventId) -> Option<&Step> {
+        let cue = self.cues().iter().rfind(|it| it.record == id);
+        self.all().iter().rfind(|it| it.record == id || cue.is_some_and(|cue| cue.step == it.id))
+    }
+
+    /// The records that have a caption in a view of so many records, the newest first.
+    pub fn recent(&self, now: Moment, events: usize) -> impl Iterator<Item = EventId> {
+        let (cues, has_happened) = (self.cues(), move |id: &EventId| (id.0 as usize) < events);
+        // A caption appears with its record, which can be just before its cue.
+        let due = cues.partition_point(|it| it.moment <= now);
+        let until = due + cues[due..].iter().take_while(|it| has_happened(&it.record)).count();
+        let step = self.all()[..self.over(now)].last();
+        let step = step.filter(|step| cues[..until].last().is_none_or(|it| it.moment <= step.end));
+        let cues = cues[..until].iter().rev().take(LOOK_BACK).map(|it| it.record);
+        step.map(|it| it.record).into_iter().chain(cues).filter(has_happened)
+    }
+
+    /// The caption of the `held` record, or else the newest one. It is true of the view.
+    pub fn caption(
+        &self,
+        run: &Run,
+        audit: &Audit,
+        view: &View,
+        held: Option<EventId>,
+    ) -> Option<Caption> {
+        let (trace, names) = (run.trace(), Names::of(view));
+        held.into_iter().chain(self.recent(view.moment, trace.count_until(view.moment))).find_map(
+            |id| {
+                let record = trace.get(id).filter(|it| it.moment <= view.moment)?;
+                let step = self.step_of(id);
+                if let Some(text) = step.and_then(|it| narration(run, it)) {
+                    return Some(Caption { id, text, is_narrated: true });
+                }
+                let text = sentence(&Narrator { trace, audit, view, names, step, id, record })?;
+                Some(Caption { id, text, is_narrated: false })
+            },
+        )
+    }
+}
+
+/// Events that no mechanism words, such as those that lessons wait for, get their description.
+fn sentence(it: &Narrator<'_>) -> Option<String> {
+    if !handoff::is_current(it) || !repair::is_current(it) {
+        return None;
+    }
+    let mechanisms = [
+        requests::caption,
+        handoff::caption,
+        repair::caption,
+        membership::caption,
+        faults::caption,
+    ];
+    mechanisms.iter().find_map(|caption| caption(it)).or_else(|| it.description())
+}
+
+/// The lines of the script that gave a step's commands.
+pub fn lines(trace: &Trace, step: &Step) -> impl Iterator<Item = usize> {
+    step.commands.iter().filter_map(|id| match trace.get(*id)?.event {
+        TraceEvent::CommandApplied { line, .. } | TraceEvent::CommandRefused { line, .. } => {
+            Some(line as usize)
+        }
+        _ => None,
+    })
+}
+
+/// The comments above a step's commands, as one text.
+pub fn narration(run: &Run, step: &Step) -> Option<String> {
+    let script = run.script();
+    let comments = lines(run.trace(), step).filter_map(|it| script.lines.get(it));
+    let comments = comments.flat_map(|it| &it.comments).filter_map(|it| prose(it));
+    Some(comments.collect::<Vec<_>>().join(" ")).filter(|it| !it.is_empty())
+}
+
+/// The text of a comment, unless it is empty or a command that was commented out.
+pub fn prose(comment: &str) -> Option<&str> {
+    let text = comment.strip_prefix('#').unwrap_or(comment).trim();
+    let is_command = || alloc::format!("dynamo 1\n{text}\n").parse::<dynamo_sim::Script>().is_ok();
+    let may_be_command = text.starts_with("at ") || text.starts_with("when ");
+    (!(text.is_empty() || may_be_command && is_command())).then_some(text)
+}

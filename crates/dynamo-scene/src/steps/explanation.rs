@@ -1,0 +1,249 @@
+//! An explanation as at most four steps: the faults, the writes that matter, and the result.
+
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+use dynamo_check::audit::{Anomaly, Flag};
+use dynamo_check::diagnosis::Diagnosis;
+use dynamo_core::{Key, NodeId, RequestId};
+use dynamo_sim::explain::Question;
+use dynamo_sim::trace::{Access, Ended};
+use dynamo_sim::{Command, EventId, Moment, Run, Time, TraceEvent, View};
+
+use super::narrator::{nodes, version};
+use super::timeline::{Kind, Step};
+use crate::stage::{Counted, Quorums};
+use crate::words::Names;
+use crate::words::causes::Told;
+
+const MOST_STEPS: usize = 4;
+
+/// One step of an explanation.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Reason {
+    /// Its heading.
+    pub title: String,
+    /// What happened, in sentences.
+    pub text: Vec<String>,
+    /// The caption, if the run's own does not say it.
+    pub caption: Option<String>,
+    /// The moment of its picture.
+    pub moment: Moment,
+    /// The request whose path is drawn.
+    pub request: Option<RequestId>,
+    /// The nodes that are outlined.
+    pub quorums: Quorums,
+}
+
+/// What an explanation is made from.
+pub struct Case<'a> {
+    /// The run.
+    pub run: &'a Run,
+    /// Its steps.
+    pub steps: &'a [Step],
+    /// What was asked.
+    pub question: &'a Question,
+    /// What is wrong with the result, if anything.
+    pub flag: Option<&'a Flag>,
+    /// Its causes.
+    pub diagnosis: &'a Diagnosis,
+    /// The chain of its events, in words.
+    pub told: &'a [Told],
+}
+
+/// The moment at which the answer to a question is visible. That of a put includes its hints.
+pub fn moment(run: &Run, steps: &[Step], question: &Question) -> Option<Moment> {
+    let record = match question {
+        Question::Event(id) => run.trace().get(*id)?,
+        Question::Replica { at, .. } => return Some(*at),
+    };
+    let last = match record.event {
+        TraceEvent::OperationEnded { request, ended: Ended::Stored } => {
+            let is_own = |it: &&Step| matches!(it.kind, Kind::Request | Kind::Hint);
+            steps.iter().filter(is_own).rfind(|it| it.requests == [request])
+        }
+        _ => None,
+    };
+    Some(last.map_or(record.moment, |it| it.end.max(record.moment)))
+}
+
+impl Case<'_> {
+    /// The steps, in the order of time. The last one is the result.
+    pub fn reasons(&self) -> Vec<Reason> {
+        let Some(moment) = moment(self.run, self.steps, self.question) else { return Vec::new() };
+        // The page starts after the faults of the first instant.
+        let start = self.run.previous_moment(Moment::at(Time(1))).unwrap_or_default();
+        let moment = moment.max(start);
+        let view = &self.run.view_at(moment);
+        let (result, writes) = self.result(view);
+        let mut all: Vec<Reason> = writes.iter().filter_map(|it| self.write(view, *it)).collect();
+        all.extend(self.faults(MOST_STEPS - 1 - all.len()));
+        all.iter_mut().for_each(|it| it.moment = it.moment.max(start));
+        let order = dynamo_core::collections::map(all.into_iter().map(|it| (it.moment, it)));
+        let mut all: Vec<Reason> = order.values().cloned().collect();
+        // A cause at the very moment of the result has no picture of its own.
+        let late = all.split_off(all.partition_point(|it| it.moment < moment));
+        let text = late.into_iter().flat_map(|it| it.text).chain(result.text).collect();
+        all.push(Reason { moment, text, ..result });
+        all
+    }
+
+    /// The last step, and the puts that it refers to.
+    fn result(&self, view: &View) -> (Reason, Vec<RequestId>) {
+        let mut reason = Reason { text: self.diagnosis.notes.clone(), ..Reason::default() };
+        let event = match self.question {
+            Question::Event(id) => self.run.trace().get(*id).map(|it| &it.event),
+            Question::Replica { .. } => None,
+        };
+        let lost = self.flag.filter(|it| it.anomaly == Anomaly::LostWrite);
+        let mut writes = Vec::new();
+        reason.title = match (event, lost) {
+            (_, Some(flag)) => {
+                writes.push(flag.write);
+                format!("{} is lost", version(view, &flag.key, flag.write))
+            }
+            (Some(TraceEvent::OperationEnded { request, ended }), _) => {
+                reason.request = Some(*request);
+                match ended {
+                    Ended::Stored => {
+                        let own = self.write(view, *request).unwrap_or_default();
+                        let text = own.text.iter().cloned().chain(reason.text).collect();
+                        return (Reason { text, ..own }, writes);
+                    }
+                    Ended::Found { siblings } => {
+                        writes.extend(self.flag.map(|it| it.write));
+                        let found = siblings.iter().rev().take(2).map(|it| it.request);
+                        writes.extend(found.filter(|_| self.flag.is_none()));
+                        self.read(view, *request, &writes, &mut reason)
+                    }
+                    Ended::Failed(_) => "The request failed".into(),
+                    Ended::Unknown(_) => "The outcome is unknown".into(),
+                }
+            }
+            _ => "The result".into(),
+        };
+        if reason.text.is_empty() {
+            reason.text.extend(self.told.last().map(|it| it.text.clone()));
+        }
+        (reason, writes)
+    }
+
+    /// Compares the nodes that counted for a get with those of a put, and returns the title.
+    fn read(&self, view: &View, get: RequestId, puts: &[RequestId], reason: &mut Reason) -> String {
+        let (trace, names) = (self.run.trace(), Names::of(view));
+        let Some(read) = Counted::of(trace, view, get) else { return "The result".into() };
+        let used = format!("The get used {}.", nodes(names, &read.nodes));
+        let write = match puts {
+            [put] => Counted::of(trace, view, *put),
+            _ => None,
+        };
+        let title = match (&write, view.requests.get(&get)) {
+            (Some(write), Some(get)) => {
+                let version = version(view, &get.started.key, write.request);
+                let both: Vec<NodeId> =
+                    read.nodes.iter().copied().filter(|it| write.nodes.contains(it)).collect();
+                let (shared, verb) =
+                    (nodes(names, &both), if both.len() == 1 { "is" } else { "are" });
+                reason.caption = Some(match (both.is_empty(), self.flag.is_some()) {
+                    (true, true) => {
+                        format!("No node is in both quorums, so the read misses {version}.")
+                    }
+                    (true, false) => {
+                        format!("No node is in both quorums, but {version} had spread.")
+                    }
+                    (false, true) => {
+                        format!("{shared} {verb} in both quorums, but no longer had {version}.")
+                    }
+                    (false, false) => {
+                        format!("{shared} {verb} in both quorums, so the read sees {version}.")
+                    }
+                });
+                // The picture says what the earlier notes do.
+                reason.text.drain(..reason.text.len().saturating_sub(1));
+                if both.is_empty() { "The quorums do not overlap" } else { "The quorums overlap" }
+            }
+            _ if puts.len() > 1 => "The get found siblings",
+            _ => "The result",
+        };
+        reason.text.insert(0, used);
+        reason.quorums = Quorums { write, read: Some(read) };
+        title.into()
+    }
+
+    /// The step of an acknowledged put.
+    fn write(&self, view: &View, put: RequestId) -> Option<Reason> {
+        let state = view.requests.get(&put)?;
+        let (.., end) = state.ended.as_ref().filter(|it| it.1 == Ended::Stored)?;
+        let counted = Counted::of(self.run.trace(), view, put)?;
+        let (names, key): (_, &Key) = (Names::of(view), &state.started.key);
+        let (version, w) = (version(view, key, put), counted.needed);
+        let is_delete = matches!(state.started.access, Access::Put { value: None, .. });
+        let used = state.replicas.iter().filter(|it| counted.nodes.contains(&it.node));
+        let (fallbacks, primaries): (Vec<_>, Vec<_>) =
+            used.filter_map(|it| Some((it.node, it.hint()?))).unzip();
+        let (title, text) = match fallbacks.len() {
+            count @ 1.. => {
+                let (fallbacks, primaries) = (nodes(names, &fallbacks), nodes(names, &primaries));
+                let text =
+                    format!("{fallbacks} stood in for {primaries}, so {version} reached W = {w}.");
+                (if count == 1 { "A fallback counted" } else { "Fallbacks counted" }.into(), text)
+            }
+            0 => {
+                let verb = if is_delete { "deleted with" } else { "wrote" };
+                let text =
+                    format!("{} acknowledged {version} (W = {w}).", nodes(names, &counted.nodes));
+                (format!("{} {verb} {version}", put.client), text)
+            }
+        };
+        Some(Reason {
+            title,
+            caption: Some(text.clone()),
+            text: Vec::from([text]),
+            moment: moment(self.run, self.steps, &Question::Event(*end))?,
+            request: Some(put),
+            quorums: Quorums { write: Some(counted), read: None },
+        })
+    }
+
+    /// Faults of one kind share a step, and so do the earliest if there is no room for more.
+    fn faults(&self, room: usize) -> Vec<Reason> {
+        let mut all: Vec<Reason> = Vec::new();
+        for told in self.told.iter().filter(|it| self.diagnosis.faults.contains(&it.id)) {
+            let Some((title, moment)) = self.fault(told.id) else { continue };
+            match all.last_mut().filter(|it| it.title == title || it.moment == moment) {
+                Some(last) => last.moment = moment,
+                None => all.push(Reason { title: title.into(), moment, ..Reason::default() }),
+            }
+            all.last_mut().into_iter().for_each(|it| it.text.push(told.text.clone()));
+        }
+        while all.len() > room {
+            let first = all.remove(0);
+            all[0].title = "Several faults".into();
+            all[0].text.splice(..0, first.text);
+        }
+        for reason in all.iter_mut().filter(|it| it.title == CRASH && it.text.len() > 1) {
+            reason.title = "Nodes crashed".into();
+        }
+        all
+    }
+
+    fn fault(&self, id: EventId) -> Option<(&'static str, Moment)> {
+        let record = self.run.trace().get(id)?;
+        let title = match &record.event {
+            TraceEvent::NodeCrashed { .. } => CRASH,
+            TraceEvent::DiskChanged { .. } => "A disk lost data",
+            TraceEvent::CommandApplied { command, .. } => match command {
+                Command::Cut(_) => "The network split",
+                Command::Membership { .. } => "The ring changed",
+                Command::Machine(..) => "A machine had a fault",
+                Command::Set(_) => "A setting changed",
+                _ => "The network had a fault",
+            },
+            _ => "A fault",
+        };
+        Some((title, record.moment))
+    }
+}
+
+const CRASH: &str = "A node crashed";

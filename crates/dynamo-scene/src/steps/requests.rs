@@ -1,0 +1,270 @@
+//! The requests of a script. A step lasts from the client's request until it has the response and
+//! the replicas that were asked in time have replied.
+
+mod captions;
+
+use alloc::format;
+use alloc::vec::Vec;
+
+use dynamo_core::{Duration, Fact, Message, NodeId, RequestId, Subject};
+use dynamo_sim::trace::{Access, Ended, Loss, Started};
+use dynamo_sim::{Command, EventId, Time, TraceEvent};
+
+use super::narrator::noted;
+use super::timeline::{At, Kind, Step, Timeline};
+pub(super) use captions::caption;
+
+/// More requests in flight than this are a batch.
+const MOST_CONCURRENT: usize = 2;
+/// So are requests for different keys that follow each other this closely.
+const BATCH: Duration = Duration::millis(10);
+/// How many requests are followed after their responses.
+const MOST_KEPT: usize = 8;
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Requests {
+    /// The requests that are in flight or have just ended.
+    followed: Vec<Request>,
+    /// When the last one began.
+    last_start: Time,
+    /// Whether that is a get. Its read repair can store hints, too.
+    pub is_reading: bool,
+}
+
+#[derive(Clone, Debug)]
+struct Request {
+    id: RequestId,
+    command: EventId,
+    phase: Phase,
+    is_get: bool,
+    /// Whether its step has ended, although messages follow.
+    is_closed: bool,
+    /// Whether it found siblings, which matter more than its read repair.
+    has_conflict: bool,
+    fallbacks: Vec<NodeId>,
+}
+
+/// How far a request has come.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Phase {
+    /// The coordinator has not contacted the replicas.
+    Sent,
+    /// It waits for them, so a fallback is worth a caption.
+    Waiting,
+    /// Only the response is left to tell.
+    Ending,
+    Ended,
+}
+
+/// The request that a record is part of.
+fn request_of(at: &At<'_>) -> Option<RequestId> {
+    let subject = match (&at.record.event, noted(at.record)) {
+        (TraceEvent::OperationStarted(Started { request, .. }), _)
+        | (
+            TraceEvent::OperationEnded { request, .. }
+            | TraceEvent::OperationRetried { request, .. },
+            _,
+        )
+        | (
+            _,
+            Some((
+                _,
+                Fact::StandsIn { request, .. }
+                | Fact::QuorumMet { request, .. }
+                | Fact::Conflict { request, .. }
+                | Fact::ReadRepair { request, .. },
+            )),
+        ) => return Some(*request),
+        (TraceEvent::MessageSent { name, .. }, _) => &name.subject,
+        (TraceEvent::MessageArrived { sent } | TraceEvent::MessageLost { sent, .. }, _) => {
+            &at.trace.message(*sent)?.0.subject
+        }
+        _ => return None,
+    };
+    if let Subject::Request(request) = subject { Some(*request) } else { None }
+}
+
+impl Requests {
+    pub fn see(&mut self, line: &mut Timeline, at: &At<'_>) {
+        if let TraceEvent::CommandApplied { command: Command::Operation(it), .. } = &at.record.event
+        {
+            let mut ended = self.followed.iter().filter(|it| it.phase == Phase::Ended).count();
+            self.followed.retain(|it| {
+                let is_old = it.phase == Phase::Ended && ended > MOST_KEPT;
+                ended -= usize::from(is_old);
+                !is_old
+            });
+            self.followed.push(Request {
+                id: it.request,
+                command: at.id,
+                phase: Phase::Sent,
+                is_get: false,
+                is_closed: false,
+                has_conflict: false,
+                fallbacks: Vec::new(),
+            });
+        }
+        let Some(id) = request_of(at) else { return };
+        let Some(index) = self.followed.iter().position(|it| it.id == id) else {
+            // A workload's step ends with its last response.
+            if let TraceEvent::OperationEnded { .. } = at.record.event {
+                line.extend(&|it| it.kind == Kind::Traffic);
+            }
+            return;
+        };
+        match &at.record.event {
+            TraceEvent::OperationStarted(started) => self.start(line, at, index, started),
+            TraceEvent::OperationEnded { ended, .. } => self.end(line, at, index, ended),
+            _ => self.followed[index].follow(line, at),
+        }
+    }
+
+    /// Whether so many requests are in flight that replicas differ all the time.
+    pub fn is_batch(&self) -> bool {
+        self.followed.iter().filter(|it| it.phase != Phase::Ended).nth(MOST_CONCURRENT).is_some()
+    }
+
+    fn start(&mut self, line: &mut Timeline, at: &At<'_>, index: usize, started: &Started) {
+        let (now, client) = (at.record.moment.time, started.request.client);
+        let is_close = now <= core::mem::replace(&mut self.last_start, now) + BATCH;
+        self.is_reading = matches!(started.access, Access::Get { .. });
+        self.followed[index].is_get = self.is_reading;
+        let batch = line.find(&|it| !it.commands.is_empty()).filter(|it| {
+            let Step { kind, key, .. } = &line.steps[*it];
+            *kind == Kind::Request
+                && (self.is_batch() || is_close && key.as_ref() != Some(&started.key))
+        });
+        let step = match batch.map(|it| line.resume(it)) {
+            Some(step) => {
+                let is_get = |label: &str| label.ends_with("get") || label.ends_with("gets");
+                let noun = match self.is_reading {
+                    _ if step.label.ends_with("requests") => "requests",
+                    is_reading if is_reading != is_get(&step.label) => "requests",
+                    true => "gets",
+                    false => "puts",
+                };
+                step.label = format!("{} {noun}", step.requests.len() + 1);
+                step.key.take_if(|it| *it != started.key);
+                step
+            }
+            None => {
+                let label = match &started.access {
+                    Access::Get { .. } => &format!("{client} get"),
+                    Access::Put { value: None, .. } => "delete",
+                    Access::Put { replaces, .. } if replaces.len() > 1 => "merge",
+                    Access::Put { .. } => "put",
+                };
+                let step = line.open(at, Kind::Request, label);
+                step.key = Some(started.key.clone());
+                step
+            }
+        };
+        step.requests.push(started.request);
+        step.commands.push(self.followed[index].command);
+        if step.requests.len() == 1 {
+            line.cue(at);
+        }
+    }
+
+    fn end(&mut self, line: &mut Timeline, at: &At<'_>, index: usize, ended: &Ended) {
+        let request = &mut self.followed[index];
+        request.phase = Phase::Ended;
+        let (id, is_get) = (request.id, request.is_get);
+        let Some(step) = line.find(&is_of(Kind::Request, id)) else { return };
+        let step = line.resume(step);
+        let has_failed = matches!(ended, Ended::Failed(_) | Ended::Unknown(_));
+        (step.record, step.failures) = (at.id, step.failures + usize::from(has_failed));
+        match ended {
+            _ if step.requests.len() > 1 => {}
+            Ended::Found { siblings } if siblings.len() > 1 => step.label = "siblings".into(),
+            Ended::Failed(_) if !is_get => step.label = "put fails".into(),
+            Ended::Unknown(_) => step.label = "put timeout".into(),
+            Ended::Failed(_) => step.label = "get fails".into(),
+            _ => {}
+        }
+        let is_open = |it: &Request| it.phase != Phase::Ended && step.requests.contains(&it.id);
+        if !self.followed.iter().any(is_open) {
+            line.cue(at);
+        }
+        // The last picture of a get is its repair, even if that was quicker than the response.
+        if let Some(repair) = line.find(&is_of(Kind::ReadRepair, id)) {
+            let end = &mut line.resume(repair).end;
+            *end = dynamo_sim::Moment::at(end.time + Duration::micros(1));
+        }
+    }
+}
+
+fn is_of(kind: Kind, request: RequestId) -> impl Fn(&Step) -> bool {
+    move |step| step.kind == kind && step.requests.contains(&request)
+}
+
+impl Request {
+    /// Reads a record between the request and its last effect.
+    fn follow(&mut self, line: &mut Timeline, at: &At<'_>) {
+        let (id, before) = (self.id, self.phase);
+        let own = line.find(&is_of(Kind::Request, id));
+        let key = own.and_then(|it| line.steps[it].key.clone());
+        let own = own.filter(|it| line.steps[*it].requests.len() == 1);
+        let mut advance = |from: Phase, to: Phase| {
+            self.phase = if before == from { to } else { before };
+            before == from
+        };
+        let has_cue = match (&at.record.event, noted(at.record).map(|it| it.1)) {
+            (TraceEvent::MessageSent { message, .. }, _) => {
+                let is_write = message.as_write().is_some();
+                let is_to_replica = is_write || matches!(**message, Message::Read(_));
+                is_to_replica && advance(Phase::Sent, Phase::Waiting) && is_write
+            }
+            (_, Some(Fact::StandsIn { fallback, .. })) => {
+                self.fallbacks.push(*fallback);
+                self.is_closed |= before == Phase::Ended && self.is_get;
+                if before == Phase::Ended && !self.is_get {
+                    let step = line.carry_on(at, Kind::Hint, "fallback").0;
+                    (step.record, step.key) = (at.id, key);
+                    step.requests.push(id);
+                }
+                advance(Phase::Waiting, Phase::Ending)
+            }
+            (_, Some(Fact::ReadRepair { node, key, .. })) => {
+                if !self.fallbacks.contains(node) && !self.has_conflict {
+                    self.is_closed = false;
+                    repair(line, at, id, *node).key = Some(key.clone());
+                    line.cue(at);
+                }
+                return;
+            }
+            (_, Some(Fact::Conflict { .. })) => {
+                self.has_conflict = true;
+                false
+            }
+            (_, Some(_)) => {
+                advance(Phase::Waiting, Phase::Ending);
+                false
+            }
+            // The picture explains a message that ends at a partition or a dead node.
+            (TraceEvent::MessageLost { why, .. }, _) => {
+                before != Phase::Ended && !matches!(why, Loss::Cut | Loss::ReceiverDown)
+            }
+            (event, _) => matches!(event, TraceEvent::OperationRetried { .. }),
+        };
+        match own.filter(|_| has_cue && before != Phase::Ended) {
+            Some(step) => {
+                line.resume(step).record = at.id;
+                line.cue(at);
+            }
+            None if self.is_closed => {}
+            None => _ = line.extend(&|it| it.requests.contains(&id)),
+        }
+    }
+}
+
+/// The step in which a get repairs a node.
+fn repair<'a>(line: &'a mut Timeline, at: &At<'_>, get: RequestId, node: NodeId) -> &'a mut Step {
+    let step = match line.find(&is_of(Kind::ReadRepair, get)) {
+        Some(index) => line.resume(index),
+        None => line.open(at, Kind::ReadRepair, "read repair"),
+    };
+    (step.record, step.requests) = (at.id, Vec::from([get]));
+    step.add_node(node);
+    step
+}

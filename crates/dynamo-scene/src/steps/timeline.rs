@@ -1,0 +1,207 @@
+//! The steps and cues that the mechanisms write to.
+
+use alloc::string::String;
+use alloc::vec::Vec;
+
+use dynamo_core::{Key, NodeId, RequestId, Subject};
+use dynamo_sim::trace::Record;
+use dynamo_sim::{Command, EventId, Moment, Trace, TraceEvent};
+
+use crate::words::Names;
+
+/// How many steps are searched for one that goes on.
+const MOST_SEARCHED: usize = 64;
+
+/// What a step is about.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Kind {
+    /// A request of the script, or a batch of them.
+    Request,
+    /// A command that breaks something.
+    Fault,
+    /// Any other command.
+    Command,
+    /// A workload.
+    Traffic,
+    /// A put that already has its response goes to a fallback.
+    Hint,
+    /// Hints reach their owners.
+    Handoff,
+    /// A get updates stale replicas.
+    ReadRepair,
+    /// Two Merkle trees differ.
+    Comparison,
+    /// Anti-entropy updates replicas.
+    Repair,
+    /// Tombstones are garbage-collected.
+    Collection,
+    /// A membership change spreads.
+    Gossip,
+    /// Keys move, and nodes switch to the new ring.
+    Rebalance,
+}
+
+/// One step of a run.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Step {
+    /// Its first record.
+    pub id: EventId,
+    /// What it is about.
+    pub kind: Kind,
+    /// When it begins, which can be before the previous step ends.
+    pub start: Moment,
+    /// The moment of its still picture.
+    pub end: Moment,
+    /// Its name on the time bar.
+    pub label: String,
+    /// The record that its last caption describes.
+    pub record: EventId,
+    /// The key that this caption is about.
+    pub key: Option<Key>,
+    /// The nodes that it changes.
+    pub nodes: Vec<NodeId>,
+    /// Its requests.
+    pub requests: Vec<RequestId>,
+    /// How many of them did not succeed.
+    pub failures: usize,
+    /// The records of its commands.
+    pub commands: Vec<EventId>,
+}
+
+/// The moment at which a record's caption appears.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Cue {
+    /// When it appears.
+    pub moment: Moment,
+    /// The record.
+    pub record: EventId,
+    /// The first record of its step, or else the record itself.
+    pub step: EventId,
+}
+
+/// The record that is being read.
+pub(super) struct At<'a> {
+    pub trace: &'a Trace,
+    pub names: Names<'a>,
+    pub id: EventId,
+    pub record: &'a Record,
+    pub is_loaded: bool,
+}
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Timeline {
+    pub steps: Vec<Step>,
+    pub cues: Vec<Cue>,
+    pub is_under_traffic: bool,
+    /// The first command at the latest time that has one.
+    pub command: Option<(EventId, Moment)>,
+    /// A command can interrupt a node, whose remaining records then follow it in the trace. The
+    /// user saw those before acting, so they go before this command.
+    overtaken_by: Option<(EventId, Moment)>,
+    /// The moment of the record that is being read.
+    now: Moment,
+}
+
+impl Step {
+    pub(super) fn add_node(&mut self, node: NodeId) {
+        if !self.nodes.contains(&node) {
+            self.nodes.push(node);
+        }
+    }
+}
+
+impl Timeline {
+    pub fn begin(&mut self, at: &At<'_>) {
+        let Record { moment, cause, event } = at.record;
+        let command = self.command.filter(|it| it.1.time == moment.time);
+        self.overtaken_by = command.filter(|(id, _)| cause.is_some_and(|it| it < *id));
+        if let TraceEvent::CommandApplied { .. } | TraceEvent::CommandRefused { .. } = event {
+            (self.command, self.overtaken_by) = (command.or(Some((at.id, *moment))), None);
+            let is_traffic =
+                matches!(event, TraceEvent::CommandApplied { command: Command::Workload(_), .. });
+            self.is_under_traffic |= at.is_loaded && !is_traffic;
+        }
+        self.now = self.overtaken_by.map_or(*moment, |it| it.1);
+    }
+
+    /// Makes a step the latest one.
+    fn place(&mut self, mut step: Step) -> &mut Step {
+        let is_later = |it: &&Step| self.overtaken_by.is_some_and(|(id, _)| it.id >= id);
+        let index = self.steps.len() - self.steps.iter().rev().take_while(is_later).count();
+        step.end = self.now.max(self.steps[..index].last().map_or(self.now, |it| it.end));
+        self.steps.insert(index, step);
+        &mut self.steps[index]
+    }
+
+    /// Begins a step.
+    pub fn open(&mut self, at: &At<'_>, kind: Kind, label: &str) -> &mut Step {
+        let (nodes, requests, commands) = Default::default();
+        self.place(Step {
+            id: at.id,
+            kind,
+            start: self.now,
+            end: self.now,
+            label: label.into(),
+            record: at.id,
+            key: None,
+            nodes,
+            requests,
+            failures: 0,
+            commands,
+        })
+    }
+
+    /// The index of the latest step that passes a test.
+    pub fn find(&self, test: &dyn Fn(&Step) -> bool) -> Option<usize> {
+        let first = self.steps.len().saturating_sub(MOST_SEARCHED);
+        Some(first + self.steps[first..].iter().rposition(test)?)
+    }
+
+    /// Lets a step go on until now.
+    pub fn resume(&mut self, index: usize) -> &mut Step {
+        let step = self.steps.remove(index);
+        self.place(step)
+    }
+
+    /// Lets the latest step go on until now, if it passes a test.
+    pub fn extend(&mut self, test: &dyn Fn(&Step) -> bool) -> Option<&mut Step> {
+        let last = self.steps.len().checked_sub(1).filter(|it| test(&self.steps[*it]))?;
+        Some(self.resume(last))
+    }
+
+    /// Lets the step of some kind go on, unless there is none since the last command. Returns whether it is new.
+    pub fn carry_on(&mut self, at: &At<'_>, kind: Kind, label: &str) -> (&mut Step, bool) {
+        let index = self.find(&|it| it.kind == kind || !it.commands.is_empty());
+        match index.filter(|it| self.steps[*it].kind == kind) {
+            Some(index) => (self.resume(index), false),
+            None => (self.open(at, kind, label), true),
+        }
+    }
+
+    /// Gives the record a caption, as part of the step that has it as its `record`.
+    pub fn cue(&mut self, at: &At<'_>) {
+        self.cue_at(at.id, self.now);
+    }
+
+    pub fn cue_at(&mut self, record: EventId, moment: Moment) {
+        let step = self.find(&|it| it.record == record).map_or(record, |it| self.steps[it].id);
+        let overtaking = self.overtaken_by.map_or(EventId(u32::MAX), |it| it.0);
+        let is_later = |it: &&Cue| it.moment > moment || it.step >= overtaking && it.step < record;
+        let index = self.cues.len() - self.cues.iter().rev().take_while(is_later).count();
+        self.cues.insert(index, Cue { moment, record, step });
+    }
+
+    /// Moves the last cue behind a message that its caption announces, so that it is drawn there.
+    pub fn include_send(&mut self, at: &At<'_>) {
+        let Record { moment, cause, event } = at.record;
+        if let TraceEvent::MessageSent { name, .. } = event
+            && matches!(name.subject, Subject::Request(_))
+            && let Some(&Cue { moment: cue, record, .. }) = self.cues.last()
+            && cue.time == moment.time
+            && (*cause == Some(record) || at.trace.get(record).is_some_and(|it| it.cause == *cause))
+        {
+            let together = self.cues.iter_mut().rev().take_while(|it| it.moment == cue);
+            together.for_each(|it| it.moment = *moment);
+        }
+    }
+}

@@ -1,0 +1,13 @@
+//! Gives the release page a stack of 512 KiB instead of 1 MiB. Its static data then lies below
+//! 1 MiB, where each of some 20,000 addresses in the code takes three bytes instead of four.
+
+use std::env;
+
+fn main() {
+    println!("cargo::rerun-if-changed=build.rs");
+    let is = |name, value| env::var(name).is_ok_and(|it| it == value);
+    // Unoptimized code has larger frames, so the development build keeps the default.
+    if is("CARGO_CFG_TARGET_ARCH", "wasm32") && is("OPT_LEVEL", "z") {
+        println!("cargo::rustc-link-arg-bins=-zstack-size={}", 512 << 10);
+    }
+}

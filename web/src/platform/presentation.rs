@@ -1,0 +1,36 @@
+//! The view for presenting. `present.css` does everything else, so no component needs to know.
+
+use gloo_utils::{document, document_element};
+use js_sys::{Function, Promise, Reflect};
+use wasm_bindgen::JsCast;
+
+use crate::kit::hooks::focus_first;
+
+const ATTRIBUTE: &str = "data-presenting";
+
+/// Whether the page shows only the stage and its caption.
+pub fn is_on() -> bool {
+    document_element().has_attribute(ATTRIBUTE)
+}
+
+/// Enters or leaves the view. Where full screen is not allowed, it fills the window or the frame.
+pub fn set(on: bool) {
+    let root = document_element();
+    let _ = root.toggle_attribute_with_force(ATTRIBUTE, on);
+    focus_first(if on { ".present-exit" } else { ".present" });
+    if on && document().fullscreen_enabled() {
+        // web-sys drops the promise, whose rejection would be an error in the console.
+        let request = Reflect::get(&root, &"requestFullscreen".into());
+        let promise = request.and_then(|it| it.unchecked_into::<Function>().call0(&root));
+        let _ = promise.map(|it| Promise::all_settled(&js_sys::Array::of1(&it)));
+    } else if document().fullscreen_element().is_some() {
+        document().exit_fullscreen();
+    }
+}
+
+/// Leaves the view when the browser leaves full screen.
+pub fn follow_browser() {
+    if is_on() && document().fullscreen_element().is_none() {
+        set(false);
+    }
+}

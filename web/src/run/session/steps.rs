@@ -1,0 +1,100 @@
+//! Moves through a run step by step, and edits the captions of its steps.
+
+use std::rc::Rc;
+
+use dynamo_core::Duration;
+use dynamo_scene::steps::{self, Step};
+use dynamo_sim::{EventId, Moment, Tree};
+
+use super::{Session, Way};
+use crate::run::outcome::Outcome;
+use crate::run::selection::Mode;
+use crate::run::shared::SharedRun;
+
+impl Session {
+    pub(super) fn play_to(&mut self, moment: Moment) {
+        self.playback.outcome = Some(Outcome::at(moment));
+        self.playback.playing = true;
+    }
+
+    pub(super) fn page(&mut self, way: Way) {
+        if !self.turn_explanation(way) && !self.turn_lesson(way) {
+            self.advance(way);
+        }
+    }
+
+    /// A press during a step finishes it, so that a quick presenter skips nothing but the motion.
+    pub(super) fn advance(&mut self, way: Way) {
+        self.close_why();
+        if way == Way::Forward && self.playback.playing {
+            self.skip_to_result();
+        }
+        let now = self.playback.playhead;
+        // Something may happen after the played part, such as the delivery of a hint.
+        self.simulate_to(now.time + Duration::seconds(1));
+        let run = self.document.run.clone();
+        let steps = &run.index().steps;
+        let (over, all) = (steps.over(now), steps.all());
+        match (way, all.get(over)) {
+            (Way::Forward, Some(step)) => {
+                // Of several steps that end together, only the last one can be seen.
+                self.follow_key(&all[steps.over(step.end) - 1]);
+                self.pause_at(step.start.max(now));
+                let end = steps.rest(step);
+                if self.playback.playhead < end {
+                    self.play_to(end);
+                    self.show_caption();
+                }
+            }
+            (Way::Forward, None) => self.pause_at(Moment::at(run.horizon()).max(now)),
+            (Way::Back, _) => {
+                let last = all[..over].last().map(|it| it.end);
+                let rests = steps.current(now) == over.checked_sub(1) && !self.playback.playing;
+                let before = all[..over].iter().rposition(|it| !rests || Some(it.end) < last);
+                match before {
+                    Some(index) => self.go_to(index),
+                    None => self.pause_at(Moment::default()),
+                }
+            }
+        }
+    }
+
+    pub(super) fn go_to(&mut self, index: usize) {
+        let run = self.document.run.clone();
+        let Some(step) = run.index().steps.all().get(index) else { return };
+        self.selection_mut().why = None;
+        self.follow_key(step);
+        self.pause_at(run.index().steps.rest(step));
+    }
+
+    /// One key can show a step only if it follows the step's key.
+    fn follow_key(&mut self, step: &Step) {
+        if self.mode() == Mode::Key && step.key.is_some() && step.key != self.selection.focus {
+            let selection = self.selection_mut();
+            (selection.focus, selection.is_typed) = (step.key.clone(), false);
+        }
+    }
+
+    /// Writes a caption as the comment above a step's first command. An empty one removes it.
+    pub(super) fn narrate(&mut self, step: EventId, text: &str) {
+        self.leave_variant();
+        let old = self.document.clone();
+        let Some(step) = old.run.index().steps.all().iter().find(|it| it.id == step) else {
+            return;
+        };
+        let text: String = text.chars().map(|c| if c.is_control() { ' ' } else { c }).collect();
+        let mut caption = Some(format!("# {}", text.trim())).filter(|_| !text.trim().is_empty());
+        let (mut tree, run) = (Tree::clone(&old.tree), old.run.get());
+        for line in steps::lines(run.trace(), step).filter_map(|it| run.script().lines.get(it)) {
+            let others = line.comments.iter().filter(|it| steps::prose(it).is_none()).cloned();
+            tree.comment(old.place, line, others.chain(caption.take()).collect());
+        }
+        if tree != *old.tree {
+            self.checkpoint();
+            let document = self.document_mut();
+            document.run = SharedRun::play_beyond(tree.script(old.place), old.run.known_until());
+            document.tree = Rc::new(tree);
+            self.is_edited = true;
+        }
+    }
+}
