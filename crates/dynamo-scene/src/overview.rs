@@ -15,6 +15,7 @@ use dynamo_core::Key;
 use dynamo_sim::{Trace, View};
 
 pub use chronicle::Chronicle;
+pub(crate) use chronicle::{is_transfer, transfer_behind};
 pub use inventory::{Damage, Dot, Inventory, Load, Spoke, State};
 pub use rebalance::{Forecast, Rebalance, share, share_range};
 pub use rumour::{Belief, Reason, Rumour, Telling};

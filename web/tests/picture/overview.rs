@@ -390,10 +390,16 @@ fn only_a_message_that_adds_data_looks_like_a_move() {
         .filter(|it| matches!(it.1.event, TraceEvent::MessageSent { .. }))
         .map(|it| it.1.moment)
         .collect::<Vec<_>>();
-    let mut moves = BTreeSet::new();
+    let (mut moves, mut receivers) = (BTreeSet::new(), BTreeSet::new());
     for moment in sent.into_iter().filter(|it| it.time > Time(100_000)) {
         let items = [Mode::Key, Mode::Keys]
             .map(|it| picture(&session.paused_at(moment), it, SIZES[0]).items);
+        let receiver = |line: &Item| {
+            let sent = dynamo_sim::EventId(line.id.split('.').nth(1)?.parse().ok()?);
+            Some(run.get().trace().message(sent)?.0.to.to_string())
+        };
+        let carries_data = |it: &&Item| has(it, "way") && !has(it, "plain");
+        receivers.extend(items[0].iter().filter(carries_data).filter_map(receiver));
         let is_move = |it: &Item| {
             has(it, "transfer")
                 || has(it, "bead") && has(it, "flying")
@@ -402,6 +408,7 @@ fn only_a_message_that_adds_data_looks_like_a_move() {
         moves.extend(items.into_iter().flatten().filter(is_move).map(|it| it.id));
     }
     assert_eq!(Vec::from_iter(moves), ["move.n3.n6", "transfer.n3.n6", "writes.n6.current.1"]);
+    assert_eq!(Vec::from_iter(receivers), ["n6"]);
 }
 
 #[test]

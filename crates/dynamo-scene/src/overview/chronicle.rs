@@ -152,11 +152,9 @@ impl Chronicle {
 
     /// Notes a merge that has changed a disk, if it was part of a membership change.
     fn copy(&mut self, trace: &Trace, id: EventId, asked: EventId, to: NodeId) -> Option<()> {
-        let arrival = trace.get(trace.get(asked)?.cause?)?;
-        let TraceEvent::MessageArrived { sent } = arrival.event else { return None };
-        let (name, message) = trace.message(sent)?;
+        let (name, message) = trace.message(transfer_behind(trace, asked)?)?;
         let Endpoint::Node(from) = name.from else { return None };
-        let slot = &message.as_write().filter(|_| is_transfer(&name.subject))?.slot;
+        let slot = &message.as_write()?.slot;
         let key = (slot.store == Store::Main).then(|| slot.key.clone())?;
         self.work(id, from, Step::Copied { from, to, key })
     }
@@ -216,8 +214,15 @@ pub(super) fn is_among(id: EventId, events: usize) -> bool {
     (id.0 as usize) < events
 }
 
+/// The transfer whose arrival caused a disk operation.
+pub(crate) fn transfer_behind(trace: &Trace, asked: EventId) -> Option<EventId> {
+    let arrival = trace.get(trace.get(asked)?.cause?)?;
+    let TraceEvent::MessageArrived { sent } = arrival.event else { return None };
+    is_transfer(&trace.message(sent)?.0.subject).then_some(sent)
+}
+
 /// Whether a message copies a key to a new owner.
-fn is_transfer(subject: &Subject) -> bool {
+pub(crate) fn is_transfer(subject: &Subject) -> bool {
     let Subject::Task(task) = subject else { return false };
     matches!(task.kind, TaskKind::Transfer { .. } | TaskKind::Return { .. })
 }

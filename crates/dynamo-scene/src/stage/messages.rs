@@ -5,7 +5,7 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use dynamo_core::{Duration, Subject};
+use dynamo_core::{Duration, Endpoint, Message, Subject};
 use dynamo_sim::EventId;
 use dynamo_sim::trace::Loss;
 use dynamo_sim::view::{Flight, LostFlight};
@@ -21,6 +21,7 @@ use super::text::{SMALLEST, centred};
 use crate::layout::Way;
 use crate::layout::area::Area;
 use crate::mark::{cross, drawn_hint, outline, sign};
+use crate::overview::is_transfer;
 use crate::pick::Pick;
 use crate::shape::{Item, Point, Shape};
 use crate::words::{self, label};
@@ -47,9 +48,24 @@ fn is_picked(scene: &Scene<'_>, id: EventId, flight: &Flight) -> bool {
     }
 }
 
+/// Whether a message transfers only versions that its receiver already stores.
+fn is_redundant(scene: &Scene<'_>, Flight { name, message, .. }: &Flight) -> bool {
+    let (Endpoint::Node(to), Some(write)) = (name.to, message.as_write()) else { return false };
+    is_transfer(&name.subject)
+        && scene.view.nodes.get(&to).and_then(|it| it.replica(&write.slot.key)).is_some_and(|own| {
+            write.versions.siblings().all(|(_, it)| own.dot_of(it.request).is_some())
+        })
+}
+
+/// The messages in flight, except transfers that would look like a move and are none.
+fn drawn<'a>(scene: &'a Scene<'_>) -> impl Iterator<Item = (&'a EventId, &'a Flight)> {
+    let all = scene.view.flights.iter().map(|(id, it)| (id, &**it));
+    all.filter(|(id, it)| !is_redundant(scene, it) || is_picked(scene, **id, it))
+}
+
 /// Draws the ways of messages, below the tiles.
 pub(super) fn paint_ways(scene: &Scene<'_>, items: &mut Vec<Item>) {
-    for (id, flight) in &scene.view.flights {
+    for (id, flight) in drawn(scene) {
         let is_picked = is_picked(scene, *id, flight);
         if is_crowd(scene.view) && !is_picked {
             continue;
@@ -76,7 +92,7 @@ pub(super) fn paint(scene: &Scene<'_>, items: &mut Vec<Item>) {
     }
     let (flights, mut crowd) = (&scene.view.flights, Crowd::default());
     let is_few = flights.values().filter(|it| !it.message.is_background()).count() <= MOST_NAMED;
-    for (id, flight) in flights {
+    for (id, flight) in drawn(scene) {
         let Some((way, end)) = route(scene, flight) else { continue };
         let at = way.at(part(flight, scene.view.moment.time) * end.unwrap_or(1.0));
         // These last a frame or two or cannot be told apart, so words and signs would only flicker.
@@ -119,7 +135,10 @@ fn paint_flight(
             items.push(Item::new(format!("{item}.sign"), class, Shape::Path { d }));
         }
         let is_relevant = message.key().zip(scene.focus).is_none_or(|(key, it)| key == it);
-        if is_relevant && !message.is_background() {
+        let is_gossip = |it: &Flight| matches!(*it.message, Message::History(_));
+        let is_repeated =
+            is_gossip(flight) && scene.view.flights.iter().any(|it| *it.0 < id && is_gossip(it.1));
+        if is_relevant && !message.is_background() && !is_repeated {
             text = Some(label(message, scene.is_of_get(name)).into());
         }
     } else {
@@ -132,7 +151,10 @@ fn paint_flight(
         text = owner.or_else(|| scene.mechanism(name, message).map(String::from));
     }
     if let Some(text) = text.filter(|_| is_few && scene.plan.band > 100.0) {
-        let shape = centred(at.shifted(0.0, below + 10.0), text, SMALLEST);
+        let [under, over] = [1.0, -1.0].map(|side| at.shifted(0.0, side * (below + 10.0)));
+        let is_free = |at| scene.plan.seats().all(|tile| tile.distance(at) > SMALLEST / 2.0);
+        let shape =
+            centred(if is_free(under) || !is_free(over) { under } else { over }, text, SMALLEST);
         items.push(Item::new(format!("{item}.name"), "note message-name", shape));
     }
 }

@@ -13,6 +13,7 @@ use dynamo_sim::trace::{DiskFault, Loss, TraceEvent};
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{Command, EventId, Trace, View};
 
+use crate::overview::{is_transfer, transfer_behind};
 use crate::pick::Pick;
 
 /// The messages of a request or repair that have arrived or were lost. It is a fold of the trace.
@@ -118,6 +119,7 @@ impl Trail {
         let can_arrive = |Hop { name, .. }: &Hop| {
             matches!((&name.subject, name.to), (Subject::Task(_), Endpoint::Node(to))
                 if view.nodes.get(&to).is_some_and(|it| it.is_up()))
+                && !is_transfer(&name.subject)
                 && !view.links.cuts.holds_back(name.from, name.to)
         };
         self.request.is_some() && self.in_flight.iter().any(can_arrive)
@@ -139,7 +141,22 @@ impl Trail {
                     self.in_flight.push(Hop { id, name, message, loss: None });
                 }
             }
-            TraceEvent::MessageArrived { sent } => self.land(*sent, None),
+            // A transfer leaves a line only once it has added data.
+            TraceEvent::MessageArrived { sent }
+                if self
+                    .in_flight
+                    .iter()
+                    .any(|it| it.id == *sent && !is_transfer(&it.name.subject)) =>
+            {
+                self.land(*sent, None);
+            }
+            TraceEvent::DiskCompleted {
+                asked,
+                outcome: Outcome::Merged { changed: true, .. },
+                ..
+            } => {
+                transfer_behind(trace, *asked).into_iter().for_each(|sent| self.land(sent, None));
+            }
             TraceEvent::MessageLost { sent, why } => self.land(*sent, Some(*why)),
             // A coordinator reads and writes its own replica without a message.
             TraceEvent::DiskCompleted { asked, node, outcome }
