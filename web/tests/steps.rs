@@ -8,6 +8,7 @@ use dynamo_sim::link::Link;
 use dynamo_sim::{Run, Saved, TraceEvent};
 use dynamo_web::run::famous::{self, RUNS};
 use dynamo_web::run::replay::Replay;
+use dynamo_web::run::selection::Mode;
 use dynamo_web::run::session::{Action, Reader, Session, Study, Way};
 use dynamo_web::run::sight::Sight;
 use dynamo_web::run::why;
@@ -118,6 +119,33 @@ fn a_timeout_names_the_coordinator_and_not_the_forwarder() {
         captions.iter().any(|it| it.ends_with("n5 forwarded it, but n1 is down.")),
         "{captions:?}"
     );
+}
+
+#[test]
+fn a_caption_claims_no_more_than_has_happened() {
+    for (name, expected) in [
+        ("a-network-that-cannot-be-trusted", "c1’s put times out: no reply from n3 arrives."),
+        ("two-halves-of-a-cluster", "n3 does not respond, and n1 cannot reach fallback n5."),
+    ] {
+        let captions = presented(example(name));
+        assert!(captions.iter().any(|it| it == expected), "{captions:?}");
+    }
+}
+
+#[test]
+fn opposite_commands_have_different_labels() {
+    let script = "dynamo 1\nat 1s slow n3 9\nat 2s slow n3 1\nat 3s set mode=strict\n\
+        at 4s set mode=sloppy\nat 5s leave n2\n";
+    let expected = ["slow n3", "recover n3", "strict", "sloppy", "leave n2"];
+    assert_eq!(labels(&opened(script))[..5], expected);
+}
+
+#[test]
+fn all_keys_follows_the_key_of_a_step_and_waits_for_keys_to_travel() {
+    let session = example("a-newcomer-moves-in").reduce(Action::Mode(Mode::Keys));
+    let focus = session.reduce(Action::GoTo(1)).selection.focus.clone();
+    assert_eq!(focus.expect("a key").as_str(), "milk");
+    assert_eq!(caption(&session.reduce(Action::GoTo(4))), "X is joining. Keys can now move.");
 }
 
 #[test]

@@ -44,6 +44,9 @@ pub fn TimeBar(props: &TimeBarProps) -> Html {
     // Where the pointer went down, and the step that was current then: cells must not move under it.
     let press = use_state_eq(|| None::<(i32, usize)>);
     let (width, current) = ((use_size(&scrubber).0 - THUMB).max(0.0), steps.current(now));
+    // A lesson asks what will happen, so its bar must not tell.
+    let is_lesson = session.document.study.as_ref().is_some_and(|it| !it.is_free);
+    let mut labelled = labels.len();
     let axis = match props.chart_end {
         Some(end) => Axis::Linear(end, width),
         // The end changes in large steps, so that playback does not rescale the bar all the time.
@@ -51,13 +54,17 @@ pub fn TimeBar(props: &TimeBarProps) -> Html {
             Axis::Linear(span(run, session.document.title().is_none(), now.time), width)
         }
         None => {
-            let widths: Vec<f64> = labels.iter().map(Label::width).collect();
-            Axis::of_steps(&widths, press.map_or(current.unwrap_or(0), |it| it.1), width)
+            let anchor = press.map_or(current.unwrap_or(0), |it| it.1);
+            let mut widths: Vec<f64> = labels.iter().map(Label::width).collect();
+            // Hidden labels leave their room to those of past steps.
+            if is_lesson && widths.iter().sum::<f64>() > width {
+                labelled = labelled.min(anchor + 2);
+                widths[labelled..].fill(4.0);
+            }
+            Axis::of_steps(&widths, anchor, width)
         }
     };
     let (axis, said) = (Rc::new(axis), length(now.time.since(Time::ZERO)));
-    // A lesson asks what will happen, so its bar must not tell.
-    let is_lesson = session.document.study.as_ref().is_some_and(|it| !it.is_free);
     let known = match is_lesson {
         true if session.is_step_over() => steps
             .all()
@@ -105,7 +112,7 @@ pub fn TimeBar(props: &TimeBarProps) -> Html {
             <Transport playing={session.playback.playing} />
             <SpeedChoice speed={session.playback.speed} />
             <div class="scrubber" ref={scrubber}>
-                if !has_chart { <Incidents run={run.clone()} axis={axis.clone()} labels={labels.clone()} {known} {current} /> }
+                if !has_chart { <Incidents run={run.clone()} axis={axis.clone()} labels={labels.clone()} known={known.min(labelled)} {current} /> }
                 <svg class="time-track" aria-hidden="true">
                     <line x2={format!("{:.0}", axis.width())} />
                     <line class="is-past" x2={format!("{:.0}", axis.x(steps, now))} />

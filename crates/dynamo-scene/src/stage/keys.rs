@@ -65,7 +65,9 @@ fn with_position(view: &View, key: &Key, name: String) -> String {
 /// How a key gets its position, in two lines.
 pub(super) fn hash_lines(view: &View, key: &Key) -> [String; 2] {
     let (position, name) = (view.ring.position(key), fitted(key.as_str(), SMALLEST, 70.0));
-    let percent = format!("{}% round the ring", ((position.0 >> 112) * 100) >> 16);
+    // The cut-off bits must not turn position 83 of 100 into 82%.
+    let percent = ((((position.0 >> 112) + 1) * 100) >> 16).min(99);
+    let percent = format!("{percent}% round the ring");
     match view.ring.is_key_placed(key) {
         true => [with_position(view, key, name), percent],
         false => [format!("MD5({name}) = {}…", hash(key)), percent],

@@ -4,7 +4,7 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use dynamo_core::{Change, Fact, NodeId};
+use dynamo_core::{Change, Fact, NodeId, Strictness};
 use dynamo_sim::machine::MachineFault;
 use dynamo_sim::script::Setting;
 use dynamo_sim::trace::Refused;
@@ -25,6 +25,7 @@ fn classify(command: &Command) -> (Kind, &'static str, Option<NodeId>) {
         Command::Cut(_) => (Fault, "partition", None),
         Command::Clog(_) | Command::Link(_) => (Fault, "link fault", None),
         Command::Message(..) => (Fault, "message", None),
+        Command::Machine(node, MachineFault::Slow(1)) => (Plain, "recover", Some(*node)),
         Command::Machine(node, fault) => {
             use MachineFault::{Free, Resume, Snapshot};
             let kind = if matches!(fault, Resume | Free | Snapshot) { Plain } else { Fault };
@@ -35,10 +36,13 @@ fn classify(command: &Command) -> (Kind, &'static str, Option<NodeId>) {
         Command::Heal | Command::HealLinks(_) => (Plain, "heal", None),
         Command::Set(Setting::R(_)) => (Plain, "set R", None),
         Command::Set(Setting::W(_)) => (Plain, "set W", None),
+        Command::Set(Setting::Mode(Strictness::Strict)) => (Plain, "strict", None),
+        Command::Set(Setting::Mode(Strictness::Sloppy)) => (Plain, "sloppy", None),
         Command::Set(_) => (Plain, "setting", None),
         Command::Membership { change, .. } => match change {
             Change::Join(member) => (Plain, "add", Some(member.node)),
-            Change::Leave(node) | Change::Remove(node) => (Plain, "remove", Some(*node)),
+            Change::Leave(node) => (Plain, "leave", Some(*node)),
+            Change::Remove(node) => (Plain, "remove", Some(*node)),
             Change::Replace { dead, .. } => (Plain, "replace", Some(*dead)),
             Change::Replicas(_) => (Plain, "set N", None),
             Change::Strategy(_) => (Plain, "tokens", None),

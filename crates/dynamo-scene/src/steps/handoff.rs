@@ -116,7 +116,14 @@ pub(super) fn caption(it: &Narrator<'_>) -> Option<String> {
         Fact::StandsIn { fallback, missing, .. } => {
             let state =
                 if is_slow(it, *missing) { "is up but too slow" } else { "does not respond" };
-            format!("{} {state}, so {} is its fallback.", name(missing), name(fallback))
+            let is_cut = matches!(it.record.event, TraceEvent::Noted { node, .. }
+                if it.view.links.cuts.holds_back(node.into(), (*fallback).into()));
+            match (is_cut, name(missing), name(fallback)) {
+                (true, missing, to) => {
+                    format!("{missing} {state}, and {by} cannot reach fallback {to}.")
+                }
+                (false, missing, to) => format!("{missing} {state}, so {to} is its fallback."),
+            }
         }
         Fact::HintKept { owner, key } => {
             let TraceEvent::Noted { node, .. } = it.record.event else { return None };

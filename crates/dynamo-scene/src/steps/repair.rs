@@ -197,7 +197,8 @@ pub(super) fn caption(it: &Narrator<'_>) -> Option<String> {
         (Fact::ExchangeEnded { with, keys, hashes, .. }, TraceEvent::Noted { node, .. }) => {
             let ranges = it.view.compare_trees([*node, *with]);
             let all: usize = ranges.iter().map(|it| it.keys[0].max(it.keys[1])).sum();
-            format!("Anti-entropy compared {hashes} hashes to repair {keys} of {all} shared keys.")
+            let purpose = if *keys == 0 { "check".into() } else { format!("repair {keys} of") };
+            format!("Anti-entropy compared {hashes} hashes to {purpose} {all} shared keys.")
         }
         (Fact::TombstoneReaped { key }, TraceEvent::Noted { node, .. }) => {
             let (all, key) = (all(*node), key_words(key));

@@ -148,6 +148,9 @@ fn moves(view: &View, it: &Rebalance) -> String {
         _ if !it.is_agreed => {
             format!("{}. Keys move once every node knows.", news(view, &it.change))
         }
+        _ if !it.is_done && it.moved() == 0 => {
+            format!("{}. Keys can now move.", news(view, &it.change))
+        }
         _ if !it.is_done => format!("{}. Keys travel to their new owners.", news(view, &it.change)),
         Change::Strategy(_) => {
             let [now, before] = [new, old].map(|ring| match share_range(ring) {

@@ -67,9 +67,9 @@ impl Session {
         self.pause_at(run.index().steps.rest(step));
     }
 
-    /// One key can show a step only if it follows the step's key.
+    /// One key draws only the focused key, and All keys highlights it.
     fn follow_key(&mut self, step: &Step) {
-        if self.mode() == Mode::Key && step.key.is_some() && step.key != self.selection.focus {
+        if self.mode() != Mode::Gossip && step.key.is_some() && step.key != self.selection.focus {
             let selection = self.selection_mut();
             (selection.focus, selection.is_typed) = (step.key.clone(), false);
         }

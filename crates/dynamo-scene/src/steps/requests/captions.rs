@@ -121,10 +121,13 @@ fn response(it: &Narrator<'_>, state: &RequestView, ended: &Ended) -> Option<Str
         }
         (Ended::Failed(Refusal::NoAnswer) | Ended::Unknown(Doubt::NoAnswer), _) => {
             let (silent, from) = silent(it, state)?;
-            let state = if it.is_up(silent) { "does not respond" } else { "is down" };
+            // A running node may have sent a reply that was lost.
+            let state = match (it.is_up(silent), view.name(silent)) {
+                (true, name) => format!("no reply from {name} arrives"),
+                (false, name) => format!("{name} is down"),
+            };
             let forwarded = from.map(|node| format!("{} forwarded it, but ", view.name(node)));
-            let (forwarded, silent) = (forwarded.unwrap_or_default(), view.name(silent));
-            format!("{client}’s {verb} times out: {forwarded}{silent} {state}.")
+            format!("{client}’s {verb} times out: {}{state}.", forwarded.unwrap_or_default())
         }
         _ => return None,
     })
