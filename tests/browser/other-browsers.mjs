@@ -43,22 +43,38 @@ for (const [name, [[program, ...args], capabilities]] of Object.entries(BROWSERS
       site?.stop();
     });
 
-    const find = (locator) => driver.wait(until.elementLocated(locator), PATIENCE);
+    // WebDriver's own timeout says neither what is missing nor what is there.
+    const wait = (condition, what) => driver.wait(condition, PATIENCE).catch(async (cause) => {
+      const state = await driver.executeScript(() => [location.href, window.dynamo?.text(), document.body.innerText].join(" | ")).catch(String);
+      throw new Error(`Waiting for ${what} failed (${cause.message}). The page: ${state}`.replace(/\s+/g, " "), { cause });
+    });
+    const find = (locator) => wait(until.elementLocated(locator), locator);
     const control = (label) => find(By.xpath(`//*[self::button or self::label][normalize-space()="${label}" or @aria-label="${label}"]`));
-    const click = async (label) => {
+    // Unlike Playwright, WebDriver neither waits for an element to stop moving nor notices a miss.
+    const click = (label) => wait(async () => {
       const element = await control(label);
-      await driver.executeScript((it) => it.scrollIntoView({ block: "center" }), element);
+      const isStill = await driver.executeAsyncScript((it, done) => {
+        window.wasHit = false;
+        it.addEventListener("click", () => { window.wasHit = true; }, { once: true });
+        it.scrollIntoView({ block: "center" });
+        const place = () => JSON.stringify(it.getBoundingClientRect());
+        const before = place();
+        requestAnimationFrame(() => requestAnimationFrame(() => done(it.isConnected && place() === before)));
+      }, element);
+      if (!isStill) return false;
       await element.click();
-    };
+      return driver.executeAsyncScript((done) => requestAnimationFrame(() => done(window.wasHit)));
+    }, `a click on ${label}`);
     // Waits for a text, and then for playback to pause.
     const shows = async (text) => {
       await find(By.xpath(`//main[contains(., "${text}")]`));
       await control("Play");
     };
+    const hasStarted = () => driver.executeScript(() => Boolean(window.dynamo));
     const visit = async (fragment) => {
       await driver.get("about:blank");
       await driver.get(site.url + fragment);
-      await driver.wait(() => driver.executeScript(() => Boolean(window.dynamo)), PATIENCE);
+      await wait(hasStarted, "the page");
     };
     const sharedLine = async (fragment) => {
       await visit(fragment);
@@ -69,8 +85,20 @@ for (const [name, [[program, ...args], capabilities]] of Object.entries(BROWSERS
     };
     const embed = async (line) => {
       const host = await serveText(`<!doctype html><title>Course</title>${line}`);
-      await driver.get(host.origin.replace("localhost", "127.0.0.1")).finally(host.stop);
-      await driver.switchTo().frame(await find(By.css("iframe")));
+      try {
+        // The preview in Share is an iframe too, and may still be loading.
+        await driver.get("about:blank");
+        await driver.get(host.origin.replace("localhost", "127.0.0.1"));
+        await wait(until.titleIs("Course"), "the host");
+        // A lazy iframe replaces its blank document after the host has loaded.
+        await wait(async () => {
+          await driver.switchTo().defaultContent();
+          await driver.switchTo().frame(await find(By.css("iframe")));
+          return hasStarted().catch(() => false);
+        }, "the embed");
+      } finally {
+        host.stop();
+      }
       await find(By.css("main.embed"));
     };
 

@@ -5,8 +5,9 @@ use dynamo_lessons::Act;
 use dynamo_scene::steps::explanation::Reason;
 use dynamo_sim::explain::Question;
 use dynamo_sim::link::Link;
-use dynamo_sim::{Run, Saved, TraceEvent};
+use dynamo_sim::{Run, Saved, Seed, TraceEvent};
 use dynamo_web::run::famous::{self, RUNS};
+use dynamo_web::run::presets::Preset;
 use dynamo_web::run::replay::Replay;
 use dynamo_web::run::selection::Mode;
 use dynamo_web::run::session::{Action, Reader, Session, Study, Way};
@@ -314,4 +315,31 @@ fn a_lesson_shows_the_comments_of_its_script() {
         caption(&after(&session, Action::Page(Way::Forward))),
         "<b>n3</b> dies, of all nodes."
     );
+}
+
+#[test]
+fn the_frame_rate_changes_neither_a_run_nor_its_pauses() {
+    let play = |seed: u64| {
+        let (mut session, mut chance) = (Session::default(), Seed(seed).draw("frames", &0));
+        let command = |line: &str| Action::Do(line.parse().expect("a command"));
+        let actions = [
+            command("c1 put basket milk"),
+            Action::Preset(Preset::CrashReplica),
+            command("c1 put basket tea"),
+            command("restart n3"),
+            Action::Preset(Preset::Conflict),
+            command("c1 put basket merged"),
+        ];
+        actions.map(|action| {
+            session = session.reduce(action);
+            while session.playback.playing {
+                chance = chance.next();
+                session = session.reduce(Action::Tick(chance.below(40 << (seed % 4)) as f64));
+            }
+            (session.playback.playhead, caption(&session))
+        })
+    };
+    let expected = play(0);
+    assert!(expected[5].1.contains("E replaces C and D"), "{expected:?}");
+    (1..12).for_each(|seed| assert_eq!(play(seed), expected, "seed {seed}"));
 }
