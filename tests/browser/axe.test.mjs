@@ -1,6 +1,7 @@
 // What axe can find, in every tool, in both themes, on both sizes of screen; and no page is wider
 // than its screen.
 import assert from "node:assert/strict";
+import { FAST } from "./frame-clock.mjs";
 import { journey } from "./journey.mjs";
 import { answer, ask, clean, conflict, fits, menu, notice, onRing, tool } from "./page.mjs";
 
@@ -51,7 +52,7 @@ journey("axe finds nothing anywhere", ({ page }) =>
 journey("everything is as easy to read in the dark", { colorScheme: "dark" }, ({ page }) =>
   everywhere(page, (where, part) => clean(page, where, { part, rules: ["color-contrast"] })));
 
-journey("on a phone nothing hangs over the side", PHONE, ({ page }) => everywhere(page, (where) => fits(page, where)));
+journey("on a phone nothing hangs over the side", { ...PHONE, frame: FAST }, ({ page }) => everywhere(page, (where) => fits(page, where)));
 
 journey("axe finds nothing on a phone", PHONE, ({ page }) => clean(page));
 

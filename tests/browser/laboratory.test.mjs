@@ -25,16 +25,24 @@ const picks = (page) => room(page).getByRole("article");
 const grid = (page) => room(page).getByRole("table", { name: "Under each failure" });
 const finished = (page) => said(page).getByText(/^Based on [\d,]+ runs\.$/).waitFor(SLOW);
 
-journey("the first screen advises on N, R and W for the current cluster", SLOW, async ({ page }) => {
+async function askAboutThreeNodes(page) {
   await page.setViewportSize({ width: 1366, height: 768 });
   await page.evaluate(() => dynamo.open("dynamo 1\nsetup nodes=3 latency=lognormal-20ms-80ms\nat 0s partition n1 from n2 n3\n"));
   await page.getByRole("banner").getByRole("button", { name: "Laboratory" }).click();
+}
+
+journey("the first screen advises on N, R and W for the current cluster", SLOW, async ({ page }) => {
+  await askAboutThreeNodes(page);
   const values = () => room(page).getByRole("textbox").evaluateAll((all) => all.map((it) => it.value));
   assert.deepEqual(await values(), ["900", "50", "3", "1", "20", "80", "1"]);
   await finished(page);
   const advice = await room(page).locator(".advice").innerText();
   assert.match(advice, /^Choose N=3 R=2 W=2 strict/, "a fault in the run is no requirement");
   assert.deepEqual([...new Set(advice.match(/\bp\d+(\.\d)?/g))], ["p99"]);
+});
+
+journey("the advice follows its inputs, and leads to runs and to all configurations", SLOW, async ({ page }) => {
+  await askAboutThreeNodes(page);
   await page.getByLabel("Percentile").selectOption("p95");
   await picks(page).first().getByText(/^p95:/).waitFor(SLOW);
   await finished(page);

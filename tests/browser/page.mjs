@@ -65,8 +65,8 @@ export async function settled(page) {
   await page.locator("[data-late]").first().waitFor({ state: "detached" });
 }
 
-// The records up to this moment.
-export const trace = (page) => page.evaluate(() => dynamo.trace());
+// The records up to this moment. As JSON they leave the page many times faster.
+export const trace = async (page) => JSON.parse(await page.evaluate(() => JSON.stringify(dynamo.trace())));
 
 // Two clients write basket at once, a third reads both values.
 export async function conflict(page) {

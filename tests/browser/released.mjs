@@ -18,11 +18,14 @@ export function fields(value, path = "") {
 }
 
 // The results of the `window.dynamo` functions that return something.
-export const results = (page, saved) => page.evaluate((saved) => {
+const results = (saved) => {
   dynamo.open(saved);
   const names = ["text", "file", "link", "branches", "moment", "picture", "names", "trace", "transcript", "traceHash"];
   return { ...Object.fromEntries(names.map((name) => [name, dynamo[name]()])), play: dynamo.play(dynamo.text()) };
-}, saved);
+};
+
+// Their fields are listed in the page, because Playwright takes seconds to copy a long trace.
+export const resultFields = async (page, saved) => (await page.evaluateHandle(results, saved)).evaluate(fields);
 
 // Serves `html` from another origin, and calls `body` with that page and its innermost iframe.
 export async function hosted({ browser, origin }, { html, files, depth = 1 }, body) {

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { journey } from "./journey.mjs";
 import { branches, moment, text } from "./page.mjs";
-import { fields, hosted, json, lines, results, sample, scormHost, spliceHost } from "./released.mjs";
+import { fields, hosted, json, lines, resultFields, sample, scormHost, spliceHost } from "./released.mjs";
 import { responded } from "./scorm.mjs";
 import { BASE, begun, opened, openTab } from "./support.mjs";
 import { rendered } from "./views.mjs";
@@ -100,14 +100,14 @@ journey("window.dynamo keeps its functions and the fields of their results", asy
   const names = released("window-dynamo.txt", [...VERSIONS, "43bc9ec"]);
   assert.deepEqual(await page.evaluate((names) => names.filter((name) => typeof dynamo[name] !== "function"), names), []);
   // A node's first scan reads its whole disk, so only a longer run has a scan of hints alone.
-  const longer = await results(page, "dynamo 1\nat 0s crash n3\nat 1s c1 put basket v\nat 7s restart n3\nuntil 9s\nshow at 9s\n");
-  const now = [longer, await results(page, sample("0.2.0/saved/nested-branches.txt"))].flatMap((it) => fields(it));
+  const longer = await resultFields(page, "dynamo 1\nat 0s crash n3\nat 1s c1 put basket v\nat 7s restart n3\nuntil 9s\nshow at 9s\n");
+  const now = [longer, await resultFields(page, sample("0.2.0/saved/nested-branches.txt"))].flat();
   assert.deepEqual(missing(lines("0.2.0/window-dynamo-fields.txt"), now), []);
-  const added = fields(await results(page, `${sample("678c2f7/runs/new-syntax.txt")}show at 9s\n`));
+  const added = await resultFields(page, `${sample("678c2f7/runs/new-syntax.txt")}show at 9s\n`);
   assert.deepEqual(missing(lines("678c2f7/window-dynamo-fields.txt"), added), []);
-  const traffic = fields(await results(page, `${sample("c7d3a3f/runs/traffic.txt")}show at 2s\n`));
+  const traffic = await resultFields(page, `${sample("c7d3a3f/runs/traffic.txt")}show at 2s\n`);
   assert.deepEqual(missing(lines("c7d3a3f/window-dynamo-fields.txt"), traffic), []);
-  const repair = fields(await results(page, `${sample("43bc9ec/examples/merkle-repair.txt")}show at 6s\n`));
+  const repair = await resultFields(page, `${sample("43bc9ec/examples/merkle-repair.txt")}show at 6s\n`);
   assert.deepEqual(missing(lines("43bc9ec/window-dynamo-fields.txt"), repair), []);
   await page.evaluate((saved) => {
     dynamo.open(saved);

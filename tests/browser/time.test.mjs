@@ -1,7 +1,7 @@
 // Time: a story waits for its reader, and whoever has seen it goes on from there, or goes back.
 import assert from "node:assert/strict";
 import { expect } from "./expect.mjs";
-import { animated, FAST } from "./frame-clock.mjs";
+import { animated } from "./frame-clock.mjs";
 import { journey } from "./journey.mjs";
 import { card, onRing, rested, seek, text, tool, trace } from "./page.mjs";
 
@@ -30,7 +30,7 @@ journey("a story plays to its end at a pace that can be read, and goes on when a
   assert.doesNotMatch(await text(page), /until/, "the text covers the act");
 });
 
-journey("whoever wants another pace chooses one", { frame: FAST }, async ({ page }) => {
+journey("whoever wants another pace chooses one", { frame: 100 }, async ({ page }) => {
   await page.getByRole("combobox", { name: "Speed" }).selectOption("10:1");
   const took = await playToEnd(page);
   assert.ok(took < 2_000, `8 s at 10:1 took ${took} ms`);
