@@ -263,9 +263,18 @@ fn a_replay_is_offered_only_if_it_changes_the_result() {
 
 #[test]
 fn the_explanation_of_a_put_includes_its_hint() {
-    let (session, ..) = explained("\nat 5ms crash n3\nat 10ms c1 put basket milk via n1");
+    let (session, reasons, _) = explained("\nat 5ms crash n3\nat 10ms c1 put basket milk via n1");
+    assert_eq!(reasons.last().unwrap().text[1], "n4 keeps a hint for n3.");
     let view = Sight::of(&session, session.playback.playhead).view;
     assert_eq!(view.nodes.values().flat_map(|it| it.hints()).count(), 1);
+}
+
+#[test]
+fn a_cluster_that_is_down_is_explained_once_and_blames_no_single_node() {
+    let crashes: String = (1..=5).map(|it| format!("\nat 5ms crash n{it}")).collect();
+    let (session, reasons, _) = explained(&format!("{crashes}\nat 1s c1 put basket milk"));
+    assert_eq!(reasons[0].text.concat().matches("only by timeout").count(), 1);
+    assert_eq!(caption(&session), "c1’s put times out: every node is down.");
 }
 
 const NARRATED: &str = "dynamo 1\nsetup nodes=5\n# <b>n3</b> dies,\n#   of all nodes.\n# at 1s crash n2\nat 1s crash n3\n\

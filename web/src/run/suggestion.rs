@@ -319,14 +319,14 @@ fn divergence(facts: &Facts) -> Option<Suggestion> {
         let names = versions(view, facts.key, &mut latest.iter().copied());
         let held = proposal::held(view, facts.key, client);
         // Only the user knows how to combine other values than lists.
-        let (label, value) = match proposal::union(view, &held) {
-            Some(union) => (format!("merge {names}"), Some(union).filter(|it| !it.is_empty())),
-            None => (format!("keep the newest of {names}"), facts.value(*held.last()?)),
+        let value = match proposal::union(view, &held) {
+            Some(union) => Some(union).filter(|it| !it.is_empty()),
+            None => facts.value(*held.last()?),
         };
         let (read, put) =
             (view.clients.get(&client)?.answers.get(facts.key), write(facts, client, value));
         let step = read.map_or(Step::Do(vec![put.clone()]), |read| Step::Merge(*read, put));
-        let merge = Suggestion::with(label, "", step);
+        let merge = Suggestion::with(format!("merge {names}"), "", step);
         return Some(merge.showing(Mechanism::Merge));
     }
     let stale = facts.stale_replica()?;

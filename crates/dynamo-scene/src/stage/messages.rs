@@ -129,16 +129,16 @@ fn paint_flight(
     };
     let (mut below, mut text) = (SMALL, None);
     if carried.is_empty() {
-        items.push(body(class + " plain", outline(message.kind(), at, SMALL)));
-        if let Some((tone, d)) = sign(message, at, SMALL) {
+        // Gossip has its own mode, and would cover the key's transfer here.
+        let is_gossip = matches!(message, Message::History(_)) && picked.is_empty();
+        let size = if is_gossip { SMALL / 2.0 } else { SMALL };
+        items.push(body(class + " plain", outline(message.kind(), at, size)));
+        if let Some((tone, d)) = sign(message, at, size) {
             let class = format!("sign {tone} {}", direction(message));
             items.push(Item::new(format!("{item}.sign"), class, Shape::Path { d }));
         }
         let is_relevant = message.key().zip(scene.focus).is_none_or(|(key, it)| key == it);
-        let is_gossip = |it: &Flight| matches!(*it.message, Message::History(_));
-        let is_repeated =
-            is_gossip(flight) && scene.view.flights.iter().any(|it| *it.0 < id && is_gossip(it.1));
-        if is_relevant && !message.is_background() && !is_repeated {
+        if is_relevant && !message.is_background() && !is_gossip {
             text = Some(label(message, scene.is_of_get(name)).into());
         }
     } else {

@@ -247,9 +247,10 @@ impl Tile {
         let (Content { id, groups, slot, pick, .. }, row) = (&self.content, self.detail.row());
         if let (Some(word), true) = (slot, groups.is_empty()) {
             items.push(Item::new(format!("{id}.slot"), "slot", body.upper(row).shape(6.0)));
-            if !word.is_empty() && text_width(word, SMALLEST) + 8.0 <= body.width {
+            let fits = |it: &&str| text_width(it, SMALLEST) + 8.0 <= body.width;
+            if let Some(word) = [*word, "none"].into_iter().find(fits).filter(|it| !it.is_empty()) {
                 let at = Point::new(body.left() + 6.0, body.top() + row / 2.0);
-                items.push(Note::new("empty", "remark", *word).item(id, at, (*word).into()));
+                items.push(Note::new("empty", "remark", word).item(id, at, word.into()));
             }
         }
         let (mut left, mut top) = (body.left(), body.top());

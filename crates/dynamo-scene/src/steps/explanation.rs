@@ -108,7 +108,9 @@ impl Case<'_> {
                 match ended {
                     Ended::Stored => {
                         let own = self.write(view, *request).unwrap_or_default();
-                        let text = own.text.iter().cloned().chain(reason.text).collect();
+                        let hints = hints(view, *request);
+                        let text =
+                            own.text.iter().cloned().chain(hints).chain(reason.text).collect();
                         return (Reason { text, ..own }, writes);
                     }
                     Ended::Found { siblings } => {
@@ -118,7 +120,7 @@ impl Case<'_> {
                         self.read(view, *request, &writes, &mut reason)
                     }
                     Ended::Failed(_) => "The request failed".into(),
-                    Ended::Unknown(_) => "The outcome is unknown".into(),
+                    Ended::Unknown(_) => format!("{} cannot know the outcome", request.client),
                 }
             }
             _ => "The result".into(),
@@ -224,6 +226,10 @@ impl Case<'_> {
         }
         for reason in all.iter_mut().filter(|it| it.title == CRASH && it.text.len() > 1) {
             reason.title = "Nodes crashed".into();
+            // What follows from a crash is said once.
+            for text in reason.text.iter_mut().rev().skip(1) {
+                text.truncate(text.find(". ").map_or(text.len(), |end| end + 1));
+            }
         }
         all
     }
@@ -244,6 +250,17 @@ impl Case<'_> {
         };
         Some((title, record.moment))
     }
+}
+
+/// A sentence for each hint that holds a put.
+fn hints(view: &View, put: RequestId) -> Vec<String> {
+    let mut all = Vec::new();
+    for (node, state) in &view.nodes {
+        for (owner, ..) in state.hints().filter(|it| it.2.dot_of(put).is_some()) {
+            all.push(format!("{} keeps a hint for {}.", view.name(*node), view.name(owner)));
+        }
+    }
+    all
 }
 
 const CRASH: &str = "A node crashed";

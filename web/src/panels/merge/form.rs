@@ -113,9 +113,9 @@ pub fn MergeForm(
         Err(_) => new.with(html! {}),
     };
     let promise = match (outlook.is_none_or(|it| it.replaces_all), siblings.len()) {
-        (false, _) => "The new clock will not cover all siblings, so some will remain:",
-        (true, 2) => "Whatever you keep, the new version will replace both:",
-        (true, _) => "Whatever you keep, the new version will replace them all:",
+        (false, _) => "The new clock will not cover all siblings, so some will remain.",
+        (true, 2) => "Whatever you keep, the new version will replace both.",
+        (true, _) => "Whatever you keep, the new version will replace them all.",
     };
     let submit = {
         let value =

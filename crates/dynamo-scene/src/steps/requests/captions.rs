@@ -124,6 +124,7 @@ fn response(it: &Narrator<'_>, state: &RequestView, ended: &Ended) -> Option<Str
             // A running node may have sent a reply that was lost.
             let state = match (it.is_up(silent), view.name(silent)) {
                 (true, name) => format!("no reply from {name} arrives"),
+                _ if view.nodes.values().all(|it| !it.is_up()) => "every node is down".into(),
                 (false, name) => format!("{name} is down"),
             };
             let forwarded = from.map(|node| format!("{} forwarded it, but ", view.name(node)));
