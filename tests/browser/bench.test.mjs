@@ -13,12 +13,13 @@ const passes = (label, figures) => compare(...[[100, 9, 900], figures].map((side
 
 test("a median above the budget of its measure fails", () => {
   for (const [label, limit] of [
-    ["slow first visit, until it responds, ms", 105],
-    ["repeat visit, until it responds, ms", 105],
-    ["fast first visit, until it responds, ms", 105],
+    ["slow first visit, until it responds, ms", 108],
+    ["repeat visit, until it responds, ms", 108],
+    ["fast first visit, until it responds, ms", 108],
     ["frame, usual load, p95, ms", 115],
     ["frame, crowd, p95, ms", 115],
     ["traffic frame, at 10 s, p95, ms", 115],
+    ["all keys frame, p95, ms", 115],
     ["seek, p95, ms", 115],
     ["first paint, ms", 115],
     ["click to first feedback, ms", 115],

@@ -72,7 +72,7 @@ const VERBS: &[Verb] = &[
         name: "bench",
         args: "[engines] [scale] [native] [check] [page] [lab] [--baseline DIST] [--rounds N] [--measure NAME]",
         help: "Benchmark the engine, a long run, the page and the laboratory; fails if one is over \
-               budget.\n      The page is compared with commit 43bc9ec, built from git unless --baseline \
+               budget.\n      The page is compared with commit 045fec5, built from git unless --baseline \
                names a build.",
         run: bench::run,
     },
@@ -148,7 +148,7 @@ const VERBS: &[Verb] = &[
 /// Verbs of old that something else does now.
 const GONE: &[(&str, &str)] = &[(
     "sizes",
-    "Use `cargo xtask dist`, which prints the sizes. The Wasm module may take 4,000 KB uncompressed.",
+    "Use `cargo xtask dist`, which prints the sizes. The Wasm module may take 4,200 KB uncompressed.",
 )];
 
 fn main() -> ExitCode {

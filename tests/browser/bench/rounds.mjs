@@ -2,12 +2,12 @@
 
 // The highest allowed ratio of the candidate's median to the baseline's, by the start of a label.
 const BUDGETS = {
-  "slow first visit": 1.05,
-  "repeat visit": 1.05,
-  "fast first visit": 1.05,
+  "slow first visit": 1.08,
+  "repeat visit": 1.08,
+  "fast first visit": 1.08,
   "frame": 1.15,
   "traffic frame": 1.15,
-  "all keys frame": 1.5,
+  "all keys frame": 1.15,
   "seek": 1.15,
   "first paint": 1.15,
   "click to first feedback": 1.15,

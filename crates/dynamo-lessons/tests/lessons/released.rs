@@ -74,10 +74,11 @@ fn lesson_files_play_to_their_end() {
 
 /// Teachers' lessons began as copies of these, with their views and goal requirements.
 #[test]
-fn lesson_files_of_43bc9ec_keep_their_views_and_solutions() {
-    let files = std::fs::read_dir(format!("{SAMPLES}/../43bc9ec/lessons")).expect("a folder");
+fn lesson_files_of_43bc9ec_and_045fec5_keep_their_views_and_solutions() {
+    let folder = |it| std::fs::read_dir(format!("{SAMPLES}/../{it}/lessons")).expect("a folder");
+    let files = ["43bc9ec", "045fec5"].into_iter().flat_map(folder);
     let files: Vec<_> = files.flatten().map(|file| file.path()).collect();
-    assert_eq!(files.len(), 11);
+    assert_eq!(files.len(), 11 + 3);
     for file in files {
         let (name, text) = (file.display(), std::fs::read_to_string(&file).expect("a lesson"));
         let lesson: Lesson = text.parse().unwrap_or_else(|error| panic!("{name}: {error:?}"));
