@@ -8,7 +8,6 @@ pub mod clock;
 pub mod embed_code;
 pub mod files;
 pub mod history;
-mod lesson_link;
 pub mod package;
 pub mod pictures;
 pub mod practice_link;

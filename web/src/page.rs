@@ -37,7 +37,6 @@ use crate::panels::next::NextStep;
 use crate::panels::totals::Totals;
 use crate::panels::write::Write;
 use crate::platform::theme;
-use crate::run::chapter::Chapter;
 use crate::run::selection::Mode;
 use crate::run::session::{Action, Session};
 use crate::run::shown::{Shown, use_shown};
@@ -76,7 +75,7 @@ pub fn App() -> Html {
     use_early_press(&dispatch, form);
     let body = match form {
         Form::Page => html! { <Page session={session.clone()} shown={shown.clone()} {open} /> },
-        Form::Paper => html! { <Paper study={session.document.study.clone()} /> },
+        Form::Paper => html! { <Paper study={session.document.study().cloned()} /> },
         Form::Embed => html! { <Embed session={session.clone()} shown={shown.clone()} {open} /> },
     };
     html! {
@@ -132,8 +131,8 @@ fn Page(props: &PageProps) -> Html {
     use_focus_return(has_card);
     use_focus_return(session.selection.tool.is_some());
     let is_over = session.playback.playhead.time >= session.document.run.horizon();
-    let study = session.document.study.as_ref();
-    let is_free = study.is_none_or(|study| study.is_free);
+    let study = session.document.study();
+    let is_free = !session.document.is_lesson();
     // The first step of a lesson keeps to the essentials, unless it selects a view.
     let is_minimal = !is_free && study.is_some_and(|study| study.step == 0);
     let is_text_only = session.is_text_only();
@@ -182,7 +181,7 @@ fn Page(props: &PageProps) -> Html {
         (false, false) => (None, None, totals),
     };
     // The guide names its chapter itself.
-    let is_chapter = Chapter::of(session.document.tree.trunk()).is_some();
+    let is_chapter = session.document.activity.chapter().is_some();
     let title = session.document.title().filter(|_| study.is_none() && !is_chapter);
     let story = title.map(|title| html! { <Story shown={shown.clone()} {title} {is_over} /> });
     // Two rings are there to be watched, so their story comes before the form on a phone, too.
@@ -213,8 +212,8 @@ fn Page(props: &PageProps) -> Html {
             <Header can_undo={session.can_undo()} can_redo={session.can_redo()} {is_free} is_own={session.is_own()} tool={session.selection.tool} on_open={on_open.clone()} />
             <main class={classes}>
                 <div class="desk" tabindex="-1">
-                    if let Some(study) = session.document.study.clone() {
-                        <LessonStep results={session.results(&study)} {study} is_over={session.is_step_over()} is_playing={session.playback.playing} credit={Credit::Private}>
+                    if let Some(study) = session.document.study().cloned() {
+                        <LessonStep results={session.results(&study)} {study} is_aside={is_free} is_over={session.is_step_over()} is_playing={session.playback.playing} credit={Credit::Private}>
                             { exercise::controls(session, shown) }
                         </LessonStep>
                     }

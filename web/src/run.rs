@@ -1,6 +1,7 @@
 //! The state of the page: a run, the current moment and the selection. `session` holds the state
 //! and its reducer, `store` makes both available to the components.
 
+pub mod activity;
 pub mod chapter;
 pub mod cluster;
 pub mod document;
@@ -19,6 +20,7 @@ pub mod problems;
 pub mod proposal;
 pub mod replay;
 pub mod results;
+pub mod route;
 pub mod selection;
 pub mod session;
 pub mod shared;

@@ -108,7 +108,7 @@ fn a_problem_has_no_run_until_it_is_answered() {
     for (step, task) in study.tasks.iter().enumerate() {
         session = read(&session, [Reader::Turns(step), Reader::GoesOn]).reduce(Action::Toggle);
         assert!(session.is_asking() && is_empty(&session) && !session.playback.playing);
-        assert_eq!(session.document.study.as_ref().map(|it| it.step), Some(step));
+        assert_eq!(session.document.study().map(|it| it.step), Some(step));
         let response = if step == 0 { "n1; n1".into() } else { task.solution.clone() };
         session = read(&session, [Reader::Answers(task.number, response)]);
         assert!(!session.is_asking() && !is_empty(&session) && session.playback.playing);

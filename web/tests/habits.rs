@@ -59,7 +59,7 @@ fn free_play_resumes_the_users_run_after_any_detours() {
             assert!(!away.is_own());
             let back = away.reduce(Action::FreePlay);
             assert_eq!(state(&back), state(&own));
-            assert!(back.mode() == own.mode() && back.is_own() && back.document.study.is_none());
+            assert!(back.mode() == own.mode() && back.is_own() && back.document.study().is_none());
             assert_eq!(state(&back.reduce(Action::Undo)), state(&away));
         }
     }

@@ -9,7 +9,7 @@ use dynamo_core::{Store, Subject, TaskKind, Timer};
 use dynamo_lessons::Act;
 use dynamo_sim::trace::Access;
 use dynamo_sim::{EventId, Moment, Record, Run, Setup, TraceEvent};
-use dynamo_web::run::famous::{Famous, MERKLE_REPAIR, RUNS, SLOPPY_AGAINST_STRICT, alternatives};
+use dynamo_web::run::famous::{Famous, MERKLE_REPAIR, RUNS, SLOPPY_AGAINST_STRICT};
 use dynamo_web::run::health::counts;
 use dynamo_web::run::session::{Action, Session, Study};
 use itertools::Itertools;
@@ -164,7 +164,7 @@ impl Period {
 }
 
 fn examples() -> impl Iterator<Item = Famous> {
-    let variations = |it: Famous| alternatives(it.title()).into_iter().map(|it| it.1);
+    let variations = |it: Famous| it.alternatives().into_iter().map(|it| it.1);
     RUNS.into_iter().flat_map(move |it| [it].into_iter().chain(variations(it)))
 }
 

@@ -61,7 +61,7 @@ fn solving(start: &Session, mut chance: Chance) -> Option<Vec<String>> {
             other => format!("{other:?}"),
         });
         session = watched(session.reduce(action));
-        let (run, study) = (session.document.run.get(), session.document.study.as_ref()?);
+        let (run, study) = (session.document.run.get(), session.document.study()?);
         let end = Moment::end_of(run.script().horizon());
         if study.lesson.steps[study.step].goal_reached(&run, end).is_some() {
             return Some(pressed);

@@ -366,7 +366,7 @@ fn play_leads_through_a_lesson_step_by_step_and_waits_at_its_questions() {
     for (step, plays) in [(0, true), (1, true), (2, false), (2, true), (3, false), (4, false)] {
         page = page.reduce(Action::Toggle);
         assert_eq!(
-            (page.document.study.as_ref().map(|it| it.step), page.playback.playing),
+            (page.document.study().map(|it| it.step), page.playback.playing),
             (Some(step), plays)
         );
         page = played(page);
@@ -395,7 +395,7 @@ fn undo_brings_back_a_lesson_with_its_run() {
         .reduce(Action::Study(Box::new(lesson("a-write-while-a-node-is-dead")), 3));
     let second = first.reduce(Action::Study(Box::new(lesson("two-writers-two-values")), 0));
     let back = second.reduce(Action::Undo);
-    assert_eq!((text(&back), &back.document.study), (text(&first), &first.document.study));
+    assert_eq!((text(&back), back.document.study()), (text(&first), first.document.study()));
     assert_eq!(back.playback.playhead, first.playback.playhead);
 }
 

@@ -19,7 +19,7 @@ fn opened(script: &str) -> Session {
 }
 
 fn example(name: &str) -> Session {
-    opened(&famous::named(name).expect(name).script())
+    opened(famous::named(name).expect(name).script())
 }
 
 fn after(session: &Session, action: Action) -> Session {
@@ -174,12 +174,12 @@ fn every_lesson_can_be_paged_through_without_losing_points() {
         for _ in 0..4 * count {
             session = session.reduce(Action::Page(Way::Forward));
         }
-        assert_eq!(session.document.study.as_ref().unwrap().step, count, "{name}");
+        assert_eq!(session.document.study().unwrap().step, count, "{name}");
         assert!((1..=count).all(|it| !session.results(&study).is_graded(it)), "{name}");
         for _ in 0..count {
             session = session.reduce(Action::Page(Way::Back));
         }
-        assert_eq!(session.document.study.as_ref().unwrap().step, 0, "{name}");
+        assert_eq!(session.document.study().unwrap().step, 0, "{name}");
     }
 }
 

@@ -203,7 +203,7 @@ fn detour(session: &Session, draw: &mut impl FnMut(u64) -> u64) -> Session {
             let frames = 0..draw(30);
             let next =
                 frames.fold(session.reduce(Action::Next), |it, _| it.reduce(Action::Tick(100.0)));
-            return if next.is_guided() { wait(&next, 0) } else { session.clone() };
+            return if next.suggestion().is_some() { wait(&next, 0) } else { session.clone() };
         }
     };
     // Later commands would stay in the script, and the button only leads to the last of them.

@@ -1,85 +1,53 @@
 //! The address of the page: which run or lesson it opens, and in which form.
 
-use dynamo_lab::tune::Inputs;
-use dynamo_sim::link::{BadLink, Link, MAX_CHARACTERS};
+use dynamo_lab::health::variant::Variant;
+use dynamo_sim::link::MAX_CHARACTERS;
 use dynamo_sim::script::nearest;
 use dynamo_words as say;
 
-use crate::adapters::{files, lesson_link, package, practice_link, reload};
+use crate::adapters::{files, package, practice_link, reload};
 use crate::kit::text::text;
 use crate::platform::location::{base, hash, is_embedded, parameter};
 use crate::platform::progress;
 use crate::run::chapter::Chapter;
-use crate::run::famous;
+use crate::run::route::{Route, part, unknown, variant_name};
 use crate::run::selection::Mode;
 use crate::run::session::{Action, Session, Study};
 use crate::run::step_view::StepView;
 use crate::run::tab::Tab;
-use crate::run::tool::Tool;
 use crate::words;
 
-/// A run of the gallery, optionally at a moment: `#open=the-write-that-survives&t=2s`.
-fn of_the_gallery(hash: &str) -> Option<Action> {
-    let fragment = hash.trim_start_matches('#');
-    let name = fragment.split('&').find_map(|part| part.strip_prefix("open="))?;
-    Some(match famous::named(name).and_then(|run| run.script().parse().ok()) {
-        Some(script) => opened(Link::of(script, fragment)),
-        None => {
-            let names: Vec<_> = famous::RUNS.iter().map(|run| run.name).collect();
-            Action::Fail(say::link::no_such_run(name, names.join(", ")))
-        }
-    })
-}
-
-fn opened(link: Result<Link, BadLink>) -> Action {
-    match link {
-        Ok(link) => Action::OpenLink(Box::new(link)),
-        Err(wrong) => {
-            let wrong = wrong.to_string();
-            Action::Fail(say::link::not_opened(wrong))
-        }
-    }
-}
-
-/// A chapter of the guided path: `#chapter=scaling`.
-fn of_the_guide(hash: &str) -> Option<Action> {
-    let name = hash.split(['#', '&']).find_map(|part| part.strip_prefix("chapter="))?;
-    let names = Chapter::ALL.map(Chapter::name).join(", ");
-    let unknown =
-        || Action::Fail(format!("There is no chapter “{}”. Choose one of: {names}.", text(name)));
-    Some(Chapter::named(name).map_or_else(unknown, Action::Chapter))
-}
-
-/// The run of a term in the glossary: `#term=hint`.
-fn of_the_glossary(hash: &str) -> Option<Action> {
-    let name = hash.trim_start_matches('#').strip_prefix("term=")?;
-    let terms = dynamo_lessons::glossary().unwrap_or_default();
-    let term = terms.into_iter().find(|term| words::slug(&term.name) == name)?;
-    Some(Action::Study(Box::new(Study::new(None, term.lesson())), 0))
-}
-
-/// A lesson by its name (`#lesson=gossip&step=3`) or in the URL (`#md=...`), a practice set, or what
-/// is packaged with the page.
-fn of_the_syllabus(hash: &str) -> Option<Action> {
-    let part = |prefix: &str| hash.split(['#', '&']).find_map(|part| part.strip_prefix(prefix));
-    let step = part("step=").and_then(|it| it.parse().ok()).unwrap_or(1_usize).saturating_sub(1);
-    if let Some(study) = practice_link::decode(hash) {
-        let open = |study| Action::Study(Box::new(study), step);
-        return Some(study.map_or_else(|wrong| Action::Fail(say::link::not_opened(wrong)), open));
-    }
-    let text = match (part("lesson="), part("md=")) {
-        (Some(name), _) => return Some(lesson(name, step)),
-        (_, Some(packed)) => lesson_link::decode(packed).map_err(|wrong| wrong.to_string()),
-        _ if hash.is_empty() => match package::packaged_lesson()? {
-            set if set.starts_with("#practice=") => return of_the_syllabus(&set),
-            text => Ok(text),
-        },
-        _ => return None,
+/// The action for a hash, or for what is packaged with the page. `None` stands for free play.
+pub fn asked(hash: &str) -> Option<Action> {
+    let route = match hash.is_empty().then(package::packaged_lesson).flatten() {
+        Some(set) if set.starts_with("#practice=") => Route::parse(&set)?,
+        Some(text) => Ok(Route::Markdown(text.into(), 0)),
+        None => Route::parse(hash)?,
     };
-    Some(match text.and_then(|text| files::opening(&text).map_err(|wrong| wrong.to_string())) {
-        Ok(Action::Study(study, _)) => Action::Study(study, step),
-        Ok(script) => script,
-        Err(wrong) => Action::Fail(say::link::not_opened(wrong)),
+    route.map_or_else(|wrong| Some(Action::Fail(wrong)), opening)
+}
+
+fn opening(route: Route) -> Option<Action> {
+    Some(match route {
+        Route::Free => return None,
+        Route::Page(tool) => Action::Tool(Some(tool)),
+        Route::Chapter(chapter) => Action::Chapter(chapter),
+        Route::Example(_, link) => Action::OpenLink(link?),
+        Route::Run(link) => Action::OpenLink(link),
+        Route::Lesson(name, step) => lesson(&name, step),
+        Route::Markdown(text, step) => match files::opening(&text) {
+            Ok(Action::Study(study, _)) => Action::Study(study, step),
+            other => other.unwrap_or_else(|wrong| Action::Fail(say::link::not_opened(wrong))),
+        },
+        Route::Practice(set, step) => match practice_link::decode(&set) {
+            Ok(study) => Action::Study(Box::new(study), step),
+            Err(wrong) => Action::Fail(say::link::not_opened(wrong)),
+        },
+        Route::Term(name) => {
+            let mut terms = dynamo_lessons::glossary().ok()?.into_iter();
+            let term = terms.find(|term| words::slug(&term.name) == name)?;
+            Action::Study(Box::new(Study::new(None, term.lesson())), 0)
+        }
     })
 }
 
@@ -102,58 +70,6 @@ fn current_lesson() -> Option<Action> {
     Some(lesson(&name, step))
 }
 
-/// The sections of the page, by their name in `#page=examples`.
-const SECTIONS: [(&str, Tool); 5] = [
-    ("lessons", Tool::Lessons),
-    ("practice", Tool::Practice),
-    ("glossary", Tool::Glossary),
-    ("examples", Tool::Runs),
-    ("laboratory", Tool::Laboratory),
-];
-
-/// The hash that opens a gallery or the laboratory.
-pub(super) fn of_section(tool: Tool) -> Option<String> {
-    SECTIONS.iter().find(|it| it.1 == tool).map(|(name, _)| format!("#page={name}"))
-}
-
-fn section(hash: &str) -> Option<Action> {
-    let name = hash.strip_prefix("#page=")?;
-    Some(match SECTIONS.iter().find(|it| it.0 == name) {
-        Some((_, tool)) => Action::Tool(Some(*tool)),
-        None => {
-            let names = SECTIONS.map(|it| it.0).join(", ");
-            Action::Fail(format!("There is no page “{}”. The pages are: {names}.", text(name)))
-        }
-    })
-}
-
-/// The hash that leads to a lesson at its step. That of a practice set leads to the same problems.
-pub(super) fn of_step(study: &Study) -> Option<String> {
-    match study.practice {
-        Some(_) => Some(format!("#{}&step={}", study.id, study.step + 1)),
-        None => Some(format!("#{}", of_lesson(study)?.ok()?)),
-    }
-}
-
-/// "Choose N, R and W": `#tune&nodes=7&p99=80`. Its panel reads the inputs itself.
-fn of_the_laboratory(hash: &str) -> Option<Action> {
-    Some(match Inputs::from_fragment(hash)? {
-        Ok(_) => Action::Tool(Some(Tool::Laboratory)),
-        Err(wrong) => Action::Fail(say::link::not_opened(wrong)),
-    })
-}
-
-/// The action for a hash; `None` if it names no run, lesson or table.
-pub fn asked(hash: &str) -> Option<Action> {
-    let lesson = || of_the_syllabus(hash).or_else(|| of_the_glossary(hash));
-    let run = || of_the_gallery(hash).or_else(|| Link::read(hash).map(opened));
-    section(hash)
-        .or_else(|| of_the_laboratory(hash))
-        .or_else(lesson)
-        .or_else(|| of_the_guide(hash))
-        .or_else(run)
-}
-
 /// The action that selects a live view by its name.
 pub fn view(name: &str) -> Action {
     let names = || Tab::ALL.map(Tab::name).join(", ");
@@ -163,24 +79,35 @@ pub fn view(name: &str) -> Action {
 
 /// The action that selects a mode of the stage by its name.
 pub fn mode(name: &str) -> Action {
-    let names = Mode::ALL.map(Mode::name).join(", ");
-    let unknown =
-        || Action::Fail(format!("There is no mode “{}”. Choose one of: {names}.", text(name)));
+    let unknown = || Action::Fail(unknown("mode", name, &Mode::ALL.map(Mode::name)));
     Mode::named(name).map_or_else(unknown, Action::Mode)
 }
 
-/// The mode and the view that the URL selects: `#free&mode=keys&view=merkle`.
-pub fn asked_view() -> impl Iterator<Item = Action> {
-    let hash = hash();
-    let part = |prefix: &str| hash.split(['#', '&']).find_map(|part| part.strip_prefix(prefix));
-    [part("mode=").map(mode), part("view=").map(view)].into_iter().flatten()
+fn comparison(session: &Session, name: &str) -> Action {
+    let all = Variant::all(session.document.run.get().script());
+    let names: Vec<_> = all.iter().copied().map(variant_name).collect();
+    match names.iter().position(|it| it == name) {
+        Some(index) => Action::Vary(all[index]),
+        None => Action::Fail(unknown("comparison", name, &[&names.join(", ")])),
+    }
+}
+
+/// Applies the options of a hash: `&chapter=repair&compare=strict&mode=keys&view=load`.
+pub fn with_options(session: Session, hash: &str) -> Session {
+    let options = [
+        part(hash, "run").and(part(hash, "chapter")).and_then(Chapter::named).map(Action::Guide),
+        part(hash, "compare").map(|name| comparison(&session, name)),
+        part(hash, "mode").map(mode),
+        part(hash, "view").map(view),
+    ];
+    options.into_iter().flatten().fold(session, |it, action| it.reduce(action))
 }
 
 /// The session that the page begins with.
 pub fn session() -> Session {
     let asked = asked(&hash()).or_else(current_lesson).into_iter();
     let begun = asked.fold(Session::default(), |session, action| session.begun_by(action));
-    asked_view().fold(reload::resumed(begun), |session, action| session.reduce(action))
+    with_options(reload::resumed(begun), &hash())
 }
 
 /// The form in which the page is shown.
@@ -207,35 +134,33 @@ impl Form {
 
 /// The address of the open lesson at its step, or that of the shown run.
 pub fn of(session: &Session, form: Form) -> Result<String, String> {
-    let fragment = match session.document.shared_lesson().and_then(of_lesson) {
-        Some(lesson) => lesson?,
-        None => session.link().fragment().map_err(say::link::too_long)?,
-    };
-    let implied = session.document.shared_lesson().map(|it| StepView::of(&it.lesson, it.step));
-    let (mode, view) = (session.mode(), session.selection.view);
-    let mut with_view = fragment.clone();
-    if !fragment.starts_with("practice=") {
-        if mode != implied.as_ref().map_or_else(|| session.default_mode(), |it| it.mode) {
-            with_view += &format!("&mode={}", mode.name());
-        }
-        if let Some(view) = view.filter(|_| view != implied.and_then(|it| it.tab)) {
-            with_view += &format!("&view={}", view.name());
-        }
-    }
-    Ok(with_fragment(form, if with_view.len() <= MAX_CHARACTERS { &with_view } else { &fragment }))
+    Ok(with_fragment(form, &fragment(session)?))
 }
 
-/// The fragment that opens a lesson at its current step. A term of the glossary has none. That of a
-/// practice set leads to other problems, so that it cannot be used to look up the answers.
-fn of_lesson(study: &Study) -> Option<Result<String, String>> {
-    if let Some(practice) = &study.practice {
-        return Some(Ok(format!("practice={}", practice.set)));
+/// The part of that address after the `#`.
+pub fn fragment(session: &Session) -> Result<String, String> {
+    let (document, lesson) = (&session.document, session.document.shared_lesson());
+    // Without the seed, the link cannot be used to look up the answers.
+    if let Some(practice) = lesson.and_then(|it| it.practice.as_ref()) {
+        return Ok(format!("practice={}", practice.set));
     }
-    let lesson = match &study.name {
-        Some(name) => Ok(format!("lesson={name}")),
-        None => lesson_link::encode(study.text.as_ref()?).map(|it| format!("md={it}")),
-    };
-    Some(lesson.map(|lesson| format!("{lesson}&step={}", study.step + 1)))
+    let route = lesson.and_then(|_| document.activity.route());
+    let fragment = route.unwrap_or_else(|| Route::Run(Box::new(session.link()))).fragment()?;
+    let implied = lesson.map(|it| StepView::of(&it.lesson, it.step));
+    let (mode, view) =
+        implied.map_or_else(|| (session.default_mode(), None), |it| (it.mode, it.tab));
+    let variant = document.comparison.as_ref().filter(|it| !it.is_first);
+    let variant = variant.and_then(|it| it.variant).map(variant_name);
+    let mut whole = fragment.clone();
+    for (name, value) in [
+        ("chapter", document.activity.chapter().map(Chapter::name)),
+        ("compare", variant.as_deref()),
+        ("mode", Some(session.mode()).filter(|it| *it != mode).map(Mode::name)),
+        ("view", session.selection.view.filter(|it| Some(*it) != view).map(Tab::name).as_deref()),
+    ] {
+        whole.extend(value.map(|value| format!("&{name}={value}")));
+    }
+    Ok(if whole.len() <= MAX_CHARACTERS { whole } else { fragment })
 }
 
 /// The URL of this page in a form, with a fragment.

@@ -51,7 +51,7 @@ pub fn of(session: &Session, stage: Option<(f64, f64)>) -> String {
 
 fn started(session: &Session) -> Session {
     let last = session.document.run.index().steps.all().last().map(|it| it.end);
-    let goes_on = session.document.study.is_none() && last > Some(session.playback.playhead);
+    let goes_on = session.document.study().is_none() && last > Some(session.playback.playhead);
     let start = if goes_on { Action::Seek(session.playback.playhead) } else { Action::Rewind };
     let actions =
         [Action::Pick(None), Action::Speed(Speed::Automatic), start, Action::Pause, Action::Toggle];

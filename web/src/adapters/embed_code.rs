@@ -4,9 +4,8 @@ use dynamo_sim::link::MAX_CHARACTERS;
 use dynamo_sim::{Moment, Place, Time};
 use dynamo_words as say;
 
-use crate::adapters::address::{self, Form};
+use crate::adapters::address;
 use crate::platform::location::base;
-use crate::run::famous;
 use crate::run::session::Session;
 
 /// An iframe without `allow-same-origin` has no cache, so each one would download the module.
@@ -60,13 +59,12 @@ pub struct Embedding {
 impl Embedding {
     /// The open lesson, or else the shown run. Fails if it does not fit in a URL.
     pub fn of(session: &Session) -> Result<Self, String> {
-        let address = address::of(session, Form::Embed)?;
-        let fragment = address.split_once('#').unwrap_or_default().1;
+        let fragment = &address::fragment(session)?;
         let (document, trunk) = (&session.document, session.document.tree.trunk());
         if let Some(study) = document.shared_lesson() {
             return Ok(Self::new(Kind::Lesson, fragment, &study.lesson.title));
         }
-        let beginning = famous::staging(trunk).map_or(Time::ZERO, |it| it.start);
+        let beginning = document.activity.staging().map_or(Time::ZERO, |it| it.start);
         let title = document.title();
         let mut run =
             Self::new(Kind::Run(beginning), fragment, title.as_deref().unwrap_or(say::page::NAME));
@@ -78,7 +76,7 @@ impl Embedding {
             run.defaults.description = lines.collect::<Vec<_>>().join(" ");
         }
         // Free play has no story to watch, so its embed has all controls.
-        if document.study.is_none() && title.is_none() {
+        if document.study().is_none() && title.is_none() {
             run.defaults.controls = "all".into();
         }
         Ok(run)

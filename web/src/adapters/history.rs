@@ -10,8 +10,8 @@ use yew::prelude::*;
 use crate::adapters::address;
 use crate::kit::hooks::use_window_event;
 use crate::platform::location::{hash, is_embedded};
-use crate::run::chapter::Chapter;
-use crate::run::famous::RUNS;
+use crate::run::activity::Activity;
+use crate::run::route::Route;
 use crate::run::session::{Action, Session, Snapshot};
 use crate::run::store::Dispatch;
 use crate::run::tool::Tool;
@@ -31,7 +31,8 @@ fn place(session: &Session) -> Place {
 /// A run other than the user's own that has been open since the page was loaded.
 struct Visit {
     run: u32,
-    hash: String,
+    /// The link that opened it.
+    hash: Option<String>,
     /// Its state when it was left.
     left: Option<Rc<Snapshot>>,
 }
@@ -51,49 +52,38 @@ impl History {
         format!("{} {run}", self.load).into()
     }
 
-    /// The hash of the open run, apart from any section.
-    fn hash_of_run(&mut self, session: &Session, arrived_at: Option<String>) -> String {
-        let (run, document) = (place(session).0, &session.document);
-        if run == 0 {
-            return arrived_at.unwrap_or(FREE_PLAY.into());
-        }
-        if self.visits.iter().all(|it| it.run != run) {
-            let example = RUNS.iter().find(|it| Some(it.title()) == document.tree.trunk().title());
-            let chapter = Chapter::of(document.tree.trunk());
-            let hash = arrived_at.or_else(|| Some(format!("#open={}", example?.name)));
-            let hash = hash.or_else(|| Some(format!("#chapter={}", chapter?.name())));
-            let is_full = self.visits.len() == MOST_VISITS;
-            self.visits.drain(..usize::from(is_full));
-            self.visits.push(Visit { run, hash: hash.unwrap_or(FREE_PLAY.into()), left: None });
-        }
-        let visit = self.visits.iter().find(|it| it.run == run);
-        let lesson = match &document.study {
-            // A reload then restores what the reader has done, and not the step.
-            Some(study) if study.is_free => Some(FREE_PLAY.into()),
-            study => study.as_ref().and_then(address::of_step),
-        };
-        lesson.or_else(|| Some(visit?.hash.clone())).unwrap_or_default()
-    }
-
     /// Makes the address and the history agree with a session.
     fn follow(&mut self, session: &Rc<Session>) {
         let before = std::mem::replace(&mut self.shown, session.clone());
         let has_arrived = std::mem::take(&mut self.has_arrived);
         let ((run, section), left) = (place(session), place(&before));
-        let step = |it: &Session| it.document.study.as_ref().map(|it| (it.step, it.is_free));
+        let (activity, route) =
+            (&session.document.activity, |it: &Session| it.document.activity.route());
         let has_moved = (run, section) != left;
-        if !has_arrived && !has_moved && step(session) == step(&before) {
+        let is_same =
+            Rc::ptr_eq(&session.document, &before.document) || route(session) == route(&before);
+        if !has_arrived && !has_moved && is_same {
             return;
         }
         if let Some(visit) = self.visits.iter_mut().find(|it| it.run == left.0 && it.run != run) {
             visit.left = Some(Rc::new(before.snapshot()));
         }
         let arrived_at = has_arrived.then(hash);
-        let of_run = self.hash_of_run(session, arrived_at.clone().filter(|_| section.is_none()));
-        let next = match section {
-            Some(tool) => arrived_at.or_else(|| address::of_section(tool)).unwrap_or(of_run),
-            None => of_run,
+        if run != 0 && self.visits.iter().all(|it| it.run != run) {
+            self.visits.drain(..usize::from(self.visits.len() == MOST_VISITS));
+            let hash = arrived_at.clone().filter(|_| section.is_none());
+            self.visits.push(Visit { run, hash, left: None });
+        }
+        let link = self.visits.iter().find(|it| it.run == run).and_then(|it| it.hash.clone());
+        let route = section.map(Route::Page).or_else(|| activity.route());
+        let printed = route.and_then(|it| Some(format!("#{}", it.fragment().ok()?)));
+        let next = match (section, activity) {
+            (Some(_), _) | (_, Activity::Own) => arrived_at.or(printed),
+            (_, Activity::Chapter(..)) => arrived_at.filter(|it| !it.is_empty()).or(printed),
+            (_, Activity::Lesson(_) | Activity::Sandbox(_)) => printed.or(link),
+            (_, Activity::Example(_) | Activity::Opened) => link.or(printed),
         };
+        let next = next.unwrap_or(FREE_PLAY.into());
         if is_embedded() {
             // Its address names what the host has assigned, and the host stores a student's seed.
             let is_lesson = |it: &str| it.starts_with("#lesson=") || it.starts_with("#md=");
@@ -115,30 +105,26 @@ impl History {
         });
     }
 
-    /// What leads to the entry that the browser has gone to.
-    fn actions(&self, session: &Session) -> Vec<Action> {
+    /// The state of the entry that the browser has gone to.
+    fn arrive(&self, session: &Session) -> Session {
         let (asked, now) = (address::asked(&hash()), place(session).0);
         let state = window().history().and_then(|it| it.state()).unwrap_or_default();
         let visit = self.visits.iter().find(|it| state == self.state(it.run));
+        let is_free = asked.is_none() && matches!(Route::parse(&hash()), Some(Ok(Route::Free)));
         let run = match visit.map(|it| (it.run, it.left.clone())) {
             Some((run, _)) if run == now => Action::Tool(None),
             Some((_, Some(left))) => Action::Revisit(left),
-            _ if state == self.state(0)
-                || asked.is_none() && !is_embedded() && is_free(&hash()) =>
-            {
-                Action::FreePlay
-            }
+            _ if state == self.state(0) || is_free && !is_embedded() => Action::FreePlay,
             // A link, or an entry from before a reload.
-            _ => return asked.into_iter().chain(address::asked_view()).collect(),
+            _ => return address::with_options(after(session.clone(), asked), &hash()),
         };
-        let section = asked.filter(|it| matches!(it, Action::Tool(_)));
-        let view = address::asked_view().filter(|_| state.is_null());
-        [run].into_iter().chain(section).chain(view).collect()
+        let next = after(session.reduce(run), asked.filter(|it| matches!(it, Action::Tool(_))));
+        if state.is_null() { address::with_options(next, &hash()) } else { next }
     }
 }
 
-fn is_free(hash: &str) -> bool {
-    ["", FREE_PLAY].contains(&hash.split('&').next().unwrap_or_default())
+fn after(session: Session, action: Option<Action>) -> Session {
+    action.map(|it| session.reduce(it)).unwrap_or(session)
 }
 
 /// Keeps the address up to date, and follows Back, Forward and links.
@@ -157,9 +143,8 @@ pub fn use_history(session: &Rc<Session>, dispatch: &Dispatch) {
     let dispatch = dispatch.clone();
     // Unlike `hashchange`, it also fires between two entries with the same address.
     use_window_event("popstate", move |_| {
-        let session = Session::clone(&dispatch.session());
-        let actions = history.borrow().actions(&session);
+        let next = history.borrow().arrive(&dispatch.session());
         history.borrow_mut().has_arrived = true;
-        dispatch.replace(actions.into_iter().fold(session, |it, action| it.reduce(action)));
+        dispatch.replace(next);
     });
 }

@@ -3,6 +3,7 @@
 use dynamo_core::wire;
 use dynamo_lessons::practice::Set;
 
+use crate::run::route::part;
 use crate::run::session::Study;
 use crate::run::task::Practice;
 
@@ -21,19 +22,16 @@ pub fn assignment(practice: &Practice) -> String {
     format!("practice={}&salt={}", practice.set, seed_of("", practice.seed) % 10_000)
 }
 
-/// The set that a hash asks for; `None` if it asks for something else.
-pub(super) fn decode(hash: &str) -> Option<Result<Study, String>> {
+/// The set that a hash asks for.
+pub(super) fn decode(hash: &str) -> Result<Study, String> {
     let hash = hash.replace("%3A", ":").replace("%2C", ",").replace("%20", " ");
-    let part = |name: &str| {
-        let mut parts = hash.split(['#', '&']).map(|it| it.split_once('=').unwrap_or((it, "")));
-        parts.find(|it| it.0 == name).map(|it| it.1)
-    };
     let number = |name: &str| {
         let expected = |_| format!("expected a {name} from 0 to {}", u32::MAX);
-        part(name).map(|it| it.trim().parse::<u32>().map_err(expected)).transpose()
+        part(&hash, name).map(|it| it.trim().parse::<u32>().map_err(expected)).transpose()
     };
-    Some(part("practice")?.parse().and_then(|set| match number("seed")? {
-        Some(seed) => Ok(Study::of_practice(Practice::new(set, seed, None))),
-        None => Ok(fresh(set, number("salt")?.unwrap_or(0))),
-    }))
+    let set = part(&hash, "practice").unwrap_or_default().parse()?;
+    Ok(match number("seed")? {
+        Some(seed) => Study::of_practice(Practice::new(set, seed, None)),
+        None => fresh(set, number("salt")?.unwrap_or(0)),
+    })
 }

@@ -17,14 +17,15 @@ use yew::prelude::*;
 use crate::adapters::files::opening;
 use crate::kit::hooks::use_window_event;
 use crate::platform::{location, storage};
+use crate::run::chapter::Chapter;
 use crate::run::selection::Mode;
 use crate::run::session::{Action, Session};
 use crate::run::store::Dispatch;
 
 /// In storage: the hash of the address, then the text of the run.
 const RUN: &str = "run";
-/// In storage: set if that run is not the user's own.
-const VISITING: &str = "visiting";
+/// In storage: the chapter that this run is part of.
+const CHAPTER: &str = "chapter";
 /// In storage: the mode of the stage.
 const MODE: &str = "mode";
 /// In the storage of the tab, and of the browser for new tabs: the user's own run.
@@ -70,7 +71,9 @@ pub fn keep_after_stop(run: &str) {
             keep_own("");
         }
     } else {
-        storage::keep_here(VISITING, if SHOWS_OWN.get() { "" } else { "yes" });
+        if SHOWS_OWN.get() {
+            storage::keep_here(OWN, run);
+        }
         storage::keep_here(RUN, &format!("{}\n{run}", location::hash()));
         storage::keep_here(STOPPED, "yes");
     }
@@ -95,15 +98,15 @@ fn own_text() -> String {
 pub fn resumed(begun: Session) -> Session {
     IS_AFTER_STOP.set(storage::read_here(STOPPED).is_some_and(|it| !it.is_empty()));
     storage::keep_here(STOPPED, "");
+    let was_own =
+        storage::read_here(OWN).zip(text()).is_none_or(|(own, it)| it.is_empty() || it == own);
     // From now on this tab has its own copy, whatever other tabs do.
     let own = own_text();
     storage::keep_here(OWN, &own);
     // A lesson in the URL starts again at its step.
-    let text = text().filter(|_| begun.document.study.is_none() || location::hash().is_empty());
+    let text = text().filter(|_| begun.document.study().is_none() || location::hash().is_empty());
     let shown = text.and_then(|text| opening(&text).ok());
-    let was_visiting =
-        shown.is_some() && storage::read_here(VISITING).is_some_and(|it| it == "yes");
-    let is_own = begun.is_own() && !was_visiting && location::parameter("print").is_none();
+    let is_own = begun.is_own() && was_own && location::parameter("print").is_none();
     let tool = begun.selection.tool;
     SHOWS_OWN.set(is_own);
     let (begun, shown) = match own.parse::<Saved>() {
@@ -116,7 +119,10 @@ pub fn resumed(begun: Session) -> Session {
         Some(lesson) => begun.begun_by(lesson),
         None => begun,
     };
-    let is_restored = is_resumed() && resumed.document.study.is_none();
+    let is_restored = is_resumed() && resumed.document.study().is_none();
+    let chapter =
+        storage::read_here(CHAPTER).filter(|_| is_restored).and_then(|it| Chapter::named(&it));
+    let resumed = chapter.map(|it| resumed.reduce(Action::Guide(it))).unwrap_or(resumed);
     let mode = storage::read_here(MODE).filter(|_| is_restored).and_then(|it| Mode::named(&it));
     let mode = mode.filter(|it| *it != resumed.mode() && tool.is_none()).map(Action::Mode);
     resumed.reduce(mode.unwrap_or(Action::Tool(tool)))
@@ -170,6 +176,9 @@ pub fn use_draft() -> UseStateHandle<Option<String>> {
 #[hook]
 pub fn use_reload(session: &Rc<Session>, dispatch: &Dispatch) {
     use_autosave(session);
+    use_effect_with(session.document.activity.chapter(), |it| {
+        storage::keep_here(CHAPTER, it.map_or("", Chapter::name))
+    });
     // The fields of a tool or of the merge form exist once it is open, which renews the selection.
     let waiting = use_mut_ref(|| {
         let typed = storage::read_here(TYPED).filter(|_| is_resumed()).unwrap_or_default();
@@ -198,7 +207,6 @@ pub fn use_reload(session: &Rc<Session>, dispatch: &Dispatch) {
         let is_lesson = session.document.lesson().is_some_and(|it| it.text.is_none());
         let is_covered = session.selection.tool.is_some_and(|it| it.is_full_width());
         let run = if is_lesson && is_covered { "" } else { &text };
-        storage::keep_here(VISITING, if session.is_own() { "" } else { "yes" });
         storage::keep_here(RUN, &format!("{}\n{run}", location::hash()));
         storage::keep_here(MODE, session.mode().name());
         let later: String = waiting.borrow().iter().map(|line| format!("{line}\n")).collect();

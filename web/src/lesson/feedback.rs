@@ -13,7 +13,7 @@ use crate::run::store::use_dispatch;
 /// Why the attempt so far falls short, once the result of the last action is visible.
 pub fn feedback(session: &Session) -> Html {
     let Session { document, playback, .. } = session;
-    let step = document.study.as_ref().and_then(|it| it.lesson.steps.get(it.step));
+    let step = document.study().and_then(|it| it.lesson.steps.get(it.step));
     let Some(step) = step.filter(|it| matches!(it.act, Act::Goal(_))) else { return html! {} };
     if document.place == Place::Trunk || playback.outcome.is_some() || session.is_step_over() {
         return html! {};

@@ -63,7 +63,7 @@ impl Grade {
         else {
             return Credit::Private;
         };
-        let is_open = session.document.study.as_ref().is_some_and(|it| it.id == assigned.id);
+        let is_open = session.document.study().is_some_and(|it| it.id == assigned.id);
         // The review of a complete attempt shows its recorded points.
         match is_open && (!self.is_ungraded || self.stored.is_complete(assigned)) {
             true => Credit::Reported,
@@ -80,7 +80,7 @@ impl Grade {
             value.as_string().or_else(|| JSON::stringify(&value).ok()?.as_string())
         };
         let stored = text(field(message, "state")).and_then(|it| Results::read(&it, assigned));
-        let open = session.document.study.as_ref().filter(|it| it.id == assigned.id);
+        let open = session.document.study().filter(|it| it.id == assigned.id);
         // A student who has already started is not interrupted.
         let resumes =
             is_first && open.is_some() && is_untouched(assigned, &session.results(assigned));
@@ -179,7 +179,7 @@ pub fn use_grading(session: &Session) -> Credit {
     use_window_event("focus", move |_| refresh());
     let mut grade = shared.borrow_mut();
     if grade.assigned.is_none() {
-        grade.assigned.clone_from(&session.document.study);
+        grade.assigned = session.document.study().cloned();
     }
     let counted = shared.clone();
     use_effect_with(grade.assigned.is_some() && !grade.is_loaded, move |is_waiting| {

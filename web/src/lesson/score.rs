@@ -25,7 +25,7 @@ pub const UNGRADED: &str = "ungraded";
 /// Restores the open lesson's results from the device, and stores each change of them.
 #[hook]
 pub fn use_stored_results(session: &Session) {
-    let (dispatch, study) = (use_dispatch(), session.document.study.clone());
+    let (dispatch, study) = (use_dispatch(), session.document.study().cloned());
     let now = study.as_ref().map(|it| (it.id.clone(), session.results(it)));
     use_effect_with(now, move |now| {
         let (Some(study), Some((id, results))) = (study, now) else { return };

@@ -31,6 +31,8 @@ const GAP: f64 = 16.0;
 pub struct StepProps {
     /// The reader's progress in the lesson.
     pub study: Study,
+    /// Whether the reader has put the text aside to play freely.
+    pub is_aside: bool,
     /// What the reader has achieved in it.
     pub results: Rc<Results>,
     /// Whether the event has happened or the goal is reached.
@@ -46,7 +48,7 @@ pub struct StepProps {
 /// The step beside the ring.
 #[component]
 pub fn LessonStep(props: &StepProps) -> Html {
-    let StepProps { study, results, is_over, is_playing, credit, children } = props;
+    let StepProps { study, is_aside, results, is_over, is_playing, credit, children } = props;
     let dispatch = use_dispatch();
     let lesson = &study.lesson;
     let count = lesson.steps.len();
@@ -62,7 +64,7 @@ pub fn LessonStep(props: &StepProps) -> Html {
     let has_points = credit == Credit::Reported || credit == Credit::Private && !is_first;
     let points = if has_points { score::points(study, results) } else { Html::default() };
     // A new step is read from its heading. Within a step, the button that leads on is next.
-    let place = (study.id.clone(), study.step, study.is_free);
+    let place = (study.id.clone(), study.step, *is_aside);
     use_focus_kept(LESSON, place, &[".lesson > h2", ".lesson-back"]);
     let progress = (*is_over, study.prediction.is_some(), study.hints);
     use_focus_kept(LESSON, progress, &[".lesson > .actions > .is-main:enabled", ".lesson > h2"]);
@@ -73,7 +75,7 @@ pub fn LessonStep(props: &StepProps) -> Html {
         ((study.id.clone(), study.step, response.is_some()), *is_over, study.prediction.is_some()),
     );
     let reader = |reader: Reader| dispatch.callback::<MouseEvent>(Action::Read(reader));
-    if study.is_free {
+    if *is_aside {
         return html! {
             <button type="button" class="link lesson-back" onclick={reader(Reader::PlaysFreely(false))}>
                 { say::lesson::back_to(study.step + 1) }

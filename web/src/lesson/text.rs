@@ -111,7 +111,7 @@ fn meant(name: &str, node_names: &[String]) -> Option<Pick> {
 
 /// The version that has this value, if exactly one put in the lesson writes it to the focused key.
 fn version_of(session: &Session, value: &str) -> Option<Chip> {
-    let (study, key) = (session.document.study.as_ref()?, session.selection.focus.as_ref()?);
+    let (study, key) = (session.document.study()?, session.selection.focus.as_ref()?);
     let run = &session.document.run;
     let is_name = matches!(
         meant(value, &study.lesson.script.setup.layout.names),

@@ -55,7 +55,7 @@ pub fn dialog(
                 dynamo_lessons::source(&dynamo_lessons::syllabus().first()?.lessons.first()?.name)
             };
             let lesson = match which {
-                Open::Lesson => document.study.as_ref().and_then(|it| it.source()).or(template()),
+                Open::Lesson => document.study().and_then(|it| it.source()).or(template()),
                 _ => document.custom_lesson().and_then(|it| it.source()),
             };
             let script =

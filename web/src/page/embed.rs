@@ -63,12 +63,11 @@ pub fn Embed(props: &EmbedProps) -> Html {
     // The review questions need the whole frame.
     let is_review = session
         .document
-        .study
-        .as_ref()
+        .study()
         .is_some_and(|it| it.step == it.lesson.steps.len() && !it.lesson.questions.is_empty());
     let is_text_only = session.is_text_only() || is_review;
     let view = session.selection.view.filter(|_| !is_text_only);
-    let problem = session.document.study.as_ref().filter(|_| is_text_only).map(|it| it.step);
+    let problem = session.document.study().filter(|_| is_text_only).map(|it| it.step);
     let is_staged =
         view.is_some() && session.selection.enlarged.unwrap_or(shown.step_view.takes_stage);
     use_height(
@@ -76,7 +75,7 @@ pub fn Embed(props: &EmbedProps) -> Html {
         (view.map(|_| is_staged), shown.report.as_ref().map(|it| it.runs.len()), problem),
     );
     // After a problem is submitted, its verdict comes first.
-    let is_practice = session.document.study.as_ref().is_some_and(|it| it.practice.is_some());
+    let is_practice = session.document.study().is_some_and(|it| it.practice.is_some());
     use_ring_in_view(&node, session.playback.playing && !is_practice);
     let credit = use_grading(session);
     use_messages({
@@ -92,22 +91,22 @@ pub fn Embed(props: &EmbedProps) -> Html {
     let draft = use_state_eq(|| None);
     let on_open = use_callback(open.setter(), |what: Open, open| open.set(Some(what)));
     // The goals of a lesson are reached by what a reader does.
-    let is_lesson = session.document.study.is_some();
+    let is_lesson = session.document.study().is_some();
     let (is_all, is_timed) = (controls == Controls::All || is_lesson, controls != Controls::None);
     let has_card = shown.why.is_some() || (is_all && shown.pick.is_some());
     // A lesson rewrites the URL at each step, so its texts are read once. They do not apply to the next.
-    let opened =
-        session.document.study.as_ref().map(|it| it.id.clone()).ok_or(session.document.opened);
+    let opened = session.document.study().map(|it| it.id.clone()).ok_or(session.document.opened);
     let (heading, description) =
         &*use_memo(opened, |_| (text_option("heading"), text_option("description")));
-    let lesson = session.document.study.as_ref().filter(|it| !it.is_free);
+    let lesson = session.document.study().filter(|_| session.document.is_lesson());
     let lesson = lesson.map(|it| it.lesson.title.clone());
     let title = heading.clone().or(lesson).or_else(|| session.document.title());
     let reset = {
         let dispatch = dispatch.clone();
         Callback::from(move |_| {
-            dispatch.dispatch(address::asked(&hash()).unwrap_or(Action::Reset));
-            address::asked_view().for_each(|action| dispatch.dispatch(action));
+            let opened =
+                dispatch.session().reduce(address::asked(&hash()).unwrap_or(Action::Reset));
+            dispatch.replace(address::with_options(opened, &hash()));
         })
     };
     let class = classes!(
@@ -135,8 +134,8 @@ pub fn Embed(props: &EmbedProps) -> Html {
                         if let Some(description) = description { <p class="embed-description">{ description }</p> }
                     </header>
                 }
-                if let Some(study) = session.document.study.clone() {
-                    <LessonStep results={session.results(&study)} is_over={session.is_step_over()} is_playing={session.playback.playing} {credit} {study}>
+                if let Some(study) = session.document.study().cloned() {
+                    <LessonStep results={session.results(&study)} is_over={session.is_step_over()} is_playing={session.playback.playing} {credit} {study} is_aside={!session.document.is_lesson()}>
                         { exercise::controls(session, shown) }{ feedback(session) }
                     </LessonStep>
                 }

@@ -34,7 +34,7 @@ pub struct HeaderProps {
 pub fn use_free_play() -> Callback<MouseEvent> {
     let dispatch = use_dispatch();
     Callback::from(move |_| {
-        if dispatch.session().document.study.is_some() {
+        if dispatch.session().document.study().is_some() {
             progress::leave();
         }
         dispatch.dispatch(Action::FreePlay);

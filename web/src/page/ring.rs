@@ -9,6 +9,7 @@ use yew::prelude::*;
 
 use super::notices::Notices;
 use crate::kit::hooks::{REDUCED_MOTION, use_media};
+use crate::run::activity::Activity;
 use crate::run::selection::Mode;
 use crate::run::session::{Action, Session};
 use crate::run::shown::Shown;
@@ -46,7 +47,7 @@ pub fn RingArea(props: &RingProps) -> Html {
             <Notes shown={shown.clone()} />
             <Ring ..props.clone() />
             <Captions shown={shown.clone()} held={session.caption()} playing={session.playback.playing} {is_paced}
-                is_editable={props.is_drawn_on && session.document.study.as_ref().is_none_or(|it| it.is_free)} />
+                is_editable={props.is_drawn_on && !session.document.is_lesson()} />
             if let Some(feedback) = props.feedback.clone() { <div class="stage-feedback" aria-live="polite">{ feedback }</div> }
             <Notices notice={session.notice.clone()} />
         </section>
@@ -86,8 +87,8 @@ fn Ring(props: &RingProps) -> Html {
     }
     let is_event = session.selection.lit.is_none() && shown.pick.is_none();
     // A lesson offers faults only in its exercises.
-    let has_power = match &session.document.study {
-        Some(study) if !study.is_free => {
+    let has_power = match &session.document.activity {
+        Activity::Lesson(study) => {
             study.lesson.steps.get(study.step).is_some_and(|step| matches!(step.act, Act::Goal(_)))
         }
         _ => props.is_editable,

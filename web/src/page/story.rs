@@ -4,7 +4,7 @@ use dynamo_sim::{Place, Saved};
 use dynamo_words as say;
 use yew::prelude::*;
 
-use crate::run::famous::{self, Famous};
+use crate::run::famous::Famous;
 use crate::run::session::Action;
 use crate::run::shown::Shown;
 use crate::run::store::use_dispatch;
@@ -29,9 +29,10 @@ pub fn Story(props: &StoryProps) -> Html {
     let lines = trunk.about.iter().skip(1).map(|line| line.trim_start_matches('#').trim());
     // The story is about the run that was opened, not about its branches.
     let about = lines.filter(|_| shown.place == Place::Trunk).collect::<Vec<_>>().join(" ");
-    let offers =
-        use_memo(title.clone(), |title| (famous::alternatives(title), famous::after(title)));
-    let (alternatives, next) = &*offers;
+    let activity = &dispatch.session().document.activity;
+    let example =
+        activity.example().filter(|_| shown.place == Place::Trunk && activity.chapter().is_none());
+    let (alternatives, next) = example.map(|it| (it.alternatives(), it.next())).unwrap_or_default();
     let button = |label: &str, run: Famous, plays: bool| {
         let dispatch = dispatch.clone();
         let onclick = Callback::from(move |_| {
@@ -52,7 +53,7 @@ pub fn Story(props: &StoryProps) -> Html {
                 <p>{ about }</p>
             }
             { for alternatives.iter().map(|(label, run)| button(label, *run, true)) }
-            if let Some(next) = next.filter(|_| *is_over && !dispatch.session().is_guided()) {
+            if let Some(next) = next.filter(|_| *is_over) {
                 { button(&say::watch::next(next.title()), next, false) }
             }
         </section>

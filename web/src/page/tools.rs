@@ -141,7 +141,7 @@ fn Kept(props: &KeptProps) -> Html {
             html! { <PracticeForm on_share={props.on_open.reform(|()| Open::Share)} /> }
         }
         Tool::Glossary => html! { <Glossary /> },
-        Tool::Runs => examples(&shown, &dispatch),
+        Tool::Runs => examples(&dispatch),
         Tool::Branches => {
             html! { <><compare::Compare shown={shown.clone()} />{ branches(&shown, &dispatch) }</> }
         }

@@ -17,7 +17,7 @@ use crate::run::shown::Shown;
 
 /// The main controls, after any form from Tools that the exercise's solution needs.
 pub fn controls(session: &Session, shown: &Shown) -> Html {
-    let step = session.document.study.as_ref().and_then(|it| it.lesson.steps.get(it.step));
+    let step = session.document.study().and_then(|it| it.lesson.steps.get(it.step));
     let Some(Act::Goal(goal)) = step.map(|step| &step.act) else { return html! {} };
     let extra = goal.solution.iter().find_map(|line| form_for(&line.command, shown.clone()));
     html! {

@@ -48,7 +48,7 @@ impl PartialEq for ShareProps {
 pub fn Share(props: &ShareProps) -> Html {
     let (session, dispatch) = (props.session.clone(), use_dispatch());
     let unsolved = use_state_eq(|| {
-        let text = session.document.study.as_ref()?.text.as_ref()?;
+        let text = session.document.study()?.text.as_ref()?;
         dynamo_lessons::unsolved(text).map(say::exercise::not_published)
     });
     let refusal = || (*unsolved).clone().filter(|_| session.document.custom_lesson().is_some());
@@ -68,7 +68,7 @@ pub fn Share(props: &ShareProps) -> Html {
         let session = session.clone();
         Callback::from(move |_: MouseEvent| dispatch.dispatch(files::save(&session)))
     };
-    let study = session.document.study.as_ref();
+    let study = session.document.study();
     let lesson = study.and_then(|study| Some((&study.lesson.title, study.source()?)));
     let is_lesson = lesson.is_some() && session.document.shared_lesson().is_some();
     let is_markdown = session.document.custom_lesson().is_some();

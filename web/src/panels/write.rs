@@ -58,8 +58,10 @@ pub fn Write(props: &WriteProps) -> Html {
     });
     // The suggested step chooses its client, and the form follows.
     let last = shown.focus.as_ref().and_then(|key| latest_request(&shown.view, key));
-    let is_guided = dispatch.session().is_guided();
-    use_effect_with(last.map(|it| it.started.request).filter(|_| is_guided), {
+    let session = dispatch.session();
+    let follows =
+        session.document.activity.chapter().is_some() || session.is_own() && shown.report.is_none();
+    use_effect_with(last.map(|it| it.started.request).filter(|_| follows), {
         let client = client.setter();
         move |last| last.iter().for_each(|it| client.set(it.client))
     });

@@ -1,9 +1,10 @@
 //! The chapters of the guided path. Next leads from each into the following one, and each can be
 //! entered directly, on a cluster of its own.
 
-use dynamo_core::Quorum;
+use dynamo_core::{Duration, Quorum};
 use dynamo_scene::overview::Mode;
-use dynamo_sim::{Script, Setup};
+use dynamo_sim::Setup;
+use dynamo_sim::latency::Model;
 
 /// A chapter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -30,7 +31,7 @@ impl Chapter {
         ["handoff", "conflicts", "repair", "scaling", "gossip"][self as usize]
     }
 
-    /// Its number and its subject. This is also the title of its run, which links and files keep.
+    /// Its number and its subject. Released links and files have it as their title.
     pub fn title(self) -> &'static str {
         [
             "Chapter 1: Hinted handoff",
@@ -46,11 +47,6 @@ impl Chapter {
         Chapter::ALL.into_iter().find(|it| it.name().eq_ignore_ascii_case(name))
     }
 
-    /// The chapter with which a run began.
-    pub fn of(script: &Script) -> Option<Chapter> {
-        Chapter::ALL.into_iter().find(|it| script.title() == Some(it.title()))
-    }
-
     /// The mode in which it is shown.
     pub fn mode(self) -> Mode {
         match self {
@@ -61,7 +57,8 @@ impl Chapter {
     }
 
     /// Its cluster, as a variation of that of free play.
-    pub fn script(self, mut setup: Setup) -> Script {
+    pub fn setup(self) -> Setup {
+        let mut setup = free_play();
         match self {
             // One replica of each key and one hashed token: replication and balance come later.
             Chapter::Scaling => {
@@ -72,6 +69,19 @@ impl Chapter {
             Chapter::Gossip => setup.nodes = 7,
             _ => {}
         }
-        Script { about: vec![format!("# {}", self.title())], ..Script::new(setup) }
+        setup
     }
+}
+
+/// The cluster of free play.
+///
+/// Anti-entropy is off. It runs on its own timer, and would often repair a replica before the hint
+/// or the read that the user is watching. The latency has a short tail: with the default one, about
+/// one response in a hundred misses the replica timeout, and a healthy cluster stores hints.
+pub fn free_play() -> Setup {
+    let mut setup = Setup::default().evenly_spaced();
+    setup.latency =
+        Model::Lognormal { median: Duration::millis(4), p99: Duration::millis(7) }.into();
+    setup.config.exchange_every = None;
+    setup
 }

@@ -6,6 +6,7 @@ use dynamo_lab::health::variant::Variant;
 use dynamo_sim::{Place, Tree};
 use dynamo_words as say;
 
+use crate::run::activity::Activity;
 use crate::run::shared::SharedRun;
 use crate::run::study::Study;
 
@@ -20,8 +21,8 @@ pub struct Document {
     pub run: SharedRun,
     /// The second run, if two runs are compared.
     pub comparison: Option<Comparison>,
-    /// The open lesson.
-    pub study: Option<Study>,
+    /// What the run is part of.
+    pub activity: Activity,
     /// Identifies the opened script, so that forms know when to reset.
     pub opened: u32,
 }
@@ -50,14 +51,27 @@ impl Document {
         })
     }
 
+    /// The open lesson, even if its text is put aside.
+    pub fn study(&self) -> Option<&Study> {
+        let (Activity::Lesson(study) | Activity::Sandbox(study)) = &self.activity else {
+            return None;
+        };
+        Some(study)
+    }
+
+    /// Whether the reader follows the text of a lesson.
+    pub fn is_lesson(&self) -> bool {
+        matches!(self.activity, Activity::Lesson(_))
+    }
+
     /// The open lesson, unless the reader is in free play or on a branch.
     pub fn lesson(&self) -> Option<&Study> {
-        self.study.as_ref().filter(|study| !study.is_free && self.place == Place::Trunk)
+        self.study().filter(|_| self.is_lesson() && self.place == Place::Trunk)
     }
 
     /// The open lesson if it exists only as text, which must not be lost on a branch either.
     pub fn custom_lesson(&self) -> Option<&Study> {
-        self.study.as_ref().filter(|study| !study.is_free && study.text.is_some())
+        self.study().filter(|study| self.is_lesson() && study.text.is_some())
     }
 
     /// The lesson that a link opens in place of the run.

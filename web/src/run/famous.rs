@@ -1,8 +1,6 @@
 //! The gallery of ready-made runs. Each is a transcript from `tests/transcripts` or, if a workload
 //! would make that too long, a script in `famous/`.
 
-use std::borrow::Cow;
-
 use dynamo_lab::health::variant::Variant;
 use dynamo_sim::{Script, Time};
 use dynamo_words as say;
@@ -17,6 +15,8 @@ pub struct Famous {
     pub name: &'static str,
     /// The script. Its first comment is the title, the other comments say what happens.
     script: &'static str,
+    /// How the page presents it, if its script is not enough.
+    pub staging: Option<Staging>,
 }
 
 /// Makes a run of the gallery from a name and a transcript. The recorded events are cut off at
@@ -27,7 +27,7 @@ macro_rules! famous {
             include_bytes!(concat!("../../../tests/transcripts/", $transcript, ".txt"));
         const SCRIPT: [u8; script_length(TRANSCRIPT)] = head(TRANSCRIPT);
         match std::str::from_utf8(&SCRIPT) {
-            Ok(script) => Famous { name: $name, script },
+            Ok(script) => Famous { name: $name, script, staging: None },
             Err(_) => panic!("a transcript is text"),
         }
     }};
@@ -37,11 +37,16 @@ macro_rules! famous {
 pub const SLOPPY_AGAINST_STRICT: Famous = Famous {
     name: "sloppy-against-strict",
     script: include_str!("famous/sloppy-against-strict.txt"),
+    staging: Some(Staging { variant: Some(Variant::Sloppy(false)), ..ALL_KEYS }),
 };
 
 /// Anti-entropy with enough keys for a Merkle tree to save something.
-pub const MERKLE_REPAIR: Famous =
-    Famous { name: "merkle-repair", script: include_str!("famous/merkle-repair.txt") };
+pub const MERKLE_REPAIR: Famous = Famous {
+    name: "merkle-repair",
+    script: include_str!("famous/merkle-repair.txt"),
+    // It starts after the workload has written the keys.
+    staging: Some(Staging { view: Some(Tab::Merkle), start: Time(1_900_000), ..ONE_KEY }),
+};
 
 /// Every run of the gallery. Links contain these names, so none may be removed or changed.
 pub const RUNS: [Famous; 21] = [
@@ -61,8 +66,10 @@ pub const RUNS: [Famous; 21] = [
     famous!("two-halves-of-a-cluster", "writes-on-both-sides-of-a-partition-become-siblings"),
     famous!("the-node-that-forgot", "a-coordinator-that-lost-its-disk-never-reuses-a-dot"),
     famous!("figure-2", "figure-2-a-key-between-a-and-b-is-stored-on-b-c-and-d"),
-    famous!("figure-3", "figure-3-version-evolution-of-an-object"),
-    famous!("a-newcomer-moves-in", "figure-2-a-node-joins-and-three-nodes-give-it-their-ranges"),
+    famous!("figure-3", "figure-3-version-evolution-of-an-object")
+        .staged(Staging { view: Some(Tab::Versions), ..ONE_KEY }),
+    famous!("a-newcomer-moves-in", "figure-2-a-node-joins-and-three-nodes-give-it-their-ranges")
+        .staged(ALL_KEYS),
     famous!(
         "strict-refuses-sloppy-accepts",
         "strict-mode-refuses-the-write-that-sloppy-mode-accepts"
@@ -82,7 +89,8 @@ pub const RUNS: [Famous; 21] = [
     famous!("hint-window", "an-outage-longer-than-the-hint-window-leaves-a-replica-stale"),
     famous!("manual-repair", "a-manual-repair-updates-a-stale-replica"),
     famous!("gc-grace", "deleted-data-returns-after-an-outage-longer-than-gc-grace"),
-    famous!("replace-a-node", "a-replacement-takes-over-the-tokens-of-a-dead-node"),
+    famous!("replace-a-node", "a-replacement-takes-over-the-tokens-of-a-dead-node")
+        .staged(ALL_KEYS),
     famous!("two-data-centres", "a-local-quorum-does-not-wait-for-the-other-data-centre"),
 ];
 
@@ -103,7 +111,8 @@ const VARIATIONS: [(&str, Famous); 5] = [
     ),
     (
         say::examples::TRY_REMOVE_AND_ADD,
-        famous!("replace-a-node", "removing-a-dead-node-and-adding-another-moves-keys-twice"),
+        famous!("replace-a-node", "removing-a-dead-node-and-adding-another-moves-keys-twice")
+            .staged(ALL_KEYS),
     ),
     (
         say::examples::TRY_STRICT_MAJORITY,
@@ -128,90 +137,62 @@ pub struct Staging {
     pub start: Time,
 }
 
-/// The staging of an example. It goes by the title, which links and saved files keep.
-pub fn staging(script: &Script) -> Option<Staging> {
-    let title = script.title()?;
-    let plain = Staging { variant: None, mode: Mode::Keys, view: None, start: Time::ZERO };
-    match titled(title)?.name {
-        "sloppy-against-strict" => Some(Staging { variant: Some(Variant::Sloppy(false)), ..plain }),
-        // It starts after the workload has written the keys.
-        "merkle-repair" => Some(Staging {
-            mode: Mode::Key,
-            view: Some(Tab::Merkle),
-            start: Time(1_900_000),
-            ..plain
-        }),
-        "figure-3" => Some(Staging { mode: Mode::Key, view: Some(Tab::Versions), ..plain }),
-        "a-newcomer-moves-in" | "replace-a-node" => Some(plain),
-        _ => None,
-    }
-}
+const ONE_KEY: Staging = Staging { variant: None, mode: Mode::Key, view: None, start: Time::ZERO };
+const ALL_KEYS: Staging = Staging { mode: Mode::Keys, ..ONE_KEY };
 
 /// The run with this name.
 pub fn named(name: &str) -> Option<Famous> {
     RUNS.into_iter().find(|run| run.name == name)
 }
 
-/// The example that has this title, or whose variation has it.
-fn titled(title: &str) -> Option<Famous> {
-    let mut all = RUNS.into_iter().chain(VARIATIONS.map(|(_, run)| run));
-    named(all.find(|run| run.title() == title)?.name)
-}
-
-/// The run after the one with this title.
-pub fn after(title: &str) -> Option<Famous> {
-    let name = titled(title)?.name;
-    let place = RUNS.iter().position(|run| run.name == name)?;
-    RUNS.get(place + 1).copied()
-}
-
-/// What to try instead of the run with this title, with labels. The original takes the place of a
-/// variation that is open, so that the buttons stay where they are.
-pub fn alternatives(title: &str) -> Vec<(&'static str, Famous)> {
-    let Some(example) = titled(title) else { return Vec::new() };
-    let own = VARIATIONS.into_iter().filter(|(_, run)| run.name == example.name);
-    own.map(|it| if it.1.title() == title { (say::examples::ORIGINAL, example) } else { it })
-        .collect()
+/// The example that a script is a copy of. Released links and files have only the title to go by.
+/// Under another title, the same run keeps its staging.
+pub fn of(script: &Script) -> Option<Famous> {
+    let all = || RUNS.into_iter().chain(VARIATIONS.map(|(_, run)| run));
+    let is_same = |it: Script| {
+        it.setup == script.setup && it.without_comments().lines == script.without_comments().lines
+    };
+    let titled = all().find(|it| script.title() == Some(it.title()));
+    titled.or_else(|| all().find(|it| it.staging.is_some() && it.script.parse().is_ok_and(is_same)))
 }
 
 impl Famous {
+    const fn staged(self, staging: Staging) -> Self {
+        Famous { staging: Some(staging), ..self }
+    }
+
     fn comments(self) -> impl Iterator<Item = &'static str> {
         let behind_version = self.script.lines().skip(1);
         behind_version.map_while(|line| line.strip_prefix('#')).map(str::trim)
     }
 
-    fn own_title(self) -> &'static str {
-        self.comments().next().unwrap_or_default()
-    }
-
-    /// The script, with title and story in the language of the page.
-    pub fn script(self) -> Cow<'static, str> {
-        match say::famous(self.own_title()) {
-            Some((title, story)) => retold(self.script, title, story).into(),
-            None => self.script.into(),
-        }
+    /// The script.
+    pub fn script(self) -> &'static str {
+        self.script
     }
 
     /// The title.
     pub fn title(self) -> &'static str {
-        let own = self.own_title();
-        say::famous(own).map_or(own, |(title, _)| title)
+        self.comments().next().unwrap_or_default()
     }
 
     /// What happens in it.
     pub fn about(self) -> String {
-        match say::famous(self.own_title()) {
-            Some((_, about)) => about.to_string(),
-            None => self.comments().skip(1).collect::<Vec<_>>().join(" "),
-        }
+        self.comments().skip(1).collect::<Vec<_>>().join(" ")
     }
-}
 
-/// The script with another title and story.
-fn retold(script: &str, title: &str, story: &str) -> String {
-    let about = vec![format!("# {title}"), format!("# {story}")];
-    let retold = |script: Script| Script { about, ..script }.to_string();
-    script.parse().map_or_else(|_| script.to_string(), retold)
+    /// The next example of the gallery.
+    pub fn next(self) -> Option<Famous> {
+        RUNS.into_iter().skip_while(|run| run.name != self.name).nth(1)
+    }
+
+    /// What to try instead, with labels. The original takes the place of a variation that is open,
+    /// so that the buttons stay where they are.
+    pub fn alternatives(self) -> Vec<(&'static str, Famous)> {
+        let original = (say::examples::ORIGINAL, named(self.name).unwrap_or(self));
+        let own = VARIATIONS.into_iter().filter(|(_, run)| run.name == self.name);
+        own.map(|it| if it.1 == self { original } else { it }).collect()
+    }
 }
 
 /// The length of the script in a transcript: it ends before the line that begins with `----`.
@@ -303,21 +284,10 @@ mod tests {
         for (label, variation) in VARIATIONS {
             let example = named(variation.name).expect("an example");
             assert_eq!(requests(variation), requests(example), "{label}");
-            let offered = alternatives(example.title());
+            let offered = example.alternatives();
             let place = offered.iter().position(|it| *it == (label, variation)).expect(label);
-            assert_eq!(alternatives(variation.title())[place], (say::examples::ORIGINAL, example));
-            assert_eq!(after(variation.title()), after(example.title()));
-        }
-    }
-
-    #[test]
-    fn a_run_that_is_told_in_another_language_is_the_same_run() {
-        for run in RUNS {
-            let told = retold(run.script, "Der Titel", "Die Geschichte.");
-            let told: Script = told.parse().expect("a script");
-            assert_eq!(told.title(), Some("Der Titel"));
-            let ours: Script = run.script.parse().expect("a script");
-            assert_eq!(Script { about: ours.about.clone(), ..told }, ours);
+            assert_eq!(variation.alternatives()[place], (say::examples::ORIGINAL, example));
+            assert_eq!(variation.next(), example.next());
         }
     }
 

@@ -12,7 +12,6 @@ use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::run::document::Document;
-use crate::run::famous;
 use crate::run::index::{has_workload, workloads};
 use crate::run::session::{Action, Session};
 use crate::run::shared::SharedRun;
@@ -188,9 +187,9 @@ pub fn use_report(session: &Session, step: &StepView) -> Option<Rc<Report>> {
     let last = use_mut_ref(|| None::<Rc<Report>>);
     let document = &session.document;
     let added = use_memo((document.opened, step.traffic.clone(), step.variant), |_| {
-        Report::with_traffic(&document.study.as_ref()?.lesson.script, step).map(Rc::new)
+        Report::with_traffic(&document.study()?.lesson.script, step).map(Rc::new)
     });
-    let is_staged = famous::staging(document.tree.trunk()).is_some();
+    let is_staged = document.activity.staging().is_some();
     if added.is_some() || is_staged || (step.hides_health && !session.is_live()) {
         return (*added).clone();
     }

@@ -13,7 +13,6 @@ use yew::prelude::*;
 
 use crate::kit::hooks::{WIDE, use_media};
 use crate::run::document::Comparison;
-use crate::run::famous;
 use crate::run::session::Session;
 use crate::run::shared::SharedRun;
 
@@ -84,7 +83,7 @@ struct Cache {
 #[hook]
 pub fn use_beside(session: &Session, shown: &Rc<View>, events: usize) -> Option<Rc<Beside>> {
     // On a small screen, a health chart leaves no room for the ring of a variant.
-    let has_room = use_media(WIDE) || famous::staging(session.document.tree.trunk()).is_some();
+    let has_room = use_media(WIDE) || session.document.activity.staging().is_some();
     let cache: Rc<RefCell<Cache>> = use_mut_ref(Cache::default);
     let mut cache = cache.borrow_mut();
     let Some(Comparison { place, run, is_first, variant }) =

@@ -18,8 +18,6 @@ pub struct Selection {
     pub focus: Option<Key>,
     /// Whether that key has been typed since the last command.
     pub is_typed: bool,
-    /// Whether the open example is a step of the guided path.
-    pub is_step: bool,
     /// The selected node, client, key, message or request.
     pub pick: Option<Pick>,
     /// What the text under the pointer refers to. The ring highlights it.

@@ -2,6 +2,7 @@
 //! actions, and each other file in `session/` handles one group of them.
 
 mod action;
+mod activity;
 mod branches;
 mod commands;
 mod grades;

@@ -98,7 +98,7 @@ pub fn use_shown(session: &Session) -> Shown {
 /// The options of the open step.
 #[hook]
 fn use_step_view(session: &Session) -> Rc<StepView> {
-    let study = session.document.study.as_ref().filter(|study| !study.is_free);
+    let study = session.document.study().filter(|_| session.document.is_lesson());
     use_memo(study.map(|it| (Rc::as_ptr(&it.lesson), session.document.opened, it.step)), |_| {
         study.map(|it| StepView::of(&it.lesson, it.step)).unwrap_or_default()
     })

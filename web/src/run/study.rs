@@ -33,8 +33,6 @@ pub struct Study {
     pub prediction: Option<Vec<usize>>,
     /// How many hints are shown.
     pub hints: usize,
-    /// Whether the reader has left the text to play freely.
-    pub is_free: bool,
 }
 
 /// What the reader does in a lesson.
@@ -96,7 +94,6 @@ impl Study {
             step: 0,
             prediction: None,
             hints: 0,
-            is_free: false,
         }
     }
 

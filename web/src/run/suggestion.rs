@@ -124,10 +124,15 @@ impl Suggestion {
 }
 
 /// The step to take with a key at the moment of a view.
-pub fn suggest(run: &SharedRun, view: &View, key: &Key) -> Suggestion {
-    let facts = Facts::new(run, view, key);
-    let is_example = run.get().script().title() == Some(MERKLE_REPAIR.title());
-    let chapter = match facts.first_chapter() {
+pub fn suggest(
+    run: &SharedRun,
+    view: &View,
+    key: &Key,
+    first: Chapter,
+    is_example: bool,
+) -> Suggestion {
+    let facts = Facts::new(run, view, key, first);
+    let chapter = match facts.chapter {
         _ if is_example => Chapter::Repair,
         Chapter::Handoff if !facts.has_seen_handoff() => Chapter::Handoff,
         Chapter::Handoff | Chapter::Conflicts if !facts.has_seen_conflict() => Chapter::Conflicts,
@@ -150,7 +155,7 @@ fn step(facts: &Facts) -> Suggestion {
     if facts.is_unsettled() {
         return Suggestion::with("let time pass", "the cluster is still reacting", Step::Resume);
     }
-    let first = facts.first_chapter();
+    let first = facts.chapter;
     if facts.has_network_fault() {
         return while_partitioned(facts)
             .filter(|_| first < Chapter::Scaling)
@@ -369,7 +374,7 @@ fn crash(facts: &Facts) -> Option<Suggestion> {
 
 /// Both clients read the same version, and the network splits between them.
 fn split(facts: &Facts) -> Option<Suggestion> {
-    if facts.has_seen_conflict() || facts.first_chapter() > Chapter::Conflicts {
+    if facts.has_seen_conflict() || facts.chapter > Chapter::Conflicts {
         return None;
     }
     let cut = partition::cut(facts.view, facts.key).ok()?;

@@ -45,7 +45,7 @@ pub fn TimeBar(props: &TimeBarProps) -> Html {
     let press = use_state_eq(|| None::<(i32, usize)>);
     let (width, current) = ((use_size(&scrubber).0 - THUMB).max(0.0), steps.current(now));
     // A lesson asks what will happen, so its bar must not tell.
-    let is_lesson = session.document.study.as_ref().is_some_and(|it| !it.is_free);
+    let is_lesson = session.document.is_lesson();
     let mut labelled = labels.len();
     let axis = match props.chart_end {
         Some(end) => Axis::Linear(end, width),

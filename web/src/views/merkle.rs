@@ -152,7 +152,7 @@ pub fn Merkle(PanelProps { shown }: &PanelProps) -> Html {
                 } else {
                     <p class="hint">{ say::views::ANTI_ENTROPY_OFF }</p>
                 }
-                if dispatch.session().is_guided() { { offers(&dispatch, is_periodic) } }
+                if dispatch.session().is_own() { { offers(&dispatch, is_periodic) } }
             </div>
         </div>
     }

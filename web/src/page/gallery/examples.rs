@@ -8,11 +8,10 @@ use super::picture::{Picture, Subject};
 use crate::adapters::reload::last_run;
 use crate::run::famous::{Famous, RUNS};
 use crate::run::session::Action;
-use crate::run::shown::Shown;
 use crate::run::store::Dispatch;
 
 /// The user's last run, and a card for each example.
-pub fn examples(shown: &Shown, dispatch: &Dispatch) -> Html {
+pub fn examples(dispatch: &Dispatch) -> Html {
     html! {
         <div class="gallery">
             <div class="gallery-head">
@@ -23,13 +22,13 @@ pub fn examples(shown: &Shown, dispatch: &Dispatch) -> Html {
                     </button>
                 }
             </div>
-            <ul class="plain gallery-cards">{ for RUNS.iter().map(|run| card(shown, dispatch, *run)) }</ul>
+            <ul class="plain gallery-cards">{ for RUNS.iter().map(|run| card(dispatch, *run)) }</ul>
         </div>
     }
 }
 
-fn card(shown: &Shown, dispatch: &Dispatch, run: Famous) -> Html {
-    let is_shown = shown.tree.trunk().title() == Some(run.title());
+fn card(dispatch: &Dispatch, run: Famous) -> Html {
+    let is_shown = dispatch.session().document.activity.example() == Some(run);
     let dispatch = dispatch.clone();
     let onclick = Callback::from(move |_| {
         // Cannot fail: a test parses every run of the gallery.

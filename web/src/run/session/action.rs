@@ -12,6 +12,7 @@ use dynamo_sim::until::Condition;
 use dynamo_sim::{Command, EventId, Moment, Place, Saved, Setup};
 
 use super::{Session, Snapshot, pacing};
+use crate::run::activity::Activity;
 use crate::run::chapter::Chapter;
 use crate::run::famous::Famous;
 use crate::run::playback::Speed;
@@ -46,6 +47,8 @@ pub enum Action {
     Next,
     /// Starts a chapter of the guided path.
     Chapter(Chapter),
+    /// Continues the open run as a chapter.
+    Guide(Chapter),
     /// Puts this many new keys.
     AddKeys(u16),
     /// Gives every node this many tokens.
@@ -179,6 +182,7 @@ impl Session {
             Action::Request(request) => self.attempt(|it| it.submit_request(request)),
             Action::Next => self.attempt(Session::follow_suggestion),
             Action::Chapter(chapter) => self.enter(chapter),
+            Action::Guide(chapter) => self.guide(chapter),
             Action::AddKeys(count) => self.attempt(|it| it.add_keys(count)),
             Action::Tokens(count) => self.attempt(|it| it.set_tokens(count)),
             Action::Act(command) => self.attempt(|it| it.act(command)),
@@ -273,7 +277,8 @@ impl Session {
     /// Opens a run, and closes a gallery that would cover it.
     fn show_run(&mut self, saved: Saved) {
         self.selection_mut().tool.take_if(|tool| tool.is_gallery());
-        self.open(saved);
+        let activity = Activity::of(&saved);
+        self.open(saved, activity);
     }
 
     /// Applies a change completely, or reports why it fails and changes nothing.

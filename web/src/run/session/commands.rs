@@ -90,7 +90,7 @@ impl Session {
         let Some(outcome) = &playback.outcome else { return };
         // In free play, a request would repair a restarted node before its hint arrives. Whoever
         // wants that pauses first.
-        let is_free = self.document.study.as_ref().is_none_or(|it| it.is_free);
+        let is_free = !self.document.is_lesson();
         if !playback.queue.is_empty() || is_free && playback.playing && outcome.is_recovery() {
             self.skip_to_result();
         } else {
@@ -142,7 +142,7 @@ impl Session {
                 self.playback.playing |= awaited.add(&view, &command);
             }
             if let Command::Workload(workload) = &command {
-                if !workload.is_off() && self.document.study.as_ref().is_none_or(|it| it.is_free) {
+                if !workload.is_off() && !self.document.is_lesson() {
                     self.selection_mut().show_mode(Mode::Keys);
                     self.selection_mut().view = None;
                 }
@@ -160,7 +160,7 @@ impl Session {
             // Every command changes the future, and with it the result of those before it.
             let mut run = self.document.run.clone();
             let mut outcome = Outcome::of(&mut run, self.playback.playhead, awaited);
-            if request.is_some() && self.document.study.as_ref().is_none_or(|it| it.is_free) {
+            if request.is_some() && !self.document.is_lesson() {
                 // In the past, the script's later commands would replace the user's result.
                 let later = next_command(&run, self.playback.playhead).unwrap_or(outcome.end);
                 outcome.end = outcome.end.min(later.max(outcome.response));

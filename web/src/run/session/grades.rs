@@ -18,19 +18,19 @@ impl Session {
 
     /// Whether a practice problem is open and unanswered. Its run is not loaded until then.
     pub fn is_asking(&self) -> bool {
-        let study = self.document.study.as_ref().filter(|it| it.problem().is_some());
+        let study = self.document.study().filter(|it| it.problem().is_some());
         study.is_some_and(|study| !self.results(study).is_graded(study.step + 1))
     }
 
     /// Whether a practice set is open at a step that has no run to show.
     pub fn is_text_only(&self) -> bool {
-        let study = self.document.study.as_ref().filter(|it| it.practice.is_some());
+        let study = self.document.study().filter(|it| it.practice.is_some());
         self.is_asking() || study.is_some_and(|it| it.problem().is_none())
     }
 
     /// Changes the results of the open lesson.
     pub(super) fn grade(&mut self, change: impl FnOnce(&mut Results)) {
-        let Some(study) = &self.document.study else { return };
+        let Some(study) = self.document.study() else { return };
         let old = self.results(study);
         let mut new = Results::clone(&old);
         change(&mut new);
@@ -41,7 +41,7 @@ impl Session {
 
     /// Records the step, and a goal that has been reached.
     pub(super) fn follow_lesson(&mut self) {
-        let Some(study) = &self.document.study else { return };
+        let Some(study) = self.document.study() else { return };
         let (number, step) = (study.step + 1, study.lesson.steps.get(study.step));
         let is_done = step.is_none();
         let is_solved = step.is_some_and(|it| matches!(it.act, Act::Goal(_)))
@@ -72,18 +72,17 @@ impl Session {
     /// In a practice set, shows the end of the problem's run if it is answered, and else an empty
     /// cluster.
     pub(super) fn load_problem(&mut self) {
-        let Some(study) = self.document.study.clone().filter(|it| it.practice.is_some()) else {
+        let Some(study) = self.document.study().cloned().filter(|it| it.practice.is_some()) else {
             return;
         };
         let problem: Option<&Problem> = study.problem().filter(|_| !self.is_asking());
         let script = Script::clone(problem.map_or(&study.lesson.script, |it| &it.script));
         let (history, end) = (self.history.clone(), Moment::end_of(script.horizon()));
-        self.open(Saved::from(script));
+        self.open(Saved::from(script), self.document.activity.clone());
         (self.history, self.notice) = (history, None);
         let selection = self.selection_mut();
         (selection.focus, selection.view) =
             problem.map(|it| (it.key.clone(), it.view.into())).unzip();
         self.pause_at(end);
-        self.document_mut().study = Some(study);
     }
 }

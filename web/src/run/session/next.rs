@@ -4,8 +4,8 @@ use dynamo_core::Duration;
 use dynamo_sim::Moment;
 
 use super::Session;
+use crate::run::activity::Activity;
 use crate::run::chapter::Chapter;
-use crate::run::famous::MERKLE_REPAIR;
 use crate::run::index::has_workload;
 use crate::run::outcome::{Awaited, Outcome};
 use crate::run::selection::{Merging, Mode};
@@ -17,26 +17,20 @@ use crate::run::tool::Tool;
 const SHORTEST_RESUME: Duration = Duration::millis(20);
 
 impl Session {
-    /// Whether steps are suggested. Lessons, examples and workloads have their own course, except
-    /// for an example that a chapter has opened.
-    pub fn is_guided(&self) -> bool {
-        let (document, trunk) = (&self.document, self.document.tree.trunk());
-        let is_own = trunk.title().is_none() || Chapter::of(trunk).is_some();
-        document.study.is_none()
-            && (is_own && !has_workload(document.run.get().script())
-                || self.selection.is_step && trunk.title() == Some(MERKLE_REPAIR.title()))
-    }
-
     /// The step that follows the result of the action that is playing.
     pub fn suggestion(&self) -> Option<Suggestion> {
-        if !self.is_guided() {
-            return None;
-        }
+        let (first, example) = match self.document.activity {
+            Activity::Chapter(chapter, example) => (chapter, example),
+            Activity::Own if !has_workload(self.document.run.get().script()) => {
+                (Chapter::Handoff, None)
+            }
+            _ => return None,
+        };
         let mut result = self.clone();
         result.skip_to_result();
         let run = &result.document.run;
         let view = run.get().view_at(result.playback.playhead);
-        Some(suggest(run, &view, result.selection.focus.as_ref()?))
+        Some(suggest(run, &view, result.selection.focus.as_ref()?, first, example.is_some()))
     }
 
     pub(super) fn follow_suggestion(&mut self) -> Result<(), String> {
@@ -62,7 +56,7 @@ impl Session {
             Step::End => self.selection_mut().tool = Some(Tool::Lessons),
             Step::Open(example) => {
                 self.play_example(example)?;
-                self.selection_mut().is_step = true;
+                self.guide(suggestion.chapter);
             }
         }
         Ok(())

@@ -2,18 +2,18 @@
 
 use std::rc::Rc;
 
-use dynamo_core::{Duration, Key};
+use dynamo_core::Key;
 use dynamo_scene::Pick;
-use dynamo_sim::latency::Model;
 use dynamo_sim::link::Link;
 use dynamo_sim::recorded::Recorded;
 use dynamo_sim::{Bookmark, Command, Moment, Place, Saved, Script, Setup, Time, Tree};
 use dynamo_words as say;
 
 use super::{Action, Session};
-use crate::run::chapter::Chapter;
+use crate::run::activity::Activity;
+use crate::run::chapter::{Chapter, free_play};
 use crate::run::document::{Comparison, Document};
-use crate::run::famous::{self, Famous};
+use crate::run::famous::{self, Famous, Staging};
 use crate::run::index::{FIRST_WORKLOAD_KEY, has_workload};
 use crate::run::playback::Playback;
 use crate::run::problems;
@@ -34,38 +34,29 @@ fn fresh(setup: Setup) -> Saved {
     Saved { tree: Tree::begin(script.clone()), ..script.into() }
 }
 
-/// Anti-entropy is off. It runs on its own timer, and would often repair a replica before the hint
-/// or the read that the user is watching. The latency has a short tail: with the default one, about
-/// one response in a hundred misses the replica timeout, and a healthy cluster stores hints.
-fn free_play() -> Saved {
-    let mut setup = Setup::default().evenly_spaced();
-    setup.latency =
-        Model::Lognormal { median: Duration::millis(4), p99: Duration::millis(7) }.into();
-    setup.config.exchange_every = None;
-    fresh(setup)
-}
-
 impl Default for Session {
     /// A healthy, empty cluster.
     fn default() -> Self {
-        Session::of(free_play())
+        Session::of(fresh(free_play()), Activity::Own)
     }
 }
 
 impl Session {
-    fn of(saved: Saved) -> Self {
+    fn of(saved: Saved, activity: Activity) -> Self {
         let run = SharedRun::play(saved.script());
         let Saved { tree, shown: place, bookmark, .. } = saved;
         let Bookmark { moment, key, pick, eyes } = bookmark.unwrap_or_default();
         let run = run.known_to(moment.time);
         let (first, is_loaded) =
             (key.or_else(|| first_key(run.get().script())), has_workload(run.get().script()));
-        let mode = default_mode(run.get().script(), first.is_some());
+        let mode = activity
+            .chapter()
+            .map_or_else(|| plain_mode(run.get().script(), first.is_some()), Chapter::mode);
         let focus =
             first.or_else(|| Key::new(if is_loaded { FIRST_WORKLOAD_KEY } else { FIRST_KEY }).ok());
         let pick = pick.and_then(|name| Pick::named(&name, focus.as_ref()));
         let tree = Rc::new(tree);
-        let document = Document { tree, place, run, comparison: None, study: None, opened: 0 };
+        let document = Document { tree, place, run, comparison: None, activity, opened: 0 };
         let mut session = Session {
             document: Rc::new(document),
             playback: Playback::default(),
@@ -92,8 +83,12 @@ impl Session {
     pub fn resumed(&self, saved: Saved, is_own: bool) -> Session {
         let is_same = saved.tree == *self.document.tree && saved.shown == self.document.place;
         let mut next = self.clone();
-        next.open(saved);
-        next.own.take_if(|_| is_own);
+        let activity = match self.document.activity {
+            _ if is_own => Activity::Own,
+            Activity::Example(example) => Activity::Example(example),
+            _ => Activity::of(&saved),
+        };
+        next.open(saved, activity);
         if is_same || self.notice.as_ref().is_some_and(|it| it.is_error) {
             next.notice = self.notice.clone();
         } else {
@@ -121,35 +116,43 @@ impl Session {
 
     pub(super) fn reset(&mut self) {
         let was_hidden = self.own.as_ref().is_some_and(|it| it.has_commands());
-        self.open(free_play());
-        self.own = None;
+        self.open(fresh(free_play()), Activity::Own);
         if was_hidden {
             self.say("This is a new cluster. Undo brings your run back.".into(), false);
         }
     }
 
-    /// Replaces the document, which stays the user's own run if it was that.
+    /// Replaces the script. An example stays that while its commands or its cluster do.
     pub(super) fn edit(&mut self, saved: Saved) {
-        let own = self.own.clone();
-        self.open(saved);
-        (self.own, self.is_edited) = (own, true);
+        let (old, new) = (self.document.tree.trunk(), saved.tree.trunk());
+        let is_revision =
+            !new.lines.is_empty() && (old.lines == new.lines || old.setup == new.setup);
+        let activity = match &self.document.activity {
+            same @ Activity::Own => same.clone(),
+            same @ (Activity::Chapter(..) | Activity::Example(_)) if is_revision => same.clone(),
+            _ => Activity::of(&saved),
+        };
+        self.open(saved, activity);
+        self.is_edited = true;
     }
 
     /// Replaces the document, and puts the user's own run aside. Shows a notice if the run differs from its recording.
-    pub(super) fn open(&mut self, saved: Saved) {
+    pub(super) fn open(&mut self, saved: Saved, activity: Activity) {
         let (recorded, has_bookmark) = (saved.recorded.clone(), saved.bookmark.is_some());
-        let mut next = Session::of(saved);
+        let mut next = Session::of(saved, activity);
         self.checkpoint();
         next.opened = self.opened + 1;
         next.document_mut().opened = next.opened;
-        next.own = Some(self.own_snapshot());
+        next.own = (!next.is_own()).then(|| self.own_snapshot());
         next.playback.speed = self.playback.speed;
         let selection = next.selection_mut();
         let view = self.selection.view.filter(|it| it.mode(selection.mode) == selection.mode);
         (selection.tool, selection.view) = (self.selection.tool, view);
         let (history, grades) = (self.history.clone(), self.grades.clone());
         *self = Session { history, grades, notices: self.notices, ..next };
-        self.stage_example(has_bookmark);
+        if let Some(staging) = self.document.activity.staging() {
+            self.stage(staging, has_bookmark);
+        }
         let run = &self.document.run;
         // The author of a recorded run has seen which lines do nothing.
         let notice = match recorded {
@@ -163,22 +166,26 @@ impl Session {
 
     /// Starts a chapter of the guided path on a cluster of its own.
     pub(super) fn enter(&mut self, chapter: Chapter) {
-        let script =
-            Script { until: Some(FRESH_RUN), ..chapter.script(free_play().script().setup) };
-        self.open(Saved { tree: Tree::begin(script.clone()), ..script.into() });
+        self.open(fresh(chapter.setup()), Activity::Chapter(chapter, None));
         let selection = self.selection_mut();
         (selection.tool, selection.view) = (None, None);
     }
 
+    /// Continues the open run as a chapter.
+    pub(super) fn guide(&mut self, chapter: Chapter) {
+        self.own = Some(self.own_snapshot());
+        self.document_mut().activity = Activity::Chapter(chapter, self.document.activity.example());
+    }
+
     pub(super) fn play_example(&mut self, example: Famous) -> Result<(), String> {
-        self.open(example.script().parse::<Saved>().map_err(|it| it.to_string())?);
+        let saved = example.script().parse::<Saved>().map_err(|it| it.to_string())?;
+        self.open(saved, Activity::Example(example));
         self.toggle();
         Ok(())
     }
 
     /// Gives an example the comparison, the view and the start that it is about.
-    fn stage_example(&mut self, has_bookmark: bool) {
-        let Some(staging) = famous::staging(self.document.tree.trunk()) else { return };
+    fn stage(&mut self, staging: Staging, has_bookmark: bool) {
         let Document { tree, place, comparison, .. } = self.document_mut();
         *comparison = staging.variant.map(|it| Comparison::with_variant(tree, *place, it));
         let selection = self.selection_mut();
@@ -191,7 +198,7 @@ impl Session {
 
     /// The mode in which a link to the run opens, unless it names one.
     pub fn default_mode(&self) -> Mode {
-        default_mode(self.document.run.get().script(), self.bookmark().key.is_some())
+        default_mode(&self.link().script, self.bookmark().key.is_some())
     }
 
     /// What a saved file contains.
@@ -231,12 +238,15 @@ impl Session {
     }
 }
 
-/// The mode of a chapter or an example. Other runs are about a key, unless they have only a workload.
+/// The mode in which a script opens.
 pub fn default_mode(script: &Script, has_key: bool) -> Mode {
+    famous::of(script).and_then(|it| it.staging).map_or(plain_mode(script, has_key), |it| it.mode)
+}
+
+/// A run is about a key, unless it has only a workload.
+pub(super) fn plain_mode(script: &Script, has_key: bool) -> Mode {
     let is_whole = !has_key && first_key(script).is_none() && has_workload(script);
-    let staged =
-        famous::staging(script).map(|it| it.mode).or(Chapter::of(script).map(Chapter::mode));
-    staged.unwrap_or(if is_whole { Mode::Keys } else { Mode::Key })
+    if is_whole { Mode::Keys } else { Mode::Key }
 }
 
 /// The key that the script reads or writes first.

@@ -6,19 +6,20 @@ use std::rc::Rc;
 use dynamo_sim::{Bookmark, Saved, Tree};
 
 use super::{Session, Snapshot};
+use crate::run::activity::Activity;
 use crate::run::document::Document;
 use crate::run::selection::Selection;
 
 impl Session {
     /// Whether the user's own run is open.
     pub fn is_own(&self) -> bool {
-        self.own.is_none()
+        matches!(self.document.activity, Activity::Own)
     }
 
     /// Whether the user has given commands in the open run, other than for a lesson.
     pub fn has_work(&self) -> bool {
         self.is_edited
-            && self.document.study.as_ref().is_none_or(|it| it.is_free)
+            && !self.document.is_lesson()
             && !self.document.run.get().script().lines.is_empty()
     }
 

@@ -13,7 +13,7 @@ use crate::run::proposal;
 
 impl Session {
     pub(super) fn submit_request(&mut self, mut request: OperationCommand) -> Result<(), String> {
-        if self.document.study.as_ref().is_some_and(|it| !it.is_free) {
+        if self.document.is_lesson() {
             return self.submit(Command::Operation(request));
         }
         self.skip_to_response();

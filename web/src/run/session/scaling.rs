@@ -80,7 +80,7 @@ impl Session {
         let is_plain = document.place == Place::Trunk && document.tree.branches().is_empty();
         let hashes = script.setup.layout.even
             && is_plain
-            && document.study.is_none()
+            && document.study().is_none()
             && document.comparison.is_none();
         if !hashes {
             return self.submit_preset(Preset::Tokens(tokens));

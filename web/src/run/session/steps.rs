@@ -17,12 +17,6 @@ impl Session {
         self.playback.playing = true;
     }
 
-    pub(super) fn page(&mut self, way: Way) {
-        if !self.turn_explanation(way) && !self.turn_lesson(way) {
-            self.advance(way);
-        }
-    }
-
     /// A press during a step finishes it, so that a quick presenter skips nothing but the motion.
     pub(super) fn advance(&mut self, way: Way) {
         self.close_why();

@@ -8,6 +8,7 @@ use dynamo_sim::script::Trigger;
 use dynamo_sim::{Command, Moment, Place, Saved};
 
 use super::{Session, Way};
+use crate::run::activity::Activity;
 use crate::run::step_view::StepView;
 use crate::run::study::{Reader, Study};
 
@@ -18,15 +19,14 @@ impl Session {
     /// Whether the event of the lesson's step has happened, or its goal is reached.
     pub fn is_step_over(&self) -> bool {
         let is_over = |study: &Study| study.is_over(&self.document.run, self.playback.playhead);
-        self.document.study.as_ref().is_some_and(is_over)
+        self.document.study().is_some_and(is_over)
     }
 
     pub(super) fn open_lesson(&mut self, study: Study, step: usize) {
-        self.open(Saved::from(study.lesson.script.clone()));
+        self.open(Saved::from(study.lesson.script.clone()), Activity::Lesson(study));
         self.notice = None;
         let selection = self.selection_mut();
         (selection.tool, selection.view) = (None, None);
-        self.document_mut().study = Some(study);
         self.turn_to(step);
     }
 
@@ -34,7 +34,7 @@ impl Session {
     /// is before the start, or the student has only watched and the opportunity has passed.
     pub(super) fn rewind_exercise(&mut self) -> bool {
         let (document, now) = (self.document.clone(), self.playback.playhead);
-        let Some(study) = document.study.as_ref().filter(|it| !it.is_free) else { return false };
+        let Activity::Lesson(study) = &document.activity else { return false };
         let Some(step @ Step { act: Act::Goal(_), .. }) = study.lesson.steps.get(study.step) else {
             return false;
         };
@@ -51,11 +51,10 @@ impl Session {
     }
 
     fn turn_to(&mut self, step: usize) {
-        let results = self.document.study.as_ref().map(|study| self.results(study));
-        let hints = results.and_then(|it| it.hints.get(&step.saturating_add(1)).copied());
-        let Some(study) = &mut self.document_mut().study else { return };
-        study.step = step.min(study.lesson.steps.len());
-        (study.prediction, study.hints, study.is_free) = (None, hints.unwrap_or(0), false);
+        let Some(mut study) = self.document.study().cloned() else { return };
+        study.hints = self.results(&study).hints.get(&step.saturating_add(1)).copied().unwrap_or(0);
+        (study.step, study.prediction) = (step.min(study.lesson.steps.len()), None);
+        self.document_mut().activity = Activity::Lesson(study.clone());
         if study.practice.is_some() {
             return self.load_problem();
         }
@@ -101,10 +100,8 @@ impl Session {
     }
 
     /// What a presenter's key does in a lesson: it plays the step, and then turns to the next. It
-    /// passes over exercises, because showing a solution would cost their points. False outside a lesson.
-    pub(super) fn turn_lesson(&mut self, way: Way) -> bool {
-        let document = self.document.clone();
-        let Some(study) = document.study.as_ref().filter(|it| !it.is_free) else { return false };
+    /// passes over exercises, because showing a solution would cost their points.
+    pub(super) fn turn_lesson(&mut self, study: &Study, way: Way) {
         let steps = &study.lesson.steps;
         let plays = |step: usize| steps.get(step).is_some_and(|it| matches!(it.act, Act::Until(_)));
         match way {
@@ -128,11 +125,11 @@ impl Session {
                 }
             }
         }
-        true
     }
 
     pub(super) fn read(&mut self, reader: Reader) {
-        let Some(study) = &mut self.document_mut().study else { return };
+        let activity = &mut self.document_mut().activity;
+        let (Activity::Lesson(study) | Activity::Sandbox(study)) = activity else { return };
         let (step, end, lesson) = (study.step, study.ends(study.step), study.lesson.clone());
         match reader {
             Reader::Predicts(options) => study.prediction = Some(options),
@@ -160,7 +157,7 @@ impl Session {
                 self.return_to_own();
                 self.history = history.unwrap_or_else(|| self.history.clone());
             }
-            Reader::PlaysFreely(true) => study.is_free = true,
+            Reader::PlaysFreely(true) => *activity = Activity::Sandbox(study.clone()),
             Reader::PlaysFreely(false) => self.turn_to(step),
             Reader::GoesOn => {
                 self.switch(Place::Trunk);
@@ -177,7 +174,7 @@ impl Session {
 
     /// Plays the run of an answered problem.
     fn play_problem(&mut self) {
-        let problem = self.document.study.as_ref().and_then(Study::problem);
+        let problem = self.document.study().and_then(Study::problem);
         if let Some(start) = problem.map(|it| it.start).filter(|_| !self.is_asking()) {
             self.load_problem();
             self.pause_at(Moment::at(start));

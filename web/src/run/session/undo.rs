@@ -7,13 +7,14 @@ use dynamo_lab::health::variant::Variant;
 use dynamo_sim::{Bookmark, Place, Saved, Time, Tree};
 use dynamo_words as say;
 
-use super::{Session, default_mode};
+use super::Session;
+use super::open::plain_mode;
+use crate::run::activity::Activity;
 use crate::run::document::{Comparison, Document};
 use crate::run::index::FIRST_WORKLOAD_KEY;
 use crate::run::playback::Playback;
 use crate::run::selection::Selection;
 use crate::run::shared::SharedRun;
-use crate::run::study::Study;
 
 /// The maximum number of changes that can be undone.
 const UNDO_STEPS: usize = 100;
@@ -31,7 +32,7 @@ pub struct Snapshot {
     place: Place,
     known_until: Time,
     comparison: Option<(Place, bool, Option<Variant>)>,
-    study: Option<Study>,
+    pub(super) activity: Activity,
     opened: u32,
     playback: Playback,
     pub(super) selection: Rc<Selection>,
@@ -44,14 +45,14 @@ impl Snapshot {
     pub(super) fn of(saved: Saved, opened: u32) -> Self {
         let Bookmark { moment, key, .. } = saved.bookmark.unwrap_or_default();
         let script = saved.tree.script(saved.shown);
-        let mode = default_mode(&script, key.is_some());
+        let mode = plain_mode(&script, key.is_some());
         let focus = key.or_else(|| Key::new(FIRST_WORKLOAD_KEY).ok());
         Snapshot {
             tree: Rc::new(saved.tree),
             place: saved.shown,
             known_until: moment.time,
             comparison: None,
-            study: None,
+            activity: Activity::Own,
             opened,
             playback: Playback { playhead: moment, ..Playback::default() },
             selection: Rc::new(Selection { mode, focus, ..Selection::default() }),
@@ -117,7 +118,7 @@ impl Session {
 
     /// The open run and what is shown of it.
     pub fn snapshot(&self) -> Snapshot {
-        let Document { tree, place, run, comparison, study, opened } =
+        let Document { tree, place, run, comparison, activity, opened } =
             Document::clone(&self.document);
         let (playback, selection) = (self.playback.clone(), self.selection.clone());
         let (own, is_edited) = (self.own.clone(), self.is_edited);
@@ -128,7 +129,7 @@ impl Session {
             place,
             known_until,
             comparison,
-            study,
+            activity,
             opened,
             playback,
             selection,
@@ -148,12 +149,12 @@ impl Session {
                 if other == place { run.clone() } else { SharedRun::play(tree.script(other)) };
             Comparison { place: other, run, is_first, variant }
         });
-        let (study, opened) = (snapshot.study.clone(), snapshot.opened);
+        let (activity, opened) = (snapshot.activity.clone(), snapshot.opened);
         // The mode belongs to a document, and is not a change of it.
         if opened != self.document.opened {
             self.selection_mut().show_mode(snapshot.selection.mode);
         }
-        self.document = Rc::new(Document { tree, place, run, comparison, study, opened });
+        self.document = Rc::new(Document { tree, place, run, comparison, activity, opened });
         // An action that was still playing runs on to its result.
         let playing = snapshot.playback.playing && snapshot.playback.outcome.is_some();
         self.playback =

@@ -19,6 +19,7 @@ pub struct Facts<'a> {
     pub view: &'a View,
     pub key: &'a Key,
     pub primaries: Vec<NodeId>,
+    pub chapter: Chapter,
     run: &'a SharedRun,
     /// How many records the view includes.
     events: usize,
@@ -26,8 +27,15 @@ pub struct Facts<'a> {
 
 // The cluster.
 impl<'a> Facts<'a> {
-    pub fn new(run: &'a SharedRun, view: &'a View, key: &'a Key) -> Self {
-        Facts { view, key, primaries: view.primaries(key), run, events: run.events_at(view.moment) }
+    pub fn new(run: &'a SharedRun, view: &'a View, key: &'a Key, chapter: Chapter) -> Self {
+        Facts {
+            view,
+            key,
+            chapter,
+            primaries: view.primaries(key),
+            run,
+            events: run.events_at(view.moment),
+        }
     }
 
     /// Whether something is about to happen by itself, as in a pause in the middle of a request.
@@ -81,7 +89,7 @@ impl<'a> Facts<'a> {
     pub fn could_serve_both(&self, partition: &Command) -> bool {
         let mut view = self.view.clone();
         view.links.apply(partition);
-        let facts = Facts::new(self.run, &view, self.key);
+        let facts = Facts::new(self.run, &view, self.key, self.chapter);
         CLIENTS.into_iter().all(|it| facts.can_serve(it))
     }
 
@@ -193,18 +201,13 @@ impl Facts<'_> {
 
 // What has happened.
 impl<'a> Facts<'a> {
-    /// The chapter with which the run began.
-    pub fn first_chapter(&self) -> Chapter {
-        Chapter::of(self.run.get().script()).unwrap_or(Chapter::Handoff)
-    }
-
     /// How many commands of a kind the script has.
     pub fn commands(&self, is_kind: &dyn Fn(&Command) -> bool) -> usize {
         self.run.get().script().lines.iter().filter(|it| is_kind(&it.command)).count()
     }
 
     pub fn is_handoff_due(&self) -> bool {
-        self.first_chapter() == Chapter::Handoff && !self.has_seen_handoff()
+        self.chapter == Chapter::Handoff && !self.has_seen_handoff()
     }
 
     /// Whether a strict put would be refused without any effect, and none has failed yet.

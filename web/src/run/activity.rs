@@ -1,0 +1,55 @@
+//! What is open. `session/activity.rs` moves through it, and `route.rs` gives it an address.
+
+use dynamo_sim::Saved;
+
+use crate::run::chapter::Chapter;
+use crate::run::famous::{self, Famous, Staging};
+use crate::run::study::Study;
+
+/// What the open run is part of.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Activity {
+    /// Free play with the user's own run.
+    Own,
+    /// A chapter of the tour, and the example that it has opened.
+    Chapter(Chapter, Option<Famous>),
+    /// An example of the gallery.
+    Example(Famous),
+    /// A lesson, a practice set or a term of the glossary.
+    Lesson(Study),
+    /// A lesson's run with all controls. The reader can return to the text.
+    Sandbox(Study),
+    /// Any other run, such as that of a link or a file.
+    Opened,
+}
+
+impl Activity {
+    /// The activity of a run that comes from outside.
+    pub fn of(saved: &Saved) -> Activity {
+        let script = saved.tree.trunk();
+        // Earlier releases named a chapter only in the title of the links and files that they wrote.
+        let is_it = |it: &Chapter| script.title() == Some(it.title()) && script.setup == it.setup();
+        match Chapter::ALL.into_iter().find(is_it).filter(|_| saved.bookmark.is_some()) {
+            Some(chapter) => Activity::Chapter(chapter, None),
+            None => famous::of(script).map_or(Activity::Opened, Activity::Example),
+        }
+    }
+
+    /// The open chapter.
+    pub fn chapter(&self) -> Option<Chapter> {
+        if let Activity::Chapter(chapter, _) = self { Some(*chapter) } else { None }
+    }
+
+    /// The open example.
+    pub fn example(&self) -> Option<Famous> {
+        match self {
+            Activity::Example(example) | Activity::Chapter(_, Some(example)) => Some(*example),
+            _ => None,
+        }
+    }
+
+    /// How that example is presented.
+    pub fn staging(&self) -> Option<Staging> {
+        self.example()?.staging
+    }
+}
