@@ -7,9 +7,9 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-use crate::script::{Command, Line, MAX_COMMANDS, Script, Trigger};
+use crate::script::{Command, Line, MAX_COMMANDS, MAX_TIME, Script, Trigger};
 use crate::time::Moment;
-use dynamo_core::Shared;
+use dynamo_core::{Duration, Shared};
 use dynamo_words as say;
 
 /// The most branches of a run.
@@ -107,14 +107,45 @@ impl Tree {
     /// Replaces the comments above a line of a run, in whichever branch has that line.
     #[doc(hidden)]
     pub fn comment(&mut self, place: Place, line: &Line, comments: Vec<String>) {
-        for place in self.ancestry(place) {
+        self.replace(place, line, Some(Line { comments, ..line.clone() }));
+    }
+
+    /// Replaces or removes a line of a run, in whichever branch has it. A branch that loses its last
+    /// line gives way to its parent. Returns where the run is now.
+    #[doc(hidden)]
+    pub fn replace(&mut self, shown: Place, old: &Line, new: Option<Line>) -> Place {
+        for place in self.ancestry(shown) {
             let lines = match place {
                 Place::Trunk => &mut Shared::make_mut(&mut self.trunk).lines,
                 Place::Branch(index) => &mut self.branches[index].lines,
             };
-            if let Some(own) = lines.iter_mut().find(|it| *it == line) {
-                own.comments = comments;
-                return;
+            let Some(index) = lines.iter().position(|it| it == old) else { continue };
+            match new {
+                Some(new) => lines[index] = new,
+                None => drop(lines.remove(index)),
+            }
+            let (Place::Branch(index), true) = (place, lines.is_empty()) else { break };
+            let parent = self.branches[index].parent;
+            self.branches
+                .iter_mut()
+                .filter(|it| it.parent == place)
+                .for_each(|it| it.parent = parent);
+            return self.drop_branch(index, shown);
+        }
+        shown
+    }
+
+    /// Delays the commands from a moment on, and `until`. This applies to all branches, so that each
+    /// keeps the order of its commands.
+    #[doc(hidden)]
+    pub fn postpone(&mut self, from: Moment, by: Duration) {
+        let trunk = Shared::make_mut(&mut self.trunk);
+        trunk.until = trunk.until.map(|it| if it < from.time { it } else { MAX_TIME.min(it + by) });
+        for line in self.branches.iter_mut().flat_map(|it| &mut it.lines).chain(&mut trunk.lines) {
+            if let Trigger::At(moment) = &mut line.trigger
+                && *moment >= from
+            {
+                moment.time = MAX_TIME.min(moment.time + by);
             }
         }
     }
@@ -423,6 +454,22 @@ mod tests {
         assert_eq!(tree.branches().len(), 1);
         assert_eq!(tree.script(place).to_string(), text);
         assert_eq!(tree.drop_branch(7, place), place, "there is no such branch");
+    }
+
+    #[test]
+    fn lines_are_postponed_and_removed_across_branches() {
+        let mut tree = tree();
+        let first = tree.act(Place::Trunk, at(4), crash(2)).unwrap();
+        let child = tree.act(first, at(2), crash(4)).unwrap();
+        tree.postpone(at(3), Duration::seconds(2));
+        assert_eq!(
+            lines(&tree, child)[1..],
+            ["at 2s crash n4", "at 5s crash n1", "at 6s crash n2"]
+        );
+        assert_eq!(tree.trunk().until, Some(at(10).time));
+        let child = tree.replace(child, &tree.script(child).lines[3], None);
+        assert_eq!(tree.places(), [(Place::Trunk, 0), (child, 1)]);
+        assert_eq!(lines(&tree, child)[1..], ["at 2s crash n4", "at 5s crash n1"]);
     }
 
     #[test]

@@ -167,6 +167,14 @@ impl Run {
         line
     }
 
+    /// Adds a comment above a line. Comments never change the trace.
+    #[doc(hidden)]
+    pub fn comment(&mut self, line: usize, comment: alloc::string::String) {
+        if let Some(line) = self.script.lines.get_mut(line) {
+            line.comments.push(comment);
+        }
+    }
+
     /// The script that was played.
     pub fn script(&self) -> &Script {
         &self.script
