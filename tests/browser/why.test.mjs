@@ -65,7 +65,7 @@ journey("answers, replicas and rows of the log can all be asked", async ({ page 
   await card(page).getByText(/^Why is n3's replica of basket/).waitFor();
   const lacks = await sentences(page);
   assert.ok(lacks.some((it) => /never reaches n3/.test(it)), lacks.join("\n"));
-  assert.ok(lacks.some((it) => /n4 stores basket as a hint/.test(it)), lacks.join("\n"));
+  assert.ok(lacks.some((it) => /n4 keeps basket as a hint/.test(it)), lacks.join("\n"));
   // A row of the log, by keyboard.
   await seek(page, 1_500_000);
   await tool(page, "Log");
@@ -76,7 +76,7 @@ journey("answers, replicas and rows of the log can all be asked", async ({ page 
   const home = await sentences(page);
   assert.match(home[0], /n3 crashes/);
   assert.ok((await facts(page, "HintDelivered")).length > 0);
-  assert.match(home.at(-1), /n4 deletes the hint/);
+  assert.match(home.at(-1), /n4 deletes its hint/);
   // An act makes another run: an explanation of the old one goes.
   await page.evaluate(() => dynamo.act("crash n5"));
   await card(page).waitFor({ state: "detached" });

@@ -2,7 +2,7 @@
 //!
 //! A step is a command or something that the cluster does by itself, such as a handoff. While it
 //! plays, it can have several captions, each of which appears at a *cue*. Every mechanism has a file
-//! that selects its records, words them, and decides where its steps end.
+//! that selects its records, words them in all modes, and decides where its steps end.
 
 pub mod explanation;
 mod faults;
@@ -11,6 +11,7 @@ mod membership;
 mod narrator;
 mod repair;
 mod requests;
+pub(crate) mod sentences;
 mod timeline;
 
 use alloc::string::String;
@@ -21,10 +22,13 @@ use dynamo_core::{Duration, Subject};
 use dynamo_sim::trace::Record;
 use dynamo_sim::{EventId, Moment, Run, Trace, TraceEvent, View};
 
+use crate::letters::Letters;
 use crate::words::Names;
-use narrator::Narrator;
+pub(crate) use handoff::is_handoff;
+pub(crate) use narrator::Narrator;
 pub use narrator::{noted, versions};
 pub use repair::Repair;
+pub use sentences::state;
 use timeline::{At, Timeline};
 pub use timeline::{Cue, Kind, Step};
 
@@ -189,31 +193,19 @@ impl Steps {
         let (trace, names) = (run.trace(), Names::of(view));
         held.into_iter().chain(self.recent(view.moment, trace.count_until(view.moment))).find_map(
             |id| {
-                let record = trace.get(id).filter(|it| it.moment <= view.moment)?;
+                trace.get(id).filter(|it| it.moment <= view.moment)?;
                 let step = self.step_of(id);
                 if let Some(text) = step.and_then(|it| narration(run, it)) {
                     return Some(Caption { id, text, is_narrated: true });
                 }
-                let text = sentence(&Narrator { trace, audit, view, names, step, id, record })?;
+                let (engine, letters) = (view.engine, &|key: &_| Letters::of(view, Some(key)));
+                let (view, audit) = (Some(view), Some(audit));
+                let text =
+                    Narrator { trace, id, names, engine, letters, view, audit, step }.sentence()?;
                 Some(Caption { id, text, is_narrated: false })
             },
         )
     }
-}
-
-/// Events that no mechanism words, such as those that lessons wait for, get their description.
-fn sentence(it: &Narrator<'_>) -> Option<String> {
-    if !handoff::is_current(it) || !repair::is_current(it) {
-        return None;
-    }
-    let mechanisms = [
-        requests::caption,
-        handoff::caption,
-        repair::caption,
-        membership::caption,
-        faults::caption,
-    ];
-    mechanisms.iter().find_map(|caption| caption(it)).or_else(|| it.description())
 }
 
 /// The lines of the script that gave a step's commands.

@@ -70,7 +70,7 @@ fn keys_and_values_that_look_like_node_ids_are_not_renamed() {
          at 1s clog Sx from Sy Sz\nuntil 2s\n",
         &[
             "“rot Sy n1” was rejected. This command requires engine=log.",
-            "c1 asks Sx to store n1 = “via n2”.",
+            "Sx stores version A of n1 on disk: “via n2”.",
             "Sz stores version A of n1 on disk.",
             "c1 writes n1 = “via n2”: version A.",
             "put n1 = \"via n2\" with A, c1 to Sx",
@@ -98,8 +98,8 @@ fn a_change_of_n_is_reported_node_by_node() {
         "setup nodes=4\nat 0s replicas 4 via n2\nuntil 20s\n",
         &[
             "An administrator requests the change to N = 4 through n2.",
-            "n1 updates its ring after the change to N = 4.",
-            "n4 updates its ring after the change to N = 4.",
+            "n1 now uses N = 4.",
+            "n4 now uses N = 4.",
         ],
     );
 }

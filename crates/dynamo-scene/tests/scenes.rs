@@ -335,8 +335,8 @@ fn the_story_of_a_hint_in_captions() {
         .map(|caption| format!("{} ({})", caption.text, caption.section))
         .collect();
     expect![[r#"
-        n5 crashes. Other nodes can detect this only by timeout. (4.6)
-        c1 asks n1 to store cart = “milk”. (5)
+        n5 crashes. (4.6)
+        c1 writes cart. (5)
         n1 coordinates c1's request for cart: 2 of n4, n5 and n1 must respond. (4.5)
         n1 stores version A of cart on disk: “milk”. (4.4)
         n4 stores version A of cart on disk. (4.4)
@@ -344,19 +344,18 @@ fn the_story_of_a_hint_in_captions() {
         Quorum reached: n1 has 2 responses for c1's request. (4.5)
         c1: Put succeeded: 2 replicas acknowledged it (W = 2). (4.5)
         n1 suspects that n5 is down: no response to c1's request. (4.8.3)
-        n1 writes to fallback n2 instead of n5 (sloppy quorum). (4.6)
-        n2 receives a hinted replica of cart intended for n5. (4.6)
-        n2 stores version A of cart (hint for n5) on disk. (4.4)
-        n2 stores cart as a hint for n5. (4.6)
+        n5 does not respond, so n2 is its fallback. (4.6)
+        Sloppy quorum: n2 keeps version A of cart as a hint for n5. (4.4)
+        Sloppy quorum: n2 keeps cart as a hint for n5. (4.6)
         n5 starts. (4.6)
         n1 receives a message from n5 and no longer suspects it. (4.8.3)
         n5 stores version A of cart on disk. (4.4)
         Anti-entropy synchronized cart between n4 and n5. (4.7)
         Anti-entropy between n4 and n5 repaired 1 key (1 hash, 125 bytes sent). (4.7)
         n2 sends its hinted replica of cart to n5 (hinted handoff). (4.6)
-        Hinted handoff: n5 receives its replica of cart. (4.6)
+        Hinted handoff: n2 delivers cart to n5. (4.6)
         Hint delivered: n5 acknowledges cart to n2. (4.6)
-        n2 deletes the hint for n5: cart has been handed off. (4.6)"#]]
+        Handoff complete: n5 has cart, and n2 deletes its hint. (4.6)"#]]
     .assert_eq(&told.join("\n"));
 }
 

@@ -89,8 +89,8 @@ fn a_stale_read_goes_back_to_the_cut_and_to_those_who_keep_the_write() {
             111.387 The read from n4 never reaches n3. A network partition blocked it.
             128.942 n4 suspects that n2 is down: no response to c1's request.
             128.942 n4 suspects that n3 is down: no response to c1's request.
-            504.921 n4 stores version A of cart (hint for n1) on disk: “milk”.
-            511.446 n5 stores version A of cart (hint for n2) on disk.
+            504.921 Sloppy quorum: n4 keeps version A of cart as a hint for n1.
+            511.446 Sloppy quorum: n5 keeps version A of cart as a hint for n2.
             517.659 Put c1.2 (version A) was acknowledged before get c2.1 began, but the get did not return it.
             1000.000 c2 reads cart.
             1004.307 n1 reads cart locally and finds nothing.
@@ -129,8 +129,8 @@ fn a_refused_put_goes_back_to_two_crashes() {
         "basket",
         &Question::Event(ended(&run, "c2.1")),
         expect![[r#"
-            0.000 n2 crashes. Other nodes can detect this only by timeout.
-            0.000 n3 crashes. Other nodes can detect this only by timeout.
+            0.000 n2 crashes.
+            0.000 n3 crashes.
             100.000 c1 writes basket = “milk”: version A.
             103.614 n1 coordinates c1's request for basket: 2 of n1, n2 and n3 must respond.
             108.231 The write with version A from n1 never reaches n2. The receiver is down.
@@ -154,13 +154,13 @@ fn a_replica_lacks_what_its_hint_has_taken_along() {
         "basket",
         &Question::Replica { node: NodeId(3), key, at },
         expect![[r#"
-            0.000 n3 crashes. Other nodes can detect this only by timeout.
+            0.000 n3 crashes.
             100.000 c1 writes basket = “milk”: version A.
             103.614 n1 coordinates c1's request for basket: 2 of n1, n2 and n3 must respond.
             110.508 The write with version A from n1 never reaches n3. The receiver is down.
             129.614 n1 suspects that n3 is down: no response to c1's request.
-            129.614 n1 writes to fallback n4 instead of n3 (sloppy quorum).
-            135.771 n4 stores basket as a hint for n3.
+            129.614 n3 does not respond, so n4 is its fallback.
+            135.771 Sloppy quorum: n4 keeps basket as a hint for n3.
             1000.000 n4's disk is wiped (1 entry lost). The node keeps its ID.
         "#]],
     );
@@ -191,18 +191,18 @@ fn a_hint_that_came_home_goes_back_to_the_silence_that_made_it() {
         "basket",
         &Question::Event(noted(&run, 4, "hint-forgotten")),
         expect![[r#"
-            0.000 n3 crashes. Other nodes can detect this only by timeout.
+            0.000 n3 crashes.
             100.000 c1 writes basket = “milk”: version A.
             103.614 n1 coordinates c1's request for basket: 2 of n1, n2 and n3 must respond.
             110.508 The write with version A from n1 never reaches n3. The receiver is down.
             129.614 n1 suspects that n3 is down: no response to c1's request.
-            129.614 n1 writes to fallback n4 instead of n3 (sloppy quorum).
-            135.771 n4 stores basket as a hint for n3.
+            129.614 n3 does not respond, so n4 is its fallback.
+            135.771 Sloppy quorum: n4 keeps basket as a hint for n3.
             1000.000 n3 starts.
             1172.861 n4 sends its hinted replica of basket to n3 (hinted handoff).
             1175.620 n3 stores version A of basket on disk.
             1177.594 Hint delivered: n3 acknowledges basket to n4.
-            1178.594 n4 deletes the hint for n3: basket has been handed off.
+            1178.594 Handoff complete: n3 has basket, and n4 deletes its hint.
         "#]],
     );
 }
@@ -218,7 +218,7 @@ fn an_unknown_end_goes_back_to_the_coordinator_that_died() {
             100.000 c1 writes basket = “milk”: version A.
             103.614 n1 coordinates c1's request for basket: 2 of n1, n2 and n3 must respond.
             104.614 n1 stores version A of basket on disk: “milk”.
-            104.614 n1 crashes. Other nodes can detect this only by timeout.
+            104.614 n1 crashes.
             350.000 c1: Timed out: n1 did not respond. The write may or may not be stored.
         "#]],
     );
@@ -307,14 +307,14 @@ fn a_hint_that_dies_is_explained_by_why_it_was_kept() {
         "basket",
         &Question::Event(last_loss(&run)),
         expect![[r#"
-            0.000 n3 crashes. Other nodes can detect this only by timeout.
+            0.000 n3 crashes.
             100.000 c1 writes basket = “milk”: version A.
             103.614 n1 coordinates c1's request for basket: 2 of n1, n2 and n3 must respond.
             110.508 The write with version A from n1 never reaches n3. The receiver is down.
             117.060 c1: Put succeeded: 2 replicas acknowledged it (W = 2).
             129.614 n1 suspects that n3 is down: no response to c1's request.
-            129.614 n1 writes to fallback n4 instead of n3 (sloppy quorum).
-            135.771 n4 stores version A of basket (hint for n3) on disk.
+            129.614 n3 does not respond, so n4 is its fallback.
+            135.771 Sloppy quorum: n4 keeps version A of basket as a hint for n3.
             1000.000 n4's disk is wiped (1 entry lost). The node keeps its ID.
         "#]],
     );

@@ -8,8 +8,7 @@ use dynamo_check::audit::health::Health;
 use dynamo_core::Duration;
 use dynamo_scene::Pick;
 use dynamo_scene::overview::{Mode, Overview, Placement, Rumour};
-use dynamo_scene::steps::{Caption, Kind};
-use dynamo_scene::words::overview;
+use dynamo_scene::steps::{self, Caption, Kind};
 use dynamo_sim::{Command, EventId, Moment, Run, Script, Time, View, script::MAX_TIME};
 
 use crate::run::index::{LogRow, RunIndex};
@@ -170,7 +169,7 @@ impl SharedRun {
         let is_request = mode == Mode::Keys && step.is_some_and(|it| it.kind == Kind::Command);
         if !is_request && !caption.as_ref().is_some_and(|it| it.is_narrated) {
             self.with_overview(mode, view, pick, &mut |it| {
-                text = it.and_then(|it| overview::caption(view, it));
+                text = it.and_then(|it| steps::state(view, it));
             });
         }
         text.or(caption.map(|it| it.text))

@@ -11,7 +11,8 @@ use dynamo_sim::explain::Question;
 use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::{Command, EventId, Moment, Run, Time, TraceEvent, View};
 
-use super::narrator::{nodes, version};
+use super::handoff;
+use super::narrator::{Narrator, nodes, version};
 use super::timeline::{Kind, Step};
 use crate::stage::{Counted, Quorums};
 use crate::words::Names;
@@ -108,7 +109,7 @@ impl Case<'_> {
                 match ended {
                     Ended::Stored => {
                         let own = self.write(view, *request).unwrap_or_default();
-                        let hints = hints(view, *request);
+                        let hints = hints(self.run, view, *request);
                         let text =
                             own.text.iter().cloned().chain(hints).chain(reason.text).collect();
                         return (Reason { text, ..own }, writes);
@@ -224,11 +225,12 @@ impl Case<'_> {
             all[0].title = "Several faults".into();
             all[0].text.splice(..0, first.text);
         }
-        for reason in all.iter_mut().filter(|it| it.title == CRASH && it.text.len() > 1) {
-            reason.title = "Nodes crashed".into();
-            // What follows from a crash is said once.
-            for text in reason.text.iter_mut().rev().skip(1) {
-                text.truncate(text.find(". ").map_or(text.len(), |end| end + 1));
+        for reason in all.iter_mut().filter(|it| it.title == CRASH) {
+            if reason.text.len() > 1 {
+                reason.title = "Nodes crashed".into();
+            }
+            if let Some(last) = reason.text.last_mut() {
+                last.push_str(" Other nodes can detect this only by timeout.");
             }
         }
         all
@@ -253,11 +255,12 @@ impl Case<'_> {
 }
 
 /// A sentence for each hint that holds a put.
-fn hints(view: &View, put: RequestId) -> Vec<String> {
+fn hints(run: &Run, view: &View, put: RequestId) -> Vec<String> {
+    let narrator = &Narrator::new(run.trace(), EventId(0), Names::of(view));
     let mut all = Vec::new();
     for (node, state) in &view.nodes {
-        for (owner, ..) in state.hints().filter(|it| it.2.dot_of(put).is_some()) {
-            all.push(format!("{} keeps a hint for {}.", view.name(*node), view.name(owner)));
+        for (owner, key, _) in state.hints().filter(|it| it.2.dot_of(put).is_some()) {
+            all.push(handoff::kept(narrator, (*node).into(), &version(view, key, put), owner));
         }
     }
     all

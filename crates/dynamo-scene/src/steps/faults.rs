@@ -4,15 +4,18 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use dynamo_core::{Change, Fact, NodeId, Strictness};
+use dynamo_core::{Change, Detector, Fact, NodeId, Strictness, Subject, TaskKind};
 use dynamo_sim::machine::MachineFault;
 use dynamo_sim::script::Setting;
-use dynamo_sim::trace::Refused;
-use dynamo_sim::{Command, Time, TraceEvent};
+use dynamo_sim::trace::{Loss, Refused};
+use dynamo_sim::{Command, EventId, Time, TraceEvent, View};
+use dynamo_words::{self as say, number};
 
-use super::narrator::{Narrator, nodes};
+use super::narrator::{Narrator, named, nodes};
 use super::timeline::{At, Kind, Step, Timeline};
-use crate::words::refused_named;
+use crate::overview::{Belief, Damage, Placement, Reason};
+use crate::words::overview::counted;
+use crate::words::{key_words, listed, loss, refused_named};
 
 /// The kind of a command's step, the verb of its label, and the node that it applies to.
 fn classify(command: &Command) -> (Kind, &'static str, Option<NodeId>) {
@@ -129,34 +132,106 @@ pub(super) fn see(line: &mut Timeline, at: &At<'_>) {
     line.cue(at);
 }
 
-pub(super) fn caption(it: &Narrator<'_>) -> Option<String> {
-    // Nodes that change at one time share a caption.
-    let together = |own: NodeId, is_up: bool, [one, many]: [&str; 2]| {
-        let step = it.step.map_or(&[][..], |it| &it.nodes);
-        let all: Vec<NodeId> =
-            step.iter().copied().filter(|node| it.is_up(*node) == is_up).collect();
-        match all.len() {
-            ..=1 => format!("{} {one}.", it.names.node(own)),
-            _ => format!("{} {many}.", nodes(it.names, &all)),
-        }
-    };
-    Some(match &it.record.event {
-        TraceEvent::NodeCrashed { node } => together(*node, false, ["crashes", "crash"]),
-        TraceEvent::NodeStarted { boot } => together(boot.node, true, ["starts", "start"]),
-        TraceEvent::CommandRefused { why, .. } => match why {
-            Refused::OnlyEngine(_) => "Rejected: this needs another storage engine.".into(),
-            Refused::NeedsHints => "Rejected: this needs hinted handoff.".into(),
-            _ => format!("An action was rejected. {}", refused_named(why, it.names)),
+/// A crash or a start. Nodes that change at one time share a caption.
+pub(super) fn up_or_down(it: &Narrator<'_>, own: NodeId, is_up: bool) -> String {
+    let [one, many] = if is_up { ["starts", "start"] } else { ["crashes", "crash"] };
+    let step = it.step.map_or(&[][..], |it| &it.nodes);
+    let all: Vec<NodeId> = step.iter().copied().filter(|node| it.is_up(*node) == is_up).collect();
+    match all.len() {
+        ..=1 => format!("{} {one}.", it.names.node(own)),
+        _ => format!("{} {many}.", nodes(it.names, &all)),
+    }
+}
+
+/// A caption does not quote the script, which the user may never have seen.
+pub(super) fn rejected(it: &Narrator<'_>, command: &Command, why: &Refused) -> String {
+    match (it.view, why) {
+        (None, _) => say::caption::refused(it.names.command(command), refused_named(why, it.names)),
+        (_, Refused::OnlyEngine(_)) => "Rejected: this needs another storage engine.".into(),
+        (_, Refused::NeedsHints) => "Rejected: this needs hinted handoff.".into(),
+        _ => format!("An action was rejected. {}", refused_named(why, it.names)),
+    }
+}
+
+/// Probes and other periodic messages are lost again and again, which is not worth a sentence.
+pub(super) fn lost(it: &Narrator<'_>, sent: EventId, why: Loss) -> Option<String> {
+    let (name, message) = it.trace.message(sent).filter(|it| !it.1.is_background())?;
+    let about = message.key().map(key_words).map(say::flight::of).unwrap_or_default();
+    let (from, to) = (it.names.endpoint(name.from), it.names.endpoint(name.to));
+    Some(say::caption::message_lost(name.kind, about, from, to, loss(why)))
+}
+
+/// What a suspected node did not respond to.
+pub(super) fn unanswered(because: &Subject) -> String {
+    match because {
+        Subject::Request(request) => say::silence::request(request.client),
+        Subject::Poll(_) => say::silence::POLL.into(),
+        Subject::Task(task) => match &task.kind {
+            TaskKind::Probe(_) => say::silence::PROBE.into(),
+            TaskKind::Heartbeat(_) => say::silence::HEARTBEAT.into(),
+            TaskKind::Reap(key) => say::silence::reap(key_words(key)),
+            TaskKind::Gossip(_) | TaskKind::Ranges(_) => say::silence::GOSSIP.into(),
+            TaskKind::Transfer { key, .. } => say::silence::transfer(key_words(key)),
+            TaskKind::Return { slot, .. } => say::silence::returned(key_words(&slot.key)),
+            TaskKind::Handoff { key, .. } => say::silence::handoff(key_words(key)),
+            TaskKind::Exchange(_) => say::silence::EXCHANGE.into(),
+            TaskKind::Repair { key, .. } => say::silence::repair(key_words(key)),
         },
-        TraceEvent::CommandApplied { command: Command::Heal, .. } => {
-            "The network is healed.".into()
+    }
+}
+
+/// In All keys: the faults, and what they have done to the replicas.
+pub(super) fn damage(view: &View, placement: &Placement) -> Option<String> {
+    let inventory = &placement.inventory;
+    let is_member = |node: &NodeId| view.ring.member(*node).is_some();
+    let down = || view.nodes.iter().filter(|it| !it.1.is_up()).map(|it| *it.0).filter(is_member);
+    let fault = match down().count() {
+        0 if view.links.cuts.is_empty() => String::new(),
+        0 => "The network is partitioned. ".into(),
+        1 => format!("{} is down. ", named(view, down())),
+        _ => format!("{} are down. ", named(view, down())),
+    };
+    let Damage { stale, missing, hints, conflicts } = inventory.damage;
+    let mut parts = Vec::new();
+    let state = match (stale, missing) {
+        (_, 0) => " stale",
+        (0, _) => " missing",
+        _ => " stale or missing",
+    };
+    parts.extend((stale + missing > 0).then(|| counted(stale + missing, "replica") + state));
+    parts.extend((hints > 0).then(|| counted(hints, "hint") + " waiting"));
+    parts.extend((conflicts > 0).then(|| counted(conflicts, "key") + " with siblings"));
+    let loads = view.ring.members().iter().map(|it| inventory.load(it.node).keys);
+    let (least, most) = (loads.clone().min()?, loads.max()?);
+    Some(match inventory.spokes.len() {
+        0 => fault + "No key is stored yet.",
+        _ if !parts.is_empty() => format!("{fault}{}.", listed(&parts)),
+        _ if !fault.is_empty() => fault + "No replica has missed a write.",
+        _ if least == most => {
+            format!("Every replica is current. Each node stores {}.", number::keys(most))
         }
-        TraceEvent::CommandApplied { command: Command::Tear(node, _), .. } => {
-            format!("{} will crash during its next disk write.", it.names.node(*node))
+        _ => {
+            format!("Every replica is current. Nodes store from {least} to {}.", number::keys(most))
         }
-        TraceEvent::Noted { node, fact: Fact::RingFetched { .. } } => {
-            format!("{} is back, without its data.", it.names.node(*node))
-        }
-        _ => return None,
     })
+}
+
+/// In Gossip: who suspects a node.
+pub(super) fn suspicions(view: &View, node: NodeId, beliefs: &[Belief]) -> String {
+    let (name, is_up) = (view.name(node), view.nodes[&node].is_up());
+    let suspecting = || beliefs.iter().filter(|it| it.is_down).map(|it| it.by);
+    let (who, verb) = (named(view, suspecting()), if suspecting().count() == 1 { "s" } else { "" });
+    match suspecting().count() {
+        0 if is_up && beliefs.iter().any(|it| it.reason == Reason::Reply) => {
+            format!("{name} has replied, so no node suspects it.")
+        }
+        0 if is_up => format!("No node suspects {name}."),
+        0 if view.settings.config.detector == Detector::Phi => {
+            format!("{name} is down. No node notices until its heartbeats are overdue.")
+        }
+        0 => format!("{name} is down, but no node notices until a request to it times out."),
+        count if count == beliefs.len() && !is_up => format!("Every node suspects {name}."),
+        _ if is_up => format!("{name} is running, but {who} suspect{verb} it after a timeout."),
+        _ => format!("Failure detection is local: only {who} suspect{verb} {name}."),
+    }
 }

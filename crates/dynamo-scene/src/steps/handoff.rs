@@ -4,11 +4,12 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
+use dynamo_core::message::Write;
 use dynamo_core::{Endpoint, Fact, Key, Message, NodeId, Subject, TaskKind};
 use dynamo_sim::TraceEvent;
 use dynamo_sim::trace::Record;
 
-use super::narrator::{Narrator, versions};
+use super::narrator::Narrator;
 use super::timeline::{At, Kind, Timeline};
 
 #[derive(Clone, Debug, Default)]
@@ -20,7 +21,7 @@ pub(super) struct Handoff {
 }
 
 /// Whether a message delivers a hint to its owner.
-fn is_handoff(message: &Message) -> bool {
+pub(crate) fn is_handoff(message: &Message) -> bool {
     let subject = message.as_write().map(|it| &it.subject);
     matches!(subject, Some(Subject::Task(task)) if matches!(task.kind, TaskKind::Handoff { .. }))
 }
@@ -92,65 +93,45 @@ impl Handoff {
     }
 }
 
-/// An acknowledgement can arrive after its sender has lost the data.
-pub(super) fn is_current(it: &Narrator<'_>) -> bool {
-    match it.fact() {
-        Some((_, Fact::HintDelivered { owner, key } | Fact::HintForgotten { owner, key })) => {
-            it.stores(*owner, key)
-        }
-        _ => true,
+pub(super) fn fallback(it: &Narrator<'_>, by: Endpoint, to: NodeId, missing: NodeId) -> String {
+    let state = if is_slow(it, missing) { "is up but too slow" } else { "does not respond" };
+    let is_cut = it.view.is_some_and(|it| it.links.cuts.holds_back(by, to.into()));
+    let (by, to, missing) = (it.names.endpoint(by), it.names.node(to), it.names.node(missing));
+    match is_cut {
+        true => format!("{missing} {state}, and {by} cannot reach fallback {to}."),
+        false => format!("{missing} {state}, so {to} is its fallback."),
     }
 }
 
-pub(super) fn caption(it: &Narrator<'_>) -> Option<String> {
-    let name = |node: &NodeId| it.names.node(*node);
-    if let TraceEvent::MessageSent { name, message, .. } = &it.record.event {
-        let write = message.as_write().filter(|_| is_handoff(message))?;
-        let mut puts = write.versions.siblings().map(|(_, it)| it.request);
-        let sent = versions(it.view, &write.slot.key, &mut puts);
-        let (from, to) = (it.names.endpoint(name.from), it.names.endpoint(name.to));
-        return Some(format!("Hinted handoff: {from} delivers {sent} to {to}."));
+/// The versions in a hint.
+pub(super) fn hinted(it: &Narrator<'_>, by: Endpoint, owner: NodeId, key: &Key) -> String {
+    let hint = it.node(by).and_then(|it| it.hints().find(|it| (it.0, it.1) == (owner, key)));
+    it.data(key, hint.map(|it| it.2))
+}
+
+/// A stored hint, in captions, diagrams and explanations.
+pub(super) fn kept(it: &Narrator<'_>, by: Endpoint, what: &str, owner: NodeId) -> String {
+    match (is_slow(it, owner), it.names.endpoint(by), it.names.node(owner)) {
+        (true, by, owner) => format!("{owner} is up but too slow, so {by} keeps {what} as a hint."),
+        (false, by, owner) => format!("Sloppy quorum: {by} keeps {what} as a hint for {owner}."),
     }
-    let (by, fact) = it.fact()?;
-    Some(match fact {
-        Fact::StandsIn { fallback, missing, .. } => {
-            let state =
-                if is_slow(it, *missing) { "is up but too slow" } else { "does not respond" };
-            let is_cut = matches!(it.record.event, TraceEvent::Noted { node, .. }
-                if it.view.links.cuts.holds_back(node.into(), (*fallback).into()));
-            match (is_cut, name(missing), name(fallback)) {
-                (true, missing, to) => {
-                    format!("{missing} {state}, and {by} cannot reach fallback {to}.")
-                }
-                (false, missing, to) => format!("{missing} {state}, so {to} is its fallback."),
-            }
-        }
-        Fact::HintKept { owner, key } => {
-            let TraceEvent::Noted { node, .. } = it.record.event else { return None };
-            let mut hints = it.view.nodes.get(&node)?.hints();
-            let (.., hint) = hints.find(|(to, of, _)| (to, *of) == (owner, key))?;
-            let kept = versions(it.view, key, &mut hint.siblings().map(|(_, it)| it.request));
-            match (is_slow(it, *owner), name(owner)) {
-                (true, owner) => {
-                    format!("{owner} is up but too slow, so {by} keeps {kept} as a hint.")
-                }
-                (false, owner) => {
-                    format!("Sloppy quorum: {by} keeps {kept} as a hint for {owner}.")
-                }
-            }
-        }
-        Fact::HintForgotten { owner, key } => {
-            let stored = it.view.nodes.get(owner)?.replica(key)?;
-            let stored = versions(it.view, key, &mut stored.siblings().map(|(_, it)| it.request));
-            format!("Handoff complete: {} has {stored}, and {by} deletes its hint.", name(owner))
-        }
-        _ => return None,
-    })
+}
+
+pub(super) fn delivery(it: &Narrator<'_>, [from, to]: &[String; 2], write: &Write) -> String {
+    let sent = it.data(&write.slot.key, Some(&write.versions));
+    format!("Hinted handoff: {from} delivers {sent} to {to}.")
+}
+
+pub(super) fn complete(it: &Narrator<'_>, by: &str, owner: NodeId, key: &Key) -> Option<String> {
+    let (stored, owner) = (it.replica(owner.into(), key)?, it.names.node(owner));
+    Some(format!("Handoff complete: {owner} has {stored}, and {by} deletes its hint."))
 }
 
 /// Whether only a delay explains that a node missed a timeout: it is up, no link is blocked, and no
 /// message was lost recently.
 fn is_slow(it: &Narrator<'_>, node: NodeId) -> bool {
     let is_lost = |it: &Record| matches!(it.event, TraceEvent::MessageLost { .. });
-    it.is_up(node) && it.view.links.cuts.is_empty() && !it.earlier().any(is_lost)
+    it.is_up(node)
+        && it.view.is_some_and(|it| it.links.cuts.is_empty())
+        && !it.earlier().any(is_lost)
 }

@@ -5,12 +5,15 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use dynamo_core::{Change, Fact, NodeId, Operation};
-use dynamo_sim::TraceEvent;
+use dynamo_sim::{TraceEvent, View};
 
-use super::narrator::Narrator;
+use super::narrator::{Narrator, named};
 use super::timeline::{At, Kind, Timeline};
-use crate::gossip;
+use crate::gossip::{self, Spread};
+use crate::overview::{Rebalance, Telling, share, share_range};
+use crate::words::length;
 use crate::words::members::change_named;
+use crate::words::overview::{counted, news, unit};
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Changes {
@@ -69,34 +72,109 @@ impl Changes {
     }
 }
 
-pub(super) fn caption(it: &Narrator<'_>) -> Option<String> {
-    let (view, name) = (it.view, |node: &NodeId| it.names.node(*node));
-    Some(match it.fact()?.1 {
-        Fact::ChangeHeard { change } => {
-            let spread = gossip::latest(view).filter(|it| it.change == *change);
-            match (
-                spread.is_some_and(|it| it.uninformed.is_empty()),
-                change_named(change, it.names),
-            ) {
-                (true, change) => format!("Gossip has told every node of {change}."),
-                (false, change) => format!("Gossip spreads {change}."),
-            }
+/// A caption is about all nodes, and a diagram about one.
+pub(super) fn heard(it: &Narrator<'_>, by: &str, change: &Change) -> String {
+    let is_known = |view| {
+        gossip::latest(view).is_some_and(|it| it.change == *change && it.uninformed.is_empty())
+    };
+    match (it.view.map(is_known), change_named(change, it.names)) {
+        (Some(true), change) => format!("Gossip has told every node of {change}."),
+        (Some(false), change) => format!("Gossip spreads {change}."),
+        (None, change) => dynamo_words::fact::change_heard(by, change),
+    }
+}
+
+pub(super) fn in_effect(it: &Narrator<'_>, by: &str, change: &Change) -> String {
+    let name = |node: &NodeId| it.names.node(*node);
+    let ring = match change {
+        Change::Join(member) => format!("the ring with {}", name(&member.node)),
+        Change::Leave(node) | Change::Remove(node) => {
+            format!("the ring without {}", name(node))
         }
-        Fact::ChangeInEffect { change, .. } => {
-            let ring = match change {
-                Change::Join(member) => format!("the ring with {}", name(&member.node)),
-                Change::Leave(node) | Change::Remove(node) => {
-                    format!("the ring without {}", name(node))
-                }
-                Change::Replace { new, .. } => format!("the ring with {}", name(new)),
-                Change::Replicas(n) => format!("N = {n}"),
-                Change::Strategy(_) => "the new tokens".into(),
-            };
-            match view.ring.members().iter().all(|it| view.membership(it.node).age() == view.age) {
-                true => format!("Every node now uses {ring}."),
-                false => format!("Nodes switch to {ring}, one by one."),
-            }
+        Change::Replace { new, .. } => format!("the ring with {}", name(new)),
+        Change::Replicas(n) => format!("N = {n}"),
+        Change::Strategy(_) => "the new tokens".into(),
+    };
+    let Some(view) = it.view else { return format!("{by} now uses {ring}.") };
+    match view.ring.members().iter().all(|it| view.membership(it.node).age() == view.age) {
+        true => format!("Every node now uses {ring}."),
+        false => format!("Nodes switch to {ring}, one by one."),
+    }
+}
+
+/// In All keys: what a change has moved, or what it waits for.
+pub(super) fn moves(view: &View, it: &Rebalance) -> String {
+    let (moved, [old, new]) = (counted(it.moved(), unit(view)), &it.rings);
+    let givers = || named(view, it.flows.keys().map(|it| it.0));
+    let takers = || named(view, it.flows.keys().map(|it| it.1));
+    let is_only = |node: NodeId| it.flows.keys().all(|it| it.1 == node);
+    let is_stopped =
+        |node: &NodeId| view.nodes.get(node).is_some_and(|it| !it.is_up() || it.machine.paused);
+    let stopped: Vec<NodeId> =
+        view.newest().participants().iter().copied().filter(is_stopped).collect();
+    match it.change {
+        _ if !it.is_done && !stopped.is_empty() => {
+            format!(
+                "{}, but the change waits for {}.",
+                news(view, &it.change),
+                named(view, stopped.into_iter())
+            )
         }
-        _ => return None,
-    })
+        _ if !it.is_agreed && !view.links.cuts.is_empty() => {
+            format!("{}, but the change waits until both sides know.", news(view, &it.change))
+        }
+        _ if !it.is_agreed => {
+            format!("{}. Keys move once every node knows.", news(view, &it.change))
+        }
+        _ if !it.is_done && it.moved() == 0 => {
+            format!("{}. Keys can now move.", news(view, &it.change))
+        }
+        _ if !it.is_done => format!("{}. Keys travel to their new owners.", news(view, &it.change)),
+        Change::Strategy(_) => {
+            let [now, before] = [new, old].map(|ring| match share_range(ring) {
+                [least, most] if least == most => format!("{most}%"),
+                [least, most] => format!("{least}% to {most}%"),
+            });
+            format!("With the new tokens, nodes own {now} of the ring; before, {before}.")
+        }
+        Change::Replicas(n) if it.moved() == 0 => format!("N is now {n}. Nothing was copied."),
+        Change::Replicas(n) => format!("N is now {n}, so {moved} were copied to the next nodes."),
+        _ if it.moved() == 0 => "The ring has changed, and no stored key had to move.".into(),
+        Change::Join(ref member) if member.weight > 1 => format!(
+            "With weight {}, {} owns {}% of the ring, and took {moved}.",
+            member.weight,
+            view.name(member.node),
+            share(new, member.node)
+        ),
+        Change::Join(dynamo_core::Member { node, .. }) | Change::Replace { new: node, .. }
+            if is_only(node) =>
+        {
+            format!("{} got {moved} from {}. Nothing else moved.", view.name(node), givers())
+        }
+        Change::Leave(node) => format!("{} left. {moved} went to {}.", view.name(node), takers()),
+        _ => format!("{moved} went from {} to {}.", givers(), takers()),
+    }
+}
+
+/// In Gossip: who knows of a change.
+pub(super) fn spread(view: &View, spread: &Spread, tellings: &[Telling]) -> String {
+    let (Some(first), Some(last)) = (tellings.first(), tellings.last()) else {
+        return news(view, &spread.change);
+    };
+    let is_running = |node: &NodeId| view.nodes[node].is_up() && !view.nodes[node].machine.paused;
+    let name = view.name(last.node);
+    match last.from {
+        None => format!("An administrator tells {name}, and no other node."),
+        _ if spread.uninformed.is_empty() => format!(
+            "Gossip between random pairs reached every node in {}.",
+            length(last.at.since(first.at))
+        ),
+        _ if !spread.uninformed.iter().any(is_running) => {
+            format!(
+                "Every running node knows, but not {}.",
+                named(view, spread.uninformed.iter().copied())
+            )
+        }
+        Some(from) => format!("{} gossips with {name}, which now knows too.", view.name(from)),
+    }
 }

@@ -4,54 +4,66 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use dynamo_check::audit::Audit;
-use dynamo_core::{Endpoint, Fact, Key, NodeId, RequestId};
+use dynamo_core::{Endpoint, EngineKind, Fact, Key, NodeId, RequestId, Versions};
 use dynamo_sim::trace::Record;
+use dynamo_sim::view::NodeView;
 use dynamo_sim::{EventId, Trace, TraceEvent, View};
 use dynamo_words as say;
 
 use super::timeline::Step;
 use crate::letters::Letters;
-use crate::words::{Names, captions, listed};
+use crate::words::{Names, key_words, listed};
 
 /// How many records are searched for the other events of a request.
 pub(super) const MOST_READ: usize = 2_000;
 /// More nodes or versions than this are counted instead of named.
 const MOST_NAMED: usize = 3;
 
-/// A record, and the view in which its caption is shown.
-pub(super) struct Narrator<'a> {
+/// A record, and what is known when it is worded.
+pub(crate) struct Narrator<'a> {
     pub trace: &'a Trace,
-    pub audit: &'a Audit,
-    pub view: &'a View,
-    pub names: Names<'a>,
-    pub step: Option<&'a Step>,
     pub id: EventId,
-    pub record: &'a Record,
+    pub names: Names<'a>,
+    pub engine: EngineKind,
+    pub letters: &'a dyn Fn(&Key) -> Letters,
+    /// The state below which the sentence is the caption. Diagrams and explanations have none.
+    pub view: Option<&'a View>,
+    pub audit: Option<&'a Audit>,
+    pub step: Option<&'a Step>,
 }
 
-impl Narrator<'_> {
-    /// What the record says by itself.
-    pub fn description(&self) -> Option<String> {
-        Some(captions::caption(self.trace, self.view, self.id)?.text)
-    }
-
-    /// The protocol event of the record, and the name of who noted it.
-    pub fn fact(&self) -> Option<(String, &Fact)> {
-        noted(self.record).map(|(by, fact)| (self.names.endpoint(by), fact))
+impl<'a> Narrator<'a> {
+    pub fn new(trace: &'a Trace, id: EventId, names: Names<'a>) -> Self {
+        let (engine, letters) = (EngineKind::Memory, &|_: &Key| Letters::default());
+        Narrator { trace, id, names, engine, letters, view: None, audit: None, step: None }
     }
 
     /// The records before it, the latest first.
-    pub fn earlier(&self) -> impl Iterator<Item = &Record> {
+    pub(super) fn earlier(&self) -> impl Iterator<Item = &Record> {
         (0..self.id.0).rev().take(MOST_READ).map_while(|it| self.trace.get(EventId(it)))
     }
 
-    /// Whether a node has a replica of a key.
-    pub fn stores(&self, node: NodeId, key: &Key) -> bool {
-        self.view.nodes.get(&node).is_some_and(|it| it.replica(key).is_some())
+    pub(super) fn node(&self, node: impl Into<Endpoint>) -> Option<&NodeView> {
+        let Endpoint::Node(node) = node.into() else { return None };
+        self.view?.nodes.get(&node).map(|it| -> &NodeView { it })
     }
 
-    pub fn is_up(&self, node: NodeId) -> bool {
-        self.view.nodes.get(&node).is_some_and(|it| it.is_up())
+    pub(super) fn is_up(&self, node: NodeId) -> bool {
+        self.node(node).is_some_and(NodeView::is_up)
+    }
+
+    /// Versions by name if the view has them, or else their key.
+    pub(super) fn data(&self, key: &Key, stored: Option<&Versions>) -> String {
+        match self.view.zip(stored) {
+            Some((view, it)) => versions(view, key, &mut it.siblings().map(|(_, it)| it.request)),
+            None => key_words(key),
+        }
+    }
+
+    /// The same for a replica, unless it is gone: an acknowledgement can outlive its data.
+    pub(super) fn replica(&self, node: Endpoint, key: &Key) -> Option<String> {
+        let stored = self.node(node).and_then(|it| it.replica(key));
+        (self.view.is_none() || stored.is_some()).then(|| self.data(key, stored))
     }
 }
 
@@ -90,4 +102,16 @@ pub fn versions(view: &View, key: &Key, puts: &mut dyn Iterator<Item = RequestId
 /// The same for one put.
 pub(super) fn version(view: &View, key: &Key, put: RequestId) -> String {
     versions(view, key, &mut [put].into_iter())
+}
+
+/// A set of nodes in All keys or Gossip, whose captions have room for one more name.
+pub(super) fn named(view: &View, nodes: impl Iterator<Item = NodeId>) -> String {
+    let mut nodes = dynamo_core::collections::sorted(nodes.collect());
+    nodes.dedup();
+    match nodes.len() {
+        count if count <= MOST_NAMED + 1 => {
+            listed(&nodes.iter().map(|it| view.name(*it)).collect::<Vec<_>>())
+        }
+        count => say::number::nodes(count),
+    }
 }

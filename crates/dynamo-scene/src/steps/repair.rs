@@ -6,11 +6,12 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use dynamo_core::message::Found;
-use dynamo_core::{Duration, Endpoint, Fact, Message, NodeId};
+use dynamo_core::{Duration, Endpoint, Fact, Key, Message, NodeId};
 use dynamo_sim::trace::Record;
 use dynamo_sim::{EventId, Moment, TraceEvent};
+use dynamo_words::{self as say, number};
 
-use super::narrator::{Narrator, nodes, versions};
+use super::narrator::{Narrator, nodes, noted};
 use super::timeline::{At, Kind, Step, Timeline};
 use crate::words::{key_words, length};
 
@@ -133,84 +134,75 @@ impl Repairs {
     }
 }
 
-/// An acknowledgement can arrive after its sender has lost the data.
-pub(super) fn is_current(it: &Narrator<'_>) -> bool {
-    match &it.record.event {
-        TraceEvent::Noted { node, fact: Fact::KeyRepaired { key, with } } => {
-            it.stores(*node, key) && it.stores(*with, key)
-        }
-        _ => true,
+/// The nodes of the step if the record has ended it, or else the record's own.
+fn affected(it: &Narrator<'_>, own: Endpoint) -> (String, usize) {
+    let is_over = |step: &&Step| it.view.is_some_and(|view| step.end <= view.moment);
+    match it.step.filter(is_over).filter(|step| step.record == it.id) {
+        Some(step) => (nodes(it.names, &step.nodes), step.nodes.len()),
+        None => (it.names.endpoint(own), 1),
     }
 }
 
-pub(super) fn caption(it: &Narrator<'_>) -> Option<String> {
-    if let TraceEvent::MessageSent { name, message, .. } = &it.record.event {
-        let (from, to) = (it.names.endpoint(name.from), it.names.endpoint(name.to));
-        return Some(match &**message {
-            Message::Hashes(_) => {
-                format!("Anti-entropy: the Merkle trees of {to} and {from} differ.")
-            }
-            Message::Mend(write) => {
-                format!(
-                    "The differing hashes of {from} and {to} lead to {}.",
-                    key_words(&write.slot.key)
-                )
-            }
-            _ => return None,
-        });
+pub(super) fn read_repair(it: &Narrator<'_>, by: &str, node: NodeId) -> String {
+    match affected(it, node.into()) {
+        (all, 2..) => format!("Read repair: {all} were stale, so {by} updates them."),
+        (own, _) if own == by => format!("Read repair: {by} updates its own stale replica."),
+        (node, _) => format!("Read repair: {node}’s reply was stale, so {by} updates it."),
     }
-    let (by, fact) = it.fact()?;
-    let all = |own: NodeId| match it.step.filter(|step| step.end <= it.view.moment) {
-        Some(step) if step.record == it.id => step.nodes.clone(),
-        _ => Vec::from([own]),
+}
+
+/// A message of an exchange: the first one with hashes, or the first with a key.
+pub(super) fn difference([from, to]: &[String; 2], key: Option<&Key>) -> String {
+    match key.map(key_words) {
+        None => format!("Anti-entropy: the Merkle trees of {to} and {from} differ."),
+        Some(key) => format!("The differing hashes of {from} and {to} lead to {key}."),
+    }
+}
+
+pub(super) fn synchronized(
+    it: &Narrator<'_>,
+    by: Endpoint,
+    with: NodeId,
+    key: &Key,
+) -> Option<String> {
+    let (own, other) = (it.replica(by, key)?, it.replica(with.into(), key)?);
+    let in_step = it.step.map_or(0, |step| it.id.0 - step.id.0) as usize;
+    let is_other = |record: &&Record| {
+        matches!(noted(record), Some((node, Fact::KeyRepaired { key: other, with: peer }))
+            if (node, *peer) == (by, with) && other != key)
     };
-    Some(match (fact, &it.record.event) {
-        (Fact::ReadRepair { node, .. }, _) => match (all(*node), it.names.node(*node)) {
-            (all, _) if all.len() > 1 => {
-                format!("Read repair: {} were stale, so {by} updates them.", nodes(it.names, &all))
-            }
-            (_, own) if own == by => format!("Read repair: {by} updates its own stale replica."),
-            (_, node) => format!("Read repair: {node}’s reply was stale, so {by} updates it."),
-        },
-        (Fact::KeyRepaired { key, with }, TraceEvent::Noted { node, .. }) => {
-            let [own, other] = [node, with].map(|node| {
-                let stored = it.view.nodes.get(node).and_then(|it| it.replica(key));
-                let stored = stored.into_iter().flat_map(|it| it.siblings());
-                versions(it.view, key, &mut stored.map(|(_, it)| it.request))
-            });
-            let in_step = it.step.map_or(0, |step| it.id.0 - step.id.0) as usize;
-            let is_other = |record: &Record| {
-                matches!(&record.event, TraceEvent::Noted { node: by, fact: Fact::KeyRepaired { key: other, with: peer } }
-                    if (by, peer) == (node, with) && other != key)
-            };
-            let others = it.earlier().take(in_step).filter(|it| is_other(it)).count();
-            let (key, with) = (key_words(key), it.names.node(*with));
-            if others > 0 {
-                return Some(format!(
-                    "Anti-entropy synchronized {} keys of {by} and {with}.",
-                    others + 1
-                ));
-            }
-            (own == other)
-                .then(|| format!("Anti-entropy synchronized {key}: {by} and {with} have {own}."))?
-        }
-        (Fact::ExchangeEnded { with, keys, hashes, .. }, TraceEvent::Noted { node, .. }) => {
-            let ranges = it.view.compare_trees([*node, *with]);
-            let all: usize = ranges.iter().map(|it| it.keys[0].max(it.keys[1])).sum();
-            let purpose = if *keys == 0 { "check".into() } else { format!("repair {keys} of") };
-            format!("Anti-entropy compared {hashes} hashes to {purpose} {all} shared keys.")
-        }
-        (Fact::TombstoneReaped { key }, TraceEvent::Noted { node, .. }) => {
-            let (all, key) = (all(*node), key_words(key));
-            let cause = match it.view.settings.config.gc_grace {
-                Some(grace) => {
-                    format!("The grace period of {} expired", length(grace).replace(".00", ""))
-                }
-                None => "No node has an older version".into(),
-            };
-            let (who, verb) = (nodes(it.names, &all), if all.len() == 1 { "s" } else { "" });
-            format!("{cause}, so {who} drop{verb} the tombstone of {key}.")
-        }
-        _ => return None,
+    let (key, by, with) = (key_words(key), it.names.endpoint(by), it.names.node(with));
+    Some(match 1 + it.earlier().take(in_step).filter(is_other).count() {
+        1 if it.view.is_none() || own != other => say::fact::key_repaired(by, with, key),
+        1 => format!("Anti-entropy synchronized {key}: {by} and {with} have {own}."),
+        keys => format!("Anti-entropy synchronized {keys} keys of {by} and {with}."),
     })
+}
+
+/// What an exchange cost: its repaired keys, its hashes and its bytes.
+pub(super) fn cost(it: &Narrator<'_>, by: Endpoint, with: NodeId, counts: [u32; 3]) -> String {
+    let [keys, hashes, bytes] = counts;
+    if let (Some(view), Endpoint::Node(node)) = (it.view, by) {
+        let ranges = view.compare_trees([node, with]);
+        let all: usize = ranges.iter().map(|it| it.keys[0].max(it.keys[1])).sum();
+        let purpose = if keys == 0 { "check".into() } else { format!("repair {keys} of") };
+        return format!("Anti-entropy compared {hashes} hashes to {purpose} {all} shared keys.");
+    }
+    let (by, with) = (it.names.endpoint(by), it.names.node(with));
+    match keys {
+        0 => say::fact::trees_equal(by, with, bytes),
+        _ => say::fact::trees_mended(by, with, number::keys(keys), number::hashes(hashes), bytes),
+    }
+}
+
+pub(super) fn collected(it: &Narrator<'_>, by: Endpoint, key: &Key) -> String {
+    let cause = match it.view.map(|it| it.settings.config.gc_grace) {
+        Some(Some(grace)) => {
+            format!("The grace period of {} expired, so", length(grace).replace(".00", ""))
+        }
+        Some(None) => "No node has an older version, so".into(),
+        None => "Garbage collection:".into(),
+    };
+    let ((who, count), key) = (affected(it, by), key_words(key));
+    format!("{cause} {who} drop{} the tombstone of {key}.", if count == 1 { "s" } else { "" })
 }

@@ -1,7 +1,7 @@
 //! The requests of a script. A step lasts from the client's request until it has the response and
 //! the replicas that were asked in time have replied.
 
-mod captions;
+pub(super) mod captions;
 
 use alloc::format;
 use alloc::vec::Vec;
@@ -12,7 +12,6 @@ use dynamo_sim::{Command, EventId, Time, TraceEvent};
 
 use super::narrator::noted;
 use super::timeline::{At, Kind, Step, Timeline};
-pub(super) use captions::caption;
 
 /// More requests in flight than this are a batch.
 const MOST_CONCURRENT: usize = 2;

@@ -11,7 +11,6 @@ use dynamo_sim::{EventId, TraceEvent};
 use dynamo_words as say;
 
 use super::Names;
-use super::captions::end_words;
 use super::messages::loss;
 use super::source::Source;
 use super::text::{instant, key_words, listed, shortened};
@@ -142,9 +141,6 @@ fn sentence(source: &Source<'_>, link: &Step, names: Names<'_>) -> Option<String
                 false => say::why::writes(started.request.client, key, value),
             }
         }
-        (_, TraceEvent::OperationStarted(started)) => {
-            say::why::reads(started.request.client, key_words(&started.key))
-        }
         (Role::UnderWay, TraceEvent::MessageSent { name, message, due }) => {
             let what = what(source, name.kind, message);
             say::why::not_yet_there(
@@ -186,9 +182,6 @@ fn sentence(source: &Source<'_>, link: &Step, names: Names<'_>) -> Option<String
             })?;
             let found: Vec<RequestId> = siblings.iter().map(|it| it.request).collect();
             say::why::ends_finding(request.client, version_list(source, started, &found))
-        }
-        (_, TraceEvent::OperationEnded { request, ended }) => {
-            end_words(source.trace, link.id, *request, ended, names)
         }
         (_, TraceEvent::MessageSent { name, message, .. }) => say::why::sends(
             names.endpoint(name.from),

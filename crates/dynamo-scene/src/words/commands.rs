@@ -45,7 +45,7 @@ pub fn refused_named(why: &Refused, names: Names<'_>) -> String {
 }
 
 /// The caption of a command; none if the events that follow describe it.
-pub(super) fn command_words(command: &Command, names: Names<'_>) -> Option<String> {
+pub(crate) fn command_words(command: &Command, names: Names<'_>) -> Option<String> {
     let groups = |cut: &Cut| match cut {
         Cut::Groups(groups) => {
             let groups: Vec<String> = groups.iter().map(|group| names.list(group)).collect();
@@ -61,8 +61,10 @@ pub(super) fn command_words(command: &Command, names: Names<'_>) -> Option<Strin
         | Command::Restart(_)
         | Command::Wipe(_)
         | Command::Rot(..)
-        | Command::Misplace(..)
-        | Command::Tear(..) => None,
+        | Command::Misplace(..) => None,
+        Command::Tear(node, _) => {
+            Some(alloc::format!("{} will crash during its next disk write.", names.node(*node)))
+        }
         Command::Machine(node, fault) => machine_fault_named(*node, *fault, names),
         Command::CrashZone(zone) => Some(say::caption::zone_lost(zone)),
         Command::RestartZone(zone) => Some(say::caption::zone_back(zone)),
@@ -82,7 +84,7 @@ pub(super) fn command_words(command: &Command, names: Names<'_>) -> Option<Strin
             Some(say::caption::told_to_gossip(names.node(*node), names.node(*peer)))
         }
         Command::Repair(node) => Some(say::caption::told_to_repair(names.node(*node))),
-        Command::Heal => Some(say::caption::HEALED.into()),
+        Command::Heal => Some("The network is healed.".into()),
         Command::Set(setting) => Some(say::caption::setting_changed(settings::setting(setting))),
         Command::Message(message, fault) => {
             let fate = match fault {

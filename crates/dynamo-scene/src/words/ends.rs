@@ -90,11 +90,6 @@ pub fn ended_after_named(ended: &Ended, asked: Option<NodeId>, names: Names<'_>)
     }
 }
 
-/// Whether the client heard nothing at all.
-pub(super) fn is_silence(ended: &Ended) -> bool {
-    matches!(ended, Ended::Failed(Refusal::NoAnswer) | Ended::Unknown(Doubt::NoAnswer))
-}
-
 /// Why a request certainly had no effect; goes on in a sentence.
 pub fn refusal(why: &Refusal) -> String {
     match why {

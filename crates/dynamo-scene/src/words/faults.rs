@@ -16,7 +16,7 @@ pub fn disk_fault(node: NodeId, fault: DiskFault, slots: usize) -> String {
 }
 
 /// Like [`disk_fault()`], with display names.
-pub(super) fn disk_fault_named(
+pub(crate) fn disk_fault_named(
     node: NodeId,
     fault: DiskFault,
     slots: usize,

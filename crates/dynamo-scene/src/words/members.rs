@@ -1,14 +1,13 @@
 //! Words for joins and leaves, and how a node stands to the ring.
 
 use alloc::format;
-use alloc::string::{String, ToString};
+use alloc::string::String;
 
-use dynamo_core::{BadChange, Change, Fact, NodeId, Stage, Strategy};
+use dynamo_core::{BadChange, Change, NodeId, Stage, Strategy};
 use dynamo_sim::View;
 use dynamo_words as say;
 
 use super::Names;
-use super::text::key_words;
 
 /// A membership change as a noun phrase: `the addition of n6`.
 pub fn change(change: &Change) -> String {
@@ -46,39 +45,6 @@ pub fn bad_change_named(why: BadChange, names: Names<'_>) -> String {
         BadChange::RingUnknown(node) => say::refused::ring_unknown(names.node(node)),
         BadChange::Same => say::refused::SAME.into(),
         BadChange::NoRing => say::refused::NO_RING.into(),
-    }
-}
-
-/// A decision about members and ranges.
-pub(crate) fn fact(by: &str, fact: &Fact, names: Names<'_>) -> String {
-    match fact {
-        Fact::ChangeHeard { change: it } => say::fact::change_heard(by, change_named(it, names)),
-        Fact::ChangeAgreed { change: it } => say::fact::change_agreed(by, change_named(it, names)),
-        Fact::ChangeInEffect { change: it, .. } => {
-            say::fact::change_in_effect(by, change_named(it, names))
-        }
-        Fact::ChangeRefused { change: it, why } => {
-            say::fact::change_refused(by, change_named(it, names), bad_change_named(*why, names))
-        }
-        Fact::RangesOffered { to, ranges } => {
-            say::fact::ranges_offered(by, say::number::ranges(*ranges), names.node(*to))
-        }
-        Fact::RangesConfirmed { from, ranges } => {
-            say::fact::ranges_confirmed(by, say::number::ranges(*ranges), names.node(*from))
-        }
-        Fact::RangesGiven { keys } => say::fact::ranges_given(by, say::number::keys(*keys)),
-        Fact::NotMine { key, .. } => say::fact::not_mine(by, key_words(key)),
-        Fact::ReplicaDropped { key } => say::fact::replica_dropped(by, key_words(key)),
-        Fact::HintRerouted { owner, key } => {
-            say::fact::hint_rerouted(by, key_words(key), names.node(*owner))
-        }
-        Fact::Emptied => say::fact::emptied(by),
-        Fact::FetchesRing => say::fact::fetches_ring(by),
-        Fact::RingFetched { .. } => say::fact::ring_fetched(by),
-        Fact::Fences { node } => say::fact::fences(by, names.node(*node)),
-        Fact::Discards { key } => say::fact::discards(by, key_words(key)),
-        Fact::FenceLifted => say::fact::fence_lifted(by),
-        _ => fact.name().to_string(),
     }
 }
 

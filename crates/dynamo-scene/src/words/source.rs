@@ -6,9 +6,9 @@ use dynamo_core::{EngineKind, Key, NodeId};
 use dynamo_sim::{EventId, Record, Time, Trace, TraceEvent};
 
 use super::Names;
-use super::captions::Teller;
 use crate::letters::Letters;
 use crate::pick::Pick;
+use crate::steps::Narrator;
 
 /// What the picture is of.
 #[derive(Clone, Copy)]
@@ -59,10 +59,16 @@ impl Source<'_> {
 
     /// Like [`Source::words`], with display names.
     pub fn words_named(&self, id: EventId, names: Names<'_>) -> String {
-        let letters = |key: Option<&Key>| match key {
-            Some(key) if self.letters.is_about(key) => self.letters.clone(),
-            _ => Letters::default(),
+        let letters = &|key: &Key| match self.letters.is_about(key) {
+            true => self.letters.clone(),
+            false => Letters::default(),
         };
-        Teller { trace: self.trace, engine: self.engine, letters: &letters, names }.words(id)
+        let it = Narrator { engine: self.engine, letters, ..Narrator::new(self.trace, id, names) };
+        it.sentence().unwrap_or_else(|| match self.trace.get(id).map(|it| &it.event) {
+            Some(TraceEvent::CommandApplied { command, .. }) => {
+                alloc::format!("“{}”", names.command(command))
+            }
+            _ => String::new(),
+        })
     }
 }

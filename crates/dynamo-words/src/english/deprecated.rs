@@ -231,3 +231,57 @@ texts! {
         "The form starts from the current settings. Start an empty run with your changes, or \
          replay the actions of this run with them.";
 }
+
+texts! {
+    #[deprecated = "The page no longer shows this text."]
+    mod caption;
+
+    A_TOMBSTONE = "a tombstone";
+    HEALED = "The network is healed: all links deliver messages again.";
+    IN_ITS_WRITE_BUFFER = "in its write buffer";
+    ON_DISK = "on disk";
+    answered(client, ended) = "{client}: {ended}";
+    asks_to_delete(client, whom, key) = "{client} asks {whom} to delete {key}.";
+    asks_to_get(client, whom, key) = "{client} asks {whom} for {key}.";
+    asks_to_store(client, whom, key, value) = "{client} asks {whom} to store {key} = “{value}”.";
+    hint_arrives(to, key, owner) = "{to} receives a hinted replica of {key} intended for {owner}.";
+    hint_home(key, owner) = "Hinted handoff: {owner} receives its replica of {key}.";
+    holds_conflict(node, held, place, kept) =
+        "{node} stores concurrent versions {held} of {place} {kept}.";
+    holds_one(node, held, place, kept) = "{node} stores version {held} of {place} {kept}.";
+    holds_one_value(node, letter, place, kept, what) =
+        "{node} stores version {letter} of {place} {kept}: {what}.";
+    node_down(node) = "{node} crashes. Other nodes can detect this only by timeout.";
+    node_starts(node) = "{node} starts.";
+    stops_waiting(client, ended) = "{client}: {ended}";
+    strictly(via) = "{via} (strict quorum)";
+    unconfirmed(client, ended) = "{client}: {ended}";
+}
+
+texts! {
+    #[deprecated = "The page no longer shows this text."]
+    mod fact;
+
+    asks_fallback(by, fallback, missing) =
+        "{by} reads from fallback {fallback} instead of {missing} (sloppy quorum).";
+    change_in_effect(by, change) = "{by} updates its ring after {change}.";
+    hands_to_fallback(by, fallback, missing) =
+        "{by} writes to fallback {fallback} instead of {missing} (sloppy quorum).";
+    hint_forgotten(by, key, owner) =
+        "{by} deletes the hint for {owner}: {key} has been handed off.";
+    hint_kept(by, key, owner) = "{by} stores {key} as a hint for {owner}.";
+    is_fallback(by, missing) = "{by} acts as the fallback for {missing} (sloppy quorum).";
+    looks_itself(by, missing) = "{by} reads locally as the fallback for {missing} (sloppy quorum).";
+    read_repair(by, node, key) = "Read repair: {by} updates {node}'s stale replica of {key}.";
+    read_repair_own(by, key) = "Read repair: {by} updates its own stale replica of {key}.";
+    ring_fetched(by) = "{by} has fetched the ring and serves requests again.";
+    tombstone_reaped(by, key) =
+        "{by} garbage-collects the tombstone of {key}: no node has an older version.";
+}
+
+texts! {
+    #[deprecated = "The page no longer shows this text."]
+    mod why;
+
+    reads(client, key) = "{client} reads {key}.";
+}

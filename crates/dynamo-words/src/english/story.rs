@@ -2,23 +2,15 @@
 
 texts! {
     /// What just happened, in the caption and the log.
-    mod caption;
+    mod caption + deprecated;
 
     told_to_repair(node) = "An operator runs a repair on {node}.";
     refused(command, why) = "“{command}” was rejected. {why}";
-    node_starts(node) = "{node} starts.";
-    node_down(node) = "{node} crashes. Other nodes can detect this only by timeout.";
     ITS_OWN_LIBRARY = "its client library";
-    strictly(via) = "{via} (strict quorum)";
-    asks_to_get(client, whom, key) = "{client} asks {whom} for {key}.";
-    asks_to_delete(client, whom, key) = "{client} asks {whom} to delete {key}.";
-    asks_to_store(client, whom, key, value) = "{client} asks {whom} to store {key} = “{value}”.";
     asks_again(client) = "{client} times out and retries its request.";
-    hint_home(key, owner) = "Hinted handoff: {owner} receives its replica of {key}.";
     key_transferred(from, key, to) = "Rebalancing: {to} receives a replica of {key} from {from}.";
     message_lost(kind, about, from, to, why) =
         "The {kind}{about} from {from} to {to} is lost. {why}";
-    hint_arrives(to, key, owner) = "{to} receives a hinted replica of {key} intended for {owner}.";
     cut_into_groups(groups) = "A network partition separates {groups}.";
     cut_one_way(from, listed) = "One-way partition: messages from {from} to {listed} are dropped.";
     cut_between_zones(zones) = "A network partition separates zones {zones}.";
@@ -34,20 +26,8 @@ texts! {
     change_requested(change) = "An administrator requests {change}.";
     change_requested_at(change, via) = "An administrator requests {change} through {via}.";
     told_to_gossip(node, peer) = "{node} will gossip with {peer} next.";
-    HEALED = "The network is healed: all links deliver messages again.";
     setting_changed(setting) = "Setting changed: {setting}.";
     message_touched(message) = "Message fault injected: {message}.";
-    IN_ITS_WRITE_BUFFER = "in its write buffer";
-    ON_DISK = "on disk";
-    A_TOMBSTONE = "a tombstone";
-    holds_one_value(node, letter, place, kept, what) =
-        "{node} stores version {letter} of {place} {kept}: {what}.";
-    holds_one(node, held, place, kept) = "{node} stores version {held} of {place} {kept}.";
-    holds_conflict(node, held, place, kept) =
-        "{node} stores concurrent versions {held} of {place} {kept}.";
-    answered(client, ended) = "{client}: {ended}";
-    unconfirmed(client, ended) = "{client}: {ended}";
-    stops_waiting(client, ended) = "{client}: {ended}";
     CUT_FROM = " from ";
     kept_for(key, owner) = "{key} (hint for {owner})";
 }
@@ -107,7 +87,7 @@ texts! {
 
 texts! {
     /// What nodes and clients decide, and why.
-    mod fact;
+    mod fact + deprecated;
 
     coordinates(by, client, key, needed, replicas, fallbacks) =
         "{by} coordinates {client}'s request for {key}: {needed} of {replicas} must \
@@ -127,24 +107,13 @@ texts! {
         "{by} got no acknowledgement from {primary}, whose replica of {key} may be stale.";
     seems_down(by, node, because) = "{by} suspects that {node} is down: no response to {because}.";
     seems_up(by, node) = "{by} receives a message from {node} and no longer suspects it.";
-    hands_to_fallback(by, fallback, missing) =
-        "{by} writes to fallback {fallback} instead of {missing} (sloppy quorum).";
-    is_fallback(by, missing) = "{by} acts as the fallback for {missing} (sloppy quorum).";
-    asks_fallback(by, fallback, missing) =
-        "{by} reads from fallback {fallback} instead of {missing} (sloppy quorum).";
-    looks_itself(by, missing) = "{by} reads locally as the fallback for {missing} (sloppy quorum).";
-    hint_kept(by, key, owner) = "{by} stores {key} as a hint for {owner}.";
     hint_offered(by, owner, key) =
         "{by} sends its hinted replica of {key} to {owner} (hinted handoff).";
     hint_delivered(owner, key, by) = "Hint delivered: {owner} acknowledges {key} to {by}.";
-    hint_forgotten(by, key, owner) =
-        "{by} deletes the hint for {owner}: {key} has been handed off.";
     hint_grew(key, owner, by) =
         "{by} keeps its hint for {owner}: {key} was updated during the handoff.";
     conflict(by, siblings, client) =
         "{by} finds {siblings} concurrent versions (siblings) and returns them to {client}.";
-    read_repair(by, node, key) = "Read repair: {by} updates {node}'s stale replica of {key}.";
-    read_repair_own(by, key) = "Read repair: {by} updates its own stale replica of {key}.";
     asks_durably(node, client) =
         "{node} is chosen to store {client}'s write durably; the other replicas may buffer it.";
     buffer_flushed(by, entries) = "{by} flushes {entries} from its write buffer to disk.";
@@ -172,8 +141,6 @@ texts! {
         "{by} keeps the tombstone of {key}: {node} has not agreed to garbage-collect it.";
     tombstone_stays_itself(by, key) =
         "{by} keeps the tombstone of {key}: its local garbage collection check failed.";
-    tombstone_reaped(by, key) =
-        "{by} garbage-collects the tombstone of {key}: no node has an older version.";
     background_slows(by, slices) =
         "Disk latency is high: {by} throttles background tasks to {slices} per second.";
     background_recovers(by, slices) =
@@ -193,7 +160,6 @@ texts! {
     change_heard(by, change) = "{by} learns of {change}.";
     change_agreed(by, change) =
         "{by} learns that all members know of {change}: data transfer can start.";
-    change_in_effect(by, change) = "{by} updates its ring after {change}.";
     change_refused(by, change, why) = "{by} rejects {change}. {why}";
     ranges_offered(by, ranges, to) = "{by} offers to transfer {ranges} to {to}.";
     ranges_confirmed(by, ranges, from) = "{by} accepts {ranges} from {from}.";
@@ -205,7 +171,6 @@ texts! {
         "{by} redirects its hint for {owner} to the current replicas of {key}.";
     emptied(by) = "{by} has left the ring and no longer stores any data.";
     fetches_ring(by) = "{by} lost the ring with its disk, and fetches it before serving requests.";
-    ring_fetched(by) = "{by} has fetched the ring and serves requests again.";
     fences(by, node) =
         "{by} fences the former member {node}, so tombstones can be collected without it.";
     discards(by, key) = "{by} discards {key}: it is fenced, and the key may have been deleted.";
@@ -392,7 +357,7 @@ texts! {
 
 texts! {
     /// Chains of causes.
-    mod why;
+    mod why + deprecated;
 
     answers_nothing(from, key) = "{from} responds that it has no version of {key}.";
     answers_holding(from, held, key) = "{from} responds with {held} of {key}.";
@@ -424,7 +389,6 @@ texts! {
     writes(client, key, value) = "{client} writes {key}{value}.";
     writes_version(client, key, value, version) =
         "{client} writes {key}{value}: version {version}.";
-    reads(client, key) = "{client} reads {key}.";
     about(about) = "Why? {about}";
 }
 

@@ -5,36 +5,31 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use dynamo_check::audit::Anomaly;
-use dynamo_core::{Endpoint, Fact, NodeId, Refusal, RequestId, Strictness, Subject};
-use dynamo_sim::TraceEvent;
+use dynamo_core::{
+    Endpoint, EngineKind, Fact, Key, NodeId, Operation, Outcome, Refusal, Replica, RequestId,
+    Store, Strictness,
+};
 use dynamo_sim::trace::{Access, Doubt, Ended, Record, Started};
 use dynamo_sim::view::RequestView;
+use dynamo_sim::{EventId, TraceEvent, View};
+use dynamo_words as say;
 
 use crate::excerpt::{self, within_characters};
+use crate::letters::letter;
+use crate::overview::{Placement, State};
 use crate::stage::counted;
 use crate::steps::narrator::{MOST_READ, Narrator, few, nodes, noted, version, versions};
-use crate::words::key_words;
+use crate::steps::{Step, handoff};
+use crate::words::{Names, ended_after_named, key_words, listed, shortened};
 
-pub(in crate::steps) fn caption(it: &Narrator<'_>) -> Option<String> {
-    let batch = it.step.filter(|step| step.requests.len() > 1);
-    match &it.record.event {
-        TraceEvent::OperationStarted(started) => {
-            Some(batch.map_or_else(|| request(started), |step| format!("{} begin.", step.label)))
-        }
-        TraceEvent::OperationEnded { request, ended } => match batch {
-            Some(step) if step.failures == 0 => Some(format!("{} succeeded.", step.label)),
-            Some(step) => Some(format!("{} of {} did not succeed.", step.failures, step.label)),
-            None => response(it, it.view.requests.get(request)?, ended),
-        },
-        TraceEvent::MessageSent { name, message, .. } if message.as_write().is_some() => {
-            let Subject::Request(request) = &name.subject else { return None };
-            Some(replication(it, it.view.requests.get(request)?, name.from))
-        }
-        _ => None,
-    }
+fn batch<'a>(it: &Narrator<'a>) -> Option<&'a Step> {
+    it.step.filter(|step| step.requests.len() > 1)
 }
 
-fn request(started: &Started) -> String {
+pub fn request(it: &Narrator<'_>, started: &Started) -> String {
+    if let Some(step) = batch(it) {
+        return format!("{} begin.", step.label);
+    }
     let verb = match &started.access {
         Access::Get { .. } => "reads",
         Access::Put { value: None, .. } => "deletes",
@@ -44,32 +39,107 @@ fn request(started: &Started) -> String {
     format!("{} {verb} {}.", started.request.client, key_words(&started.key))
 }
 
+/// The replicas that a coordinator asks, and which of them are fallbacks.
+pub fn replicas(names: Names<'_>, replicas: &[Replica]) -> (String, String) {
+    let all: Vec<String> = replicas.iter().map(|it| names.node(it.node)).collect();
+    let fallbacks = replicas.iter().zip(&all).filter_map(|(it, name)| {
+        Some(format!("; {}", say::fact::fallback_for(name, names.node(it.hint()?))))
+    });
+    (listed(&all), fallbacks.collect())
+}
+
+/// A disk write that changed a replica or a hint.
+pub fn write(it: &Narrator<'_>, node: NodeId, asked: EventId, outcome: &Outcome) -> Option<String> {
+    let (slot, numbers, value) = match (it.trace.operation(asked)?, outcome) {
+        (Operation::Update { slot, request, value, .. }, Outcome::Updated { .. }) => {
+            let value = value.as_ref().map(|it| format!(": “{}”", shortened(it.as_str(), 30)));
+            let numbers = (it.letters)(&slot.key).numbers([*request].into_iter());
+            (slot, numbers, value.unwrap_or_else(|| ": a tombstone".into()))
+        }
+        (Operation::Merge { slot, .. }, Outcome::Merged { versions, changed: true }) => {
+            (slot, (it.letters)(&slot.key).versions(versions), String::new())
+        }
+        _ => return None,
+    };
+    let letters: Vec<String> = numbers.into_iter().map(letter).collect();
+    let noun = if letters.len().checked_sub(1)? == 0 { "version" } else { "concurrent versions" };
+    let what = format!("{noun} {} of {}", listed(&letters), key_words(&slot.key));
+    let place = if it.engine == EngineKind::Buffered { "in its write buffer" } else { "on disk" };
+    Some(match slot.store {
+        Store::Main => format!("{} stores {what} {place}{value}.", it.names.node(node)),
+        Store::Hints(owner) => handoff::kept(it, node.into(), &what, owner),
+    })
+}
+
 /// The writes to the replicas, of which this record sent the first.
-fn replication(it: &Narrator<'_>, put: &RequestView, by: Endpoint) -> String {
+pub fn replication(it: &Narrator<'_>, put: RequestId, by: &str) -> Option<String> {
+    let (view, first) = (it.view?, it.trace.get(it.id)?);
+    let put = view.requests.get(&put)?;
     let later = it.trace.iter_from(it.id.0 as usize).map(|(_, record)| record);
-    let instant =
-        later.take(MOST_READ).take_while(|next| next.moment.time == it.record.moment.time);
+    let instant = later.take(MOST_READ).take_while(|next| next.moment.time == first.moment.time);
     let receiver = |record: &Record| {
         let TraceEvent::MessageSent { name, message, .. } = &record.event else { return None };
         let to = message.as_write().map(|_| it.names.endpoint(name.to))?;
         Some(if is_fallback(put, name.to) { format!("fallback {to}") } else { to })
     };
     let to: Vec<String> =
-        instant.filter(|next| next.cause == it.record.cause).filter_map(receiver).collect();
-    format!("{} sends {} to {}.", it.names.endpoint(by), written(it, put), few(&to))
+        instant.filter(|next| next.cause == first.cause).filter_map(receiver).collect();
+    Some(format!("{by} sends {} to {}.", written(view, put), few(&to)))
 }
 
-fn written(it: &Narrator<'_>, put: &RequestView) -> String {
-    version(it.view, &put.started.key, put.started.request)
+fn written(view: &View, put: &RequestView) -> String {
+    version(view, &put.started.key, put.started.request)
 }
 
 fn is_fallback(request: &RequestView, node: Endpoint) -> bool {
     request.replicas.iter().any(|it| node == it.node.into() && it.hint().is_some())
 }
 
-fn response(it: &Narrator<'_>, state: &RequestView, ended: &Ended) -> Option<String> {
+pub fn response(it: &Narrator<'_>, request: RequestId, ended: &Ended) -> String {
+    match batch(it) {
+        Some(step) if step.failures == 0 => format!("{} succeeded.", step.label),
+        Some(step) => format!("{} of {} did not succeed.", step.failures, step.label),
+        None => explained(it, request, ended)
+            .unwrap_or_else(|| format!("{}: {}", request.client, received(it, request, ended))),
+    }
+}
+
+/// A response as its client sees it.
+fn received(it: &Narrator<'_>, id: RequestId, ended: &Ended) -> String {
+    let (mut started, mut acks, mut is_retried) = (None, None, false);
+    for record in it.earlier() {
+        match &record.event {
+            TraceEvent::OperationStarted(it) if it.request == id => {
+                started = Some(it);
+                break;
+            }
+            TraceEvent::OperationRetried { request, .. } => is_retried |= *request == id,
+            TraceEvent::Noted { fact: Fact::QuorumMet { request, answers }, .. }
+                if *request == id =>
+            {
+                acks = acks.or(Some(*answers))
+            }
+            _ => {}
+        }
+    }
+    match started.zip(acks.map(say::number::replicas)).filter(|_| *ended == Ended::Stored) {
+        Some((Started { access: Access::Put { value: None, .. }, needed, .. }, acks)) => {
+            say::ended::delete_succeeded(acks, needed)
+        }
+        Some((put, acks)) => say::ended::put_succeeded(acks, put.needed),
+        None => ended_after_named(
+            ended,
+            started.and_then(|it| it.via).filter(|_| !is_retried),
+            it.names,
+        ),
+    }
+}
+
+/// A response with what the state adds to it, if anything.
+fn explained(it: &Narrator<'_>, request: RequestId, ended: &Ended) -> Option<String> {
+    let state = it.view?.requests.get(&request)?;
     let Started { request, key, access, strictness, .. } = &state.started;
-    let (view, client) = (it.view, request.client);
+    let (view, client) = (it.view?, request.client);
     let verb = match access {
         Access::Get { .. } => "get",
         Access::Put { value: None, .. } => "delete",
@@ -78,7 +148,7 @@ fn response(it: &Narrator<'_>, state: &RequestView, ended: &Ended) -> Option<Str
     Some(match (ended, access) {
         (Ended::Found { siblings }, _) => {
             let found = versions(view, key, &mut siblings.iter().map(|it| it.request));
-            if let Some(flag) = it.audit.flag(*request, it.id.0 as usize + 1) {
+            if let Some(flag) = it.audit?.flag(*request, it.id.0 as usize + 1) {
                 let missed = version(view, key, flag.write);
                 return Some(match flag.anomaly {
                     Anomaly::Resurrected(_) => {
@@ -105,7 +175,7 @@ fn response(it: &Narrator<'_>, state: &RequestView, ended: &Ended) -> Option<Str
             let mut fallbacks = counted(it.trace, view, *request);
             fallbacks.retain(|node| is_fallback(state, (*node).into()));
             let named = nodes(it.names, &fallbacks);
-            merge(it, state, replaces).unwrap_or_else(|| match fallbacks.len() {
+            merge(view, state, replaces).unwrap_or_else(|| match fallbacks.len() {
                 0 => format!("{verb} succeeded: write quorum reached."),
                 1 => format!("{verb} succeeded: fallback {named} counted toward W."),
                 2 | 3 => format!("{verb} succeeded: fallbacks {named} counted toward W."),
@@ -148,19 +218,36 @@ fn silent(it: &Narrator<'_>, state: &RequestView) -> Option<(NodeId, Option<Node
 }
 
 /// Says where a put has replaced the siblings that its client had read.
-fn merge(it: &Narrator<'_>, put: &RequestView, replaced: &[RequestId]) -> Option<String> {
+fn merge(view: &View, put: &RequestView, replaced: &[RequestId]) -> Option<String> {
     let Started { request, key, .. } = &put.started;
     let has_replaced = |node: &&NodeId| {
-        let stored = it.view.nodes.get(node).and_then(|it| it.replica(key));
+        let stored = view.nodes.get(node).and_then(|it| it.replica(key));
         let has = |put: &RequestId| stored.is_some_and(|it| it.dot_of(*put).is_some());
         replaced.len() > 1 && has(request) && !replaced.iter().any(has)
     };
-    let primaries = it.view.primaries(key);
+    let primaries = view.primaries(key);
     let places = match primaries.iter().filter(has_replaced).count() {
         0 => return None,
         count if count == primaries.len() => "every replica".into(),
         count => format!("{count} of {} replicas", primaries.len()),
     };
-    let old = versions(it.view, key, &mut replaced.iter().copied());
-    Some(format!("Merged: {} replaces {old} on {places}.", written(it, put)))
+    let old = versions(view, key, &mut replaced.iter().copied());
+    Some(format!("Merged: {} replaces {old} on {places}.", written(view, put)))
+}
+
+/// In All keys: where a key is, once its request has succeeded.
+pub fn stored(view: &View, placement: &Placement, key: &Key) -> Option<String> {
+    let request = crate::request::latest_request(view, key)?;
+    let Ended::Stored = request.ended.as_ref()?.1 else { return None };
+    let spoke = placement.inventory.spokes.iter().find(|it| it.key == *key)?;
+    let with = |wanted: &dyn Fn(State) -> bool| {
+        let nodes = spoke.dots.iter().filter(|it| wanted(it.state)).map(|it| view.name(it.node));
+        Some(nodes.collect::<Vec<_>>()).filter(|it| !it.is_empty()).map(|it| listed(&it))
+    };
+    let (key, current) = (key_words(key), with(&|it| it <= State::Sibling)?);
+    Some(match with(&|it| it == State::Hint) {
+        _ if spoke.has_siblings => format!("{key} has concurrent versions on {current}."),
+        Some(holders) => format!("{key} is stored on {current}, and as a hint on {holders}."),
+        None => format!("{key} is stored on {current}."),
+    })
 }
