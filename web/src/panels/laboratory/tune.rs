@@ -20,6 +20,7 @@ use crate::kit::fields::on_submit;
 use crate::kit::hooks::use_window_event;
 use crate::platform::{clipboard, location};
 use crate::run::shown::Shown;
+use crate::run::store::use_dispatch;
 use crate::words::search::thousands;
 use answer::Answer;
 
@@ -205,9 +206,12 @@ pub fn Tune(props: &TuneProps) -> Html {
         }
     });
     let followed = use_mut_ref(|| None::<Inputs>);
+    // The cluster of a practice problem is not one that the user has chosen.
+    let is_practice =
+        use_dispatch().session().document.study().is_some_and(|it| it.practice.is_some());
     if state.borrow().is_pinned {
         followed.replace(None);
-    } else if props.is_shown {
+    } else if props.is_shown && !(is_practice && followed.borrow().is_some()) {
         let inputs = Inputs::of(props.shown.run.get().script(), &props.shown.view);
         if followed.replace(Some(inputs.clone())).as_ref() != Some(&inputs) {
             state.borrow_mut().start(&inputs);
