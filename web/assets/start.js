@@ -36,11 +36,17 @@
     }
   };
 
-  // The static page cannot play, so the module does when it starts.
-  addEventListener("click", ({ target }) => {
-    const button = target instanceof Element && target.closest(".is-drawn .is-main");
-    if (!button) return;
-    root.dataset.pressed = "";
+  // The first chapter's steps are in the document as templates. The module repeats the presses.
+  addEventListener("click", async ({ target }) => {
+    if (!(target instanceof Element && target.closest(".is-drawn .next:not([aria-disabled])"))) return;
+    root.dataset.presses = String(Number(root.dataset.presses ?? 0) + 1);
+    // A template is complete only once something follows it.
+    if (!document.querySelector("template.tour-step + *")) await parsed;
+    const step = document.querySelector("template.tour-step");
+    if (step) document.querySelector(".is-drawn").replaceWith(step.content);
+    const button = document.querySelector(".next");
+    button.focus({ preventScroll: true });
+    if (step) return step.remove();
     button.setAttribute("aria-disabled", "true");
     const text = document.querySelector(".loading")?.getAttribute("data-pressed-text");
     if (text) document.querySelector("#loading-text")?.replaceChildren(text);
@@ -89,6 +95,10 @@
     wasm.catch(() => {});
     if (files.js) await script(files.js);
     await parsed;
+    await wasm;
+    // The module continues the opening put where its animation is.
+    const film = document.querySelector(".is-plain .is-drawn .stage");
+    if (film) root.dataset.played = String(Math.round(film.getCurrentTime() * 1000));
     await wasm_bindgen({ module_or_path: wasm });
     setTimeout(tellAgain);
   };
@@ -131,11 +141,11 @@
   // The document holds a picture of the page as it opens (`cargo xtask dist`). A link, a frame and a
   // reload show something else.
   const [visit] = performance.getEntriesByType("navigation");
-  let isPlain = !location.search && location.hash.length < 2 && visit?.type === "navigate";
+  let isPlain = !location.search && ["", "#chapter=handoff"].includes(location.hash) && visit?.type === "navigate";
   if (options.has("theme")) root.dataset.theme = options.get("theme");
   try {
     // Whoever has been here goes on elsewhere.
-    isPlain &&= localStorage.getItem("dynamo.lessons") === null;
+    isPlain &&= location.hash !== "" || localStorage.getItem("dynamo.lessons") === null;
     if (!location.search) root.dataset.theme = localStorage.getItem("dynamo.theme") ?? "system";
   } catch {
     // Storage is blocked: nothing was chosen.

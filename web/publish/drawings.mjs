@@ -2,20 +2,23 @@
 // itself, and for frames the first picture of every run and lesson, light and dark.
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { FAST, fixFrames } from "../../tests/browser/frame-clock.mjs";
 import { DIST, launch, opened, openTab, serve } from "./browser.mjs";
 
-// The page as HTML in which only the main buttons can be pressed (start.js). Rooms side by side hold
+// The page as HTML in which only the button of the tour can be pressed (start.js). Rooms side by side hold
 // everything; a small screen hides what it does without (main.css).
 function drawn(films) {
-  const page = document.querySelector(".page");
+  const page = document.querySelector(".page").cloneNode(true);
   page.classList.add("is-drawn");
+  // The module starts with nothing to undo.
+  page.querySelector(".history")?.remove();
   page.querySelector(".stage-field").innerHTML = films.join("");
   for (const part of page.querySelectorAll(".stage-room, a, summary")) part.toggleAttribute("inert", true);
   for (const control of page.querySelectorAll("button, input, select, textarea")) {
     // What a field holds is no part of its text.
     control.toggleAttribute("checked", Boolean(control.checked));
     if (control.matches("input:not([type=radio])")) control.setAttribute("value", control.value);
-    control.disabled = !control.matches(".is-main");
+    control.disabled = !control.matches(".next");
   }
   for (const name of ["title", "data-id", "aria-controls", "tabindex"]) {
     for (const element of page.querySelectorAll(`[${name}]`)) element.removeAttribute(name);
@@ -25,13 +28,38 @@ function drawn(films) {
 }
 
 /**
- * The first scene as an animation of the size that the stage has now. The page holds one for each
- * kind of screen, so their IDs become classes.
- * @param {string} screen
+ * Takes a step of the tour, and returns its picture for each kind of screen. The opening put is an
+ * animation that plays once; a press shows its result at once.
+ * @param {{ isOpening: boolean, stages: [string, number, number][] }} step
  */
-function film(screen) {
-  const { clientWidth, clientHeight } = document.querySelector(".stage-field");
-  return dynamo.animation(clientWidth, clientHeight).replace("standalone", `standalone ${screen}`).replaceAll(' id="film-', ' class="film-');
+function press({ isOpening, stages }) {
+  document.querySelector(isOpening ? ".tour-chapters button" : ".next").click();
+  return stages.map(([screen, width, height]) => {
+    const film = dynamo.animation(width, height).replace("standalone", `standalone ${screen}`);
+    if (!isOpening) return film.replace(/<g id="film-moving">.*<g id="film-still" display="none">/s, "<g>");
+    return film.replaceAll(' id="film-', ' class="film-').replaceAll('repeatCount="indefinite"', 'fill="freeze"');
+  });
+}
+
+/**
+ * The first screen, and a template for each further step of its chapter.
+ * @param {import("playwright-core").Page} page
+ */
+async function firstChapter(page) {
+  const [stages, steps] = [[], []];
+  for (const [screen, width, height] of [["for-phone", 360, 740], ["for-wide", 1366, 768]]) {
+    await page.setViewportSize({ width, height });
+    await page.evaluate(() => new Promise((laidOut) => setTimeout(laidOut, 100)));
+    stages.push([screen, ...await page.locator(".stage-field").evaluate((it) => [it.clientWidth, it.clientHeight])]);
+  }
+  while (await page.locator(".tour-lessons").count() === 0) {
+    const films = await page.evaluate(press, { isOpening: steps.length === 0, stages });
+    await page.evaluate(() => new Promise((rendered) => setTimeout(rendered, 20)));
+    await page.getByRole("button", { name: "Play", exact: true }).waitFor();
+    await page.locator("[data-late]").first().waitFor({ state: "detached" });
+    steps.push(await page.evaluate(drawn, films));
+  }
+  return steps.map((html, index) => (index === 0 ? html : `<template class="tour-step">${html}</template>`)).join("");
 }
 
 // Opens each run and lesson as an address would, and hands over its first picture.
@@ -53,15 +81,9 @@ export async function draw() {
   const browser = await launch();
   try {
     const tab = await openTab(browser, site.origin);
+    await fixFrames(tab.context, FAST);
     await opened(tab.page, site.url);
-    await tab.page.locator("[data-late]").first().waitFor({ state: "detached" });
-    const films = [];
-    for (const [screen, width, height] of [["for-phone", 360, 740], ["for-wide", 1366, 768]]) {
-      await tab.page.setViewportSize({ width, height });
-      await tab.page.locator(".stage-field .stage").first().evaluate(() => new Promise((laidOut) => setTimeout(laidOut, 100)));
-      films.push(await tab.page.evaluate(film, screen));
-    }
-    const page = await tab.page.evaluate(drawn, films);
+    const page = await firstChapter(tab.page);
     mkdirSync(join(DIST, "pictures"), { recursive: true });
     const names = new Set();
     for (const theme of ["light", "dark"]) {

@@ -2,6 +2,7 @@
 import { createHash } from "node:crypto";
 import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { compress } from "./brotli.mjs";
 import { DIST } from "./browser.mjs";
 import { bundle } from "./bundle.mjs";
 import { executable } from "./chrome.mjs";
@@ -35,6 +36,8 @@ for (const name of readdirSync(DIST).filter((name) => name.endsWith(".wasm"))) {
   // For the progress bar in start.js.
   insert("</title>", `$&<meta name="program-size" content="${statSync(join(DIST, name)).size}" />`);
 }
+// The module takes seconds, so it is compressed while the pictures are drawn.
+const compressed = compress(DIST, /\.wasm$/);
 joinStyles();
 insert('<meta charset="?utf-8"?( /)?>', `$&<script id="policy">${HEAD_SCRIPT}</script>`);
 if (executable()) {
@@ -48,4 +51,5 @@ const embed = join(DIST, "embed.js");
 writeFileSync(embed, readFileSync(embed, "utf8").replace(/^ *(\/\/.*\n)?/gm, ""));
 bundle();
 await packLessons();
+await Promise.all([compressed, compress(DIST, /^index\.html$|\.css$|(?<!\.wasm)\.js$/)]);
 release();

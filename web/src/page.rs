@@ -33,8 +33,8 @@ use crate::lesson::step::LessonStep;
 use crate::panels::cluster::{ClusterControls, Part, is_scaling};
 use crate::panels::exercise;
 use crate::panels::modes::Modes;
-use crate::panels::next::NextStep;
 use crate::panels::totals::Totals;
+use crate::panels::tour::Tour;
 use crate::panels::write::Write;
 use crate::platform::theme;
 use crate::run::selection::Mode;
@@ -72,7 +72,7 @@ pub fn App() -> Html {
     history::use_history(&session, &dispatch);
     reload::use_reload(&session, &dispatch);
     api::use_scripts(&dispatch);
-    use_early_press(&dispatch, form);
+    use_early_press(&dispatch);
     let body = match form {
         Form::Page => html! { <Page session={session.clone()} shown={shown.clone()} {open} /> },
         Form::Paper => html! { <Paper study={session.document.study().cloned()} /> },
@@ -87,16 +87,15 @@ pub fn App() -> Html {
     }
 }
 
-/// Starts playback if the main button was pressed while the module was loading; see `start.js`.
+/// Follows up on a press while the module was loading; see `start.js`.
 #[hook]
-fn use_early_press(dispatch: &Dispatch, form: Form) {
+fn use_early_press(dispatch: &Dispatch) {
     let dispatch = dispatch.clone();
     use_effect_with((), move |()| {
-        if find(":root[data-pressed]").is_some() {
+        if find(":root[data-presses]").is_some() {
+            focus_first(".next");
+        } else if find(":root[data-pressed]").is_some() && dispatch.session().chapter().is_none() {
             dispatch.dispatch(Action::Toggle);
-            if form == Form::Page {
-                focus_first(".lesson > .actions > .is-main");
-            }
         }
     });
 }
@@ -132,12 +131,14 @@ fn Page(props: &PageProps) -> Html {
     use_focus_return(session.selection.tool.is_some());
     let is_over = session.playback.playhead.time >= session.document.run.horizon();
     let study = session.document.study();
-    let is_free = !session.document.is_lesson();
+    let chapter = session.chapter();
+    let is_free = !session.document.is_lesson() && chapter.is_none();
     // The first step of a lesson keeps to the essentials, unless it selects a view.
     let is_minimal = !is_free && study.is_some_and(|study| study.step == 0);
     let is_text_only = session.is_text_only();
     let view = Some(shown.tab(session.selection.view))
         .filter(|_| !is_minimal || session.selection.view.is_some());
+    let view = view.filter(|_| chapter.is_none() || session.selection.view.is_some());
     // A tool takes the place of the views, and so does the second ring of a comparison.
     let view = view.filter(|_| {
         session.selection.tool.is_none() && shown.comparison.is_none() && !is_text_only
@@ -180,9 +181,7 @@ fn Page(props: &PageProps) -> Html {
         (false, true) => (None, totals, None),
         (false, false) => (None, None, totals),
     };
-    // The guide names its chapter itself.
-    let is_chapter = session.document.activity.chapter().is_some();
-    let title = session.document.title().filter(|_| study.is_none() && !is_chapter);
+    let title = session.document.title().filter(|_| study.is_none() && chapter.is_none());
     let story = title.map(|title| html! { <Story shown={shown.clone()} {title} {is_over} /> });
     // Two rings are there to be watched, so their story comes before the form on a phone, too.
     let is_first = is_wide || shown.comparison.as_ref().is_some_and(|it| it.is_variant);
@@ -190,8 +189,7 @@ fn Page(props: &PageProps) -> Html {
     let is_in_sheet = !is_wide && !is_staged;
     let (views, views_in_sheet) = if is_in_sheet { (None, views) } else { (views, None) };
     let cluster = |part| html! { <ClusterControls shown={shown.clone()} can_reset=true {part} /> };
-    let (is_scaling, next) =
-        (!is_wide && is_scaling(shown), html! { <NextStep shown={shown.clone()} /> });
+    let is_scaling = !is_wide && is_scaling(shown);
     let classes = classes!(
         "rooms",
         session.selection.tool.is_some().then_some("has-tool"),
@@ -200,16 +198,20 @@ fn Page(props: &PageProps) -> Html {
         (views.is_some() || totals.is_some()).then_some("has-views"),
         shown.report.is_some().then_some("has-health"),
         (!is_free).then_some("has-lesson"),
+        chapter.map(|_| "has-tour"),
         is_text_only.then_some("is-text-only"),
         is_staged.then_some("has-inset"),
         is_covered.then_some("is-covered"),
     );
     // The feedback hides the captions, so it waits for a pause, unless traffic runs without end.
     let is_paused = !session.playback.playing || session.is_live();
-    let feedback = (!is_free).then(|| if is_paused { feedback(session) } else { Html::default() });
+    let feedback = session
+        .document
+        .is_lesson()
+        .then(|| if is_paused { feedback(session) } else { Html::default() });
     html! {
         <div class="page">
-            <Header can_undo={session.can_undo()} can_redo={session.can_redo()} {is_free} is_own={session.is_own()} tool={session.selection.tool} on_open={on_open.clone()} />
+            <Header can_undo={session.can_undo()} can_redo={session.can_redo()} {is_free} is_tour={chapter.is_some()} is_own={session.is_own()} tool={session.selection.tool} on_open={on_open.clone()} />
             <main class={classes}>
                 <div class="desk" tabindex="-1">
                     if let Some(study) = session.document.study().cloned() {
@@ -217,14 +219,13 @@ fn Page(props: &PageProps) -> Html {
                             { exercise::controls(session, shown) }
                         </LessonStep>
                     }
+                    if let Some(chapter) = chapter { <Tour shown={shown.clone()} {chapter} /> }
                     if is_free {
                         <Modes mode={shown.mode} />
-                        if is_scaling { <div class="scaling">{ next.clone() }{ cluster(Part::Members) }</div> }
+                        if is_scaling { <div class="scaling">{ cluster(Part::Members) }</div> }
                         { for story_above }
                         { for totals_above }
-                        <Write shown={shown.clone()} faults={(!is_wide).then(|| cluster(Part::Faults))}>
-                            if !is_scaling { { next } }
-                        </Write>
+                        <Write shown={shown.clone()} faults={(!is_wide).then(|| cluster(Part::Faults))} />
                     }
                     if !is_wide { { for story }{ for views_in_sheet }{ for totals_below } }
                     if is_free { { cluster(if is_wide { Part::All } else { Part::Rest }) } }

@@ -54,7 +54,7 @@ fn enter(chapter: Chapter) -> Session {
 
 #[test]
 fn next_alone_covers_all_chapters_within_six_minutes_and_ends() {
-    let (mut session, mut chapters, mut seconds) = (Session::default(), Vec::new(), 0.0);
+    let (mut session, mut chapters, mut seconds) = (enter(Chapter::Handoff), Vec::new(), 0.0);
     loop {
         let next = session.suggestion().expect("a step");
         chapters.push(next.chapter);

@@ -15,3 +15,4 @@ mod released;
 mod session;
 mod steps;
 mod story;
+mod tour;

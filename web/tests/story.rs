@@ -7,6 +7,7 @@ use dynamo_core::{ClientId, Duration, Fact, Key, Message, NodeId, RequestId, Tim
 use dynamo_sim::trace::Ended;
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{Moment, Seed, Setup, Time, TraceEvent, View};
+use dynamo_web::run::chapter::Chapter;
 use dynamo_web::run::cluster::are_connected;
 use dynamo_web::run::presets::Preset;
 use dynamo_web::run::proposal;
@@ -35,7 +36,14 @@ fn free_play(seed: u64, fields: &[(&'static str, &str)]) -> Session {
         Setup { seed: Seed(seed), ..Session::default().document.tree.trunk().setup.clone() };
     let fields = fields.iter().map(|(name, text)| (*name, text.to_string())).collect_vec();
     let setup = dynamo_web::run::forms::setup(setup, &fields).expect("a setup");
-    Session::default().begun_by(Action::NewRun(Box::new(setup)))
+    Session::default()
+        .begun_by(Action::NewRun(Box::new(setup)))
+        .reduce(Action::Guide(Chapter::Handoff))
+}
+
+/// The tour before its opening put.
+fn tour() -> Session {
+    Session::default().reduce(Action::Guide(Chapter::Handoff))
 }
 
 fn command(line: &str) -> Action {
@@ -139,9 +147,15 @@ fn was_too_slow(before: &Session, now: &Session) -> bool {
 
 #[test]
 fn the_button_alone_tells_the_story_of_one_key() {
-    let (mut session, mut told) = (Session::default(), Vec::new());
+    let (mut session, mut told) = (tour(), Vec::new());
     let (mut seconds, mut words) = (0.0, 0);
-    while let Some(next) = session.suggestion().filter(|it| !matches!(it.step, Step::Enter(_))) {
+    while let Some(next) =
+        session.suggestion().filter(|it| it.step != Step::Enter(Chapter::Scaling))
+    {
+        if next.step.ends_chapter() {
+            session = press(&session);
+            continue;
+        }
         let seen = watch(press(&session));
         told.push(format!("{}: {}", next.label, seen.captions.last().expect("a caption")));
         // Two seconds to read the button and press it.
@@ -168,7 +182,7 @@ fn the_button_alone_tells_the_story_of_one_key() {
             "wipe n3’s disk: n3's disk is wiped (1 entry lost). The node keeps its ID.",
             "restart n3: n3 is back, without its data.",
             "get as c1: Read repair: n3’s reply was stale, so n1 updates it.",
-            "find 1 stale key in 400: Anti-entropy compared 25 hashes to repair 1 of 76 shared keys."
+            "find one stale key among many: Anti-entropy compared 25 hashes to repair 1 of 76 shared keys."
         ]
     );
     let watching = seconds - 2.0 * told.len() as f64;
@@ -203,11 +217,15 @@ fn detour(session: &Session, draw: &mut impl FnMut(u64) -> u64) -> Session {
             let frames = 0..draw(30);
             let next =
                 frames.fold(session.reduce(Action::Next), |it, _| it.reduce(Action::Tick(100.0)));
-            return if next.suggestion().is_some() { wait(&next, 0) } else { session.clone() };
+            return if next.document.activity.example().is_none() {
+                wait(&next, 0)
+            } else {
+                session.clone()
+            };
         }
     };
-    // Later commands would stay in the script, and the button only leads to the last of them.
-    if session.suggestion().is_some_and(|it| it.label.starts_with("skip")) {
+    // Later commands would stay in the script, and the button only plays them again.
+    if session.suggestion().is_some_and(|it| it.step == Step::Advance) {
         return session.clone();
     }
     after(session, action)
@@ -269,7 +287,7 @@ fn every_promised_mechanism_acts_after_random_pauses_and_detours() {
 
 #[test]
 fn the_put_of_the_sloppy_quorum_fails_under_a_strict_one() {
-    let mut session = Session::default();
+    let mut session = tour();
     while session.suggestion().expect("a step").mechanism != Some(Mechanism::SloppyQuorum) {
         session = after(&session, Action::Next);
     }
@@ -327,7 +345,7 @@ fn the_hint_repairs_a_restarted_node_after_any_pause() {
 
 #[test]
 fn the_conflict_has_two_siblings_and_the_merge_keeps_every_item() {
-    let mut session = Session::default();
+    let mut session = tour();
     while session.suggestion().expect("a step").mechanism != Some(Mechanism::Merge) {
         session = after(&session, Action::Next);
     }
@@ -349,7 +367,7 @@ fn the_conflict_has_two_siblings_and_the_merge_keeps_every_item() {
 #[test]
 fn the_holder_of_a_hint_is_restarted_before_its_owner() {
     let lines = ["c1 put basket milk", "crash n3", "c1 put basket tea", "crash n4"];
-    let session = lines.iter().fold(Session::default(), |it, line| after(&it, command(line)));
+    let session = lines.iter().fold(tour(), |it, line| after(&it, command(line)));
     assert_eq!(session.suggestion().expect("a step").label, "restart n4");
     let next = after(&session, Action::Next).suggestion().expect("a step");
     assert_eq!(

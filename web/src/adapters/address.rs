@@ -63,11 +63,11 @@ fn lesson(name: &str, step: usize) -> Action {
     Action::Study(Box::new(Study::new(Some(name.to_string()), lesson)), step)
 }
 
-/// The lesson to go on with. On a first visit, that is the first one.
-fn current_lesson() -> Option<Action> {
+/// The lesson to go on with. A first visit opens the tour.
+fn home() -> Option<Action> {
     let is_plain = Form::of_the_address() == Form::Page && hash().is_empty();
     let (name, step) = is_plain.then(progress::current).flatten()?;
-    Some(lesson(&name, step))
+    Some(if progress::is_new() { Action::Tour } else { lesson(&name, step) })
 }
 
 /// The action that selects a live view by its name.
@@ -105,9 +105,24 @@ pub fn with_options(session: Session, hash: &str) -> Session {
 
 /// The session that the page begins with.
 pub fn session() -> Session {
-    let asked = asked(&hash()).or_else(current_lesson).into_iter();
+    let asked = asked(&hash()).or_else(home).into_iter();
     let begun = asked.fold(Session::default(), |session, action| session.begun_by(action));
-    with_options(reload::resumed(begun), &hash())
+    with_options(reload::resumed(caught_up(begun)), &hash())
+}
+
+/// The tour at the step that the static page has reached; see `start.js`.
+fn caught_up(mut session: Session) -> Session {
+    let root = gloo_utils::document_element();
+    let number = |name| root.get_attribute(name).and_then(|it| it.parse::<u32>().ok()).unwrap_or(0);
+    let presses = number("data-presses");
+    for _ in 0..presses {
+        session = session.begun_by(Action::Next);
+    }
+    let mut frames = 0..if presses > 0 { u32::MAX } else { number("data-played") / 20 };
+    while session.playback.playing && frames.next().is_some() {
+        session = session.reduce(if presses > 0 { Action::Still } else { Action::Tick(20.0) });
+    }
+    session
 }
 
 /// The form in which the page is shown.

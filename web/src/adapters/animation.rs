@@ -20,8 +20,10 @@ const MOST_SCENES: usize = 600;
 /// for the page's own stage, so it has no captions and keeps its classes.
 pub fn of(session: &Session, stage: Option<(f64, f64)>) -> String {
     let size = stage.map_or(Size::default(), |(width, height)| Size::new(width, height));
-    let mut session = started(session);
-    let (mut film, frame) = (Film::default(), Frame { size, has_power: false });
+    // The static page shows the step of the tour that is playing.
+    let is_tour = stage.is_some() && session.chapter().is_some();
+    let mut session = if is_tour { session.clone() } else { started(session) };
+    let (mut film, frame) = (Film::default(), Frame { size, has_power: is_tour });
     for scene in 0..MOST_SCENES {
         let mut sight = Sight::of(&session, session.playback.playhead);
         let line = sight.caption(session.caption());

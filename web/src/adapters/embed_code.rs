@@ -65,7 +65,7 @@ impl Embedding {
             return Ok(Self::new(Kind::Lesson, fragment, &study.lesson.title));
         }
         let beginning = document.activity.staging().map_or(Time::ZERO, |it| it.start);
-        let title = document.title();
+        let title = session.chapter().map(|it| it.heading().0.into()).or(document.title());
         let mut run =
             Self::new(Kind::Run(beginning), fragment, title.as_deref().unwrap_or(say::page::NAME));
         (run.defaults.start, run.defaults.mode) =
@@ -104,6 +104,11 @@ impl Embedding {
         };
         match self.kind {
             _ if options.start != Options::BEGINNING => {}
+            Kind::Run(_) if self.fragment.contains("&chapter=") => {
+                ["run", "t", "key", "pick", "eyes", "by", "view"]
+                    .into_iter()
+                    .for_each(|name| set(name, ""))
+            }
             // What is selected now may not exist yet, and a lesson selects its own views.
             Kind::Run(beginning) => {
                 set("t", &Moment::at(beginning).to_string());

@@ -149,7 +149,7 @@ fn use_autosave(session: &Rc<Session>) {
         }
         let text = session.autosave().to_string();
         match session.is_own() {
-            true if was_own => keep_own(&text),
+            true if was_own || session.has_work() => keep_own(&text),
             // Merely returning to it must not overwrite newer work of another tab.
             true => storage::keep_here(OWN, &text),
             false => {}

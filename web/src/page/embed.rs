@@ -26,8 +26,8 @@ use crate::lesson::step::LessonStep;
 use crate::panels::cluster::ClusterControls;
 use crate::panels::exercise;
 use crate::panels::modes::Modes;
-use crate::panels::next::NextStep;
 use crate::panels::totals::Totals;
+use crate::panels::tour::Tour;
 use crate::panels::write::Write;
 use crate::platform::frame::{Controls, field, number, tell, text_option, use_messages};
 use crate::platform::location::hash;
@@ -93,6 +93,8 @@ pub fn Embed(props: &EmbedProps) -> Html {
     // The goals of a lesson are reached by what a reader does.
     let is_lesson = session.document.study().is_some();
     let (is_all, is_timed) = (controls == Controls::All || is_lesson, controls != Controls::None);
+    let tour = session.chapter().filter(|_| is_timed);
+    let tour = tour.map(|chapter| html! { <Tour shown={shown.clone()} {chapter} /> });
     let has_card = shown.why.is_some() || (is_all && shown.pick.is_some());
     // A lesson rewrites the URL at each step, so its texts are read once. They do not apply to the next.
     let opened = session.document.study().map(|it| it.id.clone()).ok_or(session.document.opened);
@@ -100,7 +102,11 @@ pub fn Embed(props: &EmbedProps) -> Html {
         &*use_memo(opened, |_| (text_option("heading"), text_option("description")));
     let lesson = session.document.study().filter(|_| session.document.is_lesson());
     let lesson = lesson.map(|it| it.lesson.title.clone());
-    let title = heading.clone().or(lesson).or_else(|| session.document.title());
+    let title = heading
+        .clone()
+        .or(lesson)
+        .or(session.chapter().map(|it| it.heading().0.into()))
+        .or_else(|| session.document.title());
     let reset = {
         let dispatch = dispatch.clone();
         Callback::from(move |_| {
@@ -112,7 +118,7 @@ pub fn Embed(props: &EmbedProps) -> Html {
     let class = classes!(
         "embed",
         (!is_all).then_some("is-read-only"),
-        (is_all && !is_text_only).then_some("has-text"),
+        (is_all && !is_text_only || tour.is_some()).then_some("has-text"),
         view.map(|_| "has-views"),
         is_staged.then_some("has-inset"),
     );
@@ -139,10 +145,11 @@ pub fn Embed(props: &EmbedProps) -> Html {
                         { exercise::controls(session, shown) }{ feedback(session) }
                     </LessonStep>
                 }
+                if !is_all { { for tour.clone() } }
                 if !is_text_only { <RingArea session={session.clone()} shown={shown.clone()} is_drawn_on={false} is_editable={is_all} /> }
                 if is_all && !is_lesson {
                     <Write shown={shown.clone()}>
-                        <NextStep shown={shown.clone()} />
+                        { for tour }
                         <Modes mode={shown.mode} />
                         <ClusterControls shown={shown.clone()} can_reset=false />
                     </Write>

@@ -23,6 +23,8 @@ pub struct HeaderProps {
     pub is_free: bool,
     /// Whether the user's own run is open.
     pub is_own: bool,
+    /// Whether the tour is open.
+    pub is_tour: bool,
     /// The open tool.
     pub tool: Option<Tool>,
     /// Opens a dialog.
@@ -34,7 +36,8 @@ pub struct HeaderProps {
 pub fn use_free_play() -> Callback<MouseEvent> {
     let dispatch = use_dispatch();
     Callback::from(move |_| {
-        if dispatch.session().document.study().is_some() {
+        let session = dispatch.session();
+        if session.document.study().is_some() || session.chapter().is_some() {
             progress::leave();
         }
         dispatch.dispatch(Action::FreePlay);
@@ -44,9 +47,10 @@ pub fn use_free_play() -> Callback<MouseEvent> {
 /// The header. On a phone, the menu has the entries of class `is-wide`.
 #[component]
 pub fn Header(props: &HeaderProps) -> Html {
-    let HeaderProps { can_undo, can_redo, is_free, is_own, tool, on_open } = props;
+    let HeaderProps { can_undo, can_redo, is_free, is_own, is_tour, tool, on_open } = props;
     let (dispatch, free_play) = (use_dispatch(), use_free_play());
-    let section = tool.filter(|it| it.is_full_width()).or((!is_free).then_some(Tool::Lessons));
+    let section =
+        tool.filter(|it| it.is_full_width()).or((!is_free && !is_tour).then_some(Tool::Lessons));
     let includes = |of: Tool, it: Tool| it == of || it.tabs().contains(&of);
     let opener = |name: Html, of: Tool, class: Option<&'static str>| {
         let is_open = tool.is_some_and(|it| includes(of, it));
@@ -83,6 +87,7 @@ pub fn Header(props: &HeaderProps) -> Html {
                 </div>
             }
             <nav class="nav">
+                <button type="button" class="nav-item is-wide" aria-current={(section.is_none() && *is_tour).then_some("page")} onclick={dispatch.callback::<MouseEvent>(Action::Tour)}>{ "Tour" }</button>
                 <button type="button" class="nav-item is-wide" aria-current={(section.is_none() && *is_own).then_some("page")} onclick={free_play}>{ FREE_PLAY }</button>
                 { opener(say::lesson::LESSONS.into(), Tool::Lessons, None) }
                 { opener(say::top::RUNS.into(), Tool::Runs, Some("is-wide")) }

@@ -55,6 +55,7 @@ pub fn ToolList(props: &ToolListProps) -> Html {
     let free_play = use_free_play();
     let mut overflow = Vec::new();
     if is_embedded || !is_wide {
+        overflow.extend((!is_embedded).then(|| ("Tour", dispatch.callback(Action::Tour))));
         overflow.push(if is_embedded { tool(Tool::Lessons) } else { (FREE_PLAY, free_play) });
         overflow.extend([Tool::Runs, Tool::Laboratory].map(tool));
         overflow.push(dialog(say::top::SHARE, Open::Share));

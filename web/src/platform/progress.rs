@@ -42,6 +42,11 @@ pub fn current() -> Option<(String, usize)> {
     }
 }
 
+/// Whether the reader has neither opened a lesson nor chosen free play.
+pub fn is_new() -> bool {
+    lines().is_empty()
+}
+
 /// Stores that the reader plays freely.
 pub fn leave() {
     write(lines().into_iter().filter(|(name, _)| name != FREE).chain([(FREE.into(), "-".into())]));
@@ -96,7 +101,7 @@ pub fn after(name: &str) -> Option<Entry> {
     all.next()
 }
 
-/// Whether this is the lesson that a first visit opens.
+/// Whether this is the first lesson.
 pub fn is_first(name: &str) -> bool {
     syllabus().first().and_then(|it| it.lessons.first()).is_some_and(|it| it.name == name)
 }

@@ -1,4 +1,4 @@
-//! The chapters of the guided path. Next leads from each into the following one, and each can be
+//! The chapters of the tour. Next leads from each into the following one, and each can be
 //! entered directly, on a cluster of its own.
 
 use dynamo_core::{Duration, Quorum};
@@ -40,6 +40,24 @@ impl Chapter {
             "Chapter 4: Scaling",
             "Chapter 5: Gossip",
         ][self as usize]
+    }
+
+    /// Its heading, and the mechanisms that it shows.
+    pub fn heading(self) -> (&'static str, &'static str) {
+        [
+            ("Nodes fail", "sloppy quorum, hinted handoff"),
+            ("Writes conflict", "vector clocks, siblings"),
+            ("Replicas drift", "read repair, Merkle trees"),
+            ("The cluster grows", "consistent hashing"),
+            ("Nobody is in charge", "gossip, failure detection"),
+        ][self as usize]
+    }
+
+    /// The lessons on its subject.
+    pub fn lessons(self) -> Vec<dynamo_lessons::Entry> {
+        // The syllabus has partitioning second.
+        let section = dynamo_lessons::syllabus().into_iter().nth([0, 2, 3, 1, 4][self as usize]);
+        section.map(|it| it.lessons).unwrap_or_default()
     }
 
     /// The chapter with this name, in any case.

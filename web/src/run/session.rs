@@ -49,6 +49,8 @@ pub struct Session {
     history: Rc<History>,
     /// The user's own run, while something else is open.
     own: Option<Rc<Snapshot>>,
+    /// The tour, as it was left.
+    tour: Option<Rc<Snapshot>>,
     /// Whether the user has changed the open run.
     is_edited: bool,
     /// The number of runs that have been opened.
@@ -83,6 +85,9 @@ impl Session {
         next.apply(action);
         if has_rewound && next.notice.is_none() {
             next.say(dynamo_words::exercise::REWOUND.into(), false);
+        }
+        if self.chapter().is_some() && next.chapter().is_none() {
+            next.tour = Some(Rc::new(self.snapshot()));
         }
         next.sync_comparison();
         next.follow_lesson();

@@ -1,4 +1,4 @@
-//! The suggested next step of free play. Following it shows one mechanism after the other:
+//! The suggested next step of the tour. Following it shows one mechanism after the other:
 //!
 //! ```text
 //! 1  put                                  replication
@@ -15,6 +15,7 @@
 
 mod cluster;
 mod facts;
+mod text;
 
 use dynamo_core::{ClientId, Key, Knob, NodeId, RequestId, Strictness, Value};
 use dynamo_scene::steps::versions;
@@ -63,6 +64,8 @@ pub enum Step {
     Do(Vec<Command>),
     /// Opens the merge form for the siblings of this get, and then accepts its proposal.
     Merge(RequestId, Command),
+    /// Plays the next step, after the user has gone back.
+    Advance,
     /// Plays from the script's last command to its result.
     Resume,
     /// Opens an example and plays it.
@@ -77,12 +80,19 @@ pub enum Step {
     End,
 }
 
+impl Step {
+    /// Whether the chapter has nothing more to show.
+    pub fn ends_chapter(&self) -> bool {
+        matches!(self, Step::Enter(_) | Step::End)
+    }
+}
+
 /// A suggested step.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Suggestion {
     /// What to do, such as "restart n3".
     pub label: String,
-    /// Why, in a few words.
+    /// A sentence or two. Each further line explains a term in the picture, as `Term: meaning`.
     pub purpose: &'static str,
     /// What it promises to show. A step that only prepares another one promises nothing.
     pub mechanism: Option<Mechanism>,
@@ -109,15 +119,15 @@ impl Suggestion {
 
     fn showing(self, mechanism: Mechanism) -> Self {
         let purpose = match mechanism {
-            Mechanism::Replication => "see replication",
-            Mechanism::SloppyQuorum => "see the sloppy quorum",
-            Mechanism::StrictQuorum => "fallbacks do not count",
-            Mechanism::HintedHandoff => "see hinted handoff",
-            Mechanism::StaleRead => "see a stale read",
-            Mechanism::Siblings => "see the siblings",
-            Mechanism::Merge => "one version replaces them",
-            Mechanism::ReadRepair => "see read repair",
-            Mechanism::AntiEntropy => "see anti-entropy",
+            Mechanism::Replication => text::REPLICATION,
+            Mechanism::SloppyQuorum => text::SLOPPY,
+            Mechanism::StrictQuorum => text::STRICT,
+            Mechanism::HintedHandoff => text::HANDOFF,
+            Mechanism::StaleRead => text::STALE,
+            Mechanism::Siblings => text::SIBLINGS,
+            Mechanism::Merge => text::MERGE,
+            Mechanism::ReadRepair => text::READ_REPAIR,
+            Mechanism::AntiEntropy => text::ANTI_ENTROPY,
         };
         Suggestion { purpose, mechanism: Some(mechanism), ..self }
     }
@@ -128,58 +138,52 @@ pub fn suggest(
     run: &SharedRun,
     view: &View,
     key: &Key,
-    first: Chapter,
+    chapter: Chapter,
     is_example: bool,
 ) -> Suggestion {
-    let facts = Facts::new(run, view, key, first);
-    let chapter = match facts.chapter {
-        _ if is_example => Chapter::Repair,
-        Chapter::Handoff if !facts.has_seen_handoff() => Chapter::Handoff,
-        Chapter::Handoff | Chapter::Conflicts if !facts.has_seen_conflict() => Chapter::Conflicts,
-        first => first.max(Chapter::Repair),
-    };
-    let scaling =
-        || Suggestion::with("scaling", "see all keys at once", Step::Enter(Chapter::Scaling));
-    let step = if is_example { scaling() } else { step(&facts) };
-    Suggestion { chapter, ..step }
+    let step = if is_example { None } else { step(&Facts::new(run, view, key, chapter)) };
+    Suggestion { chapter, ..step.unwrap_or_else(|| ending(chapter)) }
 }
 
-fn step(facts: &Facts) -> Suggestion {
+fn ending(chapter: Chapter) -> Suggestion {
+    let summary = text::SUMMARIES[chapter as usize];
+    match Chapter::ALL.get(chapter as usize + 1) {
+        Some(next) => {
+            let label = format!("chapter {}: {}", *next as usize + 1, next.heading().0);
+            Suggestion::with(label, summary, Step::Enter(*next))
+        }
+        None => Suggestion::with("open the lessons", summary, Step::End),
+    }
+}
+
+fn step(facts: &Facts) -> Option<Suggestion> {
     if facts.has_later_commands() {
-        return Suggestion::with(
-            "skip to your last action",
-            "you have gone back in time",
-            Step::Resume,
-        );
+        return Some(Suggestion::with("play the next step", text::REWOUND, Step::Advance));
     }
     if facts.is_unsettled() {
-        return Suggestion::with("let time pass", "the cluster is still reacting", Step::Resume);
+        return Some(Suggestion::with(
+            "let time pass",
+            "The cluster is still reacting.",
+            Step::Resume,
+        ));
     }
-    let first = facts.chapter;
     if facts.has_network_fault() {
-        return while_partitioned(facts)
-            .filter(|_| first < Chapter::Scaling)
-            .unwrap_or_else(|| heal(facts));
+        let step = while_partitioned(facts).filter(|_| facts.chapter < Chapter::Scaling);
+        return step.or_else(|| Some(heal(facts)));
     }
-    match first {
-        Chapter::Scaling => cluster::scaling(facts).unwrap_or_else(|| {
-            Suggestion::with(
-                "gossip",
-                "how do nodes learn of a change?",
-                Step::Enter(Chapter::Gossip),
-            )
-        }),
-        Chapter::Gossip => cluster::gossip(facts).unwrap_or_else(|| {
-            Suggestion::with("open the lessons", "you have seen all five chapters", Step::End)
-        }),
-        _ => [outage, divergence, crash, split, wipe]
-            .into_iter()
-            .find_map(|scene| scene(facts))
-            .unwrap_or_else(|| {
-                Suggestion::with("find 1 stale key in 400", "", Step::Open(MERKLE_REPAIR))
-                    .showing(Mechanism::AntiEntropy)
-            }),
-    }
+    let scene = match facts.chapter {
+        Chapter::Handoff => crash,
+        Chapter::Conflicts => split,
+        Chapter::Repair => repair,
+        Chapter::Scaling => return cluster::scaling(facts),
+        Chapter::Gossip => return cluster::gossip(facts),
+    };
+    outage(facts).or_else(|| divergence(facts)).or_else(|| scene(facts))
+}
+
+fn repair(facts: &Facts) -> Option<Suggestion> {
+    let example = Suggestion::with("find one stale key among many", "", Step::Open(MERKLE_REPAIR));
+    wipe(facts).or(Some(example.showing(Mechanism::AntiEntropy)))
 }
 
 fn request(facts: &Facts, client: ClientId, kind: OperationKind, needed: Option<u8>) -> Command {
@@ -207,11 +211,11 @@ fn write(facts: &Facts, client: ClientId, value: Option<String>) -> Command {
 /// A put, or first the get without which it would create an unintended sibling.
 fn put(facts: &Facts, client: ClientId, mechanism: Option<Mechanism>) -> Suggestion {
     if !facts.is_informed(client) {
-        return get(facts, client, "a client reads before it writes");
+        return get(facts, client, "A client reads before it writes.");
     }
     let value = proposal::value(facts.view, facts.key, client);
     let command = write(facts, client, Some(value));
-    let put = Suggestion::new(format!("put as {client}"), "a write on its side only", command);
+    let put = Suggestion::new(format!("put as {client}"), text::ONE_SIDE, command);
     mechanism.into_iter().fold(put, Suggestion::showing)
 }
 
@@ -226,13 +230,13 @@ fn recover(
     }
     if facts.view.settings.config.exchange_every.is_some() {
         let off = Command::Set(Setting::Knob(Knob::ExchangeEvery(None)));
-        return Suggestion::new("turn off anti-entropy", "it could overtake the hint", off);
+        return Suggestion::new("turn off anti-entropy", "It could overtake the hint.", off);
     }
     step.showing(Mechanism::HintedHandoff)
 }
 
 fn heal(facts: &Facts) -> Suggestion {
-    let step = Suggestion::new("heal the network", "the sides meet again", Command::Heal);
+    let step = Suggestion::new("heal the network", "Let the sides meet again.", Command::Heal);
     let runs = |node| is_running(facts.view, node);
     // Links that hold messages back deliver the write itself.
     let only_drops = facts.view.links.are_only_cut();
@@ -243,10 +247,14 @@ fn restart(facts: &Facts, node: NodeId) -> Suggestion {
     let (view, name) = (facts.view, facts.view.name(node));
     if view.nodes.get(&node).is_some_and(|it| it.is_up()) {
         let resume = Command::Machine(node, MachineFault::Resume);
-        return Suggestion::new(format!("resume {name}"), "its messages are waiting", resume);
+        return Suggestion::new(format!("resume {name}"), "Its messages are waiting.", resume);
     }
     let holds_hint = facts.missed_hints().any(|(holder, _)| holder == node);
-    let purpose = if holds_hint { "it holds a hint" } else { "bring it back" };
+    let purpose = if holds_hint {
+        "A node that is down holds a hint."
+    } else {
+        "A node is down. What does it store when it returns?"
+    };
     let runs = |other| other == node || is_running(view, other);
     let step = Suggestion::new(format!("restart {name}"), purpose, Command::Restart(node));
     recover(facts, step, &|holder, owner| runs(holder) && runs(owner))
@@ -262,7 +270,11 @@ fn while_partitioned(facts: &Facts) -> Option<Suggestion> {
         _ => {
             let client = CLIENTS[usize::from(one.is_some())];
             let mechanism = facts.uses_fallback(client).then_some(Mechanism::SloppyQuorum);
-            return (facts.failures(since) < 2).then(|| put(facts, client, mechanism));
+            let mut step = put(facts, client, mechanism);
+            if step.mechanism.is_some() {
+                step.purpose = text::ONE_SIDE;
+            }
+            return (facts.failures(since) < 2).then_some(step);
         }
     };
     let reader = first.started.request.client;
@@ -299,7 +311,11 @@ fn outage(facts: &Facts) -> Option<Suggestion> {
         return Some(restart(facts, node));
     }
     let all = Step::Do(down.iter().copied().map(Command::Restart).collect());
-    let step = Suggestion::with(format!("restart {}", names(facts, &down)), "bring them back", all);
+    let step = Suggestion::with(
+        format!("restart {}", names(facts, &down)),
+        "Several nodes are down.",
+        all,
+    );
     Some(recover(facts, step, &|holder, _| is_running(facts.view, holder)))
 }
 
@@ -348,7 +364,7 @@ fn divergence(facts: &Facts) -> Option<Suggestion> {
 fn sloppy_quorum(facts: &Facts) -> Option<Suggestion> {
     let sloppy = Command::Set(Setting::Mode(Strictness::Sloppy));
     (facts.view.settings.strictness == Strictness::Strict)
-        .then(|| Suggestion::new("turn on the sloppy quorum", "so that fallbacks count", sloppy))
+        .then(|| Suggestion::new("turn on the sloppy quorum", "Fallbacks must count.", sloppy))
 }
 
 /// So many replicas crash that a put needs a fallback, if the cluster can still serve it then.
@@ -367,14 +383,14 @@ fn crash(facts: &Facts) -> Option<Suggestion> {
     let kept = [usize::from(view.settings.quorum.w()).max(2) - 1, n - 1].map(|it| it.min(n - 1));
     let crash = kept.map(|it| &facts.primaries[it..]).into_iter().find(is_possible).map(|down| {
         let step = Step::Do(down.iter().copied().map(Command::Crash).collect());
-        Suggestion::with(format!("crash {}", names(facts, down)), "can clients still write?", step)
+        Suggestion::with(format!("crash {}", names(facts, down)), text::CRASH, step)
     });
     sloppy_quorum(facts).or(crash)
 }
 
 /// Both clients read the same version, and the network splits between them.
 fn split(facts: &Facts) -> Option<Suggestion> {
-    if facts.has_seen_conflict() || facts.chapter > Chapter::Conflicts {
+    if facts.has_seen_conflict() {
         return None;
     }
     let cut = partition::cut(facts.view, facts.key).ok()?;
@@ -382,15 +398,15 @@ fn split(facts: &Facts) -> Option<Suggestion> {
         return sloppy_quorum(facts).or_else(|| smaller_quorum(facts));
     }
     Some(match CLIENTS.into_iter().find(|it| !facts.has_read_latest(*it)) {
-        Some(client) => get(facts, client, "both clients read before the split"),
-        None => Suggestion::new("partition the network", "it separates c1 from c2", cut),
+        Some(client) => get(facts, client, text::READ),
+        None => Suggestion::new("partition the network", text::PARTITION, cut),
     })
 }
 
 fn smaller_quorum(facts: &Facts) -> Option<Suggestion> {
     let (_, r, w) = facts.view.settings.quorum.into();
     let (name, setting) = if w > 2 { ("W", Setting::W(2)) } else { ("R", Setting::R(2)) };
-    let (label, purpose) = (format!("lower {name} to 2"), "so that two sides have a quorum");
+    let (label, purpose) = (format!("lower {name} to 2"), "Both sides need a quorum.");
     (r.max(w) > 2).then(|| Suggestion::new(label, purpose, Command::Set(setting)))
 }
 
@@ -399,5 +415,5 @@ fn wipe(facts: &Facts) -> Option<Suggestion> {
     let (config, node) = (&facts.view.settings.config, *facts.primaries.last()?);
     let is_due = facts.primaries.len() > 1 && config.read_repair && !facts.has_seen_data_loss();
     let label = format!("wipe {}’s disk", facts.view.name(node));
-    is_due.then(|| Suggestion::new(label, "no hint will cover that", Command::Wipe(node)))
+    is_due.then(|| Suggestion::new(label, text::WIPE, Command::Wipe(node)))
 }

@@ -43,12 +43,16 @@ pub enum Action {
     Request(OperationCommand),
     /// Performs a one-click action on the focused key, and plays it to its result.
     Preset(Preset),
-    /// Takes the suggested next step of free play.
+    /// Takes the suggested next step of the tour.
     Next,
-    /// Starts a chapter of the guided path.
+    /// Starts a chapter of the tour.
     Chapter(Chapter),
     /// Continues the open run as a chapter.
     Guide(Chapter),
+    /// Returns to the tour, or starts it.
+    Tour,
+    /// Continues the run of the tour with all controls.
+    LeaveTour,
     /// Puts this many new keys.
     AddKeys(u16),
     /// Gives every node this many tokens.
@@ -183,6 +187,8 @@ impl Session {
             Action::Next => self.attempt(Session::follow_suggestion),
             Action::Chapter(chapter) => self.enter(chapter),
             Action::Guide(chapter) => self.guide(chapter),
+            Action::Tour => self.return_to_tour(),
+            Action::LeaveTour => self.leave_tour(),
             Action::AddKeys(count) => self.attempt(|it| it.add_keys(count)),
             Action::Tokens(count) => self.attempt(|it| it.set_tokens(count)),
             Action::Act(command) => self.attempt(|it| it.act(command)),
@@ -223,6 +229,7 @@ impl Session {
             Action::Seek(moment) => self.pause_at(moment),
             Action::Show(id, pick) => self.show(id, pick),
             Action::Step(way) => self.step(way),
+            Action::Advance(way) if self.chapter().is_some() => self.page(way),
             Action::Advance(way) => self.advance(way),
             Action::Page(way) => self.page(way),
             Action::GoTo(step) => self.go_to(step),

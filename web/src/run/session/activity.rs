@@ -1,9 +1,15 @@
-//! Next and Back, as a presenter's clicker sends them.
+//! Next and Back, as a presenter's clicker sends them, and the ways into and out of the tour.
 
 use super::{Session, Way};
 use crate::run::activity::Activity;
+use crate::run::chapter::Chapter;
 
 impl Session {
+    /// The open chapter of the tour.
+    pub fn chapter(&self) -> Option<Chapter> {
+        self.document.activity.chapter()
+    }
+
     /// Whether there is a further step. A slide deck moves on when there is none.
     pub fn has_step(&self, way: Way) -> bool {
         let (run, now) = (&self.document.run, self.playback.playhead);
@@ -11,6 +17,9 @@ impl Session {
             _ if self.selection.why.is_some() => true,
             (Activity::Lesson(study), Way::Forward) => study.step < study.lesson.steps.len(),
             (Activity::Lesson(study), Way::Back) => study.step > 0,
+            (Activity::Chapter(_, None), Way::Forward) => {
+                self.suggestion().is_some_and(|it| !it.step.ends_chapter())
+            }
             (_, Way::Forward) => run.index().steps.over(now) < run.index().steps.all().len(),
             (_, Way::Back) => now > run.start(),
         }
@@ -22,7 +31,49 @@ impl Session {
         }
         match &self.document.clone().activity {
             Activity::Lesson(study) => self.turn_lesson(study, way),
+            Activity::Chapter(_, example) if way == Way::Forward => {
+                match example.is_some() && self.has_step(way) {
+                    true => self.advance(way),
+                    false => self.attempt(Session::follow_suggestion),
+                }
+            }
+            Activity::Chapter(..) if self.selection.merging.is_some() => {
+                self.selection_mut().merging = None
+            }
+            Activity::Chapter(..) if !self.has_step(way) => self.back_to_earlier_run(),
             _ => self.advance(way),
         }
+    }
+
+    /// From the start of a run, returns to the part of the tour that led to it.
+    fn back_to_earlier_run(&mut self) {
+        let mut earlier = self.clone();
+        while earlier.can_undo() && earlier.document.opened == self.document.opened {
+            earlier.undo();
+        }
+        if earlier.chapter().is_some() && earlier.document.opened != self.document.opened {
+            *self = Session { notice: None, ..earlier };
+            let view = self.document.activity.staging().and_then(|it| it.view);
+            (self.selection_mut().view, self.selection_mut().enlarged) = (view, view.map(|_| true));
+        }
+    }
+
+    pub(super) fn return_to_tour(&mut self) {
+        match self.tour.clone() {
+            _ if self.chapter().is_some() => self.selection_mut().tool = None,
+            Some(tour) => self.revisit(&tour),
+            None => self.enter(Chapter::Handoff),
+        }
+    }
+
+    /// The run becomes the user's own, unless that would replace their work.
+    pub(super) fn leave_tour(&mut self) {
+        self.checkpoint();
+        let example = self.document.activity.example().map(Activity::Example);
+        self.own.take_if(|it| !it.has_commands() && example.is_none());
+        let plain = if self.own.is_none() { Activity::Own } else { Activity::Opened };
+        (self.opened, self.is_edited) = (self.opened + 1, true);
+        self.document_mut().opened = self.opened;
+        self.document_mut().activity = example.unwrap_or(plain);
     }
 }

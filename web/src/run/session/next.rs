@@ -1,12 +1,11 @@
-//! Offers the suggested step of free play, and takes it.
+//! Offers the suggested step of the tour, and takes it.
 
 use dynamo_core::Duration;
 use dynamo_sim::Moment;
 
-use super::Session;
+use super::{Session, Way};
 use crate::run::activity::Activity;
 use crate::run::chapter::Chapter;
-use crate::run::index::has_workload;
 use crate::run::outcome::{Awaited, Outcome};
 use crate::run::selection::{Merging, Mode};
 use crate::run::suggestion::{Step, Suggestion, suggest};
@@ -19,18 +18,12 @@ const SHORTEST_RESUME: Duration = Duration::millis(20);
 impl Session {
     /// The step that follows the result of the action that is playing.
     pub fn suggestion(&self) -> Option<Suggestion> {
-        let (first, example) = match self.document.activity {
-            Activity::Chapter(chapter, example) => (chapter, example),
-            Activity::Own if !has_workload(self.document.run.get().script()) => {
-                (Chapter::Handoff, None)
-            }
-            _ => return None,
-        };
+        let Activity::Chapter(chapter, example) = self.document.activity else { return None };
         let mut result = self.clone();
         result.skip_to_result();
         let run = &result.document.run;
         let view = run.get().view_at(result.playback.playhead);
-        Some(suggest(run, &view, result.selection.focus.as_ref()?, first, example.is_some()))
+        Some(suggest(run, &view, result.selection.focus.as_ref()?, chapter, example.is_some()))
     }
 
     pub(super) fn follow_suggestion(&mut self) -> Result<(), String> {
@@ -52,6 +45,9 @@ impl Session {
             Step::Preset(preset) => return self.submit_preset(preset),
             Step::AddKeys(count) => return self.add_keys(count),
             Step::Resume => self.resume(),
+            Step::Advance => self.advance(Way::Forward),
+            // The first three chapters follow one key on one cluster.
+            Step::Enter(chapter) if chapter < Chapter::Scaling => self.guide(chapter),
             Step::Enter(chapter) => self.enter(chapter),
             Step::End => self.selection_mut().tool = Some(Tool::Lessons),
             Step::Open(example) => {

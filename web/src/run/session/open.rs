@@ -65,6 +65,7 @@ impl Session {
             notices: 0,
             history: Rc::default(),
             own: None,
+            tour: None,
             is_edited: false,
             opened: 0,
             grades: Rc::default(),
@@ -89,6 +90,7 @@ impl Session {
             _ => Activity::of(&saved),
         };
         next.open(saved, activity);
+        let is_same = is_same || self.document.activity.chapter().is_some();
         if is_same || self.notice.as_ref().is_some_and(|it| it.is_error) {
             next.notice = self.notice.clone();
         } else {
@@ -149,7 +151,7 @@ impl Session {
         let view = self.selection.view.filter(|it| it.mode(selection.mode) == selection.mode);
         (selection.tool, selection.view) = (self.selection.tool, view);
         let (history, grades) = (self.history.clone(), self.grades.clone());
-        *self = Session { history, grades, notices: self.notices, ..next };
+        *self = Session { history, grades, tour: self.tour.take(), notices: self.notices, ..next };
         if let Some(staging) = self.document.activity.staging() {
             self.stage(staging, has_bookmark);
         }
@@ -164,11 +166,17 @@ impl Session {
         }
     }
 
-    /// Starts a chapter of the guided path on a cluster of its own.
+    /// Starts a chapter of the tour on a cluster of its own.
     pub(super) fn enter(&mut self, chapter: Chapter) {
         self.open(fresh(chapter.setup()), Activity::Chapter(chapter, None));
         let selection = self.selection_mut();
         (selection.tool, selection.view) = (None, None);
+        if chapter == Chapter::Handoff {
+            // The opening put is part of the chapter, and not something to undo.
+            let history = self.history.clone();
+            self.attempt(Session::follow_suggestion);
+            self.history = history;
+        }
     }
 
     /// Continues the open run as a chapter.

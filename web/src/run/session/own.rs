@@ -19,6 +19,7 @@ impl Session {
     /// Whether the user has given commands in the open run, other than for a lesson.
     pub fn has_work(&self) -> bool {
         self.is_edited
+            && self.chapter().is_none()
             && !self.document.is_lesson()
             && !self.document.run.get().script().lines.is_empty()
     }

@@ -5,7 +5,7 @@ use dynamo_core::{Change, NodeId, Strategy};
 use dynamo_sim::Command;
 
 use super::facts::Facts;
-use super::{C1, Step, Suggestion, put, restart};
+use super::{C1, Step, Suggestion, put, restart, text};
 use crate::run::presets::Preset;
 
 /// Enough keys for a node's count to follow its share of the ring.
@@ -31,9 +31,13 @@ pub(super) fn scaling(facts: &Facts) -> Option<Suggestion> {
     let (members, n) = (view.ring.members(), view.settings.quorum.n());
     if let Some(node) = down.first() {
         return match n > 1 && !facts.has_written_since_crash_to_any_key() {
-            true => step("write 24 more keys", "hints pile up", Step::AddKeys(24)),
+            true => step(
+                "write 24 more keys",
+                "Fallbacks keep hints for the node that is down.",
+                Step::AddKeys(24),
+            ),
             false => Some(Suggestion {
-                purpose: "the hints drain",
+                purpose: "A node that returns gets the writes that it missed.",
                 mechanism: None,
                 ..restart(facts, *node)
             }),
@@ -49,33 +53,35 @@ pub(super) fn scaling(facts: &Facts) -> Option<Suggestion> {
     };
     match leaver {
         _ if view.minted.len() < KEYS.into() => {
-            step(format!("add {KEYS} keys"), "hashes place them", Step::AddKeys(KEYS))
+            step(format!("add {KEYS} keys"), text::KEYS, Step::AddKeys(KEYS))
         }
         _ if changes(facts, |it| matches!(it, Change::Join(_))) == 0 => {
-            preset("add a node", "few keys move", Preset::AddNode)
+            preset("add a node", text::JOIN, Preset::AddNode)
         }
-        Some(node) if departures == 0 => remove(node, "one node inherits it all"),
+        Some(node) if departures == 0 => remove(node, "When a node leaves, who inherits its keys?"),
         _ if changes(facts, |it| matches!(it, Change::Strategy(Strategy::RandomRanges { .. })))
             == 0 =>
         {
-            preset(
-                &format!("use {TOKENS} tokens each"),
-                "the load evens out",
-                Preset::Tokens(TOKENS),
-            )
+            preset(&format!("use {TOKENS} tokens each"), text::TOKENS, Preset::Tokens(TOKENS))
         }
-        Some(node) if departures == 1 => remove(node, "its keys spread out"),
-        _ if changes(facts, |it| matches!(it, Change::Join(it) if it.weight > 1)) == 0 => {
-            preset("add a large node", "weight 2, twice the share", Preset::AddLargeNode)
+        Some(node) if departures == 1 => {
+            remove(node, "With many tokens, who inherits a node’s keys now?")
         }
-        _ if n == 1 && members.len() >= 3 => {
-            preset("keep 3 replicas", "see replication", Preset::Replicas(3))
-        }
+        _ if changes(facts, |it| matches!(it, Change::Join(it) if it.weight > 1)) == 0 => preset(
+            "add a large node",
+            "A node of weight 2 gets twice as many tokens.",
+            Preset::AddLargeNode,
+        ),
+        _ if n == 1 && members.len() >= 3 => preset(
+            "keep 3 replicas",
+            "With N = 3 replicas, the next two nodes store each key too.",
+            Preset::Replicas(3),
+        ),
         _ if !has_crashed(facts) && members.len() > n.into() => {
             let node = members[members.len() / 2].node;
             step(
                 format!("crash {}", view.name(node)),
-                "other replicas remain",
+                "With several replicas, a crash loses no key.",
                 Step::Do(vec![Command::Crash(node)]),
             )
         }
@@ -89,21 +95,24 @@ pub(super) fn gossip(facts: &Facts) -> Option<Suggestion> {
         let is_noticed = facts.view.nodes.values().any(|it| it.suspects.contains_key(node));
         let is_asked = facts.primaries.contains(node) && facts.can_serve(C1);
         return Some(match is_asked && !is_noticed && !facts.has_written_since_crash() {
-            true => Suggestion { purpose: "a request times out", ..put(facts, C1, None) },
+            true => Suggestion {
+                purpose: "A node suspects another only when a request to it times out.",
+                ..put(facts, C1, None)
+            },
             false => Suggestion {
-                purpose: "a reply ends the suspicion",
+                purpose: "Nodes ping those that they suspect. A reply ends the suspicion.",
                 mechanism: None,
                 ..restart(facts, *node)
             },
         });
     }
     if changes(facts, |_| true) == 0 {
-        return step("add a node", "see who tells whom", Step::Preset(Preset::AddNode));
+        return step("add a node", text::GOSSIP, Step::Preset(Preset::AddNode));
     }
     let node = *facts.primaries.last().filter(|_| !has_crashed(facts))?;
     step(
         format!("crash {}", facts.view.name(node)),
-        "who notices?",
+        "Nothing announces a crash. Who notices it?",
         Step::Do(vec![Command::Crash(node)]),
     )
 }

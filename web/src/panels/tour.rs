@@ -1,0 +1,89 @@
+//! The tour: what comes next, the button that does it, and the chapters.
+
+use yew::prelude::*;
+
+use crate::kit::hooks::{find, focus_first};
+use crate::platform::{location, progress};
+use crate::run::chapter::Chapter;
+use crate::run::session::Action;
+use crate::run::shown::Shown;
+use crate::run::store::use_dispatch;
+use crate::run::suggestion::Step;
+
+/// The props of [`Tour`].
+#[derive(PartialEq, Properties)]
+pub struct TourProps {
+    /// The run at the current moment.
+    pub shown: Shown,
+    /// The open chapter.
+    pub chapter: Chapter,
+}
+
+/// The text beside the ring.
+#[component]
+pub fn Tour(TourProps { shown, chapter }: &TourProps) -> Html {
+    let dispatch = use_dispatch();
+    let session = dispatch.session();
+    // While an action plays, the suggestion is about its result and does not change.
+    let until = session.playback.outcome.as_ref().map_or(shown.view.moment, |it| it.end);
+    let inputs = (shown.run.clone(), shown.run.events_at(until), shown.focus.clone(), *chapter);
+    let suggestion = use_memo(inputs, |_| session.suggestion());
+    let lessons = use_memo(*chapter, |it| lessons(*it));
+    let Some(it) = &*suggestion else { return Html::default() };
+    let is_merging = matches!(it.step, Step::Merge(read, _) if session.selection.is_merging(read));
+    let mut label = if is_merging { "accept this merge".into() } else { it.label.clone() };
+    label.get_mut(..1).into_iter().for_each(str::make_ascii_uppercase);
+    let next = dispatch.callback::<()>(Action::Next);
+    let onclick = move |click: MouseEvent| {
+        // The open form has what the user made of the proposal, so the button submits that.
+        if !is_merging || find("#merge-form").is_none() {
+            click.prevent_default();
+            next.emit(());
+        }
+    };
+    let leave = dispatch.callback::<()>(Action::LeaveTour).reform(|_: MouseEvent| {
+        progress::leave();
+        focus_first(".desk");
+    });
+    let entry = |it: Chapter| {
+        let (name, subjects) = it.heading();
+        html! {
+            <button type="button" aria-current={(it == *chapter).then_some("step")} onclick={dispatch.callback::<MouseEvent>(Action::Chapter(it))}>
+                <i>{ it as usize + 1 }</i>{ " " }<b>{ name }</b>{ " " }<small>{ subjects }</small>
+            </button>
+        }
+    };
+    let mut lines = it.purpose.lines();
+    let text = lines.next();
+    let terms = lines.filter_map(|it| it.split_once(": "));
+    let heading = match chapter {
+        Chapter::Handoff => "A database that you are meant to break",
+        _ => chapter.heading().0,
+    };
+    html! {
+        <article class="tour">
+            <div class="tour-text" aria-live="polite">
+                <h2>{ heading }</h2>
+                <p>{ text }<span class="hidden">{ format!(" Next: {label}") }</span></p>
+            </div>
+            <button type={if is_merging { "submit" } else { "button" }} form={is_merging.then_some("merge-form")} class="button is-main next" {onclick}>{ label }</button>
+            <div class="tour-notes">
+                { for terms.map(|(term, meaning)| html! { <p><b>{ term }{ ": " }</b>{ meaning }</p> }) }
+                if it.step.ends_chapter() { { Html::clone(&lessons) } }
+            </div>
+            <nav class="tour-chapters" aria-label="Chapters">
+                <h3>{ "The tour · 6 minutes" }</h3>
+                { for Chapter::ALL.map(entry) }
+            </nav>
+            <button type="button" class="link tour-leave" onclick={leave}>{ "Show all controls" }</button>
+        </article>
+    }
+}
+
+/// Links to the lessons of a chapter. An embed opens them in a new tab.
+fn lessons(chapter: Chapter) -> Html {
+    let target = location::is_embedded().then_some("_blank");
+    let base = target.map(|_| location::base()).unwrap_or_default();
+    let link = |it: dynamo_lessons::Entry| html! { <a href={format!("{base}#lesson={}", it.name)} {target}>{ it.title }</a> };
+    html! { <p class="tour-lessons"><b>{ "Lessons:" }</b>{ for chapter.lessons().into_iter().map(link) }</p> }
+}

@@ -1,0 +1,77 @@
+//! What is open: the tour with a clicker and in links, and titles that change nothing.
+#![cfg(not(target_arch = "wasm32"))]
+
+use dynamo_sim::Saved;
+use dynamo_web::adapters::address::{asked, fragment, with_options};
+use dynamo_web::run::chapter::Chapter;
+use dynamo_web::run::famous::SLOPPY_AGAINST_STRICT;
+use dynamo_web::run::selection::Mode;
+use dynamo_web::run::session::{Action, Session, Way};
+
+fn after(session: &Session, action: Action) -> Session {
+    let mut session = session.reduce(action);
+    while session.playback.playing {
+        session = session.reduce(Action::Still);
+    }
+    session
+}
+
+fn open(hash: &str) -> Session {
+    with_options(after(&Session::default(), asked(hash).expect(hash)), hash)
+}
+
+fn script(session: &Session) -> String {
+    session.document.run.get().script().to_string()
+}
+
+#[test]
+fn a_clicker_leads_through_every_chapter_and_a_link_continues_at_its_end() {
+    let mut session = open("#chapter=handoff");
+    let first_lessons = [
+        "Write availability",
+        "Concurrent writes and siblings",
+        "Read repair",
+        "Consistent hashing",
+        "Gossip",
+    ];
+    for (chapter, lesson) in Chapter::ALL.into_iter().zip(first_lessons) {
+        let mut presses = 0;
+        while session.has_step(Way::Forward) {
+            (session, presses) = (after(&session, Action::Page(Way::Forward)), presses + 1);
+            assert!(presses < 20 && session.chapter() == Some(chapter));
+        }
+        assert!(presses >= 4 && chapter.lessons()[0].title == lesson, "{chapter:?}");
+        let linked = open(&fragment(&session).expect("a link"));
+        assert_eq!((linked.suggestion(), linked.mode()), (session.suggestion(), session.mode()));
+        let next = after(&session, Action::Page(Way::Forward));
+        assert_eq!(script(&next.reduce(Action::Page(Way::Back))), script(&session));
+        session = next;
+    }
+}
+
+#[test]
+fn all_controls_continue_the_run_and_replace_no_work() {
+    let tour = after(&open("#chapter=handoff"), Action::Next);
+    let free = tour.reduce(Action::LeaveTour);
+    assert!(free.is_own() && free.suggestion().is_none() && script(&free) == script(&tour));
+    assert_eq!(free.reduce(Action::Tour).suggestion(), tour.suggestion());
+    let again = free.reduce(Action::Chapter(Chapter::Gossip)).reduce(Action::LeaveTour);
+    assert_eq!(script(&again.reduce(Action::FreePlay)), script(&free));
+}
+
+#[test]
+fn a_title_changes_nothing() {
+    let saved = |text: &str| Box::new(text.parse::<Saved>().expect("a script"));
+    let renamed = SLOPPY_AGAINST_STRICT.script().replacen("# ", "# Week 3: ", 1);
+    let edited = open("#open=sloppy-against-strict")
+        .reduce(Action::Edit(saved(&renamed.replace("seed=7", "seed=8"))));
+    let file = Session::default().reduce(Action::Open(saved(&renamed)));
+    for session in [open(&fragment(&edited).expect("a link")), edited, file] {
+        assert!(session.document.comparison.is_some() && session.mode() == Mode::Keys);
+    }
+    for action in [Action::Open, Action::Edit] {
+        let own = Session::default()
+            .reduce(action(saved("dynamo 1\n# Chapter 5: Gossip\nsetup nodes=7\n")));
+        assert_eq!((own.chapter(), own.mode()), (None, Mode::Key));
+    }
+}
