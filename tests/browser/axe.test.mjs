@@ -56,14 +56,14 @@ journey("on a phone nothing hangs over the side", { ...PHONE, frame: FAST }, ({ 
 
 journey("axe finds nothing on a phone", PHONE, ({ page }) => clean(page));
 
-journey("axe finds nothing in a lesson and in a notice", { hash: "" }, async ({ page }) => {
+journey("axe finds nothing in a lesson and in a notice", { hash: "#lesson=a-write-while-a-node-is-dead" }, async ({ page }) => {
   await clean(page, "a lesson");
   await page.keyboard.press("Control+z");
   await notice(page).waitFor();
   await clean(page, "a notice");
 });
 
-journey("on a phone every button and field is at least 44 px high", { ...PHONE, hash: "" }, async ({ page }) => {
+journey("on a phone every button and field is at least 44 px high", { ...PHONE, hash: "#lesson=a-write-while-a-node-is-dead" }, async ({ page }) => {
   // What stands within a sentence is as high as its line.
   const low = () => page.locator("button:not(.link, .term-name), .lesson-free, select, input, summary").filter({ visible: true })
     .evaluateAll((controls) => controls

@@ -14,7 +14,7 @@ const read = (name) => readFileSync(join(ROOT, name), "utf8");
 const matches = (text, pattern) => [...text.matchAll(pattern)].map(([, match]) => match);
 
 // In a numbered step, bold marks a control to click and code marks words that the stage then shows.
-journey("each step of the tutorial has the result that it describes", FREE, async ({ page }) => {
+journey("each step of the tutorial has the result that it describes", { ...FREE, hash: "" }, async ({ page }) => {
   const steps = matches(read("docs/tutorial.md"), /^\d\. (.*)$/gm);
   assert.ok(steps.length > 0);
   for (const step of steps) {

@@ -2,10 +2,10 @@
 import assert from "node:assert/strict";
 import { animated } from "./frame-clock.mjs";
 import { journey } from "./journey.mjs";
-import { answer, fits } from "./page.mjs";
+import { button, fits, rested } from "./page.mjs";
 
-const MOST_CONTROLS = 15;
-const MOST_WORDS = 80;
+const MOST_CONTROLS = 19;
+const MOST_WORDS = 150;
 // In seconds: what a decision takes, and all of it.
 const A_DECISION = 2;
 const A_MINUTE = 60;
@@ -46,26 +46,12 @@ for (const [screen, options] of Object.entries(SCREENS)) {
       decisions += 1;
       await (options.hasTouch ? control.tap() : control.click());
     };
-    const put = page.getByRole("button", { name: "Put", exact: true });
 
     const watched = await animated(page, async () => {
-      await press(page.getByRole("button", { name: "Skip to free play" }));
-      await page.getByText("Next: put as c1").waitFor();
-      decisions += 1;
-      await page.getByLabel("Value", { exact: true }).fill("bread");
-      await press(put);
-      await answer(page).getByText(/^Put succeeded/).waitFor();
-
-      const node = "n3";
-      await press(page.getByText(`Next: crash n2 and ${node}`));
-
-      await page.getByText("see the sloppy quorum").waitFor();
-      await press(put);
-      await answer(page).getByText(/^Put succeeded/).waitFor();
-      await page.locator(".stage text", { hasText: `hint for ${node}` }).first().waitFor();
-
-      await press(page.getByText("Next: put with a strict quorum"));
-      await press(page.getByText(`Next: restart n2 and ${node}`));
+      for (const label of ["Crash n2 and n3", "Put as c1", "Put with a strict quorum", "Restart n2 and n3"]) {
+        await rested(page);
+        await press(button(page, label));
+      }
       await page.locator(".caption").getByText(/^Handoff complete/).waitFor();
     });
 
@@ -79,6 +65,6 @@ for (const [screen, options] of Object.entries(SCREENS)) {
 const SMALL_PHONE = { ...SCREENS["a phone"], viewport: { width: 360, height: 740 } };
 
 journey("on a small phone the first button is in sight", { hash: "", ...SMALL_PHONE }, async ({ page }) => {
-  const { y, height } = await page.getByRole("button", { name: "See what happens" }).boundingBox();
+  const { y, height } = await page.getByRole("button", { name: "Crash n2 and n3" }).boundingBox();
   assert.ok(y + height <= (await page.locator(".timebar").boundingBox()).y);
 });

@@ -150,7 +150,7 @@ journey("a gallery has the full width, and draws only the pictures in view", FRE
   await onRing(page, "n1").waitFor();
 });
 
-journey("a value in a lesson's text is drawn as its version", { hash: "" }, async ({ page }) => {
+journey("a value in a lesson's text is drawn as its version", { hash: "#lesson=a-write-while-a-node-is-dead" }, async ({ page }) => {
   assert.match(await page.locator(".lesson .version.v0").innerText(), /^A\s+milk$/);
 });
 

@@ -36,7 +36,7 @@ journey("every lesson turns back from its questions to its first step", { hash: 
   }
 });
 
-journey("who comes for the first time meets the first lesson, and can go on to free play", { hash: "" }, async ({ page, url }) => {
+journey("a reader of the first lesson can go on to free play", { hash: "#lesson=a-write-while-a-node-is-dead" }, async ({ page, url }) => {
   await page.getByRole("heading", { name: "A store that stays writeable when servers fail" }).waitFor();
   await button(page, "Play").click();
   await page.getByText(/each store a replica/).waitFor();
@@ -44,7 +44,7 @@ journey("who comes for the first time meets the first lesson, and can go on to f
   await button(page, "Play").waitFor();
   await button(page, "Next").click();
   // A reload, even without the #, knows that somebody was here before.
-  await page.goto(`${url}#free`);
+  await page.goto(`${url.split("#")[0]}#free`);
   await page.reload();
   await ask(page, "Put");
   await answer(page).getByText(/^Put succeeded in/).waitFor();
@@ -100,7 +100,7 @@ journey("a lesson from a file is played, and markup in it stays text", { hash: "
   }
 });
 
-journey("on a phone the next thing to read is in sight", { hash: "", viewport: { width: 390, height: 700 }, hasTouch: true, isMobile: true }, async ({ page }) => {
+journey("on a phone the next thing to read is in sight", { hash: "#lesson=a-write-while-a-node-is-dead", viewport: { width: 390, height: 700 }, hasTouch: true, isMobile: true }, async ({ page }) => {
   const inSight = (thing) => thing.evaluate((it) => {
     const { x, y, width, height } = it.getBoundingClientRect();
     const seen = document.elementFromPoint(x + width / 2, y + height / 2);

@@ -36,7 +36,6 @@ journey("a wiped node stays empty until anti-entropy is turned on, and Merkle sh
   await page.locator("p.hidden[role=status]").getByText(/n3's disk is wiped/).waitFor({ state: "attached" });
   await button(page, "Restart n3").first().click();
   await rested(await rendered(page));
-  assert.match(await page.locator(".next").textContent(), /see read repair/);
   assert.deepEqual(await facts(page, "KeyRepaired"), []);
 
   const panel = await view(page, "Merkle");

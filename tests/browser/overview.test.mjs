@@ -106,7 +106,6 @@ journey("every mode, view and chapter can be chosen by a link, and exports show 
     ["free&view=gossip", "Gossip", "Gossip"],
     ["free&mode=keys&view=merkle", "All keys", "Merkle"],
     ["open=merkle-repair&view=traffic", "One key", "Traffic"],
-    ["chapter=scaling", "All keys", "Load"],
   ]) {
     await visit(`#${fragment}`);
     await isIn(page, name);
@@ -127,18 +126,18 @@ journey("every mode, view and chapter can be chosen by a link, and exports show 
   await stage(page).getByText("8 of 8 know").waitFor();
 });
 
-journey("on a phone, Next leads through the last two chapters to the end", { ...FREE, ...PHONE }, async ({ page }) => {
-  await page.getByLabel(/Go to a chapter/).selectOption("scaling");
+journey("on a phone, Next leads through the last two chapters to the end", { ...FREE, ...PHONE, hash: "" }, async ({ page }) => {
+  await page.getByRole("button", { name: /The cluster grows/ }).tap();
   const next = page.locator(".next");
   await next.getByText("add 96 keys").waitFor();
-  for (let presses = 0; !(await next.textContent()).startsWith("The end"); presses += 1) {
+  for (let presses = 0; !(await next.textContent()).startsWith("Open the lessons"); presses += 1) {
     assert.ok(presses < 20, await next.textContent());
     const [box, bar] = await Promise.all([next, page.locator(".timebar")].map((it) => it.boundingBox()));
     assert.ok(box.height >= 44 && box.y + box.height <= bar.y + 1, `“${await next.textContent()}” is in view`);
     await page.touchscreen.tap(box.x + box.width / 2, box.y + box.height / 2);
     await rendered(page);
   }
-  await isIn(page, "Gossip");
+  assert.match(page.url(), /#chapter=gossip$/);
   await fits(page);
   await next.tap();
   await page.locator(".gallery-card").first().waitFor();

@@ -3,8 +3,13 @@
 // THIS NEEDS THE RELEASE PAGE of `cargo xtask dist`: no other has a policy and a first picture, for which
 // these journeys wait.
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { basename, join } from "node:path";
+import { brotliDecompressSync } from "node:zlib";
+import { eventually } from "./expect.mjs";
 import { journey } from "./journey.mjs";
-import { BASE, begun, serveText } from "./support.mjs";
+import { button } from "./page.mjs";
+import { BASE, begun, DIST, serveText } from "./support.mjs";
 
 const FIRST_VISIT = { hash: "" };
 
@@ -45,7 +50,7 @@ for (const [screen, options] of [["", {}], [" on a phone", { viewport: { width: 
     const seen = async () => [await Promise.all(rooms.map((room) => page.locator(room).first().boundingBox())), await words(page)];
     const before = await seen();
     assert.equal(await page.evaluate(() => typeof dynamo), "undefined");
-    assert.match(before[1], /Skip to free play/);
+    assert.match(before[1], /Show all controls/);
     comes();
     await begun(page);
     assert.equal(await page.locator(".is-drawn, .loading").count(), 0);
@@ -53,18 +58,32 @@ for (const [screen, options] of [["", {}], [" on a phone", { viewport: { width: 
   });
 }
 
-journey("while the module loads, only the main buttons work, and a press is remembered", FIRST_VISIT, async ({ context, page, url }) => {
+journey("while the module loads, the first chapter answers, and the module continues at its step", FIRST_VISIT, async ({ context, page, url }) => {
   await forget(page);
   const comes = await visitBefore(context, page, url);
   const controls = page.locator(".is-drawn").locator("button, input, select, textarea");
   assert.ok(await controls.count() > 5);
-  assert.deepEqual(await controls.and(page.locator(":enabled")).allTextContents(), ["See what happens", "Play"]);
+  assert.deepEqual(await controls.and(page.locator(":enabled")).allTextContents(), ["Crash n2 and n3"]);
   await page.keyboard.press("Tab");
   await page.keyboard.press("Enter");
-  await page.getByRole("status").getByText("Starts as soon as it has loaded").waitFor();
+  await page.locator(".caption").getByText("n2 and n3 crash").waitFor();
+  await page.keyboard.press("Enter");
+  await button(page, "Put with a strict quorum").waitFor();
+  const labels = async () => (await page.locator(".stage-room").locator(".stage:not(.for-phone) text, .caption").allTextContents()).sort();
+  const before = [await labels(), await words(page)];
+  assert.ok(before[0].includes("hint for n3"));
   comes();
-  await page.getByText(/each store a replica/).waitFor();
-  assert.equal(await page.evaluate(() => document.activeElement.textContent), "Next");
+  await begun(page);
+  await eventually(async () => assert.deepEqual([await labels(), await words(page)], before));
+  assert.equal(await page.evaluate(() => document.activeElement.textContent), "Put with a strict quorum");
+});
+
+journey("the document and what it loads have Brotli copies", FIRST_VISIT, async ({ page, url }) => {
+  const loaded = await page.evaluate(() => performance.getEntriesByType("resource").map((it) => it.name));
+  for (const file of [`${url}index.html`, ...loaded.filter((it) => !it.endsWith(".svg"))]) {
+    const path = join(DIST, basename(file));
+    assert.ok(brotliDecompressSync(readFileSync(`${path}.br`)).equals(readFileSync(path)), file);
+  }
 });
 
 journey("a progress bar follows the download of the module", FIRST_VISIT, async ({ page }) => {

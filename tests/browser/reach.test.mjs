@@ -21,7 +21,7 @@ for (const [width, height] of [[390, 844], [360, 740]]) {
     for (const action of ["Put", "Crash a replica", "Put", "Restart n3", "Partition", "Put", "Get", "Heal"]) {
       const network = page.getByRole("group", { name: "Faults" }).getByRole("button", { name: /^(Partition|Heal)$/ });
       const control = action === "Heal" ? network : button(page, action);
-      for (const it of [control, network, button(page, "Put"), button(page, "Get"), page.locator(".next")]) {
+      for (const it of [control, network, button(page, "Put"), button(page, "Get")]) {
         assert.ok(await isInView(it), `${it} before ${action}`);
       }
       if (action === "Heal") break;

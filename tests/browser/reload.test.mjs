@@ -68,7 +68,7 @@ journey("a merge that was being typed is there again after a reload", { hash: "#
   await page.waitForFunction((merge) => merge.value === "milk, eggs,\nbread = 2 %", await merge.elementHandle());
 });
 
-journey("a reader is at the same step of a lesson after a reload", { hash: "" }, async ({ page }) => {
+journey("a reader is at the same step of a lesson after a reload", { hash: "#lesson=a-write-while-a-node-is-dead" }, async ({ page }) => {
   await page.getByRole("button", { name: "See what happens" }).click();
   await page.getByRole("button", { name: "Next", exact: true }).click();
   await page.getByText(/ · 2 of \d$/).waitFor();

@@ -9,13 +9,14 @@ async function follow(page, steps) {
     await page.locator(".next").click();
     await rested(await rendered(page));
   }
+  await page.getByRole("button", { name: "Show all controls" }).click();
 }
 
 // Each picture's name, theme and URL fragment, and what leads to it.
 const PICTURES = [
-  ["light", "light", "#free", (page) => follow(page, 11)],
-  ["dark", "dark", "#free", (page) => follow(page, 11)],
-  ["merge", "light", "#free", async (page) => {
+  ["light", "light", "#chapter=handoff", (page) => follow(page, 11)],
+  ["dark", "dark", "#chapter=handoff", (page) => follow(page, 11)],
+  ["merge", "light", "#chapter=handoff", async (page) => {
     await follow(page, 13);
     await page.getByRole("button", { name: "Merge siblings" }).click();
   }],

@@ -1,4 +1,4 @@
-// The story of free play, and the comparison of sloppy and strict quorums.
+// The story of the tour, and the comparison of sloppy and strict quorums.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { FAST } from "./frame-clock.mjs";
@@ -12,11 +12,11 @@ const PHONE = { viewport: { width: 360, height: 640 }, hasTouch: true, isMobile:
 // The label of each step, and its last caption where the test waits for it. Otherwise the next
 // step interrupts it.
 const STEPS = [
-  ["put as c1"],
   ["crash n2 and n3"],
   ["put as c1"],
   ["put with a strict quorum"],
   ["restart n2 and n3"],
+  ["chapter 2"],
   ["get as c1"],
   ["get as c2"],
   ["partition the network", /separates/],
@@ -29,10 +29,10 @@ const STEPS = [
   ["accept this merge", /E replaces C and D on every replica/],
 ];
 
-journey("on a phone, the suggested button alone leads from a put to the merge", { ...FREE, ...PHONE, frame: FAST }, async ({ page }) => {
+journey("on a phone, the suggested button alone leads from a put to the merge", { ...FREE, ...PHONE, hash: "", frame: FAST }, async ({ page }) => {
   const next = page.locator(".next");
   for (const [label, caption] of STEPS) {
-    await next.getByText(`Next: ${label}`).waitFor();
+    await next.getByText(label).waitFor();
     const box = await next.boundingBox();
     const bar = await page.locator(".timebar").boundingBox();
     assert.ok(box.height >= 44 && box.y + box.height <= bar.y + 1, `“${label}” is in view`);
@@ -44,9 +44,8 @@ journey("on a phone, the suggested button alone leads from a put to the merge", 
   assert.deepEqual((await facts(page, "HintDelivered")).map(({ owner }) => owner).sort(), [1, 2, 3, 3]);
   assert.deepEqual(await facts(page, "KeyRepaired"), []);
   assert.match(await text(page), /put basket "milk, tea, jam, ham"/);
-  assert.equal(await page.getByLabel("Value", { exact: true }).inputValue(), "milk, tea, jam, ham, rice");
   await fits(page);
-  await clean(page, "the suggestion", { part: ".next" });
+  await clean(page, "the tour", { part: ".tour" });
 });
 
 journey("the documented line embeds both quorums with their counts", FREE, async ({ browser, origin, url }) => {

@@ -7,7 +7,7 @@ import { answer, ask, card, onRing, rested, seek, text, trace } from "./page.mjs
 const ends = async (page) => (await trace(page)).map(({ event }) => event.OperationEnded).filter(Boolean);
 
 journey("a first visitor writes, reads and deletes, and is told where it went", { hash: "", frame: FAST }, async ({ page }) => {
-  await page.getByRole("button", { name: "Skip to free play" }).click();
+  await page.getByRole("button", { name: "Free play" }).click();
   await ask(page, "Put");
   await answer(page).getByText(/^Put succeeded in \d+ ms\./).waitFor();
   await answer(page).getByText("Stored on n1, n2, n3.").waitFor();

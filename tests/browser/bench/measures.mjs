@@ -54,6 +54,25 @@ export async function load(build) {
   };
 }
 
+// Presses the tour's button as soon as it is painted. A build without it answers once its module runs.
+export async function press(build) {
+  await warm(build);
+  return withNetwork(build, MOBILE, async (page) => {
+    await page.addInitScript(() => {
+      window.pressed = (async () => {
+        const button = () => document.querySelector(".tour .next");
+        const isReady = () => button()?.checkVisibility() && performance.getEntriesByName("first-contentful-paint").length > 0;
+        while (!isReady() && !window.dynamo) await new Promise((later) => setTimeout(later, 50));
+        if (!button()) return window.bench.responds;
+        await window.bench.time(() => button().click(), () => document.querySelector(".caption")?.textContent.includes("crash"));
+        return performance.now();
+      })();
+    });
+    await page.goto(build.site.url, { waitUntil: "domcontentloaded" });
+    return { "first press, until its result, ms": await page.evaluate(() => window.pressed) };
+  });
+}
+
 export async function paint(build) {
   await warm(build);
   return withNetwork(build, MOBILE, async (page) => {

@@ -5,6 +5,7 @@ const BUDGETS = {
   "slow first visit": 1.08,
   "repeat visit": 1.08,
   "fast first visit": 1.08,
+  "first press": 0.3,
   "frame": 1.15,
   "traffic frame": 1.15,
   "all keys frame": 1.15,

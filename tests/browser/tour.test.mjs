@@ -1,0 +1,42 @@
+// The tour with a clicker, after a reload and in an embed.
+import assert from "node:assert/strict";
+import { expect } from "./expect.mjs";
+import { FAST } from "./frame-clock.mjs";
+import { journey } from "./journey.mjs";
+import { button, rested, text, tool } from "./page.mjs";
+import { begun } from "./support.mjs";
+
+journey("a chapter continues after a reload at its last step, and after a lesson", { hash: "#chapter=repair", frame: FAST }, async ({ page }) => {
+  for (const label of ["Put", "Wipe", "Restart", "Get", "Find"]) {
+    await expect(page.locator(".next")).toContainText(label);
+    await page.keyboard.press("PageDown");
+  }
+  await rested(page);
+  const script = await text(page);
+  await page.reload();
+  await begun(page);
+  await page.getByRole("link", { name: "Read repair" }).click();
+  await page.locator(".lesson").waitFor();
+  await button(page, "Tour").click();
+  assert.equal(await text(page), script);
+  await button(page, "Chapter 4: The cluster grows").click();
+  await expect(page).toHaveURL(/#chapter=scaling$/);
+});
+
+journey("a clicker takes the steps of an embedded chapter, also in Present", { hash: "?embed#chapter=handoff", frame: FAST }, async ({ page }) => {
+  await page.keyboard.press("PageDown");
+  await expect(page.locator(".caption")).toContainText("n2 and n3 crash");
+  await button(page, "Present").click();
+  await page.keyboard.press("PageDown");
+  await button(page, "Put with a strict quorum").waitFor();
+});
+
+journey("the laboratory keeps its inputs while a practice set is open", { hash: "#page=laboratory" }, async ({ page }) => {
+  const inputs = () => page.locator(".tune input").evaluateAll((all) => all.map((it) => it.value));
+  await page.locator(".tune").waitFor();
+  const before = await inputs();
+  await page.evaluate(() => { location.hash = "practice=clocks:1&seed=7"; });
+  await page.locator(".lesson").waitFor();
+  await tool(page, "Laboratory");
+  assert.deepEqual(await inputs(), before);
+});
