@@ -36,6 +36,7 @@ use pointer::{Press, item_at, place_in};
 
 /// A larger stage is magnified, so that it can be read from a distance.
 const LARGEST: (f64, f64) = (900.0, 700.0);
+const LARGEST_PRESENTED: (f64, f64) = (640.0, 480.0);
 
 /// The props of [`Stage`].
 #[derive(Clone, Properties)]
@@ -239,7 +240,8 @@ fn size((width, height): (f64, f64)) -> Size {
     if width < 1.0 || height < 1.0 {
         return Size::default();
     }
-    let zoom = (width / LARGEST.0).min(height / LARGEST.1).max(1.0);
+    let largest = if crate::platform::presentation::is_on() { LARGEST_PRESENTED } else { LARGEST };
+    let zoom = (width / largest.0).min(height / largest.1).max(1.0);
     Size::new(width / zoom, height / zoom)
 }
 

@@ -59,7 +59,7 @@ pub fn Views(ViewsProps { shown, view, is_staged, totals }: &ViewsProps) -> Html
         (Tab::Traffic, None) => html! { <p class="nothing">{ "This run has no traffic." }</p> },
     };
     html! {
-        <section class={classes!("views", is_staged.then_some("is-staged"))} aria-label={say::views::NAME}>
+        <section class={classes!("views", is_staged.then_some("is-staged"), dispatch.session().selection.view.map(|_| "is-chosen"))} aria-label={say::views::NAME}>
             <div class="views-head"><Tabs {selected} {mode} {has_traffic} />{ size_button(&dispatch, *is_staged) }</div>
             <div id="view" class="view" role="tabpanel" tabindex="0" aria-labelledby={id(selected)}>{ body }</div>
         </section>

@@ -34,7 +34,11 @@ fn asked(event: &KeyboardEvent) -> Option<Asked> {
     let is_plain = !(event.alt_key() || event.ctrl_key() || event.meta_key() || event.shift_key());
     // A presenter's clicker must work wherever the last click has left the focus.
     let turns = is_plain && !is_within(event, KEEPS_PAGE_KEYS) && find(SCROLLS_BY_PAGE).is_none();
+    // Some clickers send arrows or Space.
+    let presents = is_plain && presentation::is_on() && !keeps_all_keys(event);
     match event.key().as_str() {
+        " " | "ArrowRight" | "ArrowDown" if presents => return act(Action::Page(Way::Forward)),
+        "ArrowLeft" | "ArrowUp" if presents => return act(Action::Page(Way::Back)),
         "PageDown" if turns => return act(Action::Page(Way::Forward)),
         "PageUp" if turns => return act(Action::Page(Way::Back)),
         "Escape" if presentation::is_on() => return Some(Asked::Present(false)),

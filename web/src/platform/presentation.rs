@@ -17,7 +17,7 @@ pub fn is_on() -> bool {
 pub fn set(on: bool) {
     let root = document_element();
     let _ = root.toggle_attribute_with_force(ATTRIBUTE, on);
-    focus_first(if on { ".present-exit" } else { ".present" });
+    focus_first(if on { ".transport [title='Next step']" } else { ".present" });
     if on && document().fullscreen_enabled() {
         // web-sys drops the promise, whose rejection would be an error in the console.
         let request = Reflect::get(&root, &"requestFullscreen".into());
