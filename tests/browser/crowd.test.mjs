@@ -18,8 +18,7 @@ async function look(page) {
     const before = JSON.stringify(await moment(page));
     await settled(page);
     const { now, shown } = await page.evaluate(() => ({ now: dynamo.moment(), shown: document.querySelector("main").innerHTML }));
-    // A caption can be edited only in a pause.
-    if (JSON.stringify(now) === before) return { ...now, shown: shown.replace(/<button[^>]*caption-edit.*?<\/button>/, "") };
+    if (JSON.stringify(now) === before) return { ...now, shown };
   }
 }
 

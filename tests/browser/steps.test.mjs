@@ -22,7 +22,7 @@ journey("a clicker presents an example in full screen, forward and back", { fram
 
   const told = [];
   while (!/step (\d+) of \1/.test(await bar(page).getAttribute("aria-valuetext"))) {
-    await page.keyboard.press("PageDown");
+    await page.keyboard.press(["Space", "ArrowRight", "PageDown"][told.length % 3]);
     await rested(page);
     assert.ok(told.push(await caption(page).textContent()) <= 10, told.join("\n"));
   }
@@ -67,8 +67,8 @@ journey("an edited caption stays text, and survives a link and a reload", FREE, 
   const typed = "<b>n3</b> is “größer” # 1";
   await openAt(page, "# A title\nsetup nodes=5\n# The first victim.\nat 1s crash n3", 1_000_001);
   await expect(caption(page)).toHaveText("The first victim.");
-  await button(page, "Edit the caption").click();
-  const field = page.getByLabel("Caption of this step");
+  await button(page, "Edit step").click();
+  const field = page.getByLabel("Caption", { exact: true });
   await expect(field).toHaveValue("The first victim.");
   await field.fill(typed);
   await clean(page);
@@ -83,7 +83,25 @@ journey("an edited caption stays text, and survives a link and a reload", FREE, 
   await opened(page, `${url.split("#")[0]}?embed#${link}`);
   await seek(page, 1_000_001);
   await expect(caption(page)).toHaveText(typed);
-  await expect(button(page, "Edit the caption")).toHaveCount(0);
+  await expect(button(page, "Edit step")).toHaveCount(0);
+});
+
+journey("a step is corrected and deleted from the time bar, with Undo", FREE, async ({ page }) => {
+  await openAt(page, "setup nodes=5\nat 1s c1 put basket milk\nat 2s crash n3", 1_900_000);
+  await button(page, "Edit step").click();
+  await page.getByRole("dialog").getByLabel("Value").fill("tea");
+  await button(page, "Save").click();
+  await expect(button(page, "Edit step")).toBeFocused();
+  assert.match(await text(page), /put basket "tea"/);
+  await seek(page, 2_000_001);
+  await button(page, "Edit step").click();
+  await page.getByLabel("Commands").fill("crash n9");
+  await button(page, "Save").click();
+  await expect(page.getByRole("dialog").getByRole("alert")).toContainText("no n9");
+  await button(page, "Delete step").click();
+  await isAt(page, /step 1 of 1/);
+  await page.keyboard.press("Control+z");
+  await isAt(page, /crash n3$/);
 });
 
 journey("Why? draws its steps one by one, and replays with the setting that helps",

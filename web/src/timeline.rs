@@ -4,6 +4,7 @@ mod axis;
 pub mod bar;
 pub mod branches;
 pub mod diagram;
+mod editor;
 pub mod health;
 mod incidents;
 mod labels;

@@ -84,9 +84,12 @@ fn a_get_pauses_only_after_read_repair() {
 }
 
 #[test]
-fn a_crash_during_a_put_moves_its_result() {
+fn a_crash_in_a_paused_put_moves_its_result() {
     let put = Session::default().reduce(command("c1 put basket milk via n1"));
-    assert!(statuses(&after(&put, command("crash n3"))).contains(&Status::Hint));
+    assert!(!statuses(&after(&put, command("crash n3"))).contains(&Status::Hint));
+    let crashed = put.reduce(Action::Pause).reduce(command("crash n3"));
+    let result = Action::Seek(crashed.playback.outcome.as_ref().unwrap().end);
+    assert!(statuses(&crashed.reduce(result)).contains(&Status::Hint));
 }
 
 #[test]

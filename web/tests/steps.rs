@@ -1,6 +1,8 @@
 //! A run, a lesson and an explanation can be presented step by step, and an author can narrate.
 #![cfg(not(target_arch = "wasm32"))]
 
+mod editing;
+
 use dynamo_lessons::Act;
 use dynamo_scene::steps::explanation::Reason;
 use dynamo_sim::explain::Question;
@@ -277,7 +279,7 @@ fn a_cluster_that_is_down_is_explained_once_and_blames_no_single_node() {
     assert_eq!(caption(&session), "c1’s put times out: every node is down.");
 }
 
-const NARRATED: &str = "dynamo 1\nsetup nodes=5\n# <b>n3</b> dies,\n#   of all nodes.\n# at 1s crash n2\nat 1s crash n3\n\
+const NARRATED: &str = "dynamo 1\nsetup nodes=5\n# <b>n3</b> dies,\n#   of all nodes.\n# ------\n# at 1s crash n2\nat 1s crash n3\n\
     at 2s c1 put basket milk via n1 # Does it work?\nat 3s heal\n";
 
 #[test]
@@ -296,8 +298,9 @@ fn an_edited_caption_survives_links_files_and_branches_and_can_be_undone() {
         Action::Do("c2 get k via n1".parse().unwrap()),
     );
     let narrate = |session: &Session, step: usize, text: &str| {
-        let id = session.document.run.index().steps.all()[step].id;
-        session.reduce(Action::Narrate(id, text.into())).reduce(Action::GoTo(step))
+        let mut edit = session.step_edit(step).unwrap();
+        edit.note.text = text.into();
+        session.with_edit(step, edit).unwrap()
     };
     let edited = narrate(&narrate(&branch, 0, " "), 1, "# 1: “größer”\nuntil 1s");
     assert_eq!(caption(&edited), "# 1: “größer” until 1s");

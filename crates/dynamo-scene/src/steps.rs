@@ -9,13 +9,13 @@ mod faults;
 mod handoff;
 mod membership;
 mod narrator;
+pub mod notes;
 mod repair;
 mod requests;
 pub(crate) mod sentences;
 mod timeline;
 
 use alloc::string::String;
-use alloc::vec::Vec;
 
 use dynamo_check::audit::Audit;
 use dynamo_core::{Duration, Subject};
@@ -98,6 +98,11 @@ impl Steps {
         self.timeline.is_under_traffic
     }
 
+    /// Whether traffic was switched off, and the run went on with other commands.
+    pub fn is_after_traffic(&self) -> bool {
+        self.timeline.is_traffic_off && !self.is_under_traffic()
+    }
+
     /// How many steps are over at a moment.
     pub fn over(&self, now: Moment) -> usize {
         self.all().partition_point(|it| it.end <= now)
@@ -116,7 +121,7 @@ impl Steps {
         let after = Moment::at(step.end.time + Duration::micros(1));
         let next = self.all().get(self.over(step.end));
         let is_taken =
-            next.is_some_and(|it| it.end <= after || (step.end..after).contains(&it.start));
+            next.is_some_and(|it| it.end <= after || (step.end..=after).contains(&it.start));
         let is_instant = matches!(step.kind, Kind::Fault | Kind::Command) || step.end.after == 0;
         if is_taken || is_instant { step.end } else { after }
     }
@@ -195,7 +200,8 @@ impl Steps {
             |id| {
                 trace.get(id).filter(|it| it.moment <= view.moment)?;
                 let step = self.step_of(id);
-                if let Some(text) = step.and_then(|it| narration(run, it)) {
+                let noted = step.map(|it| notes::Note::of(run, self.all(), it).text);
+                if let Some(text) = noted.filter(|it| !it.is_empty()) {
                     return Some(Caption { id, text, is_narrated: true });
                 }
                 let (engine, letters) = (view.engine, &|key: &_| Letters::of(view, Some(key)));
@@ -216,20 +222,4 @@ pub fn lines(trace: &Trace, step: &Step) -> impl Iterator<Item = usize> {
         }
         _ => None,
     })
-}
-
-/// The comments above a step's commands, as one text.
-pub fn narration(run: &Run, step: &Step) -> Option<String> {
-    let script = run.script();
-    let comments = lines(run.trace(), step).filter_map(|it| script.lines.get(it));
-    let comments = comments.flat_map(|it| &it.comments).filter_map(|it| prose(it));
-    Some(comments.collect::<Vec<_>>().join(" ")).filter(|it| !it.is_empty())
-}
-
-/// The text of a comment, unless it is empty or a command that was commented out.
-pub fn prose(comment: &str) -> Option<&str> {
-    let text = comment.strip_prefix('#').unwrap_or(comment).trim();
-    let is_command = || alloc::format!("dynamo 1\n{text}\n").parse::<dynamo_sim::Script>().is_ok();
-    let may_be_command = text.starts_with("at ") || text.starts_with("when ");
-    (!(text.is_empty() || may_be_command && is_command())).then_some(text)
 }

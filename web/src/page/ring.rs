@@ -46,8 +46,7 @@ pub fn RingArea(props: &RingProps) -> Html {
         <section class="stage-room" aria-label={say::room::STAGE}>
             <Notes shown={shown.clone()} />
             <Ring ..props.clone() />
-            <Captions shown={shown.clone()} held={session.caption()} playing={session.playback.playing} {is_paced}
-                is_editable={props.is_drawn_on && !session.document.is_lesson()} />
+            <Captions shown={shown.clone()} held={session.caption()} playing={session.playback.playing} {is_paced} />
             if let Some(feedback) = props.feedback.clone() { <div class="stage-feedback" aria-live="polite">{ feedback }</div> }
             <Notices notice={session.notice.clone()} />
         </section>

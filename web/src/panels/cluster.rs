@@ -172,7 +172,7 @@ fn Controls(props: &ControlsProps) -> Html {
     let ring = props.ring.clone().filter(|_| props.mode == Mode::Keys && !has_quorum);
     let members = match &props.ring {
         None => [button(say::controls::CONFLICT, Action::Preset(Preset::Conflict)), add],
-        Some(_) if ring.is_some() => [button("Add keys", Action::AddKeys(BATCH)), add],
+        Some(_) if props.mode == Mode::Keys => [button("Add keys", Action::AddKeys(BATCH)), add],
         Some(RingProps { node: (node, name, _), .. }) => {
             [button(&format!("Remove {name}"), Action::Preset(Preset::RemoveNode(*node))), add]
         }

@@ -5,9 +5,11 @@ mod action;
 mod activity;
 mod branches;
 mod commands;
+mod edit;
 mod grades;
 mod next;
 mod open;
+mod order;
 mod own;
 mod pacing;
 mod routing;
@@ -29,6 +31,7 @@ use crate::run::results::Results;
 use crate::run::selection::{Mode, Selection};
 pub use crate::run::study::{Reader, Study};
 pub use action::{Action, Way};
+pub use edit::StepEdit;
 pub use open::{default_mode, first_key};
 use undo::History;
 pub use undo::Snapshot;
@@ -82,7 +85,16 @@ impl Session {
             Action::Do(_) | Action::Request(_) | Action::Preset(_) | Action::Act(_)
         );
         let has_rewound = is_command && next.rewind_exercise();
+        let opens = matches!(action, Action::Open(_) | Action::OpenLink(_));
         next.apply(action);
+        if opens {
+            next.follow_look(None);
+        } else if next.document.run.is_same_run(&self.document.run)
+            && next.current_step() != self.current_step()
+            && self.selection.why.is_none()
+        {
+            next.follow_look(self.step_look());
+        }
         if has_rewound && next.notice.is_none() {
             next.say(dynamo_words::exercise::REWOUND.into(), false);
         }

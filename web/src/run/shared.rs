@@ -75,6 +75,11 @@ impl SharedRun {
         next
     }
 
+    /// Adds a comment to a run that has just been made, and that no earlier state shares.
+    pub(super) fn comment(&self, line: usize, comment: String) {
+        self.run.borrow_mut().comment(line, comment);
+    }
+
     fn save_reading(&self) {
         let mut saved = self.saved.borrow_mut();
         if self.index.records() >= saved.last().map_or(0, |it| it.0.records()) + SAVE_EVERY {

@@ -1,23 +1,17 @@
-//! The caption under the ring, the form in which an author replaces it, and what a screen reader
-//! is told.
+//! The caption under the ring, and what a screen reader is told.
 
-use dynamo_scene::steps::{Step, narration};
 use dynamo_sim::EventId;
 use yew::prelude::*;
 
 use super::layers::is_same_period;
-use crate::kit::fields::{on_submit, on_type};
-use crate::kit::hooks::{focus_first, use_readable};
-use crate::kit::icons::Icon;
+use crate::kit::hooks::use_readable;
 use crate::kit::text::text;
 use crate::run::selection::Mode;
-use crate::run::session::Action;
 use crate::run::shown::Shown;
-use crate::run::store::use_dispatch;
 use crate::words;
 
-/// The most characters of a caption that is typed on the page.
-const LONGEST: &str = "240";
+/// In a presentation, a caption with more characters gets more lines.
+const LONG: usize = 80;
 
 /// The props of [`Captions`].
 #[derive(Clone, Properties)]
@@ -28,8 +22,6 @@ pub struct CaptionsProps {
     pub held: Option<EventId>,
     /// Whether time passes.
     pub playing: bool,
-    /// Whether the captions of commands can be edited.
-    pub is_editable: bool,
     /// Whether the stage changes only once in each period of fast traffic.
     #[prop_or_default]
     pub is_paced: bool,
@@ -38,7 +30,7 @@ pub struct CaptionsProps {
 /// Under fast traffic the caption changes with the stage, so that both show the same counts.
 impl PartialEq for CaptionsProps {
     fn eq(&self, other: &Self) -> bool {
-        let flags = |it: &Self| (it.playing, it.is_editable, it.is_paced);
+        let flags = |it: &Self| (it.playing, it.is_paced);
         let (one, two) = (&self.shown, &other.shown);
         flags(self) == flags(other)
             && match self.is_paced {
@@ -53,15 +45,12 @@ impl PartialEq for CaptionsProps {
 
 /// One sentence about what is happening.
 #[component]
-pub fn Captions(
-    CaptionsProps { shown, held, playing, is_editable, is_paced }: &CaptionsProps,
-) -> Html {
+pub fn Captions(CaptionsProps { shown, held, playing, is_paced }: &CaptionsProps) -> Html {
     // Playback does not wait for the captions of the other modes, whose counts change all the time.
     let is_moving = *playing && shown.mode != Mode::Key;
     let readable = use_readable(vec![shown.clone()], is_moving && !is_paced).pop();
     let shown = readable.filter(|it| it.mode == shown.mode).unwrap_or_else(|| shown.clone());
-    let is_editable = *is_editable && !playing;
-    html! { <Sentence {shown} held={held.filter(|_| !is_moving)} playing=false {is_editable} /> }
+    html! { <Sentence {shown} held={held.filter(|_| !is_moving)} playing=false /> }
 }
 
 fn sentence(shown: &Shown, held: Option<EventId>) -> Option<String> {
@@ -70,53 +59,10 @@ fn sentence(shown: &Shown, held: Option<EventId>) -> Option<String> {
 }
 
 #[component]
-fn Sentence(CaptionsProps { shown, held, is_editable, .. }: &CaptionsProps) -> Html {
-    let (dispatch, draft) = (use_dispatch(), use_state_eq(|| None::<(EventId, String)>));
-    let steps = &shown.run.index().steps;
-    let step = steps.current(shown.view.moment).map(|it| &steps.all()[it]);
-    let step = step.filter(|it| *is_editable && shown.why.is_none() && !it.commands.is_empty());
-    let typed = draft.as_ref().filter(|it| step.is_some_and(|step| step.id == it.0));
-    use_effect_with(typed.is_some(), |is_open| _ = *is_open && focus_first("#narration"));
+fn Sentence(CaptionsProps { shown, held, .. }: &CaptionsProps) -> Html {
     let caption = sentence(shown, *held);
-    let editor = |step: &Step| {
-        let (id, set) = (step.id, draft.setter());
-        let set = Callback::from(move |text: Option<String>| {
-            if text.is_none() {
-                focus_first(".caption-edit");
-            }
-            set.set(text.map(|it| (id, it)));
-        });
-        let own = narration(&shown.run.get(), step).unwrap_or_default();
-        let form = typed.map(|(_, typed)| {
-            let (text, close, cancel) = (typed.clone(), set.clone(), set.clone());
-            let onsubmit = on_submit(move || {
-                close.emit(None);
-                dispatch.dispatch(Action::Narrate(id, text.clone()));
-            });
-            let onkeydown = move |key: KeyboardEvent| {
-                if key.key() == "Escape" {
-                    cancel.emit(None);
-                }
-            };
-            let set = set.clone();
-            html! {
-                <form class="caption-form" {onsubmit} {onkeydown}>
-                    <input id="narration" class="input" aria-label="Caption of this step" maxlength={LONGEST} autocomplete="off"
-                        placeholder="Your caption, or empty for the automatic one" value={typed.clone()} oninput={on_type(move |it| set.emit(Some(it)))} />
-                    <button type="submit" class="button is-main">{ "Save" }</button>
-                </form>
-            }
-        });
-        let next = typed.is_none().then_some(own);
-        html! {
-            <>
-                <button type="button" class="button is-quiet is-icon caption-edit" aria-label="Edit the caption" title="Edit the caption"
-                    aria-expanded={typed.is_some().to_string()} onclick={set.reform(move |_| next.clone())}>{ Icon::Edit.html() }</button>
-                { for form }
-            </>
-        }
-    };
-    html! { <><p class="caption">{ for caption }</p>{ for step.map(editor) }</> }
+    let is_long = caption.as_ref().is_some_and(|it| it.chars().count() > LONG);
+    html! { <p class={if is_long { "caption is-long" } else { "caption" }}>{ for caption }</p> }
 }
 
 /// The props of [`Spoken`].

@@ -7,6 +7,7 @@ use dynamo_words as say;
 use yew::prelude::*;
 
 use super::axis::Axis;
+use super::editor::StepEditor;
 use super::incidents::Incidents;
 use super::labels::{self, Label};
 use super::speed::SpeedChoice;
@@ -35,7 +36,9 @@ pub fn TimeBar(props: &TimeBarProps) -> Html {
     let session = &props.session;
     let (dispatch, scrubber) = (use_dispatch(), use_node_ref());
     let (run, now) = (&session.document.run, session.playback.playhead);
-    let (steps, has_chart) = (&run.index().steps, props.chart_end.is_some());
+    let steps = &run.index().steps;
+    let chart_end = props.chart_end.filter(|_| !steps.is_after_traffic());
+    let has_chart = chart_end.is_some();
     let is_linear = has_chart || steps.is_under_traffic() || steps.all().is_empty();
     let focus = session.selection.focus.clone().filter(|_| session.mode() == Mode::Key);
     let labels = use_memo((!is_linear).then(|| (run.clone(), focus)), |it| {
@@ -47,7 +50,7 @@ pub fn TimeBar(props: &TimeBarProps) -> Html {
     // A lesson asks what will happen, so its bar must not tell.
     let is_lesson = session.document.is_lesson();
     let mut labelled = labels.len();
-    let axis = match props.chart_end {
+    let axis = match chart_end {
         Some(end) => Axis::Linear(end, width),
         // The end changes in large steps, so that playback does not rescale the bar all the time.
         None if is_linear => {
@@ -123,6 +126,7 @@ pub fn TimeBar(props: &TimeBarProps) -> Html {
                     aria-valuetext={spoken.unwrap_or(said.clone())} oninput={seek}
                     onpointerdown={onpress.clone()} onpointercancel={onpress} onclick={onpointer} />
             </div>
+            if !is_lesson && !steps.all().is_empty() { <StepEditor /> }
             <span class="clock">{ said }</span>
         </section>
     }

@@ -66,6 +66,13 @@ fn is_command(step: &Step) -> bool {
 fn command(line: &mut Timeline, at: &At<'_>, kind: Kind, verb: &str, node: Option<NodeId>) {
     let now = at.record.moment;
     let is_same = |it: &Step| it.label.split(' ').next() == verb.split(' ').next();
+    // A node that joins during a partition is put on one of its sides.
+    let is_join = |it: &Step| it.end.time == now.time && it.label.starts_with("add");
+    if verb == "partition"
+        && let Some(step) = line.extend(&is_join)
+    {
+        return step.commands.push(at.id);
+    }
     let joins =
         |it: &Step| is_command(it) && (it.end == now || it.end.time == now.time && is_same(it));
     if line.extend(&joins).is_none() {
@@ -94,7 +101,7 @@ pub(super) fn see(line: &mut Timeline, at: &At<'_>) {
             let (kind, verb, node) = classify(it);
             command(line, at, kind, verb, node);
             line.is_under_traffic |= matches!(it, Command::Workload(it) if it.is_unlimited());
-            if !it.is_told_by_its_effects() {
+            if !it.is_told_by_its_effects() && line.find(&|it| it.record == at.id).is_some() {
                 line.cue(at);
             }
             return;

@@ -93,6 +93,7 @@ pub(super) struct Timeline {
     pub steps: Vec<Step>,
     pub cues: Vec<Cue>,
     pub is_under_traffic: bool,
+    pub is_traffic_off: bool,
     /// The first command at the latest time that has one.
     pub command: Option<(EventId, Moment)>,
     /// A command can interrupt a node, whose remaining records then follow it in the trace. The
@@ -120,6 +121,10 @@ impl Timeline {
             let is_traffic =
                 matches!(event, TraceEvent::CommandApplied { command: Command::Workload(_), .. });
             self.is_under_traffic |= at.is_loaded && !is_traffic;
+            self.is_under_traffic &= !self.is_traffic_off;
+            if let TraceEvent::CommandApplied { command: Command::Workload(it), .. } = event {
+                self.is_traffic_off = it.is_off();
+            }
         }
         self.now = self.overtaken_by.map_or(*moment, |it| it.1);
     }

@@ -85,8 +85,6 @@ pub enum Action {
     Page(Way),
     /// Goes to the end of the step with this index.
     GoTo(usize),
-    /// Replaces the caption of the step that begins with this record.
-    Narrate(EventId, String),
     /// Opens the merge form, or closes it.
     Merge(Option<Merging>),
     /// Goes to the start.
@@ -233,7 +231,6 @@ impl Session {
             Action::Advance(way) => self.advance(way),
             Action::Page(way) => self.page(way),
             Action::GoTo(step) => self.go_to(step),
-            Action::Narrate(step, text) => self.narrate(step, &text),
             Action::Merge(Some(merging)) => self.open_merge(merging),
             Action::Merge(None) => self.selection_mut().merging = None,
             Action::Rewind => self.pause_at(Moment::default()),

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use dynamo_core::Duration;
 use dynamo_sim::script::{Line, Trigger};
 use dynamo_sim::trace::{Record, TraceEvent};
 use dynamo_sim::{Command, Moment, Time, Tree};
@@ -46,6 +47,9 @@ impl Session {
         if command.request().is_some() {
             self.skip_to_response();
         }
+        if !matches!(command, Command::Message(..)) {
+            self.finish_step(command.request().map(|it| it.client));
+        }
         let now = self.playback.playhead;
         // Used with the keyboard, a list may report one choice twice.
         let is_repeated = matches!(command, Command::Set(_)) && {
@@ -57,8 +61,9 @@ impl Session {
     }
 
     /// Starts a one-click action. It applies to the result of the previous action, so playback
-    /// skips there first. A fault may interrupt, which is its purpose.
+    /// skips there first. A fault applies where the user has paused.
     pub(super) fn submit_preset(&mut self, preset: Preset) -> Result<(), String> {
+        self.finish_step(None);
         if !matches!(preset, Preset::CrashReplica | Preset::Partition) {
             self.skip_to_result();
         }
@@ -86,12 +91,12 @@ impl Session {
     }
 
     pub(super) fn skip_to_response(&mut self) {
+        if self.keeps_order() {
+            return self.finish_step(None);
+        }
         let playback = &mut self.playback;
         let Some(outcome) = &playback.outcome else { return };
-        // In free play, a request would repair a restarted node before its hint arrives. Whoever
-        // wants that pauses first.
-        let is_free = !self.document.is_lesson();
-        if !playback.queue.is_empty() || is_free && playback.playing && outcome.is_recovery() {
+        if !playback.queue.is_empty() {
             self.skip_to_result();
         } else {
             playback.playhead = playback.playhead.max(outcome.response);
@@ -130,6 +135,9 @@ impl Session {
         };
         let mut awaited = previous.map(|it| it.awaited).unwrap_or_default();
         let mut request = None;
+        let is_step = !matches!(commands.first(), Some(Command::Message(..)));
+        let later = if is_step { self.make_room(Duration::ZERO) } else { Vec::new() };
+        let (is_inserted, has_commands) = (!later.is_empty(), !commands.is_empty());
         for mut command in commands {
             {
                 let (run, now) = (self.document.run.get(), self.playback.playhead);
@@ -152,6 +160,10 @@ impl Session {
             }
             self.insert(command)?;
         }
+        if has_commands {
+            self.remember_look();
+        }
+        self.reflow(later, self.playback.playhead);
         (self.playback.caption, self.playback.reading) = (None, 0.0);
         self.show_caption();
         if runs_freely {
@@ -160,7 +172,7 @@ impl Session {
             // Every command changes the future, and with it the result of those before it.
             let mut run = self.document.run.clone();
             let mut outcome = Outcome::of(&mut run, self.playback.playhead, awaited);
-            if request.is_some() && !self.document.is_lesson() {
+            if (request.is_some() || is_inserted) && !self.document.is_lesson() {
                 // In the past, the script's later commands would replace the user's result.
                 let later = next_command(&run, self.playback.playhead).unwrap_or(outcome.end);
                 outcome.end = outcome.end.min(later.max(outcome.response));

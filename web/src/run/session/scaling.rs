@@ -21,8 +21,10 @@ const MOST_KEYS: usize = 1_000;
 impl Session {
     /// Puts new keys `k1`, `k2` and so on, one after the other.
     pub(super) fn add_keys(&mut self, count: u16) -> Result<(), String> {
+        self.finish_step(None);
         self.skip_to_result();
         self.checkpoint();
+        let later = self.make_room(Duration::micros(PAUSE.as_micros() * u64::from(count)));
         self.is_edited = true;
         let (now, old, client) = (self.playback.playhead, self.document.clone(), ClientId(1));
         let (view, known) = (old.run.get().view_at(now), &old.run.index().keys);
@@ -53,18 +55,21 @@ impl Session {
             commands.push((at, command));
             at = Moment::at(at.time + PAUSE);
         }
-        let mut run =
-            SharedRun::play_beyond(tree.script(place), old.run.known_until().max(at.time));
+        let run = SharedRun::play_beyond(tree.script(place), old.run.known_until().max(at.time));
         if let Some(refused) = refusals(&run).get(refusals(&old.run).len()) {
             return Err(problems::refused(refused));
-        }
-        if !self.is_live() {
-            self.playback.outcome = Some(Outcome::of(&mut run, at, awaited));
         }
         let document = self.document_mut();
         (document.tree, document.place, document.run) = (Rc::new(tree), place, run);
         if let Some(other) = &mut document.comparison {
             commands.iter().for_each(|(at, command)| other.follow(place, *at, command));
+        }
+        self.remember_look();
+        self.reflow(later, now);
+        if !self.is_live() {
+            let mut run = self.document.run.clone();
+            self.playback.outcome = Some(Outcome::of(&mut run, at, awaited));
+            self.extend(run);
         }
         (self.playback.playing, self.is_edited) = (true, true);
         self.selection_mut().forget_command();

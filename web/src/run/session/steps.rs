@@ -1,15 +1,12 @@
-//! Moves through a run step by step, and edits the captions of its steps.
-
-use std::rc::Rc;
+//! Moves through a run step by step.
 
 use dynamo_core::Duration;
-use dynamo_scene::steps::{self, Step};
-use dynamo_sim::{EventId, Moment, Tree};
+use dynamo_scene::steps::Step;
+use dynamo_sim::Moment;
 
 use super::{Session, Way};
 use crate::run::outcome::Outcome;
 use crate::run::selection::Mode;
-use crate::run::shared::SharedRun;
 
 impl Session {
     pub(super) fn play_to(&mut self, moment: Moment) {
@@ -59,6 +56,7 @@ impl Session {
         self.selection_mut().why = None;
         self.follow_key(step);
         self.pause_at(run.index().steps.rest(step));
+        self.follow_look(None);
     }
 
     /// One key draws only the focused key, and All keys highlights it.
@@ -66,29 +64,6 @@ impl Session {
         if self.mode() != Mode::Gossip && step.key.is_some() && step.key != self.selection.focus {
             let selection = self.selection_mut();
             (selection.focus, selection.is_typed) = (step.key.clone(), false);
-        }
-    }
-
-    /// Writes a caption as the comment above a step's first command. An empty one removes it.
-    pub(super) fn narrate(&mut self, step: EventId, text: &str) {
-        self.leave_variant();
-        let old = self.document.clone();
-        let Some(step) = old.run.index().steps.all().iter().find(|it| it.id == step) else {
-            return;
-        };
-        let text: String = text.chars().map(|c| if c.is_control() { ' ' } else { c }).collect();
-        let mut caption = Some(format!("# {}", text.trim())).filter(|_| !text.trim().is_empty());
-        let (mut tree, run) = (Tree::clone(&old.tree), old.run.get());
-        for line in steps::lines(run.trace(), step).filter_map(|it| run.script().lines.get(it)) {
-            let others = line.comments.iter().filter(|it| steps::prose(it).is_none()).cloned();
-            tree.comment(old.place, line, others.chain(caption.take()).collect());
-        }
-        if tree != *old.tree {
-            self.checkpoint();
-            let document = self.document_mut();
-            document.run = SharedRun::play_beyond(tree.script(old.place), old.run.known_until());
-            document.tree = Rc::new(tree);
-            self.is_edited = true;
         }
     }
 }

@@ -1,0 +1,149 @@
+//! Keeps steps in order: each ends before the next begins, unless the user made them concurrent.
+
+use std::rc::Rc;
+
+use dynamo_core::{ClientId, Duration};
+use dynamo_scene::steps::{Kind, Step, lines};
+use dynamo_sim::script::Trigger;
+use dynamo_sim::{Moment, Time, TraceEvent, Tree};
+
+use super::Session;
+use crate::run::document::Comparison;
+use crate::run::outcome::{Awaited, Outcome};
+use crate::run::shared::SharedRun;
+
+fn next_millisecond(time: Time) -> Time {
+    Time((time.0 / 1_000 + 1) * 1_000)
+}
+
+/// When the commands between two moments have had all their effects.
+fn result(run: &SharedRun, from: Moment, until: Moment) -> Moment {
+    let (mut awaited, mut last, mut view) = (Awaited::default(), from, None);
+    for id in &run.index().acts {
+        let run = run.get();
+        if let Some(record) = run.trace().get(*id).filter(|it| (from..until).contains(&it.moment))
+            && let TraceEvent::CommandApplied { command, .. } = &record.event
+        {
+            awaited.add(view.get_or_insert_with(|| run.view_at(record.moment)), command);
+            last = record.moment;
+        }
+    }
+    if awaited.is_empty() { last } else { Outcome::of(&mut run.clone(), last, awaited).end }
+}
+
+/// The moment at which the script gives a step's first command.
+fn start(run: &SharedRun, step: &Step) -> Option<Moment> {
+    let run = run.get();
+    let line = lines(run.trace(), step).next()?;
+    if let Trigger::At(moment) = run.script().lines[line].trigger { Some(moment) } else { None }
+}
+
+/// The start of the run, and of each step that waits for the results of those before it.
+pub(super) fn boundaries(run: &SharedRun) -> Vec<Moment> {
+    let (index, mut all) = (run.index(), vec![Moment::default()]);
+    for start in index.steps.all().iter().filter_map(|it| start(run, it)) {
+        let last = all[all.len() - 1];
+        if last.time < start.time
+            && index.loads.at(Moment::at(Time(start.time.0 - 1))).is_none()
+            && result(run, last, start) <= start
+        {
+            all.push(start);
+        }
+    }
+    all
+}
+
+impl Session {
+    /// Lessons time their commands themselves, and under traffic everything is concurrent.
+    pub(super) fn keeps_order(&self) -> bool {
+        !self.document.is_lesson()
+            && self.document.run.index().loads.at(self.playback.playhead).is_none()
+    }
+
+    fn open_requests(&self) -> impl Iterator<Item = &Step> {
+        let (steps, now) = (&self.document.run.index().steps, self.playback.playhead);
+        steps.all()[steps.over(now)..]
+            .iter()
+            .filter(move |it| it.kind == Kind::Request && it.start <= now)
+    }
+
+    /// Lets the current step end, unless the user has paused in it. Even then, a client waits for
+    /// its own request, so that it does not conflict with itself.
+    pub(super) fn finish_step(&mut self, client: Option<ClientId>) {
+        let is_own = |it: &Step| it.requests.iter().any(|it| Some(it.client) == client);
+        let is_queued = client.is_some() && !self.playback.queue.is_empty();
+        if self.keeps_order()
+            && (self.playback.playing || is_queued || self.open_requests().any(is_own))
+        {
+            self.skip_to_result();
+            while let Some(end) = self.open_requests().last().map(|it| it.end) {
+                self.playback.playhead = end;
+            }
+        }
+    }
+
+    /// Between two steps, finds a free time for commands that take `span` to give. Returns the
+    /// boundaries that `reflow` must keep, if steps follow.
+    pub(super) fn make_room(&mut self, span: Duration) -> Vec<Moment> {
+        if !self.keeps_order() || self.open_requests().next().is_some() {
+            return Vec::new();
+        }
+        let (run, now) = (self.document.run.clone(), self.playback.playhead);
+        let steps = &run.index().steps;
+        let last =
+            steps.all()[..steps.over(now)].last().map_or(Time::ZERO, |it| steps.rest(it).time);
+        if now.time <= last {
+            self.playback.playhead = Moment::at(next_millisecond(now.time));
+        }
+        let later = steps.all()[steps.over(now)..].iter().filter_map(|it| start(&run, it));
+        let Some(next) = later.filter(|it| *it > now).min() else { return Vec::new() };
+        let mut all = boundaries(&run);
+        if let Err(index) = all.binary_search(&next) {
+            all.insert(index, next);
+        }
+        self.postpone(&mut all, next, self.playback.playhead.time + span);
+        all
+    }
+
+    /// Delays each step after a moment until those before it have their results.
+    pub(super) fn reflow(&mut self, mut boundaries: Vec<Moment>, after: Moment) {
+        for index in 1..boundaries.len() {
+            let (from, next) = (boundaries[index - 1], boundaries[index]);
+            if next > after && result(&self.document.run, from, next) > next {
+                // The later commands would change the result that they have to wait for.
+                let mut script = self.document.run.get().script().clone();
+                script.lines.retain(|it| !matches!(it.trigger, Trigger::At(at) if at >= next));
+                script.until = Some(next.time);
+                let end = result(&SharedRun::play(script), from, next);
+                self.postpone(&mut boundaries, next, end.time);
+            }
+        }
+    }
+
+    /// Moves the commands from a moment on behind a time.
+    fn postpone(&mut self, boundaries: &mut [Moment], from: Moment, behind: Time) {
+        if from.time <= behind {
+            let by = next_millisecond(behind).since(from.time);
+            boundaries.iter_mut().filter(|it| **it >= from).for_each(|it| it.time = it.time + by);
+            let mut tree = Tree::clone(&self.document.tree);
+            tree.postpone(from, by);
+            self.replace_tree(tree);
+        }
+    }
+
+    /// Replays the shown run and its comparison from a changed tree.
+    pub(super) fn replace_tree(&mut self, tree: Tree) {
+        let document = self.document_mut();
+        document.run =
+            SharedRun::play_beyond(tree.script(document.place), document.run.known_until());
+        let has_same_places = tree.branches().len() == document.tree.branches().len();
+        document.comparison = document.comparison.take().and_then(|it| match it.variant {
+            Some(variant) => Some(Comparison::with_variant(&tree, document.place, variant)),
+            None => has_same_places
+                .then(|| Comparison { run: SharedRun::play(tree.script(it.place)), ..it }),
+        });
+        document.tree = Rc::new(tree);
+        self.is_edited = true;
+        self.selection_mut().forget_events();
+    }
+}

@@ -1,0 +1,153 @@
+//! Steps keep their order when they are inserted, edited and deleted.
+
+use dynamo_sim::{Command, Place, Seed};
+use dynamo_web::run::presets::Preset;
+use dynamo_web::run::selection::Mode;
+use dynamo_web::run::session::{Action, Session, StepEdit};
+use dynamo_web::run::tab::Tab;
+
+use super::{Link, after, caption, labels, opened};
+
+fn command(line: &str) -> Action {
+    Action::Do(line.parse().expect("a command"))
+}
+
+fn clicked(lines: &[&str]) -> Session {
+    lines.iter().fold(Session::default(), |it, line| after(&it, command(line)))
+}
+
+#[test]
+fn an_inserted_put_causes_no_conflict_and_the_original_remains() {
+    let old = clicked(&["c1 put basket a", "c1 put basket b", "c1 get basket"]);
+    let new = after(&old.reduce(Action::GoTo(0)), command("c1 put basket x"));
+    assert_eq!(labels(&new), ["put", "put", "put", "c1 get"]);
+    assert_eq!(caption(&new.reduce(Action::GoTo(3))), "c1 gets C, “b”.");
+    assert_eq!(labels(&new.reduce(Action::Switch(Place::Trunk))), labels(&old));
+    assert_eq!(new.reduce(Action::Undo).document.tree, old.document.tree);
+}
+
+#[test]
+fn a_put_before_a_crash_finds_the_node_up() {
+    let start = clicked(&["crash n3"]).reduce(Action::Rewind);
+    assert_eq!(labels(&after(&start, command("c1 put basket a"))), ["put", "crash n3"]);
+}
+
+#[test]
+fn only_a_pause_makes_requests_concurrent() {
+    let first = Session::default().reduce(command("c1 put basket a"));
+    for (session, count) in [(first.reduce(Action::Pause), 2), (first, 1)] {
+        let both = session.reduce(command("c2 put basket b"));
+        assert_eq!(both.document.run.get().view_at(both.playback.playhead).under_way.len(), count);
+    }
+}
+
+#[test]
+fn a_join_during_a_partition_is_one_step() {
+    let session = [Preset::Partition, Preset::AddNode]
+        .into_iter()
+        .fold(clicked(&["c1 put basket a"]), |it, preset| after(&it, Action::Preset(preset)));
+    assert_eq!(labels(&session)[..4], ["put", "partition", "add n6", "gossip"]);
+}
+
+#[test]
+fn steps_return_after_traffic() {
+    let session = Session::default();
+    let traffic = session.document.run.index().loads.next_traffic(session.playback.playhead);
+    let on = session.reduce(Action::Do(Command::Workload(traffic))).reduce(Action::Still);
+    let put = on.reduce(command("workload off")).reduce(command("c1 put basket a"));
+    assert!(put.document.run.index().steps.is_after_traffic());
+}
+
+#[test]
+fn links_and_files_keep_the_caption_mode_and_view_of_any_step() {
+    let session = clicked(&["crash n3", "c1 put basket a", "restart n3"]);
+    let session = after(&session.reduce(Action::Mode(Mode::Keys)), Action::AddKeys(4));
+    assert_eq!(labels(&session)[4..], ["handoff", "4 puts"]);
+    let mut edit = session.step_edit(4).unwrap();
+    (edit.note.text, edit.note.view) = ("[hint] Home.".into(), "replicas".into());
+    let edited = session.with_edit(4, edit).unwrap();
+    let link = Link::read(&edited.link().fragment().unwrap()).unwrap().unwrap();
+    for mut it in
+        [Session::default().reduce(Action::OpenLink(Box::new(link))), opened(&edited.text())]
+    {
+        assert_eq!(
+            (caption(&it).as_str(), it.selection.view),
+            ("[hint] Home.", Some(Tab::Replicas))
+        );
+        for (step, mode) in [(5, Mode::Keys), (3, Mode::Key)] {
+            it = it.reduce(Action::GoTo(step));
+            assert_eq!((it.mode(), it.selection.view), (mode, None));
+        }
+        assert_eq!(caption(&it), "n3 starts.");
+    }
+}
+
+/// The steps that have a command, each with that command without its request number.
+fn actions(session: &Session) -> Vec<(usize, Command)> {
+    let action = |index| {
+        let mut command = session.step_edit(index)?.commands.pop()?;
+        if let Command::Operation(it) = &mut command {
+            it.request.operation = 0;
+        }
+        Some((index, command))
+    };
+    (0..labels(session).len()).filter_map(action).collect()
+}
+
+#[test]
+fn random_clicks_rewinds_and_edits_keep_steps_in_order() {
+    const LINES: [&str; 9] = [
+        "c1 put basket a",
+        "c2 put basket b",
+        "c1 get basket",
+        "c2 get basket",
+        "crash n3",
+        "restart n3",
+        "crash n2",
+        "cut n1 n2 from n3 n4 n5",
+        "heal",
+    ];
+    for seed in 0..24 {
+        let (mut session, mut expected) = (Session::default(), Vec::new());
+        let (mut draw, mut position) = (Seed(seed).draw("edits", &0), 0);
+        let mut below = |most: usize| {
+            draw = draw.next();
+            draw.below(most as u64) as usize
+        };
+        for _ in 0..16 {
+            let new: Command = LINES[below(LINES.len())].parse().unwrap();
+            let chosen = below(expected.len().max(1));
+            match (below(7), actions(&session).get(chosen)) {
+                (0, Some((step, _))) => {
+                    (session, position) = (session.reduce(Action::GoTo(*step)), chosen + 1)
+                }
+                (kind @ (1 | 2), Some((step, _))) => {
+                    let commands = vec![new; kind - 1];
+                    let edit = StepEdit { commands: commands.clone(), ..StepEdit::default() };
+                    let Ok(next) = session.reduce(Action::GoTo(*step)).with_edit(*step, edit)
+                    else {
+                        continue;
+                    };
+                    (session, position) = (next, chosen + commands.len());
+                    expected.splice(chosen..=chosen, commands);
+                }
+                (kind, _) => {
+                    let click = if kind % 2 == 0 { after } else { Session::reduce };
+                    let next = click(&session, Action::Do(new.clone()));
+                    if next.document.tree != session.document.tree {
+                        expected.insert(position, new);
+                        (session, position) = (next, position + 1);
+                    }
+                }
+            }
+            let (all, run) = (actions(&session), &session.document.run);
+            let context = format!("seed {seed}: {:?}\n{}", labels(&session), run.get().script());
+            assert!(all.iter().map(|it| &it.1).eq(&expected), "{context}");
+            for (count, (step, _)) in all.iter().enumerate() {
+                let events = run.events_at(session.reduce(Action::GoTo(*step)).playback.playhead);
+                let shown = run.index().acts.iter().filter(|it| (it.0 as usize) < events);
+                assert_eq!(shown.count(), count + 1, "{context}");
+            }
+        }
+    }
+}
