@@ -160,9 +160,9 @@ journey("Put works by click and by Enter inside the sandboxed line that Share pr
   await hosted(visit, await line("#free"), async (_, frame) => {
     await frame.locator("#put-value").press("Enter");
     await answer(frame).getByText("Stored on n1, n2, n3.").waitFor();
-    await perform(frame, "Create a conflict");
+    await button(frame, "Create a conflict").click();
+    await perform(frame, "Put both");
     await button(frame, "Merge siblings").click();
-    await frame.getByRole("radio", { name: "Union" }).check();
     await button(frame, "Put merged value").click();
     await answer(frame).getByText(/^Put succeeded/).waitFor();
   });

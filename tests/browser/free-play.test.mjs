@@ -25,11 +25,11 @@ journey("the main job: put, crash a replica, put, hand off the hint, create sibl
   await perform(page, "Restart n3");
   assert.deepEqual(await statuses(page), CURRENT);
 
-  await perform(page, "Create a conflict");
+  await button(page, "Create a conflict").click();
+  await perform(page, "Put both");
   assert.deepEqual(await statuses(page), ["sibling", "sibling", "sibling"]);
   await button(page, "Merge siblings").click();
   await page.getByRole("tabpanel", { name: "Versions" }).getByText(/^C and D are concurrent/).first().waitFor();
-  await page.getByRole("radio", { name: "Union" }).check();
   await perform(page, "Put merged value");
   await view(page, "Replicas");
   assert.deepEqual(await statuses(page), CURRENT);

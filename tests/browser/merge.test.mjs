@@ -1,10 +1,12 @@
 // Merging siblings never corrupts a value.
 import assert from "node:assert/strict";
+import { expect } from "./expect.mjs";
+import { FAST } from "./frame-clock.mjs";
 import { journey } from "./journey.mjs";
-import { answer, button, clean, seek, trace } from "./page.mjs";
-import { openAt, rendered, view } from "./views.mjs";
+import { answer, ask, button, clean, fits, rested, seek, trace } from "./page.mjs";
+import { openAt, perform, rendered, view } from "./views.mjs";
 
-// Opens the merge form for two siblings; null is a tombstone.
+// Opens the merge table for two siblings; null is a tombstone.
 async function merge(page, values, ancestor = "old") {
   const write = (value) => (value === null ? "delete cart" : `put cart ${JSON.stringify(value)}`);
   await openAt(page, `setup nodes=3\nat 0s c1 ${write(ancestor)}\nat 100ms c2 get cart\n`
@@ -13,64 +15,85 @@ async function merge(page, values, ancestor = "old") {
 }
 
 // Submits the form and returns the value that the engine received.
-async function submit(page) {
+async function submit(page, siblings = 2) {
   await button(page, "Put merged value").click();
   const { value, replaces } = (await trace(page)).findLast(({ event }) => event.OperationStarted).event.OperationStarted.access.Put;
-  assert.equal(replaces.length, 2);
+  assert.equal(replaces.length, siblings);
   return value;
 }
 
-const option = (within, name) => within.getByRole("radio", { name });
+const row = (page, name) => page.locator(".merge").getByRole("group", { name, exact: true });
+const warnings = (page) => page.locator(".merge-warnings");
+const PHONE = { viewport: { width: 360, height: 740 }, hasTouch: true };
+const user = (changes) => JSON.stringify({ name: "Ada", email: "ada@old.example", plan: "free", visits: 10, cart: ["lamp", "rug"], ...changes });
 
-journey("JSON objects are merged by field, and the user chooses where they conflict", async ({ page }) => {
-  await merge(page, ['{"a":1,"b":[1,2]}', '{"a":2,"b":[1,3]}']);
-  assert.equal(await option(page, /^Union$/).count(), 0);
+journey("JSON objects are merged row by row, and the table says what each choice loses", { hash: "#free", frame: FAST }, async ({ page }) => {
+  await ask(page, "Put", { key: "user:1042:profile", value: user() });
+  await rested(page);
+  await button(page, "Create a conflict").click();
+  await expect(page.getByLabel("The other puts")).toHaveValue(user());
+  await page.getByLabel("One client puts").fill(user({ email: "ada@new.example", visits: 11, cart: ["rug"] }));
+  await page.getByLabel("The other puts").fill(user({ plan: "pro", visits: 11, cart: ["lamp", "rug", "mug"] }));
+  await perform(page, "Put both");
+  await button(page, "Merge siblings").click();
   await button(page, "Put merged value").click();
-  await page.getByRole("alert").getByText("The siblings disagree on a.").waitFor();
+  await page.getByRole("alert").getByText("The siblings disagree on email.").waitFor();
+  await row(page, "email").getByRole("radio", { name: "ada@new" }).check();
+  await row(page, "plan").getByRole("radio", { name: "free" }).check();
+  await expect(warnings(page)).toHaveText(/c2’s change of plan to “pro” is lost.*loses an increment.*lamp comes back, although c1 removed it/);
   await clean(page);
-  await option(page.getByRole("group", { name: "Field a" }), "2").check();
-  await option(page.getByRole("group", { name: "Field b" }), "union").check();
-  assert.equal(await submit(page), '{"a":2,"b":[1,2,3]}');
+  await page.reload();
+  const ancestor = page.getByRole("switch", { name: "Show the common ancestor" });
+  await ancestor.click();
+  await expect(page.locator(".merge")).not.toContainText(/started from|removed|counter/);
+  await ancestor.click();
+  for (const remedy of ["Keep it", "Use 12", "Leave it out"]) await button(page, remedy).click();
+  await expect(warnings(page)).toBeEmpty();
+  const merged = user({ email: "ada@new.example", plan: "pro", visits: 12, cart: ["rug", "mug"] });
+  assert.equal(await submit(page), merged);
+  await expect(button(page, "Put")).toBeFocused();
+  await perform(page, "Get");
+  await button(page, "Edit what was read").click();
+  await expect(page.locator("#put-value")).toHaveValue(merged);
 });
 
-journey("a merge of lists says which items it loses or brings back", async ({ page }) => {
-  await merge(page, ["milk", "milk, eggs, bread"], "milk, eggs");
-  assert.ok(await option(page, "Union").isChecked(), "lists with a common item");
-  await page.getByText("This merge brings back eggs").waitFor();
-  await page.getByLabel("Merged value").fill("bread");
-  await page.getByText("This merge loses milk.").waitFor();
-  assert.equal(await submit(page), "bread");
-});
-
-journey("on a phone, single items are united into the version that the form showed", { viewport: { width: 360, height: 740 }, hasTouch: true }, async ({ page }) => {
+journey("on a phone, single items are united into the version that the table showed", PHONE, async ({ page }) => {
   await merge(page, ["tea", "coffee"]);
-  assert.equal(await page.locator(".merge").getByRole("radio", { checked: true }).count(), 0);
-  await option(page, "Union").tap();
-  const promised = page.locator(".merge-result p").last();
-  await promised.getByText("tea, coffee").waitFor();
-  const text = await promised.textContent();
-  assert.match(text, /^D tea, coffee .*n\d:\d/);
-  await clean(page, "the merge form", { part: ".merge" });
-  assert.equal(await submit(page), "tea, coffee");
+  await expect(page.locator(".merge").getByRole("radio", { checked: true })).toHaveCount(0);
+  await button(page, "Union").tap();
+  const text = `D coffee, tea ${await page.locator(".is-clocks .merge-text").textContent()}`;
+  await clean(page, "the merge table", { part: ".merge" });
+  assert.equal(await submit(page), "coffee, tea");
   await seek(page, 900_000);
   await view(page, "Replicas");
   await rendered(page);
   assert.deepEqual(await page.locator(".replicas .stored").allTextContents(), [text, text, text]);
 });
 
-journey("other values are picked or edited, and picking a tombstone deletes", async ({ page }) => {
-  await merge(page, ["1,000", " 2,500 "]);
-  assert.equal(await page.locator(".merge").getByRole("radio").count(), 2);
+journey("six siblings of 4,096 bytes with a tombstone leave Put on a phone's screen", PHONE, async ({ page }) => {
+  const value = (client) => `<b>${client} ${"a word. ".repeat(511)}`.padEnd(4096, `${client}`);
+  const puts = [1, 2, 3, 4, 5].map((client) => `at ${client}00ms c${client} put cart "${value(client)}"`);
+  await openAt(page, ["setup nodes=3", ...puts, "at 600ms c6 delete cart context none", "at 700ms c1 get cart"].join("\n"), 900_000);
+  await button(page, "Merge siblings").tap();
+  await button(page, "Keep B").tap();
+  await expect(page.locator(".merge-value")).toContainText(value(2));
+  await expect(button(page, "Put merged value")).toBeInViewport({ ratio: 1 });
+  await fits(page);
+  await button(page, "Edit as text").tap();
   await page.getByLabel("Merged value").fill("x".repeat(4097));
-  await button(page, "Put merged value").click();
+  await button(page, "Put merged value").tap();
   await page.getByRole("alert").getByText(/4,?096/).waitFor();
-  await option(page, "Keep C").check();
-  assert.equal(await submit(page), " 2,500 ");
-  const long = `${"a long sentence. ".repeat(5)}The end.`;
-  await merge(page, [null, long]);
-  await page.locator(".merge .versions").getByText(long).waitFor();
-  await option(page, "Keep B").check();
-  assert.equal(await submit(page), undefined);
+  await button(page, "Keep F").tap();
+  assert.equal(await submit(page, 6), undefined);
+});
+
+journey("in an exercise, the table does not give the answer away", { hash: "#lesson=the-item-that-comes-back&step=6", frame: FAST }, async ({ page }) => {
+  await button(page, "Create a conflict").click();
+  await perform(page, "Put both");
+  await button(page, "Merge siblings").click();
+  await expect(page.locator(".merge .is-open")).toHaveCount(2);
+  await page.getByRole("button", { name: /^Keep/ }).first().click();
+  await expect(page.locator(".merge")).not.toContainText(/Union|started from|added|lost|dropped/);
 });
 
 journey("a value of the maximum size can be read and copied", { permissions: ["clipboard-read", "clipboard-write"] }, async ({ page }) => {

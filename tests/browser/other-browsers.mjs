@@ -110,9 +110,9 @@ for (const [name, [[program, ...args], capabilities]] of Object.entries(BROWSERS
       await shows("n4 stored a hint for n3.");
       await click("Restart n3");
       await shows("Handoff complete");
-      await click("Create a conflict");
+      for (const label of ["Create a conflict", "Put both"]) await click(label);
       await shows("Get returned 2 siblings");
-      for (const label of ["Merge siblings", "Union", "Put merged value"]) await click(label);
+      for (const label of ["Merge siblings", "Put merged value"]) await click(label);
       await shows("E replaces C and D");
     }
 

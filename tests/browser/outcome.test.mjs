@@ -2,7 +2,7 @@
 // write without having read each other, and somebody merges what they wrote by hand.
 import assert from "node:assert/strict";
 import { journey } from "./journey.mjs";
-import { choose, mark, openTool, push, stepUntil, type } from "./keys.mjs";
+import { choose, openTool, push, stepUntil, type } from "./keys.mjs";
 import { answer, ask, onRing, rested, tool, trace } from "./page.mjs";
 
 // What every node keeps of the key as its own, folded from the trace by other code than the page's.
@@ -62,7 +62,8 @@ journey("with the mouse: a write survives, a hint comes home, a conflict is merg
   await answer(page).getByText(/^Get returned 3 siblings/).waitFor(LONG);
   await rested(page);
   await page.getByRole("button", { name: "Merge siblings" }).click();
-  await page.getByRole("heading", { name: "Merge 3 siblings" }).waitFor();
+  await page.getByRole("heading", { name: "c1 merges 3 siblings" }).waitFor();
+  await page.getByRole("button", { name: "Edit as text" }).click();
   await page.getByLabel("Merged value").fill("milk, eggs, bread");
   await page.getByRole("button", { name: "Put merged value" }).click();
   await answer(page).getByText(/^Put succeeded in/).waitFor(LONG);
@@ -89,8 +90,9 @@ journey("with the keyboard alone: the same, from the dead node to the merge", as
   await rested(page);
 
   await push(page, "button", "Merge siblings");
-  await page.getByRole("heading", { name: "Merge 3 siblings" }).waitFor();
-  await mark(page, /Keep B/);
+  await page.getByRole("heading", { name: "c1 merges 3 siblings" }).waitFor();
+  await push(page, "button", "Keep B");
+  await push(page, "button", "Edit as text");
   assert.match(await page.getByLabel("Merged value").inputValue(), /eggs/);
   await type(page, "Merged value", "milk, eggs, bread");
   await push(page, "button", "Put merged value");

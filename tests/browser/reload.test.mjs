@@ -62,9 +62,9 @@ journey("a merge that was being typed is there again after a reload", { hash: "#
   await conflict(page);
   const merge = page.locator("#merge-text");
   await page.getByRole("button", { name: "Merge siblings" }).click();
+  await page.getByRole("button", { name: "Edit as text" }).click();
   await merge.fill("milk, eggs,\nbread = 2 %");
   await reload(page);
-  await page.getByRole("button", { name: "Merge siblings" }).click();
   await page.waitForFunction((merge) => merge.value === "milk, eggs,\nbread = 2 %", await merge.elementHandle());
 });
 

@@ -12,6 +12,7 @@ pub mod flags;
 pub mod forms;
 pub mod health;
 pub mod index;
+pub mod merge;
 pub mod outcome;
 pub mod pair;
 pub mod playback;

@@ -9,9 +9,10 @@ use dynamo_sim::view::RequestView;
 use dynamo_sim::{Moment, Seed, Setup, Time, TraceEvent, View};
 use dynamo_web::run::chapter::Chapter;
 use dynamo_web::run::cluster::are_connected;
+use dynamo_web::run::merge::Choice;
 use dynamo_web::run::presets::Preset;
 use dynamo_web::run::proposal;
-use dynamo_web::run::session::{Action, Session};
+use dynamo_web::run::session::{Action, Merge, Session};
 use dynamo_web::run::suggestion::{Mechanism, Step};
 use itertools::Itertools;
 
@@ -62,7 +63,14 @@ fn after(session: &Session, action: Action) -> Session {
 /// Takes the suggested step. A merge needs a second press, which accepts the form.
 fn press(session: &Session) -> Session {
     let pressed = session.reduce(Action::Next);
-    if pressed.selection.merging.is_some() { pressed.reduce(Action::Next) } else { pressed }
+    let Some(merging) = &pressed.selection.merging else { return pressed };
+    // Unrelated lists have no proposal, so the user presses Union.
+    let table = merging.comparison();
+    let union = table.union().filter(|_| table.text(&merging.draft).is_err());
+    let draft = union.map(|it| merging.draft.with(None, Choice::Typed(it.into())).into());
+    pressed
+        .reduce(Action::Merge(Merge::Choose(draft.unwrap_or(merging.draft.clone()))))
+        .reduce(Action::Next)
 }
 
 fn wait(session: &Session, millis: u64) -> Session {
@@ -360,7 +368,7 @@ fn the_conflict_has_two_siblings_and_the_merge_keeps_every_item() {
     assert_eq!(merged.selection.merging, None);
     for node in 1..=3 {
         assert_eq!(values(&session, node), ["milk, tea, ham", "milk, tea, jam"]);
-        assert_eq!(values(&merged, node), ["milk, tea, jam, ham"]);
+        assert_eq!(values(&merged, node), ["milk, tea, ham, jam"]);
     }
 }
 

@@ -6,6 +6,7 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
+use dynamo_core::{ClientId, RequestId};
 use dynamo_sim::Saved;
 use gloo_timers::callback::Timeout;
 use wasm_bindgen::JsCast;
@@ -18,8 +19,9 @@ use crate::adapters::files::opening;
 use crate::kit::hooks::use_window_event;
 use crate::platform::{location, storage};
 use crate::run::chapter::Chapter;
+use crate::run::merge::Draft;
 use crate::run::selection::Mode;
-use crate::run::session::{Action, Session};
+use crate::run::session::{Action, Merge, Session};
 use crate::run::store::Dispatch;
 
 /// In storage: the hash of the address, then the text of the run.
@@ -32,6 +34,8 @@ const MODE: &str = "mode";
 const OWN: &str = "own-run";
 /// In the storage of the browser: the last run in which somebody did something.
 const LAST: &str = "last-run";
+/// In storage: the get of the open merge table, then the choices.
+const MERGE: &str = "merge";
 /// In storage: the typed fields, one `ID=TEXT` in each line.
 const TYPED: &str = "typed";
 /// In storage: the text of a run that is being edited.
@@ -125,7 +129,18 @@ pub fn resumed(begun: Session) -> Session {
     let resumed = chapter.map(|it| resumed.reduce(Action::Guide(it))).unwrap_or(resumed);
     let mode = storage::read_here(MODE).filter(|_| is_restored).and_then(|it| Mode::named(&it));
     let mode = mode.filter(|it| *it != resumed.mode() && tool.is_none()).map(Action::Mode);
-    resumed.reduce(mode.unwrap_or(Action::Tool(tool)))
+    let resumed = resumed.reduce(mode.unwrap_or(Action::Tool(tool)));
+    let merge = stored_merge().filter(|_| is_restored).into_iter().flatten();
+    merge.fold(resumed, |it, action| it.reduce(Action::Merge(action)))
+}
+
+fn stored_merge() -> Option<[Merge; 2]> {
+    let text = storage::read_here(MERGE)?;
+    let (read, draft) = text.split_once('\n')?;
+    let (client, operation) = read.strip_prefix('c')?.split_once('.')?;
+    let read =
+        RequestId { client: ClientId(client.parse().ok()?), operation: operation.parse().ok()? };
+    Some([Merge::Choose(Rc::new(Draft::parse(draft)?)), Merge::Open(read)])
 }
 
 /// What opens the last run in which somebody did something, in this tab or another.
@@ -209,6 +224,9 @@ pub fn use_reload(session: &Rc<Session>, dispatch: &Dispatch) {
         let run = if is_lesson && is_covered { "" } else { &text };
         storage::keep_here(RUN, &format!("{}\n{run}", location::hash()));
         storage::keep_here(MODE, session.mode().name());
+        let merge = session.selection.merging.as_ref();
+        let merge = merge.map(|it| format!("{}\n{}", it.read, it.draft.print()));
+        storage::keep_here(MERGE, &merge.unwrap_or_default());
         let later: String = waiting.borrow().iter().map(|line| format!("{line}\n")).collect();
         storage::keep_here(TYPED, &(typed().unwrap_or_default() + &later));
     });

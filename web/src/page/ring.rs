@@ -9,6 +9,7 @@ use yew::prelude::*;
 
 use super::notices::Notices;
 use crate::kit::hooks::{REDUCED_MOTION, use_media};
+use crate::panels::merge::MergeTable;
 use crate::run::activity::Activity;
 use crate::run::selection::Mode;
 use crate::run::session::{Action, Session};
@@ -48,6 +49,7 @@ pub fn RingArea(props: &RingProps) -> Html {
             <Ring ..props.clone() />
             <Captions shown={shown.clone()} held={session.caption()} playing={session.playback.playing} {is_paced} />
             if let Some(feedback) = props.feedback.clone() { <div class="stage-feedback" aria-live="polite">{ feedback }</div> }
+            if let Some(merging) = shown.merging.clone() { <MergeTable shown={shown.clone()} {merging} /> }
             <Notices notice={session.notice.clone()} />
         </section>
     }

@@ -34,12 +34,14 @@ pub struct AnswerProps {
     pub shown: Shown,
     /// The selected client.
     pub client: ClientId,
+    /// Called with a client and the value that it has read, to change it and put it back.
+    pub on_edit: Callback<(ClientId, String)>,
 }
 
 /// The result of the latest request, or of the selected client's if it was selected since.
 #[component]
 pub fn Answer(props: &AnswerProps) -> Html {
-    let AnswerProps { shown, client } = props;
+    let AnswerProps { shown, client, .. } = props;
     let dispatch = use_dispatch();
     let requests = shown.view.clients.keys().filter_map(|it| last_request(shown, *it));
     // After a request in the past, later ones of the script may begin before it has its response.
@@ -69,7 +71,7 @@ pub fn Answer(props: &AnswerProps) -> Html {
     html! {
         <>
         <div {class} role="status" aria-label={say::play::ANSWER}>
-            { answer(shown, &dispatch, last, flag, *client) }
+            { answer(props, &dispatch, last, flag) }
             { losses(shown, &dispatch, &lost) }
         </div>
         if has_moved_on { <p class="hint answered">{ result_card::earlier(request.client, instant(last.at)) }</p> }
@@ -89,11 +91,10 @@ fn last_request(shown: &Shown, client: ClientId) -> Option<&RequestView> {
 }
 
 fn answer(
-    shown: &Shown,
+    AnswerProps { shown, client: selected, on_edit }: &AnswerProps,
     dispatch: &Dispatch,
     asked: &RequestView,
     flag: Option<&Flag>,
-    selected: ClientId,
 ) -> Html {
     let (request, key) = (asked.started.request, &asked.started.key);
     let Some((at, ended, event)) = &asked.ended else {
@@ -127,25 +128,31 @@ fn answer(
     let other_key =
         html! { if shown.focus.as_ref() != Some(key) { { text(key.as_str()) }{ ": " } } };
     let why = why(dispatch, Question::Event(*event), request);
+    let read =
+        siblings.first().filter(|_| siblings.len() == 1 && shown.focus.as_ref() == Some(key));
+    let edit = read.and_then(|it| it.text()).map(|value| {
+        let value = (request.client, value.to_string());
+        let onclick = on_edit.reform(move |_: MouseEvent| value.clone());
+        html! { <>{ " " }<button type="button" class="link" aria-label="Edit what was read" {onclick}>{ "Edit" }</button></> }
+    });
     if let Some(flag) = flag {
         let got = if siblings.is_empty() { "nothing ".into() } else { got };
         return html! {
             <>
                 <p class="flag-title">{ other_key }{ flags::title(flag.anomaly) }</p>
-                <p>{ format!("{} got ", request.client) }{ got }{ missed(shown, flag) }{ " " }{ why }</p>
+                <p>{ format!("{} got ", request.client) }{ got }{ missed(shown, flag) }{ " " }{ why }{ edit }</p>
             </>
         };
     }
     let is_stored = matches!(ended, Ended::Stored);
-    let has_chips = is_stored || !siblings.is_empty();
-    let other_client = (request.client != selected).then(|| format!("{}: ", request.client));
+    let other_client = (request.client != *selected).then(|| format!("{}: ", request.client));
     html! {
         <>
             <p class={classes!("ending", class)}>
-                { for other_client }{ other_key }{ said }if !has_chips { { " " }{ why.clone() } }
+                { for other_client }{ other_key }{ said }if !is_stored { { " " }{ why.clone() }{ edit } }
             </p>
             if is_stored { <p>{ chip(shown, key, request) }{ " " }{ why }{ places(dispatch, asked) }</p> }
-            else if has_chips { <p>{ got }{ why }</p> }
+            else if !siblings.is_empty() { <p>{ got }</p> }
             { concurrent(shown, asked) }
             if matches!(ended, Ended::Failed(_) | Ended::Unknown(_)) {
                 <TimeoutHint shown={shown.clone()} started={asked.event} />

@@ -12,6 +12,7 @@ use yew::prelude::*;
 
 use super::ring::{RingProps, RingSettings};
 use crate::kit::fields::{NumberChoice, switch};
+use crate::panels::merge::CreateConflict;
 use crate::run::cluster::{is_changing, unreachable};
 use crate::run::presets::Preset;
 use crate::run::selection::Mode;
@@ -171,8 +172,8 @@ fn Controls(props: &ControlsProps) -> Html {
     let has_quorum = props.mode == Mode::Key || props.traffic.is_some();
     let ring = props.ring.clone().filter(|_| props.mode == Mode::Keys && !has_quorum);
     let members = match &props.ring {
-        None => [button(say::controls::CONFLICT, Action::Preset(Preset::Conflict)), add],
         Some(_) if props.mode == Mode::Keys => [button("Add keys", Action::AddKeys(BATCH)), add],
+        None => [html! { <CreateConflict /> }, add],
         Some(RingProps { node: (node, name, _), .. }) => {
             [button(&format!("Remove {name}"), Action::Preset(Preset::RemoveNode(*node))), add]
         }

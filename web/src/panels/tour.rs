@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::kit::hooks::{find, focus_first};
+use crate::kit::hooks::focus_first;
 use crate::platform::{location, progress};
 use crate::run::chapter::Chapter;
 use crate::run::session::Action;
@@ -30,17 +30,10 @@ pub fn Tour(TourProps { shown, chapter }: &TourProps) -> Html {
     let suggestion = use_memo(inputs, |_| session.suggestion());
     let lessons = use_memo(*chapter, |it| lessons(*it));
     let Some(it) = &*suggestion else { return Html::default() };
-    let is_merging = matches!(it.step, Step::Merge(read, _) if session.selection.is_merging(read));
+    let is_merging = shown.merging.as_ref().is_some_and(|open| it.step == Step::Merge(open.read));
     let mut label = if is_merging { "accept this merge".into() } else { it.label.clone() };
     label.get_mut(..1).into_iter().for_each(str::make_ascii_uppercase);
-    let next = dispatch.callback::<()>(Action::Next);
-    let onclick = move |click: MouseEvent| {
-        // The open form has what the user made of the proposal, so the button submits that.
-        if !is_merging || find("#merge-form").is_none() {
-            click.prevent_default();
-            next.emit(());
-        }
-    };
+    let onclick = dispatch.callback::<MouseEvent>(Action::Next);
     let leave = dispatch.callback::<()>(Action::LeaveTour).reform(|_: MouseEvent| {
         progress::leave();
         focus_first(".desk");
@@ -66,7 +59,7 @@ pub fn Tour(TourProps { shown, chapter }: &TourProps) -> Html {
                 <h2>{ heading }</h2>
                 <p>{ text }<span class="hidden">{ format!(" Next: {label}") }</span></p>
             </div>
-            <button type={if is_merging { "submit" } else { "button" }} form={is_merging.then_some("merge-form")} class="button is-main next" {onclick}>{ label }</button>
+            <button type="button" class="button is-main next" {onclick}>{ label }</button>
             <div class="tour-notes">
                 { for terms.map(|(term, meaning)| html! { <p><b>{ term }{ ": " }</b>{ meaning }</p> }) }
                 if it.step.ends_chapter() { { Html::clone(&lessons) } }

@@ -7,9 +7,9 @@ use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::fields::{Field, on_choose, on_submit, on_type, use_select};
-use crate::kit::hooks::{WIDE, find, use_media};
+use crate::kit::hooks::{WIDE, find, focus_first, use_media};
 use crate::panels::answer::Answer;
-use crate::panels::merge::Merge;
+use crate::panels::merge;
 use crate::run::forms::{OperationErrors, OperationForm, Verb};
 use crate::run::index::{FIRST_WORKLOAD_KEY, clients};
 use crate::run::proposal;
@@ -79,7 +79,7 @@ pub fn Write(props: &WriteProps) -> Html {
     let n = shown.view.settings.quorum.n();
     let ask =
         use_callback((*client, OperationForm { value: value.clone(), ..(*form).clone() }, n), {
-            let errors = errors.setter();
+            let (errors, dispatch) = (errors.setter(), dispatch.clone());
             move |verb: Verb, (client, form, n)| {
                 let request = RequestId { client: *client, operation: 0 };
                 match form.command(verb, request, *n) {
@@ -100,6 +100,12 @@ pub fn Write(props: &WriteProps) -> Html {
     let has_result =
         shown.mode == Mode::Key || shown.run.index().chronicle.requested(shown.events).is_some();
     let select_client = use_callback(client.setter(), |id, client| client.set(id));
+    let on_edit =
+        use_callback((select_client.clone(), on_value.clone()), |(id, text), (client, value)| {
+            client.emit(id);
+            value.emit(text);
+            focus_first("#put-value");
+        });
     let submit = {
         let ask = ask.clone();
         on_submit(move || ask.emit(Verb::Put))
@@ -117,8 +123,8 @@ pub fn Write(props: &WriteProps) -> Html {
             </form>
             { props.faults.clone().unwrap_or_default() }
             <div class="write-result" data-empty="Results appear here.">
-                if has_result { <Answer shown={shown.clone()} client={*client} /> }
-                <Merge shown={shown.clone()} client={*client} on_open={select_client} />
+                if has_result { <Answer shown={shown.clone()} client={*client} {on_edit} /> }
+                { merge::offer(shown, &dispatch, *client, select_client) }
             </div>
             <div class="write-after">{ props.children.clone() }</div>
         </section>
@@ -147,6 +153,10 @@ struct RequestProps {
     ask: Callback<Verb>,
 }
 
+/// The characters that fit into Key beside Value, and into a line of their own.
+const SHORT_KEY: usize = 8;
+const LINE: usize = 26;
+
 /// Key, value and the buttons. Nothing here depends on the moment, so it rests while time passes.
 #[component]
 fn Request(props: &RequestProps) -> Html {
@@ -165,11 +175,22 @@ fn Request(props: &RequestProps) -> Html {
         let onclick = ask.reform(move |_: MouseEvent| verb);
         html! { <button type="button" class="button" {onclick}>{ name }</button> }
     };
+    let put = ask.clone();
+    let onkeydown = move |key: KeyboardEvent| {
+        if key.key() == "Enter" && !key.shift_key() && !key.is_composing() {
+            key.prevent_default();
+            put.emit(Verb::Put);
+        }
+    };
+    let (key_length, lines) = (form.key.chars().count(), value.chars().count().div_ceil(LINE));
+    let is_long = key_length > SHORT_KEY || lines > 1 || value.contains('\n');
+    // Only an `input` can suggest keys, and it cannot wrap.
+    let whole_key = if key_length > LINE { form.key.as_str() } else { "" };
     html! {
         <>
-            <div class="request-fields">
+            <div class={classes!("request-fields", is_long.then_some("is-long"))}>
                 <Client key="client" run={run.clone()} client={client.clone()} />
-                { Field { id: "put-key", label: say::common::KEY, error: errors.key.as_deref(), ..Field::default() }.around(html! { <>
+                { Field { id: "put-key", label: say::common::KEY, error: errors.key.as_deref(), hint: whole_key, ..Field::default() }.around(html! { <>
                     <input id="put-key" class="input" list="known-keys" autocomplete="off" spellcheck="false"
                         autocapitalize="none" aria-describedby="put-key-more" value={form.key.clone()}
                         oninput={on_type(on_key)} />
@@ -178,7 +199,7 @@ fn Request(props: &RequestProps) -> Html {
                     </datalist>
                 </> }) }
                 { Field { id: "put-value", label: say::play::VALUE, error: errors.value.as_deref(), ..Field::default() }.around(html! {
-                    <input id="put-value" class="input" autocomplete="off" spellcheck="false"
+                    <textarea id="put-value" class="input" rows={lines.clamp(1, 5).to_string()} enterkeyhint="send" {onkeydown} autocomplete="off" spellcheck="false"
                         autocapitalize="none" aria-describedby="put-value-more" value={value.clone()}
                         oninput={on_type(move |text| on_value.emit(text))} />
                 }) }

@@ -6,6 +6,7 @@ use dynamo_core::{
     Change, ClientId, Key, Member, NodeId, RequestId, Strategy, Strictness, Value, Versioning,
 };
 use dynamo_scene::network::reaches;
+use dynamo_scene::replicas::merged;
 use dynamo_sim::script::{
     ContextChoice, MAX_CLIENTS, MAX_NODES, OperationCommand, OperationKind, Setting,
 };
@@ -13,6 +14,7 @@ use dynamo_sim::{Command, View};
 use dynamo_words as say;
 
 use crate::run::cluster::{are_connected, is_running, unreachable};
+use crate::run::proposal::{is_shopping_list, written};
 
 /// What the two clients of a conflict add to a shopping list.
 const GROCERIES: [&str; 10] =
@@ -37,7 +39,7 @@ pub enum Preset {
     CrashReplica,
     /// Partitions off c2 with a minority that contains the key's last primary replica.
     Partition,
-    /// Has two clients write the key concurrently, and then reads the siblings.
+    /// Has two clients put the proposed values concurrently, and then reads the siblings.
     Conflict,
 }
 
@@ -52,7 +54,13 @@ impl Preset {
         let command = match self {
             Preset::Replicas(n) if n == view.settings.quorum.n() => return Ok(Vec::new()),
             Preset::Replicas(n) => return Ok(vec![replicas(view, n)]),
-            Preset::Conflict => return conflict(view, key),
+            Preset::Conflict => {
+                return conflict(
+                    view,
+                    key,
+                    conflicting_values(view, key).map(|it| Value::new(it).ok()),
+                );
+            }
             Preset::Tokens(tokens) => match (Strategy::RandomRanges { tokens }) {
                 strategy if strategy == view.ring.strategy() => return Ok(Vec::new()),
                 strategy => membership(Change::Strategy(strategy)),
@@ -114,7 +122,12 @@ fn new_member(view: &View) -> Result<Member, String> {
     Ok(Member { node, weight: 1, zone: zone.cloned().unwrap_or_default() })
 }
 
-fn conflict(view: &View, key: &Key) -> Result<Vec<Vec<Command>>, String> {
+/// The stages in which two clients read a key and put these values, and one reads the siblings.
+pub(super) fn conflict(
+    view: &View,
+    key: &Key,
+    values: [Option<Value>; 2],
+) -> Result<Vec<Vec<Command>>, String> {
     let primaries = view.primaries(key);
     let peers =
         |node: &NodeId| view.nodes.keys().filter(|it| are_connected(view, *node, **it)).count();
@@ -143,10 +156,7 @@ fn conflict(view: &View, key: &Key) -> Result<Vec<Vec<Command>>, String> {
         })
     };
     let get = |client| request(client, OperationKind::Get { not_found: None });
-    let stored = view.nodes.get(&first).and_then(|node| node.replica(key));
-    let stored = stored.and_then(|it| it.siblings().find_map(|(_, sibling)| sibling.text()));
-    let puts = two_edits(stored).enumerate().map(|(client, text)| {
-        let value = Value::new(text).ok();
+    let puts = values.into_iter().enumerate().map(|(client, value)| {
         request(client, OperationKind::Put { value, context: ContextChoice::Held })
     });
     // With the same context, both writes descend from the current version.
@@ -154,11 +164,12 @@ fn conflict(view: &View, key: &Key) -> Result<Vec<Vec<Command>>, String> {
     Ok(reads.into_iter().chain([puts.collect(), vec![get(0)]]).collect())
 }
 
-/// Two different extensions of the stored value if it is a short list, or else of a new list.
-fn two_edits(stored: Option<&str>) -> impl Iterator<Item = String> {
-    let is_plain = |c: char| c.is_alphabetic() || c == ' ' || c == ',';
-    let is_short_list = |text: &&str| (1..=24).contains(&text.len()) && text.chars().all(is_plain);
-    let list = stored.filter(is_short_list).unwrap_or("milk");
-    let new = GROCERIES.into_iter().filter(move |item| !list.contains(item));
-    new.take(2).map(move |item| format!("{list}, {item}"))
+/// The key's present value for each side of a conflict. Only the page's own shopping list is edited.
+pub fn conflicting_values(view: &View, key: &Key) -> [String; 2] {
+    let (current, puts) = (merged(view, key), view.minted.get(key).map_or(&[][..], |it| it));
+    let mut newest = puts.iter().rev().filter(|it| current.dot_of(**it).is_some());
+    let value =
+        newest.find_map(|it| written(view, *it)).filter(|it| !it.is_empty()).unwrap_or("milk");
+    let mut new = GROCERIES.iter().filter(|it| is_shopping_list(value) && !value.contains(**it));
+    [(); 2].map(|()| new.next().map_or_else(|| value.into(), |item| format!("{value}, {item}")))
 }

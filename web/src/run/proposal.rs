@@ -44,7 +44,7 @@ pub(super) fn held(view: &View, key: &Key, client: ClientId) -> Vec<RequestId> {
 }
 
 /// The union of the values that these puts wrote, if they are short lists of words.
-pub(super) fn union(view: &View, puts: &[RequestId]) -> Option<String> {
+fn union(view: &View, puts: &[RequestId]) -> Option<String> {
     let is_plain = |c: char| c.is_alphanumeric() || c == ' ' || c == ',';
     let all = puts.iter().filter_map(|put| written(view, *put)).flat_map(items).collect_vec();
     let is_first = |(index, item): &(usize, &&str)| !all[..*index].contains(item);
@@ -52,7 +52,7 @@ pub(super) fn union(view: &View, puts: &[RequestId]) -> Option<String> {
     (union.len() <= LONGEST && union.chars().all(is_plain)).then_some(union)
 }
 
-fn is_shopping_list(value: &str) -> bool {
+pub(super) fn is_shopping_list(value: &str) -> bool {
     items(value)
         .all(|it| ITEMS.contains(&it) || OTHER_ITEMS.contains(&it) || it.starts_with("item "))
 }

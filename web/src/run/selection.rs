@@ -1,11 +1,14 @@
 //! The selection: what the user is looking at.
 
-use dynamo_core::{Key, NodeId, RequestId};
+use std::rc::Rc;
+
+use dynamo_core::{Key, NodeId};
 use dynamo_scene::Pick;
 pub use dynamo_scene::overview::Mode;
+use dynamo_sim::Moment;
 use dynamo_sim::explain::Question;
-use dynamo_sim::{Command, Moment};
 
+use crate::run::merge::{Draft, Merging};
 use crate::run::tab::Tab;
 use crate::run::tool::Tool;
 
@@ -34,18 +37,11 @@ pub struct Selection {
     pub enlarged: Option<bool>,
     /// Whether a click on the ring marks nodes and clients for a partition.
     pub cutting: bool,
-    /// The open merge form.
+    /// The open merge table.
     pub merging: Option<Merging>,
+    /// The last choices in that table.
+    pub(super) draft: Rc<Draft>,
     pub(super) before_why: BeforeWhy,
-}
-
-/// What the merge form was opened for.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Merging {
-    /// The get that returned the siblings.
-    pub read: RequestId,
-    /// The put that the guided path proposes.
-    pub proposal: Option<Command>,
 }
 
 /// What was shown before the explanation was opened.
@@ -62,11 +58,6 @@ impl Selection {
     /// A mode and a key, with nothing selected.
     pub fn of(mode: Mode, focus: Option<Key>) -> Self {
         Selection { mode, focus, ..Selection::default() }
-    }
-
-    /// Whether the merge form is open for the siblings of this get.
-    pub fn is_merging(&self, read: RequestId) -> bool {
-        self.merging.as_ref().is_some_and(|it| it.read == read)
     }
 
     pub(super) fn select(&mut self, pick: Option<Pick>) {

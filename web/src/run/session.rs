@@ -7,6 +7,7 @@ mod branches;
 mod commands;
 mod edit;
 mod grades;
+mod merge;
 mod next;
 mod open;
 mod order;
@@ -32,6 +33,7 @@ use crate::run::selection::{Mode, Selection};
 pub use crate::run::study::{Reader, Study};
 pub use action::{Action, Way};
 pub use edit::StepEdit;
+pub use merge::Merge;
 pub use open::{default_mode, first_key};
 use undo::History;
 pub use undo::Snapshot;
@@ -82,7 +84,11 @@ impl Session {
         }
         let is_command = matches!(
             action,
-            Action::Do(_) | Action::Request(_) | Action::Preset(_) | Action::Act(_)
+            Action::Do(_)
+                | Action::Request(_)
+                | Action::Preset(_)
+                | Action::Act(_)
+                | Action::Merge(Merge::Create(_) | Merge::Put)
         );
         let has_rewound = is_command && next.rewind_exercise();
         let opens = matches!(action, Action::Open(_) | Action::OpenLink(_));

@@ -15,8 +15,9 @@ use yew::prelude::*;
 use crate::kit::sort::InOrder;
 use crate::run::flags;
 use crate::run::health::{Report, use_report};
+use crate::run::merge::Merging;
 use crate::run::pair::{Beside, use_beside};
-use crate::run::selection::{Merging, Mode};
+use crate::run::selection::Mode;
 use crate::run::session::Session;
 use crate::run::shared::SharedRun;
 use crate::run::step_view::StepView;
@@ -46,7 +47,7 @@ pub struct Shown {
     pub pick: Option<Pick>,
     /// The node whose view is shown. Without one, the actual state is shown.
     pub eyes: Option<NodeId>,
-    /// The open merge form.
+    /// The open merge table, while its client holds the siblings.
     pub merging: Option<Merging>,
     /// The open explanation.
     pub why: Option<Rc<Why>>,
@@ -77,6 +78,7 @@ pub fn use_shown(session: &Session) -> Shown {
     let why = use_why(run, &session.selection);
     let step_view = use_step_view(session);
     let report = use_report(session, &step_view);
+    let merging = session.selection.merging.clone().filter(|it| why.is_none() && it.is_due(&view));
     Shown {
         tree: session.document.tree.clone(),
         place: session.document.place,
@@ -87,7 +89,7 @@ pub fn use_shown(session: &Session) -> Shown {
         focus: session.selection.focus.clone(),
         pick: session.selection.pick.clone(),
         eyes: session.selection.eyes,
-        merging: session.selection.merging.clone(),
+        merging,
         why,
         comparison,
         report,

@@ -26,6 +26,7 @@ use dynamo_sim::{Command, View};
 use crate::run::chapter::Chapter;
 use crate::run::cluster::is_running;
 use crate::run::famous::{Famous, MERKLE_REPAIR};
+use crate::run::merge::unmerged;
 use crate::run::presets::Preset;
 use crate::run::presets::partition::{self, CLIENTS};
 use crate::run::proposal;
@@ -62,8 +63,8 @@ pub enum Mechanism {
 pub enum Step {
     /// Applies commands, and plays them to their result.
     Do(Vec<Command>),
-    /// Opens the merge form for the siblings of this get, and then accepts its proposal.
-    Merge(RequestId, Command),
+    /// Opens the merge table for the siblings of this get, and then puts its result.
+    Merge(RequestId),
     /// Plays the next step, after the user has gone back.
     Advance,
     /// Plays from the script's last command to its result.
@@ -334,20 +335,12 @@ fn divergence(facts: &Facts) -> Option<Suggestion> {
         return Some(put(facts, C1, Some(Mechanism::Replication)));
     }
     if latest.len() > 1 {
-        let Some(client) = CLIENTS.into_iter().find(|it| facts.is_informed(*it)) else {
+        let mut informed = CLIENTS.into_iter().filter(|it| facts.is_informed(*it));
+        let Some((read, _)) = informed.find_map(|it| unmerged(view, facts.key, it)) else {
             return Some(get(facts, C1, "").showing(Mechanism::Siblings));
         };
         let names = versions(view, facts.key, &mut latest.iter().copied());
-        let held = proposal::held(view, facts.key, client);
-        // Only the user knows how to combine other values than lists.
-        let value = match proposal::union(view, &held) {
-            Some(union) => Some(union).filter(|it| !it.is_empty()),
-            None => facts.value(*held.last()?),
-        };
-        let (read, put) =
-            (view.clients.get(&client)?.answers.get(facts.key), write(facts, client, value));
-        let step = read.map_or(Step::Do(vec![put.clone()]), |read| Step::Merge(*read, put));
-        let merge = Suggestion::with(format!("merge {names}"), "", step);
+        let merge = Suggestion::with(format!("merge {names}"), "", Step::Merge(read));
         return Some(merge.showing(Mechanism::Merge));
     }
     let stale = facts.stale_replica()?;

@@ -1,261 +1,280 @@
-//! The form in which a client reconciles the siblings that it has read.
+//! The merge table. It covers the ring while a client reconciles the siblings that it has read.
 
-use dynamo_core::{ClientId, Key, Sibling, Value};
+use std::rc::Rc;
+
+use dynamo_core::RequestId;
 use dynamo_scene::letters::hue;
-use dynamo_sim::Command;
-use dynamo_sim::script::{OperationCommand, OperationKind};
-use dynamo_sim::trace::Access;
 use dynamo_words as say;
+use gloo_timers::callback::Timeout;
+use itertools::Itertools;
 use yew::prelude::*;
 
-use super::json::{Conflict, FieldMerge, Resolution, syntax_error};
-use super::lists::{Branch, Lists};
-use super::outlook::{Outlook, put};
-use crate::kit::dialog::focus;
-use crate::kit::fields::{Field, on_submit, on_type};
+use super::outlook::Outlook;
+use super::rows::{Rows, plain, span};
+use crate::kit::fields::{on_submit, on_type, switch};
+use crate::kit::hooks::{find, focus_first, use_size};
 use crate::kit::text::text;
-use crate::run::session::Action;
+use crate::run::merge::{Cell, Choice, Draft, Merging, syntax_error};
+use crate::run::session::{Action, Merge};
 use crate::run::shown::Shown;
 use crate::run::store::use_dispatch;
-use crate::run::things::{Chip, full_chip, stored_value};
+use crate::run::things::Chip;
 
+/// The narrowest column, in pixels.
+const COLUMN: f64 = 140.0;
+/// The fold names this many of its rows.
+const MOST_NAMED: usize = 5;
+
+/// The props of [`MergeTable`].
 #[derive(PartialEq, Properties)]
-pub struct MergeFormProps {
+pub struct MergeTableProps {
+    /// The run at the current moment.
     pub shown: Shown,
-    pub client: ClientId,
-    pub of: Key,
-    pub siblings: Vec<Sibling>,
-    /// The put that the guided path proposes.
-    pub proposal: Option<Command>,
-    pub on_close: Callback<()>,
+    /// The open merge.
+    pub merging: Merging,
 }
 
-/// How the siblings are merged.
-#[derive(Clone, Debug, PartialEq)]
-enum Method {
-    /// Only the user knows what a value means, so no method that drops one is preselected.
-    Undecided,
-    Keep(usize),
-    Union,
-    /// With the chosen option for each conflicting field.
-    ByField(Vec<Option<usize>>),
-    Edit(String),
-}
-
+/// The siblings side by side, the result, and what it loses.
 #[component]
-pub fn MergeForm(
-    MergeFormProps { shown, client, of: key, siblings, proposal, on_close }: &MergeFormProps,
-) -> Html {
-    let dispatch = use_dispatch();
-    let values: Vec<&str> = siblings.iter().filter_map(Sibling::text).collect();
-    let lists = Lists::of(&values);
-    let fields = FieldMerge::of(&values).filter(|_| values.len() > 1);
-    let by_field = fields
-        .as_ref()
-        .map(|it| Method::ByField(it.conflicts.iter().map(Conflict::preselected).collect()));
-    let union = lists.filter(|_| values.len() > 1);
-    let method = use_state_eq(|| {
-        let obvious = union.filter(|it| it.overlap(&values)).map(|_| Method::Union);
-        let chosen = by_field.clone().or(obvious).unwrap_or(Method::Undecided);
-        let Some(Command::Operation(OperationCommand {
-            kind: OperationKind::Put { value, .. },
-            ..
-        })) = proposal
-        else {
-            return chosen;
-        };
-        // One more press must be enough, so a choice that leaves a question open does not do.
-        let kept = siblings.iter().rposition(|it| it.value == *value).map(Method::Keep);
-        match (&chosen, kept) {
-            (Method::Union, _) => chosen,
-            (Method::ByField(fields), _) if !fields.contains(&None) => chosen,
-            (_, Some(kept)) => kept,
-            _ => Method::Edit(value.as_ref().map_or("", Value::as_str).into()),
-        }
-    });
+pub fn MergeTable(MergeTableProps { shown, merging }: &MergeTableProps) -> Html {
+    let Merging { read, key, ancestry, draft, is_exercise } = merging;
+    let (dispatch, node) = (use_dispatch(), use_node_ref());
+    let (is_unfolded, was_submitted) = (use_state_eq(|| false), use_state_eq(|| false));
+    let comparison =
+        use_memo((draft.conflict, draft.typed().map(String::from)), |_| merging.comparison());
+    let puts = (0..ancestry.siblings.len()).map(|it| ancestry.sibling(it).put).collect_vec();
+    let knows_past = !draft.hides_ancestor && !is_exercise;
+    let common = ancestry.common.as_ref();
     let session = dispatch.session();
     // While time passes, nobody knows when the put will be sent.
     let paused_at = (!session.playback.playing).then_some(session.playback.playhead);
-    let outlook = use_memo((shown.run.clone(), paused_at, *client), |_| {
-        let puts: Vec<_> = siblings.iter().map(|it| it.request).collect();
-        paused_at.and_then(|_| Outlook::of(&session, *client, key, &puts))
+    let outlook = use_memo((shown.run.clone(), paused_at, read.client), |_| {
+        paused_at.and_then(|_| Outlook::of(&session, read.client, key, &puts))
     });
     let outlook = (*outlook).as_ref();
-    let error = use_state_eq(|| None::<String>);
-    // The Next button keeps the focus, because it accepts what it has proposed.
-    use_effect_with(proposal.is_none(), |is_own| _ = is_own.then(|| focus("merge-form")));
-    // `None` is a tombstone.
-    let merged: Result<Option<String>, String> = match (&*method, &fields, lists) {
-        (Method::Keep(index), ..) => Ok(siblings[*index].text().map(String::from)),
-        (Method::Edit(text), ..) => Ok(Some(text.clone())),
-        (Method::Union, _, Some(lists)) => Ok(lists.union(&values)),
-        (Method::ByField(chosen), Some(fields), _) => {
-            fields.text(chosen).map(Some).map_err(|open| say::merge::choose_field(&open.path))
-        }
-        _ => Err(say::merge::CHOOSE.into()),
+    use_focus();
+    let (width, _) = use_size(&node);
+
+    let chip = |it| Chip { name: shown.names().version(it), hue: Some(hue(it)), is_hollow: false };
+    let chip_of = |put: &RequestId| chip(shown.version(key, *put).unwrap_or(0));
+    let name = |version: &usize| chip_of(&ancestry.versions[*version].put).name;
+    let chips = puts.iter().map(chip_of).collect_vec();
+    let next = || shown.view.minted.get(key).map_or(0, |it| it.len());
+    let new = chip(outlook.map_or_else(next, |it| it.number)).with(Html::default());
+    let send = Callback::from(move |it| dispatch.dispatch(Action::Merge(it)));
+    let rows = Rows {
+        comparison: &comparison,
+        draft,
+        chips: &chips,
+        ancestor: common.filter(|_| knows_past).and_then(|it| comparison.column(it.0)),
+        is_stacked: width > 0.0 && width < COLUMN * (puts.len() + 3) as f64,
+        choose: send.reform(|it| Merge::Choose(Rc::new(it))),
     };
-    let result = merged.clone().ok().flatten();
-    let hint = match &merged {
-        Ok(None) => Some(say::merge::DELETES.into()),
-        Ok(Some(text)) if fields.is_some() || lists == Some(Lists::Json) => {
-            syntax_error(text).map(say::merge::not_json)
-        }
-        _ => None,
-    };
-    let number =
-        outlook.map_or_else(|| shown.view.minted.get(key).map_or(0, |it| it.len()), |it| it.number);
-    let new =
-        Chip { name: shown.names().version(number), hue: Some(hue(number)), is_hollow: false };
-    let new = match &merged {
-        Ok(value) => {
-            new.with_value(value.as_deref(), &dynamo_scene::excerpt::values(&shown.view, key))
-        }
-        Err(_) => new.with(html! {}),
-    };
-    let promise = match (outlook.is_none_or(|it| it.replaces_all), siblings.len()) {
-        (false, _) => "The new clock will not cover all siblings, so some will remain.",
-        (true, 2) => "Whatever you keep, the new version will replace both.",
-        (true, _) => "Whatever you keep, the new version will replace them all.",
-    };
-    let submit = {
-        let value =
-            merged.and_then(|it| it.map(Value::new).transpose().map_err(say::siblings::too_long));
-        let command = value.map(|value| put(*client, key, value));
-        let (error, on_close) = (error.setter(), on_close.clone());
-        on_submit(move || match command.clone() {
-            Ok(command) => {
-                on_close.emit(());
-                dispatch.dispatch(Action::Do(command));
+    let Body { shown: body, folded, warnings } = body(&rows, merging, *is_unfolded);
+    let (merged, error) = (comparison.text(draft), comparison.value(draft).err());
+    let onsubmit = {
+        let (send, was_submitted, is_ready) =
+            (send.clone(), was_submitted.setter(), error.is_none());
+        on_submit(move || match is_ready {
+            true => send.emit(Merge::Put),
+            false => {
+                focus_first(".merge .is-open input");
+                was_submitted.set(true);
             }
-            Err(why) => error.set(Some(why)),
         })
     };
-    let choose = {
-        let (method, error) = (method.setter(), error.setter());
-        Callback::from(move |next| {
-            error.set(None);
-            method.set(next);
-        })
+
+    let authors = chips.iter().zip(&puts).map(|(chip, put)| {
+        span("merge-cell", both(chip.with(Html::default()), format!(" written by {}", put.client)))
+    });
+    let origin = common.filter(|_| knows_past).map(|(version, heirs)| {
+        let who = match heirs.len() {
+            count if count < puts.len() => heirs.iter().map(name).join(", "),
+            2 => "Both".into(),
+            _ => "All".into(),
+        };
+        format!("{who} started from {}", name(version)).into()
+    });
+    let yours = both(new.clone(), " your merge".into());
+    let head = plain("merge-row is-head", Html::default(), origin, authors.collect(), yours);
+    let note = match common.map(|it| name(&it.0)) {
+        _ if *is_exercise => {
+            "In an exercise, the table proposes nothing and gives no warnings.".into()
+        }
+        Some(ancestor) if knows_past => format!(
+            "Dynamo returns the siblings and a context, never {ancestor}. A real client cannot tell \
+             who changed what, or a removal from an addition."
+        ),
+        Some(_) => "This is all that a client receives: the siblings and a context.".into(),
+        None => "These siblings have no common ancestor: they began with blind writes.".into(),
     };
-    let option = |label: String, is_chosen: bool, next: Method| {
-        html! {
-            <label class={classes!("button", is_chosen.then_some("is-main"))}>
-                <input type="radio" name="merge" checked={is_chosen} onchange={choose.reform(move |_: Event| next.clone())} />
-                { label }
-            </label>
+    let is_json = |it: usize| {
+        let value = ancestry.sibling(it).value.as_ref();
+        value.is_none_or(|it| it.starts_with(['{', '[']) && syntax_error(it).is_none())
+    };
+    let not_json = draft.typed().filter(|_| (0..puts.len()).all(is_json)).and_then(syntax_error);
+    let remain = outlook.filter(|it| !it.replaces_all);
+    let remain = remain.map(|_| "The new clock will not cover all siblings, so some will remain.");
+    let cautions = not_json.map(say::merge::not_json).into_iter().chain(remain.map(String::from));
+    let warnings = cautions.map(Html::from).chain(warnings).collect_vec();
+    let fold = (!folded.is_empty()).then(|| {
+        let more = if folded.len() > MOST_NAMED { ", …" } else { "" };
+        let label = format!("No difference: {}{more}", folded.iter().take(MOST_NAMED).join(", "));
+        let expanded = is_unfolded.to_string();
+        html! { <button type="button" class="merge-fold" aria-expanded={expanded} onclick={move |_| is_unfolded.set(!*is_unfolded)}>{ label }</button> }
+    });
+    let content: Html = match draft.is_text {
+        true => as_text(&rows, merged.ok().flatten()),
+        false => {
+            let value = match merged {
+                Ok(Some(value)) => span("merge-text", value.into()),
+                Ok(None) => say::merge::DELETES.into(),
+                Err(_) => "The merged value appears once every row has a choice.".into(),
+            };
+            let value = span("merge-value", [new, value].into_iter().collect());
+            let clocks = outlook.map(|it| clocks(&rows, it));
+            [head, body, fold.unwrap_or_default(), clocks.unwrap_or_default(), value]
+                .into_iter()
+                .collect()
         }
     };
-    let clocks = clocks(shown, key, siblings, outlook);
-    let name = |it: &Sibling| shown.version(key, it.request).map(|it| shown.names().version(it));
-    let field = Field {
-        id: "merge-text",
-        label: say::siblings::THE_MERGED_VALUE,
-        error: error.as_deref(),
-        hint: hint.as_deref().unwrap_or_default(),
-        ..Field::default()
+    let hide = Draft { hides_ancestor: !draft.hides_ancestor, ..Draft::clone(draft) };
+    let ancestor = common.filter(|_| !is_exercise).map(|_| {
+        switch("Show the common ancestor", knows_past, rows.choose.reform(move |_| hide.clone()))
+    });
+    let close = send.clone();
+    let onkeydown = move |key: KeyboardEvent| {
+        if key.key() == "Escape" && !key.is_composing() {
+            key.prevent_default();
+            close.emit(Merge::Close);
+        }
     };
-    let edit = choose.reform(Method::Edit);
+    let class = classes!("merge", rows.is_stacked.then_some("is-stacked"));
     html! {
-        <form id="merge-form" class={classes!("form", "merge", proposal.is_some().then_some("is-proposed"))} tabindex="-1" aria-label={say::merge::NAME} onsubmit={submit}>
-            <div class="merge-head">
-                <h2>{ format!("Merge {} siblings", siblings.len()) }</h2>
-                <button type="button" class="link" onclick={on_close.reform(|_: MouseEvent| ())}>{ say::merge::CANCEL }</button>
+        <form id="merge-form" ref={node} {class} tabindex="-1" aria-label={say::merge::NAME} {onsubmit} {onkeydown}>
+            <div class="merge-scroll">
+                <div class="merge-head">
+                    <h2>{ format!("{} merges {} siblings of “{}”", read.client, puts.len(), text(key.as_str())) }</h2>
+                    { span("merge-tools", tools(&rows)) }
+                </div>
+                { content }
+                <p class="merge-note">{ span("", note.into()) }{ ancestor }</p>
             </div>
-            <ul class="versions">
-                { for siblings.iter().zip(clocks).map(|(it, clock)| html! {
-                    <li>{ full_chip(shown, key, it.request) }{ " " }<code class="dot">{ clock }</code></li>
-                }) }
-            </ul>
-            <div class="merge-methods" role="radiogroup" aria-label={say::merge::HOW}>
-                { for siblings.iter().enumerate().map(|(index, it)| {
-                    let label = format!("Keep {}", name(it).unwrap_or_default());
-                    option(label, *method == Method::Keep(index), Method::Keep(index))
-                }) }
-                if union.is_some() { { option("Union".into(), *method == Method::Union, Method::Union) } }
-                if let Some(next) = by_field { { option("By field".into(), matches!(*method, Method::ByField(_)), next) } }
+            <div class="merge-warnings" role="status">{ for warnings.into_iter().map(|it| span("", it)) }</div>
+            <div class="merge-foot">
+                if let Some(error) = error.filter(|_| *was_submitted) { <p class="error" role="alert">{ error }</p> }
+                { button("button", say::merge::CANCEL.into(), send.reform(|_| Merge::Cancel)) }
+                <button type="submit" id="merge-put" class="button is-main">{ say::siblings::PUT_BACK }</button>
             </div>
-            if let (Method::ByField(chosen), Some(fields)) = (&*method, &fields) {
-                { for fields.conflicts.iter().enumerate().map(|(index, it)| conflict(it, index, chosen, &choose)) }
-            }
-            { field.around(html! {
-                <textarea id="merge-text" class="input" rows="1" placeholder="Or type a value" spellcheck="false" aria-describedby="merge-text-more"
-                    value={result.clone().unwrap_or_default()} oninput={on_type(move |text| edit.emit(text))} />
-            }) }
-            if let (Some(lists), Some(result)) = (lists, &result) { { consequences(shown, siblings, lists, result) } }
-            <div class="merge-result">
-                <p class="hint">{ promise }</p>
-                <p>{ new }if let Some(it) = outlook { { " " }<code class="dot">{ &it.clock }</code> }</p>
-            </div>
-            <button type="submit" id="merge-put" class="button is-main">{ say::siblings::PUT_BACK }</button>
         </form>
     }
 }
 
-/// The clocks of the siblings, in the notation of the version that will replace them.
-fn clocks(
-    shown: &Shown,
-    key: &Key,
-    siblings: &[Sibling],
-    outlook: Option<&Outlook>,
-) -> Vec<String> {
-    let puts: Vec<_> = siblings.iter().map(|it| it.request).collect();
-    let now = || Outlook::clocks(shown.run.get().trace(), &shown.view, key, &puts);
-    outlook.map_or_else(now, |it| it.siblings.clone())
-}
-
-fn radio(group: &str, label: Html, checked: bool, next: Method, choose: &Callback<Method>) -> Html {
-    html! {
-        <label class={classes!("card", checked.then_some("is-chosen"))}>
-            <input type="radio" name={group.to_string()} {checked} onchange={choose.reform(move |_: Event| next.clone())} />
-            <span>{ label }</span>
-        </label>
-    }
-}
-
-fn conflict(
-    it: &Conflict,
-    index: usize,
-    chosen: &[Option<usize>],
-    choose: &Callback<Method>,
-) -> Html {
-    let options = it.options.iter().enumerate().map(|(at, option)| {
-        let label = match option {
-            Resolution::Value(text) => stored_value(Some(text), &[]),
-            Resolution::Union(text) => {
-                html! { <>{ stored_value(Some(text), &[]) }{ say::merge::AS_UNION }</> }
-            }
-            Resolution::Omit => say::merge::OMIT.into(),
-        };
-        let mut next = chosen.to_vec();
-        next[index] = Some(at);
-        radio(
-            &format!("field-{index}"),
-            label,
-            chosen[index] == Some(at),
-            Method::ByField(next),
-            choose,
-        )
+/// Takes the focus from a control that the table hides, and hands it back afterwards.
+#[hook]
+fn use_focus() {
+    use_effect_with((), |()| {
+        _ = find(".timebar :focus").is_none() && focus_first(".merge");
+        || {
+            let next = || [".next", "#merge-open", ".write .is-main"].into_iter().any(focus_first);
+            // Those controls are hidden until the table has gone.
+            Timeout::new(0, move || _ = find(":focus").is_none() && next()).forget();
+        }
     });
-    html! { <fieldset class="cards"><legend>{ say::merge::field(text(&it.path)) }</legend>{ for options }</fieldset> }
 }
 
-/// Which items a merge of lists loses, and which removed ones it brings back.
-fn consequences(shown: &Shown, siblings: &[Sibling], lists: Lists, merged: &str) -> Html {
-    let branch = |sibling: &Sibling| {
-        let replaced = match shown.view.requests.get(&sibling.request).map(|it| &it.started.access)
-        {
-            Some(Access::Put { replaces, .. }) => {
-                replaces.iter().filter_map(|old| shown.value(*old)).collect()
-            }
-            _ => Vec::new(),
-        };
-        Branch { value: sibling.text().unwrap_or_default().to_string(), replaced }
+fn both(first: Html, text: String) -> Html {
+    [first, text.into()].into_iter().collect()
+}
+
+fn button(class: &'static str, label: Html, onclick: Callback<MouseEvent>) -> Html {
+    html! { <button type="button" {class} {onclick}>{ label }</button> }
+}
+
+/// The buttons that apply to the whole value.
+fn tools(rows: &Rows<'_>) -> Html {
+    let tool =
+        |label, next: Draft| button("button", label, rows.choose.reform(move |_| next.clone()));
+    let keep = rows.chips.iter().enumerate().map(|(column, chip)| {
+        let label = ["Keep ".into(), chip.with(Html::default())].into_iter().collect();
+        tool(label, rows.draft.with(None, Choice::Sibling(column)))
+    });
+    let union = rows.comparison.union().map(|it| rows.draft.with(None, Choice::Typed(it.into())));
+    let label = if rows.draft.is_text { "Show the table" } else { "Edit as text" };
+    let edit = tool(label.into(), Draft { is_text: !rows.draft.is_text, ..rows.draft.clone() });
+    keep.chain([union.map(|it| tool("Union".into(), it)).unwrap_or_default(), edit]).collect()
+}
+
+struct Body<'a> {
+    shown: Html,
+    /// The labels of the rows on which everybody agrees.
+    folded: Vec<&'a str>,
+    warnings: Vec<Html>,
+}
+
+fn body<'a>(rows: &Rows<'a>, merging: &Merging, is_unfolded: bool) -> Body<'a> {
+    let (comparison, has_ancestor) = (rows.comparison, rows.ancestor.is_some());
+    let (mut shown, mut folded, mut warnings) = (Vec::new(), Vec::new(), Vec::new());
+    for (at, result) in comparison.results(rows.draft).iter().enumerate() {
+        let row = &comparison.rows()[at];
+        let judged = result.as_ref().filter(|_| !merging.is_exercise);
+        let effects =
+            judged.map(|it| comparison.effects(row, it, has_ancestor)).unwrap_or_default();
+        let agreed = comparison.options(row).first().map(|it| &row.cells[*it]);
+        let is_equal = !comparison.differs(row)
+            && result.as_ref() == agreed.or(Some(&None))
+            && rows.ancestor.is_none_or(|it| Some(&row.cells[it]) == result.as_ref());
+        // Only a hidden version has this row.
+        if is_equal && *result == Some(None) {
+            continue;
+        }
+        folded.extend(is_equal.then(|| row.label()));
+        if !is_equal || is_unfolded || rows.draft.choice(at).is_some() {
+            shown.push(rows.row(at, result.as_ref(), &effects));
+        }
+        for effect in effects {
+            let next = rows.draft.with(Some(at), effect.remedy.1);
+            let onclick = rows.choose.reform(move |_| {
+                // The button goes with its warning.
+                focus_first("#merge-put");
+                next.clone()
+            });
+            let remedy = button("link", effect.remedy.0.into(), onclick);
+            warnings.push([(effect.sentence + " ").into(), remedy].into_iter().collect());
+        }
+    }
+    Body { shown: shown.into_iter().collect(), folded, warnings }
+}
+
+fn clocks(rows: &Rows<'_>, outlook: &Outlook) -> Html {
+    let cells = outlook.siblings.iter().zip(rows.chips).map(|(clock, chip)| {
+        span("merge-cell", both(span("merge-names", chip.with(Html::default())), clock.clone()))
+    });
+    let covers = match (outlook.replaces_all, outlook.siblings.len()) {
+        (false, _) => "",
+        (true, 2) => "covers both",
+        (true, _) => "covers all",
     };
-    let effects = lists.effects(merged, &siblings.iter().map(branch).collect::<Vec<_>>());
+    let result =
+        [span("merge-text", outlook.clock.clone().into()), span("merge-tag", covers.into())];
+    let was = rows.ancestor.map(|_| Html::default());
+    plain("merge-row is-clocks", "clock".into(), was, cells.collect(), result.into_iter().collect())
+}
+
+/// The result as one text, above the siblings in full.
+fn as_text(rows: &Rows<'_>, merged: Cell) -> Html {
+    let (draft, choose) = (rows.draft.clone(), rows.choose.clone());
+    let oninput = on_type(move |text| choose.emit(draft.with(None, Choice::Typed(text))));
+    let siblings = rows.chips.iter().enumerate().map(|(column, chip)| {
+        let value = rows.comparison.ancestry.sibling(column).value.as_deref();
+        let value = span("merge-text", value.unwrap_or(say::common::DELETED).into());
+        span("merge-value", [chip.with(Html::default()), value].into_iter().collect())
+    });
+    let placeholder = merged.is_none().then_some(say::merge::DELETES);
     html! {
         <>
-            if !effects.loses.is_empty() { <p class="cost is-loss">{ say::merge::loses(effects.loses.join(", ")) }</p> }
-            if !effects.revives.is_empty() { <p class="cost is-revived">{ say::merge::revives(effects.revives.join(", ")) }</p> }
+            <textarea id="merge-text" class="input mono" rows="6" spellcheck="false" aria-label={say::siblings::THE_MERGED_VALUE} {placeholder} value={merged.unwrap_or_default()} {oninput} />
+            { for siblings }
         </>
     }
 }

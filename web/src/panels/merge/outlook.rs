@@ -3,22 +3,10 @@
 use dynamo_core::{ClientId, Key, RequestId, Value};
 use dynamo_scene::history::{History, Version};
 use dynamo_scene::replicas::Notation;
-use dynamo_sim::script::{ContextChoice, OperationCommand, OperationKind};
-use dynamo_sim::{Command, Trace, View};
+use dynamo_sim::{Trace, View};
 
+use crate::run::merge::put;
 use crate::run::session::{Action, Session};
-
-/// A put with the context of the client's read, which covers all siblings. `None` deletes.
-pub fn put(client: ClientId, key: &Key, value: Option<Value>) -> Command {
-    Command::Operation(OperationCommand {
-        request: RequestId { client, operation: 0 },
-        kind: OperationKind::Put { value, context: ContextChoice::Held },
-        key: key.clone(),
-        via: None,
-        needed: None,
-        strictness: None,
-    })
-}
 
 /// The version that a merge creates, whatever its value.
 #[derive(Debug, PartialEq)]
@@ -61,7 +49,7 @@ impl Outlook {
     }
 
     /// The clocks with which these puts were stored.
-    pub fn clocks(trace: &Trace, view: &View, key: &Key, puts: &[RequestId]) -> Vec<String> {
+    fn clocks(trace: &Trace, view: &View, key: &Key, puts: &[RequestId]) -> Vec<String> {
         let (history, notation) = (since(trace, view, key, puts), Notation::of(trace, view, key));
         let text = |it: &Version| it.births.first().map(|it| notation.text(&it.versions, &it.dot));
         let find = |put: &RequestId| history.versions.iter().find(|it| it.put == *put);

@@ -11,7 +11,7 @@ use dynamo_sim::script::OperationCommand;
 use dynamo_sim::until::Condition;
 use dynamo_sim::{Command, EventId, Moment, Place, Saved, Setup};
 
-use super::{Session, Snapshot, pacing};
+use super::{Merge, Session, Snapshot, pacing};
 use crate::run::activity::Activity;
 use crate::run::chapter::Chapter;
 use crate::run::famous::Famous;
@@ -19,7 +19,7 @@ use crate::run::playback::Speed;
 use crate::run::presets::Preset;
 use crate::run::replay::Replay;
 use crate::run::results::Results;
-use crate::run::selection::{Merging, Mode};
+use crate::run::selection::Mode;
 use crate::run::study::{Reader, Study};
 use crate::run::tab::Tab;
 use crate::run::tool::Tool;
@@ -85,8 +85,8 @@ pub enum Action {
     Page(Way),
     /// Goes to the end of the step with this index.
     GoTo(usize),
-    /// Opens the merge form, or closes it.
-    Merge(Option<Merging>),
+    /// Creates a conflict, or works on the merge table.
+    Merge(Merge),
     /// Goes to the start.
     Rewind,
     /// Starts or pauses playback.
@@ -231,8 +231,7 @@ impl Session {
             Action::Advance(way) => self.advance(way),
             Action::Page(way) => self.page(way),
             Action::GoTo(step) => self.go_to(step),
-            Action::Merge(Some(merging)) => self.open_merge(merging),
-            Action::Merge(None) => self.selection_mut().merging = None,
+            Action::Merge(action) => self.attempt(|it| it.merge(action)),
             Action::Rewind => self.pause_at(Moment::default()),
             Action::Toggle => self.toggle(),
             Action::Pause => self.playback.playing = false,

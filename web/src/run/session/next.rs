@@ -3,13 +3,12 @@
 use dynamo_core::Duration;
 use dynamo_sim::Moment;
 
-use super::{Session, Way};
+use super::{Merge, Session, Way};
 use crate::run::activity::Activity;
 use crate::run::chapter::Chapter;
 use crate::run::outcome::{Awaited, Outcome};
-use crate::run::selection::{Merging, Mode};
+use crate::run::selection::Mode;
 use crate::run::suggestion::{Step, Suggestion, suggest};
-use crate::run::tab::Tab;
 use crate::run::tool::Tool;
 
 /// Resuming plays at least this long, so that it always gets somewhere.
@@ -37,11 +36,8 @@ impl Session {
         }
         match suggestion.step {
             Step::Do(commands) => return self.submit_all(vec![commands]),
-            Step::Merge(read, put) if self.selection.is_merging(read) => {
-                self.selection_mut().merging = None;
-                return self.submit_all(vec![vec![put]]);
-            }
-            Step::Merge(read, put) => self.open_merge(Merging { read, proposal: Some(put) }),
+            Step::Merge(read) if self.is_merging(read) => return self.merge(Merge::Put),
+            Step::Merge(read) => return self.merge(Merge::Open(read)),
             Step::Preset(preset) => return self.submit_preset(preset),
             Step::AddKeys(count) => return self.add_keys(count),
             Step::Resume => self.resume(),
@@ -56,13 +52,6 @@ impl Session {
             }
         }
         Ok(())
-    }
-
-    pub(super) fn open_merge(&mut self, merging: Merging) {
-        // The form shows the outcome of a put at the current time. Traffic is left running.
-        self.playback.playing &= self.is_live();
-        self.selection_mut().show_view(Tab::Versions);
-        self.selection_mut().merging = Some(merging);
     }
 
     fn resume(&mut self) {

@@ -192,11 +192,6 @@ impl Facts<'_> {
                 node.disk.iter().any(|(slot, it)| slot.key == *self.key && has_put(it))
             })
     }
-
-    /// The value that a put wrote; `None` if it deleted.
-    pub fn value(&self, put: RequestId) -> Option<String> {
-        proposal::written(self.view, put).map(String::from)
-    }
 }
 
 // What has happened.

@@ -1,0 +1,103 @@
+//! The siblings of a get and the versions that they descend from, which only the simulator knows.
+
+use dynamo_core::collections::Map;
+use dynamo_core::{Key, RequestId};
+use dynamo_sim::View;
+use dynamo_sim::trace::Access;
+
+/// This many versions are searched for the author of a change, besides the common ancestors.
+const MOST_SEARCHED: usize = 24;
+
+/// A version of the key.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Version {
+    /// The put that wrote it.
+    pub put: RequestId,
+    /// `None` is a tombstone.
+    pub value: Option<String>,
+    /// The indices of the versions that its client had read or written.
+    pub parents: Vec<usize>,
+}
+
+/// How siblings are related. Versions are named by their indices.
+#[derive(Debug, PartialEq)]
+pub struct Ancestry {
+    /// All versions, each after its parents.
+    pub versions: Vec<Version>,
+    /// The versions that the get returned.
+    pub siblings: Vec<usize>,
+    /// For each pair of siblings, their latest common ancestors, newest first. There are several
+    /// if both merged the same conflict.
+    pub(super) bases: Vec<Vec<Vec<usize>>>,
+    /// The other versions that are compared, newest first.
+    pub(super) earlier: Vec<usize>,
+    /// The latest ancestor of as many siblings as possible, and those siblings.
+    pub common: Option<(usize, Vec<usize>)>,
+}
+
+impl Ancestry {
+    /// The ancestry of these puts of a key.
+    pub fn of(view: &View, key: &Key, puts: &[RequestId]) -> Ancestry {
+        let (mut versions, mut indices) = (Vec::new(), Map::<RequestId, usize>::new());
+        for &put in view.minted.get(key).map_or(&[][..], |it| it) {
+            if let Some(Access::Put { value, replaces, .. }) =
+                view.requests.get(&put).map(|it| &it.started.access)
+            {
+                let parents = replaces.iter().filter_map(|it| indices.get(it).copied()).collect();
+                let value = value.as_ref().map(|it| it.as_str().into());
+                indices.insert(put, versions.len());
+                versions.push(Version { put, value, parents });
+            }
+        }
+        let siblings: Vec<usize> =
+            (0..versions.len()).filter(|it| puts.contains(&versions[*it].put)).collect();
+        versions.truncate(siblings.last().map_or(0, |it| it + 1));
+        Ancestry::new(versions, siblings)
+    }
+
+    pub(super) fn new(versions: Vec<Version>, siblings: Vec<usize>) -> Ancestry {
+        let newest_first = || (0..versions.len()).rev();
+        let past = |sibling: &usize| {
+            let mut past = vec![false; versions.len()];
+            past[*sibling] = true;
+            for at in newest_first() {
+                versions[at].parents.iter().for_each(|it| past[*it] |= past[at]);
+            }
+            past
+        };
+        let pasts: Vec<Vec<bool>> = siblings.iter().map(past).collect();
+        let mut is_base = vec![false; versions.len()];
+        let mut bases = vec![vec![Vec::new(); siblings.len()]; siblings.len()];
+        for one in 0..siblings.len() {
+            for other in 0..one {
+                let mut is_older = vec![false; versions.len()];
+                for at in newest_first().filter(|it| pasts[one][*it] && pasts[other][*it]) {
+                    versions[at].parents.iter().for_each(|it| is_older[*it] = true);
+                    if !is_older[at] {
+                        is_base[at] = true;
+                        bases[one][other].push(at);
+                        bases[other][one].push(at);
+                    }
+                }
+            }
+        }
+        let heirs = |at: usize| -> Vec<usize> {
+            siblings.iter().zip(&pasts).filter(|it| it.1[at]).map(|it| *it.0).collect()
+        };
+        let common = (0..versions.len()).filter(|it| is_base[*it]).map(|it| (it, heirs(it)));
+        let common = common.max_by_key(|it| it.1.len());
+        let mut earlier = Vec::new();
+        for at in newest_first().filter(|it| !siblings.contains(it)) {
+            let is_between = common.as_ref().is_some_and(|it| at > it.0) && !heirs(at).is_empty();
+            if is_base[at] || is_between && earlier.len() < MOST_SEARCHED {
+                earlier.push(at);
+            }
+        }
+        Ancestry { versions, siblings, bases, earlier, common }
+    }
+
+    /// The sibling in a column of the table.
+    pub fn sibling(&self, column: usize) -> &Version {
+        &self.versions[self.siblings[column]]
+    }
+}

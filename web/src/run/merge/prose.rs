@@ -1,0 +1,96 @@
+//! Compares texts word by word.
+
+use std::convert::Infallible;
+
+use similar::algorithms::{DiffHook, myers};
+
+/// The words and punctuation marks of a text, each with the white space before it.
+pub fn words(text: &str) -> Vec<&str> {
+    // Chinese and Japanese have no spaces, so each character counts as a word.
+    let is_letter = |c: char| {
+        let is_alone = matches!(c, '\u{3000}'..='\u{9fff}' | '\u{ff00}'..='\u{ffef}');
+        !(is_alone || c.is_whitespace() || c.is_ascii_punctuation())
+    };
+    let (mut words, mut start, mut is_in_word) = (Vec::new(), 0, false);
+    for (at, c) in text.char_indices() {
+        let (before, after) = (&text[start..at], &text[at + c.len_utf8()..]);
+        // Addresses and numbers stay whole.
+        let joins = match c {
+            '-' => after.starts_with(is_letter),
+            '.' | '@' | '_' | '\'' => is_in_word && after.starts_with(is_letter),
+            ',' => before.ends_with(char::is_numeric) && after.starts_with(char::is_numeric),
+            _ => is_letter(c),
+        };
+        if !(is_in_word && joins) && before.ends_with(|c: char| !c.is_whitespace()) {
+            words.push(before);
+            start = at;
+        }
+        is_in_word = joins;
+    }
+    words.extend((start < text.len()).then(|| &text[start..]));
+    words
+}
+
+/// For each word of one text, its position in another.
+struct Matches(Vec<Option<usize>>);
+
+impl DiffHook for Matches {
+    type Error = Infallible;
+
+    fn equal(&mut self, old: usize, new: usize, length: usize) -> Result<(), Infallible> {
+        (0..length).for_each(|at| self.0[old + at] = Some(new + at));
+        Ok(())
+    }
+}
+
+/// Cuts texts into runs of words that are alternately equal in all of them and different, as diff3
+/// does. Each run has a cell for each text.
+pub fn runs(reference: &str, texts: &[Option<&str>]) -> Vec<Vec<Option<String>>> {
+    let reference = words(reference);
+    let align = |text| {
+        let (words, mut matches) = (words(text), Matches(vec![None; reference.len()]));
+        let (old, new) = (0..reference.len(), 0..words.len());
+        let Ok(()) = myers::diff_deadline_raw(&mut matches, &reference, old, &words, new, None);
+        // The ends match, too.
+        matches.0.push(Some(words.len()));
+        (words, matches.0)
+    };
+    let texts: Vec<_> = texts.iter().map(|it| it.map(align)).collect();
+    let is_shared = |at: &usize| texts.iter().flatten().all(|it| it.1[*at].is_some());
+    let mut shared: Vec<usize> = (0..reference.len()).filter(is_shared).collect();
+    // Unrelated texts share a few words by chance.
+    if 4 * shared.len() < reference.len() {
+        shared.clear();
+    }
+    let (mut runs, mut equal, mut last) = (Vec::new(), String::new(), None::<usize>);
+    for at in shared.into_iter().chain([reference.len()]) {
+        let between = texts.iter().map(|text| {
+            let (words, matches) = text.as_ref()?;
+            let from = last.and_then(|it| matches[it]).map_or(0, |it| it + 1);
+            Some(words[from..matches[at]?].concat())
+        });
+        let between: Vec<Option<String>> = between.collect();
+        let differs = between.iter().flatten().any(|it| !it.is_empty());
+        if !equal.is_empty() && (differs || at == reference.len()) {
+            runs.push(texts.iter().map(|it| it.as_ref().map(|_| equal.clone())).collect());
+            equal.clear();
+        }
+        runs.extend(differs.then_some(between));
+        equal += reference.get(at).unwrap_or(&"");
+        last = Some(at);
+    }
+    runs
+}
+
+/// Whether `result` has the words that an edit added, and lacks those that it removed.
+pub fn has_edit(result: &str, before: &str, after: &str) -> bool {
+    let [result, before, after] = [result, before, after].map(words);
+    let mut is_edited = false;
+    let is_kept = before.iter().chain(&after).all(|word| {
+        let count = |text: &[&str]| text.iter().filter(|it| it.trim() == word.trim()).count();
+        let (result, before, after) = (count(&result), count(&before), count(&after));
+        is_edited |= before != after;
+        after == before || if after > before { result >= after } else { result <= after }
+    });
+    is_kept && is_edited
+}

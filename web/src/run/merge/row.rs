@@ -1,0 +1,112 @@
+//! A row of the merge table, and its cells as the user reads and types them.
+
+use super::entries::{compact, quoted, syntax_error, unquoted};
+
+/// What a version has in a row, if anything.
+pub type Cell = Option<String>;
+
+/// What a row compares.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Kind {
+    /// Whether the key, an object or an array exists. Its content has rows of its own.
+    Presence,
+    /// Whether a list has an item.
+    Item,
+    /// The order of a list's items.
+    Order,
+    /// A JSON string.
+    String,
+    /// Any JSON value.
+    Json,
+    /// A run of words.
+    Words,
+}
+
+/// A part of the value.
+#[derive(Debug)]
+pub struct Row {
+    /// Empty for the whole value.
+    pub(super) label: String,
+    /// What it compares.
+    pub kind: Kind,
+    /// One for each column. The siblings come first.
+    pub cells: Vec<Cell>,
+    /// The `Presence` row of what contains it.
+    pub(super) within: Option<usize>,
+    /// Whether it is an item that a union keeps.
+    pub(super) unites: bool,
+}
+
+impl Row {
+    pub(super) fn has(&self, column: usize) -> bool {
+        self.cells[column].is_some()
+    }
+
+    /// Whether it chooses between a tombstone and a value.
+    pub fn is_key(&self) -> bool {
+        self.kind == Kind::Presence && self.label.is_empty()
+    }
+
+    /// Its heading.
+    pub fn label(&self) -> &str {
+        match self.label.as_str() {
+            "" if self.is_key() => "the key",
+            "" => "the value",
+            label => label,
+        }
+    }
+
+    /// Its name in a sentence.
+    pub fn subject(&self) -> String {
+        match self.kind {
+            Kind::Words if self.label.starts_with("after") => format!("the text {}", self.label),
+            Kind::Words => self.label().into(),
+            Kind::Item => shortened(self.label.split_once(": ").map_or(&self.label, |it| it.1)),
+            _ => shortened(self.label()),
+        }
+    }
+
+    /// Whether a result can be typed.
+    pub fn is_editable(&self) -> bool {
+        matches!(self.kind, Kind::String | Kind::Json | Kind::Words)
+    }
+
+    /// The user's text in a cell, or else a description of the cell.
+    pub fn show(&self, cell: &Cell) -> Result<String, &'static str> {
+        let Some(text) = cell else { return Err(if self.is_key() { "deleted" } else { "absent" }) };
+        let looks_equal = |it: &String| it != text && it.trim() == text.trim();
+        let text = match self.kind {
+            Kind::Presence => return Err("exists"),
+            Kind::Item => return Err("in the list"),
+            Kind::String => unquoted(text),
+            Kind::Words if self.cells.iter().flatten().any(looks_equal) => {
+                text.replace(' ', "␣").replace('\n', "↵")
+            }
+            Kind::Words => text.trim_start().into(),
+            Kind::Json | Kind::Order => text.clone(),
+        };
+        if text.is_empty() { Err("nothing") } else { Ok(text) }
+    }
+
+    /// The cell for a typed text. `None` if it must be JSON and is not.
+    pub(super) fn parse(&self, typed: &str) -> Option<String> {
+        match self.kind {
+            Kind::String => Some(quoted(typed)),
+            Kind::Words if typed.is_empty() || typed.starts_with(['␣', '↵']) => {
+                Some(typed.replace('␣', " ").replace('↵', "\n"))
+            }
+            Kind::Words => {
+                let model = self.cells.iter().flatten().find(|it| !it.is_empty())?;
+                Some(format!("{}{typed}", &model[..model.len() - model.trim_start().len()]))
+            }
+            _ if self.label.is_empty() => Some(typed.into()),
+            _ => syntax_error(typed).is_none().then(|| compact(typed)),
+        }
+    }
+}
+
+/// The start of a text, short enough for a sentence.
+pub fn shortened(text: &str) -> String {
+    let text = text.trim();
+    text.char_indices().nth(40).map_or_else(|| text.into(), |(at, _)| format!("{}…", &text[..at]))
+}
