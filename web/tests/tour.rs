@@ -53,7 +53,16 @@ fn a_clicker_leads_through_every_chapter_and_a_link_continues_at_its_end() {
 fn all_controls_continue_the_run_and_replace_no_work() {
     let tour = after(&open("#chapter=handoff"), Action::Next);
     let free = tour.reduce(Action::LeaveTour);
-    assert!(free.is_own() && free.suggestion().is_none() && script(&free) == script(&tour));
+    assert!(free.is_own() && free.suggestion().is_none());
+    assert_eq!(script(&free), script(&tour).replace("# Chapter 1: Hinted handoff\n", ""));
+    assert_eq!(open(&fragment(&free).expect("a link")).chapter(), None);
+    assert!(
+        after(&free, Action::Do("restart n2".parse().expect("a command")))
+            .document
+            .tree
+            .branches()
+            .is_empty()
+    );
     assert_eq!(free.reduce(Action::Tour).suggestion(), tour.suggestion());
     let again = free.reduce(Action::Chapter(Chapter::Gossip)).reduce(Action::LeaveTour);
     assert_eq!(script(&again.reduce(Action::FreePlay)), script(&free));

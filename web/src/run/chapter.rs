@@ -31,7 +31,7 @@ impl Chapter {
         ["handoff", "conflicts", "repair", "scaling", "gossip"][self as usize]
     }
 
-    /// Its number and its subject. Released links and files have it as their title.
+    /// Its number and its subject. It is the title of its run, which saved files keep.
     pub fn title(self) -> &'static str {
         [
             "Chapter 1: Hinted handoff",

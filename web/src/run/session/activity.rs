@@ -1,8 +1,11 @@
 //! Next and Back, as a presenter's clicker sends them, and the ways into and out of the tour.
 
+use dynamo_sim::Saved;
+
 use super::{Session, Way};
 use crate::run::activity::Activity;
 use crate::run::chapter::Chapter;
+use crate::run::shared::SharedRun;
 
 impl Session {
     /// The open chapter of the tour.
@@ -75,5 +78,16 @@ impl Session {
         (self.opened, self.is_edited) = (self.opened + 1, true);
         self.document_mut().opened = self.opened;
         self.document_mut().activity = example.unwrap_or(plain);
+        // With the chapter's title, a link to the run would open the tour again.
+        let title = self.document.tree.trunk().title();
+        let Some(chapter) = Chapter::ALL.into_iter().find(|it| Some(it.title()) == title) else {
+            return;
+        };
+        let text = self.autosave().to_string().replacen(&format!("# {}\n", chapter.title()), "", 1);
+        if let Ok(saved) = text.parse::<Saved>() {
+            let document = self.document_mut();
+            document.run = SharedRun::play_beyond(saved.script(), document.run.known_until());
+            document.tree = saved.tree.into();
+        }
     }
 }

@@ -168,7 +168,14 @@ impl Session {
 
     /// Starts a chapter of the tour on a cluster of its own.
     pub(super) fn enter(&mut self, chapter: Chapter) {
-        self.open(fresh(chapter.setup()), Activity::Chapter(chapter, None));
+        let script = Script {
+            about: vec![format!("# {}", chapter.title())],
+            ..fresh(chapter.setup()).script()
+        };
+        self.open(
+            Saved { tree: Tree::begin(script.clone()), ..script.into() },
+            Activity::Chapter(chapter, None),
+        );
         let selection = self.selection_mut();
         (selection.tool, selection.view) = (None, None);
         if chapter == Chapter::Handoff {

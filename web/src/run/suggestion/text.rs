@@ -3,14 +3,14 @@
 pub const CRASH: &str = "This cluster simulates Amazon’s Dynamo in your browser. Three of its \
     five nodes store your basket: can you still add to it with two of them \
     down?\n\
-    The key’s marker: its hash. The next nodes clockwise, its preference \
+    Triangle: the key’s hash. The next nodes clockwise, its preference \
     list, store its replicas.\n\
-    W: how many replicas must confirm a write.\n\
+    W, the write quorum: how many replicas must confirm a put.\n\
     Coordinator: the node that handles one request.";
 pub const REPLICATION: &str = "Client c1 writes its basket with a put. Several nodes each store a \
     replica.\n\
-    The key’s marker: its hash. The next nodes clockwise store its replicas.\n\
-    W: how many replicas must confirm a write.";
+    Triangle: the key’s hash. The next nodes clockwise store its replicas.\n\
+    W, the write quorum: how many replicas must confirm a put.";
 pub const SLOPPY: &str = "A write, called a put, still needs W confirmations. Watch where the \
     coordinator sends it when a replica does not respond.";
 pub const STRICT: &str = "A sloppy quorum lets other nodes stand in for those that are down. A \
