@@ -28,7 +28,7 @@ journey("a clicker takes the steps of an embedded chapter, also in Present", { h
   await expect(page.locator(".caption")).toContainText("n2 and n3 crash");
   await button(page, "Present").click();
   await page.keyboard.press("PageDown");
-  await button(page, "Put with a strict quorum").waitFor();
+  await page.getByRole("button", { name: "Put with a strict quorum" }).waitFor();
 });
 
 journey("the laboratory keeps its inputs while a practice set is open", { hash: "#page=laboratory" }, async ({ page }) => {

@@ -4,7 +4,7 @@
 use dynamo_sim::Saved;
 use dynamo_web::adapters::address::{asked, fragment, with_options};
 use dynamo_web::run::chapter::Chapter;
-use dynamo_web::run::famous::SLOPPY_AGAINST_STRICT;
+use dynamo_web::run::famous::{RUNS, SLOPPY_AGAINST_STRICT};
 use dynamo_web::run::selection::Mode;
 use dynamo_web::run::session::{Action, Session, Way};
 
@@ -82,5 +82,17 @@ fn a_title_changes_nothing() {
         let own = Session::default()
             .reduce(action(saved("dynamo 1\n# Chapter 5: Gossip\nsetup nodes=7\n")));
         assert_eq!((own.chapter(), own.mode()), (None, Mode::Key));
+    }
+}
+
+#[test]
+fn an_example_opens_in_its_mode_and_view() {
+    for (name, staging) in RUNS.iter().filter_map(|it| Some((it.name, it.staging?))) {
+        let session = open(&format!("#open={name}"));
+        assert_eq!(
+            (session.mode(), session.selection.view),
+            (staging.mode, staging.view),
+            "{name}"
+        );
     }
 }

@@ -204,7 +204,7 @@ impl Session {
         let Document { tree, place, comparison, .. } = self.document_mut();
         *comparison = staging.variant.map(|it| Comparison::with_variant(tree, *place, it));
         let selection = self.selection_mut();
-        (selection.tool, selection.view) = (None, staging.view);
+        (selection.mode, selection.tool, selection.view) = (staging.mode, None, staging.view);
         selection.enlarged = (staging.view == Some(Tab::Merkle)).then_some(true);
         if !has_bookmark {
             self.pause_at(Moment::at(staging.start));
