@@ -10,7 +10,7 @@ use itertools::Itertools;
 use yew::prelude::*;
 
 use super::outlook::Outlook;
-use super::rows::{Rows, plain, span};
+use super::rows::{Rows, plain, span, wrapped};
 use crate::kit::fields::{on_submit, on_type, switch};
 use crate::kit::hooks::{find, focus_first, use_size};
 use crate::kit::text::text;
@@ -127,7 +127,7 @@ pub fn MergeTable(MergeTableProps { shown, merging }: &MergeTableProps) -> Html 
         true => as_text(&rows, merged.ok().flatten()),
         false => {
             let value = match merged {
-                Ok(Some(value)) => span("merge-text", value.into()),
+                Ok(Some(value)) => wrapped(&value),
                 Ok(None) => say::merge::DELETES.into(),
                 Err(_) => "The merged value appears once every row has a choice.".into(),
             };
@@ -267,7 +267,7 @@ fn as_text(rows: &Rows<'_>, merged: Cell) -> Html {
     let oninput = on_type(move |text| choose.emit(draft.with(None, Choice::Typed(text))));
     let siblings = rows.chips.iter().enumerate().map(|(column, chip)| {
         let value = rows.comparison.ancestry.sibling(column).value.as_deref();
-        let value = span("merge-text", value.unwrap_or(say::common::DELETED).into());
+        let value = wrapped(value.unwrap_or(say::common::DELETED));
         span("merge-value", [chip.with(Html::default()), value].into_iter().collect())
     });
     let placeholder = merged.is_none().then_some(say::merge::DELETES);

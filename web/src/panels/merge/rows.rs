@@ -35,9 +35,14 @@ pub fn plain(
     html! { <div {class}>{ span("merge-label", label) }{ was }{ cells }{ span("merge-result", result) }</div> }
 }
 
+/// The user's text. Compact JSON has no spaces, so a line may also end after a comma.
+pub fn wrapped(text: &str) -> Html {
+    html! { <bdi class="merge-text">{ for text.split_inclusive(',').map(|it| html! { <>{ it }<wbr /></> }) }</bdi> }
+}
+
 fn content(row: &Row, cell: &Cell) -> Html {
     match row.show(cell) {
-        Ok(text) => html! { <bdi class="merge-text">{ text }</bdi> },
+        Ok(text) => wrapped(&text),
         Err(description) => span("merge-text is-description", description.into()),
     }
 }
@@ -68,12 +73,13 @@ impl Rows<'_> {
                 Some(Edit::Changed) => "changed",
                 Some(Edit::Written) | None => "",
             };
-            let checked = chosen.is_some_and(|it| group.contains(&it));
+            let chosen = chosen.filter(|it| group.contains(it));
+            let (checked, hue) = (chosen.is_some(), self.chips[*chosen.unwrap_or(&column)].hue);
             let (draft, choose) = (self.draft.clone(), self.choose.clone());
             let onchange = move |_| choose.emit(draft.with(Some(at), Choice::Sibling(column)));
             let names = group.iter().map(|it| self.chips[**it].with(Html::default())).collect();
             html! {
-                <label class={classes!("merge-cell", self.chips[column].hue)}>
+                <label class={classes!("merge-cell", hue)}>
                     <input type="radio" name={format!("merge-{at}")} {checked} {onchange} />
                     { span("merge-names", names) }{ content(row, &row.cells[column]) }{ span("merge-tag", edit.into()) }
                 </label>
