@@ -1,6 +1,6 @@
 // Takes the manual's screenshots of the release build. `cargo xtask picture` runs this.
 import { join } from "node:path";
-import { rested, seek } from "./page.mjs";
+import { ask, rested, seek } from "./page.mjs";
 import { launch, opened, openTab, serve } from "./support.mjs";
 import { perform, rendered } from "./views.mjs";
 
@@ -16,9 +16,25 @@ async function follow(page, steps) {
 const PICTURES = [
   ["light", "light", "#chapter=handoff", (page) => follow(page, 11)],
   ["dark", "dark", "#chapter=handoff", (page) => follow(page, 11)],
-  ["merge", "light", "#chapter=handoff", async (page) => {
-    await follow(page, 13);
+  // The main job on a document: hinted handoff, then an edit on each side of a partition.
+  ["merge", "light", "#free", async (page) => {
+    const user = { name: "Ada", email: "ada@old.example", plan: "free", visits: 10, cart: ["lamp", "rug"] };
+    const request = async (verb, client, changes) => {
+      await ask(page, verb, { client, key: "user", value: JSON.stringify({ ...user, ...changes }) });
+      await rested(await rendered(page));
+    };
+    await request("Put", "c1", { visits: 9 });
+    await perform(page, "Crash a replica");
+    await request("Put", "c1");
+    await page.locator(".cluster").getByRole("button", { name: /^Restart/ }).click();
+    await request("Get", "c2");
+    await perform(page, "Partition");
+    await request("Put", "c1", { email: "ada@new.example", visits: 11, cart: ["rug"] });
+    await request("Put", "c2", { plan: "pro", visits: 11, cart: ["lamp", "rug", "mug"] });
+    await page.locator(".cluster").getByRole("button", { name: "Heal" }).click();
+    await request("Get", "c1");
     await page.getByRole("button", { name: "Merge siblings" }).click();
+    for (const name of ["ada@new", "pro"]) await page.getByRole("radio", { name }).check();
   }],
   ...["light", "dark"].map((theme) => [`join-${theme}`, theme, "#free&mode=keys", async (page) => {
     for (const name of ["Add keys", "Add node"]) await perform(page, name);
