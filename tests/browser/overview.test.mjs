@@ -24,8 +24,8 @@ journey("the main job works on several keys: put, crash, handoff, partition, mer
   await stage(page).getByText("3 keys × 3 replicas").waitFor();
   await button(page, "Crash a replica").click();
   for (const key of ["dave", "basket"]) await put({ key, value: "milk, tea" });
-  await stage(page).getByText("2 stale").waitFor();
-  await stage(page).getByText("2 hints").waitFor();
+  await caption(page, "2 replicas stale");
+  await stage(page).getByText("2 hints", { exact: true }).waitFor();
   await button(page, "Restart n3").click();
   await later(page, 5);
   await caption(page, "Every replica is current.");
@@ -59,9 +59,8 @@ journey("scaling is direct: keys, tokens, a weight and a removal", { hash: "#fre
   await later(page, 1);
   await page.getByRole("tabpanel").getByText("Replicas that would move if n6 joined").waitFor();
   await page.getByLabel("Tokens per node").selectOption("32");
-  await notice(page).getByText("hashed tokens").waitFor();
   await later(page, 8);
-  await caption(page, /^With the new tokens, nodes own \d\d% to \d\d% of the ring; before, 3% to 30%/);
+  await caption(page, /^With the new tokens, nodes own \d\d% to \d\d% of the ring\. .* at 20% each/);
   await onRing(page, "n2").click();
   await page.locator(".stage .bead.strong.h1").waitFor();
   await page.getByLabel("Weight of n2").selectOption("2");
@@ -72,6 +71,22 @@ journey("scaling is direct: keys, tokens, a weight and a removal", { hash: "#fre
   await caption(page, /^n2 left\. \d+ replicas went to n1, n3, n4 and n5\./);
   assert.equal(await page.locator(".stage .arrow.move:not(.head)").count(), 4);
   assert.match((await rows(page))[1], /^n2 \d+ → 0 0%$/);
+});
+
+journey("an outage counts the keys at risk for the selected client, and leads to one", { hash: "#free&mode=keys", frame: FAST }, async ({ page }) => {
+  await button(page, "Add keys").click();
+  await later(page, 1);
+  await button(page, "Partition").click();
+  await page.getByRole("radio", { name: "c2" }).check();
+  await page.getByText("Keys by copies that c2 can reach").waitFor();
+  await page.getByRole("radio", { name: "c1" }).check();
+  await page.evaluate(() => ["heal", "crash n1", "crash n2", "crash n3"].forEach((it) => dynamo.act(it)));
+  await stage(page).getByText(/unreachable$/).waitFor();
+  assert.match(await page.evaluate(() => dynamo.picture()), /unreachable.*sloppy/s);
+  await clean(page, "an outage");
+  await button(page, "Get one of them").click();
+  await isIn(page, "One key");
+  await stage(page).locator("text", { hasText: "not found" }).first().waitFor();
 });
 
 journey("the ring follows the Key field while one types, in both modes", FREE, async ({ page }) => {

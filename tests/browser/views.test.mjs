@@ -27,9 +27,10 @@ journey("Replicas lists all keys by all nodes, and a click focuses a key", async
   await view(page, "Replicas");
   await openAt(page, 'setup nodes=4 n=2 positions="A: 10, B: 30, C: 60, D: 80" key-positions="x: 5, y: 50"\n'
     + "at 0s c1 put x 1\nat 0s c2 put y 1\nat 1s crash B\nat 1s c1 put x 2", 2_000_000);
-  await page.getByRole("switch", { name: "All keys" }).click();
+  await mode(page, "All keys");
+  await view(page, "Replicas");
   const cells = await page.locator(".all-keys td").evaluateAll((all) => all.map((it) => it.firstElementChild?.ariaLabel ?? ""));
-  assert.deepEqual(cells, ["current", "stale", "hint", "", "", "", "current", "current"]);
+  assert.deepEqual(cells, ["current", "unavailable", "hint", "", "", "", "current", "current"]);
   await clean(page);
   await button(page.getByRole("tabpanel"), "y").click();
   assert.equal(await page.locator("#put-key").inputValue(), "y");

@@ -1,11 +1,13 @@
 //! The live views beside the stage, as tabs.
 
+mod bar;
 mod gossip;
 mod hints;
 mod keys;
 mod latency;
 mod load;
 mod merkle;
+mod outage;
 mod replicas;
 mod versions;
 mod walk;

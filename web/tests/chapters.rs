@@ -105,7 +105,7 @@ fn scaling_shows_why_virtual_nodes_exist() {
             "remove n4: n4 left. 15 keys went to n1, n2, n3 and n6.",
             "add a large node: With weight 2, n7 owns 33% of the ring, and took 34 keys.",
             "keep 3 replicas: N is now 3, so 192 replicas were copied to the next nodes.",
-            "crash n3: n3 is down. No replica has missed a write.",
+            "crash n3: n3 is down. Every key still has a current copy in reach.",
             "write 24 more keys: n3 is down. 18 replicas missing and 18 hints waiting.",
             "restart n3: Every replica is current. Nodes store from 64 to 98 keys."
         ]
@@ -142,13 +142,10 @@ fn the_later_chapters_end_after_a_detour() {
 }
 
 #[test]
-fn more_tokens_in_free_play_start_from_hashed_ones_and_undo_takes_both_back() {
+fn more_tokens_in_free_play_are_compared_with_the_even_ring() {
     let even = after(&Session::default().reduce(Action::Mode(Mode::Keys)), Action::AddKeys(48));
     let more = after(&even, Action::Tokens(8));
-    assert_eq!(
-        caption(&more),
-        "With the new tokens, nodes own 17% to 25% of the ring; before, 3% to 30%."
-    );
+    assert!(caption(&more).ends_with("spaced by hand, at 20% each."), "{}", caption(&more));
     assert_eq!(view(&more).minted.len(), 48);
     assert_eq!(share_range(&view(&more.reduce(Action::Undo)).ring), [20, 20]);
     assert_eq!(share_range(&view(&after(&even, Action::Tokens(1))).ring), [3, 30]);

@@ -18,6 +18,7 @@ use dynamo_web::run::session::{Action, Session};
 
 use shapes::{Bounds, Picture, has};
 
+mod outage;
 mod overview;
 mod shapes;
 mod steps;

@@ -2,21 +2,27 @@
 //! has moved, and who told whom.
 //!
 //! ```text
-//! trace -> Chronicle --+-> Placement { Inventory, Rebalance } -> All keys
-//! view ----------------+-> Rumour                             -> Gossip
+//! trace -> Chronicle --+-> Placement { Inventory, Rebalance, Outage } -> All keys
+//! view ----------------+-> Rumour                                     -> Gossip
 //! ```
 
+mod acknowledged;
+mod availability;
 mod chronicle;
 mod inventory;
+mod outage;
+mod reach;
 mod rebalance;
 mod rumour;
 
-use dynamo_core::Key;
+use dynamo_core::{ClientId, Key};
 use dynamo_sim::{Trace, View};
 
+pub use availability::{Availability, Prediction, Predictions};
 pub use chronicle::Chronicle;
 pub(crate) use chronicle::{is_transfer, transfer_behind};
 pub use inventory::{Damage, Dot, Inventory, Load, Spoke, State};
+pub use outage::{Outage, Risk};
 pub use rebalance::{Forecast, Rebalance, share, share_range};
 pub use rumour::{Belief, Reason, Rumour, Telling};
 
@@ -59,6 +65,8 @@ pub struct Placement {
     pub inventory: Inventory,
     /// The latest membership change.
     pub rebalance: Option<Rebalance>,
+    /// What is at risk, during a fault.
+    pub outage: Option<Outage>,
     /// The key of the latest command, if that was a single request.
     pub requested: Option<Key>,
     /// How many records it includes.
@@ -66,14 +74,29 @@ pub struct Placement {
 }
 
 impl Placement {
-    /// Brings it up to a view of the same run.
-    pub fn follow(&mut self, trace: &Trace, chronicle: &Chronicle, view: &View) {
+    /// Brings it up to a view of the same run, as a client sees it: by default, the first one.
+    pub fn follow(
+        &mut self,
+        trace: &Trace,
+        chronicle: &Chronicle,
+        view: &View,
+        client: Option<ClientId>,
+    ) {
         let events = trace.count_until(view.moment);
         if self.events != Some(events) {
             self.inventory.follow(trace, view, self.events.map(|from| from..events));
             self.rebalance = Rebalance::of(view, chronicle, events, &self.inventory);
             self.requested = chronicle.requested(events).cloned();
-            self.events = Some(events);
+            (self.events, self.outage) = (Some(events), None);
+        }
+        // A loss outlasts its fault, but gives way to a later membership change.
+        let shows_loss = self.inventory.has_loss
+            && self.shown_rebalance().is_none_or(|it| it.change.dead_node().is_some());
+        if !self.inventory.spokes.is_empty() && (shows_loss || outage::has_fault(view)) {
+            let client = client.or(view.clients.keys().next().copied()).unwrap_or(ClientId(1));
+            if self.outage.as_ref().is_none_or(|it| it.client != client) {
+                self.outage = Some(Outage::of(view, &self.inventory, client));
+            }
         }
     }
 

@@ -9,7 +9,7 @@
 //! | what to show | `scene.rs`, `preference.rs`, `belief.rs`, `trail.rs` |
 //! | ranges, keys, the walk from the focused key | `ring.rs`, `keys.rs`, `walk.rs` |
 //! | what nodes and clients say | `nodes.rs`, `clients.rs` |
-//! | All keys and Gossip, and what they share | `all_keys.rs`, `spokes.rs`, `gossip.rs`, `card.rs`, `arrows.rs` |
+//! | All keys and Gossip, and what they share | `all_keys.rs`, `spokes.rs`, `look.rs`, `outage.rs`, `legend.rs`, `gossip.rs`, `card.rs`, `arrows.rs` |
 //! | how that fits on a tile | `tile.rs`, `chip.rs`, `text.rs` |
 //! | what is placed around the tiles | `board.rs`, `room.rs`, `quorum.rs`, `labels.rs` |
 //! | messages; hundreds of them; the lines that they leave | `messages.rs`, `crowd.rs`, `flight.rs`, `paths.rs` |
@@ -34,8 +34,11 @@ mod keys;
 mod knife;
 mod labels;
 mod lasso;
+mod legend;
+mod look;
 mod messages;
 mod nodes;
+mod outage;
 mod overlap;
 mod partition;
 mod paths;
@@ -308,7 +311,7 @@ fn paint_overview(
         }
         (Layer::Holds, _) => board.get_or_insert_with(new).paint_rest(scene, &mut items),
         (Layer::Stops, _) => stops::paint(scene, board.get_or_insert_with(new), &mut items),
-        (Layer::Messages, Overview::Keys(_)) => all_keys::paint_writes(scene, &mut items),
+        (Layer::Messages, Overview::Keys(it)) => all_keys::paint_writes(scene, it, &mut items),
         (Layer::Messages, Overview::Gossip(rumour)) => {
             gossip::paint_messages(scene, rumour, &mut items)
         }

@@ -10,6 +10,7 @@ mod handoff;
 mod membership;
 mod narrator;
 pub mod notes;
+mod outage;
 mod repair;
 mod requests;
 pub(crate) mod sentences;

@@ -117,7 +117,7 @@ fn totals(report: &Report) -> Html {
     };
     html! {
         <table class="table totals-table">
-            <caption>{ say::totals(length(report.until().since(Time::ZERO))) }</caption>
+            <caption>{ say::totals(if report.until() == Time::ZERO { "0 s".into() } else { length(report.until().since(Time::ZERO)) }) }</caption>
             if report.runs.len() > 1 {
                 <thead><tr><td />{ for report.runs.iter().map(|(name, _)| html! { <th scope="col">{ name }</th> }) }</tr></thead>
             }

@@ -45,6 +45,14 @@ pub fn Write(props: &WriteProps) -> Html {
     let client = use_state_eq(|| ClientId(1));
     let form = use_state_eq(|| first_form(shown));
     let errors = use_state_eq(OperationErrors::default);
+    // All keys shows what the form's client can reach.
+    use_effect_with(
+        Some(*client).filter(|it| shown.mode == Mode::Keys && shown.client != Some(*it)),
+        {
+            let dispatch = dispatch.clone();
+            move |client| client.iter().for_each(|it| dispatch.dispatch(Action::Client(*it)))
+        },
+    );
     // The form follows the focused key, which is the one that the ring shows.
     use_effect_with((dispatch.session().document.opened, shown.focus.clone()), {
         let (form, shown) = (form.clone(), shown.clone());

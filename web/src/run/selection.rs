@@ -23,6 +23,8 @@ pub struct Selection {
     pub is_typed: bool,
     /// The selected node, client, key, message or request.
     pub pick: Option<Pick>,
+    /// The client whose reach All keys shows.
+    pub client: Option<dynamo_core::ClientId>,
     /// What the text under the pointer refers to. The ring highlights it.
     pub lit: Option<Pick>,
     /// The node whose local view the ring shows. Without one, it shows the actual state.

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use dynamo_check::audit::Audit;
 use dynamo_check::audit::health::Health;
-use dynamo_core::Duration;
+use dynamo_core::{ClientId, Duration};
 use dynamo_scene::Pick;
 use dynamo_scene::overview::{Mode, Overview, Placement, Rumour};
 use dynamo_scene::steps::{self, Caption, Kind};
@@ -127,8 +127,8 @@ impl SharedRun {
     }
 
     /// Where all keys are in a view of this run. Drop the borrow before asking again.
-    pub fn placement(&self, view: &View) -> Ref<'_, Placement> {
-        self.placement.borrow_mut().follow(self.get().trace(), &self.index.chronicle, view);
+    pub fn placement(&self, view: &View, client: Option<ClientId>) -> Ref<'_, Placement> {
+        self.placement.borrow_mut().follow(self.get().trace(), &self.index.chronicle, view, client);
         self.placement.borrow()
     }
 
@@ -144,11 +144,12 @@ impl SharedRun {
         mode: Mode,
         view: &View,
         pick: Option<&Pick>,
+        client: Option<ClientId>,
         with: &mut dyn FnMut(Option<Overview<'_>>),
     ) {
         match mode {
             Mode::Key => with(None),
-            Mode::Keys => with(Some(Overview::Keys(&self.placement(view)))),
+            Mode::Keys => with(Some(Overview::Keys(&self.placement(view, client)))),
             Mode::Gossip => with(Some(Overview::Gossip(&self.rumour(view, pick)))),
         }
     }
@@ -165,6 +166,7 @@ impl SharedRun {
         mode: Mode,
         view: &View,
         pick: Option<&Pick>,
+        client: Option<ClientId>,
         held: Option<EventId>,
     ) -> Option<String> {
         let caption = self.caption(view, held);
@@ -173,7 +175,7 @@ impl SharedRun {
         let step = self.index.steps.resting(view.moment).filter(|it| held == Some(it.record));
         let is_request = mode == Mode::Keys && step.is_some_and(|it| it.kind == Kind::Command);
         if !is_request && !caption.as_ref().is_some_and(|it| it.is_narrated) {
-            self.with_overview(mode, view, pick, &mut |it| {
+            self.with_overview(mode, view, pick, client, &mut |it| {
                 text = it.and_then(|it| steps::state(view, it));
             });
         }

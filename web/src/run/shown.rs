@@ -45,6 +45,8 @@ pub struct Shown {
     pub focus: Option<Key>,
     /// The selection.
     pub pick: Option<Pick>,
+    /// The client whose reach All keys shows.
+    pub client: Option<dynamo_core::ClientId>,
     /// The node whose view is shown. Without one, the actual state is shown.
     pub eyes: Option<NodeId>,
     /// The open merge table, while its client holds the siblings.
@@ -88,6 +90,7 @@ pub fn use_shown(session: &Session) -> Shown {
         mode: session.mode(),
         focus: session.selection.focus.clone(),
         pick: session.selection.pick.clone(),
+        client: session.selection.client,
         eyes: session.selection.eyes,
         merging,
         why,
@@ -124,6 +127,7 @@ impl PartialEq for Shown {
             && self.mode == other.mode
             && self.focus == other.focus
             && self.pick == other.pick
+            && self.client == other.client
             && self.eyes == other.eyes
             && self.merging == other.merging
             && self.comparison == other.comparison

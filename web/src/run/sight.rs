@@ -34,6 +34,8 @@ pub struct Sight {
     pub is_typed: bool,
     /// The selection.
     pub pick: Option<Pick>,
+    /// The client whose reach All keys shows.
+    pub client: Option<dynamo_core::ClientId>,
     /// The node whose view is shown. Without one, the actual state is shown.
     pub eyes: Option<NodeId>,
     /// The quorums that an explanation outlines.
@@ -82,6 +84,7 @@ impl Sight {
             focus: selection.focus.clone(),
             is_typed: selection.is_typed,
             pick: selection.pick.clone(),
+            client: selection.client,
             eyes: selection.eyes,
             quorums: None,
         }
@@ -89,7 +92,7 @@ impl Sight {
 
     /// The caption below it.
     pub fn caption(&self, held: Option<EventId>) -> Option<String> {
-        self.run.caption_in(self.mode, &self.view, self.pick.as_ref(), held)
+        self.run.caption_in(self.mode, &self.view, self.pick.as_ref(), self.client, held)
     }
 
     /// The request of the step that has just ended, if One key would draw a later one instead.
@@ -107,6 +110,7 @@ impl Sight {
         (self.mode, self.is_typed) == (other.mode, other.is_typed)
             && self.focus == other.focus
             && self.pick == other.pick
+            && self.client == other.client
             && self.eyes == other.eyes
             && self.quorums == other.quorums
     }
@@ -142,7 +146,7 @@ impl Sight {
             has_power: frame.has_power,
         };
         let mut layers = wanted.map(|_| Vec::new());
-        self.run.with_overview(self.mode, view, pick, &mut |overview| {
+        self.run.with_overview(self.mode, view, pick, self.client, &mut |overview| {
             layers = Drawing { overview, ..drawing }.layers(wanted);
         });
         layers

@@ -55,7 +55,9 @@ pub fn Captions(CaptionsProps { shown, held, playing, is_paced }: &CaptionsProps
 
 fn sentence(shown: &Shown, held: Option<EventId>) -> Option<String> {
     let explained = shown.reason().and_then(|it| it.caption.clone());
-    explained.or_else(|| shown.run.caption_in(shown.mode, &shown.view, shown.pick.as_ref(), held))
+    explained.or_else(|| {
+        shown.run.caption_in(shown.mode, &shown.view, shown.pick.as_ref(), shown.client, held)
+    })
 }
 
 #[component]

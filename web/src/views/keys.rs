@@ -31,9 +31,14 @@ fn look(status: Status) -> (&'static str, &'static str) {
     }
 }
 
-fn symbol(status: Status) -> Html {
-    let (class, symbol) = look(status);
-    html! { <span class={classes!("state", class)} role="img" aria-label={status.word()}>{ symbol }</span> }
+/// A replica without a status is on a node that is down or out of reach.
+fn word(status: Option<Status>) -> &'static str {
+    status.map_or("unavailable", Status::word)
+}
+
+fn symbol(status: Option<Status>) -> Html {
+    let (class, symbol) = status.map_or(("is-down", "×"), look);
+    html! { <span class={classes!("state", class)} role="img" aria-label={word(status)}>{ symbol }</span> }
 }
 
 #[component]
@@ -42,9 +47,15 @@ pub fn AllKeys(PanelProps { shown }: &PanelProps) -> Html {
     if view.minted.is_empty() {
         return html! { <p class="nothing">{ say::views::NO_KEYS }</p> };
     }
+    let placement = shown.run.placement(view, shown.client);
+    let is_available = |node| placement.outage.as_ref().is_none_or(|it| it.reaches(node));
     let row = |key: &Key| {
         let rows = statuses(view, key);
-        let status = |node| rows.iter().find(|row| row.node == node).map(|row| symbol(row.status));
+        let status = |node| {
+            rows.iter()
+                .find(|row| row.node == node)
+                .map(|row| symbol(is_available(node).then_some(row.status)))
+        };
         html! {
             <tr key={key.as_str()} class={(shown.focus.as_ref() == Some(key)).then_some("is-selected")}>
                 <th scope="row">
@@ -58,7 +69,7 @@ pub fn AllKeys(PanelProps { shown }: &PanelProps) -> Html {
     html! {
         <>
             <p class="key-legend hint" aria-hidden="true">
-                { for STATUSES.map(|status| html! { <span>{ symbol(status) }{ " " }{ status.word() }</span> }) }
+                { for STATUSES.into_iter().map(Some).chain([None]).map(|status| html! { <span>{ symbol(status) }{ " " }{ word(status) }</span> }) }
             </p>
             <div class="scroll-x">
                 <table class="table all-keys" aria-label={say::views::KEYS_BY_NODES}>

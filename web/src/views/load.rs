@@ -1,5 +1,5 @@
 //! The Load view: the keys on each node, and what a membership change moves, on the ring and under
-//! modulo hashing (4.2).
+//! modulo hashing (4.2). During a fault, it begins with the keys at risk.
 
 use dynamo_core::NodeId;
 use dynamo_scene::node_class;
@@ -9,6 +9,8 @@ use dynamo_sim::View;
 use dynamo_words::number;
 use yew::prelude::*;
 
+use super::bar::bar;
+use super::outage::outage;
 use crate::run::shown::PanelProps;
 use crate::run::store::{Dispatch, use_dispatch};
 use crate::run::things::node;
@@ -19,7 +21,7 @@ const MOST_FLOWS: usize = 12;
 #[component]
 pub fn Load(PanelProps { shown }: &PanelProps) -> Html {
     let (dispatch, view) = (use_dispatch(), &*shown.view);
-    let placement = shown.run.placement(view);
+    let placement = shown.run.placement(view, shown.client);
     let resized = placement.rebalance.as_ref().filter(|it| it.is_agreed && it.replicas > 0);
     let keys = placement.inventory.spokes.len();
     let forecast =
@@ -46,7 +48,7 @@ pub fn Load(PanelProps { shown }: &PanelProps) -> Html {
                 </>
             }
         }
-        (_, Some(it)) => comparison(
+        (_, Some(it)) if placement.outage.is_none() => comparison(
             format!("{units} that would move if {} joined", view.name(it.node)),
             it.ring,
             Some(it.modulo),
@@ -55,22 +57,11 @@ pub fn Load(PanelProps { shown }: &PanelProps) -> Html {
     };
     html! {
         <>
+            { outage(view, &placement, &dispatch) }
             { loads(view, &placement, &dispatch) }
             { moves }
             <p class="hint">{ "Select a key to follow its versions, or a node to see its keys." }</p>
         </>
-    }
-}
-
-fn bar(class: &'static str, value: u32, before: u32, most: u32) -> Html {
-    let width = |it: u32| format!("{}%", it * 1_000 / most.max(1) / 10);
-    html! {
-        <td class="load-bar">
-            <svg {class} aria-hidden="true">
-                <rect width={width(value)} height="100%" rx="4" />
-                if before != value { <rect class="before" width={width(before)} height="100%" rx="4" /> }
-            </svg>
-        </td>
     }
 }
 

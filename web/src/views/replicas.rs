@@ -1,4 +1,5 @@
-//! The Replicas view: the role, value, clock and status of each node for the focused key.
+//! The Replicas view: the role, value, clock and status of each node for the focused key. In All
+//! keys, it is the table of `keys.rs`.
 
 use dynamo_core::{Key, NodeId, Slot, Store};
 use dynamo_scene::Pick;
@@ -13,8 +14,8 @@ use yew::prelude::*;
 use super::hints::Hints;
 use super::keys::{AllKeys, status_class};
 use super::walk::skipped_tokens;
-use crate::kit::fields::switch;
 use crate::kit::text::text;
+use crate::run::selection::Mode;
 use crate::run::session::Action;
 use crate::run::shown::PanelProps;
 use crate::run::store::use_dispatch;
@@ -25,44 +26,34 @@ const FIRST: usize = 12;
 
 #[component]
 pub fn Replicas(PanelProps { shown }: &PanelProps) -> Html {
-    let all_keys = use_state_eq(|| false);
-    let on_change = use_callback(all_keys.setter(), |on, all_keys| all_keys.set(on));
+    if shown.mode == Mode::Keys {
+        return html! { <><AllKeys shown={shown.clone()} /><Hints shown={shown.clone()} /></> };
+    }
     let Some(key) = &shown.focus else { return html! {} };
     let rows = rows(&shown.view, key);
     let notation = Notation::of(shown.run.get().trace(), &shown.view, key);
-    let title = match *all_keys {
-        true => say::views::KEYS_BY_NODES.to_string(),
-        false => say::views::replicas_of(text(key.as_str())),
-    };
     let summary = match shown.view.minted.contains_key(key) {
         true => summary(&rows),
         false => say::views::not_written(text(key.as_str())),
     };
     html! {
         <>
-            <div class="view-head">
-                <h2 id="replicas-title">{ title }</h2>
-                { switch(say::views::ALL_KEYS, *all_keys, on_change) }
-            </div>
-            if *all_keys {
-                <AllKeys shown={shown.clone()} />
-            } else {
-                { skipped_tokens(&shown.view, key, &shown.view.primaries(key)) }
-                <table class="table replicas" aria-labelledby="replicas-title">
-                    <thead><tr>
-                        <th scope="col">{ say::views::NODE }</th>
-                        <th scope="col">{ say::views::VERSIONS }</th>
-                        <th scope="col">{ say::views::STATUS }</th>
-                    </tr></thead>
-                    <tbody>{ for rows.into_iter().map(|row| {
-                        let (node, role) = (row.node, row.role.words(&shown.view));
-                        let is_selected = shown.pick == Some(Pick::Node(node));
-                        let details = row.versions.iter().map(|it| details(&shown.view, &notation, node, key, it)).collect::<Vec<_>>();
-                        html! { <Replica key={node.0} of={key.clone()} name={shown.view.name(node)} {role} {row} {details} {is_selected} /> }
-                    }) }</tbody>
-                </table>
-                <p class="hint">{ summary }</p>
-            }
+            <h2 id="replicas-title">{ say::views::replicas_of(text(key.as_str())) }</h2>
+            { skipped_tokens(&shown.view, key, &shown.view.primaries(key)) }
+            <table class="table replicas" aria-labelledby="replicas-title">
+                <thead><tr>
+                    <th scope="col">{ say::views::NODE }</th>
+                    <th scope="col">{ say::views::VERSIONS }</th>
+                    <th scope="col">{ say::views::STATUS }</th>
+                </tr></thead>
+                <tbody>{ for rows.into_iter().map(|row| {
+                    let (node, role) = (row.node, row.role.words(&shown.view));
+                    let is_selected = shown.pick == Some(Pick::Node(node));
+                    let details = row.versions.iter().map(|it| details(&shown.view, &notation, node, key, it)).collect::<Vec<_>>();
+                    html! { <Replica key={node.0} of={key.clone()} name={shown.view.name(node)} {role} {row} {details} {is_selected} /> }
+                }) }</tbody>
+            </table>
+            <p class="hint">{ summary }</p>
             <Hints shown={shown.clone()} />
         </>
     }
@@ -170,7 +161,7 @@ fn Replica(props: &ReplicaProps) -> Html {
             </td>
             <td><div class="statuses">
                 { down(row.is_up) }
-                <span class={classes!("state", status_class(row.status))}>{ row.status.word() }</span>
+                <span class={classes!("state", if row.is_up { status_class(row.status) } else { "is-open" })}>{ row.status.word() }</span>
                 <button type="button" class="link why" aria-label={say::why::about(format!("{name}, {of}"))} onclick={ask}>{ say::why::WHY }</button>
             </div></td>
         </tr>

@@ -47,6 +47,7 @@ fn dots(picture: &Picture) -> Vec<(Point, String, String)> {
         for outline in item.shape.path().split('M').skip(1) {
             let it = numbers(outline);
             let at = match id[2] {
+                _ if has(item, "down") => Point::new(it[0], it[1]),
                 "hint" => Point::new(it[0] + it[2] / 2.0, it[1] + it[2] / 2.0),
                 "sibling" => Point::new(it[0], it[1]),
                 _ => Point::new(it[0] + it[2], it[1]),
@@ -93,8 +94,14 @@ fn replicas(view: &View, node: NodeId) -> BTreeSet<&Key> {
 
 fn check_keys(view: &View, picture: &Picture) {
     let (dots, mut claimed) = (dots(picture), 0);
-    let stored: BTreeSet<&Key> =
+    let mut stored: BTreeSet<&Key> =
         view.nodes.values().flat_map(|it| it.disk.keys()).map(|it| &it.key).collect();
+    // A lost key keeps its spoke.
+    let puts = view
+        .requests
+        .values()
+        .filter(|it| matches!(it.ended, Some((_, dynamo_sim::trace::Ended::Stored, _))));
+    stored.extend(puts.map(|it| &it.started.key));
     let feet = picture.find("stalks").expect("stalks").shape.path();
     let feet: Vec<Vec<f64>> = feet.split('M').skip(1).map(numbers).collect();
     assert_eq!(feet.len(), stored.len());
@@ -132,7 +139,17 @@ fn check_keys(view: &View, picture: &Picture) {
         let count = text(picture, &format!("node.{node}.keys")).map(|it| numbers(it)[0] as usize);
         assert!(count.is_none_or(|it| it == replicas(view, *node).len()), "{node}: {count:?}");
     }
-    let hints: usize = view.nodes.values().map(|it| it.hints().count()).sum();
+    let is_available = |node: NodeId| {
+        view.nodes[&node].is_up()
+            && !has(picture.find(&format!("node.{node}")).expect("a tile"), "apart")
+    };
+    for node in view.ring.members().iter().map(|it| it.node) {
+        let mut own =
+            picture.items.iter().filter(|it| it.id.starts_with(&format!("beads.{node}.")));
+        assert!(own.all(|it| has(it, "down") != is_available(node)), "{node}");
+    }
+    let hints: usize =
+        view.nodes.iter().filter(|it| is_available(*it.0)).map(|it| it.1.hints().count()).sum();
     assert_eq!(text(picture, "legend.hint").map_or(0, |it| numbers(it)[0] as usize), hints);
 }
 
@@ -289,7 +306,9 @@ fn every_dot_count_and_arrow_is_what_the_nodes_store_or_did() {
             }
             let gossip = picture(&session, Mode::Gossip, SIZES[0]);
             for class in ["stale", "missing", "hint", "sibling", "told", "timeout", "tear"] {
-                let is_drawn = new.items.iter().chain(&gossip.items).any(|it| has(it, class));
+                // On a node that is down, a replica is a cross, and only its ID has the state.
+                let is_drawn = new.items.iter().chain(&gossip.items).any(|it| has(it, class))
+                    || dots(&new).iter().any(|it| it.2 == class);
                 *seen.entry(class).or_default() += usize::from(is_drawn);
             }
         }
@@ -315,9 +334,9 @@ fn following_a_run_record_by_record_gives_the_same_inventory_as_reading_the_disk
     for moment in moments {
         cursor.seek(&run.get(), moment);
         // Going back in time makes it read all disks.
-        drop(other.placement(&start));
+        drop(other.placement(&start, None));
         let [followed, read] =
-            [&run, &other].map(|it| it.placement(cursor.view()).inventory.spokes.clone());
+            [&run, &other].map(|it| it.placement(cursor.view(), None).inventory.spokes.clone());
         assert_eq!(followed, read, "{moment}");
     }
 }
@@ -327,7 +346,7 @@ fn a_healthy_cluster_shows_no_damage_while_writes_are_in_flight() {
     let session = played(&Session::default().reduce(Action::Mode(Mode::Keys)), Action::AddKeys(48));
     for millis in 0..170 {
         let then = session.paused_at(Moment::at(Time(millis * 1_000)));
-        let damage = then.document.run.placement(&view(&then)).inventory.damage;
+        let damage = then.document.run.placement(&view(&then), None).inventory.damage;
         assert_eq!(damage, Default::default(), "at {millis} ms");
     }
 }
@@ -368,7 +387,7 @@ fn modulo_hashing_is_compared_on_the_stored_keys() {
     );
     // Modulo 3 the keys are on 1, 2, 0, 1, 2, 0, and modulo 4 on 2, 3, 0, 1, 2, 3.
     let before = at(&script, 0.5);
-    let placement = before.document.run.placement(&view(&before)).clone();
+    let placement = before.document.run.placement(&view(&before), None).clone();
     let forecast = dynamo_scene::overview::Forecast::of(&view(&before), &placement.inventory);
     assert_eq!(forecast.map(|it| (it.ring, it.modulo)), Some((2, 3)));
     let after = picture(&at(&script, 9.0), Mode::Keys, SIZES[0]);
@@ -433,4 +452,20 @@ fn one_key_names_the_other_keys_and_counts_them_on_their_nodes() {
         );
     }
     assert_eq!(text(&picture, "key.hash"), Some("MD5 0f6c…"));
+}
+
+#[test]
+fn a_new_weight_or_new_tokens_are_compared_with_the_state_before_the_click() {
+    let start = played(&Session::default().reduce(Action::Mode(Mode::Keys)), Action::AddKeys(48));
+    for action in [Action::Preset(Preset::Weight(NodeId(5), 3)), Action::Tokens(32)] {
+        let session = played(&start, action);
+        let (before, now) = (view(&start), view(&session));
+        check_moves(&before, &now, &picture(&session, Mode::Keys, SIZES[0]));
+        let change =
+            session.document.run.placement(&now, None).rebalance.clone().expect("a change");
+        for &node in now.nodes.keys() {
+            let [old, new] = [&before, &now].map(|it| replicas(it, node).len() as i64);
+            assert_eq!(change.gain(node), new - old, "{node}");
+        }
+    }
 }

@@ -1,5 +1,7 @@
 //! The regions of a partition's sides. Each is a sector of the picture that contains neighbouring
 //! nodes. A side whose nodes are not neighbours has several.
+//!
+//! In All keys the sectors end at the ring: a key's position says nothing about its replicas' sides.
 
 use alloc::vec::Vec;
 use core::f64::consts::TAU;
@@ -9,12 +11,15 @@ use dynamo_sim::View;
 use super::area::{Area, contains};
 use super::plan::Plan;
 use super::{around, clockwise, turn};
+use crate::overview::Mode;
 use crate::shape::Point;
 
 /// The angles by which a boundary may bend at the ring, in order of preference.
 const TURNS: [f64; 9] = [0.0, 0.3, -0.3, 0.55, -0.55, 0.8, -0.8, 1.05, -1.05];
 /// With more regions or clients than this, boundaries stay straight.
 const MOST_BENT: usize = 6;
+/// The number of lines that approximate an arc of the ring.
+const ARC_STEPS: u8 = 32;
 
 /// Where a boundary bends, as a part of the ring's radius, and by which angle.
 type Bend = (f64, f64);
@@ -115,6 +120,10 @@ fn regions(plan: &Plan, starts: &[(f64, usize)], bends: &[Bend]) -> Vec<Region> 
     };
     let boundary = |index: usize| {
         let (angle, (part, bend)) = (starts[index % starts.len()].0, bends[index % starts.len()]);
+        if plan.size.mode == Mode::Keys {
+            let end = plan.polar(angle, plan.band - plan.half - 4.0);
+            return [apex, plan.polar(angle, inner), end, end];
+        }
         let knee =
             plan.size.area().grown(-1.0).nearest(plan.polar(angle, (plan.band * part).max(inner)));
         [apex, plan.polar(angle, inner), knee, to_edge(plan, knee, angle + bend)]
@@ -136,6 +145,11 @@ fn to_edge(plan: &Plan, from: Point, angle: f64) -> Point {
 fn outline(plan: &Plan, first: &[Point; 4], second: &[Point; 4]) -> Vec<Point> {
     let from = plan.bearing(first[3]);
     let after = |at: &Point| clockwise(from, plan.bearing(*at));
+    if plan.size.mode == Mode::Keys {
+        let step = after(&second[3]) / f64::from(ARC_STEPS);
+        let arc = (0..=ARC_STEPS).map(|it| plan.polar(from + step * f64::from(it), plan.band));
+        return first.iter().copied().chain(arc).chain(second.iter().rev().copied()).collect();
+    }
     let mut corners = plan.size.area().corners();
     let nearest = (0..4).min_by_key(|it| after(&corners[*it]).to_bits());
     corners.rotate_left(nearest.unwrap_or(0));

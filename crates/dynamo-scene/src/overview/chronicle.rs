@@ -40,7 +40,7 @@ pub(super) enum Step {
     /// A node has stored data that it lacked.
     Copied { from: NodeId, to: NodeId, key: Key },
     /// A node has deleted a replica that is no longer its own.
-    Dropped(NodeId),
+    Dropped(NodeId, Key),
 }
 
 /// A node has changed its mind about another. If both are the same, it has crashed.
@@ -109,7 +109,9 @@ impl Chronicle {
                 self.believe(id, [*node; 2], true, None);
             }
             TraceEvent::Noted { node, fact } => match fact {
-                Fact::ReplicaDropped { .. } => _ = self.work(id, *node, Step::Dropped(*node)),
+                Fact::ReplicaDropped { key, .. } => {
+                    _ = self.work(id, *node, Step::Dropped(*node, key.clone()))
+                }
                 Fact::SeemsUp { node: about } => self.believe(id, [*node, *about], false, None),
                 Fact::SeemsDown { node: about, because } => {
                     let asked = asked_at(trace, id, [*node, *about], because);
@@ -192,7 +194,7 @@ impl Chronicle {
     pub fn end_of_change(&self, id: EventId) -> Option<EventId> {
         let advanced =
             self.changes.iter().rfind(|it| it.0 <= id && matches!(it.2, Step::Advanced))?;
-        let moves_data = |it: &Step| matches!(it, Step::Copied { .. } | Step::Dropped(_));
+        let moves_data = |it: &Step| matches!(it, Step::Copied { .. } | Step::Dropped(..));
         Some(self.changes.iter().rfind(|it| it.1 == advanced.1 && moves_data(&it.2))?.0.max(id))
     }
 

@@ -5,7 +5,10 @@ use core::ops::Range;
 
 use dynamo_core::collections::{Map, sorted};
 use dynamo_core::{Endpoint, Key, NodeId, Operation, Position, Ring, Shared, Store, Versions};
+use dynamo_sim::trace::Ended;
 use dynamo_sim::{Trace, TraceEvent, View};
+
+use super::acknowledged::Acknowledged;
 
 /// After more records than this, reading all disks is quicker than finding what has changed.
 const MOST_FOLLOWED: usize = 3_000;
@@ -36,9 +39,11 @@ pub struct Dot {
     pub node: NodeId,
     /// Its state.
     pub state: State,
+    /// The acknowledged versions that it lacks, one bit each.
+    pub(super) lacks: u32,
 }
 
-/// A key that some node stores.
+/// A key that some node stores, or should store.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Spoke {
     /// The key.
@@ -49,6 +54,29 @@ pub struct Spoke {
     pub dots: Vec<Dot>,
     /// Whether it has concurrent versions.
     pub has_siblings: bool,
+    /// The acknowledged versions that an empty node lacks.
+    pub(super) values: u32,
+}
+
+impl Spoke {
+    /// Whether an acknowledged value is on no disk.
+    pub(super) fn is_lost(&self) -> bool {
+        self.dots.iter().fold(self.values, |all, it| all & it.lacks) != 0
+    }
+
+    /// The bit of each acknowledged version that some replica or hint lacks.
+    pub(super) fn lacked(&self) -> impl Iterator<Item = u32> {
+        let any = self.dots.iter().fold(0, |any, it| any | it.lacks);
+        (0..u32::BITS - any.leading_zeros()).map(|it| 1 << it).filter(move |it| any & it != 0)
+    }
+
+    /// What a node's response to a read would lack, and whether it would be empty.
+    pub(super) fn response(&self, node: NodeId) -> (u32, bool) {
+        let is_stored =
+            |it: &&Dot| it.node == node && (it.state.is_replica() || it.state == State::Hint);
+        let lacks = self.dots.iter().filter(is_stored).map(|it| it.lacks).reduce(|a, b| a & b);
+        (lacks.unwrap_or(self.values), lacks.is_none())
+    }
 }
 
 /// What one node stores.
@@ -84,6 +112,8 @@ pub struct Inventory {
     pub loads: Map<NodeId, Load>,
     /// What is wrong.
     pub damage: Damage,
+    /// Whether an acknowledged value is on no disk.
+    pub(super) has_loss: bool,
     ring: Option<Shared<Ring>>,
 }
 
@@ -94,7 +124,7 @@ impl Inventory {
     /// Brings it up to a view, given the records since the last one.
     pub(super) fn follow(&mut self, trace: &Trace, view: &View, records: Option<Range<usize>>) {
         let is_same_ring = self.ring.as_ref().is_some_and(|it| Shared::ptr_eq(it, &view.ring));
-        let touched = records.filter(|_| is_same_ring).and_then(|it| touched(trace, it));
+        let touched = records.filter(|_| is_same_ring).and_then(|it| touched(trace, view, it));
         let mut keys = match touched {
             Some(keys) if keys.is_empty() => return,
             Some(keys) => sorted(keys),
@@ -117,9 +147,9 @@ impl Inventory {
         }
         let coming = coming(view);
         for (key, stored) in keys.into_iter().zip(stored) {
-            let new = spoke(view, key, &stored, &coming);
+            let new = spoke(trace, view, key, &stored, &coming);
             let order = |it: &Spoke| (it.position, &it.key).cmp(&(new.position, &new.key));
-            match (self.spokes.binary_search_by(order), stored.is_empty()) {
+            match (self.spokes.binary_search_by(order), stored.is_empty() && !new.is_lost()) {
                 (Ok(at), true) => drop(self.spokes.remove(at)),
                 (Ok(at), false) => self.spokes[at] = new,
                 (Err(at), false) => self.spokes.insert(at, new),
@@ -134,7 +164,7 @@ impl Inventory {
         self.loads.clear();
         for spoke in &self.spokes {
             damage.conflicts += u32::from(spoke.has_siblings);
-            for Dot { node, state } in &spoke.dots {
+            for Dot { node, state, .. } in &spoke.dots {
                 let load = self.loads.entry(*node).or_default();
                 let is = |other| u32::from(*state == other);
                 load.keys += u32::from(state.is_replica());
@@ -146,6 +176,7 @@ impl Inventory {
             }
         }
         self.damage = damage;
+        self.has_loss = self.spokes.iter().any(Spoke::is_lost);
     }
 
     /// What a node stores.
@@ -162,7 +193,7 @@ impl State {
 }
 
 /// The keys that some records may have changed; none if that could be any key.
-fn touched(trace: &Trace, records: Range<usize>) -> Option<Vec<Key>> {
+fn touched(trace: &Trace, view: &View, records: Range<usize>) -> Option<Vec<Key>> {
     if records.end.checked_sub(records.start)? > MOST_FOLLOWED {
         return None;
     }
@@ -177,6 +208,10 @@ fn touched(trace: &Trace, records: Range<usize>) -> Option<Vec<Key>> {
             }
             TraceEvent::DiskAsked { operation, .. } => written(operation),
             TraceEvent::DiskCompleted { asked, .. } => trace.operation(*asked).and_then(written),
+            TraceEvent::OperationEnded { request, ended: Ended::Stored } => {
+                keys.extend(view.requests.get(request).map(|it| it.started.key.clone()));
+                None
+            }
             TraceEvent::CommandApplied { command, .. } if command.request().is_some() => None,
             TraceEvent::CommandApplied { .. }
             | TraceEvent::NodeStarted { .. }
@@ -223,12 +258,22 @@ fn coming(view: &View) -> Vec<(NodeId, &Key)> {
     all
 }
 
-fn spoke(view: &View, key: Key, stored: &[Stored<'_>], coming: &[(NodeId, &Key)]) -> Spoke {
+fn spoke(
+    trace: &Trace,
+    view: &View,
+    key: Key,
+    stored: &[Stored<'_>],
+    coming: &[(NodeId, &Key)],
+) -> Spoke {
     let mut latest = Versions::default();
     stored.iter().for_each(|it| latest.merge(it.2));
     // A put that two coordinators stored is one version.
     let mut puts = latest.siblings().map(|(_, it)| it.request);
     let has_siblings = puts.next().is_some_and(|first| puts.any(|put| put != first));
+    let mut acknowledged = Acknowledged::of(trace, view, &key, &latest);
+    stored.iter().for_each(|it| acknowledged.include(view, it.2));
+    let lacks = |it: &Stored<'_>| acknowledged.lacked_by(view, it.2);
+    let values = acknowledged.lacked_by(view, &Versions::default());
     let replica = |node: NodeId| {
         let own = stored.iter().find(|it| (it.0, it.1) == (node, Store::Main));
         let is_old =
@@ -241,7 +286,7 @@ fn spoke(view: &View, key: Key, stored: &[Stored<'_>], coming: &[(NodeId, &Key)]
             (Some(false), _) if has_siblings => State::Sibling,
             (Some(false), _) => State::Current,
         };
-        Dot { node, state }
+        Dot { node, state, lacks: own.map_or(values, lacks) }
     };
     let position = view.ring.position(&key);
     let list = view.ring.preference_of(view.ring.partition_of(position), view.founding.n());
@@ -250,6 +295,6 @@ fn spoke(view: &View, key: Key, stored: &[Stored<'_>], coming: &[(NodeId, &Key)]
         stored.iter().filter(|it| it.1 == Store::Main && !list.primaries().contains(&it.0));
     dots.extend(others.map(|it| replica(it.0)));
     let hints = stored.iter().filter(|it| it.1 != Store::Main);
-    dots.extend(hints.map(|it| Dot { node: it.0, state: State::Hint }));
-    Spoke { key, position, dots, has_siblings }
+    dots.extend(hints.map(|it| Dot { node: it.0, state: State::Hint, lacks: lacks(it) }));
+    Spoke { key, position, dots, has_siblings, values }
 }

@@ -3,6 +3,7 @@
 use alloc::vec::Vec;
 
 use dynamo_core::collections::{Map, sorted};
+use dynamo_core::membership::Stamp;
 use dynamo_core::{Change, Key, Member, NodeId, Position, Ring, Shared, Stage};
 use dynamo_sim::View;
 
@@ -50,11 +51,16 @@ impl Rebalance {
             Some(pending) => [known.ring.clone(), pending.next.clone()],
             None => [known.previous_ring().clone(), known.ring.clone()],
         };
-        let (mut copies, mut dropped, mut agreed, mut last) = (Vec::new(), Map::new(), None, None);
+        let (mut copies, mut drops, mut agreed, mut last) = (Vec::new(), Vec::new(), None, None);
         // A removal completes a leave that was blocked, and the keys then move for that leave.
+        // A change of weight is a leave and a join.
         let earlier = known.history.iter().rev().find(|it| *it.0 < stamp);
-        let leave = earlier.filter(|(_, it)| {
-            matches!((&entry.change, &it.change), (Change::Remove(one), Change::Leave(other)) if one == other)
+        let leave = earlier.filter(|(_, it)| match (&entry.change, &it.change) {
+            (Change::Remove(one), Change::Leave(other)) => one == other,
+            (Change::Join(member), Change::Leave(node)) => {
+                member.node == *node && is_reweighing(view, chronicle, events, member, stamp)
+            }
+            _ => false,
         });
         let of_leave = leave.into_iter().flat_map(|it| chronicle.steps(*it.0, events));
         for (id, step) in of_leave.chain(chronicle.steps(stamp, events)) {
@@ -64,7 +70,7 @@ impl Rebalance {
             }
             match step {
                 Step::Copied { from, to, key } => copies.push((*to, key, id, *from)),
-                Step::Dropped(node) => *dropped.entry(*node).or_default() += 1,
+                Step::Dropped(node, key) => drops.push((*node, key)),
                 Step::Advanced => agreed = agreed.or(Some(id)),
                 Step::Learned { .. } => {}
             }
@@ -72,7 +78,14 @@ impl Rebalance {
         // A key that is written during its transfer is copied twice, but moves once.
         let mut copies = sorted(copies);
         copies.dedup_by_key(|it| (it.0, it.1));
-        let mut flows = Map::new();
+        // A replica that has left a node and returned, or the reverse, has not moved.
+        let (mut flows, mut dropped) = (Map::new(), Map::new());
+        for (node, key) in drops {
+            match copies.binary_search_by(|it| (it.0, it.1).cmp(&(node, key))) {
+                Ok(at) => _ = copies.remove(at),
+                Err(_) => *dropped.entry(node).or_default() += 1,
+            }
+        }
         copies.iter().for_each(|it| *flows.entry((it.3, it.0)).or_default() += 1);
         let existed = |spoke: &&Spoke| {
             let first = view.dot_events.get(&spoke.key).and_then(|it| it.first());
@@ -80,7 +93,8 @@ impl Rebalance {
         };
         let spokes: Vec<&Spoke> = inventory.spokes.iter().filter(existed).collect();
         let n = rings[1].replicas(view.founding.n());
-        let resizes = rings[0].members().len() != rings[1].members().len();
+        let is_rejoin = leave.is_some() && matches!(entry.change, Change::Join(_));
+        let resizes = !is_rejoin && rings[0].members().len() != rings[1].members().len();
         Some(Rebalance {
             change: entry.change.clone(),
             is_agreed: agreed.is_some(),
@@ -105,11 +119,41 @@ impl Rebalance {
         self.moved.binary_search_by(|it| (it.0, &it.1).cmp(&(node, key))).is_ok()
     }
 
+    /// The fewest and the most keys on a member, before the change and now.
+    pub fn load_ranges(&self, inventory: &Inventory) -> [[i64; 2]; 2] {
+        [1, 0].map(|undone| {
+            let load =
+                |it: &Member| i64::from(inventory.load(it.node).keys) - undone * self.gain(it.node);
+            let loads = self.rings[1].members().iter().map(load);
+            loads.fold([i64::MAX, 0], |[least, most], it| [least.min(it), most.max(it)])
+        })
+    }
+
     /// How many replicas a node has received, less those that it has deleted.
     pub fn gain(&self, node: NodeId) -> i64 {
         let received: u32 = self.flows.iter().filter(|it| it.0.1 == node).map(|it| *it.1).sum();
         i64::from(received) - i64::from(self.dropped.get(&node).copied().unwrap_or_default())
     }
+}
+
+/// Whether a node that has just left joins with another weight, and no other command came between.
+fn is_reweighing(
+    view: &View,
+    chronicle: &Chronicle,
+    events: usize,
+    member: &Member,
+    join: Stamp,
+) -> bool {
+    let mut earlier = view.newest().history.iter().rev().filter(|it| *it.0 < join);
+    let began = |stamp| Some(chronicle.steps(stamp, events).next()?.0.0 as usize);
+    let command = |events: Option<usize>| Some(chronicle.last_command(events?)?.0 as usize);
+    let leave = earlier.next().and_then(|it| began(*it.0));
+    let old = earlier.find_map(|(_, it)| match &it.change {
+        Change::Join(old) if old.node == member.node => Some(old),
+        _ => None,
+    });
+    old.or(view.founding.ring.member(member.node)).is_some_and(|it| it.weight != member.weight)
+        && command(command(began(join))) == command(leave)
 }
 
 /// What the next join would move.

@@ -13,18 +13,19 @@ use dynamo_words::{self as say, number};
 use super::arrows::Arrow;
 use super::content::{Content, Note};
 use super::flight::part;
+use super::legend::{self, Line};
+use super::look::{self, Look};
 use super::partition::barrier;
-use super::room::{Room, edges};
+use super::room::{Room, beside};
 use super::scene::Scene;
-use super::spokes::{self, Spokes};
-use super::text::{SMALLEST, centred, starting, text_width};
-use super::{keys, nodes};
+use super::spokes::Spokes;
+use super::text::{SMALLEST, centred, text_width};
+use super::{keys, nodes, outage};
 use crate::layout::area::Area;
-use crate::layout::plan::Plan;
 use crate::node_class;
-use crate::overview::{Damage, Placement, State};
+use crate::overview::{Placement, Rebalance, Risk, State, share};
 use crate::pick::Pick;
-use crate::shape::{Item, Point, Shape};
+use crate::shape::{Item, Shape};
 use crate::words::members;
 use crate::words::overview::{counted, unit};
 
@@ -49,20 +50,32 @@ pub(super) fn content(
     tile.roles.extend((weight > 1).then(|| role(format!("×{weight}"))));
     let standing = members::standing(scene.view, node);
     let keys = number::keys(load.keys);
+    let hints = counted(load.hints, "hint");
+    let outage = placement.outage.as_ref();
+    let is_apart = outage.is_some_and(|it| !it.reaches(node)) && state.is_up();
+    if is_apart {
+        tile.class += " apart";
+        tile.notes.push(Note::new("reach", "remark", "out of reach").or("cut off"));
+    }
     tile.notes.push(match standing.filter(|_| load.keys == 0) {
         Some(standing) => Note::new("standing", "remark", standing).or("–"),
+        None if load.hints > 0 => Note::new("hints", "load", format!("{} + {hints}", load.keys))
+            .or(hints.clone())
+            .or(format!("■ {}", load.hints)),
         None => Note::new("keys", "load", keys.clone()).or(load.keys.to_string()),
     });
-    if state.is_up() && standing != Some(say::members::HAS_LEFT) {
+    if outage.is_none() && state.is_up() && standing != Some(say::members::HAS_LEFT) {
         tile.tint = Some(node_class(node));
         tile.class += &format!(" {}{}", node_class(node), if gain > 0 { " gains" } else { "" });
     }
-    if load.behind > 0 {
+    if load.behind > 0 && outage.is_none() {
         tile.class += " behind";
     }
-    let mut parts = Vec::from([keys]);
+    let mut parts = Vec::from_iter(standing.map(String::from));
+    parts.extend(outage.filter(|_| is_apart).map(|it| format!("out of reach for {}", it.client)));
+    parts.push(keys);
     parts.extend((load.behind > 0).then(|| format!("behind on {}", number::keys(load.behind))));
-    parts.extend((load.hints > 0).then(|| counted(load.hints, "hint")));
+    parts.extend((load.hints > 0).then_some(hints));
     tile.summary = parts.join("; ");
     tile
 }
@@ -82,9 +95,9 @@ pub(super) fn arrows(scene: &Scene<'_>, placement: &Placement) -> Vec<Arrow> {
 }
 
 /// Draws the writes that bring a node something new, as the dots that they will become.
-pub(super) fn paint_writes(scene: &Scene<'_>, items: &mut Vec<Item>) {
+pub(super) fn paint_writes(scene: &Scene<'_>, placement: &Placement, items: &mut Vec<Item>) {
     let (view, plan) = (scene.view, scene.plan);
-    let mut paths: Map<(State, bool, NodeId), String> = Map::new();
+    let mut paths: Map<(Look, NodeId), String> = Map::new();
     let writes = view.flights.values().filter(|it| Message::as_write(&it.message).is_some());
     for flight in writes.take(MOST_WRITES) {
         let (from, to) = (flight.name.from, flight.name.to);
@@ -98,24 +111,84 @@ pub(super) fn paint_writes(scene: &Scene<'_>, items: &mut Vec<Item>) {
         // Transfers and repairs stand out from the writes of clients.
         let is_strong = matches!(write.subject, Subject::Task(_));
         let radius = if is_strong && plan.detail.has_body() { 6.5 } else { 4.5 };
-        paths
-            .entry((state, is_strong, node))
-            .or_default()
-            .push_str(&spokes::outline(state, at, radius));
+        let risk = placement.outage.as_ref().map(|_| Risk::Reduced);
+        let look = Look { is_strong, risk, ..Look::of(state) };
+        paths.entry((look, node)).or_default().push_str(&look.outline(at, radius));
     }
-    for ((state, is_strong, node), d) in paths {
-        let (state, strong) = (spokes::class(state), if is_strong { " strong" } else { "" });
-        let class = format!("bead flying {state}{strong} {}", node_class(node));
-        items.push(Item::new(
-            format!("writes.{node}.{state}.{}", u8::from(is_strong)),
-            class,
-            Shape::Path { d },
-        ));
+    for ((look, node), d) in paths {
+        let class = format!("{} flying {}", look.class(), node_class(node));
+        items.push(Item::new(format!("writes.{node}.{}", look.id()), class, Shape::Path { d }));
     }
 }
 
-/// A line of text: its ID, its classes, its font size, and the dot that it explains.
-type Line = (&'static str, &'static str, f64, String, Option<State>);
+/// Draws the number of hints beside each tile that is too small to state it.
+pub(super) fn paint_hints(
+    scene: &Scene<'_>,
+    placement: &Placement,
+    room: &mut Room<'_>,
+    items: &mut Vec<Item>,
+) {
+    let plan = scene.plan;
+    for (node, spot) in plan.nodes.iter().filter(|_| !plan.detail.has_body()) {
+        let hints = placement.inventory.load(*node).hints;
+        let (tile, text) = (Area::new(spot.at, plan.detail.size()), counted(hints, "hint"));
+        let places = beside(tile, (text_width(&text, SMALLEST * 0.9), 12.0), 2.5);
+        if hints > 0
+            && let Some(area) = room.take_clear(places)
+        {
+            items.push(Item::new(
+                format!("node.{node}.hints"),
+                "note",
+                centred(area.at, text, SMALLEST),
+            ));
+        }
+    }
+}
+
+/// The point of a membership change: the spread of the load after new tokens, the share of a larger
+/// node, and otherwise how little has moved.
+fn headline(
+    scene: &Scene<'_>,
+    placement: &Placement,
+    it: &Rebalance,
+    moved: Look,
+) -> Vec<Line<'static>> {
+    let (view, is_roomy) = (scene.view, scene.plan.size.width > 500.0);
+    let percent = |count: u32| (200 * count + it.replicas) / (2 * it.replicas);
+    let all = if is_roomy { counted(it.replicas, unit(view)) } else { it.replicas.to_string() };
+    let mut count = format!("{} of {all}", it.moved());
+    let (mut lines, mut modulo) = (Vec::new(), None);
+    let title = match &it.change {
+        Change::Strategy(_) => {
+            let [before, now] = it.load_ranges(&placement.inventory).map(|[least, most]| {
+                if least == most { most.to_string() } else { format!("{least}–{most}") }
+            });
+            lines.push(Line::new("moved.before", "note", format!("before: {before}")));
+            count += " moved";
+            format!("{now} keys{}", if is_roomy { " per node" } else { "" })
+        }
+        Change::Join(member) if member.weight > 1 && it.is_done => {
+            count += " moved";
+            format!("{} owns {}%", view.name(member.node), share(&it.rings[1], member.node))
+        }
+        Change::Replicas(n) => {
+            count += " new";
+            format!("{n} {} each", if *n == 1 { "copy" } else { "copies" })
+        }
+        _ => {
+            modulo = it.modulo.map(percent);
+            format!("{}% moved", percent(it.moved()))
+        }
+    };
+    let font = legend::headline_font(scene.plan);
+    lines.insert(0, Line { font, ..Line::new("moved", "headline", title) });
+    lines.push(Line::new("moved.count", "note", count).marked(moved));
+    let hash = if is_roomy { "hash " } else { "" };
+    lines.extend(
+        modulo.map(|it| Line::new("moved.modulo", "note plain", format!("{hash}mod N: {it}%"))),
+    );
+    lines
+}
 
 /// Draws the headline, the legend and the hash of the followed key.
 pub(super) fn paint_notes(
@@ -125,57 +198,75 @@ pub(super) fn paint_notes(
     room: &mut Room<'_>,
     items: &mut Vec<Item>,
 ) {
-    let (view, plan) = (scene.view, scene.plan);
-    let is_roomy = plan.size.width > 500.0;
-    let pick = |long: String, short: String| if is_roomy { long } else { short };
-    let mut head: Vec<Line> = Vec::new();
-    if let Some(it) = placement.shown_rebalance().filter(|it| it.is_agreed && it.replicas > 0) {
-        let percent = |count: u32| (200 * count + it.replicas) / (2 * it.replicas);
-        let (moved, all) = (it.moved(), counted(it.replicas, unit(view)));
-        let font = if plan.size.width > 600.0 { 24.0 } else { 15.0 };
-        let verb = if matches!(it.change, Change::Replicas(_)) { "new" } else { "moved" };
-        head.push(("moved", "headline", font, format!("{}% {verb}", percent(moved)), None));
-        let count = pick(format!("{moved} of {all}"), format!("{moved} of {}", it.replicas));
-        head.push(("moved.count", "note", SMALLEST, count, Some(State::Current)));
-        if let Some(modulo) = it.modulo.map(percent) {
-            let text = pick(format!("hash mod N: {modulo}%"), format!("mod N: {modulo}%"));
-            head.push(("moved.modulo", "note plain", SMALLEST, text, None));
+    let (view, plan, inventory) = (scene.view, scene.plan, &placement.inventory);
+    let (is_roomy, outage) = (plan.size.width > 500.0, placement.outage.as_ref());
+    let look = |state| Look {
+        is_lane: spokes.are_ranges(),
+        risk: outage.map(|_| Risk::Reduced),
+        ..Look::of(state)
+    };
+    let change = placement
+        .shown_rebalance()
+        .filter(|it| it.is_agreed && it.replicas > 0 && outage.is_none());
+    if let Some(it) = change {
+        let lines =
+            headline(scene, placement, it, Look { is_strong: true, ..look(State::Current) });
+        legend::paint(plan, &lines, [0.0, 0.0], room, items);
+    }
+
+    // A replica that is out of reach is a cross, whatever its state.
+    let dots = inventory.spokes.iter().flat_map(|it| &it.dots);
+    let mut counts = [0; State::Hint as usize + 1];
+    for dot in dots.filter(|dot| outage.is_none_or(|it| it.reaches(dot.node))) {
+        counts[dot.state as usize] += 1;
+    }
+    counts[State::Sibling as usize] = inventory.damage.conflicts;
+    let mut lines = Vec::new();
+    for state in [State::Stale, State::Missing, State::Hint, State::Sibling] {
+        let text = match (state, counts[state as usize]) {
+            (_, 0) => continue,
+            (State::Hint, count) => counted(count, "hint"),
+            (State::Sibling, count) => counted(count, "conflict"),
+            (_, count) => format!("{count} {}", look::name(state)),
+        };
+        lines.push(Line::new(look::name(state), "note", text).marked(look(state)));
+    }
+    legend::paint(plan, &lines, [1.0, 0.0], room, items);
+
+    let (count, n) = (inventory.spokes.len(), view.ring.replicas(view.founding.n()));
+    let plain = |id, text: &str| Line::new(id, "note plain", text.into());
+    let [key, replica] = match spokes.are_ranges() {
+        true => [plain("arc", "arc: keys"), plain("lane", "lane: a replica")],
+        false => [plain("spoke", "spoke: a key"), plain("dot", "dot: a replica")],
+    };
+    lines.clear();
+    if let Some(outage) = outage {
+        let subject = if is_roomy { "a replica that is " } else { "" };
+        let down = if outage.is_partition { "out of reach" } else { "down" };
+        for (id, word, is_down) in [("up", outage.up(), false), ("down", down, true)] {
+            lines.push(
+                plain(id, &format!("{subject}{word}"))
+                    .marked(Look { is_down, ..look(State::Current) }),
+            );
+        }
+        lines.push(key);
+        outage::paint_availability(scene, inventory, outage, room, items);
+    } else if count > 0 {
+        let each = if is_roomy { counted(n.into(), "replica") } else { n.to_string() };
+        lines.push(Line::new("total", "note", format!("{} × {each}", number::keys(count))));
+        if plan.size.width > 350.0 {
+            lines.extend([key, replica]);
+        }
+        if is_roomy && change.is_some() {
+            lines.push(plain("strong", "strong colour: moved"));
         }
     }
-    paint_lines(plan, &head, [0.0, 0.0], room, items);
-
-    let Damage { stale, missing, hints, conflicts } = placement.inventory.damage;
-    let damage = [
-        (State::Stale, stale, format!("{stale} stale")),
-        (State::Missing, missing, format!("{missing} missing")),
-        (State::Hint, hints, counted(hints, "hint")),
-        (State::Sibling, conflicts, counted(conflicts, "conflict")),
-    ];
-    let damage = damage.into_iter().filter(|it| it.1 > 0);
-    let line = |(state, _, text)| (spokes::class(state), "note", SMALLEST, text, Some(state));
-    paint_lines(plan, &damage.map(line).collect::<Vec<_>>(), [1.0, 0.0], room, items);
-
-    let (count, n) = (placement.inventory.spokes.len(), view.ring.replicas(view.founding.n()));
-    let keys = number::keys(count);
-    let total = pick(format!("{keys} × {}", counted(n.into(), "replica")), format!("{keys} × {n}"));
-    let mut legend: Vec<Line> = Vec::from([("total", "note", SMALLEST, total, None)]);
-    let parts = match spokes.are_ranges() {
-        true => [("arc", "arc: keys"), ("lane", "lane: a replica")],
-        false => [("spoke", "spoke: a key"), ("dot", "dot: a replica")],
-    };
-    let parts = parts.into_iter().filter(|_| plan.size.width > 350.0);
-    legend.extend(parts.map(|(id, text)| (id, "note plain", SMALLEST, text.into(), None)));
-    if is_roomy && !head.is_empty() {
-        legend.push(("strong", "note plain", SMALLEST, "strong colour: moved".into(), None));
-    }
-    if count > 0 {
-        paint_lines(plan, &legend, [0.0, 1.0], room, items);
-    }
+    legend::paint(plan, &lines, [0.0, 1.0], room, items);
 
     let lines = match scene.pick {
-        Some(Pick::Node(node)) if head.is_empty() => {
+        Some(Pick::Node(node)) if change.is_none() => {
             let tokens = counted(view.ring.marks_of(*node).count() as u32, "token");
-            let share = crate::overview::share(&view.ring, *node);
+            let share = share(&view.ring, *node);
             [format!("{} has {tokens}", view.name(*node)), format!("{share}% of the ring")]
         }
         _ => match scene.focus.filter(|_| scene.walk.is_some()) {
@@ -189,60 +280,5 @@ pub(super) fn paint_notes(
         items.push(Item::new("centre", "note", centred(area.at.shifted(0.0, -9.0), first, 13.0)));
         let second = centred(area.at.shifted(0.0, 9.0), second, SMALLEST);
         items.push(Item::new("centre.more", "note plain", second));
-    }
-}
-
-/// Draws lines in a corner, or else anywhere along the edge. The last ones are left out if they
-/// would cover something.
-fn paint_lines(
-    plan: &Plan,
-    lines: &[Line],
-    corner: [f64; 2],
-    room: &mut Room<'_>,
-    items: &mut Vec<Item>,
-) {
-    let indent = |line: &Line| if line.4.is_some() { 15.0 } else { 0.0 };
-    let height = |line: &Line| line.2 + LINE - SMALLEST;
-    let margin = ((plan.size.width - 300.0) / 30.0).clamp(3.0, 12.0);
-    let size = |count: usize| {
-        let width = |it: &Line| {
-            text_width(&it.3, it.2 * if it.1 == "note plain" { 0.86 } else { 0.97 }) + indent(it)
-        };
-        (
-            lines[..count].iter().map(width).fold(0.0, f64::max),
-            lines[..count].iter().map(height).sum(),
-        )
-    };
-    let in_corner = |count: usize| {
-        let size: (f64, f64) = size(count);
-        let spare = [plan.size.width - size.0, plan.size.height - size.1];
-        let [x, y] = [0, 1].map(|it| margin + corner[it] * (spare[it] - 2.0 * margin));
-        (count, Area::from_corner(x, y, size))
-    };
-    let counts = || (1..=lines.len()).rev();
-    let elsewhere = counts().flat_map(|count| edges(plan, size(count)).map(move |it| (count, it)));
-    // The outermost lane is rarely used, and the round ring leaves a corner's tip free.
-    let is_free = |area: &Area| {
-        room.is_open(area) && area.distance(plan.centre) > plan.band + plan.rim * 0.72
-    };
-    let Some((count, area)) = counts().map(in_corner).chain(elsewhere).find(|it| is_free(&it.1))
-    else {
-        return;
-    };
-    room.reserve(area);
-    let mut y = area.top();
-    for line @ (id, class, font, text, state) in &lines[..count] {
-        let at = Point::new(area.left(), y + height(line) / 2.0);
-        if let Some(state) = *state {
-            let strong = if state == State::Current { " strong" } else { "" };
-            let (class, d) = (
-                format!("bead {}{strong}", spokes::class(state)),
-                spokes::outline(state, at.shifted(5.5, 0.0), 4.5),
-            );
-            items.push(Item::new(format!("legend.{id}.dot"), class, Shape::Path { d }));
-        }
-        let shape = starting(at.shifted(indent(line), 0.0), text.clone(), *font);
-        items.push(Item::new(format!("legend.{id}"), *class, shape));
-        y += height(line);
     }
 }

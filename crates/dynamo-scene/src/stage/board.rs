@@ -72,7 +72,8 @@ impl Board {
             tiles.push(Tile::new(content, plan.detail, plan.nodes[&node].at));
         }
         for (client, place) in plan.clients.iter().filter(|(_, it)| !it.is_hidden) {
-            let mut tile = Tile::new(clients::content(scene, *client), place.detail, place.area.at);
+            let mut tile =
+                Tile::new(clients::content(scene, trail, *client), place.detail, place.area.at);
             // A short tile still covers the point at which its messages end.
             let above = (place.detail.usual().1 - tile.area.height).max(0.0) / 2.0;
             tile.area.at.y = place.area.top() + above + tile.area.height / 2.0;
@@ -116,6 +117,16 @@ impl Board {
             Overview::Keys(placement) => {
                 let spokes = Spokes::of(scene, placement);
                 board.arrows = all_keys::arrows(scene, placement);
+                if let Some(it) = &placement.outage {
+                    super::outage::paint_headline(
+                        scene,
+                        &placement.inventory,
+                        it,
+                        &mut room,
+                        labels,
+                    );
+                }
+                all_keys::paint_hints(scene, placement, &mut room, labels);
                 spokes.reserve(plan, &mut room);
                 spokes.paint_names(scene, &mut room, labels);
                 all_keys::paint_notes(scene, placement, &spokes, &mut room, labels);
@@ -200,7 +211,7 @@ impl Board {
 
     /// Draws what nodes hold, the clients and the labels.
     pub fn paint_rest(&self, scene: &Scene<'_>, items: &mut Vec<Item>) {
-        items.extend(self.labels.iter().cloned());
+        items.extend(self.labels.iter().filter(|it| !it.is_stop).cloned());
         for tile in self.all() {
             if !is_node(tile) {
                 tile.paint_frame(items);
@@ -210,6 +221,11 @@ impl Board {
         if let Some((quorum, area)) = &self.quorum {
             quorum.paint(*area, scene.plan.detail, items);
         }
+    }
+
+    /// The labels that can be selected.
+    pub fn stops(&self) -> impl Iterator<Item = Item> {
+        self.labels.iter().filter(|it| it.is_stop).cloned()
     }
 
     fn all(&self) -> impl Iterator<Item = &Tile> {

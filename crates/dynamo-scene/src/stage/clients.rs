@@ -12,12 +12,13 @@ use dynamo_words as say;
 use super::content::{Content, Group, Note};
 use super::crowd::is_crowd;
 use super::scene::Scene;
+use super::trail::Trail;
 use crate::layout::Detail;
 use crate::network;
 use crate::pick::Pick;
 use crate::words::{self, Tone, shortened};
 
-pub(super) fn content(scene: &Scene<'_>, client: ClientId) -> Content {
+pub(super) fn content(scene: &Scene<'_>, trail: &Trail, client: ClientId) -> Content {
     let mut tile =
         Content::new(format!("client.{client}"), Pick::Client(client), client.to_string());
     let last = scene.view.requests.last_of(client);
@@ -29,6 +30,12 @@ pub(super) fn content(scene: &Scene<'_>, client: ClientId) -> Content {
     if let Some((_, request)) = last {
         tone = request.ended.as_ref().map_or("waits", |(_, ended, _)| words::tone(ended).class());
         describe(scene, request, &mut tile);
+        // Once the ring shows a later repair, an earlier failure must not look like its result.
+        if trail.request.is_none() && !trail.hops.is_empty() && tone == Tone::Bad.class() {
+            tone = "new";
+            tile.roles =
+                Vec::from([Note::new("action", "role", "failed earlier").or("earlier").or("✗")]);
+        }
     } else {
         tile.roles.push(Note::new("action", "role", say::card::CLIENT));
     }

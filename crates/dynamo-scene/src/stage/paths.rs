@@ -25,6 +25,7 @@ const MOST_NAMED: usize = 4;
 fn drawn<'a>(scene: &Scene<'_>, trail: &'a Trail) -> Vec<&'a Hop> {
     let weight = |hop: &Hop| match &*hop.message {
         _ if hop.loss.is_some() => 3,
+        Message::NotMine(_) => 3,
         message if !scene.carried(message).is_empty() => 3,
         Message::ReadReply(_) if is_repaired(trail, hop) => 3,
         Message::ReadReply(_) | Message::GetReply(_) => 2,
@@ -112,7 +113,9 @@ pub(super) fn names(scene: &Scene<'_>, trail: &Trail) -> Vec<(u32, &'static str,
         let reply =
             if scene.carried(&hop.message).is_empty() { "empty reply" } else { "stale reply" };
         let reply = is_repaired(trail, hop).then_some(reply);
-        let text = scene.mechanism(&hop.name, &hop.message).or(reply)?;
+        let refusal =
+            matches!(*hop.message, Message::NotMine(_)).then_some("refused: not a replica");
+        let text = refusal.or(scene.mechanism(&hop.name, &hop.message)).or(reply)?;
         // Behind its own arrow head, because a line in the other direction may run beside it.
         Some((hop.id.0, text, [0.77, 0.86, 0.3].map(|part| way.at(part))))
     };

@@ -16,7 +16,7 @@ use super::text::{SMALLEST, centred, fitted_name};
 use crate::layout::plan::{Form, Plan};
 use crate::layout::{angle_of, clockwise};
 use crate::node_class;
-use crate::overview::Mode;
+use crate::overview::{Mode, Overview};
 use crate::pick::Pick;
 use crate::shape::{Item, Shape, place};
 
@@ -78,7 +78,10 @@ pub(super) fn paint_pointers(scene: &Scene<'_>, items: &mut Vec<Item>) {
             let ends = [-plan.half - 3.0, plan.half]
                 .map(|it| place(plan.polar(spot.angle, plan.band + it)));
             let d = format!("M{}L{}L{}", place(spot.at), ends[0], ends[1]);
-            let class = format!("pointer{state} {}", node_class(*node));
+            let is_outage =
+                matches!(scene.overview, Some(Overview::Keys(it)) if it.outage.is_some());
+            let class =
+                format!("pointer{state} {}", if is_outage { "neutral" } else { node_class(*node) });
             let item = Item::new(format!("token.{node}"), class, Shape::Path { d });
             items.push(item.titled(say::ring_label::token(view.name(*node))));
             continue;

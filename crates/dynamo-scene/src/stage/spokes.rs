@@ -11,6 +11,7 @@ use core::f64::consts::TAU;
 use dynamo_core::collections::Map;
 use dynamo_core::{NodeId, Ring};
 
+use super::look::{self, Look};
 use super::ring::extent;
 use super::room::{Room, beside};
 use super::scene::Scene;
@@ -19,13 +20,17 @@ use crate::layout::area::Area;
 use crate::layout::plan::Plan;
 use crate::layout::{angle_of, clockwise, spread_around, spread_between, turn};
 use crate::node_class;
-use crate::overview::{Dot, Placement, Spoke, State};
+use crate::overview::{Dot, Outage, Placement, Risk, Spoke, State};
 use crate::pick::Pick;
-use crate::shape::{Item, Point, Shape, number, place};
+use crate::shape::{Item, Point, Shape, place};
 use crate::words::{listed, shortened};
 
 /// The most keys that have names.
 pub(super) const MOST_NAMED: usize = 12;
+/// This many keys are dots even on a phone, so that a few more do not change the drawing.
+const ALWAYS_DOTS: usize = 160;
+/// With virtual nodes, the greatest angle on each side of a key that has the colour of its risk.
+const MOST_COLOURED: f64 = 0.16;
 /// The least distance between two spokes, and between two dots that contain a name.
 const NARROWEST: f64 = 6.5;
 const NAMED: f64 = 14.5;
@@ -42,31 +47,6 @@ pub(super) struct Spokes<'a> {
     /// The distance between two dots of a key, and their radius; zero if they form ranges.
     pitch: f64,
     radius: f64,
-}
-
-/// The class of a state.
-pub(super) fn class(state: State) -> &'static str {
-    match state {
-        State::Current => "current",
-        State::Sibling => "sibling",
-        State::Stale => "stale",
-        State::Updating => "updating",
-        State::Missing => "missing",
-        State::Awaited => "awaited",
-        State::Hint => "hint",
-    }
-}
-
-/// The outline of a dot. Shapes tell the states apart without colour.
-pub(super) fn outline(state: State, at: Point, radius: f64) -> String {
-    match state {
-        State::Hint => Area::new(at, (1.8 * radius, 1.8 * radius)).shape(0.0).path(),
-        State::Sibling => {
-            let r = number(radius * 1.2);
-            format!("M{}m-{r} 0l{r} -{r}l{r} {r}l-{r} {r}Z", place(at))
-        }
-        _ => Shape::Circle { at, radius }.path(),
-    }
 }
 
 /// Moves the angles of keys apart to a gap, and tells whether all have room for that. With one token
@@ -103,7 +83,7 @@ impl<'a> Spokes<'a> {
             (room / if is_few { longest } else { lanes }).min(if is_few { 20.0 } else { 14.0 });
         let each = 0.86 * TAU * base / spokes.len().max(1) as f64;
         let exact: Vec<f64> = spokes.iter().map(|it| angle_of(it.position)).collect();
-        if each < NARROWEST {
+        if each < NARROWEST && spokes.len() > ALWAYS_DOTS {
             return Spokes { placement, angles: exact, pitch, radius: 0.0 };
         }
         // Hashes cluster. Dots shrink until no spoke has to lean far to make room for its neighbours.
@@ -142,38 +122,102 @@ impl<'a> Spokes<'a> {
         self.angles.len() <= MOST_NAMED
     }
 
-    /// Whether a dot has its node's strong colour: it is selected, or has just moved.
-    fn is_strong(&self, scene: &Scene<'_>, spoke: &Spoke, dot: &Dot) -> bool {
-        match scene.pick {
+    /// The look of a dot of the key with this index.
+    fn look(&self, scene: &Scene<'_>, index: usize, dot: &Dot) -> Look {
+        let (outage, key) =
+            (self.placement.outage.as_ref(), &self.placement.inventory.spokes[index].key);
+        let is_strong = match scene.pick {
             Some(Pick::Node(node)) => *node == dot.node,
             _ => {
                 let moves = self.placement.shown_rebalance().filter(|_| dot.state.is_replica());
-                moves.is_some_and(|it| it.has_moved(dot.node, &spoke.key))
+                moves.is_some_and(|it| it.has_moved(dot.node, key))
             }
+        };
+        Look {
+            state: dot.state,
+            is_strong,
+            is_down: outage.is_some_and(|it| !it.reaches(dot.node)),
+            risk: outage.map(|it| it.risks[index]),
+            is_lane: self.are_ranges(),
+        }
+    }
+
+    /// Colours the ring by the risk of the keys beside it, and shades those that cannot be read.
+    fn paint_risks(&self, scene: &Scene<'_>, outage: &Outage, items: &mut Vec<Item>) {
+        let (plan, ring, count) = (scene.plan, &scene.view.ring, self.angles.len());
+        let spokes = &self.placement.inventory.spokes;
+        let range = |index: usize| ring.partition_of(spokes[index].position);
+        let has_wide_ranges = ring.partitions().len() <= ring.members().len();
+        let mut arcs: Vec<(Risk, f64, f64)> = Vec::new();
+        for (index, (&angle, &risk)) in self.angles.iter().zip(&outage.risks).enumerate() {
+            // A key reaches to the end of its range, or half way to its neighbour.
+            let reach = |other: usize, gap: f64, end: f64| match has_wide_ranges {
+                true if range(other) != range(index) || other == index || gap > end => end,
+                true => gap / 2.0,
+                false if other == index => MOST_COLOURED,
+                false => (gap / 2.0).min(MOST_COLOURED),
+            };
+            let (start, sweep) = extent(ring.range(range(index)));
+            let (last, next, offset) = (
+                (index + count - 1) % count,
+                (index + 1) % count,
+                clockwise(start, angle).min(sweep),
+            );
+            let from = angle - reach(last, clockwise(self.angles[last], angle), offset);
+            let to = angle + reach(next, clockwise(angle, self.angles[next]), sweep - offset);
+            match arcs.last_mut() {
+                Some(it) if it.0 == risk && (from - it.2).abs() < 1e-6 => it.2 = to,
+                _ => arcs.push((risk, from, to)),
+            }
+        }
+        let depth = self.lane(plan, ring.replicas(scene.view.founding.n()).into()) - plan.band;
+        let track = Shape::Dots { d: plan.arc(plan.band, 0.0, TAU), size: 2.0 * plan.half + 1.0 };
+        items.push(Item::new("risk.track", "risk-arc", track));
+        for risk in Risk::ALL.into_iter().rev().filter(|it| outage.risks.contains(it)) {
+            let mut draw = |kind: &str, radius: f64, size: f64| {
+                let d = arcs
+                    .iter()
+                    .filter(|it| it.0 == risk)
+                    .map(|it| plan.arc(radius, it.1, it.2))
+                    .collect();
+                let class = risk.class();
+                items.push(Item::new(
+                    format!("{kind}.{class}"),
+                    format!("{kind} {class}"),
+                    Shape::Dots { d, size },
+                ));
+            };
+            if risk <= Risk::Stale {
+                draw("risk-shade", plan.band + depth / 2.0, depth);
+            }
+            draw("risk-arc", plan.band, 2.0 * plan.half + 1.0);
         }
     }
 
     pub fn paint(&self, scene: &Scene<'_>, items: &mut Vec<Item>) {
+        if let Some(outage) = &self.placement.outage {
+            self.paint_risks(scene, outage, items);
+        }
         // Damage is drawn last, so that it stays visible among many keys.
-        let mut paths: Map<(State, bool, NodeId), String> = Map::new();
-        let mut add = |spoke: &Spoke, dot: &Dot, d: &str| {
-            let look = (dot.state, self.is_strong(scene, spoke, dot), dot.node);
-            paths.entry(look).or_default().push_str(d);
-        };
+        let mut paths: Map<(Look, NodeId), String> = Map::new();
+        let mut add =
+            |look: Look, node: NodeId, d: &str| paths.entry((look, node)).or_default().push_str(d);
         let (plan, mut stalks, mut names) = (scene.plan, String::new(), Vec::new());
         if self.are_ranges() {
             self.ranges(scene, &mut add);
         }
-        for (spoke, angle) in self.all().filter(|_| !self.are_ranges()) {
+        for (number, (spoke, angle)) in self.all().enumerate().filter(|_| !self.are_ranges()) {
             let foot = |radius| place(plan.polar(angle_of(spoke.position), radius));
             let first = place(plan.polar(angle, self.lane(plan, 0) - self.radius));
             stalks += &format!("M{}L{}L{first}", foot(plan.band), foot(plan.band + plan.half));
             for (index, dot) in spoke.dots.iter().enumerate() {
                 let at = plan.polar(angle, self.lane(plan, index));
-                add(spoke, dot, &outline(dot.state, at, self.radius));
-                if self.has_names() && self.pitch >= NAMED {
+                let look = self.look(scene, number, dot);
+                add(look, dot.node, &look.outline(at, self.radius));
+                if self.has_names() && self.pitch >= NAMED && !look.is_down {
                     let text = fitted_name(&scene.view.name(dot.node), SMALLEST, self.pitch + 4.0);
-                    let is_dark = self.is_strong(scene, spoke, dot) && dot.state == State::Current;
+                    let is_dark =
+                        look.is_strong && look.risk.is_none() && dot.state == State::Current;
                     let class = if is_dark { "bead-name inverse" } else { "bead-name" };
                     let id = format!("spoke.{}.{index}", spoke.key);
                     names.push(Item::new(id, class, centred(at, text, SMALLEST)));
@@ -181,31 +225,26 @@ impl<'a> Spokes<'a> {
             }
         }
         items.push(Item::new("stalks", "stalk", Shape::Path { d: stalks }));
-        for ((state, is_strong, node), d) in paths {
-            let (state, strong) = (class(state), if is_strong { " strong" } else { "" });
-            let (form, shape) = match self.are_ranges() {
-                true => ("lane", Shape::Dots { d, size: self.pitch - 2.0 }),
-                false => (if names.is_empty() { "bead" } else { "bead named" }, Shape::Path { d }),
+        for ((look, node), d) in paths {
+            let (size, shape) = match self.are_ranges() {
+                true => ("", Shape::Dots { d, size: self.pitch - 2.0 }),
+                false if !names.is_empty() => (" named", Shape::Path { d }),
+                false => (if self.radius < 4.0 { " small" } else { "" }, Shape::Path { d }),
             };
-            let id = format!("beads.{node}.{state}.{}", u8::from(is_strong));
-            items.push(Item::new(
-                id,
-                format!("{form} {state}{strong} {}", node_class(node)),
-                shape,
-            ));
+            let class = format!("{}{size} {}", look.class(), node_class(node));
+            items.push(Item::new(format!("beads.{node}.{}", look.id()), class, shape));
         }
         items.extend(names);
     }
 
     /// Joins the equal dots of neighbouring keys in one range into arcs.
-    fn ranges(&self, scene: &Scene<'_>, add: &mut dyn FnMut(&Spoke, &Dot, &str)) {
+    fn ranges(&self, scene: &Scene<'_>, add: &mut dyn FnMut(Look, NodeId, &str)) {
         let (plan, ring, spokes) = (scene.plan, &scene.view.ring, &self.placement.inventory.spokes);
         let mut first = 0;
         for group in
             spokes.chunk_by(|a, b| ring.partition_of(a.position) == ring.partition_of(b.position))
         {
             let angles = &self.angles[first..first + group.len()];
-            first += group.len();
             let (from, sweep) = extent(ring.range(ring.partition_of(group[0].position)));
             let start = angles[0] - clockwise(from, angles[0]);
             // A key reaches half way to its neighbours, but not beyond its range.
@@ -216,22 +255,24 @@ impl<'a> Spokes<'a> {
                 _ => (angles[at - 1] + angles[at]) / 2.0,
             };
             for lane in 0..group.iter().map(|it| it.dots.len()).max().unwrap_or(0) {
-                let look = |it: &Spoke| {
-                    it.dots.get(lane).map(|dot| (*dot, self.is_strong(scene, it, dot)))
+                let look = |(at, it): (usize, &Spoke)| {
+                    it.dots.get(lane).map(|dot| (self.look(scene, first + at, dot), dot.node))
                 };
+                let looks: Vec<_> = group.iter().enumerate().map(look).collect();
                 let mut at = 0;
-                for run in group.chunk_by(|a, b| look(a) == look(b)) {
-                    if let Some(dot) = run[0].dots.get(lane) {
+                for run in looks.chunk_by(|a, b| a == b) {
+                    if let Some((look, node)) = run[0] {
                         let (from, to) = (edge(at), edge(at + run.len()));
                         add(
-                            &run[0],
-                            dot,
+                            look,
+                            node,
                             &plan.arc(self.lane(plan, lane), from, to.max(from + 0.004)),
                         );
                     }
                     at += run.len();
                 }
             }
+            first += group.len();
         }
     }
 
@@ -283,7 +324,7 @@ impl<'a> Spokes<'a> {
                 [0, spoke.dots.len().max(1) - 1].map(|it| plan.polar(angle, self.lane(plan, it)));
             let (id, pick) = (format!("stop.key.{}", spoke.key), Pick::Key(spoke.key.clone()));
             let item = Item::new(&id, "spoke", Shape::Line { from, to });
-            let title = describe(scene, spoke);
+            let title = describe(scene, spoke, self.placement.outage.as_ref());
             items.push(match self.has_names() {
                 true => {
                     let size = ((to.x - from.x).abs() + 22.0, (to.y - from.y).abs() + 22.0);
@@ -298,10 +339,13 @@ impl<'a> Spokes<'a> {
 }
 
 /// A key and its dots in words.
-fn describe(scene: &Scene<'_>, spoke: &Spoke) -> String {
+fn describe(scene: &Scene<'_>, spoke: &Spoke, outage: Option<&Outage>) -> String {
     let dot = |it: &Dot| match it.state {
+        _ if outage.is_some_and(|outage| !outage.reaches(it.node)) => {
+            format!("{} (unavailable)", scene.view.name(it.node))
+        }
         State::Current => scene.view.name(it.node),
-        state => format!("{} ({})", scene.view.name(it.node), class(state)),
+        state => format!("{} ({})", scene.view.name(it.node), look::name(state)),
     };
     let dots: Vec<String> = spoke.dots.iter().map(dot).collect();
     format!("Key {}: {}", shortened(spoke.key.as_str(), 40), listed(&dots))

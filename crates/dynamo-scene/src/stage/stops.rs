@@ -35,6 +35,7 @@ pub(super) fn paint(scene: &Scene<'_>, board: &Board, items: &mut Vec<Item>) {
         Item::new(id, class, area.shape(13.0)).titled(title).picking(pick).stopping()
     };
     if let Some(Overview::Keys(placement)) = scene.overview {
+        items.extend(board.stops());
         Spokes::of(scene, placement).paint_stops(scene, items);
     } else if let (Some(key), Some(walk)) = (scene.focus, &scene.walk) {
         for (key, area) in &board.other_keys {

@@ -213,7 +213,7 @@ pub(super) fn damage(view: &View, placement: &Placement) -> Option<String> {
     Some(match inventory.spokes.len() {
         0 => fault + "No key is stored yet.",
         _ if !parts.is_empty() => format!("{fault}{}.", listed(&parts)),
-        _ if !fault.is_empty() => fault + "No replica has missed a write.",
+        _ if !fault.is_empty() => fault + "Every key still has a current copy in reach.",
         _ if least == most => {
             format!("Every replica is current. Each node stores {}.", number::keys(most))
         }

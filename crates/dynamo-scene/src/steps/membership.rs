@@ -135,6 +135,11 @@ pub(super) fn moves(view: &View, it: &Rebalance) -> String {
                 [least, most] if least == most => format!("{most}%"),
                 [least, most] => format!("{least}% to {most}%"),
             });
+            if old.layout().even && share_range(old)[0] == share_range(old)[1] {
+                return format!(
+                    "With the new tokens, nodes own {now} of the ring. The old ones were spaced by hand, at {before} each."
+                );
+            }
             format!("With the new tokens, nodes own {now} of the ring; before, {before}.")
         }
         Change::Replicas(n) if it.moved() == 0 => format!("N is now {n}. Nothing was copied."),

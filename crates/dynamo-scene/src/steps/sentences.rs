@@ -27,7 +27,11 @@ pub fn state(view: &View, overview: Overview<'_>) -> Option<String> {
         Overview::Keys(placement) => match (placement.shown_rebalance(), &placement.requested) {
             (Some(rebalance), _) => membership::moves(view, rebalance),
             (None, Some(key)) => requests::stored(view, placement, key)?,
-            (None, None) => faults::damage(view, placement)?,
+            (None, None) => placement
+                .outage
+                .as_ref()
+                .and_then(super::outage::consequence)
+                .or_else(|| faults::damage(view, placement))?,
         },
         Overview::Gossip(Rumour::Nothing) => {
             "Add a node to see the news spread, or crash one to see who notices.".into()

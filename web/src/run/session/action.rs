@@ -113,6 +113,8 @@ pub enum Action {
     Focus(Key),
     /// Puts a key in focus as it is typed, in any mode.
     Type(Key),
+    /// Shows what this client can reach.
+    Client(dynamo_core::ClientId),
     /// Changes the mode of the stage.
     Mode(Mode),
     /// Compares the shown run with itself under another setting.
@@ -252,6 +254,7 @@ impl Session {
                 selection.pick.take_if(|it| matches!(it, Pick::Key(_)));
                 (selection.focus, selection.is_typed) = (Some(key), true);
             }
+            Action::Client(client) => self.selection_mut().client = Some(client),
             Action::Mode(mode) => self.selection_mut().show_mode(mode),
             Action::Eyes(eyes) => {
                 let mode = if eyes.is_some() { Mode::Key } else { self.mode() };

@@ -76,14 +76,17 @@ impl Session {
         Ok(())
     }
 
-    /// Gives every node so many hashed tokens. Evenly spaced ones are perfectly balanced already, so
-    /// more tokens could only look worse: the run is first replayed with hashed ones.
+    /// Gives every node so many tokens. No membership change turns an evenly spaced token into a
+    /// hashed one, so that choice replays the run.
     pub(super) fn set_tokens(&mut self, tokens: u16) -> Result<(), String> {
         self.skip_to_result();
         let document = self.document.clone();
         let mut script = document.tree.trunk().clone();
         let is_plain = document.place == Place::Trunk && document.tree.branches().is_empty();
         let hashes = script.setup.layout.even
+            && tokens == 1
+            && document.run.get().view_at(self.playback.playhead).ring.strategy()
+                == (dynamo_core::Strategy::RandomRanges { tokens })
             && is_plain
             && document.study().is_none()
             && document.comparison.is_none();
@@ -98,10 +101,6 @@ impl Session {
         (document.tree, document.run) = (Rc::new(Tree::begin(script)), run);
         self.is_edited = true;
         self.selection_mut().forget_events();
-        // One undo takes back both.
-        let history = self.history.clone();
-        self.submit_preset(Preset::Tokens(tokens))?;
-        self.history = history;
         self.say(
             "The run now starts from hashed tokens, as in Dynamo. They were evenly spaced.".into(),
             false,

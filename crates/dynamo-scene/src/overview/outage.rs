@@ -1,0 +1,127 @@
+//! Which keys a fault puts at risk, as one client sees it.
+
+use alloc::vec::Vec;
+use core::cell::OnceCell;
+
+use dynamo_core::{ClientId, Key, NodeId};
+use dynamo_sim::View;
+
+use super::availability::Availability;
+use super::inventory::{Inventory, Spoke, State};
+use super::reach::{Nodes, is_running, reachable};
+
+/// How many reachable nodes store a key's acknowledged writes, as a replica or as a hint. With
+/// siblings, the one with the fewest copies decides.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Risk {
+    /// An acknowledged write is on no disk, reachable or not.
+    Lost,
+    /// No reachable node stores the key.
+    Unreachable,
+    /// Some do, but all of them lack an acknowledged write.
+    Stale,
+    /// One, although N is higher.
+    One,
+    /// More than one, but fewer than N.
+    Reduced,
+    /// At least N.
+    Full,
+}
+
+impl Risk {
+    /// All levels, the worst first.
+    pub const ALL: [Risk; 6] =
+        [Risk::Lost, Risk::Unreachable, Risk::Stale, Risk::One, Risk::Reduced, Risk::Full];
+
+    /// The CSS class of its colour.
+    pub fn class(self) -> &'static str {
+        ["risk-lost", "risk-none", "risk-stale", "risk-one", "risk-some", "risk-all"][self as usize]
+    }
+
+    fn of(spoke: &Spoke, reached: Nodes, n: u8) -> Self {
+        let copies = |version: u32| {
+            let holders = spoke.dots.iter().filter(|it| match it.state {
+                // Otherwise every put in flight would look like a risk.
+                State::Updating | State::Awaited => true,
+                State::Missing => false,
+                _ => it.lacks & version == 0,
+            });
+            (holders.fold(Nodes(0), |all, it| all.with(it.node)).0 & reached.0).count_ones()
+        };
+        let any = copies(0);
+        match spoke.lacked().map(copies).min().unwrap_or(any) {
+            _ if spoke.is_lost() => Risk::Lost,
+            0 if any == 0 => Risk::Unreachable,
+            0 => Risk::Stale,
+            count if count >= n.into() => Risk::Full,
+            1 => Risk::One,
+            _ => Risk::Reduced,
+        }
+    }
+}
+
+/// The keys during a fault, or after one that has lost data.
+#[derive(Clone, Debug)]
+pub struct Outage {
+    /// The client whose requests are considered.
+    pub client: ClientId,
+    /// Whether links are blocked, so that another client may see something else.
+    pub is_partition: bool,
+    /// The risk of each key of the inventory.
+    pub risks: Vec<Risk>,
+    reached: Nodes,
+    availability: OnceCell<Availability>,
+}
+
+/// Whether a member or a link is out of service.
+pub(super) fn has_fault(view: &View) -> bool {
+    let mut faulty = view.nodes.iter().filter(|it| !is_running(it.1) || it.1.machine.full);
+    is_partition(view) || faulty.any(|it| view.ring.member(*it.0).is_some())
+}
+
+fn is_partition(view: &View) -> bool {
+    !view.links.cuts.is_empty() || !view.links.clogs.is_empty()
+}
+
+impl Outage {
+    pub(super) fn of(view: &View, inventory: &Inventory, client: ClientId) -> Self {
+        let (reached, n) = (reachable(view, client), view.ring.replicas(view.founding.n()));
+        Outage {
+            client,
+            is_partition: is_partition(view),
+            risks: inventory.spokes.iter().map(|it| Risk::of(it, reached, n)).collect(),
+            reached,
+            availability: OnceCell::new(),
+        }
+    }
+
+    /// Whether a node is running, and the client's requests can get to it.
+    pub fn reaches(&self, node: NodeId) -> bool {
+        self.reached.has(node)
+    }
+
+    /// The word for such a node.
+    pub fn up(&self) -> &'static str {
+        if self.is_partition { "in reach" } else { "up" }
+    }
+
+    /// How many keys have a risk.
+    pub fn count(&self, risk: Risk) -> u32 {
+        self.risks.iter().filter(|it| **it == risk).count() as u32
+    }
+
+    /// One of them.
+    pub fn example<'a>(&self, inventory: &'a Inventory, risk: Risk) -> Option<&'a Key> {
+        Some(&inventory.spokes[self.risks.iter().position(|it| *it == risk)?].key)
+    }
+
+    /// The highest risk of any key.
+    pub fn worst(&self) -> Risk {
+        self.risks.iter().copied().min().unwrap_or(Risk::Full)
+    }
+
+    /// How requests would end. Most frames do not need this, so it is computed on first use.
+    pub fn availability(&self, view: &View, inventory: &Inventory) -> &Availability {
+        self.availability.get_or_init(|| Availability::of(view, inventory, self.client))
+    }
+}

@@ -1,0 +1,115 @@
+//! The texts of All keys during a fault: the keys at risk, and those for which requests work.
+
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+use dynamo_words::number;
+
+use super::legend::{self, Line};
+use super::room::Room;
+use super::scene::Scene;
+use super::text::SMALLEST;
+use crate::overview::{Inventory, Outage, Predictions, Risk};
+use crate::shape::Item;
+
+/// What is said of the keys with a risk, in full and for a narrow stage.
+fn predicate(outage: &Outage, risk: Risk) -> [String; 2] {
+    let (up, client) = (outage.up(), outage.client);
+    let (long, short) = match risk {
+        Risk::Lost => ("lost for good".into(), "lost"),
+        Risk::Unreachable if outage.is_partition => {
+            (format!("unreachable for {client}"), "unreachable")
+        }
+        Risk::Unreachable => ("unreachable".into(), "unreachable"),
+        Risk::Stale => (format!("with only stale copies {up}"), "only stale"),
+        Risk::One => (format!("with only one copy {up}"), "on one node"),
+        _ if outage.is_partition => (format!("reachable for {client}"), "reachable"),
+        _ => ("reachable".into(), "reachable"),
+    };
+    [long, short.into()]
+}
+
+/// Draws the count of the worst risk as the headline, and the other counts below it. Each leads to one
+/// of its keys.
+pub(super) fn paint_headline(
+    scene: &Scene<'_>,
+    inventory: &Inventory,
+    outage: &Outage,
+    room: &mut Room<'_>,
+    items: &mut Vec<Item>,
+) {
+    let (plan, worst, all) = (scene.plan, outage.worst(), outage.risks.len());
+    let classes = |risk| match risk {
+        Risk::Lost | Risk::Unreachable => ["headline alarm", "note alarm"],
+        Risk::Stale | Risk::One => ["headline warning", "note warning"],
+        _ => ["headline", "note"],
+    };
+    let count = if worst > Risk::One { all } else { outage.count(worst) as usize };
+    let (share, large) = (format!("{count} of {}", number::keys(all)), legend::headline_font(plan));
+    let small = (large * 0.6).max(SMALLEST);
+    let block = |first: String, second: Option<String>, is_short: bool| {
+        let ([headline, note], key) = (classes(worst), outage.example(inventory, worst));
+        let mut lines =
+            Vec::from([Line { font: large, key, ..Line::new("risk", headline, first) }]);
+        lines.extend(second.map(|it| Line { font: small, ..Line::new("risk.more", note, it) }));
+        for risk in [Risk::Unreachable, Risk::Stale, Risk::One] {
+            if let key @ Some(_) = outage.example(inventory, risk).filter(|_| risk > worst) {
+                let words = &predicate(outage, risk)[usize::from(is_short)];
+                let text = format!("{} {words}", outage.count(risk));
+                lines.push(Line {
+                    font: small,
+                    key,
+                    ..Line::new(risk.class(), classes(risk)[1], text)
+                });
+            }
+        }
+        lines
+    };
+    let [long, short] = predicate(outage, worst);
+    let blocks = [
+        block(format!("{share} {long}"), None, false),
+        block(share.clone(), Some(long.clone()), false),
+        block(share.clone(), Some(long), true),
+        block(share, Some(short), true),
+    ];
+    match blocks.iter().find(|it| legend::fits(plan, it, [0.0, 0.0], room)) {
+        Some(lines) => legend::force(plan, lines, [0.0, 0.0], room, items),
+        None => {
+            let (headline, others) = blocks[3].split_at(2);
+            legend::force(plan, headline, [0.0, 0.0], room, items);
+            legend::paint(plan, others, [1.0, 0.0], room, items);
+        }
+    }
+}
+
+/// Draws for how many keys a put and a get would work. Embeds, slides and exports have no side view
+/// that could say it.
+pub(super) fn paint_availability(
+    scene: &Scene<'_>,
+    inventory: &Inventory,
+    outage: &Outage,
+    room: &mut Room<'_>,
+    items: &mut Vec<Item>,
+) {
+    let all = outage.availability(scene.view, inventory);
+    for (font, is_short) in [(14.0, false), (SMALLEST, false), (SMALLEST, true)] {
+        let row = |id, verb, [sloppy, strict]: &[Predictions; 2]| {
+            let (sloppy, strict) = (sloppy.working(), strict.working());
+            let text = match is_short {
+                true => format!("{verb} ✓ {sloppy} / {strict}"),
+                false => format!("{verb}: {sloppy} sloppy, {strict} strict"),
+            };
+            Line { font, ..Line::new(id, "note plain works", text) }
+        };
+        let title = if is_short { "sloppy/strict" } else { "Keys that work now" };
+        let lines = [
+            Line { font, ..Line::new("works", "note works", title.into()) },
+            row("works.put", "put", &all.puts),
+            row("works.get", "get", &all.gets),
+        ];
+        if legend::fits(scene.plan, &lines, [1.0, 1.0], room) {
+            return legend::force(scene.plan, &lines, [1.0, 1.0], room, items);
+        }
+    }
+}

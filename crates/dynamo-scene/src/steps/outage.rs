@@ -1,0 +1,28 @@
+//! The caption of All keys while keys are at risk.
+
+use alloc::format;
+use alloc::string::String;
+
+use dynamo_words::number;
+
+use crate::overview::{Outage, Risk};
+
+/// What the worst risk means, if some key cannot be read correctly.
+pub(super) fn consequence(outage: &Outage) -> Option<String> {
+    let (keys, client) = (number::keys(outage.count(outage.worst())), outage.client);
+    Some(match outage.worst() {
+        Risk::Lost => {
+            format!("No disk has an acknowledged write of {keys}. No repair can bring it back.")
+        }
+        Risk::Unreachable if outage.is_partition => {
+            format!("{client} cannot reach any replica of {keys}. The data is safe on other nodes.")
+        }
+        Risk::Unreachable => format!(
+            "Every copy of {keys} is down. The data is safe on disk, but no read can reach it."
+        ),
+        Risk::Stale => {
+            format!("For {keys}, every copy that {client} can reach has missed a write.")
+        }
+        Risk::One | Risk::Reduced | Risk::Full => return None,
+    })
+}

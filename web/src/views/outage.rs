@@ -1,0 +1,159 @@
+//! The keys at risk during a fault, and for how many of them a put and a get would work.
+
+use dynamo_core::{Key, RequestId, Strictness};
+use dynamo_scene::overview::{Inventory, Outage, Placement, Prediction, Predictions, Risk};
+use dynamo_sim::script::{OperationCommand, OperationKind, Setting};
+use dynamo_sim::{Command, View};
+use dynamo_words::{self as say, number};
+use yew::prelude::*;
+
+use super::bar::bar;
+use crate::kit::fields::{NumberChoice, switch};
+use crate::kit::hooks::focus_first;
+use crate::run::session::Action;
+use crate::run::store::Dispatch;
+
+const MODES: [Strictness; 2] = [Strictness::Sloppy, Strictness::Strict];
+
+/// The ways in which a request does not work, the most surprising first.
+const PROBLEMS: [(Prediction, &str); 4] = [
+    (Prediction::NotFound, "wrongly answers “not found”"),
+    (Prediction::Stale, "returns a stale value"),
+    (Prediction::Fails, "cannot reach its quorum"),
+    (Prediction::Uncertain, "depends on which nodes respond first"),
+];
+
+/// Both tables, or nothing if there is no fault.
+pub fn outage(view: &View, placement: &Placement, dispatch: &Dispatch) -> Html {
+    let Some(outage) = &placement.outage else { return Html::default() };
+    let inventory = &placement.inventory;
+    html! { <div class="outage">{ risks(view, inventory, outage, dispatch) }{ working(view, inventory, outage, dispatch) }</div> }
+}
+
+/// A button that shows a key in One key, and may then send a request.
+fn button(
+    dispatch: &Dispatch,
+    class: &'static str,
+    text: String,
+    key: &Key,
+    then: Option<OperationCommand>,
+) -> Html {
+    let (dispatch, key, title) = (dispatch.clone(), key.clone(), format!("For example, {key}"));
+    let onclick = Callback::from(move |_: MouseEvent| {
+        // The button disappears with its view.
+        focus_first("#view");
+        dispatch.dispatch(Action::Focus(key.clone()));
+        if let Some(request) = then.clone() {
+            dispatch.dispatch(Action::Request(request));
+        }
+    });
+    html! { <button type="button" {class} {title} {onclick}>{ text }</button> }
+}
+
+/// A cell with a count, which leads to a key if there is one.
+fn count(dispatch: &Dispatch, text: String, key: Option<&Key>) -> Html {
+    let content = match key {
+        Some(key) => button(dispatch, "link", text, key, None),
+        None => text.into(),
+    };
+    html! { <td>{ content }</td> }
+}
+
+fn row(name: String, [first, second]: [Html; 2]) -> Html {
+    html! { <tr><th scope="row">{ name }</th>{ first }{ second }</tr> }
+}
+
+fn risks(view: &View, inventory: &Inventory, outage: &Outage, dispatch: &Dispatch) -> Html {
+    let (n, mut rows) = (view.ring.replicas(view.founding.n()), Vec::new());
+    let most = Risk::ALL.iter().fold(0, |most, it| outage.count(*it).max(most));
+    for risk in Risk::ALL {
+        let keys = outage.count(risk);
+        let name = match risk {
+            Risk::Lost if keys > 0 => "lost for good".into(),
+            Risk::Unreachable => "none".into(),
+            Risk::Stale if keys > 0 => "only stale".into(),
+            Risk::One if n > 1 => "1".into(),
+            Risk::Reduced if n == 3 => "2".into(),
+            Risk::Reduced if n > 3 => format!("2 to {}", n - 1),
+            Risk::Full => format!("all {n}"),
+            _ => continue,
+        };
+        let count = count(dispatch, keys.to_string(), outage.example(inventory, risk));
+        rows.push(row(name, [bar(risk.class(), keys, keys, most), count]));
+    }
+    let title = match outage.is_partition {
+        true => format!("Keys by copies that {} can reach", outage.client),
+        false => "Keys by copies that are up".into(),
+    };
+    html! { <table class="load risks"><caption>{ title }</caption><tbody>{ for rows }</tbody></table> }
+}
+
+fn working(view: &View, inventory: &Inventory, outage: &Outage, dispatch: &Dispatch) -> Html {
+    let (all, mode) = (outage.availability(view, inventory), view.settings.strictness);
+    let ((requested, r, w), n) =
+        (view.settings.quorum.into(), view.ring.replicas(view.founding.n()));
+    let find = |of: &Predictions, wanted| {
+        Some(&inventory.spokes[of.0.iter().position(|it| *it == wanted)?].key)
+    };
+    let cell = |it: &Predictions| {
+        count(
+            dispatch,
+            it.working(),
+            find(it, Prediction::Works).or(find(it, Prediction::Uncertain)),
+        )
+    };
+    let head = |it: Strictness| {
+        let (class, on) = if it == mode { ("is-on", " (on)") } else { ("", "") };
+        html! { <th scope="col" {class}>{ format!("{it}{on}") }</th> }
+    };
+    let column = usize::from(matches!(mode, Strictness::Strict | Strictness::Local));
+    let (mut notes, mut example) = (String::new(), None);
+    if requested != n {
+        notes = format!("N stays {n} until every node has agreed to {requested}. ");
+    }
+    if all.puts[0].count(Prediction::Uncertain) > 0 {
+        notes += "A put may time out before it has found enough nodes. ";
+    }
+    // The button follows the last sentence.
+    for (problem, words) in PROBLEMS.into_iter().rev() {
+        if let Some(key) = find(&all.gets[column], problem) {
+            let keys = number::keys(all.gets[column].count(problem));
+            notes += &format!("For {keys}, a {} get {words}. ", MODES[column]);
+            example = Some(key);
+        }
+    }
+    let get = example.map(|key| {
+        let request = OperationCommand {
+            request: RequestId { client: outage.client, operation: 0 },
+            kind: OperationKind::Get { not_found: None },
+            key: key.clone(),
+            via: None,
+            needed: None,
+            strictness: Some(MODES[column]).filter(|it| *it != mode),
+        };
+        button(dispatch, "button", "Get one of them".into(), key, Some(request))
+    });
+    let (send, is_free) = (dispatch.clone(), !dispatch.session().document.is_lesson());
+    let set = Callback::from(move |it| send.dispatch(Action::Do(Command::Set(it))));
+    let choice = |label: &'static str, about: &'static str, now: u8, setting: fn(u8) -> Setting| {
+        html! { <NumberChoice {label} {about} {now} most={n.min(requested)} on_choose={set.reform(setting)} /> }
+    };
+    html! {
+        <>
+            <table class="load working">
+                <caption>{ format!("Keys that work now, of {}", outage.risks.len()) }</caption>
+                <thead><tr><td />{ head(MODES[0]) }{ head(MODES[1]) }</tr></thead>
+                <tbody>
+                    { row(format!("put, W = {w}"), all.puts.each_ref().map(cell)) }
+                    { row(format!("get, R = {r}"), all.gets.each_ref().map(cell)) }
+                </tbody>
+            </table>
+            <div class="outage-controls" hidden={!is_free}>
+                <div class="quorum-numbers">{ choice("R", say::controls::R, r, Setting::R) }{ choice("W", say::controls::W, w, Setting::W) }</div>
+                { switch(say::controls::SLOPPY, column == 0, set.reform(|on: bool| Setting::Mode(MODES[usize::from(!on)]))) }
+            </div>
+            <p class="hint">{ notes }</p>
+            <div class="outage-controls" hidden={!is_free}>{ get.unwrap_or_default() }</div>
+        </>
+    }
+}
