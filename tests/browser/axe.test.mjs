@@ -20,11 +20,7 @@ async function everywhere(page, look) {
   await look("an answer", ".desk");
   for (const name of TOOLS) {
     await tool(page, name);
-    await look(name, ".tool");
-    if (name !== "Message diagram") continue;
-    await page.getByText("Show", { exact: true }).click();
-    await page.getByLabel("As a table").check();
-    await look("the diagram as a table", ".tool");
+    await look(name, name === "Message diagram" ? ".views" : ".tool");
   }
   await menu(page).click();
   await look("Tools", ".tool");

@@ -69,7 +69,7 @@ journey("a picture has the message diagram below the ring while that is open", a
   await tool(page, "Message diagram");
   await page.getByRole("button", { name: "Share" }).click();
   const svg = (await exported(page, "Image (SVG)")).bytes.toString();
-  assert.ok(/<svg y="\d+" [^]*id="line\.n1[^]*>0\.140<[^]*<\/svg>\n<\/svg>/.test(svg));
+  assert.ok(/<svg y="\d+" [^]*id="line\.n1[^]*>W = 2: n1, n2<[^]*<\/svg>\n<\/svg>/.test(svg));
   const both = size((await exported(page, "Image (PNG)")).bytes);
   assert.equal(both[0], width);
   assert.ok(both[1] > height, `${both[1]} instead of more than ${height}`);

@@ -49,8 +49,8 @@ journey("a message says what became of it, and can be lost or delivered at once"
 
   await page.getByRole("button", { name: "Undo" }).click();
   await write.click();
-  await card(page).getByRole("button", { name: "Drop it" }).click();
-  await card(page).getByText("lost: dropped by a command").waitFor();
+  await card(page).getByRole("button", { name: "Drop", exact: true }).click();
+  await page.waitForFunction(() => dynamo.trace().some(({ event }) => event.MessageLost?.why === "Taken"));
 });
 
 journey("the log tells what happened up to this moment; a row leads to its own", async ({ page }) => {

@@ -14,17 +14,18 @@ const WRITES = `dynamo.trace().some(({ event: { MessageSent: it } }) => it?.name
 journey("with the keyboard alone: a message, a link, a node, the members, a cut", async ({ page }) => {
   await stepUntil(page, WRITES);
 
-  // One message in flight: late, twice, at once; another one never.
+  // One message in flight: twice, at once; another one never.
   const message = async (name) => {
     await openTool(page, "Log");
     await push(page, "button", name, page.getByRole("region", { name: "Log" }));
     await card(page).getByRole("heading", { name: "Message write" }).waitFor();
   };
   await message(/n1 → n2\s*write/);
-  for (const act of ["Delay it by 50 ms", "Duplicate it", "Deliver it now"]) await push(page, "button", act);
+  for (const act of ["Duplicate it", "Deliver it now"]) await push(page, "button", act);
   await message(/n1 → n3\s*write/);
-  await push(page, "button", "Drop it");
-  assert.match(await text(page), /delay write c1\.1 n1 n2 .*50ms\n.*copy write c1\.1 n1 n2.*\n.*deliver write c1\.1 n1 n2\n.*lose write c1\.1 n1 n3\n/);
+  await push(page, "button", "Drop");
+  await page.getByRole("button", { name: "Play", exact: true }).waitFor();
+  assert.match(await text(page), /copy write c1\.1 n1 n2.*\n.*deliver write c1\.1 n1 n2\n.*lose write c1\.1 n1 n3\n/);
 
   // Machines.
   await openTool(page, "Faults and partitions");

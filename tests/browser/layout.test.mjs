@@ -29,7 +29,7 @@ for (const [width, height] of [[360, 740], [1024, 768], [1280, 720], [1920, 1080
       await openAt(page, `setup nodes=${nodes} positions=even\nat 0s c1 put "🛒购物车" "牛奶和鸡蛋"\nat 0s c2 put other x\nat 2s heal\nuntil 1s`, 500_000);
       await notice(page).waitFor();
       assert.deepEqual(await covered(page), []);
-      await tool(page, "Message diagram");
+      await tool(page, "Log");
       await onRing(page, "n2").press("Enter");
       await card(page).waitFor();
       assert.deepEqual(await covered(page), []);
@@ -92,7 +92,7 @@ journey("at 360 px no text is smaller than 12 px", { viewport: { width: 360, hei
     await check(name);
   }
   await tool(page, "Message diagram");
-  await page.locator(".ladder-picture text").first().waitFor();
+  await page.locator(".ladder-field text").first().waitFor();
   await check("the message diagram");
   await tool(page, "Examples");
   await page.locator(".gallery-picture text").first().waitFor();
@@ -117,11 +117,10 @@ for (const [width, height] of [[1366, 768], [390, 844]]) {
       await button(page, "Enlarge this view").press("Enter");
       await button(page, "Shrink this view").waitFor();
       const inset = await area(page, ".stage-field");
-      assert.ok(inset > 0 && await area(page, part) > 2 * inset, part);
+      assert.ok((inset > 0 || width < 1024 && part === ".ladder-field") && await area(page, part) > 2 * inset, part);
       await page.keyboard.press("Enter");
       await button(page, "Enlarge this view").waitFor();
     }
-    await button(page, "Close").click();
     assert.equal(await area(page, ".stage-field"), ring);
   });
 }

@@ -39,14 +39,14 @@ journey("a wiped node stays empty until anti-entropy is turned on, and Merkle sh
   assert.deepEqual(await facts(page, "KeyRepaired"), []);
 
   const panel = await view(page, "Merkle");
-  await panel.getByText(/^The root hashes differ/).waitFor();
+  await panel.getByText("The roots differ").waitFor();
   await button(panel, "Turn on anti-entropy").click();
   for (const words of [/lead to basket/, /synchronized basket/]) {
     await button(page, "Next step").click();
     await rested(await rendered(page));
     assert.match(await caption(page), words);
   }
-  const pair = await panel.getByRole("combobox").evaluateAll((all) => all.map((it) => it.value));
+  const pair = (await panel.locator("text.unequal").first().textContent()).match(/n\d/g);
   assert.deepEqual(pair, (await caption(page)).match(/n\d/g));
-  assert.match(await panel.locator(".exchange-facts").textContent(), /Keys repaired1/);
+  await panel.getByText("repaired", { exact: true }).waitFor();
 });

@@ -4,8 +4,6 @@ import AxeBuilder from "@axe-core/playwright";
 
 // The buttons and tabs that lead to what has no entry of its own.
 const ROUTES = {
-  "Message diagram": ["Message diagram and log"],
-  "Log": ["Message diagram and log", { tab: "Log" }],
   "Practice": ["Lessons", { tab: "Practice" }],
   "Glossary": ["Lessons", { tab: "Glossary" }],
   "Edit lesson": ["Lessons", { button: "Edit lesson" }],

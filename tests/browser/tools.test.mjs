@@ -32,12 +32,11 @@ journey("an embedded lesson has no header, so Tools offers its buttons, and dial
 
 journey("a tool gets the focus, and the arrow keys switch its tabs", FREE, async ({ page }) => {
   await button(page, "Tools").press("Enter");
-  await button(page, "Message diagram and log").press("Enter");
-  await page.keyboard.press("Tab");
-  await page.keyboard.press("ArrowRight");
-  await page.getByRole("tabpanel", { name: "Log" }).getByText("Only basket").waitFor();
-  await page.keyboard.press("ArrowLeft");
-  await page.getByRole("tabpanel", { name: "Message diagram" }).getByRole("button", { name: "Zoom in" }).waitFor();
+  await button(page, "Log").press("Enter");
+  await page.locator("#tool-name:focus", { hasText: "Log" }).waitFor();
+  await button(page, "Lessons").press("Enter");
+  await page.getByRole("tab", { name: "Lessons" }).press("ArrowRight");
+  await page.getByRole("tabpanel", { name: "Practice" }).waitFor();
 });
 
 journey("the speed is chosen in the playback bar", async ({ page }) => {

@@ -59,12 +59,10 @@ journey("any two clocks can be typed and compared", FREE, async ({ page }) => {
 journey("Merkle says which replica wins, or that neither does", FREE, async ({ page }) => {
   const script = "setup nodes=2 n=2 r=1 w=1 anti-entropy=off\nat 0s c1 put cart a via n1\nat 100ms partition n1 from n2\n"
     + "at 1s c1 put cart b via n2\nat 2s c2 put cart c via n1";
-  await openAt(page, script, 1_500_000);
-  await (await view(page, "Merkle")).getByText("n2 wins: its versions of cart include or supersede n1’s.").waitFor();
-  const left = await page.getByLabel("Left replica").inputValue();
-  assert.deepEqual(await lines(page.locator(".signs .is-different")), [left === "n2" ? "→" : "←"]);
-  await seek(page, 3_000_000);
-  await panel(page).getByText(/^Neither wins cart/).waitFor();
+  for (const [at, verdict] of [["1500ms", "B replaces A"], ["3s", "B and C replace A"]]) {
+    await openAt(page, `${script}\nat ${at} heal\nat ${at} repair n1`, at === "3s" ? 4_000_000 : 1_900_000);
+    await (await view(page, "Merkle")).getByText(verdict).waitFor();
+  }
 });
 
 for (const [step, texts, micros] of [
@@ -73,7 +71,7 @@ for (const [step, texts, micros] of [
   ["what-a-vector-clock-knows&step=6", ["Truncation dropped n1:2.", "False conflict: its client had read B.", "returned 2 siblings"]],
   ["what-a-vector-clock-knows&step=7", ["P and Q are concurrent", "[Sx:2, Sy:1, Sz:1]"]],
   ["one-coordinator-two-clients&step=4", ["Lost update: replaces A", /^dot\sn1:2, context\s\[\]$/, "returned 2 siblings"]],
-  ["one-difference-among-many-keys&step=5", ["The root hashes differ.", "n1 wins: its versions of basket"]],
+  ["one-difference-among-many-keys&step=5", ["The roots differ", "B replaces A", /^had A/]],
   ["r-plus-w-and-still-stale&step=6", [/^strict quorum$/, /^stale \([1-9]\d% of reads\)$/, /^failed \([1-9]\d%\)$/]],
   ["one-request-in-a-thousand&step=4", [/^p99\.9 \d\d ms$/, /^median 4/, /^n3 slow$/]],
   ["a-busy-friday&step=9", [/^n3 slow$/, /^Convergence$/]],

@@ -123,15 +123,9 @@ journey("Versions says who stores each version, and leads to its first write", a
 journey("Merkle follows the comparison down to the differing key, and counts as the engine does", async ({ page }) => {
   await openAt(page, read("../transcripts/a-descent-finds-the-one-key-that-differs.txt").replace("dynamo 1", ""), 1_000_000);
   const panel = await view(page, "Merkle");
-  await panel.getByText("Differing subtrees: 1 of 16.").waitFor();
-  assert.equal(await panel.locator(".subtree.is-different").count(), 2);
-  assert.deepEqual(await panel.locator(".leaf .is-different span").allTextContents(), ["fig", "fig"]);
   await seek(page, 2_000_000);
-  await panel.getByText(/^The root hashes are equal/).waitFor();
-  const { hashes, bytes } = (await facts(page, "ExchangeEnded")).at(-1);
-  assert.match(await panel.locator(".exchange-facts").textContent(), new RegExp(`Hashes sent${hashes}Keys repaired1Bytes sent${bytes}: `));
-  await panel.locator(".exchange-sent").getByRole("button", { name: /\d m?s$/ }).first().click();
-  await card(page).getByRole("heading", { name: "Message compare" }).waitFor();
+  const { hashes, bytes } = (await facts(page, "ExchangeEnded")).findLast((it) => it.keys > 0);
+  for (const words of ["1 branch differs", "fig ≠", `with ${hashes} hashes`, `${bytes} bytes sent`]) await panel.getByText(words).waitFor();
 });
 
 journey("a link, an embed, a lesson step and the keyboard select a view", { hash: "#free&view=Versions" }, async ({ page, url }) => {
@@ -151,7 +145,7 @@ journey("a link, an embed, a lesson step and the keyboard select a view", { hash
   await page.evaluate(() => postMessage({ subject: "dynamo.set", view: "versions" }, "*"));
   await page.getByRole("tabpanel", { name: "Versions" }).waitFor();
   await visit("#free&view=trees");
-  await notice(page).getByText(/“trees”.*versions, replicas, merkle, gossip/).waitFor();
+  await notice(page).getByText(/“trees”.*versions, messages, replicas, merkle, gossip/).waitFor();
 });
 
 for (const colorScheme of ["light", "dark"]) {

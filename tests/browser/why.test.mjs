@@ -37,7 +37,7 @@ journey("a stale read is explained back to the cut, in words, in the diagram and
     // The diagram and the log number the events.
     await tool(page, "Message diagram");
     const picture = page.getByRole("group", { name: /^Message diagram/ });
-    await picture.locator(".because-badge").nth(2).waitFor();
+    await picture.locator("text.because-number").first().waitFor();
     await tool(page, "Log");
     const numbers = await page.locator(".log-rows .step-number").allTextContents();
     assert.ok(numbers.includes(String(told.length)), numbers.join());

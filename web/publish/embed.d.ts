@@ -25,7 +25,7 @@ export interface DynamoPlaygroundAttributes {
   /** The key in focus. */
   key?: string;
   /** The live view beside the ring. */
-  view?: "replicas" | "versions" | "merkle" | "gossip" | "load" | "traffic";
+  view?: "replicas" | "versions" | "messages" | "merkle" | "gossip" | "load" | "traffic";
   /** What the stage shows: one key, all keys or gossip. */
   mode?: "key" | "keys" | "gossip";
   /** The default follows the system. */

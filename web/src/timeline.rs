@@ -1,9 +1,8 @@
-//! Time: the time bar, the branches, and the run as a message diagram.
+//! Time: the time bar and the branches.
 
 mod axis;
 pub mod bar;
 pub mod branches;
-pub mod diagram;
 mod editor;
 pub mod health;
 mod incidents;

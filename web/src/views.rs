@@ -1,12 +1,14 @@
 //! The live views beside the stage, as tabs.
 
 mod bar;
+pub mod figure;
 mod gossip;
 mod hints;
 mod keys;
 mod latency;
 mod load;
 mod merkle;
+mod messages;
 mod outage;
 mod replicas;
 mod versions;
@@ -52,6 +54,7 @@ pub fn Views(ViewsProps { shown, view, is_staged, totals }: &ViewsProps) -> Html
     let body = match (selected, shown.report.clone()) {
         (Tab::Replicas, _) => html! { <replicas::Replicas {shown} /> },
         (Tab::Versions, _) => html! { <versions::Versions {key} {shown} /> },
+        (Tab::Messages, _) => html! { <messages::Messages {key} {shown} /> },
         (Tab::Merkle, _) => html! { <merkle::Merkle {key} {shown} /> },
         (Tab::Gossip, _) => html! { <gossip::Gossip {shown} /> },
         (Tab::Load, _) => html! { <load::Load {shown} /> },

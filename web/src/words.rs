@@ -13,7 +13,7 @@ use dynamo_core::{Key, NotFound, RequestId, Role, Strictness};
 use dynamo_scene::words::Names;
 use dynamo_sim::recorded::Difference;
 use dynamo_sim::trace::Loss;
-use dynamo_sim::{BranchError, EventId, Moment, Place, Trace, TraceEvent, Tree};
+use dynamo_sim::{BranchError, Moment, Place, Tree};
 use dynamo_words as say;
 pub use forms::*;
 pub use settings::*;
@@ -106,7 +106,7 @@ pub fn capital(text: &str) -> String {
 }
 
 /// The keys of the keyboard and what they do.
-pub const KEYS: [(&str, &str); 18] = [
+pub const KEYS: [(&str, &str); 16] = [
     (say::keyboard::SPACE, say::keyboard::PLAY_OR_PAUSE),
     ("→", say::keyboard::NEXT),
     ("←", say::keyboard::BEFORE),
@@ -122,9 +122,7 @@ pub const KEYS: [(&str, &str); 18] = [
     (say::keyboard::ESC, say::keyboard::CLOSE),
     (say::keyboard::TAB, say::keyboard::NEXT_CONTROL),
     (say::keyboard::X_THEN_C, say::keyboard::MARK_AND_CUT),
-    (say::keyboard::UP_DOWN, say::keyboard::IN_LADDER),
-    (say::keyboard::PAGES, say::keyboard::SCROLL),
-    (say::keyboard::PLUS_MINUS, say::keyboard::ZOOM),
+    (say::keyboard::UP_DOWN, "in Messages: select the previous or next message"),
 ];
 
 // Explanations.
@@ -133,39 +131,6 @@ pub const KEYS: [(&str, &str); 18] = [
 pub fn replica_question(node: &str, key: &Key, moment: Moment) -> String {
     let time = dynamo_scene::words::instant(moment.time);
     say::why::replica_question(node, key, time)
-}
-
-// The message diagram.
-
-/// Says what the message diagram leaves out: lifelines without room, background messages, and the
-/// rest of a window in which too much happens.
-pub fn left_out(hidden: usize, folded: u32, is_full: bool) -> String {
-    let mut all = Vec::new();
-    if hidden > 0 {
-        all.push(say::ladder::lifelines_left_out(say::number::lifelines(hidden)));
-    }
-    if folded > 0 {
-        let folded = say::number::background_messages(folded as usize);
-        all.push(say::ladder::messages_folded(folded));
-    }
-    if is_full {
-        all.push(say::ladder::TOO_MUCH.to_string());
-    }
-    all.join(" ")
-}
-
-/// The end of a message: its sender and receiver, and whether it arrived or was lost.
-pub fn end_of_message(trace: &Trace, event: EventId, names: Names<'_>) -> Option<(String, String)> {
-    let (sent, what) = match &trace.get(event)?.event {
-        TraceEvent::MessageArrived { sent } => (*sent, say::ladder::ARRIVES.to_string()),
-        TraceEvent::MessageLost { sent, why } => (*sent, loss(*why).to_string()),
-        _ => return None,
-    };
-    let (name, _) = trace.message(sent)?;
-    Some((
-        format!("{} → {}", names.endpoint(name.from), names.endpoint(name.to)),
-        format!("{} {what}", name.kind),
-    ))
 }
 
 /// The sentences of the help.

@@ -2,6 +2,7 @@
 
 mod actions;
 mod chapters;
+mod figures;
 mod grades;
 mod habits;
 mod index;

@@ -51,9 +51,13 @@ impl LiveView {
     pub(crate) fn read(block: &str) -> Result<Option<Self>, (usize, String)> {
         let (index, name) = lines(block).next().unwrap_or_default();
         let view = Self::ALL.into_iter().find(|view| view.name().eq_ignore_ascii_case(name));
-        if view.is_none() && option(name).0 != "mode" {
+        // `LiveView` is exhaustive, so the message diagram is read as an option.
+        if view.is_none() && !matches!(option(name).0.as_str(), "mode" | "messages") {
             let names = Self::ALL.map(Self::name).join(", ");
-            return Err((index, format!("expected a view: {names}; or a mode, such as mode keys")));
+            return Err((
+                index,
+                format!("expected a view: {names}, messages; or a mode, such as mode keys"),
+            ));
         }
         for (index, line) in lines(block).skip(usize::from(view.is_some())) {
             let (name, value) = option(line);
@@ -87,6 +91,7 @@ fn check(name: &str, value: &str) -> Result<(), String> {
     match (name, value) {
         ("chart", "hashing" | "latency") | ("trees", "before-repair") | ("health", "off") => Ok(()),
         ("layout", "stage" | "side") | ("mode", "key" | "keys" | "gossip") => Ok(()),
+        ("messages", "") => Ok(()),
         ("clocks", _) if value.contains(" vs ") => Ok(()),
         ("traffic", _) => parse(format!("at 0s workload {value}")),
         ("compare", _) => match value.split_once('=') {
@@ -148,7 +153,7 @@ mod tests {
         let problem = lesson("trees").parse::<Lesson>().expect_err("no such view");
         assert_eq!(
             problem.to_string(),
-            "line 9: expected a view: replicas, versions, merkle, gossip; or a mode, such as mode keys"
+            "line 9: expected a view: replicas, versions, merkle, gossip, messages; or a mode, such as mode keys"
         );
     }
 

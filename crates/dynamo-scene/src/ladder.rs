@@ -1,31 +1,31 @@
-//! The ladder: a stretch of a run as a space-time diagram. Every node and client has a lifeline,
-//! time runs down, messages are arrows from where they were sent to where they arrived or were
-//! lost. What happens at one place is a bead that counts; what goes on for ever is folded, and so
-//! is silence.
+//! The message diagram. Each node's line has the colour of the version that it stores, a request is
+//! a span with its result, and messages are arrows.
 //!
-//! The picture is a function of the trace, a window of it and what is picked. The line of
-//! this moment lies over it, so that it alone is drawn anew while time passes.
+//! `read.rs` selects the events, and `paint.rs` draws them. Between the two, `page.rs` fits whole
+//! requests into a size, or `window.rs` places a time interval to scale.
 
 mod axis;
-mod beads;
-mod chips;
-mod labels;
+mod marks;
+mod page;
 mod paint;
 mod read;
 mod rungs;
+mod window;
 
 use alloc::vec::Vec;
 
-use dynamo_core::{Endpoint, Message, MessageName};
+use dynamo_core::{Endpoint, MessageName};
 use dynamo_sim::{EventId, Time};
 
 pub use crate::words::{Life, Source};
+#[doc(hidden)]
+pub use {page::Page, paint::Context, read::Events, read::Scope};
 
 use crate::pick::Pick;
 use crate::shape::{Anchor, Item, Point, Shape};
 use crate::words::Names;
 use axis::Axis;
-use read::Reading;
+use window::Reading;
 
 /// The height of the row of names, and where time begins.
 pub const HEAD: f64 = 34.0;
@@ -76,15 +76,11 @@ impl Window {
         self.lines.contains(&name.from) || self.lines.contains(&name.to)
     }
 
-    fn folds(&self, message: &Message) -> bool {
-        !self.with_background && message.is_background()
-    }
-
     /// The same window further down, by so much; further up if that is negative.
     pub fn scrolled(&self, source: &Source<'_>, down: f64) -> Window {
         let above = self.above + down;
         let (top, above) = if above < 0.0 {
-            read::top(source, self, self.top, -above, usize::MAX)
+            window::top(source, self, self.top, -above, usize::MAX)
         } else {
             // What comes below is known only as far as it is read.
             let below = Window { height: HEAD + down, ..self.clone() };
@@ -98,7 +94,7 @@ impl Window {
     pub fn around(&self, source: &Source<'_>, moment: Time, share: f64) -> Window {
         let below = (self.height - HEAD).max(0.0) * share;
         // What comes after the moment is to be drawn, too.
-        let (top, above) = read::top(source, self, moment, below, read::MOST_SHAPES / 2);
+        let (top, above) = window::top(source, self, moment, below, window::MOST_SHAPES / 2);
         Window { top, above, ..self.clone() }
     }
 
@@ -111,8 +107,7 @@ impl Window {
         }
         let reading = Reading::of(source, &self);
         let mut busy: Vec<Endpoint> = Vec::new();
-        let ends = reading.ways.iter().flat_map(|way| [way.name.from, way.name.to]);
-        for end in ends.chain(reading.locals.iter().map(|local| local.at)) {
+        for end in reading.ends {
             if busy.len() < most && !busy.contains(&end) {
                 busy.push(end);
             }
@@ -175,8 +170,7 @@ pub fn ladder(source: &Source<'_>, window: &Window) -> Ladder {
 
 /// Like [`ladder()`], with display names.
 pub fn ladder_named(source: &Source<'_>, window: &Window, names: Names<'_>) -> Ladder {
-    let reading = Reading::of(source, window);
-    paint::paint(source, window, reading, names)
+    window::draw(source, window, names)
 }
 
 impl Ladder {
@@ -243,7 +237,7 @@ impl Ladder {
             let at = Point::new(TIMES / 2.0 - 2.0, y);
             let plate = Shape::Rectangle { at, width: TIMES - 4.0, height: 18.0, corner: 3.0 };
             items.push(Item::new("playhead.plate", "playhead-plate", plate));
-            let text = paint::thousandths(time);
+            let text = window::thousandths(time);
             let at = Point::new(TIMES - 8.0, y);
             let shape = Shape::Text { at, text, size: 12.0, anchor: Anchor::End };
             items.push(Item::new("playhead.time", "playhead-time", shape));

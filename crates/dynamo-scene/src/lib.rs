@@ -19,8 +19,8 @@
 //! |---|---|
 //! | `steps` | a run as steps with captions; an explanation as steps |
 //! | `film` | scenes as an animated SVG |
+//! | `ladder`, `search`, `canvas` | the message diagram; anti-entropy as a search; the shapes of both |
 //! | `stage` | the ring at one simulation time |
-//! | `ladder` | a message sequence diagram of a time interval |
 //! | `compare` | the differences between two runs |
 //! | `chart` | charts with confidence intervals, for the laboratory |
 //! | `inspect` | the versions of a key, an anti-entropy session, the cost of an operation |
@@ -32,6 +32,7 @@
 
 extern crate alloc;
 
+mod canvas;
 pub mod chart;
 pub mod compare;
 #[doc(hidden)]
@@ -52,6 +53,8 @@ mod palette;
 pub mod pick;
 pub mod replicas;
 mod request;
+#[doc(hidden)]
+pub mod search;
 pub mod shape;
 pub mod stage;
 #[doc(hidden)]

@@ -9,7 +9,7 @@ use super::paper::Preview;
 use crate::panels::run_text::RunText;
 use crate::panels::share::{Share, SharePractice};
 use crate::run::session::Session;
-use crate::timeline::diagram;
+use crate::views::figure;
 
 /// A dialog.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -47,7 +47,7 @@ pub fn dialog(
             html! { <SharePractice {practice} {on_close} /> }
         }
         Some(Open::Share) => {
-            html! { <Share session={session.clone()} diagram={diagram::picture as fn() -> _} {on_edit} {on_close} /> }
+            html! { <Share session={session.clone()} diagram={figure::picture as fn() -> _} {on_edit} {on_close} /> }
         }
         Some(which @ (Open::Text | Open::Lesson)) => {
             let document = &session.document;

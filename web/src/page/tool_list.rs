@@ -11,6 +11,7 @@ use crate::platform::theme::Theme;
 use crate::platform::{location, presentation};
 use crate::run::session::Action;
 use crate::run::store::use_dispatch;
+use crate::run::tab::Tab;
 use crate::run::tool::Tool;
 
 /// The props of [`ToolList`].
@@ -35,7 +36,8 @@ pub fn ToolList(props: &ToolListProps) -> Html {
         (
             say::tool::LOOK,
             vec![
-                (say::toolbox::EVENTS, show(Tool::Diagram)),
+                (say::tool::DIAGRAM, dispatch.callback(Action::View(Tab::Messages))),
+                tool(Tool::Log),
                 tool(Tool::Checks),
                 tool(Tool::Time),
                 tool(Tool::Search),

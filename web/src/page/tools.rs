@@ -20,7 +20,6 @@ use crate::run::shown::Shown;
 use crate::run::store::use_dispatch;
 use crate::run::tool::Tool;
 use crate::timeline::branches::branches;
-use crate::timeline::diagram::Diagram;
 use crate::timeline::tools::time_tools;
 
 /// The ID of the element that holds the open tool.
@@ -71,7 +70,7 @@ pub fn Tools(props: &ToolsProps) -> Html {
     let opened = opened.borrow().clone();
     // Without an open tool the others still wait, out of sight.
     let (is_open, tool) = (tool.is_some(), tool.unwrap_or(Tool::All));
-    let is_wide = matches!(tool, Tool::Diagram | Tool::Log | Tool::Laboratory);
+    let is_wide = matches!(tool, Tool::Log | Tool::Laboratory);
     let class =
         classes!("tool", is_wide.then_some("is-wide"), tool.is_full_width().then_some("is-full"));
     let tabs = tool.tabs();
@@ -118,7 +117,7 @@ struct KeptProps {
 impl PartialEq for KeptProps {
     /// A tool that waits behind another is not drawn again.
     fn eq(&self, other: &Self) -> bool {
-        let is_moving = matches!(self.tool, Tool::Diagram | Tool::Time) && self.now != other.now;
+        let is_moving = self.tool == Tool::Time && self.now != other.now;
         self.is_open == other.is_open && (!self.is_open || self.shown == other.shown && !is_moving)
     }
 }
@@ -126,13 +125,11 @@ impl PartialEq for KeptProps {
 #[component]
 fn Kept(props: &KeptProps) -> Html {
     let (shown, dispatch) = (props.shown.clone(), use_dispatch());
-    let (moment, playing, _) = props.now;
     let body = match props.tool {
         Tool::All => html! {},
         Tool::Faults => html! { <faults::Faults {shown} /> },
         Tool::Settings => settings::settings(&shown, None),
         Tool::Load => html! { <load::Load {shown} /> },
-        Tool::Diagram => html! { <Diagram {shown} {moment} {playing} /> },
         Tool::Log => html! { <log::Log {shown} /> },
         Tool::Checks => html! { <findings::Checks {shown} /> },
         Tool::Time => time_tools(&shown, &dispatch),

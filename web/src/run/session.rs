@@ -21,6 +21,7 @@ mod study;
 mod undo;
 mod until;
 mod variant;
+mod what_if;
 mod why;
 
 use std::rc::Rc;

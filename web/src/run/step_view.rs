@@ -47,7 +47,7 @@ pub struct StepView {
     pub clocks: Option<[String; 2]>,
     /// The scheme that the Versions view compares the run's own with.
     pub scheme: Option<Scheme>,
-    /// Whether the Merkle view shows the trees as they were before the last repair.
+    /// Whether the Merkle view keeps the last repair although the replicas differ again.
     pub before_repair: bool,
     /// Workloads that only the health chart's run has, so that they do not disturb other steps.
     pub traffic: Vec<Command>,
@@ -70,6 +70,7 @@ impl StepView {
             it.step = Some(step);
             match (name.as_str(), value.as_str()) {
                 ("mode", _) => mode = Mode::named(&value),
+                ("messages", _) => it.tab = Some(Tab::Messages),
                 ("chart", "latency") => it.tab = Some(Tab::Traffic),
                 ("chart", _) => it.tab = Some(Tab::Load),
                 ("clocks", _) => {
@@ -98,7 +99,7 @@ impl StepView {
             tab.mode(it.mode) == it.mode && (*tab != Tab::Gossip || is_large == Some(false))
         });
         // The stage shows none of these, so a step that selects one is about it.
-        let is_subject = matches!(it.tab, Some(Tab::Merkle | Tab::Traffic))
+        let is_subject = matches!(it.tab, Some(Tab::Messages | Tab::Merkle | Tab::Traffic))
             || it.clocks.is_some()
             || it.scheme.is_some();
         // Exercises are solved on the ring.
@@ -118,6 +119,7 @@ mod tests {
             ("replicas", false),
             ("versions", false),
             ("merkle", true),
+            ("messages", true),
             ("gossip", false),
             ("replicas\nchart hashing", false),
             ("replicas\nchart latency", true),

@@ -8,6 +8,8 @@ use dynamo_scene::overview::Mode;
 pub enum Tab {
     /// The causal graph of the focused key.
     Versions,
+    /// The message diagram.
+    Messages,
     /// What each node stores.
     Replicas,
     /// The Merkle trees of two replicas.
@@ -22,12 +24,19 @@ pub enum Tab {
 
 impl Tab {
     /// All views.
-    pub const ALL: [Tab; 6] =
-        [Tab::Versions, Tab::Replicas, Tab::Merkle, Tab::Gossip, Tab::Load, Tab::Traffic];
+    pub const ALL: [Tab; 7] = [
+        Tab::Versions,
+        Tab::Messages,
+        Tab::Replicas,
+        Tab::Merkle,
+        Tab::Gossip,
+        Tab::Load,
+        Tab::Traffic,
+    ];
 
     /// Its name on the page. Links have it in any case.
     pub fn label(self) -> &'static str {
-        ["Versions", "Replicas", "Merkle", "Gossip", "Load", "Traffic"][self as usize]
+        ["Versions", "Messages", "Replicas", "Merkle", "Gossip", "Load", "Traffic"][self as usize]
     }
 
     /// Its name in links.
@@ -43,7 +52,7 @@ impl Tab {
     /// The views of a mode, the default first. A run with a workload has Traffic, too.
     pub fn of(mode: Mode) -> &'static [Tab] {
         match mode {
-            Mode::Key => &[Tab::Versions, Tab::Replicas, Tab::Merkle],
+            Mode::Key => &[Tab::Versions, Tab::Messages, Tab::Replicas, Tab::Merkle],
             Mode::Keys => &[Tab::Load, Tab::Replicas, Tab::Merkle],
             Mode::Gossip => &[Tab::Gossip],
         }

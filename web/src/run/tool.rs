@@ -11,7 +11,6 @@ pub enum Tool {
     Faults,
     Settings,
     Load,
-    Diagram,
     Log,
     Checks,
     Time,
@@ -32,7 +31,6 @@ impl Tool {
             Tool::Faults => say::tool::FAULTS,
             Tool::Settings => say::tool::SETTINGS,
             Tool::Load => say::tool::LOAD,
-            Tool::Diagram => say::tool::DIAGRAM,
             Tool::Log => say::tool::LOG,
             Tool::Checks => say::tool::CHECKS,
             Tool::Time => say::toolbox::STEPPING,
@@ -58,13 +56,12 @@ impl Tool {
 
     /// Whether it can take the stage, as the live views can.
     pub fn can_take_stage(self) -> bool {
-        matches!(self, Tool::Diagram | Tool::Log)
+        self == Tool::Log
     }
 
     /// The tabs of the tool that this one belongs to. Empty if it has none.
     pub fn tabs(self) -> &'static [Tool] {
         match self {
-            Tool::Diagram | Tool::Log => &[Tool::Diagram, Tool::Log],
             Tool::Lessons | Tool::Practice | Tool::Glossary => {
                 &[Tool::Lessons, Tool::Practice, Tool::Glossary]
             }

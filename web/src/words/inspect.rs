@@ -1,9 +1,7 @@
 //! Texts for version graphs, Merkle trees, costs, and the views of single nodes.
 
-use dynamo_core::node::sync::ExchangeEnd;
-use dynamo_core::{Duration, Key, MessageKind, NodeId, RequestId, Timer};
+use dynamo_core::{Duration, Key, NodeId, RequestId, Timer};
 use dynamo_scene::cost::{Awaited, Cost, Wait};
-use dynamo_scene::exchange::Sent;
 use dynamo_scene::eyes;
 use dynamo_scene::history::Holder;
 use dynamo_scene::letters::{Letters, letter};
@@ -27,32 +25,6 @@ pub fn holder(view: &View, holder: &Holder) -> String {
 /// The label of the button that shows the older versions.
 pub fn show_older(older: usize) -> String {
     say::graph::show_older(say::number::versions(older))
-}
-
-/// What a message of an exchange contains.
-pub fn sent(sent: &Sent) -> String {
-    match sent.kind {
-        MessageKind::Compare if sent.hashes > 0 => {
-            say::trees::asks_with(say::number::roots(sent.hashes))
-        }
-        MessageKind::Compare => {
-            say::trees::asks_below(say::number::hashes_that_differ(sent.things))
-        }
-        MessageKind::Hashes if sent.things == 0 => say::trees::NOTHING_DIFFERS.to_string(),
-        MessageKind::Hashes => say::trees::answers_with(say::number::hashes(sent.hashes)),
-        MessageKind::Mend => say::trees::OFFERS.to_string(),
-        _ => say::trees::SENDS_BACK.to_string(),
-    }
-}
-
-/// How an exchange ended.
-pub fn exchange_end(end: Option<ExchangeEnd>) -> &'static str {
-    match end {
-        None => say::difference::GOING_ON,
-        Some(ExchangeEnd::Agreed) => say::trees::AGREED,
-        Some(ExchangeEnd::Silent) => say::trees::ENDED_SILENT,
-        Some(ExchangeEnd::OtherScope) => say::trees::ENDED_OTHER_RING,
-    }
 }
 
 /// The size of an exchange, compared with that of a full copy.

@@ -1,259 +1,243 @@
-//! What was read of a window as shapes: the frame of lifelines, times and acts. Messages are drawn
-//! by `rungs.rs`, what happens at one place by `beads.rs`.
+//! Draws placed events: the lines of nodes here, what is on them in `marks.rs`, and the messages
+//! between them in `rungs.rs`.
 
 use alloc::format;
-use alloc::string::{String, ToString};
+use alloc::string::String;
 use alloc::vec::Vec;
+use core::mem::{discriminant, take};
 
-use dynamo_core::{Duration, Endpoint, NodeId};
-use dynamo_sim::{EventId, Time};
-use dynamo_words as say;
+use dynamo_core::{Endpoint, Key, NodeId, RequestId, Store};
+use dynamo_sim::View;
 
-use super::read::Reading;
-use super::{FARTHEST, HEAD, Ladder, Source, TIMES, Thing, Window};
+use super::read::{Event, Kind};
+use super::{Source, Thing};
+use crate::canvas::{Canvas, TEXT, cut, label_width};
+use crate::layout::area::Area;
+use crate::letters::hue;
 use crate::pick::Pick;
-use crate::shape::{Anchor, Item, Point, Shape};
-use crate::words::{Names, length, shortened};
+use crate::shape::{Anchor, Item, Point, Shape, Touch};
+use crate::words::Names;
 
-/// Times nearer than this are not both written.
-const TIMES_APART: f64 = 17.0;
-/// The approximate width of a character in a lifeline's name.
-const NAME_CHAR_WIDTH: f64 = 8.5;
+/// What a diagram is drawn from.
+pub struct Context<'a> {
+    /// The trace and the selection.
+    pub source: &'a Source<'a>,
+    /// The names of nodes.
+    pub names: Names<'a>,
+    /// The current state, for the replicas and the nodes of a quorum.
+    pub view: Option<&'a View>,
+    /// The focused key.
+    pub key: Option<&'a Key>,
+    /// The number of records so far. Later ones are not drawn, because a lesson may ask for them.
+    pub events: usize,
+    /// What is wrong with the result of a request.
+    pub flag: &'a dyn Fn(RequestId) -> Option<String>,
+}
 
-pub(super) fn paint(
-    source: &Source<'_>,
-    window: &Window,
-    reading: Reading<'_>,
-    names: Names<'_>,
-) -> Ladder {
-    let mut painter =
-        Painter { source, names, window, reading: &reading, items: Vec::new(), things: Vec::new() };
-    painter.times();
-    painter.silences();
-    painter.lifelines();
-    painter.acts();
-    let marks: Vec<_> =
-        reading.ways.iter().filter_map(|way| Some((way, painter.way(way)?))).collect();
-    painter.locals();
-    painter.labels(&marks);
-    let head = painter.head();
-    let lines = (window.lines.clone(), painter.step());
-    let Painter { items, things, .. } = painter;
-    let Reading { axis, folded, is_full, .. } = reading;
-    Ladder {
-        items,
-        head,
-        things,
-        folded,
-        is_full,
-        axis,
-        width: window.width,
-        height: window.height,
-        lines,
+impl Context<'_> {
+    pub(super) fn has(&self, event: &Event) -> bool {
+        (event.id.0 as usize) < self.events
+    }
+
+    pub(super) fn replicas(&self) -> Vec<NodeId> {
+        self.view.zip(self.key).map(|(view, key)| view.primaries(key)).unwrap_or_default()
+    }
+}
+
+/// Where lines and events are.
+pub(super) struct Frame {
+    /// Whether time runs to the right.
+    pub is_across: bool,
+    pub size: (f64, f64),
+    /// Where time begins, where the lines begin, and their distance.
+    pub start: f64,
+    pub side: f64,
+    pub step: f64,
+    pub lanes: Vec<Endpoint>,
+    /// The index of the first event, and the position of each from there.
+    pub first: usize,
+    pub places: Vec<f64>,
+}
+
+impl Frame {
+    pub fn point(&self, along: f64, lane: f64) -> Point {
+        if self.is_across { Point::new(along, lane) } else { Point::new(lane, along) }
+    }
+
+    pub fn lane(&self, end: Endpoint) -> Option<f64> {
+        let index = self.lanes.iter().position(|it| *it == end)?;
+        Some(self.side + self.step * (index as f64 + 0.5))
+    }
+
+    /// The position of an event, or the edge beyond which it is.
+    pub fn place(&self, index: usize) -> f64 {
+        let end = if self.is_across { self.size.0 } else { self.size.1 } - 4.0;
+        index.checked_sub(self.first).map_or(self.start, |it| *self.places.get(it).unwrap_or(&end))
+    }
+
+    pub fn band(&self, from: f64, to: f64, lane: f64, breadth: f64) -> Area {
+        let size = self.point((to - from).max(0.0), breadth);
+        Area::new(self.point((from + to) / 2.0, lane), (size.x, size.y))
     }
 }
 
 pub(super) struct Painter<'a> {
-    pub(super) source: &'a Source<'a>,
-    pub(super) names: Names<'a>,
-    pub(super) window: &'a Window,
-    pub(super) reading: &'a Reading<'a>,
-    pub(super) items: Vec<Item>,
-    pub(super) things: Vec<Thing>,
+    pub context: &'a Context<'a>,
+    /// The events up to the last one that is drawn.
+    pub events: &'a [Event],
+    pub frame: &'a Frame,
+    pub canvas: Canvas,
+    pub things: Vec<Thing>,
+    /// What labels must not cover.
+    pub taken: Vec<Area>,
+    /// Labels that are drawn if there is room along a line, the most important first.
+    pub labels: Vec<(&'static str, String, [Point; 2])>,
 }
 
-/// An endpoint as something that can be picked.
-pub(super) fn endpoint_pick(end: Endpoint) -> Pick {
-    match end {
-        Endpoint::Node(node) => Pick::Node(node),
-        Endpoint::Client(client) => Pick::Client(client),
+pub(super) fn between([from, to]: [Point; 2], share: f64) -> Point {
+    from.shifted((to.x - from.x) * share, (to.y - from.y) * share)
+}
+
+/// The shapes, the names of the lines, and what can be selected.
+pub(super) fn paint(
+    context: &Context<'_>,
+    events: &[Event],
+    frame: &Frame,
+) -> (Vec<Item>, Vec<Item>, Vec<Thing>) {
+    let events = &events[..frame.first + frame.places.len()];
+    let events = &events[..events.partition_point(|it| context.has(it))];
+    let (canvas, things, taken, labels) = Default::default();
+    let mut it = Painter { context, events, frame, canvas, things, taken, labels };
+    it.names();
+    let head = take(&mut it.canvas.items);
+    let inherited: Vec<usize> = frame.lanes.iter().flat_map(|end| it.lifeline(*end)).collect();
+    let lines = take(&mut it.canvas.items);
+    // Marks lie above the arrows, which have to know where they are.
+    for index in inherited.into_iter().chain(frame.first..events.len()) {
+        it.mark(index);
     }
+    let marks = core::mem::replace(&mut it.canvas.items, lines);
+    it.rungs();
+    it.canvas.items.extend(marks);
+    for lane in frame.lanes.iter().filter_map(|it| frame.lane(*it)).filter(|_| frame.is_across) {
+        it.taken.push(frame.band(0.0, frame.size.0, lane, 10.0));
+    }
+    let bounds = Area::from_corner(0.0, 0.0, frame.size);
+    for (class, text, line) in take(&mut it.labels) {
+        let area = |share| Area::new(between(line, share), (label_width(&text), 16.0));
+        let is_free =
+            |area: &Area| bounds.holds(area) && !it.taken.iter().any(|it| it.overlaps(area));
+        if let Some(area) =
+            [0.5, 0.35, 0.65, 0.2, 0.8, 0.0, 1.0].map(area).into_iter().find(is_free)
+        {
+            it.plate(class, area, 8.0, &text);
+        }
+    }
+    (it.canvas.items, head, it.things)
 }
 
 impl Painter<'_> {
-    pub(super) fn step(&self) -> f64 {
-        let lines = self.window.lines.len().max(1) as f64;
-        ((self.window.width - TIMES) / lines).min(FARTHEST)
+    pub fn plate(&mut self, class: &str, area: Area, corner: f64, text: &str) {
+        self.canvas.plate(class, area, corner, text);
+        self.taken.push(area);
     }
 
-    fn x_of(&self, index: usize) -> f64 {
-        TIMES + self.step() * (index as f64 + 0.5)
+    pub fn picked(&self, pick: &Pick) -> &'static str {
+        if self.context.source.pick == Some(pick) { " picked" } else { "" }
     }
 
-    pub(super) fn x(&self, end: Endpoint) -> Option<f64> {
-        self.window.lines.iter().position(|line| *line == end).map(|index| self.x_of(index))
-    }
-
-    /// Where the lines end: a full window ends with what was read last.
-    pub(super) fn bottom(&self) -> f64 {
-        match self.reading.axis.knots().last() {
-            Some((_, y)) if self.reading.is_full => *y,
-            _ => self.window.height,
-        }
-    }
-
-    pub(super) fn is_picked(&self, pick: &Pick) -> bool {
-        self.source.pick == Some(pick)
-    }
-
-    /// The numbers that these events have in the explanation.
-    fn numbers(&self, events: &[EventId]) -> Vec<usize> {
-        let of = self.source.because.iter().filter(|(id, _)| events.contains(id));
-        of.filter_map(|(_, number)| *number).collect()
-    }
-
-    /// Marks what belongs to the explanation.
-    pub(super) fn badge(&mut self, events: &[EventId], at: Point) {
-        let numbers = self.numbers(events);
-        let (Some(first), Some(event)) = (numbers.first(), events.first()) else { return };
-        let text = match numbers.last().filter(|last| *last != first) {
-            None => first.to_string(),
-            Some(last) => format!("{first}\u{2013}{last}"),
-        };
-        let id = format!("because.{}", event.0);
-        let width = 10.0 + 7.0 * text.chars().count() as f64;
-        let shape = Shape::Rectangle { at, width, height: 17.0, corner: 4.0 };
-        self.items.push(Item::new(id.clone(), "because-badge", shape));
-        let shape = Shape::Text { at, text, size: 12.0, anchor: Anchor::Middle };
-        self.items.push(Item::new(format!("{id}.number"), "because-number", shape));
-    }
-
-    fn times(&mut self) {
-        let mut last = f64::NEG_INFINITY;
-        for (index, (time, y)) in self.reading.axis.knots().iter().enumerate().skip(1) {
-            if y - last < TIMES_APART || *y < HEAD || *y > self.window.height - 6.0 {
-                continue;
-            }
-            last = *y;
-            let at = Point::new(TIMES - 8.0, *y);
-            let shape =
-                Shape::Text { at, text: thousandths(*time), size: 12.0, anchor: Anchor::End };
-            self.items.push(Item::new(format!("time.{}.{index}", time.0), "ladder-time", shape));
-        }
-    }
-
-    fn silences(&mut self) {
-        let right = self.x_of(self.window.lines.len()) - self.step() / 2.0;
-        for (from, to, folded) in &self.reading.silences {
-            let y = (self.reading.axis.y(*from) + self.reading.axis.y(*to)) / 2.0;
-            if !(HEAD..self.window.height - 8.0).contains(&y) {
-                continue;
-            }
-            let id = format!("silence.{}", from.0);
-            let text = silence(to.since(*from), *folded);
-            let (from, to) = (Point::new(TIMES, y), Point::new(right.max(TIMES), y));
-            self.items.push(Item::new(id.clone(), "silence", Shape::Line { from, to }));
-            let at = Point::new(TIMES + 4.0, y - 8.0);
-            let shape = Shape::Text { at, text, size: 12.0, anchor: Anchor::Start };
-            self.items.push(Item::new(format!("{id}.words"), "silence-words", shape));
-        }
-    }
-
-    /// The times between which a node's process runs, within the window.
-    fn lives(&self, node: NodeId) -> Vec<(f64, f64)> {
-        let bottom = self.bottom();
-        let mut lives = Vec::new();
-        let mut since: Option<f64> = None;
-        for life in self.source.lives.iter().filter(|life| life.node == node) {
-            let y = self.reading.axis.y(life.time).max(HEAD).min(bottom);
-            match life.is_up {
-                true => since = Some(y),
-                false => lives.extend(since.take().map(|from| (from, y))),
-            }
-        }
-        lives.extend(since.map(|from| (from, bottom)));
-        lives.retain(|(from, to)| to > from);
-        lives
-    }
-
-    fn lifelines(&mut self) {
-        let bottom = self.bottom();
-        for (index, end) in self.window.lines.iter().enumerate() {
-            let x = self.x_of(index);
-            let picked = if self.is_picked(&endpoint_pick(*end)) { " picked" } else { "" };
-            let line = |from: f64, to: f64| Shape::Line {
-                from: Point::new(x, from),
-                to: Point::new(x, to),
+    fn names(&mut self) {
+        let (frame, replicas) = (self.frame, self.context.replicas());
+        for end in &frame.lanes {
+            let lane = frame.lane(*end).unwrap_or_default();
+            let has_hint = |it: &Event| {
+                it.ends[0] == *end && matches!(it.kind, Kind::Store(Store::Hints(_), _))
             };
-            let id = format!("line.{end}");
-            let lives = match end {
-                Endpoint::Node(node) => {
-                    let class = format!("lifeline down{picked}");
-                    self.items.push(Item::new(format!("{id}.down"), class, line(HEAD, bottom)));
-                    self.lives(*node)
+            let (pick, role) = match *end {
+                Endpoint::Client(it) => (Pick::Client(it), "client"),
+                Endpoint::Node(it) if replicas.contains(&it) => (Pick::Node(it), "replica"),
+                Endpoint::Node(it) if self.events.iter().any(has_hint) => {
+                    (Pick::Node(it), "fallback")
                 }
-                Endpoint::Client(_) => alloc::vec![(HEAD, bottom)],
+                Endpoint::Node(it) => (Pick::Node(it), ""),
             };
-            for (place, (from, to)) in lives.into_iter().enumerate() {
-                let class = format!("lifeline{picked}");
-                self.items.push(Item::new(format!("{id}.{place}"), class, line(from, to)));
+            let (at, anchor, room) = match frame.is_across {
+                true => (Point::new(12.0, lane - 6.0), Anchor::Start, frame.start - 16.0),
+                false => (Point::new(lane, 12.0), Anchor::Middle, frame.step + 4.0),
+            };
+            let (class, name) = (
+                format!("heading line-name{}", self.picked(&pick)),
+                self.context.names.endpoint(*end),
+            );
+            let item = self
+                .canvas
+                .add(&class, Shape::Text { at, text: cut(&name, room), size: 14.0, anchor });
+            (item.id, item.title, item.touch) =
+                (format!("name.{end}"), Some(name), Some(Touch::Pick(pick)));
+            if room >= 50.0 {
+                self.canvas.text("aside", at.shifted(0.0, 15.0), role, TEXT, anchor);
             }
         }
-    }
-
-    fn head(&self) -> Vec<Item> {
-        let at = Point::new(self.window.width / 2.0, HEAD / 2.0);
-        let plate = Shape::Rectangle { at, width: self.window.width, height: HEAD, corner: 0.0 };
-        let mut items = alloc::vec![Item::new("head", "ladder-head", plate)];
-        for (index, end) in self.window.lines.iter().enumerate() {
-            let at = Point::new(self.x_of(index), HEAD / 2.0);
-            let picked = if self.is_picked(&endpoint_pick(*end)) { " picked" } else { "" };
-            let name = self.names.endpoint(*end);
-            let text = shortened(&name, (self.step() / NAME_CHAR_WIDTH) as usize);
-            let shape = Shape::Text { at, text, size: 14.0, anchor: Anchor::Middle };
-            let class = format!("line-name{picked}");
-            let item = Item::new(format!("name.{end}"), class, shape).titled(name);
-            items.push(item.picking(endpoint_pick(*end)));
+        if let (true, Some(key)) = (frame.is_across, self.context.key) {
+            let text = cut(&format!("key: {}", key.as_str()), 300.0);
+            self.canvas.text(
+                "heading",
+                Point::new(12.0, frame.size.1 - 9.0),
+                &text,
+                TEXT,
+                Anchor::Start,
+            );
+            let at = Point::new(frame.size.0 - 8.0, frame.size.1 - 9.0);
+            self.canvas.text("aside", at, "time, not to scale →", TEXT, Anchor::End);
         }
-        let (text, at) = (String::from(say::ladder::SECONDS), Point::new(TIMES - 8.0, HEAD / 2.0));
-        let shape = Shape::Text { at, text, size: 12.0, anchor: Anchor::End };
-        items.push(Item::new("unit", "ladder-time", shape));
-        items
     }
 
-    fn acts(&mut self) {
-        let mut last = f64::NEG_INFINITY;
-        let right = self.x_of(self.window.lines.len()) - self.step() / 2.0;
-        for (id, time) in &self.reading.acts {
-            let y = self.reading.axis.y(*time);
-            let name = format!("act.{}", id.0);
-            let (from, to) = (Point::new(TIMES, y), Point::new(right, y));
-            let title = self.source.words_named(*id, self.names);
-            let because = self.because(&[*id]);
-            let item = Item::new(name.clone(), format!("act{because}"), Shape::Line { from, to });
-            self.items.push(item.titled(title.clone()));
-            // Several acts at one instant share its line; the table has them all.
-            if y - last >= TIMES_APART {
-                let most = ((right - TIMES) / 7.2) as usize;
-                // Under the names of the lifelines there is no room above the line.
-                let beside = if y < HEAD + 16.0 { 9.0 } else { -8.0 };
-                let at = Point::new(TIMES + 4.0, y + beside);
-                let text = shortened(&title, most);
-                let shape = Shape::Text { at, text, size: 12.0, anchor: Anchor::Start };
-                self.items.push(Item::new(format!("{name}.words"), "act-words", shape));
+    /// Draws a line with its states. Returns the earlier events whose versions it begins with.
+    fn lifeline(&mut self, end: Endpoint) -> Vec<usize> {
+        let (frame, events, mut inherited) = (self.frame, self.events, Vec::new());
+        let lane = frame.lane(end).unwrap_or_default();
+        let ends = [frame.start, frame.place(usize::MAX)].map(|it| frame.point(it, lane));
+        self.canvas.line("lifeline", ends[0], ends[1]).id = format!("line.{end}");
+        for (index, it) in events.iter().enumerate().filter(|it| it.1.ends[0] == end) {
+            let (class, label) = match &it.kind {
+                Kind::Down(true) => ("fault", "down".into()),
+                Kind::Slow(factor @ 2..) => ("fault", format!("{factor}× slower")),
+                Kind::Store(_, versions) if versions.is_empty() => continue,
+                Kind::Store(Store::Hints(owner), _) => {
+                    ("hinted", format!("hint for {}", self.context.names.node(*owner)))
+                }
+                Kind::Store(..) => ("", String::new()),
+                _ => continue,
+            };
+            let replaces = |other: &Event| match (&it.kind, &other.kind) {
+                _ if other.ends[0] != end => false,
+                (Kind::Store(one, _), Kind::Store(other, _)) => one == other,
+                (one, other) => discriminant(one) == discriminant(other),
+            };
+            let next =
+                (index + 1..events.len()).find(|it| replaces(&events[*it])).unwrap_or(events.len());
+            if next < frame.first {
+                continue;
             }
-            last = y;
-            self.things.push(Thing { events: alloc::vec![*id], pick: None, from, to });
-            self.badge(&[*id], Point::new(TIMES + 2.0, y));
+            let (from, to) = (frame.place(index), frame.place(next));
+            if !class.is_empty() {
+                self.canvas
+                    .add(&format!("period {class}"), frame.band(from, to, lane, 24.0).shape(6.0));
+                let beside = lane + if frame.is_across { 22.0 } else { 0.0 };
+                self.labels.push((class, label, [from, to].map(|it| frame.point(it, beside))));
+            }
+            if let Kind::Store(_, versions) = &it.kind {
+                let versions = &versions[..versions.len().min(6)];
+                let all = if versions.len() > 1 { 12.0 } else { 8.0 };
+                let each = all / versions.len() as f64;
+                for (row, version) in versions.iter().enumerate() {
+                    let band =
+                        frame.band(from, to, lane - all / 2.0 + each * (row as f64 + 0.5), each);
+                    self.canvas.add(&format!("stores {}", hue(*version)), band.shape(2.0));
+                }
+                inherited.extend((index < frame.first).then_some(index));
+            }
         }
-    }
-
-    pub(super) fn because(&self, events: &[EventId]) -> &'static str {
-        let belongs = self.source.because.iter().any(|(id, _)| events.contains(id));
-        if belongs { " because" } else { "" }
-    }
-}
-
-/// An instant in seconds: steps of messages are to be told apart, microseconds are for the log.
-pub(super) fn thousandths(time: Time) -> String {
-    let millis = (time.as_micros() + 500) / 1_000;
-    format!("{}.{:03}", millis / 1_000, millis % 1_000)
-}
-
-/// A folded silence in words.
-fn silence(took: Duration, folded: u32) -> String {
-    match folded {
-        0 => length(took),
-        folded => format!("{}, {}", length(took), say::number::background_messages(folded)),
+        inherited
     }
 }

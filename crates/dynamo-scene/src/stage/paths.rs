@@ -75,6 +75,12 @@ pub(super) fn paint(scene: &Scene<'_>, trail: &Trail, items: &mut Vec<Item>) {
             );
             continue;
         }
+        let target = Item::new(
+            format!("target.{}", hop.id.0),
+            "way-target",
+            Shape::Path { d: way.line(None) },
+        );
+        items.push(target.titled(title).picking(pick.clone()));
         let carried = scene.carried(&hop.message);
         let hue = carried.last().map_or("plain", |it| it.hue);
         // A reply that came after the quorum did not affect the result.

@@ -52,10 +52,17 @@ pub fn inspect(shown: &Shown, dispatch: &Dispatch, id: EventId) -> Html {
     let end = |endpoint: Endpoint| link(dispatch, endpoint_pick(endpoint), endpoint);
     let content = shown.run.row_of(id).map(|row| row.row.what);
     let content = content.unwrap_or_else(|| sent.name.kind.to_string());
+    let what_if = |label: &'static str, delay| {
+        let onclick = dispatch.callback::<MouseEvent>(Action::WhatIf(id, delay));
+        html! { <button type="button" class="button" {onclick}>{ label }</button> }
+    };
     let is_copy = if sent.is_copy { say::message_card::A_COPY } else { "" };
     html! {
         <>
             <div class="inspector-head"><h2>{ say::message_card::title(sent.name.kind, is_copy) }</h2></div>
+            <div class="actions what-if" role="group" aria-label="Replay the run with a fault">
+                { what_if("Drop", None) }{ what_if("Delay 50 ms", Some(Duration::millis(50))) }
+            </div>
             <dl class="facts">
                 { fact(say::message_card::FROM_TO, html! { <>{ end(sent.name.from) }{ " → " }{ end(sent.name.to) }</> }) }
                 { fact(say::message_card::SAYS, html! { <code class="dot">{ content }</code> }) }
@@ -138,8 +145,6 @@ fn acts(shown: &Shown, dispatch: &Dispatch, id: EventId, name: &MessageName) -> 
     html! {
         <div class="actions">
             { act(say::message_card::DELIVER, MessageFault::Deliver) }
-            { act(say::message_card::LOSE, MessageFault::Lose) }
-            { act(say::message_card::DELAY, MessageFault::Delay(Duration::millis(50))) }
             { act(say::message_card::COPY, MessageFault::Copy(Duration::millis(10))) }
         </div>
     }

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use dynamo_core::{Key, NodeId};
+use dynamo_core::{Duration, Key, NodeId};
 use dynamo_lab::health::variant::Variant;
 use dynamo_scene::Pick;
 use dynamo_sim::explain::Question;
@@ -141,6 +141,8 @@ pub enum Action {
     RunUntil(Condition),
     /// Continues that search by one slice.
     SearchOn,
+    /// Replays the run with the message of this record delayed, or else dropped.
+    WhatIf(EventId, Option<Duration>),
     /// Renames a branch.
     Rename(usize, String),
     /// Drops a branch and all that branch from it.
@@ -212,6 +214,7 @@ impl Session {
                 self.pause_at(moment);
             }
             Action::SwitchBy(rows) => self.switch_by(rows),
+            Action::WhatIf(id, delay) => self.attempt(|it| it.what_if(id, delay)),
             Action::Fork => self.fork(),
             Action::Compare(place) => self.compare(place),
             Action::Swap => self.swap(),

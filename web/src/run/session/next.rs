@@ -8,7 +8,8 @@ use crate::run::activity::Activity;
 use crate::run::chapter::Chapter;
 use crate::run::outcome::{Awaited, Outcome};
 use crate::run::selection::Mode;
-use crate::run::suggestion::{Step, Suggestion, suggest};
+use crate::run::suggestion::{Mechanism, Step, Suggestion, suggest};
+use crate::run::tab::Tab;
 use crate::run::tool::Tool;
 
 /// Resuming plays at least this long, so that it always gets somewhere.
@@ -33,6 +34,13 @@ impl Session {
         // The later chapters make sense in their own mode only.
         if suggestion.chapter.mode() != Mode::Key {
             self.selection_mut().show_mode(suggestion.chapter.mode());
+        }
+        // Read repair is about the order of messages, which the ring does not show.
+        let selection = self.selection_mut();
+        if suggestion.mechanism == Some(Mechanism::ReadRepair) {
+            (selection.view, selection.enlarged) = (Some(Tab::Messages), Some(true));
+        } else if selection.view == Some(Tab::Messages) {
+            (selection.view, selection.enlarged) = (None, None);
         }
         match suggestion.step {
             Step::Do(commands) => return self.submit_all(vec![commands]),

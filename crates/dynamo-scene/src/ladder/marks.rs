@@ -1,0 +1,177 @@
+//! What lies on the lines: stored versions, requests with their results, quorums and commands.
+
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+use dynamo_core::MessageKind;
+use dynamo_sim::trace::{Access, Ended, Started};
+use dynamo_sim::{Command, TraceEvent};
+
+use super::Thing;
+use super::paint::Painter;
+use super::read::Kind;
+use crate::canvas::{cut, label_width};
+use crate::excerpt;
+use crate::layout::area::Area;
+use crate::letters::hue;
+use crate::pick::Pick;
+use crate::shape::Point;
+use crate::stage::counted;
+use crate::words::{length, shortened};
+
+impl<'a> Painter<'a> {
+    fn record(&self, index: usize) -> Option<&'a TraceEvent> {
+        Some(&self.context.source.trace.get(self.events.get(index)?.id)?.event)
+    }
+
+    pub(super) fn started(&self, index: usize) -> Option<&'a Started> {
+        if let TraceEvent::OperationStarted(it) = self.record(index)? { Some(it) } else { None }
+    }
+
+    /// The message that led to a disk write. A coordinator repairs itself after a reply.
+    fn stored_after(&self, index: usize) -> Option<MessageKind> {
+        let trace = self.context.source.trace;
+        let TraceEvent::DiskCompleted { asked, .. } = self.record(index)? else { return None };
+        let cause = &trace.get(trace.get(*asked)?.cause?)?.event;
+        let TraceEvent::MessageArrived { sent } = cause else { return None };
+        Some(trace.message(*sent)?.0.kind)
+    }
+
+    /// A label around a point, moved into the picture.
+    fn pill(&mut self, class: &str, at: Point, text: &str) {
+        let text = cut(text, self.frame.size.0 - 8.0);
+        let half = label_width(&text) / 2.0 + 2.0;
+        let x = at.x.min(self.frame.size.0 - half - 2.0).max(half + 2.0);
+        self.plate(class, Area::new(Point::new(x, at.y), (2.0 * half, 20.0)), 10.0, &text);
+    }
+
+    pub(super) fn mark(&mut self, index: usize) -> Option<()> {
+        let (frame, it, names) = (self.frame, &self.events[index], self.context.names);
+        let along = frame.place(index);
+        if let (Kind::Command, TraceEvent::CommandApplied { command, .. }) =
+            (&it.kind, self.record(index)?)
+        {
+            let ends = [0.0, frame.step * frame.lanes.len() as f64]
+                .map(|it| frame.point(along, frame.side + it));
+            let (class, text) = match command {
+                Command::Cut(_) => ("fault", "partition".into()),
+                _ => ("tag", shortened(&names.command(command), 24)),
+            };
+            self.canvas.line(&format!("command {class}"), ends[0], ends[1]);
+            let top = [-12.0, 12.0].map(|it| ends[0].shifted(0.0, it));
+            self.labels.push((class, text, if frame.is_across { top } else { ends }));
+        }
+        let at = frame.point(along, frame.lane(it.ends[0])?);
+        match &it.kind {
+            Kind::Store(_, versions) => {
+                if index >= frame.first && self.stored_after(index) == Some(MessageKind::ReadReply)
+                {
+                    let below = [-40.0, 0.0].map(|x| at.shifted(x, 21.0));
+                    self.labels.push(("tag", "read repair".into(), below));
+                }
+                let shown =
+                    versions.len().min(if frame.is_across || frame.step > 56.0 { 3 } else { 2 });
+                for (column, version) in versions[..shown].iter().enumerate() {
+                    let (class, text) = match versions.len() - column {
+                        rest @ 2.. if column + 1 == shown => ("plain", format!("+{rest}")),
+                        _ => (hue(*version), names.version(*version)),
+                    };
+                    let at = at.shifted(19.0 * (column as f64 + 0.5 - shown as f64 / 2.0), 0.0);
+                    self.plate(&format!("data {class}"), Area::new(at, (19.0, 18.0)), 5.0, &text);
+                }
+            }
+            Kind::Quorum(request, is_met) => {
+                let started = self.started(it.pair?)?;
+                let letter = if matches!(started.access, Access::Get { .. }) { 'R' } else { 'W' };
+                // After a retry, the view knows only the nodes of the last attempt.
+                let view = self
+                    .context
+                    .view
+                    .filter(|it| it.requests.get(request).is_some_and(|it| it.attempts == 1));
+                let nodes = view.map(|it| counted(self.context.source.trace, it, *request));
+                let nodes: Vec<String> =
+                    nodes.into_iter().flatten().map(|it| names.node(it)).collect();
+                let (class, end) = match nodes.join(", ") {
+                    _ if !is_met => ("fault", " not met".into()),
+                    nodes if (1..=12).contains(&nodes.len()) => ("met", format!(": {nodes}")),
+                    _ => ("met", " met".into()),
+                };
+                self.pill(class, at, &format!("{letter} = {}{end}", started.needed));
+            }
+            Kind::Begin(_) => self.request(index)?,
+            Kind::End(_) => self.request(it.pair.filter(|it| *it < frame.first)?)?,
+            _ => {}
+        }
+        Some(())
+    }
+
+    /// A request as a span on its client's line.
+    fn request(&mut self, index: usize) -> Option<()> {
+        let (frame, it, context) = (self.frame, &self.events[index], self.context);
+        let (started, letters) = (self.started(index)?, context.source.letters);
+        let last = it.pair.unwrap_or(usize::MAX).min(self.events.len());
+        let name = |put| letters.index(put).map(|it| context.names.version(it));
+        let (verb, mut value) = match &started.access {
+            Access::Get { .. } => ("get", None),
+            Access::Put { value: None, .. } => ("delete", None),
+            Access::Put { value: Some(it), .. } => ("put", Some(it.as_str())),
+        };
+        let other_key =
+            (!letters.is_about(&started.key)).then(|| shortened(started.key.as_str(), 10));
+        let mut what =
+            other_key.or(name(started.request)).map_or(verb.into(), |it| format!("{verb} {it}"));
+        let (mut class, mut found, mut result) = ("", String::new(), String::new());
+        if let Some(TraceEvent::OperationEnded { ended, .. }) = self.record(last) {
+            (class, result) = match (ended, (context.flag)(started.request)) {
+                (Ended::Failed(_), _) => (" fault", " ✗ failed".into()),
+                (Ended::Unknown(_), _) => (" unequal", " ? unknown".into()),
+                (_, Some(flag)) => (" unequal", format!(" ⚠\u{fe0e} {}", flag.split(':').next()?)),
+                _ => ("", format!(" ✓ {}", length(self.events[last].time.since(it.time)))),
+            };
+            if let Ended::Found { siblings } = ended {
+                let all: Vec<String> = siblings.iter().filter_map(|it| name(it.request)).collect();
+                found = match (siblings.len(), all.len()) {
+                    (0, _) => " → not found".into(),
+                    (count @ 4.., _) => format!(" → {count} siblings"),
+                    (_, 0) => String::new(),
+                    _ => format!(" → {}", all.join(", ")),
+                };
+                value = siblings
+                    .first()
+                    .filter(|_| siblings.len() == 1)
+                    .map(|it| it.text().unwrap_or("deleted"));
+            }
+        }
+        let (from, to, lane) = (frame.place(index), frame.place(last), frame.lane(it.ends[0])?);
+        let span = frame.band(from - 12.0, to + 12.0, lane, 24.0);
+        let room = if frame.is_across {
+            span.width - label_width(&format!("{what}{found}{result}"))
+        } else {
+            100.0
+        };
+        if let Some(value) = value.filter(|_| room > 36.0 && (frame.is_across || verb != "get")) {
+            let others =
+                context.view.map(|it| excerpt::values(it, &started.key)).unwrap_or_default();
+            let value = excerpt::of(value, &others, &|it| label_width(it) < room);
+            *(if verb == "get" { &mut found } else { &mut what }) += &format!(": {value}");
+        }
+        let pick = Pick::Request(started.request);
+        let class = format!("span{class}{}", self.picked(&pick));
+        let ends = [from, to].map(|it| frame.point(it, lane));
+        if frame.is_across {
+            let text = what + &found + &result;
+            self.plate(&class, span.at_least((label_width(&text), 0.0)), 12.0, &text);
+        } else {
+            self.canvas.add(&format!("plate {class}"), frame.band(from, to, lane, 8.0).shape(2.0));
+            self.pill(&class, ends[0], &what);
+            if !result.is_empty() {
+                self.pill(&class, ends[1], (found + &result).trim_start());
+            }
+        }
+        let events =
+            [Some(it), self.events.get(last)].into_iter().flatten().map(|it| it.id).collect();
+        self.things.push(Thing { events, pick: Some(pick), from: ends[0], to: ends[1] });
+        Some(())
+    }
+}

@@ -1,0 +1,204 @@
+//! An anti-entropy exchange as a search: from the roots, through the branches that differ, to a key
+//! (paper 4.7). The path is read from the exchange's messages, so it outlasts the repair.
+
+mod paint;
+
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+use dynamo_core::merkle::{Below, FAN_OUT, Path, Tree};
+use dynamo_core::node::sync::{Compare, ExchangeEnd, Found, Hashes, Places};
+use dynamo_core::{Fact, Hash, Key, Message, NodeId, Versions};
+use dynamo_sim::{EventId, Moment, Run, TraceEvent, View};
+
+use crate::exchange::Exchange;
+use crate::words::key_words;
+
+/// A comparison of two nodes' trees, along the path to one key.
+pub struct Search {
+    /// The node that asks, and its peer.
+    pub nodes: [NodeId; 2],
+    /// The exchange. Without one, only the roots are shown.
+    pub exchange: Option<Exchange>,
+    /// The keys that it found to differ, each with the message that began its repair.
+    pub stale: Vec<(EventId, Key)>,
+    /// The key at the end of the path.
+    pub key: Key,
+    /// The number of keys that both nodes replicate.
+    pub shared: usize,
+    /// The bytes of those keys.
+    pub bytes: usize,
+    /// The levels below the root.
+    pub levels: Vec<Level>,
+    roots: [Hash; 2],
+    /// What each node had of the key, and the message from which that is known.
+    had: Option<(EventId, [Versions; 2])>,
+    repaired: Option<EventId>,
+    ended: Option<EventId>,
+}
+
+/// The branches or keys below one tree node.
+pub struct Level {
+    /// The message that brought their hashes.
+    sent: Option<EventId>,
+    is_leaf: bool,
+    /// The keys below each, and whether its hashes differ.
+    pub cells: Vec<(Vec<Key>, bool)>,
+}
+
+fn keys_below(tree: &Tree, path: Path, keys: &mut Vec<Key>) {
+    match tree.below(path) {
+        Below::Keys(found) => keys.extend(found.into_iter().map(|it| it.0)),
+        Below::Branches(_) => (0..FAN_OUT).for_each(|it| keys_below(tree, path.child(it), keys)),
+    }
+}
+
+fn is_past(id: Option<EventId>, events: usize) -> bool {
+    id.is_some_and(|id| (id.0 as usize) < events)
+}
+
+fn count(number: usize, one: &str, many: &str) -> String {
+    format!("{number} {}", if number == 1 { one } else { many })
+}
+
+impl Search {
+    /// Follows an exchange to `wanted` if that key differed, or else to the first that did. Without
+    /// an exchange, it has the trees of `now`.
+    pub fn of(
+        run: &Run,
+        now: &View,
+        nodes: [NodeId; 2],
+        exchange: Option<Exchange>,
+        wanted: &Key,
+    ) -> Search {
+        let trace = run.trace();
+        let view_at = |id| run.view_at(trace.get(id).map_or(now.moment, |it| it.moment));
+        let sent = exchange.as_ref().map_or(&[][..], |it| &it.sent);
+        let (mut stale, mut answers, mut asked) = (Vec::new(), Vec::new(), Vec::new());
+        let mut offered = None;
+        for it in sent {
+            match trace.message(it.event).map(|it| it.1) {
+                Some(Message::Mend(write)) => {
+                    stale.push((it.event, write.slot.key.clone()));
+                    if offered.is_none() || write.slot.key == *wanted {
+                        offered = Some((it.event, write));
+                    }
+                }
+                Some(Message::Hashes(Hashes { found: Found::Below(all), .. })) => {
+                    answers.extend(all.iter().map(|below| (it.event, below)));
+                }
+                Some(Message::Compare(Compare { at: Places::Inner(all), .. })) => asked.extend(all),
+                _ => {}
+            }
+        }
+        let key = offered.map_or(wanted, |it| &it.1.slot.key).clone();
+        let then = sent.get(1).map(|it| view_at(it.event));
+        let view = then.as_ref().unwrap_or(now);
+        let range_of = |key| view.ring.partition_of(view.ring.position(key));
+        let range =
+            answers.first().filter(|_| offered.is_none()).map_or(range_of(&key), |it| it.1.0);
+        let empty = || Tree::for_partition(&view.ring, range);
+        let [own, mut both] =
+            nodes.map(|it| view.trees_of(it).remove(&range).unwrap_or_else(empty));
+        let mut roots = [own.root(), both.root()];
+        if let Some((_, Message::Compare(Compare { at: Places::Roots(all), .. }))) =
+            sent.first().and_then(|it| trace.message(it.event))
+        {
+            roots[0] = all.iter().find(|it| it.0 == range).map(|it| it.1).unwrap_or_default();
+        }
+        let mut keys = Vec::new();
+        keys_below(&own, Path::ROOT, &mut keys);
+        for key in keys.iter().chain(stale.iter().map(|it| &it.1)) {
+            if range_of(key) == range && both.get(key).is_none() {
+                both.set(key, Some(Hash::default()));
+            }
+        }
+
+        let end = exchange.as_ref().and_then(|it| it.ended);
+        let is_complete = matches!(end, Some((_, ExchangeEnd::Agreed)));
+        let (mut path, mut levels) = (Path::ROOT, Vec::new());
+        loop {
+            let answer = answers.iter().find(|(_, it)| (it.0, it.1) == (range, path));
+            let below = answer.map_or_else(|| both.below(path), |it| it.1.2.clone());
+            // An exchange that broke off has not followed every difference.
+            let open = if is_complete { Default::default() } else { own.difference(path, &below) };
+            let (is_leaf, mut cells, mut next) =
+                (matches!(below, Below::Keys(_)), Vec::new(), None);
+            for digit in 0..if is_leaf { 1 } else { FAN_OUT } {
+                let (child, mut keys) =
+                    (if is_leaf { path } else { path.child(digit) }, Vec::new());
+                keys_below(&both, child, &mut keys);
+                if is_leaf {
+                    for key in keys {
+                        let differs =
+                            stale.iter().any(|it| it.1 == key) || open.keys.contains(&key);
+                        cells.push((Vec::from([key]), differs));
+                    }
+                } else {
+                    let differs = asked.contains(&&(range, child)) || open.paths.contains(&child);
+                    next = next.or((differs && keys.contains(&key)).then_some(child));
+                    cells.push((keys, differs));
+                }
+            }
+            levels.push(Level { sent: answer.map(|it| it.0), is_leaf, cells });
+            let (Some(child), Some(_)) = (next, answer) else { break };
+            path = child;
+        }
+
+        let had = offered.map(|(id, write)| {
+            let theirs = view_at(id).nodes.get(&nodes[1]).and_then(|it| it.replica(&key).cloned());
+            (id, [write.versions.clone(), theirs.unwrap_or_default()])
+        });
+        let (mut repaired, mut ended) = (None, None);
+        let last = end.map_or(trace.len(), |it| trace.count_until(Moment::end_of(it.0)));
+        let first = sent.first().map_or(last, |it| it.event.0 as usize);
+        for (id, record) in trace.iter_from(first).take(last - first) {
+            match &record.event {
+                TraceEvent::Noted { node, fact } if *node == nodes[0] => match fact {
+                    Fact::KeyRepaired { key: it, .. } if *it == key => repaired = Some(id),
+                    Fact::ExchangeEnded { .. } | Fact::ExchangeBegun { .. } => ended = Some(id),
+                    _ => {}
+                },
+                TraceEvent::NodeCrashed { node } if *node == nodes[0] => ended = Some(id),
+                _ => {}
+            }
+            if ended.is_some() {
+                break;
+            }
+        }
+        let (mut shared, mut bytes) = (0, 0);
+        // Only after the repair does one node have all keys.
+        for it in ended.map(view_at).as_ref().unwrap_or(view).compare_trees(nodes) {
+            shared += it.keys[0].max(it.keys[1]);
+            bytes += it.bytes[0].max(it.bytes[1]);
+        }
+        Search { nodes, exchange, stale, key, shared, bytes, levels, roots, had, repaired, ended }
+    }
+
+    /// Whether the exchange has ended within this many records.
+    pub fn is_over(&self, events: usize) -> bool {
+        is_past(self.ended, events)
+    }
+
+    /// The result after this many records.
+    pub fn headline(&self, view: &View, events: usize) -> String {
+        let [one, other] = self.nodes.map(|it| view.name(it));
+        let shared = count(self.shared, "key", "keys");
+        match &self.exchange {
+            None if self.shared == 0 => format!("{one} and {other} share no keys yet"),
+            None if self.roots[0] == self.roots[1] => {
+                format!("{one} and {other} agree on the range of {}", key_words(&self.key))
+            }
+            None => format!("{one} and {other} differ, but where?"),
+            Some(_) if !self.is_over(events) => format!("{one} and {other} search {shared}"),
+            Some(it @ Exchange { ended: Some((_, ExchangeEnd::Agreed)), .. }) => format!(
+                "{} in {}, found with {}",
+                count(self.stale.len(), "stale key", "stale keys"),
+                self.shared,
+                count(it.hashes(), "hash", "hashes")
+            ),
+            Some(_) => format!("The exchange of {one} and {other} broke off"),
+        }
+    }
+}

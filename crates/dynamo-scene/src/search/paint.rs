@@ -1,0 +1,238 @@
+//! Draws a search: one row for each level, and the two replicas of the key at the bottom.
+
+use alloc::format;
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+
+use dynamo_core::{Hash, Versioning, Versions};
+use dynamo_sim::{Trace, View};
+
+use super::{Level, Search, count, is_past};
+use crate::canvas::{Canvas, TEXT, cut, label_width};
+use crate::excerpt;
+use crate::layout::area::Area;
+use crate::letters::{Letters, hue};
+use crate::replicas::Notation;
+use crate::shape::{Anchor, Point, Shape, place};
+use crate::stage::fitted;
+use crate::svg::Picture;
+use crate::words::{Names, listed};
+
+const MARGIN: f64 = 10.0;
+const CELL: f64 = 24.0;
+/// The most siblings on a replica's card, and the most keys that are dots below a branch.
+const SIBLINGS: usize = 3;
+const DOTS: usize = 12;
+
+struct Painter<'a> {
+    search: &'a Search,
+    view: &'a View,
+    events: usize,
+    canvas: Canvas,
+    width: f64,
+    /// The left edge of the tree. A wide picture has the headings of the rows beside it.
+    left: f64,
+}
+
+impl Search {
+    /// The search after this many records. A deep tree may need more than the given height.
+    pub fn picture(&self, trace: &Trace, view: &View, events: usize, size: (f64, f64)) -> Picture {
+        let (width, height) = size;
+        let (left, large) = if width < 560.0 { (MARGIN, 14.0) } else { (160.0, 21.0) };
+        let mut it = Painter { search: self, view, events, canvas: Canvas::default(), width, left };
+        let headline = fitted(&self.headline(view, events), large * 0.82, width - 2.0 * MARGIN);
+        it.canvas.text("heading", Point::new(MARGIN, large), &headline, large, Anchor::Start);
+        let rows = self.levels.len() as f64 + 1.0;
+        let mut y = if left > MARGIN { 66.0 } else { 58.0 };
+        let step = f64::from((((height - y - 76.0) / rows) as u32).clamp(66, 128));
+
+        let differs = self.roots[0] != self.roots[1];
+        let [one, other] = [0, 1].map(|side| {
+            let hash = self.roots[side].to_string();
+            let hash = if self.roots[side] == Hash::default() { "empty" } else { &hash[..4] };
+            format!("{}: {hash}", cut(&view.name(self.nodes[side]), 80.0))
+        });
+        let (class, sign) = look(Some(differs));
+        let text = format!("{one} {sign} {other}");
+        let mut from = Point::new(it.middle(), y);
+        it.canvas.plate(class, Area::new(from, (label_width(&text) + 24.0, CELL)), 7.0, &text);
+        let keys: usize = self.levels[0].cells.iter().map(|it| it.0.len()).sum();
+        let range = if keys < self.shared {
+            format!("a range of {}", count(keys, "key", "keys"))
+        } else {
+            String::new()
+        };
+        it.heading(y, if differs { "The roots differ" } else { "The roots are equal" }, &range);
+        for level in &self.levels {
+            y += step;
+            let Some(next) = it.level(level, from.shifted(0.0, CELL / 2.0), y) else { break };
+            from = next;
+        }
+        if let Some((_, had)) = self.had.as_ref().filter(|it| is_past(Some(it.0), events)) {
+            y = it.replicas(trace, had, y + step * 0.8);
+        } else {
+            y += 30.0;
+        }
+        Picture { items: it.canvas.items, width, height: height.max(y + 4.0) }
+    }
+}
+
+/// The class and the sign of two hashes that differ, are equal, or were not compared.
+fn look(differs: Option<bool>) -> (&'static str, &'static str) {
+    match differs {
+        Some(true) => ("unequal", "≠"),
+        Some(false) => ("equal", "="),
+        None => ("equal", ""),
+    }
+}
+
+impl Painter<'_> {
+    fn middle(&self) -> f64 {
+        (self.left + self.width - MARGIN) / 2.0
+    }
+
+    fn heading(&mut self, y: f64, text: &str, more: &str) {
+        let (at, below, anchor, room) = if self.left > MARGIN {
+            (Point::new(MARGIN, y), Point::new(MARGIN, y + 18.0), Anchor::Start, self.left + 5.0)
+        } else {
+            let end = Point::new(self.width - MARGIN, y - 23.0);
+            (Point::new(MARGIN, end.y), end, Anchor::End, self.width - label_width(text))
+        };
+        self.canvas.text("heading", at, text, 13.0, Anchor::Start);
+        self.canvas.text("aside", below, &cut(more, room), TEXT, anchor);
+    }
+
+    /// Draws a row, and returns where the path continues.
+    fn level(&mut self, level: &Level, from: Point, y: f64) -> Option<Point> {
+        let (key, cells) = (&self.search.key, &level.cells);
+        let is_known = is_past(level.sent, self.events);
+        let room = self.width - MARGIN - self.left;
+        let followed = cells.iter().position(|it| it.1 && it.0.contains(key)).filter(|_| is_known);
+        // The followed key has its whole name, and other keys have theirs if there is room.
+        let named = (label_width(key.as_str()) + 26.0).min(room / 2.0);
+        let named = if level.is_leaf && followed.is_some() { named } else { 0.0 };
+        let most = if level.is_leaf { ((room - named) / 18.0) as usize } else { cells.len() };
+        let shown = cells.len().min(most.max(1));
+        let first = followed.map_or(0, |it| (it + 1).saturating_sub(shown));
+        let others = shown as f64 - f64::from(u8::from(named > 0.0));
+        let slot = ((room - named) / others.max(1.0)).min(96.0);
+        let all = slot * others + named;
+        let mut x = (from.x - all / 2.0).min(self.left + room - all).max(self.left);
+        let (mut next, mut dots) = (None, String::new());
+        for (index, (keys, differs)) in cells.iter().enumerate().skip(first).take(shown) {
+            let is_followed = followed == Some(index);
+            let width = if is_followed && level.is_leaf { named } else { slot };
+            let at = Point::new(x + width / 2.0, y);
+            let (class, sign) = look(is_known.then_some(*differs));
+            let edge = if is_followed { "branch followed" } else { "branch" };
+            self.canvas.line(edge, from, at.shifted(0.0, -CELL / 2.0));
+            let mut text = sign.to_string();
+            if level.is_leaf && (is_followed || width >= 48.0) {
+                text = format!("{} {sign}", cut(keys[0].as_str(), width - 8.0));
+            }
+            self.canvas.plate(class, Area::new(at, (width - 3.0, CELL)), 6.0, &text);
+            if is_followed {
+                next = Some(at);
+            } else if !level.is_leaf && cells.iter().all(|it| it.0.len() <= DOTS) {
+                for dot in 0..keys.len() {
+                    let (column, row) = ((dot % 4) as f64 - 1.5, (dot / 4) as f64);
+                    let at = at.shifted(column * (width / 5.0).min(6.0), 17.0 + row * 5.0);
+                    dots += &format!("M{}h0", place(at));
+                }
+            }
+            x += width;
+        }
+        self.canvas.add("skipped-keys", Shape::Dots { d: dots, size: 3.2 });
+        let skipped = cells.iter().filter(|it| !it.1 || !is_known).map(|it| it.0.len()).sum();
+        let skipped = count(skipped, "key", "keys");
+        let differing = cells.iter().filter(|it| it.1).count();
+        let (text, more) = match (is_known, level.is_leaf) {
+            (false, _) => ("Not compared".into(), skipped),
+            (_, true) => (count(differing, "key differs", "keys differ"), skipped + " equal"),
+            _ => (count(differing, "branch differs", "branches differ"), skipped + " skipped"),
+        };
+        self.heading(y, &text, if more.starts_with('0') { "" } else { &more });
+        next
+    }
+
+    /// Draws both replicas of the key and what their clocks decide. Returns the lower edge.
+    fn replicas(&mut self, trace: &Trace, had: &[Versions; 2], y: f64) -> f64 {
+        let (view, key) = (self.view, &self.search.key);
+        let (letters, names) = (Letters::of(view, Some(key)), Names::of(view));
+        let (notation, values) = (Notation::of(trace, view, key), excerpt::values(view, key));
+        let list =
+            |it: &[usize]| listed(&it.iter().map(|it| names.version(*it)).collect::<Vec<_>>());
+        let mut merged = had[0].clone();
+        merged.merge(&had[1]);
+        let kept = letters.versions(&merged);
+        let mut replaced = [letters.versions(&had[0]), letters.versions(&had[1])].concat();
+        replaced.retain(|it| !kept.contains(it));
+        let verdict = match (&kept[..], &replaced[..]) {
+            ([_], []) => format!("{} is copied", list(&kept)),
+            (_, []) => format!("{} siblings are kept", kept.len()),
+            ([_], _) => format!("{} replaces {}", list(&kept), list(&replaced)),
+            _ => format!("{} replace {}", list(&kept), list(&replaced)),
+        };
+        let heading = match view.settings.config.versions {
+            _ if had.iter().any(Versions::is_empty) => "One node lacks it",
+            Versioning::Dotted | Versioning::Clocks => "Its clocks decide",
+            _ => "Timestamps decide",
+        };
+        self.heading(y, heading, &verdict);
+
+        let room = (self.width - MARGIN - self.left).min(520.0);
+        let (width, middle) = (room * 0.43, self.middle());
+        let is_repaired = is_past(self.search.repaired, self.events);
+        let shown = [0, 1].map(|side| if is_repaired { &merged } else { &had[side] });
+        let rows = shown[0].siblings().len().max(shown[1].siblings().len()).clamp(1, SIBLINGS);
+        let height = 48.0 + 23.0 * rows as f64;
+        for (side, sign) in [(0, -1.0), (1, 1.0)] {
+            let centre = Point::new(middle + sign * (room - width) / 2.0, y - 12.0 + height / 2.0);
+            let card = Area::new(centre, (width, height));
+            self.canvas.add("replica-card", card.shape(9.0));
+            let (at, is_stale) =
+                (Point::new(card.left() + 8.0, y + 1.0), !had[side].includes(&merged));
+            let name = cut(&view.name(self.search.nodes[side]), width - 60.0);
+            self.canvas.text("heading", at, &name, 14.0, Anchor::Start);
+            if is_stale {
+                let (class, text) =
+                    if is_repaired { ("current", "repaired") } else { ("stale", "stale") };
+                self.canvas.text(class, at.shifted(width - 16.0, 0.0), text, TEXT, Anchor::End);
+                let reach = sign * (room / 2.0 - width - 2.0);
+                let ends = [-reach, reach].map(|x| Point::new(middle + x, centre.y + sign * 6.0));
+                let hue = letters.versions(&had[1 - side]).last().map_or("plain", |it| hue(*it));
+                self.canvas.line(&format!("rung {hue}"), ends[0], ends[1]);
+                self.canvas.tip(hue, ends[0], ends[1]);
+            }
+            let all = shown[side].siblings().len();
+            for (row, (_, sibling)) in shown[side].siblings().take(SIBLINGS).enumerate() {
+                let area = Area::new(
+                    Point::new(centre.x, y + 23.0 * (row + 1) as f64),
+                    (width - 12.0, 20.0),
+                );
+                let number = letters.index(sibling.request).unwrap_or_default();
+                let fits = |text: &str| label_width(text) < width - 32.0;
+                let value = excerpt::of(sibling.text().unwrap_or("deleted"), &values, &fits);
+                if row + 1 == SIBLINGS && all > SIBLINGS {
+                    self.canvas.plate("equal", area, 5.0, &format!("{} more", all - row));
+                } else {
+                    let text = format!("{}: {value}", names.version(number));
+                    self.canvas.plate(&format!("data {}", hue(number)), area, 5.0, &text);
+                }
+            }
+            let mut before = list(&letters.versions(&had[side]));
+            if let (1, Some((dot, _))) = (had[side].siblings().len(), had[side].siblings().next()) {
+                before = format!("{before} {}", notation.text(&had[side], dot));
+            }
+            let text = cut(&format!("{} {before}", if is_repaired { "had" } else { "has" }), width);
+            self.canvas.text(
+                "aside",
+                Point::new(at.x, card.bottom() - 12.0),
+                &text,
+                TEXT,
+                Anchor::Start,
+            );
+        }
+        y - 12.0 + height
+    }
+}

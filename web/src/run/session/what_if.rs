@@ -1,0 +1,73 @@
+//! Replays the run with one message dropped or delayed.
+
+use std::rc::Rc;
+
+use dynamo_core::{Duration, Subject};
+use dynamo_sim::script::{Cut, LinkCommand, MessageFault, MessageRef};
+use dynamo_sim::{Command, EventId, Moment, Run, TraceEvent, Tree};
+
+use super::Session;
+use crate::run::outcome::{Awaited, Outcome};
+use crate::words;
+
+/// The commands that delay the message sent by a record, or drop it if there is no delay.
+fn commands(run: &Run, id: EventId, delay: Option<Duration>) -> Option<Vec<(Moment, Command)>> {
+    let (sent, (name, _)) = (run.trace().get(id)?.moment, run.trace().message(id)?);
+    let (kind, from, to) = (name.kind, name.from, name.to);
+    if let Subject::Request(request) = name.subject {
+        let fault = delay.map_or(MessageFault::Lose, MessageFault::Delay);
+        return Some(vec![(sent, Command::Message(MessageRef { kind, request, from, to }, fault))]);
+    }
+    // A script can name only the messages of requests, so the link fails for an instant instead.
+    let before = |it: Moment| Moment { after: it.after.saturating_sub(1), ..it };
+    let Some(by) = delay else {
+        let mut later = run.trace().iter_from(id.0 as usize).map(|it| it.1);
+        let arrival = later
+            .find(|it| matches!(it.event, TraceEvent::MessageArrived { sent } if sent == id))?
+            .moment;
+        let (link, after) =
+            (Cut::OneWay(vec![from], vec![to]), Moment::at(arrival.time + Duration::micros(1)));
+        return Some(vec![
+            (before(arrival), Command::Cut(link.clone())),
+            (after, Command::HealLinks(link)),
+        ]);
+    };
+    let view = run.view_at(sent);
+    let usual = view.links.rule(from, to).copied().unwrap_or(LinkCommand::usual(from, to));
+    let latency = Some((view.flights.get(&id)?.due + by).since(sent.time).into());
+    Some(vec![
+        (before(sent), Command::Link(LinkCommand { latency, ..usual })),
+        (sent, Command::Link(usual)),
+    ])
+}
+
+impl Session {
+    /// Keeps all later commands, and plays from the message to the new result.
+    pub(super) fn what_if(&mut self, id: EventId, delay: Option<Duration>) -> Result<(), String> {
+        let commands = commands(&self.document.run.get(), id, delay);
+        let commands =
+            commands.ok_or("This message does not arrive anyway. Select one that does.")?;
+        self.checkpoint();
+        let (now, mut last) = (self.playback.playhead, Moment::default());
+        let document = self.document_mut();
+        for (at, command) in commands {
+            let act = if document.is_about_to_fork() { Tree::fork } else { Tree::act };
+            let place = act(Rc::make_mut(&mut document.tree), document.place, at, command.clone());
+            document.place = place.map_err(words::unfit)?;
+            if let Some(other) = &mut document.comparison {
+                other.follow(document.place, at, &command);
+            }
+            (document.run, last) = (document.run.with_command(at, command), at);
+        }
+        self.is_edited = true;
+        self.selection_mut().forget_events();
+        let until = now.max(Moment::at(last.time + delay.unwrap_or_default()));
+        let mut run = self.document.run.clone().known_to(until.time);
+        let awaited = Awaited::unfinished(&run.get().view_at(until));
+        let end = Outcome::of(&mut run, until, awaited).end;
+        self.extend(run);
+        self.show(id, None);
+        self.play_to(end);
+        Ok(())
+    }
+}

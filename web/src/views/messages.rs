@@ -1,0 +1,134 @@
+//! The Messages view: the message diagram up to the current time.
+
+use dynamo_scene::Pick;
+use dynamo_scene::ladder::{Context, Events, Scope, Source};
+use dynamo_scene::shape::Point;
+use dynamo_sim::EventId;
+use web_sys::Element;
+use yew::prelude::*;
+
+use super::figure::{button, figure, use_figure};
+use crate::kit::fields::Choice;
+use crate::kit::hooks::focus_first;
+use crate::run::session::Action;
+use crate::run::shown::PanelProps;
+use crate::run::store::use_dispatch;
+
+/// The trace is read in parts of this many records: five before the current one, and one after.
+const PART: usize = 4_000;
+/// A click selects the nearest arrow within half the width of a finger.
+const REACH: f64 = 22.0;
+const KEYS: &str =
+    "Message diagram. Up and Down select a message, and Enter leads to Drop and Delay.";
+
+#[component]
+pub fn Messages(PanelProps { shown }: &PanelProps) -> Html {
+    let (node, dispatch) = (use_node_ref(), use_dispatch());
+    let (size, scale) = use_figure(&node);
+    let chosen = use_state_eq(|| "key".to_string());
+    let scope = match chosen.as_str() {
+        "key" => Scope::Key,
+        "keys" => Scope::Keys,
+        _ => Scope::Everything,
+    };
+    // The page that the user has turned to holds until the time changes.
+    let (turned, events) = (use_state_eq(|| None::<(usize, usize)>), shown.events);
+    let records = turned.filter(|it| it.0 == events).map_or(events, |it| it.1);
+    let (run, index, key) = (shown.run.get(), shown.run.index(), shown.focus.as_ref());
+    let (trace, pick, letters) = (run.trace(), shown.pick.as_ref(), &index.letters(key));
+    let source = &Source {
+        trace,
+        lives: &index.lives,
+        engine: shown.view.engine,
+        letters,
+        pick,
+        because: shown.because(),
+    };
+    let start = (records / PART).saturating_sub(5) * PART;
+    let read = use_memo((shown.run.clone(), scope, records / PART), |(.., part)| {
+        let before = trace.get(EventId(start as u32)).filter(|_| start > 0);
+        Events::read(
+            source,
+            scope,
+            before.map(|it| run.view_at(it.moment)).as_ref(),
+            start..(part + 2) * PART,
+        )
+    });
+    let flag = &|request| shown.flag(request);
+    let context =
+        Context { source, names: shown.names(), view: Some(&shown.view), key, events, flag };
+    let mut page = read.page(&context, records, size);
+    // The card of a selected message takes room from the diagram, which must not lose the message.
+    if let Some(Pick::Message(id)) = pick
+        && page.things.iter().all(|it| it.pick.as_ref() != pick)
+    {
+        page = read.page(&context, id.0 as usize + 1, size);
+    }
+    let [earlier, later] = page.beyond.map(|it| it.map(|id| id.0 as usize + 1));
+    let turn = |to: Option<usize>| {
+        let (to, turned, dispatch) = (to?, turned.setter(), dispatch.clone());
+        Some(Callback::from(move |_| {
+            turned.set(Some((events, to)));
+            dispatch.dispatch(Action::Pick(None));
+        }))
+    };
+    let unread = (records / PART + 2) * PART;
+    let earlier = turn(earlier.or((start > 0).then_some(start)));
+    let later = turn(later.or((unread < events).then_some(unread)));
+
+    let picks = page.things.iter().filter_map(|it| it.pick.clone());
+    let arrows: Vec<Pick> = picks.filter(|it| matches!(it, Pick::Message(_))).collect();
+    let at = arrows.iter().position(|it| Some(it) == pick);
+    let items = &page.picture.items;
+    let rungs = items.iter().filter(|it| it.id.starts_with("rung."));
+    let spoken = at.and_then(|at| rungs.clone().nth(at)?.title.clone());
+    let results =
+        items.iter().filter(|it| it.class.contains("span")).filter_map(|it| it.shape.text());
+    let label = format!("{} messages. {}", arrows.len(), results.collect::<Vec<_>>().join("; "));
+    let hint =
+        if arrows.is_empty() { "No messages yet." } else { "Select an arrow to drop or delay it." };
+    let picture = figure(page.picture.clone(), label);
+    let onkeydown = {
+        let dispatch = dispatch.clone();
+        Callback::from(move |event: KeyboardEvent| {
+            let next = match event.key().as_str() {
+                "ArrowDown" => arrows.get(at.map_or(0, |it| it + 1)),
+                "ArrowUp" => arrows[..at.unwrap_or(arrows.len())].last(),
+                "Enter" if focus_first(".what-if button") => None,
+                _ => return,
+            };
+            event.prevent_default();
+            if next.is_some() {
+                dispatch.dispatch(Action::Pick(next.cloned()));
+            }
+        })
+    };
+    let onclick = {
+        let node = node.clone();
+        Callback::from(move |event: MouseEvent| {
+            let Some(area) = node.cast::<Element>().map(|it| it.get_bounding_client_rect()) else {
+                return;
+            };
+            let (x, y) = (
+                f64::from(event.client_x()) - area.left(),
+                f64::from(event.client_y()) - area.top(),
+            );
+            dispatch.dispatch(Action::Pick(
+                page.pick_at(Point::new(x / scale, y / scale), REACH).cloned(),
+            ));
+        })
+    };
+    let of = vec![("key", "This key"), ("keys", "All keys"), ("all", "Everything")];
+    let (now, on_choose) = ((*chosen).clone(), Callback::from(move |it| chosen.set(it)));
+    html! {
+        <>
+            <div ref={node} class="figure ladder-field" tabindex="0" role="group" aria-label={KEYS} {onclick} {onkeydown}>{ picture }</div>
+            <div class="figure-bar">
+                <Choice id="message-scope" label={Some("Messages to show")} {of} {now} {on_choose} />
+                if earlier.is_some() || later.is_some() { { button("Earlier", earlier) }{ button("Later", later) } }
+                <span class="hint what-if-hint">{ hint }</span>
+                <span class="hidden" aria-live="polite">{ for spoken }</span>
+            </div>
+        </>
+    }
+}
