@@ -28,7 +28,7 @@ journey("W changes from this moment on, clients feel it, and undo takes it back"
   await allSettings(page);
   await set(page, "W", "3");
   await choose(page, "Quorum", "strict");
-  assert.match(await text(page), /at 50ms set w=3\nat 50ms set mode=strict\n/);
+  assert.match(await text(page), /at 50ms set w=3\nat 51ms set mode=strict\n/);
   await seek(page, 1_000_000);
   await answer(page).getByText(/^Timed out/).waitFor();
   await undo(page);

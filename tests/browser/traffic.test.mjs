@@ -51,7 +51,7 @@ journey("traffic keeps playing through a crash, and shows all keys until one is 
   await page.locator('[data-id="stop.key.k2"]').dispatchEvent("click");
   await page.locator(".stage").getByText("1st replica").waitFor();
   await traffic.click();
-  assert.match(await text(page), /workload .* length=unlimited\n.* crash n\d\n.* workload off\n/);
+  assert.match(await text(page), /workload .* length=unlimited\n# \[step mode=keys\]\n.* crash n\d\n.* workload off\n/);
   assert.equal(await traffic.getAttribute("aria-checked"), "false");
 });
 
