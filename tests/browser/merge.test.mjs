@@ -47,7 +47,7 @@ journey("JSON objects are merged row by row, and the table says what each choice
   await ancestor.click();
   await expect(page.locator(".merge")).not.toContainText(/started from|removed|counter/);
   await ancestor.click();
-  for (const remedy of ["Keep it", "Use 12", "Leave it out"]) await button(page, remedy).click();
+  for (const remedy of ["Use c2’s", "Use 12", "Leave it out"]) await button(page, remedy).click();
   await expect(warnings(page)).toBeEmpty();
   const merged = user({ email: "ada@new.example", plan: "pro", visits: 12, cart: ["rug", "mug"] });
   assert.equal(await submit(page), merged);
@@ -73,21 +73,21 @@ journey("on a phone, single items are united into the version that the table sho
 journey("six siblings of 4,096 bytes with a tombstone leave Put on a phone's screen", PHONE, async ({ page }) => {
   const value = (client) => `<b>${client} ${"a word. ".repeat(511)}`.padEnd(4096, `${client}`);
   const puts = [1, 2, 3, 4, 5].map((client) => `at ${client}00ms c${client} put cart "${value(client)}"`);
-  await openAt(page, ["setup nodes=3", ...puts, "at 600ms c6 delete cart context none", "at 700ms c1 get cart"].join("\n"), 900_000);
+  await openAt(page, ["setup nodes=3", "at 0s c6 put cart old", ...puts, "at 600ms c6 delete cart", "at 700ms c1 get cart"].join("\n"), 900_000);
   await button(page, "Merge siblings").tap();
   await button(page, "Keep B").tap();
-  await expect(page.locator(".merge-value")).toContainText(value(2));
+  await expect(page.locator(".merge-value")).toContainText(value(1));
   await expect(button(page, "Put merged value")).toBeInViewport({ ratio: 1 });
   await fits(page);
   await button(page, "Edit as text").tap();
   await page.getByLabel("Merged value").fill("x".repeat(4097));
   await button(page, "Put merged value").tap();
   await page.getByRole("alert").getByText(/4,?096/).waitFor();
-  await button(page, "Keep F").tap();
+  await button(page, "Keep G").tap();
   assert.equal(await submit(page, 6), undefined);
 });
 
-journey("in an exercise, the table does not give the answer away", { hash: "#lesson=the-item-that-comes-back&step=6", frame: FAST }, async ({ page }) => {
+journey("in an exercise, the table does not give the answer away", { hash: "#lesson=the-item-that-comes-back&step=5", frame: FAST }, async ({ page }) => {
   await button(page, "Create a conflict").click();
   await perform(page, "Put both");
   await button(page, "Merge siblings").click();

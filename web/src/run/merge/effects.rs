@@ -188,10 +188,10 @@ fn loss(row: &Row, change: &Change) -> Effect {
         }
     };
     let (tag, remedy) = match change.edit {
-        Edit::Removed if row.is_key() => ("comes back".into(), "Delete it"),
-        Edit::Removed => ("comes back".into(), "Leave it out"),
-        Edit::Written => (format!("drops {who}’s"), "Keep it"),
-        Edit::Added | Edit::Changed => (format!("loses {who}’s change"), "Keep it"),
+        Edit::Removed if row.is_key() => ("comes back".into(), "Delete it".into()),
+        Edit::Removed => ("comes back".into(), "Leave it out".into()),
+        Edit::Written => (format!("drops {who}’s"), format!("Use {who}’s")),
+        Edit::Added | Edit::Changed => (format!("loses {who}’s change"), format!("Use {who}’s")),
     };
-    Effect { tag, sentence, remedy: (remedy.into(), Choice::Sibling(change.column)) }
+    Effect { tag, sentence, remedy: (remedy, Choice::Sibling(change.column)) }
 }

@@ -76,7 +76,7 @@ impl Row {
         let Some(text) = cell else { return Err(if self.is_key() { "deleted" } else { "absent" }) };
         let looks_equal = |it: &String| it != text && it.trim() == text.trim();
         let text = match self.kind {
-            Kind::Presence => return Err("exists"),
+            Kind::Presence => return Err("present"),
             Kind::Item => return Err("in the list"),
             Kind::String => unquoted(text),
             Kind::Words if self.cells.iter().flatten().any(looks_equal) => {
