@@ -29,7 +29,7 @@ journey("the main job: put, crash a replica, put, hand off the hint, create sibl
   await perform(page, "Put both");
   assert.deepEqual(await statuses(page), ["sibling", "sibling", "sibling"]);
   await button(page, "Merge siblings").click();
-  await page.getByRole("tabpanel", { name: "Versions" }).getByText(/^C and D are concurrent/).first().waitFor();
+  await page.getByRole("tabpanel", { name: "Versions" }).getByRole("button", { name: /^D .*concurrent with C/ }).waitFor();
   await perform(page, "Put merged value");
   await view(page, "Replicas");
   assert.deepEqual(await statuses(page), CURRENT);

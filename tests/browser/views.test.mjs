@@ -40,7 +40,7 @@ journey("Versions compares two clocks entry by entry", async ({ page }) => {
   const panel = await view(page, "Versions");
   await openAt(page, `setup nodes=3\n${FORK}`, 1_000_000);
   assert.deepEqual(await panel.locator(".levels .dot").allTextContents(), ["[n1:1]", "[n1:1, n2:1]", "[n1:1, n3:1]"]);
-  await panel.getByText("B and C are concurrent: neither clock covers the other.").waitFor();
+  await page.locator(".stage").getByText("Conflict", { exact: true }).waitFor();
   for (const name of ["B", "C"]) await version(panel, name).click();
   await panel.getByText(/^B and C are concurrent: B has a write at n2 .* C has one at n3/).waitFor();
   assert.deepEqual(await rows(page), ["n1 1 = 1", "n2 1 > 0", "n3 0 < 1"]);
@@ -49,7 +49,7 @@ journey("Versions compares two clocks entry by entry", async ({ page }) => {
   assert.deepEqual(await rows(page), ["n1 1 = 1", "n3 0 < 1"]);
   await clean(page, "two selected versions", { part: ".views" });
   await openAt(page, `setup nodes=3 versions=lww\n${FORK}`, 1_000_000);
-  await panel.getByText("C replaces B: its timestamp is later.").waitFor();
+  await panel.getByText("Last write wins discarded the acknowledged write B: C won").waitFor();
 });
 
 journey("Versions keeps the current version in view after many writes", { viewport: { width: 1366, height: 768 } }, async ({ page }) => {
@@ -60,6 +60,17 @@ journey("Versions keeps the current version in view after many writes", { viewpo
   assert.ok(newest.y + newest.height < Math.min(room.y + room.height, 700));
   await button(panel, /^Show 7 /).click();
   await version(panel, "A").waitFor();
+});
+
+journey("Versions shows a merge before it is put, and folds no sibling away", { hash: "#free" }, async ({ page }) => {
+  const puts = [1, 2, 3, 4, 5, 6].map((it) => `at ${it}00ms c${it} put cart v${it}`).join("\n");
+  const [script, panel] = [`setup nodes=3\n${puts}\nat 1s c1 get cart`, page.getByRole("tabpanel")];
+  await openAt(page, `${script}\nat 2s c1 put cart all\nat 3s c1 delete cart`, 4_000_000);
+  await version(panel, "H").waitFor();
+  assert.equal(await panel.locator(".level").first().locator(".graph-node").count(), 6);
+  await openAt(page, script, 1_100_000);
+  await button(page, "Merge siblings").click();
+  await panel.getByText("G not yet put").waitFor();
 });
 
 journey("dots are shown where plain clocks would hide that two versions are concurrent", async ({ page }) => {
@@ -105,8 +116,6 @@ journey("Replicas lists every sibling and hint, and the inspector says who suspe
 journey("Versions says who stores each version, and leads to its first write", async ({ page }) => {
   await openAt(page, `setup nodes=3\n${FORK}\nat 400ms c3 get cart\nat 500ms c3 delete cart`, 1_000_000);
   const panel = await view(page, "Versions");
-  await panel.getByText("D replaces B and C: its clock covers theirs.").waitFor();
-  await panel.getByText("C was concurrent with B.").waitFor();
   const details = async (name) => {
     await version(panel, name).click();
     return panel.getByRole("region", { name: `Version ${name}` }).textContent();

@@ -18,6 +18,7 @@ use dynamo_web::run::session::{Action, Session};
 
 use shapes::{Bounds, Picture, has};
 
+mod conflicts;
 mod outage;
 mod overview;
 mod shapes;
@@ -176,8 +177,9 @@ fn check_room(picture: &Picture) {
         assert!(size >= 12.0, "{} has {size} px", item.id);
     }
     let classes = ["node", "client", "region-name", "key-name", "heal", "arrow-plate", "headline"];
-    let is_solid =
-        |it: &&Item| it.id == "quorum.plate" || classes.iter().any(|class| has(it, class));
+    let is_solid = |it: &&Item| {
+        matches!(&*it.id, "quorum.plate" | "conflict") || classes.iter().any(|class| has(it, class))
+    };
     let (solid, boundary): (Vec<&Item>, _) =
         (picture.items.iter().filter(is_solid).collect(), picture.boundary());
     for (index, item) in solid.iter().enumerate() {

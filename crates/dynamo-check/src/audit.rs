@@ -4,6 +4,7 @@
 //! afterwards; the loss of a write is a flag of its own, from the event that lost it.
 
 mod concurrency;
+mod discards;
 #[doc(hidden)]
 pub mod health;
 mod tallies;
@@ -18,6 +19,7 @@ use dynamo_sim::{EventId, Record, Setup, Time, Trace, TraceEvent};
 
 use crate::oracle::{Ack, Oracle, writers};
 pub use concurrency::{Concurrent, Unseen};
+pub use discards::Discard;
 pub use tallies::AuditedTallies;
 
 /// What is wrong with a result, the most serious first.
@@ -94,6 +96,7 @@ pub struct Audit {
     /// The writes of each key that are currently lost.
     lost: Map<Key, Vec<RequestId>>,
     concurrent: Map<RequestId, Vec<Concurrent>>,
+    discards: discards::Discards,
     partitions: Vec<Partition>,
     records: usize,
 }
@@ -110,6 +113,7 @@ impl Audit {
             flagged: Map::new(),
             lost: Map::new(),
             concurrent: Map::new(),
+            discards: discards::Discards::default(),
             partitions: Vec::new(),
             records: 0,
         }
@@ -146,6 +150,12 @@ impl Audit {
         self.concurrent.get(&put).map_or(&[], Vec::as_slice)
     }
 
+    /// The writes that last write wins has discarded after this many records, in order.
+    pub fn discards(&self, records: usize) -> &[Discard] {
+        let all = &self.discards.all;
+        &all[..all.partition_point(|it| (it.event.0 as usize) < records)]
+    }
+
     /// All partitions, in order.
     pub fn partitions(&self) -> &[Partition] {
         &self.partitions
@@ -158,7 +168,13 @@ impl Audit {
     pub(crate) fn see(&mut self, id: EventId, record: &Record) {
         let now = record.moment.time;
         self.records += 1;
-        for change in self.oracle.see(id, record) {
+        let changes = self.oracle.see(id, record);
+        if !self.keeps_siblings {
+            for change in changes.iter().chain(self.oracle.ignored()) {
+                self.discards.disk_changed(id, change, &self.oracle);
+            }
+        }
+        for change in changes {
             let has_dropped = change.offered.difference(&change.held).next().is_some();
             if has_dropped || self.lost.contains_key(&change.key) {
                 self.update_losses(id, now, &change.key);
@@ -198,7 +214,10 @@ impl Audit {
         }
         let key = started.key;
         match ended {
-            Ended::Stored => self.update_losses(id, now, &key),
+            Ended::Stored => {
+                self.discards.acknowledged(id, request, &key, &self.oracle);
+                self.update_losses(id, now, &key);
+            }
             Ended::Found { siblings } => {
                 let Some(read) = self.oracle.read(siblings) else { return };
                 let stale = read.stale();

@@ -134,6 +134,8 @@ pub struct Review {
     pub findings: Vec<Finding>,
     /// What clients experienced.
     pub summary: Summary,
+    /// The first writes that last write wins discarded, a line for each.
+    pub discards: Vec<String>,
     /// Timeouts and local quorums that do not fit the run.
     pub warnings: Vec<String>,
 }
@@ -159,6 +161,7 @@ impl Review {
         }
         let review = Review {
             findings: findings_at_horizon(&checks, &run),
+            discards: tally.discards(),
             summary: tally.summary(),
             warnings: trips.all_warnings(run.script(), run.trace(), horizon),
         };
@@ -177,7 +180,11 @@ pub fn report(run: &Run) -> String {
     for finding in findings(run) {
         let _ = writeln!(text, "{finding}");
     }
-    let _ = writeln!(text, "{}", Summary::of(run));
+    let tally = summary::Tally::of(run);
+    for discard in tally.discards() {
+        let _ = writeln!(text, "{discard}");
+    }
+    let _ = writeln!(text, "{}", tally.summary());
     text
 }
 

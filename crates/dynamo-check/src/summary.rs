@@ -1,5 +1,8 @@
 //! What clients experienced in a run, by the definitions of the audit.
 
+use alloc::format;
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
 use core::fmt;
 
 use dynamo_core::RequestId;
@@ -8,7 +11,7 @@ use dynamo_sim::trace::Ended;
 use dynamo_sim::{EventId, Moment, Record, Run, TraceEvent};
 use dynamo_words::{amount, verdict};
 
-use crate::audit::{Anomaly, Audit};
+use crate::audit::{Anomaly, Audit, Discard};
 use crate::cluster::Cluster;
 
 /// What clients experienced up to the horizon of a run.
@@ -26,15 +29,14 @@ pub struct Summary {
     pub lost_writes: usize,
     /// The deleted values that reads returned again.
     pub resurrected_values: usize,
+    /// The acknowledged writes that last write wins discarded. Only some of them count as lost.
+    pub discarded_writes: usize,
 }
 
 impl Summary {
     /// The summary of a run.
     pub fn of(run: &Run) -> Self {
-        let (mut tally, trace) = (Tally::new(run), run.trace());
-        let end = trace.count_until(Moment::end_of(run.script().horizon()));
-        trace.show(0, end, |id, record| tally.see(id, record));
-        tally.summary()
+        Tally::of(run).summary()
     }
 }
 
@@ -47,6 +49,20 @@ pub(crate) struct Tally {
 }
 
 impl Tally {
+    pub(crate) fn of(run: &Run) -> Self {
+        let (mut tally, trace) = (Tally::new(run), run.trace());
+        let end = trace.count_until(Moment::end_of(run.script().horizon()));
+        trace.show(0, end, |id, record| tally.see(id, record));
+        tally
+    }
+
+    /// A line for each of the first discarded writes.
+    pub(crate) fn discards(&self) -> Vec<String> {
+        let line =
+            |it: &Discard| format!("key {}: {}", it.key, it.describe(&|put| put.to_string()));
+        self.audit.discards(usize::MAX).iter().take(3).map(line).collect()
+    }
+
     pub(crate) fn new(run: &Run) -> Self {
         let setup = &run.script().setup;
         let (audit, cluster) = (Audit::new(setup), Cluster::new(setup));
@@ -78,6 +94,7 @@ impl Tally {
                 lost.insert(flag.write);
             }
         }
+        summary.discarded_writes = audit.discards(usize::MAX).len();
         Summary { lost_writes: lost.len(), resurrected_values: resurrected.len(), ..summary }
     }
 }
@@ -93,6 +110,11 @@ impl fmt::Display for Summary {
             amount::stale(self.stale_reads),
             amount::lost(self.lost_writes),
             amount::resurrected(self.resurrected_values),
-        ))
+        ))?;
+        match self.discarded_writes {
+            0 => Ok(()),
+            1 => f.write_str(" Last write wins discarded 1 acknowledged write."),
+            count => write!(f, " Last write wins discarded {count} acknowledged writes."),
+        }
     }
 }

@@ -40,6 +40,7 @@ pub fn check(arguments: &RunArguments) -> Outcome<Verdict> {
         print(&latencies(&measured))?;
         print(&in_flight(&measured, &summary))?;
         review.warnings.iter().try_for_each(|warning| print(&format!("{warning}\n")))?;
+        review.discards.iter().try_for_each(|discard| print(&format!("{discard}\n")))?;
         print(&format!("{summary}\n"))?;
     }
     Ok(judge(arguments, &run, &review.findings))
@@ -71,6 +72,7 @@ fn print_json(run: &Run, review: &Review, mut object: Value) -> Outcome<()> {
         "stale_reads": summary.stale_reads,
         "lost_writes": summary.lost_writes,
         "resurrected_values": summary.resurrected_values,
+        "discarded_writes": summary.discarded_writes,
         "text": summary.to_string(),
     });
     object["warnings"] = warnings.clone().into();

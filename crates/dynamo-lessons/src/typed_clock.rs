@@ -2,11 +2,30 @@
 //! `{A=2, B=1}`, or only the counters, as in `(2, 1, 0)`.
 
 const MOST: usize = 64;
+const OPENING: [char; 5] = ['[', '(', '{', '<', '⟨'];
 const EXAMPLE: &str = "Enter nodes with their counters, such as [n1:2, n2:1].";
 
 /// The start of a word, for an error.
 fn text(word: &str) -> String {
     word.chars().take(MOST).collect()
+}
+
+/// A clock without a label before it, as in `D3([Sx, 2])` or `V1 = [1, 0]`.
+fn unlabelled(typed: &str) -> &str {
+    let (label, rest) = typed.split_at(typed.find(OPENING).unwrap_or(0));
+    let label = label.trim().trim_end_matches([' ', '=', ':']);
+    let is_word = label.starts_with(char::is_alphabetic) && !label.contains([':', '=', ',']);
+    // In `A(2), B(1)` the word is a node.
+    let first = rest.trim_start_matches(OPENING).split([')', ']', '}']).next().unwrap_or_default();
+    if is_word && first.trim().parse::<u64>().is_err() { rest } else { typed }
+}
+
+/// Whether a clock names its nodes, by a word or a number, or only lists counters.
+pub(crate) fn has_nodes(typed: &str) -> bool {
+    let typed = unlabelled(typed);
+    typed.contains(|it: char| it.is_alphabetic() || ":=→".contains(it))
+        || typed.contains("->")
+        || typed.matches(OPENING).count() > 1
 }
 
 /// The names and counters of a clock. Counters without names belong to n1, n2 and so on.
@@ -16,7 +35,7 @@ fn text(word: &str) -> String {
 /// What to enter instead.
 pub fn clock(typed: &str) -> Result<Vec<(String, u64)>, String> {
     let is_separator = |it: char| it.is_whitespace() || "[](){}<>⟨⟩,;:=→\"“”".contains(it);
-    let typed = typed.replace("->", ":");
+    let typed = unlabelled(typed).replace("->", ":");
     let words: Vec<&str> = typed.split(is_separator).filter(|it| !it.is_empty()).collect();
     let is_name = |word: &str| word.starts_with(char::is_alphabetic);
     let counter = |word: &str| {
@@ -24,9 +43,12 @@ pub fn clock(typed: &str) -> Result<Vec<(String, u64)>, String> {
         word.parse::<u64>().map_err(wrong)
     };
     let mut entries: Vec<(String, u64)> = Vec::new();
-    if words.iter().any(|it| is_name(it)) {
+    if has_nodes(&typed) {
         for pair in words.chunks(2) {
-            let name = text(pair[0]);
+            let name = match (pair[0].parse::<u16>(), pair) {
+                (Ok(number), [_, _]) => format!("n{number}"),
+                _ => text(pair[0]),
+            };
             match pair {
                 _ if !is_name(&name) => return Err(format!("“{name}” has no node. {EXAMPLE}")),
                 _ if entries.iter().any(|it| is_same(&it.0, &name)) => {
@@ -65,6 +87,12 @@ mod tests {
             "{\"n1\": 2, \"n2\": 1}",
             "n1 -> 2 n2 -> 1",
             "⟨2, 1⟩",
+            "{1:2, 2:1}",
+            "[(1,2),(2,1)]",
+            "1->2, 2->1",
+            "D3([n1, 2], [n2, 1])",
+            "V1 = [2,1]",
+            "n1(2), n2(1)",
         ] {
             assert_eq!(clock(typed), Ok(vec![("n1".into(), 2), ("n2".into(), 1)]), "{typed}");
         }

@@ -1,11 +1,15 @@
 //! Shortens a value to the part that tells it from the other versions of its key.
 
+mod fields;
+
 use alloc::string::String;
 use alloc::vec::Vec;
 
 use dynamo_core::{Key, Value};
 use dynamo_sim::View;
 use dynamo_sim::trace::Access;
+
+pub use fields::Fields;
 
 /// How many of a key's latest versions a value is compared with.
 const MOST_COMPARED: usize = 6;

@@ -11,7 +11,7 @@
 //! | what nodes and clients say | `nodes.rs`, `clients.rs` |
 //! | All keys and Gossip, and what they share | `all_keys.rs`, `spokes.rs`, `look.rs`, `outage.rs`, `legend.rs`, `gossip.rs`, `card.rs`, `arrows.rs` |
 //! | how that fits on a tile | `tile.rs`, `chip.rs`, `text.rs` |
-//! | what is placed around the tiles | `board.rs`, `room.rs`, `quorum.rs`, `labels.rs` |
+//! | what is placed around the tiles | `board.rs`, `room.rs`, `quorum.rs`, `conflict.rs`, `labels.rs` |
 //! | messages; hundreds of them; the lines that they leave | `messages.rs`, `crowd.rs`, `flight.rs`, `paths.rs` |
 //! | sides, blocked links and zones; a partition being drawn | `partition.rs`, `zones.rs`, `knife.rs`, `lasso.rs` |
 //! | membership changes and their transfers | `changes.rs`, `transfers.rs` |
@@ -26,6 +26,7 @@ mod card;
 mod changes;
 mod chip;
 mod clients;
+mod conflict;
 mod content;
 mod crowd;
 mod flight;
@@ -186,6 +187,8 @@ pub struct Drawing<'a> {
     pub puts: &'a [RequestId],
     /// A short label for each client whose last request had a wrong result.
     pub flags: &'a [(RequestId, String)],
+    /// The writes that last write wins has discarded.
+    pub discards: &'a [dynamo_check::audit::Discard],
     /// What All keys or Gossip is drawn from, if the size is for that mode.
     pub overview: Option<Overview<'a>>,
     /// The quorums that an explanation outlines.
@@ -210,6 +213,7 @@ impl<'a> Drawing<'a> {
             trail: None,
             puts: &[],
             flags: &[],
+            discards: &[],
             overview: None,
             quorums: None,
             is_fast: false,
@@ -251,8 +255,9 @@ impl<'a> Drawing<'a> {
         let plan = Plan::of(view, self.size);
         let has_power = has_power && eyes.is_none();
         let plain = Scene::of(view, &plan, eyes, focus, pick);
-        let quorums = self.quorums;
-        let scene = Scene { differences, quorums, flags, puts, has_power, is_fast, ..plain };
+        let Drawing { quorums, discards, .. } = *self;
+        let scene =
+            Scene { differences, quorums, discards, flags, puts, has_power, is_fast, ..plain };
         // In a crowd requests change too often to follow, unless one is selected.
         let is_followed = matches!(pick, Some(Pick::Request(_))) || !(is_fast || is_crowd(view));
         let trail = match self.trail.filter(|_| eyes.is_none()) {

@@ -130,6 +130,7 @@ impl Sight {
         if has_tiles {
             trail.follow(self.run.get().trace(), view, focus, pick);
         }
+        let audit = has_tiles.then(|| self.run.audit());
         let drawing = Drawing {
             view,
             size: Size { mode: self.mode, ..frame.size },
@@ -139,6 +140,7 @@ impl Sight {
             trail: Some(trail),
             puts: self.run.index().puts(focus),
             flags: &flags,
+            discards: audit.as_ref().map_or(&[], |it| it.discards(self.events)),
             overview: None,
             quorums: self.quorums.as_ref(),
             is_fast: self.is_fast,

@@ -27,24 +27,10 @@ pub fn time(time: Time) -> Html {
 /// A version as a chip with its name and value.
 pub fn chip(shown: &Shown, key: &Key, put: RequestId) -> Html {
     match look(shown, key, put) {
-        Some(look) => {
-            look.with_value(shown.value(put).as_deref(), &excerpt::values(&shown.view, key))
-        }
+        Some(look) => look.with_put(&shown.view, put, &excerpt::values(&shown.view, key)),
         None => {
             html! { <span class="version is-unborn" title={say::common::not_stored(put)}>{ stored_value(shown.value(put).as_deref(), &[]) }</span> }
         }
-    }
-}
-
-/// The same with all of its value, unless that is longer than a paragraph.
-pub fn full_chip(shown: &Shown, key: &Key, put: RequestId) -> Html {
-    const MOST: usize = 400;
-    let value = shown.value(put).filter(|it| (1..=MOST).contains(&it.chars().count()));
-    match look(shown, key, put).zip(value) {
-        Some((look, value)) => {
-            look.with(html! { <>{ " " }<span class="value">{ value }</span></> })
-        }
-        None => chip(shown, key, put),
     }
 }
 

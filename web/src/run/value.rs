@@ -1,13 +1,15 @@
 //! A stored value and the chip of its version. A long value is shortened, and a dialog shows all of it.
 
-use dynamo_core::Value;
+use dynamo_core::{RequestId, Value};
 use dynamo_scene::excerpt;
+use dynamo_sim::View;
 use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::dialog::Dialog;
 use crate::kit::text::value;
 use crate::platform::clipboard;
+use crate::run::shown::written;
 
 /// The number of characters that are shown in place.
 const SHORT: usize = 48;
@@ -33,6 +35,17 @@ impl Chip {
             if self.is_hollow { ", no longer current" } else { "" }
         );
         html! { <span {class} {title}><b>{ &self.name }</b>{ content }</span> }
+    }
+
+    /// The chip with the value of a put. A long document is shown as the fields that it changed.
+    pub fn with_put(&self, view: &View, put: RequestId, others: &[Value]) -> Html {
+        match (written(view, put), excerpt::Fields::of(view, put)) {
+            (Some(text), Some(fields)) if text.chars().count() > SHORT => {
+                let short = fields.fitted(&excerpt::within_characters(SHORT));
+                self.with(html! { <>{ " " }<LongValue {text} {short} /></> })
+            }
+            (text, _) => self.with_value(text.as_deref(), others),
+        }
     }
 
     /// The chip with a value, or with the word for a tombstone. A long one keeps what `others` lack.

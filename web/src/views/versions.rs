@@ -10,6 +10,7 @@ mod typed;
 use dynamo_core::RequestId;
 use dynamo_scene::history::History;
 use dynamo_scene::replicas::Notation;
+use dynamo_sim::trace::Ended;
 use dynamo_words as say;
 use itertools::Itertools;
 use yew::prelude::*;
@@ -18,7 +19,6 @@ use crate::kit::text::text;
 use crate::run::shown::PanelProps;
 use crate::run::step_view::Scheme;
 use crate::run::store::use_dispatch;
-use crate::words::inspect;
 use graph::Graph;
 
 /// How many versions are shown at first.
@@ -47,6 +47,14 @@ pub fn Versions(PanelProps { shown }: &PanelProps) -> Html {
     }
 }
 
+/// How many of the oldest versions can be folded away without hiding a sibling of one that stays.
+fn foldable(history: &History, most: usize) -> usize {
+    let is_past = |count: &usize| {
+        history.versions[..*count].iter().flat_map(|it| &it.in_conflict).all(|it| it < count)
+    };
+    (1..=most).rfind(is_past).unwrap_or(0)
+}
+
 #[component]
 fn KeyHistory(PanelProps { shown }: &PanelProps) -> Html {
     let dispatch = use_dispatch();
@@ -58,9 +66,16 @@ fn KeyHistory(PanelProps { shown }: &PanelProps) -> Html {
     // A chain of versions that no node stores would push the current ones out of view.
     let count = history.versions.len();
     let gone = history.versions.iter().take_while(|it| it.holders.is_empty()).count();
-    if *most == FIRST && count > IN_VIEW && gone > 0 {
-        history = History::of(run.trace(), &shown.view, key, IN_VIEW.max(count - gone));
+    let folded = foldable(&history, gone.min(count.saturating_sub(IN_VIEW)));
+    if *most == FIRST && folded > 0 {
+        history = History::of(run.trace(), &shown.view, key, count - folded);
     }
+    let read =
+        shown.merging.as_ref().and_then(|it| shown.view.requests.get(&it.read)?.ended.as_ref());
+    let merging = match read {
+        Some((_, Ended::Found { siblings }, _)) => siblings.iter().map(|it| it.request).collect(),
+        _ => Vec::new(),
+    };
     if history.versions.is_empty() {
         return html! { <p class="nothing">{ say::views::not_written(text(key.as_str())) }</p> };
     }
@@ -87,13 +102,13 @@ fn KeyHistory(PanelProps { shown }: &PanelProps) -> Html {
             <h2 class="hidden">{ say::views::versions_of(text(key.as_str())) }</h2>
             <div class="history-graph">
                 if older > 0 {
-                    <button type="button" class="link" onclick={move |_| most.set(*most + more)}>{ inspect::show_older(older.min(more)) }</button>
+                    <button type="button" class="link" onclick={move |_| most.set(*most + more)}>{ format!("Show {} more", older.min(more)) }</button>
                 }
-                { graph.draw(Some((&chosen, &toggle))) }
+                { graph.draw(Some((&chosen, &toggle)), &merging) }
             </div>
             <div class="history-text">
-                { relations::summary(&graph) }
-                { graph.notes() }
+                { relations::notation(&graph) }
+                { graph.notes(shown.run.audit().discards(shown.events)) }
                 <div class="history-selection" aria-live="polite">
                     if let [a, b] = selected[..] { { comparison::of_versions(&graph, [a, b]) } }
                     { for selected.iter().map(|it| relations::details(&graph, &dispatch, it)) }
@@ -101,7 +116,7 @@ fn KeyHistory(PanelProps { shown }: &PanelProps) -> Html {
                 if let Some((a, b)) = newest.filter(|_| selected.is_empty()) {
                     <div class="if-room">{ comparison::of_versions(&graph, [a, b]) }</div>
                 }
-                if selected.len() < 2 && newest.is_some() { <p class="hint">{ "Select two versions to compare them." }</p> }
+                if selected.len() < 2 && newest.is_some() { <p class="hint history-prompt">{ "Select two versions to compare them." }</p> }
             </div>
         </div>
     }

@@ -4,7 +4,7 @@ use dynamo_core::{Duration, Key, NodeId, RequestId, Timer};
 use dynamo_scene::cost::{Awaited, Cost, Wait};
 use dynamo_scene::eyes;
 use dynamo_scene::history::Holder;
-use dynamo_scene::letters::{Letters, letter};
+use dynamo_scene::letters::Letters;
 use dynamo_scene::words::Names;
 use dynamo_sim::transcript;
 use dynamo_sim::{Time, View};
@@ -20,11 +20,6 @@ pub fn holder(view: &View, holder: &Holder) -> String {
         text.push_str(say::graph::DOWN);
     }
     text
-}
-
-/// The label of the button that shows the older versions.
-pub fn show_older(older: usize) -> String {
-    say::graph::show_older(say::number::versions(older))
 }
 
 /// The size of an exchange, compared with that of a full copy.
@@ -43,7 +38,8 @@ pub fn differences(view: &View, focus: Option<&Key>, node: NodeId) -> Vec<String
     let versions = Letters::of(view, focus);
     let letters = |puts: &[RequestId]| {
         let number = |put: &RequestId| versions.index(*put);
-        let letters: Vec<String> = puts.iter().filter_map(number).map(letter).collect();
+        let letters: Vec<String> =
+            puts.iter().filter_map(number).map(|it| Names::of(view).version(it)).collect();
         letters.join(" ")
     };
     let all = eyes::differences(view, node, focus);

@@ -13,7 +13,7 @@ use dynamo_sim::{EventId, Moment, TraceEvent};
 use dynamo_words::root_cause as say;
 
 use super::Inquiry;
-use crate::audit::{Anomaly, Flag, Unseen};
+use crate::audit::{Anomaly, Discard, Flag, Unseen};
 use crate::causes::{Evidence, NOW, ring_change};
 use crate::oracle::{Cause, puts_in};
 
@@ -39,6 +39,7 @@ impl Inquiry<'_> {
                     Ended::Stored => {
                         self.fallbacks(*request, None);
                         self.concurrent(*request, &|_| true);
+                        self.discarded(&|it| it.winner == *request || it.write == *request);
                     }
                     Ended::Found { .. } if self.audit.flag(*request, usize::MAX).is_some() => {}
                     Ended::Found { siblings } => self.siblings(siblings),
@@ -147,9 +148,11 @@ impl Inquiry<'_> {
     /// A write was dropped in favour of one that does not descend from it.
     fn overwritten(&mut self, write: RequestId) {
         let version = (self.version)(write);
+        let is_discarded = self.discarded(&|it| it.write == write);
         match self.view.settings.config.versions {
             Versioning::Dotted => return,
             Versioning::Clocks => self.note(say::plain_clocks(version)),
+            Versioning::Newest if is_discarded => {}
             Versioning::Newest => self.note(say::last_write_wins(version)),
         }
         self.blame(Evidence::model_loss(write, self.known).map(|it| it.source));
@@ -165,6 +168,16 @@ impl Inquiry<'_> {
         for sibling in siblings.iter().filter(|_| siblings.len() > 1).take(MOST_PUTS + 1) {
             self.concurrent(sibling.request, &is_returned);
         }
+        self.discarded(&|it| is_returned(it.winner));
+    }
+
+    /// Names the discarded writes that pass a test. Returns whether there are any.
+    fn discarded(&mut self, test: &dyn Fn(&Discard) -> bool) -> bool {
+        let all = self.audit.discards(self.end.0 as usize);
+        for discard in all.iter().filter(|it| test(it)).take(MOST_PUTS) {
+            self.note(discard.describe(self.version));
+        }
+        all.iter().any(test)
     }
 
     /// Why a put is concurrent with those of the other versions that pass a test.

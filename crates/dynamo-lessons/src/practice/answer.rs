@@ -60,7 +60,7 @@ impl Part {
 
     fn read_clock(&self, text: &str) -> Result<String, String> {
         let (typed, nodes) = (typed_clock::clock(text)?, self.options.join(", "));
-        if !text.contains(char::is_alphabetic) && typed.len() != self.options.len() {
+        if !typed_clock::has_nodes(text) && typed.len() != self.options.len() {
             return Err(format!(
                 "Enter pairs of node and counter, or one counter for each of {nodes}."
             ));

@@ -15,7 +15,7 @@ use super::spokes::Spokes;
 use super::text::{SMALLEST, text_width};
 use super::tile::Tile;
 use super::trail::Trail;
-use super::{all_keys, clients, gossip, keys, labels, nodes, overlap, paths};
+use super::{all_keys, clients, conflict, gossip, keys, labels, nodes, overlap, paths};
 use crate::layout::area::Area;
 use crate::layout::detail::Detail;
 use crate::layout::spread_around;
@@ -96,6 +96,7 @@ impl Board {
         board.other_keys = keys::paint_labels(scene, marker.at, &mut room, &mut board.labels);
         let focused = board.other_keys.iter().position(|it| scene.focus == Some(&it.0));
         board.key = focused.map_or(marker, |it| board.other_keys.remove(it).1);
+        conflict::paint(scene, trail, &mut room, &mut board.labels);
         labels::paint(scene, trail, &mut room, &mut board.labels);
         board
     }

@@ -29,6 +29,8 @@ pub(super) struct Chip {
     pub value: Option<String>,
     /// The values that a shortened one must differ from.
     pub others: Shared<[Value]>,
+    /// What is shown in place of a JSON document.
+    pub fields: Option<excerpt::Fields>,
     pub is_superseded: bool,
     pub is_unflushed: bool,
 }
@@ -37,7 +39,15 @@ impl Chip {
     /// A chip that is no version.
     pub fn plain(name: String) -> Self {
         let (value, others) = (Some(String::new()), Shared::from([]));
-        Chip { name, hue: "plain", value, others, is_superseded: false, is_unflushed: false }
+        Chip {
+            name,
+            hue: "plain",
+            value,
+            others,
+            fields: None,
+            is_superseded: false,
+            is_unflushed: false,
+        }
     }
 
     pub fn class(&self, part: &str) -> String {
@@ -91,7 +101,10 @@ impl Chip {
             text_width(if is_tall { wrapped(text, size, room).1 } else { text }, size)
                 <= room + 1e-9
         };
-        let text = excerpt::of(self.text(), &self.others, &fits);
+        let text = match &self.fields {
+            Some(fields) => fields.fitted(&fits),
+            None => excerpt::of(self.text(), &self.others, &fits),
+        };
         let (first, second) = if is_tall { wrapped(&text, size, room) } else { (&*text, "") };
         let shift = if second.is_empty() { 0.0 } else { 7.0 };
         for (name, line, y) in [("value", first, -shift), ("value.rest", second, shift)] {

@@ -3,6 +3,7 @@
 use alloc::string::String;
 use alloc::vec::Vec;
 
+use dynamo_check::audit::Discard;
 use dynamo_core::node::get::GetOutcome;
 use dynamo_core::{
     Duration, Key, Message, MessageName, NodeId, RequestId, Shared, Subject, TaskKind, Value,
@@ -45,6 +46,8 @@ pub(super) struct Scene<'a> {
     pub differences: Vec<Difference>,
     /// What was wrong with the results of requests.
     pub flags: &'a [(RequestId, String)],
+    /// The writes that last write wins has discarded.
+    pub discards: &'a [Discard],
     /// The puts of the focused key in the order in which the run stores them, later ones included.
     pub puts: &'a [RequestId],
     /// Whether nodes have a button that crashes or restarts them.
@@ -82,6 +85,7 @@ impl<'a> Scene<'a> {
             eyes,
             differences: Vec::new(),
             flags: &[],
+            discards: &[],
             puts: &[],
             has_power: false,
             overview: None,
@@ -100,11 +104,15 @@ impl<'a> Scene<'a> {
     pub fn chip(&self, put: RequestId, value: Option<&Value>) -> Chip {
         let stored = self.letters.index(put);
         let number = stored.or_else(|| self.puts.iter().position(|it| *it == put));
+        let (fields, fits) = (excerpt::Fields::of(self.view, put), excerpt::within_characters(200));
         Chip {
             name: number.map(|it| Names::of(self.view).version(it)).unwrap_or_default(),
             hue: number.map_or("plain", hue),
-            value: value
-                .map(|it| excerpt::of(it.as_str(), &self.values, &excerpt::within_characters(200))),
+            value: value.map(|it| match &fields {
+                Some(fields) => fields.fitted(&fits),
+                None => excerpt::of(it.as_str(), &self.values, &fits),
+            }),
+            fields,
             others: self.values.clone(),
             // One node cannot see what has been superseded elsewhere.
             is_superseded: stored.is_some()

@@ -14,7 +14,6 @@ use super::Names;
 use super::messages::loss;
 use super::source::Source;
 use super::text::{instant, key_words, listed, shortened};
-use crate::letters::letter;
 use crate::pick::Pick;
 
 /// A link in words.
@@ -104,7 +103,7 @@ fn sentence(source: &Source<'_>, link: &Step, names: Names<'_>) -> Option<String
             if let Message::ReadReply(reply) = &**message =>
         {
             let key = key_words(&reply.key);
-            match holds(source, &reply.key, &reply.versions) {
+            match holds(source, names, &reply.key, &reply.versions) {
                 None => say::why::answers_nothing(names.endpoint(name.from), key),
                 Some(held) => say::why::answers_holding(names.endpoint(name.from), held, key),
             }
@@ -114,16 +113,17 @@ fn sentence(source: &Source<'_>, link: &Step, names: Names<'_>) -> Option<String
             TraceEvent::DiskCompleted { node, outcome: Outcome::Read(versions), asked },
         ) => {
             let Some(Operation::Read { key }) = source.trace.operation(*asked) else { return None };
-            let held = holds(source, key, versions).unwrap_or_else(|| say::common::NOTHING.into());
+            let held =
+                holds(source, names, key, versions).unwrap_or_else(|| say::common::NOTHING.into());
             say::why::itself_holds(names.node(*node), held, key_words(key))
         }
         (Role::Missed { by }, TraceEvent::OperationEnded { request, .. }) => {
-            say::why::was_told_before(stored(source, *request), by)
+            say::why::was_told_before(stored(source, names, *request), by)
         }
         (Role::Unseen { others }, TraceEvent::OperationStarted(started)) => {
-            let (own, value) = version(source, &started.key, started.request);
+            let (own, value) = version(source, names, &started.key, started.request);
             let (client, list) =
-                (started.request.client, version_list(source, &started.key, others));
+                (started.request.client, version_list(source, names, &started.key, others));
             match others.len() {
                 1 => say::why::writes_unseen(client, own, value, list),
                 // Most of them are written later.
@@ -133,7 +133,7 @@ fn sentence(source: &Source<'_>, link: &Step, names: Names<'_>) -> Option<String
         (_, TraceEvent::OperationStarted(started))
             if matches!(started.access, Access::Put { .. }) =>
         {
-            let (own, value) = version(source, &started.key, started.request);
+            let (own, value) = version(source, names, &started.key, started.request);
             let is_named = own != started.request.to_string();
             let key = key_words(&started.key);
             match is_named {
@@ -142,7 +142,7 @@ fn sentence(source: &Source<'_>, link: &Step, names: Names<'_>) -> Option<String
             }
         }
         (Role::UnderWay, TraceEvent::MessageSent { name, message, due }) => {
-            let what = what(source, name.kind, message);
+            let what = what(source, names, name.kind, message);
             say::why::not_yet_there(
                 what,
                 names.endpoint(name.from),
@@ -152,7 +152,7 @@ fn sentence(source: &Source<'_>, link: &Step, names: Names<'_>) -> Option<String
         }
         (_, TraceEvent::MessageLost { sent, why }) => {
             let (name, message) = source.trace.message(*sent)?;
-            let what = what(source, name.kind, message);
+            let what = what(source, names, name.kind, message);
             say::why::never_reaches(
                 what,
                 names.endpoint(name.from),
@@ -167,7 +167,7 @@ fn sentence(source: &Source<'_>, link: &Step, names: Names<'_>) -> Option<String
             if let Message::Mend(write) = &**message =>
         {
             let key = key_words(&write.slot.key);
-            let held = holds(source, &write.slot.key, &write.versions).unwrap_or_default();
+            let held = holds(source, names, &write.slot.key, &write.versions).unwrap_or_default();
             say::why::sends_missing(names.endpoint(name.from), names.endpoint(name.to), key, held)
         }
         (_, TraceEvent::MessageSent { name, .. }) if name.kind == MessageKind::Hashes => {
@@ -181,11 +181,11 @@ fn sentence(source: &Source<'_>, link: &Step, names: Names<'_>) -> Option<String
                 _ => None,
             })?;
             let found: Vec<RequestId> = siblings.iter().map(|it| it.request).collect();
-            say::why::ends_finding(request.client, version_list(source, started, &found))
+            say::why::ends_finding(request.client, version_list(source, names, started, &found))
         }
         (_, TraceEvent::MessageSent { name, message, .. }) => say::why::sends(
             names.endpoint(name.from),
-            what(source, name.kind, message),
+            what(source, names, name.kind, message),
             names.endpoint(name.to),
         ),
         _ => source.words_named(link.id, names),
@@ -194,9 +194,14 @@ fn sentence(source: &Source<'_>, link: &Step, names: Names<'_>) -> Option<String
 }
 
 /// A message in words.
-fn what(source: &Source<'_>, kind: dynamo_core::MessageKind, message: &Message) -> String {
+fn what(
+    source: &Source<'_>,
+    names: Names<'_>,
+    kind: dynamo_core::MessageKind,
+    message: &Message,
+) -> String {
     let carried = match (message.key(), message.as_write()) {
-        (Some(key), Some(write)) => holds(source, key, &write.versions),
+        (Some(key), Some(write)) => holds(source, names, key, &write.versions),
         _ => None,
     };
     match carried {
@@ -206,11 +211,16 @@ fn what(source: &Source<'_>, kind: dynamo_core::MessageKind, message: &Message) 
 }
 
 /// What a set of versions holds, in words: letters, or how many.
-fn holds(source: &Source<'_>, key: &Key, versions: &dynamo_core::Versions) -> Option<String> {
+fn holds(
+    source: &Source<'_>,
+    names: Names<'_>,
+    key: &Key,
+    versions: &dynamo_core::Versions,
+) -> Option<String> {
     let count = versions.siblings().count();
     if source.letters.is_about(key) {
         let numbers = source.letters.versions(versions);
-        let letters: Vec<String> = numbers.into_iter().map(letter).collect();
+        let letters: Vec<String> = numbers.into_iter().map(|it| names.version(it)).collect();
         // A bare letter could be mistaken for a node's display name.
         match letters.as_slice() {
             [] => {}
@@ -222,15 +232,19 @@ fn holds(source: &Source<'_>, key: &Key, versions: &dynamo_core::Versions) -> Op
 }
 
 /// A version by its letter, else by the put that wrote it.
-fn name(source: &Source<'_>, key: &Key, put: RequestId) -> String {
-    let letter = source.letters.letter(put).filter(|_| source.letters.is_about(key));
+fn name(source: &Source<'_>, names: Names<'_>, key: &Key, put: RequestId) -> String {
+    let letter = source
+        .letters
+        .index(put)
+        .map(|it| names.version(it))
+        .filter(|_| source.letters.is_about(key));
     letter.unwrap_or_else(|| put.to_string())
 }
 
 /// The first few versions by name, and how many more there are.
-fn version_list(source: &Source<'_>, key: &Key, puts: &[RequestId]) -> String {
+fn version_list(source: &Source<'_>, names: Names<'_>, key: &Key, puts: &[RequestId]) -> String {
     const MOST: usize = 4;
-    let shown = puts.iter().take(MOST).map(|put| name(source, key, *put));
+    let shown = puts.iter().take(MOST).map(|put| name(source, names, key, *put));
     let mut names: Vec<String> = shown.collect();
     if puts.len() > MOST {
         names.push(say::common::more(puts.len() - MOST));
@@ -239,8 +253,8 @@ fn version_list(source: &Source<'_>, key: &Key, puts: &[RequestId]) -> String {
 }
 
 /// A version's name and its value.
-fn version(source: &Source<'_>, key: &Key, put: RequestId) -> (String, String) {
-    let name = name(source, key, put);
+fn version(source: &Source<'_>, names: Names<'_>, key: &Key, put: RequestId) -> (String, String) {
+    let name = name(source, names, key, put);
     let value = source.trace.iter().find_map(|(_, record)| match &record.event {
         TraceEvent::OperationStarted(it) if it.request == put => Some(&it.access),
         _ => None,
@@ -256,8 +270,8 @@ fn version(source: &Source<'_>, key: &Key, put: RequestId) -> (String, String) {
 }
 
 /// A put that has ended well, in words.
-fn stored(source: &Source<'_>, put: RequestId) -> String {
-    match source.letters.letter(put) {
+fn stored(source: &Source<'_>, names: Names<'_>, put: RequestId) -> String {
+    match source.letters.index(put).map(|it| names.version(it)) {
         Some(letter) => say::why::has_stored(put, letter),
         None => say::why::is_stored(put),
     }

@@ -9,7 +9,6 @@ use dynamo_sim::trace::Loss;
 use dynamo_words as say;
 
 use super::Names;
-use crate::letters::spelled;
 
 /// What a kind of message is called and what it is for.
 pub struct KindWords {
@@ -119,7 +118,9 @@ pub(crate) fn message_title(
     };
     let with = match carried {
         [] => String::new(),
-        carried => say::flight::with(spelled(carried)),
+        carried => say::flight::with(
+            carried.iter().map(|it| names.version(*it)).collect::<alloc::vec::Vec<_>>().join(" "),
+        ),
     };
     let message =
         say::flight::message(what, about, with, names.endpoint(name.from), names.endpoint(name.to));

@@ -1,6 +1,7 @@
 //! The causal graph as chips with their clocks, and where a clock misrepresents history.
 
-use dynamo_core::{Key, Operation, RequestId, Versions};
+use dynamo_check::audit::Discard;
+use dynamo_core::{Key, Operation, RequestId, Versioning, Versions};
 use dynamo_scene::excerpt;
 use dynamo_scene::history::{Birth, History, Version};
 use dynamo_scene::letters::hue;
@@ -70,9 +71,14 @@ impl<'a> Graph<'a> {
             .collect()
     }
 
-    /// The levels are rows of equally wide cells, so the lines need no measurements.
-    pub fn draw(&self, selection: Option<Selection<'_>>) -> Html {
-        let parents = self.history.versions.iter().map(|it| it.newer_than.as_slice()).collect_vec();
+    /// The levels are rows of equally wide cells, so the lines need no measurements. The siblings in
+    /// `merging` lead to a version that is not yet put.
+    pub fn draw(&self, selection: Option<Selection<'_>>, merging: &[RequestId]) -> Html {
+        let merged =
+            self.history.versions.iter().positions(|it| merging.contains(&it.put)).collect_vec();
+        let mut parents =
+            self.history.versions.iter().map(|it| it.newer_than.as_slice()).collect_vec();
+        parents.extend((!merged.is_empty()).then_some(merged.as_slice()));
         let levels = levels(&parents);
         let x = |at: usize, of: usize| format!("{:.2}%", (at as f64 + 0.5) / of as f64 * 100.0);
         let level = |(depth, cells): (usize, &Vec<Cell>)| {
@@ -107,10 +113,21 @@ impl<'a> Graph<'a> {
         if cell.is_line {
             return html! { <div {class} /> };
         }
-        let it = &self.history.versions[cell.version];
+        let Some(it) = self.history.versions.get(cell.version) else {
+            let number = self.history.older + cell.version;
+            let chip = Chip {
+                name: Names::of(self.view).version(number),
+                hue: Some(hue(number)),
+                is_hollow: false,
+            };
+            return html! { <div {class}><div class="graph-node">{ chip.with(html! {}) }{ " " }<span class="hint">{ "not yet put" }</span></div></div> };
+        };
         let names = |places| self.at(places).map(|other| self.name(other)).join(", ");
-        let short =
-            |text: String| excerpt::of(&text, &self.values(it), &excerpt::within_characters(SHORT));
+        let fits = excerpt::within_characters(SHORT);
+        let short = |text: String| match excerpt::Fields::of(self.view, it.put) {
+            Some(fields) => fields.fitted(&fits),
+            None => excerpt::of(&text, &self.values(it), &fits),
+        };
         let text = value(written(self.view, it.put).map(short).as_deref());
         let tombstone = it.is_tombstone.then_some("is-tombstone");
         let content = html! {
@@ -137,7 +154,12 @@ impl<'a> Graph<'a> {
     }
 
     /// Where the order of the versions differs from what their clients had seen.
-    pub fn notes(&self) -> Html {
+    pub fn notes(&self, discards: &[Discard]) -> Html {
+        let has_clocks = self.view.settings.config.versions != Versioning::Newest;
+        let name = |put: RequestId| {
+            let version = self.history.versions.iter().find(|it| it.put == put);
+            version.map_or_else(|| put.to_string(), |it| self.name(it))
+        };
         let mut lines = Vec::new();
         for it in &self.history.versions {
             let others = |places, is_seen: bool| {
@@ -147,14 +169,15 @@ impl<'a> Graph<'a> {
                 Some(found.map(|other| self.name(other)).join(", ")).filter(|it| !it.is_empty())
             };
             let dropped = it.births.first().and_then(|birth| dropped(self.trace, self.view, birth));
-            // Without a context, an overwrite is blind by design, unless it updates what was read.
-            let has_context = it.births.iter().any(|birth| !birth.versions.context().is_empty())
-                || self.history.versions.iter().any(|other| had_seen(self.view, it.put, other.put));
             let notes = [
+                discards
+                    .iter()
+                    .rfind(|discard| discard.write == it.put)
+                    .map(|it| it.describe(&name)),
                 dropped.map(|entries| format!("Truncation dropped {entries}.")),
                 others(&it.in_conflict, true)
                     .map(|it| format!("False conflict: its client had read {it}.")),
-                others(&it.newer_than, false).filter(|_| has_context).map(|it| {
+                others(&it.newer_than, false).filter(|_| has_clocks).map(|it| {
                     format!("Lost update: replaces {it}, which its client had not read.")
                 }),
             ];

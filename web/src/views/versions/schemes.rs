@@ -1,5 +1,6 @@
 //! The same script under two versioning schemes: what each stores, and what a get returns.
 
+use dynamo_check::audit::Discard;
 use dynamo_core::{Key, Versioning};
 use dynamo_scene::history::History;
 use dynamo_scene::replicas::Notation;
@@ -76,6 +77,10 @@ pub fn Schemes(SchemesProps { shown, other }: &SchemesProps) -> Html {
     let second = kept.map_or_else(|| SharedRun::play(other.apply(run.script())), |it| it.2);
     let second = second.known_to(now);
     last.replace(Some((shown.run.clone(), *other, second.clone())));
+    let discards = [&shown.run, &second].map(|it| {
+        let events = it.events_at(Moment::end_of(now));
+        it.audit().discards(events).to_vec()
+    });
     let second = second.get();
     // Both at the end of the microsecond, since the two runs count its events differently.
     let [own_view, other_view] = [&run, &second].map(|it| it.view_at(Moment::end_of(now)));
@@ -84,14 +89,14 @@ pub fn Schemes(SchemesProps { shown, other }: &SchemesProps) -> Html {
         <>
             <h2>{ format!("The same requests for {}", text(key.as_str())) }</h2>
             <div class="schemes">
-                { card(&own, run.trace(), &own_view, key) }
-                { card(&name(*other), second.trace(), &other_view, key) }
+                { card(&own, run.trace(), &own_view, key, &discards[0]) }
+                { card(&name(*other), second.trace(), &other_view, key, &discards[1]) }
             </div>
         </>
     }
 }
 
-fn card(title: &str, trace: &Trace, view: &View, key: &Key) -> Html {
+fn card(title: &str, trace: &Trace, view: &View, key: &Key, discards: &[Discard]) -> Html {
     let recent = History::of(trace, view, key, MOST).versions;
     let replaced = recent.iter().take_while(|it| it.holders.is_empty()).count();
     let history = History::of(trace, view, key, (recent.len() - replaced).max(2));
@@ -101,8 +106,8 @@ fn card(title: &str, trace: &Trace, view: &View, key: &Key) -> Html {
         <section class="scheme" aria-label={title.to_string()}>
             <h3>{ title }</h3>
             if graph.history.versions.is_empty() { <p class="hint">{ say::views::not_written(text(key.as_str())) }</p> }
-            { graph.draw(None) }
-            { graph.notes() }
+            { graph.draw(None, &[]) }
+            { graph.notes(discards) }
             if let Some(result) = last_get(view, key) { <p class="scheme-result">{ result }</p> }
         </section>
     }

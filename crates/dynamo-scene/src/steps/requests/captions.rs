@@ -15,7 +15,6 @@ use dynamo_sim::{EventId, TraceEvent, View};
 use dynamo_words as say;
 
 use crate::excerpt::{self, within_characters};
-use crate::letters::letter;
 use crate::overview::{Placement, State};
 use crate::stage::counted;
 use crate::steps::narrator::{MOST_READ, Narrator, few, nodes, noted, version, versions};
@@ -61,7 +60,7 @@ pub fn write(it: &Narrator<'_>, node: NodeId, asked: EventId, outcome: &Outcome)
         }
         _ => return None,
     };
-    let letters: Vec<String> = numbers.into_iter().map(letter).collect();
+    let letters: Vec<String> = numbers.into_iter().map(|at| it.names.version(at)).collect();
     let noun = if letters.len().checked_sub(1)? == 0 { "version" } else { "concurrent versions" };
     let what = format!("{noun} {} of {}", listed(&letters), key_words(&slot.key));
     let place = if it.engine == EngineKind::Buffered { "in its write buffer" } else { "on disk" };
@@ -164,7 +163,10 @@ fn explained(it: &Narrator<'_>, request: RequestId, ended: &Ended) -> Option<Str
                 [] => format!("{client} finds no value on the replicas that responded."),
                 [only] => {
                     let others = excerpt::values(view, key);
-                    let value = excerpt::of(only.text()?, &others, &within_characters(30));
+                    let value = match excerpt::Fields::of(view, only.request) {
+                        Some(fields) => fields.fitted(&within_characters(30)),
+                        None => excerpt::of(only.text()?, &others, &within_characters(30)),
+                    };
                     format!("{client} gets {found}, “{value}”.")
                 }
                 _ => format!("{client} gets {found}: siblings, written concurrently."),
@@ -172,6 +174,11 @@ fn explained(it: &Narrator<'_>, request: RequestId, ended: &Ended) -> Option<Str
         }
         (Ended::Stored, Access::Put { replaces, value, .. }) => {
             let verb = if value.is_some() { "Put" } else { "Delete" };
+            let discard = it.audit.and_then(|audit| audit.discards(it.id.0 as usize + 1).last());
+            if let Some(discard) = discard.filter(|it| [it.write, it.winner].contains(request)) {
+                let loser = version(view, key, discard.write);
+                return Some(format!("{verb} succeeded, but last write wins discarded {loser}."));
+            }
             let mut fallbacks = counted(it.trace, view, *request);
             fallbacks.retain(|node| is_fallback(state, (*node).into()));
             let named = nodes(it.names, &fallbacks);

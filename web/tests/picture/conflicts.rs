@@ -1,0 +1,82 @@
+//! A still picture tells a conflict, its merge and what last write wins discarded.
+
+use dynamo_check::{Summary, report};
+use dynamo_sim::explain::Question;
+use dynamo_sim::{Moment, Time, TraceEvent};
+use dynamo_web::run::session::{Action, Session};
+use dynamo_web::run::why;
+
+use super::{Picture, SIZES};
+
+const FORK: &str = r#"at 0s c1 put basket "{\"plan\":\"free\",\"seats\":1}"; at 100ms c2 get basket
+    at 1s c1 put basket "{\"plan\":\"pro\",\"seats\":1}" via n1
+    at 2s c2 put basket "{\"plan\":\"free\",\"seats\":2}" via n2; at 3s c3 get basket"#;
+
+fn ended(script: &str) -> Session {
+    let script = format!("dynamo 1\nsetup {}\nuntil 9s\n", script.replace("; ", "\n"));
+    let session = Session::default().reduce(Action::Open(Box::new(script.parse().expect(&script))));
+    session.reduce(Action::Seek(Moment::at(Time(8_000_000))))
+}
+
+fn texts(session: &Session, size: usize, id: &str) -> String {
+    let items = Picture::of(session, SIZES[size]).items;
+    let own = items.iter().filter(|it| it.id.starts_with(id));
+    own.filter_map(|it| it.shape.text()).collect::<Vec<_>>().join(" ")
+}
+
+fn why_of_last_result(session: &Session) -> why::Why {
+    let shared = &session.document.run;
+    let is_end = |it: &TraceEvent| matches!(it, TraceEvent::OperationEnded { .. });
+    let last = shared.get().trace().iter().rfind(|it| is_end(&it.1.event)).unwrap().0;
+    why::find(shared, &session.selection, &Question::Event(last))
+}
+
+#[test]
+fn the_ring_labels_a_conflict_until_a_write_follows_its_merge() {
+    for (more, wide, phone) in [
+        ("", "Conflict B C are concurrent", "Conflict B C"),
+        ("at 4s c3 put basket m", "Conflict resolved D merges B C", "D merges B C"),
+        ("at 4s c3 delete basket", "Conflict resolved D deletes B C", "D deletes B C"),
+        ("at 4s c3 put basket m; at 5s c3 put basket n", "", ""),
+    ] {
+        let session = ended(&format!("nodes=5 positions=even; {FORK}; {more}"));
+        assert_eq!([0, 3].map(|size| texts(&session, size, "conflict")), [wide, phone]);
+    }
+}
+
+#[test]
+fn the_chips_of_documents_name_their_changes() {
+    let tile = texts(&ended(&format!("nodes=5 positions=even; {FORK}")), 0, "node.n1.");
+    assert!(tile.contains("B plan: pro C seats: 2"), "{tile}");
+}
+
+#[test]
+fn the_ring_why_and_the_cli_name_the_same_discarded_write() {
+    let at_once = "at 0s c1 put basket red via n2; at 0s c2 put basket blue via n3; \
+                   at 0s drop write c2.1 n3 n1; at 200ms c3 get basket via n1 r=3";
+    let skewed = "at 0s c1 put basket a via n1; at 1s clock n2 +1h; at 2s c1 delete basket via n2; \
+                  at 3s c1 put basket b via n1; at 4s c1 get basket";
+    for (script, put, loser, winner, lost) in
+        [(FORK, "c1.2", "B", "C", 0), (at_once, "c2.1", "A", "B", 0), (skewed, "c1.3", "C", "B", 1)]
+    {
+        let session = ended(&format!("nodes=3 versions=lww; {script}"));
+        let label = format!("Last write wins kept {winner} and discarded {loser}");
+        assert_eq!(texts(&session, 0, "conflict"), label);
+        let why = why_of_last_result(&session).reasons.pop().unwrap().text.join(" ");
+        let sentence = |name| format!("Last write wins discarded the acknowledged write {name}:");
+        assert!(why.contains(&sentence(loser)), "{why}");
+        let run = session.document.run.get();
+        let summary = Summary::of(&run);
+        assert_eq!((summary.discarded_writes, summary.lost_writes), (1, lost));
+        assert!(report(&run).contains(&sentence(put)));
+    }
+}
+
+#[test]
+fn why_numbers_the_versions_where_nodes_have_letters() {
+    let why = why_of_last_result(&ended(&format!("nodes=3 names=\"X Y Z\"; {FORK}")));
+    assert!(why.told.last().unwrap().text.contains("2 and 3"));
+    for told in why.told {
+        assert!(!told.text.split([' ', '.', ',', ')']).any(|it| it == "B"), "{}", told.text);
+    }
+}
