@@ -1,6 +1,7 @@
 // Books, slides and notebooks are built as their authors do it, and the frames in them play.
 import assert from "node:assert/strict";
 import { grow, host, inside, NODE, playFrames, POLL } from "./hosts.mjs";
+import { rested, until } from "./page.mjs";
 
 const PYTHON = ["python3 -m venv tools", "./tools/bin/pip install --quiet --requirement requirements.txt"];
 
@@ -49,4 +50,28 @@ host("reveal.js", { build: [NODE], page: "index.html" }, async ({ page }) => {
   await page.waitForURL(/#\/2$/);
   await page.reload();
   await moves(await inside(page.locator("section.present iframe")));
+
+  await page.keyboard.press("PageDown");
+  await page.waitForURL(/#\/3$/);
+  const stepped = await inside(page.locator("section.present iframe"));
+  const slide = () => page.evaluate(() => Reveal.getIndices().h);
+  const caption = () => stepped.evaluate(() => document.querySelector(".caption")?.textContent).catch(() => null);
+  await rested(stepped);
+  const told = [await caption()];
+  while (await slide() === 3) {
+    await page.keyboard.press("PageDown");
+    await until(async () => await slide() !== 3 || await caption() !== told.at(-1));
+    if (await slide() === 3) await rested(stepped);
+    told.push(await caption());
+  }
+  assert.equal(await slide(), 4);
+  assert.match(told.join("\n"), /hint.*Handoff complete.*c2 gets/s);
+  // After a click into the embed, the clicker still leads out of it.
+  await page.keyboard.press("PageUp");
+  await page.waitForURL(/#\/3$/);
+  await (await inside(page.locator("section.present iframe"))).getByRole("heading", { level: 1 }).click();
+  await page.keyboard.press("PageUp");
+  await page.waitForURL(/#\/2$/);
+  await page.keyboard.press("PageUp");
+  await page.waitForURL(/#\/1$/);
 });

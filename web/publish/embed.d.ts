@@ -68,6 +68,7 @@ export interface DynamoInteraction {
 /** What an embed posts to its parent. */
 export type DynamoEmbedMessage =
   | { subject: "lti.frameResize"; type: "dynamo-playground-height"; height: number }
+  | { subject: "dynamo.end"; back: boolean }
   | { subject: "SPLICE.getState"; message_id: string }
   | { subject: "SPLICE.sendEvent"; message_id: string; name: "step"; data: DynamoState }
   | {
@@ -84,6 +85,7 @@ export type DynamoEmbedMessage =
 export type DynamoHostMessage =
   | "slide:start"
   | "slide:stop"
+  | { subject: "dynamo.step"; back?: boolean }
   | ({ subject: "dynamo.set"; play?: boolean; step?: number } & Pick<DynamoPlaygroundAttributes, "t" | "mode" | "view" | "theme">)
   | {
     subject: "SPLICE.getState.response";

@@ -1,8 +1,10 @@
 //! The page: which parts stand where.
 
 mod card;
+mod clicker;
 mod dialogs;
 mod embed;
+mod figures;
 mod gallery;
 mod header;
 mod help;
@@ -75,7 +77,7 @@ pub fn App() -> Html {
     use_early_press(&dispatch);
     let body = match form {
         Form::Page => html! { <Page session={session.clone()} shown={shown.clone()} {open} /> },
-        Form::Paper => html! { <Paper study={session.document.study().cloned()} /> },
+        Form::Paper => html! { <Paper session={session.clone()} /> },
         Form::Embed => html! { <Embed session={session.clone()} shown={shown.clone()} {open} /> },
     };
     html! {

@@ -13,6 +13,7 @@ use web_sys::{HtmlAnchorElement, HtmlElement};
 use yew::prelude::*;
 
 use super::card::Card;
+use super::clicker;
 use super::dialogs::{Open, dialog};
 use super::ring::RingArea;
 use super::tools::{self, Tools};
@@ -60,6 +61,7 @@ pub fn Embed(props: &EmbedProps) -> Html {
     let (node, dispatch, theme) = (use_node_ref(), use_dispatch(), use_theme());
     let controls = *use_memo((), |()| Controls::of_the_address());
     use_no_drops();
+    clicker::use_clicker(&dispatch);
     // The review questions need the whole frame.
     let is_review = session
         .document
@@ -83,7 +85,7 @@ pub fn Embed(props: &EmbedProps) -> Html {
         move |message| match field(&message, "subject").as_string().as_deref() {
             Some("dynamo.set") => set(&dispatch, &theme, &message),
             // What reveal.js says when a slide comes and goes.
-            _ if message == "slide:start" => set_playing(&dispatch, true),
+            _ if message == "slide:start" && !clicker::is_on() => set_playing(&dispatch, true),
             _ if message == "slide:stop" => set_playing(&dispatch, false),
             _ => {}
         }

@@ -1,4 +1,4 @@
-//! Lessons for printing (`?print`): a handout with pictures, or the overview for teachers.
+//! Pages for printing (`?print`): the figures of a run, a handout, or the overview for teachers.
 
 use dynamo_core::Key;
 use dynamo_lessons::{Act, Answer, Entry, Lesson, Question, Step, named, source, syllabus};
@@ -7,17 +7,20 @@ use dynamo_sim::Run;
 use dynamo_words as say;
 use gloo_timers::callback::Timeout;
 use gloo_utils::{document_element, window};
+use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
+use super::figures::{self, Figure};
 use super::sheet::Sheet;
 use crate::adapters::package::Package;
 use crate::adapters::{address, embed_code, files};
 use crate::lesson::text::{Text, inlines};
+use crate::platform::location::hash;
 use crate::platform::theme::use_theme;
 use crate::run::selection::Selection;
-use crate::run::session::{Action, Study, first_key};
+use crate::run::session::{Action, Reader, Session, Study, first_key};
 use crate::run::shared::SharedRun;
 use crate::run::sight::Sight;
 use crate::run::step_view::StepView;
@@ -27,16 +30,17 @@ use crate::stage::still;
 /// The props of [`Paper`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct PaperProps {
-    /// The lesson. Without one, the overview for teachers is shown.
-    pub study: Option<Study>,
+    /// What the address has opened.
+    pub session: Rc<Session>,
 }
 
 /// The page to print.
 #[component]
 pub fn Paper(props: &PaperProps) -> Html {
     use_theme();
+    let study = props.session.document.study();
     let dispatch = use_dispatch();
-    let seed = props.study.as_ref().and_then(|it| Some(it.practice.as_ref()?.seed));
+    let seed = study.and_then(|it| Some(it.practice.as_ref()?.seed));
     use_effect_with(seed, |seed| {
         let product = concat!(" ", env!("CARGO_PKG_VERSION"));
         let sheet = seed.map(|it| format!("Version {it} · ")).unwrap_or_default();
@@ -53,10 +57,12 @@ pub fn Paper(props: &PaperProps) -> Html {
     html! {
         <main class="paper-page">
             <p class="no-print"><button type="button" class="button is-main" onclick={print}>{ say::paper::PRINT }</button></p>
-            if let Some(practice) = props.study.as_ref().and_then(|it| it.practice.clone()) {
+            if let Some(practice) = study.and_then(|it| it.practice.clone()) {
                 <Sheet {practice} />
-            } else if let Some(study) = &props.study {
-                <Handout study={study.clone()} />
+            } else if let Some(study) = study {
+                <Handout study={study.clone()} has_views=true />
+            } else if hash().len() > 1 {
+                { figures::of_run(&props.session) }
             } else {
                 { teachers(&dispatch) }
             }
@@ -83,7 +89,9 @@ pub fn Preview(PreviewProps { text }: &PreviewProps) -> Html {
         move || drop(timer)
     });
     let body = match &*use_memo((*settled).clone(), |text| files::opening(text)) {
-        Ok(Action::Study(study, _)) => html! { <Handout study={Study::clone(study)} /> },
+        Ok(Action::Study(study, _)) => {
+            html! { <Handout study={Study::clone(study)} has_views=false /> }
+        }
         Ok(_) => html! {},
         Err(wrong) => html! { <p class="error">{ wrong.to_string() }</p> },
     };
@@ -93,6 +101,8 @@ pub fn Preview(PreviewProps { text }: &PreviewProps) -> Html {
 #[derive(Clone, PartialEq, Properties)]
 struct HandoutProps {
     study: Study,
+    /// Views need the lesson to be open, which the editor's draft is not.
+    has_views: bool,
 }
 
 /// Every step, with the ring at the end of the step. What follows a prediction or a goal stands on
@@ -103,10 +113,17 @@ fn Handout(props: &HandoutProps) -> Html {
     let (study, lesson) = (&props.study, &props.study.lesson);
     let run = use_memo(lesson.script.clone(), |script| SharedRun::new(Run::new(script.clone())));
     let focus = first_key(&lesson.script);
+    let figure = |index: usize| {
+        if !props.has_views {
+            return picture(&run, study, index, focus.clone());
+        }
+        let session = dispatch.session().reduce(Action::Read(Reader::Turns(index)));
+        html! { <Figure session={Rc::new(session.reduce(Action::Seek(study.ends(index))))} /> }
+    };
     let end = |index: usize, step: &Step| {
         html! {
             <>
-                if matches!(step.act, Act::Until(_)) { { picture(&run, study, index, focus.clone()) } }
+                if matches!(step.act, Act::Until(_)) { { figure(index) } }
                 <Text blocks={step.after.clone()} />
             </>
         }

@@ -118,6 +118,9 @@ pub fn Share(props: &ShareProps) -> Html {
                     { for EXPORTS.iter().map(|(what, name)| html! {
                         <button type="button" class="button" onclick={export(*what)}>{ *name }</button>
                     }) }
+                    if let Ok(link) = &*link {
+                        <a class="button" href={link.replacen('#', "?print#", 1)} target="_blank" rel="noopener">{ "Print all steps" }</a>
+                    }
                 </div>
             </section>
         </div>

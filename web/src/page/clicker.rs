@@ -1,0 +1,54 @@
+//! Shares a presenter's clicker between an embed and its slide deck; see `web/assets/slides.js`.
+
+use wasm_bindgen::JsCast;
+use web_sys::KeyboardEvent;
+use yew::prelude::*;
+
+use crate::kit::fields::is_within;
+use crate::kit::hooks::use_window_event;
+use crate::platform::frame::{field, tell, use_messages};
+use crate::platform::location::parameter;
+use crate::platform::presentation;
+use crate::run::session::{Action, Way};
+use crate::run::store::Dispatch;
+
+/// Whether the embed waits for the clicker instead of playing when its slide appears.
+pub fn is_on() -> bool {
+    parameter("clicker").is_some()
+}
+
+/// Takes a step, or tells the deck that there is none.
+fn step(dispatch: &Dispatch, way: Way) {
+    if dispatch.session().has_step(way) {
+        return dispatch.dispatch(Action::Page(way));
+    }
+    if presentation::is_on() {
+        presentation::set(false);
+    }
+    tell(&[("subject", "dynamo.end".into()), ("back", (way == Way::Back).into())]);
+}
+
+/// Follows the deck's messages, and the clicker itself once a click has moved the focus here.
+#[hook]
+pub fn use_clicker(dispatch: &Dispatch) {
+    let (for_messages, dispatch) = (dispatch.clone(), dispatch.clone());
+    use_messages(move |message| {
+        if field(&message, "subject") == "dynamo.step" {
+            let is_back = field(&message, "back").is_truthy();
+            step(&for_messages, if is_back { Way::Back } else { Way::Forward });
+        }
+    });
+    // A child's listener precedes that of `use_keys`, which skips a handled key.
+    use_window_event("keydown", move |event| {
+        let Some(event) = event.dyn_ref::<KeyboardEvent>().filter(|_| is_on()) else { return };
+        let is_typing = is_within(event, "input:not(.range), textarea, select");
+        let way = match (event.key().as_str(), is_typing) {
+            _ if event.default_prevented() || event.alt_key() || event.meta_key() => return,
+            ("PageDown", _) | ("ArrowRight", false) => Way::Forward,
+            ("PageUp", _) | ("ArrowLeft", false) => Way::Back,
+            _ => return,
+        };
+        event.prevent_default();
+        step(&dispatch, way);
+    });
+}

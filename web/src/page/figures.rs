@@ -1,0 +1,57 @@
+//! Steps as figures for printing: the stage, its view and its caption.
+
+use std::rc::Rc;
+
+use dynamo_scene::Pick;
+use dynamo_scene::layout::Size;
+use yew::prelude::*;
+
+use crate::run::session::{Action, Session};
+use crate::run::shown::use_shown;
+use crate::run::sight::Sight;
+use crate::stage::still;
+use crate::timeline::health::HealthPanel;
+use crate::views::Views;
+
+/// The most figures of a run.
+const MOST: usize = 100;
+
+#[derive(PartialEq, Properties)]
+pub struct FigureProps {
+    /// The session at the end of the step.
+    pub session: Rc<Session>,
+}
+
+#[component]
+pub fn Figure(FigureProps { session }: &FigureProps) -> Html {
+    let shown = use_shown(session);
+    let mut sight = Sight::new(&shown.run, shown.view.clone(), shown.events, &session.selection);
+    sight.pick = sight.overlapped().map(Pick::Request);
+    let view = shown.tab(session.selection.view);
+    let is_wide = session.selection.enlarged.unwrap_or(shown.step_view.takes_stage);
+    html! {
+        <figure class={classes!("paper-picture", is_wide.then_some("is-wide"))}>
+            { still::picture(&sight, Size::new(400.0, 400.0)) }
+            <div class="paper-view" inert=true><Views shown={shown.clone()} {view} is_staged=false /></div>
+            if let Some(report) = shown.report.clone() {
+                <div class="paper-health" inert=true><HealthPanel {report} now={shown.view.moment.time} /></div>
+            }
+            <figcaption>{ for sight.caption(None) }</figcaption>
+        </figure>
+    }
+}
+
+/// A figure for each step of the open run.
+pub fn of_run(session: &Session) -> Html {
+    let end = dynamo_sim::Moment::at(session.document.run.horizon());
+    let session = session.reduce(Action::Seek(end));
+    let count = session.document.run.index().steps.all().len();
+    let figure = |at| html! { <Figure session={Rc::new(session.reduce(Action::GoTo(at)))} /> };
+    html! {
+        <article>
+            <h1>{ session.document.title().unwrap_or_else(|| dynamo_words::page::NAME.into()) }</h1>
+            if count > MOST { <p>{ format!("These are the first {MOST} of {count} steps.") }</p> }
+            { for (0..count.clamp(1, MOST)).map(figure) }
+        </article>
+    }
+}
