@@ -24,8 +24,8 @@ journey("the main job works on several keys: put, crash, handoff, partition, mer
   await stage(page).getByText("3 keys × 3 replicas").waitFor();
   await button(page, "Crash a replica").click();
   for (const key of ["dave", "basket"]) await put({ key, value: "milk, tea" });
-  await caption(page, "2 replicas stale");
-  await stage(page).getByText("2 hints", { exact: true }).waitFor();
+  await stage(page).getByRole("button", { name: /^n3: .*behind on 2 keys/ }).waitFor();
+  await stage(page).getByText("2 hints").first().waitFor();
   await button(page, "Restart n3").click();
   await later(page, 5);
   await caption(page, "Every replica is current.");

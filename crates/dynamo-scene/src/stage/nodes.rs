@@ -125,7 +125,7 @@ fn other_keys(scene: &Scene<'_>, node: NodeId, state: &NodeView) -> Option<Note>
     let (keys, other) = (say::number::keys(count), if count == 1 { "key" } else { "keys" });
     let note = match scene.focus {
         Some(_) => Note::new("keys", "remark", format!("{count} other {other}"))
-            .or(format!("{count} other")),
+            .or(say::number::keys(count + own)),
         None => Note::new("keys", "remark", keys),
     };
     (count > 0 && scene.sees_into(node)).then(|| note.optional())
