@@ -111,6 +111,9 @@ fn working(view: &View, inventory: &Inventory, outage: &Outage, dispatch: &Dispa
     if requested != n {
         notes = format!("N stays {n} until every node has agreed to {requested}. ");
     }
+    if all.puts[0].count(Prediction::Works) > all.puts[1].count(Prediction::Works) {
+        notes += "In a sloppy quorum, fallback nodes stand in for replicas. ";
+    }
     if all.puts[0].count(Prediction::Uncertain) > 0 {
         notes += "A put may time out before it has found enough nodes. ";
     }

@@ -23,7 +23,7 @@ fn predicate(outage: &Outage, risk: Risk) -> [String; 2] {
         }
         Risk::Unreachable => ("unreachable".into(), "unreachable"),
         Risk::Stale => (format!("with only stale copies {up}"), "only stale"),
-        Risk::One => (format!("with only one copy {up}"), "on one node"),
+        Risk::One => (format!("with only one copy {up}"), "with 1 copy"),
         _ if outage.is_partition => (format!("reachable for {client}"), "reachable"),
         _ => ("reachable".into(), "reachable"),
     };
@@ -98,7 +98,7 @@ pub(super) fn paint_availability(
             let (sloppy, strict) = (sloppy.working(), strict.working());
             let text = match is_short {
                 true => format!("{verb} ✓ {sloppy} / {strict}"),
-                false => format!("{verb}: {sloppy} sloppy, {strict} strict"),
+                false => format!("{verb}: {sloppy} if sloppy, {strict} if strict"),
             };
             Line { font, ..Line::new(id, "note plain works", text) }
         };
