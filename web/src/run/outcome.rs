@@ -123,11 +123,6 @@ impl Outcome {
         Outcome { pace: self.pace.max(COMPOUND_PACE), ..self }
     }
 
-    /// Whether it includes nodes that have become reachable again.
-    pub fn is_recovery(&self) -> bool {
-        self.awaited.recovery
-    }
-
     /// Whether it includes a membership change.
     pub fn changes_membership(&self) -> bool {
         self.awaited.changes.is_some()

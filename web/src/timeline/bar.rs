@@ -166,7 +166,11 @@ fn Transport(props: &TransportProps) -> Html {
         false => (PLAY, say::time::PLAY),
     };
     let step = |way: Way, name: &'static str, icon: &'static str| {
-        let onclick = dispatch.callback::<MouseEvent>(Action::Advance(way));
+        let dispatch = dispatch.clone();
+        let onclick = move |_| {
+            let action = if presentation::is_on() { Action::Page } else { Action::Advance };
+            dispatch.dispatch(action(way));
+        };
         html! {
             <button type="button" class="button is-icon is-quiet" aria-label={name} title={name} {onclick}>{ icon_html(icon) }</button>
         }
