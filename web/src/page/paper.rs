@@ -123,7 +123,7 @@ fn Handout(props: &HandoutProps) -> Html {
     let end = |index: usize, step: &Step| {
         html! {
             <>
-                if matches!(step.act, Act::Until(_)) { { figure(index) } }
+                if matches!(step.act, Act::Until(_)) || props.has_views && StepView::of(lesson, index).takes_stage { { figure(index) } }
                 <Text blocks={step.after.clone()} />
             </>
         }

@@ -75,8 +75,7 @@ fn summary(rows: &[Row]) -> String {
 /// How a stored version is shown.
 #[derive(PartialEq)]
 struct Details {
-    chip: Chip,
-    others: Vec<dynamo_core::Value>,
+    chip: Html,
     clock: String,
     hint: Option<String>,
 }
@@ -96,8 +95,7 @@ fn details(
     let name = Names::of(view).version(version.number);
     let chip = Chip { name, hue: Some(version.hue()), is_hollow: version.is_superseded };
     Details {
-        chip,
-        others: dynamo_scene::excerpt::values(view, key),
+        chip: chip.with_put(view, version.put, &dynamo_scene::excerpt::values(view, key)),
         clock: clock.unwrap_or_default(),
         hint,
     }
@@ -107,11 +105,13 @@ fn details(
 fn stored<'a>(versions: impl Iterator<Item = (&'a Version, &'a Details)>) -> Html {
     let slots = versions.chunk_by(|(_, details)| &details.hint);
     let slots = slots.into_iter().map(|(label, versions)| {
-        let chips = versions.map(|(it, details)| html! {
-            <div class="stored">
-                { details.chip.with_value(it.value.as_ref().map(|value| value.as_str()), &details.others) }{ " " }
-                <code class="dot">{ &details.clock }</code>
-            </div>
+        let chips = versions.map(|(_, details)| {
+            html! {
+                <div class="stored">
+                    { details.chip.clone() }{ " " }
+                    <code class="dot">{ &details.clock }</code>
+                </div>
+            }
         });
         match label {
             Some(label) => hint(label.into(), chips.collect()),

@@ -96,7 +96,7 @@ impl Board {
         board.other_keys = keys::paint_labels(scene, marker.at, &mut room, &mut board.labels);
         let focused = board.other_keys.iter().position(|it| scene.focus == Some(&it.0));
         board.key = focused.map_or(marker, |it| board.other_keys.remove(it).1);
-        conflict::paint(scene, trail, &mut room, &mut board.labels);
+        conflict::paint(scene, &mut room, &mut board.labels);
         labels::paint(scene, trail, &mut room, &mut board.labels);
         board
     }

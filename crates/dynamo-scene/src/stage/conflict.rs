@@ -13,9 +13,8 @@ use super::chip::{Chip, row_items, row_width, shortened_row};
 use super::room::{Room, edges};
 use super::scene::Scene;
 use super::text::{REGULAR, centred, text_width};
-use super::trail::Trail;
 use crate::layout::area::Area;
-use crate::shape::{Item, Point};
+use crate::shape::Item;
 
 const FONT: f64 = 13.0;
 const TITLE: f64 = 17.0;
@@ -61,14 +60,12 @@ fn widths((text, chips): &(&str, Vec<Chip>)) -> [f64; 2] {
         .map(|it| if it > 0.0 { it + GAP } else { 0.0 })
 }
 
-pub(super) fn paint(scene: &Scene<'_>, trail: &Trail, room: &mut Room<'_>, items: &mut Vec<Item>) {
+pub(super) fn paint(scene: &Scene<'_>, room: &mut Room<'_>, items: &mut Vec<Item>) {
     // One node cannot know this, and under fast traffic it would flicker.
     if scene.eyes.is_some() || scene.is_fast {
         return;
     }
     let (Some((class, title, long, short)), plan) = (wording(scene), scene.plan) else { return };
-    let ways = trail.hops.iter().filter_map(|it| plan.way(it.name.from, it.name.to));
-    let arrows: Vec<Point> = ways.map(|it| it.at(0.62)).collect();
     for (title, line) in [(title, long), ("", short)].into_iter().skip((plan.band < 150.0).into()) {
         let width: f64 = line.iter().flat_map(widths).sum();
         let size = match title {
@@ -77,11 +74,9 @@ pub(super) fn paint(scene: &Scene<'_>, trail: &Trail, room: &mut Room<'_>, items
         };
         let shifts = [0.0, 0.15, -0.15, 0.3, -0.3, 0.45, -0.45].map(|it| it * plan.band);
         let inside = shifts.iter().flat_map(|x| shifts.map(|y| plan.centre.shifted(*x, y)));
-        let places = inside.map(|at| Area::new(at, size)).chain(edges(plan, size));
-        let (mut clear, covering): (Vec<_>, Vec<_>) =
-            places.partition(|it| arrows.iter().all(|at| it.distance(*at) > 8.0));
-        clear.extend(covering);
-        let Some(area) = room.take_clear(clear) else { continue };
+        // At the edge it covers no message.
+        let places = edges(plan, size).chain(inside.map(|at| Area::new(at, size)));
+        let Some(area) = room.take_clear(places) else { continue };
         items.push(Item::new("conflict", format!("conflict-plate {class}"), area.shape(10.0)));
         let mut at = area.at.shifted(-width / 2.0, 0.0);
         if !title.is_empty() {
