@@ -35,7 +35,8 @@ host("jupyter", {
   await grow(page, 560);
 });
 
-host("reveal.js", { build: [NODE], page: "index.html" }, async ({ page }) => {
+// An iframe with `data-src` is blank at first and so has the deck's origin, which Chromium warns of.
+host("reveal.js", { build: [NODE], page: "index.html", noise: /can escape its sandboxing/ }, async ({ page }) => {
   const next = () => page.evaluate(() => Reveal.next());
   const moves = (frame) => frame.waitForFunction(() => dynamo.moment().micros > 0, null, POLL);
   await next();

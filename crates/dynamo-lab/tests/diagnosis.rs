@@ -146,7 +146,7 @@ fn a_read_of_a_lost_write_names_what_lost_it() {
     last_response(
         "nodes=3 versions=lww; at 0s clock n1 +10s; at 0s c1.1 put basket milk via n1; \
          at 1s c1.2 put basket tea via n2; at 2s c2.1 get basket",
-        &["clock n1", "highest timestamp, so version c1.2"],
+        &["clock n1", "discarded the acknowledged write c1.2"],
     );
 }
 

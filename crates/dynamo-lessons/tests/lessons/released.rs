@@ -86,9 +86,10 @@ fn lesson_files_of_43bc9ec_and_045fec5_keep_their_views_and_solutions() {
         let view = |step| {
             let options = lesson.view_options_at(step).into_iter();
             let options: String = options.map(|it| format!("{} {}\n", it.0, it.1)).collect();
-            Some(format!("{}\n{options}", lesson.view_at(step)?.name()))
+            // A block may have only options, such as `mode keys`.
+            lesson.view_at(step).map(|it| format!("{}\n", it.name())).unwrap_or_default() + &options
         };
-        let views: Vec<_> = (0..lesson.steps.len()).filter_map(view).collect();
+        let views: Vec<_> = (0..lesson.steps.len()).map(view).collect();
         for rest in text.split("```dynamo-view\n").skip(1) {
             let (block, _) = rest.split_once("```").expect("a block");
             assert!(views.iter().any(|it| it == block), "{name}: {block}");
