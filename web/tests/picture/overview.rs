@@ -228,6 +228,7 @@ fn check_gossip(session: &Session, view: &View, picture: &Picture) {
             let TraceEvent::MessageArrived { sent } = record.event else { return false };
             matches!(run.trace().message(sent), Some((name, Message::History(news)))
                 if [name.from, name.to] == ends.map(Into::into) && news.history.get(&stamp).is_some())
+ && picture.items.iter().any(|it| it.pick() == Some(&Pick::Message(sent)))
         });
         assert!(has_told, "{ends:?}");
     }

@@ -34,7 +34,7 @@ pub struct Chronicle {
 #[derive(Clone, Debug)]
 pub(super) enum Step {
     /// A node has stored the change, which another told it. The first node was told by a command.
-    Learned { node: NodeId, from: Option<NodeId>, at: Time },
+    Learned { node: NodeId, from: Option<(NodeId, EventId)>, at: Time },
     /// A node has seen the change advance to a stage at which data moves.
     Advanced,
     /// A node has stored data that it lacked.
@@ -57,8 +57,8 @@ pub(super) struct Suspicion {
 #[derive(Clone, Debug, Default)]
 struct Knowledge {
     stored: Vec<Stamp>,
-    /// The changes that have arrived and are not stored yet, with their senders.
-    arrived: Vec<(Stamp, NodeId)>,
+    /// The changes that have arrived and are not stored yet, with their senders and messages.
+    arrived: Vec<(Stamp, (NodeId, EventId))>,
     /// The change for which the node moves data, and whether it is in effect.
     working: Option<(Stamp, bool)>,
 }
@@ -88,7 +88,7 @@ impl Chronicle {
                     && let (Endpoint::Node(from), Endpoint::Node(to)) = (name.from, name.to)
                 {
                     let known = self.nodes.entry(to).or_default();
-                    let stamps = news.history.iter().map(|it| (*it.0, from));
+                    let stamps = news.history.iter().map(|it| (*it.0, (from, *sent)));
                     known.arrived.extend(stamps.filter(|it| !known.stored.contains(&it.0)));
                 }
             }

@@ -4,7 +4,7 @@
 use alloc::vec::Vec;
 
 use dynamo_core::{Duration, NodeId};
-use dynamo_sim::{Time, Trace, View};
+use dynamo_sim::{EventId, Time, Trace, View};
 
 use super::chronicle::{Chronicle, Step, Suspicion, is_among};
 use crate::gossip::{self, Spread};
@@ -27,6 +27,8 @@ pub struct Telling {
     pub node: NodeId,
     /// The node that told it; none if an administrator did.
     pub from: Option<NodeId>,
+    /// The message that told it.
+    pub message: Option<EventId>,
     /// When it stored the change.
     pub at: Time,
 }
@@ -78,7 +80,8 @@ impl Rumour {
                     if let Step::Learned { node, from, at } = *step {
                         // A node that has lost its disk learns it again.
                         tellings.retain(|it| it.node != node);
-                        tellings.push(Telling { node, from, at });
+                        let (from, message) = from.unzip();
+                        tellings.push(Telling { node, from, message, at });
                     }
                 }
                 tellings.retain(|it| spread.informed.contains(&it.node));

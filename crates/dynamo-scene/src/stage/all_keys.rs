@@ -89,7 +89,7 @@ pub(super) fn arrows(scene: &Scene<'_>, placement: &Placement) -> Vec<Arrow> {
             ([from, to].map(|it| scene.view.name(it)), number::keys(count));
         let title = format!("{giver} sent {keys} to {taker}");
         let (class, texts) = (format!("move {}", node_class(to)), [keys, count.to_string()].into());
-        Arrow { from, to, class, texts, title, is_lost: false }
+        Arrow { from, to, class, texts, title, is_lost: false, message: None }
     };
     moves.iter().flat_map(|it| it.flows.iter()).map(arrow).collect()
 }

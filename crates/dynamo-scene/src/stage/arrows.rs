@@ -5,12 +5,14 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use dynamo_core::NodeId;
+use dynamo_sim::EventId;
 
 use super::room::{Room, beside};
 use super::text::{SMALLEST, centred, text_width};
 use crate::layout::area::Area;
 use crate::layout::plan::Plan;
 use crate::mark::cross;
+use crate::pick::Pick;
 use crate::shape::{Item, Shape};
 
 /// The part of its way at which a message that timed out ends.
@@ -26,6 +28,8 @@ pub(super) struct Arrow {
     pub title: String,
     /// Whether it ends in a cross before it arrives.
     pub is_lost: bool,
+    /// The message that a click selects, if it stands for one.
+    pub message: Option<EventId>,
 }
 
 impl Arrow {
@@ -45,6 +49,14 @@ impl Arrow {
         items.push(Item::new(&id, &class, line).titled(&self.title));
         let d = if self.is_lost { cross(way.at(end), 6.0) } else { way.arrow(end, size) + "Z" };
         items.push(Item::new(id + ".head", class + " head", Shape::Path { d }));
+        if let Some(id) = self.message {
+            let target = Item::new(
+                format!("target.{}", id.0),
+                "way-target",
+                Shape::Path { d: way.line(Some(end)) },
+            );
+            items.push(target.titled(&self.title).picking(Pick::Message(id)));
+        }
     }
 
     /// Draws the label on the line or beside it, if there is room.

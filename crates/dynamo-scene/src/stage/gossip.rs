@@ -71,6 +71,7 @@ pub(super) fn arrows(scene: &Scene<'_>, rumour: &Rumour) -> Vec<Arrow> {
         texts,
         title,
         is_lost: class == "timeout",
+        message: None,
     };
     match rumour {
         Rumour::Nothing => Vec::new(),
@@ -80,7 +81,8 @@ pub(super) fn arrows(scene: &Scene<'_>, rumour: &Rumour) -> Vec<Arrow> {
                 let title = format!("{} told {} after {after}", name(from), name(it.node));
                 let texts =
                     (scene.plan.detail.has_body() && tellings.len() <= MOST_TIMED).then_some(after);
-                Some(arrow(from, it.node, "told", texts.into_iter().collect(), title))
+                let arrow = arrow(from, it.node, "told", texts.into_iter().collect(), title);
+                Some(Arrow { message: it.message, ..arrow })
             };
             tellings.iter().filter_map(told).collect()
         }
