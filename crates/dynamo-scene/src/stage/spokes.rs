@@ -170,7 +170,9 @@ impl<'a> Spokes<'a> {
                 _ => arcs.push((risk, from, to)),
             }
         }
-        let depth = self.lane(plan, ring.replicas(scene.view.founding.n()).into()) - plan.band;
+        let depth = plan
+            .rim
+            .min(self.lane(plan, ring.replicas(scene.view.founding.n()).into()) - plan.band);
         let track = Shape::Dots { d: plan.arc(plan.band, 0.0, TAU), size: 2.0 * plan.half + 1.0 };
         items.push(Item::new("risk.track", "risk-arc", track));
         for risk in Risk::ALL.into_iter().rev().filter(|it| outage.risks.contains(it)) {

@@ -12,7 +12,7 @@ pub(super) fn consequence(outage: &Outage) -> Option<String> {
     let (keys, client) = (number::keys(outage.count(outage.worst())), outage.client);
     Some(match outage.worst() {
         Risk::Lost => {
-            format!("No disk has an acknowledged write of {keys}. No repair can bring it back.")
+            format!("For {keys}, an acknowledged write is on no disk. No repair can bring it back.")
         }
         Risk::Unreachable if outage.is_partition => {
             format!("{client} cannot reach any replica of {keys}. The data is safe on other nodes.")
