@@ -294,8 +294,10 @@ fn repairs_say_what_they_are() {
         at 0s c1 put basket milk via n5\nat 1s wipe n3\nat 1s restart n3\n\
         at 2s c1 get basket via n5\nat 3s crash n3\nat 3s c1 put basket tea via n1\n\
         at 4s restart n3\nuntil 9s\n");
-    let drawn = draw(&run, &Window { height: 2_000.0, ..window(0, lines(1, 5)) }, None);
-    let labels: Vec<&str> = drawn.items.iter().filter_map(|it| it.shape.text()).collect();
+    let drawn = [0, 2_900_000]
+        .map(|top| draw(&run, &Window { height: 2_000.0, ..window(top, lines(1, 5)) }, None));
+    let labels: Vec<&str> =
+        drawn.iter().flat_map(|it| &it.items).filter_map(|it| it.shape.text()).collect();
     for label in ["read repair", "hint", "handoff"] {
         assert!(labels.contains(&label), "{label} is not in {labels:?}");
     }

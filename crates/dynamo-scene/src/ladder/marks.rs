@@ -55,11 +55,14 @@ impl<'a> Painter<'a> {
             let ends = [0.0, frame.step * frame.lanes.len() as f64]
                 .map(|it| frame.point(along, frame.side + it));
             let (class, text) = match command {
-                Command::Cut(_) => ("fault", "partition".into()),
+                Command::Cut(_) => (
+                    "fault",
+                    shortened(&names.command(command).replacen("cut", "partition", 1), 40),
+                ),
                 _ => ("tag", shortened(&names.command(command), 24)),
             };
             self.canvas.line(&format!("command {class}"), ends[0], ends[1]);
-            let top = [-12.0, 12.0].map(|it| ends[0].shifted(0.0, it));
+            let top = [-0.5, 0.5].map(|it| ends[0].shifted(it * label_width(&text), -8.0));
             self.labels.push((class, text, if frame.is_across { top } else { ends }));
         }
         let at = frame.point(along, frame.lane(it.ends[0])?);

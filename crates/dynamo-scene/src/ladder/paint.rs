@@ -119,14 +119,16 @@ pub(super) fn paint(
     let marks = core::mem::replace(&mut it.canvas.items, lines);
     it.rungs();
     it.canvas.items.extend(marks);
-    for lane in frame.lanes.iter().filter_map(|it| frame.lane(*it)).filter(|_| frame.is_across) {
-        it.taken.push(frame.band(0.0, frame.size.0, lane, 10.0));
-    }
     let bounds = Area::from_corner(0.0, 0.0, frame.size);
     for (class, text, line) in take(&mut it.labels) {
         let area = |share| Area::new(between(line, share), (label_width(&text), 16.0));
-        let is_free =
-            |area: &Area| bounds.holds(area) && !it.taken.iter().any(|it| it.overlaps(area));
+        // Only the name of a period may cover a line.
+        let may_cover = !frame.is_across || line[0].y == line[1].y;
+        let lanes = || frame.lanes.iter().filter_map(|it| frame.lane(*it));
+        let is_clear = |area: &Area| may_cover || lanes().all(|it| (it - area.at.y).abs() > 13.0);
+        let is_free = |area: &Area| {
+            bounds.holds(area) && is_clear(area) && !it.taken.iter().any(|it| it.overlaps(area))
+        };
         if let Some(area) =
             [0.5, 0.35, 0.65, 0.2, 0.8, 0.0, 1.0].map(area).into_iter().find(is_free)
         {
@@ -223,7 +225,12 @@ impl Painter<'_> {
             if !class.is_empty() {
                 self.canvas
                     .add(&format!("period {class}"), frame.band(from, to, lane, 24.0).shape(6.0));
-                let beside = lane + if frame.is_across { 22.0 } else { 0.0 };
+                let beside = lane
+                    + if frame.is_across && (class == "fault" || to - from < 120.0) {
+                        22.0
+                    } else {
+                        0.0
+                    };
                 self.labels.push((class, label, [from, to].map(|it| frame.point(it, beside))));
             }
             if let Kind::Store(_, versions) = &it.kind {

@@ -145,7 +145,7 @@ impl Events {
             Some((
                 [to, from],
                 Kind::Arrive(sent, loss),
-                self.all.iter().rposition(|it| it.id == sent),
+                self.all.binary_search_by_key(&sent, |it| it.id).ok(),
             ))
         };
         let of_request = |end: Endpoint, request, kind| {
