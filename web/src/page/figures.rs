@@ -32,7 +32,7 @@ pub fn Figure(FigureProps { session }: &FigureProps) -> Html {
     html! {
         <figure class={classes!("paper-picture", is_wide.then_some("is-wide"))}>
             { still::picture(&sight, Size::new(400.0, 400.0)) }
-            <div class="paper-view" inert=true><Views shown={shown.clone()} {view} is_staged=false /></div>
+            <div class="paper-view" inert=true><b>{ view.label() }</b><Views shown={shown.clone()} {view} is_staged=false /></div>
             if let Some(report) = shown.report.clone() {
                 <div class="paper-health" inert=true><HealthPanel {report} now={shown.view.moment.time} /></div>
             }

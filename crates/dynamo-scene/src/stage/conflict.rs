@@ -29,6 +29,7 @@ fn wording(scene: &Scene<'_>) -> Option<(&'static str, &'static str, Line, Line)
         let numbers = scene.letters.numbers(puts.iter().copied());
         let chip = |it: &usize| Chip {
             hue: crate::letters::hue(*it),
+            is_superseded: !scene.letters.versions(&scene.latest).contains(it),
             ..Chip::plain(scene.spelled(&[*it]))
         };
         shortened_row(&numbers.iter().map(chip).collect::<Vec<_>>(), 95.0)

@@ -62,7 +62,17 @@ pub const BADGES: [Badge; 23] = [
         Origin::Paper("6.1"),
     ),
     badge(
-        &["chip", "chip-letter", "value", "vector", "current", "stale"],
+        &[
+            "chip",
+            "chip-letter",
+            "value",
+            "vector",
+            "current",
+            "stale",
+            "conflict-plate",
+            "conflict-title",
+            "conflict-text",
+        ],
         say::badge::VERSION,
         Origin::Paper("4.4"),
     ),

@@ -76,8 +76,17 @@ impl<'a> Graph<'a> {
     pub fn draw(&self, selection: Option<Selection<'_>>, merging: &[RequestId]) -> Html {
         let merged =
             self.history.versions.iter().positions(|it| merging.contains(&it.put)).collect_vec();
-        let mut parents =
-            self.history.versions.iter().map(|it| it.newer_than.as_slice()).collect_vec();
+        // Timestamps order all versions, so there a line shows what a write was based on.
+        let all = &self.history.versions;
+        let bases =
+            all.iter().enumerate().map(|(at, it)| match self.view.settings.config.versions {
+                Versioning::Newest => {
+                    all[..at].iter().positions(|old| had_seen(self.view, it.put, old.put)).collect()
+                }
+                _ => it.newer_than.clone(),
+            });
+        let bases = bases.collect_vec();
+        let mut parents = bases.iter().map(Vec::as_slice).collect_vec();
         parents.extend((!merged.is_empty()).then_some(merged.as_slice()));
         let levels = levels(&parents);
         let x = |at: usize, of: usize| format!("{:.2}%", (at as f64 + 0.5) / of as f64 * 100.0);
