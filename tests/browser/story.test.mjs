@@ -26,16 +26,17 @@ const STEPS = [
   ["heal the network"],
   ["get as c1", /siblings/],
   ["merge C and D"],
-  ["accept this merge", /E replaces C and D on every replica/],
+  ["Put merged value", /E replaces C and D on every replica/],
 ];
 
 journey("on a phone, the suggested button alone leads from a put to the merge", { ...FREE, ...PHONE, hash: "", frame: FAST }, async ({ page }) => {
-  const next = page.locator(".next");
+  // The merge table covers the tour, and has its own button.
+  const next = page.locator(".next").or(page.getByRole("button", { name: "Put merged value" })).filter({ visible: true });
   for (const [label, caption] of STEPS) {
     await next.getByText(label).waitFor();
     const box = await next.boundingBox();
     const bar = await page.locator(".timebar").boundingBox();
-    assert.ok(box.height >= 44 && box.y + box.height <= bar.y + 1, `“${label}” is in view`);
+    assert.ok(box.height >= 44 && box.y + box.height <= bar.y + 1 + (await page.locator(".timebar").isVisible() ? 0 : bar.height), `“${label}” is in view`);
     await page.touchscreen.tap(box.x + box.width / 2, box.y + box.height / 2);
     if (!caption) continue;
     await rested(await rendered(page));
