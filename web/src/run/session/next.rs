@@ -39,7 +39,9 @@ impl Session {
         let selection = self.selection_mut();
         if suggestion.mechanism == Some(Mechanism::ReadRepair) {
             (selection.view, selection.enlarged) = (Some(Tab::Messages), Some(true));
-        } else if selection.view == Some(Tab::Messages) {
+        } else if suggestion.mechanism == Some(Mechanism::Siblings) {
+            selection.view = Some(Tab::Versions);
+        } else if selection.view == Some(Tab::Messages) || suggestion.step.ends_chapter() {
             (selection.view, selection.enlarged) = (None, None);
         }
         match suggestion.step {
