@@ -7,7 +7,7 @@ use dynamo_scene::layout::Size;
 use yew::prelude::*;
 
 use crate::run::session::{Action, Session};
-use crate::run::shown::use_shown;
+use crate::run::shown::{sides, use_shown};
 use crate::run::sight::Sight;
 use crate::stage::still;
 use crate::timeline::health::HealthPanel;
@@ -25,6 +25,20 @@ pub struct FigureProps {
 #[component]
 pub fn Figure(FigureProps { session }: &FigureProps) -> Html {
     let shown = use_shown(session);
+    if let Some(beside) = &shown.comparison {
+        let rings = sides(&shown, beside).map(|side| {
+            let (run, events) =
+                if side.is_shown { (&shown.run, shown.events) } else { beside.run() };
+            let sight = Sight::new(run, side.view, events, &session.selection);
+            (
+                still::picture(&sight, Size::new(320.0, 320.0)),
+                format!("({}): {}", side.name, sight.caption(None).unwrap_or_default()),
+            )
+        });
+        let [(left, first), (right, second)] = rings;
+        let caption = format!("Left {first} Right {second}");
+        return html! { <figure class="paper-picture is-pair">{ left }{ right }<figcaption>{ caption }</figcaption></figure> };
+    }
     let mut sight = Sight::new(&shown.run, shown.view.clone(), shown.events, &session.selection);
     sight.pick = sight.overlapped().map(Pick::Request);
     let view = shown.tab(session.selection.view);
