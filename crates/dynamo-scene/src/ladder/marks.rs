@@ -68,6 +68,7 @@ impl<'a> Painter<'a> {
         let at = frame.point(along, frame.lane(it.ends[0])?);
         match &it.kind {
             Kind::Store(_, versions) => {
+                let versions = self.context.source.letters.versions(versions);
                 if index >= frame.first && self.stored_after(index) == Some(MessageKind::ReadReply)
                 {
                     let below = [-40.0, 0.0].map(|x| at.shifted(x, 21.0));

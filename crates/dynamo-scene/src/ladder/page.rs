@@ -47,7 +47,7 @@ impl Page {
 fn spread(events: &[Event], offset: usize, is_across: bool) -> Vec<f64> {
     // Half the length of a mark, and whether it covers other lines.
     let extent = |it: &Event| match (&it.kind, is_across) {
-        (Kind::Store(_, versions), true) => (10.0 * versions.len().min(3) as f64, false),
+        (Kind::Store(_, versions), true) => (10.0 * versions.siblings().len().min(3) as f64, false),
         (Kind::Store(..), false) => (9.0, false),
         (Kind::Quorum(..), true) => (48.0, false),
         (Kind::Begin(_) | Kind::End(_), true) => (14.0, false),

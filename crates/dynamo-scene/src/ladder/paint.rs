@@ -234,7 +234,8 @@ impl Painter<'_> {
                 self.labels.push((class, label, [from, to].map(|it| frame.point(it, beside))));
             }
             if let Kind::Store(_, versions) = &it.kind {
-                let versions = &versions[..versions.len().min(6)];
+                let mut versions = self.context.source.letters.versions(versions);
+                versions.truncate(6);
                 let all = if versions.len() > 1 { 12.0 } else { 8.0 };
                 let each = all / versions.len() as f64;
                 for (row, version) in versions.iter().enumerate() {

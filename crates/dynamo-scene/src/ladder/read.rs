@@ -34,7 +34,7 @@ pub(super) enum Kind {
     /// A coordinator has met its quorum, or has given up.
     Quorum(RequestId, bool),
     /// A replica or a hint has these versions from here on.
-    Store(Store, Vec<usize>),
+    Store(Store, Versions),
     Down(bool),
     Slow(u16),
     Command,
@@ -114,7 +114,7 @@ impl Events {
         versions: Option<&Versions>,
     ) {
         if source.letters.is_about(&slot.key) {
-            let versions = versions.map(|it| source.letters.versions(it)).unwrap_or_default();
+            let versions = versions.cloned().unwrap_or_default();
             self.push(at, [node.into(); 2], Kind::Store(slot.store, versions), None);
         }
     }
