@@ -65,6 +65,8 @@ fn rate(count: u64, timeline: &Timeline) -> f64 {
 /// A scale from zero to a round number. A lane has room for one label only.
 fn scale(most: f64, show: &dyn Fn(f64) -> String) -> Scale {
     let to = libm::ceil(Scale::linear(most.max(1.0), &|_| String::new()).to);
+    // The shortest times have no number, so a latency scale then ends at a millisecond.
+    let to = if show(to) == dynamo_words::lab::AT_ONCE { 1_000.0 } else { to };
     Scale {
         to,
         ticks: Vec::from([(0.0, String::new()), (to, say::scale(show(to)))]),
