@@ -99,7 +99,8 @@ impl<'a> Spokes<'a> {
                     placement,
                     angles,
                     pitch,
-                    radius: width * if is_few { 0.52 } else { 0.47 },
+                    // A tiny stage leaves the innermost lane no room.
+                    radius: width.max(1.0) * if is_few { 0.52 } else { 0.47 },
                 };
             }
             width = (width * 0.88).max(NARROWEST);
