@@ -5,7 +5,7 @@ import { FAST } from "./frame-clock.mjs";
 import { journey } from "./journey.mjs";
 import { answer, ask, clean, conflict, fits, menu, notice, onRing, tool } from "./page.mjs";
 
-const TOOLS = ["Faults and partitions", "Settings", "Traffic", "Message diagram", "Log",
+const TOOLS = ["Faults and partitions", "Settings", "Traffic", "Log",
   "Checks", "Step and run until", "Branches", "Find a counterexample",
   "Examples", "Lessons", "Practice", "Glossary"];
 const DIALOGS = ["Share", "Script", "Help and shortcuts"];
@@ -18,9 +18,11 @@ async function everywhere(page, look) {
   await ask(page, "Get", { client: "c3", key: "basket" });
   await answer(page).getByText(/^Get returned 2 siblings/).waitFor();
   await look("an answer", ".desk");
+  await page.getByRole("tab", { name: "Messages" }).click();
+  await look("the message diagram", ".views");
   for (const name of TOOLS) {
     await tool(page, name);
-    await look(name, name === "Message diagram" ? ".views" : ".tool");
+    await look(name, ".tool");
   }
   await menu(page).click();
   await look("Tools", ".tool");

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { journey } from "./journey.mjs";
-import { seek, tool } from "./page.mjs";
+import { seek } from "./page.mjs";
 
 async function exported(page, button) {
   const download = page.waitForEvent("download");
@@ -66,7 +66,7 @@ journey("a picture has the message diagram below the ring while that is open", a
   await page.getByRole("button", { name: "Share" }).click();
   const [width, height] = size((await exported(page, "Image (PNG)")).bytes);
   await page.keyboard.press("Escape");
-  await tool(page, "Message diagram");
+  await page.getByRole("tab", { name: "Messages" }).click();
   await page.getByRole("button", { name: "Share" }).click();
   const svg = (await exported(page, "Image (SVG)")).bytes.toString();
   assert.ok(/<svg y="\d+" [^]*id="line\.n1[^]*>W = 2: n1, n2<[^]*<\/svg>\n<\/svg>/.test(svg));

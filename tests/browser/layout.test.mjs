@@ -91,7 +91,8 @@ journey("at 360 px no text is smaller than 12 px", { viewport: { width: 360, hei
     await view(page, name);
     await check(name);
   }
-  await tool(page, "Message diagram");
+  await mode(page, "One key");
+  await view(page, "Messages");
   await page.locator(".ladder-field text").first().waitFor();
   await check("the message diagram");
   await tool(page, "Examples");
@@ -112,7 +113,7 @@ for (const [width, height] of [[1366, 768], [390, 844]]) {
   journey(`at ${width} px a view and the diagram take the stage, and give it back`, { viewport: { width, height } }, async ({ page }) => {
     assert.equal(await page.getByRole("tab", { selected: true }).innerText(), "Versions");
     const ring = await area(page, ".stage-field");
-    for (const [open, part] of [[() => view(page, "Replicas"), ".view:has(.replicas)"], [() => tool(page, "Message diagram"), ".ladder-field"]]) {
+    for (const [open, part] of [[() => view(page, "Replicas"), ".view:has(.replicas)"], [() => view(page, "Messages"), ".ladder-field"]]) {
       await open();
       await button(page, "Enlarge this view").press("Enter");
       await button(page, "Shrink this view").waitFor();

@@ -31,7 +31,7 @@ export const SCENES = {
   "hint": (page) => seek(page, 140_000),
   "ladder": async (page) => {
     await seek(page, 120_000);
-    await tool(page, "Message diagram");
+    await view(page, "Messages");
   },
   "conflict": conflict,
   "log": async (page) => {
@@ -138,7 +138,7 @@ export const SCENES = {
   },
   "print": async (page) => {
     await seek(page, 140_000);
-    await tool(page, "Message diagram");
+    await view(page, "Messages");
     await page.emulateMedia({ media: "print" });
   },
   "embed": { hash: "?embed#open=the-write-that-survives&t=140ms", go: async () => {} },

@@ -12,6 +12,7 @@ const sentences = async (page) => {
 journey("a stale read is explained back to the cut, in words, in the diagram and in the log",
   { hash: "#open=the-read-that-missed" }, async ({ page }) => {
     await seek(page, 1_030_000);
+    await page.getByRole("tab", { name: "Messages" }).click();
     await chooseClient(page, "c2");
     await answer(page).getByRole("button", { name: "Why?" }).click();
     const told = await sentences(page);
@@ -35,7 +36,6 @@ journey("a stale read is explained back to the cut, in words, in the diagram and
     }
 
     // The diagram and the log number the events.
-    await tool(page, "Message diagram");
     const picture = page.getByRole("group", { name: /^Message diagram/ });
     await picture.locator("text.because-number").first().waitFor();
     await tool(page, "Log");

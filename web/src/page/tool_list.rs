@@ -11,7 +11,6 @@ use crate::platform::theme::Theme;
 use crate::platform::{location, presentation};
 use crate::run::session::Action;
 use crate::run::store::use_dispatch;
-use crate::run::tab::Tab;
 use crate::run::tool::Tool;
 
 /// The props of [`ToolList`].
@@ -35,13 +34,7 @@ pub fn ToolList(props: &ToolListProps) -> Html {
         (say::tool::CHANGE, [Tool::Faults, Tool::Settings, Tool::Load].map(tool).to_vec()),
         (
             say::tool::LOOK,
-            vec![
-                (say::tool::DIAGRAM, dispatch.callback(Action::View(Tab::Messages))),
-                tool(Tool::Log),
-                tool(Tool::Checks),
-                tool(Tool::Time),
-                tool(Tool::Search),
-            ],
+            vec![tool(Tool::Log), tool(Tool::Checks), tool(Tool::Time), tool(Tool::Search)],
         ),
         (
             say::tool::RUN,
