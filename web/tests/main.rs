@@ -8,6 +8,7 @@ mod habits;
 mod index;
 mod layers;
 mod mechanisms;
+mod merge;
 mod narration;
 mod pair;
 mod picture;
