@@ -18,10 +18,10 @@ use dynamo_words as say;
 use crate::layout::Size;
 use crate::layout::plan::Plan;
 use crate::letters::Letters;
+use crate::phrases::Names;
+use crate::phrases::{listed, machines, shortened, tone};
 use crate::pick::Pick;
 use crate::shape::{Anchor, Item, Point, Shape};
-use crate::words::Names;
-use crate::words::{listed, machines, shortened, tone};
 
 /// Something that each of two runs has, and in which they can differ.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -21,9 +21,9 @@ pub use crate::words::{Life, Source};
 #[doc(hidden)]
 pub use {page::Page, paint::Context, read::Events, read::Scope};
 
+use crate::phrases::Names;
 use crate::pick::Pick;
 use crate::shape::{Anchor, Item, Point, Shape};
-use crate::words::Names;
 use axis::Axis;
 use window::Reading;
 

@@ -17,16 +17,17 @@
 //!
 //! | Module | Contents |
 //! |---|---|
+//! | `ladder`, `search`, `canvas` | the message diagram; anti-entropy as a search; the shapes of both |
+//! | `words` | captions, explanations and other descriptions |
 //! | `steps` | a run as steps with captions; an explanation as steps |
 //! | `film` | scenes as an animated SVG |
-//! | `ladder`, `search`, `canvas` | the message diagram; anti-entropy as a search; the shapes of both |
 //! | `stage` | the ring at one simulation time |
 //! | `compare` | the differences between two runs |
 //! | `chart` | charts with confidence intervals, for the laboratory |
 //! | `inspect` | the versions of a key, an anti-entropy session, the cost of an operation |
 //! | `overview` | where all keys are, what a membership change moved, and who told whom |
 //! | `replicas`, `gossip` | the replicas of a key with their clocks; the progress of a membership change |
-//! | `words` | captions, explanations and other descriptions |
+//! | `phrases` | names and short descriptions |
 //! | `layout`, `network`, `mark`, `letters`, `excerpt`, `pick`, `shape`, `svg` | positions, reachability, message styles, version labels, shortened values, selection, shapes and SVG output |
 #![no_std]
 
@@ -50,6 +51,7 @@ pub mod network;
 #[doc(hidden)]
 pub mod overview;
 mod palette;
+mod phrases;
 pub mod pick;
 pub mod replicas;
 mod request;

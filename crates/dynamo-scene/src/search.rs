@@ -13,7 +13,7 @@ use dynamo_core::{Fact, Hash, Key, Message, NodeId, Versions};
 use dynamo_sim::{EventId, Moment, Run, TraceEvent, View};
 
 use crate::exchange::Exchange;
-use crate::words::key_words;
+use crate::phrases::key_words;
 
 /// A comparison of two nodes' trees, along the path to one key.
 pub struct Search {

@@ -24,7 +24,7 @@ use dynamo_sim::trace::Record;
 use dynamo_sim::{EventId, Moment, Run, Trace, TraceEvent, View};
 
 use crate::letters::Letters;
-use crate::words::Names;
+use crate::phrases::Names;
 pub(crate) use handoff::is_handoff;
 pub(crate) use narrator::Narrator;
 pub use narrator::{noted, versions};

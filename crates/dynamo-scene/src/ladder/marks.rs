@@ -15,10 +15,10 @@ use crate::canvas::{cut, label_width};
 use crate::excerpt;
 use crate::layout::area::Area;
 use crate::letters::hue;
+use crate::phrases::{length, shortened};
 use crate::pick::Pick;
 use crate::shape::Point;
 use crate::stage::counted;
-use crate::words::{length, shortened};
 
 impl<'a> Painter<'a> {
     fn record(&self, index: usize) -> Option<&'a TraceEvent> {

@@ -14,9 +14,9 @@ use super::{Source, Thing};
 use crate::canvas::{Canvas, TEXT, cut, label_width};
 use crate::layout::area::Area;
 use crate::letters::hue;
+use crate::phrases::Names;
 use crate::pick::Pick;
 use crate::shape::{Anchor, Item, Point, Shape, Touch};
-use crate::words::Names;
 
 /// What a diagram is drawn from.
 pub struct Context<'a> {

@@ -15,9 +15,9 @@ use super::read::Kind;
 use crate::layout::area::Area;
 use crate::letters::hue;
 use crate::mark::cross;
+use crate::phrases::{self, label, message_title};
 use crate::pick::Pick;
 use crate::shape::Shape;
-use crate::words::{self, label, message_title};
 
 impl Painter<'_> {
     pub(super) fn rungs(&mut self) {
@@ -79,7 +79,7 @@ impl Painter<'_> {
         let is_copy = matches!(source.trace.get(id)?.event, TraceEvent::MessageCopied { .. });
         let mut title = message_title(name, message, is_copy, &carried, names);
         if let Some(why) = loss {
-            title = say::ladder::lost(title, words::loss(why));
+            title = say::ladder::lost(title, phrases::loss(why));
             self.canvas.add("lost", Shape::Path { d: cross(end, 5.0) }).id =
                 format!("loss.{}", id.0);
         } else {

@@ -11,8 +11,8 @@ use super::axis::{Axis, height};
 use super::paint::{Context, Frame, paint};
 use super::read::{Events, Kind, Scope};
 use super::{FARTHEST, HEAD, Ladder, Source, TIMES, Window};
+use crate::phrases::Names;
 use crate::shape::{Anchor, Item, Point, Shape};
-use crate::words::Names;
 
 /// About the most shapes of a window, and those of one event.
 pub(super) const MOST_SHAPES: usize = 400;

@@ -21,7 +21,7 @@ use dynamo_sim::view::RequestView;
 use dynamo_sim::{Time, View};
 use dynamo_words as say;
 
-use crate::words::instant;
+use crate::phrases::instant;
 
 /// The most writes that are listed after a gap. A forged context can claim billions.
 const MOST_LISTED: usize = 10_000;

@@ -12,11 +12,11 @@ use crate::canvas::{Canvas, TEXT, cut, label_width};
 use crate::excerpt;
 use crate::layout::area::Area;
 use crate::letters::{Letters, hue};
+use crate::phrases::{Names, listed};
 use crate::replicas::Notation;
 use crate::shape::{Anchor, Point, Shape, place};
 use crate::stage::fitted;
 use crate::svg::Picture;
-use crate::words::{Names, listed};
 
 const MARGIN: f64 = 10.0;
 const CELL: f64 = 24.0;

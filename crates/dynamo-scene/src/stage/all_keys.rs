@@ -24,10 +24,10 @@ use super::{keys, nodes, outage};
 use crate::layout::area::Area;
 use crate::node_class;
 use crate::overview::{Placement, Rebalance, Risk, State, share};
+use crate::phrases::members;
+use crate::phrases::overview::{counted, unit};
 use crate::pick::Pick;
 use crate::shape::{Item, Shape};
-use crate::words::members;
-use crate::words::overview::{counted, unit};
 
 /// The most writes in flight that are drawn.
 const MOST_WRITES: usize = 300;

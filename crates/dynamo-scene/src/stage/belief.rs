@@ -13,7 +13,7 @@ use dynamo_sim::View;
 use dynamo_sim::view::NodeView;
 use dynamo_words as say;
 
-use crate::words::{Names, members};
+use crate::phrases::{Names, members};
 
 /// In what the belief of a node differs from how things stand.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -15,8 +15,8 @@ use super::scene::Scene;
 use super::trail::Trail;
 use crate::layout::Detail;
 use crate::network;
+use crate::phrases::{self, Tone, shortened};
 use crate::pick::Pick;
-use crate::words::{self, Tone, shortened};
 
 pub(super) fn content(scene: &Scene<'_>, trail: &Trail, client: ClientId) -> Content {
     let mut tile =
@@ -28,7 +28,7 @@ pub(super) fn content(scene: &Scene<'_>, trail: &Trail, client: ClientId) -> Con
         last.filter(|_| flag.is_some() || scene.is_picked(&tile.pick) || !is_crowd(scene.view));
     let mut tone = "new";
     if let Some((_, request)) = last {
-        tone = request.ended.as_ref().map_or("waits", |(_, ended, _)| words::tone(ended).class());
+        tone = request.ended.as_ref().map_or("waits", |(_, ended, _)| phrases::tone(ended).class());
         describe(scene, request, &mut tile);
         // Once the ring shows a later repair, an earlier failure must not look like its result.
         if trail.request.is_none() && !trail.hops.is_empty() && tone == Tone::Bad.class() {
@@ -86,7 +86,7 @@ fn describe(scene: &Scene<'_>, request: &RequestView, tile: &mut Content) {
         _ => (Vec::new(), ["reading", "read"]),
     };
     let action = |class, text: &str| Note::new("action", class, text);
-    tile.roles.push(match ended.map(words::tone) {
+    tile.roles.push(match ended.map(phrases::tone) {
         None => action("role", doing).or("…"),
         Some(Tone::Good) if chips.len() > 1 => {
             action("role", &say::ring_label::siblings(chips.len())).or(done)
@@ -96,7 +96,7 @@ fn describe(scene: &Scene<'_>, request: &RequestView, tile: &mut Content) {
         Some(Tone::Unknown) => action("stale", say::card::UNKNOWN).or("?"),
     });
     if let Some((at, ..)) = &request.ended {
-        let latency = words::length(at.since(request.at));
+        let latency = phrases::length(at.since(request.at));
         // The first line of a small tile has no room for it.
         match scene.plan.clients.get(&id.client).is_some_and(|it| it.detail == Detail::Small) {
             true if scene.focus == Some(key) => {

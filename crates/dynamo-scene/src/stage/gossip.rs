@@ -18,9 +18,9 @@ use super::scene::Scene;
 use super::text::{SMALLEST, centred, text_width};
 use crate::layout::area::Area;
 use crate::overview::{Belief, Reason, Rumour, Telling};
+use crate::phrases::length;
+use crate::phrases::overview::news;
 use crate::shape::{Item, Shape};
-use crate::words::length;
-use crate::words::overview::news;
 
 /// With more informed nodes than this, times would hide the arrows.
 const MOST_TIMED: usize = 8;

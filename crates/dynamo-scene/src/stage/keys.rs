@@ -17,9 +17,9 @@ use crate::layout::area::Area;
 use crate::layout::detail::Detail;
 use crate::layout::plan::{Form, Plan};
 use crate::layout::{angle_of, around, turn};
+use crate::phrases::shortened;
 use crate::pick::Pick;
 use crate::shape::{Item, Point, Shape, place};
-use crate::words::shortened;
 
 /// The most keys that are drawn. Positions are hashes, so the first keys by name are a fair sample.
 const MOST: usize = 100;

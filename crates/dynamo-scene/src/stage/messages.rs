@@ -22,9 +22,9 @@ use crate::layout::Way;
 use crate::layout::area::Area;
 use crate::mark::{cross, drawn_hint, outline, sign};
 use crate::overview::is_transfer;
+use crate::phrases::{self, label};
 use crate::pick::Pick;
 use crate::shape::{Item, Point, Shape};
-use crate::words::{self, label};
 
 /// With more messages of clients in flight than this, they have no names and no values.
 const MOST_NAMED: usize = 8;
@@ -195,7 +195,7 @@ fn paint_loss(scene: &Scene<'_>, lost: &LostFlight, items: &mut Vec<Item>) {
     let d = cross(way.at(lost_at(scene, (name.from, name.to), &way, lost.why)), 5.0);
     let title = say::ladder::lost(
         scene.title(name, &flight.message, flight.copy_of.is_some()),
-        words::loss(lost.why),
+        phrases::loss(lost.why),
     );
     let item = Item::new(format!("faded.{}", lost.id.0), "lost", Shape::Path { d });
     items.push(Item { faded, ..item.titled(title).picking(Pick::Message(lost.id)) });

@@ -18,9 +18,9 @@ use super::scene::Scene;
 use super::trail::{Hop, Trail};
 use crate::layout::plan::Form;
 use crate::node_class;
+use crate::phrases::{Names, machines, members, shortened};
 use crate::pick::Pick;
 use crate::replicas;
-use crate::words::{Names, machines, members, shortened};
 
 /// The contents of all nodes, given the one that coordinates the shown request.
 pub(super) fn contents(scene: &Scene<'_>, coordinator: Option<NodeId>) -> Vec<(NodeId, Content)> {

@@ -12,8 +12,8 @@ use super::scene::Scene;
 use crate::layout::Way;
 use crate::layout::regions::side_of;
 use crate::mark::cross;
+use crate::phrases::{Names, listed};
 use crate::shape::{Item, Point, Shape, place};
-use crate::words::{Names, listed};
 
 /// The most blocked links that are drawn, and that are named in a sentence.
 const LINKS_DRAWN: usize = 160;

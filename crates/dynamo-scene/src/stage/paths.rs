@@ -13,9 +13,9 @@ use super::scene::Scene;
 use super::trail::{Hop, Trail};
 use crate::layout::Way;
 use crate::mark::cross;
+use crate::phrases;
 use crate::pick::Pick;
 use crate::shape::{Item, Point, Shape};
-use crate::words;
 
 /// With more lines than this, none is named.
 const MOST_NAMED: usize = 4;
@@ -68,7 +68,7 @@ pub(super) fn paint(scene: &Scene<'_>, trail: &Trail, items: &mut Vec<Item>) {
         if let Some(why) = hop.loss {
             let end = lost_at(scene, (from, to), &way, why);
             items.push(Item::new(id, "way lost", Shape::Path { d: way.line(Some(end)) }));
-            let title = say::ladder::lost(title, words::loss(why));
+            let title = say::ladder::lost(title, phrases::loss(why));
             let shape = Shape::Path { d: cross(way.at(end), 6.5) };
             items.push(
                 Item::new(format!("lost.{}", hop.id.0), "lost", shape).titled(title).picking(pick),

@@ -17,9 +17,9 @@ use super::text::{SMALLEST, centred, starting, text_width};
 use super::trail::Trail;
 use crate::layout::area::Area;
 use crate::layout::detail::Detail;
+use crate::phrases::listed;
 use crate::pick::Pick;
 use crate::shape::{Item, Point};
-use crate::words::listed;
 
 const HEIGHT: f64 = 23.0;
 /// The space around a slot.

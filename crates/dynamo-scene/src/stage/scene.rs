@@ -22,9 +22,9 @@ use crate::gossip::{self, Phase, Spread};
 use crate::layout::plan::Plan;
 use crate::letters::{Letters, hue};
 use crate::overview::Overview;
+use crate::phrases::{Names, listed, message_title};
 use crate::pick::Pick;
 use crate::replicas::{self, Status};
-use crate::words::{Names, listed, message_title};
 
 /// In how many steps something fades.
 const FADES: u64 = 20;

@@ -21,9 +21,9 @@ use crate::layout::plan::Plan;
 use crate::layout::{angle_of, clockwise, spread_around, spread_between, turn};
 use crate::node_class;
 use crate::overview::{Dot, Outage, Placement, Risk, Spoke, State};
+use crate::phrases::{listed, shortened};
 use crate::pick::Pick;
 use crate::shape::{Item, Point, Shape, place};
-use crate::words::{listed, shortened};
 
 /// The most keys that have names.
 pub(super) const MOST_NAMED: usize = 12;

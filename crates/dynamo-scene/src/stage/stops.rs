@@ -19,10 +19,10 @@ use super::{changes, partition, ring};
 use crate::layout::area::Area;
 use crate::network;
 use crate::overview::Overview;
+use crate::phrases::{self, Names, machines};
 use crate::pick::Pick;
 use crate::replicas::{self, Status};
 use crate::shape::{Item, Shape, Touch, place};
-use crate::words::{self, Names, machines};
 
 /// The size of a finger.
 const FINGER: (f64, f64) = (44.0, 44.0);
@@ -39,7 +39,7 @@ pub(super) fn paint(scene: &Scene<'_>, board: &Board, items: &mut Vec<Item>) {
         Spokes::of(scene, placement).paint_stops(scene, items);
     } else if let (Some(key), Some(walk)) = (scene.focus, &scene.walk) {
         for (key, area) in &board.other_keys {
-            let title = say::ring_label::other_key(words::shortened(key.as_str(), 40));
+            let title = say::ring_label::other_key(phrases::shortened(key.as_str(), 40));
             items.push(stop(
                 format!("stop.key.{key}"),
                 area.at_least((24.0, 24.0)),
@@ -203,7 +203,7 @@ fn sentence(scene: &Scene<'_>, view: &RequestView) -> String {
         }
         Some((_, ended, _)) => {
             let asked = view.started.via.filter(|_| view.attempts == 1);
-            format!("{what}. {}", words::ended_after_named(ended, asked, Names::of(scene.view)))
+            format!("{what}. {}", phrases::ended_after_named(ended, asked, Names::of(scene.view)))
         }
     }
 }

@@ -10,8 +10,8 @@ use super::text::centred;
 use crate::layout::arc;
 use crate::layout::area::Area;
 use crate::mark::{cross, question, tick};
+use crate::phrases::badges::Badge;
 use crate::shape::{Item, Point, Shape};
-use crate::words::badges::Badge;
 
 /// The width and the height of a symbol.
 pub const SYMBOL: (f64, f64) = (112.0, 44.0);

@@ -6,8 +6,8 @@ use alloc::vec::Vec;
 use dynamo_words as say;
 
 use super::scene::Scene;
+use crate::phrases::shortened;
 use crate::shape::{Item, Shape};
-use crate::words::shortened;
 
 /// Draws an arrow from each old owner of the key to a new one that still lacks it.
 pub(super) fn paint(scene: &Scene<'_>, items: &mut Vec<Item>) {

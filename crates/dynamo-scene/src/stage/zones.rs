@@ -11,8 +11,8 @@ use dynamo_sim::latency::Model;
 use super::scene::Scene;
 use crate::layout::plan::{Form, Plan};
 use crate::network;
+use crate::phrases::length;
 use crate::shape::{Item, Shape};
-use crate::words::length;
 
 /// Neighbouring nodes of one zone, from the angle of the first to that of the last.
 pub(super) struct Run<'a> {

@@ -14,9 +14,9 @@ use dynamo_sim::{Command, EventId, Moment, Run, Time, TraceEvent, View};
 use super::handoff;
 use super::narrator::{Narrator, nodes, version};
 use super::timeline::{Kind, Step};
+use crate::phrases::Names;
+use crate::phrases::told::Told;
 use crate::stage::{Counted, Quorums};
-use crate::words::Names;
-use crate::words::causes::Told;
 
 const MOST_STEPS: usize = 4;
 

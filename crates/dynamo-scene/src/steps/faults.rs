@@ -14,8 +14,8 @@ use dynamo_words::{self as say, number};
 use super::narrator::{Narrator, named, nodes};
 use super::timeline::{At, Kind, Step, Timeline};
 use crate::overview::{Belief, Damage, Placement, Reason};
-use crate::words::overview::counted;
-use crate::words::{key_words, listed, loss, refused_named};
+use crate::phrases::overview::counted;
+use crate::phrases::{key_words, listed, loss, refused_named};
 
 /// The kind of a command's step, the verb of its label, and the node that it applies to.
 fn classify(command: &Command) -> (Kind, &'static str, Option<NodeId>) {

@@ -11,9 +11,9 @@ use super::narrator::{Narrator, named};
 use super::timeline::{At, Kind, Timeline};
 use crate::gossip::{self, Spread};
 use crate::overview::{Rebalance, Telling, share, share_range};
-use crate::words::length;
-use crate::words::members::change_named;
-use crate::words::overview::{counted, news, unit};
+use crate::phrases::length;
+use crate::phrases::members::change_named;
+use crate::phrases::overview::{counted, news, unit};
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Changes {

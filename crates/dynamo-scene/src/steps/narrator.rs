@@ -12,7 +12,7 @@ use dynamo_words as say;
 
 use super::timeline::Step;
 use crate::letters::Letters;
-use crate::words::{Names, key_words, listed};
+use crate::phrases::{Names, key_words, listed};
 
 /// How many records are searched for the other events of a request.
 pub(super) const MOST_READ: usize = 2_000;

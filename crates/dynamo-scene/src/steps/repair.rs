@@ -13,7 +13,7 @@ use dynamo_words::{self as say, number};
 
 use super::narrator::{Narrator, nodes, noted};
 use super::timeline::{At, Kind, Step, Timeline};
-use crate::words::{key_words, length};
+use crate::phrases::{key_words, length};
 
 /// The children of a node in a Merkle tree.
 const FAN_OUT: u32 = 16;

@@ -15,8 +15,8 @@ use super::requests::captions as requests;
 use super::{faults, handoff, membership, repair};
 use crate::mark::hint_owner;
 use crate::overview::{Overview, Rumour};
-use crate::words::members::{bad_change_named, change_named};
-use crate::words::{
+use crate::phrases::members::{bad_change_named, change_named};
+use crate::phrases::{
     Names, command_words, disk_fault_named, key_words, length, recovery_found, refusal,
 };
 

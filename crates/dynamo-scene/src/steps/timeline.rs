@@ -7,7 +7,7 @@ use dynamo_core::{Key, NodeId, RequestId, Subject};
 use dynamo_sim::trace::Record;
 use dynamo_sim::{Command, EventId, Moment, Trace, TraceEvent};
 
-use crate::words::Names;
+use crate::phrases::Names;
 
 /// How many steps are searched for one that goes on.
 const MOST_SEARCHED: usize = 64;

@@ -11,25 +11,11 @@ use dynamo_sim::{EventId, TraceEvent};
 use dynamo_words as say;
 
 use super::Names;
-use super::messages::loss;
+use super::loss;
 use super::source::Source;
-use super::text::{instant, key_words, listed, shortened};
+use super::{instant, key_words, listed, shortened};
+pub use crate::phrases::told::Told;
 use crate::pick::Pick;
-
-/// A link in words.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Told {
-    /// The event.
-    pub id: EventId,
-    /// The messages that carried it on.
-    pub ways: Vec<EventId>,
-    /// Who did it; an act is nobody's.
-    pub who: Option<Endpoint>,
-    /// What it picks.
-    pub pick: Option<Pick>,
-    /// The sentence.
-    pub text: String,
-}
 
 /// The links of a chain in words.
 pub fn told(source: &Source<'_>, chain: &[Step]) -> Vec<Told> {

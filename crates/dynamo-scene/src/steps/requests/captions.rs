@@ -16,10 +16,10 @@ use dynamo_words as say;
 
 use crate::excerpt::{self, within_characters};
 use crate::overview::{Placement, State};
+use crate::phrases::{Names, ended_after_named, key_words, listed, shortened};
 use crate::stage::counted;
 use crate::steps::narrator::{MOST_READ, Narrator, few, nodes, noted, version, versions};
 use crate::steps::{Step, handoff};
-use crate::words::{Names, ended_after_named, key_words, listed, shortened};
 
 fn batch<'a>(it: &Narrator<'a>) -> Option<&'a Step> {
     it.step.filter(|step| step.requests.len() > 1)

@@ -1,0 +1,32 @@
+//! Names and short descriptions that pictures and steps are worded with. `words` publishes them.
+
+pub mod badges;
+mod checks;
+mod commands;
+mod ends;
+mod faults;
+pub mod machines;
+pub mod members;
+mod messages;
+mod names;
+#[doc(hidden)]
+pub mod overview;
+mod settings;
+pub mod tally;
+mod text;
+pub(crate) mod told;
+pub mod until;
+
+pub use checks::{CheckWords, check, settled, status};
+pub use commands::{command_help, refused, refused_named, workload};
+pub use ends::{Tone, ended, ended_after, ended_after_named, refusal, tone};
+pub use faults::{disk_fault, fault_section, machine_fault, recovery, recovery_found};
+pub use messages::{KindWords, kind, loss};
+pub use names::Names;
+
+pub use text::{instant, length};
+
+pub(crate) use commands::command_words;
+pub(crate) use faults::disk_fault_named;
+pub(crate) use messages::{label, message_title};
+pub(crate) use text::{key_words, listed, shortened};

@@ -1,0 +1,24 @@
+//! A line of an explanation.
+
+use alloc::string::String;
+use alloc::vec::Vec;
+
+use dynamo_core::Endpoint;
+use dynamo_sim::EventId;
+
+use crate::pick::Pick;
+
+/// A link in words.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Told {
+    /// The event.
+    pub id: EventId,
+    /// The messages that carried it on.
+    pub ways: Vec<EventId>,
+    /// Who did it; an act is nobody's.
+    pub who: Option<Endpoint>,
+    /// What it picks.
+    pub pick: Option<Pick>,
+    /// The sentence.
+    pub text: String,
+}
