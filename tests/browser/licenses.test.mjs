@@ -36,7 +36,7 @@ journey("the site, the single files and the SCORM packages have the licences", {
   const context = await browser.newContext({ offline: true });
   for (const file of files) {
     const offline = await context.newPage();
-    await opened(offline, `file://${file}`);
+    await opened(offline, `file://${file}#lesson=gossip`);
     assert.equal(await underHelp(offline), NOTICES);
     await tool(offline, "Share");
     assert.equal(inZip(await download(offline, button(offline, "SCORM package"))), NOTICES);

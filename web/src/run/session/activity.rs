@@ -87,7 +87,11 @@ impl Session {
         if let Ok(saved) = text.parse::<Saved>() {
             let document = self.document_mut();
             document.run = SharedRun::play_beyond(saved.script(), document.run.known_until());
-            document.tree = saved.tree.into();
+            // In a parsed tree, the next command would start a branch.
+            document.tree = match saved.tree.branches() {
+                [] => dynamo_sim::Tree::begin(saved.script()).into(),
+                _ => saved.tree.into(),
+            };
         }
     }
 }
