@@ -1,31 +1,5 @@
-// Playback advances by the timestamps of animation frames. With a fixed step in their place, it takes
-// the same frames on every machine, and a long step skips most of an animation.
-
-// The step for tests that need only the end of an animation, in milliseconds.
-export const FAST = 1_000;
-
-export const fixFrames = (context, step) => context.addInitScript((step) => {
-  // Playback accepts at most 100 ms at once, so a longer step takes several callbacks. Yew renders
-  // only after the last of them.
-  const parts = Math.ceil(step / 100);
-  const [request, waiting] = [requestAnimationFrame, new Map()];
-  let [lastId, isRequested] = [0, false];
-  const frame = () => {
-    isRequested = false;
-    for (let part = 0; part < parts && waiting.size > 0; part += 1) {
-      globalThis.frameClock += step / parts;
-      for (const [id, callback] of [...waiting]) if (waiting.delete(id)) callback(globalThis.frameClock);
-    }
-  };
-  globalThis.frameClock = 0;
-  globalThis.cancelAnimationFrame = (id) => waiting.delete(id);
-  globalThis.requestAnimationFrame = (callback) => {
-    if (!isRequested) request(frame);
-    isRequested = true;
-    waiting.set(lastId += 1, callback);
-    return lastId;
-  };
-}, step);
+// Measures playback in the fixed frames of `fixFrames`.
+export { FAST, fixFrames } from "../../web/publish/frame-clock.mjs";
 
 // The milliseconds for which a page with fixed frames animates during `act`. `waitForFunction` also
 // requests frames, so `act` must wait in another way.

@@ -2,8 +2,8 @@
 // itself, and for frames the first picture of every run and lesson, light and dark.
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { FAST, fixFrames } from "../../tests/browser/frame-clock.mjs";
 import { DIST, launch, opened, openTab, serve } from "./browser.mjs";
+import { FAST, fixFrames } from "./frame-clock.mjs";
 
 // The page as HTML in which only the button of the tour can be pressed (start.js). Rooms side by side hold
 // everything; a small screen hides what it does without (main.css).

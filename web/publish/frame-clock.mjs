@@ -1,0 +1,32 @@
+// Playback advances by the timestamps of animation frames. With a fixed step in their place, it takes
+// the same frames on every machine, and a long step skips most of an animation.
+
+// The step for those who need only the end of an animation, in milliseconds.
+export const FAST = 1_000;
+
+/**
+ * @param {import("playwright-core").BrowserContext} context
+ * @param {number} step
+ */
+export const fixFrames = (context, step) => context.addInitScript((step) => {
+  // Playback accepts at most 100 ms at once, so a longer step takes several callbacks. Yew renders
+  // only after the last of them.
+  const parts = Math.ceil(step / 100);
+  const [request, waiting] = [requestAnimationFrame, new Map()];
+  let [lastId, isRequested] = [0, false];
+  const page = Object.assign(globalThis, { frameClock: 0 });
+  const frame = () => {
+    isRequested = false;
+    for (let part = 0; part < parts && waiting.size > 0; part += 1) {
+      page.frameClock += step / parts;
+      for (const [id, callback] of [...waiting]) if (waiting.delete(id)) callback(page.frameClock);
+    }
+  };
+  globalThis.cancelAnimationFrame = (id) => waiting.delete(id);
+  globalThis.requestAnimationFrame = (callback) => {
+    if (!isRequested) request(frame);
+    isRequested = true;
+    waiting.set(lastId += 1, callback);
+    return lastId;
+  };
+}, step);
