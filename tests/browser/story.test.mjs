@@ -44,7 +44,7 @@ journey("on a phone, the suggested button alone leads from a put to the merge", 
   }
   assert.deepEqual((await facts(page, "HintDelivered")).map(({ owner }) => owner).sort(), [1, 2, 3, 3]);
   assert.deepEqual(await facts(page, "KeyRepaired"), []);
-  assert.match(await text(page), /put basket "milk, tea, jam, ham"/);
+  assert.match(await text(page), /put basket "milk, tea, ham, jam"/);
   await fits(page);
   await clean(page, "the tour", { part: ".tour" });
 });

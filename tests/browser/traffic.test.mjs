@@ -43,11 +43,11 @@ journey("traffic keeps playing through a crash, and shows all keys until one is 
   await traffic.click();
   await passes(page, 1);
   await button(page, "Crash a replica").click();
-  await page.locator(".stage").getByText(/^\d+ (stale|missing)$/).first().waitFor();
+  await page.locator(".stage").getByText(/^\d+ of \d+ keys/).first().waitFor();
   await chart(page).getByText(/^n\d down$/).last().waitFor();
   await button(page, "Pause").waitFor();
   assert.match(await cards(page), /\d+ keys/);
-  await page.locator(".stage").getByText(/^\d+ hints?$/).waitFor();
+  await page.locator(".stage .note").getByText(/^\d+ hints?$/).waitFor();
   await page.locator('[data-id="stop.key.k2"]').dispatchEvent("click");
   await page.locator(".stage").getByText("1st replica").waitFor();
   await traffic.click();
