@@ -1,5 +1,6 @@
 // Takes the manual's screenshots of the release build. `cargo xtask picture` runs this.
 import { join } from "node:path";
+import { FAST, fixFrames } from "./frame-clock.mjs";
 import { ask, rested, seek } from "./page.mjs";
 import { launch, opened, openTab, serve } from "./support.mjs";
 import { perform, rendered } from "./views.mjs";
@@ -47,6 +48,7 @@ const site = await serve();
 const browser = await launch();
 for (const [name, colorScheme, fragment, prepare] of PICTURES) {
   const { context, page } = await openTab(browser, site.origin, { viewport: { width: 1366, height: 768 }, colorScheme });
+  await fixFrames(context, FAST);
   await opened(page, site.url + fragment);
   await prepare(page);
   await page.mouse.move(0, 0);
