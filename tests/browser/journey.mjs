@@ -1,7 +1,7 @@
 // A journey: a claim about the release page, tried in a real Chromium.
 import assert from "node:assert/strict";
 import { after } from "node:test";
-import { fixFrames } from "./frame-clock.mjs";
+import { FAST, fixFrames } from "./frame-clock.mjs";
 import { test } from "./suite.mjs";
 import { launch, opened, openTab, serve } from "./support.mjs";
 
@@ -20,10 +20,11 @@ after(async () => {
 // nothing went wrong on the way: no error or warning in the console, no failed request, no
 // request to elsewhere; a body that provokes trouble takes it out of `problems`. `hash` is what
 // the address ends with, # included, and a famous run if nothing else is said; `timeout` limits the
-// test, and `frame` is the step of `fixFrames`, both in milliseconds; the other options go to `openTab`.
+// test, and `frame` is the step of `fixFrames`, both in milliseconds; `frame: 0` plays in real time.
+// The other options go to `openTab`.
 export function journey(claim, optionsOrBody, maybeBody) {
   const body = maybeBody ?? optionsOrBody;
-  const { hash = "#open=the-write-that-survives", timeout, frame, ...options } = maybeBody ? optionsOrBody : {};
+  const { hash = "#open=the-write-that-survives", timeout, frame = FAST, ...options } = maybeBody ? optionsOrBody : {};
   test(claim, { timeout }, async () => {
     const [site, browser] = await Promise.all(started ??= [serve(), launch()]);
     const tab = await openTab(browser, site.origin, options);
