@@ -13,4 +13,5 @@ pub mod pictures;
 pub mod practice_link;
 pub mod reload;
 mod standalone;
+pub mod translation;
 pub mod trap;

@@ -23,9 +23,10 @@ pub struct Dynamo {
     page: Dispatch,
 }
 
-/// Sets `window.dynamo`.
+/// Sets `window.dynamo`, and keeps the translation script informed.
 #[hook]
 pub fn use_scripts(dispatch: &Dispatch) {
+    super::translation::use_untranslated(&dispatch.session());
     let page = dispatch.clone();
     use_effect_with((), move |()| {
         // If the window object is frozen, the page works without `window.dynamo`.
