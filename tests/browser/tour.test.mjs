@@ -40,3 +40,10 @@ journey("the laboratory keeps its inputs while a practice set is open", { hash: 
   await tool(page, "Laboratory");
   assert.deepEqual(await inputs(), before);
 });
+
+journey("a reload keeps the chosen view", { hash: "#open=the-write-that-survives" }, async ({ page }) => {
+  const tab = page.getByRole("tab", { name: "Messages" });
+  await tab.click();
+  await page.reload();
+  await expect(tab).toHaveAttribute("aria-selected", "true");
+});

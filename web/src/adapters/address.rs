@@ -164,18 +164,19 @@ pub fn fragment(session: &Session) -> Result<String, String> {
     let implied = lesson.map(|it| StepView::of(&it.lesson, it.step));
     let (mode, view) =
         implied.map_or_else(|| (session.default_mode(), None), |it| (it.mode, it.tab));
-    let variant = document.comparison.as_ref().filter(|it| !it.is_first);
-    let variant = variant.and_then(|it| it.variant).map(variant_name);
-    let mut whole = fragment.clone();
-    for (name, value) in [
-        ("chapter", document.activity.chapter().map(Chapter::name)),
-        ("compare", variant.as_deref()),
-        ("mode", Some(session.mode()).filter(|it| *it != mode).map(Mode::name)),
-        ("view", session.selection.view.filter(|it| Some(*it) != view).map(Tab::name).as_deref()),
-    ] {
-        whole.extend(value.map(|value| format!("&{name}={value}")));
-    }
+    let whole = fragment.clone() + &options(session, mode, view);
     Ok(if whole.len() <= MAX_CHARACTERS { whole } else { fragment })
+}
+
+/// The options that [`with_options`] reads, without a mode and a view that are implied.
+pub fn options(session: &Session, mode: Mode, view: Option<Tab>) -> String {
+    let variant = session.document.comparison.as_ref().filter(|it| !it.is_first);
+    let option = |name, it: Option<&str>| it.map(|it| format!("&{name}={it}")).unwrap_or_default();
+    let view = session.selection.view.filter(|it| Some(*it) != view);
+    option("chapter", session.chapter().map(Chapter::name))
+        + &option("compare", variant.and_then(|it| it.variant).map(variant_name).as_deref())
+        + &option("mode", Some(session.mode()).filter(|it| *it != mode).map(Mode::name))
+        + &option("view", view.map(Tab::name).as_deref())
 }
 
 /// The URL of this page in a form, with a fragment.

@@ -15,20 +15,17 @@ use web_sys::{
 };
 use yew::prelude::*;
 
+use crate::adapters::address;
 use crate::adapters::files::opening;
 use crate::kit::hooks::use_window_event;
 use crate::platform::{location, storage};
-use crate::run::chapter::Chapter;
 use crate::run::merge::Draft;
-use crate::run::selection::Mode;
 use crate::run::session::{Action, Merge, Session};
 use crate::run::store::Dispatch;
 
 /// In storage: the hash of the address, then the text of the run.
 const RUN: &str = "run";
-/// In storage: the chapter that this run is part of.
-const CHAPTER: &str = "chapter";
-/// In storage: the mode of the stage.
+/// In storage: the mode of the stage, then the other options of an address.
 const MODE: &str = "mode";
 /// In the storage of the tab, and of the browser for new tabs: the user's own run.
 const OWN: &str = "own-run";
@@ -124,12 +121,13 @@ pub fn resumed(begun: Session) -> Session {
         None => begun,
     };
     let is_restored = is_resumed() && resumed.document.study().is_none();
-    let chapter =
-        storage::read_here(CHAPTER).filter(|_| is_restored).and_then(|it| Chapter::named(&it));
-    let resumed = chapter.map(|it| resumed.reduce(Action::Guide(it))).unwrap_or(resumed);
-    let mode = storage::read_here(MODE).filter(|_| is_restored).and_then(|it| Mode::named(&it));
-    let mode = mode.filter(|it| *it != resumed.mode() && tool.is_none()).map(Action::Mode);
-    let resumed = resumed.reduce(mode.unwrap_or(Action::Tool(tool)));
+    let options = storage::read_here(MODE)
+        .filter(|it| is_restored && !it.is_empty())
+        .map(|it| format!("run=&mode={it}"));
+    // After a panic nothing is stored, and these would then apply to another run.
+    storage::keep_here(MODE, "");
+    let resumed =
+        address::with_options(resumed, &options.unwrap_or_default()).reduce(Action::Tool(tool));
     let merge = stored_merge().filter(|_| is_restored).into_iter().flatten();
     merge.fold(resumed, |it, action| it.reduce(Action::Merge(action)))
 }
@@ -191,9 +189,6 @@ pub fn use_draft() -> UseStateHandle<Option<String>> {
 #[hook]
 pub fn use_reload(session: &Rc<Session>, dispatch: &Dispatch) {
     use_autosave(session);
-    use_effect_with(session.document.activity.chapter(), |it| {
-        storage::keep_here(CHAPTER, it.map_or("", Chapter::name))
-    });
     // The fields of a tool or of the merge form exist once it is open, which renews the selection.
     let waiting = use_mut_ref(|| {
         let typed = storage::read_here(TYPED).filter(|_| is_resumed()).unwrap_or_default();
@@ -223,7 +218,11 @@ pub fn use_reload(session: &Rc<Session>, dispatch: &Dispatch) {
         let is_covered = session.selection.tool.is_some_and(|it| it.is_full_width());
         let run = if is_lesson && is_covered { "" } else { &text };
         storage::keep_here(RUN, &format!("{}\n{run}", location::hash()));
-        storage::keep_here(MODE, session.mode().name());
+        let mode = session.mode();
+        storage::keep_here(
+            MODE,
+            &format!("{}{}", mode.name(), address::options(&session, mode, None)),
+        );
         let merge = session.selection.merging.as_ref();
         let merge = merge.map(|it| format!("{}\n{}", it.read, it.draft.print()));
         storage::keep_here(MERGE, &merge.unwrap_or_default());
