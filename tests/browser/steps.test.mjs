@@ -90,9 +90,11 @@ journey("a step is corrected and deleted from the time bar, with Undo", FREE, as
   await openAt(page, "setup nodes=5\nat 1s c1 put basket milk\nat 2s crash n3", 1_900_000);
   await button(page, "Edit step").click();
   await page.getByRole("dialog").getByLabel("Value").fill("tea");
+  await button(page, "Change the client, key or options").click();
+  await page.getByLabel("Commands").fill((await page.getByLabel("Commands").inputValue()).replace("basket", "cart"));
   await button(page, "Save").click();
   await expect(button(page, "Edit step")).toBeFocused();
-  assert.match(await text(page), /put basket "tea"/);
+  assert.match(await text(page), /put cart "tea"/);
   await seek(page, 2_000_001);
   await button(page, "Edit step").click();
   await page.getByLabel("Commands").fill("crash n9");
@@ -102,6 +104,14 @@ journey("a step is corrected and deleted from the time bar, with Undo", FREE, as
   await isAt(page, /step 1 of 1/);
   await page.keyboard.press("Control+z");
   await isAt(page, /crash n3$/);
+});
+
+journey("an embed with all controls captions a step, also under traffic on a phone", { hash: "?embed&controls=all#free", viewport: { width: 360, height: 740 } }, async ({ page }) => {
+  await openAt(page, "setup nodes=5\nat 0s workload clients=2 rate=20 length=5s\nat 1s crash n3", 1_000_001);
+  await button(page, "Edit step").click();
+  await page.getByLabel("Caption", { exact: true }).fill("Watch the hints.");
+  await button(page, "Save").click();
+  await expect(caption(page)).toHaveText("Watch the hints.");
 });
 
 journey("Why? draws its steps one by one, and replays with the setting that helps",

@@ -15,6 +15,7 @@ use crate::kit::fields::on_type;
 use crate::kit::hooks::use_size;
 use crate::kit::icons::Icon;
 use crate::kit::text::length;
+use crate::platform::location::{is_embedded, parameter};
 use crate::platform::presentation;
 use crate::run::selection::Mode;
 use crate::run::session::{Action, Session, Way};
@@ -37,6 +38,8 @@ pub fn TimeBar(props: &TimeBarProps) -> Html {
     let (dispatch, scrubber) = (use_dispatch(), use_node_ref());
     let (run, now) = (&session.document.run, session.playback.playhead);
     let steps = &run.index().steps;
+    let can_edit =
+        *use_memo((), |()| !is_embedded() || parameter("controls").as_deref() == Some("all"));
     let chart_end = props.chart_end.filter(|_| !steps.is_after_traffic());
     let has_chart = chart_end.is_some();
     let is_linear = has_chart || steps.is_under_traffic() || steps.all().is_empty();
@@ -126,7 +129,7 @@ pub fn TimeBar(props: &TimeBarProps) -> Html {
                     aria-valuetext={spoken.unwrap_or(said.clone())} oninput={seek}
                     onpointerdown={onpress.clone()} onpointercancel={onpress} onclick={onpointer} />
             </div>
-            if !is_lesson && !steps.all().is_empty() { <StepEditor /> }
+            if can_edit && !is_lesson && !steps.all().is_empty() && (has_chart || !is_linear) { <StepEditor /> }
             <span class="clock">{ said }</span>
         </section>
     }

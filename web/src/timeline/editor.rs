@@ -21,6 +21,7 @@ struct Draft {
     edit: StepEdit,
     /// The value of a single put, or else the commands as lines of a script.
     text: String,
+    is_value: bool,
     mode: Mode,
     view: Option<Tab>,
     error: Option<String>,
@@ -48,6 +49,7 @@ impl Draft {
         Some(Draft {
             index,
             title,
+            is_value: value(&mut edit.commands).is_some(),
             edit,
             text,
             mode: session.mode(),
@@ -56,9 +58,18 @@ impl Draft {
         })
     }
 
-    fn apply(&self, session: &Session) -> Result<Session, String> {
+    /// The same draft with the whole command in its field.
+    fn as_command(&self, session: &Session) -> Draft {
+        let setup = &session.document.tree.trunk().setup;
+        match self.read(session).map(|it| setup.print_command(&it.commands[0])) {
+            Ok(text) => Draft { text, is_value: false, error: None, ..self.clone() },
+            Err(error) => Draft { error: Some(error), ..self.clone() },
+        }
+    }
+
+    fn read(&self, session: &Session) -> Result<StepEdit, String> {
         let mut edit = self.edit.clone();
-        if let Some(value) = value(&mut edit.commands) {
+        if let Some(value) = value(&mut edit.commands).filter(|_| self.is_value) {
             *value = Value::new(self.text.as_str())
                 .map_err(|_| "This value is too long. Enter a shorter one.")?;
         } else {
@@ -75,7 +86,7 @@ impl Draft {
             (edit.note.mode, edit.note.view) =
                 (Some(self.mode), self.view.map(Tab::name).unwrap_or_default());
         }
-        session.with_edit(self.index, edit)
+        Ok(edit)
     }
 }
 
@@ -101,7 +112,8 @@ pub fn StepEditor() -> Html {
             let (dispatch, state, draft) = (dispatch.clone(), state.clone(), draft.clone());
             Callback::from(move |deletes: bool| {
                 let session = dispatch.session();
-                let next = if deletes { session.with_edit(draft.index, StepEdit::default()) } else { draft.apply(&session) };
+                let edit = if deletes { Ok(StepEdit::default()) } else { draft.read(&session) };
+                let next = edit.and_then(|it| session.with_edit(draft.index, it));
                 let error = next.map(|it| dispatch.replace(it)).err();
                 state.set(error.is_some().then(|| Draft { error, ..draft.clone() }));
             })
@@ -114,7 +126,14 @@ pub fn StepEditor() -> Html {
         let views = Tab::of(draft.mode).iter().copied().chain(draft.view.filter(|it| !Tab::of(draft.mode).contains(it)));
         let views = [("", "Default")].into_iter().chain(views.map(|it| (it.label(), it.label())));
         let has_commands = !draft.edit.commands.is_empty();
-        let label = if value(&mut draft.edit.commands.clone()).is_some() { "Value" } else { "Commands" };
+        let label = if draft.is_value { "Value" } else { "Commands" };
+        let expand = {
+            let (dispatch, state) = (dispatch.clone(), state.clone());
+            move |_| {
+                state.set(state.as_ref().map(|it| it.as_command(&dispatch.session())));
+                focus_first("#step-text");
+            }
+        };
         html! {
             <Dialog id="step" title="Edit step" on_close={move |()| close.set(None)}>
                 <form class="form" onsubmit={on_submit(move || finish.emit(false))}>
@@ -125,6 +144,7 @@ pub fn StepEditor() -> Html {
                                 value={draft.text.clone()} oninput={on_input(|it, text| it.text = text)} />
                         }) }
                     }
+                    if draft.is_value { <button type="button" class="link step-expand" onclick={expand}>{ "Change the client, key or options" }</button> }
                     { field("step-caption", "Caption", None, html! {
                         <input id="step-caption" class="input" maxlength="240" autocomplete="off" placeholder="Automatic"
                             value={draft.edit.note.text.clone()} oninput={on_input(|it, text| it.edit.note.text = text)} />
