@@ -69,7 +69,7 @@ journey("while the module loads, the first chapter answers, and the module conti
   await page.locator(".caption").getByText("n2 and n3 crash").waitFor();
   await page.keyboard.press("Enter");
   await button(page, "Put with a strict quorum").waitFor();
-  const labels = async () => (await page.locator(".stage-room").locator(".stage:not(.for-phone) text, .caption").allTextContents()).sort();
+  const labels = async () => (await page.locator(".stage-room").locator(".stage:not(.for-phone, .for-wide) text, .caption").allTextContents()).sort();
   const before = [await labels(), await words(page)];
   assert.ok(before[0].includes("hint for n3"));
   comes();

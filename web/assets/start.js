@@ -99,7 +99,13 @@
     // The module continues the opening put where its animation is.
     const film = document.querySelector(".is-plain .is-drawn .stage");
     if (film) root.dataset.played = String(Math.round(film.getCurrentTime() * 1000));
-    await wasm_bindgen({ module_or_path: wasm });
+    clearTimeout(reveal);
+    const start = () => wasm_bindgen({ module_or_path: wasm });
+    // The picture was drawn for a similar size. If the visitor has had time to look, it dissolves.
+    const isSeen = film && (root.dataset.presses || Number(root.dataset.played) > 1_000);
+    const transition = isSeen ? document.startViewTransition?.(start) : undefined;
+    transition?.ready.catch(() => {});
+    await (transition?.updateCallbackDone ?? start());
     setTimeout(tellAgain);
   };
 
@@ -128,6 +134,8 @@
         root.dataset.pressed = "";
         start();
       };
+      // Any other run has no picture until it starts, and printing does not wait for that.
+      if (!kind) return start();
       // Whoever scrolls past does not look.
       let looks;
       new IntersectionObserver((changes) => {
@@ -150,7 +158,11 @@
   } catch {
     // Storage is blocked: nothing was chosen.
   }
-  root.classList.toggle("is-plain", isPlain);
+  // With a cached document the module is usually cached too, and the picture would only delay it.
+  const isCached = visit?.deliveryType === "cache";
+  const showPicture = () => root.classList.toggle("is-plain", isPlain);
+  const reveal = isCached ? setTimeout(showPicture, 500) : undefined;
+  if (!isCached) showPicture();
 
   (isFrame ? wanted().then(run) : run()).catch((error) => {
     if ("retrying" in root.dataset) return;

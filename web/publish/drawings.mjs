@@ -47,7 +47,7 @@ function press({ isOpening, stages }) {
  */
 async function firstChapter(page) {
   const [stages, steps] = [[], []];
-  for (const [screen, width, height] of [["for-phone", 360, 740], ["for-wide", 1366, 768]]) {
+  for (const [screen, width, height] of [["for-phone", 360, 740], ["for-tall", 1100, 768], ["for-wide", 1366, 768]]) {
     await page.setViewportSize({ width, height });
     await page.evaluate(() => new Promise((laidOut) => setTimeout(laidOut, 100)));
     stages.push([screen, ...await page.locator(".stage-field").evaluate((it) => [it.clientWidth, it.clientHeight])]);
