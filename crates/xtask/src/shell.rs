@@ -49,6 +49,11 @@ pub fn command_with(program: &str, first: &[PathBuf]) -> Command {
     let found = find_in(program, &path);
     let mut command = Command::new(found.unwrap_or_else(|| PathBuf::from(program)));
     command.current_dir(root()).env("PATH", path);
+    // Trunk accepts only `true` and `false` here, although the convention allows any value.
+    match env::var_os("NO_COLOR") {
+        Some(value) if !value.is_empty() => command.env("NO_COLOR", "true"),
+        _ => command.env_remove("NO_COLOR"),
+    };
     command
 }
 

@@ -36,7 +36,7 @@ impl Machine {
         let mut xtask = Command::new(env!("CARGO_BIN_EXE_xtask"));
         xtask.arg(subcommand).env_clear().env("PATH", self.0.join("bin")).env("CFLAGS", "-pipe");
         xtask.env("CARGO_HOME", &self.0).env("CARGO_MANIFEST_DIR", self.0.join("crates/xtask"));
-        let output = xtask.output().expect("it starts");
+        let output = xtask.env("NO_COLOR", "1").output().expect("it starts");
         let text = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
         (output.status.success(), text)
     }
@@ -100,4 +100,11 @@ fn trunk_is_compiled_without_the_code_that_gcc_16_rejects() {
     for flag in ["CFLAGS=-pipe -D", "NOT_SUPPORT_AVX512VNNI", "NOT_SUPPORT_VPCLMULQDQ"] {
         assert!(error.contains(flag), "{flag}: {error}");
     }
+}
+
+#[test]
+fn trunk_gets_a_value_of_no_color_that_it_accepts() {
+    let trunk = r#"[ "$NO_COLOR" = true ] || exit 2; echo trunk 0.21.14 "$1""#;
+    let (is_ok, text) = Machine::new("no-color", &[("trunk", trunk), ("cargo", "")]).run("serve");
+    assert!(is_ok && text.contains("trunk 0.21.14 serve"), "{text}");
 }
