@@ -1,0 +1,143 @@
+// Keeps the keyboard focus on a visible control.
+//
+// - An element with `data-focus` takes the focus when it appears or that value changes.
+// - A control that is removed, hidden or disabled hands the focus on.
+// - A link with `data-skip` moves it to the first match of that selector.
+// Nothing runs before the first input, or for a frame of playback.
+{
+  const CONTROLS = "button, a[href]:not([data-skip]), summary, input, select, textarea, [tabindex='0']";
+  /** When one of these closes, the focus returns to where it came from. */
+  const LAYERS = "dialog, .card-room, .tool, .hand, .notice";
+  /** These are pressed again and again, so a new heading leaves the focus on them. */
+  const REPEATED = ".timebar *, [role=tab], dialog *";
+  /** For a part of the page, what is next when one of its controls goes. Elsewhere, the nearest is. */
+  const SUCCESSORS = {
+    ".merge": ["#merge-put", ".next", "#merge-open", ".write .is-main"],
+    ".cluster-down": [".cluster-down button", ".cluster-actions button"],
+    ".views": [".views .view-size"],
+    ".lesson, .lesson-feedback": [".lesson > .actions > .is-main", ".lesson > h2", ".lesson-back", ".desk"],
+    ".tour": [".next", ".desk"],
+  };
+
+  /** @type {Element[]} What has had the focus, the latest last. */
+  let trail = [];
+  /** @type {{ part: Element, before: Element | null }[]} The latest of them and its ancestors. */
+  let path = [];
+  /** @type {Map<Element, string | null> | undefined} */
+  let headings;
+  let [isPointer, isScrolling, frame] = [false, false, 0];
+
+  /** @type {(selector: string, within?: ParentNode) => Element[]} */
+  const all = (selector, within = document) => [...within.querySelectorAll(selector)];
+
+  /** @type {(element: Element) => boolean} */
+  const isUsable = (element) => !element.matches(":disabled")
+    && (element.checkVisibility?.({ visibilityProperty: true }) ?? element.getClientRects().length > 0);
+
+  /** @type {(element: Element) => boolean} */
+  const take = (element) => {
+    if (!isUsable(element)) return false;
+    /** @type {HTMLElement} */ (element).focus({ preventScroll: true });
+    return document.activeElement === element;
+  };
+
+  const readHeadings = () => new Map(all("[data-focus]").map((it) => [it, it.getAttribute("data-focus")]));
+
+  /** The candidates for a focus that was lost, the best first. */
+  function* successors() {
+    const layer = path.find(({ part }) => part.matches(LAYERS))?.part;
+    // Not after a click: Space would then press the button instead of playing.
+    if (layer && !isUsable(layer) && !isPointer) yield* trail.toReversed();
+    for (const [within, selectors] of Object.entries(SUCCESSORS)) {
+      if (path.some(({ part }) => part.matches(within))) yield* selectors.flatMap((it) => all(it));
+    }
+    if (isPointer) return;
+    for (const [index, { part }] of path.slice(1).entries()) {
+      const [controls, { before }] = [all(CONTROLS, part), path[index]];
+      yield* controls.filter((it) => !before?.isConnected || before.compareDocumentPosition(it) === Node.DOCUMENT_POSITION_FOLLOWING);
+      yield* controls.toReversed();
+    }
+  }
+
+  /** Scrolls the focus into view, also from behind a sticky bar, which browsers do not do. */
+  const reveal = () => {
+    const element = document.activeElement;
+    if (!element || element === document.body || isPointer || isScrolling || !document.hasFocus()) return;
+    const isSeen = () => {
+      const { x, y, width, height } = element.getClientRects()[0] ?? new DOMRect();
+      const top = document.elementFromPoint(x + width / 2, y + Math.min(height / 2, 24));
+      return (element.closest("label, .stage-room:not(:has(.merge))") ?? element).contains(top);
+    };
+    if (!isSeen()) element.scrollIntoView({ block: "nearest" });
+    if (!isSeen()) element.scrollIntoView({ block: "center" });
+  };
+
+  const keep = () => {
+    if (!headings) return;
+    const [before, active] = [headings, document.activeElement];
+    headings = readHeadings();
+    // An embed never takes the focus from the page around it.
+    if (!document.hasFocus()) return;
+    const isHeld = active !== null && active !== document.body && isUsable(active);
+    const fresh = [...headings].filter(([it, value]) => before.get(it) !== value).map(([it]) => it);
+    const hasMoved = !(isHeld && active.matches(REPEATED)) && fresh.reverse().some(take);
+    if (hasMoved) isScrolling = false;
+    // Moving an element in the document also takes its focus.
+    if (!hasMoved && !isHeld && path.length > 0 && (isPointer ? !isUsable(path[0].part) : !take(path[0].part))) {
+      for (const it of successors()) if (take(it)) break;
+    }
+    cancelAnimationFrame(frame);
+    // While an action plays, a small embed scrolls to its ring.
+    if (!document.querySelector(".is-embed ~ [data-busy]")) frame = requestAnimationFrame(reveal);
+  };
+
+  // An element that goes without an input has lost its size.
+  const observer = new ResizeObserver(() => setTimeout(keep));
+
+  addEventListener("focusin", ({ target }) => {
+    if (!(target instanceof Element)) return;
+    trail = [...trail.filter((it) => it.isConnected && it !== target), target];
+    path = [];
+    for (let part = target; part.parentElement; part = part.parentElement) path.push({ part, before: part.previousElementSibling });
+    observer.disconnect();
+    observer.observe(target);
+  });
+
+  // A control that is still there was left on purpose, as a screen reader's cursor does.
+  addEventListener("focusout", ({ target }) => setTimeout(() => {
+    if (path[0]?.part === target && document.activeElement !== target && isUsable(path[0].part)) path = [];
+    keep();
+  }));
+
+  addEventListener("keydown", (event) => {
+    // An input method's keys are not the page's. Safari sends the last one after the composition.
+    if (event.isComposing || event.keyCode === 229) {
+      if (event.key === "Escape") event.preventDefault();
+      return event.stopImmediatePropagation();
+    }
+    headings ??= readHeadings();
+    [isPointer, isScrolling] = [false, /^(Page.*|ArrowUp|ArrowDown|End)$/.test(event.key)];
+    setTimeout(keep);
+  }, true);
+
+  addEventListener("wheel", () => { isScrolling = true; }, { passive: true });
+
+  addEventListener("pointerdown", ({ target, pointerType }) => {
+    headings ??= readHeadings();
+    // A screen reader's click has pointer events too, but no pointer over the control.
+    isPointer = pointerType === "touch" || target instanceof Element && target.matches(":hover");
+  }, true);
+
+  addEventListener("click", (event) => {
+    headings ??= readHeadings();
+    setTimeout(keep);
+    const selector = event.target instanceof Element && event.target.closest("[data-skip]")?.getAttribute("data-skip");
+    if (!selector) return;
+    // The fragment is the address of the run.
+    event.preventDefault();
+    all(selector).some(take);
+  }, true);
+
+  // After all effects of the render, which may place the focus themselves.
+  addEventListener("dynamo:rendered", () => queueMicrotask(keep));
+}
