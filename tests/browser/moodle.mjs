@@ -2,14 +2,15 @@
 // - A commit posts only the values that changed since the last one, whether or not that arrived.
 // - Scores are kept as numbers, so "100.0" is no change from "100".
 // - If the request cannot be sent, or the tab is hidden or closing, a beacon is queued, and that counts as success.
+// - It counts as closing from `beforeunload` on, even if the student stays. `flag` is the global that says so.
 import { createServer } from "node:http";
 import { json } from "node:stream/consumers";
 
-function player(record) {
+function player(record, flag) {
   const values = { "cmi.core.student_id": "anna", "cmi.core.lesson_status": "not attempted", ...record };
   const sent = { ...values };
-  let isClosing = false;
-  for (const kind of ["beforeunload", "pagehide"]) addEventListener(kind, () => { isClosing = true; });
+  window[flag] = false;
+  for (const kind of ["beforeunload", "pagehide"]) addEventListener(kind, () => { window[flag] = true; });
   Object.assign(window, { commits: 0, beacons: 0 });
   const commit = () => {
     window.commits += 1;
@@ -20,7 +21,7 @@ function player(record) {
       window.beacons += 1;
       return String(navigator.sendBeacon("commit", body));
     };
-    if (isClosing || document.hidden) return beacon();
+    if (window[flag] || document.hidden) return beacon();
     const request = new XMLHttpRequest();
     request.open("POST", "commit", false);
     try {
@@ -28,7 +29,7 @@ function player(record) {
     } catch {
       return beacon();
     }
-    return String(request.status === 200);
+    return String(request.responseText === "true");
   };
   window.API = {
     LMSInitialize: () => "true",
@@ -43,18 +44,22 @@ function player(record) {
   };
 }
 
-// Serves a package's files. `outage` is "errors" while commits get a 503, and "silence" while every
-// connection is dropped. `record` is what the server has stored.
-export async function moodle(files, record = {}) {
+// Serves a package's files. `outage` is "errors" while commits get a 503, "login" while every request is
+// redirected, "dropped" while commits lose their connection, and "silence" while all requests do.
+// `record` is what the server has stored.
+export async function moodle(files, record = {}, flag = "mod_scorm_useBeaconAPI") {
   const site = { record, outage: undefined };
   const server = createServer(async (request, response) => {
     const name = new URL(request.url, "http://localhost").pathname.slice(1);
     const changes = name === "commit" && await json(request).catch(() => ({}));
-    if (site.outage === "silence") return request.socket.destroy();
+    if (site.outage === "silence" || changes && site.outage === "dropped") return request.socket.destroy();
+    if (name === "login") return response.end("Log in");
+    if (site.outage === "login") return response.writeHead(303, { location: "login", "content-length": 0 }).end();
     if (changes && site.outage) return response.writeHead(503).end();
     for (const [name, value] of Object.entries(changes)) record[name] = String(value);
+    if (changes) return response.end("true");
     response.writeHead(200, { "content-type": name.endsWith(".js") ? "text/javascript" : "text/html", "cache-control": "no-store" });
-    const course = `<!doctype html><title>Course</title><script>(${player})(${JSON.stringify(record)})</script>
+    const course = `<!doctype html><title>Course</title><script>(${player})(${JSON.stringify(record)}, "${flag}")</script>
       <iframe src="index.html" width="1000" height="700"></iframe>`;
     response.end(name ? files[name] : course);
   });

@@ -14,8 +14,8 @@ const FREE = { hash: "#free" };
 const OUTAGES = ["errors", "offline", "silence"];
 
 // Opens the package. `retry` is the time between retries, and `record` what the server has.
-async function attend({ browser }, { files = FILES, record, retry = 10, outage }, body) {
-  const site = await moodle(files, record);
+async function attend({ browser }, { files = FILES, record, retry = 10, outage, flag }, body) {
+  const site = await moodle(files, record, flag);
   const { context, page, problems } = await openTab(browser, site.origin);
   await context.addInitScript((retry) => {
     const { setTimeout } = window;
@@ -146,5 +146,55 @@ journey("a retry from a hidden tab, which Moodle always calls a success, does no
     await hide(page, false);
     await warning.waitFor({ state: "detached" });
     assert.deepEqual(grade(site), expected(10));
+  });
+});
+
+// Answers during an outage, tries to leave, stays, and waits for some retries.
+async function stay({ site, page, lesson, fail, warning }, outage) {
+  // Playwright's interception never completes a beacon that is redirected.
+  await page.context().unrouteAll();
+  await report(lesson, 5);
+  await until(() => String(grade(site)) === String(expected(5)));
+  await fail(outage);
+  await report(lesson, 10);
+  await warning.click();
+  await Promise.all([page.waitForEvent("dialog").then((dialog) => dialog.dismiss()), page.evaluate(() => { location.href = "login"; })]);
+  await retried(page);
+  assert.deepEqual([await warning.count(), grade(site)], [1, expected(5)], outage);
+}
+const retried = async (page) => page.waitForFunction((before) => window.commits >= before + 6, await page.evaluate(() => window.commits), { polling: 20 });
+
+journey("after Stay, the warning remains until Moodle has the grade", FREE, async (visit) => {
+  for (const outage of ["errors", "login", "dropped"]) {
+    await attend(visit, { files }, async (course) => {
+      await stay(course, outage);
+      await course.fail();
+      await course.warning.waitFor({ state: "detached" });
+      assert.deepEqual(grade(course.site), expected(10), outage);
+    });
+  }
+});
+
+journey("a player that sends only beacons after Stay gets the grade again, and the warning remains", FREE, async (visit) => {
+  for (const outage of ["errors", "login"]) {
+    await attend(visit, { files, flag: "isClosing", retry: 50 }, async (course) => {
+      await stay(course, outage);
+      await course.fail();
+      await until(() => String(grade(course.site)) === String(expected(10)));
+      await retried(course.page);
+      assert.equal(await course.warning.count(), 1);
+    });
+  }
+});
+
+journey("an answer that a hidden tab sent during an outage is sent again when the tab is shown", FREE, async (visit) => {
+  await attend(visit, { files }, async ({ site, page, lesson, fail }) => {
+    await until(() => site.record["cmi.core.exit"]);
+    await fail("errors");
+    await hide(page, true);
+    await Promise.all([page.waitForResponse((it) => it.status() === 503), report(lesson, 10)]);
+    await fail();
+    await hide(page, false);
+    await until(() => String(grade(site)) === String(expected(10)));
   });
 });

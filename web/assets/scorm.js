@@ -5,28 +5,31 @@
 //
 // Moodle's player posts only the values that changed since its last commit, even if that one failed,
 // and reports success without a network. So a commit counts only if the server responds around
-// it, and after a failure the unsaved values are changed and changed back.
+// it, and after a failure the unsaved values are changed and changed back. A commit that the
+// player sends as a beacon has no response, so it confirms nothing.
 {
   /**
    * @typedef {Record<string, (...values: string[]) => string>} Api
+   * @typedef {Window & { API?: Api, mod_scorm_useBeaconAPI?: boolean }} Player
    * @typedef {{ id: string, type: string, response: string, solution: string, points: number }} Task
    * @typedef {{ score: number, completed?: boolean, state: object, interactions?: Task[] }} Report
    */
 
   /**
-   * The API of a window or of the nearest one around it.
-   * @param {(Window & { API?: Api }) | null | undefined} at
-   * @returns {Api | undefined}
+   * The nearest window that has the API.
+   * @param {Player | null | undefined} at
+   * @returns {Player | undefined}
    */
   const find = (at) => {
     try {
-      if (at?.API) return at.API;
+      if (at?.API) return at;
     } catch {
       // A window of another origin.
     }
     return at && at.parent !== at ? find(at.parent) : undefined;
   };
-  const api = find(window) ?? find(window.opener) ?? find(top?.opener);
+  const player = find(window) ?? find(window.opener) ?? find(top?.opener);
+  const api = player?.API;
   api?.LMSInitialize("");
 
   /** @param {string} name */
@@ -76,19 +79,25 @@
   /** @type {ReturnType<typeof setTimeout> | undefined} Set from a failure until the next commit. */
   let retry;
   let openChecks = 0;
-  let hasResponded = false;
+  /** @type {number | undefined} The server's first response. Some always refuse or redirect a `HEAD`. */
+  let usualStatus;
   let wasReachable = true;
+  // A player that sends nothing but beacons would cause a permanent warning.
+  let canConfirm = player?.mod_scorm_useBeaconAPI !== undefined;
+  // Whether some unsaved value was last sent as a beacon.
+  let isUnconfirmed = false;
 
   // Whether the package's server responds. If it never has, the platform may forbid this request or
   // be an offline player, and only the browser's own status counts.
   const isReachable = async () => {
     try {
       const response = await fetch(location.href, { method: "HEAD", cache: "no-store", redirect: "manual", signal: AbortSignal.timeout(15_000) });
-      if (response.status < 500) return wasReachable = hasResponded = true;
+      if (response.status < 500) usualStatus ??= response.status;
+      if (response.ok || response.status === usualStatus) return wasReachable = true;
     } catch {
       // No response.
     }
-    return wasReachable = !hasResponded && (navigator.onLine || !location.protocol.startsWith("http"));
+    return wasReachable = usualStatus === undefined && (navigator.onLine || !location.protocol.startsWith("http"));
   };
 
   /**
@@ -99,12 +108,35 @@
     .filter(([name, value]) => String(api?.LMSSetValue(name, value)) === "false")
     .every(([name]) => !/score\.raw|lesson_status|suspend_data/.test(name));
 
+  /** Calls `LMSCommit`, and notes whether the player sent a beacon, which SCORM gives no way to ask. */
+  const observedCommit = () => {
+    const { navigator } = player ?? window;
+    const { sendBeacon } = navigator;
+    let isBeacon = false;
+    navigator.sendBeacon = (...values) => {
+      isBeacon = true;
+      return sendBeacon.apply(navigator, values);
+    };
+    try {
+      return String(api?.LMSCommit(""));
+    } finally {
+      navigator.sendBeacon = sendBeacon;
+      canConfirm ||= !isBeacon;
+      isUnconfirmed ||= isBeacon && canConfirm;
+    }
+  };
+
+  // Moodle switches to beacons at `beforeunload`, and does not switch back if the student stays.
+  const stopBeacons = () => {
+    if (player?.mod_scorm_useBeaconAPI && !document.hidden) player.mod_scorm_useBeaconAPI = false;
+  };
+
   /** Returns whether the platform claims to have stored the unsaved values. */
   const commit = () => {
     const seconds = Math.round(performance.now() / 1000);
     const time = [seconds / 3600, (seconds / 60) % 60, seconds % 60].map((it) => String(Math.floor(it)).padStart(2, "0"));
     const isSet = set([...unsaved, ["cmi.core.session_time", time.join(":")]]);
-    return String(api?.LMSCommit("")) !== "false" && isSet;
+    return observedCommit() !== "false" && isSet;
   };
 
   /**
@@ -124,6 +156,7 @@
     set([...unsaved].map(([name, value]) => [name, placeholder(name, value)]));
     api?.LMSCommit("");
     set([...unsaved]);
+    isUnconfirmed = false;
   };
 
   /**
@@ -137,8 +170,10 @@
     }
     clearTimeout(retry);
     retry = undefined;
+    stopBeacons();
     // An outage may end between a commit and its check, so the check before it must have passed, too.
     const isAccepted = commit() && wasReachable;
+    const wasUnconfirmed = isUnconfirmed;
     if (!isGraded) return;
     openChecks += 1;
     const hasArrived = isAccepted && await isReachable();
@@ -148,6 +183,11 @@
       markUnsent();
       document.body.append(warning);
       retry = setTimeout(saveAgain, 5_000);
+    } else if (wasUnconfirmed || isUnconfirmed) {
+      // A hidden tab waits until it is shown: its placeholders could overwrite the active tab's values.
+      if (document.hidden) return;
+      document.body.append(warning);
+      retry = setTimeout(resend, 5_000);
     } else if (openChecks === 0 && !(document.hidden && warning.isConnected)) {
       for (const [name, value] of unsaved) saved.set(name, value);
       unsaved.clear();
@@ -157,7 +197,13 @@
 
   const saveAgain = async () => {
     await isReachable();
-    if (warning.isConnected) save();
+    if (unsaved.size > 0) save();
+  };
+
+  const resend = () => {
+    stopBeacons();
+    markUnsent();
+    saveAgain();
   };
 
   let [best, status, state] = [0, "", ""];
@@ -243,11 +289,13 @@
   addEventListener("online", () => warning.isConnected && saveAgain());
   // From a hidden tab Moodle posts without waiting for the result, so such a retry is repeated.
   document.addEventListener("visibilitychange", () => {
-    if (document.hidden || !warning.isConnected) return;
-    markUnsent();
-    saveAgain();
+    if (isGraded && !document.hidden && (warning.isConnected || isUnconfirmed)) resend();
   });
-  addEventListener("beforeunload", (event) => warning.isConnected && event.preventDefault());
+  addEventListener("beforeunload", (event) => {
+    if (!warning.isConnected) return;
+    event.preventDefault();
+    if (isUnconfirmed) markUnsent();
+  });
   addEventListener("pagehide", ({ persisted }) => {
     if (!status) load();
     unsaved.set("cmi.core.exit", "suspend");
