@@ -44,7 +44,9 @@ pub use syllabus::{Chapter, Entry, Term, glossary, named, read_glossary, source,
 
 /// Whether a text is meant as a lesson and not as a run: only a lesson has blocks of code.
 pub fn is_lesson(text: &str) -> bool {
-    text.lines().any(|line| ["```", "~~~"].iter().any(|it| line.trim_start().starts_with(it)))
+    // In a script with line feeds, a carriage return is part of a value.
+    let end = if text.contains('\n') { '\n' } else { '\r' };
+    text.split(end).any(|line| ["```", "~~~"].iter().any(|it| line.trim_start().starts_with(it)))
 }
 
 /// A lesson has at most so many bytes.

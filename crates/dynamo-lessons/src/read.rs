@@ -26,7 +26,8 @@ impl FromStr for Lesson {
         if text.len() > MAX_BYTES {
             return Err(problem(1, format!("the lesson exceeds the limit of {MAX_BYTES} bytes")));
         }
-        let (metadata, text) = split_front_matter(text.trim_start_matches('\u{feff}'));
+        let text = normalize(text.trim_start_matches('\u{feff}'));
+        let (metadata, text) = split_front_matter(&text);
         let skipped = "\n".repeat(metadata.lines().count());
         let mut blocks = blocks(&(skipped + text)).into_iter().peekable();
         let declared = metadata.lines().find_map(|line| line.strip_prefix("title:"));
@@ -75,6 +76,26 @@ impl FromStr for Lesson {
         }
         Ok(Lesson { title, about, script, steps, questions })
     }
+}
+
+/// Undoes what editors and keyboards put into a file unseen: CR line ends, and a no-break or other
+/// Unicode space among the markers that begin a line, which Markdown would read as text.
+fn normalize(text: &str) -> String {
+    let end = if text.contains('\n') { '\n' } else { '\r' };
+    let mut normal = String::new();
+    for line in text.split(end) {
+        let is_marker = |it: char| it.is_whitespace() || "#-*+>[xX]0123456789.)".contains(it);
+        let (markers, rest) = line.split_at(line.find(|it| !is_marker(it)).unwrap_or(line.len()));
+        // Four leading spaces would turn an indented paragraph into code.
+        let has_marker = markers.contains(['#', '-', '*', '+', '>', '.', ')']);
+        for letter in markers.chars() {
+            normal.push(if has_marker && !letter.is_ascii() { ' ' } else { letter });
+        }
+        normal.push_str(rest);
+        normal.push('\n');
+    }
+    normal.pop();
+    normal
 }
 
 /// The YAML or TOML front matter with its delimiters, and the text after it.

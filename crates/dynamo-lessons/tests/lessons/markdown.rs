@@ -8,6 +8,7 @@ fn step(text: &str) -> Step {
     let parse = |text: String| text.parse::<Lesson>().expect("a lesson").steps.remove(0);
     let text = format!("# Title\n{START}{text}\n");
     assert_eq!(parse(text.replace('\n', "\r\n")), parse(text.clone()));
+    assert_eq!(parse(text.replace('\n', "\r")), parse(text.clone()));
     parse(text)
 }
 
@@ -20,6 +21,23 @@ fn front_matter_can_give_the_title_and_keeps_line_numbers() {
     let lesson: Lesson =
         format!("\u{feff}---\r\ntitle: \"Übung\"\r\n---\r\n{START}").parse().unwrap();
     assert_eq!((lesson.title.as_str(), lesson.steps[0].line), ("Übung", 8));
+}
+
+#[test]
+fn unicode_spaces_after_markers_and_cr_line_ends_change_nothing() {
+    let text = format!("#_Title\n{START}a\n##_Two\n1._b\n\n-_[_]_no\n-_[x]_yes\n__-_why\n\n>_c\n");
+    let expected: Lesson = text.replace('_', " ").parse().unwrap();
+    assert_eq!((expected.steps.len(), expected.steps[1].prediction.len()), (2, 2));
+    for space in ["\u{a0}", "\u{202f}", "\u{3000}"] {
+        for end in ["\n", "\r\n", "\r"] {
+            let text = text.replace('_', space).replace('\n', end);
+            assert!(dynamo_lessons::is_lesson(&text), "{text:?}");
+            assert_eq!(text.parse().as_ref(), Ok(&expected), "{text:?}");
+        }
+    }
+    for kept in ["10\u{a0}ms", "Why\u{a0}?"] {
+        assert_eq!(step(kept).text, [paragraph(kept)]);
+    }
 }
 
 #[test]
