@@ -10,7 +10,19 @@ use dynamo_scene::{STYLE, stage, svg};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Moment, Run, Status};
 
+mod put_and_get;
+
+/// Runs the manual's example, and checks that the manual has the same code and dependency.
+fn follow_the_manual() -> Result<(), Box<dyn Error>> {
+    let manual = include_str!("../../../docs/rust.md");
+    assert!(manual.contains(&include_str!("put_and_get.rs").replace("pub fn", "fn")));
+    let dependency = manual.lines().find(|it| it.starts_with("dynamo-sim =")).ok_or("no line")?;
+    assert!(include_str!("../Cargo.toml").contains(&dependency.replace("PATH/TO/CLONE", "../..")));
+    put_and_get::main()
+}
+
 fn main() -> Result<(), Box<dyn Error>> {
+    follow_the_manual()?;
     let mut run = Run::begin("dynamo 1\nsetup nodes=5 seed=7\n".parse()?);
     for visit in 1..=10 {
         if visit == 5 {
