@@ -4,14 +4,15 @@ import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import ts from "typescript";
-import { inside, POLL } from "./hosts.mjs";
+import { expect } from "./expect.mjs";
+import { inside, isDrawnUnseen, POLL } from "./hosts.mjs";
 import { journey } from "./journey.mjs";
 import { step, text } from "./page.mjs";
 import { statement } from "./problems.mjs";
 import { hosted } from "./released.mjs";
 import { responded } from "./scorm.mjs";
 import { test } from "./suite.mjs";
-import { BASE, DIST } from "./support.mjs";
+import { BASE, DIST, openTab, serveText } from "./support.mjs";
 
 const ROOT = join(import.meta.dirname, "..", "..");
 const FREE = { hash: "#free" };
@@ -111,4 +112,26 @@ journey("the types cover the documented options and the messages that an embed r
   host.readFile = (path) => (join(path) === name ? source : readFile(path));
   const errors = ts.getPreEmitDiagnostics(ts.createProgram([name], options, host));
   assert.deepEqual(errors.map((it) => ts.flattenDiagnosticMessageText(it.messageText, "\n")), []);
+});
+
+journey("an imported embed.js keeps a code block without a home, and draws one with a home before it is seen", FREE, async ({ browser, origin }) => {
+  const block = '<pre class="dynamo">dynamo 1\nat 1s crash n3\n</pre>';
+  const host = await serveText(`<!doctype html><script type="module" src="embed.js"></script>${block}
+    <div data-dynamo-home="${origin}${BASE}" data-dynamo-theme="dark" data-dynamo-clicker style="margin-top: 9000px">${block}</div>`,
+  { "embed.js": readFileSync(join(DIST, "embed.js")) });
+  const { context, page, problems } = await openTab(browser, [origin, host.origin]);
+  try {
+    await page.goto(host.origin);
+    await isDrawnUnseen(page.locator("iframe[src*='?embed&clicker&theme=dark#']"));
+    await expect(page.locator("pre").first()).toBeVisible();
+    await expect(page.locator("pre").last()).toBeHidden();
+    assert.match(problems.join("\n"), /^page error: .*add data-dynamo-home.*$/);
+  } finally {
+    await context.close();
+    host.stop();
+  }
+});
+
+test("the recipe for MkDocs is the configuration that is built", () => {
+  assert.ok(readFileSync(join(ROOT, "tests", "hosts", "mkdocs", "mkdocs.yml"), "utf8").includes(DOCS.match(/```yaml\n([^`]+)/)[1]));
 });

@@ -1,6 +1,7 @@
 // Books, slides and notebooks are built as their authors do it, and the frames in them play.
 import assert from "node:assert/strict";
-import { grow, host, inside, NODE, playFrames, POLL } from "./hosts.mjs";
+import { expect } from "./expect.mjs";
+import { grow, host, inside, isDrawnUnseen, NODE, playFrames, POLL } from "./hosts.mjs";
 import { rested, until } from "./page.mjs";
 
 const PYTHON = ["python3 -m venv tools", "./tools/bin/pip install --quiet --requirement requirements.txt"];
@@ -21,6 +22,16 @@ host("sphinx", {
   made: "html",
   page: "index.html",
 }, async ({ page }) => {
+  await playFrames(page, 3);
+  await grow(page, 560);
+});
+
+host("mkdocs", {
+  build: [...PYTHON, "./tools/bin/mkdocs build --quiet"],
+  made: "site",
+  page: "index.html",
+}, async ({ page }) => {
+  await isDrawnUnseen(page.locator("iframe[src*='#run=']"));
   await playFrames(page, 3);
   await grow(page, 560);
 });
@@ -75,4 +86,28 @@ host("reveal.js", { build: [NODE], page: "index.html", noise: /can escape its sa
   await page.waitForURL(/#\/2$/);
   await page.keyboard.press("PageUp");
   await page.waitForURL(/#\/1$/);
+
+  // An iframe that was unloaded, the element and a code block keep a press until they have started.
+  const deck = page.url().split("#")[0];
+  for (const [index, expected] of [[3, told[1]], [4, told[1]], [5, "n3 crashes."]]) {
+    let release;
+    const released = new Promise((resolve) => { release = resolve; });
+    await page.route(/\.wasm$/, (route) => released.then(() => route.continue()));
+    if (index > 3) await page.goto("about:blank");
+    await page.goto(`${deck}#/${index}`);
+    await page.waitForFunction((index) => Reveal.isReady() && Reveal.getIndices().h === index, index, POLL);
+    await page.keyboard.press("PageDown");
+    release();
+    await expect(page.frameLocator("section.present iframe").locator(".caption")).toHaveText(expected);
+    assert.equal(await slide(), index);
+  }
+  await until(async () => {
+    await page.keyboard.press("PageDown");
+    return await slide() === 6;
+  });
+
+  await page.goto(`${deck}?print-pdf`);
+  await isDrawnUnseen(page.locator(".pdf-page iframe[src*='#run=']"));
+  const isOnItsPage = (all) => all.map((it) => Boolean(it.src) && it.getBoundingClientRect().bottom <= it.closest(".pdf-page").getBoundingClientRect().bottom);
+  assert.deepEqual(await page.locator("iframe").evaluateAll(isOnItsPage), Array(5).fill(true));
 });

@@ -23,6 +23,13 @@ export async function inside(element) {
   return frame;
 }
 
+// A frame below the fold has drawn its ring, so it can be printed.
+export async function isDrawnUnseen(element) {
+  const frame = await (await element.elementHandle()).contentFrame();
+  await frame.waitForFunction(() => document.querySelector(".embed .stage-field")?.textContent.includes("n3"), null, POLL);
+  assert.ok(await element.evaluate((it) => it.getBoundingClientRect().top > innerHeight));
+}
+
 // Presses Play in a frame, and time runs there.
 async function play(element) {
   const frame = await inside(element);

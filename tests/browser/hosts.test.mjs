@@ -75,7 +75,9 @@ test("the table of hosts in docs/embedding.md says what the examples do", () => 
   const does = readdirSync(EXAMPLES).map((name) => {
     const example = text(join(EXAMPLES, name));
     const has = (what) => (what.test(example) ? "yes" : "");
-    return [name.replace(/\.html$/, ""), has(/<iframe [^>]*src=\\?"https:\/\/HOST/), has(/<dynamo-playground/), has(/```dynamo/), has(/embed\.js|"lti\.frameResize"/)];
+    // A slide has a fixed size.
+    const grows = has(/class="reveal"/) ? "" : has(/embed\.js|"lti\.frameResize"/);
+    return [name.replace(/\.html$/, ""), has(/<iframe [^>]*src=\\?"https:\/\/HOST/), has(/<dynamo-playground/), has(/```dynamo/), grows];
   });
   const folder = (host) => host.toLowerCase().replaceAll(" ", "-");
   const sorted = (rows) => rows.sort(([one], [other]) => (one < other ? -1 : 1));

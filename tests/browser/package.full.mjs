@@ -2,13 +2,14 @@
 import assert from "node:assert/strict";
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { promisify } from "node:util";
-import { DIST, launch, openTab } from "./support.mjs";
+import { playFrames } from "./hosts.mjs";
+import { DIST, launch, openTab, serve } from "./support.mjs";
 
 const ROOT = join(import.meta.dirname, "..", "..");
 const LIMIT = { timeout: 10 * 60_000 };
@@ -55,7 +56,7 @@ let folder;
 before(async () => {
   folder = emptyFolder();
   const { stdout } = await run("npm", ["pack", "--ignore-scripts", "--json", "--pack-destination", folder], { cwd: ROOT, maxBuffer: 1e8 });
-  await install(folder, `./${JSON.parse(stdout)[0].filename}`, "typescript");
+  await install(folder, `./${JSON.parse(stdout)[0].filename}`, "typescript", "vite@6.4.1");
 }, LIMIT);
 
 after(() => folders.forEach((folder) => rmSync(folder, { recursive: true, force: true })));
@@ -89,6 +90,23 @@ test("embed.js can be imported, and its types hold", LIMIT, async () => {
   const flags = ["--noEmit", "--strict", "--module", "nodenext", "--target", "es2022", "--lib", "es2022,dom", "--types", ""];
   await run(join(folder, "node_modules", ".bin", "tsc"), [...flags, "page.ts"], { cwd: folder })
     .catch((error) => assert.fail(error.stdout));
+});
+
+test("the documented page plays its code block when Vite has built it", LIMIT, async () => {
+  const [html] = readFileSync(join(ROOT, "docs", "embedding.md"), "utf8").match(/<body data-dynamo-home[^`]+/);
+  const [home, site, browser] = await Promise.all([serve(), serve({ folder }), launch()]);
+  try {
+    writeFileSync(join(folder, "index.html"), `<!doctype html><link rel="icon" href="data:,">${html.replace("https://HOST/", home.url)}`);
+    await run(join(folder, "node_modules", ".bin", "vite"), ["build", "--base=./"], { cwd: folder });
+    const { page, problems } = await openTab(browser, [home.origin, site.origin]);
+    await page.goto(`${site.url}dist/`);
+    await playFrames(page, 1);
+    assert.deepEqual(problems, []);
+  } finally {
+    await browser.close();
+    home.stop();
+    site.stop();
+  }
 });
 
 test("the program says what it does, and what is wrong with its options", async () => {

@@ -32,6 +32,8 @@ export interface DynamoPlaygroundAttributes {
   theme?: "light" | "dark";
   /** What a reader can do: everything, play and seek (the default), or only look. */
   controls?: "all" | "time" | "none";
+  /** If present, a presenter's clicker steps through the embed; see slides.js. */
+  clicker?: boolean | string;
   /** The visible title, in place of that of the run. */
   heading?: string;
   /** Plain text below the title. */

@@ -145,10 +145,12 @@ impl Embedding {
 
 /// The line of HTML that embeds a URL.
 pub fn iframe(url: &str, title: &str) -> String {
+    // Only built-in runs have a picture to print before they have started.
+    let loading = if url.contains("#open=") || url.contains("#lesson=") { "lazy" } else { "eager" };
     let (url, title) = (attribute(url), attribute(title));
     format!(
         "<iframe src=\"{url}\" title=\"{title}\" width=\"100%\" height=\"560\" \
-         loading=\"lazy\" allow=\"fullscreen\" sandbox=\"{SANDBOX}\"></iframe>"
+         loading=\"{loading}\" allow=\"fullscreen\" sandbox=\"{SANDBOX}\"></iframe>"
     )
 }
 
