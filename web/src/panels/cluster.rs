@@ -178,10 +178,10 @@ fn Controls(props: &ControlsProps) -> Html {
             [button(&format!("Remove {name}"), Action::Preset(Preset::RemoveNode(*node))), add]
         }
     };
+    let remove = props.ring.as_ref().filter(|_| props.mode == Mode::Keys).map(|it| {
+        button(&format!("Remove {}", it.node.1), Action::Preset(Preset::RemoveNode(it.node.0)))
+    });
     if props.part == Part::Members {
-        let remove = ring.map(|it| {
-            button(&format!("Remove {}", it.node.1), Action::Preset(Preset::RemoveNode(it.node.0)))
-        });
         return html! { <div class="quick-faults" role="group" aria-label={say::controls::CLUSTER}>{ for members }{ for remove }</div> };
     }
     if props.part == Part::Faults {
@@ -204,7 +204,7 @@ fn Controls(props: &ControlsProps) -> Html {
         move |is_on| Action::Do(Command::Workload(if is_on { next } else { Workload::off() }));
     html! {
         <section class="cluster" aria-label={say::controls::NAME}>
-            <p class="cluster-status" role="status">{ for props.change.clone() }</p>
+            <p class="cluster-status" data-say="text">{ for props.change.clone() }</p>
             <ul class="plain cluster-down">{ for props.down.iter().skip(usize::from(!has_faults)).map(|(id, name)| html! {
                 <li key={id.0}>{ say::controls::is_down(name) }{ process_button(&dispatch, *id, false) }</li>
             }) }</ul>
@@ -229,7 +229,7 @@ fn Controls(props: &ControlsProps) -> Html {
             <div class="cluster-actions">
                 if has_faults || !props.down.is_empty() { { crash } }
                 if has_faults { { network } }
-                if has_faults || !props.is_scaling { { for members } }
+                if has_faults || !props.is_scaling { { for members }{ for remove } }
             </div>
             <div class="traffic" title={say::traffic::ABOUT}>
                 if let Some(Workload { rate, keys, .. }) = props.traffic {

@@ -1,4 +1,4 @@
-//! The settings of All keys: tokens per node, the weight of a node and its removal, and N.
+//! The settings of All keys: tokens per node, the weight of a node, and N.
 
 use dynamo_core::{NodeId, Strategy};
 use yew::prelude::*;
@@ -52,12 +52,8 @@ pub fn RingSettings(props: &RingProps) -> Html {
                     { for options.iter().map(|it| html! { <option selected={*it == now}>{ it }</option> }) }
                 </select>
             </label>
-            <div class="ring-node">
-                <NumberChoice label={format!("Weight of {name}")} about={format!("Weight of {name}")} now={*weight}
-                    most={MOST_WEIGHT.max(*weight)} on_choose={preset.reform(move |it| Preset::Weight(node, it))} />
-                <button type="button" class="button" aria-label={format!("Remove {name}")}
-                    onclick={preset.reform(move |_: MouseEvent| Preset::RemoveNode(node))}>{ "Remove" }</button>
-            </div>
+            <NumberChoice label={format!("Weight of {name}")} about={format!("Weight of {name}")} now={*weight}
+                most={MOST_WEIGHT.max(*weight)} on_choose={preset.reform(move |it| Preset::Weight(node, it))} />
             <NumberChoice label="Replicas (N)" about={dynamo_words::controls::N} now={n} most={members.max(n)} on_choose={preset.reform(Preset::Replicas)} />
         </div>
     }
