@@ -5,5 +5,7 @@ pub mod frame;
 pub mod location;
 pub mod presentation;
 pub mod progress;
+pub mod shortcuts;
+pub mod skip;
 pub mod storage;
 pub mod theme;

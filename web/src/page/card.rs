@@ -11,6 +11,7 @@ use crate::kit::fields::keeps_all_keys;
 use crate::kit::hooks::{WIDE, find, focus_first, use_media, use_window_event};
 use crate::panels::explanation::Explanation;
 use crate::panels::inspector::Inspector;
+use crate::platform::shortcuts;
 use crate::run::session::Action;
 use crate::run::shown::Shown;
 use crate::run::store::{Dispatch, use_dispatch};
@@ -31,14 +32,16 @@ pub fn Card(props: &CardProps) -> Html {
     let shown = props.shown.clone();
     let dispatch = use_dispatch();
     // On a phone the card covers everything else, so it closes after a command or when a tool is
-    // opened.
+    // opened. Beside the health chart it covers the tool.
+    let has_chart = shown.report.is_some();
     let is_narrow = !use_media(WIDE);
     let now = (shown.tree.clone(), props.tool);
     let before = use_mut_ref(|| now.clone());
     use_effect_with(now, {
         let dispatch = dispatch.clone();
         move |now| {
-            if before.replace(now.clone()) != *now && is_narrow {
+            let before = before.replace(now.clone());
+            if before != *now && is_narrow || has_chart && now.1.is_some() && before.1 != now.1 {
                 dispatch.dispatch(Action::Why(None));
                 dispatch.dispatch(Action::Pick(None));
             }
@@ -84,7 +87,7 @@ fn use_crash_key(dispatch: &Dispatch, shown: &Shown, node: Option<NodeId>) {
         let Some(event) = event.dyn_ref::<KeyboardEvent>() else { return };
         let is_plain = !(event.ctrl_key() || event.meta_key() || event.alt_key() || event.repeat());
         if is_plain
-            && event.key().eq_ignore_ascii_case("k")
+            && shortcuts::key(event) == "k"
             && !keeps_all_keys(event)
             && let Some(command) = command.clone()
         {

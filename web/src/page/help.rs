@@ -6,7 +6,9 @@ use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::dialog::Dialog;
+use crate::kit::fields::switch;
 use crate::kit::shapes::element;
+use crate::platform::shortcuts;
 use crate::words;
 
 /// The props of [`Help`].
@@ -31,6 +33,11 @@ fn licenses() -> String {
 /// The dialog with the help.
 #[component]
 pub fn Help(props: &HelpProps) -> Html {
+    let render = use_force_update();
+    let on_switch = Callback::from(move |on| {
+        shortcuts::set(on);
+        render.force_update();
+    });
     html! {
         <Dialog id="help" title={say::header::HELP} on_close={props.on_close.clone()}>
             { for words::HELP.iter().map(|sentence| html! { <p>{ *sentence }</p> }) }
@@ -46,6 +53,7 @@ pub fn Help(props: &HelpProps) -> Html {
                 }) }
             </ul>
             <h3>{ say::header::KEYS }</h3>
+            { switch("Single-key shortcuts, such as F, K and P", shortcuts::are_on(), on_switch) }
             <dl class="keys">
                 { for words::KEYS.iter().map(|(key, what)| html! {
                     <><dt><kbd>{ *key }</kbd></dt><dd>{ *what }</dd></>

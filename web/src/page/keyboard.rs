@@ -1,8 +1,10 @@
 //! The keys of the whole page. A control with the keyboard focus keeps the keys that it uses
 //! itself.
 
+use std::iter::successors;
+
 use wasm_bindgen::JsCast;
-use web_sys::KeyboardEvent;
+use web_sys::{Element, KeyboardEvent};
 use yew::prelude::*;
 
 use super::dialogs::Open;
@@ -10,7 +12,7 @@ use super::embed;
 use crate::adapters::address::Form;
 use crate::kit::fields::{is_within, keeps_all_keys};
 use crate::kit::hooks::{find, use_window_event};
-use crate::platform::presentation;
+use crate::platform::{presentation, shortcuts};
 use crate::run::session::{Action, Way};
 use crate::run::store::Dispatch;
 
@@ -21,51 +23,78 @@ const KEEPS_SPACE: &str = "button:not([aria-disabled]), a, summary, label";
 const KEEPS_PAGE_KEYS: &str = "textarea, dialog, .tool";
 const SCROLLS_BY_PAGE: &str = ".is-covered, .is-text-only";
 
+/// With no more than this left to scroll, no text is hidden; in pixels.
+const PADDING: i32 = 12;
+
 /// What a key does.
 #[derive(Clone, Debug)]
 enum Asked {
     Act(Action),
     Help,
     Present(bool),
+    /// Scrolls this element by so many pixels.
+    Scroll(Element, i32),
+}
+
+/// PageDown and PageUp scroll while there is more to read around the focus or in the lesson.
+fn page(event: &KeyboardEvent, way: Way) -> Asked {
+    let can_scroll = |it: &Element| {
+        let below = it.scroll_height() - it.client_height() - it.scroll_top();
+        let style = gloo_utils::window().get_computed_style(it).ok().flatten();
+        let overflow = style.and_then(|it| it.get_property_value("overflow-y").ok());
+        (if way == Way::Forward { below } else { it.scroll_top() }) > PADDING
+            && (overflow.as_deref() == Some("auto") || it.parent_element().is_none())
+    };
+    let starts = [event.target_dyn_into::<Element>(), find(".lesson, .tour-text")];
+    let mut around = starts.into_iter().flat_map(|it| successors(it, |it| it.parent_element()));
+    match around.find(can_scroll).filter(|_| !presentation::is_on()) {
+        Some(element) => {
+            // Less than its height, because sticky buttons cover a part.
+            let distance = element.client_height() * if way == Way::Forward { 2 } else { -2 } / 3;
+            Asked::Scroll(element, distance)
+        }
+        None => Asked::Act(Action::Page(way)),
+    }
 }
 
 fn asked(event: &KeyboardEvent) -> Option<Asked> {
     let act = |action: Action| Some(Asked::Act(action));
-    let is_plain = !(event.alt_key() || event.ctrl_key() || event.meta_key() || event.shift_key());
+    let is_modified = event.alt_key() || event.ctrl_key() || event.meta_key();
+    let (key, is_plain) = (shortcuts::key(event), !is_modified && !event.shift_key());
     // A presenter's clicker must work wherever the last click has left the focus.
     let turns = is_plain && !is_within(event, KEEPS_PAGE_KEYS) && find(SCROLLS_BY_PAGE).is_none();
     // Some clickers send arrows or Space.
-    let presents = is_plain && presentation::is_on() && !keeps_all_keys(event);
-    match event.key().as_str() {
+    let presents = !is_modified && presentation::is_on() && !keeps_all_keys(event);
+    match key.as_str() {
         " " | "ArrowRight" | "ArrowDown" if presents => return act(Action::Page(Way::Forward)),
         "ArrowLeft" | "ArrowUp" if presents => return act(Action::Page(Way::Back)),
-        "PageDown" if turns => return act(Action::Page(Way::Forward)),
-        "PageUp" if turns => return act(Action::Page(Way::Back)),
+        "PageDown" if turns => return Some(page(event, Way::Forward)),
+        "PageUp" if turns => return Some(page(event, Way::Back)),
         "Escape" if presentation::is_on() => return Some(Asked::Present(false)),
+        // Many layouts type brackets with AltGr or Option.
+        "[" | "]" if event.alt_key() && !keeps_all_keys(event) => {}
         // The positions of a slider of steps mean nothing, so its arrow keys go by events.
         _ if event.alt_key() || keeps_all_keys(event) && !is_within(event, ".is-steps .range") => {
             return None;
         }
         _ => {}
     }
-    if event.ctrl_key() || event.meta_key() {
-        return match (event.key().to_ascii_lowercase().as_str(), event.shift_key()) {
+    if event.ctrl_key() && !event.alt_key() || event.meta_key() {
+        return match (key.as_str(), event.shift_key()) {
             ("z", false) => act(Action::Undo),
             ("z", true) => act(Action::Redo),
             ("y", false) if event.ctrl_key() => act(Action::Redo),
             _ => None,
         };
     }
-    match (event.key().as_str(), event.shift_key()) {
+    match (key.as_str(), event.shift_key()) {
         (" ", false) if !is_within(event, KEEPS_SPACE) => act(Action::Toggle),
         ("ArrowRight", false) => act(Action::Step(Way::Forward)),
         ("ArrowLeft", false) => act(Action::Step(Way::Back)),
         ("ArrowRight", true) => act(Action::Advance(Way::Forward)),
         ("ArrowLeft", true) => act(Action::Advance(Way::Back)),
-        ("f" | "F", _) => act(Action::Fork),
-        ("p" | "P", _) if find(".timebar").is_some() => {
-            Some(Asked::Present(!presentation::is_on()))
-        }
+        ("f", _) => act(Action::Fork),
+        ("p", _) if find(".timebar").is_some() => Some(Asked::Present(!presentation::is_on())),
         ("Home", false) => act(Action::Rewind),
         ("[", _) => act(Action::SwitchBy(-1)),
         ("]", _) => act(Action::SwitchBy(1)),
@@ -92,6 +121,10 @@ pub fn use_keys(dispatch: &Dispatch, open: UseStateSetter<Option<Open>>, form: F
             Some(Asked::Act(action)) => {
                 event.prevent_default();
                 dispatch.dispatch(action);
+            }
+            Some(Asked::Scroll(element, distance)) => {
+                event.prevent_default();
+                element.set_scroll_top(element.scroll_top() + distance);
             }
             Some(Asked::Help) => open.set(Some(Open::Help)),
             Some(Asked::Present(on)) => presentation::set(on),

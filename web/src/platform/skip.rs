@@ -1,0 +1,28 @@
+//! Skip links. They appear with the keyboard focus, and `web/assets/focus.js` follows them.
+
+use yew::prelude::*;
+
+/// The name of a place, and a selector for it.
+pub type Target = (&'static str, &'static str);
+
+/// The text, the form or the gallery.
+pub const CONTENT: Target =
+    ("the content", "main [data-focus], .modes :checked, .card-room button");
+/// The button that crashes a replica.
+pub const FAULTS: Target = ("the faults", ".write .quick-faults button, .cluster-actions button");
+/// The form for requests.
+pub const REQUEST: Target = ("Put and Get", ".write .is-main");
+/// The summary of the ring, which precedes its nodes, or the merge table that covers it.
+pub const RING: Target = ("the ring", ".ring-summary, .merge");
+/// The selected tab of the views.
+pub const VIEWS: Target = ("the views", ".views [aria-selected=true]");
+/// The Play button.
+pub const TIME: Target = ("the time bar", ".timebar button");
+
+/// A link to each place.
+pub fn links(targets: &[Target]) -> Html {
+    let link = |&(name, selector): &Target| {
+        html! { <a class="skip" href="#" data-skip={selector}>{ format!("Skip to {name}") }</a> }
+    };
+    targets.iter().map(link).collect()
+}
