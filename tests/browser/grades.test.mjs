@@ -224,7 +224,7 @@ journey("SCORM: hints and the question count, a prediction does not, and each ta
 journey("one of two right options is not enough, and the score survives a reload until it is reset", { hash: `#lesson=${LESSON}&step=6` }, async ({ page }) => {
   await page.getByRole("checkbox", { name: /^The hint records/ }).press("Space");
   await button(page, "Submit").press("Enter");
-  await page.getByRole("status").getByText(/^Incorrect: you need all/).waitFor();
+  await page.getByText(/^Incorrect: you need all/).waitFor();
   await clean(page, "a graded question");
   await page.reload();
   await page.getByText("Missed").waitFor();

@@ -140,7 +140,7 @@ journey("through the eyes of a node its ring and its errors are seen, until goss
   await card(page).getByText("n4 has not detected that n5 is down.", { exact: true }).waitFor();
   await card(page).getByText("n4 has not learned of the addition of n9.", { exact: true }).waitFor();
   await card(page).getByRole("button", { name: "Show its local view" }).click();
-  await page.getByRole("status").getByText("n4 has not detected that n5 is down. (1 more)").waitFor();
+  await page.locator(".eyes-said").getByText("n4 has not detected that n5 is down. (1 more)").waitFor();
   await page.getByText("2 discrepancies").waitFor();
   assert.equal(await page.locator(".stage-field .differs").count(), 2);
   await seek(page, 29_000_000);

@@ -79,11 +79,6 @@ journey("a phone's Back button closes the card, then the tool, and stays on the 
   await page.getByRole("heading", { name: "Log", exact: true }).waitFor({ state: "hidden" });
 });
 
-journey("what happened is spoken, politely", async ({ page }) => {
-  await seek(page, 140_000);
-  await page.getByRole("status").getByText("n4 keeps A as a hint").waitFor();
-});
-
 journey("whoever asked for less motion sees still frames", { reducedMotion: "reduce" }, async ({ page }) => {
   await page.clock.install({ time: 0 });
   await page.clock.pauseAt(3_600_000);

@@ -33,7 +33,7 @@ journey("a wiped node stays empty until anti-entropy is turned on, and Merkle sh
   await perform(page, "Put");
   await wipe(page);
   assert.match(await caption(page), /^n3's disk is wiped/);
-  await page.locator("p.hidden[role=status]").getByText(/n3's disk is wiped/).waitFor({ state: "attached" });
+  await page.locator(".narration").getByText(/n3's disk is wiped/).waitFor({ state: "attached" });
   await button(page, "Restart n3").first().click();
   await rested(await rendered(page));
   assert.deepEqual(await facts(page, "KeyRepaired"), []);

@@ -126,7 +126,7 @@ export async function ask(page, verb, { client, key, value } = {}) {
 }
 
 // What the client was told.
-export const answer = (page) => page.getByRole("status", { name: "Response" });
+export const answer = (page) => page.locator(".answer");
 
 // Something on the ring, by the beginning of its name.
 export const onRing = (page, name) =>

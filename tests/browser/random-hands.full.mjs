@@ -1,6 +1,7 @@
 // Hands that know nothing of the page press, type, choose and seek at random. Whatever they do, nothing
 // goes wrong in the page, and the run that they leave behind is one that opens again.
 import assert from "node:assert/strict";
+import { randomNumbers, walkWithKeys } from "./access.mjs";
 import { journey } from "./journey.mjs";
 
 const ROUNDS = 5;
@@ -10,12 +11,6 @@ const CONTROLS = "button, summary, select, textarea, [role=button], input:not([t
 const KEYS = ["ArrowRight", "ArrowLeft", "Shift+ArrowRight", "Space", "Home", "Escape", "f", "[", "]", "x", "c", "?", "Control+z"];
 const TEXTS = ["", "milk", "basket", "7", "0", "-1", "0.5", "99999999999", "200ms", "never", "constant-5ms",
   "n1 from n2", "n1: 2", "east: n1 n2, west: n3-n5", "🛒 <b>\"", "x".repeat(300)];
-
-// Numbers from 0 up to 1 that follow from a seed (Lehmer's way).
-function chance(seed) {
-  let state = seed;
-  return () => (state = (state * 48271) % 2147483647) / 2147483647;
-}
 
 async function act(page, random) {
   const any = (list) => list[Math.floor(random() * list.length)];
@@ -50,12 +45,20 @@ const SCREENS = {
 for (const [screen, options] of Object.entries(SCREENS)) {
   for (let seed = 1; seed <= ROUNDS; seed += 1) {
     journey(`random hands find nothing that breaks the page, ${screen}, seed ${seed}`, options, async ({ page, problems }) => {
-      const random = chance(seed);
+      const random = randomNumbers(seed);
       for (let acts = 0; acts < ACTS && problems.length === 0; acts += 1) await act(page, random).catch(missed);
       const text = await page.evaluate(() => dynamo.text());
       assert.deepEqual(problems, [], text);
       await page.evaluate((text) => dynamo.open(text), text);
       assert.equal(await page.evaluate(() => dynamo.text()), text);
     });
+  }
+}
+
+const STARTS = ["#free", "#chapter=handoff", "#lesson=a-write-while-a-node-is-dead&step=5", "#practice=preference-list:2&seed=7"];
+for (const [row, [width, height]] of [[1366, 768], [360, 740], [320, 256]].entries()) {
+  for (const [column, hash] of STARTS.entries()) {
+    journey(`after each random key the focus is visible, ${hash} at ${width} px`, { hash, viewport: { width, height } },
+      ({ page }) => walkWithKeys(page, 7919 * (1 + row * STARTS.length + column), 80));
   }
 }

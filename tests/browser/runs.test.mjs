@@ -160,7 +160,7 @@ journey("through whose eyes one looks is in the link", { hash: "" }, async (visi
   await onRing(page, "n1").click();
   await card(page).getByRole("button", { name: "Show its local view" }).click();
   await fresh(visit, `${url}#${await page.evaluate(() => dynamo.link())}`, async (other) => {
-    await other.getByRole("status").filter({ hasText: /^n1\b.*Show the actual state$/ }).waitFor();
+    await other.locator(".eyes-said").filter({ hasText: /^n1\b.*Show the actual state$/ }).waitFor();
   });
 });
 
@@ -197,7 +197,7 @@ journey("a run that an older version played differently says since when, and sta
   const older = link.replace(/&by=.*\.(\d+)\.(\w{28})\w{4}$/, (_, events, marks) => `&by=0.1.9.${events}.${marks}0000`);
   assert.notEqual(older, link);
   await fresh(visit, `${visit.url}#${older}`, async (page) => {
-    const said = await notice(page).getByRole("status").textContent();
+    const said = await notice(page).getByRole("paragraph").textContent();
     assert.match(said, /^This run was recorded with version 0\.1\.9\. In this version it diverges after \d+\.\d\d s\.$/);
     await notice(page).waitFor({ state: "detached" });
   });

@@ -1,6 +1,6 @@
 // Keeps the keyboard focus on a visible control.
 //
-// - An element with `data-focus` takes the focus when it appears or that value changes.
+// - An element with `data-focus` takes the focus when that value is new on the page.
 // - A control that is removed, hidden or disabled hands the focus on.
 // - A link with `data-skip` moves it to the first match of that selector.
 // Nothing runs before the first input, or for a frame of playback.
@@ -23,7 +23,7 @@
   let trail = [];
   /** @type {{ part: Element, before: Element | null }[]} The latest of them and its ancestors. */
   let path = [];
-  /** @type {Map<Element, string | null> | undefined} */
+  /** @type {Map<string | null, Element> | undefined} */
   let headings;
   let [isPointer, isScrolling, frame] = [false, false, 0];
 
@@ -41,7 +41,7 @@
     return document.activeElement === element;
   };
 
-  const readHeadings = () => new Map(all("[data-focus]").map((it) => [it, it.getAttribute("data-focus")]));
+  const readHeadings = () => new Map(all("[data-focus]").map((it) => [it.getAttribute("data-focus"), it]));
 
   /** The candidates for a focus that was lost, the best first. */
   function* successors() {
@@ -79,7 +79,7 @@
     // An embed never takes the focus from the page around it.
     if (!document.hasFocus()) return;
     const isHeld = active !== null && active !== document.body && isUsable(active);
-    const fresh = [...headings].filter(([it, value]) => before.get(it) !== value).map(([it]) => it);
+    const fresh = [...headings].filter(([value]) => !before.has(value)).map(([, it]) => it);
     const hasMoved = !(isHeld && active.matches(REPEATED)) && fresh.reverse().some(take);
     if (hasMoved) isScrolling = false;
     // Moving an element in the document also takes its focus.

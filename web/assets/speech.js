@@ -62,7 +62,10 @@
     return lines.filter((it) => it.text.trim());
   };
 
-  const allLines = () => ORDER.flatMap((kind) => [...document.querySelectorAll(`[data-say=${kind}]`)].flatMap((source) => {
+  /** @type {(kind: string) => Element[]} Until the module runs, only the visible caption exists. */
+  const sources = (kind) => [...document.querySelectorAll(`[data-say=${kind}]${kind === "caption" ? ", .is-drawn .caption" : ""}`)];
+
+  const allLines = () => ORDER.flatMap((kind) => sources(kind).flatMap((source) => {
     const id = source.closest("[data-say-id]")?.getAttribute("data-say-id");
     return linesOf(source).map(({ block, text }) => ({ kind, block, text: sentence(text), key: `${id} ${text}` }));
   }));

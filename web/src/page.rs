@@ -1,5 +1,6 @@
 //! The page: which parts stand where.
 
+mod access;
 mod card;
 mod clicker;
 mod dialogs;
@@ -27,7 +28,7 @@ use crate::adapters::back::use_back_button;
 use crate::adapters::clock::{use_playback, use_search};
 use crate::adapters::{api, files, history, reload, trap};
 use crate::kit::fields::submit_on_click;
-use crate::kit::hooks::{WIDE, find, focus_first, use_focus_kept, use_focus_return};
+use crate::kit::hooks::{WIDE, find, focus_first};
 use crate::kit::hooks::{use_intersection, use_media, use_readable, use_window_event};
 use crate::lesson::feedback::feedback;
 use crate::lesson::score::{Credit, use_stored_results};
@@ -38,13 +39,12 @@ use crate::panels::modes::Modes;
 use crate::panels::totals::Totals;
 use crate::panels::tour::Tour;
 use crate::panels::write::Write;
-use crate::platform::theme;
+use crate::platform::{skip, theme};
 use crate::run::selection::Mode;
 use crate::run::session::{Action, Session};
 use crate::run::shown::{Shown, use_shown};
 use crate::run::store::{Dispatch, use_dispatch, use_session};
 use crate::run::tool::Tool;
-use crate::stage::captions::Spoken;
 use crate::timeline::bar::TimeBar;
 use crate::timeline::health::HealthPanel;
 use crate::views::Views;
@@ -75,6 +75,7 @@ pub fn App() -> Html {
     reload::use_reload(&session, &dispatch);
     api::use_scripts(&dispatch);
     use_early_press(&dispatch);
+    let narration = access::use_access(&session, &shown);
     let body = match form {
         Form::Page => html! { <Page session={session.clone()} shown={shown.clone()} {open} /> },
         Form::Paper => html! { <Paper session={session.clone()} /> },
@@ -84,7 +85,7 @@ pub fn App() -> Html {
         <ContextProvider<Dispatch> context={dispatch}>
             { body }
             if form == Form::Paper { <Notices notice={session.notice.clone()} /> }
-            <Spoken {shown} playing={session.playback.playing} />
+            { narration }
         </ContextProvider<Dispatch>>
     }
 }
@@ -129,8 +130,6 @@ fn Page(props: &PageProps) -> Html {
     });
     let dispatch = use_dispatch();
     use_back_button(open_parts.into_iter().filter(|it| *it).count(), &dispatch);
-    use_focus_return(has_card);
-    use_focus_return(session.selection.tool.is_some());
     let is_over = session.playback.playhead.time >= session.document.run.horizon();
     let study = session.document.study();
     let chapter = session.chapter();
@@ -159,7 +158,6 @@ fn Page(props: &PageProps) -> Html {
         Some(_) => enlarged.unwrap_or(shown.step_view.takes_stage),
         None => tool.is_some_and(Tool::can_take_stage) && enlarged == Some(true) && !is_text_only,
     };
-    use_focus_kept(".views", is_staged, &[".views .view-size"]);
     // On a phone the user has scrolled down to the views, which then leave the sheet.
     use_effect_with(is_staged, |is_staged| {
         if let Some(desk) = find(".desk").filter(|_| *is_staged) {
@@ -211,9 +209,18 @@ fn Page(props: &PageProps) -> Html {
         .document
         .is_lesson()
         .then(|| if is_paused { feedback(session) } else { Html::default() });
+    // On a narrow screen, a tool or a card takes the place of the controls.
+    let has_desk = is_wide || tool.is_none() && !has_card;
+    let mut skips = vec![skip::CONTENT];
+    if !is_text_only && !is_covered {
+        skips.extend((is_free && has_desk).then_some(skip::FAULTS));
+        skips.push(skip::RING);
+        skips.extend(view.filter(|_| !has_card).map(|_| skip::VIEWS));
+        skips.push(skip::TIME);
+    }
     html! {
         <div class="page">
-            <Header can_undo={session.can_undo()} can_redo={session.can_redo()} {is_free} is_tour={chapter.is_some()} is_own={session.is_own()} tool={session.selection.tool} on_open={on_open.clone()} />
+            <Header {skips} can_undo={session.can_undo()} can_redo={session.can_redo()} {is_free} is_tour={chapter.is_some()} is_own={session.is_own()} tool={session.selection.tool} on_open={on_open.clone()} />
             <main class={classes}>
                 <div class="desk" tabindex="-1">
                     if let Some(study) = session.document.study().cloned() {

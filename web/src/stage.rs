@@ -11,6 +11,7 @@ pub mod notes;
 pub mod pair;
 mod pointer;
 pub mod still;
+pub mod summary;
 
 use std::rc::Rc;
 
@@ -23,8 +24,9 @@ use dynamo_words as say;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::kit::hooks::use_size;
+use crate::kit::hooks::{find, use_size};
 use crate::kit::shapes::element;
+use crate::platform::{presentation, shortcuts};
 use crate::run::selection::Mode;
 use crate::run::session::Action;
 use crate::run::sight::Frame;
@@ -37,6 +39,12 @@ use pointer::{Press, item_at, place_in};
 /// A larger stage is magnified, so that it can be read from a distance.
 const LARGEST: (f64, f64) = (900.0, 700.0);
 const LARGEST_PRESENTED: (f64, f64) = (640.0, 480.0);
+/// Larger text leaves the scene at least this size.
+const SMALLEST: (f64, f64) = (300.0, 260.0);
+/// The font size for which the scene is designed, in pixels.
+const FONT: f64 = 16.0;
+/// In a wider presentation the text grows with the screen, even if the ring has only a part of it.
+const SCREEN: f64 = 800.0;
 
 /// The props of [`Stage`].
 #[derive(Clone, Properties)]
@@ -87,7 +95,8 @@ pub fn Stage(props: &StageProps) -> Html {
     let StageProps { sight, differences, name, cutting, on_cutting, on_pick, on_command, .. } =
         props;
     let (field, press) = (use_node_ref(), use_mut_ref(|| None::<Press>));
-    let size = Size { mode: sight.mode, ..size(use_size(&field)) };
+    let measured = use_size(&field);
+    let size = Size { mode: sight.mode, ..*use_memo(measured, |it| size(*it)) };
     let frame = Frame { size, has_power: props.has_power };
     let hand = use_hand(*cutting, size, on_cutting.clone(), on_command.clone());
     let dispatch = use_dispatch();
@@ -184,15 +193,16 @@ pub fn Stage(props: &StageProps) -> Html {
                 return;
             }
             let item = item_at(&event);
-            match event.key().as_str() {
+            match shortcuts::key(&event).as_str() {
+                " " if presentation::is_on() => {}
                 "Enter" | " " => item.iter().for_each(|id| {
                     event.prevent_default();
                     act(touched(id), false);
                 }),
-                "x" | "X" => item.iter().for_each(|id| {
+                "x" => item.iter().for_each(|id| {
                     hand.mark(&sight.view, touched(id).as_ref());
                 }),
-                "c" | "C" if hand.is_out => hand.cut_marked(&sight.view),
+                "c" if hand.is_out => hand.cut_marked(&sight.view),
                 "Escape" if press.borrow_mut().take().is_some() => hand.rest(),
                 "Escape" if hand.is_out => {
                     event.prevent_default();
@@ -240,8 +250,19 @@ fn size((width, height): (f64, f64)) -> Size {
     if width < 1.0 || height < 1.0 {
         return Size::default();
     }
-    let largest = if crate::platform::presentation::is_on() { LARGEST_PRESENTED } else { LARGEST };
-    let zoom = (width / largest.0).min(height / largest.1).max(1.0);
+    let root = gloo_utils::document_element();
+    let style = gloo_utils::window().get_computed_style(&root).ok().flatten();
+    let font = style.and_then(|it| it.get_property_value("font-size").ok());
+    let text = font.map_or(1.0, |it| js_sys::parse_float(&it) / FONT);
+    let (largest, text) = match presentation::is_on() {
+        true if find(".views.is-staged, .views.is-chosen").is_some() => {
+            (LARGEST_PRESENTED, text.max(f64::from(root.client_width()) / SCREEN))
+        }
+        true => (LARGEST_PRESENTED, text),
+        false => (LARGEST, text),
+    };
+    let fitting = |scene: (f64, f64)| (width / scene.0).min(height / scene.1);
+    let zoom = fitting(largest).max(text.min(fitting(SMALLEST))).max(1.0);
     Size::new(width / zoom, height / zoom)
 }
 

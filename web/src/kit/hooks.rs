@@ -70,6 +70,10 @@ pub fn use_size(node: &NodeRef) -> (f64, f64) {
         if let (Some(observer), Some(element)) = (&observer, &element) {
             observer.observe(element);
         }
+        // A browser reports no sizes in an iframe that is out of view, but may print it.
+        if find(".is-embed").is_some() {
+            let _ = listener.as_ref().unchecked_ref::<js_sys::Function>().call0(&window());
+        }
         move || {
             if let Some(observer) = observer {
                 observer.disconnect();
@@ -129,40 +133,6 @@ pub fn use_readable<T: Clone + PartialEq + 'static>(lines: Vec<T>, is_moving: bo
         })));
     }
     shown.clone()
-}
-
-/// When something closes with the keyboard focus in it, gives the focus back to what opened it, as a
-/// dialog does. Not after a click: Space would then open it again instead of playing.
-#[hook]
-pub fn use_focus_return(is_open: bool) {
-    // While rendering: what opens may take the focus in an effect of its own.
-    let opener = use_memo(is_open, |is_open| find(":focus-visible").filter(|_| *is_open));
-    use_effect_with(is_open, move |_| {
-        let opener = (*opener).clone();
-        move || {
-            if let Some(opener) = opener.filter(|_| find(":focus:not([hidden] *)").is_none()) {
-                // The shapes of the ring have this method, too.
-                let _ = opener.unchecked_into::<HtmlElement>().focus();
-            }
-        }
-    });
-}
-
-/// Keeps the keyboard focus in a part of the page. If a change of `state` removes or disables the
-/// focused control `within` it, the first match of `fallbacks` gets the focus. All are selectors.
-#[hook]
-pub fn use_focus_kept<T: Clone + PartialEq + 'static>(
-    within: &'static str,
-    state: T,
-    fallbacks: &'static [&'static str],
-) {
-    // While rendering, the control is still there.
-    let had_focus = *use_memo(state.clone(), |_| find(&format!("{within}:focus-within")).is_some());
-    use_effect_with(state, move |_| {
-        if had_focus && find(":focus:not(:disabled, [hidden] *)").is_none() {
-            fallbacks.iter().any(|selector| focus_first(selector));
-        }
-    });
 }
 
 /// The first element that matches a selector.

@@ -49,27 +49,28 @@ pub fn ending(
         let on_submit = move |chosen: Vec<usize>| {
             dispatch.dispatch(Action::Read(Reader::Answers(task, letters(&chosen))));
         };
+        let prompt = AttrValue::from(format!("question-{index}"));
         let is_open = !options.is_empty() && submitted.is_none();
         let is_ungraded = has_points && options.is_empty();
         html! {
-            <li key={format!("{} {index}", study.id)}>
-                <Text blocks={question.prompt()} />
-                if !options.is_empty() { <Options {options} {submitted} is_graded=true {has_points} {on_submit} /> }
+            <li key={format!("{} {index}", study.id)} data-say-id={index.to_string()}>
+                <div id={prompt.clone()}><Text blocks={question.prompt()} /></div>
+                if !options.is_empty() { <Options prompt={prompt.clone()} {options} {submitted} is_graded=true {has_points} {on_submit} /> }
                 if !question.answer.is_empty() && !is_open {
-                    <details><summary>{ say::lesson::ANSWER }{ is_ungraded.then_some(" (not graded)") }</summary><Text blocks={question.answer.clone()} /></details>
+                    <details data-say="text"><summary data-say="off" aria-describedby={prompt}>{ say::lesson::ANSWER }{ is_ungraded.then_some(" (not graded)") }</summary><Text blocks={question.answer.clone()} /></details>
                 }
             </li>
         }
     };
     html! {
         <>
-            <h2 tabindex="-1">{ title }</h2>
-            if !questions.is_empty() { <ol class="lesson-questions">{ for questions.iter().enumerate().map(question) }</ol> }
+            <h2 tabindex="-1" data-focus="end">{ title }</h2>
+            if !questions.is_empty() { <ol class="lesson-questions" data-say="off" data-next={(!is_answered).then_some("answer the review questions")}>{ for questions.iter().enumerate().map(question) }</ol> }
             if let Some(credit) = credit { { score::summary(study, results, credit) } }
             <p class="actions">
                 <button type="button" class="button" onclick={dispatch.callback::<MouseEvent>(Action::Read(Reader::Turns(study.step - 1)))}>{ say::lesson::BACK }</button>
                 if let Some((name, onclick)) = next.or(again) {
-                    <button type="button" class={classes!("button", is_answered.then_some("is-main"))} {onclick}>{ name }</button>
+                    <button type="button" class={classes!("button", is_answered.then_some("is-main"))} data-next={is_answered.then_some("")} {onclick}>{ name }</button>
                 }
             </p>
         </>

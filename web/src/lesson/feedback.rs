@@ -6,7 +6,6 @@ use dynamo_words as say;
 use yew::prelude::*;
 
 use super::text::Text;
-use crate::kit::hooks::focus_first;
 use crate::run::session::{Action, Reader, Session};
 use crate::run::store::use_dispatch;
 
@@ -19,7 +18,7 @@ pub fn feedback(session: &Session) -> Html {
         return html! {};
     }
     html! {
-        <div class="lesson-feedback">
+        <div class="lesson-feedback" data-say="text">
             <b>{ say::exercise::NOT_REACHED }</b>
             <Text blocks={step.feedback(&document.run.get(), playback.playhead)} />
             <StartOver />
@@ -29,11 +28,6 @@ pub fn feedback(session: &Session) -> Html {
 
 #[component]
 fn StartOver() -> Html {
-    let dispatch = use_dispatch();
-    let onclick = Callback::from(move |_: MouseEvent| {
-        // This button is about to disappear.
-        focus_first(".lesson > h2");
-        dispatch.dispatch(Action::Read(Reader::StartsOver));
-    });
+    let onclick = use_dispatch().callback::<MouseEvent>(Action::Read(Reader::StartsOver));
     html! { <button type="button" class="button" {onclick}>{ say::exercise::START_OVER }</button> }
 }

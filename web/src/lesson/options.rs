@@ -18,13 +18,16 @@ pub struct OptionsProps {
     pub is_graded: bool,
     /// Whether the lesson shows points. If not, nothing mentions grading.
     pub has_points: bool,
+    /// The ID of the question, where a page has several.
+    #[prop_or_default]
+    pub prompt: Option<AttrValue>,
     pub on_submit: Callback<Vec<usize>>,
 }
 
 /// One click answers a prediction with one right option. Otherwise, all right options are needed.
 #[component]
 pub fn Options(props: &OptionsProps) -> Html {
-    let OptionsProps { options, submitted, is_graded, has_points, on_submit } = props;
+    let OptionsProps { options, submitted, is_graded, has_points, prompt, on_submit } = props;
     let (dispatch, ticked) = (use_dispatch(), use_state_eq(Vec::<usize>::new));
     let right = right_options(options);
     let (is_multiple, is_closed) = (*is_graded || right.len() > 1, submitted.is_some());
@@ -44,7 +47,7 @@ pub fn Options(props: &OptionsProps) -> Html {
             false => say::lesson::WRONG,
         };
         let content = html! {
-            <><span>{ inlines(&dispatch, &option.text) }</span>if is_told { <b>{ verdict }</b> }</>
+            <><span data-say={(is_told && !is_chosen && !chosen.is_empty()).then_some("text")} data-say-as="The answer:">{ inlines(&dispatch, &option.text) }</span>if is_told { <b data-say={(is_chosen && !is_multiple).then_some("result")}>{ verdict }</b> }</>
         };
         let toggle = {
             let (ticked, all) = (ticked.clone(), 0..options.len());
@@ -60,7 +63,7 @@ pub fn Options(props: &OptionsProps) -> Html {
                     <button type="button" {class} disabled={is_closed} aria-pressed={is_chosen.to_string()}
                         onclick={on_submit.reform(move |_| vec![index])}>{ content }</button>
                 }
-                if is_told { <Text blocks={option.why.clone()} /> }
+                if is_told { <Text blocks={option.why.clone()} say={is_chosen.then_some(if is_multiple { "text" } else { "result" })} /> }
             </li>
         }
     };
@@ -84,7 +87,8 @@ pub fn Options(props: &OptionsProps) -> Html {
         on_submit.reform(move |_: MouseEvent| chosen.clone())
     });
     html! {
-        <div class="lesson-options">
+        <div class="lesson-options" role={prompt.as_ref().map(|_| "group")} aria-labelledby={prompt.clone()} data-say="off"
+            data-next={(!is_closed && !is_graded).then(|| format!("choose from {} options", options.len()))}>
             if !rule.is_empty() { <p class="hint">{ rule }</p> }
             <ul class="plain lesson-answers" aria-label={if *is_graded { "Options" } else { say::lesson::PREDICT }}>
                 { for options.iter().enumerate().map(option) }
@@ -92,7 +96,7 @@ pub fn Options(props: &OptionsProps) -> Html {
             if is_multiple {
                 <p class="actions">
                     <button type="button" class={classes!("button", submit.is_some().then_some("is-main"))} aria-disabled={submit.is_none().then_some("true")} onclick={submit}>{ "Submit" }</button>
-                    <b role="status">{ verdict }</b>
+                    <b data-say="result">{ verdict }</b>
                 </p>
             }
         </div>

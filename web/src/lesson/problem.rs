@@ -114,7 +114,7 @@ pub fn ProblemForm(props: &ProblemFormProps) -> Html {
     html! {
         <form class="problem" {onsubmit}>
             { statement(problem) }
-            <div class="form">{ for fields }</div>
+            <div class="form" data-say="off" data-next={responses.borrow().iter().all(String::is_empty).then_some("answer each part, and submit")}>{ for fields }</div>
             <div class="actions">
                 { props.rule.clone() }{ props.children.clone() }
                 <button type="submit" class="button is-main">{ "Submit" }</button>
@@ -153,7 +153,7 @@ fn control(part: &Part, index: usize, response: &str, set: Callback<String>) -> 
         <>
             { for part.options.iter().map(option) }
             if part.input == Input::Sequence {
-                <p class="hint" role="status">
+                <p class="hint" data-say={(!selected.is_empty()).then_some("text")}>
                     if selected.is_empty() { { "Select them one after the other." } } else { { "Your order: " }{ selected.join(", ") } }
                 </p>
             }
@@ -174,7 +174,7 @@ pub fn result(problem: &Problem, response: &str, is_right: bool, points: Html) -
     });
     html! {
         <>
-            <p class={classes!("lesson-reached", "lesson-verdict", (!is_right).then_some("is-wrong"))} tabindex="-1">
+            <p class={classes!("lesson-reached", "lesson-verdict", (!is_right).then_some("is-wrong"))} tabindex="-1" data-focus="verdict">
                 { if is_right { say::lesson::RIGHT } else { say::lesson::WRONG } }
             </p>
             { points }

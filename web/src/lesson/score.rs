@@ -58,7 +58,7 @@ pub fn points(study: &Study, results: &Results) -> Html {
         ),
         _ => "Worth 1 point if all parts are right. You can submit once.".into(),
     };
-    html! { <p class="hint lesson-points">{ text }{ " Your score, out of all tasks: " }{ total(study, results) }{ "." }</p> }
+    html! { <p class="hint lesson-points" data-say="text">{ text }{ " Your score, out of all tasks: " }{ total(study, results) }{ "." }</p> }
 }
 
 /// The score, the points of each task, and the rule.
@@ -78,8 +78,8 @@ pub fn summary(study: &Study, results: &Results, credit: Credit) -> Html {
     html! {
         <section class="lesson-score" aria-label="Score">
             <h3>{ "Your score: " }{ total(study, results) }</h3>
-            <table class="table"><tbody>{ for rows }</tbody></table>
-            <p class="hint">
+            <table class="table" data-say="off"><tbody>{ for rows }</tbody></table>
+            <p class="hint" data-say="off">
                 if study.practice.is_some() {
                     { "Each problem is worth 1 point if all its parts are right." }
                 } else {

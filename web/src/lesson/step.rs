@@ -12,16 +12,12 @@ use super::ending::ending;
 use super::options::Options;
 use super::problem::{self, ProblemForm};
 use super::score::{self, Credit};
-use crate::kit::hooks::{focus_first, use_focus_kept};
 use crate::lesson::text::{Text, inlines};
-use crate::platform::{location, progress};
+use crate::platform::{location, progress, skip};
 use crate::run::results::Results;
 use crate::run::session::{Action, Reader, Study};
 use crate::run::store::{Dispatch, use_dispatch};
 use crate::run::tool::Tool;
-
-/// Selects the lesson, or the link back to it.
-const LESSON: &str = ":is(.lesson, .lesson-back)";
 
 /// The space between the text and its buttons, in pixels.
 const GAP: f64 = 16.0;
@@ -63,13 +59,8 @@ pub fn LessonStep(props: &StepProps) -> Html {
     let credit = if is_copy { Credit::None } else { *credit };
     let has_points = credit == Credit::Reported || credit == Credit::Private && !is_first;
     let points = if has_points { score::points(study, results) } else { Html::default() };
-    // A new step is read from its heading. Within a step, the button that leads on is next.
-    let place = (study.id.clone(), study.step, *is_aside);
-    use_focus_kept(LESSON, place, &[".lesson > h2", ".lesson-back"]);
-    let progress = (*is_over, study.prediction.is_some(), study.hints);
-    use_focus_kept(LESSON, progress, &[".lesson > .actions > .is-main:enabled", ".lesson > h2"]);
+    let place = AttrValue::from(format!("{} {}", study.id, study.step));
     let response = results.responses.get(&(study.step + 1));
-    use_focus_kept(LESSON, response.is_some(), &[".lesson-verdict"]);
     use_reading_place(
         &text,
         ((study.id.clone(), study.step, response.is_some()), *is_over, study.prediction.is_some()),
@@ -84,7 +75,7 @@ pub fn LessonStep(props: &StepProps) -> Html {
     }
     let head = html! {
         <>
-        <div class="lesson-head">
+        <div class="lesson-head" data-say="off">
             <p class="lesson-place">{ &lesson.title }{ " · " }{ say::lesson::place((study.step + 1).min(count), count) }</p>
             <progress max={count.to_string()} value={(study.step + 1).to_string()} aria-hidden="true" />
         </div>
@@ -94,13 +85,12 @@ pub fn LessonStep(props: &StepProps) -> Html {
         </>
     };
     let Some(step) = lesson.steps.get(study.step) else {
-        return html! { <article ref={text} class="lesson">{ head }{ ending(&dispatch, study, results, has_points.then_some(credit)) }</article> };
+        return html! { <article ref={text} class="lesson" data-say="text" data-say-id={&place}>{ head }{ ending(&dispatch, study, results, has_points.then_some(credit)) }</article> };
     };
     let leave = {
         let dispatch = dispatch.clone();
         Callback::from(move |_: MouseEvent| {
             progress::leave();
-            focus_first(".desk");
             dispatch.dispatch(Action::Read(Reader::Leaves));
         })
     };
@@ -108,13 +98,13 @@ pub fn LessonStep(props: &StepProps) -> Html {
         <button type="button" class="button" onclick={reader(Reader::Turns(before))}>{ say::lesson::BACK }</button>
     });
     let skip = html! {
-        <button type="button" class="link lesson-free" onclick={leave}>{ say::lesson::SKIP }</button>
+        <button type="button" class="link lesson-free" data-say="off" onclick={leave}>{ say::lesson::SKIP }</button>
     };
     if let (Some(practice), Some(problem)) = (study.practice.clone(), study.problem()) {
         return html! {
-            <article ref={text} class="lesson">
+            <article ref={text} class="lesson" data-say="text" data-say-id={&place}>
                 { head }
-                <h2 tabindex="-1">{ &step.title }</h2>
+                <h2 tabindex="-1" data-focus={&place}>{ &step.title }</h2>
                 if results.is_graded(study.step + 1) {
                     { problem::result(problem, response.map_or("", |it| it), results.right.contains(&(study.step + 1)), points) }
                     <p class="actions">
@@ -134,9 +124,9 @@ pub fn LessonStep(props: &StepProps) -> Html {
     let is_passed = *is_over || is_goal && results.is_graded(study.step + 1);
     let is_solved = is_goal && results.right.contains(&(study.step + 1));
     html! {
-        <article ref={text} class={classes!("lesson", (is_first && study.step == 0).then_some("is-opening"))} aria-live="polite">
+        <article ref={text} class={classes!("lesson", (is_first && study.step == 0).then_some("is-opening"))} data-say="text" data-say-id={&place}>
             { head }
-            <h2 tabindex="-1">{ &step.title }</h2>
+            <h2 tabindex="-1" data-focus={&place}>{ &step.title }</h2>
             if study.step == 0 { <Text blocks={lesson.about.clone()} /> }
             // Keyed, so that an opened `<details>` does not stay open in the next step.
             <><Text key={study.step} blocks={step.text.clone()} /></>
@@ -144,7 +134,7 @@ pub fn LessonStep(props: &StepProps) -> Html {
             if is_solved && !is_over { <p class="lesson-reached">{ "You have already solved this exercise." }</p> }
             if is_goal && !is_over { { goal(&dispatch, step, study, points.clone(), children.clone()) } }
             if *is_over {
-                if is_goal { <p class="lesson-reached" role="status">{ say::lesson::REACHED }</p>{ points } }
+                if is_goal { <p class="lesson-reached">{ say::lesson::REACHED }</p>{ points } }
                 <Text blocks={step.after.clone()} />
             }
             <p class="actions">
@@ -154,7 +144,7 @@ pub fn LessonStep(props: &StepProps) -> Html {
             if study.step == 0 {
                 { skip }
             } else {
-                <button type="button" class="link lesson-free" onclick={reader(Reader::PlaysFreely(true))}>{ say::lesson::FREE }</button>
+                <button type="button" class="link lesson-free" data-say="off" onclick={reader(Reader::PlaysFreely(true))}>{ say::lesson::FREE }</button>
             }
         </article>
     }
@@ -209,7 +199,7 @@ fn on(dispatch: &Dispatch, step: &Step, study: &Study, is_over: bool, is_playing
     let is_waiting = is_playing && !is_over;
     let onclick = (!is_waiting).then(|| dispatch.callback::<MouseEvent>(Action::Read(reader)));
     html! {
-        <button type="button" class="button is-main" disabled={has_to_predict}
+        <button type="button" class="button is-main" disabled={has_to_predict} data-next={if is_over { "go to the next step" } else { "" }}
             aria-disabled={is_waiting.then_some("true")} {onclick}>{ name }</button>
     }
 }
@@ -239,8 +229,9 @@ fn goal(dispatch: &Dispatch, step: &Step, study: &Study, points: Html, controls:
     let reader = |reader: Reader| dispatch.callback::<MouseEvent>(Action::Read(reader));
     let has_more = study.hints < step.hints.len();
     html! {
-        <div class="lesson-goal">
-            <ul class="plain lesson-hints">
+        <div class="lesson-goal" data-say="off">
+            { skip::links(&[skip::REQUEST, skip::FAULTS, skip::RING]) }
+            <ul class="plain lesson-hints" data-say="text">
                 { for step.hints.iter().take(study.hints).enumerate().map(|(index, hint)| html! {
                     <li key={index}>{ inlines(dispatch, hint) }</li>
                 }) }

@@ -23,6 +23,9 @@ use crate::words;
 pub struct TextProps {
     /// The blocks.
     pub blocks: Vec<Block>,
+    /// How the announcer treats them, if not like the text around them.
+    #[prop_or_default]
+    pub say: Option<&'static str>,
 }
 
 /// Blocks of text.
@@ -30,7 +33,7 @@ pub struct TextProps {
 pub fn Text(props: &TextProps) -> Html {
     let dispatch = use_dispatch();
     // In an element of its own: Yew misplaces the elements around an empty list.
-    html! { <div class="text-blocks">{ for props.blocks.iter().map(|it| block(&dispatch, it)) }</div> }
+    html! { <div class="text-blocks" data-say={props.say}>{ for props.blocks.iter().map(|it| block(&dispatch, it)) }</div> }
 }
 
 fn block(dispatch: &Dispatch, block: &Block) -> Html {

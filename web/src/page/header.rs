@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::dialogs::Open;
 use crate::kit::icons::Icon;
-use crate::platform::progress;
+use crate::platform::{progress, skip};
 use crate::run::session::Action;
 use crate::run::store::use_dispatch;
 use crate::run::tool::Tool;
@@ -27,6 +27,8 @@ pub struct HeaderProps {
     pub is_tour: bool,
     /// The open tool.
     pub tool: Option<Tool>,
+    /// Where the skip links lead.
+    pub skips: Vec<skip::Target>,
     /// Opens a dialog.
     pub on_open: Callback<Open>,
 }
@@ -47,7 +49,7 @@ pub fn use_free_play() -> Callback<MouseEvent> {
 /// The header. On a phone, the menu has the entries of class `is-wide`.
 #[component]
 pub fn Header(props: &HeaderProps) -> Html {
-    let HeaderProps { can_undo, can_redo, is_free, is_own, is_tour, tool, on_open } = props;
+    let HeaderProps { can_undo, can_redo, is_free, is_own, is_tour, tool, skips, on_open } = props;
     let (dispatch, free_play) = (use_dispatch(), use_free_play());
     let section =
         tool.filter(|it| it.is_full_width()).or((!is_free && !is_tour).then_some(Tool::Lessons));
@@ -71,6 +73,7 @@ pub fn Header(props: &HeaderProps) -> Html {
     let tools = html! { <><span class="is-wide">{ say::top::TOOLS }</span><span class="is-narrow">{ "Menu" }</span></> };
     html! {
         <header class="header">
+            { skip::links(skips) }
             <h1 class="brand">
                 <svg class="logo" viewBox="0 0 22 22" aria-hidden="true">
                     <circle cx="11" cy="11" r="8" />

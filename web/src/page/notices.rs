@@ -34,7 +34,7 @@ pub fn Notices(props: &NoticesProps) -> Html {
     let Some(Notice { number, is_error, text }) = props.notice.clone() else { return html! {} };
     html! {
         <aside key={number} class={classes!("notice", is_error.then_some("is-error"))} aria-label={say::page::NOTICE}>
-            <p role={if is_error { "alert" } else { "status" }}>{ text }</p>
+            <p role={is_error.then_some("alert")} data-say={(!is_error).then_some("notice")} data-say-id={number.to_string()}>{ text }</p>
             <button type="button" class="button is-small"
                 onclick={dispatch.callback::<MouseEvent>(Action::Quiet(number))}>{ say::room::DISMISS }</button>
         </aside>

@@ -10,6 +10,7 @@ use yew::prelude::*;
 use super::notices::Notices;
 use crate::kit::hooks::{REDUCED_MOTION, use_media};
 use crate::panels::merge::MergeTable;
+use crate::platform::skip;
 use crate::run::activity::Activity;
 use crate::run::selection::Mode;
 use crate::run::session::{Action, Session};
@@ -17,6 +18,7 @@ use crate::run::shown::Shown;
 use crate::stage::captions::Captions;
 use crate::stage::notes::Notes;
 use crate::stage::pair::Rings;
+use crate::stage::summary::summary;
 use crate::stage::{Sight, Stage};
 
 /// What the ring is drawn from.
@@ -43,12 +45,27 @@ pub struct RingProps {
 pub fn RingArea(props: &RingProps) -> Html {
     let RingProps { session, shown, .. } = props;
     let is_paced = !use_media(REDUCED_MOTION) && session.is_fast() && shown.mode == Mode::Keys;
+    // During playback it follows the steps, not the frames.
+    let (playback, steps) = (&session.playback, &shown.run.index().steps);
+    let state = (!playback.playing).then(|| shown.clone());
+    let step = session.document.lesson().and_then(|it| it.lesson.steps.get(it.step));
+    let is_exercise = step.is_some_and(|it| matches!(it.act, Act::Goal(_)));
+    let state = (state, shown.mode, steps.over(playback.playhead), is_exercise);
+    let entrance = use_memo(state, |_| {
+        html! {
+            <>
+                if is_exercise && !session.is_step_over() { { skip::links(&[skip::REQUEST]) } }
+                <div class="ring-summary" role="img" tabindex="-1" aria-label={summary(shown)} />
+            </>
+        }
+    });
     html! {
         <section class="stage-room" aria-label={say::room::STAGE}>
             <Notes shown={shown.clone()} />
+            if shown.merging.is_none() { { Html::clone(&entrance) } }
             <Ring ..props.clone() />
             <Captions shown={shown.clone()} held={session.caption()} playing={session.playback.playing} {is_paced} />
-            if let Some(feedback) = props.feedback.clone() { <div class="stage-feedback" aria-live="polite">{ feedback }</div> }
+            if let Some(feedback) = props.feedback.clone() { <div class="stage-feedback">{ feedback }</div> }
             if let Some(merging) = shown.merging.clone() { <MergeTable shown={shown.clone()} {merging} /> }
             <Notices notice={session.notice.clone()} />
         </section>

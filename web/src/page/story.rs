@@ -46,7 +46,7 @@ pub fn Story(props: &StoryProps) -> Html {
         html! { <button type="button" class="button" {onclick}>{ label }</button> }
     };
     html! {
-        <section class="story">
+        <section class="story" data-say="text">
             <h2>{ title }</h2>
             if !about.is_empty() {
                 if *is_over { <h3>{ say::watch::SEEN }</h3> }

@@ -7,7 +7,6 @@ use yew::prelude::*;
 use super::dialogs::Open;
 use super::gallery::{Lessons, examples};
 use super::tool_list::ToolList;
-use crate::kit::hooks::use_focus_kept;
 use crate::kit::tabs::tab_row;
 use crate::lesson::glossary::Glossary;
 use crate::lesson::practice::PracticeForm;
@@ -65,7 +64,6 @@ pub fn Tools(props: &ToolsProps) -> Html {
     if let Some(tool) = tool.filter(|tool| *tool != Tool::All && !opened.borrow().contains(tool)) {
         opened.borrow_mut().push(tool);
     }
-    use_focus_kept(".tool", *tool, &[".tool:not([hidden]) #tool-name"]);
     let to = |tool: Option<Tool>| dispatch.callback::<MouseEvent>(Action::Tool(tool));
     let opened = opened.borrow().clone();
     // Without an open tool the others still wait, out of sight.
@@ -83,11 +81,11 @@ pub fn Tools(props: &ToolsProps) -> Html {
     let named = tabs.iter().enumerate().map(|(index, it)| (tab_id(index), it.name()));
     html! {
         <section {class} hidden={!is_open} aria-label={tool.name()}>
-            <div class="tool-head">
+            <div class="tool-head" tabindex="-1" role={selected.map(|_| "group")} aria-label={selected.map(|_| tool.name())} data-focus={selected.map(|_| "tabs")}>
                 if tool != Tool::All && !tool.is_full_width() {
                     <button type="button" class="link" onclick={to(Some(Tool::All))}>{ "‹ " }{ say::tool::BACK }</button>
                 }
-                <h2 id="tool-name" class={selected.map(|_| "hidden")} tabindex="-1">{ tool.name() }</h2>
+                <h2 id="tool-name" class={selected.map(|_| "hidden")} tabindex="-1" data-focus={(is_open && selected.is_none()).then(|| tool.name())}>{ tool.name() }</h2>
                 if let Some(selected) = selected {
                     { tab_row(say::toolbox::SECTIONS, PANEL, named.collect(), selected, on_select) }
                 }

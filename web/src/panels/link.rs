@@ -88,7 +88,7 @@ pub fn LinkForm(props: &LinkFormProps) -> Html {
                             aria-describedby={format!("{id}-more")} value={form.values[index].clone()} {oninput} />
                     })
                 }) }
-                <p class="hint" role="status">{ state(shown, from, to) }</p>
+                <p class="hint" data-say="text">{ state(shown, from, to) }</p>
                 <div class="actions">
                     <button type="submit" class="button is-main">{ say::one_link::CHANGE }</button>
                     { button(say::one_link::CUT, Command::Cut(one_way())) }

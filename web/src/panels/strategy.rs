@@ -72,7 +72,7 @@ pub fn StrategyForm(props: &PanelProps) -> Html {
             if has_partitions { { number(2, words::PARTITIONS) } }
             <div class="actions">
                 <button type="submit" class="button">{ say::settings::CHANGE_STRATEGY }</button>
-                <p class="hint" role="status">{ under_way(shown) }</p>
+                <p class="hint" data-say="text">{ under_way(shown) }</p>
             </div>
         </form>
     }

@@ -2,7 +2,6 @@
 
 use yew::prelude::*;
 
-use crate::kit::hooks::focus_first;
 use crate::platform::{location, progress};
 use crate::run::chapter::Chapter;
 use crate::run::session::Action;
@@ -34,10 +33,8 @@ pub fn Tour(TourProps { shown, chapter }: &TourProps) -> Html {
     let mut label = if is_merging { "accept this merge".into() } else { it.label.clone() };
     label.get_mut(..1).into_iter().for_each(str::make_ascii_uppercase);
     let onclick = dispatch.callback::<MouseEvent>(Action::Next);
-    let leave = dispatch.callback::<()>(Action::LeaveTour).reform(|_: MouseEvent| {
-        progress::leave();
-        focus_first(".desk");
-    });
+    let leave =
+        dispatch.callback::<()>(Action::LeaveTour).reform(|_: MouseEvent| progress::leave());
     let entry = |it: Chapter| {
         let (name, subjects) = it.heading();
         html! {
@@ -55,12 +52,12 @@ pub fn Tour(TourProps { shown, chapter }: &TourProps) -> Html {
     };
     html! {
         <article class="tour">
-            <div class="tour-text" aria-live="polite">
-                <h2>{ heading }</h2>
-                <p>{ text }<span class="hidden">{ format!(" Next: {label}") }</span></p>
+            <div class="tour-text" data-say="text">
+                <h2 tabindex="-1" data-focus="tour">{ heading }</h2>
+                <p>{ text }</p>
             </div>
-            <button type="button" class="button is-main next" {onclick}>{ label }</button>
-            <div class="tour-notes">
+            <button type="button" class="button is-main next" data-next="" {onclick}>{ label }</button>
+            <div class="tour-notes" data-say="text">
                 { for terms.map(|(term, meaning)| html! { <p><b>{ term }{ ": " }</b>{ meaning }</p> }) }
                 if it.step.ends_chapter() { { Html::clone(&lessons) } }
             </div>
@@ -78,5 +75,5 @@ fn lessons(chapter: Chapter) -> Html {
     let target = location::is_embedded().then_some("_blank");
     let base = target.map(|_| location::base()).unwrap_or_default();
     let link = |it: dynamo_lessons::Entry| html! { <a href={format!("{base}#lesson={}", it.name)} {target}>{ it.title }</a> };
-    html! { <p class="tour-lessons"><b>{ "Lessons:" }</b>{ for chapter.lessons().into_iter().map(link) }</p> }
+    html! { <p class="tour-lessons" data-say="off"><b>{ "Lessons:" }</b>{ for chapter.lessons().into_iter().map(link) }</p> }
 }

@@ -1,5 +1,6 @@
 //! The caption under the ring, and what a screen reader is told.
 
+use dynamo_scene::steps::Kind;
 use dynamo_sim::EventId;
 use yew::prelude::*;
 
@@ -7,6 +8,7 @@ use super::layers::is_same_period;
 use crate::kit::hooks::use_readable;
 use crate::kit::text::text;
 use crate::run::selection::Mode;
+use crate::run::session::Session;
 use crate::run::shown::Shown;
 use crate::words;
 
@@ -67,31 +69,31 @@ fn Sentence(CaptionsProps { shown, held, .. }: &CaptionsProps) -> Html {
     html! { <p class={if is_long { "caption is-long" } else { "caption" }}>{ for caption }</p> }
 }
 
-/// The props of [`Spoken`].
-#[derive(Clone, PartialEq, Properties)]
-pub struct SpokenProps {
-    /// The run at the current moment.
-    pub shown: Shown,
-    /// Whether time passes.
-    pub playing: bool,
-}
-
-/// What a screen reader is told: while time passes the end of each step, and otherwise the caption
-/// or the single event that the user has stopped at.
-#[component]
-pub fn Spoken(SpokenProps { shown, playing }: &SpokenProps) -> Html {
+/// What the announcer says of the run: during playback the end of each step, and otherwise the
+/// caption or the single event that the user has stopped at. `is_busy` makes it wait for a result.
+pub fn narration(session: &Session, shown: &Shown, is_busy: bool) -> Html {
     let (run, view, steps) = (&shown.run, &shown.view, &shown.run.index().steps);
-    let over = steps.all()[..steps.over(view.moment)].last();
-    let rests = steps.current(view.moment) == steps.over(view.moment).checked_sub(1);
-    let told = match *playing {
-        true => over.and_then(|it| run.caption(view, Some(it.record))).map(|it| it.text),
-        false if rests || shown.mode != Mode::Key || shown.why.is_some() => sentence(shown, None),
+    let (count, held) = (steps.over(view.moment), session.caption());
+    let last = steps.all()[..count].last();
+    let rests = steps.current(view.moment) == count.checked_sub(1) || held.is_some();
+    let told = match session.playback.playing {
+        _ if is_busy || session.is_text_only() => None,
+        true => last.and_then(|it| run.caption(view, Some(it.record))).map(|it| it.text),
+        false if rests || shown.mode != Mode::Key || shown.why.is_some() => sentence(shown, held),
         false => {
-            let event = run.row_at(view.moment).map(|it| it.row);
-            let event = event.map(|it| format!(" {} {}", words::who(&it.who), text(&it.what)));
+            let event = run.row_at(view.moment).filter(|_| !session.document.is_lesson());
+            let event =
+                event.map(|it| format!(" {} {}", words::who(&it.row.who), text(&it.row.what)));
             Some(sentence(shown, None).unwrap_or_default() + &event.unwrap_or_default())
         }
     };
-    let told = use_readable(vec![told.unwrap_or_default()], *playing);
-    html! { <p class="hidden" role="status">{ for told }</p> }
+    let is_asked = session.playback.request.is_some_and(|(_, end)| view.moment <= end);
+    let kind = if is_asked || last.is_some_and(|it| it.kind == Kind::Request) {
+        "request"
+    } else {
+        "caption"
+    };
+    html! {
+        <p class="hidden narration" aria-hidden="true" data-say={kind} data-say-id={count.to_string()} data-busy={is_busy.then_some("")}>{ for told }</p>
+    }
 }

@@ -185,7 +185,7 @@ pub fn hand_bar(view: &Rc<View>, hand: &Hand) -> Html {
     };
     html! {
         <div class="hand">
-            <p class="hand-said" role="status">
+            <p class="hand-said" data-say="text">
                 if hand.said.is_empty() { { say::hand::ABOUT } } else { { (*hand.said).clone() } }
             </p>
             <Choice id="hand-stops" label={say::hand::WHICH} now={name(*hand.stops).to_string()} {on_choose}

@@ -173,8 +173,10 @@ fn Shapes(props: &ShapesProps) -> Html {
     let is_over = (*which != Layer::Ring).then_some("is-over");
     let moves = matches!(which, Layer::Waits | Layer::Messages).then_some("is-moving");
     let hidden = (*which != Layer::Stops).then_some("true");
+    // Without a role, Orca treats an SVG element as an image and is silent inside it.
+    let role = hidden.is_none().then_some("group");
     html! {
-        <svg class={classes!("stage", is_over, moves)} viewBox={size.view_box()} aria-hidden={hidden}>
+        <svg class={classes!("stage", is_over, moves)} viewBox={size.view_box()} aria-hidden={hidden} {role}>
             // Gives the layer a constant size, so that a browser can reuse its surface.
             <rect class="field" width="100%" height="100%" />
             { elements(&items.0) }

@@ -15,12 +15,12 @@ pub fn Notes(props: &PanelProps) -> Html {
     let dispatch = &use_dispatch();
     html! {
         if let Some(node) = shown.eyes {
-            <p class="eyes-said" role="status">
+            <p class="eyes-said" data-say="text">
                 { inspect::eyes(&shown.view, shown.focus.as_ref(), node) }{ " " }
                 <button type="button" class="link" onclick={dispatch.callback::<MouseEvent>(Action::Eyes(None))}>{ say::eyes::SEE_ALL }</button>
             </p>
         } else if let Some(variant) = dispatch.session().document.shown_variant() {
-            <p class="eyes-said" role="status">{ say::health::shows_other(variant.name()) }</p>
+            <p class="eyes-said" data-say="text">{ say::health::shows_other(variant.name()) }</p>
         }
     }
 }

@@ -6,7 +6,6 @@ use yew::prelude::*;
 
 use crate::kit::dialog::Dialog;
 use crate::kit::fields::{Field, on_submit, on_type};
-use crate::kit::hooks::use_focus_return;
 use crate::run::presets::{Preset, conflicting_values};
 use crate::run::session::{Action, Merge};
 use crate::run::store::use_dispatch;
@@ -16,7 +15,6 @@ use crate::run::store::use_dispatch;
 pub fn CreateConflict() -> Html {
     let dispatch = use_dispatch();
     let sides = use_state_eq(|| None::<[String; 2]>);
-    use_focus_return(sides.is_some());
     let open = {
         let (dispatch, sides) = (dispatch.clone(), sides.setter());
         move |_: MouseEvent| {
@@ -63,5 +61,5 @@ pub fn CreateConflict() -> Html {
             </Dialog>
         }
     });
-    html! { <><button type="button" class="button" onclick={open}>{ say::controls::CONFLICT }</button>{ dialog }</> }
+    html! { <><button type="button" class="button" onclick={open}>{ say::controls::CONFLICT }</button>{ dialog.unwrap_or_default() }</> }
 }

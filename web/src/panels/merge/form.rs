@@ -5,14 +5,13 @@ use std::rc::Rc;
 use dynamo_core::RequestId;
 use dynamo_scene::letters::hue;
 use dynamo_words as say;
-use gloo_timers::callback::Timeout;
 use itertools::Itertools;
 use yew::prelude::*;
 
 use super::outlook::Outlook;
 use super::rows::{Rows, plain, span, wrapped};
 use crate::kit::fields::{on_submit, on_type, switch};
-use crate::kit::hooks::{find, focus_first, use_size};
+use crate::kit::hooks::{focus_first, use_size};
 use crate::kit::text::text;
 use crate::run::merge::{Cell, Choice, Draft, Merging, syntax_error};
 use crate::run::session::{Action, Merge};
@@ -52,7 +51,6 @@ pub fn MergeTable(MergeTableProps { shown, merging }: &MergeTableProps) -> Html 
         paused_at.and_then(|_| Outlook::of(&session, read.client, key, &puts))
     });
     let outlook = (*outlook).as_ref();
-    use_focus();
     let (width, _) = use_size(&node);
 
     let chip = |it| Chip { name: shown.names().version(it), hue: Some(hue(it)), is_hollow: false };
@@ -131,7 +129,7 @@ pub fn MergeTable(MergeTableProps { shown, merging }: &MergeTableProps) -> Html 
                 Ok(None) => say::merge::DELETES.into(),
                 Err(_) => "The merged value appears once every row has a choice.".into(),
             };
-            let value = span("merge-value", [new, value].into_iter().collect());
+            let value = html! { <span class="merge-value" data-say={error.is_none().then_some("text")} data-say-as="Merged version">{ new }{ " " }{ value }</span> };
             let clocks = outlook.map(|it| clocks(&rows, it));
             [head, body, fold.unwrap_or_default(), clocks.unwrap_or_default(), value]
                 .into_iter()
@@ -144,23 +142,27 @@ pub fn MergeTable(MergeTableProps { shown, merging }: &MergeTableProps) -> Html 
     });
     let close = send.clone();
     let onkeydown = move |key: KeyboardEvent| {
-        if key.key() == "Escape" && !key.is_composing() {
+        if key.key() == "Escape" {
             key.prevent_default();
             close.emit(Merge::Close);
         }
     };
+    let next = match error {
+        Some(_) => "choose a value in each row that differs",
+        None => "change a choice, or put the merged value",
+    };
     let class = classes!("merge", rows.is_stacked.then_some("is-stacked"));
     html! {
-        <form id="merge-form" ref={node} {class} tabindex="-1" aria-label={say::merge::NAME} {onsubmit} {onkeydown}>
+        <form id="merge-form" ref={node} {class} tabindex="-1" data-next={next} aria-label={say::merge::NAME} {onsubmit} {onkeydown}>
             <div class="merge-scroll">
                 <div class="merge-head">
-                    <h2>{ format!("{} merges {} siblings of “{}”", read.client, puts.len(), text(key.as_str())) }</h2>
+                    <h2 tabindex="-1" data-focus="merge" data-say="text">{ format!("{} merges {} siblings of “{}”", read.client, puts.len(), text(key.as_str())) }</h2>
                     { span("merge-tools", tools(&rows)) }
                 </div>
                 { content }
                 <p class="merge-note">{ span("", note.into()) }{ ancestor }</p>
             </div>
-            <div class="merge-warnings" role="status">{ for warnings.into_iter().map(|it| span("", it)) }</div>
+            <div class="merge-warnings" data-say="text">{ for warnings.into_iter().map(|it| span("", it)) }</div>
             <div class="merge-foot">
                 if let Some(error) = error.filter(|_| *was_submitted) { <p class="error" role="alert">{ error }</p> }
                 { button("button", say::merge::CANCEL.into(), send.reform(|_| Merge::Cancel)) }
@@ -168,19 +170,6 @@ pub fn MergeTable(MergeTableProps { shown, merging }: &MergeTableProps) -> Html 
             </div>
         </form>
     }
-}
-
-/// Takes the focus from a control that the table hides, and hands it back afterwards.
-#[hook]
-fn use_focus() {
-    use_effect_with((), |()| {
-        _ = find(".timebar :focus").is_none() && focus_first(".merge");
-        || {
-            let next = || [".next", "#merge-open", ".write .is-main"].into_iter().any(focus_first);
-            // Those controls are hidden until the table has gone.
-            Timeout::new(0, move || _ = find(":focus").is_none() && next()).forget();
-        }
-    });
 }
 
 fn both(first: Html, text: String) -> Html {
@@ -234,11 +223,7 @@ fn body<'a>(rows: &Rows<'a>, merging: &Merging, is_unfolded: bool) -> Body<'a> {
         }
         for effect in effects {
             let next = rows.draft.with(Some(at), effect.remedy.1);
-            let onclick = rows.choose.reform(move |_| {
-                // The button goes with its warning.
-                focus_first("#merge-put");
-                next.clone()
-            });
+            let onclick = rows.choose.reform(move |_| next.clone());
             let remedy = button("link", effect.remedy.0.into(), onclick);
             warnings.push([(effect.sentence + " ").into(), remedy].into_iter().collect());
         }

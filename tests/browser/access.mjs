@@ -1,0 +1,77 @@
+// What a screen reader is told, and where the keyboard focus is.
+import { expect } from "./expect.mjs";
+import { begun } from "./support.mjs";
+
+/** Reloads the page and records its announcements. Returns a function that waits for the new ones. */
+export async function listen(page) {
+  await page.addInitScript(() => {
+    const attach = Element.prototype.attachShadow;
+    globalThis.announced = [];
+    Element.prototype.attachShadow = function (options) {
+      const root = attach.call(this, options);
+      const record = () => root.textContent && globalThis.announced.push(root.querySelector("[aria-live]").textContent);
+      if (this.matches(".announcer")) new MutationObserver(record).observe(root, { childList: true, subtree: true });
+      return root;
+    };
+  });
+  await page.reload();
+  await begun(page);
+  return async () => {
+    await page.waitForFunction(() => globalThis.announced.length > 0);
+    return page.evaluate(() => globalThis.announced.splice(0));
+  };
+}
+
+function focusProblem(mayBeScrolledAway) {
+  const it = document.activeElement;
+  if (it === document.body) return "the focus is on the body";
+  const name = it.outerHTML.slice(0, 160);
+  if (it.matches(":disabled") || !it.checkVisibility({ visibilityProperty: true })) return `unusable: ${name}`;
+  if (mayBeScrolledAway) return "";
+  // A label draws its hidden input, and the stage draws its tab stops in other layers.
+  const drawn = it.closest("label") ?? it;
+  const owner = it.matches(".ring-summary, .stage-field *") ? it.closest(".stage-room").querySelector(".twin-rings, .stage-frame") : drawn;
+  const shares = [0.03, 0.25, 0.5, 0.75, 0.97];
+  const isSeen = [...drawn.getClientRects()].some(({ x, y, width, height }) => shares.some((across) => shares.some((down) =>
+    owner.contains(document.elementFromPoint(x + across * width, y + down * height)))));
+  return isSeen ? "" : `covered or out of view: ${name}`;
+}
+
+/** The focus is on a control of which some part can be seen (WCAG 2.4.11). */
+export const focusIsVisible = (page, after, mayBeScrolledAway = false) =>
+  expect.poll(() => page.evaluate(focusProblem, mayBeScrolledAway), { message: `after ${after}`, intervals: [20, 100] }).toBe("");
+
+/** Numbers from 0 up to 1 that follow from a seed (Lehmer's generator). */
+export function randomNumbers(seed) {
+  let state = seed;
+  return () => (state = (state * 48271) % 2147483647) / 2147483647;
+}
+
+const KEYS = ["Tab", "Tab", "Tab", "Shift+Tab", "Enter", "Enter", "Space", "Escape", "ArrowRight", "Shift+ArrowLeft",
+  "PageDown", "Control+z", "k", "x", "c", "f"];
+
+/** Presses random keys, and Enter on random controls. After each key the focus must be visible. */
+export async function walkWithKeys(page, seed, length) {
+  const [random, pressed] = [randomNumbers(seed), []];
+  // A chooser or another tab would take the keyboard.
+  page.on("filechooser", () => {});
+  await page.evaluate(() => addEventListener("click", (event) => event.target.closest("a[target]") && event.preventDefault()));
+  await page.keyboard.press("Tab");
+  while (pressed.length < length) {
+    const jumps = random() < 0.4;
+    const [name, isList] = await page.evaluate((share) => {
+      const within = document.querySelector("dialog[open]") ?? document;
+      const all = [...within.querySelectorAll("button:enabled, summary, [role=button], a.skip")].filter((it) => it.checkVisibility({ visibilityProperty: true }));
+      if (share !== null) all[Math.floor(share * all.length)].focus();
+      const it = document.activeElement;
+      return [(it.ariaLabel ?? it.textContent).slice(0, 30), it.matches("select, iframe")];
+    }, jumps ? random() : null);
+    const key = isList ? "Tab" : jumps ? "Enter" : KEYS[Math.floor(random() * KEYS.length)];
+    pressed.push(`${key} on “${name}”`);
+    const before = await page.evaluateHandle(() => document.activeElement);
+    await page.keyboard.press(key);
+    // Beyond the first and the last control, Tab leads to the browser.
+    if (key.endsWith("Tab")) await before.evaluate((it) => document.activeElement === document.body && it.focus());
+    await focusIsVisible(page, pressed.slice(-6).join(", "), key === "PageDown" || key === "Space");
+  }
+}

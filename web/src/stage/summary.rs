@@ -1,0 +1,35 @@
+//! The ring in a few sentences, for screen readers.
+
+use dynamo_core::NodeId;
+use dynamo_scene::replicas::rows;
+use itertools::Itertools;
+
+use crate::kit::text::text;
+use crate::run::selection::Mode;
+use crate::run::shown::Shown;
+
+/// The faults, and who stores which version of the key or what the mode shows of the cluster.
+pub fn summary(shown: &Shown) -> String {
+    let view = &shown.view;
+    let names = |nodes: Vec<NodeId>| nodes.into_iter().map(|it| view.name(it)).join(", ");
+    let down = names(view.nodes.iter().filter(|it| !it.1.is_up()).map(|it| *it.0).collect());
+    let mut said = format!("A ring of {}", view.ring.members().len());
+    said += &if down.is_empty() { ", all up.".into() } else { format!(", with {down} down.") };
+    if !view.links.cuts.is_empty() {
+        said += " The network is partitioned.";
+    }
+    let Some(key) = shown.focus.as_ref().filter(|_| shown.mode == Mode::Key) else {
+        let state = shown.run.caption_in(shown.mode, view, None, shown.client, None);
+        return format!("{said} {}", state.unwrap_or_default());
+    };
+    said += &format!(" {} belongs on {}.", text(key.as_str()), names(view.primaries(key)));
+    for row in rows(view, key) {
+        let mut versions = row.versions.iter().map(|it| {
+            let hint = it.hint_for.map(|node| format!(" as a hint for {}", view.name(node)));
+            shown.names().version(it.number) + &hint.unwrap_or_default()
+        });
+        let held = if row.versions.is_empty() { "nothing".into() } else { versions.join(" and ") };
+        said += &format!(" {} has {held}.", view.name(row.node));
+    }
+    said
+}
