@@ -7,6 +7,7 @@ mod node;
 mod request;
 
 use dynamo_scene::Pick;
+use dynamo_scene::badges::Origin;
 use yew::prelude::*;
 
 use crate::run::shown::PanelProps;
@@ -30,7 +31,7 @@ pub fn Inspector(props: &PanelProps) -> Html {
     html! {
         <div class="inspector">
             { body }
-            if let Some(badge) = dynamo_scene::badges::badge_of(class) {
+            if let Some(badge) = dynamo_scene::badges::badge_of(class).filter(|it| it.origin != Origin::Drawn) {
                 <p class="hint drawn-as">{ format!("{}. ", badge.what) }<span class="pill">{ badge.origin.words() }</span></p>
             }
         </div>

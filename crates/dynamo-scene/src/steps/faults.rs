@@ -11,6 +11,7 @@ use dynamo_sim::trace::{Loss, Refused};
 use dynamo_sim::{Command, EventId, Time, TraceEvent, View};
 use dynamo_words::{self as say, number};
 
+use super::messages;
 use super::narrator::{Narrator, named, nodes};
 use super::timeline::{At, Kind, Step, Timeline};
 use crate::overview::{Belief, Damage, Placement, Reason};
@@ -99,7 +100,13 @@ pub(super) fn see(line: &mut Timeline, at: &At<'_>) {
         TraceEvent::CommandApplied { command: Command::Operation(_), .. } => return,
         TraceEvent::CommandApplied { command: it, .. } => {
             let (kind, verb, node) = classify(it);
-            command(line, at, kind, verb, node);
+            let fault = messages::Fault::of(at.trace, at.id);
+            let label = fault.as_ref().map(|it| it.label(at.trace));
+            command(line, at, kind, label.as_deref().unwrap_or(verb), node);
+            // The command before a send has no caption, because its message is not drawn yet.
+            if fault.is_some_and(|it| it.sent > at.id) {
+                return;
+            }
             line.is_under_traffic |= matches!(it, Command::Workload(it) if it.is_unlimited());
             if !it.is_told_by_its_effects() && line.find(&|it| it.record == at.id).is_some() {
                 line.cue(at);
@@ -163,6 +170,9 @@ pub(super) fn rejected(it: &Narrator<'_>, command: &Command, why: &Refused) -> S
 /// Probes and other periodic messages are lost again and again, which is not worth a sentence.
 pub(super) fn lost(it: &Narrator<'_>, sent: EventId, why: Loss) -> Option<String> {
     let (name, message) = it.trace.message(sent).filter(|it| !it.1.is_background())?;
+    if why == Loss::Taken && it.view.is_some() {
+        return messages::Fault::dropped(sent).sentence(it);
+    }
     let about = message.key().map(key_words).map(say::flight::of).unwrap_or_default();
     let (from, to) = (it.names.endpoint(name.from), it.names.endpoint(name.to));
     Some(say::caption::message_lost(name.kind, about, from, to, loss(why)))

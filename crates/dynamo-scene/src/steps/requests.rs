@@ -203,6 +203,7 @@ impl Request {
         let (id, before) = (self.id, self.phase);
         let own = line.find(&is_of(Kind::Request, id));
         let key = own.and_then(|it| line.steps[it].key.clone());
+        let is_batch = own.is_some_and(|it| line.steps[it].requests.len() > MOST_CONCURRENT);
         let own = own.filter(|it| line.steps[*it].requests.len() == 1);
         let mut advance = |from: Phase, to: Phase| {
             self.phase = if before == from { to } else { before };
@@ -217,7 +218,7 @@ impl Request {
             (_, Some(Fact::StandsIn { fallback, .. })) => {
                 self.fallbacks.push(*fallback);
                 self.is_closed |= before == Phase::Ended && self.is_get;
-                if before == Phase::Ended && !self.is_get {
+                if before == Phase::Ended && !self.is_get && !is_batch {
                     let step = line.carry_on(at, Kind::Hint, "fallback").0;
                     (step.record, step.key) = (at.id, key);
                     step.requests.push(id);
@@ -239,6 +240,17 @@ impl Request {
             (_, Some(_)) => {
                 advance(Phase::Waiting, Phase::Ending);
                 false
+            }
+            // A repair that is dropped must not end on the caption that announced it.
+            (TraceEvent::MessageLost { sent, why: Loss::Taken }, _)
+                if self.is_get
+                    && at.trace.message(*sent).is_some_and(|it| it.1.as_write().is_some()) =>
+            {
+                if let Some(step) = line.find(&is_of(Kind::ReadRepair, id)) {
+                    let step = line.resume(step);
+                    (step.record, step.label) = (at.id, "repair lost".into());
+                }
+                return;
             }
             // The picture explains a message that ends at a partition or a dead node.
             (TraceEvent::MessageLost { why, .. }, _) => {

@@ -12,7 +12,7 @@ use dynamo_words::{caption, fact as say, number, recovery};
 
 use super::narrator::Narrator;
 use super::requests::captions as requests;
-use super::{faults, handoff, membership, repair};
+use super::{faults, handoff, membership, messages, repair};
 use crate::mark::hint_owner;
 use crate::overview::{Overview, Rumour};
 use crate::phrases::members::{bad_change_named, change_named};
@@ -48,7 +48,12 @@ impl Narrator<'_> {
         Some(match &record.event {
             TraceEvent::Noted { node, fact } => decision(self, (*node).into(), fact)?,
             TraceEvent::ClientNoted { client, fact } => decision(self, (*client).into(), fact)?,
-            TraceEvent::CommandApplied { command, .. } => command_words(command, names)?,
+            TraceEvent::CommandApplied { command, .. } => {
+                match messages::Fault::of(self.trace, self.id) {
+                    Some(fault) => fault.sentence(self)?,
+                    None => command_words(command, names)?,
+                }
+            }
             TraceEvent::CommandRefused { command, why, .. } => faults::rejected(self, command, why),
             TraceEvent::NodeStarted { .. }
                 if record.moment.time == Time::ZERO && self.step.is_none() =>

@@ -95,7 +95,7 @@ pub(super) fn link(words: &mut Words) -> Result<Command, ParseError> {
     while let Some(token) = words.next() {
         let read = match token.text.split_once('=') {
             Some(("latency", text)) => text.parse().map(|it| link.latency = Some(it)),
-            Some(("loss", text)) => Rate::parse(text).map(|it| link.loss = Some(it)),
+            Some(("loss", text)) => Rate::share(text).map(|it| link.loss = Some(it)),
             Some(("copies" | "duplicates", text)) => {
                 Rate::parse(text).map(|it| link.copies = Some(it))
             }

@@ -2,8 +2,10 @@
 
 use crate::kit::text::{fact, woven};
 use crate::run::store::Dispatch;
-use crate::run::things::{key, link, request, time};
+use crate::run::things::{key, link, time};
 use dynamo_core::{Duration, Endpoint, Message, MessageName, Shared, Subject};
+use dynamo_scene::steps::purpose;
+use dynamo_scene::{Pick, caption};
 use dynamo_sim::script::{MessageFault, MessageRef};
 use dynamo_sim::trace::TraceEvent;
 use dynamo_sim::{Command, EventId, Time};
@@ -49,7 +51,9 @@ pub fn inspect(shown: &Shown, dispatch: &Dispatch, id: EventId) -> Html {
     let Some(sent) = sent(shown, id) else {
         return html! { <p class="nothing">{ say::message_card::UNKNOWN }</p> };
     };
-    let end = |endpoint: Endpoint| link(dispatch, endpoint_pick(endpoint), endpoint);
+    let end = |endpoint: Endpoint| {
+        link(dispatch, endpoint_pick(endpoint), shown.names().endpoint(endpoint))
+    };
     let content = shown.run.row_of(id).map(|row| row.row.what);
     let content = content.unwrap_or_else(|| sent.name.kind.to_string());
     let what_if = |label: &'static str, delay| {
@@ -64,11 +68,11 @@ pub fn inspect(shown: &Shown, dispatch: &Dispatch, id: EventId) -> Html {
                 { what_if("Drop", None) }{ what_if("Delay 50 ms", Some(Duration::millis(50))) }
             </div>
             <dl class="facts">
-                { fact(say::message_card::FROM_TO, html! { <>{ end(sent.name.from) }{ " → " }{ end(sent.name.to) }</> }) }
+                { fact(say::message_card::FROM_TO, html! { <>{ end(sent.name.from) }{ " → " }{ end(sent.name.to) }{ format!(" ({})", purpose(shown.run.get().trace(), id)) }</> }) }
                 { fact(say::message_card::SAYS, html! { <code class="dot">{ content }</code> }) }
                 { fact(say::message_card::ON_BEHALF_OF, match &sent.name.subject {
-                    Subject::Request(id) => request(dispatch, *id),
-                    Subject::Task(_) | Subject::Poll(_) => html! { <code class="dot">{ sent.name.subject.to_string() }</code> },
+                    Subject::Request(id) => link(dispatch, Pick::Request(*id), format!("request {} of {}", id.operation, id.client)),
+                    Subject::Task(_) | Subject::Poll(_) => "a background task".into(),
                 }) }
                 if let Some(of) = sent.message.key() { { fact(say::common::KEY, key(dispatch, of)) } }
                 { fact(say::message_card::SENT, time(sent.at)) }
@@ -115,7 +119,14 @@ fn cause(shown: &Shown, dispatch: &Dispatch, cause: Option<EventId>) -> Html {
             let (dispatch, pick) = (dispatch.clone(), row.pick);
             let onclick =
                 Callback::from(move |_| dispatch.dispatch(Action::Show(id, pick.clone())));
-            let words = format!("{} {}", words::who(&row.row.who), row.row.what);
+            let words = match run.trace().message(id) {
+                Some((name, _)) => format!(
+                    "{} from {}",
+                    purpose(run.trace(), id),
+                    shown.names().endpoint(name.from)
+                ),
+                None => caption(run.trace(), &shown.view, id).map_or(row.row.what, |it| it.text),
+            };
             return html! { <button type="button" class="link" {onclick}>{ words }</button> };
         }
         at = match run.trace().get(id) {

@@ -3,7 +3,9 @@
 use std::rc::Rc;
 
 use dynamo_core::{Duration, Subject};
-use dynamo_sim::script::{Cut, LinkCommand, MessageFault, MessageRef};
+use dynamo_sim::rate::Rate;
+use dynamo_sim::script::{LinkCommand, MessageFault, MessageRef};
+use dynamo_sim::trace::Loss;
 use dynamo_sim::{Command, EventId, Moment, Run, TraceEvent, Tree};
 
 use super::Session;
@@ -18,35 +20,32 @@ fn commands(run: &Run, id: EventId, delay: Option<Duration>) -> Option<Vec<(Mome
         let fault = delay.map_or(MessageFault::Lose, MessageFault::Delay);
         return Some(vec![(sent, Command::Message(MessageRef { kind, request, from, to }, fault))]);
     }
-    // A script can name only the messages of requests, so the link fails for an instant instead.
-    let before = |it: Moment| Moment { after: it.after.saturating_sub(1), ..it };
-    let Some(by) = delay else {
-        let mut later = run.trace().iter_from(id.0 as usize).map(|it| it.1);
-        let arrival = later
-            .find(|it| matches!(it.event, TraceEvent::MessageArrived { sent } if sent == id))?
-            .moment;
-        let (link, after) =
-            (Cut::OneWay(vec![from], vec![to]), Moment::at(arrival.time + Duration::micros(1)));
-        return Some(vec![
-            (before(arrival), Command::Cut(link.clone())),
-            (after, Command::HealLinks(link)),
-        ]);
-    };
-    let view = run.view_at(sent);
-    let usual = view.links.rule(from, to).copied().unwrap_or(LinkCommand::usual(from, to));
-    let latency = Some((view.flights.get(&id)?.due + by).since(sent.time).into());
-    Some(vec![
-        (before(sent), Command::Link(LinkCommand { latency, ..usual })),
-        (sent, Command::Link(usual)),
-    ])
+    // A script can name only the messages of requests, so the link changes for this one send.
+    let before = Moment { after: sent.after.saturating_sub(1), ..sent };
+    let [mut changed, usual] = [before, sent].map(|it| {
+        run.view_at(it).links.rule(from, to).copied().unwrap_or(LinkCommand::usual(from, to))
+    });
+    let TraceEvent::MessageSent { due, .. } = run.trace().get(id)?.event else { return None };
+    match delay {
+        Some(by) => changed.latency = Some((due + by).since(sent.time).into()),
+        None => changed.loss = Rate::share("1").ok(),
+    }
+    Some(vec![(before, Command::Link(changed)), (sent, Command::Link(usual))])
 }
 
 impl Session {
     /// Keeps all later commands, and plays from the message to the new result.
     pub(super) fn what_if(&mut self, id: EventId, delay: Option<Duration>) -> Result<(), String> {
+        // A delay can still outlast a crash or a partition.
+        let is_lost = self.document.run.get().trace().iter_from(id.0 as usize).any(|(_, it)| {
+            matches!(it.event, TraceEvent::MessageLost { sent, why }
+                if sent == id && (delay.is_none() || matches!(why, Loss::Dropped | Loss::Taken)))
+        });
+        if is_lost {
+            return Err("This message is lost anyway. Select one that arrives.".into());
+        }
         let commands = commands(&self.document.run.get(), id, delay);
-        let commands =
-            commands.ok_or("This message does not arrive anyway. Select one that does.")?;
+        let commands = commands.ok_or("This message is a duplicate. Select the original.")?;
         self.checkpoint();
         let (now, mut last) = (self.playback.playhead, Moment::default());
         let document = self.document_mut();

@@ -1,0 +1,124 @@
+//! Single messages that are dropped or delayed.
+//!
+//! A script names a message of a request. For any other, it changes the link just before the send
+//! and restores it just after, which reads as the same kind of step.
+
+use alloc::format;
+use alloc::string::String;
+
+use dynamo_core::{Endpoint, Subject};
+use dynamo_sim::script::{LinkCommand, MessageFault};
+use dynamo_sim::trace::{Access, Record};
+use dynamo_sim::{Command, EventId, Trace, TraceEvent};
+
+use super::narrator::{MOST_READ, Narrator};
+use crate::phrases::{key_words, label};
+
+/// How many records can lie between a send and the commands around it.
+const NEAR: usize = 24;
+
+/// What a command does to one message.
+pub(super) struct Fault {
+    pub sent: EventId,
+    /// The verb and its participle.
+    words: [&'static str; 2],
+}
+
+const DROP: [&str; 2] = ["drop", "dropped"];
+const DELAY: [&str; 2] = ["delay", "delayed"];
+
+impl Fault {
+    /// The fault that the command in a record injects, or is one half of.
+    pub fn of(trace: &Trace, id: EventId) -> Option<Self> {
+        let Record { moment, event: TraceEvent::CommandApplied { command, .. }, .. } =
+            trace.get(id)?
+        else {
+            return None;
+        };
+        match command {
+            Command::Message(it, fault) => {
+                let sent = earlier(id).find(|sent| {
+                    trace.message(*sent).is_some_and(|(name, _)| {
+                        (name.kind, name.from, name.to) == (it.kind, it.from, it.to)
+                            && name.subject == it.request.into()
+                    })
+                })?;
+                let words = match fault {
+                    MessageFault::Lose => DROP,
+                    MessageFault::Delay(_) => DELAY,
+                    MessageFault::Copy(_) => ["duplicate", "duplicated"],
+                    MessageFault::Deliver => ["deliver", "delivered at once"],
+                };
+                Some(Fault { sent, words })
+            }
+            Command::Link(it) => near(trace, id).find_map(|(sent, record)| {
+                let TraceEvent::MessageSent { name, .. } = &record.event else { return None };
+                let (link, at) = ((name.from, name.to), record.moment);
+                let is_beside = at.time == moment.time && at.after.wrapping_sub(moment.after) <= 1;
+                let changed =
+                    rule(trace, sent, link).filter(|_| is_beside && link == (it.from, it.to))?;
+                Some(Fault {
+                    sent,
+                    words: if changed.loss.is_some_and(|it| it.hits(u64::MAX)) {
+                        DROP
+                    } else {
+                        DELAY
+                    },
+                })
+            }),
+            _ => None,
+        }
+    }
+
+    /// Its name on the time bar.
+    pub fn label(&self, trace: &Trace) -> String {
+        format!("{} {}", self.words[0], purpose(trace, self.sent))
+    }
+
+    pub fn sentence(&self, it: &Narrator<'_>) -> Option<String> {
+        let (name, message) = it.trace.message(self.sent)?;
+        let about = message.key().map(|key| format!(" of {}", key_words(key)));
+        let (purpose, about) = (purpose(it.trace, self.sent), about.unwrap_or(" message".into()));
+        let (from, to) = (it.names.endpoint(name.from), it.names.endpoint(name.to));
+        Some(format!("The {purpose}{about} from {from} to {to} is {}.", self.words[1]))
+    }
+
+    pub fn dropped(sent: EventId) -> Self {
+        Fault { sent, words: DROP }
+    }
+}
+
+/// What a message is for, as its arrow says: `read repair`, `handoff`.
+pub fn purpose(trace: &Trace, sent: EventId) -> &'static str {
+    let Some((name, message)) = trace.message(sent) else { return "message" };
+    let is_get = |id| {
+        matches!(trace.get(id).map(|it| &it.event), Some(TraceEvent::OperationStarted(it))
+            if name.subject == it.request.into() && matches!(it.access, Access::Get { .. }))
+    };
+    label(message, matches!(name.subject, Subject::Request(_)) && earlier(sent).any(is_get))
+}
+
+fn earlier(id: EventId) -> impl Iterator<Item = EventId> {
+    (0..id.0).rev().take(MOST_READ).map(EventId)
+}
+
+fn near(trace: &Trace, id: EventId) -> impl Iterator<Item = (EventId, &Record)> {
+    trace.iter_from((id.0 as usize).saturating_sub(NEAR)).take(2 * NEAR)
+}
+
+/// The rule that a link has for only this send, if that is certain to drop or delay it.
+fn rule(trace: &Trace, sent: EventId, link: (Endpoint, Endpoint)) -> Option<&LinkCommand> {
+    let (at, mut rules) = (trace.get(sent)?.moment, [None; 2]);
+    for (id, Record { moment, event, .. }) in near(trace, sent) {
+        if let TraceEvent::CommandApplied { command: Command::Link(it), .. } = event
+            && (it.from, it.to) == link
+            && moment.time == at.time
+            && at.after.wrapping_sub(moment.after) <= 1
+        {
+            rules[usize::from(id > sent)] = Some(it);
+        }
+    }
+    rules[1]
+        .and(rules[0])
+        .filter(|it| it.loss.is_some_and(|it| it.hits(u64::MAX)) || it.latency.is_some())
+}
