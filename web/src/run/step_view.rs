@@ -57,6 +57,8 @@ pub struct StepView {
     pub hides_health: bool,
     /// Whether the view takes the stage, with the ring as an inset.
     pub takes_stage: bool,
+    /// The earlier exercise, from 0, whose solved run a step without an action shows.
+    pub solution: Option<usize>,
 }
 
 impl StepView {
@@ -82,6 +84,10 @@ impl StepView {
                     let implied = if value.starts_with("clock") { "versions=clocks" } else { "" };
                     let other = script(format!("setup {implied} {value}"));
                     it.scheme = other.map(|other| Scheme::of(&other.setup));
+                }
+                ("solution", _) if lesson.steps.get(step).is_some_and(|it| it.act == Act::Read) => {
+                    it.solution =
+                        value.parse().ok().filter(|it| (1..=step).contains(it)).map(|it| it - 1);
                 }
                 ("trees", _) => it.before_repair = true,
                 ("layout", _) => is_large = Some(value == "stage"),

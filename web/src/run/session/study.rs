@@ -62,6 +62,15 @@ impl Session {
         let key = study.key(study.step);
         self.switch(Place::Trunk);
         self.pause_at(moment);
+        if let Some(step @ Step { act: Act::Goal(goal), .. }) =
+            view.solution.map(|it| &study.lesson.steps[it])
+        {
+            // Turning a page is nothing to undo.
+            let history = self.history.clone();
+            let end = self.solve(step, goal);
+            self.pause_at(end);
+            self.history = history;
+        }
         let selection = self.selection_mut();
         selection.focus = key.or(selection.focus.take());
         (selection.why, selection.pick) = (None, None);
@@ -166,7 +175,9 @@ impl Session {
             Reader::GivesUp => {
                 if let Some(Act::Goal(goal)) = lesson.steps.get(step).map(|it| &it.act) {
                     self.grade(|results| results.note(step + 1, false, None));
-                    self.play_solution(&lesson.steps[step], goal);
+                    let end = self.solve(&lesson.steps[step], goal);
+                    self.pause_at(goal.from);
+                    self.play_to(end);
                 }
             }
         }
@@ -182,7 +193,8 @@ impl Session {
         }
     }
 
-    fn play_solution(&mut self, step: &Step, goal: &Goal) {
+    /// Applies the solution of an exercise, and returns the moment of its result.
+    fn solve(&mut self, step: &Step, goal: &Goal) -> Moment {
         self.switch(Place::Trunk);
         for line in &goal.solution {
             if let Trigger::At(at) = line.trigger {
@@ -204,8 +216,6 @@ impl Session {
         let run = &self.document.run;
         let reached = step.goal_reached(&run.get(), Moment::end_of(run.horizon()));
         let reached = reached.unwrap_or(self.playback.playhead);
-        let end = run.index().steps.result(reached, SOLUTION_SETTLES);
-        self.pause_at(goal.from);
-        self.play_to(end);
+        run.index().steps.result(reached, SOLUTION_SETTLES)
     }
 }
