@@ -107,7 +107,8 @@ fn scaling_shows_why_virtual_nodes_exist() {
             "keep 3 replicas: N is now 3, so 192 replicas were copied to the next nodes.",
             "crash n3: n3 is down. Every key still has a current copy in reach.",
             "write 24 more keys: n3 is down. 18 replicas missing and 18 hints waiting.",
-            "restart n3: Every replica is current. Nodes store from 64 to 98 keys."
+            "crash n1 and n6: Every copy of 11 keys is down. The data is safe on disk, but no read can reach it.",
+            "restart 3 nodes: Every replica is current. Nodes store from 64 to 98 keys."
         ]
     );
 }

@@ -1,11 +1,12 @@
 //! The steps of the chapters about the whole cluster. A step is done once the script has its command,
 //! so it does not matter whether Next or the user has given it.
 
+use dynamo_core::collections::sorted;
 use dynamo_core::{Change, NodeId, Strategy};
 use dynamo_sim::Command;
 
 use super::facts::Facts;
-use super::{C1, Step, Suggestion, put, restart, text};
+use super::{C1, Step, Suggestion, names, put, restart, text};
 use crate::run::presets::Preset;
 
 /// Enough keys for a node's count to follow its share of the ring.
@@ -21,8 +22,20 @@ fn changes(facts: &Facts, is_kind: fn(&Change) -> bool) -> usize {
     facts.commands(&|it| matches!(it, Command::Membership { change, .. } if is_kind(change)))
 }
 
-fn has_crashed(facts: &Facts) -> bool {
-    facts.commands(&|it| matches!(it, Command::Crash(_))) > 0
+fn crashes(facts: &Facts) -> usize {
+    facts.commands(&|it| matches!(it, Command::Crash(_)))
+}
+
+fn for_all(
+    facts: &Facts,
+    verb: &str,
+    nodes: &[NodeId],
+    command: fn(NodeId) -> Command,
+    purpose: &'static str,
+) -> Option<Suggestion> {
+    let names =
+        if nodes.len() > 2 { format!("{} nodes", nodes.len()) } else { names(facts, nodes) };
+    step(format!("{verb} {names}"), purpose, Step::Do(nodes.iter().copied().map(command).collect()))
 }
 
 /// Hashing with one replica of each key, then virtual nodes, weights, replication and an outage.
@@ -30,17 +43,26 @@ pub(super) fn scaling(facts: &Facts) -> Option<Suggestion> {
     let (view, down) = (facts.view, facts.down());
     let (members, n) = (view.ring.members(), view.settings.quorum.n());
     if let Some(node) = down.first() {
-        return match n > 1 && !facts.has_written_since_crash_to_any_key() {
-            true => step(
-                "write 24 more keys",
-                "Fallbacks keep hints for the node that is down.",
-                Step::AddKeys(24),
-            ),
-            false => Some(Suggestion {
-                purpose: "A node that returns gets the writes that it missed.",
-                mechanism: None,
-                ..restart(facts, *node)
-            }),
+        if n > 1 && crashes(facts) == 1 {
+            if !facts.has_written_since_crash_to_any_key() {
+                let purpose = "Fallbacks keep hints for the node that is down.";
+                return step("write 24 more keys", purpose, Step::AddKeys(24));
+            }
+            // The other replicas of a key that the node has.
+            let mut lists = view.minted.keys().map(|key| view.primaries(key));
+            if let Some(mut others) = lists.find(|it| it.contains(node) && it.len() < members.len())
+            {
+                others.retain(|it| !down.contains(it));
+                let purpose = "What if all replicas of a key are down at once?";
+                if !others.is_empty() {
+                    return for_all(facts, "crash", &sorted(others), Command::Crash, purpose);
+                }
+            }
+        }
+        let purpose = "A node that returns still has its keys, and gets the writes that it missed.";
+        return match down.iter().all(|it| view.nodes.get(it).is_some_and(|it| !it.is_up())) {
+            true => for_all(facts, "restart", &down, Command::Restart, purpose),
+            false => Some(Suggestion { purpose, mechanism: None, ..restart(facts, *node) }),
         };
     }
     let preset = |label: &str, purpose, preset| step(label, purpose, Step::Preset(preset));
@@ -77,12 +99,14 @@ pub(super) fn scaling(facts: &Facts) -> Option<Suggestion> {
             "With N = 3 replicas, the next two nodes store each key too.",
             Preset::Replicas(3),
         ),
-        _ if !has_crashed(facts) && members.len() > n.into() => {
+        _ if crashes(facts) == 0 && members.len() > n.into() => {
             let node = members[members.len() / 2].node;
-            step(
-                format!("crash {}", view.name(node)),
+            for_all(
+                facts,
+                "crash",
+                &[node],
+                Command::Crash,
                 "With several replicas, a crash loses no key.",
-                Step::Do(vec![Command::Crash(node)]),
             )
         }
         _ => None,
@@ -109,10 +133,6 @@ pub(super) fn gossip(facts: &Facts) -> Option<Suggestion> {
     if changes(facts, |_| true) == 0 {
         return step("add a node", text::GOSSIP, Step::Preset(Preset::AddNode));
     }
-    let node = *facts.primaries.last().filter(|_| !has_crashed(facts))?;
-    step(
-        format!("crash {}", facts.view.name(node)),
-        "Nothing announces a crash. Who notices it?",
-        Step::Do(vec![Command::Crash(node)]),
-    )
+    let node = *facts.primaries.last().filter(|_| crashes(facts) == 0)?;
+    for_all(facts, "crash", &[node], Command::Crash, "Nothing announces a crash. Who notices it?")
 }
