@@ -107,7 +107,7 @@ for (const [name, [[program, ...args], capabilities]] of Object.entries(BROWSERS
       await shows("Stored on n1, n2, n3.");
       await click("Crash a replica");
       await (await find(By.id("put-value"))).sendKeys(Key.END, ", tea", Key.ENTER);
-      await shows("n4 stored a hint for n3.");
+      await shows("n4 stores it as a hint for n3.");
       await click("Restart n3");
       await shows("Handoff complete");
       for (const label of ["Create a conflict", "Put both"]) await click(label);

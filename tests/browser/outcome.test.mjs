@@ -43,7 +43,7 @@ journey("with the mouse: a write survives, a hint comes home, a conflict is merg
   // The write survives the dead n3: n4 keeps a hint, and after the restart brings it home.
   await play.click();
   await answer(page).getByText(/^Put succeeded in/).waitFor(LONG);
-  await answer(page).getByText("n4 stored a hint for n3.").waitFor(LONG);
+  await answer(page).getByText("n4 stores it as a hint for n3.").waitFor(LONG);
   await pause.click();
   await onRing(page, "n3: down").waitFor();
   await play.click();
@@ -75,7 +75,7 @@ journey("with the mouse: a write survives, a hint comes home, a conflict is merg
 journey("with the keyboard alone: the same, from the dead node to the merge", async ({ page }) => {
   const goOn = (seen) => stepUntil(page, seen, "Shift+ArrowRight");
   await goOn(noted("HintKept"));
-  assert.match(await page.locator("p.hidden[role=status]").textContent(), /n4/, "it is said");
+  assert.match(await page.locator("body > p.hidden").textContent(), /n4/, "it is said");
   await goOn(noted("HintForgotten"));
 
   for (const [client, value] of [["c2", "eggs"], ["c3", "bread"]]) {

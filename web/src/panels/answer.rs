@@ -3,10 +3,12 @@
 use dynamo_check::audit::{Anomaly, Flag};
 use dynamo_core::{ClientId, Replica};
 use dynamo_scene::words::{Tone, ended_after_named, instant, tone};
+use dynamo_sim::View;
 use dynamo_sim::explain::Question;
 use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::view::RequestView;
 use dynamo_words as say;
+use dynamo_words::decision::hint_kept;
 use dynamo_words::result_card;
 use yew::prelude::*;
 
@@ -70,7 +72,8 @@ pub fn Answer(props: &AnswerProps) -> Html {
     });
     html! {
         <>
-        <div {class} role="status" aria-label={say::play::ANSWER}>
+        <div {class} role="status" aria-label={say::play::ANSWER}
+            data-say={last.ended.as_ref().map(|_| "result")} data-say-id={request.to_string()}>
             { answer(props, &dispatch, last, flag) }
             { losses(shown, &dispatch, &lost) }
         </div>
@@ -151,7 +154,7 @@ fn answer(
             <p class={classes!("ending", class)}>
                 { for other_client }{ other_key }{ said }if !is_stored { { " " }{ why.clone() }{ edit } }
             </p>
-            if is_stored { <p>{ chip(shown, key, request) }{ " " }{ why }{ places(dispatch, asked) }</p> }
+            if is_stored { <p>{ chip(shown, key, request) }{ " " }{ why }{ places(&shown.view, dispatch, asked) }</p> }
             else if !siblings.is_empty() { <p>{ got }</p> }
             { concurrent(shown, asked) }
             if matches!(ended, Ended::Failed(_) | Ended::Unknown(_)) {
@@ -200,8 +203,8 @@ fn losses(shown: &Shown, dispatch: &Dispatch, lost: &[&Flag]) -> Html {
     }
 }
 
-/// The nodes that acknowledged a put. What happens to their disks later does not change this.
-fn places(dispatch: &Dispatch, put: &RequestView) -> Html {
+/// The replicas that acknowledged a put, and the fallbacks that still have its hints.
+fn places(view: &View, dispatch: &Dispatch, put: &RequestView) -> Html {
     let acknowledged = put
         .answered
         .iter()
@@ -209,15 +212,15 @@ fn places(dispatch: &Dispatch, put: &RequestView) -> Html {
     let (hints, primaries): (Vec<&Replica>, Vec<_>) =
         acknowledged.partition(|replica| replica.hint().is_some());
     let on: Vec<Html> = primaries.iter().map(|it| node(dispatch, it.node)).collect();
-    let hints = hints.iter().map(|it| {
-        woven([node(dispatch, it.node), node(dispatch, it.place())], |[fallback, primary]| {
-            result_card::stored_hint(fallback, primary)
-        })
+    let key = &put.started.key;
+    let hints = hints.iter().filter_map(|it| {
+        view.nodes.get(&it.node)?.hints().find(|hint| (hint.0, hint.1) == (it.place(), key))?;
+        Some(format!(" {} {}.", view.name(it.node), hint_kept("it", view.name(it.place()))))
     });
     html! {
         <span class="stored-on">
             if !on.is_empty() { { " " }{ woven([list(on)], |[nodes]| say::play::on(nodes)) } }
-            { for hints.map(|hint| html! { <>{ " " }{ hint }</> }) }
+            { hints.collect::<String>() }
         </span>
     }
 }
