@@ -73,4 +73,6 @@ journey("a picture has the message diagram below the ring while that is open", a
   const both = size((await exported(page, "Image (PNG)")).bytes);
   assert.equal(both[0], width);
   assert.ok(both[1] > height, `${both[1]} instead of more than ${height}`);
+  const film = (await exported(page, "Animation (SVG)")).bytes.toString();
+  assert.ok(/<g transform="translate\(0 \d+\)">[^]*>W = 2: n1, n2<[^]*"hidden;visible"[^]*id="film-still"/.test(film));
 });

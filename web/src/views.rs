@@ -11,6 +11,7 @@ mod merkle;
 mod messages;
 mod outage;
 mod replicas;
+mod summary;
 mod versions;
 mod walk;
 
@@ -24,6 +25,7 @@ use crate::run::session::Action;
 use crate::run::shown::Shown;
 use crate::run::store::use_dispatch;
 use crate::run::tab::Tab;
+use summary::nothing;
 
 /// The props of [`Views`].
 #[derive(Clone, PartialEq, Properties)]
@@ -61,12 +63,12 @@ pub fn Views(ViewsProps { shown, view, is_staged, totals }: &ViewsProps) -> Html
         (Tab::Traffic, Some(report)) => {
             html! { <>{ for totals.clone() }<latency::Latency {report} /></> }
         }
-        (Tab::Traffic, None) => html! { <p class="nothing">{ "This run has no traffic." }</p> },
+        (Tab::Traffic, None) => nothing("This run has no traffic."),
     };
     html! {
         <section class={classes!("views", is_staged.then_some("is-staged"), dispatch.session().selection.view.map(|_| "is-chosen"))} aria-label={say::views::NAME}>
             <div class="views-head"><Tabs {selected} {mode} {has_traffic} />{ size_button(&dispatch, *is_staged) }</div>
-            <div id="view" class="view" role="tabpanel" tabindex="0" aria-labelledby={id(selected)}>{ body }</div>
+            <div id="view" class="view" role="tabpanel" tabindex="0" aria-labelledby={id(selected)} aria-describedby={summary::ID}>{ body }</div>
         </section>
     }
 }

@@ -1,6 +1,7 @@
 //! A sequence of scenes as one animated SVG. A shape is written once, with the times at which it is
 //! visible, and a message is written once with the points that it passes.
 
+use alloc::boxed::Box;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -31,6 +32,8 @@ pub struct Film {
     shapes: Vec<(Item, Vec<usize>)>,
     messages: Vec<Flight>,
     last: Vec<Item>,
+    /// A second film with the same times, and how far down it begins.
+    pub below: Option<(Box<Film>, f64)>,
 }
 
 /// A message: its shapes where it first appears, and its position in each scene from there on.
@@ -51,6 +54,7 @@ impl Film {
     /// Whether no further scene should be added.
     pub fn is_full(&self) -> bool {
         self.shapes.len() + 4 * self.messages.len() > MOST_SHAPES
+            || self.below.as_ref().is_some_and(|it| it.0.is_full())
     }
 
     /// Adds the next scene.
@@ -102,6 +106,23 @@ impl Film {
              width=\"{width}\" height=\"{height}\" viewBox=\"0 0 {width} {height}\" aria-label=\"{title}\">\n\
              <rect class=\"paper\" width=\"{width}\" height=\"{height}\"/>\n<g id=\"film-moving\">\n"
         );
+        let with_below = |part: fn(&Film) -> String| match &self.below {
+            Some((film, y)) => format!(
+                "{}<g transform=\"translate(0 {})\">{}</g>",
+                part(self),
+                number(*y),
+                part(film)
+            ),
+            None => part(self),
+        };
+        text += &with_below(Film::moving);
+        text += "</g>\n<g id=\"film-still\" display=\"none\">";
+        text += &with_below(|it| it.last.iter().map(without_id).collect());
+        text + "</g>\n</svg>\n"
+    }
+
+    fn moving(&self) -> String {
+        let mut text = String::new();
         for group in self.shapes.chunk_by(|one, other| one.1 == other.1) {
             let items = group.iter().map(|(item, _)| item);
             text += &self.group(items, &group[0].1, "");
@@ -120,9 +141,7 @@ impl Film {
             );
             text += &self.group(items.iter(), &scenes, &motion);
         }
-        text += "</g>\n<g id=\"film-still\" display=\"none\">";
-        text.extend(self.last.iter().map(without_id));
-        text + "</g>\n</svg>\n"
+        text
     }
 
     fn length(&self) -> f64 {

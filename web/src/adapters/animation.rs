@@ -4,6 +4,8 @@ use std::rc::Rc;
 
 use dynamo_scene::film::{self, CAPTION, Film};
 use dynamo_scene::layout::Size;
+use dynamo_scene::svg::Picture;
+use dynamo_sim::{Moment, Time};
 
 use crate::adapters::standalone::written_out;
 use crate::run::playback::Speed;
@@ -15,18 +17,46 @@ const FRAME: f64 = 20.0;
 const FRAMES: usize = 5;
 /// One minute.
 const MOST_SCENES: usize = 600;
+/// The scenes between two pictures of a view, and their height.
+const VIEW_SCENES: usize = 5;
+const VIEW_HEIGHT: f64 = 420.0;
+
+/// Draws a view at a moment and in a size.
+pub type Draw = dyn Fn(&Sight, (f64, f64)) -> Option<Picture>;
 
 /// The rest of the run, or all of it if nothing more happens. With a size it is meant to stand in
 /// for the page's own stage, so it has no captions and keeps its classes.
 pub fn of(session: &Session, stage: Option<(f64, f64)>) -> String {
+    with_view(session, stage, None)
+}
+
+/// The same, with the picture of a view below the caption.
+pub(super) fn with_view(
+    session: &Session,
+    stage: Option<(f64, f64)>,
+    draw: Option<&Draw>,
+) -> String {
     let size = stage.map_or(Size::default(), |(width, height)| Size::new(width, height));
     // The static page shows the step of the tour that is playing.
     let is_tour = stage.is_some() && session.chapter().is_some();
     let mut session = if is_tour { session.clone() } else { started(session) };
     let (mut film, frame) = (Film::default(), Frame { size, has_power: is_tour });
+    let (mut diagram, mut height) = (Vec::new(), 0.0);
+    film.below = draw.map(|_| (Box::default(), size.height + CAPTION));
     for scene in 0..MOST_SCENES {
         let mut sight = Sight::of(&session, session.playback.playhead);
         let line = sight.caption(session.caption());
+        let seconds = (scene * FRAMES) as f64 * FRAME / 1_000.0;
+        if let (Some(draw), Some((below, _))) = (&draw, &mut film.below) {
+            if (scene % VIEW_SCENES == 0 || !session.playback.playing)
+                && let Some(it) = draw(&sight, (size.width, VIEW_HEIGHT))
+            {
+                (diagram, height) = (it.items, it.height.max(height));
+                // Its IDs are counted, so they would make old shapes look new.
+                diagram.iter_mut().for_each(|it| it.id.clear());
+            }
+            below.push(seconds, diagram.clone());
+        }
         let focus = sight.focus.clone();
         Rc::make_mut(&mut sight.view).flights.retain(|_, it| {
             !it.message.is_background() || focus.is_some() && it.message.key() == focus.as_ref()
@@ -35,7 +65,7 @@ pub fn of(session: &Session, stage: Option<(f64, f64)>) -> String {
         items.extend(
             line.filter(|_| stage.is_none()).into_iter().flat_map(|it| film::caption(&it, size)),
         );
-        film.push((scene * FRAMES) as f64 * FRAME / 1_000.0, items);
+        film.push(seconds, items);
         if !session.playback.playing || film.is_full() {
             break;
         }
@@ -45,7 +75,7 @@ pub fn of(session: &Session, stage: Option<(f64, f64)>) -> String {
     if stage.is_some() {
         return film.document(size, &title);
     }
-    let drawn = film.document(Size::new(size.width, size.height + CAPTION), &title);
+    let drawn = film.document(Size::new(size.width, size.height + CAPTION + height), &title);
     // The page's security policy would reject the style while the looks are written out.
     let style = format!("<style>{}</style><g id=\"film-moving\"", film::STYLE);
     written_out(&drawn).unwrap_or(drawn).replacen("<g id=\"film-moving\"", &style, 1)
@@ -54,7 +84,14 @@ pub fn of(session: &Session, stage: Option<(f64, f64)>) -> String {
 fn started(session: &Session) -> Session {
     let last = session.document.run.index().steps.all().last().map(|it| it.end);
     let goes_on = session.document.study().is_none() && last > Some(session.playback.playhead);
-    let start = if goes_on { Action::Seek(session.playback.playhead) } else { Action::Rewind };
+    // An example may begin after the workload that stores its keys, which alone would fill the file.
+    let staged = session.document.activity.staging().filter(|it| it.start > Time::ZERO);
+    let start = if goes_on {
+        Some(session.playback.playhead)
+    } else {
+        staged.map(|it| Moment::at(it.start))
+    };
+    let start = start.map_or(Action::Rewind, Action::Seek);
     let actions =
         [Action::Pick(None), Action::Speed(Speed::Automatic), start, Action::Pause, Action::Toggle];
     actions.into_iter().fold(session.clone(), |session, action| session.reduce(action))

@@ -1,6 +1,8 @@
 //! What is made of a run for elsewhere: a picture of the stage at the playhead, the transcript, a log
 //! for ShiViz.
 
+use std::rc::Rc;
+
 use dynamo_scene::layout::WIDTH;
 use dynamo_scene::svg;
 use dynamo_scene::svg::Picture;
@@ -9,6 +11,7 @@ use dynamo_words as say;
 use wasm_bindgen::prelude::*;
 use web_sys::{Blob, CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElement};
 
+pub use crate::adapters::animation::Draw;
 use crate::adapters::standalone::written_out;
 use crate::adapters::{animation, files};
 use crate::run::session::{Action, Session};
@@ -42,14 +45,26 @@ pub const EXPORTS: [(Export, &str); 5] = [
     (Export::ShiViz, say::file::LOG_FOR_SHIVIZ),
 ];
 
+/// The picture of the open view.
+#[derive(Clone)]
+pub struct Figure {
+    /// As it is on the page.
+    pub picture: Picture,
+    /// Draws it at other moments.
+    pub draw: Rc<Draw>,
+}
+
 /// Makes it and hands it to the browser as a file.
-pub fn take_along(session: &Session, what: Export, diagram: Option<&Picture>, dispatch: &Dispatch) {
+pub fn take_along(session: &Session, what: Export, view: Option<&Figure>, dispatch: &Dispatch) {
+    let diagram = view.map(|it| &it.picture);
     let run = session.document.run.get();
     let until = run.script().horizon().max(session.playback.playhead.time).min(run.known_until());
     let (ending, text) = match what {
         Export::Png => return png(session.clone(), diagram, dispatch.clone()),
         Export::Svg => ("svg", picture(session, diagram)),
-        Export::Animation => ("animated.svg", animation::of(session, None)),
+        Export::Animation => {
+            ("animated.svg", animation::with_view(session, None, view.map(|it| &*it.draw)))
+        }
         Export::Transcript => ("transcript.txt", dynamo_check::report(&run)),
         Export::ShiViz => ("log", shiviz(run.trace(), until)),
     };

@@ -5,14 +5,13 @@ mod copy;
 
 use std::rc::Rc;
 
-use dynamo_scene::svg::Picture;
 use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::adapters::address::{self, Form};
 use crate::adapters::embed_code::{Embedding, Kind};
 use crate::adapters::package::Package;
-use crate::adapters::pictures::{EXPORTS, Export, take_along};
+use crate::adapters::pictures::{EXPORTS, Export, Figure, take_along};
 use crate::adapters::{files, practice_link};
 use crate::kit::dialog::Dialog;
 use crate::kit::fields::switch;
@@ -29,7 +28,7 @@ pub struct ShareProps {
     /// The session that was shown when the dialog opened.
     pub session: Rc<Session>,
     /// Draws the message diagram, if it is open.
-    pub diagram: fn() -> Option<Picture>,
+    pub diagram: fn() -> Option<Figure>,
     /// Opens the lesson editor.
     pub on_edit: Callback<MouseEvent>,
     /// Called when the dialog closes.

@@ -1,24 +1,29 @@
 //! A view's picture, laid out for the size of its element.
 
 use std::cell::RefCell;
+use std::rc::Rc;
 
 use dynamo_scene::shape::number;
 use dynamo_scene::svg::Picture;
 use yew::prelude::*;
 
+use crate::adapters::pictures::{Draw, Figure};
 use crate::kit::hooks::{find, use_size};
 use crate::kit::shapes::element;
+use crate::run::selection::Selection;
+use crate::run::shown::Shown;
+use crate::run::sight::Sight;
 
 /// A larger picture is magnified.
 const LARGEST: (f64, f64) = (780.0, 480.0);
 
 thread_local! {
     /// The picture that was drawn last. It is global because exports contain it.
-    static DRAWN: RefCell<Option<Picture>> = RefCell::default();
+    static DRAWN: RefCell<Option<Figure>> = RefCell::default();
 }
 
 /// The picture of the open view, if it has one.
-pub fn picture() -> Option<Picture> {
+pub fn picture() -> Option<Figure> {
     find(".figure").and_then(|_| DRAWN.with_borrow(Clone::clone))
 }
 
@@ -30,10 +35,19 @@ pub(super) fn use_figure(node: &NodeRef) -> ((f64, f64), f64) {
     (((width / scale).max(220.0), (height / scale).max(160.0)), scale)
 }
 
-pub(super) fn figure(picture: Picture, label: String) -> Html {
+/// The run as a view draws it. An animated export has such a sight for each scene.
+pub(super) fn sight(shown: &Shown) -> Sight {
+    let selection = Selection::of(shown.mode, shown.focus.clone());
+    Sight {
+        pick: shown.pick.clone(),
+        ..Sight::new(&shown.run, shown.view.clone(), shown.events, &selection)
+    }
+}
+
+pub(super) fn figure(picture: Picture, label: String, draw: Rc<Draw>) -> Html {
     let view_box = format!("0 0 {} {}", number(picture.width), number(picture.height));
     let shapes: Html = picture.items.iter().map(element).collect();
-    DRAWN.set(Some(picture));
+    DRAWN.set(Some(Figure { picture, draw }));
     html! { <svg class="stage standalone" viewBox={view_box} role="img" aria-label={label}>{ shapes }</svg> }
 }
 

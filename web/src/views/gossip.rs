@@ -7,6 +7,7 @@ use dynamo_scene::words::{instant, length};
 use dynamo_words as say;
 use yew::prelude::*;
 
+use super::summary::{nothing, summary};
 use crate::run::shown::PanelProps;
 use crate::run::store::use_dispatch;
 use crate::run::things::node;
@@ -15,9 +16,22 @@ use crate::run::things::node;
 pub fn Gossip(PanelProps { shown }: &PanelProps) -> Html {
     let (dispatch, view) = (use_dispatch(), &*shown.view);
     let line = |id, text: String| html! { <li>{ node(&dispatch, id) }{ " " }{ text }</li> };
-    let (title, lines, note): (String, Html, _) = match shown.run.rumour(view, shown.pick.as_ref())
-    {
-        Rumour::Nothing => return html! { <p class="nothing">{ say::views::NO_CHANGE }</p> },
+    let rumour = shown.run.rumour(view, shown.pick.as_ref());
+    let count = match &rumour {
+        Rumour::Change(it, _) => format!(
+            "Nodes that know: {} of {}.",
+            it.informed.len(),
+            it.informed.len() + it.uninformed.len()
+        ),
+        Rumour::Health(_, all) => format!(
+            "Nodes that suspect it: {} of {}.",
+            all.iter().filter(|it| it.is_down).count(),
+            all.len()
+        ),
+        Rumour::Nothing => String::new(),
+    };
+    let (title, lines, note): (String, Html, _) = match rumour {
+        Rumour::Nothing => return nothing(say::views::NO_CHANGE),
         Rumour::Change(spread, tellings) => {
             let told = |it: &Telling| {
                 let from = it.from.map_or("an administrator".into(), |it| view.name(it));
@@ -47,6 +61,7 @@ pub fn Gossip(PanelProps { shown }: &PanelProps) -> Html {
     };
     html! {
         <>
+            { summary(count) }
             <h2>{ title }</h2>
             <ul class="plain rumour">{ lines }</ul>
             <p>{ note }</p>

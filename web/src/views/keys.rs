@@ -1,10 +1,12 @@
 //! The status of every key on every node.
 
 use dynamo_core::Key;
+use dynamo_scene::overview::Damage;
 use dynamo_scene::replicas::{Status, statuses};
 use dynamo_words as say;
 use yew::prelude::*;
 
+use super::summary::{nothing, summary};
 use crate::kit::text::text;
 use crate::run::session::Action;
 use crate::run::shown::PanelProps;
@@ -45,7 +47,7 @@ fn symbol(status: Option<Status>) -> Html {
 pub fn AllKeys(PanelProps { shown }: &PanelProps) -> Html {
     let (dispatch, most, view) = (use_dispatch(), use_state_eq(|| FIRST), &shown.view);
     if view.minted.is_empty() {
-        return html! { <p class="nothing">{ say::views::NO_KEYS }</p> };
+        return nothing(say::views::NO_KEYS);
     }
     let placement = shown.run.placement(view, shown.client);
     let is_available = |node| placement.outage.as_ref().is_none_or(|it| it.reaches(node));
@@ -65,9 +67,11 @@ pub fn AllKeys(PanelProps { shown }: &PanelProps) -> Html {
             </tr>
         }
     };
+    let Damage { stale, missing, hints, conflicts } = placement.inventory.damage;
     let left = view.minted.len().saturating_sub(*most);
     html! {
         <>
+            { summary(format!("{}. Replicas: {stale} stale, {missing} missing. Hints: {hints}. Keys with siblings: {conflicts}.", say::number::keys(view.minted.len()))) }
             <p class="key-legend hint" aria-hidden="true">
                 { for STATUSES.into_iter().map(Some).chain([None]).map(|status| html! { <span>{ symbol(status) }{ " " }{ word(status) }</span> }) }
             </p>

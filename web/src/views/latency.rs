@@ -9,6 +9,7 @@ use dynamo_scene::chart::axes::{Axes, add, rectangle, write};
 use dynamo_scene::shape::{Anchor, Point, Shape, number};
 use yew::prelude::*;
 
+use super::summary::{ID, nothing};
 use crate::kit::hooks::use_size;
 use crate::kit::shapes::element;
 use crate::run::health::Report;
@@ -37,7 +38,7 @@ fn histogram(report: &Report, width: f64) -> Html {
     let floor = TOP + (width * 0.3).clamp(100.0, 240.0).round();
     let (total, latencies) = report.latencies();
     let Some(&slowest) = latencies.iter().max() else {
-        return html! { <p class="nothing">{ "No request has succeeded yet." }</p> };
+        return nothing("No request has succeeded yet.");
     };
     let mut x = Scale::linear(slowest.max(1_000) as f64, &time);
     // A narrow view has room for every other label only.
@@ -92,7 +93,7 @@ fn histogram(report: &Report, width: f64) -> Html {
                 aria-label={format!("Histogram of the latency. {}", label.join(", "))}>
                 { for items.iter().map(element) }
             </svg>
-            <p>{ format!("Mean {}, slowest {}.", time(mean), time(slowest as f64)) }</p>
+            <p id={ID}>{ format!("Mean {}, slowest {}.", time(mean), time(slowest as f64)) }</p>
             <p class="hint">
                 { "Bars count requests, on a logarithmic scale." }
                 if label.len() < PERCENTILES.len() { { " " }{ TOO_FEW_SAMPLES } }

@@ -11,6 +11,7 @@ use yew::prelude::*;
 
 use super::bar::bar;
 use super::outage::outage;
+use super::summary::summary;
 use crate::run::shown::PanelProps;
 use crate::run::store::{Dispatch, use_dispatch};
 use crate::run::things::node;
@@ -57,12 +58,36 @@ pub fn Load(PanelProps { shown }: &PanelProps) -> Html {
     };
     html! {
         <>
+            { summary(sentences(view, &placement)) }
             { outage(view, &placement, &dispatch) }
             { loads(view, &placement, &dispatch) }
             { moves }
             <p class="hint">{ "Select a key to follow its versions, or a node to see its keys." }</p>
         </>
     }
+}
+
+/// For how many keys requests work during a fault, or else the spread of the load.
+fn sentences(view: &View, placement: &Placement) -> String {
+    let (inventory, keys) = (&placement.inventory, number::keys(placement.inventory.spokes.len()));
+    if let Some(all) = placement.outage.as_ref().map(|it| it.availability(view, inventory)) {
+        let works = |at: usize| {
+            format!(
+                "a put works for {} and a get for {}",
+                all.puts[at].working(),
+                all.gets[at].working()
+            )
+        };
+        return format!(
+            "Of {keys}, {} if the quorum is sloppy. If it is strict, {}.",
+            works(0),
+            works(1)
+        );
+    }
+    let loads = view.ring.members().iter().map(|it| inventory.load(it.node).keys);
+    let [least, most] =
+        loads.fold([u32::MAX, 0], |[least, most], it| [least.min(it), most.max(it)]);
+    format!("Of {keys}, a node stores at least {least} and at most {most}.")
 }
 
 /// A row for each node. While the stage shows a change, it has the count before that, too.

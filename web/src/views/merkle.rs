@@ -1,35 +1,63 @@
 //! The Merkle view: an anti-entropy exchange as a search for the keys that differ (4.7).
 
+use std::rc::Rc;
+
 use dynamo_core::{Config, Key, Knob, NodeId};
 use dynamo_scene::exchange::Exchange;
 use dynamo_scene::search::Search;
+use dynamo_scene::steps::Repair;
+use dynamo_scene::svg::Picture;
 use dynamo_scene::words::instant;
 use dynamo_sim::script::Setting;
-use dynamo_sim::{Command, EventId};
+use dynamo_sim::{Command, EventId, View};
 use dynamo_words as say;
 use yew::prelude::*;
 
-use super::figure::{button, figure, use_figure};
+use super::figure::{button, figure, sight, use_figure};
+use super::summary::{nothing, summary};
 use crate::run::famous::MERKLE_REPAIR;
 use crate::run::session::Action;
-use crate::run::shown::{PanelProps, Shown};
+use crate::run::shown::PanelProps;
+use crate::run::sight::Sight;
 use crate::run::store::use_dispatch;
 use crate::words::inspect::against_copy;
 
 /// Two replicas of a key, and whether they differ in it.
-fn replicas(shown: &Shown, key: &Key) -> Option<([NodeId; 2], bool)> {
-    let all = shown.view.primaries(key);
+fn replicas(view: &View, key: &Key) -> Option<([NodeId; 2], bool)> {
+    let all = view.primaries(key);
     let [first, second] = *all.first_chunk()?;
-    let stored = |node: &NodeId| Some(shown.view.nodes.get(node)?.replica(key)?.fingerprint());
+    let stored = |node: &NodeId| Some(view.nodes.get(node)?.replica(key)?.fingerprint());
     let other = all.iter().find(|it| stored(it) != stored(&first));
     Some(([first, *other.unwrap_or(&second)], other.is_some()))
 }
 
+/// The search that led to a repair, or else the trees of the focused key as they are.
+fn search(sight: &Sight, repair: Option<&Repair>, key: Option<&Key>) -> Option<Search> {
+    let (run, view) = (sight.run.get(), &sight.view);
+    let Some(it) = repair else {
+        let key = sight.focus.as_ref()?;
+        return Some(Search::of(&run, view, replicas(view, key)?.0, None, key));
+    };
+    // The peer may have begun an exchange of its own in the meantime.
+    let begun = sight.run.index().exchanges.chunks(1).rev().skip_while(|begun| begun[0] > it.id);
+    let mut all =
+        begun.filter_map(|begun| Exchange::last(run.trace(), begun, run.trace().len(), it.nodes));
+    Some(Search::of(&run, view, it.nodes, all.find(|found| found.by == it.nodes[0]), key?))
+}
+
+/// The latest search, for an animated export.
+fn draw(sight: &Sight, size: (f64, f64)) -> Option<Picture> {
+    let repair =
+        sight.run.index().steps.repairs().iter().rfind(|it| (it.id.0 as usize) < sight.events);
+    let search = search(sight, repair, sight.focus.as_ref())?;
+    Some(search.picture(sight.run.get().trace(), &sight.view, sight.events, size))
+}
+
 #[component]
 pub fn Merkle(PanelProps { shown }: &PanelProps) -> Html {
-    match shown.focus.as_ref().and_then(|key| replicas(shown, key)) {
+    match shown.focus.as_ref().and_then(|key| replicas(&shown.view, key)) {
         Some(_) => html! { <Trees shown={shown.clone()} /> },
-        None => html! { <p class="nothing">{ say::views::ONE_REPLICA }</p> },
+        None => nothing(say::views::ONE_REPLICA),
     }
 }
 
@@ -45,7 +73,7 @@ fn Trees(PanelProps { shown }: &PanelProps) -> Html {
     let is_past = |id: &EventId| (id.0 as usize) < events;
     let repairs = index.steps.repairs();
     let repairs = &repairs[..repairs.partition_point(|it| is_past(&it.id))];
-    let pair = shown.focus.as_ref().and_then(|key| replicas(shown, key));
+    let pair = shown.focus.as_ref().and_then(|key| replicas(view, key));
     let differs = pair.is_some_and(|it| it.1);
     // The last search stays until a later command has made the replicas differ again.
     let is_outdated = differs
@@ -56,20 +84,7 @@ fn Trees(PanelProps { shown }: &PanelProps) -> Html {
     let (repair, key) = (repairs.get(at), (*followed).clone().or(shown.focus.clone()));
     let state = repair.map_or(Err(events), |it| Ok(it.id));
     let search = use_memo((shown.run.clone(), state, key), |(.., key)| {
-        let Some(it) = repair else {
-            return Some(Search::of(&run, view, pair?.0, None, shown.focus.as_ref()?));
-        };
-        // The peer may have begun an exchange of its own in the meantime.
-        let begun = index.exchanges.chunks(1).rev().skip_while(|begun| begun[0] > it.id);
-        let mut all = begun
-            .filter_map(|begun| Exchange::last(run.trace(), begun, run.trace().len(), it.nodes));
-        Some(Search::of(
-            &run,
-            view,
-            it.nodes,
-            all.find(|found| found.by == it.nodes[0]),
-            key.as_ref()?,
-        ))
+        search(&sight(shown), repair, key.as_ref())
     });
     let Some(search) = &*search else { return html! {} };
     let picture = search.picture(run.trace(), view, events, size);
@@ -108,7 +123,8 @@ fn Trees(PanelProps { shown }: &PanelProps) -> Html {
     let on = Setting::Knob(Knob::ExchangeEvery(Config::default().exchange_every));
     html! {
         <>
-            <div ref={node} class="figure trees" tabindex="0" role="group" aria-label="Merkle trees">{ figure(picture, label) }</div>
+            { summary(search.headline(view, events)) }
+            <div ref={node} class="figure trees" tabindex="0" role="group" aria-label="Merkle trees">{ figure(picture, label, Rc::new(draw)) }</div>
             <div class="figure-bar">
                 { for buttons }
                 <span class="hint">{ note }</span>

@@ -1,17 +1,24 @@
 //! The Messages view: the message diagram up to the current time.
 
+use std::cell::OnceCell;
+use std::rc::Rc;
+
 use dynamo_scene::Pick;
-use dynamo_scene::ladder::{Context, Events, Scope, Source};
+use dynamo_scene::ladder::{Context, Events, Page, Scope, Source};
 use dynamo_scene::shape::Point;
+use dynamo_scene::words::Names;
 use dynamo_sim::EventId;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::figure::{button, figure, use_figure};
+use super::figure::{button, figure, sight, use_figure};
+use super::summary::summary;
 use crate::kit::fields::Choice;
 use crate::kit::hooks::focus_first;
+use crate::run::flags;
 use crate::run::session::Action;
 use crate::run::shown::PanelProps;
+use crate::run::sight::Sight;
 use crate::run::store::use_dispatch;
 
 /// The trace is read in parts of this many records: five before the current one, and one after.
@@ -20,6 +27,35 @@ const PART: usize = 4_000;
 const REACH: f64 = 22.0;
 const KEYS: &str =
     "Message diagram. Up and Down select a message, and Enter leads to Drop and Delay.";
+
+/// The first record that is read for a page.
+fn start(records: usize) -> usize {
+    (records / PART).saturating_sub(5) * PART
+}
+
+/// The page that contains a record. `read` keeps the events for other pages near it.
+fn page(
+    sight: &Sight,
+    because: &[(EventId, Option<usize>)],
+    scope: Scope,
+    read: &OnceCell<Events>,
+    records: usize,
+    size: (f64, f64),
+) -> Page {
+    let (run, index, key) = (sight.run.get(), sight.run.index(), sight.focus.as_ref());
+    let (trace, pick, letters) = (run.trace(), sight.pick.as_ref(), &index.letters(key));
+    let (view, events, start) = (&*sight.view, sight.events, start(records));
+    let source =
+        &Source { trace, lives: &index.lives, engine: view.engine, letters, pick, because };
+    let read = read.get_or_init(|| {
+        let before = trace.get(EventId(start as u32)).filter(|_| start > 0);
+        let before = before.map(|it| run.view_at(it.moment));
+        Events::read(source, scope, before.as_ref(), start..(records / PART + 2) * PART)
+    });
+    let flag = &|it| sight.run.audit().flag(it, events).map(|it| flags::label(&sight.run, it));
+    let context = Context { source, names: Names::of(view), view: Some(view), key, events, flag };
+    read.page(&context, records, size)
+}
 
 #[component]
 pub fn Messages(PanelProps { shown }: &PanelProps) -> Html {
@@ -34,35 +70,15 @@ pub fn Messages(PanelProps { shown }: &PanelProps) -> Html {
     // The page that the user has turned to holds until the time changes.
     let (turned, events) = (use_state_eq(|| None::<(usize, usize)>), shown.events);
     let records = turned.filter(|it| it.0 == events).map_or(events, |it| it.1);
-    let (run, index, key) = (shown.run.get(), shown.run.index(), shown.focus.as_ref());
-    let (trace, pick, letters) = (run.trace(), shown.pick.as_ref(), &index.letters(key));
-    let source = &Source {
-        trace,
-        lives: &index.lives,
-        engine: shown.view.engine,
-        letters,
-        pick,
-        because: shown.because(),
-    };
-    let start = (records / PART).saturating_sub(5) * PART;
-    let read = use_memo((shown.run.clone(), scope, records / PART), |(.., part)| {
-        let before = trace.get(EventId(start as u32)).filter(|_| start > 0);
-        Events::read(
-            source,
-            scope,
-            before.map(|it| run.view_at(it.moment)).as_ref(),
-            start..(part + 2) * PART,
-        )
-    });
-    let flag = &|request| shown.flag(request);
-    let context =
-        Context { source, names: shown.names(), view: Some(&shown.view), key, events, flag };
-    let mut page = read.page(&context, records, size);
+    let (sight, pick, start) = (&sight(shown), shown.pick.as_ref(), start(records));
+    let read = use_memo((shown.run.clone(), scope, records / PART), |_| OnceCell::new());
+    let draw = |records| page(sight, shown.because(), scope, &read, records, size);
+    let mut page = draw(records);
     // The card of a selected message takes room from the diagram, which must not lose the message.
     if let Some(Pick::Message(id)) = pick
         && page.things.iter().all(|it| it.pick.as_ref() != pick)
     {
-        page = read.page(&context, id.0 as usize + 1, size);
+        page = draw(id.0 as usize + 1);
     }
     let [earlier, later] = page.beyond.map(|it| it.map(|id| id.0 as usize + 1));
     let turn = |to: Option<usize>| {
@@ -87,7 +103,10 @@ pub fn Messages(PanelProps { shown }: &PanelProps) -> Html {
     let label = format!("{} messages. {}", arrows.len(), results.collect::<Vec<_>>().join("; "));
     let hint =
         if arrows.is_empty() { "No messages yet." } else { "Select an arrow to drop or delay it." };
-    let picture = figure(page.picture.clone(), label);
+    let redraw = move |it: &Sight, size| {
+        Some(self::page(it, &[], scope, &OnceCell::new(), it.events, size).picture)
+    };
+    let picture = figure(page.picture.clone(), label.clone(), Rc::new(redraw));
     let onkeydown = {
         let dispatch = dispatch.clone();
         Callback::from(move |event: KeyboardEvent| {
@@ -122,12 +141,13 @@ pub fn Messages(PanelProps { shown }: &PanelProps) -> Html {
     let (now, on_choose) = ((*chosen).clone(), Callback::from(move |it| chosen.set(it)));
     html! {
         <>
+            { summary(label) }
             <div ref={node} class="figure ladder-field" tabindex="0" role="group" aria-label={KEYS} {onclick} {onkeydown}>{ picture }</div>
             <div class="figure-bar">
                 <Choice id="message-scope" label={Some("Messages to show")} {of} {now} {on_choose} />
                 if earlier.is_some() || later.is_some() { { button("Earlier", earlier) }{ button("Later", later) } }
                 <span class="hint what-if-hint">{ hint }</span>
-                <span class="hidden" aria-live="polite">{ for spoken }</span>
+                <span class="hidden" data-say="result">{ for spoken }</span>
             </div>
         </>
     }

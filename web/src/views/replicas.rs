@@ -13,6 +13,7 @@ use yew::prelude::*;
 
 use super::hints::Hints;
 use super::keys::{AllKeys, status_class};
+use super::summary::remark;
 use super::walk::skipped_tokens;
 use crate::kit::text::text;
 use crate::run::selection::Mode;
@@ -53,7 +54,7 @@ pub fn Replicas(PanelProps { shown }: &PanelProps) -> Html {
                     html! { <Replica key={node.0} of={key.clone()} name={shown.view.name(node)} {role} {row} {details} {is_selected} /> }
                 }) }</tbody>
             </table>
-            <p class="hint">{ summary }</p>
+            { remark(summary) }
             <Hints shown={shown.clone()} />
         </>
     }

@@ -7,14 +7,17 @@ mod relations;
 mod schemes;
 mod typed;
 
-use dynamo_core::RequestId;
+use dynamo_core::{Key, RequestId};
 use dynamo_scene::history::History;
-use dynamo_scene::replicas::Notation;
+use dynamo_scene::replicas::{Notation, merged};
+use dynamo_scene::steps::versions;
+use dynamo_sim::View;
 use dynamo_sim::trace::Ended;
 use dynamo_words as say;
 use itertools::Itertools;
 use yew::prelude::*;
 
+use super::summary::{nothing, summary};
 use crate::kit::text::text;
 use crate::run::shown::PanelProps;
 use crate::run::step_view::Scheme;
@@ -35,6 +38,7 @@ pub fn Versions(PanelProps { shown }: &PanelProps) -> Html {
     let typed = html! { <typed::TypedClocks first={clocks.clone().unwrap_or_default()} /> };
     html! {
         <>
+            { for shown.focus.as_ref().and_then(|key| sentence(&shown.view, key)).map(summary) }
             if clocks.is_some() { { typed.clone() } }
             if let Some(other) = *other { <schemes::Schemes shown={shown.clone()} {other} /> }
             else { <KeyHistory shown={shown.clone()} /> }
@@ -45,6 +49,14 @@ pub fn Versions(PanelProps { shown }: &PanelProps) -> Html {
             </details>
         </>
     }
+}
+
+/// How many versions a key has, and which of them no other has replaced.
+fn sentence(view: &View, key: &Key) -> Option<String> {
+    let (count, latest) = (say::number::versions(view.minted.get(key)?.len()), merged(view, key));
+    let names = versions(view, key, &mut latest.siblings().map(|(_, it)| it.request));
+    let state = if latest.siblings().len() > 1 { "Siblings" } else { "Current" };
+    Some(format!("{count} written. {state}: {names}."))
 }
 
 /// How many of the oldest versions can be folded away without hiding a sibling of one that stays.
@@ -77,7 +89,7 @@ fn KeyHistory(PanelProps { shown }: &PanelProps) -> Html {
         _ => Vec::new(),
     };
     if history.versions.is_empty() {
-        return html! { <p class="nothing">{ say::views::not_written(text(key.as_str())) }</p> };
+        return nothing(&say::views::not_written(text(key.as_str())));
     }
     let (older, more) = (history.older, *most * 3);
     let graph = Graph::new(
@@ -109,7 +121,7 @@ fn KeyHistory(PanelProps { shown }: &PanelProps) -> Html {
             <div class="history-text">
                 { relations::notation(&graph) }
                 { graph.notes(shown.run.audit().discards(shown.events)) }
-                <div class="history-selection" aria-live="polite">
+                <div class="history-selection" data-say="result">
                     if let [a, b] = selected[..] { { comparison::of_versions(&graph, [a, b]) } }
                     { for selected.iter().map(|it| relations::details(&graph, &dispatch, it)) }
                 </div>

@@ -66,7 +66,7 @@ pub fn TypedClocks(TypedProps { first }: &TypedProps) -> Html {
         <section class="typed-clocks">
             <h2>{ "Compare any two clocks" }</h2>
             <div class="clock-fields">{ for fields }</div>
-            <div aria-live="polite">{ for result }</div>
+            <div data-say="result">{ for result }</div>
         </section>
     }
 }
