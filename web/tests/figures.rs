@@ -1,6 +1,8 @@
 //! The message diagram and the Merkle search show what happened, and any message can be dropped.
 #![cfg(not(target_arch = "wasm32"))]
 
+mod stage;
+
 use dynamo_core::{Duration, Fact, Key};
 use dynamo_scene::exchange::Exchange;
 use dynamo_scene::ladder::{Context, Events, Page, Scope, Source};

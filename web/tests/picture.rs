@@ -163,10 +163,14 @@ fn check_quorum(view: &View, picture: &Picture) {
         view.nodes.keys().filter(|it| names.contains(&&*view.name(**it))).collect();
     assert!(voters.iter().all(|it| request.answered.contains(it) || **it == node), "{names:?}");
     let is_stored = matches!(request.ended, Some((_, dynamo_sim::trace::Ended::Stored, _)));
-    assert!(
-        !is_stored || has(bar, "met") && voters.len() == usize::from(request.started.needed),
-        "{names:?}"
-    );
+    // During a membership change, a put waits for W of the old replicas and W of the new ones.
+    let needed = usize::from(request.started.needed);
+    let label = picture.find("quorum").and_then(|it| it.shape.text()).expect("a label");
+    let is_joint = label.ends_with("old+new")
+        && request.replicas.len() > view.primaries(&request.started.key).len();
+    let counts = if is_joint { needed + 1..=view.nodes.len() } else { needed..=needed };
+    let count = names.first().and_then(|it| it.parse().ok()).unwrap_or(voters.len());
+    assert!(!is_stored || has(bar, "met") && counts.contains(&count), "{names:?}");
 }
 
 /// No text is small, and nothing covers another part, a boundary or the edge.

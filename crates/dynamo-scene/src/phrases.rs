@@ -29,4 +29,4 @@ pub use text::{instant, length};
 pub(crate) use commands::command_words;
 pub(crate) use faults::disk_fault_named;
 pub(crate) use messages::{label, message_title};
-pub(crate) use text::{key_words, listed, shortened};
+pub(crate) use text::{isolated, key_words, listed, shortened};

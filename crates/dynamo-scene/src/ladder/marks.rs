@@ -15,7 +15,7 @@ use crate::canvas::{cut, label_width};
 use crate::excerpt;
 use crate::layout::area::Area;
 use crate::letters::hue;
-use crate::phrases::{length, shortened};
+use crate::phrases::{isolated, length, shortened};
 use crate::pick::Pick;
 use crate::shape::Point;
 use crate::stage::counted;
@@ -158,7 +158,8 @@ impl<'a> Painter<'a> {
             let others =
                 context.view.map(|it| excerpt::values(it, &started.key)).unwrap_or_default();
             let value = excerpt::of(value, &others, &|it| label_width(it) < room);
-            *(if verb == "get" { &mut found } else { &mut what }) += &format!(": {value}");
+            *(if verb == "get" { &mut found } else { &mut what }) +=
+                &format!(": {}", isolated(&value));
         }
         let pick = Pick::Request(started.request);
         let class = format!("span{class}{}", self.picked(&pick));

@@ -75,12 +75,10 @@ impl Availability {
     pub(super) fn of(view: &View, inventory: &Inventory, client: ClientId) -> Self {
         let (cluster, mut all) = (Cluster::of(view, client), Availability::default());
         let rings: Vec<&Ring> = view.newest().rings().map(|it| &**it).collect();
-        // Neighbours in the same range and in the same state share their predictions.
-        let is_alike = |a: &Spoke, b: &Spoke| {
-            (&a.dots, a.values) == (&b.dots, b.values)
-                && rings.iter().all(|it| it.partition_of(a.position) == it.partition_of(b.position))
+        let is_in_one_range = |a: &Spoke, b: &Spoke| {
+            rings.iter().all(|it| it.partition_of(a.position) == it.partition_of(b.position))
         };
-        for group in inventory.spokes.chunk_by(is_alike) {
+        for group in inventory.spokes.chunk_by(is_in_one_range) {
             let spoke = &group[0];
             let list =
                 |it: &&Ring| it.preference_of(it.partition_of(spoke.position), view.founding.n());
@@ -91,7 +89,19 @@ impl Availability {
                 let mode = if is_sloppy { Strictness::Sloppy } else { Strictness::Strict };
                 let count = all.puts[column].0.len() + group.len();
                 all.puts[column].0.resize(count, cluster.put(&lists, mode));
-                all.gets[column].0.resize(count, cluster.get(&lists[0], mode, spoke));
+                // The keys of a range are in only a few states, and each needs one prediction.
+                let mut known: Vec<(&Spoke, Prediction)> = Vec::new();
+                for spoke in group {
+                    let alike = known
+                        .iter()
+                        .find(|it| it.0.values == spoke.values && it.0.dots == spoke.dots);
+                    let prediction = alike.map(|it| it.1).unwrap_or_else(|| {
+                        let new = cluster.get(&lists[0], mode, spoke);
+                        known.push((spoke, new));
+                        new
+                    });
+                    all.gets[column].0.push(prediction);
+                }
             }
         }
         all

@@ -38,7 +38,7 @@ pub(super) enum Step {
     /// A node has seen the change advance to a stage at which data moves.
     Advanced,
     /// A node has stored data that it lacked.
-    Copied { from: NodeId, to: NodeId, key: Key },
+    Copied { from: NodeId, to: NodeId, key: Key, sent: EventId },
     /// A node has deleted a replica that is no longer its own.
     Dropped(NodeId, Key),
 }
@@ -50,8 +50,8 @@ pub(super) struct Suspicion {
     pub by: NodeId,
     pub about: NodeId,
     pub is_down: bool,
-    /// How long it waited for a response.
-    pub waited: Option<Duration>,
+    /// The message that timed out, or the one that ended the suspicion.
+    pub message: Option<EventId>,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -112,10 +112,13 @@ impl Chronicle {
                 Fact::ReplicaDropped { key, .. } => {
                     _ = self.work(id, *node, Step::Dropped(*node, key.clone()))
                 }
-                Fact::SeemsUp { node: about } => self.believe(id, [*node, *about], false, None),
+                Fact::SeemsUp { node: about } => {
+                    let reply = record.cause.and_then(|it| arrived(trace, it));
+                    self.believe(id, [*node, *about], false, reply);
+                }
                 Fact::SeemsDown { node: about, because } => {
-                    let asked = asked_at(trace, id, [*node, *about], because);
-                    self.believe(id, [*node, *about], true, asked.map(|it| now.since(it)));
+                    let asked = last_sent(trace, id, [*node, *about], because);
+                    self.believe(id, [*node, *about], true, asked);
                 }
                 _ => {}
             },
@@ -128,9 +131,9 @@ impl Chronicle {
         id: EventId,
         nodes: [NodeId; 2],
         is_down: bool,
-        waited: Option<Duration>,
+        message: Option<EventId>,
     ) {
-        self.suspicions.push(Suspicion { id, by: nodes[0], about: nodes[1], is_down, waited });
+        self.suspicions.push(Suspicion { id, by: nodes[0], about: nodes[1], is_down, message });
     }
 
     fn store(&mut self, id: EventId, at: Time, node: NodeId, history: &History) {
@@ -154,11 +157,12 @@ impl Chronicle {
 
     /// Notes a merge that has changed a disk, if it was part of a membership change.
     fn copy(&mut self, trace: &Trace, id: EventId, asked: EventId, to: NodeId) -> Option<()> {
-        let (name, message) = trace.message(transfer_behind(trace, asked)?)?;
+        let sent = transfer_behind(trace, asked)?;
+        let (name, message) = trace.message(sent)?;
         let Endpoint::Node(from) = name.from else { return None };
         let slot = &message.as_write()?.slot;
         let key = (slot.store == Store::Main).then(|| slot.key.clone())?;
-        self.work(id, from, Step::Copied { from, to, key })
+        self.work(id, from, Step::Copied { from, to, key, sent })
     }
 
     /// Notes a step of the change that a node works on.
@@ -216,10 +220,14 @@ pub(super) fn is_among(id: EventId, events: usize) -> bool {
     (id.0 as usize) < events
 }
 
+/// The message that arrives in a record.
+fn arrived(trace: &Trace, id: EventId) -> Option<EventId> {
+    if let TraceEvent::MessageArrived { sent } = trace.get(id)?.event { Some(sent) } else { None }
+}
+
 /// The transfer whose arrival caused a disk operation.
 pub(crate) fn transfer_behind(trace: &Trace, asked: EventId) -> Option<EventId> {
-    let arrival = trace.get(trace.get(asked)?.cause?)?;
-    let TraceEvent::MessageArrived { sent } = arrival.event else { return None };
+    let sent = arrived(trace, trace.get(asked)?.cause?)?;
     is_transfer(&trace.message(sent)?.0.subject).then_some(sent)
 }
 
@@ -229,15 +237,15 @@ pub(crate) fn is_transfer(subject: &Subject) -> bool {
     matches!(task.kind, TaskKind::Transfer { .. } | TaskKind::Return { .. })
 }
 
-/// When the first node last sent the second a message about a subject.
-fn asked_at(trace: &Trace, before: EventId, ends: [NodeId; 2], about: &Subject) -> Option<Time> {
-    let mut earlier =
-        (0..before.0).rev().take(MOST_SEARCHED).map_while(|it| trace.get(EventId(it)));
-    let sent = earlier.find(|record| match &record.event {
-        TraceEvent::MessageSent { name, .. } => {
-            [name.from, name.to] == ends.map(Endpoint::Node) && name.subject == *about
-        }
-        _ => false,
-    });
-    Some(sent?.moment.time)
+/// The last message about a subject that the first node sent the second.
+pub(super) fn last_sent(
+    trace: &Trace,
+    before: EventId,
+    ends: [NodeId; 2],
+    about: &Subject,
+) -> Option<EventId> {
+    (0..before.0).rev().take(MOST_SEARCHED).map(EventId).find(|id| {
+        matches!(trace.get(*id).map(|it| &it.event), Some(TraceEvent::MessageSent { name, .. })
+            if [name.from, name.to] == ends.map(Endpoint::Node) && name.subject == *about)
+    })
 }

@@ -5,7 +5,7 @@ use alloc::vec::Vec;
 use dynamo_core::collections::{Map, sorted};
 use dynamo_core::membership::Stamp;
 use dynamo_core::{Change, Key, Member, NodeId, Position, Ring, Shared, Stage};
-use dynamo_sim::View;
+use dynamo_sim::{EventId, View};
 
 use super::chronicle::{Chronicle, Step};
 use super::inventory::{Inventory, Spoke};
@@ -25,6 +25,8 @@ pub struct Rebalance {
     pub is_latest: bool,
     /// How many replicas each sender has given each receiver.
     pub flows: Map<(NodeId, NodeId), u32>,
+    /// The number of the record that sent the last of them.
+    transfers: Map<(NodeId, NodeId), u32>,
     /// How many replicas there are of the keys that existed then.
     pub replicas: u32,
     /// How many of them modulo hashing would move, if the number of nodes changes.
@@ -69,7 +71,7 @@ impl Rebalance {
                 last = Some(id);
             }
             match step {
-                Step::Copied { from, to, key } => copies.push((*to, key, id, *from)),
+                Step::Copied { from, to, key, sent } => copies.push((*to, key, *sent, *from)),
                 Step::Dropped(node, key) => drops.push((*node, key)),
                 Step::Advanced => agreed = agreed.or(Some(id)),
                 Step::Learned { .. } => {}
@@ -86,7 +88,12 @@ impl Rebalance {
                 Err(_) => *dropped.entry(node).or_default() += 1,
             }
         }
-        copies.iter().for_each(|it| *flows.entry((it.3, it.0)).or_default() += 1);
+        let mut transfers = Map::new();
+        for &(to, _, sent, from) in &copies {
+            *flows.entry((from, to)).or_default() += 1;
+            let last = transfers.entry((from, to)).or_default();
+            *last = sent.0.max(*last);
+        }
         let existed = |spoke: &&Spoke| {
             let first = view.dot_events.get(&spoke.key).and_then(|it| it.first());
             agreed.is_none_or(|agreed| first.is_some_and(|it| *it < agreed))
@@ -101,6 +108,7 @@ impl Rebalance {
             is_done,
             is_latest: pending.is_some() || last >= chronicle.last_command(events),
             flows,
+            transfers,
             replicas: spokes.len() as u32 * u32::from(n),
             modulo: resizes.then(|| by_modulo([&rings[0], &rings[1]], n, &spokes)),
             moved: copies.into_iter().map(|it| (it.0, it.1.clone())).collect(),
@@ -112,6 +120,11 @@ impl Rebalance {
     /// How many replicas have been copied.
     pub fn moved(&self) -> u32 {
         self.moved.len() as u32
+    }
+
+    /// The last message with which one node gave another a replica.
+    pub fn last_transfer(&self, from: NodeId, to: NodeId) -> Option<EventId> {
+        self.transfers.get(&(from, to)).copied().map(EventId)
     }
 
     /// Whether a node has received a key.

@@ -4,9 +4,9 @@
 use alloc::vec::Vec;
 
 use dynamo_core::{Duration, NodeId};
-use dynamo_sim::{EventId, Time, Trace, View};
+use dynamo_sim::{EventId, Moment, Time, Trace, View};
 
-use super::chronicle::{Chronicle, Step, Suspicion, is_among};
+use super::chronicle::{Chronicle, Step, Suspicion, is_among, last_sent};
 use crate::gossip::{self, Spread};
 
 /// The subject of Gossip.
@@ -42,6 +42,8 @@ pub struct Belief {
     pub is_down: bool,
     /// Why.
     pub reason: Reason,
+    /// The message that timed out, or the response.
+    pub message: Option<EventId>,
 }
 
 /// The evidence for a belief.
@@ -70,7 +72,7 @@ impl Rumour {
         });
         let failure = past.iter().rfind(|it| it.is_down);
         match (selected, change, failure) {
-            (Some(node), ..) => health(view, past, node),
+            (Some(node), ..) => health(trace, view, past, node),
             // A failure is part of the story of a change that it may be holding up.
             (_, Some((told, spread)), _)
                 if !spread.uninformed.is_empty() || told > failure.map(|it| it.id) =>
@@ -87,13 +89,13 @@ impl Rumour {
                 tellings.retain(|it| spread.informed.contains(&it.node));
                 Rumour::Change(spread, tellings)
             }
-            (.., Some(failure)) => health(view, past, failure.about),
+            (.., Some(failure)) => health(trace, view, past, failure.about),
             _ => Rumour::Nothing,
         }
     }
 }
 
-fn health(view: &View, past: &[Suspicion], about: NodeId) -> Rumour {
+fn health(trace: &Trace, view: &View, past: &[Suspicion], about: NodeId) -> Rumour {
     let requests = view.clients.keys().filter_map(|it| Some(view.requests.last_of(*it)?.1));
     let request = requests.max_by_key(|it| it.event).filter(|it| it.answered.contains(&about));
     // A response from before a crash says nothing about the present.
@@ -105,13 +107,19 @@ fn health(view: &View, past: &[Suspicion], about: NodeId) -> Rumour {
         let last = past.iter().rfind(|it| it.by == by && (it.about == about || it.about == by));
         let last = last.filter(|it| it.about == about);
         let is_down = state.suspects.contains_key(&about);
-        let reason = match last {
-            _ if is_down => Reason::Timeout(last.and_then(|it| it.waited)),
-            Some(it) if Some(it.id) > crash => Reason::Reply,
-            _ if answered == Some(by) => Reason::Reply,
-            _ => Reason::None,
+        let time = |id| Some(trace.get(id)?.moment.time);
+        let waited = last.and_then(|it| Some(time(it.id)?.since(time(it.message?)?)));
+        let (reason, message) = match (last, request) {
+            _ if is_down => (Reason::Timeout(waited), last.and_then(|it| it.message)),
+            (Some(it), _) if Some(it.id) > crash => (Reason::Reply, it.message),
+            (_, Some(it)) if answered == Some(by) => {
+                let end = Moment::end_of(it.at + it.started.patience).min(view.moment);
+                let end = EventId(trace.count_until(end) as u32);
+                (Reason::Reply, last_sent(trace, end, [about, by], &it.started.request.into()))
+            }
+            _ => (Reason::None, None),
         };
-        Belief { by, is_down, reason }
+        Belief { by, is_down, reason, message }
     });
     Rumour::Health(about, beliefs.collect())
 }

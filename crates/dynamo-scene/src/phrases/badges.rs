@@ -85,7 +85,7 @@ pub const BADGES: [Badge; 23] = [
     badge(&["condition slices"], say::badge::BACKGROUND, Origin::Paper("6.5")),
     badge(&["condition", "disk"], say::badge::MACHINE, Origin::Ours),
     badge(
-        &["message", "message-letter", "way", "count", "count-number", "note"],
+        &["message", "message-letter", "way", "way-target", "count", "count-number", "note"],
         say::badge::MESSAGE,
         Origin::Drawn,
     ),

@@ -60,6 +60,18 @@ pub fn length(length: Duration) -> String {
     }
 }
 
+/// A user's text with a direction of its own, if it has right-to-left letters. Otherwise its
+/// punctuation would change sides, and it would reorder the words around it.
+pub(crate) fn isolated(text: &str) -> String {
+    let is_right_to_left =
+        |c| matches!(c, '\u{590}'..='\u{8ff}' | '\u{fb1d}'..='\u{fdff}' | '\u{fe70}'..='\u{fefc}');
+    if text.chars().any(is_right_to_left) {
+        alloc::format!("\u{2068}{text}\u{2069}")
+    } else {
+        text.into()
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -12,10 +12,10 @@ use crate::canvas::{Canvas, TEXT, cut, label_width};
 use crate::excerpt;
 use crate::layout::area::Area;
 use crate::letters::{Letters, hue};
-use crate::phrases::{Names, listed};
+use crate::phrases::{Names, isolated, listed};
 use crate::replicas::Notation;
-use crate::shape::{Anchor, Point, Shape, place};
-use crate::stage::fitted;
+use crate::shape::{Anchor, Point, Shape, number, place};
+use crate::stage::{fitted, text_width};
 use crate::svg::Picture;
 
 const MARGIN: f64 = 10.0;
@@ -40,11 +40,15 @@ impl Search {
         let (width, height) = size;
         let (left, large) = if width < 560.0 { (MARGIN, 14.0) } else { (160.0, 21.0) };
         let mut it = Painter { search: self, view, events, canvas: Canvas::default(), width, left };
-        let headline = fitted(&self.headline(view, events), large * 0.82, width - 2.0 * MARGIN);
+        let (mut headline, room) = (self.headline(view, events), width - 2.0 * MARGIN);
+        if text_width(&headline, large * 0.92) > room {
+            headline = headline.replace(" found with", "");
+        }
+        let headline = fitted(&headline, large * 0.86, room);
         it.canvas.text("heading", Point::new(MARGIN, large), &headline, large, Anchor::Start);
         let rows = self.levels.len() as f64 + 1.0;
         let mut y = if left > MARGIN { 66.0 } else { 58.0 };
-        let step = f64::from((((height - y - 76.0) / rows) as u32).clamp(66, 128));
+        let step = f64::from((((height - y - 76.0) / rows) as u32).clamp(68, 128));
 
         let differs = self.roots[0] != self.roots[1];
         let [one, other] = [0, 1].map(|side| {
@@ -62,7 +66,12 @@ impl Search {
         } else {
             String::new()
         };
-        it.heading(y, if differs { "The roots differ" } else { "The roots are equal" }, &range);
+        it.heading(
+            y,
+            None,
+            if differs { "The roots differ" } else { "The roots are equal" },
+            &range,
+        );
         for level in &self.levels {
             y += step;
             let Some(next) = it.level(level, from.shifted(0.0, CELL / 2.0), y) else { break };
@@ -91,15 +100,26 @@ impl Painter<'_> {
         (self.left + self.width - MARGIN) / 2.0
     }
 
-    fn heading(&mut self, y: f64, text: &str, more: &str) {
-        let (at, below, anchor, room) = if self.left > MARGIN {
-            (Point::new(MARGIN, y), Point::new(MARGIN, y + 18.0), Anchor::Start, self.left + 5.0)
-        } else {
-            let end = Point::new(self.width - MARGIN, y - 23.0);
-            (Point::new(MARGIN, end.y), end, Anchor::End, self.width - label_width(text))
-        };
+    /// Names a row. On a narrow picture the texts are above it, and avoid the `path` that leads there.
+    fn heading(&mut self, y: f64, path: Option<f64>, text: &str, more: &str) {
+        let (mut at, mut aside) = (Point::new(MARGIN, y), Point::new(MARGIN, y + 18.0));
+        let (mut anchor, mut room) = (Anchor::Start, self.left + 5.0);
+        if self.left == MARGIN {
+            let (y, width) =
+                (y - if path.is_some() { 29.0 } else { 23.0 }, text_width(text, 12.6) + 6.0);
+            (at.y, aside, anchor) = (y, Point::new(self.width - MARGIN, y), Anchor::End);
+            match path {
+                Some(x) if x < MARGIN + width && x - MARGIN > label_width(more) => {
+                    (at.x, aside.x) = (x + 8.0, x - 8.0)
+                }
+                Some(x) if x < MARGIN + width => at.x = x + 8.0,
+                Some(x) if x > aside.x - label_width(more) => aside.x = x - 8.0,
+                _ => {}
+            }
+            room = if aside.x < at.x { aside.x } else { aside.x - at.x - width + 20.0 };
+        }
         self.canvas.text("heading", at, text, 13.0, Anchor::Start);
-        self.canvas.text("aside", below, &cut(more, room), TEXT, anchor);
+        self.canvas.text("aside", aside, &cut(more, room), TEXT, anchor);
     }
 
     /// Draws a row, and returns where the path continues.
@@ -125,10 +145,17 @@ impl Painter<'_> {
             let at = Point::new(x + width / 2.0, y);
             let (class, sign) = look(is_known.then_some(*differs));
             let edge = if is_followed { "branch followed" } else { "branch" };
-            self.canvas.line(edge, from, at.shifted(0.0, -CELL / 2.0));
+            if self.left > MARGIN {
+                self.canvas.line(edge, from, at.shifted(0.0, -CELL / 2.0));
+            } else {
+                // Right angles leave room for the headings between the rows.
+                let d =
+                    format!("M{}V{}H{}v7", place(from), number(y - CELL / 2.0 - 7.0), number(at.x));
+                self.canvas.add(edge, Shape::Path { d });
+            }
             let mut text = sign.to_string();
             if level.is_leaf && (is_followed || width >= 48.0) {
-                text = format!("{} {sign}", cut(keys[0].as_str(), width - 8.0));
+                text = format!("{} {sign}", isolated(&cut(keys[0].as_str(), width - 8.0)));
             }
             self.canvas.plate(class, Area::new(at, (width - 3.0, CELL)), 6.0, &text);
             if is_followed {
@@ -151,7 +178,7 @@ impl Painter<'_> {
             (_, true) => (count(differing, "key differs", "keys differ"), skipped + " equal"),
             _ => (count(differing, "branch differs", "branches differ"), skipped + " skipped"),
         };
-        self.heading(y, &text, if more.starts_with('0') { "" } else { &more });
+        self.heading(y, Some(from.x), &text, if more.starts_with('0') { "" } else { &more });
         next
     }
 
@@ -178,7 +205,7 @@ impl Painter<'_> {
             Versioning::Dotted | Versioning::Clocks => "Its clocks decide",
             _ => "Timestamps decide",
         };
-        self.heading(y, heading, &verdict);
+        self.heading(y, None, heading, &verdict);
 
         let room = (self.width - MARGIN - self.left).min(520.0);
         let (width, middle) = (room * 0.43, self.middle());
@@ -216,7 +243,7 @@ impl Painter<'_> {
                 if row + 1 == SIBLINGS && all > SIBLINGS {
                     self.canvas.plate("equal", area, 5.0, &format!("{} more", all - row));
                 } else {
-                    let text = format!("{}: {value}", names.version(number));
+                    let text = format!("{}: {}", names.version(number), isolated(&value));
                     self.canvas.plate(&format!("data {}", hue(number)), area, 5.0, &text);
                 }
             }

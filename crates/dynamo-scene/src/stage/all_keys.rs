@@ -71,9 +71,9 @@ pub(super) fn content(
     if load.behind > 0 && outage.is_none() {
         tile.class += " behind";
     }
-    let mut parts = Vec::from_iter(standing.map(String::from));
+    let mut parts = Vec::new();
     parts.extend(outage.filter(|_| is_apart).map(|it| format!("out of reach for {}", it.client)));
-    parts.push(keys);
+    parts.extend((standing.is_none() || load.keys > 0).then_some(keys));
     parts.extend((load.behind > 0).then(|| format!("behind on {}", number::keys(load.behind))));
     parts.extend((load.hints > 0).then_some(hints));
     tile.summary = parts.join("; ");
@@ -89,7 +89,8 @@ pub(super) fn arrows(scene: &Scene<'_>, placement: &Placement) -> Vec<Arrow> {
             ([from, to].map(|it| scene.view.name(it)), number::keys(count));
         let title = format!("{giver} sent {keys} to {taker}");
         let (class, texts) = (format!("move {}", node_class(to)), [keys, count.to_string()].into());
-        Arrow { from, to, class, texts, title, is_lost: false, message: None }
+        let message = moves.and_then(|it| it.last_transfer(from, to));
+        Arrow { from, to, class, texts, title, is_lost: false, message }
     };
     moves.iter().flat_map(|it| it.flows.iter()).map(arrow).collect()
 }
@@ -214,6 +215,10 @@ pub(super) fn paint_notes(
         legend::paint(plan, &lines, [0.0, 0.0], room, items);
     }
 
+    if let Some(outage) = outage {
+        outage::paint_availability(scene, inventory, outage, room, items);
+    }
+
     // A replica that is out of reach is a cross, whatever its state.
     let dots = inventory.spokes.iter().flat_map(|it| &it.dots);
     let mut counts = [0; State::Hint as usize + 1];
@@ -241,7 +246,7 @@ pub(super) fn paint_notes(
     };
     lines.clear();
     if let Some(outage) = outage {
-        let subject = if is_roomy { "a replica that is " } else { "" };
+        let subject = if plan.size.width > 640.0 { "a replica that is " } else { "" };
         let down = if outage.is_partition { "out of reach" } else { "down" };
         for (id, word, is_down) in [("up", outage.up(), false), ("down", down, true)] {
             lines.push(
@@ -250,7 +255,6 @@ pub(super) fn paint_notes(
             );
         }
         lines.push(key);
-        outage::paint_availability(scene, inventory, outage, room, items);
     } else if count > 0 {
         let each = if is_roomy { counted(n.into(), "replica") } else { n.to_string() };
         lines.push(Line::new("total", "note", format!("{} × {each}", number::keys(count))));
@@ -258,7 +262,10 @@ pub(super) fn paint_notes(
             lines.extend([key, replica]);
         }
         if is_roomy && change.is_some() {
-            lines.push(plain("strong", "strong colour: moved"));
+            lines.push(plain(
+                "strong",
+                if spokes.are_ranges() { "wide: moved" } else { "solid: moved" },
+            ));
         }
     }
     legend::paint(plan, &lines, [0.0, 1.0], room, items);

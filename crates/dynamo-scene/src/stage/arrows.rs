@@ -8,6 +8,7 @@ use dynamo_core::NodeId;
 use dynamo_sim::EventId;
 
 use super::room::{Room, beside};
+use super::scene::Scene;
 use super::text::{SMALLEST, centred, text_width};
 use crate::layout::area::Area;
 use crate::layout::plan::Plan;
@@ -28,7 +29,7 @@ pub(super) struct Arrow {
     pub title: String,
     /// Whether it ends in a cross before it arrives.
     pub is_lost: bool,
-    /// The message that a click selects, if it stands for one.
+    /// The message that a click selects, which is the last one if it stands for several.
     pub message: Option<EventId>,
 }
 
@@ -38,9 +39,11 @@ impl Arrow {
     }
 
     /// Draws the line, below the tiles.
-    pub fn paint(&self, plan: &Plan, items: &mut Vec<Item>) {
+    pub fn paint(&self, scene: &Scene<'_>, items: &mut Vec<Item>) {
+        let (plan, picked) =
+            (scene.plan, self.message.map_or("", |it| scene.mark(&Pick::Message(it))));
         let Some(way) = plan.way(self.from.into(), self.to.into()) else { return };
-        let (id, class) = (self.id(), format!("arrow {}", self.class));
+        let (id, class) = (self.id(), format!("arrow {}{picked}", self.class));
         let end = if self.is_lost { LOST } else { 1.0 };
         let size = if plan.detail.has_body() { 11.0 } else { 7.0 };
         // The line ends inside its head, which would otherwise be blunt.
@@ -51,7 +54,7 @@ impl Arrow {
         items.push(Item::new(id + ".head", class + " head", Shape::Path { d }));
         if let Some(id) = self.message {
             let target = Item::new(
-                format!("target.{}", id.0),
+                self.id() + ".target",
                 "way-target",
                 Shape::Path { d: way.line(Some(end)) },
             );

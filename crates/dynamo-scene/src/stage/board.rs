@@ -15,7 +15,7 @@ use super::spokes::Spokes;
 use super::text::{SMALLEST, text_width};
 use super::tile::Tile;
 use super::trail::Trail;
-use super::{all_keys, clients, conflict, gossip, keys, labels, nodes, overlap, paths};
+use super::{all_keys, clients, conflict, gossip, keys, labels, nodes, outage, overlap, paths};
 use crate::layout::area::Area;
 use crate::layout::detail::Detail;
 use crate::layout::spread_around;
@@ -119,13 +119,10 @@ impl Board {
                 let spokes = Spokes::of(scene, placement);
                 board.arrows = all_keys::arrows(scene, placement);
                 if let Some(it) = &placement.outage {
-                    super::outage::paint_headline(
-                        scene,
-                        &placement.inventory,
-                        it,
-                        &mut room,
-                        labels,
-                    );
+                    outage::paint_headline(scene, &placement.inventory, it, &mut room, labels);
+                    if it.is_partition {
+                        outage::paint_client(scene, it, &mut room, labels);
+                    }
                 }
                 all_keys::paint_hints(scene, placement, &mut room, labels);
                 spokes.reserve(plan, &mut room);
@@ -202,7 +199,7 @@ impl Board {
 
     /// Draws the arrows, and the frames and the names of the nodes.
     pub fn paint_nodes(&self, scene: &Scene<'_>, items: &mut Vec<Item>) {
-        self.arrows.iter().for_each(|it| it.paint(scene.plan, items));
+        self.arrows.iter().for_each(|it| it.paint(scene, items));
         for (from, tile) in &self.enlarged {
             let line = Shape::Line { from: *from, to: tile.area.at };
             items.push(Item::new(format!("{}.tether", tile.content.id), "tether strong", line));

@@ -10,6 +10,7 @@ use dynamo_words as say;
 use super::text::{REGULAR, SMALLEST, centred, starting, text_width, wrapped};
 use crate::excerpt;
 use crate::layout::area::Area;
+use crate::phrases::isolated;
 use crate::shape::{Anchor, Item, Point, Shape};
 
 const OLD: &str = "old";
@@ -109,7 +110,7 @@ impl Chip {
         let shift = if second.is_empty() { 0.0 } else { 7.0 };
         for (name, line, y) in [("value", first, -shift), ("value.rest", second, shift)] {
             if name == "value" || !line.is_empty() {
-                let line = starting(at(self.indent(font)).shifted(0.0, y), line.into(), font);
+                let line = starting(at(self.indent(font)).shifted(0.0, y), isolated(line), font);
                 items.push(Item::new(format!("{id}.{name}"), self.class("value"), line));
             }
         }

@@ -30,8 +30,9 @@ pub(super) fn content(scene: &Scene<'_>, trail: &Trail, client: ClientId) -> Con
     if let Some((_, request)) = last {
         tone = request.ended.as_ref().map_or("waits", |(_, ended, _)| phrases::tone(ended).class());
         describe(scene, request, &mut tile);
-        // Once the ring shows a later repair, an earlier failure must not look like its result.
-        if trail.request.is_none() && !trail.hops.is_empty() && tone == Tone::Bad.class() {
+        let is_past = trail.is_cleared || trail.is_overtaken(scene.view);
+        // Once the ring shows something later, an earlier failure must not look like its result.
+        if is_past && tone == Tone::Bad.class() {
             tone = "new";
             tile.roles =
                 Vec::from([Note::new("action", "role", "failed earlier").or("earlier").or("✗")]);

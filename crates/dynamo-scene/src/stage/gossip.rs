@@ -64,14 +64,14 @@ pub(super) fn content(
 /// The messages that have changed what a node knows or believes.
 pub(super) fn arrows(scene: &Scene<'_>, rumour: &Rumour) -> Vec<Arrow> {
     let name = |node| scene.view.name(node);
-    let arrow = |from, to, class: &str, texts: Vec<String>, title| Arrow {
+    let arrow = |from, to, class: &str, texts: Vec<String>, title, message| Arrow {
         from,
         to,
         class: class.into(),
         texts,
         title,
         is_lost: class == "timeout",
-        message: None,
+        message,
     };
     match rumour {
         Rumour::Nothing => Vec::new(),
@@ -81,23 +81,22 @@ pub(super) fn arrows(scene: &Scene<'_>, rumour: &Rumour) -> Vec<Arrow> {
                 let title = format!("{} told {} after {after}", name(from), name(it.node));
                 let texts =
                     (scene.plan.detail.has_body() && tellings.len() <= MOST_TIMED).then_some(after);
-                let arrow = arrow(from, it.node, "told", texts.into_iter().collect(), title);
-                Some(Arrow { message: it.message, ..arrow })
+                Some(arrow(from, it.node, "told", texts.into_iter().collect(), title, it.message))
             };
             tellings.iter().filter_map(told).collect()
         }
         Rumour::Health(about, beliefs) => {
-            let evidence = |&Belief { by, reason, .. }: &Belief| match reason {
+            let evidence = |&Belief { by, reason, message, .. }: &Belief| match reason {
                 Reason::None => None,
                 Reason::Reply => {
                     let title = format!("{} replied to {}", name(*about), name(by));
-                    Some(arrow(*about, by, "reply", ["replied".into()].into(), title))
+                    Some(arrow(*about, by, "reply", ["replied".into()].into(), title, message))
                 }
                 Reason::Timeout(waited) => {
                     let long = waited.map(|it| format!("no reply in {}", length(it)));
                     let texts: Vec<String> = long.into_iter().chain(["no reply".into()]).collect();
                     let title = format!("{} got {} from {}", name(by), texts[0], name(*about));
-                    Some(arrow(by, *about, "timeout", texts, title))
+                    Some(arrow(by, *about, "timeout", texts, title, message))
                 }
             };
             beliefs.iter().filter_map(evidence).collect()

@@ -17,7 +17,7 @@ use crate::layout::area::Area;
 use crate::layout::detail::Detail;
 use crate::layout::plan::{Form, Plan};
 use crate::layout::{angle_of, around, turn};
-use crate::phrases::shortened;
+use crate::phrases::{isolated, shortened};
 use crate::pick::Pick;
 use crate::shape::{Item, Point, Shape, place};
 
@@ -138,7 +138,8 @@ pub(super) fn paint_labels(
         let at = if is_focus { marker } else { dot(plan, angle_of(ring.position(key))) };
         let angle = plan.bearing(at);
         let font = if is_focus { plan.detail.font() + 1.0 } else { SMALLEST };
-        let mut text = with_position(scene.view, key, fitted(key.as_str(), font, WIDEST));
+        let mut text =
+            with_position(scene.view, key, isolated(&fitted(key.as_str(), font, WIDEST)));
         if is_focus && plan.band > 190.0 {
             text = format!("key: {text}");
         }

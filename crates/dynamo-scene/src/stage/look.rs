@@ -67,10 +67,16 @@ impl Look {
         }
     }
 
+    /// The width of an arc in a lane. An ordinary one is narrow, because a pale one would lack contrast.
+    pub fn width(self, lane: f64) -> f64 {
+        let is_ordinary = matches!(self.state, State::Current | State::Updating | State::Awaited);
+        if is_ordinary && !self.is_strong && self.risk.is_none() { lane * 0.4 } else { lane }
+    }
+
     /// One such mark, for a legend.
     pub fn sample(self, id: String, at: Point) -> Item {
         let shape = match self.is_lane {
-            true => Shape::Dots { d: format!("M{}m-5.5 0h11", place(at)), size: 7.0 },
+            true => Shape::Dots { d: format!("M{}m-5.5 0h11", place(at)), size: self.width(7.0) },
             false => Shape::Path { d: self.outline(at, 4.5) },
         };
         Item::new(id, self.class(), shape)

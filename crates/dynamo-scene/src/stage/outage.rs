@@ -7,11 +7,16 @@ use alloc::vec::Vec;
 use dynamo_words::number;
 
 use super::legend::{self, Line};
-use super::room::Room;
+use super::room::{Room, edges};
 use super::scene::Scene;
-use super::text::SMALLEST;
+use super::text::{SMALLEST, centred, text_width};
+use crate::layout::area::Area;
 use crate::overview::{Inventory, Outage, Predictions, Risk};
 use crate::shape::Item;
+
+/// The IDs of the short counts. The first is also their heading.
+const SHORT: [[&str; 3]; 2] =
+    [["sloppy", "sloppy.put", "sloppy.get"], ["strict", "strict.put", "strict.get"]];
 
 /// What is said of the keys with a risk, in full and for a narrow stage.
 fn predicate(outage: &Outage, risk: Risk) -> [String; 2] {
@@ -93,23 +98,50 @@ pub(super) fn paint_availability(
     items: &mut Vec<Item>,
 ) {
     let all = outage.availability(scene.view, inventory);
-    for (font, is_short) in [(14.0, false), (SMALLEST, false), (SMALLEST, true)] {
-        let row = |id, verb, [sloppy, strict]: &[Predictions; 2]| {
-            let (sloppy, strict) = (sloppy.working(), strict.working());
-            let text = match is_short {
-                true => format!("{verb} ✓ {sloppy} / {strict}"),
-                false => format!("{verb}: {sloppy} if sloppy, {strict} if strict"),
-            };
-            Line { font, ..Line::new(id, "note plain works", text) }
-        };
-        let title = if is_short { "sloppy/strict" } else { "Keys that work now" };
-        let lines = [
-            Line { font, ..Line::new("works", "note works", title.into()) },
-            row("works.put", "put", &all.puts),
-            row("works.get", "get", &all.gets),
-        ];
+    let block = |font: f64, title: String, text: &dyn Fn(&str, &[Predictions; 2]) -> String| {
+        let row = |id, text| Line { font, ..Line::new(id, "note plain works", text) };
+        let title = Line { font, ..Line::new("works", "note works", title) };
+        [title, row("works.put", text("put", &all.puts)), row("works.get", text("get", &all.gets))]
+    };
+    for font in [14.0, SMALLEST] {
+        let lines = block(font, "Keys that work now".into(), &|verb, [sloppy, strict]| {
+            format!("{verb}: {} if sloppy, {} if strict", sloppy.working(), strict.working())
+        });
         if legend::fits(scene.plan, &lines, [1.0, 1.0], room) {
             return legend::force(scene.plan, &lines, [1.0, 1.0], room, items);
         }
+    }
+    // A phone has room for one kind of quorum in each lower corner.
+    for (column, ids) in SHORT.into_iter().enumerate().filter(|_| scene.plan.size.width >= 300.0) {
+        let mut lines = block(SMALLEST, ids[0].into(), &|verb, it| {
+            format!("{verb} ✓ {}", it[column].working())
+        });
+        lines.iter_mut().zip(ids).for_each(|(line, id)| line.id = id);
+        legend::force(scene.plan, &lines, [column as f64 * 0.99, 1.0], room, items);
+    }
+}
+
+/// Draws the client whose reach is shown, on its side of a partition.
+pub(super) fn paint_client(
+    scene: &Scene<'_>,
+    outage: &Outage,
+    room: &mut Room<'_>,
+    items: &mut Vec<Item>,
+) {
+    let (plan, client) = (scene.plan, outage.client);
+    let reached = plan.sides.reached_by(scene.view, client);
+    let text = match reached.len() {
+        0 => format!("{client}: isolated"),
+        1 if plan.size.width > 500.0 => format!("client {client}"),
+        1 => format!("{client}"),
+        sides => format!("{client}: on {sides} sides"),
+    };
+    let size = (text_width(&text, SMALLEST) + 14.0, 22.0);
+    let inside = (0..96).map(|it: u8| plan.polar(f64::from(it), plan.band * f64::from(it) / 128.0));
+    let is_own = |at| plan.regions.iter().all(|it| !it.contains(at) || reached.contains(&it.side));
+    let places = inside.map(|at| Area::new(at, size)).chain(edges(plan, size));
+    if let Some(area) = room.take_clear(places.filter(|it| reached.is_empty() || is_own(it.at))) {
+        items.push(Item::new("reach.plate", "client viewer", area.shape(11.0)));
+        items.push(Item::new("reach.client", "name inverse", centred(area.at, text, SMALLEST)));
     }
 }

@@ -65,8 +65,14 @@ pub(super) fn paint(scene: &Scene<'_>, trail: &Trail, items: &mut Vec<Item>) {
         let (id, title) =
             (format!("path.{}", hop.id.0), scene.title(&hop.name, &hop.message, false));
         let pick = Pick::Message(hop.id);
-        if let Some(why) = hop.loss {
-            let end = lost_at(scene, (from, to), &way, why);
+        let end = hop.loss.map(|why| lost_at(scene, (from, to), &way, why));
+        let target = Item::new(
+            format!("target.{}", hop.id.0),
+            "way-target",
+            Shape::Path { d: way.line(end) },
+        );
+        items.push(target.titled(&title).picking(pick.clone()));
+        if let Some((why, end)) = hop.loss.zip(end) {
             items.push(Item::new(id, "way lost", Shape::Path { d: way.line(Some(end)) }));
             let title = say::ladder::lost(title, phrases::loss(why));
             let shape = Shape::Path { d: cross(way.at(end), 6.5) };
@@ -75,12 +81,6 @@ pub(super) fn paint(scene: &Scene<'_>, trail: &Trail, items: &mut Vec<Item>) {
             );
             continue;
         }
-        let target = Item::new(
-            format!("target.{}", hop.id.0),
-            "way-target",
-            Shape::Path { d: way.line(None) },
-        );
-        items.push(target.titled(title).picking(pick.clone()));
         let carried = scene.carried(&hop.message);
         let hue = carried.last().map_or("plain", |it| it.hue);
         // A reply that came after the quorum did not affect the result.

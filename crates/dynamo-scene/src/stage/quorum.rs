@@ -119,19 +119,21 @@ impl Quorum {
     fn texts(&self, detail: Detail) -> (String, Vec<String>) {
         let is_wide = detail == Detail::Large;
         let strict = if self.is_strict { "strict " } else { "" };
-        let label =
-            format!("{strict}{}{}{}", self.letter, if is_wide { " = " } else { "=" }, self.needed);
+        let count = self.needed.max(self.voters.len() as u8);
+        let (equals, both) =
+            (if is_wide { " = " } else { "=" }, if count > self.needed { " old+new" } else { "" });
+        let label = format!("{strict}{}{equals}{}{both}", self.letter, self.needed);
         let slot = |index: u8| match self.voters.get(usize::from(index)) {
-            Some(name) if is_wide && self.needed <= 2 => format!("{name} ✓"),
-            Some(name) if self.needed <= 2 => format!("{name}✓"),
+            Some(name) if is_wide && count <= 2 => format!("{name} ✓"),
+            Some(name) if count <= 2 => format!("{name}✓"),
             Some(name) => name.clone(),
             None if self.state == "failed" => "✗".to_string(),
             None => String::new(),
         };
         let slots = match &self.reason {
             Some(reason) => Vec::from([reason.clone()]),
-            None if self.needed <= MOST_SLOTS => (0..self.needed).map(slot).collect(),
-            None => Vec::from([format!("{} of {}", self.voters.len(), self.needed)]),
+            None if count <= MOST_SLOTS => (0..count).map(slot).collect(),
+            None => Vec::from([format!("{} of {count}", self.voters.len())]),
         };
         (label, slots)
     }
@@ -237,6 +239,13 @@ fn voters(view: &View, request: &RequestView, responses: &[(NodeId, bool)]) -> V
             let own = counting.iter().filter(|it| list.primaries().contains(&it.place()));
             count = count.min(own.count());
         }
+    }
+    // It may therefore have waited for more than W nodes.
+    let places = request.replicas.iter().filter(|it| it.hint().is_none()).count();
+    if places > view.ring.replicas(view.founding.n()).into()
+        && verdict(view, request) == Some(Ended::Stored)
+    {
+        count = counting.len();
     }
     counting.iter().take(count).map(|it| it.node).collect()
 }

@@ -34,7 +34,7 @@ pub(super) fn paint(scene: &Scene<'_>, items: &mut Vec<Item>) {
         let shape = Shape::Path { d: plan.arc(plan.band, 0.0, TAU) };
         return items.push(Item::new("ring", "vnode single", shape));
     }
-    if is_coloured(plan) {
+    if is_coloured(plan) && plan.size.mode != Mode::Keys {
         // Ranges are translucent, and a side's colour must not show through them.
         let shape = Shape::Dots { d: plan.arc(plan.band, 0.0, TAU), size: 2.0 * plan.half };
         items.push(Item::new("ring", "vnode-base", shape));

@@ -21,7 +21,7 @@ use crate::layout::plan::Plan;
 use crate::layout::{angle_of, clockwise, spread_around, spread_between, turn};
 use crate::node_class;
 use crate::overview::{Dot, Outage, Placement, Risk, Spoke, State};
-use crate::phrases::{listed, shortened};
+use crate::phrases::{isolated, listed, shortened};
 use crate::pick::Pick;
 use crate::shape::{Item, Point, Shape, place};
 
@@ -230,7 +230,7 @@ impl<'a> Spokes<'a> {
         items.push(Item::new("stalks", "stalk", Shape::Path { d: stalks }));
         for ((look, node), d) in paths {
             let (size, shape) = match self.are_ranges() {
-                true => ("", Shape::Dots { d, size: self.pitch - 2.0 }),
+                true => ("", Shape::Dots { d, size: look.width(self.pitch - 2.0) }),
                 false if !names.is_empty() => (" named", Shape::Path { d }),
                 false => (if self.radius < 4.0 { " small" } else { "" }, Shape::Path { d }),
             };
@@ -292,7 +292,7 @@ impl<'a> Spokes<'a> {
     /// Names the keys, if they are few.
     pub fn paint_names(&self, scene: &Scene<'_>, room: &mut Room<'_>, items: &mut Vec<Item>) {
         for (spoke, angle) in self.all().filter(|_| self.has_names()) {
-            let (plan, text) = (scene.plan, fitted(spoke.key.as_str(), 13.0, 96.0));
+            let (plan, text) = (scene.plan, isolated(&fitted(spoke.key.as_str(), 13.0, 96.0)));
             let size = (text_width(&text, 13.0 * 0.95), 15.0);
             let around = |lane: usize| {
                 let dot =

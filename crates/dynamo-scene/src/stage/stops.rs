@@ -19,7 +19,7 @@ use super::{changes, partition, ring};
 use crate::layout::area::Area;
 use crate::network;
 use crate::overview::Overview;
-use crate::phrases::{self, Names, machines};
+use crate::phrases::{self, Names, machines, members};
 use crate::pick::Pick;
 use crate::replicas::{self, Status};
 use crate::shape::{Item, Shape, Touch, place};
@@ -111,9 +111,15 @@ fn paint_power(tile: &Tile, node: NodeId, view: &NodeView, items: &mut Vec<Item>
 /// What a node is at this moment, in words.
 fn state(scene: &Scene<'_>, board: &Board, node: NodeId, view: &NodeView) -> String {
     let mut parts: Vec<String> = Vec::new();
-    parts.push(if view.is_up() { say::common::UP.into() } else { say::ring::DOWN.into() });
+    let standing = members::standing(scene.view, node);
+    if !view.is_up() {
+        parts.push(say::ring::DOWN.into());
+    } else if standing != Some(say::members::HAS_LEFT) {
+        parts.push(say::common::UP.into());
+    }
+    parts.extend(standing.map(String::from));
     let summary = board.tile(node.into()).map(|it| it.content.summary.clone());
-    parts.extend(summary.filter(|it| !it.is_empty()));
+    parts.extend(summary.filter(|it| !it.is_empty() && Some(it.as_str()) != standing));
     let focus = scene.focus.filter(|_| scene.overview.is_none());
     if let (Some(key), Some(walk)) = (focus, &scene.walk) {
         if let Some(rank) = walk.rank(node) {

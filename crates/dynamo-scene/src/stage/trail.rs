@@ -30,6 +30,8 @@ pub struct Trail {
     pub(super) responses: Vec<(NodeId, bool)>,
     /// The nodes whose disks were wiped since it began.
     pub(super) wiped: Vec<NodeId>,
+    /// Whether something later has taken the place of the request.
+    pub(super) is_cleared: bool,
     in_flight: Vec<Hop>,
     coordinator: Option<NodeId>,
     is_met: bool,
@@ -204,7 +206,7 @@ impl Trail {
     }
 
     fn clear(&mut self) {
-        (self.request, self.coordinator) = (None, None);
+        (self.request, self.coordinator, self.is_cleared) = (None, None, true);
         self.hops.clear();
         self.in_flight.clear();
         self.responses.clear();
@@ -220,8 +222,8 @@ impl Trail {
         let Some(index) = self.in_flight.iter().position(|it| it.id == sent) else { return };
         let hop = Hop { loss, ..self.in_flight.remove(index) };
         let is_repair = matches!(hop.name.subject, Subject::Task(_));
-        // A repair that fails changes nothing, and is tried again.
-        if is_repair && loss.is_some() {
+        // A repair that fails changes nothing, and is tried again. Only the picture tells of a drop.
+        if is_repair && loss.is_some_and(|it| it != Loss::Dropped) {
             return;
         }
         if is_repair && self.request.is_some() {

@@ -16,7 +16,7 @@ use dynamo_words as say;
 
 use crate::excerpt::{self, within_characters};
 use crate::overview::{Placement, State};
-use crate::phrases::{Names, ended_after_named, key_words, listed, shortened};
+use crate::phrases::{Names, ended_after_named, isolated, key_words, listed, shortened};
 use crate::stage::counted;
 use crate::steps::narrator::{MOST_READ, Narrator, few, nodes, noted, version, versions};
 use crate::steps::{Step, handoff};
@@ -167,7 +167,7 @@ fn explained(it: &Narrator<'_>, request: RequestId, ended: &Ended) -> Option<Str
                         Some(fields) => fields.fitted(&within_characters(30)),
                         None => excerpt::of(only.text()?, &others, &within_characters(30)),
                     };
-                    format!("{client} gets {found}, “{value}”.")
+                    format!("{client} gets {found}, “{}”.", isolated(&value))
                 }
                 _ => format!("{client} gets {found}: siblings, written concurrently."),
             }
