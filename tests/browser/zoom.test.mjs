@@ -1,13 +1,12 @@
 // A laptop's window at 400% zoom: each task can be completed in one scrolling column.
 import assert from "node:assert/strict";
 import { expect } from "./expect.mjs";
-import { FAST } from "./frame-clock.mjs";
 import { journey } from "./journey.mjs";
 import { answer, ask, button, onRing, rested, settled, step, tool, useSecondFallback } from "./page.mjs";
 import { solveClocks } from "./problems.mjs";
 import { perform } from "./views.mjs";
 
-const zoomed = (hash, width = 320, height = 256) => ({ hash, viewport: { width, height }, frame: FAST });
+const zoomed = (hash, width = 320, height = 256) => ({ hash, viewport: { width, height } });
 
 // Scrolling only the column, as a wheel does, brings each text and control into view, uncovered.
 async function reflows(page) {
