@@ -72,7 +72,7 @@ pub fn Answer(props: &AnswerProps) -> Html {
     });
     html! {
         <>
-        <div {class} role="status" aria-label={say::play::ANSWER}
+        <div {class} role="group" aria-label={say::play::ANSWER}
             data-say={last.ended.as_ref().map(|_| "result")} data-say-id={request.to_string()}>
             { answer(props, &dispatch, last, flag) }
             { losses(shown, &dispatch, &lost) }
