@@ -48,6 +48,7 @@ fn fault(before: &Session, id: EventId, delay: Option<Duration>) -> Option<Strin
     assert!(new.len() <= 1, "{new:?}");
     let (step, run) = (new.first()?, &after.document.run);
     let view = run.get().view_at(step.end);
+    assert!(delay.is_some() || view.losses.iter().any(|it| it.id >= id), "{step:?}");
     Some(format!("{}: {}", step.label, run.caption(&view, Some(step.record))?.text))
 }
 
@@ -68,11 +69,17 @@ fn a_dropped_or_delayed_message_is_one_step_with_its_name() {
 }
 
 #[test]
+fn a_drop_whose_message_has_moved_says_so() {
+    let session = with_keys("at 1s link n1 to n2 loss=1\nat 1s+1 link n1 to n2", Mode::Key);
+    assert_eq!(session.document.run.index().steps.all().last().unwrap().label, "no effect");
+}
+
+#[test]
 fn every_arrow_of_all_keys_and_gossip_selects_a_message_between_its_nodes() {
     let crash = "at 1s crash n3\nat 2s c1 put basket x via n1";
     for (lines, mode, expected) in [
         ("at 1s join n6", Mode::Keys, "drop transfer"),
-        ("at 1s join n6", Mode::Gossip, "drop membership"),
+        ("at 1s join n6", Mode::Gossip, "drop gossip"),
         (crash, Mode::Gossip, "lost anyway"),
         (&format!("{crash}\nat 3s restart n3"), Mode::Gossip, "drop "),
     ] {
@@ -99,7 +106,7 @@ fn a_phone_shows_the_client_of_a_partition_and_what_works_for_it() {
     assert_eq!([&wide, &phone].map(|it| words(it, "reach.client")), ["client c1", "c1"]);
     for verb in ["put", "get"] {
         let count = |kind| {
-            words(&phone, &format!("legend.{kind}.{verb}")).replace(&format!("{verb} ✓ "), "")
+            words(&phone, &format!("legend.{kind}.{verb}")).replace(&format!("{verb} ✓"), "")
         };
         let expected =
             format!("{verb}: {} if sloppy, {} if strict", count("sloppy"), count("strict"));

@@ -135,6 +135,7 @@ pub(super) fn paint_hints(
         let (tile, text) = (Area::new(spot.at, plan.detail.size()), counted(hints, "hint"));
         let places = beside(tile, (text_width(&text, SMALLEST * 0.9), 12.0), 2.5);
         if hints > 0
+            && scene.view.nodes[node].is_up()
             && let Some(area) = room.take_clear(places)
         {
             items.push(Item::new(
@@ -268,7 +269,13 @@ pub(super) fn paint_notes(
             ));
         }
     }
-    legend::paint(plan, &lines, [0.0, 1.0], room, items);
+    // On a small stage, the counts of an outage take the corners.
+    if outage.is_none()
+        || legend::fits(plan, &lines, [0.0, 1.0], room)
+        || !legend::paint_inside(plan, &lines[..2], room, items)
+    {
+        legend::paint(plan, &lines, [0.0, 1.0], room, items);
+    }
 
     let lines = match scene.pick {
         Some(Pick::Node(node)) if change.is_none() => {

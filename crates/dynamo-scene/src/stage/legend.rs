@@ -104,6 +104,17 @@ pub(super) fn paint(
     }
 }
 
+/// Draws lines in the middle of the ring, and returns whether they had room there.
+pub(super) fn paint_inside(
+    plan: &Plan,
+    lines: &[Line<'_>],
+    room: &mut Room<'_>,
+    items: &mut Vec<Item>,
+) -> bool {
+    let block = room.take_clear([Area::new(plan.centre, size(lines))]);
+    block.map(|it| paint_at(lines, it, room, items)).is_some()
+}
+
 /// Draws lines in a corner, even if they cover something.
 pub(super) fn force(
     plan: &Plan,

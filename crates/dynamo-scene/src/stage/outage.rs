@@ -113,9 +113,8 @@ pub(super) fn paint_availability(
     }
     // A phone has room for one kind of quorum in each lower corner.
     for (column, ids) in SHORT.into_iter().enumerate().filter(|_| scene.plan.size.width >= 300.0) {
-        let mut lines = block(SMALLEST, ids[0].into(), &|verb, it| {
-            format!("{verb} ✓ {}", it[column].working())
-        });
+        let mut lines =
+            block(SMALLEST, ids[0].into(), &|verb, it| format!("{verb} ✓{}", it[column].working()));
         lines.iter_mut().zip(ids).for_each(|(line, id)| line.id = id);
         legend::force(scene.plan, &lines, [column as f64 * 0.99, 1.0], room, items);
     }

@@ -103,6 +103,12 @@ pub(super) fn see(line: &mut Timeline, at: &At<'_>) {
             let fault = messages::Fault::of(at.trace, at.id);
             let label = fault.as_ref().map(|it| it.label(at.trace));
             command(line, at, kind, label.as_deref().unwrap_or(verb), node);
+            if fault.is_none()
+                && messages::is_restored_at_once(at.trace, at.id)
+                && let Some(step) = line.steps.last_mut()
+            {
+                step.label = "no effect".into();
+            }
             // The command before a send has no caption, because its message is not drawn yet.
             if fault.is_some_and(|it| it.sent > at.id) {
                 return;
@@ -110,6 +116,17 @@ pub(super) fn see(line: &mut Timeline, at: &At<'_>) {
             line.is_under_traffic |= matches!(it, Command::Workload(it) if it.is_unlimited());
             if !it.is_told_by_its_effects() && line.find(&|it| it.record == at.id).is_some() {
                 line.cue(at);
+            }
+            return;
+        }
+        // A link loses a message on its way, and the step's picture has to show that.
+        TraceEvent::MessageLost { sent, why: Loss::Dropped } => {
+            let is_own = |it: &Step| {
+                it.label.starts_with("drop")
+                    && messages::Fault::of(at.trace, it.record).is_some_and(|it| it.sent == *sent)
+            };
+            if let Some(step) = line.find(&is_own) {
+                line.resume(step);
             }
             return;
         }

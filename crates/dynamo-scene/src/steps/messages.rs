@@ -6,7 +6,7 @@
 use alloc::format;
 use alloc::string::String;
 
-use dynamo_core::{Endpoint, Subject};
+use dynamo_core::{Endpoint, Message, Subject};
 use dynamo_sim::script::{LinkCommand, MessageFault};
 use dynamo_sim::trace::{Access, Record};
 use dynamo_sim::{Command, EventId, Trace, TraceEvent};
@@ -88,9 +88,27 @@ impl Fault {
     }
 }
 
+/// Whether a record restores a link in the instant of its change. Unless that is a [`Fault`], an
+/// earlier edit has moved the message that it was meant for.
+pub(super) fn is_restored_at_once(trace: &Trace, id: EventId) -> bool {
+    let link = |id: u32| match trace.get(EventId(id))? {
+        Record {
+            moment,
+            event: TraceEvent::CommandApplied { command: Command::Link(it), .. },
+            ..
+        } => Some((moment.time, *it)),
+        _ => None,
+    };
+    let mut before = (0..id.0).rev().take(NEAR).filter_map(link);
+    before.any(|(time, it)| link(id.0) == Some((time, LinkCommand::usual(it.from, it.to))))
+}
+
 /// What a message is for, as its arrow says: `read repair`, `handoff`.
 pub fn purpose(trace: &Trace, sent: EventId) -> &'static str {
     let Some((name, message)) = trace.message(sent) else { return "message" };
+    if let Message::History(_) = message {
+        return "gossip";
+    }
     let is_get = |id| {
         matches!(trace.get(id).map(|it| &it.event), Some(TraceEvent::OperationStarted(it))
             if name.subject == it.request.into() && matches!(it.access, Access::Get { .. }))

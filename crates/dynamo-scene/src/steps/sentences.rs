@@ -51,6 +51,9 @@ impl Narrator<'_> {
             TraceEvent::CommandApplied { command, .. } => {
                 match messages::Fault::of(self.trace, self.id) {
                     Some(fault) => fault.sentence(self)?,
+                    None if messages::is_restored_at_once(self.trace, self.id) => {
+                        "The message to drop or delay is no longer sent at this time.".into()
+                    }
                     None => command_words(command, names)?,
                 }
             }
