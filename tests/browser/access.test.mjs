@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { focusIsVisible, listen, walkWithKeys } from "./access.mjs";
 import { expect } from "./expect.mjs";
 import { journey } from "./journey.mjs";
+import { push, reach } from "./keys.mjs";
 import { button, moment, onRing, rested, text } from "./page.mjs";
 import { begun } from "./support.mjs";
 
@@ -28,13 +29,13 @@ journey("each action of free play is announced once, in whole sentences", FREE, 
   await keys(page, "Tab Tab Enter");
   await expect(button(page, "Crash a replica")).toBeFocused();
   await says("Crash a replica", /^n3 crashes\.$/);
-  await says("Put", /^Put succeeded in \d+ ms\. A milk\. Stored on n1, n2\. n4 stored a hint for n3\.$/);
+  await says("Put", /^Put succeeded in \d+ ms\. A milk\. Stored on n1, n2\. n4 [a-z ]+ hint for n3\.$/);
   await expect(page.locator(".ring-summary")).toHaveAccessibleName(/n3 down.*n1 has A.*n3 has nothing\. n4 has A as a hint for n3/);
-  await says("Restart n3", /^Handoff complete/);
+  await says("Restart n3", /^Handoff complete[^.]*\.$/);
   await button(page, "Create a conflict").press("Enter");
   await says("Put both", /2 siblings.*Next: Merge siblings\.$/);
   await expect(button(page, "Create a conflict")).toBeFocused();
-  await says("Merge siblings", /^Merged version D milk.*put the merged value\.$/);
+  await says("Merge siblings", /^c1 merges 2 siblings of “basket”\. Merged version D milk.*put the merged value\.$/);
   await says("Put merged value", /^Put succeeded/);
   await expect(page).toHaveTitle("Free play · Dynamo Playground");
   await says("Tour", /Next: Crash n2 and n3\.$/);
@@ -50,6 +51,20 @@ journey("a lesson announces the verdict, and a new step focuses its heading", le
   await expect(page).toHaveTitle(/^The write quorum · Write availability/);
   await says("Next", /^Leave the settings unchanged/);
   await expect(page.locator(":is(.lesson, .lesson *):is([aria-live], [role=status])")).toHaveCount(0);
+
+  // The skip links lead to the ring and back.
+  await keys(page, "Tab Tab Tab Enter Tab Tab");
+  for (const node of ["n2", "n4", "n5"]) {
+    await reach(page, onRing(page, node));
+    await keys(page, "Enter");
+    await says(`Crash ${node}`, /crash/);
+    await keys(page, "Escape");
+    await expect(onRing(page, node)).toBeFocused();
+  }
+  await push(page, "link", "Skip to Put and Get", page.locator(".stage-room"));
+  await expect(button(page, "Put")).toBeFocused();
+  await says("Put", /Timed out.* Goal reached\. Four of five/);
+  await expect(button(page, "Next")).toBeFocused();
 });
 
 journey("after each of a few random keys the focus is visible", FREE, ({ page }) => walkWithKeys(page, 4242, 25));

@@ -67,7 +67,9 @@
 
   const allLines = () => ORDER.flatMap((kind) => sources(kind).flatMap((source) => {
     const id = source.closest("[data-say-id]")?.getAttribute("data-say-id");
-    return linesOf(source).map(({ block, text }) => ({ kind, block, text: sentence(text), key: `${id} ${text}` }));
+    // Where a put is stored changes later, which the caption already tells.
+    return linesOf(source).map(({ block, text }) =>
+      ({ kind, block, text: sentence(text), key: `${id} ${block.querySelector("span.stored-on") ? "stored" : text}` }));
   }));
 
   const currentStep = () => document.querySelector("article[data-say-id]")?.getAttribute("data-say-id");
@@ -79,8 +81,8 @@
   };
 
   const announce = () => {
-    // Behind a modal dialog the region is inert.
-    if (document.querySelector("dialog[open]")) return;
+    // Behind a modal dialog the region is inert, and afterwards its text would count as new.
+    if (document.querySelector("dialog[open]")) return region.replaceChildren();
     const isBusy = document.querySelector("[data-busy]") !== null;
     const lines = allLines().filter((it) => !isBusy || it.kind === "notice");
     const fresh = lines.filter((it) => !known?.has(it.key) && it.block !== focused && isShown(it.block));
@@ -113,6 +115,9 @@
       schedule();
     }, true);
   }
-  addEventListener("focusin", ({ target }) => { focused = target; });
+  addEventListener("focusin", ({ target, relatedTarget: from }) => {
+    // From a control that has just been hidden, Orca follows the focus without a word.
+    focused = from instanceof Element && !isShown(from) ? null : target;
+  });
   addEventListener("dynamo:rendered", schedule);
 }

@@ -174,7 +174,7 @@ pub fn result(problem: &Problem, response: &str, is_right: bool, points: Html) -
     });
     html! {
         <>
-            <p class={classes!("lesson-reached", "lesson-verdict", (!is_right).then_some("is-wrong"))} tabindex="-1" data-focus="verdict">
+            <p class={classes!("lesson-reached", "lesson-verdict", (!is_right).then_some("is-wrong"))} role="heading" aria-level="3" tabindex="-1" data-focus="verdict">
                 { if is_right { say::lesson::RIGHT } else { say::lesson::WRONG } }
             </p>
             { points }

@@ -70,7 +70,8 @@ pub fn Card(props: &CardProps) -> Html {
             <button type="button" class="button is-small is-quiet is-close" onclick={dispatch.callback::<MouseEvent>(close)}>
                 { say::common::CLOSE }
             </button>
-            if shown.why.is_some() { <Explanation {shown} /> } else { <Inspector {shown} /> }
+            // Keyed, because Orca keeps saying the old name of a heading that is reused.
+            if shown.why.is_some() { <Explanation {shown} /> } else { <Inspector key={node.map_or(0, |it| usize::from(it.0))} {shown} /> }
         </section>
     }
 }

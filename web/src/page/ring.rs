@@ -48,7 +48,8 @@ pub fn RingArea(props: &RingProps) -> Html {
     // During playback it follows the steps, not the frames.
     let (playback, steps) = (&session.playback, &shown.run.index().steps);
     let state = (!playback.playing).then(|| shown.clone());
-    let step = session.document.lesson().and_then(|it| it.lesson.steps.get(it.step));
+    let study = session.document.study().filter(|_| session.document.is_lesson());
+    let step = study.and_then(|it| it.lesson.steps.get(it.step));
     let is_exercise = step.is_some_and(|it| matches!(it.act, Act::Goal(_)));
     let state = (state, shown.mode, steps.over(playback.playhead), is_exercise);
     let entrance = use_memo(state, |_| {

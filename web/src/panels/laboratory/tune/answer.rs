@@ -56,7 +56,7 @@ pub fn Answer(props: &AnswerProps) -> Html {
     let advice = tuning.advice();
     html! {
         <>
-            <div class="advice-picks" aria-live="polite">
+            <div class="advice-picks">
                 if let Some(advice) = &advice { { picks(advice) } } else { <p class="advice-pick nothing">{ "Simulating the candidates…" }</p> }
             </div>
             { advice.as_ref().map(|advice| grid(advice, &props.tuning, &opener)) }
