@@ -34,7 +34,8 @@ function focusProblem(mayBeScrolledAway) {
   const shares = [0.03, 0.25, 0.5, 0.75, 0.97];
   const isSeen = [...drawn.getClientRects()].some(({ x, y, width, height }) => shares.some((across) => shares.some((down) =>
     owner.contains(document.elementFromPoint(x + across * width, y + down * height)))));
-  return isSeen ? "" : `covered or out of view: ${name}`;
+  const { x, y } = drawn.getBoundingClientRect();
+  return isSeen ? "" : `${name} at ${x}, ${y} is behind ${document.elementFromPoint(x + 5, y + 5)?.outerHTML.slice(0, 100) ?? "the window's edge"}`;
 }
 
 /** The focus is on a control of which some part can be seen (WCAG 2.4.11). */

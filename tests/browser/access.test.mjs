@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { focusIsVisible, listen, walkWithKeys } from "./access.mjs";
 import { expect } from "./expect.mjs";
 import { journey } from "./journey.mjs";
-import { push, reach } from "./keys.mjs";
+import { reach } from "./keys.mjs";
 import { button, moment, onRing, rested, text } from "./page.mjs";
 import { begun } from "./support.mjs";
 
@@ -61,7 +61,8 @@ journey("a lesson announces the verdict, and a new step focuses its heading", le
     await keys(page, "Escape");
     await expect(onRing(page, node)).toBeFocused();
   }
-  await push(page, "link", "Skip to Put and Get", page.locator(".stage-room"));
+  await reach(page, page.locator(".stage-room").getByRole("link", { name: "Skip to Put and Get" }));
+  await keys(page, "Enter");
   await expect(button(page, "Put")).toBeFocused();
   await says("Put", /Timed out.* Goal reached\. Four of five/);
   await expect(button(page, "Next")).toBeFocused();

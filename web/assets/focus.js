@@ -116,6 +116,8 @@
       return event.stopImmediatePropagation();
     }
     headings ??= readHeadings();
+    // The browser may still be scrolling for the previous key.
+    if (isScrolling) addEventListener("scrollend", keep, { capture: true, signal: AbortSignal.timeout(1_000) });
     [isPointer, isScrolling] = [false, /^(Page.*|ArrowUp|ArrowDown|End)$/.test(event.key)];
     setTimeout(keep);
   }, true);

@@ -9,7 +9,8 @@ pub type Target = (&'static str, &'static str);
 pub const CONTENT: Target =
     ("the content", "main [data-focus], .modes :checked, .card-room button");
 /// The button that crashes a replica.
-pub const FAULTS: Target = ("the faults", ".write .quick-faults button, .cluster-actions button");
+pub const FAULTS: Target =
+    ("Crash and Partition", ".write .quick-faults button, .cluster-actions button");
 /// The form for requests.
 pub const REQUEST: Target = ("Put and Get", ".write .is-main");
 /// The summary of the ring, which precedes its nodes, or the merge table that covers it.
