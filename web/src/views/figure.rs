@@ -7,6 +7,7 @@ use dynamo_scene::shape::number;
 use dynamo_scene::svg::Picture;
 use yew::prelude::*;
 
+use super::summary;
 use crate::adapters::pictures::{Draw, Figure};
 use crate::kit::hooks::{find, use_size};
 use crate::kit::shapes::element;
@@ -44,11 +45,12 @@ pub(super) fn sight(shown: &Shown) -> Sight {
     }
 }
 
+/// A picture, whose label is the summary of its view.
 pub(super) fn figure(picture: Picture, label: String, draw: Rc<Draw>) -> Html {
     let view_box = format!("0 0 {} {}", number(picture.width), number(picture.height));
     let shapes: Html = picture.items.iter().map(element).collect();
     DRAWN.set(Some(Figure { picture, draw }));
-    html! { <svg class="stage standalone" viewBox={view_box} role="img" aria-label={label}>{ shapes }</svg> }
+    html! { <svg id={summary::ID} class="stage standalone" viewBox={view_box} role="img" aria-label={label}>{ shapes }</svg> }
 }
 
 /// A button below a picture. Without an action it is disabled, but keeps the focus.

@@ -14,7 +14,7 @@ use dynamo_words as say;
 use yew::prelude::*;
 
 use super::figure::{button, figure, sight, use_figure};
-use super::summary::{nothing, summary};
+use super::summary::nothing;
 use crate::run::famous::MERKLE_REPAIR;
 use crate::run::session::Action;
 use crate::run::shown::PanelProps;
@@ -123,7 +123,6 @@ fn Trees(PanelProps { shown }: &PanelProps) -> Html {
     let on = Setting::Knob(Knob::ExchangeEvery(Config::default().exchange_every));
     html! {
         <>
-            { summary(search.headline(view, events)) }
             <div ref={node} class="figure trees" tabindex="0" role="group" aria-label="Merkle trees">{ figure(picture, label, Rc::new(draw)) }</div>
             <div class="figure-bar">
                 { for buttons }

@@ -12,7 +12,6 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::figure::{button, figure, sight, use_figure};
-use super::summary::summary;
 use crate::kit::fields::Choice;
 use crate::kit::hooks::focus_first;
 use crate::run::flags;
@@ -106,7 +105,7 @@ pub fn Messages(PanelProps { shown }: &PanelProps) -> Html {
     let redraw = move |it: &Sight, size| {
         Some(self::page(it, &[], scope, &OnceCell::new(), it.events, size).picture)
     };
-    let picture = figure(page.picture.clone(), label.clone(), Rc::new(redraw));
+    let picture = figure(page.picture.clone(), label, Rc::new(redraw));
     let onkeydown = {
         let dispatch = dispatch.clone();
         Callback::from(move |event: KeyboardEvent| {
@@ -141,7 +140,6 @@ pub fn Messages(PanelProps { shown }: &PanelProps) -> Html {
     let (now, on_choose) = ((*chosen).clone(), Callback::from(move |it| chosen.set(it)));
     html! {
         <>
-            { summary(label) }
             <div ref={node} class="figure ladder-field" tabindex="0" role="group" aria-label={KEYS} {onclick} {onkeydown}>{ picture }</div>
             <div class="figure-bar">
                 <Choice id="message-scope" label={Some("Messages to show")} {of} {now} {on_choose} />

@@ -231,6 +231,12 @@ pub(super) fn paint_notes(
     for state in [State::Stale, State::Missing, State::Hint, State::Sibling] {
         let text = match (state, counts[state as usize]) {
             (_, 0) => continue,
+            // Small tiles have their hints beside them, and an outage needs the corners.
+            (State::Hint, _)
+                if !plan.detail.has_body() && outage.is_some_and(|it| it.worst() < Risk::One) =>
+            {
+                continue;
+            }
             (State::Hint, count) => counted(count, "hint"),
             (State::Sibling, count) => counted(count, "conflict"),
             (_, count) => format!("{count} {}", look::name(state)),
@@ -255,6 +261,10 @@ pub(super) fn paint_notes(
                     .marked(Look { is_down, ..look(State::Current) }),
             );
         }
+        if outage.count(Risk::Full) > 0 {
+            let full = Look { risk: Some(Risk::Full), ..look(State::Current) };
+            lines.push(plain("full", &format!("all {n} copies {}", outage.up())).marked(full));
+        }
         lines.push(key);
     } else if count > 0 {
         let each = if is_roomy { counted(n.into(), "replica") } else { n.to_string() };
@@ -268,6 +278,10 @@ pub(super) fn paint_notes(
                 if spokes.are_ranges() { "wide: moved" } else { "solid: moved" },
             ));
         }
+    }
+    if let Some(it) = view.ring.members().iter().find(|it| it.weight > 1 && plan.detail.has_body())
+    {
+        lines.push(plain("weight", &format!("×{}: weight", it.weight)));
     }
     // On a small stage, the counts of an outage take the corners.
     if outage.is_none()

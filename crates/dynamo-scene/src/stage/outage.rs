@@ -76,12 +76,13 @@ pub(super) fn paint_headline(
         block(format!("{share} {long}"), None, false),
         block(share.clone(), Some(long.clone()), false),
         block(share.clone(), Some(long), true),
-        block(share, Some(short), true),
+        block(share, Some(short.clone()), true),
+        block(format!("{count} of {all}"), Some(short), true),
     ];
     match blocks.iter().find(|it| legend::fits(plan, it, [0.0, 0.0], room)) {
         Some(lines) => legend::force(plan, lines, [0.0, 0.0], room, items),
         None => {
-            let (headline, others) = blocks[3].split_at(2);
+            let (headline, others) = blocks[if all < 100 { 3 } else { 4 }].split_at(2);
             legend::force(plan, headline, [0.0, 0.0], room, items);
             legend::paint(plan, others, [1.0, 0.0], room, items);
         }
@@ -103,10 +104,12 @@ pub(super) fn paint_availability(
         let title = Line { font, ..Line::new("works", "note works", title) };
         [title, row("works.put", text("put", &all.puts)), row("works.get", text("get", &all.gets))]
     };
+    let (_, r, w) = scene.view.settings.quorum.into();
     for font in [14.0, SMALLEST] {
-        let lines = block(font, "Keys that work now".into(), &|verb, [sloppy, strict]| {
-            format!("{verb}: {} if sloppy, {} if strict", sloppy.working(), strict.working())
-        });
+        let lines =
+            block(font, format!("Keys that work (R={r}, W={w})"), &|verb, [sloppy, strict]| {
+                format!("{verb}: {} if sloppy, {} if strict", sloppy.working(), strict.working())
+            });
         if legend::fits(scene.plan, &lines, [1.0, 1.0], room) {
             return legend::force(scene.plan, &lines, [1.0, 1.0], room, items);
         }

@@ -87,12 +87,12 @@ pub fn symbol(badge: &Badge) -> Vec<Item> {
         .into(),
         "lost" => [("way lost", line("M12 22H78")), ("lost", path(cross(at(32.0), 8.0)))].into(),
         "sign" => [
-            ("outcome good", disc(-30.0, 11.0)),
-            ("outcome-sign", path(tick(at(-30.0), 11.0))),
-            ("outcome bad", disc(0.0, 11.0)),
-            ("outcome-sign", path(cross(MIDDLE, 4.0))),
-            ("outcome warn", disc(30.0, 11.0)),
-            ("outcome-sign", path(question(at(30.0), 11.0))),
+            ("message reply", disc(-30.0, 11.0)),
+            ("sign reply", path(tick(at(-30.0), 11.0))),
+            ("message reply", disc(0.0, 11.0)),
+            ("sign reply bad", path(cross(MIDDLE, 4.0))),
+            ("message reply", disc(30.0, 11.0)),
+            ("sign reply warn", path(question(at(30.0), 11.0))),
         ]
         .into(),
         "client" => {

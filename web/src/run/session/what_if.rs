@@ -67,6 +67,12 @@ impl Session {
         self.extend(run);
         self.show(id, None);
         self.play_to(end);
+        if self.document.is_lesson() {
+            self.say(
+                "The lesson describes the run without this fault. Undo returns to it.".to_string(),
+                false,
+            );
+        }
         Ok(())
     }
 }
