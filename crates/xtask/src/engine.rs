@@ -83,6 +83,9 @@ pub fn fuzz(args: &[String]) -> Outcome {
 /// The verb `mutants`: cargo-mutants with the settings in `.cargo/mutants.toml`.
 pub fn mutants(args: &[String]) -> Outcome {
     tools::ensure(&[Tool::CargoMutants])?;
+    if args.first().is_some_and(|it| it == "--sample") {
+        return crate::mutants::sample(&args[1..]);
+    }
     let mut mutants = command("cargo");
     mutants.args(["mutants", "--package=dynamo-core"]);
     for arg in args {

@@ -18,6 +18,7 @@ mod browser;
 mod bugs;
 mod engine;
 mod licenses;
+mod mutants;
 mod page;
 mod progress;
 mod report;
@@ -139,8 +140,8 @@ const VERBS: &[Verb] = &[
     },
     Verb {
         name: "mutants",
-        args: "[FILE ...]",
-        help: "Run mutation tests on the core, or on the named source files or directories in it.",
+        args: "[FILE ... | --sample COUNT SEED]",
+        help: "Run mutation tests on the core, on the named files or directories in it, or on a random sample.",
         run: engine::mutants,
     },
 ];
