@@ -1,6 +1,6 @@
 //! Turns of a put or get that the famous runs do not take, each in a world of its own.
 
-use dynamo_core::{Fact, Key, NodeId, Timer};
+use dynamo_core::{Fact, Key, Message, NodeId, Timer};
 use dynamo_sim::{Moment, Run, Script, Status, Time, TraceEvent};
 
 const USUAL: &str = "nodes=5 n=3 r=2 w=2 seed=7 exchange-every=never";
@@ -185,11 +185,25 @@ fn the_first_copy_of_a_range_gives_way_to_clients_and_comes_to_its_end() {
         let offered = facts(&run, |fact| matches!(fact, Fact::RangesOffered { .. }));
         let given = facts(&run, |fact| matches!(fact, Fact::RangesGiven { .. }));
         assert_eq!((offered.len(), given.len()), (3, 3), "{offered:?} {given:?}");
+        // A copy that waits for its turn goes on where it was, without a new offer.
+        let offers = run.trace().iter().filter(|(_, it)| {
+            matches!(&it.event, TraceEvent::MessageSent { message, .. }
+                if matches!(**message, Message::RangeConfirm(_)))
+        });
+        assert!((3..=6).contains(&offers.count()), "only a first offer may be repeated");
         (given[2].0.as_micros() - offered[0].0.as_micros()) / 1_000
     };
     let (idle, busy) = (given(""), given(&writes(4_000, 2_000, 2, 2)));
     let is_later = busy > 2 * idle && busy < 10_000;
     assert!(idle < 1_500 && is_later, "{idle} ms, and {busy} ms beside clients");
+}
+
+#[test]
+fn a_new_flush_interval_applies_to_what_is_already_buffered() {
+    let setup = format!("{USUAL} engine=buffered flush-every=20s");
+    let run = play(&setup, "at 0s c1 put basket milk\nat 1s set flush-every=1s\n");
+    let flushes = facts(&run, |fact| matches!(fact, Fact::BufferFlushed { .. }));
+    assert!(!flushes.is_empty() && flushes.iter().all(|it| it.0 < Time(3_000_000)), "{flushes:?}");
 }
 
 /// n5 brings n9 some 120 keys, thirty at a time; in the middle of the second thirty n9 dies, and is
