@@ -247,6 +247,13 @@ impl Tuning {
             }
         }
         let fails = format!("Requests can fail {}.", list(&outages, "or"));
+        let hidden = match [Scenario::TwoDown, Scenario::Partition]
+            .map(|of| it.hides_keys(of, inputs))
+        {
+            [true, _] => "With both of its replicas down or cut off, a key reads as “not found”.",
+            [_, true] => "In a partition, a key with no reachable replica reads as “not found”.",
+            _ => "",
+        };
         let stale = match it.mode {
             Strictness::Sloppy if it.r + it.w > it.n => {
                 "Reads can be stale: sloppy quorums need not overlap."
@@ -277,6 +284,7 @@ impl Tuning {
                 if outages.is_empty() { "" } else { &fails },
                 unmet.has(Requirement::Available) || unmet.has(Requirement::Failure),
             ),
+            (hidden, false),
             (stale, unmet.has(Requirement::Fresh) || unmet.has(Requirement::FreshEverywhere)),
             (slow, unmet.has(Requirement::Target)),
             (if it.missing_replicas(inputs) > 0 { LOW_RF } else { "" }, false),

@@ -8,7 +8,7 @@ use alloc::vec::Vec;
 use dynamo_core::Strictness;
 
 use super::figures::Punctuality;
-use super::{Configuration, Requirement, Requirements, Trial, Tuning};
+use super::{Configuration, Requirement, Requirements, Scenario, Trial, Tuning};
 
 /// Why a configuration is shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -90,9 +90,10 @@ impl Tuning {
         self.rows[row].unmet(&self.inputs).with(Requirement::Target, self.misses_target(row))
     }
 
-    /// The share of requests that wait for another data centre.
+    /// The share of requests that wait for a distant data centre.
     fn wan(&self, it: Configuration) -> u32 {
-        let crosses = |quorum| u8::from(it.crosses_wan(quorum, &self.inputs));
+        let crosses =
+            |quorum| u8::from(it.crosses_wan(quorum, &self.inputs) && !self.inputs.has_racks());
         self.weighted(crosses(it.r), crosses(it.w))
     }
 
@@ -101,12 +102,13 @@ impl Tuning {
         u32::from(of_reads) * (reads + 1) + u32::from(of_writes) * (101 - reads)
     }
 
-    /// Lower is better: no loss, the vendor's minimum of replicas, no waiting for the WAN, then
-    /// fewer replicas, then smaller quorums.
+    /// Lower is better: no lost or unreachable data, the vendor's minimum of replicas, no waiting for
+    /// the WAN, then fewer replicas, then smaller quorums.
     fn cost(&self, it: Configuration) -> Key {
         let inputs = &self.inputs;
-        let loses =
-            inputs.requires(Requirement::Durable) && it.harms(inputs.scenario, inputs).loses;
+        let loses = inputs.requires(Requirement::Durable)
+            && it.harms(inputs.scenario, inputs).loses
+            || it.hides_keys(inputs.scenario, inputs);
         let weakness = u32::from(!it.overlaps(inputs)) + u32::from(it.mode == Strictness::Sloppy);
         let size = u32::from(it.n) << 16 | self.weighted(it.r, it.w) << 2 | weakness;
         [loses.into(), it.missing_replicas(inputs).into(), self.wan(it), size]
@@ -119,6 +121,9 @@ impl Tuning {
         let Some(rival) = rival else { return "with the fewest replicas" };
         let (ours, theirs) = (self.cost(it), self.cost(self.rows[rival]));
         match (0..3).find(|at| ours[*at] != theirs[*at]) {
+            Some(0) if self.inputs.scenario == Scenario::Partition => {
+                "and keeps every key readable on both sides of a partition"
+            }
             Some(0) => "and keeps every acknowledged write if a data centre is lost",
             Some(1) if ours[1] == 0 => {
                 "with the three replicas per data centre that ScyllaDB advises"

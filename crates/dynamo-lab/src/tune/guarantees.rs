@@ -94,6 +94,18 @@ impl Configuration {
         self.mode != Local && quorum > self.n / inputs.data_centres as u8
     }
 
+    /// Whether some client can reach no replica of some key. A sloppy quorum of empty fallbacks
+    /// then responds "not found".
+    pub(super) fn hides_keys(self, scenario: Scenario, inputs: &Inputs) -> bool {
+        let unreachable = match scenario {
+            Scenario::TwoDown => 2,
+            Scenario::Partition if inputs.data_centres > 1 => inputs.data_centres - 1,
+            Scenario::Partition => inputs.nodes.div_ceil(2),
+            _ => 0,
+        };
+        self.mode == Sloppy && u16::from(self.n) <= unreachable
+    }
+
     pub(super) fn harms(self, scenario: Scenario, inputs: &Inputs) -> Harms {
         let (nodes, centres) = (inputs.nodes as u8, inputs.data_centres as u8);
         let (counted, is_local) = (self.counted(inputs), self.mode == Local);
@@ -114,7 +126,9 @@ impl Configuration {
         Harms {
             loses: scenario == Scenario::LostDisk && self.w == 1
                 || scenario == Scenario::DataCentreLost && self.w <= in_one_centre,
-            fails: reachable < self.r.max(self.w),
+            // No usual N reaches both sides of a large partition, so the advice only warns of that.
+            fails: reachable < self.r.max(self.w)
+                || scenario != Scenario::Partition && self.hides_keys(scenario, inputs),
             is_stale: !self.overlaps(inputs)
                 || is_local && spans_centres
                 // The emptied node can be the only one that two quorums share.

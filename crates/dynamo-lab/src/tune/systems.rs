@@ -14,13 +14,19 @@ const MIN_RF: u8 = 3;
 /// Sites this close are availability zones, which Cassandra treats as racks.
 const MAX_RACK_DELAY: Duration = Duration::millis(2);
 
+impl Inputs {
+    /// Whether the sites are so close that waiting for another costs less than more replicas do.
+    pub(super) fn has_racks(&self) -> bool {
+        self.delay <= MAX_RACK_DELAY && self.data_centres >= MIN_RF.into()
+    }
+}
+
 impl Configuration {
     /// Whether it is one Cassandra data centre with a replica in each site, as a rack.
     pub(super) fn uses_racks(self, inputs: &Inputs) -> bool {
         inputs.system == System::Cassandra
-            && inputs.delay <= MAX_RACK_DELAY
+            && inputs.has_racks()
             && self.mode == Strictness::Strict
-            && self.n >= MIN_RF
             && u16::from(self.n) == inputs.data_centres
     }
 
@@ -42,6 +48,13 @@ impl Configuration {
         inputs.system == System::Dynamo && inputs.data_centres > 1 && self.mode != Strictness::Local
     }
 
+    /// Whether a Riak cluster has too few nodes to keep the primaries of every key apart.
+    fn is_crowded(self, inputs: &Inputs) -> bool {
+        let clusters = if self.mode == Strictness::Local { inputs.data_centres } else { 1 };
+        let n_val = u16::from(self.counted(inputs));
+        n_val > 1 && inputs.nodes / clusters < n_val + 2
+    }
+
     /// The same as Riak's bucket properties, or as Cassandra's replication factor and levels.
     pub(super) fn terms(self, inputs: &Inputs) -> String {
         let Configuration { n, r, w, mode } = self;
@@ -54,7 +67,11 @@ impl Configuration {
                 text += " notfound_ok=false";
             }
             if is_sloppy && w > 1 {
-                text += &format!(" node_confirms={w}");
+                // As a bucket property, it would make reads wait for as many nodes.
+                text += &match r < w {
+                    true => format!(", and node_confirms={w} on puts only"),
+                    false => format!(" node_confirms={w}"),
+                };
             }
             // Riak has no local quorum; it replicates between separate clusters.
             return text + if is_local { ", one cluster per data centre" } else { "" };
@@ -94,6 +111,17 @@ pub(super) fn conditions(inputs: &Inputs, picks: &[Pick]) -> Vec<&'static str> {
         (
             is_cassandra && inputs.data_centres > 1,
             "Only NetworkTopologyStrategy places replicas by data centre and rack.",
+        ),
+        (
+            !is_cassandra,
+            "Riak keeps concurrent writes as siblings only with allow_mult=true. It is false for \
+             buckets without a type, where the latest timestamp wins.",
+        ),
+        (
+            !is_cassandra && any(&|it| it.is_crowded(inputs)),
+            "If a Riak cluster has only n_val nodes, or one more, some keys can have two primaries \
+             on one machine, so one failure takes both. Verify the ring with \
+             riak_core_ring_util:check_ring.",
         ),
         (
             any(&|it| it.needs_locations(inputs)),

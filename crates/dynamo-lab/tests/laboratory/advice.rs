@@ -28,7 +28,7 @@ fn count(text: &str, measure: Measure) -> u64 {
     measured(text).of(measure).total()
 }
 
-fn fields(it: Configuration) -> String {
+pub fn fields(it: Configuration) -> String {
     format!("n={} r={} w={} mode={}", it.n, it.r, it.w, it.mode)
 }
 

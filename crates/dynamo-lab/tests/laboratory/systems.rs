@@ -1,8 +1,10 @@
 //! The advice for several data centres, for Riak and Cassandra, and for measured latencies.
 
+use dynamo_check::Summary;
 use dynamo_lab::tune::{Advice, Depth, Requirement, Role, Tuning};
+use dynamo_sim::Run;
 
-use super::advice::{advice, picks};
+use super::advice::{advice, fields, picks};
 use super::tune::{inputs, tuned};
 
 fn terms(advice: &Advice) -> Vec<&str> {
@@ -40,11 +42,52 @@ fn two_nodes_down_need_five_replicas_in_each_data_centre() {
 }
 
 #[test]
-fn nine_replicas_get_their_real_reason_and_near_sites_are_offered_as_racks() {
-    let near = advice("system=scylladb&nodes=9&data-centres=3&delay=1&percentile=95", 1);
-    assert!(near.reason.contains("without waiting for another data centre"), "{}", near.reason);
-    assert_eq!(terms(&near)[1], "RF=3 in one data centre with 3 racks, read QUORUM, write QUORUM");
-    assert!(advice("percentile=95", 1).reason.contains("with the fewest replicas"));
+fn near_sites_get_three_replicas_unless_that_misses_the_target() {
+    let sites = "nodes=9&data-centres=3&percentile=95";
+    let near = advice(&format!("{sites}&system=cassandra&delay=1"), 1);
+    assert_eq!(terms(&near)[0], "RF=3 in one data centre with 3 racks, read QUORUM, write QUORUM");
+    assert!(near.reason.contains("with the fewest replicas"), "{}", near.reason);
+    assert_eq!(advice(&format!("{sites}&system=riak&delay=1"), 1).picks[0].configuration.n, 3);
+
+    let far = advice(&format!("{sites}&system=riak"), 1);
+    assert!(far.reason.contains("without waiting for another data centre"), "{}", far.reason);
+    let urgent = advice(&format!("{sites}&system=cassandra&delay=2&p50=0.1&p99=0.2&target=4"), 1);
+    assert_eq!(terms(&urgent)[0], "RF=3 per data centre, read LOCAL_QUORUM, write LOCAL_QUORUM");
+}
+
+#[test]
+fn available_means_that_the_data_can_be_read() {
+    let needs = "system=riak&require=durable,available&percentile=95";
+    let read = |quorum: &str| {
+        let script = format!(
+            "dynamo 1\nsetup nodes=7 {quorum} positions=even key-positions=\"k: 20\"\n\
+             at 0s c1 put k saved\nat 1s crash n2\nat 1s crash n3\nat 3s c2 get k via n1\nuntil 4s"
+        );
+        let summary = Summary::of(&Run::new(script.parse().expect("a script")));
+        (summary.failed_requests, summary.stale_reads)
+    };
+    assert_eq!(read("n=2 r=1 w=2"), (0, 1));
+    for pick in advice(&format!("{needs}&nodes=7&failure=two-down"), 1).picks {
+        assert_eq!(read(&fields(pick.configuration)), (0, 0), "{}", pick.configuration);
+    }
+    for (nodes, warns) in [(4, false), (5, true)] {
+        let pick = &advice(&format!("{needs}&nodes={nodes}&failure=partition"), 1).picks[0];
+        assert_eq!(pick.weaknesses.iter().any(|it| it.0.contains("not found")), warns, "{pick:?}");
+    }
+}
+
+#[test]
+fn riak_needs_siblings_and_enough_machines() {
+    for (cluster, expected) in [
+        ("system=riak&nodes=3", [true, true]),
+        ("system=riak&nodes=6&data-centres=2", [true, true]),
+        ("system=riak&nodes=8", [true, false]),
+        ("system=cassandra&nodes=3", [false, false]),
+    ] {
+        let conditions = advice(&format!("{cluster}&percentile=95"), 1).conditions.concat();
+        let found = ["allow_mult=true", "two primaries on one"].map(|it| conditions.contains(it));
+        assert_eq!(found, expected, "{cluster}");
+    }
 }
 
 #[test]
@@ -55,7 +98,9 @@ fn the_conditions_of_the_real_systems_are_stated() {
 
     let sloppy = advice("system=riak&require=durable,available&percentile=95", 1);
     assert!(
-        terms(&sloppy)[0].ends_with("r=1 w=2 dw=2 pr=0 pw=0 notfound_ok=false node_confirms=2")
+        terms(&sloppy)[0].ends_with(
+            "r=1 w=2 dw=2 pr=0 pw=0 notfound_ok=false, and node_confirms=2 on puts only"
+        )
     );
     assert!(!sloppy.conditions.concat().contains("location"));
 

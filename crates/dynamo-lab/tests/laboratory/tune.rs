@@ -109,9 +109,10 @@ fn failures_with_nodes_down_follow_the_quorum_arithmetic() {
         for Row { configuration: it, trial: Trial { result, figures, .. }, unmet, .. } in
             &tuning.rows()
         {
+            let has_dead_keys = usize::from(it.n) <= 5 - up.len();
             assert_eq!(
                 unmet.has(Requirement::Failure),
-                figures.columns[2].value > Some(0.0),
+                figures.columns[2].value > Some(0.0) || has_dead_keys,
                 "{it}"
             );
             for (kind, needed) in [(Measure::Get, it.r), (Measure::Put, it.w)] {
