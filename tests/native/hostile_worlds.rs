@@ -100,17 +100,14 @@ fn a_node_that_forgets_hints_is_found_and_its_run_made_small() {
     let small = &failure.small;
     assert!(small.lines.len() <= 4, "{small}");
     assert!(small.setup.nodes <= 6, "{small}");
-    // What is written down is read back, breaks the same check, and says what it expects.
+    // What is written down is read back, and breaks the same check.
     let read: Script = small.to_string().parse().expect("a script");
     assert_eq!(&read, small);
-    let found = judge_with::<Wrapped<ForgetsHints>>(&read).findings;
-    let broken: Vec<String> = unmet(&read, &found).iter().map(ToString::to_string).collect();
-    assert!(
-        matches!(&broken[..], [it] if it.starts_with("expected ok hints, found violated hints")),
-        "{broken:?}"
-    );
-    // Sound nodes do not break it.
-    assert!(judge(&read).violation().is_none(), "{read}");
+    let broken = judge_with::<Wrapped<ForgetsHints>>(&read);
+    assert_eq!(broken.violation().map(|it| it.check), Some("hints"), "{read}");
+    // Without the bug, it passes as a regression test.
+    let fixed = judge(&read);
+    assert_eq!((fixed.violation(), unmet(&read, &fixed.findings)), (None, vec![]), "{read}");
     let told = failure.explain("seed 9", "dynamo run x.txt", "dynamo sweep --seed 9");
     for part in
         ["seed 9 violates hints", &small.to_string(), "dynamo run x.txt", "dynamo sweep --seed 9"]

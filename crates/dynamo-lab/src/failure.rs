@@ -1,21 +1,22 @@
 //! A run that violates a check, made small, and what a person needs to play it again.
 
-use alloc::format;
 use alloc::string::String;
+use alloc::{format, vec};
 
 use dynamo_core::Node;
 use dynamo_sim::{Actor, Script};
 
 use crate::judge::{judge_until_violation_with, violates_with};
-use crate::shrink::{label, shrink};
+use crate::shrink::shrink;
 
 /// A failing run, made small.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Failure {
     /// The violated check.
     pub check: &'static str,
-    /// The smallest run that was found to violate it. A comment says where it comes from, and it
-    /// expects the check to hold.
+    /// The smallest run that was found to violate it. A comment says where it comes from. It has no
+    /// `expect` line: a violation fails without one, and once the bug is fixed, the check may be
+    /// `not-yet-due` or `counted` instead of `ok`.
     pub small: Script,
 }
 
@@ -44,7 +45,7 @@ pub fn small_with<A: Actor + Clone + 'static>(
 ) -> Failure {
     let small = shrink(script, most_tries, |script| violates_with::<A>(script, check));
     let about = format!("# Violates {check}; minimized from {from}.");
-    Failure { check, small: label(small, check, about) }
+    Failure { check, small: Script { about: vec![about], expect: vec![], ..small } }
 }
 
 impl Failure {

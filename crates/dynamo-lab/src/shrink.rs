@@ -165,6 +165,7 @@ fn rename_nodes(script: &Script, nodes: u16, first: u16) -> Option<Script> {
 }
 
 /// Gives a small run its comment, and the expectation that it does not meet.
+#[deprecated = "a minimized script often ends before its check can be `ok`"]
 pub fn label(mut script: Script, check: &str, about: String) -> Script {
     script.about = Vec::from([about]);
     script.expect = Vec::from([Expectation { check: check.to_string(), status: "ok".into() }]);
