@@ -93,3 +93,26 @@ fn a_loop_is_found() {
     let rooms: Rooms = rooms.into_iter().map(|(name, uses)| (name.to_string(), uses)).collect();
     assert_eq!(tied(rooms).into_keys().collect::<Vec<_>>(), ["a", "b", "c"]);
 }
+
+#[test]
+fn dynamo_check_imports_only_from_the_layers_that_its_documentation_allows() {
+    let source = Path::new(env!("CARGO_MANIFEST_DIR")).join("../crates/dynamo-check/src");
+    let docs = fs::read_to_string(source.join("lib.rs")).expect("readable");
+    let rows = docs.lines().filter(|it| it.starts_with("//! |")).skip(2);
+    let layers: Vec<&str> = rows.filter_map(|it| it.split('|').nth(3)).collect();
+    assert_eq!(layers.len(), 4);
+    // A name stands for a file and its folder, unless the table lists them separately.
+    let layer = |name: &str, suffix: &str| {
+        let entries = [format!("`{name}`"), format!("`{name}{suffix}`")];
+        layers.iter().position(|row| entries.iter().any(|it| row.contains(it)))
+    };
+    for file in files(source.clone()).into_iter().filter(|it| !it.ends_with("tests.rs")) {
+        let path = file.strip_prefix(&source).expect("inside");
+        let module = names(path.to_str().expect("UTF-8")).next().expect("a name");
+        let own = layer(module, if path.iter().count() > 1 { "/" } else { ".rs" });
+        assert!(own.is_some(), "{path:?} is in no layer");
+        for name in used(&read(&file)) {
+            assert!(layer(name, ".rs").or(layer("lib", "")) <= own, "{path:?} imports {name}");
+        }
+    }
+}

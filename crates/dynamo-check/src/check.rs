@@ -1,19 +1,20 @@
 //! What a check is: a fold over the events of a run that judges one property.
 
+mod breaches;
+pub(crate) mod names;
 pub(crate) mod property;
 
 use alloc::boxed::Box;
-use alloc::string::String;
 use alloc::vec;
-use alloc::vec::Vec;
 
 use dynamo_core::Key;
-use dynamo_sim::{EventId, Finding, Record, Status, Time, TraceEvent};
+use dynamo_sim::{EventId, Finding, Record, Status, Time};
 
 use crate::causes::Evidence;
+use crate::clients::ClientHistory;
 use crate::known::Known;
-use crate::reasons;
 use crate::severity::{Exception, Fault, Severity};
+pub(crate) use breaches::{Breach, Breaches, Grounds};
 
 /// A check of one property. The built-in checks declare no exceptions: each of their exemptions
 /// needs evidence from the run.
@@ -33,6 +34,12 @@ pub trait Check: CloneCheck {
     /// if nothing is missing. Not asked once an event has violated the property.
     fn eventually(&self, _now: Time, _known: &Known) -> Option<Finding> {
         None
+    }
+
+    /// The same before its cause is put into words.
+    #[doc(hidden)]
+    fn verdict(&self, now: Time, known: &Known) -> Option<Breach> {
+        self.eventually(now, known).map(Breach::plain)
     }
 }
 
@@ -62,7 +69,8 @@ pub struct Step<'a> {
     pub record: &'a Record,
     /// What is known of the run, this event included.
     pub known: &'a Known,
-    breaches: &'a mut Breaches,
+    pub(crate) clients: &'a ClientHistory,
+    pub(crate) breaches: &'a mut Breaches,
 }
 
 impl Step<'_> {
@@ -79,12 +87,8 @@ impl Step<'_> {
         let put = breach.request.filter(|it| puts.key_of(*it).is_some());
         let evidence = match known.conditions.exception(self.breaches.exceptions, fault) {
             Some(exception) if !exception.needs_model => {
-                let explain = |it: &Finding| {
-                    let cause =
-                        reasons::fault(fault.filter(|_| it.detail.is_none())?, it.check, known);
-                    Some(reasons::because(it, &cause, known))
-                };
-                return self.breaches.add(exception.severity, breach, record, known, &explain);
+                let grounds = fault.map_or(Grounds::None, Grounds::Exception);
+                return self.breaches.add(exception.severity, breach, grounds, record, known);
             }
             Some(_) => match (put, &breach.key) {
                 (Some(put), _) => Evidence::model_loss(put, known),
@@ -100,128 +104,11 @@ impl Step<'_> {
 
     /// Reports something that is never more than counted.
     pub fn count(&mut self, breach: Finding) {
-        self.breaches.add(Severity::Counted, breach, self.record, self.known, &|_| None);
+        self.breaches.add(Severity::Counted, breach, Grounds::None, self.record, self.known);
     }
 
     /// How severe a breach for this key would be.
     pub fn severity(&self, key: Option<&Key>, fault: Option<Fault>) -> Severity {
         self.known.conditions.severity(self.breaches.exceptions, key, fault)
-    }
-}
-
-/// How many events a finding names at most.
-const MOST_GUILTY: usize = 16;
-
-/// The breaches of one property so far.
-#[derive(Clone)]
-struct Breaches {
-    check: &'static str,
-    exceptions: &'static [Exception],
-    violated: Option<Finding>,
-    excused: Option<Finding>,
-    /// The first that was counted, and the events of all.
-    counted: Option<(Finding, Vec<EventId>)>,
-    /// How many cases the check has left out.
-    skipped: u32,
-}
-
-impl Breaches {
-    /// Whether a breach of this severity would be the one that the result names.
-    fn is_first(&self, severity: Severity) -> bool {
-        match severity {
-            Severity::Violated => self.violated.is_none(),
-            Severity::Excused => self.excused.is_none(),
-            Severity::Counted => self.counted.is_none(),
-        }
-    }
-
-    fn report(&mut self, evidence: Option<Evidence>, breach: Finding, at: &Record, known: &Known) {
-        let severity = match evidence {
-            None => Severity::Violated,
-            Some(it) if it.excuses() => Severity::Excused,
-            Some(_) => Severity::Counted,
-        };
-        self.add(severity, breach, at, known, &|breach| Some(evidence?.sentence(breach, known)));
-    }
-
-    /// The breach that the result names gets the request and key that its event implies, and the
-    /// sentence that `explain` gives it.
-    fn add(
-        &mut self,
-        severity: Severity,
-        mut breach: Finding,
-        at: &Record,
-        known: &Known,
-        explain: &dyn Fn(&Finding) -> Option<String>,
-    ) {
-        if self.is_first(severity) {
-            if let TraceEvent::OperationEnded { request, .. } = &at.event {
-                breach.request.get_or_insert(*request);
-            }
-            let started = breach.request.and_then(|it| known.oracle.operation(it));
-            breach.key = breach.key.take().or_else(|| started.map(|it| it.key.clone()));
-            breach.detail = explain(&breach).or(breach.detail);
-        }
-        match severity {
-            Severity::Violated => {
-                self.violated.get_or_insert(Finding { status: Status::Violated, ..breach });
-            }
-            Severity::Excused => {
-                self.excused.get_or_insert(Finding { status: Status::Excused, ..breach });
-            }
-            Severity::Counted => {
-                let event = breach.guilty.first().copied();
-                let (_, events) = self.counted.get_or_insert_with(|| (breach, vec![]));
-                events.extend(event);
-            }
-        }
-    }
-
-    /// The worst finding; none if nothing was broken.
-    fn worst(&self) -> Option<Finding> {
-        let counted = self.counted.as_ref().map(|(first, events)| Finding {
-            guilty: events.iter().rev().take(MOST_GUILTY).copied().collect(),
-            status: Status::Counted(events.len() as u32),
-            ..first.clone()
-        });
-        self.violated.clone().or_else(|| self.excused.clone()).or(counted)
-    }
-}
-
-/// A check that follows a run, and the breaches that it has reported.
-#[derive(Clone)]
-pub(crate) struct Running {
-    check: Box<dyn Check>,
-    breaches: Breaches,
-}
-
-impl Running {
-    pub(crate) fn new(check: Box<dyn Check>) -> Self {
-        let (name, exceptions) = (check.name(), check.exceptions());
-        let breaches = Breaches {
-            check: name,
-            exceptions,
-            violated: None,
-            excused: None,
-            counted: None,
-            skipped: 0,
-        };
-        Running { check, breaches }
-    }
-
-    pub(crate) fn see(&mut self, id: EventId, record: &Record, known: &Known) {
-        self.check.see(&mut Step { id, record, known, breaches: &mut self.breaches });
-    }
-
-    pub(crate) fn finding(&self, now: Time, known: &Known) -> Finding {
-        let eventually = if self.is_violated() { None } else { self.check.eventually(now, known) };
-        let found = eventually.or_else(|| self.breaches.worst());
-        let mut found = found.unwrap_or_else(|| Finding::plain(self.breaches.check, Status::Holds));
-        found.detail = reasons::sentence(&found, self.breaches.skipped, known);
-        found
-    }
-
-    pub(crate) fn is_violated(&self) -> bool {
-        self.breaches.violated.is_some()
     }
 }

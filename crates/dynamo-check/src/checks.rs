@@ -29,8 +29,10 @@ use alloc::vec::Vec;
 use dynamo_core::Node;
 use dynamo_sim::{Actor, EventId, Finding, Record, Script, Setup, Time};
 
-use crate::check::{Check, Running};
+use crate::check::Check;
+use crate::clients::ClientHistory;
 use crate::known::Known;
+use crate::running::Running;
 
 /// Makes a check for runs of a script.
 type Make = fn(&Script) -> Box<dyn Check>;
@@ -78,6 +80,7 @@ pub const NAMES: [&str; 21] = {
 #[derive(Clone)]
 pub struct Checks {
     known: Known,
+    clients: ClientHistory,
     checks: Vec<Running>,
 }
 
@@ -98,14 +101,15 @@ impl Checks {
     /// These checks, for runs with this setup.
     pub fn of(setup: &Setup, checks: Vec<Box<dyn Check>>) -> Self {
         let checks = checks.into_iter().map(Running::new).collect();
-        Checks { known: Known::new(setup), checks }
+        Checks { known: Known::new(setup), clients: ClientHistory::new(setup), checks }
     }
 
     /// Takes the next event.
     pub fn see(&mut self, id: EventId, record: &Record) {
         self.known.see(id, record);
+        self.clients.see(record);
         for check in &mut self.checks {
-            check.see(id, record, &self.known);
+            check.see(id, record, &self.known, &self.clients);
         }
     }
 
@@ -116,6 +120,6 @@ impl Checks {
 
     /// Whether an event has violated a property. No later event can change that.
     pub fn is_violated(&self) -> bool {
-        self.checks.iter().any(Running::is_violated)
+        self.checks.iter().any(|it| it.breaches.is_violated())
     }
 }

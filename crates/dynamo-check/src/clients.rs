@@ -34,6 +34,23 @@ pub(crate) enum Rule {
     NoReturn,
 }
 
+impl Rule {
+    /// What it means that the rule is broken.
+    pub(crate) fn violation(self) -> &'static str {
+        match self {
+            Rule::Overlap => {
+                "the read missed the write, although both were strict, R + W > N and no fault destroyed data"
+            }
+            Rule::Survival => {
+                "a read of all replicas missed the write long after it succeeded, although no fault destroyed data"
+            }
+            Rule::NoReturn => {
+                "the read returned a deleted or overwritten value in a run without faults"
+            }
+        }
+    }
+}
+
 /// A read that broke a rule, and the write that it missed or should not have returned.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Breach {

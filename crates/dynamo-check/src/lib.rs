@@ -1,14 +1,14 @@
 //! Checks of safety and liveness properties over the trace of a run. Data comes from what the
 //! simulator executed; some checks also use the protocol events that nodes report.
 //!
-//! Each layer uses only those above it.
+//! Each layer imports only from itself and from those above it. A test reads this table.
 //!
-//! | Layer | Files | Contents |
+//! | Layer | Contents | Files |
 //! |---|---|---|
-//! | Model | `oracle.rs`, `cluster.rs`, `memberships.rs`, `model/` | What was written, read, sent and stored, and who was a member. [`Known`] updates it once per event. |
-//! | Causes | `causes.rs` | From a result back to its command or setting. Without one, no built-in check is counted or excused. |
-//! | Checks | `checks/`, `clients.rs`, `check.rs`, `severity.rs`, `cursor.rs` | One property per file, an independent check of client histories, and the [`Check`] trait with its exceptions |
-//! | Report | `reasons.rs`, `summary.rs`, `audit.rs`, `diagnosis.rs` | The sentence of each result, what clients experienced, flags on single results, and "Why?" |
+//! | Model | What was written, read, sent and stored, and who was a member | `oracle`, `model`, `cluster`, `memberships`, `activity`, `conditions`, `quiescence`, `by_request` |
+//! | Causes | From a result back to its command or setting. [`Known`] holds this and the model. | `causes`, `known` |
+//! | Checks | The [`Check`] trait, one property per file, and rules for client histories. A built-in check needs a cause to count or excuse a breach. | `check`, `checks/`, `clients`, `severity` |
+//! | Report | Runs the checks and words their results; flags wrong responses; answers "Why?" | `checks.rs`, `running`, `cursor`, `reasons`, `summary`, `audit`, `diagnosis`, `lib` |
 //!
 //! Run all checks:
 //!
@@ -78,6 +78,7 @@ pub mod check;
 pub mod checks;
 mod clients;
 pub mod cluster;
+mod conditions;
 mod cursor;
 #[doc(hidden)]
 pub mod diagnosis;
@@ -87,6 +88,7 @@ mod model;
 pub mod oracle;
 pub mod quiescence;
 mod reasons;
+mod running;
 pub mod severity;
 mod summary;
 

@@ -6,15 +6,28 @@ mod holds;
 
 use alloc::string::{String, ToString};
 
-use dynamo_core::{Duration, NodeId, RequestId};
+use dynamo_core::{Duration, NodeId};
 use dynamo_sim::script::MAX_TIME;
-use dynamo_sim::trace::{Access, DiskFault};
+use dynamo_sim::trace::DiskFault;
 use dynamo_sim::{Finding, Status, Wait};
 use dynamo_words::{cause, common, finding, predicate, reason, verdict, violation};
 
-use crate::clients::Rule;
+use crate::check::names::{name, subject};
+use crate::check::{Breach, Grounds};
 use crate::known::Known;
 use crate::severity::Fault;
+
+/// The finding of a breach, with its cause and remedy.
+pub(crate) fn explained(Breach { found, grounds }: Breach, known: &Known) -> Finding {
+    let detail = match grounds {
+        Grounds::Evidence(it) => it.sentence(&found, known),
+        Grounds::Exception(it) if found.detail.is_none() => {
+            because(&found, &fault(it, found.check, known), known)
+        }
+        _ => return found,
+    };
+    Finding { detail: Some(detail), ..found }
+}
 
 /// Completes the detail of a finding. `skipped` is how many cases its check left out.
 pub(crate) fn sentence(found: &Finding, skipped: u32, known: &Known) -> Option<String> {
@@ -93,32 +106,14 @@ fn names(text: &str, name: &str) -> bool {
     })
 }
 
-/// A request with its kind, such as `put c1.2`.
-pub(crate) fn name(request: RequestId, known: &Known) -> String {
-    match known.oracle.operation(request).map(|it| &it.access) {
-        Some(Access::Get { .. }) => verdict::get(request),
-        Some(Access::Put { value: None, .. }) => verdict::delete(request),
-        _ => verdict::put(request),
-    }
-}
-
 /// Says that the request of a breach broke the property of its check, and why.
-pub(crate) fn because(breach: &Finding, cause: &str, known: &Known) -> String {
+fn because(breach: &Finding, cause: &str, known: &Known) -> String {
     let predicate = texts(breach.check).and_then(|(_, predicate)| predicate);
     verdict::because(subject(breach, known), predicate.unwrap_or(predicate::BROKEN), cause)
 }
 
-/// The request or key of a breach.
-pub(crate) fn subject(breach: &Finding, known: &Known) -> String {
-    match (breach.request.map(|it| name(it, known)), &breach.key) {
-        (Some(request), Some(key)) => verdict::of_key(request, key),
-        (None, Some(key)) => finding::key(key),
-        (request, None) => request.unwrap_or_else(|| cause::A_REPLICA.into()),
-    }
-}
-
 /// A fault as the cause of a breach of this check.
-pub(crate) fn fault(fault: Fault, check: &str, known: &Known) -> String {
+fn fault(fault: Fault, check: &str, known: &Known) -> String {
     match fault {
         Fault::Disk(DiskFault::Wiped) if check == "resurrection" => cause::MEMBER_FORGOTTEN.into(),
         Fault::Disk(_) if check == "resurrection" => reason::BACKUP.into(),
@@ -134,28 +129,13 @@ pub(crate) fn fault(fault: Fault, check: &str, known: &Known) -> String {
 }
 
 /// A disk fault as a cause.
-pub(crate) fn disk_fault(fault: DiskFault, node: Option<NodeId>, known: &Known) -> String {
+fn disk_fault(fault: DiskFault, node: Option<NodeId>, known: &Known) -> String {
     let node = node.map_or_else(|| cause::A_REPLICA.into(), |it| known.cluster.setup().name(it));
     match fault {
         DiskFault::BufferLost | DiskFault::Finished => cause::buffer(node),
         DiskFault::Wiped => cause::wiped(node),
         DiskFault::Rotten | DiskFault::Outdated => cause::damaged(node),
         DiskFault::Restored => cause::restored(node),
-    }
-}
-
-/// What it means that a rule of client histories is broken.
-pub(crate) fn client_rule(rule: Rule) -> &'static str {
-    match rule {
-        Rule::Overlap => {
-            "the read missed the write, although both were strict, R + W > N and no fault destroyed data"
-        }
-        Rule::Survival => {
-            "a read of all replicas missed the write long after it succeeded, although no fault destroyed data"
-        }
-        Rule::NoReturn => {
-            "the read returned a deleted or overwritten value in a run without faults"
-        }
     }
 }
 

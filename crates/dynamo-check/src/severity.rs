@@ -1,10 +1,10 @@
 //! How severe it is that a property is broken. A custom check declares its exceptions with these
 //! types; the built-in checks need evidence for each (`causes.rs`).
 
-use dynamo_core::{Detector, Duration, Interval, Key, Knob, NodeId, Versioning};
-use dynamo_sim::disk::DiskFault;
-use dynamo_sim::script::Setting;
-use dynamo_sim::{Command, Record, Setup, Time, TraceEvent};
+use dynamo_core::{Key, Versioning};
+use dynamo_sim::Setup;
+
+pub use crate::conditions::{Conditions, Fault, is_wrong_on_purpose};
 
 /// How severe a breach is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -15,25 +15,6 @@ pub enum Severity {
     Counted,
     /// A fault destroyed the last good copy.
     Excused,
-}
-
-/// What happened to a put that may explain a breach.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Fault {
-    /// A disk lost something of the key, or went back to an older state of it.
-    Disk(DiskFault),
-    /// A write of the key was on its way for longer than tombstones live.
-    OldWrite,
-    /// A disk accepted a forged context that claims the put.
-    ForgedContext,
-    /// A process that started after a write was refused took a late copy of it for new.
-    ForgottenRefusal,
-    /// Its tombstone was collected while `tombstone-life` was shorter than messages travel.
-    ShortTombstoneLife,
-    /// A former member still had it when its tombstone was collected.
-    FormerMember,
-    /// Its tombstone was collected after `gc-grace` while this node still had it, or after a fault.
-    GraceExpired(Option<NodeId>),
 }
 
 /// A case in which a check does not call a breach a violation.
@@ -67,42 +48,7 @@ pub const VERSIONS_WITHOUT_DOTS: Exception = Exception {
     ..Exception::counted(|setup, _| setup.config.versions != Versioning::Dotted)
 };
 
-/// The conditions under which breaches are judged, as far as a run has shown them.
-#[derive(Clone, Debug)]
-pub struct Conditions {
-    /// The setup, with the shortest life of tombstones that may still have an effect.
-    setup: Setup,
-    /// A longer life that was set, and when the rounds of votes under the shorter one are over.
-    longer_life: Option<(Duration, Time)>,
-}
-
 impl Conditions {
-    /// For a run with this setup.
-    pub fn new(setup: &Setup) -> Self {
-        Conditions { setup: setup.clone(), longer_life: None }
-    }
-
-    /// Takes the next event.
-    pub fn see(&mut self, record: &Record) {
-        let (now, shortest) = (record.moment.time, &mut self.setup.config.tombstone_life);
-        if let Some((life, _)) = self.longer_life.take_if(|(_, from)| *from <= now) {
-            *shortest = life;
-        }
-        if let TraceEvent::CommandApplied {
-            command: Command::Set(Setting::Knob(Knob::Interval(Interval::TombstoneLife, life))),
-            ..
-        } = &record.event
-        {
-            *shortest = (*shortest).min(*life);
-            self.longer_life = Some((*life, now + Duration::micros(3 * life.as_micros())));
-        }
-    }
-
-    /// The shortest life of tombstones that may still have an effect.
-    pub fn tombstone_life(&self) -> Duration {
-        self.setup.config.tombstone_life
-    }
-
     /// How severe a breach is after this fault: the first exception that applies decides. No key
     /// is exempt as a whole.
     pub fn severity(
@@ -121,9 +67,4 @@ impl Conditions {
     ) -> Option<&'a Exception> {
         exceptions.iter().find(|it| (it.applies)(&self.setup, fault))
     }
-}
-
-/// Whether this detector suspects healthy nodes on purpose.
-pub fn is_wrong_on_purpose(detector: Detector) -> bool {
-    matches!(detector, Detector::Contrary | Detector::Erratic)
 }

@@ -12,8 +12,8 @@ use dynamo_sim::script::{Cut, MessageFault, Rate, Setting};
 use dynamo_sim::trace::Loss;
 use dynamo_sim::{Command, EventId, Record, Setup, Time, TraceEvent};
 
+use crate::conditions::is_wrong_on_purpose;
 use crate::model::departing;
-use crate::severity::is_wrong_on_purpose;
 
 /// The end of a span that is still open.
 pub(crate) const NOW: EventId = EventId(u32::MAX);

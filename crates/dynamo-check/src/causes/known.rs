@@ -9,11 +9,10 @@ use dynamo_sim::{Command, EventId, Record, Setup, TraceEvent};
 
 use super::{Faults, NOW, Revivals, Trails};
 use crate::activity::Activity;
-use crate::clients::ClientHistory;
 use crate::cluster::Cluster;
+use crate::conditions::{Conditions, Fault};
 use crate::model::{Io, Losses, Requests, Schemes, State, Transitions};
 use crate::oracle::{Cause, Change, Oracle};
-use crate::severity::{Conditions, Fault};
 
 /// What is known after the events so far, and what the last of them changed.
 #[derive(Clone, Debug)]
@@ -38,7 +37,6 @@ pub struct Known {
     pub(crate) losses: Losses,
     pub(crate) schemes: Schemes,
     pub(crate) trails: Trails,
-    pub(crate) clients: ClientHistory,
     pub(crate) activity: Activity,
 }
 
@@ -61,7 +59,6 @@ impl Known {
             losses: Losses::default(),
             schemes: Schemes::default(),
             trails: Trails::default(),
-            clients: ClientHistory::new(setup),
             activity: Activity::default(),
         }
     }
@@ -72,7 +69,6 @@ impl Known {
         self.changes = self.oracle.see(id, record);
         self.activity.see(record, &self.oracle, &self.changes);
         self.new_membership = self.cluster.see(id, record, &self.changes);
-        self.clients.see(record);
         self.schemes.see(&self.oracle, self.cluster.setup().config.clock_pairs.into());
         self.io.see(id, record);
         self.faults.see(id, record);

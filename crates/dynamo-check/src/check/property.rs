@@ -1,4 +1,4 @@
-//! The interface of the built-in checks. Unlike [`Check`], it offers no way to a `counted` or
+//! The interface of the built-in checks. Unlike `Check`, it offers no way to a `counted` or
 //! `excused` result without [`Evidence`].
 
 use alloc::vec;
@@ -6,14 +6,13 @@ use alloc::vec;
 use dynamo_core::{Operation, RequestId};
 use dynamo_sim::{EventId, Finding, Record, Status, Time};
 
-use super::{Breaches, Check};
+use super::{Breach, Breaches, Grounds};
 use crate::causes::Evidence;
-use crate::clients::Rule;
+use crate::clients::{ClientHistory, Rule};
 use crate::known::Known;
-use crate::reasons;
 use crate::severity::Severity;
 
-/// A built-in check. The methods are those of [`Check`].
+/// A built-in check. The methods are those of [`super::Check`].
 pub(crate) trait Property {
     fn name(&self) -> &'static str;
 
@@ -24,39 +23,28 @@ pub(crate) trait Property {
     }
 }
 
-impl<P: Property + Clone + 'static> Check for P {
-    fn name(&self) -> &'static str {
-        Property::name(self)
-    }
-
-    fn see(&mut self, step: &mut super::Step) {
-        let super::Step { id, record, known, .. } = *step;
-        Property::see(self, &mut Step { id, record, known, breaches: step.breaches });
-    }
-
-    fn eventually(&self, now: Time, known: &Known) -> Option<Finding> {
-        Property::eventually(self, now, known).map(|verdict| verdict.0)
-    }
-}
-
 /// The result of a property that must hold eventually.
-pub(crate) struct Verdict(Finding);
+pub(crate) struct Verdict(Breach);
 
 impl Verdict {
     /// This many breaches, of which the finding describes the first.
-    pub(crate) fn exempt(evidence: Evidence, cases: u32, first: Finding, known: &Known) -> Self {
+    pub(crate) fn exempt(evidence: Evidence, cases: u32, first: Finding, _: &Known) -> Self {
         let status = if evidence.excuses() { Status::Excused } else { Status::Counted(cases) };
-        Verdict(Finding { status, detail: Some(evidence.sentence(&first, known)), ..first })
+        Verdict(Breach { found: Finding { status, ..first }, grounds: Grounds::Evidence(evidence) })
+    }
+
+    pub(crate) fn into_breach(self) -> Breach {
+        self.0
     }
 }
 
 impl From<Finding> for Verdict {
     /// Without evidence, a broken property is violated.
     fn from(finding: Finding) -> Self {
-        Verdict(match finding.status {
+        Verdict(Breach::plain(match finding.status {
             Status::Counted(_) | Status::Excused => Finding { status: Status::Violated, ..finding },
             _ => finding,
-        })
+        }))
     }
 }
 
@@ -65,10 +53,16 @@ pub(crate) struct Step<'a> {
     pub(crate) id: EventId,
     pub(crate) record: &'a Record,
     pub(crate) known: &'a Known,
+    clients: &'a ClientHistory,
     breaches: &'a mut Breaches,
 }
 
 impl<'a> Step<'a> {
+    pub(crate) fn of(step: &'a mut super::Step) -> Self {
+        let super::Step { id, record, known, clients, .. } = *step;
+        Step { id, record, known, clients, breaches: step.breaches }
+    }
+
     /// The disk operation that this event is about.
     pub(crate) fn operation(&self) -> Option<&'a Operation> {
         self.known.io.disks.get(&self.id).map(|it| &it.operation)
@@ -97,17 +91,17 @@ impl<'a> Step<'a> {
 
     /// Reports a breach that nothing exempts.
     pub(crate) fn violate(&mut self, breach: Finding) {
-        self.breaches.add(Severity::Violated, breach, self.record, self.known, &|_| None);
+        self.breaches.add(Severity::Violated, breach, Grounds::None, self.record, self.known);
     }
 
     /// Reports that this event broke a rule of client histories, if it did.
     pub(crate) fn enforce(&mut self, rule: Rule) {
-        let Some(breach) = self.known.clients.breach.filter(|it| it.rule == rule) else { return };
+        let Some(breach) = self.clients.breach.filter(|it| it.rule == rule) else { return };
         self.violate(Finding {
             request: Some(breach.write),
             missed_by: Some(breach.read),
             key: self.known.oracle.key_of_get(breach.read).cloned(),
-            detail: Some(reasons::client_rule(rule).into()),
+            detail: Some(rule.violation().into()),
             ..self.breach()
         });
     }
@@ -125,7 +119,7 @@ mod tests {
     #[test]
     fn an_exemption_without_evidence_is_a_violation() {
         for status in [Status::Counted(1), Status::Excused] {
-            let Verdict(found) = Finding::plain("ring", status).into();
+            let Verdict(Breach { found, .. }) = Finding::plain("ring", status).into();
             assert_eq!(found.status, Status::Violated);
         }
     }

@@ -25,8 +25,8 @@ use dynamo_sim::{EventId, Finding, TraceEvent};
 use dynamo_words::predicate;
 
 use crate::causes::Evidence;
+use crate::check::names;
 use crate::check::property::{Property, Step};
-use crate::reasons;
 
 /// The name in run texts and links.
 pub const NAME: &str = "register";
@@ -105,8 +105,7 @@ impl Register {
             self.left_out.insert(key.clone());
             let breach =
                 Finding { request: Some(request), key: Some(key.clone()), ..step.breach() };
-            let what =
-                format!("{} {}", reasons::subject(&breach, step.known), predicate::REORDERED);
+            let what = format!("{} {}", names::subject(&breach, step.known), predicate::REORDERED);
             step.report(evidence, Finding { detail: Some(what), ..breach });
         }
     }

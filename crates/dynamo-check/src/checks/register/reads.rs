@@ -10,10 +10,10 @@ use dynamo_sim::{Finding, TraceEvent};
 use dynamo_words::predicate;
 
 use crate::causes::Evidence;
+use crate::check::names;
 use crate::check::property::Step;
 use crate::known::Known;
 use crate::oracle::writers;
-use crate::reasons;
 
 type Versions = Shared<Set<RequestId>>;
 
@@ -51,14 +51,14 @@ impl Reads {
         returned.retain(is_missed);
         returned.extend(found.iter().copied());
         let Some(put) = anomaly else { return false };
-        let name = reasons::name(put, known);
+        let name = names::name(put, known);
         let (what, evidence) = match missed {
             Some(_) => (predicate::missed(name), Evidence::stale(put, get, &found, known)),
             None => (predicate::returned(name), Evidence::repeated(put, known)),
         };
         let breach =
             Finding { request: Some(request), key: Some(get.key.clone()), ..step.breach() };
-        let detail = Some(format!("{} {what}", reasons::subject(&breach, known)));
+        let detail = Some(format!("{} {what}", names::subject(&breach, known)));
         step.report(evidence, Finding { detail, ..breach });
         true
     }

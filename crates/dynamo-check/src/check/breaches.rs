@@ -1,0 +1,122 @@
+//! What a check has reported so far.
+
+use alloc::vec::Vec;
+
+use dynamo_sim::{EventId, Finding, Record, Status, TraceEvent};
+
+use super::Check;
+use crate::causes::Evidence;
+use crate::known::Known;
+use crate::severity::{Exception, Fault, Severity};
+
+/// How many events a finding names at most.
+const MOST_GUILTY: usize = 16;
+
+/// Why a breach is no violation.
+#[derive(Clone, Copy)]
+pub(crate) enum Grounds {
+    None,
+    /// An exception of a custom check allows this fault.
+    Exception(Fault),
+    Evidence(Evidence),
+}
+
+/// A finding before its cause is put into words.
+#[derive(Clone)]
+pub struct Breach {
+    pub(crate) found: Finding,
+    pub(crate) grounds: Grounds,
+}
+
+impl Breach {
+    pub(crate) fn plain(found: Finding) -> Self {
+        Breach { found, grounds: Grounds::None }
+    }
+}
+
+/// The first breach of each severity.
+#[derive(Clone)]
+pub(crate) struct Breaches {
+    pub(crate) check: &'static str,
+    pub(super) exceptions: &'static [Exception],
+    violated: Option<Breach>,
+    excused: Option<Breach>,
+    counted: Option<Breach>,
+    /// The events of all that were counted.
+    events: Vec<EventId>,
+    /// How many cases the check has left out.
+    pub(crate) skipped: u32,
+}
+
+impl Breaches {
+    pub(crate) fn of(check: &dyn Check) -> Self {
+        Breaches {
+            check: check.name(),
+            exceptions: check.exceptions(),
+            violated: None,
+            excused: None,
+            counted: None,
+            events: Vec::new(),
+            skipped: 0,
+        }
+    }
+
+    pub(super) fn report(
+        &mut self,
+        evidence: Option<Evidence>,
+        found: Finding,
+        at: &Record,
+        known: &Known,
+    ) {
+        let severity = match evidence {
+            None => Severity::Violated,
+            Some(it) if it.excuses() => Severity::Excused,
+            Some(_) => Severity::Counted,
+        };
+        self.add(severity, found, evidence.map_or(Grounds::None, Grounds::Evidence), at, known);
+    }
+
+    /// Adds a breach with the request and key that its event implies.
+    pub(super) fn add(
+        &mut self,
+        severity: Severity,
+        mut found: Finding,
+        grounds: Grounds,
+        at: &Record,
+        known: &Known,
+    ) {
+        if let TraceEvent::OperationEnded { request, .. } = &at.event {
+            found.request.get_or_insert(*request);
+        }
+        let started = found.request.and_then(|it| known.oracle.operation(it));
+        found.key = found.key.take().or_else(|| started.map(|it| it.key.clone()));
+        let (first, status) = match severity {
+            Severity::Violated => (&mut self.violated, Status::Violated),
+            Severity::Excused => (&mut self.excused, Status::Excused),
+            Severity::Counted => {
+                self.events.extend(found.guilty.first().copied());
+                (&mut self.counted, Status::Counted(0))
+            }
+        };
+        first.get_or_insert(Breach { found: Finding { status, ..found }, grounds });
+    }
+
+    pub(crate) fn is_violated(&self) -> bool {
+        self.violated.is_some()
+    }
+
+    /// The first of the most severe breaches.
+    pub(crate) fn first(&self) -> Option<&Breach> {
+        self.violated.as_ref().or(self.excused.as_ref()).or(self.counted.as_ref())
+    }
+
+    /// The same with the number and the latest events of counted ones.
+    pub(crate) fn worst(&self) -> Option<Breach> {
+        let mut worst = self.first()?.clone();
+        if let Status::Counted(cases) = &mut worst.found.status {
+            *cases = self.events.len() as u32;
+            worst.found.guilty = self.events.iter().rev().take(MOST_GUILTY).copied().collect();
+        }
+        Some(worst)
+    }
+}

@@ -1,0 +1,67 @@
+//! The settings and faults under which a breach is judged.
+
+use dynamo_core::{Detector, Duration, Interval, Knob, NodeId};
+use dynamo_sim::disk::DiskFault;
+use dynamo_sim::script::Setting;
+use dynamo_sim::{Command, Record, Setup, Time, TraceEvent};
+
+/// What happened to a put that may explain a breach.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Fault {
+    /// A disk lost something of the key, or went back to an older state of it.
+    Disk(DiskFault),
+    /// A write of the key was on its way for longer than tombstones live.
+    OldWrite,
+    /// A disk accepted a forged context that claims the put.
+    ForgedContext,
+    /// A process that started after a write was refused took a late copy of it for new.
+    ForgottenRefusal,
+    /// Its tombstone was collected while `tombstone-life` was shorter than messages travel.
+    ShortTombstoneLife,
+    /// A former member still had it when its tombstone was collected.
+    FormerMember,
+    /// Its tombstone was collected after `gc-grace` while this node still had it, or after a fault.
+    GraceExpired(Option<NodeId>),
+}
+
+/// The conditions under which breaches are judged, as far as a run has shown them.
+#[derive(Clone, Debug)]
+pub struct Conditions {
+    /// The setup, with the shortest life of tombstones that may still have an effect.
+    pub(crate) setup: Setup,
+    /// A longer life that was set, and when the rounds of votes under the shorter one are over.
+    longer_life: Option<(Duration, Time)>,
+}
+
+impl Conditions {
+    /// For a run with this setup.
+    pub fn new(setup: &Setup) -> Self {
+        Conditions { setup: setup.clone(), longer_life: None }
+    }
+
+    /// Takes the next event.
+    pub fn see(&mut self, record: &Record) {
+        let (now, shortest) = (record.moment.time, &mut self.setup.config.tombstone_life);
+        if let Some((life, _)) = self.longer_life.take_if(|(_, from)| *from <= now) {
+            *shortest = life;
+        }
+        if let TraceEvent::CommandApplied {
+            command: Command::Set(Setting::Knob(Knob::Interval(Interval::TombstoneLife, life))),
+            ..
+        } = &record.event
+        {
+            *shortest = (*shortest).min(*life);
+            self.longer_life = Some((*life, now + Duration::micros(3 * life.as_micros())));
+        }
+    }
+
+    /// The shortest life of tombstones that may still have an effect.
+    pub fn tombstone_life(&self) -> Duration {
+        self.setup.config.tombstone_life
+    }
+}
+
+/// Whether this detector suspects healthy nodes on purpose.
+pub fn is_wrong_on_purpose(detector: Detector) -> bool {
+    matches!(detector, Detector::Contrary | Detector::Erratic)
+}
