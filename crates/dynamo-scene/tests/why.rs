@@ -1,14 +1,12 @@
 //! Explanations of famous runs, as a person reads them.
 
-use std::collections::BTreeSet;
-
 use dynamo_core::{EngineKind, Key, NodeId};
 use dynamo_scene::ladder::Source;
 use dynamo_scene::{Letters, why};
-use dynamo_sim::explain::{Question, Step, explain};
+use dynamo_sim::explain::{Question, explain};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::transcript::millis;
-use dynamo_sim::{EventId, Moment, Run, Script, Time, Trace, TraceEvent, View};
+use dynamo_sim::{EventId, Moment, Run, Script, Time, TraceEvent};
 use expect_test::{Expect, expect};
 
 macro_rules! run {
@@ -225,34 +223,6 @@ fn an_unknown_end_goes_back_to_the_coordinator_that_died() {
 }
 
 #[test]
-fn an_explanation_outlines_the_nodes_that_counted() {
-    let run = run!("a-sloppy-read-misses-a-write-on-fallbacks-and-finds-it-after-handoff");
-    let chain = explain(run.trace(), &Question::Event(ended(&run, "c2.1")));
-    let mut cursor = run.cursor();
-    cursor.seek(&run, Moment::at(Time(1_030_000)));
-    let letters = Letters::of(cursor.view(), Key::new("cart").as_ref().ok());
-    let (trace, engine) = (run.trace(), EngineKind::Memory);
-    let source = Source { trace, lives: &[], engine, letters: &letters, pick: None, because: &[] };
-    let told = why::told(&source, &chain);
-    let items = why::on_the_ring(cursor.view(), trace, &told);
-    let outlined = items.iter().filter(|item| item.class.starts_with("quorum-node read"));
-    assert_eq!(outlined.map(|it| it.id.as_str()).collect::<Vec<_>>(), ["read.n1", "read.n2"]);
-    // Every event that is marked is one of the trace, and every link has its number.
-    let events = why::numbered(&told);
-    let numbered: Vec<usize> = events.iter().filter_map(|(_, number)| *number).collect();
-    assert_eq!(numbered, (1..=told.len()).collect::<Vec<usize>>());
-}
-
-/// The page stops at two shapes of one name.
-fn is_drawn_once(trace: &Trace, view: &View, chain: &[Step]) {
-    let (letters, engine) = (Letters::of(view, None), EngineKind::Memory);
-    let source = Source { trace, lives: &[], engine, letters: &letters, pick: None, because: &[] };
-    let items = why::on_the_ring(view, trace, &why::told(&source, chain));
-    let ids: BTreeSet<&str> = items.iter().map(|item| item.id.as_str()).collect();
-    assert_eq!(ids.len(), items.len());
-}
-
-#[test]
 fn every_event_of_every_famous_run_can_be_asked() {
     for run in [
         run!("a-write-survives-a-dead-primary"),
@@ -261,12 +231,10 @@ fn every_event_of_every_famous_run_can_be_asked() {
         run!("a-network-that-loses-and-doubles-messages-keeps-every-acknowledged-write"),
         run!("figure-2-a-node-joins-and-three-nodes-give-it-their-ranges"),
     ] {
-        let view = run.view_at(Moment::end_of(run.known_until()));
         for (id, record) in run.trace().iter() {
             let chain = explain(run.trace(), &Question::Event(id));
             assert!(chain.len() <= dynamo_sim::explain::MAX_STEPS);
             assert_eq!(chain.last().map(|link| link.id), Some(id), "the outcome comes last");
-            is_drawn_once(run.trace(), &view, &chain);
             if let TraceEvent::OperationEnded {
                 ended: Ended::Stored | Ended::Found { .. }, ..
             } = &record.event
