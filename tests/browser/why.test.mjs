@@ -50,7 +50,8 @@ journey("a stale read is explained back to the cut, in words, in the diagram and
 journey("what a check has counted can be asked", { hash: "#open=the-read-that-missed" }, async ({ page }) => {
   await seek(page, 1_030_000);
   await tool(page, "Checks");
-  await page.locator(".finding", { hasText: "linearizability" }).getByRole("button", { name: /^Why\?/ }).click();
+  // A replay confirms the cause.
+  await page.locator(".finding", { hasText: /linearizability.*\(see `cut n1/i }).getByRole("button", { name: /^Why\?/ }).click();
   assert.ok((await sentences(page)).some((it) => /c2\.1 began, but the get did not return it/.test(it)));
 });
 

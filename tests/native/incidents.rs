@@ -3,6 +3,7 @@
 mod availability;
 mod causes;
 mod citations;
+mod decoys;
 mod duplicates;
 mod evidence;
 mod exemptions;
@@ -84,5 +85,5 @@ fn results(run: &Run) -> Vec<String> {
 }
 
 fn finding(run: &Run, check: &str) -> Finding {
-    dynamo_check::findings(run).into_iter().find(|it| it.check == check).expect("a check")
+    dynamo_check::confirmed_findings(run).into_iter().find(|it| it.check == check).expect("a check")
 }

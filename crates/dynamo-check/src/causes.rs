@@ -1,7 +1,8 @@
 //! The fault or setting behind a result, for the checks and for "Why?".
 //!
-//! A cause is found by following the run: from the result to the replica, message, disk operation
-//! or timestamp that went wrong (`trails.rs`), and from there to its command (`faults.rs`).
+//! The trace proposes a cause: it leads from the result to the replica, message, disk operation or
+//! timestamp that went wrong (`trails.rs`), and from there to a command (`faults.rs`). That decides
+//! whether a breach is exempt. Which commands are cited is decided by experiment (`replay.rs`).
 //!
 //! Only this module can build [`Evidence`]. A constructor returns `None` if the run shows no such
 //! path, which makes the breach a violation. This file has the causes of single writes.
@@ -10,8 +11,10 @@ mod cluster;
 mod faults;
 mod known;
 mod reads;
+mod replay;
 mod replicas;
 mod revivals;
+mod search;
 mod trails;
 
 use dynamo_core::{BadChange, Dot, Key, NodeId, RequestId};
@@ -23,6 +26,7 @@ use crate::oracle::Overruled;
 pub(crate) use faults::{Faults, NOW, Source};
 pub use known::Known;
 pub(crate) use reads::{Gap, gap};
+pub(crate) use replay::{Causes, Observer, PATIENCE, is_fault};
 pub(crate) use replicas::ring_change;
 pub(crate) use revivals::{Revival, Revivals, deleted_at, is_fenced, tombstone_life};
 pub(crate) use trails::{Repeat, Trails};

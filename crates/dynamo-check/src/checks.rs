@@ -79,9 +79,9 @@ pub const NAMES: [&str; 21] = {
 /// Checks that follow one run, and what they know of it together.
 #[derive(Clone)]
 pub struct Checks {
-    known: Known,
-    clients: ClientHistory,
-    checks: Vec<Running>,
+    pub(crate) known: Known,
+    pub(crate) clients: ClientHistory,
+    pub(crate) checks: Vec<Running>,
 }
 
 impl Checks {
@@ -115,7 +115,7 @@ impl Checks {
 
     /// What each check finds at this time, which is not before the last event.
     pub fn findings(&self, now: Time) -> Vec<Finding> {
-        self.checks.iter().map(|check| check.finding(now, &self.known)).collect()
+        self.checks.iter().map(|check| check.finding(now, &self.known, &[])).collect()
     }
 
     /// Whether an event has violated a property. No later event can change that.

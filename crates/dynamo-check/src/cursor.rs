@@ -9,6 +9,7 @@ use dynamo_sim::script::MAX_TIME;
 use dynamo_sim::{Finding, Moment, Run, Script};
 
 use crate::checks::Checks;
+use crate::citations::Citations;
 
 /// Records between two checkpoints, at first. Judging them takes some 10 ms, which is the most that
 /// a seek waits for.
@@ -24,6 +25,7 @@ pub struct CheckCursor {
     /// In order. The first stands before the first event.
     checkpoints: Vec<Checkpoint>,
     every: usize,
+    citations: Citations,
 }
 
 /// All checks, and how many records they have seen.
@@ -37,14 +39,28 @@ impl CheckCursor {
     /// Before the first event of a run of this script.
     pub fn new(script: &Script) -> Self {
         let now = Checkpoint { seen: 0, checks: Checks::all::<Node>(script) };
-        CheckCursor { checkpoints: vec![now.clone()], now, every: CHECKPOINT_EVERY }
+        CheckCursor {
+            checkpoints: vec![now.clone()],
+            now,
+            every: CHECKPOINT_EVERY,
+            citations: Citations::default(),
+        }
     }
 
     /// What all checks find at a moment of the run that this cursor was made for.
     pub fn findings(&mut self, run: &Run, at: Moment) -> Vec<Finding> {
         self.approach(run, at, usize::MAX);
         // Nothing is missing after the end of a run that was stopped at its limits.
-        self.now.checks.findings(at.time.min(run.known_until()).min(MAX_TIME))
+        self.citations.findings(&self.now.checks, at.time.min(run.known_until()).min(MAX_TIME))
+    }
+
+    /// Tests the cause of one result at this moment by replay, for later calls of `findings`.
+    /// Returns false if all have been tested.
+    #[doc(hidden)]
+    pub fn confirm(&mut self, run: &Run, at: Moment) -> bool {
+        self.approach(run, at, usize::MAX);
+        let now = at.time.min(run.known_until()).min(MAX_TIME);
+        self.citations.test_next(run, &self.now.checks, now).is_some()
     }
 
     /// Goes towards a moment, by so many records at most. Returns whether it is there.

@@ -2,27 +2,27 @@
 //!
 //! [`dynamo_sim::explain`] lists the events of the request in question. A root cause often lies in
 //! another request, such as the write that a read missed, so this module starts from the flags of
-//! an [`Audit`]. It finds their faults as the checks do (`causes.rs`).
+//! an [`Audit`]. The trace proposes faults, and the same replays as for the checks confirm them.
 
+mod faults;
 mod results;
+mod symptom;
 
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use dynamo_core::collections::{Set, sorted};
+use dynamo_core::collections::sorted;
 use dynamo_core::{Endpoint, NodeId, Replica, RequestId, Subject};
-use dynamo_sim::explain::{Question, Role, Step, explain};
-use dynamo_sim::script::Setting;
-use dynamo_sim::{Command, EventId, Run, TraceEvent, View};
+use dynamo_sim::explain::{Question, Step, explain};
+use dynamo_sim::{EventId, Run, View};
 use dynamo_words::root_cause as say;
 
 use crate::audit::Audit;
-use crate::causes::{Source, source_of};
+use crate::causes::{Causes, Source, source_of};
 use crate::known::Known;
 use crate::model::Round;
+use symptom::Symptom;
 
-/// The most faults that are named. The latest are kept.
-const MOST_FAULTS: usize = 5;
 /// The most fallbacks that are explained for one request.
 const MOST_FALLBACKS: usize = 3;
 
@@ -30,8 +30,10 @@ const MOST_FALLBACKS: usize = 3;
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Diagnosis {
-    /// The partitions, crashes and other faults involved, in order.
+    /// The partitions, crashes and other faults that caused it, in order.
     pub faults: Vec<EventId>,
+    /// Those of them that could not be tested within the budget for replays.
+    pub possible: Vec<EventId>,
     /// How they, the fallbacks and the settings produced the result.
     pub notes: Vec<String>,
     /// The chain of events, including those faults and fallbacks.
@@ -62,24 +64,20 @@ pub fn diagnose(
         known: &known,
         version,
         end: EventId(records as u32),
-        faults: Set::new(),
+        symptom: None,
+        causes: None,
+        proposed: Vec::new(),
         notes: Vec::new(),
         events: Vec::new(),
     };
-    let mut steps = explain(trace, question);
-    match question {
-        Question::Event(id) => inquiry.event(*id, &steps),
-        Question::Replica { node, key, .. } => inquiry.replica(*node, key, &steps),
-    }
-    let Inquiry { faults, notes, events, .. } = inquiry;
-    let faults: Vec<EventId> =
-        faults.iter().copied().skip(faults.len().saturating_sub(MOST_FAULTS)).collect();
-    for id in sorted(faults.iter().copied().chain(events).collect()) {
-        if let Err(at) = steps.binary_search_by_key(&id, |step| step.id) {
-            steps.insert(at, Step { id, role: Role::Cause, messages: Vec::new() });
-        }
-    }
-    Diagnosis { faults, notes, steps }
+    let steps = explain(trace, question);
+    steps.iter().for_each(|it| inquiry.blame(inquiry.source(it.id)));
+    inquiry.examine(question);
+    inquiry.causes = Some(inquiry.test(moment));
+    // The notes are written again, without the faults that turned out to be harmless.
+    (inquiry.notes, inquiry.events) = (Vec::new(), Vec::new());
+    inquiry.examine(question);
+    inquiry.conclude(steps)
 }
 
 /// A diagnosis in progress.
@@ -92,13 +90,23 @@ struct Inquiry<'a> {
     version: &'a dyn Fn(RequestId) -> String,
     /// Records from here on are not causes.
     end: EventId,
-    faults: Set<EventId>,
+    symptom: Option<Symptom<'a>>,
+    proposed: Vec<Source>,
+    /// `None` until the replays.
+    causes: Option<Causes>,
     notes: Vec<String>,
     /// Further events for the chain.
     events: Vec<EventId>,
 }
 
 impl<'a> Inquiry<'a> {
+    fn examine(&mut self, question: &'a Question) {
+        match question {
+            Question::Event(id) => self.event(*id),
+            Question::Replica { node, key, .. } => self.replica(*node, key),
+        }
+    }
+
     fn note(&mut self, note: impl Into<String>) {
         let note = note.into();
         if !self.notes.contains(&note) {
@@ -106,42 +114,15 @@ impl<'a> Inquiry<'a> {
         }
     }
 
-    /// Adds a fault. Randomness is no fault, but a loss rate is named.
+    /// Proposes a cause.
     fn blame(&mut self, source: Option<Source>) {
-        let Some(Source::Fault(index)) = source else { return };
-        match &self.known.faults.all[index] {
-            fault if fault.time.is_some() => self.faults.extend([fault.event]),
-            fault if let Command::Set(Setting::Loss(rate)) = fault.command => {
-                self.note(say::random_loss(rate))
-            }
-            _ => {}
-        }
+        self.proposed.extend(source);
     }
 
     /// The round that a request's response came from.
     fn round(&self, request: RequestId) -> Option<&'a Round> {
         let rounds = self.known.requests.rounds(request);
         rounds.iter().find(|it| it.decided.is_some()).or(rounds.last())
-    }
-
-    /// Adds the faults that a chain of events shows or implies.
-    fn blame_steps(&mut self, steps: &[Step]) {
-        let (trace, faults) = (self.run.trace(), &self.known.faults);
-        for step in steps {
-            self.blame(trace.get(step.id).and_then(|record| match &record.event {
-                TraceEvent::MessageLost { sent, why } => {
-                    faults.lost(trace.message(*sent)?.0, *why, (*sent, step.id))
-                }
-                // Which partitions and message faults matter follows from the messages.
-                TraceEvent::CommandApplied { command, .. }
-                    if matches!(command, Command::Cut(_) | Command::Message(..))
-                        || step.role == Role::Outcome =>
-                {
-                    None
-                }
-                _ => faults.at(step.id),
-            }));
-        }
     }
 
     /// Adds what kept a request from its replicas, or from one of them: lost and late messages, and

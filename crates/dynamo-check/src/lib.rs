@@ -6,9 +6,9 @@
 //! | Layer | Contents | Files |
 //! |---|---|---|
 //! | Model | What was written, read, sent and stored, and who was a member | `oracle`, `model`, `cluster`, `memberships`, `activity`, `conditions`, `quiescence`, `by_request` |
-//! | Causes | From a result back to its command or setting. [`Known`] holds this and the model. | `causes`, `known` |
+//! | Causes | From a result back to its command or setting, and the replays that confirm it. [`Known`] holds this and the model. | `causes`, `known` |
 //! | Checks | The [`Check`] trait, one property per file, and rules for client histories. A built-in check needs a cause to count or excuse a breach. | `check`, `checks/`, `clients`, `severity` |
-//! | Report | Runs the checks and words their results; flags wrong responses; answers "Why?" | `checks.rs`, `running`, `cursor`, `reasons`, `summary`, `audit`, `diagnosis`, `lib` |
+//! | Report | Runs the checks and words their results; flags wrong responses; answers "Why?" | `checks.rs`, `running`, `citations`, `cursor`, `reasons`, `summary`, `audit`, `diagnosis`, `lib` |
 //!
 //! Run all checks:
 //!
@@ -76,6 +76,7 @@ mod by_request;
 mod causes;
 pub mod check;
 pub mod checks;
+mod citations;
 mod clients;
 pub mod cluster;
 mod conditions;
@@ -111,16 +112,31 @@ pub use known::Known;
 pub use summary::Summary;
 
 /// What all checks find at the horizon of a run. None is `ok` if the run reached a limit before.
+///
+/// It replays nothing, so it calls a command a "possible cause". [`report`] tests each cause.
 pub fn findings(run: &Run) -> Vec<Finding> {
+    findings_at_horizon(&checked(run), run, false)
+}
+
+/// The same, with each cause tested by replay.
+#[doc(hidden)]
+pub fn confirmed_findings(run: &Run) -> Vec<Finding> {
+    findings_at_horizon(&checked(run), run, true)
+}
+
+fn checked(run: &Run) -> Checks {
     let end = Moment::end_of(run.script().horizon());
     // A cursor would keep checkpoints, which only a seek needs.
     let mut checks = Checks::all::<Node>(run.script());
     run.trace().show(0, run.trace().count_until(end), |id, record| checks.see(id, record));
-    findings_at_horizon(&checks, run)
+    checks
 }
 
-fn findings_at_horizon(checks: &Checks, run: &Run) -> Vec<Finding> {
-    let mut findings = checks.findings(run.script().horizon().min(run.known_until()).min(MAX_TIME));
+fn findings_at_horizon(checks: &Checks, run: &Run, confirms: bool) -> Vec<Finding> {
+    let now = run.script().horizon().min(run.known_until()).min(MAX_TIME);
+    let mut citations = citations::Citations::default();
+    while confirms && citations.test_next(run, checks, now).is_some() {}
+    let mut findings = citations.findings(checks, now);
     if let Some(truncation) = run.truncation() {
         truncation.qualify(&mut findings);
     }
@@ -132,7 +148,7 @@ fn findings_at_horizon(checks: &Checks, run: &Run) -> Vec<Finding> {
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Review {
-    /// The same as [`findings`].
+    /// The same as [`confirmed_findings`].
     pub findings: Vec<Finding>,
     /// What clients experienced.
     pub summary: Summary,
@@ -162,7 +178,7 @@ impl Review {
             seen = run.trace().len();
         }
         let review = Review {
-            findings: findings_at_horizon(&checks, &run),
+            findings: findings_at_horizon(&checks, &run, true),
             discards: tally.discards(),
             summary: tally.summary(),
             warnings: trips.all_warnings(run.script(), run.trace(), horizon),
@@ -174,12 +190,18 @@ impl Review {
 /// The transcript of a run up to its horizon, what all checks find there, and what clients
 /// experienced.
 pub fn report(run: &Run) -> String {
+    report_with(run, &confirmed_findings(run))
+}
+
+/// The same with findings that are already known.
+#[doc(hidden)]
+pub fn report_with(run: &Run, findings: &[Finding]) -> String {
     let until = run.script().horizon();
     let mut text = transcript(run.script(), run.trace(), until);
     if let Some(truncation) = run.truncation() {
         let _ = writeln!(text, "{truncation}");
     }
-    for finding in findings(run) {
+    for finding in findings {
         let _ = writeln!(text, "{finding}");
     }
     let tally = summary::Tally::of(run);

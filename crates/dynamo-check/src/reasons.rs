@@ -16,17 +16,24 @@ use crate::check::names::{name, subject};
 use crate::check::{Breach, Grounds};
 use crate::known::Known;
 use crate::severity::Fault;
+pub(crate) use exempt::cite;
 
 /// The finding of a breach, with its cause and remedy.
-pub(crate) fn explained(Breach { found, grounds }: Breach, known: &Known) -> Finding {
+pub(crate) fn explained(Breach { found, grounds, at, .. }: Breach, known: &Known) -> Finding {
     let detail = match grounds {
-        Grounds::Evidence(it) => it.sentence(&found, known),
+        Grounds::Evidence(it) => Some(it.sentence(&found, known)),
         Grounds::Exception(it) if found.detail.is_none() => {
-            because(&found, &fault(it, found.check, known), known)
+            Some(because(&found, &fault(it, found.check, known), known))
         }
-        _ => return found,
+        _ => found.detail.clone(),
     };
-    Finding { detail: Some(detail), ..found }
+    match (found.status, at) {
+        // The note of an `ok` blames no event.
+        (Status::Holds, Some(_)) => {
+            Finding { detail, ..Finding::plain(found.check, Status::Holds) }
+        }
+        _ => Finding { detail, ..found },
+    }
 }
 
 /// Completes the detail of a finding. `skipped` is how many cases its check left out.
@@ -69,9 +76,7 @@ pub(crate) fn sentence(found: &Finding, skipped: u32, known: &Known) -> Option<S
 
 /// Puts in front of a clause what its finding concerns and it does not name.
 fn with_names(found: &Finding, clause: String, known: &Known) -> String {
-    // A cited command does not say what the result is about.
-    let own = clause.split(" (see `").next().unwrap_or_default();
-    let lacks = |name: &dyn ToString| !names(own, &name.to_string());
+    let lacks = |name: &dyn ToString| !names(&clause, &name.to_string());
     let key = found.key.as_ref().filter(|it| lacks(it));
     let subject = match (&found.change, found.request.filter(|it| lacks(it))) {
         (Some(change), _) if lacks(change) => Some(verdict::change(change)),

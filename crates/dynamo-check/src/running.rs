@@ -4,8 +4,9 @@ use alloc::boxed::Box;
 
 use dynamo_sim::{EventId, Finding, Record, Status, Time};
 
+use crate::causes::{Causes, Evidence};
 use crate::check::property::{self, Property, Verdict};
-use crate::check::{Breach, Breaches, Check, Step};
+use crate::check::{Breach, Breaches, Check, Grounds, Step};
 use crate::clients::ClientHistory;
 use crate::known::Known;
 use crate::reasons;
@@ -54,12 +55,48 @@ impl Running {
         if self.breaches.is_violated() { None } else { self.check.verdict(now, known) }
     }
 
-    pub(crate) fn finding(&self, now: Time, known: &Known) -> Finding {
-        let mut found = match self.verdict(now, known).or_else(|| self.breaches.worst()) {
-            Some(breach) => reasons::explained(breach, known),
-            None => Finding::plain(self.breaches.check, Status::Holds),
+    /// The breach that its result names, if any.
+    pub(crate) fn breach(&self, now: Time, known: &Known) -> Option<Breach> {
+        self.verdict(now, known).or_else(|| self.breaches.worst())
+    }
+
+    pub(crate) fn finding(&self, now: Time, known: &Known, tested: &[Citation]) -> Finding {
+        let holds = || Breach::plain(Finding::plain(self.breaches.check, Status::Holds));
+        let mut breach = self.breach(now, known).unwrap_or_else(holds);
+        let cause = match tested.iter().find(|it| it.is_for(&breach, known)) {
+            Some(it) => {
+                breach.grounds = Grounds::Evidence(it.evidence);
+                Some((it.evidence.source, it.causes.clone()))
+            }
+            None => breach.evidence().map(|it| (it.source, Causes::untested(it.source, known))),
         };
+        let mut found = reasons::explained(breach, known);
         found.detail = reasons::sentence(&found, self.breaches.skipped, known);
+        if let (Some(sentence), Some((source, causes))) = (&mut found.detail, cause) {
+            reasons::cite(sentence, source, &causes, known);
+        }
         found
+    }
+}
+
+/// What replays have shown about a breach.
+#[derive(Clone)]
+pub(crate) struct Citation {
+    pub(crate) breach: Breach,
+    /// How many faults the run had by then.
+    pub(crate) faults: usize,
+    pub(crate) evidence: Evidence,
+    pub(crate) causes: Causes,
+}
+
+impl Citation {
+    /// What must hold eventually has to be tested again after each command.
+    pub(crate) fn is_for(&self, breach: &Breach, known: &Known) -> bool {
+        let (own, other) = (&self.breach.found, &breach.found);
+        (own.check, own.status.name(), self.breach.at)
+            == (other.check, other.status.name(), breach.at)
+            && self.breach.concerns(other)
+            && (breach.at.is_some()
+                || self.faults == known.faults.all.len() && own.guilty == other.guilty)
     }
 }

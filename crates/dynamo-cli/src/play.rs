@@ -1,6 +1,6 @@
 //! `dynamo run` and `dynamo check`.
 
-use dynamo_check::{Review, Summary, report, unmet};
+use dynamo_check::{Review, Summary, report_with, unmet};
 use dynamo_lab::{CellResult, Measure};
 use dynamo_sim::transcript::rows;
 use dynamo_sim::{Finding, Run, Status};
@@ -12,7 +12,7 @@ use crate::{Outcome, RunArguments, Verdict, print};
 pub fn run(arguments: &RunArguments) -> Outcome<Verdict> {
     let (run, review) = Review::play(arguments.source.read()?);
     if !arguments.json {
-        print(&report(&run))?;
+        print(&report_with(&run, &review.findings))?;
         return Ok(judge(arguments, &run, &review.findings));
     }
     let events = rows(run.trace(), run.script().horizon()).into_iter().map(|row| {

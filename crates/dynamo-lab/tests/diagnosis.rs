@@ -99,7 +99,12 @@ fn a_stale_read_names_small_quorums() {
 #[test]
 fn siblings_come_from_a_partition_or_from_not_reading() {
     let healed = "at 2s c1.2 put basket jam via n1; at 3s heal; at 9s c1.3 get basket; until 10s";
-    last_response(&format!("{PARTITIONED}; {healed}"), &[CUT, "across the partition"]);
+    let read = "at 1500ms c1.9 get basket via n1";
+    last_response(&format!("{PARTITIONED}; {read}; {healed}"), &[CUT, "across the partition"]);
+    last_response(
+        &format!("{PARTITIONED}; {healed}"),
+        &["Version c1.2", "even without the partition"],
+    );
     last_response(
         "nodes=5; at 0s c1.1 put basket milk; at 1s c2.1 put basket tea; at 2s c1.2 get basket",
         &["Version c2.1 is concurrent with c1.1: c2 had not read the key."],
@@ -130,14 +135,14 @@ fn a_stale_read_uses_the_n_in_effect() {
     let raised = "at 0s c1.1 put basket tea; at 1s replicas 5; at 8s set w=5; at 9s crash n5; \
                   at 9s c1.2 put basket jam; at 10s set w=1; at 10s replicas 2";
     let pending = "at 0s crash n5; at 0s replicas 4";
-    for (changes, first, n) in [(raised, "crash n5", 5), (pending, "delay write", 3)] {
+    for (changes, n) in [(raised, 5), (pending, 3)] {
         let script = format!(
             "nodes=5 r=1 w=1 positions=\"n1: 10, n2: 30, n3: 50, n4: 70, n5: 90\" \
              key-positions=\"basket: 5\" latency=constant-4ms; {changes}; \
              at 20s delay write c3.1 n1 n2 by 1s; at 20s c3.1 put basket milk via n1; \
              at 20015ms c2.1 get basket via n2"
         );
-        last_response(&script, &[first, "delay write", &format!("R = 1, W = 1 and N = {n}")]);
+        last_response(&script, &["delay write", &format!("R = 1, W = 1 and N = {n}")]);
     }
 }
 

@@ -1,7 +1,7 @@
 //! What a result cites is its cause, by experiment: without that command the result is gone, and
 //! other faults do not change the citation.
 
-use dynamo_check::findings;
+use dynamo_check::confirmed_findings as findings;
 use dynamo_sim::{Finding, Moment, Run, Status, Time, swarm};
 
 use super::evidence::RING;
@@ -81,15 +81,21 @@ const IRRELEVANT: [&str; 8] = [
     "at T lose write c9.1 n1 n2",
 ];
 
-fn citation(found: &Finding) -> Option<String> {
+pub fn citation(found: &Finding) -> Option<String> {
     Some(found.detail.as_ref()?.split_once("(see ")?.1.split_once(')')?.0.into())
+}
+
+/// One case also needs an earlier crash, which puts a hint on n4.
+fn expected(cause: &str, time: &str, rest: &str) -> Option<String> {
+    let earlier = if rest.contains("at 0s crash n3") { "`crash n3` at 0s and " } else { "" };
+    Some(format!("{earlier}`{cause}` at {time}"))
 }
 
 #[test]
 fn without_the_cited_command_the_result_is_gone() {
     for (check, cause, time, rest) in CASES {
         let with = finding(&play(&format!("{RING} {rest}; at {time} {cause}; until 90s")), check);
-        assert_eq!(citation(&with), Some(format!("`{cause}` at {time}")), "{with}");
+        assert_eq!(citation(&with), expected(cause, time, rest), "{with}");
         let without = finding(&play(&format!("{RING} {rest}; until 90s")), check);
         assert_eq!(without.status, Status::Holds, "{cause}: {without}");
     }
@@ -103,7 +109,7 @@ fn an_irrelevant_fault_changes_no_citation() {
             let text =
                 format!("{RING} {rest}; at {time} {cause}; {others}; at 70s heal; until 90s");
             let found = finding(&play(&text), check);
-            assert_eq!(citation(&found), Some(format!("`{cause}` at {time}")), "{at}: {found}");
+            assert_eq!(citation(&found), expected(cause, time, rest), "{at}: {found}");
         }
     }
 }
@@ -141,7 +147,11 @@ fn a_stale_read_cites_the_removal_that_lost_the_write() {
          at 50s c1 get k via n4; until 60s"
     ));
     for check in ["sessions", "register"] {
-        assert_eq!(citation(&finding(&run, check)).unwrap(), "`remove n2 via n4` at 3s");
+        assert_eq!(
+            citation(&finding(&run, check)).unwrap(),
+            "`crash n3` at 0s, `crash n1` at 3s, `crash n2` at 3s, `remove n1 via n4` at 3s and \
+             `remove n2 via n4` at 3s"
+        );
     }
 }
 
@@ -151,7 +161,10 @@ fn a_lost_change_cites_the_wipe_that_destroyed_it() {
         "{RING}; at 0s cut n1 from n2 n3 n4 n5; at 1s leave n5 via n1; at 2s wipe n1; \
          at 3s restart n1; at 3s heal; at 10s wipe n1; at 11s restart n1; until 60s"
     ));
-    assert_eq!(citation(&finding(&run, "membership")).unwrap(), "`wipe n1` at 2s");
+    assert_eq!(
+        citation(&finding(&run, "membership")).unwrap(),
+        "`cut n1 from n2 n3 n4 n5` at 0s, `leave n5 via n1` at 1s and `wipe n1` at 2s"
+    );
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! Every exempt result cites a cause, and the cause is in the script.
+//! The trace proposes a cause for every exempt result, and that cause is in the script.
 
 use dynamo_sim::{Finding, Run, Status, TraceEvent};
 
@@ -108,7 +108,7 @@ pub fn assert_cause_is_in_script(found: &Finding, run: &Run) {
     }
     let (sentence, script) = (found.to_string(), run.script().to_string());
     let (cause, _remedy) = sentence.rsplit_once("; ").expect("a remedy");
-    let citation = between(cause, "(see `", ")");
+    let citation = between(cause, "(possible cause: `", ")");
     let command = citation.and_then(|it| it.split_once("` at "));
     let delay = between(cause, "(after a delay of ", ")");
     let named = NAMED.iter().filter(|(words, _)| cause.contains(words));

@@ -134,8 +134,8 @@ fn an_exempt_result_is_violated_without_the_command_that_it_cites() {
         ),
     ] {
         let run = play(&format!("{RING} {text}; until 90s"));
-        let found = finding(&run, check);
-        assert!(found.to_string().contains(&format!("(see `{cited}` at ")), "{found}");
+        let found = findings(&run).into_iter().find(|it| it.check == check).expect("a check");
+        assert!(found.to_string().contains(&format!("(possible cause: `{cited}` at ")), "{found}");
         assert_cause_is_in_script(&found, &run);
         let is_not_cited = |event: &mut TraceEvent| match event {
             TraceEvent::CommandApplied { command, .. } => command.to_string() != cited,

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use dynamo_check::audit::{Anomaly, Audit, AuditedTallies, Flag};
-use dynamo_check::{Review, Summary, findings, report};
+use dynamo_check::{Review, Summary, confirmed_findings, findings, report};
 use dynamo_lab::health::{Timeline, interval_for};
 use dynamo_lab::measure::{Measure, Sample, measure};
 use dynamo_sim::tally::Counter;
@@ -105,7 +105,10 @@ fn a_review_while_playing_agrees_with_one_of_the_finished_trace() {
         let (run, review) = Review::play(swarm::script(seed));
         let whole = Run::new(swarm::script(seed));
         assert_eq!(run.trace().len(), whole.trace().len());
-        assert_eq!((review.findings, review.summary), (findings(&whole), Summary::of(&whole)));
+        assert_eq!(
+            (review.findings, review.summary),
+            (confirmed_findings(&whole), Summary::of(&whole))
+        );
         assert_eq!(review.warnings, warnings(run.script(), whole.trace(), run.script().horizon()));
     }
 }
@@ -162,7 +165,8 @@ fn a_result_names_the_subject_the_cause_and_the_remedy() {
             format!("{named}; at 0s c1 put k v; at 1s wipe A; at 1s wipe B; at 2s wipe C"),
             "durability",
             "excused durability: put c1.1 of key k was acknowledged but is on no disk, because C was \
-             wiped (see `wipe C` at 2s); raise W or N, and let repair finish between disk faults.",
+             wiped (see `wipe A` at 1s, `wipe B` at 1s and `wipe C` at 2s); \
+             raise W or N, and let repair finish between disk faults.",
         ),
     ] {
         assert_eq!(finding(&play(&text), check).to_string(), expected);

@@ -17,7 +17,7 @@ fn play(text: &str) -> Run {
 }
 
 fn finding(run: &Run, check: &str) -> Finding {
-    dynamo_check::findings(run).into_iter().find(|it| it.check == check).expect("a check")
+    dynamo_check::confirmed_findings(run).into_iter().find(|it| it.check == check).expect("a check")
 }
 
 /// The values that each successful read returned.
@@ -160,7 +160,8 @@ fn a_missed_write_names_the_read_the_key_the_cause_and_the_remedy() {
                 "{ring} mode=strict; at 0s crash n3; at 0s c1 put k v; at 1s wipe n2; at 2s restart n2; \
                  at 2s restart n3; at 3s crash n1; at 4s c1 get k"
             ),
-            "a disk fault destroyed a replica of the write (see `wipe n2` at 1s); run `repair`",
+            "a disk fault destroyed a replica of the write (see `crash n3` at 0s, `wipe n2` at 1s and \
+             `crash n1` at 3s); run `repair`",
         ),
     ] {
         let run = play(&text);
@@ -191,7 +192,7 @@ fn a_write_that_a_fence_discarded_is_explained() {
     assert_says(
         &finding(&run, "sessions"),
         "counted",
-        &["c2.1 of k", "it was fenced (see `remove B via C` at 2s); stop a node"],
+        &["c2.1 of k", "it was fenced (see `cut A B", "`remove B via C` at 2s); stop a node"],
     );
     assert_says(&finding(&run, "durability"), "excused", &["c2.1", "was removed and fenced"]);
 }

@@ -19,6 +19,9 @@ use crate::run::store::use_dispatch;
 use crate::run::things::{time, why};
 use gloo_timers::callback::Interval;
 
+/// Milliseconds between the replays for two results.
+const CONFIRM_EVERY: u32 = 100;
+
 /// The checks, each with the events that violated it. They are updated at every event. A long run
 /// is read in parts.
 #[component]
@@ -29,8 +32,13 @@ pub fn Checks(props: &PanelProps) -> Html {
     let again = use_force_update();
     let rows = findings.borrow_mut().at(&shown.run, shown.view.moment);
     let reads = rows.is_none();
-    use_effect_with(reads, move |reads| {
-        let parts = reads.then(|| Interval::new(0, move || again.force_update()));
+    let store = dispatch.clone();
+    use_effect_with(reads, move |&reads| {
+        let parts = Interval::new(if reads { 0 } else { CONFIRM_EVERY }, move || {
+            if reads || findings.borrow_mut().confirm(store.session().playback.playing) {
+                again.force_update();
+            }
+        });
         move || drop(parts)
     });
     // This reads the whole trace, so it is repeated only once per simulated second.

@@ -33,6 +33,8 @@ const SLICE: usize = 4_000;
 #[derive(Default)]
 pub struct Findings {
     cursor: Option<(SharedRun, CheckCursor)>,
+    /// The moment of the shown results, until all their causes have been tested.
+    untested: Option<Moment>,
 }
 
 impl Findings {
@@ -46,7 +48,16 @@ impl Findings {
         }
         let (_, cursor) = self.cursor.as_mut()?;
         let is_there = cursor.approach(&run.get(), moment, SLICE);
+        self.untested = is_there.then_some(moment);
         is_there.then(|| rows(&cursor.findings(&run.get(), moment), &run.get().script().setup))
+    }
+
+    /// Tests the cause of one shown result by replay, and returns whether there was one left. A long
+    /// run waits for a pause, because its replays would stall playback.
+    pub fn confirm(&mut self, is_playing: bool) -> bool {
+        let Some((run, cursor)) = &mut self.cursor else { return false };
+        let moment = self.untested.take_if(|it| !is_playing || run.events_at(*it) < SLICE);
+        moment.is_some_and(|it| cursor.confirm(&run.get(), it))
     }
 }
 

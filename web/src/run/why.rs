@@ -1,5 +1,6 @@
 //! The open explanation: a question about the shown run, and its causes as steps.
 
+use std::cell::Cell;
 use std::rc::Rc;
 
 use dynamo_check::audit::{Anomaly, Flag};
@@ -36,18 +37,26 @@ pub struct Why {
     of: (SharedRun, Option<Key>),
 }
 
-/// The open explanation. It is computed once for each question, run and key in focus.
-#[hook]
-pub fn use_why(run: &SharedRun, selection: &Selection) -> Option<Rc<Why>> {
-    let kept = use_mut_ref(|| None::<Rc<Why>>);
-    let question = selection.why.as_ref()?;
-    let is_it = |why: &&Rc<Why>| {
+thread_local! {
+    static LAST: Cell<Option<Rc<Why>>> = const { Cell::new(None) };
+}
+
+/// The open explanation. It needs replays, so it is computed once for each question, run and key in
+/// focus.
+pub fn open(run: &SharedRun, selection: &Selection) -> Option<Rc<Why>> {
+    let (last, question) = (LAST.take(), selection.why.as_ref()?);
+    let is_it = |why: &Rc<Why>| {
         why.question == *question && why.of.0.is_same_run(run) && why.of.1 == selection.focus
     };
-    let known = kept.borrow().as_ref().filter(is_it).cloned();
-    let why = known.unwrap_or_else(|| Rc::new(find(run, selection, question)));
-    *kept.borrow_mut() = Some(why.clone());
+    let why = last.filter(is_it).unwrap_or_else(|| Rc::new(find(run, selection, question)));
+    LAST.set(Some(why.clone()));
     Some(why)
+}
+
+/// The same for a component.
+#[hook]
+pub fn use_why(run: &SharedRun, selection: &Selection) -> Option<Rc<Why>> {
+    open(run, selection)
 }
 
 /// The answer to a question about the shown run.
@@ -68,7 +77,10 @@ pub fn find(shared: &SharedRun, selection: &Selection, question: &Question) -> W
     };
     let diagnosis = diagnose(&run, &audit, question, &|put| flags::version_name(shared, key, put));
     let names = Names::of_setup(&run.script().setup);
-    let told = told_named(&source, &diagnosis.steps, names);
+    let mut told = told_named(&source, &diagnosis.steps, names);
+    for event in told.iter_mut().filter(|it| diagnosis.possible.contains(&it.id)) {
+        event.text.insert_str(0, "Possible cause: ");
+    }
     let (steps, diagnosis) = (index.steps.all(), &diagnosis);
     let reasons = Case { run: &run, steps, question, flag, diagnosis, told: &told }.reasons();
     let key = flag.map(|it| it.key.clone());

@@ -1,4 +1,4 @@
-//! The last step of every search for a cause: from a message, a node or a link to its command.
+//! From a message, a node or a link to its command.
 //! Nothing here comes from what nodes report about each other.
 
 use alloc::vec::Vec;
@@ -7,7 +7,7 @@ use core::mem::discriminant;
 use dynamo_core::{
     Change, Duration, Endpoint, Fact, Knob, MessageName, NodeId, RequestId, Subject,
 };
-use dynamo_sim::machine::MachineFault::{self, Clock, Fill, Free, Pause, Resume, Slow};
+use dynamo_sim::machine::MachineFault::{self, Clock, Fill, Free, Pause, Resume};
 use dynamo_sim::script::{Cut, MessageFault, Rate, Setting};
 use dynamo_sim::trace::Loss;
 use dynamo_sim::{Command, EventId, Record, Setup, Time, TraceEvent};
@@ -41,6 +41,9 @@ pub(crate) struct Fault {
     pub(crate) event: EventId,
     /// None for a setting of the setup.
     pub(crate) time: Option<Time>,
+    pub(crate) line: Option<u32>,
+    /// The index of its command, which is its own unless it is a crash or disk fault.
+    pub(crate) origin: usize,
     is_effect: bool,
 }
 
@@ -55,8 +58,15 @@ impl Faults {
     pub(crate) fn new(setup: &Setup) -> Self {
         let detector = Setting::Knob(Knob::Detector(setup.config.detector));
         let settings = [detector, Setting::Loss(setup.loss), Setting::Copies(setup.copies)];
-        let fault = |command| Fault { command, event: EventId(0), time: None, is_effect: false };
-        Faults { all: settings.map(Command::Set).map(fault).into(), outages: Vec::new() }
+        let fault = |origin: usize| Fault {
+            command: Command::Set(settings[origin]),
+            event: EventId(0),
+            time: None,
+            line: None,
+            origin,
+            is_effect: false,
+        };
+        Faults { all: (0..settings.len()).map(fault).collect(), outages: Vec::new() }
     }
 
     pub(crate) fn see(&mut self, event: EventId, record: &Record) {
@@ -66,9 +76,17 @@ impl Faults {
             self.all.push(Fault { event, is_effect: true, ..self.all[index].clone() });
         }
         let (node, outage) = match &record.event {
-            TraceEvent::CommandApplied { command, .. } if command.request().is_none() => {
+            TraceEvent::CommandApplied { command, line } if command.request().is_none() => {
                 let (command, time) = (command.clone(), Some(record.moment.time));
-                return self.all.push(Fault { command, event, time, is_effect: false });
+                let (line, origin) = (Some(*line), self.all.len());
+                return self.all.push(Fault {
+                    command,
+                    event,
+                    time,
+                    line,
+                    origin,
+                    is_effect: false,
+                });
             }
             TraceEvent::NodeCrashed { node } => (*node, self.at(event)),
             TraceEvent::Noted { node, fact: Fact::FetchesRing } => (*node, self.wipe(*node)),
@@ -85,6 +103,12 @@ impl Faults {
     /// The command of this event, or the one that caused this crash or disk fault.
     pub(crate) fn at(&self, event: EventId) -> Option<Source> {
         self.all.iter().rposition(|it| it.event == event && it.time.is_some()).map(Source::Fault)
+    }
+
+    /// The index of the command or setting behind a source.
+    pub(crate) fn origin(&self, source: Source) -> Option<usize> {
+        let Source::Fault(index) = source else { return None };
+        Some(self.all[index].origin)
     }
 
     /// The last command in a span that passes a test.
@@ -214,21 +238,6 @@ impl Faults {
     pub(crate) fn copied(&self, of: RequestId, link: Link) -> Option<Source> {
         let how = MessageFault::Copy(Duration::ZERO);
         self.tampered(of, link, how).or_else(|| self.rate(link, NOW, false))
-    }
-
-    /// What made a link slow in this event, or a disk if both ends are its node.
-    pub(crate) fn slowed(&self, from: Endpoint, to: Endpoint, at: EventId) -> Option<Source> {
-        let slows = |it| if let Slow(times) = it { Some(times > 1) } else { None };
-        let link = |command: &Command| match command {
-            Command::Link(it) if (it.from, it.to) == (from, to) => Some(it.latency.is_some()),
-            _ => None,
-        };
-        let is_latency =
-            |it: &Command| from != to && matches!(it, Command::Set(Setting::Latency(_)));
-        self.machine(to, (at, at), slows)
-            .or_else(|| self.machine(from, (at, at), slows))
-            .or_else(|| self.state((at, at), &link))
-            .or_else(|| self.last((EventId(0), at), &is_latency))
     }
 
     /// What had set a node's clock at this event.

@@ -1,22 +1,15 @@
 //! Why a primary lacks a write, and what changed the primaries of a key.
 
-use dynamo_core::collections::Set;
 use dynamo_core::{Change, Key, NodeId, RequestId, Store};
 use dynamo_sim::EventId;
 
 use super::{Evidence, Known, Reason, Source, source_of};
 use crate::model::{Reply, Round};
 
-/// The command that changed a key's primaries since this event, if they changed.
+/// The last membership command, if a key's primaries changed since this event.
 pub(crate) fn ring_change(key: &Key, since: EventId, known: &Known) -> Option<Source> {
-    let (faults, (all, lasting)) = (&known.faults, known.transitions.owners_since(since, key));
-    let has_moved = |node: NodeId| all.contains(&node) && !lasting.contains(&node);
-    all.difference(&lasting).next()?;
-    faults
-        .order(&|it| it.node().into_iter().chain(it.dead_node()).any(has_moved))
-        .or_else(|| faults.order(&|it| it.node().is_none()))
-        // Strategy 3 swaps partitions between other nodes too.
-        .or_else(|| faults.order(&|_| true))
+    let (all, lasting) = known.transitions.owners_since(since, key);
+    known.faults.order(&|_| true).filter(|_| all != lasting)
 }
 
 /// The removal or change of N that gave up a replica of a put, or the departure of a node that
@@ -28,14 +21,12 @@ pub(super) fn removal(put: RequestId, known: &Known) -> Option<Source> {
     holders.extend(requests.rounds(put).iter().flat_map(Round::quorum).map(|it| it.node));
     let (owners, lasting) = transitions.owners_since(since, key);
     let is_removed = |node| transitions.removals_since(since).contains(&node);
-    let removes = |nodes: &Set<NodeId>| {
-        faults.order(&|it| it.dead_node().is_some_and(|it| nodes.contains(&it) && is_removed(it)))
+    let gives_up = |change: &Change| match change.dead_node() {
+        Some(node) => is_removed(node) && (holders.contains(&node) || owners.contains(&node)),
+        None => matches!(change, Change::Replicas(_)) && owners != lasting,
     };
     let outsider = holders.iter().copied().find(|it| transitions.is_outside(*it));
-    removes(&holders)
-        .or_else(|| removes(&owners))
-        .or_else(|| faults.order(&|it| matches!(it, Change::Replicas(_)) && owners != lasting))
-        .or_else(|| faults.departure(requests.get(put)?.outsider.or(outsider)?))
+    faults.order(&gives_up).or_else(|| faults.departure(requests.get(put)?.outsider.or(outsider)?))
 }
 
 impl Evidence {

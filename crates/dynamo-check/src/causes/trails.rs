@@ -54,8 +54,8 @@ pub(crate) struct Trails {
     /// The last message of each task that can time out: when it was sent, and what lost it or its
     /// response, or else its delay.
     tasks: Map<(NodeId, TaskKind), (Moment, Source)>,
-    /// The last delay on each link or disk that could cause a timeout: its end, length and event.
-    delays: Map<Link, (Time, Duration, EventId)>,
+    /// The last delay on each link or disk that could cause a timeout: its end and length.
+    delays: Map<Link, (Time, Duration)>,
     /// The last suspicion of each node by each endpoint.
     pub(crate) suspicions: Map<(Endpoint, NodeId), Suspicion>,
     /// The deadlines of the puts that nodes are coordinating, and the timers of forwarders that
@@ -96,11 +96,10 @@ impl Trails {
     }
 
     /// The longest delay since this time on the links and disks that pass a test.
-    fn delay(&self, since: Time, test: &dyn Fn(Endpoint) -> bool, known: &Known) -> Option<Source> {
+    fn delay(&self, since: Time, test: &dyn Fn(Endpoint) -> bool) -> Option<Source> {
         let delays =
             self.delays.iter().filter(|((from, to), it)| test(*from) && test(*to) && it.0 >= since);
-        let ((from, to), (_, length, at)) = delays.max_by_key(|(_, it)| it.1)?;
-        known.faults.slowed(*from, *to, *at).or(Some(Source::Delay(*length)))
+        delays.map(|(_, it)| it.1).max().map(Source::Delay)
     }
 
     /// Why an endpoint has no response of a node.
@@ -139,7 +138,7 @@ impl Trails {
         lost.or_else(|| faults.obstacle(by, peer, (since.0, NOW)))
             .or_else(|| faults.full(peer, (since.0, NOW)).filter(|_| !is_read))
             .or_else(|| fence(peer).or_else(|| fence(by)))
-            .or_else(|| self.delay(since.1, &|end| end == by || end == peer, known))
+            .or_else(|| self.delay(since.1, &|end| end == by || end == peer))
             .or(last_resort)
     }
 
@@ -151,7 +150,7 @@ impl Trails {
             (request.client.into(), known.requests.forwards(request).iter());
         lost.or(self.missed(request).first().map(|it| it.2))
             .or_else(|| forwards.find_map(|(by, to)| silence(*by, *to).or(silence(client, *to))))
-            .or_else(|| self.delay(known.requests.get(request)?.began.1, &|_| true, known))
+            .or_else(|| self.delay(known.requests.get(request)?.began.1, &|_| true))
     }
 
     fn trail(&mut self, request: RequestId) -> &mut Trail {
@@ -181,7 +180,7 @@ impl Trails {
         let now = record.moment.time;
         match &record.event {
             TraceEvent::MessageSent { name, message, due } => {
-                self.takes((name.from, name.to), (id, now), *due, known);
+                self.takes((name.from, name.to), now, *due, known);
                 let task = task_of(&name.subject).filter(|it| name.from == it.0.into());
                 let sent = ((id, now), Source::Delay(due.since(now)));
                 insert_all(&mut self.tasks, task.map(|it| (it, sent)));
@@ -195,7 +194,7 @@ impl Trails {
                 self.repeat(put, why, self.setback(put, known));
             }
             TraceEvent::DiskAsked { node, due, .. } => {
-                self.takes(((*node).into(), (*node).into()), (id, now), *due, known);
+                self.takes(((*node).into(), (*node).into()), now, *due, known);
             }
             TraceEvent::MessageCopied { .. } => {
                 let Flight { name, message, .. } = known.io.flights.get(&id)?;
@@ -233,11 +232,11 @@ impl Trails {
     }
 
     /// A response takes two messages and up to two disk operations.
-    fn takes(&mut self, link: Link, (id, now): Moment, due: Time, known: &Known) {
+    fn takes(&mut self, link: Link, now: Time, due: Time, known: &Known) {
         let (config, length) = (&known.cluster.setup().config, due.since(now));
         if length.as_micros() >= config.answer_within.min(config.deadline).as_micros() / 4 {
-            let last = self.delays.entry(link).or_insert((due, length, id));
-            *last = (*last).max((due, length, id));
+            let last = self.delays.entry(link).or_insert((due, length));
+            *last = (*last).max((due, length));
         }
     }
 

@@ -2,7 +2,9 @@
 
 use alloc::vec::Vec;
 
-use dynamo_sim::{EventId, Finding, Record, Status, TraceEvent};
+use dynamo_core::RequestId;
+use dynamo_sim::trace::Ended;
+use dynamo_sim::{EventId, Finding, Moment, Record, Status, TraceEvent};
 
 use super::Check;
 use crate::causes::Evidence;
@@ -13,7 +15,7 @@ use crate::severity::{Exception, Fault, Severity};
 const MOST_GUILTY: usize = 16;
 
 /// Why a breach is no violation.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Debug)]
 pub(crate) enum Grounds {
     None,
     /// An exception of a custom check allows this fault.
@@ -22,15 +24,31 @@ pub(crate) enum Grounds {
 }
 
 /// A finding before its cause is put into words.
-#[derive(Clone)]
+#[derive(Clone, Debug)]
 pub struct Breach {
     pub(crate) found: Finding,
     pub(crate) grounds: Grounds,
+    /// When it happened. None for a property that must hold eventually.
+    pub(crate) at: Option<Moment>,
+    /// The read or failed request whose response it is.
+    pub(crate) response: Option<RequestId>,
 }
 
 impl Breach {
     pub(crate) fn plain(found: Finding) -> Self {
-        Breach { found, grounds: Grounds::None }
+        Breach { found, grounds: Grounds::None, at: None, response: None }
+    }
+
+    /// Whether a finding of the same check is about the same request, key or change.
+    pub(crate) fn concerns(&self, other: &Finding) -> bool {
+        let request = |it: &Finding| it.missed_by.or(it.request);
+        request(&self.found) == request(other)
+            && self.found.key == other.key
+            && self.found.change == other.change
+    }
+
+    pub(crate) fn evidence(&self) -> Option<Evidence> {
+        if let Grounds::Evidence(it) = self.grounds { Some(it) } else { None }
     }
 }
 
@@ -46,6 +64,8 @@ pub(crate) struct Breaches {
     events: Vec<EventId>,
     /// How many cases the check has left out.
     pub(crate) skipped: u32,
+    /// In a replay, breaches are ignored unless they repeat this one.
+    pub(crate) only: Option<Breach>,
 }
 
 impl Breaches {
@@ -58,6 +78,7 @@ impl Breaches {
             counted: None,
             events: Vec::new(),
             skipped: 0,
+            only: None,
         }
     }
 
@@ -85,11 +106,16 @@ impl Breaches {
         at: &Record,
         known: &Known,
     ) {
-        if let TraceEvent::OperationEnded { request, .. } = &at.event {
+        let mut response = None;
+        if let TraceEvent::OperationEnded { request, ended } = &at.event {
+            response = (*ended != Ended::Stored).then_some(*request);
             found.request.get_or_insert(*request);
         }
         let started = found.request.and_then(|it| known.oracle.operation(it));
         found.key = found.key.take().or_else(|| started.map(|it| it.key.clone()));
+        if self.only.as_ref().is_some_and(|it| !it.concerns(&found)) {
+            return;
+        }
         let (first, status) = match severity {
             Severity::Violated => (&mut self.violated, Status::Violated),
             Severity::Excused => (&mut self.excused, Status::Excused),
@@ -98,7 +124,12 @@ impl Breaches {
                 (&mut self.counted, Status::Counted(0))
             }
         };
-        first.get_or_insert(Breach { found: Finding { status, ..found }, grounds });
+        first.get_or_insert(Breach {
+            found: Finding { status, ..found },
+            grounds,
+            at: Some(at.moment),
+            response,
+        });
     }
 
     pub(crate) fn is_violated(&self) -> bool {

@@ -1,6 +1,7 @@
 //! The interface of the built-in checks. Unlike `Check`, it offers no way to a `counted` or
 //! `excused` result without [`Evidence`].
 
+use alloc::string::String;
 use alloc::vec;
 
 use dynamo_core::{Operation, RequestId};
@@ -24,13 +25,22 @@ pub(crate) trait Property {
 }
 
 /// The result of a property that must hold eventually.
+#[derive(Clone, Debug)]
 pub(crate) struct Verdict(Breach);
 
 impl Verdict {
     /// This many breaches, of which the finding describes the first.
     pub(crate) fn exempt(evidence: Evidence, cases: u32, first: Finding, _: &Known) -> Self {
         let status = if evidence.excuses() { Status::Excused } else { Status::Counted(cases) };
-        Verdict(Breach { found: Finding { status, ..first }, grounds: Grounds::Evidence(evidence) })
+        let breach = Breach::plain(Finding { status, ..first });
+        Verdict(Breach { grounds: Grounds::Evidence(evidence), ..breach })
+    }
+
+    /// The same with these words before its detail.
+    pub(crate) fn after(&self, words: String) -> Self {
+        let mut breach = self.0.clone();
+        breach.found.detail = breach.found.detail.map(|it| words + &it);
+        Verdict(breach)
     }
 
     pub(crate) fn into_breach(self) -> Breach {
@@ -104,6 +114,24 @@ impl<'a> Step<'a> {
             detail: Some(rule.violation().into()),
             ..self.breach()
         });
+    }
+
+    /// Whether this run only tests a cause.
+    pub(crate) fn is_replay(&self) -> bool {
+        self.breaches.only.is_some()
+    }
+
+    /// An `ok` that explains a read which broke no guarantee. A replay looks for it as for a breach.
+    pub(crate) fn note(&mut self, evidence: Option<Evidence>, found: Finding) -> Verdict {
+        if self.is_replay() {
+            self.report(evidence, found.clone());
+        }
+        Verdict(Breach {
+            grounds: evidence.map_or(Grounds::None, Grounds::Evidence),
+            at: Some(self.record.moment),
+            response: found.missed_by,
+            found: Finding { status: Status::Holds, ..found },
+        })
     }
 
     /// Notes cases that the check leaves out, so that an `ok` can say so.

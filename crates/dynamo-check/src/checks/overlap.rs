@@ -20,13 +20,12 @@
 //! A get that demands answers of owners hears so many of them, however many seem down. An owner that
 //! was silent for too long counts as down though the phi detector has not given it up yet.
 
-use alloc::string::String;
 use alloc::vec::Vec;
 
 use dynamo_core::collections::Set;
 use dynamo_core::{NodeId, Replica, RequestId, Store};
 use dynamo_sim::trace::{Ended, Started};
-use dynamo_sim::{EventId, Finding, Status, Time, TraceEvent};
+use dynamo_sim::{EventId, Finding, Time, TraceEvent};
 use dynamo_words::missed as say;
 
 use crate::causes::{Evidence, gap};
@@ -42,8 +41,8 @@ pub const NAME: &str = "overlap";
 /// The check.
 #[derive(Clone, Debug, Default)]
 pub struct Overlap {
-    /// The number of stale reads without a guarantee, and a sentence about the first.
-    skipped: Option<(u32, String)>,
+    /// The number of stale reads without a guarantee, and the first.
+    skipped: Option<(u32, Verdict)>,
     has_breach: bool,
 }
 
@@ -108,21 +107,23 @@ impl Overlap {
         let mut missed = puts.missing_from(found, &get.key);
         missed.retain(|put| puts.acknowledged(*put).is_some_and(|it| it < began));
         let (promised, skipped): (Vec<_>, Vec<_>) = missed.into_iter().partition(is_promised);
-        let breach = |put, why| Finding {
+        let breach = |put, why, step: &Step| Finding {
             missed_by: Some(get.request),
             detail: Some(say::write(get.request, put, &get.key, why)),
             ..step.breach_of(put)
         };
         if let Some(put) = skipped.last().copied() {
-            let first = || match Evidence::missed(put, get, known) {
-                Some(evidence) => (0, evidence.sentence(&breach(put, ""), known)),
-                // This check also discounts removals that the put has outlived.
-                None if had_removal(put) => {
-                    (0, say::write(get.request, put, &get.key, say::REMOVAL))
-                }
-                None => (0, say::write(get.request, put, &get.key, "for no known reason")),
-            };
-            self.skipped.get_or_insert_with(first).0 += 1;
+            if self.skipped.is_none() || step.is_replay() {
+                let evidence = Evidence::missed(put, get, known);
+                let why = match evidence {
+                    Some(_) => "",
+                    // This check also discounts removals that the put has outlived.
+                    None if had_removal(put) => say::REMOVAL,
+                    None => "for no known reason",
+                };
+                self.skipped = Some((0, step.note(evidence, breach(put, why, step))));
+            }
+            self.skipped.iter_mut().for_each(|it| it.0 += 1);
         }
         let evidence = |put| {
             Evidence::unrecovered(put, began, known)
@@ -131,7 +132,7 @@ impl Overlap {
         };
         if let Some((put, evidence)) = Evidence::weakest(&mut promised.into_iter(), &evidence) {
             self.has_breach = true;
-            let mut breach = breach(put, if evidence.is_none() { say::BUG } else { "" });
+            let mut breach = breach(put, if evidence.is_none() { say::BUG } else { "" }, step);
             breach.guilty.extend(puts.acknowledged(put));
             step.report(evidence, breach);
         }
@@ -155,7 +156,6 @@ impl Property for Overlap {
 
     fn eventually(&self, _: Time, _: &Known) -> Option<Verdict> {
         let (count, first) = self.skipped.as_ref().filter(|_| !self.has_breach)?;
-        let detail = Some(say::unguaranteed(*count) + first);
-        Some(Finding { detail, ..Finding::plain(NAME, Status::Holds) }.into())
+        Some(first.after(say::unguaranteed(*count)))
     }
 }

@@ -7,12 +7,11 @@ use alloc::vec::Vec;
 use dynamo_core::{
     Key, NodeId, Refusal, RequestId, Sibling, Store, Strictness, Subject, Versioning,
 };
-use dynamo_sim::explain::Step;
 use dynamo_sim::trace::{Doubt, Ended, Started, timeouts};
 use dynamo_sim::{EventId, Moment, TraceEvent};
 use dynamo_words::root_cause as say;
 
-use super::Inquiry;
+use super::{Inquiry, Symptom};
 use crate::audit::{Anomaly, Discard, Flag, Unseen};
 use crate::causes::{Evidence, NOW, ring_change};
 use crate::oracle::{Cause, puts_in};
@@ -21,9 +20,8 @@ use crate::oracle::{Cause, puts_in};
 const MOST_PUTS: usize = 3;
 const ALL_DOWN: &str = "Every node is down, so none could take the request.";
 
-impl Inquiry<'_> {
-    pub(super) fn event(&mut self, id: EventId, steps: &[Step]) {
-        self.blame_steps(steps);
+impl<'a> Inquiry<'a> {
+    pub(super) fn event(&mut self, id: EventId) {
         for flag in self.audit.flags().iter().filter(|it| it.event == id).take(MOST_PUTS) {
             match flag.anomaly {
                 Anomaly::LostWrite => self.lost_write(flag),
@@ -32,6 +30,7 @@ impl Inquiry<'_> {
             }
         }
         let Some(record) = self.run.trace().get(id) else { return };
+        self.symptom = Symptom::of(id, record, self.audit, self.known);
         match &record.event {
             TraceEvent::OperationEnded { request, ended } => {
                 let Some(started) = self.audit.oracle().operation(*request) else { return };
@@ -189,15 +188,23 @@ impl Inquiry<'_> {
             if is_mutual && puts.began(other.with) > puts.began(put) {
                 continue;
             }
+            let mut reason = other.reason.describe(put);
             if other.reason == Unseen::Partitioned
                 && let (Some(round), Some(there)) = (self.round(put), puts.coordinator(other.with))
             {
-                let span = (round.began, round.began);
-                self.blame(self.known.faults.partition(round.by, there.into(), span));
-                self.fallbacks(put, None);
+                let cut =
+                    self.known.faults.partition(round.by, there.into(), (round.began, round.began));
+                if self.is_harmless(cut) {
+                    reason = format!(
+                        "{} had not read that version, so they would conflict even without the partition",
+                        put.client
+                    );
+                } else {
+                    self.blame(cut);
+                    self.fallbacks(put, None);
+                }
             }
-            let (own, with) = ((self.version)(put), (self.version)(other.with));
-            self.note(say::concurrent(own, with, other.reason.describe(put)));
+            self.note(say::concurrent((self.version)(put), (self.version)(other.with), reason));
         }
     }
 
@@ -269,7 +276,8 @@ impl Inquiry<'_> {
     }
 
     /// Why a node lacks the newest version of a key, or stores a hint for it.
-    pub(super) fn replica(&mut self, node: NodeId, key: &Key, steps: &[Step]) {
+    pub(super) fn replica(&mut self, node: NodeId, key: &'a Key) {
+        self.symptom = Some(Symptom::Stores(node, key, self.known));
         let Some(state) = self.view.nodes.get(&node) else { return };
         let puts = &self.audit.oracle().puts;
         if !self.view.primaries(key).contains(&node) {
@@ -287,8 +295,8 @@ impl Inquiry<'_> {
         else {
             return;
         };
+        self.symptom = Some(Symptom::Lacks(node, key, put));
         let Some(round) = self.round(put) else { return };
-        self.blame_steps(steps);
         self.blame_request(put, Some(node));
         self.fallbacks(put, Some(node));
         let (name, version) = (self.view.name(node), (self.version)(put));

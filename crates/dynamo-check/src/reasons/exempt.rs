@@ -5,36 +5,44 @@ use alloc::format;
 use alloc::string::String;
 
 use dynamo_core::{RequestId, Versioning};
-use dynamo_sim::{Command, Finding};
+use dynamo_sim::Finding;
 use dynamo_words::{cause, local_quorum, missed, operation, reason};
 
 use super::{because, disk_fault, name};
-use crate::causes::{Evidence, Gap, Known, Reason, Repeat, Revival, Source};
+use crate::causes::{Causes, Evidence, Gap, Known, Reason, Repeat, Revival, Source};
 use crate::model::Loss;
 use crate::oracle::Overruled;
 
+/// Adds the commands and settings that caused a result to its sentence, before the remedy.
+pub(crate) fn cite(sentence: &mut String, source: Source, causes: &Causes, known: &Known) {
+    let list = |faults: &[usize], word: &str| {
+        let mut text = String::new();
+        for (place, fault) in faults.iter().map(|it| &known.faults.all[*it]).enumerate() {
+            if place > 0 {
+                text += if place + 1 < faults.len() { ", " } else { word };
+            }
+            let command = known.cluster.setup().print_command(&fault.command);
+            text += &match fault.time {
+                Some(time) => format!("`{command}` at {time}"),
+                None => format!("`{}`", command.trim_start_matches("set ")),
+            };
+        }
+        text
+    };
+    let citation = match source {
+        _ if !causes.confirmed.is_empty() => format!(" (see {})", list(&causes.confirmed, " and ")),
+        _ if !causes.possible.is_empty() => {
+            format!(" (possible cause: {})", list(&causes.possible, " or "))
+        }
+        Source::Delay(delay) => format!(" (after a delay of {delay})"),
+        _ => return,
+    };
+    sentence.insert_str(sentence.rfind("; ").unwrap_or(sentence.len()), &citation);
+}
+
 impl Evidence {
     /// The detail of the breach, if it has one, says what happened.
-    pub(crate) fn sentence(&self, breach: &Finding, known: &Known) -> String {
-        let mut sentence = self.without_source(breach, known);
-        let source = match self.source {
-            Source::Named => return sentence,
-            Source::Delay(delay) => format!(" (after a delay of {delay})"),
-            Source::Fault(index) => {
-                let fault = &known.faults.all[index];
-                let command = known.cluster.setup().print_command(&fault.command);
-                match (fault.time, &fault.command) {
-                    (None, Command::Set(setting)) => format!(" (see `{setting}`)"),
-                    (Some(time), _) => format!(" (see `{command}` at {time})"),
-                    _ => return sentence,
-                }
-            }
-        };
-        sentence.insert_str(sentence.rfind("; ").unwrap_or(sentence.len()), &source);
-        sentence
-    }
-
-    fn without_source(&self, breach: &Finding, known: &Known) -> String {
+    pub(super) fn sentence(&self, breach: &Finding, known: &Known) -> String {
         let setup = known.cluster.setup();
         let node = || breach.node.map(|it| setup.name(it)).unwrap_or_default();
         let key = breach.key.as_ref().map_or("", |it| it.as_str());

@@ -5,6 +5,7 @@ use alloc::vec::Vec;
 use dynamo_core::{Endpoint, Fact, NodeId, RequestId, Subject};
 
 use super::chain::{Chain, Role};
+use crate::links::Links;
 use crate::script::{Command, MessageFault};
 use crate::trace::{EventId, Loss, TraceEvent};
 
@@ -29,13 +30,18 @@ impl Chain<'_> {
         let to = name.to;
         let cause = self.before(lost).find(|(_, record)| match (&record.event, why) {
             (TraceEvent::NodeCrashed { node }, Loss::ReceiverDown) => Endpoint::Node(*node) == to,
-            (TraceEvent::CommandApplied { command: Command::Cut(_), .. }, Loss::Cut) => true,
+            (TraceEvent::CommandApplied { command: cut @ Command::Cut(_), .. }, Loss::Cut) => {
+                let mut links = Links::default();
+                links.apply(cut);
+                links.cuts.holds_back(name.from, to)
+            }
             (
                 TraceEvent::CommandApplied {
-                    command: Command::Message(_, MessageFault::Lose), ..
+                    command: Command::Message(it, MessageFault::Lose),
+                    ..
                 },
                 Loss::Taken,
-            ) => true,
+            ) => (it.from, it.to) == (name.from, to) && name.subject == it.request.into(),
             _ => false,
         });
         if let Some((id, _)) = cause {

@@ -48,9 +48,8 @@ impl Session {
 
     /// Shows the next or the previous step of the open explanation. False if none is open.
     pub(super) fn turn_explanation(&mut self, way: Way) -> bool {
-        let Some(question) = &self.selection.why else { return false };
-        let (why, now) =
-            (why::find(&self.document.run, &self.selection, question), self.playback.playhead);
+        let Some(why) = why::open(&self.document.run, &self.selection) else { return false };
+        let now = self.playback.playhead;
         let mut moments = why.reasons.iter().map(|it| it.moment);
         match way {
             Way::Forward => match moments.find(|it| *it > now) {

@@ -1,0 +1,197 @@
+//! Confirms a cause by replaying the script without it.
+//!
+//! Runs are deterministic, and removing a line leaves all other random draws unchanged. The trace
+//! only decides which faults are tried first, and which are named if the budget runs out.
+
+use alloc::vec::Vec;
+
+use dynamo_core::collections::sorted;
+use dynamo_core::{Detector, Duration};
+use dynamo_sim::machine::MachineFault::{Clock, Free, Resume, Slow, Snapshot};
+use dynamo_sim::script::{LinkCommand, MessageFault, Rate, Setting};
+use dynamo_sim::settings::Settings;
+use dynamo_sim::{Command, EventId, Moment, Progress, Record, Recorder, Run, Script, Setup, World};
+
+use super::faults::Fault;
+use super::search::search;
+use super::{Known, Source};
+use crate::conditions::is_wrong_on_purpose;
+
+/// The most events that are replayed for one result.
+const BUDGET: usize = 250_000;
+/// Starting a replay takes about as long as this many events.
+const START: usize = 200;
+/// A result that comes this much later in a replay has not gone away.
+pub(crate) const PATIENCE: Duration = Duration::seconds(10);
+
+/// Looks for one result in each replay.
+pub(crate) trait Observer {
+    /// A replay begins.
+    fn begin(&mut self, _script: &Script) {}
+
+    /// Whether the result occurs, once an event decides that.
+    fn see(&mut self, id: EventId, record: &Record, known: &Known) -> Option<bool>;
+
+    /// Whether it holds at the end, if no event has decided.
+    fn end(&mut self, known: &Known) -> bool;
+}
+
+/// The causes of a result, as ascending indices of faults.
+#[derive(Clone, Default)]
+pub(crate) struct Causes {
+    pub(crate) confirmed: Vec<usize>,
+    /// Proposed by the trace, and neither confirmed nor ruled out.
+    pub(crate) possible: Vec<usize>,
+}
+
+impl Causes {
+    /// What the trace proposes.
+    pub(crate) fn untested(source: Source, known: &Known) -> Self {
+        Causes { possible: known.faults.origin(source).into_iter().collect(), ..Causes::default() }
+    }
+
+    pub(crate) fn contains(&self, fault: usize) -> bool {
+        self.confirmed.contains(&fault) || self.possible.contains(&fault)
+    }
+
+    /// Tests all faults up to the moment `at` of a result, in replays that end by `until`.
+    pub(crate) fn find(
+        run: &Run,
+        known: &Known,
+        proposed: &[Source],
+        (at, until): (Moment, Moment),
+        observer: &mut dyn Observer,
+    ) -> Self {
+        let (script, faults, length) = (run.script(), &known.faults, run.trace().count_until(at));
+        let is_suspect = |index: &usize| {
+            let it = &faults.all[*index];
+            it.origin == *index && (it.event.0 as usize) < length && is_active(it, &script.setup)
+        };
+        let has_delay = proposed.iter().any(|it| matches!(it, Source::Delay(_)));
+        let is_proposed = |index: &usize| {
+            proposed.iter().any(|it| faults.origin(*it) == Some(*index))
+                || has_delay && slows(&faults.all[*index].command)
+        };
+        let all: Vec<usize> = (0..faults.all.len()).rev().filter(is_suspect).collect();
+        let (mut suspects, others): (Vec<_>, Vec<_>) = all.iter().copied().partition(is_proposed);
+        suspects.extend(others);
+
+        let (mut budget, mut confirmed) = (BUDGET, Vec::new());
+        let finished = search(&mut suspects, &mut confirmed, &mut |removed| {
+            budget = budget.checked_sub(START + script.lines.len()).filter(|it| *it >= length)?;
+            let mut kept = all.iter().filter(|it| !removed.contains(it)).map(|it| &faults.all[*it]);
+            Some(!occurs(&with_only(&mut kept, script), until, observer, &mut budget)?)
+        });
+
+        suspects.retain(|it| finished.is_none() && is_proposed(it));
+        Causes { confirmed: sorted(confirmed), possible: sorted(suspects) }
+    }
+}
+
+/// Whether a command can be cited. Requests and the commands that end a fault stay in every replay.
+pub(crate) fn is_fault(command: &Command, setup: &Setup) -> bool {
+    match *command {
+        Command::Operation(_)
+        | Command::Workload(_)
+        | Command::Restart(_)
+        | Command::RestartZone(_)
+        | Command::Heal
+        | Command::HealLinks(_)
+        | Command::Gossip(..)
+        | Command::Repair(_)
+        | Command::Machine(_, Resume | Free | Snapshot | Slow(1))
+        | Command::Set(Setting::Loss(Rate::NEVER) | Setting::Copies(Rate::NEVER)) => false,
+        Command::Machine(_, Clock(drift)) => drift != Default::default(),
+        Command::Link(link) => link != LinkCommand::usual(link.from, link.to),
+        Command::Set(setting) => {
+            let mut settings = Settings::of(setup);
+            settings.change(setting);
+            settings != Settings::of(setup)
+        }
+        _ => true,
+    }
+}
+
+/// A setting of the setup is a fault unless it has its default value.
+fn is_active(fault: &Fault, setup: &Setup) -> bool {
+    match fault.line {
+        Some(_) => is_fault(&fault.command, setup),
+        None => is_fault(&fault.command, &without_faults(setup)),
+    }
+}
+
+fn without_faults(setup: &Setup) -> Setup {
+    let mut setup = setup.clone();
+    (setup.loss, setup.copies) = (Rate::NEVER, Rate::NEVER);
+    if is_wrong_on_purpose(setup.config.detector) {
+        setup.config.detector = Detector::default();
+    }
+    setup
+}
+
+fn slows(command: &Command) -> bool {
+    matches!(
+        command,
+        Command::Machine(_, Slow(_))
+            | Command::Link(LinkCommand { latency: Some(_), .. })
+            | Command::Set(Setting::Latency(_) | Setting::ZoneLatency(_))
+            | Command::Message(_, MessageFault::Delay(_) | MessageFault::Copy(_))
+    )
+}
+
+/// The script without any other fault. A later or rejected one could take a removed one's place.
+fn with_only(faults: &mut dyn Iterator<Item = &Fault>, original: &Script) -> Script {
+    let (setup, mut script) = (&original.setup, original.clone());
+    let mut stays: Vec<bool> =
+        script.lines.iter().map(|it| !is_fault(&it.command, setup)).collect();
+    script.setup = without_faults(setup);
+    for fault in faults {
+        match (fault.line, &fault.command) {
+            (Some(line), _) => stays[line as usize] = true,
+            (_, Command::Set(Setting::Loss(_))) => script.setup.loss = setup.loss,
+            (_, Command::Set(Setting::Copies(_))) => script.setup.copies = setup.copies,
+            _ => script.setup.config.detector = setup.config.detector,
+        }
+    }
+    let mut stays = stays.iter();
+    script.lines.retain(|_| stays.next() == Some(&true));
+    script
+}
+
+/// Whether the result occurs in a run of this script. `None` if the budget runs out.
+fn occurs(
+    script: &Script,
+    until: Moment,
+    observer: &mut dyn Observer,
+    budget: &mut usize,
+) -> Option<bool> {
+    observer.begin(script);
+    let mut replay =
+        Replay { known: Known::new(&script.setup), observer, until, budget, occurs: None };
+    let mut world = World::new(script, &mut replay);
+    while replay.occurs.is_none() && *replay.budget > 0 {
+        if world.step(until.time, &mut replay) != Progress::Stepped {
+            return Some(replay.observer.end(&replay.known));
+        }
+    }
+    replay.occurs
+}
+
+/// Keeps no trace.
+struct Replay<'a> {
+    known: Known,
+    observer: &'a mut dyn Observer,
+    until: Moment,
+    budget: &'a mut usize,
+    occurs: Option<bool>,
+}
+
+impl Recorder for Replay<'_> {
+    fn record(&mut self, id: EventId, record: Record) {
+        *self.budget = self.budget.saturating_sub(1);
+        if self.occurs.is_none() && record.moment <= self.until {
+            self.known.see(id, &record);
+            self.occurs = self.observer.see(id, &record, &self.known);
+        }
+    }
+}

@@ -1,0 +1,84 @@
+//! Keeps the faults of a diagnosis that replays confirm, and drops the others from its events.
+
+use alloc::format;
+use alloc::vec::Vec;
+
+use dynamo_core::Fact;
+use dynamo_core::collections::sorted;
+use dynamo_sim::explain::{Role, Step};
+use dynamo_sim::script::Setting;
+use dynamo_sim::{Command, EventId, Moment, TraceEvent};
+use dynamo_words::root_cause as say;
+
+use super::{Diagnosis, Inquiry, Symptom};
+use crate::causes::{Causes, Source, is_fault};
+
+impl Inquiry<'_> {
+    /// Replays the run up to the result at this moment.
+    pub(super) fn test(&mut self, at: Moment) -> Causes {
+        match &mut self.symptom {
+            None => Causes::default(),
+            // An ordinary event needs no replay, unless its history includes a fault.
+            Some(Symptom::Event(..) | Symptom::Stores(..)) if self.proposed.is_empty() => {
+                Causes::default()
+            }
+            Some(symptom) => {
+                let until = symptom.patience().map_or(at, |it| Moment::end_of(at.time + it));
+                Causes::find(self.run, self.known, &self.proposed, (at, until), symptom)
+            }
+        }
+    }
+
+    pub(super) fn is_harmless(&self, source: Option<Source>) -> bool {
+        let fault = source.and_then(|it| self.known.faults.origin(it));
+        fault.zip(self.causes.as_ref()).is_some_and(|(fault, causes)| !causes.contains(fault))
+    }
+
+    pub(super) fn conclude(mut self, mut steps: Vec<Step>) -> Diagnosis {
+        steps.retain(|it| it.role == Role::Outcome || !self.is_harmless(self.source(it.id)));
+        let (all, causes) = (&self.known.faults.all, self.causes.unwrap_or_default());
+        let (mut faults, mut possible, mut has_moved) = (Vec::new(), Vec::new(), false);
+        for (index, fault) in all.iter().enumerate().filter(|(_, it)| causes.contains(it.origin)) {
+            let is_possible = causes.possible.contains(&fault.origin);
+            has_moved |= matches!(fault.command, Command::Membership { .. });
+            // A command is shown by its last effect, and a crash by all of them.
+            let is_crash = matches!(fault.command, Command::Crash(_) | Command::CrashZone(_));
+            let is_last = all.get(index + 1).is_none_or(|it| it.origin != fault.origin);
+            if fault.line.is_some() && (is_last || is_crash && index != fault.origin) {
+                faults.push(fault.event);
+                possible.extend(is_possible.then_some(fault.event));
+            } else if let Command::Set(Setting::Loss(rate)) = fault.command {
+                let doubt = if is_possible { "Possible cause: " } else { "" };
+                self.notes.insert(0, format!("{doubt}{}", say::random_loss(rate)));
+            }
+        }
+        self.notes.retain(|it| has_moved || it != say::REPLICAS_CHANGED);
+        for id in sorted(faults.iter().copied().chain(self.events).collect()) {
+            if let Err(at) = steps.binary_search_by_key(&id, |step| step.id) {
+                steps.insert(at, Step { id, role: Role::Cause, messages: Vec::new() });
+            }
+        }
+        Diagnosis { faults, possible, notes: self.notes, steps }
+    }
+
+    /// The fault that an event is, or that lost its message or raised its suspicion.
+    pub(super) fn source(&self, id: EventId) -> Option<Source> {
+        let (trace, faults) = (self.run.trace(), &self.known.faults);
+        let record = trace.get(id)?;
+        match record.event {
+            TraceEvent::MessageLost { sent, why } => {
+                faults.lost(trace.message(sent)?.0, why, (sent, id))
+            }
+            TraceEvent::Noted { node: by, fact: Fact::SeemsDown { node, .. } } => {
+                let last = self.known.trails.suspicions.get(&(by.into(), node))?;
+                last.cause.filter(|_| last.since == record.moment.time)
+            }
+            TraceEvent::CommandApplied { ref command, .. }
+                if !is_fault(command, &self.run.script().setup) =>
+            {
+                None
+            }
+            _ => faults.at(id),
+        }
+    }
+}
