@@ -181,6 +181,11 @@ impl Cluster {
         self.settings.loses_nothing() && self.links.are_only_cut()
     }
 
+    /// Whether a link is cut in either direction.
+    pub(crate) fn is_cut(&self, one: Endpoint, other: Endpoint) -> bool {
+        self.links.cuts.holds_back(one, other) || self.links.cuts.holds_back(other, one)
+    }
+
     /// The setup with the settings of now.
     pub(crate) fn setup(&self) -> &Setup {
         &self.setup

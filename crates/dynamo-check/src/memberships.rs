@@ -81,6 +81,10 @@ impl Memberships {
 
     /// The membership that a node goes by.
     pub fn of(&self, node: NodeId) -> &Membership {
+        self.shared(node)
+    }
+
+    pub(crate) fn shared(&self, node: NodeId) -> &Shared<Membership> {
         self.kept.get(&node).unwrap_or(&self.founding)
     }
 

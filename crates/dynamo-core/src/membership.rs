@@ -422,6 +422,21 @@ impl Membership {
         self.rings().find_map(|ring| ring.member(node)).map(|member| &member.zone)
     }
 
+    /// The same, or else the zone that a former member had.
+    #[doc(hidden)]
+    pub fn last_zone_of(&self, mut node: NodeId) -> Option<&Zone> {
+        self.zone_of(node).or_else(|| {
+            for (_, entry) in self.history.iter().rev() {
+                match &entry.change {
+                    Change::Join(member) if member.node == node => return Some(&member.zone),
+                    Change::Replace { dead, new } if *new == node => node = *dead,
+                    _ => {}
+                }
+            }
+            self.initial.member(node).map(|member| &member.zone)
+        })
+    }
+
     /// The primaries of a key in the ring in effect.
     pub fn owners(&self, key: &Key) -> Vec<NodeId> {
         self.ring.preference(key, self.n).primaries().to_vec()

@@ -2,6 +2,7 @@
 //! succeeds if the cluster can serve it (`liveness/availability.rs`).
 
 mod availability;
+mod route;
 
 use alloc::vec;
 

@@ -23,7 +23,15 @@ impl Blockers {
         let (now, known, cluster) = (step.record.moment.time, step.known, &step.known.cluster);
         let (query, node) = match (&**message, name.to) {
             (Message::ReapVote(vote), _) if !vote.agrees => {
-                return self.asked.retain(|(key, _), _| Some(key) != vote.task.kind.key());
+                // A node that no member knows has no reason to object unless it holds the key.
+                if let (Endpoint::Node(voter), Some(key)) = (name.from, vote.task.kind.key())
+                    && (cluster.memberships.newest().everybody().contains(&voter)
+                        || cluster.memberships.of(voter).agreed().is_some()
+                        || known.oracle.places(key).any(|((it, _), _)| *it == voter))
+                {
+                    self.asked.retain(|(it, _), _| it != key);
+                }
+                return;
             }
             (Message::ReapQuery(query), Endpoint::Node(node)) if cluster.is_down(node) => {
                 (query, node)
