@@ -167,7 +167,7 @@ impl Cluster {
     pub(crate) fn zone_of(&self, coordinator: Endpoint) -> Option<&Zone> {
         let (membership, zone) = match coordinator {
             Endpoint::Node(node) => {
-                (self.memberships.of(node), self.memberships.of(node).zone_of(node))
+                (self.memberships.of(node), self.memberships.of(node).last_zone_of(node))
             }
             Endpoint::Client(client) => {
                 (self.memberships.newest(), self.setup.client_zones.get(&client))

@@ -19,7 +19,7 @@ impl Node {
     /// A library without a zone uses that of the first member.
     fn own_zone(&self) -> Option<&Zone> {
         let first = || self.membership.ring.members().first().map(|member| &member.zone);
-        self.zone.as_ref().or_else(|| self.membership.zone_of(self.id())).or_else(first)
+        self.zone.as_ref().or_else(|| self.membership.last_zone_of(self.id())).or_else(first)
     }
 
     fn is_local(&self, node: NodeId) -> bool {
