@@ -37,7 +37,7 @@ fn count_states(world: World<Node>) -> usize {
 
 #[test]
 fn a_read_through_a_joining_node_sees_what_was_acknowledged() {
-    assert_eq!(count_states(read_during_two_joins()), 124_494);
+    assert_eq!(count_states(read_during_two_joins()), 124_456);
 }
 
 #[test]

@@ -214,7 +214,8 @@ impl Node {
             Message::Get(get) => self.on_get(from, get, Attempt::First, effects),
             Message::GetAgain(get) => self.on_get(from, get, Attempt::Again, effects),
             Message::Taken(request) => self.on_taken(from, request, effects),
-            Message::PutReply(reply) => self.on_forward_failed(from, reply, effects),
+            Message::PutReply(reply) => self.on_put_failed(from, reply, effects),
+            Message::GetReply(reply) => self.on_get_failed(from, reply, effects),
             Message::Write(write) if write.subject.is_repair() => {
                 self.on_repair_reply(write, effects);
             }
@@ -242,8 +243,8 @@ impl Node {
             Message::ReapQuery(query) => self.on_reap_query(from, query, effects),
             Message::ReapVote(vote) => self.on_reap_vote(from, vote),
             Message::Reap(reap) => self.on_reap(reap, effects),
-            // These go to clients only.
-            Message::GetReply(_) | Message::RingReply(_) => {}
+            // This goes to clients only.
+            Message::RingReply(_) => {}
         }
     }
 

@@ -84,9 +84,10 @@ impl Io {
                 self.input(id, request);
             }
             TraceEvent::TimerFired { timer, .. } => match *timer {
-                Timer::Silence(it) | Timer::Deadline(it) | Timer::Stragglers(it) => {
-                    self.input(id, Some(it))
-                }
+                Timer::Silence(it)
+                | Timer::Deadline(it)
+                | Timer::Stragglers(it)
+                | Timer::Handover(it) => self.input(id, Some(it)),
                 _ => self.input(id, None),
             },
             TraceEvent::DiskAsked { node, operation, .. } => {

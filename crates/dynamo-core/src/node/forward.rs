@@ -14,17 +14,21 @@
 //! A node that is not a member forwards reads as well as writes. Membership changes do not wait for
 //! it, so its ring may be arbitrarily old, and tombstones may be collected without its vote.
 //!
-//! A coordinator that fails a write replies to the forwarder instead of the client.
+//! Reads and writes fail over by one rule. A coordinator that fails a request replies to the
+//! forwarder instead of the client. After silence, `not-mine` or a rejection, the forwarder tries
+//! the next node. After a missed quorum, it does so once.
 
 use alloc::vec::Vec;
 
 use crate::config::CoordinatorChoice;
 use crate::effect::{Effects, Fact, Timer};
 use crate::id::{Endpoint, Key, NodeId, RequestId, Slot, Store, Subject};
-use crate::message::{Get, Hop, Message, Put, PutOutcome, PutReply};
+use crate::message::{Get, Hop, Message, Put, PutOutcome, PutReply, Refusal};
+use crate::message::{GetOutcome, GetReply};
 use crate::node::Node;
 use crate::node::coordinator::Rounds;
 use crate::node::retry::Attempt;
+use crate::quorum::Strictness;
 use crate::time::{Duration, LocalTime};
 
 /// For this many deadlines a forwarder can try another coordinator.
@@ -42,9 +46,25 @@ pub(super) struct Forwarded {
 }
 
 #[derive(Clone, Debug)]
-enum Request {
+pub(super) enum Request {
     Put(Put),
     Get(Get),
+}
+
+impl Request {
+    fn id(&self) -> RequestId {
+        match self {
+            Request::Put(Put { request, .. }) | Request::Get(Get { request, .. }) => *request,
+        }
+    }
+
+    fn message(&self, by: NodeId, attempt: Attempt) -> Message {
+        let message = match self {
+            Request::Put(put) => Message::Put(Put { hop: Hop::HandedOn { by }, ..put.clone() }),
+            Request::Get(get) => Message::Get(get.clone()),
+        };
+        if attempt == Attempt::First { message } else { message.again() }
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -102,7 +122,7 @@ impl Node {
         effects: &mut Effects,
     ) {
         let request = put.request;
-        let is_outside = rounds.replica(self.id()).is_none() || !self.is_member();
+        let is_outside = rounds.replica(self.id()).is_none();
         effects.note(if tried.contains(&self.id()) {
             Fact::Chooses { request, to, choice: CoordinatorChoice::First }
         } else if is_outside && to == rounds.first() {
@@ -110,35 +130,54 @@ impl Node {
         } else {
             Fact::Chooses { request, to, choice: self.config.coordinator }
         });
-        let hop = Hop::HandedOn { by: self.id() };
-        effects.send(to, attempt.put(Put { hop, ..put.clone() }));
-        self.remember_forwarded(request, Request::Put(put), to, tried, effects);
+        self.forward(Request::Put(put), attempt, to, tried, effects);
     }
 
-    /// Forwards a read to its first healthy replica that was not `tried` before.
-    pub(super) fn forward_get(
+    /// The first healthy replica that was not `tried` before, if a quorum seems possible without those.
+    fn next_replica(&self, request: &Request, tried: &[NodeId]) -> Result<NodeId, Refusal> {
+        match request {
+            Request::Put(put) => self.plan_put(put, tried).map(|it| it.first()),
+            Request::Get(get) => self.plan_get(get, tried).map(|it| it.first()),
+        }
+    }
+
+    /// Forwards a request from outside the ring. This node's ring may be outdated, so if a quorum
+    /// seems impossible, any member that it can reach decides.
+    pub(super) fn forward_to_member(
         &mut self,
-        get: Get,
+        request: Request,
         attempt: Attempt,
         tried: &[NodeId],
         effects: &mut Effects,
     ) {
-        let Some(round) = self.plan_get(&get, tried, effects) else { return };
-        let (request, to) = (get.request, round.first());
-        effects.note(Fact::HandsOn { request, to });
-        let message = Message::Get(get.clone());
-        effects.send(to, if attempt == Attempt::First { message } else { message.again() });
-        self.remember_forwarded(request, Request::Get(get), to, tried, effects);
+        let (Request::Put(Put { strictness, .. }) | Request::Get(Get { strictness, .. })) = request;
+        let may_coordinate = |node: &NodeId| {
+            !tried.contains(node)
+                && !self.detector.seems_down(*node)
+                && (strictness != Strictness::Local || self.is_local(*node))
+        };
+        let mut members = self.membership.ring.members().iter().map(|it| it.node);
+        let to = self.next_replica(&request, tried);
+        match (to.or_else(|why| members.find(may_coordinate).ok_or(why)), request) {
+            (Ok(to), request) => {
+                effects.note(Fact::HandsOn { request: request.id(), to });
+                self.forward(request, attempt, to, tried, effects);
+            }
+            (Err(why), Request::Put(put)) => Self::refuse_put(put, why, attempt, effects),
+            (Err(why), Request::Get(get)) => Self::refuse_get(get, why, Hop::Direct, effects),
+        }
     }
 
-    fn remember_forwarded(
+    fn forward(
         &mut self,
-        id: RequestId,
         request: Request,
+        attempt: Attempt,
         to: NodeId,
         tried: &[NodeId],
         effects: &mut Effects,
     ) {
+        let id = request.id();
+        effects.send(to, request.message(self.id(), attempt));
         let to = tried.iter().copied().chain([to]).collect();
         let (now, kept) = (self.now, DEADLINES_KEPT * self.config.deadline.as_micros());
         self.forwarded
@@ -175,9 +214,8 @@ impl Node {
     pub(super) fn on_taken(&mut self, from: Endpoint, request: RequestId, effects: &mut Effects) {
         let Some(forwarded) = self.forwarded.get_mut(&request) else { return };
         // An earlier node's confirmation counts too, or a slow network would make every node coordinate.
-        let is_late = matches!(forwarded.request, Request::Put(_))
-            && forwarded.is_at(from)
-            && self.now.since(forwarded.sent) > self.config.answer_within;
+        let is_late =
+            forwarded.is_at(from) && self.now.since(forwarded.sent) > self.config.answer_within;
         match core::mem::replace(&mut forwarded.stage, Stage::Taken) {
             // A node this slow may also report its failure too late for the client.
             Stage::Sent if is_late => effects.arm(Timer::Handover(request), self.config.deadline),
@@ -210,24 +248,47 @@ impl Node {
         }
     }
 
-    /// The coordinator rejected the write or missed W. It may be the one bad node, so another tries.
-    pub(super) fn on_forward_failed(
+    /// Whether a coordinator that missed its quorum with this many answers may be the bad node. One
+    /// bad replica costs one answer, and none if a fallback can replace it.
+    pub(super) fn may_be_cut_off(&self, answers: u8, needed: u8, strictness: Strictness) -> bool {
+        let ring = &self.membership.ring;
+        let n = ring.replicas(self.membership.n());
+        let has_fallback = self.config.hinted_handoff
+            && ring.members().len() > n.into()
+            && strictness.primaries(needed) < n;
+        has_fallback || answers <= 1 || answers < n.saturating_sub(1)
+    }
+
+    /// A coordinator has failed a request, so another tries. Returns the request if none does.
+    fn fail_over(
         &mut self,
+        request: RequestId,
         from: Endpoint,
-        reply: PutReply,
+        was_rejected: bool,
         effects: &mut Effects,
-    ) {
+    ) -> Option<Request> {
+        let Forwarded { request, to, .. } = self.take_back(request, from, effects)?;
+        // A missed quorum costs a deadline, and a write gets another version, so it is retried once.
+        if (was_rejected || to.len() == 1) && self.next_replica(&request, &to).is_ok() {
+            self.try_next(request, &to, effects);
+            return None;
+        }
+        Some(request)
+    }
+
+    pub(super) fn on_get_failed(&mut self, from: Endpoint, reply: GetReply, effects: &mut Effects) {
+        let missed = matches!(reply.outcome, GetOutcome::Failed(Refusal::TooFewAnswers { .. }));
+        if self.fail_over(reply.request, from, !missed, effects).is_some() {
+            effects.send(reply.request.client, Message::GetReply(reply));
+        }
+    }
+
+    pub(super) fn on_put_failed(&mut self, from: Endpoint, reply: PutReply, effects: &mut Effects) {
         let request = reply.request;
-        let Some(Forwarded { request: Request::Put(put), to, .. }) =
-            self.take_back(request, from, effects)
-        else {
+        let stored_nothing = matches!(reply.outcome, PutOutcome::Failed(_));
+        let Some(Request::Put(put)) = self.fail_over(request, from, stored_nothing, effects) else {
             return;
         };
-        // Every coordinator that stores the write adds a version, so a missed quorum is retried once.
-        let stored_nothing = matches!(reply.outcome, PutOutcome::Failed(_));
-        if (stored_nothing || to.len() == 1) && self.plan_put(&put, &to).is_ok() {
-            return self.begin_put(put, Attempt::Again, &to, effects);
-        }
         // An earlier attempt may have stored it.
         let unknown = PutOutcome::Unknown { answers: 0, needed: put.needed };
         let outcome = if stored_nothing { unknown } else { reply.outcome };
@@ -238,14 +299,13 @@ impl Node {
     /// silent node coordinates it all the same, the write has two versions, as after a client's
     /// retry (see `node/retry.rs`).
     pub(super) fn forward_timeout(&mut self, request: RequestId, effects: &mut Effects) {
-        let hop = Hop::HandedOn { by: self.id() };
-        if let Some(Forwarded {
-            request: Request::Put(put), to, stage: stage @ Stage::Taken, ..
-        }) = self.forwarded.get_mut(&request)
-            && let Some(last) = to.last()
+        let me = self.id();
+        if let Some(forwarded) = self.forwarded.get_mut(&request)
+            && forwarded.stage == Stage::Taken
+            && let Some(last) = forwarded.to.last()
         {
-            *stage = Stage::Rechecking;
-            effects.send(*last, Message::PutAgain(Put { hop, ..put.clone() }));
+            forwarded.stage = Stage::Rechecking;
+            effects.send(*last, forwarded.request.message(me, Attempt::Again));
             return self.await_taken(request, effects);
         }
         let Some(forwarded) = self.forwarded.remove(&request) else { return };
@@ -259,7 +319,7 @@ impl Node {
     fn try_next(&mut self, request: Request, tried: &[NodeId], effects: &mut Effects) {
         match request {
             Request::Put(put) => self.begin_put(put, Attempt::Again, tried, effects),
-            Request::Get(get) => self.forward_get(get, Attempt::Again, tried, effects),
+            Request::Get(get) => self.begin_get(get, Attempt::Again, tried, effects),
         }
     }
 }

@@ -19,10 +19,11 @@ pub use crate::message::{Get, GetOutcome, GetReply, Read, ReadReply};
 use crate::collections::Map;
 use crate::effect::{Effects, Fact, Timer};
 use crate::id::{Endpoint, Key, NodeId, RequestId, Subject};
-use crate::message::{Message, Refusal};
+use crate::message::{Hop, Message, Refusal};
 use crate::node::Node;
 use crate::node::coordinator::{Answer, Round};
 use crate::node::disk::Continuation;
+use crate::node::forward::Request;
 use crate::node::library::NO_NODE;
 use crate::node::put::slot_for;
 use crate::node::retry::Attempt;
@@ -38,6 +39,7 @@ pub struct Reading {
     pub(super) round: Round,
     pub(super) key: Key,
     stage: Stage,
+    hop: Hop,
     pub(super) replies: Map<NodeId, Versions>,
     /// The node that answered first.
     fastest: Option<NodeId>,
@@ -87,33 +89,43 @@ impl Node {
         match from {
             Endpoint::Node(by) if !self.accept_forwarded(by, request, &get.key, effects) => {}
             _ if !is_new => effects.note(Fact::KnowsAlready { request }),
-            Endpoint::Client(_) if !self.is_member() && self.id() != NO_NODE => {
-                self.forward_get(get, attempt, &[], effects);
-            }
-            _ => self.coordinate_get(get, effects),
+            Endpoint::Node(by) => self.coordinate_get(get, Hop::HandedOn { by }, effects),
+            Endpoint::Client(_) => self.begin_get(get, attempt, &[], effects),
         }
     }
 
-    /// Chooses the replicas without the nodes that were `tried` as coordinators, or refuses the read.
-    pub(super) fn plan_get(
-        &self,
-        get: &Get,
+    /// Takes a client's read. The `tried` nodes failed to coordinate it before.
+    pub(super) fn begin_get(
+        &mut self,
+        get: Get,
+        attempt: Attempt,
         tried: &[NodeId],
         effects: &mut Effects,
-    ) -> Option<Round> {
-        let Get { request, ref key, needed, strictness, not_found } = *get;
-        let demand = Demand { needed, strictness, not_found };
-        let seems_down = |node| self.detector.seems_down(node) || tried.contains(&node);
-        let round = Round::plan(self.list_for_read(key, strictness), demand, seems_down);
-        if let Err(why) = round {
-            effects.note(Fact::Refuses { request, why });
-            Self::reply_get(request, key.clone(), GetOutcome::Failed(why), effects);
+    ) {
+        match self.is_member() || self.id() == NO_NODE {
+            true => self.coordinate_get(get, Hop::Direct, effects),
+            false => self.forward_to_member(Request::Get(get), attempt, tried, effects),
         }
-        round.ok()
     }
 
-    fn coordinate_get(&mut self, get: Get, effects: &mut Effects) {
-        let Some(round) = self.plan_get(&get, &[], effects) else { return };
+    /// Chooses the replicas without the nodes that were `tried` as coordinators.
+    pub(super) fn plan_get(&self, get: &Get, tried: &[NodeId]) -> Result<Round, Refusal> {
+        let Get { ref key, needed, strictness, not_found, .. } = *get;
+        let demand = Demand { needed, strictness, not_found };
+        let seems_down = |node| self.detector.seems_down(node) || tried.contains(&node);
+        Round::plan(self.list_for_read(key, strictness), demand, seems_down)
+    }
+
+    pub(super) fn refuse_get(get: Get, why: Refusal, hop: Hop, effects: &mut Effects) {
+        effects.note(Fact::Refuses { request: get.request, why });
+        Self::reply_get(get.request, get.key, GetOutcome::Failed(why), hop, effects);
+    }
+
+    fn coordinate_get(&mut self, get: Get, hop: Hop, effects: &mut Effects) {
+        let round = match self.plan_get(&get, &[]) {
+            Ok(round) => round,
+            Err(why) => return Self::refuse_get(get, why, hop, effects),
+        };
         let Get { request, key, needed, strictness, .. } = get;
         let replicas: Vec<Replica> = round.replicas().collect();
         effects.note(Fact::Coordinates {
@@ -124,7 +136,7 @@ impl Node {
             strictness,
         });
         let (stage, replies) = (Stage::Waiting, Map::new());
-        self.reads.insert(request, Reading { round, key, stage, replies, fastest: None });
+        self.reads.insert(request, Reading { round, key, stage, hop, replies, fastest: None });
         for replica in replicas {
             self.ask_replica(request, replica, effects);
         }
@@ -245,13 +257,23 @@ impl Node {
     fn end_get(&mut self, request: RequestId, outcome: GetOutcome, effects: &mut Effects) {
         let Some(reading) = self.reads.get_mut(&request) else { return };
         reading.stage = Stage::Answered;
-        Self::reply_get(request, reading.key.clone(), outcome, effects);
+        Self::reply_get(request, reading.key.clone(), outcome, Hop::Direct, effects);
         effects.disarm(Timer::Deadline(request));
         effects.arm(Timer::Stragglers(request), self.config.stragglers);
     }
 
-    fn reply_get(request: RequestId, key: Key, outcome: GetOutcome, effects: &mut Effects) {
-        effects.send(request.client, Message::GetReply(GetReply { request, key, outcome }));
+    fn reply_get(
+        request: RequestId,
+        key: Key,
+        outcome: GetOutcome,
+        hop: Hop,
+        effects: &mut Effects,
+    ) {
+        let to: Endpoint = match hop {
+            Hop::HandedOn { by } => by.into(),
+            Hop::Direct => request.client.into(),
+        };
+        effects.send(to, Message::GetReply(GetReply { request, key, outcome }));
     }
 }
 
@@ -307,7 +329,10 @@ impl Node {
         let (answers, needed) = reading.round.shortfall();
         effects.note(Fact::QuorumMissed { request, answers, needed });
         let failed = GetOutcome::Failed(Refusal::TooFewAnswers { answers, needed });
-        Self::reply_get(request, reading.key, failed, effects);
+        let Demand { needed, strictness, .. } = reading.round.demand();
+        let is_final = !self.may_be_cut_off(answers, needed, strictness);
+        let hop = if is_final { Hop::Direct } else { reading.hop };
+        Self::reply_get(request, reading.key, failed, hop, effects);
     }
 }
 

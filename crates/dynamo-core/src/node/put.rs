@@ -25,6 +25,7 @@ use crate::node::Node;
 use crate::node::buffer::Durability;
 use crate::node::coordinator::{Answer, Rounds};
 use crate::node::disk::Continuation;
+use crate::node::forward::Request;
 use crate::node::retry::Attempt;
 use crate::quorum::{Demand, NotFound, Standing};
 use crate::ring::{Replica, Role};
@@ -106,6 +107,9 @@ impl Node {
                 return Self::refuse_put(put, why, first, effects);
             }
         };
+        if put.hop == Hop::Direct && !self.is_member() {
+            return self.forward_to_member(Request::Put(put), attempt, tried, effects);
+        }
         // This node is only among them if its disk is full.
         let is_full = tried.contains(&self.id());
         let rounds = match self.plan_put(&put, tried) {
@@ -113,7 +117,7 @@ impl Node {
             Err(_) if is_full => return Self::refuse_put(put, Refusal::NoRoom, attempt, effects),
             Err(why) => return Self::refuse_put(put, why, attempt, effects),
         };
-        let coordinator = match is_full || !self.is_member() {
+        let coordinator = match is_full {
             true => rounds.first(),
             false => self.choose_coordinator(put.context.fastest(), &rounds),
         };
@@ -342,22 +346,16 @@ impl Node {
         }
     }
 
-    /// One bad replica costs one acknowledgement, and none if a fallback can replace it. If more are
-    /// missing or none came, this coordinator may be the bad node, so its forwarder gets to try another.
+    /// A failure goes straight to the client if another coordinator would fail too.
     pub(super) fn reply_as_coordinator(
         &self,
         put: &Put,
         outcome: PutOutcome,
         effects: &mut Effects,
     ) {
-        let ring = &self.membership.ring;
-        let n = ring.replicas(self.membership.n());
-        let has_fallback = self.config.hinted_handoff
-            && ring.members().len() > n.into()
-            && put.strictness.primaries(put.needed) < n;
-        let lacks_one = matches!(outcome, PutOutcome::Unknown { answers, .. }
-            if answers > 1 && answers >= n.saturating_sub(1));
-        let hop = if lacks_one && !has_fallback { Hop::Direct } else { put.hop };
+        let is_final = matches!(outcome, PutOutcome::Unknown { answers, .. }
+            if !self.may_be_cut_off(answers, put.needed, put.strictness));
+        let hop = if is_final { Hop::Direct } else { put.hop };
         Self::reply_put(put.request, put.key.clone(), outcome, hop, effects);
     }
 

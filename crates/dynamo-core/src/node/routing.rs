@@ -22,7 +22,7 @@ impl Node {
         self.zone.as_ref().or_else(|| self.membership.last_zone_of(self.id())).or_else(first)
     }
 
-    fn is_local(&self, node: NodeId) -> bool {
+    pub(super) fn is_local(&self, node: NodeId) -> bool {
         self.membership.zone_of(node) == self.own_zone()
     }
 
