@@ -11,7 +11,7 @@ pub use crate::message::NotMine;
 
 use crate::effect::{Effects, Fact};
 use crate::id::{Endpoint, Key, Slot, Subject};
-use crate::message::Message;
+use crate::message::{Message, Write};
 use crate::node::Node;
 
 impl Node {
@@ -19,6 +19,17 @@ impl Node {
     /// every key, because the sender cannot have an older ring.
     pub(super) fn accepts_replica(&self, key: &Key) -> bool {
         self.membership.history.is_empty() || self.membership.keeps(self.id(), key)
+    }
+
+    /// Whether this node stores a write as a replica. A coordinator that changes wait for may be a
+    /// stage ahead or behind, and then needs a primary of a ring that is not in use here. It needs W
+    /// on the current ring too, so that is safe, and the replica is returned like any misplaced one.
+    pub(super) fn accepts_write(&self, from: Endpoint, write: &Write) -> bool {
+        let is_current =
+            |node| self.membership.waits_for(node) && !self.membership.is_removed(node);
+        self.accepts_replica(&write.slot.key)
+            || matches!((from, &write.subject), (Endpoint::Node(node), Subject::Request(_))
+                if is_current(node))
     }
 
     /// Whether this node answers a read as a primary. A future owner may not have the data yet, and

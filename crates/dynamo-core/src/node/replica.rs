@@ -32,7 +32,7 @@ impl Node {
         if write.slot.store == Store::Hints(self.id()) {
             write.slot.store = Store::Main;
         }
-        if write.slot.store == Store::Main && !self.accepts_replica(&write.slot.key) {
+        if write.slot.store == Store::Main && !self.accepts_write(from, &write) {
             return self.reply_not_mine(from, write.subject, write.slot, effects);
         }
         let (slot, versions) = (write.slot.clone(), write.versions.clone());
