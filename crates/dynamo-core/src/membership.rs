@@ -357,15 +357,20 @@ impl Membership {
     /// Every ring that any coordinator may read by. The one in effect here comes first.
     #[doc(hidden)]
     pub fn rings(&self) -> impl Iterator<Item = &Shared<Ring>> {
+        self.rings_before(None)
+    }
+
+    /// The same without the rings of this announced change and of those that follow it.
+    fn rings_before(&self, end: Option<Stamp>) -> impl Iterator<Item = &Shared<Ring>> {
         let is_switching = self.pending.as_ref().is_some_and(|it| it.is_switching);
         let before = is_switching.then_some(&self.before);
-        let upcoming = self.upcoming.iter().map(|(_, ring)| ring);
+        let upcoming = self.upcoming.iter().take_while(move |it| Some(it.0) != end).map(|it| &it.1);
         core::iter::once(&self.ring).chain(before).chain(upcoming).chain(&self.overtaking)
     }
 
     /// Whether both memberships give requests the same rings.
     pub fn has_rings_of(&self, other: &Membership) -> bool {
-        self.rings().eq(other.rings())
+        self.rings().eq(other.rings()) && self.history.deferred() == other.history.deferred()
     }
 
     /// Every node that takes part in changes: members, joining nodes, and leaving nodes that are
@@ -446,7 +451,7 @@ impl Membership {
     /// change one for every other ring that gives the key other owners.
     pub fn write_lists(&self, key: &Key) -> Vec<PreferenceList> {
         let mut lists: Vec<PreferenceList> = Vec::with_capacity(1);
-        for ring in self.rings() {
+        for ring in self.rings_before(self.history.deferred()) {
             let list = ring.preference(key, self.n);
             if !lists.iter().any(|it| it.has_primaries_of(&list)) {
                 lists.push(list);

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::history::{History, Stage};
+use super::history::{History, Stage, Stamp};
 use crate::collections::Set;
 use crate::id::NodeId;
 
@@ -39,6 +39,17 @@ impl History {
     /// any change.
     pub(crate) fn is_blank(&self) -> bool {
         self.is_empty() && self.fences.is_empty()
+    }
+
+    /// The first join that waits for its node's fence to be lifted. No node confirms it or a later
+    /// change meanwhile, so they cannot be agreed, and writes need not reach their rings. A join
+    /// that another node confirmed before it knew of the fence may be agreed, and is not deferred.
+    pub(super) fn deferred(&self) -> Option<Stamp> {
+        self.valid().find_map(|(stamp, entry)| {
+            let Stage::Announced(seen) = &entry.stage else { return None };
+            let node = entry.change.joiner().filter(|node| self.is_fenced(*node))?;
+            seen.iter().all(|it| *it == node).then_some(stamp)
+        })
     }
 
     fn joins(&self, node: NodeId) -> u32 {

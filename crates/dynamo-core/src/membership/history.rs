@@ -194,15 +194,18 @@ impl History {
     pub fn announce(&mut self, now: LocalTime, by: NodeId, change: Change) -> Stamp {
         let last = self.changes.iter().next_back().map_or(0, |(stamp, _)| stamp.time);
         let stamp = Stamp { time: now.0.max(last.saturating_add(1)), by };
-        let stage = Stage::Announced(Set::from([by]));
+        let is_deferred = change.joiner().is_some_and(|node| self.is_fenced(node));
+        let stage = Stage::Announced(if is_deferred { Set::new() } else { Set::from([by]) });
         self.changes.insert(stamp, Entry { change, stage });
         stamp
     }
 
-    /// Marks that a node has seen all announced changes and uses the new ring.
+    /// Marks that a node has seen all announced changes and uses the new ring. The join of a fenced
+    /// node waits until the fence is lifted.
     pub fn see(&mut self, node: NodeId) {
         self.see_fences(node);
-        for (_, entry) in self.changes.iter_mut() {
+        let deferred = self.deferred();
+        for (_, entry) in self.changes.iter_mut().take_while(|it| Some(*it.0) != deferred) {
             if let Stage::Announced(seen) = &mut entry.stage {
                 seen.insert(node);
             }

@@ -5,7 +5,7 @@
 //!
 //! ```text
 //! n1  !      fences n5      n5 missed two rounds of votes; the membership history records it
-//! n1 -> n2   gossip         members ignore n5 from now on, and no longer ask for its vote
+//! n1 -> n2   gossip         members ignore the data of n5, and no longer ask for its vote
 //! n2 -> n5   history        n5 is back and learns of the fence
 //! n5  ?      disk: remove   it discards every replica and hint
 //! n5  !      fence lifted   after `tombstone_life`, when its last messages are gone; it may rejoin
@@ -32,19 +32,31 @@ impl Node {
         }
     }
 
-    /// Only gossip passes a fence, so that the fenced node can learn of it.
+    /// No stored data passes a fence. Gossip does, so that the fenced node can learn of it, and so
+    /// does all that it needs to forward requests.
     pub(super) fn is_fenced_off(&self, from: Endpoint, message: &Message) -> bool {
         let is_from_fenced =
             matches!(from, Endpoint::Node(node) if self.membership.history.is_fenced(node));
-        (is_from_fenced || self.is_fenced())
-            && !matches!(message, Message::Gossip(_) | Message::History(_))
+        match message {
+            Message::Gossip(_) | Message::History(_) => false,
+            Message::Put(_)
+            | Message::PutAgain(_)
+            | Message::Get(_)
+            | Message::GetAgain(_)
+            | Message::NotMine(_)
+            | Message::RingPoll(_) => self.is_fenced() && self.is_member(),
+            Message::Taken(_) | Message::PutReply(_) | Message::GetReply(_) | Message::Pong(_) => {
+                is_from_fenced
+            }
+            Message::Ping(_) => self.is_fenced(),
+            _ => is_from_fenced || self.is_fenced(),
+        }
     }
 
-    /// This node has learned that it is fenced. Its requests in flight may carry deleted values.
+    /// This node has learned that it is fenced. What it coordinates may carry deleted values.
     pub(super) fn begin_discarding(&mut self, effects: &mut Effects) {
         self.writes.clear();
         self.reads.clear();
-        self.forwarded.clear();
         self.expect_misplaced(effects);
     }
 

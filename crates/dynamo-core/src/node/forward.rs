@@ -195,7 +195,7 @@ impl Node {
         key: &Key,
         effects: &mut Effects,
     ) -> bool {
-        let accepts = self.membership.waits_for(self.id());
+        let accepts = self.membership.waits_for(self.id()) && !self.is_fenced();
         if accepts {
             effects.send(by, Message::Taken(request));
         } else {
