@@ -65,8 +65,8 @@ struct Tombstone {
     agreed: u8,
     /// The nodes that have not agreed in this round; none before the first.
     open: Option<Set<NodeId>>,
-    /// Whether a node has objected in this round.
-    has_objection: bool,
+    /// The nodes that have objected in this round.
+    objectors: Set<NodeId>,
     /// The number of successive rounds in which only the votes of former members were missing.
     blocked: u8,
 }
@@ -112,7 +112,7 @@ impl Node {
             since: self.now,
             agreed: 0,
             open: None,
-            has_objection: false,
+            objectors: Set::new(),
             blocked: 0,
         };
         self.reaping.tombstones.insert(key.clone(), tombstone);
@@ -160,16 +160,18 @@ impl Node {
     fn count_votes(&mut self, key: &Key, effects: &mut Effects) {
         let Some(tombstone) = self.reaping.tombstones.get_mut(key) else { return };
         let Some(open) = tombstone.open.take() else { return };
-        let has_objection = core::mem::take(&mut tombstone.has_objection);
+        let objectors = core::mem::take(&mut tombstone.objectors);
         let Some(first) = open.iter().next().copied() else {
             tombstone.agreed += 1;
             tombstone.blocked = 0;
             return;
         };
-        effects.note(Fact::TombstoneStays { key: key.clone(), node: first });
-        let is_blocked = !has_objection
-            && self.membership.pending.is_none()
-            && open.iter().all(|node| self.membership.ring.member(*node).is_none());
+        // A silent node outside the ring can be fenced, so any other is the real obstacle.
+        let is_member = |node: &NodeId| self.membership.ring.member(*node).is_some();
+        let obstacle = open.iter().copied().find(|it| objectors.contains(it) || is_member(it));
+        effects.note(Fact::TombstoneStays { key: key.clone(), node: obstacle.unwrap_or(first) });
+        let is_blocked =
+            obstacle.is_none() && objectors.is_empty() && self.membership.pending.is_none();
         tombstone.agreed = 0;
         tombstone.blocked = if is_blocked { tombstone.blocked + 1 } else { 0 };
         if tombstone.blocked == ROUNDS_BEFORE_FENCE {
@@ -209,9 +211,10 @@ impl Node {
             && let Some(open) = &mut tombstone.open
             && is_current
         {
-            tombstone.has_objection |= !vote.agrees;
             if vote.agrees {
                 open.remove(&node);
+            } else {
+                tombstone.objectors.insert(node);
             }
         }
     }
@@ -253,7 +256,8 @@ impl Node {
             Some(content) => is_primary && content == query.tombstone,
             None => !is_primary,
         };
-        let is_settled = self.membership.pending.is_none();
+        // A join that no member has heard of moves no data, and a member that has heard objects.
+        let is_settled = self.membership.pending.is_none() || !self.membership.waits_for(self.id());
         let vote = ReapVote { task: query.task, agrees: has_only_this && is_settled && !hinted };
         if from == Endpoint::Node(self.id()) {
             self.on_reap_vote(from, vote);
