@@ -13,10 +13,12 @@
 //! membership and at every refusal.
 //!
 //! A former member that is down does not block tombstone collection, see `membership/blockers.rs`.
-//! `membership/stages.rs` checks agreement, transfers and the start of a wiped node.
+//! `membership/stages.rs` checks agreement, transfers and the start of a wiped node, and
+//! `membership/transfers.rs` that no sender is missing.
 
 mod blockers;
 mod stages;
+mod transfers;
 mod waiting;
 
 use alloc::string::String;
@@ -56,6 +58,7 @@ pub struct MembershipCheck {
     reported: Set<Stamp>,
     blockers: blockers::Blockers,
     stages: stages::Stages,
+    transfers: transfers::Transfers,
     /// The number of changes in effect in the newest ring that was judged.
     judged: usize,
     /// Nodes that are transferring ranges to others.
@@ -207,6 +210,7 @@ impl Property for MembershipCheck {
         let known = step.known;
         self.blockers.see(step);
         self.stages.see(step);
+        self.transfers.see(step);
         if let Some(node) = known.new_membership {
             self.judge(node, known.cluster.memberships.of(node), step);
         }

@@ -6,6 +6,7 @@
 //! - An answer to the roots names the ranges in which the two nodes hold different things.
 //! - A key is offered only if it differed when the roots were sent or has changed since. So equal
 //!   data costs nothing but roots.
+//! - An exchange ends in agreement only after every key that differed was repaired or has changed.
 //! - No exchange begins in a run that has never had anti-entropy on or asked for a repair.
 //!
 //! Judged at every message of an exchange over the first ring. Ranges with a bad sector are left out
@@ -15,9 +16,9 @@ use alloc::vec::Vec;
 
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::merkle::Tree;
-use dynamo_core::node::sync::{Compare, Found, Hashes, Places, Scope};
+use dynamo_core::node::sync::{Compare, ExchangeEnd, Found, Hashes, Places, Scope};
 use dynamo_core::{
-    Endpoint, Hash, Key, Message, NodeId, Operation, Outcome, Partition, Removal, Ring, Slot,
+    Endpoint, Fact, Hash, Key, Message, NodeId, Operation, Outcome, Partition, Removal, Ring, Slot,
     Store, Subject, Task, TaskKind,
 };
 use dynamo_sim::disk::DiskFault;
@@ -285,6 +286,15 @@ impl Merkle {
             }
         }
     }
+
+    /// A key that a node's exchange has left as it was, although it differed.
+    fn overlooked(&self, node: NodeId) -> Option<&Key> {
+        let exchange = self.exchanges.get(&node)?;
+        exchange.differed.difference(&exchange.changed).find(|key| {
+            let partition = self.partition_of(key);
+            !self.is_rotten(node, partition) && !self.is_rotten(exchange.peer, partition)
+        })
+    }
 }
 
 fn report(node: NodeId, key: Option<Key>, step: &mut Step) {
@@ -306,6 +316,20 @@ impl Property for Merkle {
                 if let Some(change) = self.completed.remove(completed) {
                     self.change(change);
                 }
+            }
+            // A duplicate of an earlier acknowledgement can end a repair before its merge.
+            TraceEvent::Noted { node, fact: Fact::KeyRepaired { key, .. } }
+                if let Some(exchange) = self.exchanges.get_mut(node) =>
+            {
+                exchange.changed.insert(key.clone());
+            }
+            TraceEvent::Noted {
+                node,
+                fact: Fact::ExchangeEnded { end: ExchangeEnd::Agreed, .. },
+            } if let Some(key) = self.overlooked(*node) => {
+                let breach =
+                    step.broken("anti-entropy ended without finding that this key differs");
+                step.violate(Finding { node: Some(*node), key: Some(key.clone()), ..breach });
             }
             TraceEvent::NodeCrashed { node } => self.crash(*node),
             TraceEvent::DiskChanged { node, fault, slots } => {

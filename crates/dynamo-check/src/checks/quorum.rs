@@ -16,7 +16,7 @@ mod slots;
 use dynamo_core::collections::Set;
 use dynamo_core::node::get::GetOutcome;
 use dynamo_core::node::put::PutOutcome;
-use dynamo_core::{Endpoint, Fact, Message, NodeId, RequestId, Shared, Strictness};
+use dynamo_core::{Endpoint, Fact, Message, NodeId, Operation, RequestId, Shared, Strictness};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Finding, TraceEvent};
 
@@ -73,8 +73,15 @@ impl Quorum {
                 {
                     self.add_owners(reply.request, Set::from([node]));
                 }
-                let read = step.record.cause.and_then(|it| known.io.disks.get(&it)?.reply.as_ref());
-                if matches!(read, Some(Reply::Read(it)) if *it != reply.versions) {
+                let task = step.record.cause.and_then(|it| known.io.disks.get(&it));
+                let is_altered = match task.map(|it| (&it.operation, &it.reply)) {
+                    // The storage check verifies that this operation returns the hints too.
+                    Some((Operation::Read { .. }, Some(Reply::Read(it)))) => *it != reply.versions,
+                    _ => known.oracle.places(&reply.key).any(|((node, _), held)| {
+                        from == (*node).into() && !reply.versions.includes(held)
+                    }),
+                };
+                if is_altered {
                     step.violate(Finding { request: Some(reply.request), ..step.broken(ALTERED) });
                 }
             }
