@@ -290,7 +290,9 @@ impl Cluster {
 
     /// [`exchange_bound`] with the settings of now; never shorter than that of handoff.
     pub fn exchange_bound(&self, keys: usize) -> Option<Duration> {
-        let bound = exchange_bound(&self.setup, self.settings.latency, keys)?;
+        let members = self.memberships.newest().ring.members().len() as u16;
+        let setup = Setup { nodes: members.max(self.setup.nodes), ..self.setup.clone() };
+        let bound = exchange_bound(&setup, self.settings.latency, keys)?;
         Some(bound.max(self.handoff_bound()))
     }
 

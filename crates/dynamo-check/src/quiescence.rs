@@ -24,8 +24,9 @@ pub fn handoff_bound(setup: &Setup, latency: Latency) -> Duration {
     Duration::micros(waits + disks + slowest.saturating_mul(6))
 }
 
-/// The time after which anti-entropy (4.7) must have repaired two replicas that differ. `None` if
-/// nodes never compare trees, or if answers take longer than an exchange waits for them.
+/// The time within which anti-entropy (4.7) must repair another key while any differs. Each repair
+/// restarts the wait, so it hardly grows with the number of keys. `None` if nodes never compare
+/// trees, or if answers take longer than an exchange waits for them.
 ///
 /// A node meets each of its peers once in a round. An exchange that is under way at the beginning
 /// may be with a peer that has lost it. An engine with a log finds broken records only after a
@@ -34,21 +35,24 @@ pub fn exchange_bound(setup: &Setup, latency: Latency, keys: usize) -> Option<Du
     let period = setup.config.exchange_every?.as_micros();
     let (keys, peers) = (keys as u64, u64::from(setup.nodes.saturating_sub(1)));
     let slowest = setup.slowest(latency).as_micros();
-    // Every key is read and written on both sides; the exchanges of all peers may share one disk.
-    let disks = setup.slowest_disk().as_micros().saturating_mul(8 + 4 * keys * (peers + 1));
-    // A question for the roots, one for every key and level where a range is too large for one
-    // leaf, then the repairs, some at a time.
-    let levels = if keys > FAN_OUT as u64 { keys * u64::from(MAX_DEPTH) } else { 0 };
-    let questions = 1 + levels + keys.div_ceil(REPAIRS_AT_ONCE as u64);
-    let question = slowest.saturating_mul(2).saturating_add(disks);
     let patience = PEER_TIMEOUT.as_micros().div_ceil(period).max(1) * period;
-    if question >= patience {
+    let trip = |operations: u64| {
+        let disks = setup.slowest_disk().as_micros().saturating_mul(8 + operations);
+        slowest.saturating_mul(2).saturating_add(disks)
+    };
+    if trip(0) >= patience {
         return None;
     }
-    let exchange = questions * question;
+    // A batch of keys is read and written on both sides; the exchanges of all peers may share one
+    // disk. Building the trees takes less than one scan per leaf.
+    let scans = keys.saturating_sub(1) / FAN_OUT as u64;
+    let question = trip(4 * keys.min(REPAIRS_AT_ONCE as u64) * (peers + 1)).min(patience);
+    let exchange = (1 + keys.min(1)) * question;
+    // Only the exchange that finds the difference goes below the roots, one level at a time.
+    let descent = if scans > 0 { trip(scans) + u64::from(MAX_DEPTH) * trip(0) } else { 0 };
     let rounds = if setup.config.engine == EngineKind::Log { 2 } else { 1 };
     let all = rounds * (peers + 1) * (period + exchange);
-    Some(Duration::micros(patience + period + all + exchange))
+    Some(Duration::micros(patience + period + all + exchange + descent))
 }
 
 /// The time after which all nodes must go by one membership: gossip reaches everybody in a number

@@ -14,8 +14,7 @@ use alloc::vec::Vec;
 
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{Key, NodeId, RequestId, Store, Versions};
-use dynamo_sim::{EventId, Finding, Settled, Setup, Status, Time, TraceEvent, Wait};
-use dynamo_words as say;
+use dynamo_sim::{EventId, Finding, Settled, Setup, Status, Time, TraceEvent};
 
 use crate::by_request::insert_all;
 use crate::causes::Evidence;
@@ -156,11 +155,6 @@ impl Property for Convergence {
         let found = match (not_yet_due, first) {
             (Some(found), _) => found,
             (None, None) => Finding::plain(NAME, Status::Holds),
-            // Exchanges work, but so many keys have no bound.
-            (None, Some((_, odd))) if cluster.exchange_bound(0).is_some() => Finding {
-                detail: Some(say::reason::REPAIRING.into()),
-                ..self.finding(Status::NotYetDue(Wait::Mending), odd)
-            },
             (None, Some((why, odd))) => {
                 let node = cluster.setup().name(odd.1);
                 let detail =
