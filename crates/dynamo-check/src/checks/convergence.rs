@@ -16,7 +16,7 @@ use dynamo_core::collections::{Map, Set};
 use dynamo_core::{Key, NodeId, RequestId, Store, Versions};
 use dynamo_sim::{EventId, Finding, Settled, Setup, Status, Time, TraceEvent};
 
-use crate::by_request::insert_all;
+use crate::by_request::{ByRequest, insert_all};
 use crate::causes::Evidence;
 use crate::check::property::{Property, Step, Verdict};
 use crate::known::Known;
@@ -29,6 +29,10 @@ pub const NAME: &str = "convergence";
 #[derive(Clone, Debug)]
 pub struct Convergence {
     changed: Map<Key, EventId>,
+    /// When N replicas of each key were last equal, with no other copy.
+    equal: Map<Key, EventId>,
+    /// When a disk last changed while it held each put, or was offered it.
+    touched: ByRequest<EventId>,
     /// When an operation on a put key last ended.
     last_end: Time,
 }
@@ -36,7 +40,8 @@ pub struct Convergence {
 impl Convergence {
     /// The check for runs with this setup.
     pub fn new(_: &Setup) -> Self {
-        Convergence { changed: Map::new(), last_end: Time::ZERO }
+        let (changed, equal, touched) = Default::default();
+        Convergence { changed, equal, touched, last_end: Time::ZERO }
     }
 
     /// A node that is up and keeps a hint or a misplaced replica of this key, or else a primary that
@@ -69,23 +74,33 @@ impl Convergence {
         let guilty = Vec::from_iter(changed.copied());
         Finding { guilty, key: Some(key.clone()), node: Some(node), ..Finding::plain(NAME, status) }
     }
+
+    /// A primary that lacks a write of a key, and why. None unless every missing write has a cause.
+    fn left_behind(&self, key: &Key, odd: NodeId, known: &Known) -> Option<(Evidence, NodeId)> {
+        let (oracle, puts) = (&known.oracle, &known.oracle.puts);
+        let owners = known.cluster.memberships.newest().owners(key);
+        let held = |node: &NodeId| oracle.puts_at(key, &(*node, Store::Main));
+        let stored: Set<RequestId> =
+            owners.iter().flat_map(held).filter(|it| !puts.is_erased(*it)).collect();
+        let pairs = |put: RequestId| owners.iter().map(move |node| (put, *node));
+        let why = |(put, node)| Some((Evidence::left_behind(put, node, known)?, node));
+        let is_missing = |(put, node): &(RequestId, NodeId)| !puts.is_covered(*put, &held(node));
+        let missing = stored.iter().copied().flat_map(pairs).filter(is_missing);
+        let causes: Vec<_> =
+            missing.map(why).collect::<Option<_>>().filter(|_| owners.contains(&odd))?;
+        // Replicas with the same values can still differ in their contexts or in a second dot.
+        // What a put missed before they were last equal cannot explain that.
+        let recent = puts.of_key(key).filter(|put| self.touched.get(put) > self.equal.get(key));
+        causes.first().copied().or_else(|| recent.flat_map(pairs).find_map(why))
+    }
 }
 
-/// A primary that lacks a write of a key, and why. None unless every missing write has a cause.
-fn left_behind(key: &Key, odd: NodeId, known: &Known) -> Option<(Evidence, NodeId)> {
-    let (oracle, puts) = (&known.oracle, &known.oracle.puts);
-    let owners = known.cluster.memberships.newest().owners(key);
-    let held = |node: &NodeId| oracle.puts_at(key, &(*node, Store::Main));
-    let stored: Set<RequestId> =
-        owners.iter().flat_map(held).filter(|it| !puts.is_erased(*it)).collect();
-    let pairs = |put: RequestId| owners.iter().map(move |node| (put, *node));
-    let why = |(put, node)| Some((Evidence::left_behind(put, node, known)?, node));
-    let is_missing = |(put, node): &(RequestId, NodeId)| !puts.is_covered(*put, &held(node));
-    let missing = stored.iter().copied().flat_map(pairs).filter(is_missing);
-    let causes: Vec<_> =
-        missing.map(why).collect::<Option<_>>().filter(|_| owners.contains(&odd))?;
-    // Replicas with the same values can still differ in their contexts or in a second dot.
-    causes.first().copied().or_else(|| puts.of_key(key).flat_map(pairs).find_map(why))
+/// Whether a key has N equal replicas and no other copy.
+fn is_uniform(key: &Key, known: &Known) -> bool {
+    let (places, newest) = (|| known.oracle.places(key), known.cluster.memberships.newest());
+    let first = places().next().map(|(_, versions)| versions);
+    places().count() == usize::from(newest.ring.replicas(newest.n()))
+        && places().all(|((_, store), it)| *store == Store::Main && Some(it) == first)
 }
 
 /// Whether two nodes hold the same. What one of them has erased with its tombstone may stay on the
@@ -115,6 +130,12 @@ impl Property for Convergence {
     fn see(&mut self, step: &mut Step) {
         let keys = step.known.changes.iter().map(|it| (it.key.clone(), step.id));
         insert_all(&mut self.changed, keys);
+        for change in &step.known.changes {
+            change.offered.iter().for_each(|put| self.touched.insert(*put, step.id));
+            if is_uniform(&change.key, step.known) {
+                self.equal.insert(change.key.clone(), step.id);
+            }
+        }
         if let TraceEvent::OperationEnded { request, .. } = step.record.event
             && step.known.oracle.puts.key_of(request).is_some()
         {
@@ -139,7 +160,7 @@ impl Property for Convergence {
         for key in oracle.keys() {
             let Some(node) = Self::odd_node(key, known) else { continue };
             if bound.is_none()
-                && let Some((why, node)) = left_behind(key, node, known)
+                && let Some((why, node)) = self.left_behind(key, node, known)
             {
                 first.get_or_insert((why, (key, node)));
                 counted += 1;
