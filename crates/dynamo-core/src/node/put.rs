@@ -446,6 +446,8 @@ impl Node {
                     (writing.put.key.clone(), writing.rounds.replicas().collect());
                 effects.note(Fact::Coordinates { request, key, replicas, needed, strictness });
                 effects.arm(Timer::Silence(request), self.config.answer_within);
+                // Fallbacks are asked later now, and need their time too.
+                effects.arm(Timer::Deadline(request), self.config.deadline);
             }
             for replica in more {
                 self.send_write(request, replica, effects);
