@@ -12,9 +12,9 @@ use dynamo_sim::script::{COMMANDS, Command, OperationKind};
 use dynamo_sim::trace::{Ended, Loss};
 use dynamo_sim::{EventId, Finding, Record, Status, TraceEvent};
 
-/// Commands that random runs do not draw. The first three only fix what chance decides anyway; two
+/// Commands that random runs do not draw. The first two only fix what chance decides anyway; two
 /// processes of one identity must violate a check.
-const NOT_DRAWN: [&str; 4] = ["tear", "deliver", "gossip", "reuse"];
+const NOT_DRAWN: [&str; 3] = ["tear", "deliver", "reuse"];
 
 /// What must come up beside commands and facts.
 const OTHERS: [&str; 25] = [

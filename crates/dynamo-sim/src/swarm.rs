@@ -3,11 +3,14 @@
 //! Every seed also draws which kinds of faults its run has at all and how often, so that rare mixtures
 //! come up.
 
+mod bulk;
 mod calm;
 mod commands;
 mod draw;
+mod entrances;
 mod faults;
 mod members;
+mod outline;
 mod procedures;
 mod search;
 mod setup;
@@ -56,6 +59,8 @@ pub fn script(seed: u64) -> Script {
     match draw("topic").below(100) {
         0..5 => return focused(seed, Topic::LocalQuorums),
         5..8 => return focused(seed, Topic::LastWriteWins),
+        96..99 => return entrances::script(seed),
+        99 => return bulk::script(seed),
         _ => {}
     }
     let weather = match draw("weather").below(100) {
