@@ -87,13 +87,11 @@ impl Route {
         let is_out = |node| transitions.is_removed(node) || standby.fenced.contains(&node);
         let mut nodes: Set<NodeId> = request.via.into_iter().collect();
         if let Some((node, own)) = entry {
-            // It cannot forward unless it knows that it must, and knows a member.
-            let mut members = own.ring.members().iter().map(|it| it.node).filter(counts);
-            members.find(|it| all.ring.member(*it).is_some() && !is_out(*it))?;
             if own.ring.member(*node).is_none() {
                 let forwards = known.requests.forwards(request.request).iter();
                 nodes.extend(forwards.filter(|it| it.0 == (*node).into()).map(|it| it.1));
             } else if is_out(*node) {
+                // It cannot forward before it learns that it must.
                 return None;
             }
         }
@@ -125,7 +123,11 @@ impl Route {
             let is_healthy = |node: &NodeId| Some(*node) != *faulty;
             let healthy = || nodes.iter().copied().filter(is_healthy);
             let is_linked = |a: NodeId| healthy().all(|b| !cluster.is_cut(a.into(), b.into()));
-            healthy().all(|it| works(it) && is_linked(it))
+            // A node outside the ring can only forward to the members that it knows.
+            let is_contact =
+                |it| all.ring.member(it).is_some() && counts(&it) && is_healthy(&it) && works(it);
+            entry.is_none_or(|(_, own)| own.ring.members().iter().any(|it| is_contact(it.node)))
+                && healthy().all(|it| works(it) && is_linked(it))
                 && lists.iter().all(|list| {
                     let slots = list.primaries();
                     let primaries = slots.iter().filter(|it| is_healthy(it) && counts(it)).count();
