@@ -8,6 +8,7 @@ mod detectors;
 mod errors;
 mod execution;
 mod faults;
+mod healthy_clusters;
 mod hostile_worlds;
 mod incidents;
 mod live;
