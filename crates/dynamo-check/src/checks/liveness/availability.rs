@@ -159,6 +159,14 @@ impl Availability {
     fn sent(&mut self, now: Time, name: &MessageName, message: &Message, due: Time, known: &Known) {
         let (setup, delay) = (known.cluster.setup(), due.since(now));
         match name.subject {
+            // No old primary is left, so no transfer has told the new one that its turn has come.
+            Subject::Request(request)
+                if let (Message::NotMine(it), Endpoint::Node(node)) = (message, name.from)
+                    && let own = known.cluster.memberships.of(node)
+                    && own.owners(&it.slot.key).iter().all(|it| own.is_removed(*it)) =>
+            {
+                self.open.remove(&request);
+            }
             Subject::Request(request) if let Some(open) = self.open.get_mut(&request) => {
                 open.was_declined |= matches!(message, Message::NotMine(_));
                 // Nobody but the client learns of a success, so no node replaces a slow sender.
