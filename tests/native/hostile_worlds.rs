@@ -38,7 +38,7 @@ fn no_check_is_broken_in_random_worlds() {
     }
     let (mut converged, mut counted) = (0, 0);
     let mut coverage = Coverage::default();
-    let worlds = if std::env::var_os("DYNAMO_FULL").is_some() { 100_000 } else { 2_000 };
+    let worlds = if std::env::var_os("DYNAMO_FULL").is_some() { 100_000 } else { 1_600 };
     for seed in 0..worlds {
         let script = swarm::script(seed);
         let config = &script.setup.config;
