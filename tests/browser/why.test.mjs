@@ -51,7 +51,7 @@ journey("what a check has counted can be asked", { hash: "#open=the-read-that-mi
   await seek(page, 1_030_000);
   await tool(page, "Checks");
   // A replay confirms the cause.
-  await page.locator(".finding", { hasText: /linearizability.*\(see `cut n1/i }).getByRole("button", { name: /^Why\?/ }).click();
+  await page.locator(".finding", { hasText: /linearizability.*\(see cut n1/i }).getByRole("button", { name: /^Why\?/ }).click();
   assert.ok((await sentences(page)).some((it) => /c2\.1 began, but the get did not return it/.test(it)));
 });
 

@@ -131,7 +131,12 @@ impl<'a> Inquiry<'a> {
         let (known, concerns) =
             (self.known, |end: Endpoint| only.is_none_or(|it| end == it.into()));
         let lost = known.trails.of(request).into_iter().flat_map(|it| &it.lost);
-        lost.filter(|((_, to), _)| concerns(*to)).for_each(|it| self.blame(Some(it.1)));
+        let began = known.requests.began(request);
+        for ((_, to), source) in lost.filter(|((_, to), _)| concerns(*to)) {
+            self.blame(Some(*source));
+            // Its receiver may have been down as well.
+            self.blame(known.faults.halted(*to, (began, began)));
+        }
         for name in known.io.flights.values().map(|it| &it.name) {
             if let (true, Endpoint::Node(to)) =
                 (name.subject == Subject::Request(request) && concerns(name.to), name.to)

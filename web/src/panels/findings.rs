@@ -59,7 +59,7 @@ pub fn Checks(props: &PanelProps) -> Html {
                 { for rows.iter().flatten().map(|row| html! {
                     <li key={row.name} class="finding" data-check={row.name} data-status={row.status}>
                         <p class="finding-head"><b>{ row.title }</b><span class="pill">{ row.word }</span></p>
-                        <p>{ &row.sentence }</p>
+                        <p>{ for row.sentence.split('`').enumerate().map(code) }</p>
                         if row.status != "ok" { <p class="hint">{ row.about }</p> }
                         if !row.guilty.is_empty() {
                             <p class="hint">{ woven(
@@ -71,6 +71,15 @@ pub fn Checks(props: &PanelProps) -> Html {
                 }) }
             </ul>
         </>
+    }
+}
+
+/// Every second part of a sentence was between backticks.
+fn code((index, part): (usize, &str)) -> Html {
+    if index % 2 == 1 {
+        html! { <code>{ part }</code> }
+    } else {
+        part.into()
     }
 }
 

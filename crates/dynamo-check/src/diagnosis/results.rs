@@ -196,7 +196,8 @@ impl<'a> Inquiry<'a> {
                     self.known.faults.partition(round.by, there.into(), (round.began, round.began));
                 if self.is_harmless(cut) {
                     reason = format!(
-                        "{} had not read that version, so they would conflict even without the partition",
+                        "{} had not read that version. The network was split at the time, but they \
+                         conflict even without the partition",
                         put.client
                     );
                 } else {
