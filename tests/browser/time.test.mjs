@@ -52,6 +52,6 @@ journey("captions go on when the computer's clock is set back", async ({ page })
     Date.now = () => now() - 3_600_000;
   });
   await page.getByRole("button", { name: "Play", exact: true }).click();
-  await page.locator(".caption").getByText("n4 keeps A as a hint").waitFor();
+  await page.locator(".caption").getByText("n4 stores A as a hint").waitFor();
   assert.ok(await page.getByRole("button", { name: "Pause", exact: true }).isVisible(), "only after the run had ended");
 });

@@ -66,7 +66,7 @@ journey("answers, replicas and rows of the log can all be asked", async ({ page 
   await card(page).getByText(/^Why is n3's replica of basket/).waitFor();
   const lacks = await sentences(page);
   assert.ok(lacks.some((it) => /never reaches n3/.test(it)), lacks.join("\n"));
-  assert.ok(lacks.some((it) => /n4 keeps basket as a hint/.test(it)), lacks.join("\n"));
+  assert.ok(lacks.some((it) => /n4 stores basket as a hint/.test(it)), lacks.join("\n"));
   // A row of the log, by keyboard.
   await seek(page, 1_500_000);
   await tool(page, "Log");

@@ -151,7 +151,7 @@ fn a_hint_for_a_running_node_says_that_it_is_slow() {
         captions("link n1 to n3 latency=constant-80ms"),
         [
             "n3 is up but too slow, so n4 is its fallback.",
-            "n3 is up but too slow, so n4 keeps A as a hint."
+            "n3 is too slow: n4 stores A as a hint for n3."
         ]
     );
     for fault in ["crash n3", "partition n3 from n1"] {

@@ -206,7 +206,7 @@ fn a_workload_has_no_captions_for_its_requests() {
 fn an_outage_is_told_from_the_hint_to_its_handoff() {
     let crashed = after(&Session::default(), &["crash n3"]);
     let first = told(&crashed, "c1 put basket milk via n1");
-    assert_eq!(first[3], "Sloppy quorum: n4 keeps A as a hint for n3.");
+    assert_eq!(first[3], "Sloppy quorum: n4 stores A as a hint for n3.");
     let written = after(&crashed, &["c1 put basket milk via n1"]);
     assert_eq!(told(&written, "c1 put basket tea via n1")[1], "n1 sends B to n2 and fallback n4.");
     let all = told(&crashed, "c1 put basket milk via n1 w=3");

@@ -62,7 +62,7 @@ fn the_write_that_survives_takes_five_presses() {
     let expected = [
         "n3 crashes.",
         "Put succeeded: write quorum reached.",
-        "Sloppy quorum: n4 keeps A as a hint for n3.",
+        "Sloppy quorum: n4 stores A as a hint for n3.",
         "n3 starts.",
         "Handoff complete: n3 has A, and n4 deletes its hint.",
         "c2 gets A, “milk”.",
@@ -79,7 +79,7 @@ fn the_write_that_survives_takes_five_presses() {
 fn a_press_during_a_step_finishes_it_and_begins_the_next() {
     let quick = (0..2)
         .fold(example("the-write-that-survives"), |it, _| it.reduce(Action::Page(Way::Forward)));
-    assert!(caption(&after(&quick, Action::Tick(0.0))).contains("keeps A as a hint"));
+    assert!(caption(&after(&quick, Action::Tick(0.0))).contains("stores A as a hint"));
 }
 
 #[test]
@@ -266,7 +266,7 @@ fn a_replay_is_offered_only_if_it_changes_the_result() {
 #[test]
 fn the_explanation_of_a_put_includes_its_hint() {
     let (session, reasons, _) = explained("\nat 5ms crash n3\nat 10ms c1 put basket milk via n1");
-    assert_eq!(reasons.last().unwrap().text[1], "Sloppy quorum: n4 keeps A as a hint for n3.");
+    assert_eq!(reasons.last().unwrap().text[1], "Sloppy quorum: n4 stores A as a hint for n3.");
     let view = Sight::of(&session, session.playback.playhead).view;
     assert_eq!(view.nodes.values().flat_map(|it| it.hints()).count(), 1);
 }

@@ -181,7 +181,7 @@ fn the_button_alone_tells_the_story_of_one_key() {
             "get as c1: c1 gets B, “milk, tea”.",
             "get as c2: c2 gets B, “milk, tea”.",
             "partition the network: A network partition separates n1, n2, n5 and c1 from n3, n4 and c2.",
-            "put as c1: Sloppy quorum: n5 keeps C as a hint for n3.",
+            "put as c1: Sloppy quorum: n5 stores C as a hint for n3.",
             "put as c2: Put succeeded: fallback n4 counted toward W.",
             "get as c1: Stale read: c1 gets C and misses D.",
             "heal the network: Handoff complete: n1 has C and D, and n4 deletes its hint.",

@@ -87,8 +87,8 @@ fn a_stale_read_goes_back_to_the_cut_and_to_those_who_keep_the_write() {
             111.387 The read from n4 never reaches n3. A network partition blocked it.
             128.942 n4 suspects that n2 is down: no response to c1's request.
             128.942 n4 suspects that n3 is down: no response to c1's request.
-            504.921 Sloppy quorum: n4 keeps version A of cart as a hint for n1.
-            511.446 Sloppy quorum: n5 keeps version A of cart as a hint for n2.
+            504.921 Sloppy quorum: n4 stores version A of cart as a hint for n1.
+            511.446 Sloppy quorum: n5 stores version A of cart as a hint for n2.
             517.659 Put c1.2 (version A) was acknowledged before get c2.1 began, but the get did not return it.
             1000.000 c2 reads cart.
             1004.307 n1 reads cart locally and finds nothing.
@@ -158,7 +158,7 @@ fn a_replica_lacks_what_its_hint_has_taken_along() {
             110.508 The write with version A from n1 never reaches n3. The receiver is down.
             129.614 n1 suspects that n3 is down: no response to c1's request.
             129.614 n3 does not respond, so n4 is its fallback.
-            135.771 Sloppy quorum: n4 keeps basket as a hint for n3.
+            135.771 Sloppy quorum: n4 stores basket as a hint for n3.
             1000.000 n4's disk is wiped (1 entry lost). The node keeps its ID.
         "#]],
     );
@@ -195,7 +195,7 @@ fn a_hint_that_came_home_goes_back_to_the_silence_that_made_it() {
             110.508 The write with version A from n1 never reaches n3. The receiver is down.
             129.614 n1 suspects that n3 is down: no response to c1's request.
             129.614 n3 does not respond, so n4 is its fallback.
-            135.771 Sloppy quorum: n4 keeps basket as a hint for n3.
+            135.771 Sloppy quorum: n4 stores basket as a hint for n3.
             1000.000 n3 starts.
             1172.861 n4 sends its hinted replica of basket to n3 (hinted handoff).
             1175.620 n3 stores version A of basket on disk.
@@ -282,7 +282,7 @@ fn a_hint_that_dies_is_explained_by_why_it_was_kept() {
             117.060 c1: Put succeeded: 2 replicas acknowledged it (W = 2).
             129.614 n1 suspects that n3 is down: no response to c1's request.
             129.614 n3 does not respond, so n4 is its fallback.
-            135.771 Sloppy quorum: n4 keeps version A of basket as a hint for n3.
+            135.771 Sloppy quorum: n4 stores version A of basket as a hint for n3.
             1000.000 n4's disk is wiped (1 entry lost). The node keeps its ID.
         "#]],
     );

@@ -109,11 +109,13 @@ pub(super) fn hinted(it: &Narrator<'_>, by: Endpoint, owner: NodeId, key: &Key) 
     it.data(key, hint.map(|it| it.2))
 }
 
-/// A stored hint, in captions, diagrams and explanations.
+/// A stored hint, in the words of the log and the result card.
 pub(super) fn kept(it: &Narrator<'_>, by: Endpoint, what: &str, owner: NodeId) -> String {
-    match (is_slow(it, owner), it.names.endpoint(by), it.names.node(owner)) {
-        (true, by, owner) => format!("{owner} is up but too slow, so {by} keeps {what} as a hint."),
-        (false, by, owner) => format!("Sloppy quorum: {by} keeps {what} as a hint for {owner}."),
+    let (by, name) = (it.names.endpoint(by), it.names.node(owner));
+    let stores = dynamo_words::decision::hint_kept(what, &name);
+    match is_slow(it, owner) {
+        true => format!("{name} is too slow: {by} {stores}."),
+        false => format!("Sloppy quorum: {by} {stores}."),
     }
 }
 
