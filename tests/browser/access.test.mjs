@@ -114,7 +114,7 @@ journey("in a presented lesson Space and the arrows stop at a question", lesson(
   }
 });
 
-journey("the ring follows the font size, and Remove keeps its place under traffic", FREE, async ({ page }) => {
+journey("the ring follows the font size, and Remove keeps its place under traffic", { ...FREE, frame: 0 }, async ({ page }) => {
   await page.getByRole("radio", { name: "All keys" }).check();
   const place = await button(page, "Remove n5").boundingBox();
   await page.getByRole("switch", { name: "Traffic" }).check();

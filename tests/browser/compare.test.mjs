@@ -32,7 +32,7 @@ async function counted(page) {
   };
 }
 
-journey("a copy, one change, and both go on together: counts and marks differ as the traces do", async ({ page }) => {
+journey("a copy, one change, and both go on together: counts and marks differ as the traces do", { frame: 0 }, async ({ page }) => {
   const before = await text(page);
   await seek(page, 50_000);
   await tool(page, "Branches and comparison");

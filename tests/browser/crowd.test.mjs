@@ -30,7 +30,7 @@ async function isComplete(page, { micros, after, shown }) {
   assert.equal((await look(page)).shown, shown);
 }
 
-journey("a crowd moves, and all is complete once time stands still", async ({ page }) => {
+journey("a crowd moves, and all is complete once time stands still", { frame: 0 }, async ({ page }) => {
   await page.evaluate((text) => dynamo.open(text), CROWD);
   await page.getByRole("radio", { name: "One key" }).check();
   await seek(page, 400_000);

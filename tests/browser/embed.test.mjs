@@ -45,7 +45,7 @@ journey("a run needs no scrolling in a frame of 480 by 400 or 320 by 480", EMBED
 });
 
 for (const [width, height] of [[320, 480], [480, 400], [700, 400]]) {
-  journey(`a lesson in a frame of ${width} by ${height} shows what it speaks of`, { hash: LESSON, viewport: { width, height } }, async ({ page }) => {
+  journey(`a lesson in a frame of ${width} by ${height} shows what it speaks of`, { frame: 0, hash: LESSON, viewport: { width, height } }, async ({ page }) => {
     // What share of it can be seen: the time bar hides what is behind it.
     const seen = (target) => target.evaluate((it) => {
       const [box, bar] = [it, document.querySelector(".timebar")].map((it) => it.getBoundingClientRect());
@@ -168,7 +168,7 @@ async function press(page, target) {
   await target.click();
 }
 
-journey("two pictures in a chapter on a foreign site play, and tell how high they want to be", { hash: "" }, async (visit) => {
+journey("two pictures in a chapter on a foreign site play, and tell how high they want to be", { frame: 0, hash: "" }, async (visit) => {
   await chapter(visit, async (page) => {
     for (const [index, title] of [[0, "The write that survives"], [1, "Two carts, merged by hand"]]) {
       const inside = await frame(page, index);

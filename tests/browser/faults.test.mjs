@@ -97,7 +97,7 @@ journey("every command can be typed, and what is wrong with it is said", async (
   assert.match(await text(page), /clog n1 from n2 n3/);
 });
 
-journey("a load of clients fills the run, and a wrong field is named", async ({ page }) => {
+journey("a load of clients fills the run, and a wrong field is named", { frame: 0 }, async ({ page }) => {
   await seek(page, 5_000_000);
   await tool(page, "Traffic");
   await page.getByLabel("Read fraction").fill("2");

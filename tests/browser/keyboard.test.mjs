@@ -22,7 +22,7 @@ journey("arrows step from event to event, with Shift from step to step", async (
   assert.equal((await moment(page)).micros, 0);
 });
 
-journey("Space plays and pauses, but types a blank in a field", async ({ page }) => {
+journey("Space plays and pauses, but types a blank in a field", { frame: 0 }, async ({ page }) => {
   await page.keyboard.press("Space");
   await button(page, "Pause").waitFor();
   await page.keyboard.press("Space");

@@ -11,7 +11,7 @@ const ring = (page) => page.getByRole("group", { name: /^The ring/ });
 // The copies of the first write are under way.
 const WRITES = `dynamo.trace().some(({ event: { MessageSent: it } }) => it?.name.kind === "Write" && it.name.to.Node === 3)`;
 
-journey("with the keyboard alone: a message, a link, a node, the members, a cut", async ({ page }) => {
+journey("with the keyboard alone: a message, a link, a node, the members, a cut", { frame: 0 }, async ({ page }) => {
   await stepUntil(page, WRITES);
 
   // One message in flight: twice, at once; another one never.
@@ -77,7 +77,7 @@ journey("with the keyboard alone: a message, a link, a node, the members, a cut"
   assert.match(await text(page), /cut n1 n2 n3 n6 from n4 n5\n/);
 });
 
-journey("with the keyboard alone: settings, a load of clients, and a new run from there", async ({ page }) => {
+journey("with the keyboard alone: settings, a load of clients, and a new run from there", { frame: 0 }, async ({ page }) => {
   await stepUntil(page, WRITES);
   await openTool(page, "Settings");
   await type(page, "N", "4", { enter: true });
@@ -105,7 +105,7 @@ journey("with the keyboard alone: settings, a load of clients, and a new run fro
   assert.match(await text(page), /^dynamo 1\n[^]*\nsetup .*engine=log versions=lww\n[^]*workload clients=3/);
 });
 
-journey("with the keyboard alone: time, branches and two runs", async ({ page }) => {
+journey("with the keyboard alone: time, branches and two runs", { frame: 0 }, async ({ page }) => {
   const original = await text(page);
   await page.keyboard.press("Shift+ArrowRight");
   assert.ok(await micros(page) > 0);

@@ -322,7 +322,7 @@ journey("an engineer chooses W for the run on the stage", async ({ page }) => {
   await room(page).getByRole("button", { name: "Run experiment" }).waitFor();
 });
 
-journey("a load shows how long its requests take", async ({ page }) => {
+journey("a load shows how long its requests take", { frame: 0 }, async ({ page }) => {
   await tool(page, "Traffic");
   await page.getByLabel("Delete fraction").fill("0.5");
   await page.getByRole("button", { name: "Start", exact: true }).click();

@@ -36,7 +36,7 @@ async function allReplicasAgree(page, value) {
 const LONG = { timeout: 60_000 };
 const noted = (fact) => `dynamo.trace().some(({ event }) => event.Noted?.fact.${fact})`;
 
-journey("with the mouse: a write survives, a hint comes home, a conflict is merged by hand", async ({ page }) => {
+journey("with the mouse: a write survives, a hint comes home, a conflict is merged by hand", { frame: 0 }, async ({ page }) => {
   const play = page.getByRole("button", { name: "Play", exact: true });
   const pause = page.getByRole("button", { name: "Pause", exact: true });
 

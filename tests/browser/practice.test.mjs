@@ -8,7 +8,7 @@ import { hosted, spliceHost } from "./released.mjs";
 import { platform, recorded, responded } from "./scorm.mjs";
 import { BASE, opened } from "./support.mjs";
 
-journey("a problem shows nothing of its run until it is answered, and keeps its result", { hash: "#practice=preference-list:1&seed=7" }, async ({ page }) => {
+journey("a problem shows nothing of its run until it is answered, and keeps its result", { frame: 0, hash: "#practice=preference-list:1&seed=7" }, async ({ page }) => {
   const [order, stored] = await page.getByRole("article").getByRole("group").all();
   await page.keyboard.press("Space");
   assert.equal(await page.locator(".stage, .views, .timebar, .caption, .card-room").count(), 0);

@@ -233,7 +233,7 @@ journey("a value that is typed right after a slow render is applied", { timeout:
   assert.match(await text(page), /set r=1\n/);
 });
 
-journey("a deferred render resets neither a choice nor pasted text", { timeout: 120_000 }, async ({ page }) => {
+journey("a deferred render resets neither a choice nor pasted text", { frame: 0, timeout: 120_000 }, async ({ page }) => {
   await openHashedRing(page);
   await allSettings(page);
   await slowRenders(page);

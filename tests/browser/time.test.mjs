@@ -45,7 +45,7 @@ journey("an act in the past keeps the later acts", async ({ page }) => {
   assert.match(await text(page), /at 0s crash n3\nat 50ms crash n2\nat 100ms c1\.1 put basket "milk" via n1\nat 1s/);
 });
 
-journey("captions go on when the computer's clock is set back", async ({ page }) => {
+journey("captions go on when the computer's clock is set back", { frame: 0 }, async ({ page }) => {
   await page.keyboard.press("ArrowRight");
   await page.evaluate(() => {
     const now = Date.now;

@@ -39,7 +39,7 @@ journey("a tool gets the focus, and the arrow keys switch its tabs", FREE, async
   await page.getByRole("tabpanel", { name: "Practice" }).waitFor();
 });
 
-journey("the speed is chosen in the playback bar", async ({ page }) => {
+journey("the speed is chosen in the playback bar", { frame: 0 }, async ({ page }) => {
   await page.getByRole("region", { name: "Time", exact: true }).getByRole("combobox", { name: "Speed" }).selectOption({ label: "1/20×" });
   await tool(page, "Step and run until");
   await button(page, "Play").click();

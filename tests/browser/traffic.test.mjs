@@ -38,7 +38,7 @@ async function select(page, micros) {
   await page.mouse.click(axis.x + 10 + (axis.width - 20) * micros / end, area.y + 55);
 }
 
-journey("traffic keeps playing through a crash, and shows all keys until one is picked", { hash: "#free" }, async ({ page }) => {
+journey("traffic keeps playing through a crash, and shows all keys until one is picked", { frame: 0, hash: "#free" }, async ({ page }) => {
   const traffic = page.getByRole("switch", { name: "Traffic" });
   await traffic.click();
   await passes(page, 1);

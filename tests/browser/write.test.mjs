@@ -43,7 +43,7 @@ journey("what a client has seen is kept for its next write, and each request is 
   assert.match(await text(page), /at 5s c1\.2 put basket "milk, eggs"/);
 });
 
-journey("of two impatient presses the second follows the response to the first", { hash: "#free" }, async ({ page }) => {
+journey("of two impatient presses the second follows the response to the first", { frame: 0, hash: "#free" }, async ({ page }) => {
   // With the animation clock slowed, the first put is still in flight at the second press.
   await page.evaluate(() => {
     const request = requestAnimationFrame;
