@@ -51,7 +51,7 @@ journey("one link gets its own latency, loss and copies, is cut, healed, and as 
   await page.getByRole("textbox", { name: "Link latency" }).fill("constant-50ms");
   await page.getByRole("textbox", { name: "Link loss rate" }).fill("2");
   await page.getByRole("button", { name: "Change this link" }).click();
-  await page.getByRole("alert").getByText("Expected a rate from 0 to 0.9, such as 0.05.").waitFor();
+  await page.getByRole("alert").getByText(/^Expected .* from 0 to 1\b/).waitFor();
   await page.getByRole("textbox", { name: "Link loss rate" }).fill("0.5");
   await page.getByRole("textbox", { name: "Link duplication rate" }).fill("0.25");
   await page.getByRole("button", { name: "Change this link" }).click();

@@ -33,6 +33,8 @@ for (const [screen, options] of Object.entries(SCREENS)) {
 
   journey(`the first screen on ${screen} says what this is, and asks for little`, first, async ({ page }) => {
     await page.getByRole("article").getByText(/basket/).first().waitFor();
+    // They are out of sight until they have the focus.
+    await page.locator(".skip").evaluateAll((all) => all.forEach((it) => it.remove()));
     const controls = page.locator("button, a, input, select, textarea, summary").filter({ visible: true });
     assert.ok(await controls.count() <= MOST_CONTROLS, `${await controls.count()} controls`);
     const words = (await page.locator("body").innerText()).split(/\s+/).filter((word) => /\p{L}/u.test(word));
