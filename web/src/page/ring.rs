@@ -44,10 +44,11 @@ pub struct RingProps {
 #[component]
 pub fn RingArea(props: &RingProps) -> Html {
     let RingProps { session, shown, .. } = props;
-    let is_paced = !use_media(REDUCED_MOTION) && session.is_fast() && shown.mode == Mode::Keys;
+    let is_still = use_media(REDUCED_MOTION);
+    let is_paced = !is_still && session.is_fast() && shown.mode == Mode::Keys;
     // During playback it follows the steps, not the frames.
     let (playback, steps) = (&session.playback, &shown.run.index().steps);
-    let state = (!playback.playing).then(|| shown.clone());
+    let state = (is_still || !playback.playing).then(|| shown.clone());
     let study = session.document.study().filter(|_| session.document.is_lesson());
     let step = study.and_then(|it| it.lesson.steps.get(it.step));
     let is_exercise = step.is_some_and(|it| matches!(it.act, Act::Goal(_)));
