@@ -2,7 +2,8 @@
 #![cfg(not(target_arch = "wasm32"))]
 
 use dynamo_sim::Saved;
-use dynamo_web::adapters::address::{asked, fragment, with_options};
+use dynamo_web::adapters::address::{asked, fragment};
+use dynamo_web::adapters::options::with_options;
 use dynamo_web::run::chapter::Chapter;
 use dynamo_web::run::famous::{RUNS, SLOPPY_AGAINST_STRICT};
 use dynamo_web::run::selection::Mode;

@@ -1,20 +1,16 @@
 //! The address of the page: which run or lesson it opens, and in which form.
 
-use dynamo_lab::health::variant::Variant;
 use dynamo_sim::link::MAX_CHARACTERS;
 use dynamo_sim::script::nearest;
 use dynamo_words as say;
 
+use crate::adapters::options::{options, with_options};
 use crate::adapters::{files, package, practice_link, reload};
-use crate::kit::text::text;
 use crate::platform::location::{base, hash, is_embedded, parameter};
 use crate::platform::progress;
-use crate::run::chapter::Chapter;
-use crate::run::route::{Route, part, unknown, variant_name};
-use crate::run::selection::Mode;
+use crate::run::route::Route;
 use crate::run::session::{Action, Session, Study};
 use crate::run::step_view::StepView;
-use crate::run::tab::Tab;
 use crate::words;
 
 /// The action for a hash, or for what is packaged with the page. `None` stands for free play.
@@ -68,39 +64,6 @@ fn home() -> Option<Action> {
     let is_plain = Form::of_the_address() == Form::Page && hash().is_empty();
     let (name, step) = is_plain.then(progress::current).flatten()?;
     Some(if progress::is_new() { Action::Tour } else { lesson(&name, step) })
-}
-
-/// The action that selects a live view by its name.
-pub fn view(name: &str) -> Action {
-    let names = || Tab::ALL.map(Tab::name).join(", ");
-    let unknown = || Action::Fail(say::views::unknown(text(name), names()));
-    Tab::named(name).map_or_else(unknown, Action::View)
-}
-
-/// The action that selects a mode of the stage by its name.
-pub fn mode(name: &str) -> Action {
-    let unknown = || Action::Fail(unknown("mode", name, &Mode::ALL.map(Mode::name)));
-    Mode::named(name).map_or_else(unknown, Action::Mode)
-}
-
-fn comparison(session: &Session, name: &str) -> Action {
-    let all = Variant::all(session.document.run.get().script());
-    let names: Vec<_> = all.iter().copied().map(variant_name).collect();
-    match names.iter().position(|it| it == name) {
-        Some(index) => Action::Vary(all[index]),
-        None => Action::Fail(unknown("comparison", name, &[&names.join(", ")])),
-    }
-}
-
-/// Applies the options of a hash: `&chapter=repair&compare=strict&mode=keys&view=load`.
-pub fn with_options(session: Session, hash: &str) -> Session {
-    let options = [
-        part(hash, "run").and(part(hash, "chapter")).and_then(Chapter::named).map(Action::Guide),
-        part(hash, "compare").map(|name| comparison(&session, name)),
-        part(hash, "mode").map(mode),
-        part(hash, "view").map(view),
-    ];
-    options.into_iter().flatten().fold(session, |it, action| it.reduce(action))
 }
 
 /// The session that the page begins with.
@@ -166,17 +129,6 @@ pub fn fragment(session: &Session) -> Result<String, String> {
         implied.map_or_else(|| (session.default_mode(), None), |it| (it.mode, it.tab));
     let whole = fragment.clone() + &options(session, mode, view);
     Ok(if whole.len() <= MAX_CHARACTERS { whole } else { fragment })
-}
-
-/// The options that [`with_options`] reads, without a mode and a view that are implied.
-pub fn options(session: &Session, mode: Mode, view: Option<Tab>) -> String {
-    let variant = session.document.comparison.as_ref().filter(|it| !it.is_first);
-    let option = |name, it: Option<&str>| it.map(|it| format!("&{name}={it}")).unwrap_or_default();
-    let view = session.selection.view.filter(|it| Some(*it) != view);
-    option("chapter", session.chapter().map(Chapter::name))
-        + &option("compare", variant.and_then(|it| it.variant).map(variant_name).as_deref())
-        + &option("mode", Some(session.mode()).filter(|it| *it != mode).map(Mode::name))
-        + &option("view", view.map(Tab::name).as_deref())
 }
 
 /// The URL of this page in a form, with a fragment.

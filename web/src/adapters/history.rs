@@ -8,6 +8,7 @@ use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
 use crate::adapters::address;
+use crate::adapters::options::with_options;
 use crate::kit::hooks::use_window_event;
 use crate::platform::location::{hash, is_embedded};
 use crate::run::activity::Activity;
@@ -116,10 +117,10 @@ impl History {
             Some((_, Some(left))) => Action::Revisit(left),
             _ if state == self.state(0) || is_free && !is_embedded() => Action::FreePlay,
             // A link, or an entry from before a reload.
-            _ => return address::with_options(after(session.clone(), asked), &hash()),
+            _ => return with_options(after(session.clone(), asked), &hash()),
         };
         let next = after(session.reduce(run), asked.filter(|it| matches!(it, Action::Tool(_))));
-        if state.is_null() { address::with_options(next, &hash()) } else { next }
+        if state.is_null() { with_options(next, &hash()) } else { next }
     }
 }
 

@@ -15,8 +15,8 @@ use web_sys::{
 };
 use yew::prelude::*;
 
-use crate::adapters::address;
 use crate::adapters::files::opening;
+use crate::adapters::options::{options, with_options};
 use crate::kit::hooks::use_window_event;
 use crate::platform::{location, storage};
 use crate::run::merge::Draft;
@@ -126,8 +126,7 @@ pub fn resumed(begun: Session) -> Session {
         .map(|it| format!("run=&mode={it}"));
     // After a panic nothing is stored, and these would then apply to another run.
     storage::keep_here(MODE, "");
-    let resumed =
-        address::with_options(resumed, &options.unwrap_or_default()).reduce(Action::Tool(tool));
+    let resumed = with_options(resumed, &options.unwrap_or_default()).reduce(Action::Tool(tool));
     let merge = stored_merge().filter(|_| is_restored).into_iter().flatten();
     merge.fold(resumed, |it, action| it.reduce(Action::Merge(action)))
 }
@@ -219,10 +218,7 @@ pub fn use_reload(session: &Rc<Session>, dispatch: &Dispatch) {
         let run = if is_lesson && is_covered { "" } else { &text };
         storage::keep_here(RUN, &format!("{}\n{run}", location::hash()));
         let mode = session.mode();
-        storage::keep_here(
-            MODE,
-            &format!("{}{}", mode.name(), address::options(&session, mode, None)),
-        );
+        storage::keep_here(MODE, &format!("{}{}", mode.name(), options(&session, mode, None)));
         let merge = session.selection.merging.as_ref();
         let merge = merge.map(|it| format!("{}\n{}", it.read, it.draft.print()));
         storage::keep_here(MERGE, &merge.unwrap_or_default());

@@ -19,6 +19,7 @@ use super::ring::RingArea;
 use super::tools::{self, Tools};
 use crate::adapters::address::{self, Form};
 use crate::adapters::files::use_no_drops;
+use crate::adapters::options;
 use crate::kit::hooks::use_size;
 use crate::lesson::feedback::feedback;
 use crate::lesson::grading::use_grading;
@@ -114,7 +115,7 @@ pub fn Embed(props: &EmbedProps) -> Html {
         Callback::from(move |_| {
             let opened =
                 dispatch.session().reduce(address::asked(&hash()).unwrap_or(Action::Reset));
-            dispatch.replace(address::with_options(opened, &hash()));
+            dispatch.replace(options::with_options(opened, &hash()));
         })
     };
     let class = classes!(
@@ -190,10 +191,10 @@ fn set(dispatch: &Dispatch, theme: &UseStateHandle<Theme>, asked: &JsValue) {
         }
     }
     if let Some(name) = field(asked, "mode").as_string() {
-        dispatch.dispatch(address::mode(&name));
+        dispatch.dispatch(options::mode(&name));
     }
     if let Some(name) = field(asked, "view").as_string() {
-        dispatch.dispatch(address::view(&name));
+        dispatch.dispatch(options::view(&name));
     }
     if let Some(play) = field(asked, "play").as_bool() {
         set_playing(dispatch, play);
