@@ -103,9 +103,10 @@ impl Still<'_> {
             assert!(nodes.iter().all(is_up));
             "start"
         } else if has("as a hint for") {
-            let mut hints = view.nodes[&nodes[0]].hints();
-            let (.., hint) =
-                hints.find(|it| (it.0, it.1) == (nodes[1], self.key())).expect("a hint");
+            let (fallback, owner) =
+                if has("too slow") { (nodes[1], nodes[0]) } else { (nodes[0], nodes[1]) };
+            let mut hints = view.nodes[&fallback].hints();
+            let (.., hint) = hints.find(|it| (it.0, it.1) == (owner, self.key())).expect("a hint");
             assert!(has("versions as") || self.names(hint) == self.versions());
             "hint"
         } else if has("Handoff complete") {
