@@ -5,7 +5,7 @@ use alloc::vec::Vec;
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{History, Key, Membership, NodeId, Operation, Outcome, Shared, Stage};
 use dynamo_sim::disk::DiskFault;
-use dynamo_sim::{EventId, Record, Setup, TraceEvent};
+use dynamo_sim::{EventId, Record, Setup, Time, TraceEvent};
 
 use crate::by_request::insert_all;
 
@@ -21,6 +21,10 @@ pub struct Memberships {
     wiped: Set<NodeId>,
     /// Nodes whose agreed join was in a history that a wipe destroyed, with the last such wipe.
     forgotten: Map<NodeId, EventId>,
+    /// When the last open request ends at the latest.
+    needed_until: Time,
+    /// What nodes went by before an event, for as long as an open request may have used it.
+    replaced: Vec<(NodeId, EventId, Time, Shared<Membership>)>,
 }
 
 fn rank(membership: &Membership) -> (usize, bool) {
@@ -33,13 +37,17 @@ impl Memberships {
         let n = setup.quorum.n();
         let founding = Shared::new(Membership::founding(Shared::new(setup.ring()), n));
         let newest = founding.clone();
-        let (kept, asked, wiped, forgotten) = Default::default();
-        Memberships { founding, kept, newest, asked, wiped, forgotten }
+        let (kept, asked, wiped, forgotten, needed_until, replaced) = Default::default();
+        Memberships { founding, kept, newest, asked, wiped, forgotten, needed_until, replaced }
     }
 
     /// Takes the next event; returns the node whose membership it changed.
     pub fn see(&mut self, id: EventId, record: &Record) -> Option<NodeId> {
         match &record.event {
+            TraceEvent::OperationStarted(started) => {
+                self.needed_until = self.needed_until.max(record.moment.time + started.patience);
+                None
+            }
             TraceEvent::DiskAsked { node, operation: Operation::Keep { history }, .. } => {
                 self.asked.insert(id, (*node, history.clone()));
                 None
@@ -51,11 +59,13 @@ impl Memberships {
                 if rank(&now) >= rank(&self.newest) {
                     self.newest = now.clone();
                 }
+                self.retire(node, id, record.moment.time);
                 self.kept.insert(node, now);
                 Some(node)
             }
             TraceEvent::DiskChanged { node, fault: DiskFault::Wiped, .. } => {
                 self.wiped.insert(*node);
+                self.retire(*node, id, record.moment.time);
                 if let Some(lost) = self.kept.remove(node) {
                     let changes = lost.history.iter().map(|(_, it)| it);
                     let agreed = changes.filter(|it| !matches!(it.stage, Stage::Announced(_)));
@@ -71,6 +81,16 @@ impl Memberships {
             }
             _ => None,
         }
+    }
+
+    fn retire(&mut self, node: NodeId, id: EventId, now: Time) {
+        self.replaced.push((node, id, self.needed_until, self.shared(node).clone()));
+        self.replaced.retain(|(_, _, until, _)| *until >= now);
+    }
+
+    /// The membership that a node went by at an event of an open request.
+    pub(crate) fn at(&self, node: NodeId, id: EventId) -> &Membership {
+        self.replaced.iter().find(|it| it.0 == node && it.1 > id).map_or(self.of(node), |it| &it.3)
     }
 
     /// The membership that follows from a history. Most nodes share one, so it is worked out once.

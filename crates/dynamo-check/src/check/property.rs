@@ -5,7 +5,7 @@ use alloc::string::String;
 use alloc::vec;
 
 use dynamo_core::{Operation, RequestId};
-use dynamo_sim::{EventId, Finding, Record, Status, Time};
+use dynamo_sim::{EventId, Finding, Moment, Record, Status, Time};
 
 use super::{Breach, Breaches, Grounds};
 use crate::causes::Evidence;
@@ -36,13 +36,6 @@ impl Verdict {
         Verdict(Breach { grounds: Grounds::Evidence(evidence), ..breach })
     }
 
-    /// The same with these words before its detail.
-    pub(crate) fn after(&self, words: String) -> Self {
-        let mut breach = self.0.clone();
-        breach.found.detail = breach.found.detail.map(|it| words + &it);
-        Verdict(breach)
-    }
-
     pub(crate) fn into_breach(self) -> Breach {
         self.0
     }
@@ -55,6 +48,34 @@ impl From<Finding> for Verdict {
             Status::Counted(_) | Status::Excused => Finding { status: Status::Violated, ..finding },
             _ => finding,
         }))
+    }
+}
+
+/// A stale read that broke no guarantee. It holds no key, so that its check stays `Send`.
+#[derive(Clone, Debug)]
+pub(crate) struct Note {
+    check: &'static str,
+    put: Option<RequestId>,
+    get: Option<RequestId>,
+    detail: Option<String>,
+    evidence: Option<Evidence>,
+    id: EventId,
+    at: Moment,
+}
+
+impl Note {
+    /// An `ok` with these words before the detail.
+    pub(crate) fn after(&self, words: String, known: &Known) -> Verdict {
+        let found = Finding {
+            guilty: vec![self.id],
+            request: self.put,
+            missed_by: self.get,
+            key: self.put.and_then(|it| known.oracle.puts.key_of(it).cloned()),
+            detail: self.detail.as_ref().map(|it| words + it),
+            ..Finding::plain(self.check, Status::Holds)
+        };
+        let grounds = self.evidence.map_or(Grounds::None, Grounds::Evidence);
+        Verdict(Breach { found, grounds, at: Some(self.at), response: self.get })
     }
 }
 
@@ -122,16 +143,12 @@ impl<'a> Step<'a> {
     }
 
     /// An `ok` that explains a read which broke no guarantee. A replay looks for it as for a breach.
-    pub(crate) fn note(&mut self, evidence: Option<Evidence>, found: Finding) -> Verdict {
+    pub(crate) fn note(&mut self, evidence: Option<Evidence>, found: Finding) -> Note {
         if self.is_replay() {
             self.report(evidence, found.clone());
         }
-        Verdict(Breach {
-            grounds: evidence.map_or(Grounds::None, Grounds::Evidence),
-            at: Some(self.record.moment),
-            response: found.missed_by,
-            found: Finding { status: Status::Holds, ..found },
-        })
+        let Finding { check, request: put, missed_by: get, detail, .. } = found;
+        Note { check, put, get, detail, evidence, id: self.id, at: self.record.moment }
     }
 
     /// Notes cases that the check leaves out, so that an `ok` can say so.

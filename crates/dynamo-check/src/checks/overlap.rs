@@ -29,7 +29,7 @@ use dynamo_sim::{EventId, Finding, Time, TraceEvent};
 use dynamo_words::missed as say;
 
 use crate::causes::{Evidence, gap};
-use crate::check::property::{Property, Step, Verdict};
+use crate::check::property::{Note, Property, Step, Verdict};
 use crate::clients::Rule;
 use crate::known::Known;
 use crate::model::{Reply, Round};
@@ -42,7 +42,7 @@ pub const NAME: &str = "overlap";
 #[derive(Clone, Debug, Default)]
 pub struct Overlap {
     /// The number of stale reads without a guarantee, and the first.
-    skipped: Option<(u32, Verdict)>,
+    skipped: Option<(u32, Note)>,
     has_breach: bool,
 }
 
@@ -154,8 +154,8 @@ impl Property for Overlap {
         step.enforce(Rule::Overlap);
     }
 
-    fn eventually(&self, _: Time, _: &Known) -> Option<Verdict> {
+    fn eventually(&self, _: Time, known: &Known) -> Option<Verdict> {
         let (count, first) = self.skipped.as_ref().filter(|_| !self.has_breach)?;
-        Some(first.after(say::unguaranteed(*count)))
+        Some(first.after(say::unguaranteed(*count), known))
     }
 }

@@ -11,12 +11,12 @@ use dynamo_core::collections::Map;
 use dynamo_core::node::get::{GetOutcome, GetReply};
 use dynamo_core::node::put::{PutOutcome, PutReply};
 use dynamo_core::{
-    ClientId, Duration, Endpoint, Fact, Membership, Message, MessageName, NodeId, NotFound,
-    Refusal, RequestId, Shared, Subject,
+    ClientId, Duration, Endpoint, Fact, Message, MessageName, NodeId, NotFound, Refusal, RequestId,
+    Subject,
 };
 use dynamo_sim::script::ContextChoice;
 use dynamo_sim::trace::{Access, Ended, Started};
-use dynamo_sim::{Command, Finding, Setup, Time, TraceEvent};
+use dynamo_sim::{Command, EventId, Finding, Setup, Time, TraceEvent};
 use dynamo_words::reason;
 
 use super::route::{Route, Standby};
@@ -38,8 +38,8 @@ pub(super) struct Availability {
 
 #[derive(Clone, Debug, Default)]
 struct Open {
-    /// The nodes that handled the request, with their memberships at the time.
-    views: Vec<(NodeId, Shared<Membership>)>,
+    /// The nodes that handled the request, and when.
+    views: Vec<(NodeId, EventId)>,
     setbacks: Vec<([Endpoint; 2], Setback)>,
     /// Whether `not-mine` cost it a round trip.
     was_declined: bool,
@@ -119,7 +119,7 @@ impl Availability {
                 | Command::Membership { .. } => {}
                 _ => self.open.clear(),
             },
-            TraceEvent::OperationStarted(started) => self.begin(now, started, known),
+            TraceEvent::OperationStarted(started) => self.begin(step.id, now, started),
             TraceEvent::MessageSent { name, due, message } => {
                 self.sent(now, name, message, *due, known);
             }
@@ -129,17 +129,19 @@ impl Availability {
             {
                 self.hinder_all([(*node).into(); 2], Setback::Handicap(why));
             }
-            event if let Some((by, fact)) = noted(event) => self.noted(now, by, fact, known),
+            event if let Some((by, fact)) = noted(event) => {
+                self.noted(step.id, now, by, fact, known)
+            }
             TraceEvent::OperationEnded { request, ended } => self.end(*request, ended, step),
             _ => {}
         }
     }
 
-    fn begin(&mut self, now: Time, started: &Started, known: &Known) {
+    fn begin(&mut self, id: EventId, now: Time, started: &Started) {
         let mut open = Open::default();
         match (started.via, self.slow_until) {
             (Some(node), _) => {
-                open.views.push((node, known.cluster.memberships.shared(node).clone()));
+                open.views.push((node, id));
             }
             (None, Some((until, why))) if until >= now => {
                 open.setbacks.push(([started.request.client.into(); 2], Setback::Handicap(why)));
@@ -192,7 +194,7 @@ impl Availability {
         }
     }
 
-    fn noted(&mut self, now: Time, by: Endpoint, fact: &Fact, known: &Known) {
+    fn noted(&mut self, id: EventId, now: Time, by: Endpoint, fact: &Fact, known: &Known) {
         match *fact {
             Fact::SeemsDown { node, .. }
                 if let Some(why) = Evidence::suspicion(by, node, known) =>
@@ -210,18 +212,18 @@ impl Availability {
             | Fact::Refuses { request, .. }
             | Fact::HandsOn { request, .. }
             | Fact::Chooses { request, .. }
-            | Fact::Drives { request, .. } => self.plans(now, by, request, known),
+            | Fact::Drives { request, .. } => self.plans(id, now, by, request, known),
             _ => {}
         }
     }
 
     /// A node or library chooses replicas. Notes why it may choose the wrong ones.
-    fn plans(&mut self, now: Time, by: Endpoint, request: RequestId, known: &Known) {
+    fn plans(&mut self, id: EventId, now: Time, by: Endpoint, request: RequestId, known: &Known) {
         let Some(open) = self.open.get_mut(&request) else { return };
         let (setup, ring) = (known.cluster.setup(), &known.transitions.membership().ring);
         match by {
             Endpoint::Node(node) => {
-                open.views.push((node, known.cluster.memberships.shared(node).clone()));
+                open.views.push((node, id));
             }
             Endpoint::Client(client) => {
                 if self.epochs.get(&client) != Some(&ring.epoch())

@@ -7,7 +7,8 @@
 use alloc::vec::Vec;
 
 use dynamo_core::collections::Set;
-use dynamo_core::{Endpoint, Membership, NodeId, Ring, Shared, Strictness, Zone};
+use dynamo_core::{Endpoint, NodeId, Ring, Strictness, Zone};
+use dynamo_sim::EventId;
 use dynamo_sim::trace::{Access, Started};
 
 use crate::known::Known;
@@ -67,17 +68,18 @@ impl Route {
         !matches!(end, Endpoint::Node(node) if !self.nodes.contains(&node))
     }
 
-    /// None if the request may fail. `views` are the memberships of the nodes that handled it,
+    /// None if the request may fail. `views` are the nodes that handled it and when,
     /// beginning with the one that the client asked.
     pub(super) fn of(
         request: &Started,
-        views: &[(NodeId, Shared<Membership>)],
+        views: &[(NodeId, EventId)],
         standby: &Standby,
         known: &Known,
     ) -> Option<Self> {
         let Known { cluster, transitions, .. } = known;
         let (all, client) = (transitions.membership(), request.request.client.into());
-        let entry = request.via.and(views.first());
+        let views = || views.iter().map(|(node, id)| (node, cluster.memberships.at(*node, *id)));
+        let entry = request.via.and(views().next());
         let zone: Option<&Zone> = match (request.strictness, entry) {
             (Strictness::Local, Some((node, own))) => Some(own.last_zone_of(*node)?),
             (Strictness::Local, None) => cluster.zone_of(client),
@@ -96,9 +98,9 @@ impl Route {
             }
         }
         let rings = if matches!(request.access, Access::Put { .. }) { usize::MAX } else { 1 };
-        let coordinators = views.iter().filter(|(node, own)| own.zone_of(*node).is_some());
+        let coordinators = views().filter(|(node, own)| own.zone_of(**node).is_some());
         let mut lists = Vec::new();
-        for membership in coordinators.map(|(_, own)| &**own).chain([all]) {
+        for membership in coordinators.map(|(_, own)| own).chain([all]) {
             for (index, ring) in membership.rings().take(rings).enumerate() {
                 if index == 0 || !standby.is_premature(ring) {
                     let list = ring.preference(&request.key, all.n());
