@@ -27,7 +27,7 @@ journey("a first visitor writes, reads and deletes, and is told where it went", 
   assert.equal(reaped.length, 3);
 });
 
-journey("what a client has seen is kept for its next write, and each request is an act of the run", async ({ page }) => {
+journey("what a client has seen is kept for its next write, and each request is an act of the run", { frame: 0 }, async ({ page }) => {
   await seek(page, 5_000_000);
   await ask(page, "Put", { key: "basket", value: "milk, eggs" });
   await answer(page).getByText("Waiting for a response").waitFor();
