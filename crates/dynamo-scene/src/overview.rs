@@ -84,7 +84,8 @@ impl Placement {
     ) {
         let events = trace.count_until(view.moment);
         if self.events != Some(events) {
-            self.inventory.follow(trace, view, self.events.map(|from| from..events));
+            let records = self.events.map(|from| from..events);
+            self.inventory.follow(trace, &chronicle.puts, view, records);
             self.rebalance = Rebalance::of(view, chronicle, events, &self.inventory);
             self.requested = chronicle.requested(events).cloned();
             (self.events, self.outage) = (Some(events), None);

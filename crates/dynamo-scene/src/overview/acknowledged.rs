@@ -1,13 +1,46 @@
 //! The versions of a key that a get has to return. Disks alone cannot tell, because they keep failed
 //! puts and can lose successful ones.
 
+use alloc::vec::Vec;
+
 use dynamo_core::{Key, Operation, Outcome, RequestId, Versions};
 use dynamo_sim::trace::Ended;
-use dynamo_sim::{Trace, TraceEvent, View};
+use dynamo_sim::{EventId, Trace, TraceEvent, View};
 
-/// How many of a key's latest successful puts are read from the trace. Each includes all that its
+/// How many of a key's latest successful puts are considered. Each includes all that its
 /// coordinator stored, and a hot key has thousands.
 const MOST_PUTS: usize = 8;
+/// A put that leaves more siblings than this is not indexed, which bounds the memory per put.
+const MOST_SIBLINGS: usize = 8;
+
+/// What each put left on its coordinator's disk. The trace packs older records, and reading one put
+/// from there unpacks a thousand records.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Puts(Vec<(EventId, RequestId, Versions)>);
+
+impl Puts {
+    /// Adds the latest put.
+    pub fn add(&mut self, id: EventId, request: RequestId, versions: &Versions) {
+        if versions.siblings().len() <= MOST_SIBLINGS {
+            self.0.push((id, request, versions.clone()));
+        }
+    }
+
+    fn get<'a>(&'a self, trace: &'a Trace, id: EventId) -> Option<(RequestId, &'a Versions)> {
+        if let Ok(at) = self.0.binary_search_by_key(&id, |it| it.0) {
+            return Some((self.0[at].1, &self.0[at].2));
+        }
+        let TraceEvent::DiskCompleted { asked, outcome, .. } = &trace.get(id)?.event else {
+            return None;
+        };
+        match (trace.operation(*asked)?, outcome) {
+            (Operation::Update { request, .. }, Outcome::Updated { versions, .. }) => {
+                Some((*request, versions))
+            }
+            _ => None,
+        }
+    }
+}
 
 /// The acknowledged versions of a key. A subset of them is a mask with a bit for each sibling.
 pub(super) struct Acknowledged(Versions);
@@ -17,25 +50,20 @@ fn is_acknowledged(view: &View, put: RequestId) -> bool {
 }
 
 impl Acknowledged {
-    /// Reads them from the trace. `stored` is the merge of all disks.
-    pub fn of(trace: &Trace, view: &View, key: &Key, stored: &Versions) -> Self {
+    /// Collects them from the latest puts. `stored` is the merge of all disks.
+    pub fn of(trace: &Trace, puts: &Puts, view: &View, key: &Key, stored: &Versions) -> Self {
         let (mut all, mut count) = (Versions::default(), 0);
         for id in view.dot_events.get(key).map_or(&[][..], |it| it).iter().rev() {
-            if let Some(record) = trace.get(*id)
-                && let TraceEvent::DiskCompleted { asked, outcome, .. } = &record.event
-                && let Outcome::Updated { versions, .. } = outcome
-                && let Some(Operation::Update { request, .. }) = trace.operation(*asked)
-            {
-                // A tombstone that has been garbage-collected is no loss, nor is what it deleted.
-                let is_delete =
-                    versions.siblings().any(|(_, it)| it.request == *request && it.value.is_none());
-                if count == MOST_PUTS || is_delete && !stored.includes(versions) {
-                    break;
-                }
-                if is_acknowledged(view, *request) {
-                    all.merge(versions);
-                    count += 1;
-                }
+            let Some((request, versions)) = puts.get(trace, *id) else { continue };
+            // A tombstone that has been garbage-collected is no loss, nor is what it deleted.
+            let is_delete =
+                versions.siblings().any(|(_, it)| it.request == request && it.value.is_none());
+            if count == MOST_PUTS || is_delete && !stored.includes(versions) {
+                break;
+            }
+            if is_acknowledged(view, request) {
+                all.merge(versions);
+                count += 1;
             }
         }
         Acknowledged(all)
@@ -66,5 +94,35 @@ impl Acknowledged {
             }
         }
         mask
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use alloc::format;
+    use alloc::string::String;
+
+    use dynamo_sim::{Moment, Run};
+
+    use super::*;
+    use crate::overview::Chronicle;
+
+    #[test]
+    fn only_a_put_with_many_siblings_is_read_from_the_trace() {
+        let mut text = String::from("dynamo 1\nsetup nodes=3\n");
+        for it in 0..=MOST_SIBLINGS {
+            text += &format!("at {it}s c1 put k \"{it}\" context none\n");
+        }
+        let run = Run::new(text.parse().unwrap());
+        let (view, mut chronicle) =
+            (run.view_at(Moment::at(run.known_until())), Chronicle::default());
+        run.trace().iter().for_each(|(id, record)| chronicle.see(run.trace(), id, record));
+        let siblings = |trace| {
+            let key = view.minted.keys().next().unwrap();
+            let all = Acknowledged::of(trace, &chronicle.puts, &view, key, &Versions::default());
+            all.0.siblings().len()
+        };
+        let empty = Trace::default();
+        assert_eq!([&empty, run.trace()].map(siblings), [MOST_SIBLINGS, MOST_SIBLINGS + 1]);
     }
 }

@@ -183,12 +183,11 @@ impl<'a> Cluster<'a> {
         let demand =
             Demand { needed: settings.quorum.r(), strictness, not_found: settings.not_found };
         self.over_entries(&|entry| {
-            let [worst, best] = self.cases(entry);
             let in_any_order = |case| {
                 let play = |late| play(list, demand, case, Some(spoke), late);
                 spoke.lacked().map(play).fold(play(0), Prediction::or)
             };
-            in_any_order(worst).or(in_any_order(best))
+            either(self.cases(entry), &in_any_order)
         })
     }
 
@@ -218,7 +217,7 @@ impl<'a> Cluster<'a> {
                 if let Some(it) =
                     self.nodes.iter().find(|it| it.0 == first && entry.peers.has(first))
                 {
-                    return coordinate(entry).or(coordinate(it.1));
+                    return either([entry, it.1], &coordinate);
                 }
                 suspects = suspects.with(first);
                 time += 2 * config.answer_within.as_micros();
@@ -226,6 +225,11 @@ impl<'a> Cluster<'a> {
             coordinate(entry).or(Prediction::Fails)
         })
     }
+}
+
+/// The prediction over two cases. They are usually the same, and then played once.
+fn either<T: Copy + PartialEq>([a, b]: [T; 2], predict: &dyn Fn(T) -> Prediction) -> Prediction {
+    if a == b { predict(a) } else { predict(a).or(predict(b)) }
 }
 
 /// Plays a get of the key `read`, or else a put. The nodes that store the version `late` respond last;

@@ -11,6 +11,8 @@ use dynamo_core::{
 use dynamo_sim::trace::{DiskFault, Record};
 use dynamo_sim::{Command, EventId, Time, Trace, TraceEvent};
 
+use super::acknowledged::Puts;
+
 /// How many records are searched for the message that timed out.
 const MOST_SEARCHED: usize = 4_000;
 /// Requests that follow each other this closely are a batch, and not about one key.
@@ -27,6 +29,7 @@ pub struct Chronicle {
     pub(super) suspicions: Vec<Suspicion>,
     /// The first and the last time of each period in which transfers or hints are in flight.
     transfers: Vec<(Time, Time)>,
+    pub(super) puts: Puts,
     nodes: Map<NodeId, Knowledge>,
 }
 
@@ -95,6 +98,10 @@ impl Chronicle {
             TraceEvent::DiskCompleted { asked, node, outcome } => {
                 match (trace.operation(*asked), outcome) {
                     (Some(Operation::Keep { history }), _) => self.store(id, now, *node, history),
+                    (
+                        Some(Operation::Update { request, .. }),
+                        Outcome::Updated { versions, .. },
+                    ) => self.puts.add(id, *request, versions),
                     (Some(Operation::Merge { .. }), Outcome::Merged { changed: true, .. }) => {
                         _ = self.copy(trace, id, *asked, *node);
                     }

@@ -8,7 +8,7 @@ use dynamo_core::{Endpoint, Key, NodeId, Operation, Position, Ring, Shared, Stor
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Trace, TraceEvent, View};
 
-use super::acknowledged::Acknowledged;
+use super::acknowledged::{Acknowledged, Puts};
 
 /// After more records than this, reading all disks is quicker than finding what has changed.
 const MOST_FOLLOWED: usize = 3_000;
@@ -122,7 +122,13 @@ type Stored<'a> = (NodeId, Store, &'a Versions);
 
 impl Inventory {
     /// Brings it up to a view, given the records since the last one.
-    pub(super) fn follow(&mut self, trace: &Trace, view: &View, records: Option<Range<usize>>) {
+    pub(super) fn follow(
+        &mut self,
+        trace: &Trace,
+        puts: &Puts,
+        view: &View,
+        records: Option<Range<usize>>,
+    ) {
         let is_same_ring = self.ring.as_ref().is_some_and(|it| Shared::ptr_eq(it, &view.ring));
         let touched = records.filter(|_| is_same_ring).and_then(|it| touched(trace, view, it));
         let mut keys = match touched {
@@ -147,7 +153,7 @@ impl Inventory {
         }
         let coming = coming(view);
         for (key, stored) in keys.into_iter().zip(stored) {
-            let new = spoke(trace, view, key, &stored, &coming);
+            let new = spoke(trace, puts, view, key, &stored, &coming);
             let order = |it: &Spoke| (it.position, &it.key).cmp(&(new.position, &new.key));
             match (self.spokes.binary_search_by(order), stored.is_empty() && !new.is_lost()) {
                 (Ok(at), true) => drop(self.spokes.remove(at)),
@@ -260,6 +266,7 @@ fn coming(view: &View) -> Vec<(NodeId, &Key)> {
 
 fn spoke(
     trace: &Trace,
+    puts: &Puts,
     view: &View,
     key: Key,
     stored: &[Stored<'_>],
@@ -268,9 +275,9 @@ fn spoke(
     let mut latest = Versions::default();
     stored.iter().for_each(|it| latest.merge(it.2));
     // A put that two coordinators stored is one version.
-    let mut puts = latest.siblings().map(|(_, it)| it.request);
-    let has_siblings = puts.next().is_some_and(|first| puts.any(|put| put != first));
-    let mut acknowledged = Acknowledged::of(trace, view, &key, &latest);
+    let mut requests = latest.siblings().map(|(_, it)| it.request);
+    let has_siblings = requests.next().is_some_and(|first| requests.any(|put| put != first));
+    let mut acknowledged = Acknowledged::of(trace, puts, view, &key, &latest);
     stored.iter().for_each(|it| acknowledged.include(view, it.2));
     let lacks = |it: &Stored<'_>| acknowledged.lacked_by(view, it.2);
     let values = acknowledged.lacked_by(view, &Versions::default());
