@@ -20,10 +20,16 @@ pub const WIDE: &str = "(min-width: 64rem)";
 
 /// Handles an event of the window while the component is mounted. The handler may prevent the
 /// default.
+pub fn use_window_event(
+    kind: &'static str,
+    then: impl Fn(&Event) + 'static,
+) -> impl Hook<Output = ()> {
+    use_listener(kind, Rc::new(then))
+}
+
+/// Not generic, so that the module has one copy for all callers.
 #[hook]
-pub fn use_window_event(kind: &'static str, then: impl Fn(&Event) + 'static) {
-    type Then = Rc<dyn Fn(&Event)>;
-    let then: Then = Rc::new(then);
+fn use_listener(kind: &'static str, then: Rc<dyn Fn(&Event)>) {
     let latest = use_mut_ref(|| then.clone());
     *latest.borrow_mut() = then;
     use_effect_with(kind, move |kind| {
