@@ -46,6 +46,7 @@ for (const [screen, options] of [["", {}], [" on a phone", { viewport: { width: 
   journey(claim, { ...FIRST_VISIT, ...options }, async ({ context, page, url }) => {
     await forget(page);
     const comes = await visitBefore(context, page, url);
+    await page.locator(".is-drawn").waitFor();
     const rooms = [".header", ".desk", ".stage-field", ".timebar"];
     const seen = async () => [await Promise.all(rooms.map((room) => page.locator(room).first().boundingBox())), await words(page)];
     const before = await seen();
@@ -62,7 +63,7 @@ journey("while the module loads, the first chapter answers, and the module conti
   await forget(page);
   const comes = await visitBefore(context, page, url);
   const controls = page.locator(".is-drawn").locator("button, input, select, textarea");
-  assert.ok(await controls.count() > 5);
+  await controls.nth(5).waitFor({ state: "attached" });
   assert.deepEqual(await controls.and(page.locator(":enabled")).allTextContents(), ["Crash n2 and n3"]);
   await page.keyboard.press("Tab");
   await page.keyboard.press("Enter");
@@ -122,7 +123,7 @@ journey("the only inline script is the first one, which sets the policy", FIRST_
   const html = await (await page.request.get(url)).text();
   const [first, ...others] = html.match(/<script[^>]*>/g);
   assert.equal(first, '<script id="policy">');
-  for (const tag of others) assert.match(tag, /\ssrc=/);
+  for (const tag of others) assert.match(tag, /\ssrc=| type="text\/html"/);
   assert.doesNotMatch(html, /\son[a-z]+=/);
 });
 

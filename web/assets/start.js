@@ -8,6 +8,9 @@
   const root = document.documentElement;
   const options = new URLSearchParams(location.search);
   const isFrame = options.has("embed");
+  const [visit] = performance.getEntriesByType("navigation");
+  // Then the module is usually cached too, and a picture or a count of its bytes would only delay it.
+  const isCached = visit?.deliveryType === "cache";
   const parsed = new Promise((parsed) => addEventListener("DOMContentLoaded", parsed, { once: true }));
 
   const script = (name) => new Promise((loaded, failed) => {
@@ -36,17 +39,35 @@
     }
   };
 
-  // The first chapter's steps are in the document as templates. The module repeats the presses.
+  /** Shows the next of the first chapter's steps, which the document holds as text. False after the last. */
+  const showStep = async () => {
+    await new Promise((arrived) => {
+      // A step is complete only once something follows it.
+      const check = () => {
+        if (document.readyState === "loading" && !document.querySelector(".tour-step + *")) return;
+        observer.disconnect();
+        arrived();
+      };
+      const observer = new MutationObserver(check);
+      observer.observe(root, { childList: true, subtree: true });
+      parsed.then(check);
+      check();
+    });
+    const step = document.querySelector(".tour-step");
+    if (!step) return false;
+    document.querySelector(".is-drawn")?.remove();
+    step.outerHTML = step.textContent;
+    return true;
+  };
+
+  // The module repeats these presses.
   addEventListener("click", async ({ target }) => {
     if (!(target instanceof Element && target.closest(".is-drawn .next:not([aria-disabled])"))) return;
     root.dataset.presses = String(Number(root.dataset.presses ?? 0) + 1);
-    // A template is complete only once something follows it.
-    if (!document.querySelector("template.tour-step + *")) await parsed;
-    const step = document.querySelector("template.tour-step");
-    if (step) document.querySelector(".is-drawn").replaceWith(step.content);
+    const isShown = await showStep();
     const button = document.querySelector(".next");
     button.focus({ preventScroll: true });
-    if (step) return step.remove();
+    if (isShown) return;
     button.setAttribute("aria-disabled", "true");
     const text = document.querySelector(".loading")?.getAttribute("data-pressed-text");
     if (text) document.querySelector("#loading-text")?.replaceChildren(text);
@@ -61,7 +82,7 @@
       if (!response.ok) document.querySelector('meta[name="program"]').dispatchEvent(new Event("error"));
       if (!response.ok) throw new Error(`${files.wasm}: ${response.status}`);
       // `compile` reports a download that breaks off.
-      showProgress(response).catch(() => {});
+      if (!isCached) showProgress(response).catch(() => {});
       return response;
     }
     if (files.wasm) await script(`${files.wasm}.js`);
@@ -97,7 +118,7 @@
     await parsed;
     await wasm;
     // The module continues the opening put where its animation is.
-    const film = document.querySelector(".is-plain .is-drawn .stage");
+    const film = document.querySelector(".is-drawn .stage");
     if (film) root.dataset.played = String(Math.round(film.getCurrentTime() * 1000));
     clearTimeout(reveal);
     const start = () => wasm_bindgen({ module_or_path: wasm });
@@ -148,7 +169,6 @@
 
   // The document holds a picture of the page as it opens (`cargo xtask dist`). A link, a frame and a
   // reload show something else.
-  const [visit] = performance.getEntriesByType("navigation");
   let isPlain = !location.search && ["", "#chapter=handoff"].includes(location.hash) && visit?.type === "navigate";
   if (options.has("theme")) root.dataset.theme = options.get("theme");
   try {
@@ -158,9 +178,7 @@
   } catch {
     // Storage is blocked: nothing was chosen.
   }
-  // With a cached document the module is usually cached too, and the picture would only delay it.
-  const isCached = visit?.deliveryType === "cache";
-  const showPicture = () => root.classList.toggle("is-plain", isPlain);
+  const showPicture = () => isPlain && showStep();
   const reveal = isCached ? setTimeout(showPicture, 500) : undefined;
   if (!isCached) showPicture();
 

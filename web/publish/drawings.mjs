@@ -42,7 +42,7 @@ function press({ isOpening, stages }) {
 }
 
 /**
- * The first screen, and a template for each further step of its chapter.
+ * The steps of the first chapter as inert text, so that a browser parses only those that are shown.
  * @param {import("playwright-core").Page} page
  */
 async function firstChapter(page) {
@@ -59,7 +59,7 @@ async function firstChapter(page) {
     await page.locator("[data-late]").first().waitFor({ state: "detached" });
     steps.push(await page.evaluate(drawn, films));
   }
-  return steps.map((html, index) => (index === 0 ? html : `<template class="tour-step">${html}</template>`)).join("");
+  return steps.map((html) => `<script type="text/html" class="tour-step">${html}</script>`).join("");
 }
 
 // Opens each run and lesson as an address would, and hands over its first picture.

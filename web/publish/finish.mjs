@@ -18,18 +18,21 @@ const insert = (mark, text) => {
   writeFileSync(index, page.replace(new RegExp(mark), text));
 };
 
-// One file is there sooner than many, and smaller.
-function joinStyles() {
+/**
+ * Joins the files that some tags name, because one file arrives sooner than many. Its tag follows the
+ * script that requests the module: a script waits for the style sheets before it.
+ * @param {RegExp} pattern
+ * @param {string} file with `*` in place of its hash
+ * @param {(name: string) => string} tag
+ */
+function joinFiles(pattern, file, tag) {
   const page = readFileSync(index, "utf8");
-  const links = page.match(/<link[^>]*stylesheet[^>]*>/g);
-  const names = links.map((link) => link.match(/href="?\.\/([^" >]+)/)[1]);
-  const styles = names.map((name) => readFileSync(join(DIST, name), "utf8")).join("\n");
-  const name = `style-${createHash("sha256").update(styles).digest("hex").slice(0, 16)}.css`;
-  writeFileSync(join(DIST, name), styles);
+  const names = page.match(pattern).map((it) => it.match(/(?:href|src)="?\.\/([^" >]+)/)[1]);
+  const text = names.map((name) => readFileSync(join(DIST, name), "utf8")).join("\n");
+  const name = file.replace("*", createHash("sha256").update(text).digest("hex").slice(0, 16));
+  writeFileSync(join(DIST, name), text);
   for (const old of names) rmSync(join(DIST, old));
-  const bare = links.reduce((page, link) => page.replace(link, ""), page);
-  // Behind the script that asks for the program: a script waits for the style sheets before it.
-  writeFileSync(index, bare.replace("</head>", `<link rel="stylesheet" href="./${name}" /></head>`));
+  writeFileSync(index, page.replace(pattern, "").replace("</head>", `${tag(name)}</head>`));
 }
 
 for (const name of readdirSync(DIST).filter((name) => name.endsWith(".wasm"))) {
@@ -38,7 +41,8 @@ for (const name of readdirSync(DIST).filter((name) => name.endsWith(".wasm"))) {
 }
 // The module takes seconds, so it is compressed while the pictures are drawn.
 const compressed = compress(DIST, /\.wasm$/);
-joinStyles();
+joinFiles(/<link[^>]*stylesheet[^>]*>/g, "style-*.css", (name) => `<link rel="stylesheet" href="./${name}" />`);
+joinFiles(/<script[^>]* defer[^>]*><\/script>/g, "page-*.js", (name) => `<script defer src="./${name}"></script>`);
 insert('<meta charset="?utf-8"?( /)?>', `$&<script id="policy">${HEAD_SCRIPT}</script>`);
 if (executable()) {
   const drawn = await draw();
