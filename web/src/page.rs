@@ -44,6 +44,7 @@ use crate::run::selection::Mode;
 use crate::run::session::{Action, Session};
 use crate::run::shown::{Shown, use_shown};
 use crate::run::store::{Dispatch, use_dispatch, use_session};
+use crate::run::tab::Tab;
 use crate::run::tool::Tool;
 use crate::timeline::bar::TimeBar;
 use crate::timeline::health::HealthPanel;
@@ -196,6 +197,7 @@ fn Page(props: &PageProps) -> Html {
         has_card.then_some("has-card"),
         shown.why.is_some().then_some("has-why"),
         (views.is_some() || totals.is_some()).then_some("has-views"),
+        (view == Some(Tab::Load)).then_some("has-load"),
         shown.report.is_some().then_some("has-health"),
         (!is_free).then_some("has-lesson"),
         chapter.map(|_| "has-tour"),
@@ -211,6 +213,7 @@ fn Page(props: &PageProps) -> Html {
         .then(|| if is_paused { feedback(session) } else { Html::default() });
     // On a narrow screen, a tool or a card takes the place of the controls.
     let has_desk = is_wide || tool.is_none() && !has_card;
+    let is_merging = shown.merging.is_some() && !is_text_only;
     let mut skips = vec![skip::CONTENT];
     if !is_text_only && !is_covered {
         skips.extend((is_free && has_desk).then_some(skip::FAULTS));
@@ -219,7 +222,7 @@ fn Page(props: &PageProps) -> Html {
         skips.push(skip::TIME);
     }
     html! {
-        <div class="page">
+        <div class={if is_merging { "page is-merging" } else { "page" }}>
             <Header {skips} can_undo={session.can_undo()} can_redo={session.can_redo()} {is_free} is_tour={chapter.is_some()} is_own={session.is_own()} tool={session.selection.tool} on_open={on_open.clone()} />
             <main class={classes}>
                 <div class="desk" tabindex="-1">

@@ -125,8 +125,9 @@ pub fn Embed(props: &EmbedProps) -> Html {
         view.map(|_| "has-views"),
         is_staged.then_some("has-inset"),
     );
+    let is_merging = shown.merging.is_some() && !is_text_only;
     html! {
-        <div class="page is-embed">
+        <div class={if is_merging { "page is-embed is-merging" } else { "page is-embed" }}>
             <main {class} ref={node}>
                 if is_timed || heading.is_some() || description.is_some() {
                     <header class="embed-head">

@@ -61,8 +61,9 @@ pub fn RingArea(props: &RingProps) -> Html {
             </>
         }
     });
+    let class = if session.selection.cutting { "stage-room is-cutting" } else { "stage-room" };
     html! {
-        <section class="stage-room" aria-label={say::room::STAGE}>
+        <section {class} aria-label={say::room::STAGE}>
             <Notes shown={shown.clone()} />
             if shown.merging.is_none() { { Html::clone(&entrance) } }
             <Ring ..props.clone() />
