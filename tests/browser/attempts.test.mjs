@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { journey } from "./journey.mjs";
+import { hostJourney } from "./journey.mjs";
 import { button, settled, step, useSecondFallback } from "./page.mjs";
 import { solveClocks, statement } from "./problems.mjs";
 import { platform, responded } from "./scorm.mjs";
@@ -161,7 +161,7 @@ async function attend(page, activity, seed, log) {
 
 for (const [name, activity] of Object.entries(ACTIVITIES)) {
   for (let seed = 1; seed <= Number(process.env.SEQUENCES ?? 1); seed += 1) {
-    journey(`SCORM records every answer to ${name} once, seed ${seed}`, async ({ browser }) => {
+    hostJourney(`SCORM records every answer to ${name} once, seed ${seed}`, async ({ browser }) => {
       const launcher = Buffer.from(files["index.html"]).toString().replace(`#lesson=${LESSON}`, activity.fragment);
       const host = await serveText(`<!doctype html><title>Host</title><body>${HOST}`, { ...files, "index.html": launcher, "tab.html": TAB });
       const { context, page, problems } = await openTab(browser, host.origin, { viewport: { width: 1100, height: 1200 }, reducedMotion: "reduce" });

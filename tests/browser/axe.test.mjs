@@ -52,7 +52,13 @@ journey("everything is as easy to read in the dark", { colorScheme: "dark" }, ({
 
 journey("on a phone nothing hangs over the side", { ...PHONE, frame: FAST }, ({ page }) => everywhere(page, (where) => fits(page, where)));
 
-journey("axe finds nothing on a phone", PHONE, ({ page }) => clean(page));
+journey("axe finds nothing on a phone, until a button has no name or a text is too pale", PHONE, async ({ page }) => {
+  await clean(page);
+  await page.locator(".desk").evaluate((it) => it.prepend(document.createElement("button")));
+  await assert.rejects(clean(page, "the desk", { part: ".desk" }), /button-name/);
+  await menu(page).evaluate((it) => { it.style.color = "#eee"; });
+  await assert.rejects(clean(page, "the page", { rules: ["color-contrast"] }), /color-contrast/);
+});
 
 journey("axe finds nothing in a lesson and in a notice", { hash: "#lesson=a-write-while-a-node-is-dead" }, async ({ page }) => {
   await clean(page, "a lesson");

@@ -4,7 +4,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { journey } from "./journey.mjs";
+import { hostJourney, journey } from "./journey.mjs";
 import { rested } from "./page.mjs";
 import { opened, openTab, serveText } from "./support.mjs";
 import { FREE, rendered } from "./views.mjs";
@@ -42,7 +42,7 @@ journey("the README's iframe shows its run", async ({ browser, origin, url }) =>
   }
 });
 
-journey("the documented command serves the build from a clone", async ({ browser }) => {
+hostJourney("the documented command serves the build from a clone", async ({ browser }) => {
   const [script] = matches(read("docs/publishing.md"), /run `node (\S+)`/g);
   const server = spawn(process.execPath, [script, "--no-open"], { cwd: ROOT });
   try {

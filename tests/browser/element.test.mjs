@@ -6,7 +6,7 @@ import { join } from "node:path";
 import ts from "typescript";
 import { expect } from "./expect.mjs";
 import { inside, isDrawnUnseen, POLL } from "./hosts.mjs";
-import { journey } from "./journey.mjs";
+import { hostJourney } from "./journey.mjs";
 import { step, text } from "./page.mjs";
 import { statement } from "./problems.mjs";
 import { hosted } from "./released.mjs";
@@ -15,7 +15,6 @@ import { test } from "./suite.mjs";
 import { BASE, DIST, openTab, serveText } from "./support.mjs";
 
 const ROOT = join(import.meta.dirname, "..", "..");
-const FREE = { hash: "#free" };
 const DOCS = readFileSync(join(ROOT, "docs", "embedding.md"), "utf8");
 const OPTIONS = [...DOCS.match(/^\| Option \|[^]*?\n\n/m)[0].replace(/(?<=^\|.*?\|).*/gm, "").matchAll(/`[?#]?(\w+)`/g)]
   .map(([, name]) => name).filter((name) => name !== "embed");
@@ -36,7 +35,7 @@ test("embed.js can be imported without a browser", () => {
   for (const type of ["module", "commonjs"]) execFileSync(process.execPath, [`--input-type=${type}`], { input: source });
 });
 
-journey("the element passes on every documented option, and its salt selects the problems", FREE, async (visit) => {
+hostJourney("the element passes on every documented option, and its salt selects the problems", async (visit) => {
   assert.ok(OPTIONS.length >= 16, String(OPTIONS));
   const html = `${SPLICE}${script(visit)}${script(visit)}<dynamo-playground practice="clocks:1" salt="1"></dynamo-playground>`;
   await hosted(visit, { html }, async (page) => {
@@ -60,7 +59,7 @@ journey("the element passes on every documented option, and its salt selects the
   });
 });
 
-journey("the element follows its attributes, keeps the reader's work where it can, and adds no history", FREE, async (visit) => {
+hostJourney("the element follows its attributes, keeps the reader's work where it can, and adds no history", async (visit) => {
   const html = `${script(visit)}<dynamo-playground open="the-write-that-survives" controls="all"></dynamo-playground>`;
   await hosted(visit, { html }, async (page, frame) => {
     const entries = await page.evaluate(() => history.length);
@@ -85,7 +84,7 @@ journey("the element follows its attributes, keeps the reader's work where it ca
   });
 });
 
-journey("the types cover the documented options and the messages that an embed really sends", FREE, async (visit) => {
+hostJourney("the types cover the documented options and the messages that an embed really sends", async (visit) => {
   let messages;
   await hosted(visit, { html: `${SPLICE}${script(visit)}<dynamo-playground lesson="the-hint-that-comes-home" step="5"></dynamo-playground>` }, async (page, frame) => {
     await responded(frame);
@@ -114,7 +113,7 @@ journey("the types cover the documented options and the messages that an embed r
   assert.deepEqual(errors.map((it) => ts.flattenDiagnosticMessageText(it.messageText, "\n")), []);
 });
 
-journey("an imported embed.js keeps a code block without a home, and draws one with a home before it is seen", FREE, async ({ browser, origin }) => {
+hostJourney("an imported embed.js keeps a code block without a home, and draws one with a home before it is seen", async ({ browser, origin }) => {
   const block = '<pre class="dynamo">dynamo 1\nat 1s crash n3\n</pre>';
   const host = await serveText(`<!doctype html><script type="module" src="embed.js"></script>${block}
     <div data-dynamo-home="${origin}${BASE}" data-dynamo-theme="dark" data-dynamo-clicker style="margin-top: 9000px">${block}</div>`,

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { eventually } from "./expect.mjs";
 import { frames } from "./frame-clock.mjs";
-import { journey } from "./journey.mjs";
+import { hostJourney, journey } from "./journey.mjs";
 import { button, clean, fits, menu, moment, notice, rested } from "./page.mjs";
 import { begun, openTab, serveText } from "./support.mjs";
 
@@ -168,7 +168,7 @@ async function press(page, target) {
   await target.click();
 }
 
-journey("two pictures in a chapter on a foreign site play, and tell how high they want to be", { frame: 0, hash: "" }, async (visit) => {
+hostJourney("two pictures in a chapter on a foreign site play, and tell how high they want to be", async (visit) => {
   await chapter(visit, async (page) => {
     for (const [index, title] of [[0, "The write that survives"], [1, "Two carts, merged by hand"]]) {
       const inside = await frame(page, index);
@@ -185,7 +185,7 @@ journey("two pictures in a chapter on a foreign site play, and tell how high the
   });
 });
 
-journey("a frame takes no key before somebody is in it, and Escape gives the keyboard back", { hash: "" }, async (visit) => {
+hostJourney("a frame takes no key before somebody is in it, and Escape gives the keyboard back", async (visit) => {
   await chapter(visit, async (page) => {
     const inside = await frame(page, 0);
     const before = await moment(inside);
@@ -205,7 +205,7 @@ journey("a frame takes no key before somebody is in it, and Escape gives the key
   });
 });
 
-journey("a frame that is scrolled out of sight rests, and goes on when it is seen again", { hash: "" }, async (visit) => {
+hostJourney("a frame that is scrolled out of sight rests, and goes on when it is seen again", async (visit) => {
   await chapter(visit, async (page) => {
     const inside = await frame(page, 0);
     await press(page, inside.getByRole("button", { name: "Play" }));

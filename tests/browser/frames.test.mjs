@@ -3,9 +3,9 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { frames } from "./frame-clock.mjs";
-import { journey } from "./journey.mjs";
+import { hostJourney, journey } from "./journey.mjs";
 import { answer, ask, menu, notice, step, text } from "./page.mjs";
-import { BASE, begun, DIST, openTab, serveText } from "./support.mjs";
+import { begun, DIST, openTab, serveText } from "./support.mjs";
 
 const SANDBOX = "allow-scripts allow-popups allow-popups-to-escape-sandbox allow-downloads";
 const POLL = { polling: 50 };
@@ -38,11 +38,7 @@ async function around({ browser, origin }, html, look, { files, ...options } = {
 
 const RUN = "?embed#open=the-write-that-survives";
 
-// A journey that begins on another page.
-const hosted = (claim, body) =>
-  journey(claim, { hash: RUN }, (visit) => body({ ...visit, url: visit.origin + BASE }));
-
-hosted("a frame works in a sandbox, from a server that sends no header for it", async (visit) => {
+hostJourney("a frame works in a sandbox, from a server that sends no header for it", async (visit) => {
   await around(visit, line(visit.url, RUN, `sandbox="${SANDBOX}"`), async ({ inside }) => {
     const frame = await inside();
     assert.equal(await frame.evaluate(() => origin), "null");
@@ -65,7 +61,7 @@ journey("a frame leaves the storage of the site alone", { hash: RUN }, async ({ 
   assert.deepEqual(await page.evaluate(kept), before);
 });
 
-hosted("a drag or a swipe over the ring cuts nothing, and a swipe scrolls the page around", async (visit) => {
+hostJourney("a drag or a swipe over the ring cuts nothing, and a swipe scrolls the page around", async (visit) => {
   const tall = `${line(visit.url, "?embed&controls=all#open=the-write-that-survives")}<p style="height: 200vh">`;
   await around(visit, tall, async ({ page, context, inside }) => {
     const frame = await inside();
@@ -118,7 +114,7 @@ journey("a file that is dropped on a frame opens nothing", { hash: RUN }, async 
   assert.equal(await text(page), before);
 });
 
-hosted("a frame shows its run before the program is there, and where scripts are off", async (visit) => {
+hostJourney("a frame shows its run before the program is there, and where scripts are off", async (visit) => {
   const isDrawn = (image) => image.complete && image.naturalWidth > 100 && image.checkVisibility();
   await around(visit, line(visit.url, RUN), async ({ page, context }) => {
     await context.route(/\.wasm$/, () => {});
@@ -135,7 +131,7 @@ hosted("a frame shows its run before the program is there, and where scripts are
   await context.close();
 });
 
-hosted("a press on the picture of a frame plays it once the program is there", async (visit) => {
+hostJourney("a press on the picture of a frame plays it once the program is there", async (visit) => {
   await around(visit, line(visit.url, RUN), async ({ page, context, inside }) => {
     let arrive;
     const arrives = new Promise((resolve) => { arrive = resolve; });
@@ -149,7 +145,7 @@ hosted("a press on the picture of a frame plays it once the program is there", a
   });
 });
 
-hosted("of ten frames only those that somebody looks at load the program", async (visit) => {
+hostJourney("of ten frames only those that somebody looks at load the program", async (visit) => {
   const ten = Array(10).fill(line(visit.url, RUN)).join('<div style="height: 60vh"></div>');
   await around(visit, ten, async ({ inside, requests }) => {
     const seen = [await inside(0), await inside(9)];
@@ -185,7 +181,7 @@ const LISTENS = `<script>
   const say = (message) => document.querySelector("iframe").contentWindow.postMessage(message, "*");
 </script>`;
 
-hosted("the page around a frame hears its height, plays it, pauses it and goes to a moment", async (visit) => {
+hostJourney("the page around a frame hears its height, plays it, pauses it and goes to a moment", async (visit) => {
   await around(visit, LISTENS + line(visit.url, RUN), async ({ page, inside }) => {
     const frame = await inside();
     await page.waitForFunction(() => told.some(({ subject, height }) => subject === "lti.frameResize" && height > 300), null, POLL);
@@ -222,7 +218,7 @@ journey("a busy browser that tells late what can be seen has its frame start, to
   await begun(page);
 });
 
-hosted("a slide that comes before the program is there plays its run", async (visit) => {
+hostJourney("a slide that comes before the program is there plays its run", async (visit) => {
   const slide = line(visit.url, RUN, `onload="this.contentWindow.postMessage('slide:start', '*')"`);
   await around(visit, slide, async ({ inside }) => {
     const frame = await inside();
@@ -237,7 +233,7 @@ async function study(frame) {
   await frame.getByRole("heading", { name: "Review questions" }).waitFor();
 }
 
-hosted("a lesson in a frame reports its score, and goes on where its reader was", async (visit) => {
+hostJourney("a lesson in a frame reports its score, and goes on where its reader was", async (visit) => {
   const lesson = "?embed#lesson=the-hint-that-comes-home";
   await around(visit, LISTENS + line(visit.url, lesson), async ({ page, inside }) => {
     await study(await inside());
@@ -254,7 +250,7 @@ hosted("a lesson in a frame reports its score, and goes on where its reader was"
 
 const PACKAGE = "the-hint-that-comes-home";
 
-hosted("a lesson's SCORM package gives a learning platform score and completion", async (visit) => {
+hostJourney("a lesson's SCORM package gives a learning platform score and completion", async (visit) => {
   const { unzipSync } = await import("fflate");
   const files = unzipSync(readFileSync(join(DIST, "scorm", `${PACKAGE}.zip`)));
   const manifest = Buffer.from(files["imsmanifest.xml"]).toString();
@@ -282,7 +278,7 @@ hosted("a lesson's SCORM package gives a learning platform score and completion"
   }, { files: served });
 });
 
-hosted("embed.js makes frames of its element and of code blocks, as high as they want", async (visit) => {
+hostJourney("embed.js makes frames of its element and of code blocks, as high as they want", async (visit) => {
   const block = "dynamo 1\n# A code block\nsetup nodes=5\nat 0s crash n3\nat 1s c1 put basket \"milk & <b>\"\nuntil 5s\n";
   const escaped = block.replace(/&/g, "&amp;").replace(/</g, "&lt;");
   const html = `<script src="${visit.url}embed.js"></script>
@@ -303,7 +299,7 @@ hosted("embed.js makes frames of its element and of code blocks, as high as they
   });
 });
 
-hosted("embed.js works as a module, which has no address, if its element says where the page is", async (visit) => {
+hostJourney("embed.js works as a module, which has no address, if its element says where the page is", async (visit) => {
   const html = `<script type="module">${readFileSync(join(DIST, "embed.js"), "utf8")}</script>
     <dynamo-playground home="${visit.url}" open="the-write-that-survives"></dynamo-playground>`;
   await around(visit, html, async ({ inside }) => {
@@ -325,7 +321,7 @@ journey("the whole page is one file that opens from a disk", { hash: RUN }, asyn
   await context.close();
 });
 
-hosted("where a browser may keep no files, Save says so", async (visit) => {
+hostJourney("where a browser may keep no files, Save says so", async (visit) => {
   // Without `allow-popups-to-escape-sandbox`, as pages of release 0.1.0 have it.
   await around(visit, line(visit.url, RUN, 'sandbox="allow-scripts allow-popups"'), async ({ context, inside }) => {
     const opening = context.waitForEvent("page");
@@ -339,7 +335,7 @@ hosted("where a browser may keep no files, Save says so", async (visit) => {
   });
 });
 
-hosted("a tab that was opened from a sandboxed frame can save files", async (visit) => {
+hostJourney("a tab that was opened from a sandboxed frame can save files", async (visit) => {
   await around(visit, line(visit.url, RUN, `sandbox="${SANDBOX}"`), async ({ context, inside }) => {
     const opening = context.waitForEvent("page");
     await (await inside()).getByRole("link", { name: "Open in the playground" }).click();

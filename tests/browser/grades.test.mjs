@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { journey } from "./journey.mjs";
+import { hostJourney, journey } from "./journey.mjs";
 import { button, clean, END, seek, step, tool, useSecondFallback } from "./page.mjs";
 import { hosted } from "./released.mjs";
 import { platform, recorded } from "./scorm.mjs";
@@ -24,7 +24,7 @@ async function isStillPerfect(page) {
   assert.deepEqual(await page.evaluate(() => window.scores.filter((it) => it !== "100")), []);
 }
 
-journey("SCORM: reopening and the next lesson keep the score, and leaving records exit and time", async (visit) => {
+hostJourney("SCORM: reopening and the next lesson keep the score, and leaving records exit and time", async (visit) => {
   await hosted(visit, platform(ZIP, STORED), async (page, frame) => {
     await frame.getByRole("button", { name: /^Next: / }).click();
     await fail(frame, 3);
@@ -37,7 +37,7 @@ journey("SCORM: reopening and the next lesson keep the score, and leaving record
   });
 });
 
-journey("SCORM: damaged or unreadable progress does not lower the score", async (visit) => {
+hostJourney("SCORM: damaged or unreadable progress does not lower the score", async (visit) => {
   const failing = 'API.LMSGetValue = () => ""; API.LMSGetLastError = () => "101";';
   for (const host of [platform(ZIP, { ...STORED, suspend_data: "{broken" }), platform(ZIP, STORED, failing)]) {
     await hosted(visit, host, async (page, frame) => {
@@ -48,7 +48,7 @@ journey("SCORM: damaged or unreadable progress does not lower the score", async 
   }
 });
 
-journey("SCORM: leaving before the lesson has loaded records it as incomplete, and keeps a completion", async (visit) => {
+hostJourney("SCORM: leaving before the lesson has loaded records it as incomplete, and keeps a completion", async (visit) => {
   for (const [stored, status] of [[{}, "incomplete"], [STORED, "completed"]]) {
     const { html, files } = platform(ZIP, stored, 'API.on("LMSSetValue.cmi.core.lesson_status", (_, value) => { window.sent = value; });');
     // The page never starts, as on a slow connection. The host's own frame lets `hosted` return.
@@ -64,7 +64,7 @@ journey("SCORM: leaving before the lesson has loaded records it as incomplete, a
   }
 });
 
-journey("SCORM: a package in an iframe of a popup finds the API", async (visit) => {
+hostJourney("SCORM: a package in an iframe of a popup finds the API", async (visit) => {
   const { html, files } = platform(ZIP);
   const [scripts, frame] = html.split(/(?=<iframe)/);
   const other = `<iframe src="${visit.origin}${BASE}?embed"></iframe>`;
@@ -80,7 +80,7 @@ async function isUngraded(page) {
   assert.doesNotMatch(await page.locator(".lesson").innerText(), /\bpoints?\b|score/);
 }
 
-journey("SCORM: a copy in the playground and the next lesson say that they are not graded", async (visit) => {
+hostJourney("SCORM: a copy in the playground and the next lesson say that they are not graded", async (visit) => {
   await hosted(visit, platform(ZIP, STORED), async (page, frame) => {
     await frame.getByRole("heading", { name: "Your score: 100%" }).waitFor();
     const [copy] = await Promise.all([page.context().waitForEvent("page"), frame.getByRole("link", { name: "Open in the playground" }).click()]);
@@ -93,7 +93,7 @@ journey("SCORM: a copy in the playground and the next lesson say that they are n
   });
 });
 
-journey("SCORM: a student who returns to a solved exercise can go on", async (visit) => {
+hostJourney("SCORM: a student who returns to a solved exercise can go on", async (visit) => {
   await hosted(visit, platform(ZIP, { suspend_data: JSON.stringify({ step: 5, right: [5], best: 0.5 }) }), async (_, frame) => {
     await frame.getByText("You have already solved this exercise.").waitFor();
     await button(frame, "Next").click();
@@ -101,14 +101,14 @@ journey("SCORM: a student who returns to a solved exercise can go on", async (vi
   });
 });
 
-journey("SCORM: a package without a platform, or without credit, says that it is not graded", async (visit) => {
+hostJourney("SCORM: a package without a platform, or without credit, says that it is not graded", async (visit) => {
   const stored = { core: { credit: "no-credit" }, suspend_data: JSON.stringify({ step: 5 }) };
   for (const host of [platform(ZIP, {}, "API = undefined;"), platform(ZIP, stored)]) {
     await hosted(visit, host, (_, frame) => isUngraded(frame));
   }
 });
 
-journey("SCORM: a tab that earns nothing writes no score or status, and a failed commit is shown and repeated", async (visit) => {
+hostJourney("SCORM: a tab that earns nothing writes no score or status, and a failed commit is shown and repeated", async (visit) => {
   const setup = `var names = [], isOffline = false, commit = API.LMSCommit.bind(API);
     API.on("LMSSetValue", (name) => names.push(name));
     API.LMSCommit = () => (isOffline ? "false" : commit(""));`;
@@ -161,7 +161,7 @@ const slowHost = ({ origin }) => ({
   </script><iframe src="${origin}${BASE}?embed#lesson=${LESSON}" width="1000" height="700"></iframe>`,
 });
 
-journey("SPLICE: nothing is reported until the stored state has arrived, and both visits count", async (visit) => {
+hostJourney("SPLICE: nothing is reported until the stored state has arrived, and both visits count", async (visit) => {
   await hosted(visit, slowHost(visit), async (page, frame) => {
     await page.evaluate(() => window.respond({ error: { message: "unavailable" } }));
     await fail(frame, 3);
@@ -171,7 +171,7 @@ journey("SPLICE: nothing is reported until the stored state has arrived, and bot
   });
 });
 
-journey("SPLICE: on returning to a tab, what another tab has stored is read and not overwritten", async (visit) => {
+hostJourney("SPLICE: on returning to a tab, what another tab has stored is read and not overwritten", async (visit) => {
   await hosted(visit, slowHost(visit), async (page, frame) => {
     await page.evaluate(() => window.respond({ state: { step: 6 } }));
     await button(frame, "Submit").waitFor();
@@ -183,7 +183,7 @@ journey("SPLICE: on returning to a tab, what another tab has stored is read and 
   });
 });
 
-journey("SPLICE: a host that stores no state gets the final score", async (visit) => {
+hostJourney("SPLICE: a host that stores no state gets the final score", async (visit) => {
   await hosted(visit, slowHost(visit), async (page) => {
     // The retries run a hundred times faster.
     await page.addInitScript(() => {
@@ -199,7 +199,7 @@ journey("SPLICE: a host that stores no state gets the final score", async (visit
   });
 });
 
-journey("SCORM: hints and the question count, a prediction does not, and each task is an interaction", async (visit) => {
+hostJourney("SCORM: hints and the question count, a prediction does not, and each task is an interaction", async (visit) => {
   await hosted(visit, platform(ZIP), async (page, frame) => {
     await fail(frame, 4);
     await button(frame, "Give me a hint").click();

@@ -3,16 +3,16 @@
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { test } from "node:test";
 import { addressed, EXAMPLES, grow, inside, playFrames, POLL } from "./hosts.mjs";
-import { journey } from "./journey.mjs";
+import { hostJourney } from "./journey.mjs";
+import { test } from "./suite.mjs";
 import { step } from "./page.mjs";
 import { openTab, serveText } from "./support.mjs";
 
 const isDrawn = (image) => image.complete && image.naturalWidth > 100 && image.checkVisibility();
 
 function standIn(name, claim, look) {
-  journey(claim, { hash: "" }, async ({ browser, origin, url }) => {
+  hostJourney(claim, async ({ browser, origin, url }) => {
     const host = await serveText(addressed(join(EXAMPLES, `${name}.html`), url));
     const tab = await openTab(browser, [origin, host.origin], { viewport: { width: 1000, height: 900 } });
     try {

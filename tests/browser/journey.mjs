@@ -5,15 +5,20 @@ import { FAST, fixFrames } from "./frame-clock.mjs";
 import { test } from "./suite.mjs";
 import { launch, opened, openTab, serve } from "./support.mjs";
 
-// The first test starts the server and the browser. Node skips `after` in a file whose tests are all
-// in another suite, so anything that `before` started would keep that process alive.
-let started;
+// A page lives for seconds here, so only its hottest WebAssembly functions are worth optimizing.
+const FLAGS = ["--js-flags=--wasm-tiering-budget=300000000"];
+
+// Tests start the server and the browsers. Node skips `after` in a process without tests, so anything
+// that `before` started would keep it alive.
+let server;
+// Tests that run side by side have a browser each, because its tabs share the clipboard.
+const browsers = new Set();
+const idle = [];
 
 after(async () => {
+  await Promise.all([...browsers].map((it) => it.close()));
   // A failed start has already failed the tests.
-  const [site, browser] = await Promise.allSettled(started ?? []);
-  await browser?.value?.close();
-  site?.value?.stop();
+  await server?.then((site) => site.stop(), () => {});
 });
 
 // One test: a claim, and a body that receives the opened page. The claim also includes that
@@ -25,17 +30,26 @@ after(async () => {
 export function journey(claim, optionsOrBody, maybeBody) {
   const body = maybeBody ?? optionsOrBody;
   const { hash = "#open=the-write-that-survives", timeout, frame = FAST, ...options } = maybeBody ? optionsOrBody : {};
+  hostJourney(claim, async ({ browser, origin, url }) => {
+    const tab = await openTab(browser, origin, options);
+    if (frame) await fixFrames(tab.context, frame);
+    await opened(tab.page, url + hash);
+    await body({ ...tab, url: url + hash, origin, browser });
+    assert.deepEqual(tab.problems, []);
+  }, timeout);
+}
+
+// A test that opens its own tabs, usually on a site that embeds the page.
+export function hostJourney(claim, body, timeout = 600_000) {
   test(claim, { timeout }, async () => {
-    const [site, browser] = await Promise.all(started ??= [serve(), launch()]);
-    const tab = await openTab(browser, site.origin, options);
-    const url = site.url + hash;
+    const { origin, url } = await (server ??= serve());
+    const browser = idle.pop() ?? await launch(FLAGS);
+    browsers.add(browser);
     try {
-      if (frame) await fixFrames(tab.context, frame);
-      await opened(tab.page, url);
-      await body({ ...tab, url, origin: site.origin, browser });
-      assert.deepEqual(tab.problems, []);
+      await body({ browser, origin, url });
     } finally {
-      await tab.context.close();
+      await Promise.all(browser.contexts().map((it) => it.close()));
+      if (browser.isConnected()) idle.push(browser);
     }
   });
 }

@@ -7,12 +7,17 @@ const isThere = (control) => control.evaluate((it) => it === document.activeElem
 
 // Presses Tab, forwards or backwards, whichever is nearer, until this has the keyboard.
 export async function reach(page, control) {
-  const isBefore = await control.evaluate((it) => {
+  // Finding a control by its role takes much longer than a key press.
+  let element = await control.elementHandle();
+  const isBefore = await element.evaluate((it) => {
     const here = document.activeElement;
     return here !== document.body && Boolean(here.compareDocumentPosition(it) & Node.DOCUMENT_POSITION_PRECEDING);
   });
   for (let presses = 0; presses < 250; presses += 1) {
-    if (await isThere(control)) return;
+    if (await element.evaluate((it) => it === document.activeElement || !it.isConnected)) {
+      element = await control.elementHandle();
+      if (await isThere(element)) return;
+    }
     await page.keyboard.press(isBefore ? "Shift+Tab" : "Tab");
   }
   assert.fail(`not reachable by Tab: ${control}`);

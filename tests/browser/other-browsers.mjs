@@ -26,8 +26,11 @@ const BROWSERS = {
   WebKit: [["xvfb-run", "--auto-servernum", "--server-args=-screen 0 1400x1000x24", "WebKitWebDriver"], { browserName: "MiniBrowser" }],
 };
 
-for (const [name, [[program, ...args], capabilities]] of Object.entries(BROWSERS)) {
-  describe(name, { timeout: 600_000 }, () => {
+// Each browser spends much of its time waiting for animations.
+describe("other browsers", { concurrency: true }, () => Object.entries(BROWSERS).forEach(describeBrowser));
+
+function describeBrowser([name, [[program, ...args], capabilities]]) {
+  describe(name, { concurrency: 1, timeout: 600_000 }, () => {
     let site, server, driver;
     before(async () => {
       site = await serve();

@@ -3,14 +3,13 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { unzipSync } from "fflate";
-import { journey } from "./journey.mjs";
+import { hostJourney } from "./journey.mjs";
 import { moodle } from "./moodle.mjs";
 import { button, until } from "./page.mjs";
 import { responded } from "./scorm.mjs";
 import { DIST, openTab } from "./support.mjs";
 
 const FILES = unzipSync(readFileSync(join(DIST, "scorm", "the-hint-that-comes-home.zip")));
-const FREE = { hash: "#free" };
 const OUTAGES = ["errors", "offline", "silence"];
 
 // Opens the package. `retry` is the time between retries, and `record` what the server has.
@@ -39,7 +38,7 @@ async function attend({ browser }, { files = FILES, record, retry = 10, outage, 
 }
 
 for (const outage of OUTAGES) {
-  journey(`the last answer reaches Moodle after an outage: ${outage}`, FREE, async (visit) => {
+  hostJourney(`the last answer reaches Moodle after an outage: ${outage}`, async (visit) => {
     const state = { step: 6, is_done: true, right: [5], wrong: [], best: 0.5 };
     const record = { "cmi.core.lesson_status": "incomplete", "cmi.core.score.raw": "50", "cmi.suspend_data": JSON.stringify(state) };
     await attend(visit, { record }, async ({ lesson, fail, warning }) => {
@@ -87,7 +86,7 @@ const hide = (page, isHidden) => page.evaluate((hidden) => {
   }
 }, isHidden);
 
-journey("in any order of answers and outages, the warning goes only when Moodle has everything", FREE, async (visit) => {
+hostJourney("in any order of answers and outages, the warning goes only when Moodle has everything", async (visit) => {
   for (const start of [1, 2]) {
     let seed = start * 7_919;
     const below = (count) => (seed = (seed * 48_271) % 2_147_483_647) % count;
@@ -117,7 +116,7 @@ journey("in any order of answers and outages, the warning goes only when Moodle 
   }
 });
 
-journey("a student who leaves before the next retry is asked first, and the grade is sent on leaving", FREE, async (visit) => {
+hostJourney("a student who leaves before the next retry is asked first, and the grade is sent on leaving", async (visit) => {
   await attend(visit, { files, retry: 1e9 }, async ({ site, page, lesson, fail, warning }) => {
     await until(() => site.record["cmi.core.exit"]);
     await fail("errors");
@@ -131,7 +130,7 @@ journey("a student who leaves before the next retry is asked first, and the grad
   });
 });
 
-journey("a retry from a hidden tab, which Moodle always calls a success, does not end the warning", FREE, async (visit) => {
+hostJourney("a retry from a hidden tab, which Moodle always calls a success, does not end the warning", async (visit) => {
   await attend(visit, { files }, async ({ site, page, launcher, lesson, fail, warning }) => {
     await until(() => site.record["cmi.core.exit"]);
     await fail("errors");
@@ -164,7 +163,7 @@ async function stay({ site, page, lesson, fail, warning }, outage) {
 }
 const retried = async (page) => page.waitForFunction((before) => window.commits >= before + 6, await page.evaluate(() => window.commits), { polling: 20 });
 
-journey("after Stay, the warning remains until Moodle has the grade", FREE, async (visit) => {
+hostJourney("after Stay, the warning remains until Moodle has the grade", async (visit) => {
   for (const outage of ["errors", "login", "dropped"]) {
     await attend(visit, { files }, async (course) => {
       await stay(course, outage);
@@ -175,7 +174,7 @@ journey("after Stay, the warning remains until Moodle has the grade", FREE, asyn
   }
 });
 
-journey("a player that sends only beacons after Stay gets the grade again, and the warning remains", FREE, async (visit) => {
+hostJourney("a player that sends only beacons after Stay gets the grade again, and the warning remains", async (visit) => {
   for (const outage of ["errors", "login"]) {
     await attend(visit, { files, flag: "isClosing", retry: 50 }, async (course) => {
       await stay(course, outage);
@@ -187,7 +186,7 @@ journey("a player that sends only beacons after Stay gets the grade again, and t
   }
 });
 
-journey("an answer that a hidden tab sent during an outage is sent again when the tab is shown", FREE, async (visit) => {
+hostJourney("an answer that a hidden tab sent during an outage is sent again when the tab is shown", async (visit) => {
   await attend(visit, { files }, async ({ site, page, lesson, fail }) => {
     await until(() => site.record["cmi.core.exit"]);
     await fail("errors");

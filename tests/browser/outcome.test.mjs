@@ -47,7 +47,7 @@ journey("with the mouse: a write survives, a hint comes home, a conflict is merg
   await pause.click();
   await onRing(page, "n3: down").waitFor();
   await play.click();
-  await page.waitForFunction(() => dynamo.trace().some(({ event }) => event.Noted?.fact.HintForgotten), null, LONG);
+  await page.waitForFunction(() => dynamo.trace().some(({ event }) => event.Noted?.fact.HintForgotten), null, { ...LONG, polling: 100 });
   await pause.click();
   await answer(page).getByText("Stored on n1, n2.").waitFor();
   assert.deepEqual([...(await replicas(page, "basket")).keys()].sort(), ["n1 own", "n2 own", "n3 own"]);

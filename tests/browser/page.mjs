@@ -1,6 +1,8 @@
 // Small steps that journeys share.
 import assert from "node:assert/strict";
-import AxeBuilder from "@axe-core/playwright";
+import { readFileSync } from "node:fs";
+
+const AXE = readFileSync(new URL(import.meta.resolve("axe-core/axe.min.js")), "utf8");
 
 // The buttons and tabs that lead to what has no entry of its own.
 const ROUTES = {
@@ -41,7 +43,8 @@ export async function allSettings(page) {
 
 // After a slow render Yew defers its remaining work to a timer, so the DOM can lag behind the state.
 // These timers fire after Yew's: one for the render, and one for what its effects trigger.
-const rendered = (page) => page.locator("html").evaluate(async () => {
+// A locator takes several round trips more, but a frame locator cannot evaluate without one.
+const rendered = (page) => (page.evaluate ? page : page.locator("html")).evaluate(async () => {
   for (let turn = 0; turn < 2; turn += 1) await new Promise((resolve) => setTimeout(resolve, 4));
 });
 
@@ -102,11 +105,15 @@ export async function fits(page, where = "the page") {
 
 // Axe finds nothing on the page, or in a part of it. `rules` are all unless some are named.
 export async function clean(page, where = "the page", { part = "html", rules } = {}) {
-  // The other mode opens a page of its own for frames of other sites, each time.
-  // The preview in Share may still be loading, and embeds have their own checks.
-  const axe = new AxeBuilder({ page }).setLegacyMode(true).include(part).exclude(".embed-preview > iframe");
-  const { violations } = await (rules ? axe.withRules(rules) : axe).analyze();
-  assert.deepEqual(violations.map(({ id, nodes }) => `${where}: ${id}: ${nodes[0].html}`), []);
+  // Loading axe and copying what has passed would take longer than most checks.
+  if (!await page.evaluate(() => "axe" in globalThis)) await page.evaluate(AXE);
+  const violations = await page.evaluate(async ([include, runOnly]) => {
+    // The preview in Share may still be loading, and embeds have their own checks.
+    const context = { include, exclude: ".embed-preview > iframe" };
+    const { violations } = await globalThis.axe.run(context, { runOnly, resultTypes: ["violations"] });
+    return violations.map(({ id, nodes }) => `${id}: ${nodes[0].html}`);
+  }, [part, rules]);
+  assert.deepEqual(violations.map((it) => `${where}: ${it}`), []);
 }
 
 // A few clients are radio buttons on a wide screen, and otherwise a list.

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { eventually, expect } from "./expect.mjs";
 import { FAST } from "./frame-clock.mjs";
-import { journey } from "./journey.mjs";
+import { hostJourney, journey } from "./journey.mjs";
 import { button, moment, seek, text } from "./page.mjs";
 import { hosted, json, lines, sample } from "./released.mjs";
 import { BASE, begun, opened } from "./support.mjs";
@@ -93,7 +93,7 @@ for (const [name, check] of Object.entries({
   });
 }
 
-journey("the iframe line and embed.js of 045fec5 keep their heading, description and mode", FREE, async (visit) => {
+hostJourney("the iframe line and embed.js of 045fec5 keep their heading, description and mode", async (visit) => {
   const home = visit.origin + BASE;
   await hosted(visit, { html: named("browser/iframes.txt").captions.replace("https://HOST/", home) }, async (_, frame) => {
     await frame.getByRole("heading", { name: "Week 3: hints & more" }).waitFor();

@@ -1,6 +1,6 @@
 // What commit 43bc9ec stored and produced opens whole in today's page.
 import assert from "node:assert/strict";
-import { journey } from "./journey.mjs";
+import { hostJourney, journey } from "./journey.mjs";
 import { branches, moment, text, tool } from "./page.mjs";
 import { statement } from "./problems.mjs";
 import { hosted, json, lines, sample, scormHost } from "./released.mjs";
@@ -54,7 +54,7 @@ journey("a tab of 43bc9ec keeps its branch, typed text and draft when it reloads
   await hasValue(page, "dialog textarea", stored["dynamo.draft"]);
 });
 
-journey("the iframe lines that Share of 43bc9ec produced show their run, time, view and controls", FREE, async (visit) => {
+hostJourney("the iframe lines that Share of 43bc9ec produced show their run, time, view and controls", async (visit) => {
   const checks = {
     "free-play": async (frame) => {
       assert.match(await text(frame), /put list "nails & <glue>"/);
@@ -80,7 +80,7 @@ journey("the iframe lines that Share of 43bc9ec produced show their run, time, v
   }
 });
 
-journey("a site that bundled embed.js of 43bc9ec shows and resizes its element", FREE, async (visit) => {
+hostJourney("a site that bundled embed.js of 43bc9ec shows and resizes its element", async (visit) => {
   const html = `<script src="embed.js"></script>
     <dynamo-playground home="${visit.origin}${BASE}" open="merkle-repair" t="3s" controls="all"></dynamo-playground>`;
   await hosted(visit, { html, files: { "embed.js": sample("43bc9ec/browser/embed.js") } }, async (page, frame) => {
@@ -90,7 +90,7 @@ journey("a site that bundled embed.js of 43bc9ec shows and resizes its element",
   });
 });
 
-journey("SCORM attempts of 43bc9ec keep their grade, their answers and their problems", FREE, async (visit) => {
+hostJourney("SCORM attempts of 43bc9ec keep their grade, their answers and their problems", async (visit) => {
   for (const { fragment, clocks, ...stored } of json("43bc9ec/browser/scorm.json")) {
     const host = scormHost(LESSON, stored);
     host.files["index.html"] = Buffer.from(host.files["index.html"]).toString().replace(/#lesson=[\w-]+/, fragment);

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { unzipSync } from "fflate";
+import { FAST, fixFrames } from "./frame-clock.mjs";
 import { DIST, openTab, serveText } from "./support.mjs";
 
 export const sample = (path) => readFileSync(new URL(`../released/${path}`, import.meta.url), "utf8");
@@ -32,6 +33,7 @@ export async function hosted({ browser, origin }, { html, files, depth = 1 }, bo
   const host = await serveText(`<!doctype html><title>Host</title><body>${html}`, files);
   const { context, page, problems } = await openTab(browser, [origin, host.origin]);
   try {
+    await fixFrames(context, FAST);
     await page.goto(host.origin);
     let frame = page;
     for (let level = 0; level < depth; level += 1) frame = await (await frame.waitForSelector("iframe")).contentFrame();

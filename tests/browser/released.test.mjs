@@ -1,7 +1,7 @@
 // Links, names, URLs, files and stored state of released versions open in today's page. The tests
 // rely on data and CSS classes, never on wording. The native tests check what the scripts mean.
 import assert from "node:assert/strict";
-import { journey } from "./journey.mjs";
+import { hostJourney, journey } from "./journey.mjs";
 import { branches, moment, text } from "./page.mjs";
 import { fields, hosted, json, lines, resultFields, sample, scormHost, spliceHost } from "./released.mjs";
 import { responded } from "./scorm.mjs";
@@ -74,7 +74,7 @@ journey("released examples, lessons and glossary terms open by name", async ({ p
   }
 });
 
-journey("released URLs show what they ask for", async ({ browser, origin }) => {
+hostJourney("released URLs show what they ask for", async ({ browser, origin }) => {
   for (const address of released("addresses.txt")) {
     const { context, page, problems } = await openTab(browser, origin);
     await opened(page, origin + BASE + address);
@@ -142,7 +142,7 @@ journey("a tab of 0.2.0 keeps its run and typed text when it reloads into this v
   await page.waitForFunction(() => document.querySelector("#put-value").value === "half typed");
 });
 
-journey("an embed restores SPLICE state of 0.2.0 and sends the same messages", async (visit) => {
+hostJourney("an embed restores SPLICE state of 0.2.0 and sends the same messages", async (visit) => {
   const sent = json("0.2.0/browser/messages.json");
   const { subject, state, score } = sent["SPLICE.reportScoreAndState"];
   await hosted(visit, spliceHost(`${visit.origin}${BASE}?embed#lesson=${LESSON}`, state), async (page) => {
@@ -157,7 +157,7 @@ journey("an embed restores SPLICE state of 0.2.0 and sends the same messages", a
   });
 });
 
-journey("a SCORM package restores the score and completion stored by 0.2.0", async (visit) => {
+hostJourney("a SCORM package restores the score and completion stored by 0.2.0", async (visit) => {
   const stored = json("0.2.0/browser/scorm.json");
   await hosted(visit, scormHost(LESSON, stored), async (page) => {
     await page.waitForFunction(() => window.written["cmi.suspend_data"]);
@@ -168,7 +168,7 @@ journey("a SCORM package restores the score and completion stored by 0.2.0", asy
   });
 });
 
-journey("a SCORM attempt of c7d3a3f keeps its problems, whether or not it has answers", async (visit) => {
+hostJourney("a SCORM attempt of c7d3a3f keeps its problems, whether or not it has answers", async (visit) => {
   const stored = json("c7d3a3f/browser/scorm.json")[1];
   const { seed } = JSON.parse(stored["cmi.suspend_data"]);
   const begun = { "cmi.core.student_id": stored["cmi.core.student_id"], "cmi.core.lesson_status": "incomplete", "cmi.core.entry": "resume" };
@@ -185,7 +185,7 @@ journey("a SCORM attempt of c7d3a3f keeps its problems, whether or not it has an
   }
 });
 
-journey("a site that bundled embed.js of 0.2.0 shows, resizes and controls its embed", async (visit) => {
+hostJourney("a site that bundled embed.js of 0.2.0 shows, resizes and controls its embed", async (visit) => {
   const html = `<script src="embed.js"></script>
     <dynamo-playground home="${visit.origin}${BASE}" open="the-write-that-survives" t="1s" theme="dark"></dynamo-playground>`;
   await hosted(visit, { html, files: { "embed.js": sample("0.2.0/browser/embed.js") } }, async (page, frame) => {
@@ -220,7 +220,7 @@ journey("links, saved files and lessons of 678c2f7 open whole", async ({ page })
   assert.equal(await has(page, ".notice.is-error"), false);
 });
 
-journey("a site that bundled embed.js of 678c2f7 shows its own lesson and selects views", async (visit) => {
+hostJourney("a site that bundled embed.js of 678c2f7 shows its own lesson and selects views", async (visit) => {
   const md = new URLSearchParams(lines("678c2f7/lesson-link.txt")[0].slice(1)).get("md");
   const html = `<script src="embed.js"></script>
     <dynamo-playground home="${visit.origin}${BASE}" md="${md}" step="4" view="merkle"></dynamo-playground>`;
@@ -247,7 +247,7 @@ journey("a practice set and a tune link of c7d3a3f open with their results and i
   assert.equal(await has(page, ".notice.is-error"), false);
 });
 
-journey("a site that bundled embed.js of c7d3a3f shows the problems of its seed", async (visit) => {
+hostJourney("a site that bundled embed.js of c7d3a3f shows the problems of its seed", async (visit) => {
   const html = `<script src="embed.js"></script>
     <dynamo-playground home="${visit.origin}${BASE}" practice="clocks:1" seed="7"></dynamo-playground>`;
   const problem = sample("c7d3a3f/practice/seed-7.txt").split("========\n").find((it) => /\[n\d:\d/.test(it));

@@ -1,46 +1,53 @@
 //! Browser tests in Chromium. `tests/browser/smoke.txt` splits them in two.
 
-use std::collections::BTreeSet;
-use std::{fs, thread};
+use std::fs;
 
 use crate::report::{self, Report};
-use crate::shell::{Finished, browser_tests, capture};
+use crate::shell::{self, Finished, browser_tests, capture};
 use crate::test::Effort;
 use crate::tools::{self, Tool};
 use crate::{Outcome, browser, page};
 
 /// One test per user-facing feature, on the development build.
 pub fn smoke() -> Report {
-    report::tap(run("smoke", BTreeSet::from(["smoke.mjs".into()])))
+    report::tap(run("smoke", Effort::Usual))
 }
 
 /// The tests that [`smoke`] leaves out, on the release build.
 pub fn remaining() -> Report {
-    report::tap(files(Effort::Usual).and_then(|files| run("remaining", files)))
+    report::tap(run("remaining", Effort::Usual))
 }
 
 /// Every test, on the release build.
 pub fn all(effort: Effort) -> Report {
-    report::tap(files(effort).and_then(|files| run("all", files)))
+    report::tap(run("all", effort))
 }
 
-fn files(effort: Effort) -> Outcome<BTreeSet<String>> {
-    let entries = fs::read_dir(browser_tests()).map_err(|error| error.to_string())?;
-    let names = entries.flatten().map(|entry| entry.file_name().to_string_lossy().into_owned());
-    let is_run = |name: &String| {
-        name.ends_with(".test.mjs") || effort == Effort::Full && name.ends_with(".full.mjs")
-    };
-    Ok(names.filter(is_run).collect())
-}
-
-fn run(suite: &str, files: BTreeSet<String>) -> Outcome<Finished> {
-    tools::ensure(&[Tool::NodePackages, Tool::Browser])?;
-    let mut node = browser::node(&["--test", "--test-reporter=tap", "--test-timeout=900000"]);
-    // The tests spend much of their time waiting for animations.
-    let cores = thread::available_parallelism().map_or(1, usize::from);
-    node.arg(format!("--test-concurrency={}", 2 * cores));
-    if suite == "smoke" {
-        node.env("PAGE", page::dev_folder());
+/// The test files that share the process of `journeys.mjs`, and those that get their own.
+fn files(effort: Effort) -> Outcome<(Vec<String>, Vec<String>)> {
+    let (mut shared, mut separate) = (Vec::new(), Vec::new());
+    for entry in fs::read_dir(browser_tests()).map_err(|error| error.to_string())?.flatten() {
+        let name = entry.file_name().to_string_lossy().into_owned();
+        let is_test = name.ends_with(".test.mjs");
+        if is_test && !shell::read(&entry.path())?.contains("\"node:test\"") {
+            shared.push(name);
+        } else if is_test || effort == Effort::Full && name.ends_with(".full.mjs") {
+            separate.push(name);
+        }
     }
-    capture(node.env("SUITE", suite).args(files))
+    shared.sort();
+    Ok((shared, separate))
+}
+
+fn run(suite: &str, effort: Effort) -> Outcome<Finished> {
+    tools::ensure(&[Tool::NodePackages, Tool::Browser])?;
+    let (shared, separate) = files(effort)?;
+    let mut node = browser::node(&["--test", "--test-reporter=tap", "--test-concurrency=2"]);
+    // The limit applies to a process, and so to all journeys together.
+    node.args(["--test-timeout=2400000", "journeys.mjs"]);
+    match suite {
+        "smoke" => node.env("PAGE", page::dev_folder()),
+        _ => node.args(separate),
+    };
+    capture(node.env("SUITE", suite).env("FILES", shared.join(" ")))
 }
