@@ -84,14 +84,15 @@ fn deny() -> Outcome {
     cargo("deny --locked --log-level error check --hide-inclusion-graph licenses bans sources")
 }
 
+/// In the profile of the tests, which have compiled the macros and build scripts already.
 fn clippy() -> Outcome {
-    cargo("clippy --locked --workspace --all-targets -- -D warnings")
+    cargo("clippy --profile=suite --locked --workspace --all-targets -- -D warnings")
 }
 
 fn docs() -> Outcome {
     let mut doc = command("cargo");
     doc.args(["doc", "--locked", "--workspace", "--no-deps", "--document-private-items"]);
-    quiet(doc.env("RUSTDOCFLAGS", "-D warnings"))
+    quiet(doc.arg("--profile=suite").env("RUSTDOCFLAGS", "-D warnings"))
 }
 
 /// This target has no standard library: a crate that reaches for it does not compile.
@@ -107,6 +108,7 @@ fn outside() -> Outcome {
     let mut run = command("cargo");
     run.args(["run", "--locked", "--manifest-path"]).arg(package);
     run.env("CARGO_TARGET_DIR", root().join("target").join("outside"));
+    run.env("CARGO_PROFILE_DEV_DEBUG", "false");
     quiet(run.current_dir(env::temp_dir()))
 }
 

@@ -106,14 +106,15 @@ fn parse(mut implied: BTreeSet<&'static str>, args: &[String]) -> Outcome<Chosen
 /// Steps that run one after the other.
 type Lane = Vec<&'static Step>;
 
-/// Phases follow each other, and the two lanes of a phase run side by side. Building a page leaves
-/// cores idle, so it overlaps with other work. Browser tests have timeouts and run alone.
+/// Phases follow each other, and the two lanes of a phase run side by side. The API check and the
+/// builds of the page leave cores idle, so they overlap with other work. Browser tests have
+/// timeouts and run alone.
 fn phases(steps: &[&'static Step]) -> [[Lane; 2]; 3] {
     let mut phases: [[Lane; 2]; 3] = Default::default();
     for step in steps {
         let (phase, lane) = match (step.name, step.needs) {
             ("tools", _) => (0, 0),
-            ("dist" | "dev", _) => (1, 1),
+            ("semver" | "dist" | "dev", _) => (1, 1),
             (_, None) => (1, 0),
             (_, Some(_)) => (2, 0),
         };
