@@ -10,25 +10,32 @@ use dynamo_sim::{EventId, Trace, TraceEvent, View};
 /// How many of a key's latest successful puts are considered. Each includes all that its
 /// coordinator stored, and a hot key has thousands.
 const MOST_PUTS: usize = 8;
-/// A put that leaves more siblings than this is not indexed, which bounds the memory per put.
-const MOST_SIBLINGS: usize = 8;
+/// The index keeps every put that leaves at most this many siblings.
+const FEW_SIBLINGS: usize = 8;
+/// How many further siblings it keeps in total. Blind writes would otherwise take quadratic memory.
+const MOST_EXTRA: usize = 500_000;
 
 /// What each put left on its coordinator's disk. The trace packs older records, and reading one put
 /// from there unpacks a thousand records.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Puts(Vec<(EventId, RequestId, Versions)>);
+pub(super) struct Puts {
+    all: Vec<(EventId, RequestId, Versions)>,
+    extra: usize,
+}
 
 impl Puts {
     /// Adds the latest put.
     pub fn add(&mut self, id: EventId, request: RequestId, versions: &Versions) {
-        if versions.siblings().len() <= MOST_SIBLINGS {
-            self.0.push((id, request, versions.clone()));
+        let extra = self.extra + versions.siblings().len().saturating_sub(FEW_SIBLINGS);
+        if extra <= MOST_EXTRA {
+            self.extra = extra;
+            self.all.push((id, request, versions.clone()));
         }
     }
 
     fn get<'a>(&'a self, trace: &'a Trace, id: EventId) -> Option<(RequestId, &'a Versions)> {
-        if let Ok(at) = self.0.binary_search_by_key(&id, |it| it.0) {
-            return Some((self.0[at].1, &self.0[at].2));
+        if let Ok(at) = self.all.binary_search_by_key(&id, |it| it.0) {
+            return Some((self.all[at].1, &self.all[at].2));
         }
         let TraceEvent::DiskCompleted { asked, outcome, .. } = &trace.get(id)?.event else {
             return None;
@@ -108,14 +115,15 @@ mod tests {
     use crate::overview::Chronicle;
 
     #[test]
-    fn only_a_put_with_many_siblings_is_read_from_the_trace() {
+    fn puts_are_read_from_the_trace_only_when_the_index_is_full() {
         let mut text = String::from("dynamo 1\nsetup nodes=3\n");
-        for it in 0..=MOST_SIBLINGS {
+        for it in 0..FEW_SIBLINGS + 2 {
             text += &format!("at {it}s c1 put k \"{it}\" context none\n");
         }
         let run = Run::new(text.parse().unwrap());
         let (view, mut chronicle) =
             (run.view_at(Moment::at(run.known_until())), Chronicle::default());
+        chronicle.puts.extra = MOST_EXTRA - 1;
         run.trace().iter().for_each(|(id, record)| chronicle.see(run.trace(), id, record));
         let siblings = |trace| {
             let key = view.minted.keys().next().unwrap();
@@ -123,6 +131,6 @@ mod tests {
             all.0.siblings().len()
         };
         let empty = Trace::default();
-        assert_eq!([&empty, run.trace()].map(siblings), [MOST_SIBLINGS, MOST_SIBLINGS + 1]);
+        assert_eq!([&empty, run.trace()].map(siblings), [FEW_SIBLINGS + 1, FEW_SIBLINGS + 2]);
     }
 }
