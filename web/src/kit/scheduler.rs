@@ -31,9 +31,14 @@ pub fn flush_on_input() {
 
 fn on_event(event: &Event) {
     if !precedes_change(event) {
-        // In a microtask, because a render can itself cause an event and must not be re-entered.
-        spawn_local(async { flush() });
+        flush_soon();
     }
+}
+
+/// Finishes all pending work before the next frame.
+pub fn flush_soon() {
+    // In a microtask, because a render can itself cause an event and must not be re-entered.
+    spawn_local(async { flush() });
 }
 
 /// Whether a control has a new value that only its `change` handler will read.
