@@ -42,6 +42,23 @@ journey("each action of free play is announced once, in whole sentences", FREE, 
   await says("Crash n2 and n3", /^n2 and n3 crash\..* Next: Put as c1\.$/);
 });
 
+journey("the end of an action is not announced before its render has finished", FREE, async ({ page }) => {
+  const heard = await listen(page);
+  await page.keyboard.press("Shift");
+  await page.evaluate(async () => {
+    const line = document.body.appendChild(document.createElement("p"));
+    Object.assign(line.dataset, { say: "result", busy: "" });
+    dispatchEvent(new Event("dynamo:rendered"));
+    delete line.dataset.busy;
+    line.textContent = "Interim";
+    // On a slow device, the announcer's timer fires between a render and its effects.
+    await new Promise((effects) => setTimeout(effects, 300));
+    line.textContent = "Final";
+    dispatchEvent(new Event("dynamo:rendered"));
+  });
+  expect(await heard()).toEqual(["Final."]);
+});
+
 journey("a lesson announces the verdict, and a new step focuses its heading", lesson(3), async ({ page }) => {
   const says = await speaking(page);
   await says("No, it returns an error", /^Incorrect\. Rejecting[^.]*\. The answer: Yes, without waiting for n3\.$/);

@@ -80,10 +80,13 @@
     return label ? sentence(`Next: ${label.replace(/^Next: /, "")}`) : "";
   };
 
-  const announce = () => {
+  const isPlaying = () => document.querySelector("[data-busy]") !== null;
+
+  /** @param {boolean} wasBusy If the action has ended since, its last render is not finished yet. */
+  const announce = (wasBusy) => {
     // Behind a modal dialog the region is inert, and afterwards its text would count as new.
     if (document.querySelector("dialog[open]")) return region.replaceChildren();
-    const isBusy = document.querySelector("[data-busy]") !== null;
+    const isBusy = wasBusy || isPlaying();
     const lines = allLines().filter((it) => !isBusy || it.kind === "notice");
     const fresh = lines.filter((it) => !known?.has(it.key) && it.block !== focused && isShown(it.block));
     known = new Set([...isBusy ? known ?? [] : [], ...lines.map((it) => it.key)]);
@@ -105,7 +108,7 @@
     // The module empties the body when it starts.
     if (!host.isConnected) document.body.append(host);
     clearTimeout(timer);
-    timer = window.setTimeout(announce, SETTLES);
+    timer = window.setTimeout(announce, SETTLES, isPlaying());
   };
 
   for (const type of ["keydown", "pointerdown", "click", "input"]) {
