@@ -71,6 +71,8 @@ pub mod time;
 
 pub mod explain;
 pub mod history;
+#[doc(hidden)]
+pub mod hold;
 pub mod script;
 pub mod swarm;
 pub mod trace;

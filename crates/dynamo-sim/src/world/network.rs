@@ -3,9 +3,10 @@
 //! Latency, loss and copies are drawn when a message is sent. Cuts and crashes count when it arrives.
 
 use dynamo_core::collections::Map;
-use dynamo_core::{Duration, MessageName, Subject};
+use dynamo_core::{Duration, MessageName};
 
 use crate::chance::Chance;
+use crate::hold::reference;
 pub use crate::links::Links;
 use crate::rate::Rate;
 use crate::script::{MessageFault, MessageRef, Setup};
@@ -118,10 +119,4 @@ impl Network {
         self.fault_of(name)?;
         self.faults.remove(&reference(name)?)
     }
-}
-
-/// How a command names a message; none if it cannot.
-fn reference(name: &MessageName) -> Option<MessageRef> {
-    let Subject::Request(request) = name.subject else { return None };
-    Some(MessageRef { kind: name.kind, request, from: name.from, to: name.to })
 }
