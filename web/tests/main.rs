@@ -16,5 +16,6 @@ mod presses;
 mod released;
 mod session;
 mod steps;
+mod stops;
 mod story;
 mod tour;
