@@ -68,8 +68,8 @@ pub fn App() -> Html {
     let form = *use_memo((), |()| Form::of_the_address());
     let open = use_state_eq(|| None::<Open>);
     let is_seen = use_intersection(None);
-    use_playback(session.playback.playing && is_seen, &dispatch);
-    use_search(session.playback.search.is_some(), &dispatch);
+    use_playback(session.player.is_playing() && is_seen, &dispatch);
+    use_search(session.player.search().is_some(), &dispatch);
     keyboard::use_keys(&dispatch, open.setter(), form);
     use_window_event("click", |click| _ = submit_on_click(click));
     history::use_history(&session, &dispatch);
@@ -131,7 +131,7 @@ fn Page(props: &PageProps) -> Html {
     });
     let dispatch = use_dispatch();
     use_back_button(open_parts.into_iter().filter(|it| *it).count(), &dispatch);
-    let is_over = session.playback.playhead.time >= session.document.run.horizon();
+    let is_over = session.playhead().time >= session.document.run.horizon();
     let study = session.document.study();
     let chapter = session.chapter();
     let is_free = !session.document.is_lesson() && chapter.is_none();
@@ -147,7 +147,7 @@ fn Page(props: &PageProps) -> Html {
     });
     // With hundreds of messages in flight, a view would change faster than anyone can read it.
     let is_busy =
-        session.is_fast() || session.playback.playing && dynamo_scene::is_crowd(&shown.view);
+        session.is_fast() || session.player.is_playing() && dynamo_scene::is_crowd(&shown.view);
     let readable = use_readable(vec![shown.clone()], is_busy).pop();
     let readable = readable.map(|it| match it.mode == shown.mode {
         // The totals must agree with the chart, which changes seldom enough.
@@ -206,7 +206,7 @@ fn Page(props: &PageProps) -> Html {
         is_covered.then_some("is-covered"),
     );
     // The feedback hides the captions, so it waits for a pause, unless traffic runs without end.
-    let is_paused = !session.playback.playing || session.is_live();
+    let is_paused = !session.player.is_playing() || session.is_live();
     let feedback = session
         .document
         .is_lesson()
@@ -227,7 +227,7 @@ fn Page(props: &PageProps) -> Html {
             <main class={classes}>
                 <div class="desk" tabindex="-1">
                     if let Some(study) = session.document.study().cloned() {
-                        <LessonStep results={session.results(&study)} {study} is_aside={is_free} is_over={session.is_step_over()} is_playing={session.playback.playing} credit={Credit::Private}>
+                        <LessonStep results={session.results(&study)} {study} is_aside={is_free} is_over={session.is_step_over()} is_playing={session.player.is_playing()} credit={Credit::Private}>
                             { exercise::controls(session, shown) }
                         </LessonStep>
                     }
@@ -245,7 +245,7 @@ fn Page(props: &PageProps) -> Html {
                 if !is_text_only { <RingArea session={session.clone()} shown={shown.clone()} {feedback} /> }
                 // In a fragment, so that their number does not make Yew mount the other parts again.
                 <>{ for views }{ for totals }</>
-                if let Some(report) = shown.report.clone() { <HealthPanel {report} now={session.playback.playhead.time} /> }
+                if let Some(report) = shown.report.clone() { <HealthPanel {report} now={session.playhead().time} /> }
                 <Tools {tool} {is_staged} shown={shown.clone()} now={tools::now(session)} {theme} {on_open} />
                 if has_card { <Card shown={shown.clone()} tool={session.selection.tool} /> }
             </main>

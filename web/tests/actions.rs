@@ -25,12 +25,12 @@ fn command(line: &str) -> Action {
 /// Plays until playback pauses by itself, which must be within this many steps.
 fn play(mut session: Session, step: &Action, most: usize) -> Session {
     for _ in 0..most {
-        if !session.playback.playing {
+        if !session.player.is_playing() {
             return session;
         }
         session = session.reduce(step.clone());
     }
-    panic!("still playing at {}: {:?}", session.playback.playhead, session.playback.outcome);
+    panic!("still playing at {}: {:?}", session.playhead(), session.player.stop());
 }
 
 /// An action plays for at most 15 seconds.
@@ -39,7 +39,7 @@ fn after(session: &Session, action: Action) -> Session {
 }
 
 fn view(session: &Session) -> View {
-    session.document.run.get().view_at(session.playback.playhead)
+    session.document.run.get().view_at(session.playhead())
 }
 
 fn basket() -> Key {
@@ -88,7 +88,7 @@ fn a_crash_in_a_paused_put_moves_its_result() {
     let put = Session::default().reduce(command("c1 put basket milk via n1"));
     assert!(!statuses(&after(&put, command("crash n3"))).contains(&Status::Hint));
     let crashed = put.reduce(Action::Pause).reduce(command("crash n3"));
-    let result = Action::Seek(crashed.playback.outcome.as_ref().unwrap().end);
+    let result = Action::Seek(crashed.player.stop().unwrap().end);
     assert!(statuses(&crashed.reduce(result)).contains(&Status::Hint));
 }
 
@@ -190,7 +190,7 @@ fn redo_restores_an_action_with_its_result_until_something_else_is_done() {
 fn a_frame_copies_neither_the_document_nor_the_selection() {
     let before = Session::default().reduce(command("c1 put basket milk"));
     let next = before.reduce(FRAME);
-    assert!(next.playback.playhead > before.playback.playhead);
+    assert!(next.playhead() > before.playhead());
     assert!(Rc::ptr_eq(&before.document, &next.document));
     assert!(Rc::ptr_eq(&before.selection, &next.selection));
 }

@@ -15,16 +15,16 @@ use itertools::Itertools;
 use super::narration::watch;
 
 fn view(session: &Session) -> View {
-    session.document.run.get().view_at(session.playback.playhead)
+    session.document.run.get().view_at(session.playhead())
 }
 
 fn caption(session: &Session) -> String {
-    Sight::of(session, session.playback.playhead).caption(None).unwrap_or_default()
+    Sight::of(session, session.playhead()).caption(None).unwrap_or_default()
 }
 
 fn after(session: &Session, action: Action) -> Session {
     let mut session = session.reduce(action);
-    while session.playback.playing {
+    while session.player.is_playing() {
         session = session.reduce(Action::Still);
     }
     session
@@ -67,7 +67,7 @@ fn next_alone_covers_all_chapters_within_six_minutes_and_ends() {
             let seen = watch(session);
             (session, seconds) = (seen.session, seconds + seen.seconds);
         } else {
-            while session.playback.playing {
+            while session.player.is_playing() {
                 (session, seconds) = (session.reduce(Action::Tick(20.0)), seconds + 0.02);
             }
             // The caption is read at 250 words a minute once the picture is still.

@@ -118,7 +118,7 @@ fn any_past_message_can_be_dropped_or_delayed_and_undo_returns() {
                 continue;
             }
             assert!(after.document.run.get().script().to_string().parse::<Script>().is_ok());
-            assert!(after.playback.playing && after.playback.outcome.as_ref().unwrap().end >= END);
+            assert!(after.player.is_playing() && after.player.stop().unwrap().end >= END);
             let view = after.document.run.get().view_at(END);
             assert!(view.links.are_well() && view.requests.len() == 4, "{name}");
             assert_eq!(after.reduce(Action::Undo).document.tree, before.document.tree);

@@ -13,7 +13,7 @@ use dynamo_web::run::session::{Action, Reader, Session, Study};
 
 fn after(session: &Session, action: Action) -> Session {
     let mut session = session.reduce(action);
-    while session.playback.playing {
+    while session.player.is_playing() {
         session = session.reduce(Action::Still);
     }
     session
@@ -31,12 +31,12 @@ fn run_of(lines: &[&str]) -> Session {
 }
 
 fn view(session: &Session) -> View {
-    session.document.run.get().view_at(session.playback.playhead)
+    session.document.run.get().view_at(session.playhead())
 }
 
 fn state(session: &Session) -> (String, Moment, Option<Key>) {
     let script = session.document.run.get().script().to_string();
-    (script, session.playback.playhead, session.selection.focus.clone())
+    (script, session.playhead(), session.selection.focus.clone())
 }
 
 fn detours() -> [Action; 5] {
@@ -191,7 +191,7 @@ fn a_client_that_appears_during_a_partition_is_on_one_side() {
 fn a_request_in_the_past_stops_at_its_own_result() {
     let all = run_of(&["c1 put basket milk", "c1 put basket tea", "crash n3", "c1 put basket jam"]);
     let put = act(&all.reduce(Action::Rewind), "c2 put basket ham");
-    let (request, _) = put.playback.request.expect("the user's request");
+    let request = put.player.request().expect("the user's request");
     assert!(view(&put).requests.get(&request).is_some_and(|it| it.ended.is_some()));
     assert!(view(&put).nodes.values().all(|it| it.is_up()), "the later crash has not played");
 }

@@ -6,7 +6,7 @@ use dynamo_scene::steps::{Caption, Cue};
 use dynamo_sim::script::SETTINGS;
 use dynamo_sim::{EventId, Script, Time, View};
 use dynamo_web::run::famous::RUNS;
-use dynamo_web::run::playback::Speed;
+use dynamo_web::run::player::Speed;
 use dynamo_web::run::presets::Preset;
 use dynamo_web::run::session::{Action, Session, Way};
 use dynamo_web::run::shared::SharedRun;
@@ -19,7 +19,7 @@ fn cluster(fields: &str) -> Session {
 }
 
 fn view(session: &Session) -> View {
-    session.document.run.get().view_at(session.playback.playhead)
+    session.document.run.get().view_at(session.playhead())
 }
 
 fn line(run: &SharedRun, view: &View, held: Option<EventId>) -> Option<Caption> {
@@ -52,27 +52,27 @@ pub fn watch(mut session: Session) -> Viewing {
     let (mut captions, mut words, mut millis) = (Vec::new(), 0, 0.0_f64);
     // A caption that was there before Play was pressed has been read.
     let before = line(&session.document.run, &view(&session), None).map(|it| it.id);
-    let is_resumed = session.playback.playing && session.caption().is_none();
+    let is_resumed = session.player.is_playing() && session.caption().is_none();
     let (mut shown, mut read_at) = (before.filter(|_| is_resumed), 0.0);
     loop {
         let held = session.caption();
-        if (held != shown || !session.playback.playing)
+        if (held != shown || !session.player.is_playing())
             && let Some(it) = line(&session.document.run, &view(&session), held)
             && Some(it.id) != shown
             && captions.last() != Some(&it.text)
         {
-            assert!(millis >= read_at || !session.playback.playing, "{captions:#?}");
+            assert!(millis >= read_at || !session.player.is_playing(), "{captions:#?}");
             let count = it.text.split(' ').filter(|it| it.contains(char::is_alphanumeric)).count();
             (shown, read_at) = (Some(it.id), millis.max(read_at) + count as f64 * 240.0);
             words += count;
             captions.push(it.text);
         }
-        if !session.playback.playing {
+        if !session.player.is_playing() {
             let (playing, seconds) = (millis / 1e3, millis.max(read_at) / 1e3);
             return Viewing { session, captions, words, playing, seconds };
         }
         (session, millis) = (session.reduce(Action::Tick(FRAME)), millis + FRAME);
-        assert!(millis < 90_000.0, "still playing at {}", session.playback.playhead);
+        assert!(millis < 90_000.0, "still playing at {}", session.playhead());
     }
 }
 

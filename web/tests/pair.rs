@@ -75,9 +75,9 @@ fn two_runs_go_on_in_step_and_stop_at_the_events_of_either() {
     let page = page().reduce(at(500_000)).reduce(Action::Fork).reduce(crash(2));
     let mut page = page.reduce(Action::Toggle);
     let mut frames = 0;
-    while page.playback.playing {
+    while page.player.is_playing() {
         page = page.reduce(Action::Tick(1000.0 / 60.0));
-        assert!(comparison(&page).run.known_until() >= page.playback.playhead.time);
+        assert!(comparison(&page).run.known_until() >= page.playhead().time);
         frames += 1;
         assert!(frames < 60 * 60);
     }
@@ -91,11 +91,11 @@ fn two_runs_go_on_in_step_and_stop_at_the_events_of_either() {
     assert!(stops.len() > 30);
     for stop in &stops {
         page = page.reduce(Action::Step(Way::Forward));
-        assert_eq!(page.playback.playhead, *stop);
+        assert_eq!(page.playhead(), *stop);
     }
     for stop in stops.iter().rev().skip(1) {
         page = page.reduce(Action::Step(Way::Back));
-        assert_eq!(page.playback.playhead, *stop);
+        assert_eq!(page.playhead(), *stop);
     }
 }
 
@@ -138,13 +138,10 @@ fn runs_of_the_tree_are_compared_and_a_dropped_one_leaves_the_other_alone() {
 fn a_dragged_track_leads_to_another_time_and_another_run_at_once() {
     let page = page().reduce(at(500_000)).reduce(crash(2));
     let page = page.reduce(Action::Visit(Place::Trunk, Moment::at(Time(1_500_000))));
-    assert_eq!(
-        (page.document.place, page.playback.playhead),
-        (Place::Trunk, Moment::at(Time(1_500_000)))
-    );
+    assert_eq!((page.document.place, page.playhead()), (Place::Trunk, Moment::at(Time(1_500_000))));
     let page = page.reduce(Action::Visit(Place::Branch(0), Moment::default()));
     assert_eq!(
-        (page.document.place, page.playback.playhead),
+        (page.document.place, page.playhead()),
         (Place::Branch(0), page.document.run.start())
     );
 }
@@ -152,8 +149,8 @@ fn a_dragged_track_leads_to_another_time_and_another_run_at_once() {
 #[test]
 fn time_runs_on_to_the_first_event_that_matches_and_stands_there() {
     let page = page().reduce(until("hint-kept", None));
-    assert!(page.playback.search.is_none() && !page.playback.playing);
-    let here = page.playback.playhead;
+    assert!(page.player.search().is_none() && !page.player.is_playing());
+    let here = page.playhead();
     let run = page.document.run.get();
     let kept = |micros: u64| {
         let all = run.trace().iter().filter(|(_, it)| it.moment.time <= Time(micros));
@@ -171,26 +168,26 @@ fn time_runs_on_to_the_first_event_that_matches_and_stands_there() {
     );
     drop(run);
     let later = page.clone().reduce(until("seems-up", Some(3)));
-    assert!(later.playback.playhead > here);
+    assert!(later.playhead() > here);
     let elsewhere = page.reduce(until("crashed", Some(2)));
-    assert!(elsewhere.playback.search.is_some(), "it goes on slice by slice");
+    assert!(elsewhere.player.search().is_some(), "it goes on slice by slice");
 }
 
 #[test]
 fn what_does_not_happen_is_said_with_the_bound_and_can_be_looked_for_further() {
     let mut page = page().reduce(until("hint-lost", None));
     let mut slices = 0;
-    while let Some(search) = page.playback.search {
-        assert!(page.playback.playhead.time <= search.bound);
+    while let Some(search) = page.player.search() {
+        assert!(page.playhead().time <= search.bound);
         page = page.reduce(Action::SearchOn);
         slices += 1;
         assert!(slices < 100);
     }
     assert!(slices > 2, "a minute is more than a slice");
-    assert_eq!(page.playback.playhead, Moment::at(Time(60_000_000)));
+    assert_eq!(page.playhead(), Moment::at(Time(60_000_000)));
     assert!(says(&page).contains("” up to 60 s."), "{}", says(&page));
     assert_eq!(
-        page.reduce(until("hint-lost", None)).playback.search.expect("goes on").bound,
+        page.reduce(until("hint-lost", None)).player.search().expect("goes on").bound,
         Time(120_000_000)
     );
 }
@@ -198,11 +195,11 @@ fn what_does_not_happen_is_said_with_the_bound_and_can_be_looked_for_further() {
 #[test]
 fn a_search_ends_where_somebody_stops_it_and_whatever_else_he_does() {
     let page = page().reduce(until("hint-lost", None)).reduce(Action::SearchOn);
-    let far = page.playback.playhead;
+    let far = page.playhead();
     let stopped = page.clone().reduce(Action::Pause);
-    assert!(stopped.playback.search.is_none() && stopped.playback.playhead == far);
-    assert!(stopped.clone().reduce(Action::SearchOn).playback.playhead == far);
-    assert!(page.reduce(crash(1)).playback.search.is_none());
+    assert!(stopped.player.search().is_none() && stopped.playhead() == far);
+    assert!(stopped.clone().reduce(Action::SearchOn).playhead() == far);
+    assert!(page.reduce(crash(1)).player.search().is_none());
 }
 
 #[test]
@@ -210,9 +207,9 @@ fn a_search_ends_where_a_run_is_full() {
     let busy = "dynamo 1\nsetup nodes=64 n=3 r=2 w=2 hint-scan-every=1ms\nuntil 1s\n";
     let saved: Saved = busy.parse().expect("a script");
     let mut page = page().reduce(Action::Open(Box::new(saved))).reduce(until("hint-lost", None));
-    while page.playback.search.is_some() {
+    while page.player.search().is_some() {
         page = page.reduce(Action::SearchOn);
     }
     assert!(page.document.run.index().full);
-    assert_eq!(page.playback.playhead.time, page.document.run.limit());
+    assert_eq!(page.playhead().time, page.document.run.limit());
 }

@@ -102,12 +102,12 @@ fn action(view: &View, dice: &mut Dice) -> Action {
 }
 
 fn view(session: &Session) -> View {
-    session.document.run.get().view_at(session.playback.playhead)
+    session.document.run.get().view_at(session.playhead())
 }
 
 fn played(session: &Session, action: Action) -> Session {
     let mut session = session.reduce(action);
-    while session.playback.playing {
+    while session.player.is_playing() {
         session = session.reduce(Action::Still);
     }
     session
@@ -411,7 +411,7 @@ fn a_path_stays_until_the_next_thing_happens() {
     assert_eq!(lines(&session), (0, 0, false));
     let session = played(&session, command("c1 put basket tea via n1"));
     assert_eq!(lines(&session), (3, 1, true));
-    let later = session.playback.playhead.time + dynamo_core::Duration::seconds(30);
+    let later = session.playhead().time + dynamo_core::Duration::seconds(30);
     let session = session.reduce(Action::Seek(dynamo_sim::Moment::at(later)));
     assert_eq!(lines(&session), (3, 1, true), "time alone changes nothing");
     let session = played(&session, command("restart n3"));

@@ -17,7 +17,7 @@ const LENGTH: usize = 8;
 /// What the buttons and switches of an exercise do now, except Traffic, whose runs are slow.
 /// Students press Put and Get most often.
 fn buttons(session: &Session) -> Vec<Action> {
-    let view = session.document.run.get().view_at(session.playback.playhead);
+    let view = session.document.run.get().view_at(session.playhead());
     let key = session.selection.focus.clone().unwrap_or_else(|| Key::new("cart").expect("a key"));
     let request = RequestId { client: ClientId(1), operation: 0 };
     let value = proposal::value(&view, &key, request.client);
@@ -39,16 +39,6 @@ fn buttons(session: &Session) -> Vec<Action> {
     commands.chain(presets.map(Action::Preset)).chain([network]).collect()
 }
 
-/// Lets playback reach the result of the last action.
-fn watched(mut session: Session) -> Session {
-    while let Some(stop) = session.playback.outcome.as_ref().map(|it| it.end) {
-        session.playback.playhead = session.playback.playhead.max(stop);
-        session.playback.playing = true;
-        session = session.reduce(Action::Tick(1_000.0));
-    }
-    session
-}
-
 /// The presses of a random sequence, if they solve the exercise by the end of the run.
 fn solving(start: &Session, mut chance: Chance) -> Option<Vec<String>> {
     let (mut session, mut pressed) = (start.clone(), Vec::new());
@@ -60,7 +50,7 @@ fn solving(start: &Session, mut chance: Chance) -> Option<Vec<String>> {
             Action::Do(command) => command.to_string(),
             other => format!("{other:?}"),
         });
-        session = watched(session.reduce(action));
+        session = Session::at_result(&session.reduce(action));
         let (run, study) = (session.document.run.get(), session.document.study()?);
         let end = Moment::end_of(run.script().horizon());
         if study.lesson.steps[study.step].goal_reached(&run, end).is_some() {

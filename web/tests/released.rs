@@ -88,7 +88,7 @@ fn a_file_of_0_1_0_opens_where_somebody_looked_and_claims_nothing() {
     let page = open(Action::Open(Box::new(saved.clone())));
     assert_eq!(said(&page), None);
     assert_eq!((&*page.document.tree, page.document.place), (&saved.tree, saved.shown));
-    assert_eq!(page.playback.playhead, saved.bookmark.expect("a place").moment);
+    assert_eq!(page.playhead(), saved.bookmark.expect("a place").moment);
 }
 
 #[test]

@@ -26,7 +26,7 @@ fn text(session: &Session) -> String {
 }
 
 fn is_up(session: &Session, node: u16) -> bool {
-    session.document.run.get().view_at(session.playback.playhead).nodes[&NodeId(node)].is_up()
+    session.document.run.get().view_at(session.playhead()).nodes[&NodeId(node)].is_up()
 }
 
 #[test]
@@ -34,14 +34,14 @@ fn a_famous_run_opens_word_for_word() {
     let page = page();
     assert_eq!(text(&page), famous::RUNS[1].script());
     assert!(is_up(&page, 1) && !is_up(&page, 3), "processes run, the dead primary is dead");
-    assert!(!page.playback.playing);
+    assert!(!page.player.is_playing());
 }
 
 #[test]
 fn what_an_act_does_at_once_is_seen_while_time_stands_still() {
     let page = page().reduce(at(500_000)).reduce(Action::Act(Command::Restart(NodeId(3))));
     assert!(is_up(&page, 3));
-    assert_eq!(page.playback.playhead.time, Time(500_000));
+    assert_eq!(page.playhead().time, Time(500_000));
     let page = page.reduce(Action::Act(Command::Crash(NodeId(3))));
     assert!(!is_up(&page, 3), "and the next act comes after what the last one did");
 }
@@ -61,7 +61,7 @@ fn undo_leads_back_to_just_before_the_act_and_no_further() {
     let page = page().reduce(at(3_000_000)).reduce(Action::Act(Command::Crash(NodeId(2))));
     let page = page.reduce(at(7_000_000)).reduce(Action::Undo);
     assert_eq!(text(&page), famous::RUNS[1].script());
-    assert_eq!(page.playback.playhead, Moment::at(Time(3_000_000)));
+    assert_eq!(page.playhead(), Moment::at(Time(3_000_000)));
     let page = page.reduce(Action::Undo);
     assert_eq!(text(&page), famous::RUNS[1].script());
     assert!(page.notice.is_some());
@@ -78,10 +78,7 @@ fn an_act_in_the_past_makes_a_branch_and_the_opened_run_survives_it() {
     let back = branch.clone().reduce(Action::Switch(Place::Trunk));
     assert_eq!(text(&back), famous::RUNS[1].script());
     assert_eq!(back.document.run.get().trace().hash(), hash);
-    assert_eq!(
-        back.playback.playhead.time, branch.playback.playhead.time,
-        "time stays where it was"
-    );
+    assert_eq!(back.playhead().time, branch.playhead().time, "time stays where it was");
     let again = back.reduce(Action::SwitchBy(1));
     assert_eq!(text(&again), text(&branch));
     assert_eq!(
@@ -131,12 +128,12 @@ fn a_run_that_is_full_says_so_where_it_stops() {
     let page = page().reduce(Action::Open(Box::new(saved)));
     assert!(page.notice.is_none());
     let page = page.reduce(at(60_000_000));
-    assert!(page.document.run.index().full && page.playback.playhead.time < Time(60_000_000));
+    assert!(page.document.run.index().full && page.playhead().time < Time(60_000_000));
     let notice = page.notice.clone().expect("a sentence");
     assert!(notice.text.starts_with("The run reached the limit of 1,000,000 events"), "{notice:?}");
     let page = page.reduce(Action::Toggle);
-    assert!(!page.playback.playing, "there is nothing to play");
-    assert!(page.reduce(at(1_000_000)).playback.playhead == Moment::at(Time(1_000_000)));
+    assert!(!page.player.is_playing(), "there is nothing to play");
+    assert!(page.reduce(at(1_000_000)).playhead() == Moment::at(Time(1_000_000)));
 }
 
 #[test]
@@ -170,7 +167,7 @@ fn a_file_holds_the_branches_and_where_somebody_looked() {
     let saved: Saved = page.saved().to_string().parse().expect("a file");
     let opened = self::page().reduce(Action::Open(Box::new(saved)));
     assert_eq!(opened.document.tree, page.document.tree);
-    assert_eq!(opened.playback.playhead, page.playback.playhead);
+    assert_eq!(opened.playhead(), page.playhead());
     assert_eq!(
         (&opened.selection.focus, &opened.selection.pick),
         (&page.selection.focus, &page.selection.pick)
@@ -186,8 +183,8 @@ fn a_link_opens_the_same_trace_at_the_same_place() {
     let opened = self::page().reduce(Action::OpenLink(Box::new(link.clone())));
     assert_eq!(opened.document.run.get().trace().hash(), page.document.run.get().trace().hash());
     assert_eq!(
-        (opened.playback.playhead, &opened.selection.focus),
-        (page.playback.playhead, &page.selection.focus)
+        (opened.playhead(), &opened.selection.focus),
+        (page.playhead(), &page.selection.focus)
     );
     assert!(opened.notice.is_none());
     // As if an older version had played it otherwise.
@@ -201,15 +198,15 @@ fn a_link_opens_the_same_trace_at_the_same_place() {
 #[test]
 fn a_step_forward_and_a_step_back_meet() {
     let mut page = page();
-    let mut places = vec![page.playback.playhead];
+    let mut places = vec![page.playhead()];
     for _ in 0..30 {
         page = page.reduce(Action::Step(Way::Forward));
-        assert!(page.playback.playhead > places[places.len() - 1]);
-        places.push(page.playback.playhead);
+        assert!(page.playhead() > places[places.len() - 1]);
+        places.push(page.playhead());
     }
     for place in places.iter().rev().skip(1) {
         page = page.reduce(Action::Step(Way::Back));
-        assert_eq!(page.playback.playhead, *place);
+        assert_eq!(page.playhead(), *place);
     }
 }
 
@@ -218,19 +215,15 @@ fn automatic_time_shows_every_event_and_wastes_little_on_silence() {
     let mut page = page().reduce(Action::Toggle);
     let told = page.document.run.index().told.clone();
     let (mut frames, mut shown) = (0, 0);
-    while page.playback.playing {
+    while page.player.is_playing() {
         page = page.reduce(Action::Tick(1000.0 / 60.0));
         frames += 1;
-        if told.iter().any(|moment| moment.time == page.playback.playhead.time) {
+        if told.iter().any(|moment| moment.time == page.playhead().time) {
             shown += 1;
         }
         assert!(frames < 60 * 60, "the run takes more than a minute");
     }
-    assert_eq!(
-        page.playback.playhead,
-        Moment::at(Time(8_000_000)),
-        "it pauses where the script does"
-    );
+    assert_eq!(page.playhead(), Moment::at(Time(8_000_000)), "it pauses where the script does");
     let mut instants: Vec<Time> = told.iter().map(|moment| moment.time).collect();
     instants.dedup();
     instants.retain(|time| *time > Time::ZERO && *time < Time(8_000_000));
@@ -250,15 +243,15 @@ until 60s
     let mut page = Session::default().begun_by(Action::Open(Box::new(saved)));
     page = page.reduce(Action::Toggle);
     let (mut frames, mut at_crash) = (0, None);
-    while page.playback.playing {
+    while page.player.is_playing() {
         page = page.reduce(Action::Tick(1000.0 / 60.0));
         frames += 1;
         assert!(frames < 60 * 240, "a minute of clients takes more than four");
         if !is_up(&page, 3) {
-            at_crash.get_or_insert((page.playback.playhead.time, frames));
+            at_crash.get_or_insert((page.playhead().time, frames));
         }
         if at_crash.is_some_and(|(_, at)| frames == at + 60) {
-            let since = page.playback.playhead.time.since(Time(30_000_000));
+            let since = page.playhead().time.since(Time(30_000_000));
             assert!(since < Duration::millis(100), "after the crash {since} pass in a second");
         }
     }
@@ -272,11 +265,11 @@ fn behind_the_end_of_the_script_the_world_goes_on() {
         page = page.reduce(Action::Tick(100.0));
     }
     assert!(
-        page.playback.playing && page.playback.playhead.time > Time(12_000_000),
+        page.player.is_playing() && page.playhead().time > Time(12_000_000),
         "{:?}",
-        page.playback.playhead
+        page.playhead()
     );
-    assert!(page.document.run.known_until() > page.playback.playhead.time);
+    assert!(page.document.run.known_until() > page.playhead().time);
 }
 
 #[test]
@@ -290,7 +283,7 @@ fn a_run_that_is_taken_up_again_stands_where_it_was_left() {
 
     let looked = page().reduce(at(900_000));
     let again = page().resumed(looked.saved(), true);
-    assert_eq!(again.playback.playhead, looked.playback.playhead);
+    assert_eq!(again.playhead(), looked.playhead());
     assert!(!again.can_undo() && again.notice.is_none(), "nothing was done to it");
 }
 
@@ -302,7 +295,7 @@ fn put(value: &str) -> Action {
 fn played(page: Session) -> Session {
     let mut page = page;
     for _ in 0..60 * 60 {
-        if !page.playback.playing {
+        if !page.player.is_playing() {
             return page;
         }
         page = page.reduce(Action::Tick(1000.0 / 60.0));
@@ -311,7 +304,7 @@ fn played(page: Session) -> Session {
 }
 
 fn ended(page: &Session) -> usize {
-    let view = page.document.run.get().view_at(page.playback.playhead);
+    let view = page.document.run.get().view_at(page.playhead());
     view.requests.values().filter(|request| request.ended.is_some()).count()
 }
 
@@ -330,15 +323,15 @@ fn time_runs_on_until_an_act_has_its_answer_and_everything_rests() {
     let page = played(Session::default().reduce(put("milk")));
     assert_eq!(ended(&page), 1);
     let holders = |page: &Session| {
-        let view = page.document.run.get().view_at(page.playback.playhead);
+        let view = page.document.run.get().view_at(page.playhead());
         view.nodes.values().filter(|node| !node.disk.is_empty()).count()
     };
     assert_eq!(holders(&page), 3, "the last copy is stored after the answer");
-    assert!(page.playback.playhead.time < Time(1_000_000), "no time is wasted");
+    assert!(page.playhead().time < Time(1_000_000), "no time is wasted");
     // A node dies, its copy goes to another one, and comes home when it is back.
     let page = played(page.reduce(Action::Do(Command::Crash(NodeId(3)))).reduce(put("eggs")));
     let hints = |page: &Session| {
-        let view = page.document.run.get().view_at(page.playback.playhead);
+        let view = page.document.run.get().view_at(page.playhead());
         view.nodes.values().flat_map(|node| node.hints()).count()
     };
     assert_eq!(hints(&page), 1);
@@ -352,7 +345,7 @@ fn a_request_interrupts_the_last_one_and_the_client_never_conflicts_with_itself(
     assert_eq!(ended(&page), 2, "before any time has passed");
     let page = played(page);
     assert_eq!(ended(&page), 3);
-    let view = page.document.run.get().view_at(page.playback.playhead);
+    let view = page.document.run.get().view_at(page.playhead());
     let node = view.nodes.values().find(|node| !node.disk.is_empty()).expect("a replica");
     assert!(node.disk.values().all(|versions| versions.siblings().count() == 1));
 }
@@ -366,21 +359,17 @@ fn play_leads_through_a_lesson_step_by_step_and_waits_at_its_questions() {
     for (step, plays) in [(0, true), (1, true), (2, false), (2, true), (3, false), (4, false)] {
         page = page.reduce(Action::Toggle);
         assert_eq!(
-            (page.document.study().map(|it| it.step), page.playback.playing),
+            (page.document.study().map(|it| it.step), page.player.is_playing()),
             (Some(step), plays)
         );
         page = played(page);
         if plays {
-            assert_eq!(
-                page.playback.playhead,
-                study.ends(step),
-                "time stops where the step is over"
-            );
+            assert_eq!(page.playhead(), study.ends(step), "time stops where the step is over");
         }
     }
     let page = page.reduce(Action::Toggle);
     assert!(
-        page.playback.playing && page.playback.outcome.is_none(),
+        page.player.is_playing() && page.player.stop().is_none(),
         "here time is the reader's own"
     );
 }
@@ -396,7 +385,7 @@ fn undo_brings_back_a_lesson_with_its_run() {
     let second = first.reduce(Action::Study(Box::new(lesson("two-writers-two-values")), 0));
     let back = second.reduce(Action::Undo);
     assert_eq!((text(&back), back.document.study()), (text(&first), first.document.study()));
-    assert_eq!(back.playback.playhead, first.playback.playhead);
+    assert_eq!(back.playhead(), first.playhead());
 }
 
 #[test]
@@ -405,7 +394,7 @@ fn a_load_plays_at_once_and_is_undone_to_the_same_run() {
     let load = "workload clients=3 rate=10 reads=0.5 keys=5 skew=0 length=2s";
     let loaded = page.reduce(Action::Do(load.parse().expect("a command")));
     assert!(
-        loaded.playback.playing
+        loaded.player.is_playing()
             && loaded.reduce(Action::Undo).document.opened == loaded.document.opened
     );
 }

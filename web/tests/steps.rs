@@ -26,14 +26,14 @@ fn example(name: &str) -> Session {
 
 fn after(session: &Session, action: Action) -> Session {
     let mut session = session.reduce(action);
-    while session.playback.playing {
+    while session.player.is_playing() {
         session = session.reduce(Action::Still);
     }
     session
 }
 
 fn caption(session: &Session) -> String {
-    Sight::of(session, session.playback.playhead).caption(session.caption()).unwrap_or_default()
+    Sight::of(session, session.playhead()).caption(session.caption()).unwrap_or_default()
 }
 
 fn labels(session: &Session) -> Vec<String> {
@@ -44,10 +44,10 @@ fn labels(session: &Session) -> Vec<String> {
 fn presented(mut session: Session) -> Vec<String> {
     let mut captions = vec![caption(&session)];
     let last = session.document.run.index().steps.all().last().expect("a step").end;
-    while session.playback.playhead < last {
+    while session.playhead() < last {
         // A timer can fire once more after the pause.
         session = after(&session, Action::Page(Way::Forward)).reduce(Action::Still);
-        let (steps, now) = (&session.document.run.index().steps, session.playback.playhead);
+        let (steps, now) = (&session.document.run.index().steps, session.playhead());
         assert!(steps.resting(now).is_some(), "{captions:?}");
         assert_eq!(steps.current(now), Some(steps.over(now) - 1));
         captions.push(caption(&session));
@@ -110,7 +110,7 @@ fn a_command_in_a_pause_is_not_part_of_the_step_before_it() {
         .iter()
         .fold(Session::default(), |it, line| after(&it, Action::Do(line.parse().unwrap())));
     let put = session.reduce(Action::GoTo(0));
-    assert!(Sight::of(&put, put.playback.playhead).view.nodes.values().all(|it| it.is_up()));
+    assert!(Sight::of(&put, put.playhead()).view.nodes.values().all(|it| it.is_up()));
     assert_eq!(caption(&put), "Put succeeded: write quorum reached.");
 }
 
@@ -192,7 +192,7 @@ fn a_shown_solution_does_not_stop_in_the_middle_of_a_request() {
         for (step, _) in steps.filter(|it| matches!(it.1.act, Act::Goal(_))) {
             let start = Session::default().reduce(Action::Study(Box::new(study.clone()), step));
             let shown = start.reduce(Action::Read(Reader::GivesUp));
-            let (run, end) = (&shown.document.run, shown.playback.outcome.as_ref().unwrap().end);
+            let (run, end) = (&shown.document.run, shown.player.stop().unwrap().end);
             let open = run.get().view_at(end).under_way;
             assert!(
                 open.iter().all(|it| !run.index().is_scripted(*it)),
@@ -238,7 +238,7 @@ fn a_stale_read_is_explained_by_quorums_that_do_not_overlap() {
     let titles: Vec<_> = reasons.iter().map(|it| it.title.as_str()).collect();
     assert_eq!(titles, ["The network split", "A fallback counted", "The quorums do not overlap"]);
     assert_eq!(outlined(&reasons[2]), [[3, 4], [1, 2]]);
-    assert_eq!(session.reduce(Action::Page(Way::Back)).playback.playhead, reasons[1].moment);
+    assert_eq!(session.reduce(Action::Page(Way::Back)).playhead(), reasons[1].moment);
     let replay = replay.expect("a strict quorum rejects the put");
     assert_eq!(replay.variant.name(), dynamo_words::health::STRICT);
     assert!(session.reduce(Action::Replay(replay)).document.comparison.is_some());
@@ -267,7 +267,7 @@ fn a_replay_is_offered_only_if_it_changes_the_result() {
 fn the_explanation_of_a_put_includes_its_hint() {
     let (session, reasons, _) = explained("\nat 5ms crash n3\nat 10ms c1 put basket milk via n1");
     assert_eq!(reasons.last().unwrap().text[1], "Sloppy quorum: n4 stores A as a hint for n3.");
-    let view = Sight::of(&session, session.playback.playhead).view;
+    let view = Sight::of(&session, session.playhead()).view;
     assert_eq!(view.nodes.values().flat_map(|it| it.hints()).count(), 1);
 }
 
@@ -344,11 +344,11 @@ fn the_frame_rate_changes_neither_a_run_nor_its_pauses() {
         ];
         actions.map(|action| {
             session = session.reduce(action);
-            while session.playback.playing {
+            while session.player.is_playing() {
                 chance = chance.next();
                 session = session.reduce(Action::Tick(chance.below(40 << (seed % 4)) as f64));
             }
-            (session.playback.playhead, caption(&session))
+            (session.playhead(), caption(&session))
         })
     };
     let expected = play(0);

@@ -12,7 +12,7 @@ use dynamo_web::run::session::{Action, Reader, Session, Way};
 /// Skips the motion of an action, but not its stops.
 fn after(session: &Session, action: Action) -> Session {
     let mut session = session.reduce(action);
-    while session.playback.playing && !session.is_live() {
+    while session.player.is_playing() && !session.is_live() {
         session = session.reduce(Action::Still);
     }
     session
@@ -25,15 +25,15 @@ fn stops(address: &str) -> String {
         session = session.reduce(Action::Pause);
     }
     session = after(&session, Action::Quiet(0));
-    let mut line = format!("{address} {}", session.playback.playhead);
+    let mut line = format!("{address} {}", session.playhead());
     while session.has_step(Way::Forward) {
         let is_open = session.document.is_lesson() && !session.is_step_over();
         let solved = is_open.then(|| after(&session, Action::Read(Reader::GivesUp)));
         if let Some(solved) = solved.filter(Session::is_step_over) {
-            write!(line, " ({})", solved.playback.playhead).expect("a string");
+            write!(line, " ({})", solved.playhead()).expect("a string");
         }
         session = after(&session, Action::Page(Way::Forward));
-        write!(line, " {}", session.playback.playhead).expect("a string");
+        write!(line, " {}", session.playhead()).expect("a string");
         assert!(line.len() < 2_000, "no end: {line}");
     }
     line + "\n"

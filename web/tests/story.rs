@@ -24,7 +24,7 @@ fn basket() -> Key {
 }
 
 fn view(session: &Session) -> View {
-    session.document.run.get().view_at(session.playback.playhead)
+    session.document.run.get().view_at(session.playhead())
 }
 
 fn script(session: &Session) -> String {
@@ -54,7 +54,7 @@ fn command(line: &str) -> Action {
 /// Plays an action to its result, in still pictures because they are few.
 fn after(session: &Session, action: Action) -> Session {
     let mut session = session.reduce(action);
-    while session.playback.playing {
+    while session.player.is_playing() {
         session = session.reduce(Action::Still);
     }
     session
@@ -74,14 +74,13 @@ fn press(session: &Session) -> Session {
 }
 
 fn wait(session: &Session, millis: u64) -> Session {
-    session
-        .reduce(Action::Seek(Moment::at(session.playback.playhead.time + Duration::millis(millis))))
+    session.reduce(Action::Seek(Moment::at(session.playhead().time + Duration::millis(millis))))
 }
 
 /// The changes of `basket` between two states.
 fn changes(before: &Session, now: &Session) -> Vec<Update> {
     let run = &now.document.run;
-    let period = run.events_at(before.playback.playhead)..run.events_at(now.playback.playhead);
+    let period = run.events_at(before.playhead())..run.events_at(now.playhead());
     let mut all = updates(&run.get());
     all.retain(|it| it.key == basket() && period.contains(&(it.id.0 as usize)));
     all
@@ -136,7 +135,7 @@ fn has_acted(mechanism: Mechanism, before: &Session, now: &Session) -> bool {
 /// Whether a reachable node was too slow for a request's timeout. The page cannot know that before.
 fn was_too_slow(before: &Session, now: &Session) -> bool {
     let (run, view) = (&now.document.run, view(now));
-    let [first, end] = [before, now].map(|it| run.events_at(it.playback.playhead));
+    let [first, end] = [before, now].map(|it| run.events_at(it.playhead()));
     let (run, mut has_stopped_waiting) = (run.get(), false);
     run.trace().iter_from(first).take(end - first).any(|(_, it)| match &it.event {
         TraceEvent::Noted { node, fact: Fact::SeemsDown { node: slow, .. } } => {
@@ -211,7 +210,7 @@ fn detour(session: &Session, draw: &mut impl FnMut(u64) -> u64) -> Session {
         7 => command("heal"),
         8 => Action::Preset(Preset::Conflict),
         9 => Action::Undo,
-        10 => Action::Seek(Moment::at(Time(draw(session.playback.playhead.time.0 + 1)))),
+        10 => Action::Seek(Moment::at(Time(draw(session.playhead().time.0 + 1)))),
         11 => command(
             ["set mode=strict", "set w=3", "set r=1", "set exchange-every=1s"][draw(4) as usize],
         ),

@@ -11,7 +11,7 @@ use dynamo_web::run::session::{Action, Session, Way};
 
 fn after(session: &Session, action: Action) -> Session {
     let mut session = session.reduce(action);
-    while session.playback.playing {
+    while session.player.is_playing() {
         session = session.reduce(Action::Still);
     }
     session
@@ -92,7 +92,7 @@ fn an_example_opens_in_its_mode_and_view() {
         let session = open(&format!("#open={name}"));
         assert_eq!(
             (session.mode(), session.selection.view),
-            (staging.mode, staging.view),
+            (staging.look.mode, staging.look.view),
             "{name}"
         );
     }

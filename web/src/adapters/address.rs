@@ -82,7 +82,7 @@ fn caught_up(mut session: Session) -> Session {
         session = session.begun_by(Action::Next);
     }
     let mut frames = 0..if presses > 0 { u32::MAX } else { number("data-played") / 20 };
-    while session.playback.playing && frames.next().is_some() {
+    while session.player.is_playing() && frames.next().is_some() {
         session = session.reduce(if presses > 0 { Action::Still } else { Action::Tick(20.0) });
     }
     session

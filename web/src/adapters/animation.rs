@@ -8,7 +8,7 @@ use dynamo_scene::svg::Picture;
 use dynamo_sim::{Moment, Time};
 
 use crate::adapters::standalone::written_out;
-use crate::run::playback::Speed;
+use crate::run::player::Speed;
 use crate::run::session::{Action, Session};
 use crate::run::sight::{Frame, Sight};
 
@@ -44,11 +44,11 @@ pub(super) fn with_view(
     let (mut diagram, mut height) = (Vec::new(), 0.0);
     film.below = draw.map(|_| (Box::default(), size.height + CAPTION));
     for scene in 0..MOST_SCENES {
-        let mut sight = Sight::of(&session, session.playback.playhead);
+        let mut sight = Sight::of(&session, session.playhead());
         let line = sight.caption(session.caption());
         let seconds = (scene * FRAMES) as f64 * FRAME / 1_000.0;
         if let (Some(draw), Some((below, _))) = (&draw, &mut film.below) {
-            if (scene % VIEW_SCENES == 0 || !session.playback.playing)
+            if (scene % VIEW_SCENES == 0 || !session.player.is_playing())
                 && let Some(it) = draw(&sight, (size.width, VIEW_HEIGHT))
             {
                 (diagram, height) = (it.items, it.height.max(height));
@@ -66,7 +66,7 @@ pub(super) fn with_view(
             line.filter(|_| stage.is_none()).into_iter().flat_map(|it| film::caption(&it, size)),
         );
         film.push(seconds, items);
-        if !session.playback.playing || film.is_full() {
+        if !session.player.is_playing() || film.is_full() {
             break;
         }
         session = (0..FRAMES).fold(session, |session, _| session.reduce(Action::Tick(FRAME)));
@@ -83,14 +83,11 @@ pub(super) fn with_view(
 
 fn started(session: &Session) -> Session {
     let last = session.document.run.index().steps.all().last().map(|it| it.end);
-    let goes_on = session.document.study().is_none() && last > Some(session.playback.playhead);
+    let goes_on = session.document.study().is_none() && last > Some(session.playhead());
     // An example may begin after the workload that stores its keys, which alone would fill the file.
     let staged = session.document.activity.staging().filter(|it| it.start > Time::ZERO);
-    let start = if goes_on {
-        Some(session.playback.playhead)
-    } else {
-        staged.map(|it| Moment::at(it.start))
-    };
+    let start =
+        if goes_on { Some(session.playhead()) } else { staged.map(|it| Moment::at(it.start)) };
     let start = start.map_or(Action::Rewind, Action::Seek);
     let actions =
         [Action::Pick(None), Action::Speed(Speed::Automatic), start, Action::Pause, Action::Toggle];

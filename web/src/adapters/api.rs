@@ -104,7 +104,7 @@ impl Dynamo {
 
     /// The current moment: `{ micros, after }`.
     pub fn moment(&self) -> JsValue {
-        let moment = self.page.session().playback.playhead;
+        let moment = self.page.session().playhead();
         let micros = moment.time.as_micros() as f64;
         object(&[("micros", micros.into()), ("after", moment.after.into())])
     }
@@ -123,7 +123,7 @@ impl Dynamo {
     pub fn trace(&self) -> Result<JsValue, JsValue> {
         let session = self.page.session();
         let run = session.document.run.get();
-        let count = run.trace().count_until(session.playback.playhead);
+        let count = run.trace().count_until(session.playhead());
         let serializer = Serializer::new().serialize_large_number_types_as_bigints(true);
         let value = run.trace().records()[..count].serialize(&serializer)?;
         plain(value)

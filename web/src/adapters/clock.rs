@@ -8,7 +8,7 @@ use gloo_timers::callback::Interval;
 use yew::prelude::*;
 
 use crate::kit::hooks::{REDUCED_MOTION, use_media};
-use crate::run::playback::STILL_FRAME;
+use crate::run::player::STILL_FRAME;
 use crate::run::session::Action;
 use crate::run::store::Dispatch;
 

@@ -58,7 +58,7 @@ pub struct Figure {
 pub fn take_along(session: &Session, what: Export, view: Option<&Figure>, dispatch: &Dispatch) {
     let diagram = view.map(|it| &it.picture);
     let run = session.document.run.get();
-    let until = run.script().horizon().max(session.playback.playhead.time).min(run.known_until());
+    let until = run.script().horizon().max(session.playhead().time).min(run.known_until());
     let (ending, text) = match what {
         Export::Png => return png(session.clone(), diagram, dispatch.clone()),
         Export::Svg => ("svg", picture(session, diagram)),
@@ -78,7 +78,7 @@ pub fn take_along(session: &Session, what: Export, view: Option<&Figure>, dispat
 /// It has the colours that the page wears.
 pub fn picture(session: &Session, diagram: Option<&Picture>) -> String {
     let run = session.document.run.get();
-    let items = Sight::of(session, session.playback.playhead).items(Frame::default());
+    let items = Sight::of(session, session.playhead()).items(Frame::default());
     let title = run.script().title().unwrap_or_default();
     let drawn = svg::document_above(&items, diagram, title, "");
     written_out(&drawn).unwrap_or(drawn)

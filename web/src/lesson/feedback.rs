@@ -11,16 +11,16 @@ use crate::run::store::use_dispatch;
 
 /// Why the attempt so far falls short, once the result of the last action is visible.
 pub fn feedback(session: &Session) -> Html {
-    let Session { document, playback, .. } = session;
+    let Session { document, player, .. } = session;
     let step = document.study().and_then(|it| it.lesson.steps.get(it.step));
     let Some(step) = step.filter(|it| matches!(it.act, Act::Goal(_))) else { return html! {} };
-    if document.place == Place::Trunk || playback.outcome.is_some() || session.is_step_over() {
+    if document.place == Place::Trunk || player.stop().is_some() || session.is_step_over() {
         return html! {};
     }
     html! {
         <div class="lesson-feedback" data-say="text">
             <b>{ say::exercise::NOT_REACHED }</b>
-            <Text blocks={step.feedback(&document.run.get(), playback.playhead)} />
+            <Text blocks={step.feedback(&document.run.get(), player.playhead())} />
             <StartOver />
         </div>
     }

@@ -30,13 +30,13 @@ fn title(session: &Session) -> String {
 /// Reports each render, but during playback only the ends of steps. Returns the hidden narration.
 #[hook]
 pub fn use_access(session: &Rc<Session>, shown: &Shown) -> Html {
-    let playback = &session.playback;
+    let player = &session.player;
     // The explanation of a problem does not wait for its replay.
     let is_practice = session.document.study().is_some_and(|it| it.practice.is_some());
     let state = (
-        (!playback.playing).then_some((playback.playhead, Rc::as_ptr(&session.document))),
-        playback.playing && playback.outcome.is_some() && !session.is_live() && !is_practice,
-        shown.run.index().steps.over(playback.playhead),
+        (!player.is_playing()).then_some((player.playhead(), Rc::as_ptr(&session.document))),
+        player.is_playing() && player.stop().is_some() && !session.is_live() && !is_practice,
+        shown.run.index().steps.over(player.playhead()),
         (session.document.opened, session.document.study().map(|it| it.step)),
         Rc::as_ptr(&session.selection),
         session.notice.as_ref().map(|it| it.number),
@@ -52,7 +52,7 @@ pub fn use_access(session: &Rc<Session>, shown: &Shown) -> Html {
         }
     });
     Html::clone(&use_memo(state, |(_, is_busy, ..)| {
-        let is_replay = playback.outcome.is_some() || playback.playhead.time >= shown.run.horizon();
+        let is_replay = player.stop().is_some() || player.playhead().time >= shown.run.horizon();
         if is_practice && is_replay { Html::default() } else { narration(session, shown, *is_busy) }
     }))
 }

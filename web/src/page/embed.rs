@@ -79,7 +79,7 @@ pub fn Embed(props: &EmbedProps) -> Html {
     );
     // After a problem is submitted, its verdict comes first.
     let is_practice = session.document.study().is_some_and(|it| it.practice.is_some());
-    use_ring_in_view(&node, session.playback.playing && !is_practice);
+    use_ring_in_view(&node, session.player.is_playing() && !is_practice);
     let credit = use_grading(session);
     use_messages({
         let (dispatch, theme) = (dispatch.clone(), theme.clone());
@@ -145,7 +145,7 @@ pub fn Embed(props: &EmbedProps) -> Html {
                     </header>
                 }
                 if let Some(study) = session.document.study().cloned() {
-                    <LessonStep results={session.results(&study)} is_over={session.is_step_over()} is_playing={session.playback.playing} {credit} {study} is_aside={!session.document.is_lesson()}>
+                    <LessonStep results={session.results(&study)} is_over={session.is_step_over()} is_playing={session.player.is_playing()} {credit} {study} is_aside={!session.document.is_lesson()}>
                         { exercise::controls(session, shown) }{ feedback(session) }
                     </LessonStep>
                 }
@@ -164,7 +164,7 @@ pub fn Embed(props: &EmbedProps) -> Html {
                 if let Some(report) = shown.report.clone().filter(|_| is_timed && !is_text_only) {
                     <div class="embed-health">
                         <Totals report={report.clone()} />
-                        <HealthPanel {report} now={session.playback.playhead.time} />
+                        <HealthPanel {report} now={session.playhead().time} />
                     </div>
                 }
                 if is_timed && !is_text_only { <TimeBar session={session.clone()} chart_end={shown.report.as_ref().map(|it| it.end)} /> }
@@ -203,7 +203,7 @@ fn set(dispatch: &Dispatch, theme: &UseStateHandle<Theme>, asked: &JsValue) {
 }
 
 fn set_playing(dispatch: &Dispatch, play: bool) {
-    if play != dispatch.session().playback.playing {
+    if play != dispatch.session().player.is_playing() {
         dispatch.dispatch(Action::Toggle);
     }
 }

@@ -47,12 +47,12 @@ pub fn RingArea(props: &RingProps) -> Html {
     let is_still = use_media(REDUCED_MOTION);
     let is_paced = !is_still && session.is_fast() && shown.mode == Mode::Keys;
     // During playback it follows the steps, not the frames.
-    let (playback, steps) = (&session.playback, &shown.run.index().steps);
-    let state = (is_still || !playback.playing).then(|| shown.clone());
+    let (player, steps) = (&session.player, &shown.run.index().steps);
+    let state = (is_still || !player.is_playing()).then(|| shown.clone());
     let study = session.document.study().filter(|_| session.document.is_lesson());
     let step = study.and_then(|it| it.lesson.steps.get(it.step));
     let is_exercise = step.is_some_and(|it| matches!(it.act, Act::Goal(_)));
-    let state = (state, shown.mode, steps.over(playback.playhead), is_exercise);
+    let state = (state, shown.mode, steps.over(player.playhead()), is_exercise);
     let entrance = use_memo(state, |_| {
         html! {
             <>
@@ -67,7 +67,7 @@ pub fn RingArea(props: &RingProps) -> Html {
             <Notes shown={shown.clone()} />
             if shown.merging.is_none() { { Html::clone(&entrance) } }
             <Ring ..props.clone() />
-            <Captions shown={shown.clone()} held={session.caption()} playing={session.playback.playing} {is_paced} />
+            <Captions shown={shown.clone()} held={session.caption()} playing={session.player.is_playing()} {is_paced} />
             if let Some(feedback) = props.feedback.clone() { <div class="stage-feedback">{ feedback }</div> }
             if let Some(merging) = shown.merging.clone() { <MergeTable shown={shown.clone()} {merging} /> }
             <Notices notice={session.notice.clone()} />
@@ -81,7 +81,7 @@ fn Ring(props: &RingProps) -> Html {
     let RingProps { session, shown, is_drawn_on, .. } = props;
     let dispatch = crate::run::store::use_dispatch();
     // With reduced motion, playback is a series of stills, and each must be complete.
-    let is_animated = !use_media(REDUCED_MOTION) && session.playback.playing;
+    let is_animated = !use_media(REDUCED_MOTION) && session.player.is_playing();
     let on_pick = {
         let dispatch = dispatch.clone();
         Callback::from(move |pick: Pick| dispatch.dispatch(Action::Pick(Some(pick))))
@@ -103,7 +103,7 @@ fn Ring(props: &RingProps) -> Html {
         focus: shown.why.as_ref().and_then(|it| it.key.clone()).or_else(|| shown.focus.clone()),
         ..Sight::new(&shown.run, shown.view.clone(), shown.events, &session.selection)
     };
-    if sight.pick.is_none() && !session.playback.playing && shown.why.is_none() {
+    if sight.pick.is_none() && !session.player.is_playing() && shown.why.is_none() {
         sight.pick = sight.overlapped().map(Pick::Request);
     }
     let is_event = session.selection.lit.is_none() && shown.pick.is_none();
@@ -124,7 +124,7 @@ fn lit(session: &Session, shown: &Shown) -> Option<Pick> {
         let lit = session.selection.lit.clone().filter(|_| shown.mode == Mode::Keys);
         return lit.or_else(|| shown.pick.clone());
     }
-    let event = session.document.lesson().and_then(|study| study.event(session.playback.playhead));
+    let event = session.document.lesson().and_then(|study| study.event(session.playhead()));
     let event = || event.and_then(|event| session.document.run.row_of(event)?.pick);
     if let Some(reason) = shown.reason() {
         return reason.request.map(Pick::Request);

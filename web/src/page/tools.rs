@@ -31,7 +31,7 @@ pub type Now = (Moment, bool, bool);
 pub fn now(session: &Session) -> Now {
     match session.selection.tool {
         Some(_) => {
-            (session.playback.playhead, session.playback.playing, session.playback.search.is_some())
+            (session.playhead(), session.player.is_playing(), session.player.search().is_some())
         }
         None => Now::default(),
     }

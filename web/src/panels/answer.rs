@@ -47,8 +47,8 @@ pub fn Answer(props: &AnswerProps) -> Html {
     let dispatch = use_dispatch();
     let requests = shown.view.clients.keys().filter_map(|it| last_request(shown, *it));
     // After a request in the past, later ones of the script may begin before it has its response.
-    let asked = dispatch.session().playback.request.filter(|(_, end)| shown.view.moment <= *end);
-    let asked = asked.and_then(|(id, _)| shown.view.requests.get(&id)).map(|it| &**it);
+    let asked = dispatch.session().player.request();
+    let asked = asked.and_then(|id| shown.view.requests.get(&id)).map(|it| &**it);
     let latest = asked.or_else(|| requests.max_by_key(|it| it.event));
     let id = latest.map(|it| (it.started.request, it.event));
     let selected = use_mut_ref(|| (*client, None));

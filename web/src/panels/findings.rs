@@ -35,7 +35,7 @@ pub fn Checks(props: &PanelProps) -> Html {
     let store = dispatch.clone();
     use_effect_with(reads, move |&reads| {
         let parts = Interval::new(if reads { 0 } else { CONFIRM_EVERY }, move || {
-            if reads || findings.borrow_mut().confirm(store.session().playback.playing) {
+            if reads || findings.borrow_mut().confirm(store.session().player.is_playing()) {
                 again.force_update();
             }
         });

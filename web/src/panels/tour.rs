@@ -24,7 +24,7 @@ pub fn Tour(TourProps { shown, chapter }: &TourProps) -> Html {
     let dispatch = use_dispatch();
     let session = dispatch.session();
     // While an action plays, the suggestion is about its result and does not change.
-    let until = session.playback.outcome.as_ref().map_or(shown.view.moment, |it| it.end);
+    let until = session.player.stop().map_or(shown.view.moment, |it| it.end);
     let inputs = (shown.run.clone(), shown.run.events_at(until), shown.focus.clone(), *chapter);
     let suggestion = use_memo(inputs, |_| session.suggestion());
     let lessons = use_memo(*chapter, |it| lessons(*it));

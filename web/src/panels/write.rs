@@ -56,7 +56,7 @@ pub fn Write(props: &WriteProps) -> Html {
     // The form follows the focused key, which is the one that the ring shows.
     use_effect_with((dispatch.session().document.opened, shown.focus.clone()), {
         let (form, shown) = (form.clone(), shown.clone());
-        let is_playing = dispatch.session().playback.playing;
+        let is_playing = dispatch.session().player.is_playing();
         move |_| {
             // A later stage of an action moves the focus, too, perhaps while the user types the next key.
             if !is_playing {

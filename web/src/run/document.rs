@@ -1,18 +1,31 @@
 //! The document: the open script with its branches, and the lesson that it belongs to.
+//! [`Document::apply`] is the only way to change its script, so the runs always match the tree.
 
+mod comparison;
+mod edit;
+mod shelved;
+
+use std::ops::Deref;
 use std::rc::Rc;
 
 use dynamo_lab::health::variant::Variant;
-use dynamo_sim::{Place, Tree};
+use dynamo_sim::{Place, Time, Tree};
 use dynamo_words as say;
 
 use crate::run::activity::Activity;
 use crate::run::shared::SharedRun;
 use crate::run::study::Study;
+pub use comparison::Comparison;
+pub use edit::Edit;
+pub use shelved::Shelved;
 
 /// What the user has opened and changed. Undo restores it.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Document {
+pub struct Document(Contents);
+
+/// The parts of a document, which it lends for reading only.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Contents {
     /// The script with its branches.
     pub tree: Rc<Tree>,
     /// The branch that is shown.
@@ -25,23 +38,62 @@ pub struct Document {
     pub activity: Activity,
     /// Identifies the opened script, so that forms know when to reset.
     pub opened: u32,
+    /// Whether the user has changed the script.
+    pub is_edited: bool,
 }
 
-/// The second run of a comparison.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Comparison {
-    /// Its branch. That is the shown one until the next command starts a new branch.
-    pub place: Place,
-    /// The run of that branch.
-    pub run: SharedRun,
-    /// Whether it is drawn before the shown run.
-    pub is_first: bool,
-    /// The changed setting, if the two are the same branch with different settings. Commands then
-    /// go to both, and the changed run is shown only while one of its requests is explained.
-    pub variant: Option<Variant>,
+impl Deref for Document {
+    type Target = Contents;
+
+    fn deref(&self) -> &Contents {
+        &self.0
+    }
 }
 
 impl Document {
+    /// Opens a run of a tree, and simulates it at least up to a time.
+    pub(super) fn open(
+        tree: Tree,
+        place: Place,
+        time: Time,
+        activity: Activity,
+        opened: u32,
+    ) -> Self {
+        let (run, tree) = (SharedRun::play(tree.script(place)).known_to(time), Rc::new(tree));
+        Document(Contents {
+            tree,
+            place,
+            run,
+            comparison: None,
+            activity,
+            opened,
+            is_edited: false,
+        })
+    }
+
+    /// Adopts a handle of the shown run that has been simulated further.
+    pub(super) fn extend(&mut self, run: SharedRun) {
+        if run.is_same_run(&self.run) {
+            self.0.run = run;
+        }
+    }
+
+    /// The document with its second run simulated up to a time, unless it is that already.
+    pub(super) fn synced(&self, time: Time) -> Option<Document> {
+        let other = self.comparison.as_ref()?;
+        let run = match self.is_about_to_fork() {
+            true => self.run.clone(),
+            false => other.run.clone().known_to(time),
+        };
+        let comparison = (run != other.run).then_some(Comparison { run, ..*other })?;
+        Some(Document(Contents { comparison: Some(comparison), ..self.0.clone() }))
+    }
+
+    /// Makes the run part of something else, or records the progress in a lesson.
+    pub(super) fn set_activity(&mut self, activity: Activity) {
+        self.0.activity = activity;
+    }
+
     /// The title of the run. The title of a branch says that the run was changed.
     pub fn title(&self) -> Option<String> {
         let own = self.tree.trunk().title()?;

@@ -5,6 +5,7 @@ use dynamo_lab::health::variant::Variant;
 use dynamo_sim::{Script, Time};
 use dynamo_words as say;
 
+use crate::run::look::Look;
 use crate::run::selection::Mode;
 use crate::run::tab::Tab;
 
@@ -45,7 +46,11 @@ pub const MERKLE_REPAIR: Famous = Famous {
     name: "merkle-repair",
     script: include_str!("famous/merkle-repair.txt"),
     // It starts after the workload has written the keys.
-    staging: Some(Staging { view: Some(Tab::Merkle), start: Time(1_900_000), ..ONE_KEY }),
+    staging: Some(Staging {
+        look: ONE_KEY.look.with(Tab::Merkle).enlarged(),
+        start: Time(1_900_000),
+        ..ONE_KEY
+    }),
 };
 
 /// Every run of the gallery. Links contain these names, so none may be removed or changed.
@@ -67,7 +72,7 @@ pub const RUNS: [Famous; 21] = [
     famous!("the-node-that-forgot", "a-coordinator-that-lost-its-disk-never-reuses-a-dot"),
     famous!("figure-2", "figure-2-a-key-between-a-and-b-is-stored-on-b-c-and-d"),
     famous!("figure-3", "figure-3-version-evolution-of-an-object")
-        .staged(Staging { view: Some(Tab::Versions), ..ONE_KEY }),
+        .staged(Staging { look: ONE_KEY.look.with(Tab::Versions), ..ONE_KEY }),
     famous!("a-newcomer-moves-in", "figure-2-a-node-joins-and-three-nodes-give-it-their-ranges")
         .staged(ALL_KEYS),
     famous!(
@@ -129,16 +134,14 @@ const VARIATIONS: [(&str, Famous); 5] = [
 pub struct Staging {
     /// The setting of a second run beside it.
     pub variant: Option<Variant>,
-    /// The mode that it opens with.
-    pub mode: Mode,
-    /// The view that it opens with.
-    pub view: Option<Tab>,
+    /// How it is shown at first.
+    pub look: Look,
     /// The time at which it opens.
     pub start: Time,
 }
 
-const ONE_KEY: Staging = Staging { variant: None, mode: Mode::Key, view: None, start: Time::ZERO };
-const ALL_KEYS: Staging = Staging { mode: Mode::Keys, ..ONE_KEY };
+const ONE_KEY: Staging = Staging { variant: None, look: Look::of(Mode::Key), start: Time::ZERO };
+const ALL_KEYS: Staging = Staging { look: Look::of(Mode::Keys), ..ONE_KEY };
 
 /// The run with this name.
 pub fn named(name: &str) -> Option<Famous> {

@@ -63,7 +63,7 @@ fn runs(document: &Document) -> (Vec<SharedRun>, usize) {
 impl Report {
     /// The report for the current moment, if the run has a workload. It is `last` while that holds.
     pub fn of(session: &Session, last: Option<Rc<Report>>) -> Option<Rc<Report>> {
-        let (document, playback) = (&session.document, &session.playback);
+        let (document, player) = (&session.document, &session.player);
         let run = document.run.get();
         if !has_workload(run.script()) {
             return None;
@@ -75,8 +75,8 @@ impl Report {
         let (of, shown) = runs(document);
         let is_same = |one: &SharedRun, other: &SharedRun| one.is_same_run(other);
         let last = last.filter(|it| is_same(&it.of[0], &of[0]));
-        let now = playback.playhead.time;
-        let now = if playback.playing { Time(now.as_micros() / STEP * STEP) } else { now };
+        let now = player.playhead().time;
+        let now = if player.is_playing() { Time(now.as_micros() / STEP * STEP) } else { now };
         let until = now.max(planned.or(last.as_deref().map(Report::until)).unwrap_or_default());
         let until = until.min(document.run.limit());
         let last = last.filter(|it| {

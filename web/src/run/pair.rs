@@ -96,11 +96,11 @@ pub fn use_beside(session: &Session, shown: &Rc<View>, events: usize) -> Option<
         Some((of, cursor)) if of.is_same_run(&run) => cursor,
         _ => run.get().cursor(),
     };
-    cursor.seek(&run.get(), session.playback.playhead);
+    cursor.seek(&run.get(), session.playhead());
     let mut view = cursor.view().clone();
     cache.cursor = Some((run.clone(), cursor));
     let of = Inputs {
-        events: [events, run.events_at(session.playback.playhead)],
+        events: [events, run.events_at(session.playhead())],
         runs: [session.document.run.clone(), run],
         focus: session.selection.focus.clone(),
     };

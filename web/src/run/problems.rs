@@ -34,6 +34,15 @@ pub fn refusals(run: &SharedRun) -> Vec<RefusedLine> {
     refused.collect()
 }
 
+/// The lines that are refused in a changed run, and were not in the old one.
+pub fn newly_refused(old: &SharedRun, new: &SharedRun) -> Vec<RefusedLine> {
+    let (known, mut refused) = (refusals(old), refusals(new));
+    let (old, new) = (old.get(), new.get());
+    let (before, after) = (&old.script().lines, &new.script().lines);
+    refused.retain(|it| known.iter().all(|other| before[other.line] != after[it.line]));
+    refused
+}
+
 /// Says why a command was refused.
 pub fn refused(refused: &RefusedLine) -> String {
     let RefusedLine { act, why, .. } = refused;

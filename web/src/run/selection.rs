@@ -8,6 +8,7 @@ pub use dynamo_scene::overview::Mode;
 use dynamo_sim::Moment;
 use dynamo_sim::explain::Question;
 
+use crate::run::look::Look;
 use crate::run::merge::{Draft, Merging};
 use crate::run::tab::Tab;
 use crate::run::tool::Tool;
@@ -77,13 +78,22 @@ impl Selection {
         self.focus = Some(key);
     }
 
+    /// How the run is shown.
+    pub fn look(&self) -> Look {
+        Look { mode: self.mode, view: self.view, enlarged: self.enlarged }
+    }
+
+    pub(super) fn show(&mut self, look: Look) {
+        self.show_mode(look.mode);
+        (self.view, self.enlarged) = (look.view, look.enlarged);
+    }
+
     /// Changes the mode, and closes what only another one can show.
     pub(super) fn show_mode(&mut self, mode: Mode) {
         if mode != self.mode {
             self.pick.take_if(|pick| !matches!(pick, Pick::Node(_)));
             (self.mode, self.eyes, self.why, self.is_typed) = (mode, None, None, false);
-            self.view =
-                self.view.map(|it| if it.mode(mode) == mode { it } else { Tab::of(mode)[0] });
+            self.view = self.view.map(|it| it.in_mode(mode));
         }
     }
 

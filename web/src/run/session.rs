@@ -1,5 +1,5 @@
-//! The state of the page: a document, its playback and a selection. `session/action.rs` lists the
-//! actions, and each other file in `session/` handles one group of them.
+//! The state of the page: a document, its player and a selection. `session/action.rs` lists the
+//! actions, and each other file in `session/` routes one group of them to those parts.
 
 mod action;
 mod activity;
@@ -12,7 +12,7 @@ mod next;
 mod open;
 mod order;
 mod own;
-mod pacing;
+mod plans;
 mod routing;
 mod scaling;
 mod seek;
@@ -20,14 +20,15 @@ mod steps;
 mod study;
 mod undo;
 mod until;
-mod variant;
 mod what_if;
 mod why;
 
 use std::rc::Rc;
 
-use crate::run::document::Document;
-use crate::run::playback::Playback;
+use dynamo_sim::{EventId, Moment, View};
+
+use crate::run::document::{Document, Edit};
+use crate::run::player::Player;
 use crate::run::problems;
 use crate::run::results::Results;
 use crate::run::selection::{Mode, Selection};
@@ -46,7 +47,7 @@ pub struct Session {
     /// What is open.
     pub document: Rc<Document>,
     /// The simulation time that is shown.
-    pub playback: Playback,
+    pub player: Player,
     /// What the user is looking at.
     pub selection: Rc<Selection>,
     /// The last notice.
@@ -57,8 +58,6 @@ pub struct Session {
     own: Option<Rc<Snapshot>>,
     /// The tour, as it was left.
     tour: Option<Rc<Snapshot>>,
-    /// Whether the user has changed the open run.
-    is_edited: bool,
     /// The number of runs that have been opened.
     opened: u32,
     /// The results of each lesson, by its ID.
@@ -81,7 +80,7 @@ impl Session {
     pub fn reduce(&self, action: Action) -> Session {
         let mut next = self.clone();
         if !matches!(action, Action::SearchOn | Action::Quiet(_)) {
-            next.playback.search = None;
+            next.player.set_search(None);
         }
         let is_command = matches!(
             action,
@@ -122,15 +121,46 @@ impl Session {
         self.selection.mode
     }
 
+    /// The current moment.
+    pub fn playhead(&self) -> Moment {
+        self.player.playhead()
+    }
+
     /// Whether traffic without a set end is running.
     pub fn is_live(&self) -> bool {
-        self.document.run.index().loads.is_live(self.playback.playhead)
+        self.player.is_live(&self.document.run)
     }
 
     /// Whether a workload plays too quickly for single requests to be followed.
     pub fn is_fast(&self) -> bool {
-        let Playback { playing, rate, playhead, .. } = self.playback;
-        playing && rate.is_fast() && self.document.run.index().loads.at(playhead).is_some()
+        let is_loaded = || self.document.run.index().loads.at(self.playhead()).is_some();
+        self.player.is_playing() && self.player.rate().is_fast() && is_loaded()
+    }
+
+    /// The record whose caption is shown in place of the newest one: the one that is being read
+    /// during playback, or else the event that a step of the lesson or of the run has led to.
+    pub fn caption(&self) -> Option<EventId> {
+        let (document, now) = (&self.document, self.playhead());
+        if self.player.is_playing() {
+            return self.player.caption();
+        }
+        let of_lesson = document.lesson().and_then(|it| it.event(now));
+        of_lesson.or_else(|| Some(document.run.index().steps.resting(now)?.record))
+    }
+
+    /// The state of the cluster at the current moment.
+    fn view(&self) -> View {
+        self.document.run.get().view_at(self.playhead())
+    }
+
+    /// Applies an edit that is not expected to fail. Event IDs are valid in one run only.
+    fn change(&mut self, edit: Edit) {
+        let old = self.document.run.clone();
+        if let Err(why) = self.document_mut().apply(edit) {
+            self.say(why, true);
+        } else if !self.document.run.is_same_run(&old) {
+            self.selection_mut().forget_events();
+        }
     }
 
     fn document_mut(&mut self) -> &mut Document {

@@ -72,10 +72,10 @@ pub fn use_shown(session: &Session) -> Shown {
         Some((of, cursor)) if of.is_same_run(run) => cursor,
         _ => run.get().cursor(),
     };
-    now.seek(&run.get(), session.playback.playhead);
+    now.seek(&run.get(), session.playhead());
     let view = Rc::new(now.view().clone());
     cursor.replace(Some((run.clone(), now)));
-    let events = run.events_at(session.playback.playhead);
+    let events = run.events_at(session.playhead());
     let comparison = use_beside(session, &view, events);
     let why = use_why(run, &session.selection);
     let step_view = use_step_view(session);

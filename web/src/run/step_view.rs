@@ -5,6 +5,7 @@ use dynamo_lab::health::variant::Variant;
 use dynamo_lessons::{Act, Lesson};
 use dynamo_sim::{Command, Script, Setup};
 
+use crate::run::look::Look;
 use crate::run::selection::Mode;
 use crate::run::tab::Tab;
 
@@ -62,6 +63,12 @@ pub struct StepView {
 }
 
 impl StepView {
+    /// How the step is shown, given the reader's own choices.
+    pub fn look(&self, own: Look) -> Look {
+        let view = if self.has_block { self.tab } else { own.view.map(|it| it.in_mode(self.mode)) };
+        Look { mode: self.mode, view, ..own }
+    }
+
     /// The options at a step of a lesson, whose parser has checked them.
     pub fn of(lesson: &Lesson, step: usize) -> Self {
         let script = |line: String| format!("dynamo 1\n{line}\n").parse::<Script>().ok();

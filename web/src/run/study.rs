@@ -5,9 +5,10 @@ use std::rc::Rc;
 use dynamo_core::{Key, wire};
 use dynamo_lessons::practice::Problem;
 use dynamo_lessons::{Act, Event, Lesson, Step, Target};
-use dynamo_sim::{Command, EventId, Moment, Run, Script, Setup, Time};
+use dynamo_sim::{Command, EventId, Moment, Script, Setup, Time};
 
 use crate::run::shared::SharedRun;
+use crate::run::stops;
 use crate::run::task::{Practice, Task};
 
 /// The progress in an open lesson.
@@ -61,28 +62,7 @@ pub enum Reader {
 impl Study {
     /// A lesson at its first step.
     pub fn new(name: Option<String>, lesson: Lesson) -> Self {
-        let shared = SharedRun::new(Run::new(lesson.script.clone()));
-        let (mut count, mut last, mut event) = (0, shared.start(), None);
-        let run = shared.get();
-        let places = lesson.steps.iter().enumerate().map(|(index, step)| match &step.act {
-            Act::Until(awaited) => {
-                let mut id = awaited.first(run.trace(), count);
-                // All keys shows what a change has moved, which is complete only later.
-                let is_change = matches!(awaited, Event::Fact(it) if it.fact == "change-in-effect");
-                if is_change && lesson.view_options_at(index).iter().any(|it| it.1 == "keys") {
-                    id = id.and_then(|it| shared.index().chronicle.end_of_change(it)).or(id);
-                }
-                let visible = |id| Some((id, shared.index().steps.visible(run.trace(), id)?));
-                if let Some((id, moment)) = id.and_then(visible) {
-                    (count, last) = (id.0 as usize + 1, moment.max(last));
-                }
-                event = id.filter(|_| !is_change);
-                (last, id)
-            }
-            Act::Goal(goal) => (goal.from.max(last), None),
-            Act::Read => (last, event),
-        });
-        let places = Rc::new(places.collect());
+        let places = Rc::new(stops::lesson(&lesson));
         Study {
             id: name.clone().unwrap_or_else(|| format!("term={}", lesson.title)).into(),
             name,

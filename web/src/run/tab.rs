@@ -58,6 +58,11 @@ impl Tab {
         }
     }
 
+    /// This view if a mode has it, or else the default one of that mode.
+    pub fn in_mode(self, mode: Mode) -> Tab {
+        if self.mode(mode) == mode { self } else { Tab::of(mode)[0] }
+    }
+
     /// The mode in which it is shown, given the current one.
     pub fn mode(self, current: Mode) -> Mode {
         let has_it = |mode: &Mode| self == Tab::Traffic || Tab::of(*mode).contains(&self);

@@ -76,7 +76,7 @@ pub fn narration(session: &Session, shown: &Shown, is_busy: bool) -> Html {
     let (count, held) = (steps.over(view.moment), session.caption());
     let last = steps.all()[..count].last();
     let rests = steps.current(view.moment) == count.checked_sub(1) || held.is_some();
-    let told = match session.playback.playing {
+    let told = match session.player.is_playing() {
         _ if is_busy || session.is_text_only() => None,
         true => last.and_then(|it| run.caption(view, Some(it.record))).map(|it| it.text),
         false if rests || shown.mode != Mode::Key || shown.why.is_some() => sentence(shown, held),
@@ -87,7 +87,7 @@ pub fn narration(session: &Session, shown: &Shown, is_busy: bool) -> Html {
             Some(sentence(shown, None).unwrap_or_default() + &event.unwrap_or_default())
         }
     };
-    let is_asked = session.playback.request.is_some_and(|(_, end)| view.moment <= end);
+    let is_asked = session.player.request().is_some();
     let kind = if is_asked || last.is_some_and(|it| it.kind == Kind::Request) {
         "request"
     } else {

@@ -42,7 +42,7 @@ pub fn Rings(props: &RingsProps) -> Html {
     let dispatch = use_dispatch();
     let session = dispatch.session();
     let is_variant = beside.is_variant;
-    let is_animated = !use_media(REDUCED_MOTION) && is_variant && session.playback.playing;
+    let is_animated = !use_media(REDUCED_MOTION) && is_variant && session.player.is_playing();
     let side = |(index, side): (usize, Side)| {
         let Side { name, view, is_shown } = side;
         let name = session.document.variant_names().map_or(name, |names| names[index].clone());

@@ -36,7 +36,7 @@ pub struct TimeBarProps {
 pub fn TimeBar(props: &TimeBarProps) -> Html {
     let session = &props.session;
     let (dispatch, scrubber) = (use_dispatch(), use_node_ref());
-    let (run, now) = (&session.document.run, session.playback.playhead);
+    let (run, now) = (&session.document.run, session.playhead());
     let steps = &run.index().steps;
     let can_edit =
         *use_memo((), |()| !is_embedded() || parameter("controls").as_deref() == Some("all"));
@@ -115,8 +115,8 @@ pub fn TimeBar(props: &TimeBarProps) -> Html {
         step.map(|(number, name)| format!("{said}, step {number} of {}: {name}", labels.len()));
     html! {
         <section class={classes!("timebar", (!is_linear).then_some("is-steps"))} aria-label={say::time::TIME}>
-            <Transport playing={session.playback.playing} />
-            <SpeedChoice speed={session.playback.speed} />
+            <Transport playing={session.player.is_playing()} />
+            <SpeedChoice speed={session.player.speed()} />
             <div class="scrubber" ref={scrubber}>
                 if !has_chart { <Incidents run={run.clone()} axis={axis.clone()} labels={labels.clone()} known={known.min(labelled)} {current} /> }
                 <svg class="time-track" aria-hidden="true">

@@ -40,7 +40,7 @@ impl Draft {
     fn of(session: &Session) -> Option<Draft> {
         let (steps, setup) =
             (&session.document.run.index().steps, &session.document.tree.trunk().setup);
-        let index = steps.current(session.playback.playhead)?;
+        let index = steps.current(session.playhead())?;
         let mut edit = session.step_edit(index)?;
         let lines: Vec<String> = edit.commands.iter().map(|it| setup.print_command(it)).collect();
         let text = value(&mut edit.commands).map_or(lines.join("\n"), |it| it.as_str().into());
@@ -82,7 +82,8 @@ impl Draft {
                 edit.commands.extend(script.lines.into_iter().map(|it| it.command));
             }
         }
-        if session.step_look().unwrap_or((session.base_mode(), None)) != (self.mode, self.view) {
+        let look = session.step_look().unwrap_or(session.base_look());
+        if (look.mode, look.view) != (self.mode, self.view) {
             (edit.note.mode, edit.note.view) =
                 (Some(self.mode), self.view.map(Tab::name).unwrap_or_default());
         }

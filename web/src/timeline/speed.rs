@@ -4,7 +4,7 @@ use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::fields::use_select;
-use crate::run::playback::Speed;
+use crate::run::player::Speed;
 use crate::run::session::Action;
 use crate::run::store::use_dispatch;
 

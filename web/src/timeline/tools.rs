@@ -16,14 +16,14 @@ pub fn time_tools(shown: &Shown, dispatch: &Dispatch) -> Html {
         let onclick = dispatch.callback::<MouseEvent>(action);
         html! { <button type="button" class="button" title={keys} {onclick}>{ name }</button> }
     };
-    let search = session.playback.search.map(|search| (search, session.document.run.known_until()));
+    let search = session.player.search().map(|search| (search, session.document.run.known_until()));
     html! {
         <>
             <section>
                 <h3>{ say::time::NOW }</h3>
-                <p class="exact">{ say::time::exactly(millis(session.playback.playhead.time)) }</p>
+                <p class="exact">{ say::time::exactly(millis(session.playhead().time)) }</p>
                 <p class="hint">
-                    if session.playback.playing { { say::time::time_runs_at(session.playback.rate.name()) } } else { { say::time::TIME_STANDS_STILL } }
+                    if session.player.is_playing() { { say::time::time_runs_at(session.player.rate().name()) } } else { { say::time::TIME_STANDS_STILL } }
                 </p>
             </section>
             <section>

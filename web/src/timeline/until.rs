@@ -8,7 +8,7 @@ use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::fields::{on_choose, on_submit};
-use crate::run::playback::Search;
+use crate::run::player::Search;
 use crate::run::session::Action;
 use crate::run::store::use_dispatch;
 use crate::run::things::node_name;

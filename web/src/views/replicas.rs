@@ -142,7 +142,7 @@ fn Replica(props: &ReplicaProps) -> Html {
     let ask = {
         let (dispatch, node, key) = (dispatch.clone(), row.node, of.clone());
         Callback::from(move |_: MouseEvent| {
-            let at = dispatch.session().playback.playhead;
+            let at = dispatch.session().playhead();
             dispatch.dispatch(Action::Why(Some(Question::Replica { node, key: key.clone(), at })));
         })
     };

@@ -24,7 +24,7 @@ fn with_keys(lines: &str, mode: Mode) -> Session {
 }
 
 fn items(session: &Session, size: Size) -> Vec<Item> {
-    Sight::of(session, session.playback.playhead).items(Frame { size, has_power: false })
+    Sight::of(session, session.playhead()).items(Frame { size, has_power: false })
 }
 
 /// The text or else the title of a shape.
@@ -147,13 +147,13 @@ fn a_failure_stops_standing_out_when_the_replicas_restart() {
     let mut session = Session::default().reduce(Action::Chapter(Chapter::Handoff));
     while !session.suggestion().unwrap().label.starts_with("restart") {
         session = session.reduce(Action::Next);
-        while session.playback.playing {
+        while session.player.is_playing() {
             session = session.reduce(Action::Still);
         }
     }
     assert!(is_red(&session));
     session = session.reduce(Action::Next);
-    while session.playback.playing {
+    while session.player.is_playing() {
         session = session.reduce(Action::Still);
         assert!(!is_red(&session));
     }
@@ -177,7 +177,7 @@ fn a_put_during_a_join_shows_a_quorum_of_both_sets() {
 
 #[test]
 fn a_review_shows_the_solved_exercise_without_grading_it() {
-    let view = |it: &Session| it.document.run.get().view_at(it.playback.playhead);
+    let view = |it: &Session| it.document.run.get().view_at(it.playhead());
     let review = lesson("three-ways-to-cut-a-ring", 5);
     assert_eq!(dynamo_scene::overview::share_range(&view(&review).ring), [19, 20]);
     let back = review.reduce(Action::Read(Reader::Turns(3)));

@@ -21,7 +21,7 @@ use super::shapes::{Bounds, Picture, has};
 use super::{Case, Dice, SIZES, check_node_reach, check_room, command, open, played, view};
 
 fn picture(session: &Session, mode: Mode, size: Size) -> Picture {
-    let sight = Sight { mode, ..Sight::of(session, session.playback.playhead) };
+    let sight = Sight { mode, ..Sight::of(session, session.playhead()) };
     Picture { items: sight.items(Frame { size, has_power: true }), size }
 }
 

@@ -95,7 +95,7 @@ impl Picture {
     /// The stage of a session with `basket` in focus.
     pub fn of(session: &Session, size: Size) -> Self {
         let focus = Key::new("basket").ok();
-        let sight = Sight { focus, pick: None, ..Sight::of(session, session.playback.playhead) };
+        let sight = Sight { focus, pick: None, ..Sight::of(session, session.playhead()) };
         Picture { items: sight.items(Frame { size, has_power: true }), size }
     }
 

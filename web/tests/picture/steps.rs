@@ -168,7 +168,7 @@ fn check_steps(session: &Session, name: &str) -> BTreeSet<&'static str> {
             continue;
         }
         let session = &session.reduce(Action::GoTo(index));
-        let mut sight = Sight::of(session, session.playback.playhead);
+        let mut sight = Sight::of(session, session.playhead());
         sight.pick = sight.overlapped().map(Pick::Request);
         let caption = run.caption(&sight.view, None);
         let caption = caption.unwrap_or_else(|| panic!("{name}: no caption for {step:?}"));

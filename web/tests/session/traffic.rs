@@ -30,7 +30,7 @@ fn report(session: &Session) -> std::rc::Rc<Report> {
 #[test]
 fn traffic_plays_in_real_time_and_no_action_stops_it() {
     let mut session = watched(switched_on(), 12);
-    assert_eq!(session.playback.playhead.time, Time(12_001_000));
+    assert_eq!(session.playhead().time, Time(12_001_000));
     assert_eq!(session.mode(), Mode::Keys);
     let actions = [
         Action::Preset(Preset::CrashReplica),
@@ -42,10 +42,10 @@ fn traffic_plays_in_real_time_and_no_action_stops_it() {
         Action::Preset(Preset::Conflict),
     ];
     for action in actions {
-        let before = session.playback.playhead.time;
+        let before = session.playhead().time;
         session = watched(session.reduce(action.clone()), 3);
-        let passed = session.playback.playhead.time.since(before).as_micros();
-        assert!(session.playback.playing && passed > 2_500_000, "{action:?}: {passed}");
+        let passed = session.playhead().time.since(before).as_micros();
+        assert!(session.player.is_playing() && passed > 2_500_000, "{action:?}: {passed}");
         assert_eq!(session.notice, None, "{action:?}");
     }
     assert!(session.document.tree.branches().is_empty());
@@ -63,7 +63,7 @@ fn traffic_plays_in_real_time_and_no_action_stops_it() {
     );
 
     let stopped = watched(act(&session, "workload off"), 30);
-    assert!(!stopped.is_live() && !stopped.playback.playing);
+    assert!(!stopped.is_live() && !stopped.player.is_playing());
 }
 
 #[test]
@@ -73,7 +73,7 @@ fn automatic_speed_plays_a_heavy_workload_at_a_hundred_requests_per_second() {
     let session = Session::default().reduce(Action::Open(Box::new(script.parse().unwrap())));
     let session = session.reduce(Action::Seek(Moment::at(Time(400_000)))).reduce(Action::Pause);
     let session = watched(session.reduce(Action::Toggle), 2);
-    let played = session.playback.playhead.time.as_micros() - 400_000;
+    let played = session.playhead().time.as_micros() - 400_000;
     assert!((90_000..=100_000).contains(&played), "{played}");
 }
 
@@ -81,7 +81,7 @@ fn automatic_speed_plays_a_heavy_workload_at_a_hundred_requests_per_second() {
 fn default_traffic_lasts_five_minutes_and_says_when_it_reaches_the_limit() {
     let faulty = switched_on().reduce(Action::Preset(Preset::CrashReplica));
     let end = faulty.reduce(Action::Seek(Moment::at(Time(3_000_000_000))));
-    assert!(end.playback.playhead.time > Time(300_000_000), "{}", end.playback.playhead);
+    assert!(end.playhead().time > Time(300_000_000), "{}", end.playhead());
     assert!(end.notice.is_some_and(|it| it.text.contains("reached the limit")));
 }
 
@@ -100,8 +100,8 @@ fn the_same_run_with_a_strict_quorum_gets_the_same_traffic_and_faults() {
     assert!(asking.text().starts_with(&session.document.tree.trunk().to_string()));
     assert!(asking.document.shown_variant().is_some() && asking.mode() == Mode::Key);
     let back = asking.reduce(Action::Close);
-    assert!(back.document.run.is_same_run(&session.document.run) && back.playback.playing);
-    assert_eq!((back.playback.playhead, back.mode()), (session.playback.playhead, Mode::Keys));
+    assert!(back.document.run.is_same_run(&session.document.run) && back.player.is_playing());
+    assert_eq!((back.playhead(), back.mode()), (session.playhead(), Mode::Keys));
 
     // A command during the explanation goes to both runs, and the script keeps its setting.
     let healed = act(&asking, "heal");

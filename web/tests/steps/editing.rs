@@ -37,7 +37,7 @@ fn only_a_pause_makes_requests_concurrent() {
     let first = Session::default().reduce(command("c1 put basket a"));
     for (session, count) in [(first.reduce(Action::Pause), 2), (first, 1)] {
         let both = session.reduce(command("c2 put basket b"));
-        assert_eq!(both.document.run.get().view_at(both.playback.playhead).under_way.len(), count);
+        assert_eq!(both.document.run.get().view_at(both.playhead()).under_way.len(), count);
     }
 }
 
@@ -52,7 +52,7 @@ fn a_join_during_a_partition_is_one_step() {
 #[test]
 fn steps_return_after_traffic() {
     let session = Session::default();
-    let traffic = session.document.run.index().loads.next_traffic(session.playback.playhead);
+    let traffic = session.document.run.index().loads.next_traffic(session.playhead());
     let on = session.reduce(Action::Do(Command::Workload(traffic))).reduce(Action::Still);
     let put = on.reduce(command("workload off")).reduce(command("c1 put basket a"));
     assert!(put.document.run.index().steps.is_after_traffic());
@@ -144,7 +144,7 @@ fn random_clicks_rewinds_and_edits_keep_steps_in_order() {
             let context = format!("seed {seed}: {:?}\n{}", labels(&session), run.get().script());
             assert!(all.iter().map(|it| &it.1).eq(&expected), "{context}");
             for (count, (step, _)) in all.iter().enumerate() {
-                let events = run.events_at(session.reduce(Action::GoTo(*step)).playback.playhead);
+                let events = run.events_at(session.reduce(Action::GoTo(*step)).playhead());
                 let shown = run.index().acts.iter().filter(|it| (it.0 as usize) < events);
                 assert_eq!(shown.count(), count + 1, "{context}");
             }

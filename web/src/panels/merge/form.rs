@@ -46,7 +46,7 @@ pub fn MergeTable(MergeTableProps { shown, merging }: &MergeTableProps) -> Html 
     let common = ancestry.common.as_ref();
     let session = dispatch.session();
     // While time passes, nobody knows when the put will be sent.
-    let paused_at = (!session.playback.playing).then_some(session.playback.playhead);
+    let paused_at = (!session.player.is_playing()).then_some(session.playhead());
     let outlook = use_memo((shown.run.clone(), paused_at, read.client), |_| {
         paused_at.and_then(|_| Outlook::of(&session, read.client, key, &puts))
     });

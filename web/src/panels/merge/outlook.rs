@@ -29,13 +29,13 @@ impl Outlook {
         siblings: &[RequestId],
     ) -> Option<Outlook> {
         let next = session.reduce(Action::Do(put(client, key, Value::new("").ok())));
-        let end = next.playback.outcome.as_ref()?.end;
+        let end = next.player.stop()?.end;
         let run = next.document.run.get();
         let view = run.view_at(end);
         let merge =
             RequestId { client, operation: run.script().next_operation(client).checked_sub(1)? };
         // A put that waits in the queue is not in the script yet.
-        view.requests.get(&merge).filter(|it| it.at >= session.playback.playhead.time)?;
+        view.requests.get(&merge).filter(|it| it.at >= session.playhead().time)?;
         let history = since(run.trace(), &view, key, siblings);
         let new = history.versions.iter().find(|it| it.put == merge)?;
         let mut concurrent = new.in_conflict.iter().map(|at| history.versions[*at].put);
@@ -86,7 +86,7 @@ mod tests {
         let session =
             Session::default().reduce(Action::Open(Box::new(script.parse().expect("a script"))));
         let session = session.paused_at(Moment::at(Time(900_000)));
-        let view = session.document.run.get().view_at(session.playback.playhead);
+        let view = session.document.run.get().view_at(session.playhead());
         let Some((_, Ended::Found { siblings }, _)) =
             &view.requests.last_of(CLIENT).expect("a get").1.ended
         else {
@@ -117,7 +117,7 @@ mod tests {
             let merged = session.reduce(Action::Do(put(CLIENT, &key(), value.clone())));
             let merged = merged.paused_at(Moment::at(Time(1_500_000)));
             let run = merged.document.run.get();
-            let view = run.view_at(merged.playback.playhead);
+            let view = run.view_at(merged.playhead());
             let stored = view.nodes[&dynamo_core::NodeId(2)].replica(&key()).expect("a replica");
             let [(dot, sibling)] = stored.siblings().collect::<Vec<_>>()[..] else {
                 panic!("seed {seed}")

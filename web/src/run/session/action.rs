@@ -11,11 +11,13 @@ use dynamo_sim::script::OperationCommand;
 use dynamo_sim::until::Condition;
 use dynamo_sim::{Command, EventId, Moment, Place, Saved, Setup};
 
-use super::{Merge, Session, Snapshot, pacing};
+use super::{Merge, Session, Snapshot};
 use crate::run::activity::Activity;
 use crate::run::chapter::Chapter;
+use crate::run::document::Edit;
 use crate::run::famous::Famous;
-use crate::run::playback::Speed;
+use crate::run::plan::Plan;
+use crate::run::player::Speed;
 use crate::run::presets::Preset;
 use crate::run::replay::Replay;
 use crate::run::results::Results;
@@ -43,6 +45,8 @@ pub enum Action {
     Request(OperationCommand),
     /// Performs a one-click action on the focused key, and plays it to its result.
     Preset(Preset),
+    /// Adds steps to the end of the run, as one change, and plays them.
+    Perform(Rc<Plan>),
     /// Takes the suggested next step of the tour.
     Next,
     /// Starts a chapter of the tour.
@@ -186,6 +190,7 @@ impl Session {
             Action::Do(command) => self.attempt(|it| it.submit(command)),
             Action::Preset(preset) => self.attempt(|it| it.submit_preset(preset)),
             Action::Request(request) => self.attempt(|it| it.submit_request(request)),
+            Action::Perform(plan) => self.attempt(|it| it.perform(&plan)),
             Action::Next => self.attempt(Session::follow_suggestion),
             Action::Chapter(chapter) => self.enter(chapter),
             Action::Guide(chapter) => self.guide(chapter),
@@ -220,11 +225,11 @@ impl Session {
             Action::Swap => self.swap(),
             Action::Part => {
                 self.leave_variant();
-                self.document_mut().comparison = None;
+                self.change(Edit::Part);
             }
             Action::Vary(variant) => self.attempt(|it| it.vary(variant)),
             Action::WhyInOther(id) => self.ask_why_in_other(id),
-            Action::Rename(index, name) => self.attempt(|it| it.rename(index, &name)),
+            Action::Rename(index, name) => self.attempt(|it| it.rename(index, name)),
             Action::Drop(index) => self.drop_branch(index),
 
             Action::RunUntil(condition) => self.run_until(condition),
@@ -239,10 +244,10 @@ impl Session {
             Action::Merge(action) => self.attempt(|it| it.merge(action)),
             Action::Rewind => self.pause_at(Moment::default()),
             Action::Toggle => self.toggle(),
-            Action::Pause => self.playback.playing = false,
-            Action::Speed(speed) => self.playback.speed = speed,
-            Action::Tick(millis) => pacing::tick(self, millis),
-            Action::Still => pacing::still(self),
+            Action::Pause => self.player.set_playing(false),
+            Action::Speed(speed) => self.player.set_speed(speed),
+            Action::Tick(millis) => self.play_on(Some(millis)),
+            Action::Still => self.play_on(None),
 
             Action::Pick(pick) => self.selection_mut().select(pick),
             Action::Close if self.selection.why.is_some() => self.close_why(),
@@ -266,7 +271,9 @@ impl Session {
             }
             Action::Light(lit) => self.selection_mut().lit = lit,
             Action::Tool(tool) => {
-                self.playback.playing &= !tool.is_some_and(Tool::is_gallery);
+                if tool.is_some_and(Tool::is_gallery) {
+                    self.player.set_playing(false);
+                }
                 self.selection_mut().tool = tool;
             }
             Action::Enlarge(is_large) => self.selection_mut().enlarged = Some(is_large),

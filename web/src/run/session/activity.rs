@@ -1,11 +1,11 @@
 //! Next and Back, as a presenter's clicker sends them, and the ways into and out of the tour.
 
-use dynamo_sim::Saved;
+use dynamo_sim::{Saved, Tree};
 
 use super::{Session, Way};
 use crate::run::activity::Activity;
 use crate::run::chapter::Chapter;
-use crate::run::shared::SharedRun;
+use crate::run::document::Edit;
 
 impl Session {
     /// The open chapter of the tour.
@@ -15,7 +15,7 @@ impl Session {
 
     /// Whether there is a further step. A slide deck moves on when there is none.
     pub fn has_step(&self, way: Way) -> bool {
-        let (run, now) = (&self.document.run, self.playback.playhead);
+        let (run, now) = (&self.document.run, self.playhead());
         match (&self.document.activity, way) {
             _ if self.selection.why.is_some() => true,
             (Activity::Lesson(study), Way::Forward) => study.step < study.lesson.steps.len(),
@@ -56,7 +56,7 @@ impl Session {
         }
         if earlier.chapter().is_some() && earlier.document.opened != self.document.opened {
             *self = Session { notice: None, ..earlier };
-            let view = self.document.activity.staging().and_then(|it| it.view);
+            let view = self.document.activity.staging().and_then(|it| it.look.view);
             (self.selection_mut().view, self.selection_mut().enlarged) = (view, view.map(|_| true));
         }
     }
@@ -73,11 +73,10 @@ impl Session {
     pub(super) fn leave_tour(&mut self) {
         self.checkpoint();
         let example = self.document.activity.example().map(Activity::Example);
-        self.own.take_if(|it| !it.has_commands() && example.is_none());
+        self.own.take_if(|it| !it.document.has_commands() && example.is_none());
         let plain = if self.own.is_none() { Activity::Own } else { Activity::Opened };
-        (self.opened, self.is_edited) = (self.opened + 1, true);
-        self.document_mut().opened = self.opened;
-        self.document_mut().activity = example.unwrap_or(plain);
+        self.opened += 1;
+        self.change(Edit::Adopt(example.unwrap_or(plain), self.opened));
         // With the chapter's title, a link to the run would open the tour again.
         let title = self.document.tree.trunk().title();
         let Some(chapter) = Chapter::ALL.into_iter().find(|it| Some(it.title()) == title) else {
@@ -85,13 +84,12 @@ impl Session {
         };
         let text = self.autosave().to_string().replacen(&format!("# {}\n", chapter.title()), "", 1);
         if let Ok(saved) = text.parse::<Saved>() {
-            let document = self.document_mut();
-            document.run = SharedRun::play_beyond(saved.script(), document.run.known_until());
             // In a parsed tree, the next command would start a branch.
-            document.tree = match saved.tree.branches() {
-                [] => dynamo_sim::Tree::begin(saved.script()).into(),
-                _ => saved.tree.into(),
+            let tree = match saved.tree.branches() {
+                [] => Tree::begin(saved.script()),
+                _ => saved.tree,
             };
+            self.change(Edit::Replace(tree, saved.shown));
         }
     }
 }

@@ -1,20 +1,18 @@
 //! Applies the user's commands at the current moment, and plays them to their result.
 
-use std::rc::Rc;
-
 use dynamo_core::Duration;
-use dynamo_sim::script::{Line, Trigger};
-use dynamo_sim::trace::{Record, TraceEvent};
-use dynamo_sim::{Command, Moment, Time, Tree};
+use dynamo_sim::script::Trigger;
+use dynamo_sim::{Command, Moment};
 
 use super::Session;
 use crate::run::cluster;
-use crate::run::outcome::Outcome;
+use crate::run::document::Edit;
+use crate::run::look::Look;
+use crate::run::player::Stages;
 use crate::run::presets::{Preset, partition};
-use crate::run::problems::{self, refusals};
+use crate::run::problems;
 use crate::run::selection::Mode;
-use crate::run::shared::SharedRun;
-use crate::words;
+use crate::run::stops::{self, Stop};
 
 impl Session {
     /// The state after a command, without any time passing.
@@ -29,19 +27,26 @@ impl Session {
         Ok(next)
     }
 
+    /// The state at the result of the action that is playing, with all of its stages.
+    pub fn at_result(&self) -> Session {
+        let mut next = self.clone();
+        next.skip_to_result();
+        next.follow_lesson();
+        next
+    }
+
     pub(super) fn act(&mut self, command: Command) -> Result<(), String> {
         self.checkpoint();
         self.insert(command)?;
-        self.playback.jump(self.playback.playhead);
+        self.player.jump(self.playhead());
         Ok(())
     }
 
     /// Starts a command. A request interrupts the playback of an earlier one and follows its
     /// response, so that a client does not conflict with itself.
     pub(super) fn submit(&mut self, command: Command) -> Result<(), String> {
-        let is_changing = self.playback.outcome.as_ref().is_some_and(Outcome::changes_membership);
-        let view = || self.document.run.get().view_at(self.playback.playhead);
-        if is_changing && cluster::depends_on_membership(&view(), &command) {
+        let is_changing = self.player.stop().is_some_and(Stop::changes_membership);
+        if is_changing && cluster::depends_on_membership(&self.view(), &command) {
             self.skip_to_result();
         }
         if command.request().is_some() {
@@ -50,7 +55,7 @@ impl Session {
         if !matches!(command, Command::Message(..)) {
             self.finish_step(command.request().map(|it| it.client));
         }
-        let now = self.playback.playhead;
+        let now = self.playhead();
         // Used with the keyboard, a list may report one choice twice.
         let is_repeated = matches!(command, Command::Set(_)) && {
             let run = self.document.run.get();
@@ -68,15 +73,13 @@ impl Session {
             self.skip_to_result();
         }
         let Some(key) = self.preset_key() else { return Ok(()) };
-        let view = self.document.run.get().view_at(self.playback.playhead);
-        let stages = preset.stages(&view, &key)?;
+        let stages = preset.stages(&self.view(), &key)?;
         if stages.is_empty() {
             return Ok(());
         }
         self.submit_all(stages)?;
         if preset == Preset::Partition {
-            let view = self.document.run.get().view_at(self.playback.playhead);
-            partition::warning(&view, &key).into_iter().for_each(|it| self.say(it, false));
+            partition::warning(&self.view(), &key).into_iter().for_each(|it| self.say(it, false));
         }
         Ok(())
     }
@@ -84,175 +87,114 @@ impl Session {
     /// Starts stages of commands, which are undone as a whole.
     pub(super) fn submit_all(&mut self, stages: Vec<Vec<Command>>) -> Result<(), String> {
         self.checkpoint();
-        let mut stages = stages.into_iter();
+        let (mut stages, mut queue) = (stages.into_iter(), self.player.take_stages());
         let first = stages.next().unwrap_or_default();
-        self.playback.queue.extend(stages);
-        self.start(first)
+        queue.extend(stages);
+        self.start(first, queue)
     }
 
     pub(super) fn skip_to_response(&mut self) {
         if self.keeps_order() {
-            return self.finish_step(None);
-        }
-        let playback = &mut self.playback;
-        let Some(outcome) = &playback.outcome else { return };
-        if !playback.queue.is_empty() {
+            self.finish_step(None);
+        } else if self.player.has_stages() {
             self.skip_to_result();
-        } else {
-            playback.playhead = playback.playhead.max(outcome.response);
+        } else if let Some(response) = self.player.stop().map(|it| it.response) {
+            self.player.skip_to(response);
         }
     }
 
     pub(super) fn skip_to_result(&mut self) {
-        while let Some(stop) = self.playback.next_stop() {
-            self.playback.playhead = self.playback.playhead.max(stop);
+        while let Some(end) = self.player.stop().map(|it| it.end) {
+            self.player.skip_to(end);
             self.settle();
         }
     }
 
     /// Starts the next stage when it is due, or pauses at the result.
     pub(super) fn settle(&mut self) {
-        if self.playback.next_stop().is_none_or(|stop| self.playback.playhead < stop) {
-            return;
+        let Some(stop) = self.player.stop().filter(|it| it.end <= self.playhead()) else { return };
+        // Traffic goes on after the result of a command, but not after a presented step.
+        let goes_on = !stop.awaited.is_empty() && self.is_live();
+        let mut queue = self.player.take_stages();
+        if let Some(commands) = queue.pop_front() {
+            return self.attempt(|it| it.start(commands, queue));
         }
-        match self.playback.queue.pop_front() {
-            Some(commands) => self.attempt(|it| it.start(commands)),
-            None => {
-                // Traffic goes on after the result of a command, but not after a presented step.
-                let is_result =
-                    self.playback.outcome.take().is_some_and(|it| !it.awaited.is_empty());
-                self.playback.playing = is_result && self.is_live();
-            }
-        }
+        self.player.clear_stop();
+        self.player.set_playing(goes_on);
     }
 
-    fn start(&mut self, commands: Vec<Command>) -> Result<(), String> {
-        let is_compound = !self.playback.queue.is_empty();
-        let previous = self.playback.outcome.clone();
-        let mut runs_freely = match self.is_live() {
-            true => self.playback.queue.is_empty(),
-            false => self.playback.playing && previous.is_none() && !is_compound,
-        };
-        let mut awaited = previous.map(|it| it.awaited).unwrap_or_default();
-        let mut request = None;
+    /// Gives the commands of one stage, and plays to their result.
+    fn start(&mut self, commands: Vec<Command>, queue: Stages) -> Result<(), String> {
+        let mut runs_freely = self.is_live() || self.player.is_free();
+        let mut awaited = self.player.stop().map(|it| it.awaited.clone()).unwrap_or_default();
+        let (mut request, mut plays) = (None, self.player.is_playing());
         let is_step = !matches!(commands.first(), Some(Command::Message(..)));
         let later = if is_step { self.make_room(Duration::ZERO) } else { Vec::new() };
         let (is_inserted, has_commands) = (!later.is_empty(), !commands.is_empty());
         for mut command in commands {
-            {
-                let (run, now) = (self.document.run.get(), self.playback.playhead);
-                let view = run.view_at(now);
-                if let Command::Operation(it) = &mut command {
-                    it.request.operation = run.script().next_operation(it.request.client);
-                    request = Some(it.request);
-                }
-                cluster::check_quorum(&view, &command)?;
-                self.playback.playing |= awaited.add(&view, &command);
+            if let Command::Operation(it) = &mut command {
+                let run = self.document.run.get();
+                it.request.operation = run.script().next_operation(it.request.client);
+                request = Some(it.request);
             }
+            let view = self.view();
+            cluster::check_quorum(&view, &command)?;
+            plays |= awaited.add(&view, &command);
             if let Command::Workload(workload) = &command {
                 if !workload.is_off() && !self.document.is_lesson() {
-                    self.selection_mut().show_mode(Mode::Keys);
-                    self.selection_mut().view = None;
+                    let enlarged = self.selection.enlarged;
+                    self.selection_mut().show(Look { enlarged, ..Look::of(Mode::Keys) });
                 }
                 // A workload has no single result: it is there to be watched.
-                self.playback.playing = true;
-                runs_freely = self.playback.queue.is_empty();
+                (plays, runs_freely) = (true, true);
             }
             self.insert(command)?;
         }
         if has_commands {
             self.remember_look();
         }
-        self.reflow(later, self.playback.playhead);
-        (self.playback.caption, self.playback.reading) = (None, 0.0);
-        self.show_caption();
-        if runs_freely {
-            self.playback.outcome = None;
+        let now = self.playhead();
+        self.reflow(later, now);
+        self.player.set_playing(plays);
+        self.player.restart_caption(&self.document.run);
+        if runs_freely && queue.is_empty() {
+            self.player.clear_stop();
         } else if !awaited.is_empty() {
             // Every command changes the future, and with it the result of those before it.
             let mut run = self.document.run.clone();
-            let mut outcome = Outcome::of(&mut run, self.playback.playhead, awaited);
+            let mut stop = Stop::result(&mut run, now, awaited);
             if (request.is_some() || is_inserted) && !self.document.is_lesson() {
-                // In the past, the script's later commands would replace the user's result.
-                let later = next_command(&run, self.playback.playhead).unwrap_or(outcome.end);
-                outcome.end = outcome.end.min(later.max(outcome.response));
+                stop = stop.before_next_command(&run, now);
             }
-            self.playback.request = request.map(|it| (it, outcome.end));
-            self.playback.outcome = Some(if is_compound { outcome.hurried() } else { outcome });
             self.extend(run);
+            self.player.set_stop(if queue.is_empty() { stop } else { stop.hurried() }, queue);
+            self.player.follow(request);
         }
         Ok(())
     }
 
-    /// Adds a command to the script at the current moment. In the past, this starts a branch.
+    /// Adds a command at the current moment, and shows what it does at once.
     fn insert(&mut self, command: Command) -> Result<(), String> {
-        let (at, old) = (self.playback.playhead, self.document.clone());
-        let mut tree = Tree::clone(&old.tree);
-        let acted = match old.is_about_to_fork() {
-            true => tree.fork(old.place, at, command.clone()),
-            false => tree.act(old.place, at, command.clone()),
-        };
-        let place = acted.map_err(words::unfit)?;
-        let run = old.run.with_command(at, command.clone());
-        let is_new = |line: &Line| line.trigger == Trigger::At(at) && line.command == command;
-        let line = run.get().script().lines.iter().rposition(is_new);
-        let mut refused = refusals(&run);
-        if let Some(refused) = refused.iter().find(|refused| Some(refused.line) == line) {
-            return Err(problems::refused(refused));
+        let at = self.playhead();
+        self.add(vec![(at, command.clone())])?;
+        if let Some(line) = self.document.line_of(at, &command) {
+            self.player.move_to(stops::instant(&self.document.run, line, at));
         }
-        self.playback.playhead = line.map_or(at, |line| consequences(&run, line, at));
-        let document = self.document_mut();
-        (document.tree, document.place, document.run) = (Rc::new(tree), place, run);
-        if let Some(other) = &mut document.comparison {
-            other.follow(place, at, &command);
+        if let Command::Operation(operation) = command {
+            self.selection_mut().focus = Some(operation.key);
         }
-        self.is_edited = true;
+        Ok(())
+    }
+
+    /// Adds commands to the script, and reports later ones that they make impossible.
+    pub(super) fn add(&mut self, commands: Vec<(Moment, Command)>) -> Result<(), String> {
+        let old = self.document.run.clone();
+        self.document_mut().apply(Edit::Add(commands))?;
         self.selection_mut().forget_command();
-        if let Command::Operation(operation) = &command {
-            self.selection_mut().focus = Some(operation.key.clone());
-        }
-        // The new line moves those after it on by one.
-        let before = refusals(&old.run);
-        let moved = |index: usize| index + usize::from(line.is_some_and(|line| index >= line));
-        refused.retain(|it| before.iter().all(|other| moved(other.line) != it.line));
+        let refused = problems::newly_refused(&old, &self.document.run);
         if !refused.is_empty() {
             self.say(problems::no_longer_apply(&refused), false);
         }
         Ok(())
     }
-}
-
-/// The last microsecond before the script's next command.
-fn next_command(run: &SharedRun, now: Moment) -> Option<Moment> {
-    let (acts, run) = (&run.index().acts, run.get());
-    let mut times = acts.iter().filter_map(|id| Some(run.trace().get(*id)?.moment.time));
-    times.find(|time| *time > now.time).map(|time| Moment::at(Time(time.as_micros() - 1)))
-}
-
-/// The moment after everything that follows from a line at the same instant, so that a person who
-/// acts while playback is paused sees the effects.
-fn consequences(run: &SharedRun, line: usize, at: Moment) -> Moment {
-    let (acts, run) = (&run.index().acts, run.get());
-    let trace = run.trace();
-    let applied = acts.iter().find_map(|id| match trace.get(*id)? {
-        Record { event: TraceEvent::CommandApplied { line: index, .. }, moment, .. }
-            if *index as usize == line =>
-        {
-            Some((*id, *moment))
-        }
-        _ => None,
-    });
-    let Some((first, moment)) = applied else { return at };
-    let mut followers = vec![first];
-    let mut place = at.max(moment);
-    for (id, record) in trace.iter_from(first.0 as usize + 1) {
-        if record.moment.time != at.time {
-            break;
-        }
-        if record.cause.is_some_and(|cause| followers.contains(&cause)) {
-            followers.push(id);
-            place = place.max(record.moment);
-        }
-    }
-    place
 }

@@ -1,7 +1,5 @@
 //! Edits and deletes steps, and shows each in the mode and view that it remembers.
 
-use std::rc::Rc;
-
 use dynamo_scene::steps::lines;
 use dynamo_scene::steps::notes::{Note, anchors};
 use dynamo_sim::script::Line;
@@ -9,12 +7,10 @@ use dynamo_sim::{Command, Tree};
 
 use super::Session;
 use super::order::boundaries;
+use crate::run::document::Edit;
+use crate::run::look::Look;
 use crate::run::problems::{no_longer_apply, refusals, refused};
-use crate::run::selection::Mode;
 use crate::run::tab::Tab;
-
-/// The mode and the view of a step.
-pub type Look = (Mode, Option<Tab>);
 
 /// What can be changed about a step.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -72,8 +68,7 @@ impl Session {
         if tree == *old.tree {
             return Ok(self.clone());
         }
-        next.document_mut().place = place;
-        next.replace_tree(tree);
+        next.change(Edit::Replace(tree, place));
         let mut shown = Some(index);
         if commands != before.commands {
             next.reflow(boundaries(&old.run), step.start);
@@ -96,15 +91,15 @@ impl Session {
         Ok(next)
     }
 
-    /// The mode of the steps that remember none.
-    pub fn base_mode(&self) -> Mode {
+    /// The look of the steps that remember none.
+    pub fn base_look(&self) -> Look {
         let activity = &self.document.activity;
         let chapter = activity.chapter().map(crate::run::chapter::Chapter::mode);
-        activity.staging().map(|it| it.mode).or(chapter).unwrap_or_default()
+        Look::of(activity.staging().map(|it| it.look.mode).or(chapter).unwrap_or_default())
     }
 
     pub(super) fn current_step(&self) -> Option<usize> {
-        self.document.run.index().steps.current(self.playback.playhead)
+        self.document.run.index().steps.current(self.playhead())
     }
 
     /// What the current step remembers. An automatic step otherwise looks like the one before it.
@@ -114,8 +109,8 @@ impl Session {
             let note = Note::of(&run, steps, step);
             let view = Tab::named(&note.view);
             if note.mode.is_some() || view.is_some() {
-                let mode = note.mode.unwrap_or(self.base_mode());
-                return Some((view.map_or(mode, |it| it.mode(mode)), view));
+                let mode = note.mode.unwrap_or(self.base_look().mode);
+                return Some(Look { view, ..Look::of(view.map_or(mode, |it| it.mode(mode))) });
             } else if !step.commands.is_empty() {
                 break;
             }
@@ -127,16 +122,16 @@ impl Session {
     pub(super) fn follow_look(&mut self, before: Option<Look>) {
         let look = self.step_look();
         if look != before && !self.document.is_lesson() && self.selection.why.is_none() {
-            let (mode, view) = look.unwrap_or((self.base_mode(), None));
-            self.selection_mut().show_mode(mode);
-            self.selection_mut().view = view;
+            let look =
+                Look { enlarged: self.selection.enlarged, ..look.unwrap_or(self.base_look()) };
+            self.selection_mut().show(look);
         }
     }
 
     /// Notes the mode and the view on the step that the user has just begun.
     pub(super) fn remember_look(&mut self) {
-        let (mode, view, now) = (self.mode(), self.selection.view, self.playback.playhead);
-        if self.document.is_lesson() || (mode, view) == (self.base_mode(), None) {
+        let (mode, view, now) = (self.mode(), self.selection.view, self.playhead());
+        if self.document.is_lesson() || (mode, view) == (self.base_look().mode, None) {
             return;
         }
         let note = Note {
@@ -144,15 +139,11 @@ impl Session {
             view: view.map(Tab::name).unwrap_or_default(),
             ..Note::default()
         };
-        let document = self.document_mut();
         let is_new =
             |it: &Line| matches!(it.trigger, dynamo_sim::script::Trigger::At(at) if at <= now);
-        let index = document.run.get().script().lines.iter().rposition(is_new);
+        let index = self.document.run.get().script().lines.iter().rposition(is_new);
         if let Some((index, comment)) = index.zip(note.comment(None)) {
-            let line = document.run.get().script().lines[index].clone();
-            let comments = line.comments.iter().chain([&comment]).cloned().collect();
-            Rc::make_mut(&mut document.tree).comment(document.place, &line, comments);
-            document.run.comment(index, comment);
+            self.change(Edit::Comment(index, comment));
         }
     }
 }

@@ -58,24 +58,24 @@ impl Session {
     /// Skips to where a conflict would begin, and returns the state there and the key.
     pub fn conflict_start(&mut self) -> Option<(View, Key)> {
         self.skip_to_result();
-        Some((self.document.run.get().view_at(self.playback.playhead), self.preset_key()?))
+        Some((self.view(), self.preset_key()?))
     }
 
     /// Whether the table is open for the siblings of a get.
     pub fn is_merging(&self, read: RequestId) -> bool {
-        let view = || self.document.run.get().view_at(self.playback.playhead);
+        let view = || self.view();
         self.selection.merging.as_ref().is_some_and(|it| it.read == read && it.is_due(&view()))
     }
 
     fn open_merge(&mut self, read: RequestId) {
         let is_exercise = matches!(&self.document.activity, Activity::Lesson(it)
             if it.lesson.steps.get(it.step).is_some_and(|step| matches!(step.act, Act::Goal(_))));
-        let view = self.document.run.get().view_at(self.playback.playhead);
+        let view = self.view();
         let Some(merging) = Merging::of(&view, read, &self.selection.draft, is_exercise) else {
             return;
         };
         // The table shows the outcome of a put at the current time. Traffic is left running.
-        self.playback.playing &= self.is_live();
+        self.player.set_playing(self.player.is_playing() && self.is_live());
         let selection = self.selection_mut();
         selection.follow(merging.key.clone());
         selection.view = selection.view.map(|_| Tab::Versions);

@@ -1,19 +1,14 @@
 //! Offers the suggested step of the tour, and takes it.
 
-use dynamo_core::Duration;
-use dynamo_sim::Moment;
-
 use super::{Merge, Session, Way};
 use crate::run::activity::Activity;
 use crate::run::chapter::Chapter;
-use crate::run::outcome::{Awaited, Outcome};
+use crate::run::look::Look;
 use crate::run::selection::Mode;
+use crate::run::stops::Stop;
 use crate::run::suggestion::{Mechanism, Step, Suggestion, suggest};
 use crate::run::tab::Tab;
 use crate::run::tool::Tool;
-
-/// Resuming plays at least this long, so that it always gets somewhere.
-const SHORTEST_RESUME: Duration = Duration::millis(20);
 
 impl Session {
     /// The step that follows the result of the action that is playing.
@@ -22,7 +17,7 @@ impl Session {
         let mut result = self.clone();
         result.skip_to_result();
         let run = &result.document.run;
-        let view = run.get().view_at(result.playback.playhead);
+        let view = run.get().view_at(result.playhead());
         Some(suggest(run, &view, result.selection.focus.as_ref()?, chapter, example.is_some()))
     }
 
@@ -30,20 +25,9 @@ impl Session {
         self.skip_to_result();
         let Some(suggestion) = self.suggestion() else { return Ok(()) };
         // Time may have been running freely, but a step ends at its result.
-        self.playback.playing = false;
-        // The later chapters make sense in their own mode only.
-        if suggestion.chapter.mode() != Mode::Key {
-            self.selection_mut().show_mode(suggestion.chapter.mode());
-        }
-        // Read repair is about the order of messages, which the ring does not show.
-        let selection = self.selection_mut();
-        if suggestion.mechanism == Some(Mechanism::ReadRepair) {
-            (selection.view, selection.enlarged) = (Some(Tab::Messages), Some(true));
-        } else if suggestion.mechanism == Some(Mechanism::Siblings) {
-            selection.view = Some(Tab::Versions);
-        } else if selection.view == Some(Tab::Messages) || suggestion.step.ends_chapter() {
-            (selection.view, selection.enlarged) = (None, None);
-        }
+        self.player.set_playing(false);
+        let look = look_for(&suggestion, self.selection.look());
+        self.selection_mut().show(look);
         match suggestion.step {
             Step::Do(commands) => return self.submit_all(vec![commands]),
             Step::Merge(read) if self.is_merging(read) => return self.merge(Merge::Put),
@@ -65,14 +49,23 @@ impl Session {
     }
 
     fn resume(&mut self) {
+        self.seek(self.after_last_command());
         let mut run = self.document.run.clone();
-        let last = run.index().acts.last().and_then(|id| Some(run.get().trace().get(*id)?.moment));
-        let now = self.playback.playhead.max(last.unwrap_or_default());
-        self.seek(now);
-        let awaited = Awaited::unfinished(&run.get().view_at(now));
-        let mut outcome = Outcome::of(&mut run, now, awaited);
-        outcome.end = outcome.end.max(Moment::at(now.time + SHORTEST_RESUME));
+        self.player.play_to(Stop::resumed(&mut run, self.playhead()));
         self.extend(run);
-        (self.playback.outcome, self.playback.playing) = (Some(outcome), true);
+    }
+}
+
+/// How a step of the tour is shown, given how the one before it was.
+fn look_for(suggestion: &Suggestion, before: Look) -> Look {
+    // The later chapters make sense in their own mode only.
+    let mode = Some(suggestion.chapter.mode()).filter(|it| *it != Mode::Key).unwrap_or(before.mode);
+    let same = Look { mode, view: before.view.map(|it| it.in_mode(mode)), ..before };
+    match suggestion.mechanism {
+        // Read repair is about the order of messages, which the ring does not show.
+        Some(Mechanism::ReadRepair) => same.with(Tab::Messages).enlarged(),
+        Some(Mechanism::Siblings) => same.with(Tab::Versions),
+        _ if same.view == Some(Tab::Messages) || suggestion.step.ends_chapter() => Look::of(mode),
+        _ => same,
     }
 }

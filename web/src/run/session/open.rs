@@ -12,14 +12,12 @@ use dynamo_words as say;
 use super::{Action, Session};
 use crate::run::activity::Activity;
 use crate::run::chapter::{Chapter, free_play};
-use crate::run::document::{Comparison, Document};
+use crate::run::document::{Document, Edit};
 use crate::run::famous::{self, Famous, Staging};
 use crate::run::index::{FIRST_WORKLOAD_KEY, has_workload};
-use crate::run::playback::Playback;
+use crate::run::player::Player;
 use crate::run::problems;
 use crate::run::selection::{Mode, Selection};
-use crate::run::shared::SharedRun;
-use crate::run::tab::Tab;
 use crate::words;
 
 /// The horizon of a new run.
@@ -37,16 +35,16 @@ fn fresh(setup: Setup) -> Saved {
 impl Default for Session {
     /// A healthy, empty cluster.
     fn default() -> Self {
-        Session::of(fresh(free_play()), Activity::Own)
+        Session::of(fresh(free_play()), Activity::Own, 0)
     }
 }
 
 impl Session {
-    fn of(saved: Saved, activity: Activity) -> Self {
-        let run = SharedRun::play(saved.script());
+    fn of(saved: Saved, activity: Activity, opened: u32) -> Self {
         let Saved { tree, shown: place, bookmark, .. } = saved;
         let Bookmark { moment, key, pick, eyes } = bookmark.unwrap_or_default();
-        let run = run.known_to(moment.time);
+        let document = Document::open(tree, place, moment.time, activity, opened);
+        let (run, activity) = (&document.run, &document.activity);
         let (first, is_loaded) =
             (key.or_else(|| first_key(run.get().script())), has_workload(run.get().script()));
         let mode = activity
@@ -55,19 +53,16 @@ impl Session {
         let focus =
             first.or_else(|| Key::new(if is_loaded { FIRST_WORKLOAD_KEY } else { FIRST_KEY }).ok());
         let pick = pick.and_then(|name| Pick::named(&name, focus.as_ref()));
-        let tree = Rc::new(tree);
-        let document = Document { tree, place, run, comparison: None, activity, opened: 0 };
         let mut session = Session {
             document: Rc::new(document),
-            playback: Playback::default(),
+            player: Player::default(),
             selection: Rc::new(Selection { mode, focus, pick, eyes, ..Selection::default() }),
             notice: None,
             notices: 0,
             history: Rc::default(),
             own: None,
             tour: None,
-            is_edited: false,
-            opened: 0,
+            opened,
             grades: Rc::default(),
         };
         session.pause_at(moment);
@@ -117,7 +112,7 @@ impl Session {
     }
 
     pub(super) fn reset(&mut self) {
-        let was_hidden = self.own.as_ref().is_some_and(|it| it.has_commands());
+        let was_hidden = self.own.as_ref().is_some_and(|it| it.document.has_commands());
         self.open(fresh(free_play()), Activity::Own);
         if was_hidden {
             self.say("This is a new cluster. Undo brings your run back.".into(), false);
@@ -134,19 +129,17 @@ impl Session {
             same @ (Activity::Chapter(..) | Activity::Example(_)) if is_revision => same.clone(),
             _ => Activity::of(&saved),
         };
-        self.open(saved, activity);
-        self.is_edited = true;
+        self.open(saved, activity.clone());
+        self.change(Edit::Adopt(activity, self.opened));
     }
 
     /// Replaces the document, and puts the user's own run aside. Shows a notice if the run differs from its recording.
     pub(super) fn open(&mut self, saved: Saved, activity: Activity) {
         let (recorded, has_bookmark) = (saved.recorded.clone(), saved.bookmark.is_some());
-        let mut next = Session::of(saved, activity);
+        let mut next = Session::of(saved, activity, self.opened + 1);
         self.checkpoint();
-        next.opened = self.opened + 1;
-        next.document_mut().opened = next.opened;
         next.own = (!next.is_own()).then(|| self.own_snapshot());
-        next.playback.speed = self.playback.speed;
+        next.player.set_speed(self.player.speed());
         let selection = next.selection_mut();
         let view = self.selection.view.filter(|it| it.mode(selection.mode) == selection.mode);
         (selection.tool, selection.view) = (self.selection.tool, view);
@@ -189,7 +182,8 @@ impl Session {
     /// Continues the open run as a chapter.
     pub(super) fn guide(&mut self, chapter: Chapter) {
         self.own = Some(self.own_snapshot());
-        self.document_mut().activity = Activity::Chapter(chapter, self.document.activity.example());
+        let example = self.document.activity.example();
+        self.document_mut().set_activity(Activity::Chapter(chapter, example));
     }
 
     pub(super) fn play_example(&mut self, example: Famous) -> Result<(), String> {
@@ -201,11 +195,11 @@ impl Session {
 
     /// Gives an example the comparison, the view and the start that it is about.
     fn stage(&mut self, staging: Staging, has_bookmark: bool) {
-        let Document { tree, place, comparison, .. } = self.document_mut();
-        *comparison = staging.variant.map(|it| Comparison::with_variant(tree, *place, it));
+        staging.variant.into_iter().for_each(|it| self.change(Edit::Vary(it)));
         let selection = self.selection_mut();
-        (selection.mode, selection.tool, selection.view) = (staging.mode, None, staging.view);
-        selection.enlarged = (staging.view == Some(Tab::Merkle)).then_some(true);
+        // A link's bookmark keeps its selection, whatever the mode.
+        (selection.mode, selection.tool) = (staging.look.mode, None);
+        selection.show(staging.look);
         if !has_bookmark {
             self.pause_at(Moment::at(staging.start));
         }
@@ -218,9 +212,9 @@ impl Session {
 
     /// What a saved file contains.
     pub fn saved(&self) -> Saved {
-        let Document { tree, place, .. } = &*self.document;
+        let (tree, place) = (&self.document.tree, self.document.place);
         let recorded = Some(Recorded::of(&self.document.own_run().get()));
-        Saved { tree: Tree::clone(tree), shown: *place, bookmark: Some(self.bookmark()), recorded }
+        Saved { tree: Tree::clone(tree), shown: place, bookmark: Some(self.bookmark()), recorded }
     }
 
     /// The text to save: that of a custom lesson, or else the script with its branches.
@@ -245,7 +239,7 @@ impl Session {
         // A run with a workload and no focused key opens in All keys.
         let is_whole = self.mode() == Mode::Keys && has_workload(self.document.run.get().script());
         Bookmark {
-            moment: self.playback.playhead,
+            moment: self.playhead(),
             key: focus.clone().filter(|_| !is_whole),
             pick,
             eyes: *eyes,
@@ -255,7 +249,9 @@ impl Session {
 
 /// The mode in which a script opens.
 pub fn default_mode(script: &Script, has_key: bool) -> Mode {
-    famous::of(script).and_then(|it| it.staging).map_or(plain_mode(script, has_key), |it| it.mode)
+    famous::of(script)
+        .and_then(|it| it.staging)
+        .map_or(plain_mode(script, has_key), |it| it.look.mode)
 }
 
 /// A run is about a key, unless it has only a workload.

@@ -1,18 +1,16 @@
 //! Keeps steps in order: each ends before the next begins, unless the user made them concurrent.
 
-use std::rc::Rc;
-
 use dynamo_core::{ClientId, Duration};
 use dynamo_scene::steps::{Kind, Step, lines};
 use dynamo_sim::script::Trigger;
-use dynamo_sim::{Moment, Time, TraceEvent, Tree};
+use dynamo_sim::{Moment, Time, TraceEvent};
 
 use super::Session;
-use crate::run::document::Comparison;
-use crate::run::outcome::{Awaited, Outcome};
+use crate::run::document::Edit;
 use crate::run::shared::SharedRun;
+use crate::run::stops::{self, Awaited, Stop};
 
-fn next_millisecond(time: Time) -> Time {
+pub(super) fn next_millisecond(time: Time) -> Time {
     Time((time.0 / 1_000 + 1) * 1_000)
 }
 
@@ -28,7 +26,7 @@ fn result(run: &SharedRun, from: Moment, until: Moment) -> Moment {
             last = record.moment;
         }
     }
-    if awaited.is_empty() { last } else { Outcome::of(&mut run.clone(), last, awaited).end }
+    if awaited.is_empty() { last } else { Stop::result(&mut run.clone(), last, awaited).end }
 }
 
 /// The moment at which the script gives a step's first command.
@@ -56,12 +54,11 @@ pub(super) fn boundaries(run: &SharedRun) -> Vec<Moment> {
 impl Session {
     /// Lessons time their commands themselves, and under traffic everything is concurrent.
     pub(super) fn keeps_order(&self) -> bool {
-        !self.document.is_lesson()
-            && self.document.run.index().loads.at(self.playback.playhead).is_none()
+        !self.document.is_lesson() && self.document.run.index().loads.at(self.playhead()).is_none()
     }
 
     fn open_requests(&self) -> impl Iterator<Item = &Step> {
-        let (steps, now) = (&self.document.run.index().steps, self.playback.playhead);
+        let (steps, now) = (&self.document.run.index().steps, self.playhead());
         steps.all()[steps.over(now)..]
             .iter()
             .filter(move |it| it.kind == Kind::Request && it.start <= now)
@@ -71,13 +68,13 @@ impl Session {
     /// its own request, so that it does not conflict with itself.
     pub(super) fn finish_step(&mut self, client: Option<ClientId>) {
         let is_own = |it: &Step| it.requests.iter().any(|it| Some(it.client) == client);
-        let is_queued = client.is_some() && !self.playback.queue.is_empty();
+        let is_queued = client.is_some() && self.player.has_stages();
         if self.keeps_order()
-            && (self.playback.playing || is_queued || self.open_requests().any(is_own))
+            && (self.player.is_playing() || is_queued || self.open_requests().any(is_own))
         {
             self.skip_to_result();
             while let Some(end) = self.open_requests().last().map(|it| it.end) {
-                self.playback.playhead = end;
+                self.player.move_to(end);
             }
         }
     }
@@ -88,12 +85,13 @@ impl Session {
         if !self.keeps_order() || self.open_requests().next().is_some() {
             return Vec::new();
         }
-        let (run, now) = (self.document.run.clone(), self.playback.playhead);
+        let (run, now) = (self.document.run.clone(), self.playhead());
         let steps = &run.index().steps;
-        let last =
-            steps.all()[..steps.over(now)].last().map_or(Time::ZERO, |it| steps.rest(it).time);
+        let last = steps.all()[..steps.over(now)]
+            .last()
+            .map_or(Time::ZERO, |it| stops::step(&run, it).time);
         if now.time <= last {
-            self.playback.playhead = Moment::at(next_millisecond(now.time));
+            self.player.move_to(Moment::at(next_millisecond(now.time)));
         }
         let later = steps.all()[steps.over(now)..].iter().filter_map(|it| start(&run, it));
         let Some(next) = later.filter(|it| *it > now).min() else { return Vec::new() };
@@ -101,7 +99,7 @@ impl Session {
         if let Err(index) = all.binary_search(&next) {
             all.insert(index, next);
         }
-        self.postpone(&mut all, next, self.playback.playhead.time + span);
+        self.postpone(&mut all, next, self.playhead().time + span);
         all
     }
 
@@ -125,25 +123,7 @@ impl Session {
         if from.time <= behind {
             let by = next_millisecond(behind).since(from.time);
             boundaries.iter_mut().filter(|it| **it >= from).for_each(|it| it.time = it.time + by);
-            let mut tree = Tree::clone(&self.document.tree);
-            tree.postpone(from, by);
-            self.replace_tree(tree);
+            self.change(Edit::Postpone(from, by));
         }
-    }
-
-    /// Replays the shown run and its comparison from a changed tree.
-    pub(super) fn replace_tree(&mut self, tree: Tree) {
-        let document = self.document_mut();
-        document.run =
-            SharedRun::play_beyond(tree.script(document.place), document.run.known_until());
-        let has_same_places = tree.branches().len() == document.tree.branches().len();
-        document.comparison = document.comparison.take().and_then(|it| match it.variant {
-            Some(variant) => Some(Comparison::with_variant(&tree, document.place, variant)),
-            None => has_same_places
-                .then(|| Comparison { run: SharedRun::play(tree.script(it.place)), ..it }),
-        });
-        document.tree = Rc::new(tree);
-        self.is_edited = true;
-        self.selection_mut().forget_events();
     }
 }

@@ -7,7 +7,6 @@ use dynamo_sim::{Bookmark, Saved, Tree};
 
 use super::{Session, Snapshot};
 use crate::run::activity::Activity;
-use crate::run::document::Document;
 use crate::run::selection::Selection;
 
 impl Session {
@@ -18,7 +17,7 @@ impl Session {
 
     /// Whether the user has given commands in the open run, other than for a lesson.
     pub fn has_work(&self) -> bool {
-        self.is_edited
+        self.document.is_edited
             && self.chapter().is_none()
             && !self.document.is_lesson()
             && !self.document.run.get().script().lines.is_empty()
@@ -27,10 +26,10 @@ impl Session {
     /// The run at the result of the last action. Unlike [`Session::saved`], it does not hash the
     /// trace, so it is cheap enough for every change.
     pub fn autosave(&self) -> Saved {
-        let Document { tree, place, .. } = &*self.document;
-        let moment = self.playback.next_stop().unwrap_or(self.playback.playhead);
+        let (tree, place) = (&self.document.tree, self.document.place);
+        let moment = self.player.stop().map_or(self.playhead(), |it| it.end);
         let bookmark = Some(Bookmark { moment, pick: None, ..self.bookmark() });
-        Saved { tree: Tree::clone(tree), shown: *place, bookmark, recorded: None }
+        Saved { tree: Tree::clone(tree), shown: place, bookmark, recorded: None }
     }
 
     /// The same state, with a stored run as the user's own.
@@ -55,10 +54,9 @@ impl Session {
     pub(super) fn revisit(&mut self, snapshot: &Snapshot) {
         self.checkpoint();
         let own = snapshot.own.as_ref().map(|_| self.own_snapshot());
-        self.restore(snapshot);
-        // Looking at a run again does not make it the one that was edited last.
-        (self.own, self.is_edited) = (own, false);
-        self.playback.playing = self.playback.outcome.is_some();
+        self.restore(&Snapshot { document: snapshot.document.unedited(), ..snapshot.clone() });
+        self.own = own;
+        self.player.set_playing(self.player.stop().is_some());
         let selection = Selection::clone(&snapshot.selection);
         *self.selection_mut() =
             Selection { pick: None, lit: None, why: None, tool: None, cutting: false, ..selection };

@@ -17,7 +17,7 @@ impl Session {
             return self.submit(Command::Operation(request));
         }
         self.skip_to_response();
-        let view = self.document.run.get().view_at(self.playback.playhead);
+        let view = self.view();
         if let Some(cut) = confine(&view, request.request.client, request.via) {
             return self.submit_all(vec![vec![cut, Command::Operation(request)]]);
         }

@@ -1,17 +1,13 @@
 //! Changes of the whole cluster that are more than a few commands at one time.
 
-use std::rc::Rc;
-
 use dynamo_core::{ClientId, Duration, Key, RequestId, Value};
 use dynamo_sim::script::{ContextChoice, OperationCommand, OperationKind};
 use dynamo_sim::{Command, Moment, Place, Tree};
 
 use super::Session;
-use crate::run::outcome::{Awaited, Outcome};
+use crate::run::document::Edit;
 use crate::run::presets::Preset;
-use crate::run::problems::{self, refusals};
-use crate::run::shared::SharedRun;
-use crate::words;
+use crate::run::stops::{Awaited, Stop};
 
 /// The time between two puts of a batch. All at once would queue at the disks and time out.
 const PAUSE: Duration = Duration::millis(3);
@@ -25,8 +21,7 @@ impl Session {
         self.skip_to_result();
         self.checkpoint();
         let later = self.make_room(Duration::micros(PAUSE.as_micros() * u64::from(count)));
-        self.is_edited = true;
-        let (now, old, client) = (self.playback.playhead, self.document.clone(), ClientId(1));
+        let (now, old, client) = (self.playhead(), self.document.clone(), ClientId(1));
         let (view, known) = (old.run.get().view_at(now), &old.run.index().keys);
         if known.len() >= MOST_KEYS {
             return Err(format!("This run has {} keys. Add further ones with Put.", known.len()));
@@ -34,8 +29,7 @@ impl Session {
         let first = old.run.get().script().next_operation(client);
         let keys = (1..).filter_map(|it| Key::new(format!("k{it}")).ok());
         let keys = keys.filter(|it| known.binary_search(it).is_err()).take(count.into());
-        let (mut tree, mut place, mut at) = (Tree::clone(&old.tree), old.place, now);
-        let (mut awaited, mut commands) = (Awaited::default(), Vec::new());
+        let (mut awaited, mut commands, mut at) = (Awaited::default(), Vec::new(), now);
         for (operation, key) in (first..).zip(keys) {
             let command = Command::Operation(OperationCommand {
                 request: RequestId { client, operation },
@@ -48,31 +42,19 @@ impl Session {
                 needed: None,
                 strictness: None,
             });
-            let forks = operation == first && old.is_about_to_fork();
-            let act = if forks { Tree::fork } else { Tree::act };
-            place = act(&mut tree, place, at, command.clone()).map_err(words::unfit)?;
             awaited.add(&view, &command);
             commands.push((at, command));
             at = Moment::at(at.time + PAUSE);
         }
-        let run = SharedRun::play_beyond(tree.script(place), old.run.known_until().max(at.time));
-        if let Some(refused) = refusals(&run).get(refusals(&old.run).len()) {
-            return Err(problems::refused(refused));
-        }
-        let document = self.document_mut();
-        (document.tree, document.place, document.run) = (Rc::new(tree), place, run);
-        if let Some(other) = &mut document.comparison {
-            commands.iter().for_each(|(at, command)| other.follow(place, *at, command));
-        }
+        self.add(commands)?;
         self.remember_look();
         self.reflow(later, now);
         if !self.is_live() {
             let mut run = self.document.run.clone();
-            self.playback.outcome = Some(Outcome::of(&mut run, at, awaited));
+            self.player.play_to(Stop::result(&mut run, at, awaited));
             self.extend(run);
         }
-        (self.playback.playing, self.is_edited) = (true, true);
-        self.selection_mut().forget_command();
+        self.player.set_playing(true);
         Ok(())
     }
 
@@ -85,8 +67,7 @@ impl Session {
         let is_plain = document.place == Place::Trunk && document.tree.branches().is_empty();
         let hashes = script.setup.layout.even
             && tokens == 1
-            && document.run.get().view_at(self.playback.playhead).ring.strategy()
-                == (dynamo_core::Strategy::RandomRanges { tokens })
+            && self.view().ring.strategy() == (dynamo_core::Strategy::RandomRanges { tokens })
             && is_plain
             && document.study().is_none()
             && document.comparison.is_none();
@@ -94,13 +75,8 @@ impl Session {
             return self.submit_preset(Preset::Tokens(tokens));
         }
         self.checkpoint();
-        self.is_edited = true;
         script.setup.layout.even = false;
-        let run = SharedRun::play_beyond(script.clone(), document.run.known_until());
-        let document = self.document_mut();
-        (document.tree, document.run) = (Rc::new(Tree::begin(script)), run);
-        self.is_edited = true;
-        self.selection_mut().forget_events();
+        self.change(Edit::Replace(Tree::begin(script), Place::Trunk));
         self.say(
             "The run now starts from hashed tokens, as in Dynamo. They were evenly spaced.".into(),
             false,

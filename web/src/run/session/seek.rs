@@ -12,7 +12,7 @@ impl Session {
     pub fn paused_at(&self, moment: Moment) -> Session {
         let mut next = self.clone();
         next.seek(moment);
-        next.playback.playing = false;
+        next.player.set_playing(false);
         next.sync_comparison();
         next.follow_lesson();
         next
@@ -21,7 +21,7 @@ impl Session {
     /// Adopts a handle of the shown run that has been simulated further.
     pub(super) fn extend(&mut self, run: SharedRun) {
         if run != self.document.run {
-            self.document_mut().run = run;
+            self.document_mut().extend(run);
         }
     }
 
@@ -33,23 +33,23 @@ impl Session {
         self.simulate_to(moment.time);
         // Only now is it known whether the run goes that far.
         let limit = self.document.run.limit();
-        self.playback.jump(if limit < moment.time { Moment::at(limit) } else { moment });
+        self.player.jump(if limit < moment.time { Moment::at(limit) } else { moment });
     }
 
     pub(super) fn pause_at(&mut self, moment: Moment) {
         self.seek(moment.max(self.document.run.start()));
-        self.playback.playing = false;
+        self.player.set_playing(false);
     }
 
     /// Whether the current moment is the last that can be played.
     pub(super) fn is_at_limit(&self) -> bool {
-        self.playback.playhead.time >= self.document.run.limit()
+        self.playhead().time >= self.document.run.limit()
     }
 
     /// Goes to the nearest event in either of the compared runs.
     pub(super) fn step(&mut self, way: Way) {
         let find = |session: &Session| {
-            let (run, now) = (&session.document.run, session.playback.playhead);
+            let (run, now) = (&session.document.run, session.playhead());
             let mut all = run.index().told.clone();
             if let Some(other) =
                 session.document.comparison.as_ref().filter(|it| it.variant.is_none())
@@ -71,13 +71,30 @@ impl Session {
     }
 
     pub(super) fn toggle(&mut self) {
-        if self.playback.playing {
-            self.playback.playing = false;
+        if self.player.is_playing() {
+            self.player.set_playing(false);
         } else if !self.play_step() && !self.is_at_limit() {
-            self.playback.playing = true;
+            self.player.set_playing(true);
             // Play continues past the result of the last action, unless commands wait for it.
-            self.playback.outcome.take_if(|_| self.playback.queue.is_empty());
+            if !self.player.has_stages() {
+                self.player.clear_stop();
+            }
         }
+    }
+
+    /// Plays on for so many milliseconds of real time, or else to the next still picture.
+    pub(super) fn play_on(&mut self, millis: Option<f64>) {
+        if !self.player.is_playing() {
+            return;
+        }
+        let mode = self.mode();
+        let run = match millis {
+            Some(millis) => self.player.tick(&self.document, mode, millis),
+            None => self.player.still(&self.document, mode),
+        };
+        self.extend(run);
+        self.settle();
+        self.player.update_caption(&self.document.run);
     }
 
     pub(super) fn show(&mut self, id: EventId, pick: Option<Pick>) {
@@ -85,7 +102,7 @@ impl Session {
         if let Some(moment) = moment {
             self.seek(moment);
         }
-        self.playback.playing = false;
+        self.player.set_playing(false);
         if pick.is_some() {
             self.selection_mut().pick = pick;
         }

@@ -5,22 +5,21 @@ use dynamo_scene::steps::Step;
 use dynamo_sim::Moment;
 
 use super::{Session, Way};
-use crate::run::outcome::Outcome;
 use crate::run::selection::Mode;
+use crate::run::stops::{self, Stop};
 
 impl Session {
     pub(super) fn play_to(&mut self, moment: Moment) {
-        self.playback.outcome = Some(Outcome::at(moment));
-        self.playback.playing = true;
+        self.player.play_to(Stop::at(moment));
     }
 
     /// A press during a step finishes it, so that a quick presenter skips nothing but the motion.
     pub(super) fn advance(&mut self, way: Way) {
         self.close_why();
-        if way == Way::Forward && self.playback.playing {
+        if way == Way::Forward && self.player.is_playing() {
             self.skip_to_result();
         }
-        let now = self.playback.playhead;
+        let now = self.playhead();
         // Something may happen after the played part, such as the delivery of a hint.
         self.simulate_to(now.time + Duration::seconds(1));
         let run = self.document.run.clone();
@@ -31,16 +30,16 @@ impl Session {
                 // Of several steps that end together, only the last one can be seen.
                 self.follow_key(&all[steps.over(step.end) - 1]);
                 self.pause_at(step.start.max(now));
-                let end = steps.rest(step);
-                if self.playback.playhead < end {
+                let end = stops::step(&run, step);
+                if self.playhead() < end {
                     self.play_to(end);
-                    self.show_caption();
+                    self.player.restart_caption(&run);
                 }
             }
             (Way::Forward, None) => self.pause_at(Moment::at(run.horizon()).max(now)),
             (Way::Back, _) => {
                 let last = all[..over].last().map(|it| it.end);
-                let rests = steps.current(now) == over.checked_sub(1) && !self.playback.playing;
+                let rests = steps.current(now) == over.checked_sub(1) && !self.player.is_playing();
                 let before = all[..over].iter().rposition(|it| !rests || Some(it.end) < last);
                 match before {
                     Some(index) => self.go_to(index),
@@ -55,7 +54,7 @@ impl Session {
         let Some(step) = run.index().steps.all().get(index) else { return };
         self.selection_mut().why = None;
         self.follow_key(step);
-        self.pause_at(run.index().steps.rest(step));
+        self.pause_at(stops::step(&run, step));
         self.follow_look(None);
     }
 

@@ -2,7 +2,6 @@
 
 use std::cmp::Ordering;
 
-use dynamo_core::Duration;
 use dynamo_lessons::{Act, Goal, Step};
 use dynamo_sim::script::Trigger;
 use dynamo_sim::{Command, Moment, Place, Saved};
@@ -10,15 +9,13 @@ use dynamo_sim::{Command, Moment, Place, Saved};
 use super::{Session, Way};
 use crate::run::activity::Activity;
 use crate::run::step_view::StepView;
+use crate::run::stops;
 use crate::run::study::{Reader, Study};
-
-/// A shown solution plays on for as long as its effects follow each other this closely.
-const SOLUTION_SETTLES: Duration = Duration::seconds(3);
 
 impl Session {
     /// Whether the event of the lesson's step has happened, or its goal is reached.
     pub fn is_step_over(&self) -> bool {
-        let is_over = |study: &Study| study.is_over(&self.document.run, self.playback.playhead);
+        let is_over = |study: &Study| study.is_over(&self.document.run, self.playhead());
         self.document.study().is_some_and(is_over)
     }
 
@@ -33,7 +30,7 @@ impl Session {
     /// Returns to the start of an exercise if a command now could not count toward it: the playhead
     /// is before the start, or the student has only watched and the opportunity has passed.
     pub(super) fn rewind_exercise(&mut self) -> bool {
-        let (document, now) = (self.document.clone(), self.playback.playhead);
+        let (document, now) = (self.document.clone(), self.playhead());
         let Activity::Lesson(study) = &document.activity else { return false };
         let Some(step @ Step { act: Act::Goal(_), .. }) = study.lesson.steps.get(study.step) else {
             return false;
@@ -54,7 +51,7 @@ impl Session {
         let Some(mut study) = self.document.study().cloned() else { return };
         study.hints = self.results(&study).hints.get(&step.saturating_add(1)).copied().unwrap_or(0);
         (study.step, study.prediction) = (step.min(study.lesson.steps.len()), None);
-        self.document_mut().activity = Activity::Lesson(study.clone());
+        self.document_mut().set_activity(Activity::Lesson(study.clone()));
         if study.practice.is_some() {
             return self.load_problem();
         }
@@ -74,10 +71,7 @@ impl Session {
         let selection = self.selection_mut();
         selection.focus = key.or(selection.focus.take());
         (selection.why, selection.pick) = (None, None);
-        selection.show_mode(view.mode);
-        if view.has_block {
-            selection.view = view.tab;
-        }
+        selection.show(view.look(selection.look()));
     }
 
     /// What Play does in a lesson: it plays to the end of the step, and then through the next one,
@@ -86,7 +80,7 @@ impl Session {
         let document = self.document.clone();
         let Some(study) = document.lesson() else { return false };
         if study.practice.is_some() {
-            let is_at_end = self.playback.playhead.time >= document.run.horizon();
+            let is_at_end = self.playhead().time >= document.run.horizon();
             if is_at_end {
                 self.play_problem();
             }
@@ -94,7 +88,7 @@ impl Session {
         }
         let steps = &study.lesson.steps;
         let act = steps.get(study.step).map(|step| &step.act);
-        match (act, self.playback.playhead.cmp(&study.ends(study.step))) {
+        match (act, self.playhead().cmp(&study.ends(study.step))) {
             (Some(Act::Until(_)), Ordering::Less) => self.read(Reader::GoesOn),
             (Some(Act::Until(_) | Act::Read), Ordering::Equal) => {
                 self.turn_to(study.step + 1);
@@ -122,7 +116,7 @@ impl Session {
                 }
             }
             Way::Forward if plays(study.step) && !self.is_step_over() => {
-                match self.playback.playing {
+                match self.player.is_playing() {
                     true => self.pause_at(study.ends(study.step)),
                     false => self.read(Reader::GoesOn),
                 }
@@ -137,11 +131,13 @@ impl Session {
     }
 
     pub(super) fn read(&mut self, reader: Reader) {
-        let activity = &mut self.document_mut().activity;
-        let (Activity::Lesson(study) | Activity::Sandbox(study)) = activity else { return };
+        let Some(mut study) = self.document.study().cloned() else { return };
         let (step, end, lesson) = (study.step, study.ends(study.step), study.lesson.clone());
         match reader {
-            Reader::Predicts(options) => study.prediction = Some(options),
+            Reader::Predicts(options) => {
+                study.prediction = Some(options);
+                self.note_progress(study);
+            }
             Reader::Answers(number, response) => {
                 let Some(task) = study.tasks.iter().find(|it| it.number == number) else { return };
                 let is_right = response == task.solution;
@@ -151,6 +147,7 @@ impl Session {
             Reader::AsksForHint => {
                 study.hints += 1;
                 let count = study.hints;
+                self.note_progress(study);
                 self.grade(|results| results.note_hints(step + 1, count));
             }
             Reader::GoesOn if study.practice.is_some() => self.play_problem(),
@@ -166,7 +163,7 @@ impl Session {
                 self.return_to_own();
                 self.history = history.unwrap_or_else(|| self.history.clone());
             }
-            Reader::PlaysFreely(true) => *activity = Activity::Sandbox(study.clone()),
+            Reader::PlaysFreely(true) => self.document_mut().set_activity(Activity::Sandbox(study)),
             Reader::PlaysFreely(false) => self.turn_to(step),
             Reader::GoesOn => {
                 self.switch(Place::Trunk);
@@ -181,6 +178,11 @@ impl Session {
                 }
             }
         }
+    }
+
+    fn note_progress(&mut self, study: Study) {
+        let same = if self.document.is_lesson() { Activity::Lesson } else { Activity::Sandbox };
+        self.document_mut().set_activity(same(study));
     }
 
     /// Plays the run of an answered problem.
@@ -215,7 +217,7 @@ impl Session {
         }
         let run = &self.document.run;
         let reached = step.goal_reached(&run.get(), Moment::end_of(run.horizon()));
-        let reached = reached.unwrap_or(self.playback.playhead);
-        run.index().steps.result(reached, SOLUTION_SETTLES)
+        let reached = reached.unwrap_or(self.playhead());
+        stops::solution(run, reached)
     }
 }

@@ -3,18 +3,15 @@
 use std::rc::Rc;
 
 use dynamo_core::Key;
-use dynamo_lab::health::variant::Variant;
-use dynamo_sim::{Bookmark, Place, Saved, Time, Tree};
+use dynamo_sim::{Bookmark, Saved};
 use dynamo_words as say;
 
 use super::Session;
 use super::open::plain_mode;
-use crate::run::activity::Activity;
-use crate::run::document::{Comparison, Document};
+use crate::run::document::Shelved;
 use crate::run::index::FIRST_WORKLOAD_KEY;
-use crate::run::playback::Playback;
+use crate::run::player::Player;
 use crate::run::selection::Selection;
-use crate::run::shared::SharedRun;
 
 /// The maximum number of changes that can be undone.
 const UNDO_STEPS: usize = 100;
@@ -25,19 +22,13 @@ pub(super) struct History {
     redo: Vec<Rc<Snapshot>>,
 }
 
-/// A state without its runs: traces are large, and the scripts reproduce them.
-#[derive(Debug, PartialEq)]
+/// A state that can be returned to.
+#[derive(Clone, Debug, PartialEq)]
 pub struct Snapshot {
-    tree: Rc<Tree>,
-    place: Place,
-    known_until: Time,
-    comparison: Option<(Place, bool, Option<Variant>)>,
-    pub(super) activity: Activity,
-    opened: u32,
-    playback: Playback,
+    pub(super) document: Shelved,
+    pub(super) player: Player,
     pub(super) selection: Rc<Selection>,
     pub(super) own: Option<Rc<Snapshot>>,
-    is_edited: bool,
 }
 
 impl Snapshot {
@@ -48,21 +39,11 @@ impl Snapshot {
         let mode = plain_mode(&script, key.is_some());
         let focus = key.or_else(|| Key::new(FIRST_WORKLOAD_KEY).ok());
         Snapshot {
-            tree: Rc::new(saved.tree),
-            place: saved.shown,
-            known_until: moment.time,
-            comparison: None,
-            activity: Activity::Own,
-            opened,
-            playback: Playback { playhead: moment, ..Playback::default() },
+            document: Shelved::own(saved.tree, saved.shown, moment.time, opened),
+            player: Player::at(moment),
             selection: Rc::new(Selection { mode, focus, ..Selection::default() }),
             own: None,
-            is_edited: false,
         }
-    }
-
-    pub(super) fn has_commands(&self) -> bool {
-        !self.tree.script(self.place).lines.is_empty()
     }
 }
 
@@ -85,7 +66,7 @@ impl Session {
         self.leave_variant();
         let mut snapshot = self.snapshot();
         // Otherwise undo would continue a compound action that was interrupted.
-        snapshot.playback.queue.clear();
+        snapshot.player.take_stages();
         let History { undo, redo } = Rc::make_mut(&mut self.history);
         redo.clear();
         undo.push(Rc::new(snapshot));
@@ -118,48 +99,22 @@ impl Session {
 
     /// The open run and what is shown of it.
     pub fn snapshot(&self) -> Snapshot {
-        let Document { tree, place, run, comparison, activity, opened } =
-            Document::clone(&self.document);
-        let (playback, selection) = (self.playback.clone(), self.selection.clone());
-        let (own, is_edited) = (self.own.clone(), self.is_edited);
-        let comparison = comparison.map(|it| (it.place, it.is_first, it.variant));
-        let known_until = run.known_until();
         Snapshot {
-            tree,
-            place,
-            known_until,
-            comparison,
-            activity,
-            opened,
-            playback,
-            selection,
-            own,
-            is_edited,
+            document: self.document.shelve(),
+            player: self.player.clone(),
+            selection: self.selection.clone(),
+            own: self.own.clone(),
         }
     }
 
     pub(super) fn restore(&mut self, snapshot: &Snapshot) {
-        let (tree, place) = (snapshot.tree.clone(), snapshot.place);
-        let run = SharedRun::play_beyond(tree.script(place), snapshot.known_until);
-        let comparison = snapshot.comparison.map(|(other, is_first, variant)| {
-            if let Some(variant) = variant {
-                return Comparison::with_variant(&tree, place, variant);
-            }
-            let run =
-                if other == place { run.clone() } else { SharedRun::play(tree.script(other)) };
-            Comparison { place: other, run, is_first, variant }
-        });
-        let (activity, opened) = (snapshot.activity.clone(), snapshot.opened);
+        let document = snapshot.document.restore();
         // The mode belongs to a document, and is not a change of it.
-        if opened != self.document.opened {
+        if document.opened != self.document.opened {
             self.selection_mut().show_mode(snapshot.selection.mode);
         }
-        self.document = Rc::new(Document { tree, place, run, comparison, activity, opened });
-        // An action that was still playing runs on to its result.
-        let playing = snapshot.playback.playing && snapshot.playback.outcome.is_some();
-        self.playback =
-            Playback { playing, speed: self.playback.speed, ..snapshot.playback.clone() };
-        (self.own, self.is_edited) = (snapshot.own.clone(), snapshot.is_edited);
+        (self.document, self.own) = (Rc::new(document), snapshot.own.clone());
+        self.player.restore(&snapshot.player);
         let selection = self.selection_mut();
         selection.focus = snapshot.selection.focus.clone();
         (selection.pick, selection.why) = (None, None);

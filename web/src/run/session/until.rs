@@ -5,7 +5,7 @@ use dynamo_sim::Moment;
 use dynamo_sim::until::Condition;
 
 use super::Session;
-use crate::run::playback::Search;
+use crate::run::player::Search;
 use crate::words::until as words;
 
 /// How far after the current moment a search ends. It goes on to the horizon if that is later.
@@ -14,18 +14,18 @@ const REACH: Duration = Duration::seconds(60);
 impl Session {
     /// Searches the played part of the run. The rest is played and searched slice by slice.
     pub(super) fn run_until(&mut self, condition: Condition) {
-        let (run, now) = (&self.document.run, self.playback.playhead);
+        let (run, now) = (&self.document.run, self.playhead());
         let bound = run.horizon().max(now.time + REACH).min(run.limit());
-        self.playback.playing = false;
+        self.player.set_playing(false);
         self.look(Search { condition, from: now.time, bound, read: run.events_at(now) });
     }
 
     /// Plays and searches one more slice.
     pub(super) fn search_on(&mut self) {
-        let Some(search) = self.playback.search.take() else { return };
+        let Some(search) = self.player.search() else { return };
         self.simulate_to(self.document.run.known_until() + Duration::micros(1));
         let reached = Moment::at(self.document.run.known_until().min(search.bound));
-        self.playback.playhead = self.playback.playhead.max(reached);
+        self.player.skip_to(reached);
         self.look(search);
     }
 
@@ -47,7 +47,7 @@ impl Session {
             self.seek(Moment::at(bound));
             self.say(words::not_before(&condition, bound), false);
         } else {
-            self.playback.search = Some(Search { read: run.get().trace().len(), ..search });
+            self.player.set_search(Some(Search { read: run.get().trace().len(), ..search }));
         }
     }
 }

@@ -1,16 +1,13 @@
 //! Replays the run with one message dropped or delayed.
 
-use std::rc::Rc;
-
 use dynamo_core::{Duration, Subject};
 use dynamo_sim::rate::Rate;
 use dynamo_sim::script::{LinkCommand, MessageFault, MessageRef};
 use dynamo_sim::trace::Loss;
-use dynamo_sim::{Command, EventId, Moment, Run, TraceEvent, Tree};
+use dynamo_sim::{Command, EventId, Moment, Run, TraceEvent};
 
 use super::Session;
-use crate::run::outcome::{Awaited, Outcome};
-use crate::words;
+use crate::run::stops::Stop;
 
 /// The commands that delay the message sent by a record, or drop it if there is no delay.
 fn commands(run: &Run, id: EventId, delay: Option<Duration>) -> Option<Vec<(Moment, Command)>> {
@@ -47,23 +44,12 @@ impl Session {
         let commands = commands(&self.document.run.get(), id, delay);
         let commands = commands.ok_or("This message is a duplicate. Select the original.")?;
         self.checkpoint();
-        let (now, mut last) = (self.playback.playhead, Moment::default());
-        let document = self.document_mut();
-        for (at, command) in commands {
-            let act = if document.is_about_to_fork() { Tree::fork } else { Tree::act };
-            let place = act(Rc::make_mut(&mut document.tree), document.place, at, command.clone());
-            document.place = place.map_err(words::unfit)?;
-            if let Some(other) = &mut document.comparison {
-                other.follow(document.place, at, &command);
-            }
-            (document.run, last) = (document.run.with_command(at, command), at);
-        }
-        self.is_edited = true;
+        let sent = commands[commands.len() - 1].0;
+        self.add(commands)?;
         self.selection_mut().forget_events();
-        let until = now.max(Moment::at(last.time + delay.unwrap_or_default()));
-        let mut run = self.document.run.clone().known_to(until.time);
-        let awaited = Awaited::unfinished(&run.get().view_at(until));
-        let end = Outcome::of(&mut run, until, awaited).end;
+        let until = self.playhead().max(Moment::at(sent.time + delay.unwrap_or_default()));
+        let mut run = self.document.run.clone();
+        let end = Stop::unfinished(&mut run, until).end;
         self.extend(run);
         self.show(id, None);
         self.play_to(end);

@@ -4,23 +4,21 @@ use dynamo_core::Key;
 use dynamo_sim::explain::Question;
 use dynamo_sim::{Moment, TraceEvent};
 
-use dynamo_scene::steps::explanation;
-
 use super::{Session, Way};
 use crate::run::replay::Replay;
 use crate::run::selection::{BeforeWhy, Mode};
-use crate::run::why;
+use crate::run::{stops, why};
 
 impl Session {
     /// Opens an explanation at its moment.
     pub(super) fn ask_why(&mut self, question: Question) {
         self.close_why();
-        let now = self.playback.playhead;
-        let was_live = self.playback.playing && self.is_live();
-        let explained = self.moment_of(&question).unwrap_or(now);
+        let now = self.playhead();
+        let was_live = self.player.is_playing() && self.is_live();
+        let explained = stops::explanation(&self.document.run, &question).unwrap_or(now);
         let before = BeforeWhy { moment: now, explained, mode: self.mode(), was_live };
-        self.playback.playhead = explained;
-        self.playback.playing = false;
+        self.player.move_to(explained);
+        self.player.set_playing(false);
         let key = self.workload_key(&question);
         let selection = self.selection_mut();
         // Only One key draws the messages of a request.
@@ -33,23 +31,24 @@ impl Session {
     /// and an interrupted action runs on to its result.
     pub(super) fn close_why(&mut self) {
         let BeforeWhy { moment, explained, mode, was_live } = self.selection.before_why;
-        if self.selection_mut().why.take().is_some() && explained == self.playback.playhead {
-            self.playback.playhead = moment;
-            self.playback.playing = was_live || self.playback.outcome.is_some();
+        if self.selection_mut().why.take().is_some() && explained == self.playhead() {
+            self.player.move_to(moment);
+            self.player.set_playing(was_live || self.player.stop().is_some());
             self.selection_mut().show_mode(mode);
         }
     }
 
     /// Shows a step of the open explanation.
     pub(super) fn explain(&mut self, moment: Moment) {
-        (self.playback.playhead, self.playback.playing) = (moment, false);
+        self.player.move_to(moment);
+        self.player.set_playing(false);
         self.selection_mut().before_why.explained = moment;
     }
 
     /// Shows the next or the previous step of the open explanation. False if none is open.
     pub(super) fn turn_explanation(&mut self, way: Way) -> bool {
         let Some(why) = why::open(&self.document.run, &self.selection) else { return false };
-        let now = self.playback.playhead;
+        let now = self.playhead();
         let mut moments = why.reasons.iter().map(|it| it.moment);
         match way {
             Way::Forward => match moments.find(|it| *it > now) {
@@ -77,11 +76,5 @@ impl Session {
             return None;
         };
         run.index().key_of(request).filter(|_| !run.index().is_scripted(request)).cloned()
-    }
-
-    fn moment_of(&self, question: &Question) -> Option<Moment> {
-        let run = &self.document.run;
-        let moment = explanation::moment(&run.get(), run.index().steps.all(), question)?;
-        Some(moment.max(run.start()))
     }
 }

@@ -10,10 +10,10 @@ use itertools::Itertools;
 use crate::kit::sort::InOrder;
 use crate::run::chapter::Chapter;
 use crate::run::cluster::{self, are_connected, is_running};
-use crate::run::outcome::has_open_requests;
 use crate::run::presets::partition::{CLIENTS, Walk};
 use crate::run::proposal;
 use crate::run::shared::SharedRun;
+use crate::run::stops::has_open_requests;
 
 pub struct Facts<'a> {
     pub view: &'a View,

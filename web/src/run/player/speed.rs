@@ -1,0 +1,77 @@
+//! The speed that the user chooses, and the rate at which time passes as a result.
+
+use dynamo_words as say;
+
+/// The speed of playback.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Speed {
+    /// Slow near events, fast where nothing happens.
+    #[default]
+    Automatic,
+    /// Seconds of the run, and the real seconds that they take.
+    Fixed(u32, u32),
+}
+
+impl Speed {
+    /// The choices, the fastest last.
+    pub const ALL: [Speed; 11] = [
+        Speed::Automatic,
+        Speed::Fixed(1, 5_000),
+        Speed::Fixed(1, 1_000),
+        Speed::Fixed(1, 200),
+        Speed::Fixed(1, 100),
+        Speed::Fixed(1, 50),
+        Speed::Fixed(1, 20),
+        Speed::Fixed(1, 5),
+        Speed::Fixed(1, 1),
+        Speed::Fixed(10, 1),
+        Speed::Fixed(60, 1),
+    ];
+
+    /// Its name in the list of speeds.
+    pub fn name(self) -> String {
+        match self {
+            Speed::Automatic => say::time::AUTOMATIC.to_string(),
+            Speed::Fixed(run, real) => format!("{run}:{real}"),
+        }
+    }
+}
+
+/// Simulated seconds per real second.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Rate(pub(super) f64);
+
+impl Default for Rate {
+    fn default() -> Self {
+        Rate(1.0 / SLOWEST)
+    }
+}
+
+impl Rate {
+    /// Whether a message between nodes lasts only a frame or two.
+    pub fn is_fast(self) -> bool {
+        self.0 >= 0.2
+    }
+
+    /// The rate as `1:50` or `3:1`, rounded to one digit because it changes with every frame.
+    pub fn name(self) -> String {
+        let round = |ratio: f64| {
+            let mut unit = 1.0;
+            while ratio / unit >= 9.5 {
+                unit *= 10.0;
+            }
+            ((ratio / unit).round() * unit) as u64
+        };
+        if self.0 < 1.0 {
+            format!("1:{}", round(1.0 / self.0))
+        } else {
+            format!("{}:1", round(self.0))
+        }
+    }
+}
+
+/// How long a still picture stays when the person prefers reduced motion, in milliseconds.
+pub const STILL_FRAME: u32 = 900;
+
+/// Next to an event, one second of the run takes this many real seconds.
+pub(super) const SLOWEST: f64 = 90.0;

@@ -1,0 +1,45 @@
+//! Adds commands that come with their own times.
+
+use dynamo_sim::Moment;
+
+use super::Session;
+use crate::run::plan::Plan;
+use crate::run::stops::Stop;
+
+impl Session {
+    /// The state after the last command of the run and its results, where a [`Plan`] begins.
+    pub fn at_end(&self) -> Session {
+        let mut next = self.clone();
+        next.go_to_end();
+        next
+    }
+
+    fn go_to_end(&mut self) {
+        self.close_why();
+        self.leave_variant();
+        self.skip_to_result();
+        let mut run = self.document.run.clone();
+        let end = Stop::unfinished(&mut run, self.after_last_command()).end;
+        self.extend(run);
+        // On a millisecond of its own, the first command is a step of its own.
+        self.seek(Moment::at(super::order::next_millisecond(end.time)));
+    }
+
+    /// The current moment, or that of the script's last command if it is later.
+    pub(super) fn after_last_command(&self) -> Moment {
+        let run = &self.document.run;
+        let last = run.index().acts.last().and_then(|id| Some(run.get().trace().get(*id)?.moment));
+        self.playhead().max(last.unwrap_or_default())
+    }
+
+    pub(super) fn perform(&mut self, plan: &Plan) -> Result<(), String> {
+        self.close_why();
+        self.skip_to_result();
+        self.checkpoint();
+        self.go_to_end();
+        self.add(plan.commands.clone())?;
+        self.simulate_to(plan.end.time);
+        self.player.play_to(Stop::at(plan.end).hurried());
+        Ok(())
+    }
+}

@@ -1,0 +1,54 @@
+//! The results that playback waits for after a command.
+
+use dynamo_core::RequestId;
+use dynamo_sim::machine::MachineFault;
+use dynamo_sim::{Command, View};
+
+use crate::run::cluster;
+
+/// The results that playback waits for.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Awaited {
+    pub(super) requests: Vec<RequestId>,
+    /// Whether nodes have become reachable again.
+    pub(super) recovery: bool,
+    /// The number of membership changes that must have completed.
+    pub(super) changes: Option<usize>,
+}
+
+impl Awaited {
+    /// Adds the result of a command that is given in this state. False for faults and settings,
+    /// which take effect at once.
+    pub fn add(&mut self, view: &View, command: &Command) -> bool {
+        use Command::{Heal, HealLinks, Machine, Restart, RestartZone};
+        let changes = view.newest().history.len();
+        match command {
+            Command::Operation(operation) => self.requests.push(operation.request),
+            Command::Membership { .. } => self.changes = Some(changes + 1),
+            Restart(_)
+            | RestartZone(_)
+            | Heal
+            | HealLinks(_)
+            | Machine(_, MachineFault::Resume | MachineFault::Free) => {
+                self.recovery = true;
+                // A membership change may have been waiting for these nodes.
+                self.changes = self.changes.or(cluster::is_changing(view).then_some(changes));
+            }
+            _ => return false,
+        }
+        true
+    }
+
+    /// Everything that is unfinished in a state: its requests, a recovery and a membership change.
+    pub fn unfinished(view: &View) -> Awaited {
+        let requests = view.clients.keys().filter_map(|it| Some(view.requests.last_of(*it)?.0));
+        let mut all = Awaited { requests: requests.collect(), ..Awaited::default() };
+        all.add(view, &Command::Heal);
+        all
+    }
+
+    /// Whether there is nothing to wait for.
+    pub fn is_empty(&self) -> bool {
+        *self == Awaited::default()
+    }
+}
