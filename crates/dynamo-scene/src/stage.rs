@@ -12,7 +12,7 @@
 //! | All keys and Gossip, and what they share | `all_keys.rs`, `spokes.rs`, `look.rs`, `outage.rs`, `legend.rs`, `gossip.rs`, `card.rs`, `arrows.rs` |
 //! | how that fits on a tile | `tile.rs`, `chip.rs`, `text.rs` |
 //! | what is placed around the tiles | `board.rs`, `room.rs`, `quorum.rs`, `conflict.rs`, `labels.rs` |
-//! | messages; hundreds of them; the lines that they leave | `messages.rs`, `crowd.rs`, `flight.rs`, `paths.rs` |
+//! | messages; hundreds of them; the lines that they leave | `messages.rs`, `held.rs`, `crowd.rs`, `flight.rs`, `paths.rs` |
 //! | sides, blocked links and zones; a partition being drawn | `partition.rs`, `zones.rs`, `knife.rs`, `lasso.rs` |
 //! | membership changes and their transfers | `changes.rs`, `transfers.rs` |
 //! | what can be selected, and what a selection shows | `stops.rs`, `selection.rs`, `overlap.rs` |
@@ -31,6 +31,7 @@ mod content;
 mod crowd;
 mod flight;
 mod gossip;
+mod held;
 mod keys;
 mod knife;
 mod labels;
@@ -77,6 +78,8 @@ use scene::Scene;
 use spokes::Spokes;
 
 pub use crowd::{in_crowd, is_crowd};
+#[doc(hidden)]
+pub use held::{GET_THROUGH, RELEASE, behind_held};
 pub use knife::{Knife, knife};
 pub use lasso::{Lasso, NoCut, Stops, cut_off, lasso, marks};
 #[doc(hidden)]

@@ -72,7 +72,8 @@ impl Steps {
         let (at, line) = (&At { trace, names, id, record, is_loaded }, &mut self.timeline);
         let before = line.cues.len();
         line.begin(at);
-        faults::see(line, at);
+        faults::see(line, at, self.requests.in_flight(record.moment.time));
+        messages::see(line, at);
         self.requests.see(line, at);
         self.handoff.see(line, at, self.requests.is_reading);
         self.repair.see(line, at, is_loaded || self.requests.is_batch());
@@ -211,6 +212,7 @@ impl Steps {
                 let (view, audit) = (Some(view), Some(audit));
                 let text =
                     Narrator { trace, id, names, engine, letters, view, audit, step }.sentence()?;
+                let text = faults::timed(text, step, view);
                 Some(Caption { id, text, is_narrated: false })
             },
         )

@@ -15,7 +15,9 @@ use super::spokes::Spokes;
 use super::text::{SMALLEST, text_width};
 use super::tile::Tile;
 use super::trail::Trail;
-use super::{all_keys, clients, conflict, gossip, keys, labels, nodes, outage, overlap, paths};
+use super::{
+    all_keys, clients, conflict, gossip, held, keys, labels, nodes, outage, overlap, paths,
+};
 use crate::layout::area::Area;
 use crate::layout::detail::Detail;
 use crate::layout::spread_around;
@@ -87,6 +89,7 @@ impl Board {
         }
         overlap::paint_labels(scene, &board.tiles, &mut room, &mut board.labels);
         board.heal = heal(scene, &mut room);
+        held::paint(scene, &mut room, &mut board.labels);
         if !plan.detail.has_body() && !scene.is_fast {
             board.enlarge(scene, coordinator, &mut room);
         }

@@ -1,11 +1,14 @@
 //! What single messages and crowds of them have in common.
 
 use dynamo_core::Message;
-use dynamo_sim::Time;
 use dynamo_sim::view::Flight;
+use dynamo_sim::{Time, hold};
 
 /// The part of the way behind a message at a time.
 pub(super) fn part(flight: &Flight, now: Time) -> f64 {
+    if hold::is_held(flight.due) {
+        return 0.5;
+    }
     let length = flight.due.since(flight.sent).as_micros();
     if length == 0 {
         return 1.0;

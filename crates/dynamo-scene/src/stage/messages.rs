@@ -6,9 +6,9 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use dynamo_core::{Duration, Endpoint, Message, Subject};
-use dynamo_sim::EventId;
 use dynamo_sim::trace::Loss;
 use dynamo_sim::view::{Flight, LostFlight};
+use dynamo_sim::{EventId, hold};
 use dynamo_words as say;
 
 use super::chip::{self, Chip};
@@ -67,13 +67,14 @@ fn drawn<'a>(scene: &'a Scene<'_>) -> impl Iterator<Item = (&'a EventId, &'a Fli
 pub(super) fn paint_ways(scene: &Scene<'_>, items: &mut Vec<Item>) {
     for (id, flight) in drawn(scene) {
         let is_picked = is_picked(scene, *id, flight);
-        if is_crowd(scene.view) && !is_picked {
+        let is_picked_or_held = is_picked || hold::is_held(flight.due);
+        if is_crowd(scene.view) && !is_picked_or_held {
             continue;
         }
         let carried = scene.carried(&flight.message);
         // Background messages are dots, and an acknowledgement returns along its write's line.
         let is_quiet = flight.message.is_background() || !flight.message.is_request();
-        if carried.is_empty() && is_quiet && !is_picked {
+        if carried.is_empty() && is_quiet && !is_picked_or_held {
             continue;
         }
         let Some((way, end)) = route(scene, flight) else { continue };
@@ -92,7 +93,8 @@ pub(super) fn paint(scene: &Scene<'_>, items: &mut Vec<Item>) {
     }
     let (flights, mut crowd) = (&scene.view.flights, Crowd::default());
     let is_few = flights.values().filter(|it| !it.message.is_background()).count() <= MOST_NAMED;
-    for (id, flight) in drawn(scene) {
+    // The board places a held message, which does not move.
+    for (id, flight) in drawn(scene).filter(|(_, it)| !hold::is_held(it.due)) {
         let Some((way, end)) = route(scene, flight) else { continue };
         let at = way.at(part(flight, scene.view.moment.time) * end.unwrap_or(1.0));
         // These last a frame or two or cannot be told apart, so words and signs would only flicker.
@@ -160,7 +162,7 @@ fn paint_flight(
 }
 
 /// The chips of a message around a point, and their area. A single one shows its value.
-fn chips(
+pub(super) fn chips(
     id: &str,
     carried: &[Chip],
     at: Point,

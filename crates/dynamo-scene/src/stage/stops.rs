@@ -25,7 +25,7 @@ use crate::replicas::{self, Status};
 use crate::shape::{Item, Shape, Touch, place};
 
 /// The size of a finger.
-const FINGER: (f64, f64) = (44.0, 44.0);
+pub(super) const FINGER: (f64, f64) = (44.0, 44.0);
 /// The beginning of the ID of a node's power button.
 pub const POWER: &str = "power.";
 
@@ -77,6 +77,9 @@ pub(super) fn paint(scene: &Scene<'_>, board: &Board, items: &mut Vec<Item>) {
             }
             _ => {}
         }
+    }
+    if scene.overview.is_none() {
+        items.extend(board.stops());
     }
     if let Some((text, area)) = &board.heal {
         let title = say::cut::press_to_heal(partition::sentence(scene), "");

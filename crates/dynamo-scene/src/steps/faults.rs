@@ -4,10 +4,10 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use dynamo_core::{Change, Detector, Fact, NodeId, Strictness, Subject, TaskKind};
+use dynamo_core::{Change, Detector, Fact, NodeId, RequestId, Strictness, Subject, TaskKind};
 use dynamo_sim::machine::MachineFault;
 use dynamo_sim::script::Setting;
-use dynamo_sim::trace::{Loss, Refused};
+use dynamo_sim::trace::{Access, Loss, Refused};
 use dynamo_sim::{Command, EventId, Time, TraceEvent, View};
 use dynamo_words::{self as say, number};
 
@@ -94,20 +94,25 @@ fn command(line: &mut Timeline, at: &At<'_>, kind: Kind, verb: &str, node: Optio
     step.commands.push(at.id);
 }
 
-pub(super) fn see(line: &mut Timeline, at: &At<'_>) {
+/// Reads a record. `open` is the request that is in flight, and whether it is a get.
+pub(super) fn see(line: &mut Timeline, at: &At<'_>, open: Option<(RequestId, bool)>) {
     let now = at.record.moment.time;
     let (label, node) = match &at.record.event {
         TraceEvent::CommandApplied { command: Command::Operation(_), .. } => return,
         TraceEvent::CommandApplied { command: it, .. } => {
             let (kind, verb, node) = classify(it);
             let fault = messages::Fault::of(at.trace, at.id);
+            let kind =
+                if fault.as_ref().is_some_and(|it| it.is_release()) { Kind::Command } else { kind };
             let label = fault.as_ref().map(|it| it.label(at.trace));
             command(line, at, kind, label.as_deref().unwrap_or(verb), node);
-            if fault.is_none()
-                && messages::is_restored_at_once(at.trace, at.id)
-                && let Some(step) = line.steps.last_mut()
-            {
-                step.label = "no effect".into();
+            if let Some(step) = line.steps.last_mut().filter(|_| fault.is_none()) {
+                if messages::is_restored_at_once(at.trace, at.id) {
+                    step.label = "no effect".into();
+                } else if let Some((request, is_get)) = open.filter(|_| step.kind == Kind::Fault) {
+                    step.label += if is_get { " during get" } else { " during put" };
+                    step.during = Some(request);
+                }
             }
             // The command before a send has no caption, because its message is not drawn yet.
             if fault.is_some_and(|it| it.sent > at.id) {
@@ -161,6 +166,21 @@ pub(super) fn see(line: &mut Timeline, at: &At<'_>) {
     step.record = at.id;
     step.add_node(node);
     line.cue(at);
+}
+
+/// The caption of a fault that struck during a request says so.
+pub(super) fn timed(text: String, step: Option<&Step>, view: Option<&View>) -> String {
+    let Some(request) = step.and_then(|it| view?.requests.get(&it.during?)) else { return text };
+    let verb = match request.started.access {
+        Access::Get { .. } => "get",
+        Access::Put { value: None, .. } => "delete",
+        Access::Put { .. } => "put",
+    };
+    let during = format!("during {}’s {verb}.", request.started.request.client);
+    match text.strip_suffix('.').filter(|it| !it.contains([':', ',', '.'])) {
+        Some(clause) => format!("{clause} {during}"),
+        None => format!("{text} This happens {during}"),
+    }
 }
 
 /// A crash or a start. Nodes that change at one time share a caption.

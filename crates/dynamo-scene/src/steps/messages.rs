@@ -1,4 +1,4 @@
-//! Single messages that are dropped or delayed.
+//! Single messages that are dropped, delayed or held.
 //!
 //! A script names a message of a request. For any other, it changes the link just before the send
 //! and restores it just after, which reads as the same kind of step.
@@ -6,12 +6,13 @@
 use alloc::format;
 use alloc::string::String;
 
-use dynamo_core::{Endpoint, Message, Subject};
+use dynamo_core::{Endpoint, Message, Outcome, Subject};
 use dynamo_sim::script::{LinkCommand, MessageFault};
 use dynamo_sim::trace::{Access, Record};
-use dynamo_sim::{Command, EventId, Trace, TraceEvent};
+use dynamo_sim::{Command, EventId, Trace, TraceEvent, hold};
 
 use super::narrator::{MOST_READ, Narrator};
+use super::timeline::{At, Timeline};
 use crate::phrases::{key_words, label};
 
 /// How many records can lie between a send and the commands around it.
@@ -26,6 +27,8 @@ pub(super) struct Fault {
 
 const DROP: [&str; 2] = ["drop", "dropped"];
 const DELAY: [&str; 2] = ["delay", "delayed"];
+const HOLD: [&str; 2] = ["hold", "held"];
+const RELEASE: [&str; 2] = ["release", "released"];
 
 impl Fault {
     /// The fault that the command in a record injects, or is one half of.
@@ -37,14 +40,24 @@ impl Fault {
         };
         match command {
             Command::Message(it, fault) => {
-                let sent = earlier(id).find(|sent| {
-                    trace.message(*sent).is_some_and(|(name, _)| {
-                        (name.kind, name.from, name.to) == (it.kind, it.from, it.to)
-                            && name.subject == it.request.into()
-                    })
+                // A held message can be much older than any other.
+                let most = if *fault == MessageFault::Deliver { usize::MAX } else { MOST_READ };
+                let (mut earlier, mut is_held) = ((0..id.0).rev().take(most).map(EventId), false);
+                let is_it =
+                    |sent| trace.message(sent).and_then(|it| hold::reference(it.0)) == Some(*it);
+                let sent = earlier.find(|earlier| {
+                    if let Some(TraceEvent::CommandApplied { command, .. }) =
+                        trace.get(*earlier).map(|it| &it.event)
+                    {
+                        is_held |= *command == Command::Message(*it, hold::HOLD);
+                    }
+                    is_it(*earlier)
                 })?;
+                is_held |= matches!(trace.get(sent)?.event, TraceEvent::MessageSent { due, .. } if hold::is_held(due));
                 let words = match fault {
                     MessageFault::Lose => DROP,
+                    _ if *fault == hold::HOLD => HOLD,
+                    MessageFault::Deliver if is_held => RELEASE,
                     MessageFault::Delay(_) => DELAY,
                     MessageFault::Copy(_) => ["duplicate", "duplicated"],
                     MessageFault::Deliver => ["deliver", "delivered at once"],
@@ -75,8 +88,23 @@ impl Fault {
         format!("{} {}", self.words[0], purpose(trace, self.sent))
     }
 
+    pub fn is_release(&self) -> bool {
+        self.words == RELEASE
+    }
+
     pub fn sentence(&self, it: &Narrator<'_>) -> Option<String> {
         let (name, message) = it.trace.message(self.sent)?;
+        let written = self.is_release().then(|| stored(it.trace, it.id, self.sent)).flatten();
+        if let Some((write, (_, has_changed))) = message.as_write().zip(written) {
+            let (data, to) =
+                (it.data(&write.slot.key, Some(&write.versions)), it.names.endpoint(name.to));
+            return Some(match has_changed {
+                true => format!("Released: {data} reaches {to} at last."),
+                false => format!(
+                    "Released, but nothing changes: {to} has received {data} or a later version by another way."
+                ),
+            });
+        }
         let about = message.key().map(|key| format!(" of {}", key_words(key)));
         let (purpose, about) = (purpose(it.trace, self.sent), about.unwrap_or(" message".into()));
         let (from, to) = (it.names.endpoint(name.from), it.names.endpoint(name.to));
@@ -86,6 +114,47 @@ impl Fault {
     pub fn dropped(sent: EventId) -> Self {
         Fault { sent, words: DROP }
     }
+}
+
+/// Keeps track of the held messages, and lets a release last until its write is stored.
+pub(super) fn see(line: &mut Timeline, at: &At<'_>) {
+    match &at.record.event {
+        TraceEvent::MessageSent { due, .. } if hold::is_held(*due) => line.held.push(at.id),
+        TraceEvent::MessageDelayed { sent, due } if hold::is_held(*due) => line.held.push(*sent),
+        TraceEvent::MessageArrived { sent } | TraceEvent::MessageLost { sent, .. } => {
+            line.held.retain(|it| it != sent);
+        }
+        TraceEvent::DiskCompleted { .. } => {
+            line.extend(&|step| {
+                let fault =
+                    step.label.starts_with(RELEASE[0]).then(|| Fault::of(at.trace, step.record));
+                let written = fault.flatten().and_then(|it| stored(at.trace, step.record, it.sent));
+                written.is_some_and(|(id, _)| id == at.id)
+            });
+        }
+        _ => {}
+    }
+}
+
+/// The record in which a disk stores the write that a command has released, and whether that
+/// changes the replica.
+fn stored(trace: &Trace, release: EventId, sent: EventId) -> Option<(EventId, bool)> {
+    let (mut arrival, mut operation) = (None, None);
+    trace.iter_from(release.0 as usize).take(MOST_READ).find_map(|(id, record)| {
+        match &record.event {
+            TraceEvent::MessageArrived { sent: it } if *it == sent => arrival = Some(id),
+            TraceEvent::DiskAsked { .. } if record.cause == arrival && arrival.is_some() => {
+                operation = operation.or(Some(id));
+            }
+            TraceEvent::DiskCompleted {
+                asked, outcome: Outcome::Merged { changed, .. }, ..
+            } if Some(*asked) == operation => {
+                return Some((id, *changed));
+            }
+            _ => {}
+        }
+        None
+    })
 }
 
 /// Whether a record restores a link in the instant of its change. Unless that is a [`Fault`], an

@@ -34,6 +34,7 @@ pub(super) struct Requests {
 struct Request {
     id: RequestId,
     command: EventId,
+    start: Time,
     phase: Phase,
     is_get: bool,
     /// Whether its step has ended, although messages follow.
@@ -96,6 +97,7 @@ impl Requests {
             self.followed.push(Request {
                 id: it.request,
                 command: at.id,
+                start: at.record.moment.time,
                 phase: Phase::Sent,
                 is_get: false,
                 is_closed: false,
@@ -121,6 +123,12 @@ impl Requests {
     /// Whether so many requests are in flight that replicas differ all the time.
     pub fn is_batch(&self) -> bool {
         self.followed.iter().filter(|it| it.phase != Phase::Ended).nth(MOST_CONCURRENT).is_some()
+    }
+
+    /// The latest request that began before a time and has no response, and whether it is a get.
+    pub fn in_flight(&self, now: Time) -> Option<(RequestId, bool)> {
+        let open = self.followed.iter().rfind(|it| it.phase != Phase::Ended && it.start < now);
+        open.map(|it| (it.id, it.is_get))
     }
 
     fn start(&mut self, line: &mut Timeline, at: &At<'_>, index: usize, started: &Started) {
@@ -168,6 +176,8 @@ impl Requests {
     fn end(&mut self, line: &mut Timeline, at: &At<'_>, index: usize, ended: &Ended) {
         let request = &mut self.followed[index];
         request.phase = Phase::Ended;
+        // While a message is held, the picture of the response shows the race.
+        request.is_closed |= !line.held.is_empty();
         let (id, is_get) = (request.id, request.is_get);
         let Some(step) = line.find(&is_of(Kind::Request, id)) else { return };
         let step = line.resume(step);

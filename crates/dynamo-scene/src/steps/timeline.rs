@@ -66,6 +66,8 @@ pub struct Step {
     pub failures: usize,
     /// The records of its commands.
     pub commands: Vec<EventId>,
+    /// The request that was in flight when its fault struck.
+    pub during: Option<RequestId>,
 }
 
 /// The moment at which a record's caption appears.
@@ -94,6 +96,8 @@ pub(super) struct Timeline {
     pub cues: Vec<Cue>,
     pub is_under_traffic: bool,
     pub is_traffic_off: bool,
+    /// The records that sent the messages which are held.
+    pub held: Vec<EventId>,
     /// The first command at the latest time that has one.
     pub command: Option<(EventId, Moment)>,
     /// A command can interrupt a node, whose remaining records then follow it in the trace. The
@@ -153,6 +157,7 @@ impl Timeline {
             requests,
             failures: 0,
             commands,
+            during: None,
         })
     }
 

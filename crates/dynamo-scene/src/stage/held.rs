@@ -1,0 +1,111 @@
+//! Held messages. Each rests on its way, between the buttons that release it and overtake it.
+
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+use dynamo_core::{Endpoint, NodeId, Store};
+use dynamo_sim::view::Flight;
+use dynamo_sim::{EventId, View, hold};
+
+use super::messages::chips;
+use super::room::{Room, inward};
+use super::scene::Scene;
+use super::stops::FINGER;
+use super::text::{SMALLEST, centred, fitted, text_width};
+use crate::layout::area::Area;
+use crate::phrases::label;
+use crate::pick::Pick;
+use crate::shape::{Item, Point, Shape};
+
+/// The beginning of the ID of the button that releases a message.
+pub const RELEASE: &str = "release.";
+/// The same for the button that reads through its receiver.
+pub const GET_THROUGH: &str = "get-through.";
+
+/// The height of a button, and the distance of its centre from that of the message.
+const PILL: f64 = 24.0;
+const PITCH: f64 = 27.0;
+/// The longest name of a node on a button.
+const NAME: f64 = 70.0;
+
+/// The running replica that a held write is meant for.
+pub fn behind_held(view: &View, flight: &Flight) -> Option<NodeId> {
+    let Endpoint::Node(node) = flight.name.to else { return None };
+    let is_replica = flight.message.as_write()?.slot.store == Store::Main;
+    (is_replica && view.nodes.get(&node)?.is_up()).then_some(node)
+}
+
+/// Places the held messages. One that has no room for its buttons can still be selected, and its
+/// card has them.
+pub(super) fn paint(scene: &Scene<'_>, room: &mut Room<'_>, items: &mut Vec<Item>) {
+    for (id, flight) in hold::held(scene.view).filter(|_| !scene.compares_quorums()) {
+        let Some(way) = scene.plan.way(flight.name.from, flight.name.to) else { continue };
+        let title = scene.title(&flight.name, &flight.message, false);
+        let receiver = behind_held(scene.view, flight).filter(|_| scene.has_power);
+        let get = receiver
+            .map(|it| format!("Get through {}", fitted(&scene.view.name(it), SMALLEST, NAME)));
+        let release = if scene.has_power { "held · Release" } else { "held" };
+        let (size, _) = body(scene, id, flight, Point::default());
+        let places = [0.5, 0.6, 0.4, 0.7, 0.3, 0.8, 0.2].map(|part| way.at(part));
+        // From the most complete form to the bare message.
+        let forms = [(Some(release), get.as_deref()), (Some(release), None), (None, None)];
+        let placed = forms.into_iter().find_map(|(above, below)| {
+            let width = above.into_iter().chain(below).map(pill_width).fold(size.width, f64::max);
+            let [up, down] = [above, below].map(|it| if it.is_some() { PITCH } else { 0.0 });
+            let (whole, shift) = ((width, PILL + up + down), (down - up) / 2.0);
+            let on_way = places.map(|at| Area::new(at.shifted(0.0, shift), whole));
+            let area = room.take(on_way.into_iter().chain(inward(scene.plan, places[0], whole)))?;
+            Some((area.at.shifted(0.0, -shift), above, below))
+        });
+        let (at, above, below) = placed.unwrap_or((places[0], None, None));
+        if !places.iter().any(|it| it.distance(at) < 1.0) {
+            let tether = Shape::Line { from: places[0], to: at };
+            items.push(Item::new(format!("held.{}.tether", id.0), "tether strong", tether));
+        }
+        let stop = |prefix: &str, area: Area, title: String| {
+            let item = Item::new(format!("{prefix}{}", id.0), "stop", area.shape(13.0));
+            item.titled(title).picking(Pick::Message(id)).stopping()
+        };
+        let (area, drawn) = body(scene, id, flight, at);
+        items.extend(drawn);
+        items.push(stop("stop.held.", area.at_least((FINGER.0, PILL)), format!("Held: {title}")));
+        for (prefix, text, side) in [(RELEASE, above, -1.0), (GET_THROUGH, below, 1.0)] {
+            let Some(text) = text else { continue };
+            let pill = Area::new(at.shifted(0.0, side * PITCH), (pill_width(text), PILL));
+            let class = if prefix == RELEASE { "hold" } else { "overtake" };
+            items.push(Item::new(format!("held.{}.{class}", id.0), class, pill.shape(PILL / 2.0)));
+            let word = centred(pill.at, text.into(), SMALLEST);
+            items.push(Item::new(
+                format!("held.{}.{class}.word", id.0),
+                format!("{class}-word"),
+                word,
+            ));
+            // The target grows away from the message.
+            let target = pill.at.shifted(0.0, side * (FINGER.1 - PILL) / 2.0);
+            let title = if prefix == RELEASE { format!("Release {title}") } else { text.into() };
+            if scene.has_power {
+                items.push(stop(prefix, Area::new(target, (pill.width, FINGER.1)), title));
+            }
+        }
+    }
+}
+
+fn pill_width(text: &str) -> f64 {
+    text_width(text, SMALLEST) + 14.0
+}
+
+/// The versions that a message carries, or else its purpose.
+fn body(scene: &Scene<'_>, id: EventId, flight: &Flight, at: Point) -> (Area, Vec<Item>) {
+    let (id, carried) = (format!("held.{}", id.0), scene.carried(&flight.message));
+    let (area, inside) = if carried.is_empty() {
+        let text = label(&flight.message, scene.is_of_get(&flight.name));
+        let word =
+            Item::new(format!("{id}.word"), "overtake-word", centred(at, text.into(), SMALLEST));
+        (Area::new(at, (pill_width(text), PILL - 4.0)), Vec::from([word]))
+    } else {
+        chips(&id, &carried, at, scene.plan.detail.has_values(), scene)
+    };
+    let frame = Item::new(id, "held-message", area.grown(1.5).shape(8.0));
+    (area, [frame].into_iter().chain(inside).collect())
+}
