@@ -11,6 +11,7 @@ pub mod findings;
 pub mod flags;
 pub mod forms;
 pub mod health;
+pub mod hold;
 pub mod index;
 pub mod look;
 pub mod merge;

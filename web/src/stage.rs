@@ -6,6 +6,7 @@
 
 pub mod captions;
 mod hand;
+pub mod lagging;
 mod layers;
 pub mod notes;
 pub mod pair;
@@ -17,7 +18,6 @@ use std::rc::Rc;
 
 use dynamo_scene::compare::{self, Aspect};
 use dynamo_scene::layout::Size;
-use dynamo_scene::stage::POWER;
 use dynamo_scene::{Pick, Touch};
 use dynamo_sim::{Command, View};
 use dynamo_words as say;
@@ -27,6 +27,7 @@ use yew::prelude::*;
 use crate::kit::hooks::{find, use_size};
 use crate::kit::shapes::element;
 use crate::platform::{presentation, shortcuts};
+use crate::run::hold;
 use crate::run::selection::Mode;
 use crate::run::session::Action;
 use crate::run::sight::Frame;
@@ -34,7 +35,7 @@ pub use crate::run::sight::Sight;
 use crate::run::store::use_dispatch;
 use hand::{hand_bar, use_hand};
 use layers::Layers;
-use pointer::{Press, item_at, place_in};
+use pointer::{Button, Press, item_at, place_in};
 
 /// A larger stage is magnified, so that it can be read from a distance.
 const LARGEST: (f64, f64) = (900.0, 700.0);
@@ -105,18 +106,25 @@ pub fn Stage(props: &StageProps) -> Html {
         let (on_pick, on_command) = (on_pick.clone(), on_command.clone());
         let (hand, view) = (hand.clone(), sight.view.clone());
         let followed = sight.focus.clone().filter(|_| sight.mode == Mode::Key);
-        move |touched: Option<Touch>, is_power: bool| {
+        move |touched: Option<Touch>, button: Option<Button>| {
             if hand.is_out && hand.mark(&view, touched.as_ref()) {
                 return;
             }
             match touched {
-                Some(Touch::Pick(Pick::Node(node))) if is_power => {
+                Some(Touch::Pick(Pick::Node(node))) if button == Some(Button::Power) => {
                     let is_up = view.nodes.get(&node).is_some_and(|it| it.is_up());
                     on_command.emit(if is_up {
                         Command::Crash(node)
                     } else {
                         Command::Restart(node)
                     });
+                }
+                Some(Touch::Pick(Pick::Message(id))) if button.is_some() => {
+                    let command = match button {
+                        Some(Button::Release) => hold::release(&view, id),
+                        _ => hold::overtaking_get(&view, id).map(|(_, get)| get),
+                    };
+                    command.into_iter().for_each(|it| on_command.emit(it));
                 }
                 Some(Touch::Pick(Pick::Key(key))) if followed.as_ref() != Some(&key) => {
                     dispatch.dispatch(Action::Focus(key))
@@ -165,7 +173,7 @@ pub fn Stage(props: &StageProps) -> Html {
             if !press.line.is_empty() {
                 hand.finish(&view, &press.line);
             } else if !press.has_moved {
-                act(press.touch.clone(), press.is_power);
+                act(press.touch.clone(), press.button);
             }
         })
     };
@@ -182,7 +190,7 @@ pub fn Stage(props: &StageProps) -> Html {
             // Pointer clicks were handled when the pointer went up. This click comes from a screen
             // reader or a script.
             if event.detail() == 0 {
-                item_at(&event).iter().for_each(|id| act(touched(id), id.starts_with(POWER)));
+                item_at(&event).iter().for_each(|id| act(touched(id), Button::of(id)));
             }
         })
     };
@@ -197,7 +205,7 @@ pub fn Stage(props: &StageProps) -> Html {
                 " " if presentation::is_on() => {}
                 "Enter" | " " => item.iter().for_each(|id| {
                     event.prevent_default();
-                    act(touched(id), false);
+                    act(touched(id), Button::of(id));
                 }),
                 "x" => item.iter().for_each(|id| {
                     hand.mark(&sight.view, touched(id).as_ref());

@@ -84,12 +84,11 @@ fn a_get_pauses_only_after_read_repair() {
 }
 
 #[test]
-fn a_crash_in_a_paused_put_moves_its_result() {
+fn a_crash_in_a_put_moves_its_result() {
     let put = Session::default().reduce(command("c1 put basket milk via n1"));
-    assert!(!statuses(&after(&put, command("crash n3"))).contains(&Status::Hint));
-    let crashed = put.reduce(Action::Pause).reduce(command("crash n3"));
-    let result = Action::Seek(crashed.player.stop().unwrap().end);
-    assert!(statuses(&crashed.reduce(result)).contains(&Status::Hint));
+    for state in [put.reduce(Action::Pause), put] {
+        assert!(statuses(&state.reduce(command("crash n3")).at_result()).contains(&Status::Hint));
+    }
 }
 
 #[test]

@@ -68,12 +68,13 @@ fn free_play_resumes_the_users_run_after_any_detours() {
 }
 
 #[test]
-fn reset_is_undone_even_while_the_users_run_is_put_aside() {
+fn reset_is_undone_and_leaves_a_run_that_is_put_aside() {
     let own = run_of(&["c1 put name Alice"]);
     let [_, example, ..] = detours();
-    for start in [own.clone(), own.reduce(example)] {
+    for (start, left) in [(own.clone(), &Session::default()), (own.reduce(example), &own)] {
         let reset = start.reduce(Action::Reset);
-        assert_eq!(state(&reset.reduce(Action::FreePlay)), state(&Session::default()));
+        assert!(reset.document.tree.trunk().lines.is_empty());
+        assert_eq!(state(&reset.reduce(Action::FreePlay)), state(left));
         assert_eq!(state(&reset.reduce(Action::Undo).reduce(Action::FreePlay)), state(&own));
     }
 }

@@ -13,6 +13,7 @@ mod narration;
 mod pair;
 mod picture;
 mod presses;
+mod races;
 mod released;
 mod session;
 mod steps;

@@ -32,8 +32,13 @@ fn caption(session: &Session) -> String {
         .unwrap_or_default()
 }
 
+/// The same run for somebody who has read no caption yet.
+fn newcomer(session: &Session) -> Session {
+    Session::default().reduce(Action::Revisit(session.snapshot().into()))
+}
+
 fn start(session: &Session, line: &str) -> Session {
-    session.reduce(Action::Do(line.parse().expect("a command")))
+    newcomer(session).reduce(Action::Do(line.parse().expect("a command")))
 }
 
 /// What a viewer sees until playback pauses, at 60 frames a second.
@@ -185,7 +190,7 @@ fn no_caption_of_a_command_contains_script_syntax() {
 fn a_membership_change_has_a_few_captions_at_any_size() {
     for nodes in [5, 30] {
         let written = after(&cluster(&format!("nodes={nodes}")), &[PUT]);
-        let captions = watch(written.reduce(Action::Preset(Preset::Tokens(8)))).captions;
+        let captions = watch(newcomer(&written).reduce(Action::Preset(Preset::Tokens(8)))).captions;
         assert!((3..=6).contains(&captions.len()), "{captions:#?}");
     }
 }

@@ -342,9 +342,7 @@ fn the_hint_repairs_a_restarted_node_after_any_pause() {
         for line in ["c1 put basket milk", &format!("crash n{node}"), "c1 put basket tea"] {
             session = wait(&after(&session, command(line)), seed * seed * 5);
         }
-        // A get that follows at once would repair the node, too.
-        let restarted = session.reduce(command(&format!("restart n{node}")));
-        let read = after(&restarted, command("c2 get basket r=3"));
+        let read = after(&session, command(&format!("restart n{node}")));
         let first = changes(&session, &read).into_iter().find(|it| it.node == NodeId(node as u16));
         assert_eq!(first.map(|it| it.cause), Some(Cause::Handoff), "{}", script(&read));
     }

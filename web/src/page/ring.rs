@@ -15,11 +15,12 @@ use crate::run::activity::Activity;
 use crate::run::selection::Mode;
 use crate::run::session::{Action, Session};
 use crate::run::shown::Shown;
+use crate::run::store::use_dispatch;
 use crate::stage::captions::Captions;
 use crate::stage::notes::Notes;
 use crate::stage::pair::Rings;
 use crate::stage::summary::summary;
-use crate::stage::{Sight, Stage};
+use crate::stage::{Sight, Stage, lagging};
 
 /// What the ring is drawn from.
 #[derive(Clone, PartialEq, Properties)]
@@ -61,13 +62,19 @@ pub fn RingArea(props: &RingProps) -> Html {
             </>
         }
     });
+    let dispatch = use_dispatch();
+    let offer = props.is_editable.then(|| lagging::caption(session, shown, &dispatch)).flatten();
     let class = if session.selection.cutting { "stage-room is-cutting" } else { "stage-room" };
     html! {
         <section {class} aria-label={say::room::STAGE}>
             <Notes shown={shown.clone()} />
             if shown.merging.is_none() { { Html::clone(&entrance) } }
             <Ring ..props.clone() />
-            <Captions shown={shown.clone()} held={session.caption()} playing={session.player.is_playing()} {is_paced} />
+            if let Some(offer) = offer {
+                { offer }
+            } else {
+                <Captions shown={shown.clone()} held={session.caption()} playing={session.player.is_playing()} {is_paced} />
+            }
             if let Some(feedback) = props.feedback.clone() { <div class="stage-feedback">{ feedback }</div> }
             if let Some(merging) = shown.merging.clone() { <MergeTable shown={shown.clone()} {merging} /> }
             <Notices notice={session.notice.clone()} />
@@ -79,7 +86,7 @@ pub fn RingArea(props: &RingProps) -> Html {
 #[component]
 fn Ring(props: &RingProps) -> Html {
     let RingProps { session, shown, is_drawn_on, .. } = props;
-    let dispatch = crate::run::store::use_dispatch();
+    let dispatch = use_dispatch();
     // With reduced motion, playback is a series of stills, and each must be complete.
     let is_animated = !use_media(REDUCED_MOTION) && session.player.is_playing();
     let on_pick = {

@@ -1,11 +1,12 @@
 //! The player: the current simulation time, and how it advances.
 
 mod captions;
+mod deadline;
 mod pace;
 mod speed;
 
 use std::collections::VecDeque;
-use std::mem::take;
+use std::mem::{replace, take};
 
 use dynamo_core::RequestId;
 use dynamo_sim::until::Condition;
@@ -25,6 +26,8 @@ pub struct Player {
     /// The user's last request, and the end of its effects.
     request: Option<(RequestId, Moment)>,
     reading: Reading,
+    /// In free play, the real time that is left for the motion of an action, in milliseconds.
+    deadline: Option<f64>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -155,12 +158,13 @@ impl Player {
     /// Forgets the stop and the stages behind it.
     pub(super) fn clear_stop(&mut self) {
         self.set_course(None, self.is_playing());
+        self.deadline = None;
     }
 
     /// Plays to a stop, and then continues any compound action.
     pub(super) fn play_to(&mut self, stop: Stop) {
         let queue = self.take_stages();
-        self.transport = Transport::To(Course { stop, queue });
+        (self.transport, self.deadline) = (Transport::To(Course { stop, queue }), None);
     }
 
     /// Removes the stages that have not begun.
@@ -206,10 +210,16 @@ impl Player {
         self.request = request.zip(self.stop().map(|it| it.end));
     }
 
-    /// Returns to an earlier state, at the present speed. An action that was playing runs on to its
-    /// result.
+    /// Takes over what belongs to the user and not to a run: the speed, and what has been read.
+    pub(super) fn keep_habits(&mut self, other: &Player) {
+        self.speed = other.speed;
+        self.reading.remember(&other.reading);
+    }
+
+    /// Returns to an earlier state. An action that was playing runs on to its result.
     pub(super) fn restore(&mut self, earlier: &Player) {
-        *self = Player { speed: self.speed, ..earlier.clone() };
+        let present = replace(self, earlier.clone());
+        self.keep_habits(&present);
         self.set_playing(matches!(earlier.transport, Transport::To(_)));
     }
 }

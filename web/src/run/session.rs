@@ -39,6 +39,7 @@ pub use merge::Merge;
 pub use open::{default_mode, first_key};
 use undo::History;
 pub use undo::Snapshot;
+pub use what_if::is_changeable;
 
 /// The state of the page. Successive states share the parts that an action leaves unchanged, so a
 /// frame of playback copies neither the document nor the undo history.

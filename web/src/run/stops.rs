@@ -4,17 +4,17 @@
 mod awaited;
 mod effects;
 
-use dynamo_core::Duration;
+use dynamo_core::{ClientId, Duration};
 use dynamo_lessons::{Act, Event, Lesson};
 use dynamo_scene::steps::{Step, explanation};
 use dynamo_sim::explain::Question;
-use dynamo_sim::{EventId, Moment, Run, Time, View};
+use dynamo_sim::{EventId, Moment, Run, Time, View, hold};
 
 use crate::run::cluster;
 use crate::run::shared::SharedRun;
 pub use awaited::Awaited;
 pub use effects::instant;
-use effects::{LONGEST, QUIET, first, follow_requests, hides_data_loss, last_step};
+use effects::{LONGEST, QUIET, first, follow_requests, hides_data_loss, last_step, repaired};
 
 /// The longest wait for hinted handoff and the failure detector after a recovery.
 const RECOVERY: Duration = Duration::seconds(15);
@@ -49,6 +49,14 @@ impl Stop {
     /// The awaited results after `from`. Simulates as far as needed.
     pub fn result(run: &mut SharedRun, from: Moment, awaited: Awaited) -> Stop {
         let (response, mut end) = follow_requests(run, from, &awaited.requests);
+        let only_requests =
+            !awaited.recovery && awaited.changes.is_none() && awaited.repair.is_none();
+        if let Some(end) = in_race(run, from, response, awaited.release).filter(|_| only_requests) {
+            return Stop { awaited, response, end, pace: 1.0 };
+        }
+        if let Some(node) = awaited.repair {
+            end = end.max(repaired(run, from, node));
+        }
         if awaited.recovery {
             let recovered = first(run, from, RECOVERY, &|view| !cluster::is_recovering(view));
             if !hides_data_loss(run, from, recovered) {
@@ -64,10 +72,7 @@ impl Stop {
             end = end.max(first(run, from, LONGEST, &is_over));
         }
         end = last_step(run, end);
-        // A command that the user gives in the pause must not be part of this picture.
-        if end > from && end.after > 0 {
-            end = Moment::at(end.time + Duration::micros(1));
-        }
+        end = if end > from { behind(end) } else { end };
         end = first(run, end, QUIET, &|view| !cluster::is_writing(view));
         let events = |until| run.index().told.partition_point(|moment| *moment <= until);
         let events = (events(end) - events(from)) as f64;
@@ -105,6 +110,32 @@ impl Stop {
         let Some(next) = times.find(|time| *time > now.time) else { return self };
         let before = Moment::at(Time(next.as_micros() - 1));
         Stop { end: self.end.min(before.max(self.response)), ..self }
+    }
+}
+
+/// Just after a moment, so that a command which the user gives there is not part of its picture.
+fn behind(moment: Moment) -> Moment {
+    if moment.after > 0 { Moment::at(moment.time + Duration::micros(1)) } else { moment }
+}
+
+/// While a message is held, a request ends at its response, before read repair or a hint hides the
+/// race. A released write is still shown reaching its disk.
+fn in_race(run: &SharedRun, from: Moment, response: Moment, is_release: bool) -> Option<Moment> {
+    let view = run.get().view_at(response);
+    hold::held(&view).next()?;
+    let disks = view.nodes.values().flat_map(|it| it.disk_queue.values());
+    let written = disks.map(|(.., due)| Moment::at(*due + Duration::micros(1))).max();
+    let end = if response > from { behind(response) } else { from };
+    Some(written.filter(|_| is_release).unwrap_or(end))
+}
+
+/// When a client has the response to the last request that the script gave it.
+pub fn response(run: &SharedRun, view: &View, client: ClientId) -> Moment {
+    let own =
+        view.under_way.iter().filter(|it| it.client == client && run.index().is_scripted(**it));
+    match &own.copied().collect::<Vec<_>>()[..] {
+        [] => view.moment,
+        own => behind(follow_requests(&mut run.clone(), view.moment, own).0),
     }
 }
 

@@ -3,7 +3,7 @@
 use dynamo_scene::Touch;
 use dynamo_scene::layout::Size;
 use dynamo_scene::shape::Point;
-use dynamo_scene::stage::{POWER, in_crowd_at};
+use dynamo_scene::stage::{GET_THROUGH, POWER, RELEASE, in_crowd_at};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, MouseEvent, PointerEvent};
 
@@ -19,6 +19,26 @@ const CLICK: f64 = 8.0;
 /// The points of a line are at least this far apart; in units of the scene.
 const STEP: f64 = 5.0;
 
+/// A button on the ring that acts on what it belongs to, instead of selecting it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Button {
+    /// Crashes or restarts a node.
+    Power,
+    /// Releases a held message.
+    Release,
+    /// Reads through the receiver of a held write.
+    GetThrough,
+}
+
+impl Button {
+    /// The button that an item is.
+    pub fn of(id: &str) -> Option<Button> {
+        let all =
+            [(POWER, Button::Power), (RELEASE, Button::Release), (GET_THROUGH, Button::GetThrough)];
+        all.into_iter().find(|(prefix, _)| id.starts_with(prefix)).map(|(_, button)| button)
+    }
+}
+
 /// A pointer that is down.
 #[derive(Clone, Debug)]
 pub struct Press {
@@ -30,8 +50,8 @@ pub struct Press {
     /// What a click does. It is known from the start, because the item under the pointer may move
     /// on.
     pub touch: Option<Touch>,
-    /// Whether that is to crash or restart the node.
-    pub is_power: bool,
+    /// The button that it is on.
+    pub button: Option<Button>,
     /// Whether it has moved too far for a click.
     pub has_moved: bool,
     /// Whether it began on empty space, so that it may draw a partition.
@@ -60,7 +80,7 @@ impl Press {
             y: f64::from(event.client_y()),
             place,
             touch,
-            is_power: item.as_ref().is_some_and(|it| it.starts_with(POWER)),
+            button: item.as_deref().and_then(Button::of),
             has_moved: false,
             is_free: item.is_none(),
             line: Vec::new(),

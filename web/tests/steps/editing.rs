@@ -33,15 +33,6 @@ fn a_put_before_a_crash_finds_the_node_up() {
 }
 
 #[test]
-fn only_a_pause_makes_requests_concurrent() {
-    let first = Session::default().reduce(command("c1 put basket a"));
-    for (session, count) in [(first.reduce(Action::Pause), 2), (first, 1)] {
-        let both = session.reduce(command("c2 put basket b"));
-        assert_eq!(both.document.run.get().view_at(both.playhead()).under_way.len(), count);
-    }
-}
-
-#[test]
 fn a_join_during_a_partition_is_one_step() {
     let session = [Preset::Partition, Preset::AddNode]
         .into_iter()
@@ -132,9 +123,16 @@ fn random_clicks_rewinds_and_edits_keep_steps_in_order() {
                     expected.splice(chosen..=chosen, commands);
                 }
                 (kind, _) => {
-                    let click = if kind % 2 == 0 { after } else { Session::reduce };
-                    let next = click(&session, Action::Do(new.clone()));
+                    let next = match kind % 2 {
+                        0 => after(&session, Action::Do(new.clone())),
+                        _ => session.reduce(Action::Do(new.clone())).at_result(),
+                    };
                     if next.document.tree != session.document.tree {
+                        // A crash or restart takes the place of a later one that it makes pointless.
+                        if actions(&next).len() == expected.len() {
+                            let later = expected[position..].iter().position(|it| *it == new);
+                            expected.remove(position + later.expect("the same command"));
+                        }
                         expected.insert(position, new);
                         (session, position) = (next, position + 1);
                     }

@@ -6,14 +6,15 @@ use crate::run::things::{key, link, time};
 use dynamo_core::{Duration, Endpoint, Message, MessageName, Shared, Subject};
 use dynamo_scene::steps::purpose;
 use dynamo_scene::{Pick, caption};
-use dynamo_sim::script::{MessageFault, MessageRef};
+use dynamo_sim::script::MessageFault;
 use dynamo_sim::trace::TraceEvent;
-use dynamo_sim::{Command, EventId, Time};
+use dynamo_sim::{Command, EventId, Time, hold};
 use dynamo_words as say;
 use yew::prelude::*;
 
+use crate::run::hold::{overtaking_get, release};
 use crate::run::index::endpoint_pick;
-use crate::run::session::Action;
+use crate::run::session::{Action, is_changeable};
 use crate::run::shown::Shown;
 use crate::words;
 
@@ -56,17 +57,11 @@ pub fn inspect(shown: &Shown, dispatch: &Dispatch, id: EventId) -> Html {
     };
     let content = shown.run.row_of(id).map(|row| row.row.what);
     let content = content.unwrap_or_else(|| sent.name.kind.to_string());
-    let what_if = |label: &'static str, delay| {
-        let onclick = dispatch.callback::<MouseEvent>(Action::WhatIf(id, delay));
-        html! { <button type="button" class="button" {onclick}>{ label }</button> }
-    };
     let is_copy = if sent.is_copy { say::message_card::A_COPY } else { "" };
     html! {
         <>
             <div class="inspector-head"><h2>{ say::message_card::title(sent.name.kind, is_copy) }</h2></div>
-            <div class="actions what-if" role="group" aria-label="Replay the run with a fault">
-                { what_if("Drop", None) }{ what_if("Delay 50 ms", Some(Duration::millis(50))) }
-            </div>
+            { faults(shown, dispatch, id, &sent.name) }
             <dl class="facts">
                 { fact(say::message_card::FROM_TO, html! { <>{ end(sent.name.from) }{ " → " }{ end(sent.name.to) }{ format!(" ({})", purpose(shown.run.get().trace(), id)) }</> }) }
                 { fact(say::message_card::SAYS, html! { <code class="dot">{ content }</code> }) }
@@ -90,6 +85,9 @@ fn fate(shown: &Shown, id: EventId, sent: &Sent) -> Html {
         return html! { say::message_card::NOT_SENT };
     }
     if let Some(flight) = shown.view.flights.get(&id) {
+        if hold::is_held(flight.due) {
+            return html! { "held until you release it" };
+        }
         return woven([time(flight.due)], |[time]| say::message_card::on_its_way(time));
     }
     let run = shown.run.get();
@@ -141,12 +139,47 @@ fn cause(shown: &Shown, dispatch: &Dispatch, cause: Option<EventId>) -> Html {
     html! { say::message_card::ITS_OWN_TIMER }
 }
 
+/// What can be done to the message. Only those of a request can be held.
+fn faults(shown: &Shown, dispatch: &Dispatch, id: EventId, name: &MessageName) -> Html {
+    let is_possible = |is_dropped| is_changeable(&shown.run.get(), id, is_dropped);
+    let mut actions = Vec::new();
+    if let Some(release) = release(&shown.view, id) {
+        actions.push(("Release".into(), Action::Do(release)));
+        let get = overtaking_get(&shown.view, id);
+        actions.extend(get.map(|(node, get)| {
+            (format!("Get through {}", shown.view.name(node)), Action::Do(get))
+        }));
+    } else if is_possible(false) && !is_ever_held(shown, id) {
+        actions.push(match hold::reference(name) {
+            Some(_) => ("Hold".into(), Action::Hold(id)),
+            None => ("Delay 50 ms".into(), Action::WhatIf(id, Some(Duration::millis(50)))),
+        });
+    }
+    actions.extend(is_possible(true).then(|| (String::from("Drop"), Action::WhatIf(id, None))));
+    html! {
+        if !actions.is_empty() {
+            <div class="actions what-if" role="group" aria-label="Change what happens to this message">
+                { for actions.into_iter().map(|(label, action)| html! {
+                    <button type="button" class="button" onclick={dispatch.callback::<MouseEvent>(action)}>{ label }</button>
+                }) }
+            </div>
+        }
+    }
+}
+
+/// Whether the script holds the message at another moment than this.
+fn is_ever_held(shown: &Shown, id: EventId) -> bool {
+    let run = shown.run.get();
+    let message = run.trace().message(id).and_then(|(name, _)| hold::reference(name));
+    message.is_some_and(|it| {
+        run.script().lines.iter().any(|line| line.command == Command::Message(it, hold::HOLD))
+    })
+}
+
 /// Buttons for a message of a request that is still on its way.
 fn acts(shown: &Shown, dispatch: &Dispatch, id: EventId, name: &MessageName) -> Html {
-    let (Some(_), Subject::Request(request)) = (shown.view.flights.get(&id), &name.subject) else {
-        return html! {};
-    };
-    let message = MessageRef { kind: name.kind, request: *request, from: name.from, to: name.to };
+    let is_moving = shown.view.flights.get(&id).is_some_and(|it| !hold::is_held(it.due));
+    let Some(message) = hold::reference(name).filter(|_| is_moving) else { return html! {} };
     let act = |label: &'static str, change: MessageFault| {
         let dispatch = dispatch.clone();
         let command = Command::Message(message, change);

@@ -26,6 +26,8 @@ pub enum Edit {
     Add(Vec<(Moment, Command)>),
     /// Adds a comment to the line with this index, which has just been added.
     Comment(usize, String),
+    /// Moves the line with this index to an earlier moment.
+    Advance(usize, Moment),
     /// Delays the commands from a moment on.
     Postpone(Moment, Duration),
     /// Replaces the tree, and shows this run of it.
@@ -56,11 +58,18 @@ impl Document {
     /// Why it is impossible. The document is then unchanged.
     pub fn apply(&mut self, edit: Edit) -> Result<(), String> {
         let mut next = self.clone();
-        next.0.is_edited |=
-            matches!(edit, Edit::Add(_) | Edit::Postpone(..) | Edit::Replace(..) | Edit::Adopt(..));
+        next.0.is_edited |= matches!(
+            edit,
+            Edit::Add(_)
+                | Edit::Advance(..)
+                | Edit::Postpone(..)
+                | Edit::Replace(..)
+                | Edit::Adopt(..)
+        );
         match edit {
             Edit::Add(commands) => next.add(&commands)?,
             Edit::Comment(line, comment) => next.comment(line, comment),
+            Edit::Advance(line, to) => next.advance(line, to)?,
             Edit::Postpone(from, by) => {
                 let mut tree = Tree::clone(&self.tree);
                 tree.postpone(from, by);
@@ -122,6 +131,28 @@ impl Document {
     pub fn line_of(&self, at: Moment, command: &Command) -> Option<usize> {
         let is_it = |line: &Line| line.trigger == Trigger::At(at) && line.command == *command;
         self.run.get().script().lines.iter().rposition(is_it)
+    }
+
+    fn advance(&mut self, index: usize, to: Moment) -> Result<(), String> {
+        let mut script = self.tree.script(self.place);
+        let line = script.lines.remove(index);
+        if self.tree.branches().is_empty() {
+            let index = script.insert(to, line.command);
+            script.lines[index].comments = line.comments;
+            self.replace(Tree::begin(script), Place::Trunk);
+            return Ok(());
+        }
+        // As any edit of a step, this applies to every branch that has the line.
+        let mut tree = Tree::clone(&self.tree);
+        let place = tree.replace(self.place, &line, None);
+        let place = tree.act(place, to, line.command.clone()).map_err(words::unfit)?;
+        tree.comment(
+            place,
+            &Line { trigger: Trigger::At(to), comments: Vec::new(), ..line },
+            line.comments,
+        );
+        self.replace(tree, place);
+        Ok(())
     }
 
     fn comment(&mut self, index: usize, comment: String) {

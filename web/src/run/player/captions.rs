@@ -1,7 +1,11 @@
-//! Holds a caption until it has been read.
+//! Holds a caption until it has been read. In free play, each kind of caption is read only once.
 
-use dynamo_core::Duration;
-use dynamo_sim::{EventId, Moment};
+use std::mem::{Discriminant, discriminant};
+use std::rc::Rc;
+
+use dynamo_core::{Duration, Fact};
+use dynamo_scene::steps::{self, noted};
+use dynamo_sim::{EventId, Moment, TraceEvent};
 
 use super::Player;
 use crate::run::shared::SharedRun;
@@ -11,17 +15,45 @@ const READING: f64 = 250.0;
 /// Playback waits for captions unless more than this many follow within 50 ms of the run.
 const READABLE: usize = 8;
 
+/// What a caption is about, whichever nodes and versions it names.
+type Kind = (Option<steps::Kind>, Discriminant<TraceEvent>, Option<Discriminant<Fact>>);
+
 /// The caption that is being read.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Reading {
     record: Option<EventId>,
     /// The time left to read it, in milliseconds.
     left: f64,
+    /// The kinds of captions that have been shown, and how many of them before this action.
+    shown: Rc<Vec<Kind>>,
+    known: usize,
 }
 
 impl Reading {
     pub fn clear(&mut self) {
         (self.record, self.left) = (None, 0.0);
+    }
+
+    pub fn remember(&mut self, other: &Reading) {
+        (self.shown, self.known) = (other.shown.clone(), other.known);
+    }
+
+    pub fn begin_action(&mut self) {
+        self.known = self.shown.len();
+    }
+
+    /// Notes that the caption of a record is shown, and returns whether an earlier action had one of
+    /// its kind.
+    fn is_known(&mut self, run: &SharedRun, id: EventId) -> bool {
+        let (step, run) = (run.index().steps.step_of(id).map(|it| it.kind), run.get());
+        let Some(record) = run.trace().get(id) else { return false };
+        let fact = noted(record).map(|(_, fact)| discriminant(fact));
+        let kind = (step, discriminant(&record.event), fact);
+        let index = self.shown.iter().position(|it| *it == kind);
+        if index.is_none() {
+            Rc::make_mut(&mut self.shown).push(kind);
+        }
+        index.is_some_and(|it| it < self.known)
     }
 }
 
@@ -53,8 +85,10 @@ impl Player {
             // An author's caption stays for a whole step, and is read only once.
             let old = reading.record.and_then(|it| run.caption(&view, Some(it)));
             let read = old.filter(|it| it.is_narrated).map(|it| it.text);
-            let text =
-                run.caption(&view, None).map(|it| it.text).filter(|it| Some(it) != read.as_ref());
+            let new = run.caption(&view, None).filter(|it| Some(&it.text) != read.as_ref());
+            let is_known =
+                new.as_ref().is_some_and(|it| !it.is_narrated && reading.is_known(run, it.id));
+            let text = new.filter(|_| !is_known || self.deadline.is_none()).map(|it| it.text);
             let is_word = |it: &&str| it.contains(char::is_alphanumeric);
             let words = text.map_or(0, |it| it.split_whitespace().filter(is_word).count());
             (reading.record, reading.left) = (newest, words as f64 * READING);

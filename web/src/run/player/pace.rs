@@ -157,6 +157,9 @@ impl Player {
         {
             time = time.min(next.time);
         }
+        if is_automatic && (caption.is_none() || reading <= 0.0) {
+            time = time.max(self.due_after(&run, millis).unwrap_or(time));
+        }
         // At the highest speeds, a frame reaches beyond what has been played.
         let run = run.known_to(time);
         let end = self.end_of_run(document, &run, time);
@@ -225,6 +228,11 @@ impl Player {
         };
         let next = runs(document, &run).iter().filter_map(behind).min();
         let next = next.unwrap_or(Moment::at(run.known_until()));
+        let next = if self.is_overdue(STILL_FRAME.into()) {
+            self.stop().map_or(next, |it| it.end)
+        } else {
+            next
+        };
         let end = self.end_of_run(document, &run, next.time);
         self.advance(end.filter(|end| *end != next.time).map_or(next, Moment::at), end.is_some());
         run

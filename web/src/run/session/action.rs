@@ -145,8 +145,11 @@ pub enum Action {
     RunUntil(Condition),
     /// Continues that search by one slice.
     SearchOn,
-    /// Replays the run with the message of this record delayed, or else dropped.
+    /// Delays the message of this record, or else drops it. Unless it is in flight, the run is
+    /// replayed from where it is sent.
     WhatIf(EventId, Option<Duration>),
+    /// Holds it in the same way, until it is released.
+    Hold(EventId),
     /// Renames a branch.
     Rename(usize, String),
     /// Drops a branch and all that branch from it.
@@ -155,7 +158,7 @@ pub enum Action {
     Undo,
     /// Restores what was undone last.
     Redo,
-    /// Replaces the user's own run with the default cluster.
+    /// Replaces the open run with the default cluster.
     Reset,
     /// Shows a live view in place of the open tool.
     View(Tab),
@@ -220,6 +223,7 @@ impl Session {
             }
             Action::SwitchBy(rows) => self.switch_by(rows),
             Action::WhatIf(id, delay) => self.attempt(|it| it.what_if(id, delay)),
+            Action::Hold(id) => self.attempt(|it| it.hold(id)),
             Action::Fork => self.fork(),
             Action::Compare(place) => self.compare(place),
             Action::Swap => self.swap(),

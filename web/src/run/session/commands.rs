@@ -1,18 +1,17 @@
-//! Applies the user's commands at the current moment, and plays them to their result.
+//! Applies the user's commands at the moment on screen, and plays them to their result.
 
-use dynamo_core::Duration;
-use dynamo_sim::script::Trigger;
+use dynamo_core::{Change, ClientId, Duration};
+use dynamo_sim::script::{Line, Trigger};
 use dynamo_sim::{Command, Moment};
 
 use super::Session;
-use crate::run::cluster;
 use crate::run::document::Edit;
 use crate::run::look::Look;
 use crate::run::player::Stages;
 use crate::run::presets::{Preset, partition};
-use crate::run::problems;
 use crate::run::selection::Mode;
-use crate::run::stops::{self, Stop};
+use crate::run::stops::{self, Awaited, Stop};
+use crate::run::{cluster, hold, problems};
 
 impl Session {
     /// The state after a command, without any time passing.
@@ -42,35 +41,32 @@ impl Session {
         Ok(())
     }
 
-    /// Starts a command. A request interrupts the playback of an earlier one and follows its
-    /// response, so that a client does not conflict with itself.
+    /// Starts a command at the moment on screen, unless it depends on something that is unfinished.
     pub(super) fn submit(&mut self, command: Command) -> Result<(), String> {
-        let is_changing = self.player.stop().is_some_and(Stop::changes_membership);
-        if is_changing && cluster::depends_on_membership(&self.view(), &command) {
-            self.skip_to_result();
+        let is_join = matches!(command, Command::Membership { change: Change::Join(_), .. });
+        if !is_join && cluster::depends_on_membership(&self.view(), &command) {
+            self.wait_for_membership();
         }
-        if command.request().is_some() {
-            self.skip_to_response();
+        if let Some(request) = command.request() {
+            self.wait_for_client(request.client);
         }
-        if !matches!(command, Command::Message(..)) {
-            self.finish_step(command.request().map(|it| it.client));
+        match self.given_now(&command) {
+            Some(moment) => self.play_given(&command, moment),
+            None => self.submit_all(vec![vec![command]])?,
         }
-        let now = self.playhead();
-        // Used with the keyboard, a list may report one choice twice.
-        let is_repeated = matches!(command, Command::Set(_)) && {
-            let run = self.document.run.get();
-            let last = run.script().lines.iter().rfind(|line| line.trigger == Trigger::At(now));
-            last.is_some_and(|line| line.command == command)
-        };
-        if is_repeated { Ok(()) } else { self.submit_all(vec![vec![command]]) }
+        Ok(())
     }
 
-    /// Starts a one-click action. It applies to the result of the previous action, so playback
-    /// skips there first. A fault applies where the user has paused.
+    /// Starts a one-click action.
     pub(super) fn submit_preset(&mut self, preset: Preset) -> Result<(), String> {
-        self.finish_step(None);
-        if !matches!(preset, Preset::CrashReplica | Preset::Partition) {
-            self.skip_to_result();
+        match preset {
+            Preset::CrashReplica | Preset::Partition => {}
+            Preset::Conflict | Preset::Weight(..) => self.finish_step(),
+            _ if self.document.is_lesson() || self.player.has_stages() => self.skip_to_result(),
+            Preset::AddNode | Preset::AddLargeNode => {}
+            Preset::Replicas(_) | Preset::Tokens(_) | Preset::RemoveNode(_) => {
+                self.wait_for_membership();
+            }
         }
         let Some(key) = self.preset_key() else { return Ok(()) };
         let stages = preset.stages(&self.view(), &key)?;
@@ -90,17 +86,66 @@ impl Session {
         let (mut stages, mut queue) = (stages.into_iter(), self.player.take_stages());
         let first = stages.next().unwrap_or_default();
         queue.extend(stages);
-        self.start(first, queue)
+        self.start(first, queue)?;
+        self.present();
+        Ok(())
     }
 
-    pub(super) fn skip_to_response(&mut self) {
-        if self.keeps_order() {
-            self.finish_step(None);
-        } else if self.player.has_stages() {
+    /// Begins to show an action. In free play that is short, because the user repeats it.
+    pub(super) fn present(&mut self) {
+        if self.chapter().is_none() && !self.document.is_lesson() {
+            self.player.set_deadline();
+        }
+        self.player.restart_caption(&self.document.run);
+    }
+
+    fn wait_for_membership(&mut self) {
+        if self.player.stop().is_some_and(Stop::changes_membership) {
             self.skip_to_result();
+        }
+    }
+
+    /// A client waits for its own response, so that it does not conflict with itself. In a lesson it
+    /// waits for those of the others, too, and a compound action needs its clients until it ends.
+    pub(super) fn wait_for_client(&mut self, client: ClientId) {
+        if self.player.has_stages() {
+            self.skip_to_result();
+        } else if !self.document.is_lesson() {
+            let response = stops::response(&self.document.run, &self.view(), client);
+            self.simulate_to(response.time);
+            self.player.skip_to(response);
         } else if let Some(response) = self.player.stop().map(|it| it.response) {
             self.player.skip_to(response);
         }
+    }
+
+    /// If the script has just given this command, the moment of its effects. Between two events the
+    /// picture may not show them yet, and with the keyboard a list may report one choice twice.
+    fn given_now(&self, command: &Command) -> Option<Moment> {
+        let (run, now) = (&self.document.run, self.playhead());
+        let (line, at) = {
+            let run = run.get();
+            let lines = run.script().lines.iter().enumerate();
+            let mut given = lines.filter_map(|(index, line)| match line.trigger {
+                Trigger::At(at) if at <= now => Some((index, at, &line.command)),
+                _ => None,
+            });
+            let (line, at, last) = given.next_back()?;
+            (at.time == now.time && last == command).then_some((line, at))?
+        };
+        let is_state = matches!(command, Command::Set(_) | Command::Crash(_) | Command::Restart(_));
+        is_state.then(|| stops::instant(run, line, at))
+    }
+
+    fn play_given(&mut self, command: &Command, moment: Moment) {
+        let mut awaited = Awaited::default();
+        if moment > self.playhead() && awaited.add(&self.view(), command) {
+            let mut run = self.document.run.clone();
+            let stop = Stop::result(&mut run, moment, awaited).before_next_command(&run, moment);
+            self.extend(run);
+            self.player.play_to(stop);
+        }
+        self.player.skip_to(moment);
     }
 
     pub(super) fn skip_to_result(&mut self) {
@@ -117,7 +162,8 @@ impl Session {
         let goes_on = !stop.awaited.is_empty() && self.is_live();
         let mut queue = self.player.take_stages();
         if let Some(commands) = queue.pop_front() {
-            return self.attempt(|it| it.start(commands, queue));
+            self.attempt(|it| it.start(commands, queue));
+            return self.player.restart_caption(&self.document.run);
         }
         self.player.clear_stop();
         self.player.set_playing(goes_on);
@@ -128,7 +174,10 @@ impl Session {
         let mut runs_freely = self.is_live() || self.player.is_free();
         let mut awaited = self.player.stop().map(|it| it.awaited.clone()).unwrap_or_default();
         let (mut request, mut plays) = (None, self.player.is_playing());
-        let is_step = !matches!(commands.first(), Some(Command::Message(..)));
+        let is_step = match commands.first() {
+            Some(command @ Command::Message(..)) => hold::released(&self.view(), command).is_some(),
+            _ => true,
+        };
         let later = if is_step { self.make_room(Duration::ZERO) } else { Vec::new() };
         let (is_inserted, has_commands) = (!later.is_empty(), !commands.is_empty());
         for mut command in commands {
@@ -156,7 +205,6 @@ impl Session {
         let now = self.playhead();
         self.reflow(later, now);
         self.player.set_playing(plays);
-        self.player.restart_caption(&self.document.run);
         if runs_freely && queue.is_empty() {
             self.player.clear_stop();
         } else if !awaited.is_empty() {
@@ -176,7 +224,13 @@ impl Session {
     /// Adds a command at the current moment, and shows what it does at once.
     fn insert(&mut self, command: Command) -> Result<(), String> {
         let at = self.playhead();
+        let before = self.clone();
         self.add(vec![(at, command.clone())])?;
+        if let Some(line) = self.redundant_line(&before, at, &command) {
+            *self = before;
+            self.document_mut().apply(Edit::Advance(line, at))?;
+            self.selection_mut().forget_events();
+        }
         if let Some(line) = self.document.line_of(at, &command) {
             self.player.move_to(stops::instant(&self.document.run, line, at));
         }
@@ -184,6 +238,18 @@ impl Session {
             self.selection_mut().focus = Some(operation.key);
         }
         Ok(())
+    }
+
+    /// In the user's own run, the later line that a new command has done the work of, such as the
+    /// restart of a node. The user has then done the same thing earlier.
+    fn redundant_line(&self, before: &Session, at: Moment, command: &Command) -> Option<usize> {
+        let (old, new) = (&before.document.run, &self.document.run);
+        let is_later = |it: &Line| matches!(it.trigger, Trigger::At(later) if later > at);
+        let line =
+            old.get().script().lines.iter().position(|it| is_later(it) && it.command == *command);
+        let line = line.filter(|_| self.is_own() && self.document.comparison.is_none())?;
+        let is_refused = problems::newly_refused(old, new).iter().any(|it| it.line == line + 1);
+        (is_refused || hold::released(&before.view(), command).is_some()).then_some(line)
     }
 
     /// Adds commands to the script, and reports later ones that they make impossible.

@@ -57,7 +57,7 @@ impl Session {
 
     /// Skips to where a conflict would begin, and returns the state there and the key.
     pub fn conflict_start(&mut self) -> Option<(View, Key)> {
-        self.skip_to_result();
+        self.finish_step();
         Some((self.view(), self.preset_key()?))
     }
 

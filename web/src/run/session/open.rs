@@ -111,11 +111,12 @@ impl Session {
         self.selection.focus.clone().or_else(|| Key::new(FIRST_WORKLOAD_KEY).ok())
     }
 
+    /// Opens a new cluster. It replaces the user's own run only if that is open, or empty.
     pub(super) fn reset(&mut self) {
-        let was_hidden = self.own.as_ref().is_some_and(|it| it.document.has_commands());
-        self.open(fresh(free_play()), Activity::Own);
-        if was_hidden {
-            self.say("This is a new cluster. Undo brings your run back.".into(), false);
+        let is_aside = self.own.as_ref().is_some_and(|it| it.document.has_commands());
+        self.open(fresh(free_play()), if is_aside { Activity::Opened } else { Activity::Own });
+        if is_aside {
+            self.say("This is a new cluster. Your own run is still in Free play.".into(), false);
         }
     }
 
@@ -139,7 +140,7 @@ impl Session {
         let mut next = Session::of(saved, activity, self.opened + 1);
         self.checkpoint();
         next.own = (!next.is_own()).then(|| self.own_snapshot());
-        next.player.set_speed(self.player.speed());
+        next.player.keep_habits(&self.player);
         let selection = next.selection_mut();
         let view = self.selection.view.filter(|it| it.mode(selection.mode) == selection.mode);
         (selection.tool, selection.view) = (self.selection.tool, view);

@@ -1,6 +1,6 @@
 //! Keeps steps in order: each ends before the next begins, unless the user made them concurrent.
 
-use dynamo_core::{ClientId, Duration};
+use dynamo_core::Duration;
 use dynamo_scene::steps::{Kind, Step, lines};
 use dynamo_sim::script::Trigger;
 use dynamo_sim::{Moment, Time, TraceEvent};
@@ -53,7 +53,7 @@ pub(super) fn boundaries(run: &SharedRun) -> Vec<Moment> {
 
 impl Session {
     /// Lessons time their commands themselves, and under traffic everything is concurrent.
-    pub(super) fn keeps_order(&self) -> bool {
+    fn keeps_order(&self) -> bool {
         !self.document.is_lesson() && self.document.run.index().loads.at(self.playhead()).is_none()
     }
 
@@ -64,28 +64,26 @@ impl Session {
             .filter(move |it| it.kind == Kind::Request && it.start <= now)
     }
 
-    /// Lets the current step end, unless the user has paused in it. Even then, a client waits for
-    /// its own request, so that it does not conflict with itself.
-    pub(super) fn finish_step(&mut self, client: Option<ClientId>) {
-        let is_own = |it: &Step| it.requests.iter().any(|it| Some(it.client) == client);
-        let is_queued = client.is_some() && self.player.has_stages();
-        if self.keeps_order()
-            && (self.player.is_playing() || is_queued || self.open_requests().any(is_own))
+    /// Skips to the end of what is going on, where an action of several stages can begin.
+    pub(super) fn finish_step(&mut self) {
+        self.skip_to_result();
+        while let Some(end) =
+            self.open_requests().last().map(|it| it.end).filter(|_| self.keeps_order())
         {
-            self.skip_to_result();
-            while let Some(end) = self.open_requests().last().map(|it| it.end) {
-                self.player.move_to(end);
-            }
+            self.player.move_to(end);
         }
     }
 
     /// Between two steps, finds a free time for commands that take `span` to give. Returns the
     /// boundaries that `reflow` must keep, if steps follow.
     pub(super) fn make_room(&mut self, span: Duration) -> Vec<Moment> {
-        if !self.keeps_order() || self.open_requests().next().is_some() {
-            return Vec::new();
-        }
         let (run, now) = (self.document.run.clone(), self.playhead());
+        if !self.keeps_order() {
+            return Vec::new();
+        } else if self.open_requests().next().is_some() {
+            // The commands are part of the request's step, which may then take longer.
+            return if self.after_last_command() > now { boundaries(&run) } else { Vec::new() };
+        }
         let steps = &run.index().steps;
         let last = steps.all()[..steps.over(now)]
             .last()

@@ -23,9 +23,12 @@ impl Session {
             && !self.document.run.get().script().lines.is_empty()
     }
 
-    /// The run at the result of the last action. Unlike [`Session::saved`], it does not hash the
+    /// The run at the result of the last action, with all of its stages. Unlike [`Session::saved`], it does not hash the
     /// trace, so it is cheap enough for every change.
     pub fn autosave(&self) -> Saved {
+        if self.player.has_stages() {
+            return self.at_result().autosave();
+        }
         let (tree, place) = (&self.document.tree, self.document.place);
         let moment = self.player.stop().map_or(self.playhead(), |it| it.end);
         let bookmark = Some(Bookmark { moment, pick: None, ..self.bookmark() });

@@ -39,7 +39,8 @@ impl Session {
         self.go_to_end();
         self.add(plan.commands.clone())?;
         self.simulate_to(plan.end.time);
-        self.player.play_to(Stop::at(plan.end).hurried());
+        self.player.play_to(Stop::at(plan.end));
+        self.present();
         Ok(())
     }
 }

@@ -16,7 +16,7 @@ impl Session {
         if self.document.is_lesson() {
             return self.submit(Command::Operation(request));
         }
-        self.skip_to_response();
+        self.wait_for_client(request.request.client);
         let view = self.view();
         if let Some(cut) = confine(&view, request.request.client, request.via) {
             return self.submit_all(vec![vec![cut, Command::Operation(request)]]);

@@ -17,8 +17,7 @@ const MOST_KEYS: usize = 1_000;
 impl Session {
     /// Puts new keys `k1`, `k2` and so on, one after the other.
     pub(super) fn add_keys(&mut self, count: u16) -> Result<(), String> {
-        self.finish_step(None);
-        self.skip_to_result();
+        self.finish_step();
         self.checkpoint();
         let later = self.make_room(Duration::micros(PAUSE.as_micros() * u64::from(count)));
         let (now, old, client) = (self.playhead(), self.document.clone(), ClientId(1));
@@ -55,17 +54,16 @@ impl Session {
             self.extend(run);
         }
         self.player.set_playing(true);
+        self.present();
         Ok(())
     }
 
     /// Gives every node so many tokens. No membership change turns an evenly spaced token into a
     /// hashed one, so that choice replays the run.
     pub(super) fn set_tokens(&mut self, tokens: u16) -> Result<(), String> {
-        self.skip_to_result();
         let document = self.document.clone();
-        let mut script = document.tree.trunk().clone();
         let is_plain = document.place == Place::Trunk && document.tree.branches().is_empty();
-        let hashes = script.setup.layout.even
+        let hashes = document.tree.trunk().setup.layout.even
             && tokens == 1
             && self.view().ring.strategy() == (dynamo_core::Strategy::RandomRanges { tokens })
             && is_plain
@@ -74,6 +72,8 @@ impl Session {
         if !hashes {
             return self.submit_preset(Preset::Tokens(tokens));
         }
+        self.skip_to_result();
+        let mut script = self.document.tree.trunk().clone();
         self.checkpoint();
         script.setup.layout.even = false;
         self.change(Edit::Replace(Tree::begin(script), Place::Trunk));

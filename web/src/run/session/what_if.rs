@@ -1,21 +1,43 @@
-//! Replays the run with one message dropped or delayed.
+//! Drops, delays or holds one message.
 
-use dynamo_core::{Duration, Subject};
+use dynamo_core::Duration;
 use dynamo_sim::rate::Rate;
-use dynamo_sim::script::{LinkCommand, MessageFault, MessageRef};
+use dynamo_sim::script::{LinkCommand, MessageFault};
 use dynamo_sim::trace::Loss;
-use dynamo_sim::{Command, EventId, Moment, Run, TraceEvent};
+use dynamo_sim::{Command, EventId, Moment, Run, TraceEvent, hold};
 
 use super::Session;
+use crate::run::selection::Mode;
 use crate::run::stops::Stop;
 
-/// The commands that delay the message sent by a record, or drop it if there is no delay.
-fn commands(run: &Run, id: EventId, delay: Option<Duration>) -> Option<Vec<(Moment, Command)>> {
+/// Whether it would make a difference to drop, or else to delay, the message of a record. A delay
+/// can outlast a crash or a partition, and a duplicate has no name of its own.
+pub fn is_changeable(run: &Run, id: EventId, is_dropped: bool) -> bool {
+    let is_lost = run.trace().iter_from(id.0 as usize).find_map(|(_, it)| match it.event {
+        TraceEvent::MessageLost { sent, why } if sent == id => {
+            Some(is_dropped || matches!(why, Loss::Dropped | Loss::Taken))
+        }
+        TraceEvent::MessageArrived { sent } if sent == id => Some(false),
+        _ => None,
+    });
+    let is_sent =
+        matches!(run.trace().get(id).map(|it| &it.event), Some(TraceEvent::MessageSent { .. }));
+    is_sent && is_lost != Some(true)
+}
+
+/// The commands that give a fault to the message of a record: now if it is in flight, and otherwise
+/// when it is sent.
+fn commands(
+    run: &Run,
+    id: EventId,
+    now: Moment,
+    fault: MessageFault,
+) -> Option<Vec<(Moment, Command)>> {
     let (sent, (name, _)) = (run.trace().get(id)?.moment, run.trace().message(id)?);
-    let (kind, from, to) = (name.kind, name.from, name.to);
-    if let Subject::Request(request) = name.subject {
-        let fault = delay.map_or(MessageFault::Lose, MessageFault::Delay);
-        return Some(vec![(sent, Command::Message(MessageRef { kind, request, from, to }, fault))]);
+    let (from, to) = (name.from, name.to);
+    if let Some(message) = hold::reference(name) {
+        let at = if run.view_at(now).flights.contains_key(&id) { now } else { sent };
+        return Some(vec![(at, Command::Message(message, fault))]);
     }
     // A script can name only the messages of requests, so the link changes for this one send.
     let before = Moment { after: sent.after.saturating_sub(1), ..sent };
@@ -23,9 +45,9 @@ fn commands(run: &Run, id: EventId, delay: Option<Duration>) -> Option<Vec<(Mome
         run.view_at(it).links.rule(from, to).copied().unwrap_or(LinkCommand::usual(from, to))
     });
     let TraceEvent::MessageSent { due, .. } = run.trace().get(id)?.event else { return None };
-    match delay {
-        Some(by) => changed.latency = Some((due + by).since(sent.time).into()),
-        None => changed.loss = Rate::share("1").ok(),
+    match fault {
+        MessageFault::Delay(by) => changed.latency = Some((due + by).since(sent.time).into()),
+        _ => changed.loss = Rate::share("1").ok(),
     }
     Some(vec![(before, Command::Link(changed)), (sent, Command::Link(usual))])
 }
@@ -33,32 +55,51 @@ fn commands(run: &Run, id: EventId, delay: Option<Duration>) -> Option<Vec<(Mome
 impl Session {
     /// Keeps all later commands, and plays from the message to the new result.
     pub(super) fn what_if(&mut self, id: EventId, delay: Option<Duration>) -> Result<(), String> {
-        // A delay can still outlast a crash or a partition.
-        let is_lost = self.document.run.get().trace().iter_from(id.0 as usize).any(|(_, it)| {
-            matches!(it.event, TraceEvent::MessageLost { sent, why }
-                if sent == id && (delay.is_none() || matches!(why, Loss::Dropped | Loss::Taken)))
-        });
-        if is_lost {
-            return Err("This message is lost anyway. Select one that arrives.".into());
-        }
-        let commands = commands(&self.document.run.get(), id, delay);
-        let commands = commands.ok_or("This message is a duplicate. Select the original.")?;
+        let now = self.playhead();
+        let at = self.inject(id, delay.map_or(MessageFault::Lose, MessageFault::Delay))?;
+        self.play_unfinished(now.max(Moment::at(at.time + delay.unwrap_or_default())));
+        Ok(())
+    }
+
+    /// Holds a message, and plays to the response of its request.
+    pub(super) fn hold(&mut self, id: EventId) -> Result<(), String> {
+        self.inject(id, hold::HOLD)?;
+        // Its controls are on the ring.
+        let selection = self.selection_mut();
+        selection.show_mode(Mode::Key);
+        selection.enlarged = selection.enlarged.map(|_| false);
+        self.play_unfinished(self.playhead());
+        Ok(())
+    }
+
+    /// Adds a fault and goes to its moment, which it returns.
+    fn inject(&mut self, id: EventId, fault: MessageFault) -> Result<Moment, String> {
+        let commands = {
+            let run = self.document.run.get();
+            let is_changeable = is_changeable(&run, id, fault == MessageFault::Lose);
+            commands(&run, id, self.playhead(), fault).filter(|_| is_changeable)
+        };
+        let commands = commands.ok_or("This message is lost anyway. Select one that arrives.")?;
+        let at = commands[commands.len() - 1].0;
         self.checkpoint();
-        let sent = commands[commands.len() - 1].0;
         self.add(commands)?;
         self.selection_mut().forget_events();
-        let until = self.playhead().max(Moment::at(sent.time + delay.unwrap_or_default()));
-        let mut run = self.document.run.clone();
-        let end = Stop::unfinished(&mut run, until).end;
-        self.extend(run);
-        self.show(id, None);
-        self.play_to(end);
-        if self.document.is_lesson() {
-            self.say(
-                "The lesson describes the run without this fault. Undo returns to it.".to_string(),
-                false,
-            );
+        // In the past, the stages of a compound action would follow the wrong result.
+        if at != self.playhead() {
+            self.seek(at);
         }
-        Ok(())
+        if self.document.is_lesson() {
+            let text = "The lesson describes the run without this fault. Undo returns to it.";
+            self.say(text.into(), false);
+        }
+        Ok(at)
+    }
+
+    fn play_unfinished(&mut self, at: Moment) {
+        let mut run = self.document.run.clone();
+        let end = Stop::unfinished(&mut run, at).end;
+        self.extend(run);
+        self.play_to(end);
+        self.present();
     }
 }

@@ -1,10 +1,10 @@
 //! The results that playback waits for after a command.
 
-use dynamo_core::RequestId;
+use dynamo_core::{NodeId, RequestId};
 use dynamo_sim::machine::MachineFault;
 use dynamo_sim::{Command, View};
 
-use crate::run::cluster;
+use crate::run::{cluster, hold};
 
 /// The results that playback waits for.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -14,6 +14,10 @@ pub struct Awaited {
     pub(super) recovery: bool,
     /// The number of membership changes that must have completed.
     pub(super) changes: Option<usize>,
+    /// Whether the last command released a held message.
+    pub(super) release: bool,
+    /// The node that has been told to run anti-entropy.
+    pub(super) repair: Option<NodeId>,
 }
 
 impl Awaited {
@@ -22,9 +26,15 @@ impl Awaited {
     pub fn add(&mut self, view: &View, command: &Command) -> bool {
         use Command::{Heal, HealLinks, Machine, Restart, RestartZone};
         let changes = view.newest().history.len();
+        let released = hold::released(view, command);
+        self.release = released.is_some();
         match command {
+            Command::Message(..) if self.release => self.requests.extend(released),
+            Command::Repair(node) => self.repair = Some(*node),
             Command::Operation(operation) => self.requests.push(operation.request),
-            Command::Membership { .. } => self.changes = Some(changes + 1),
+            Command::Membership { .. } => {
+                self.changes = Some(changes.max(self.changes.unwrap_or(0)) + 1)
+            }
             Restart(_)
             | RestartZone(_)
             | Heal
@@ -39,11 +49,14 @@ impl Awaited {
         true
     }
 
-    /// Everything that is unfinished in a state: its requests, a recovery and a membership change.
+    /// Everything that is unfinished in a state: its requests and, unless they race with a held
+    /// message, a recovery and a membership change.
     pub fn unfinished(view: &View) -> Awaited {
         let requests = view.clients.keys().filter_map(|it| Some(view.requests.last_of(*it)?.0));
         let mut all = Awaited { requests: requests.collect(), ..Awaited::default() };
-        all.add(view, &Command::Heal);
+        if dynamo_sim::hold::held(view).next().is_none() {
+            all.add(view, &Command::Heal);
+        }
         all
     }
 

@@ -1,8 +1,8 @@
 //! Follows the effects of commands through a run, which is simulated as far as that takes.
 
-use dynamo_core::{Duration, RequestId, Subject};
+use dynamo_core::{Duration, Fact, NodeId, RequestId, Subject};
 use dynamo_sim::trace::{Record, TraceEvent};
-use dynamo_sim::{Moment, View};
+use dynamo_sim::{Moment, View, hold};
 
 use crate::run::shared::SharedRun;
 
@@ -46,7 +46,8 @@ pub fn follow_requests(
     let is_awaited = |it: &Subject| matches!(it, Subject::Request(it) if requests.contains(it));
     let flights = view.flights.values().filter(|it| is_awaited(&it.name.subject));
     // The time until which something is known to be in flight or in a disk queue.
-    let mut busy = flights.fold(from.time, |latest, it| latest.max(it.due));
+    let dues = flights.map(|it| it.due).filter(|due| !hold::is_held(*due));
+    let mut busy = dues.fold(from.time, Ord::max);
     let (mut read, mut effects) = (run.events_at(from), Vec::new());
     loop {
         let simulated = run.get();
@@ -63,6 +64,7 @@ pub fn follow_requests(
                 TraceEvent::OperationEnded { request, .. } if requests.contains(request) => {
                     (response, open) = (record.moment, open.saturating_sub(1));
                 }
+                TraceEvent::MessageSent { due, .. } if hold::is_held(*due) => continue,
                 TraceEvent::MessageSent { due, .. } if is_ours(id) => busy = busy.max(*due),
                 TraceEvent::MessageArrived { sent } | TraceEvent::MessageLost { sent, .. }
                     if is_ours(*sent) => {}
@@ -87,6 +89,16 @@ pub fn follow_requests(
         }
         *run = run.clone().known_to(known + Duration::micros(1));
     }
+}
+
+/// When a node ends the anti-entropy that it has been told to run; `from` if that takes too long.
+pub fn repaired(run: &mut SharedRun, from: Moment, by: NodeId) -> Moment {
+    *run = run.clone().known_to(from.time + QUIET);
+    let (first, run) = (run.events_at(from), run.get());
+    let end = run.trace().iter_from(first).find(|(_, record)| {
+        matches!(record.event, TraceEvent::Noted { node, fact: Fact::RepairEnded { .. } } if node == by)
+    });
+    end.map_or(from, |(_, record)| record.moment)
 }
 
 /// Whether a node has just restarted after losing data, and anti-entropy would repair it before
