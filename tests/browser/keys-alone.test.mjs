@@ -14,7 +14,7 @@ const WRITES = `dynamo.trace().some(({ event: { MessageSent: it } }) => it?.name
 journey("with the keyboard alone: a message, a link, a node, the members, a cut", { frame: 0 }, async ({ page }) => {
   await stepUntil(page, WRITES);
 
-  // One message in flight: twice, at once; another one late, because its receiver is down.
+  // One message in flight: twice, at once; another one held, because its receiver is down.
   const message = async (name) => {
     await openTool(page, "Log");
     await push(page, "button", name, page.getByRole("region", { name: "Log" }));
@@ -23,9 +23,8 @@ journey("with the keyboard alone: a message, a link, a node, the members, a cut"
   await message(/n1 → n2\s*write/);
   for (const act of ["Duplicate it", "Deliver it now"]) await push(page, "button", act);
   await message(/n1 → n3\s*write/);
-  await push(page, "button", "Drop");
-  await page.getByText("This message is lost anyway.").waitFor();
-  await push(page, "button", /^Delay/);
+  assert.equal(await card(page).getByRole("button", { name: "Drop" }).count(), 0, "it is lost anyway");
+  await push(page, "button", "Hold");
   await page.getByRole("button", { name: "Play", exact: true }).waitFor();
   assert.match(await text(page), /copy write c1\.1 n1 n2.*\n.*deliver write c1\.1 n1 n2\n.*delay write c1\.1 n1 n3 /);
 

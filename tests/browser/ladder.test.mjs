@@ -1,18 +1,10 @@
-// The message diagram, and Drop and Delay.
+// The message diagram, and Drop and Hold.
 import assert from "node:assert/strict";
 import { expect } from "./expect.mjs";
 import { FAST } from "./frame-clock.mjs";
 import { journey } from "./journey.mjs";
-import { button, rested, text, trace } from "./page.mjs";
+import { button, pointOn, rested, text, trace } from "./page.mjs";
 import { FREE, perform, view } from "./views.mjs";
-
-async function clickOn(page, line) {
-  const { x, y } = await line.evaluate((it) => {
-    const point = it.getPointAtLength(it.getTotalLength() * 0.6).matrixTransform(it.getScreenCTM());
-    return { x: point.x, y: point.y };
-  });
-  await page.mouse.click(x, y);
-}
 
 journey("it draws what the trace says, and two clicks drop a message that has arrived", { ...FREE, frame: FAST }, async ({ page }) => {
   await perform(page, "Put");
@@ -20,7 +12,7 @@ journey("it draws what the trace says, and two clicks drop a message that has ar
   const sent = (await trace(page)).filter(({ event }) => event.MessageSent?.name.subject.Request);
   await expect(panel.locator(".rung")).toHaveCount(sent.length);
   for (const arrows of [panel.locator(".rung"), page.locator(".way-target")]) {
-    await clickOn(page, arrows.filter({ hasText: /^write basket.*to n3/ }));
+    await page.mouse.click(...await pointOn(arrows.filter({ hasText: /^write basket.*to n3/ })));
     await perform(page, "Drop");
     assert.match(await text(page), /(drop|lose) write .*n3/);
     await expect(panel.locator(".rung.gone")).toHaveCount(1);
@@ -31,8 +23,8 @@ journey("it draws what the trace says, and two clicks drop a message that has ar
 
   await panel.getByRole("group").press("ArrowDown");
   await button(page, "Drop").waitFor();
-  for (const key of ["Enter", "Tab", "Enter"]) await page.keyboard.press(key);
+  for (const key of ["Enter", "Enter"]) await page.keyboard.press(key);
   await rested(page);
-  assert.match(await text(page), /delay put .* by 50ms/);
+  assert.match(await text(page), /delay put .* by 3600s/);
   await expect(panel.getByRole("group")).toBeFocused();
 });

@@ -139,6 +139,12 @@ export const answer = (page) => page.locator(".answer");
 export const onRing = (page, name) =>
   page.getByRole("group", { name: /^The ring/ }).getByRole("button", { name: new RegExp(`^${name}\\b`) }).first();
 
+// A point of the screen on an arrow.
+export const pointOn = (line) => line.evaluate((it) => {
+  const { x, y } = it.getPointAtLength(it.getTotalLength() * 0.6).matrixTransform(it.getScreenCTM());
+  return [x, y];
+});
+
 // What was picked, or why something happened.
 export const card = (page) => page.getByRole("region", { name: /^(Selected|Why\?)$/ });
 
