@@ -146,9 +146,11 @@ fn a_held_write_makes_a_stale_read_until_it_is_released() {
         assert!(view(&stale).nodes.values().all(|it| it.hints().next().is_none()));
 
         let release = Action::Do(hold::release(&view(&held), id).expect("a held message"));
-        let released = held.reduce(release.clone());
-        assert_eq!(caption(&released), "Released: B reaches n3 at last.");
-        assert_eq!(status(&released.at_result(), 3), Status::Current);
+        for state in [&held, &stale] {
+            let released = state.reduce(release.clone()).at_result();
+            assert_eq!(caption(&released), "Released: B reaches n3 at last.");
+            assert_eq!(status(&released, 3), Status::Current);
+        }
 
         let later = stale.reduce(Action::Seek(Moment::at(Time(5_000_000))));
         assert_eq!(status(&later, 3), Status::Current);

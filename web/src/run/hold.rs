@@ -3,6 +3,7 @@
 use dynamo_core::{ClientId, Key, NodeId, RequestId};
 use dynamo_scene::stage::behind_held;
 use dynamo_sim::script::{MessageFault, OperationCommand, OperationKind};
+use dynamo_sim::view::Flight;
 use dynamo_sim::{Command, EventId, View, hold};
 
 /// The command that releases the message of a record, if it is held.
@@ -11,11 +12,10 @@ pub fn release(view: &View, id: EventId) -> Option<Command> {
     Some(Command::Message(hold::reference(&flight.name)?, MessageFault::Deliver))
 }
 
-/// The request whose held message a command releases.
-pub fn released(view: &View, command: &Command) -> Option<RequestId> {
+/// The held message that a command releases.
+pub fn released<'a>(view: &'a View, command: &Command) -> Option<&'a Flight> {
     let Command::Message(message, MessageFault::Deliver) = command else { return None };
-    let is_held = hold::held(view).any(|(_, it)| hold::reference(&it.name) == Some(*message));
-    is_held.then_some(message.request)
+    hold::held(view).map(|(_, it)| it).find(|it| hold::reference(&it.name) == Some(*message))
 }
 
 /// The replica that a held write has not reached, and a get through it by another client than the

@@ -51,7 +51,11 @@ impl Stop {
         let (response, mut end) = follow_requests(run, from, &awaited.requests);
         let only_requests =
             !awaited.recovery && awaited.changes.is_none() && awaited.repair.is_none();
-        if let Some(end) = in_race(run, from, response, awaited.release).filter(|_| only_requests) {
+        let early = match awaited.release {
+            true => written(run, from),
+            false => in_race(run, from, response),
+        };
+        if let Some(end) = early.filter(|_| only_requests) {
             return Stop { awaited, response, end, pace: 1.0 };
         }
         if let Some(node) = awaited.repair {
@@ -119,14 +123,17 @@ fn behind(moment: Moment) -> Moment {
 }
 
 /// While a message is held, a request ends at its response, before read repair or a hint hides the
-/// race. A released write is still shown reaching its disk.
-fn in_race(run: &SharedRun, from: Moment, response: Moment, is_release: bool) -> Option<Moment> {
-    let view = run.get().view_at(response);
-    hold::held(&view).next()?;
-    let disks = view.nodes.values().flat_map(|it| it.disk_queue.values());
-    let written = disks.map(|(.., due)| Moment::at(*due + Duration::micros(1))).max();
-    let end = if response > from { behind(response) } else { from };
-    Some(written.filter(|_| is_release).unwrap_or(end))
+/// race.
+fn in_race(run: &SharedRun, from: Moment, response: Moment) -> Option<Moment> {
+    hold::held(&run.get().view_at(response)).next()?;
+    Some(if response > from { behind(response) } else { from })
+}
+
+/// A released write ends on its disk. A read repair that follows would seem to have brought it.
+fn written(run: &SharedRun, from: Moment) -> Option<Moment> {
+    let view = run.get().view_at(from);
+    let queued = view.nodes.values().flat_map(|it| it.disk_queue.values());
+    queued.map(|(.., due)| Moment::at(*due + Duration::micros(1))).max()
 }
 
 /// When a client has the response to the last request that the script gave it.

@@ -150,7 +150,8 @@ fn paint_flight(
         items.extend(chips);
         below = area.height / 2.0 + 3.0;
         let owner = hint.map(|it| say::ring_label::hint_for(scene.view.name(it)));
-        text = owner.or_else(|| scene.mechanism(name, message).map(String::from));
+        let late = is_late(scene, flight).then_some("late reply");
+        text = owner.or_else(|| scene.mechanism(name, message).or(late).map(String::from));
     }
     if let Some(text) = text.filter(|_| is_few && scene.plan.band > 100.0) {
         let [under, over] = [1.0, -1.0].map(|side| at.shifted(0.0, side * (below + 10.0)));
@@ -159,6 +160,12 @@ fn paint_flight(
             centred(if is_free(under) || !is_free(over) { under } else { over }, text, SMALLEST);
         items.push(Item::new(format!("{item}.name"), "note message-name", shape));
     }
+}
+
+/// Whether a message is a reply to a get whose client already has its response.
+fn is_late(scene: &Scene<'_>, flight: &Flight) -> bool {
+    let Subject::Request(get) = &flight.name.subject else { return false };
+    matches!(*flight.message, Message::ReadReply(_)) && !scene.view.under_way.contains(get)
 }
 
 /// The chips of a message around a point, and their area. A single one shows its value.

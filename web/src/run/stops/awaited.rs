@@ -14,7 +14,7 @@ pub struct Awaited {
     pub(super) recovery: bool,
     /// The number of membership changes that must have completed.
     pub(super) changes: Option<usize>,
-    /// Whether the last command released a held message.
+    /// Whether the last command released a write that no client waits for.
     pub(super) release: bool,
     /// The node that has been told to run anti-entropy.
     pub(super) repair: Option<NodeId>,
@@ -27,9 +27,12 @@ impl Awaited {
         use Command::{Heal, HealLinks, Machine, Restart, RestartZone};
         let changes = view.newest().history.len();
         let released = hold::released(view, command);
-        self.release = released.is_some();
+        self.release =
+            released.is_some_and(|it| it.message.as_write().is_some()) && view.under_way.is_empty();
         match command {
-            Command::Message(..) if self.release => self.requests.extend(released),
+            Command::Message(message, _) if released.is_some() => {
+                self.requests.push(message.request)
+            }
             Command::Repair(node) => self.repair = Some(*node),
             Command::Operation(operation) => self.requests.push(operation.request),
             Command::Membership { .. } => {
