@@ -44,7 +44,10 @@ pub mod judge;
 pub mod measure;
 pub mod picture;
 pub mod questions;
+mod quorums;
 pub mod result;
+#[doc(hidden)]
+pub mod risks;
 pub mod search;
 pub mod shrink;
 pub mod study;

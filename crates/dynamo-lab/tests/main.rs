@@ -6,4 +6,5 @@ mod diagnosis;
 mod laboratory;
 mod pictures;
 mod published;
+mod risks;
 mod search;

@@ -255,7 +255,7 @@ impl Tuning {
             _ => "",
         };
         let stale = match it.mode {
-            Strictness::Sloppy if it.r + it.w > it.n => {
+            Strictness::Sloppy if it.r + it.w > it.n && !it.overlaps(inputs) => {
                 "Reads can be stale: sloppy quorums need not overlap."
             }
             _ if !it.overlaps(inputs) => "Reads can be stale: R + W ≤ N.",

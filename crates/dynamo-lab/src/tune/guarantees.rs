@@ -7,6 +7,7 @@ use alloc::vec::Vec;
 use dynamo_core::Strictness::{Local, Sloppy};
 
 use super::{Configuration, Inputs, Scenario};
+use crate::quorums::Quorums;
 
 /// Something that must hold. Of two that conflict, the safe choice keeps the later one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -79,9 +80,16 @@ impl Configuration {
         if self.mode == Local { self.n / inputs.data_centres as u8 } else { self.n }
     }
 
+    /// A sloppy quorum can be made up of any nodes.
+    fn quorums(self, inputs: &Inputs) -> Quorums {
+        let spare = (inputs.nodes as u8).saturating_sub(self.n);
+        let fallbacks = if self.mode == Sloppy { spare } else { 0 };
+        Quorums { n: self.counted(inputs), r: self.r, w: self.w, fallbacks }
+    }
+
     /// Whether each read quorum overlaps each write quorum; for a local one, in its data centre.
     pub(super) fn overlaps(self, inputs: &Inputs) -> bool {
-        self.mode != Sloppy && self.r + self.w > self.counted(inputs)
+        self.quorums(inputs).overlap() > 0
     }
 
     /// `dynamo check` warns about local quorums that need not overlap.
@@ -108,10 +116,9 @@ impl Configuration {
 
     pub(super) fn harms(self, scenario: Scenario, inputs: &Inputs) -> Harms {
         let (nodes, centres) = (inputs.nodes as u8, inputs.data_centres as u8);
-        let (counted, is_local) = (self.counted(inputs), self.mode == Local);
-        // A sloppy quorum can be made up of any nodes.
-        let candidates = if self.mode == Sloppy { nodes } else { counted };
-        let in_one_centre = if is_local { counted } else { candidates.div_ceil(centres) };
+        let (quorums, is_local) = (self.quorums(inputs), self.mode == Local);
+        let candidates = quorums.candidates();
+        let in_one_centre = if is_local { quorums.n } else { candidates.div_ceil(centres) };
         let reachable = match scenario {
             Scenario::None => candidates,
             Scenario::Partition | Scenario::DataCentreLost if is_local => candidates,
@@ -124,15 +131,15 @@ impl Configuration {
         let spans_centres = matches!(scenario, Scenario::Partition | Scenario::DataCentreLost)
             || inputs.requires(Requirement::FreshEverywhere);
         Harms {
-            loses: scenario == Scenario::LostDisk && self.w == 1
-                || scenario == Scenario::DataCentreLost && self.w <= in_one_centre,
+            loses: scenario == Scenario::LostDisk && quorums.disks_to_lose() == 1
+                || scenario == Scenario::DataCentreLost && quorums.disks_to_lose() <= in_one_centre,
             // No usual N reaches both sides of a large partition, so the advice only warns of that.
-            fails: reachable < self.r.max(self.w)
+            fails: candidates - reachable >= quorums.nodes_to_block(self.r.max(self.w))
                 || scenario != Scenario::Partition && self.hides_keys(scenario, inputs),
             is_stale: !self.overlaps(inputs)
                 || is_local && spans_centres
                 // The emptied node can be the only one that two quorums share.
-                || scenario == Scenario::LostDisk && self.r + self.w == counted + 1,
+                || scenario == Scenario::LostDisk && quorums.overlap() == 1,
         }
     }
 
@@ -148,7 +155,7 @@ impl Configuration {
         for (requirement, is_broken) in [
             (Requirement::Fresh, !self.overlaps(inputs)),
             (Requirement::FreshEverywhere, !self.overlaps(inputs) || self.mode == Local),
-            (Requirement::Durable, self.w == 1),
+            (Requirement::Durable, self.quorums(inputs).disks_to_lose() == 1),
             (Requirement::Available, self.harms(Scenario::OneDown, inputs).fails),
             (Requirement::Failure, self.harms(inputs.scenario, inputs).fails),
         ] {
