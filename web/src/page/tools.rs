@@ -11,7 +11,7 @@ use crate::kit::tabs::tab_row;
 use crate::lesson::glossary::Glossary;
 use crate::lesson::practice::PracticeForm;
 use crate::panels::{compare, faults, findings, laboratory, load, log};
-use crate::panels::{search, settings};
+use crate::panels::{risks, search, settings};
 use crate::platform::theme::Theme;
 use crate::run::enlarge::size_button;
 use crate::run::session::{Action, Session};
@@ -82,7 +82,7 @@ pub fn Tools(props: &ToolsProps) -> Html {
     html! {
         <section {class} hidden={!is_open} aria-label={tool.name()}>
             <div class="tool-head" tabindex="-1" role={selected.map(|_| "group")} aria-label={selected.map(|_| tool.name())} data-focus={selected.map(|_| "tabs")}>
-                if tool != Tool::All && !tool.is_full_width() {
+                if !matches!(tool, Tool::All | Tool::Risks) && !tool.is_full_width() {
                     <button type="button" class="link" onclick={to(Some(Tool::All))}>{ "‹ " }{ say::tool::BACK }</button>
                 }
                 <h2 id="tool-name" class={selected.map(|_| "hidden")} tabindex="-1" data-focus={(is_open && selected.is_none()).then(|| tool.name())}>{ tool.name() }</h2>
@@ -140,6 +140,7 @@ fn Kept(props: &KeptProps) -> Html {
         Tool::Branches => {
             html! { <><compare::Compare shown={shown.clone()} />{ branches(&shown, &dispatch) }</> }
         }
+        Tool::Risks => html! { <risks::Risks {shown} /> },
         Tool::Search => html! { <search::FindCounterexample {shown} /> },
         Tool::Laboratory => html! { <laboratory::Laboratory {shown} /> },
     };

@@ -19,6 +19,7 @@ pub enum Tool {
     Glossary,
     Runs,
     Branches,
+    Risks,
     Search,
     Laboratory,
 }
@@ -39,6 +40,7 @@ impl Tool {
             Tool::Glossary => say::glossary::GLOSSARY,
             Tool::Runs => say::tool::RUNS,
             Tool::Branches => say::toolbox::BRANCHES,
+            Tool::Risks => "What can go wrong?",
             Tool::Search => say::tool::SEARCH,
             Tool::Laboratory => say::lab::NAME,
         }

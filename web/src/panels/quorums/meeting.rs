@@ -1,0 +1,240 @@
+//! Which nodes a put and a get of one key waited for, or would wait for in the worst case.
+
+use dynamo_core::{
+    Change, Endpoint, Fact, Key, MessageKind, NodeId, Operation, Replica, RequestId, Role, Subject,
+};
+use dynamo_lab::risks::{Answers, Staleness};
+use dynamo_sim::script::{Setting, Trigger};
+use dynamo_sim::trace::Ended;
+use dynamo_sim::view::RequestView;
+use dynamo_sim::{Command, Run, Time, Trace, TraceEvent, View};
+use itertools::Itertools;
+
+/// A search for the latest confirmed put ends after this many that were not.
+const MOST_SEARCHED: usize = 20;
+
+/// The nodes that one request waits for.
+#[derive(Debug, PartialEq)]
+pub struct Side {
+    /// The request. Without one, this is the worst case.
+    pub request: Option<RequestId>,
+    /// Those whose responses had arrived when the quorum was met.
+    pub nodes: Vec<NodeId>,
+}
+
+/// A write quorum and a later read quorum.
+#[derive(Debug, PartialEq)]
+pub struct Meeting {
+    /// The key's replicas, then the fallbacks that counted.
+    pub nodes: Vec<Replica>,
+    pub put: Side,
+    pub get: Side,
+}
+
+impl Meeting {
+    /// The latest confirmed put and the latest get after it, as far as they used the present settings.
+    pub fn of(run: &Run, view: &View, key: &Key) -> Self {
+        let (n, r, w) = view.settings.quorum.into();
+        let replicas = view.ring.preference(key, n).primaries().to_vec();
+        let changed = last_change(run, view.moment.time);
+        let is_current = |request: &RequestView, needed: u8| {
+            request.at >= changed
+                && request.started.needed == needed
+                && request.replicas.iter().all(|it| replicas.contains(&it.place()))
+        };
+        let request = |id: &RequestId| view.requests.get(id).map(|it| &**it);
+        let puts = view.minted.get(key).into_iter().flat_map(|it| it.iter().rev());
+        let mut puts = puts.take(MOST_SEARCHED).filter_map(request);
+        let put = puts.find(|it| matches!(it.ended, Some((_, Ended::Stored, _))));
+        let put = put.filter(|it| is_current(it, w));
+        // A get that began before the confirmation says nothing about this put.
+        let confirmed = put.and_then(|it| it.ended.as_ref()).map(|it| it.2);
+        let gets = view.clients.values().filter_map(|it| request(it.answers.get(key)?));
+        let get = gets.max_by_key(|it| it.event).filter(|get| is_current(get, r));
+        let get = get.filter(|get| confirmed.is_some_and(|it| it < get.event));
+
+        let mut nodes = Vec::new();
+        for node in &replicas {
+            nodes.push(Replica { node: *node, role: Role::Primary });
+        }
+        let mut side = |request: &RequestView| {
+            let mut counted = Vec::new();
+            for replica in responders(run.trace(), request) {
+                counted.push(replica.node);
+                if nodes.iter().all(|it| it.node != replica.node) {
+                    nodes.push(replica);
+                }
+            }
+            Side { request: Some(request.started.request), nodes: counted }
+        };
+        let first = || replicas.iter().copied().take(w.into()).collect();
+        let put = put.map_or_else(|| Side { request: None, nodes: first() }, &mut side);
+        let get = get.map(side).unwrap_or_else(|| {
+            let (shared, others): (Vec<NodeId>, _) =
+                replicas.iter().rev().partition(|it| put.has(**it));
+            let nodes = others.into_iter().chain(shared).take(r.into()).collect();
+            Side { request: None, nodes }
+        });
+        Meeting { nodes, put, get }
+    }
+
+    /// The arithmetic, and what follows from it for these two quorums.
+    pub fn verdict(&self, run: &Run, view: &View, key: &Key) -> (String, String) {
+        let (n, r, w) = view.settings.quorum.into();
+        let names = |is_meant: &dyn Fn(&Replica) -> bool| {
+            self.nodes.iter().filter(|it| is_meant(it)).map(|it| view.name(it.node)).join(", ")
+        };
+        let shared = names(&|it| self.put.has(it.node) && self.get.has(it.node));
+        let fallbacks = names(&|it| it.hint().is_some());
+        let answers = Answers::of(&run.script().setup, view);
+        let is_certain = answers.is_some_and(|it| it.quorums.staleness() == Staleness::Never);
+        let has_happened = self.get.request.is_some();
+        let rest = match (r + w > n, shared.is_empty()) {
+            (_, false) if self.has_missed(view, key) => {
+                format!(" and the two met in {shared}, but the write was no longer there.")
+            }
+            (false, false) => format!(" so the two need not meet. This time they met in {shared}."),
+            (false, true) => " so the two need not meet.".into(),
+            (true, true) => {
+                let verb = if has_happened { "did not" } else { "need not" };
+                format!(" but only on paper: with {fallbacks} standing in, the two {verb} meet.")
+            }
+            (true, false) if has_happened => format!(" and the two met in {shared}."),
+            (true, false) if is_certain => " so the two always meet.".into(),
+            (true, false) => " so the two meet if only these replicas count.".into(),
+        };
+        (format!("{w} + {r} {} {n},", if r + w > n { '>' } else { '≤' }), rest)
+    }
+
+    /// Whether the get returned neither the put nor a later version.
+    fn has_missed(&self, view: &View, key: &Key) -> bool {
+        let ended = self.get.request.and_then(|it| view.requests.get(&it)?.ended.as_ref());
+        let Some((_, Ended::Found { siblings }, _)) = ended else { return false };
+        let puts = view.minted.get(key).into_iter().flat_map(|it| it.iter());
+        let mut since = puts.skip_while(|it| Some(**it) != self.put.request);
+        !since.any(|put| siblings.iter().any(|it| it.request == *put))
+    }
+}
+
+impl Side {
+    pub fn has(&self, node: NodeId) -> bool {
+        self.nodes.contains(&node)
+    }
+}
+
+/// When N, R, W or the kind of quorum last changed.
+fn last_change(run: &Run, now: Time) -> Time {
+    let changes =
+        run.script().lines.iter().filter_map(|line| match (&line.trigger, &line.command) {
+            (
+                Trigger::At(at),
+                Command::Set(Setting::R(_) | Setting::W(_) | Setting::Mode(_))
+                | Command::Membership { change: Change::Replicas(_), .. },
+            ) => Some(at.time),
+            _ => None,
+        });
+    changes.filter(|at| *at <= now).max().unwrap_or_default()
+}
+
+/// The nodes that had responded when a request's quorum was met. A view also counts later ones.
+fn responders(trace: &Trace, request: &RequestView) -> Vec<Replica> {
+    let (id, key) = (request.started.request, &request.started.key);
+    let end = request.ended.as_ref().map_or(request.event, |it| it.2);
+    let (mut nodes, mut is_met) = (Vec::new(), false);
+    trace.show(request.event.0 as usize, end.0 as usize, |_, record| match &record.event {
+        _ if is_met => {}
+        TraceEvent::MessageArrived { sent } => {
+            if let Some((name, _)) = trace.message(*sent)
+                && let Endpoint::Node(from) = name.from
+                && name.subject == Subject::Request(id)
+                && let MessageKind::WriteAck | MessageKind::BufferedAck | MessageKind::ReadReply =
+                    name.kind
+            {
+                nodes.push(from);
+            }
+        }
+        TraceEvent::DiskCompleted { asked, node, .. } if Some(*node) == request.coordinator => {
+            match trace.operation(*asked) {
+                Some(Operation::Update { request, .. }) if *request == id => nodes.push(*node),
+                Some(Operation::Read { key: read }) if read == key && request.dot.is_none() => {
+                    nodes.push(*node);
+                }
+                _ => {}
+            }
+        }
+        TraceEvent::Noted { fact, .. } | TraceEvent::ClientNoted { fact, .. } => {
+            if let Fact::QuorumMet { request, .. } | Fact::NothingThere { request, .. } = fact {
+                is_met = *request == id;
+            }
+        }
+        _ => {}
+    });
+    request.replicas.iter().filter(|it| nodes.contains(&it.node)).copied().collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use dynamo_lab::risks::{Risk, demonstrate};
+    use dynamo_sim::Moment;
+
+    use super::*;
+
+    fn run(setup: &str, commands: &str) -> Run {
+        let setup = format!("positions=even latency=constant-4ms {setup}");
+        let text = format!("dynamo 1\nsetup {setup}\n{}\n", commands.replace("; ", "\n"));
+        Run::new(text.parse().unwrap())
+    }
+
+    /// The put's nodes and the get's, in brackets if they are the worst case, and the verdict.
+    fn told(run: &Run, at: Moment) -> String {
+        let (view, key) = (run.view_at(at), Key::new("basket").unwrap());
+        let meeting = Meeting::of(run, &view, &key);
+        let [put, get] = [&meeting.put, &meeting.get].map(|side| {
+            let nodes = side.nodes.iter().sorted().join(" ");
+            if side.request.is_some() { nodes } else { format!("({nodes})") }
+        });
+        let (sum, rest) = meeting.verdict(run, &view, &key);
+        format!("{put} | {get} | {sum}{rest}")
+    }
+
+    #[test]
+    fn requests_replace_the_worst_case_until_a_setting_changes() {
+        let run = run(
+            "mode=strict",
+            "at 1s crash n2; at 2s c1 put basket milk via n1; at 3s c2 get basket via n3; \
+             at 4s c1 put basket tea via n1; at 5s set r=1",
+        );
+        let at = |seconds: u64| told(&run, Moment::at(Time(seconds * 1_000_000 + 500_000)));
+        assert_eq!(at(1), "(n1 n2) | (n2 n3) | 2 + 2 > 3, so the two always meet.");
+        assert_eq!(at(2), "n1 n3 | (n2 n3) | 2 + 2 > 3, so the two always meet.");
+        assert_eq!(at(3), "n1 n3 | n1 n3 | 2 + 2 > 3, and the two met in n1, n3.");
+        assert_eq!(at(4), at(2), "the get came before this put");
+        assert_eq!(at(5), "(n1 n2) | (n3) | 2 + 1 ≤ 3, so the two need not meet.");
+    }
+
+    #[test]
+    fn each_kind_of_stale_read_is_drawn_with_its_cause() {
+        let values = ["one", "two"].map(|it| dynamo_core::Value::new(it).unwrap());
+        for (setup, expected) in [
+            ("r=1 w=1", "n1 | n3 | 1 + 1 ≤ 3, so the two need not meet."),
+            (
+                "r=2 w=2",
+                "n1 n4 | n2 n3 | 2 + 2 > 3, but only on paper: with n4 standing in, the two did \
+                 not meet.",
+            ),
+            (
+                "r=3 w=3",
+                "n1 n4 n5 | n2 n3 n4 | 3 + 3 > 3, and the two met in n4, but the write was no \
+                 longer there.",
+            ),
+        ] {
+            let (mut run, key) = (run(setup, ""), Key::new("basket").unwrap());
+            let shown =
+                demonstrate(&run, Moment::default(), Risk::StaleRead, &key, &values).unwrap();
+            for (at, command) in shown.commands {
+                run = run.with_act(at, command);
+            }
+            assert_eq!(told(&run, shown.end), expected);
+        }
+    }
+}

@@ -1,0 +1,108 @@
+//! "What can go wrong?": four questions about the present N, R and W, each with a demonstration.
+
+mod values;
+mod wording;
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use dynamo_lab::risks::{Answers, Demonstration, Risk, demonstrate};
+use wasm_bindgen::JsValue;
+use yew::prelude::*;
+
+use super::quorums::{QuorumDrawing, key_of};
+use crate::kit::hooks::find;
+use crate::platform::location::is_embedded;
+use crate::run::plan::Plan;
+use crate::run::selection::Mode;
+use crate::run::session::Action;
+use crate::run::shared::SharedRun;
+use crate::run::shown::{PanelProps, Shown};
+use crate::run::store::{Dispatch, use_dispatch};
+use crate::run::tool::Tool;
+use wording::{Wording, question, wording};
+
+const NOT_SHOWN: &str = "This could not be shown in the present run, so nothing was added. \
+    Try again with the default timeouts and latency, or after Reset.";
+
+/// The last demonstration, and the run that it made.
+type Last = Option<(Risk, SharedRun)>;
+
+/// The drawing of the quorums, and the four answers.
+#[component]
+pub fn Risks(PanelProps { shown }: &PanelProps) -> Html {
+    let dispatch = use_dispatch();
+    let last = use_mut_ref(|| Last::None);
+    let undoable = last.borrow().as_ref().filter(|it| it.1.is_same_run(&shown.run)).map(|it| it.0);
+    let answers = Answers::of(&shown.run.get().script().setup, &shown.view);
+    let link = |tool: Tool, name: &'static str| {
+        let onclick = dispatch.callback::<MouseEvent>(Action::Tool(Some(tool)));
+        html! { <button type="button" class="link" {onclick}>{ name }</button> }
+    };
+    let Some(answers) = answers else {
+        return html! {
+            <div class="risks">
+                <p>{ "These answers cover sloppy and strict quorums without zones. This cluster is not covered." }</p>
+                <p>{ link(Tool::Laboratory, "Compare settings in the laboratory") }</p>
+                <p>{ link(Tool::Search, Tool::Search.name()) }</p>
+            </div>
+        };
+    };
+    let card = |risk: Risk| {
+        let is_shown = undoable == Some(risk);
+        let name = if is_shown { "Undo" } else { "Show me" };
+        let (dispatch, shown_now, last) = (dispatch.clone(), shown.clone(), last.clone());
+        let onclick = Callback::from(move |_: MouseEvent| match is_shown {
+            true => dispatch.dispatch(Action::Undo),
+            false => show(&dispatch, &shown_now, risk, &last),
+        });
+        html! {
+            <li class={classes!("risk", is_shown.then_some("is-shown"))}>
+                <h3>{ question(risk) }</h3>
+                if let Some(Wording { tone, answer, assumption }) = wording(risk, &answers, &shown.view) {
+                    <p class={classes!("risk-answer", tone)}>{ answer }</p>
+                    if answers.is_possible(risk) {
+                        <button type="button" class="button" aria-label={format!("{name}: {}", question(risk))} {onclick}>{ name }</button>
+                    }
+                    <p class="risk-assumption">{ assumption }</p>
+                } else {
+                    <p class="risk-assumption">{ "Not covered with these settings. " }{ link(Tool::Laboratory, "Measure it in the laboratory") }</p>
+                }
+            </li>
+        }
+    };
+    html! {
+        <div class="risks">
+            <QuorumDrawing shown={shown.clone()} has_verdict=true />
+            <ul class="plain">{ for Risk::ALL.map(card) }</ul>
+            <p class="hint">{ "With other faults: " }{ link(Tool::Search, Tool::Search.name()) }</p>
+        </div>
+    }
+}
+
+/// Adds a demonstration to the run and plays it, with the ring in view.
+fn show(dispatch: &Dispatch, shown: &Shown, risk: Risk, last: &RefCell<Last>) {
+    let Some(plan) = plan(dispatch, shown, risk) else {
+        return dispatch.dispatch(Action::Fail(NOT_SHOWN.into()));
+    };
+    let mut next = dispatch.session().reduce(Action::Mode(Mode::Key));
+    next = next.reduce(Action::Perform(Rc::new(plan)));
+    let run = &next.document.run;
+    last.replace((!run.is_same_run(&shown.run)).then(|| (risk, run.clone())));
+    // In an embed the panel lies over the ring.
+    dispatch.replace(if is_embedded() { next.reduce(Action::Tool(None)) } else { next });
+    // A very short window scrolls as a whole, and has the ring at its top.
+    gloo_utils::window().scroll_to_with_x_and_y(0.0, 0.0);
+}
+
+/// The demonstration of a risk after the end of the user's run, with the key and value of the form.
+fn plan(dispatch: &Dispatch, shown: &Shown, risk: Risk) -> Option<Plan> {
+    let (session, key) = (dispatch.session().at_end(), key_of(shown)?);
+    let (run, start) = (session.document.run.get(), session.playhead());
+    let field = find("#put-value");
+    let typed = field.and_then(|it| js_sys::Reflect::get(&it, &JsValue::from_str("value")).ok());
+    let typed = typed.and_then(|it| it.as_string()).unwrap_or_default();
+    let values = values::values(&run.view_at(start), &key, &typed)?;
+    let Demonstration { commands, end } = demonstrate(&run, start, risk, &key, &values)?;
+    Some(Plan { commands, end })
+}
