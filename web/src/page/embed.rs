@@ -160,7 +160,7 @@ pub fn Embed(props: &EmbedProps) -> Html {
                 }
                 if let Some(view) = view { <Views shown={shown.clone()} {view} {is_staged} /> }
                 if has_card { <Card shown={shown.clone()} tool={session.selection.tool} /> }
-                if is_lesson { <Tools tool={session.selection.tool} shown={shown.clone()} now={tools::now(session)} {theme} {on_open} /> }
+                if is_lesson || is_all { <Tools tool={session.selection.tool} shown={shown.clone()} now={tools::now(session)} {theme} {on_open} /> }
                 if let Some(report) = shown.report.clone().filter(|_| is_timed && !is_text_only) {
                     <div class="embed-health">
                         <Totals report={report.clone()} />

@@ -61,7 +61,6 @@ pub fn ClusterControls(ClusterProps { shown, can_reset, part }: &ClusterProps) -
     let props = ControlsProps {
         quorum: view.settings.quorum,
         strictness: view.settings.strictness,
-        has_hints: view.settings.config.hinted_handoff,
         members: u8::try_from(view.ring.members().len()).unwrap_or(u8::MAX),
         mode: shown.mode,
         is_scaling: is_scaling(shown),
@@ -123,7 +122,6 @@ fn change_status(view: &View) -> Option<String> {
 struct ControlsProps {
     quorum: Quorum,
     strictness: Strictness,
-    has_hints: bool,
     members: u8,
     mode: Mode,
     is_scaling: bool,
@@ -154,12 +152,6 @@ fn Controls(props: &ControlsProps) -> Html {
     };
     let (n, r, w) = props.quorum.into();
     let is_sloppy = matches!(props.strictness, Strictness::Sloppy | Strictness::Primaries(_));
-    let overlap = match (r + w > n, is_sloppy && props.has_hints) {
-        _ if props.strictness == Strictness::Local => say::controls::LOCAL,
-        (false, _) => say::controls::NO_OVERLAP,
-        (true, true) => say::controls::OVERLAP_SLOPPY,
-        (true, false) => say::controls::OVERLAP,
-    };
     let mode =
         |is_sloppy| Setting::Mode(if is_sloppy { Strictness::Sloppy } else { Strictness::Strict });
     let network = match props.is_partitioned {
@@ -215,8 +207,8 @@ fn Controls(props: &ControlsProps) -> Html {
                     <NumberChoice label="R" about={say::controls::R} now={r} most={n} on_choose={set.reform(Setting::R)} />
                     <NumberChoice label="W" about={say::controls::W} now={w} most={n} on_choose={set.reform(Setting::W)} />
                 </div>
-                <p class="hint overlap">{ overlap }</p>
                 { switch(say::controls::SLOPPY, is_sloppy, set.reform(mode)) }
+                <button type="button" class="button open-risks" onclick={dispatch.callback::<MouseEvent>(Action::Tool(Some(Tool::Risks)))}>{ Tool::Risks.name() }</button>
             } else if let Some(ring) = ring {
                 <RingSettings ..ring />
             }

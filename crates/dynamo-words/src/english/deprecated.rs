@@ -14,6 +14,10 @@ texts! {
 
     TRY_CRASH = "Next, crash a replica and put another value.";
     TRY_CONFLICT = "The hint was handed off. Next, create a conflict.";
+    OVERLAP = "R + W > N: read and write quorums overlap.";
+    OVERLAP_SLOPPY = "R + W > N: read and write quorums overlap unless fallback nodes are used.";
+    NO_OVERLAP = "R + W ≤ N: a get can miss the latest put.";
+    LOCAL = "Local quorum: R and W count only the replicas in the coordinator's zone.";
 }
 
 texts! {

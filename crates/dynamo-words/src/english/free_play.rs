@@ -10,10 +10,6 @@ texts! {
     R = "R: responses per get";
     W = "W: acknowledgements per put";
     SLOPPY = "Sloppy quorum";
-    OVERLAP = "R + W > N: read and write quorums overlap.";
-    OVERLAP_SLOPPY = "R + W > N: read and write quorums overlap unless fallback nodes are used.";
-    NO_OVERLAP = "R + W ≤ N: a get can miss the latest put.";
-    LOCAL = "Local quorum: R and W count only the replicas in the coordinator's zone.";
     CLUSTER = "Cluster";
     VIRTUAL_NODES = "Virtual nodes";
     ADD_NODE = "Add node";
