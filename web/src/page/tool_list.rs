@@ -34,7 +34,7 @@ pub fn ToolList(props: &ToolListProps) -> Html {
         (say::tool::CHANGE, [Tool::Faults, Tool::Settings, Tool::Load].map(tool).to_vec()),
         (
             say::tool::LOOK,
-            [Tool::Log, Tool::Checks, Tool::Time, Tool::Risks, Tool::Search].map(tool).to_vec(),
+            vec![tool(Tool::Log), tool(Tool::Checks), tool(Tool::Time), tool(Tool::Search)],
         ),
         (
             say::tool::RUN,

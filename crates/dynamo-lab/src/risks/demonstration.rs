@@ -122,7 +122,8 @@ impl Scene<'_> {
         let (near, far) = self.replicas.split_at((n - r).max(1).into());
         let (far_fallback, near_fallbacks) = self.others.split_at(usize::from(r == n));
         let (near, far) = ([near, near_fallbacks].concat(), [far, far_fallback].concat());
-        self.partition(&near, &far);
+        let side = |nodes, client: ClientId| [endpoints(nodes), [client.into()].into()].concat();
+        self.partition(side(&near, WRITER), side(&far, OTHER));
         let put = self.put(WRITER, value, near[0]);
         self.confirm(put, UNDISTURBED)?;
         self.rehearsal.wait(PAUSE);
@@ -137,7 +138,7 @@ impl Scene<'_> {
         let (key, fallbacks) = (self.key, self.others);
         let handoffs = Cut::OneWay(endpoints(fallbacks), endpoints(far));
         self.rehearsal.give(Command::Clog(handoffs.clone()));
-        self.partition(near, far);
+        self.partition(endpoints(near), endpoints(far));
         let put = self.put(WRITER, value, near[0]);
         self.confirm(put, UNDISTURBED)?;
         let is_offering = |view: &View, node: NodeId| {
@@ -237,10 +238,8 @@ impl Scene<'_> {
         Some(())
     }
 
-    fn partition(&mut self, writers: &[NodeId], readers: &[NodeId]) {
-        let side = |nodes, client: ClientId| [endpoints(nodes), [client.into()].into()].concat();
-        let sides = [side(writers, WRITER), side(readers, OTHER)];
-        self.rehearsal.give(Command::Cut(Cut::Groups(sides.into())));
+    fn partition(&mut self, one: Vec<Endpoint>, other: Vec<Endpoint>) {
+        self.rehearsal.give(Command::Cut(Cut::Groups([one, other].into())));
         self.rehearsal.wait(PAUSE);
     }
 

@@ -1,12 +1,12 @@
 //! Tries to do harm with fewer faults than an answer says it takes.
 
-use dynamo_core::Duration;
+use dynamo_core::{Duration, NodeId};
 use dynamo_lab::risks::{Answers, Staleness};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Command, Moment, Run, Script, Seed, Time};
 
 use super::judge::History;
-use super::{answers, effort, script, settings};
+use super::{answers, effort, key, script, settings};
 
 fn act(run: &mut Run, command: &str) -> Option<Ended> {
     let command: Command = command.parse().unwrap_or_else(|error| panic!("{command}: {error}"));
@@ -99,6 +99,28 @@ fn storm(script: &Script, seed: u64, has_partitions: bool) -> Run {
     run
 }
 
+/// A run in which handoffs during a get make it stale. Random faults hardly ever find that race, so
+/// it is staged for every split of the replicas.
+fn handoff_race(script: &Script) -> Option<Run> {
+    let list = script.setup.ring().preference(&key(), script.setup.quorum.n());
+    let names = |nodes: &[NodeId]| nodes.iter().map(|it| format!("{it} ")).collect::<String>();
+    let splits = (1..list.primaries().len()).filter(|_| !list.others().is_empty());
+    let mut runs = splits.map(|split| {
+        let (near, far) = list.primaries().split_at(split);
+        let links = format!("{}to {}", names(list.others()), names(far));
+        let text = format!(
+            "{script}at 0s cut {}from {}\nat 0s clog {links}\nat 1ms c1 put basket milk via {}\n\
+             at 2200ms c2 get basket via {}\nat 2215ms heal {links}\nuntil 2500ms\n",
+            names(near),
+            names(far),
+            near[0],
+            far[0],
+        );
+        Run::new(text.parse().unwrap())
+    });
+    runs.find(|run| history(run).has_stale_read())
+}
+
 /// A run with a stale read that the answer rules out, and the number of gets that were judged.
 fn stale_read(script: &Script, answers: &Answers, seeds: u64) -> (Option<Run>, usize) {
     let has_partitions = match answers.stale_read {
@@ -107,6 +129,9 @@ fn stale_read(script: &Script, answers: &Answers, seeds: u64) -> (Option<Run>, u
         Some(Staleness::Fallbacks | Staleness::Handoff) => false,
         _ => return (None, 0),
     };
+    if let Some(run) = has_partitions.then(|| handoff_race(script)).flatten() {
+        return (Some(run), 1);
+    }
     let mut reads = 0;
     for seed in 0..seeds {
         let run = storm(script, seed, has_partitions);
@@ -158,7 +183,7 @@ fn planted_wrong_answers_are_refuted() {
         change(&mut answers);
         (script, answers)
     };
-    for setup in ["mode=strict r=1 w=2", "mode=sloppy r=2 w=2"] {
+    for setup in ["mode=strict r=1 w=2", "mode=sloppy r=2 w=2", "r=3 w=3", "n=4 r=3 w=3"] {
         let (script, wrong) = planted(setup, |it| it.stale_read = Some(Staleness::Never));
         assert!(stale_read(&script, &wrong, 40).0.is_some(), "{setup}");
     }

@@ -91,7 +91,10 @@ impl Meeting {
         let has_happened = self.get.request.is_some();
         let rest = match (r + w > n, shared.is_empty()) {
             (_, false) if self.has_missed(view, key) => {
-                format!(" and the two met in {shared}, but the write was no longer there.")
+                format!(
+                    " and the two met in {shared}, but the write was no longer there. The others \
+                     did not have it when they replied."
+                )
             }
             (false, false) => format!(" so the two need not meet. This time they met in {shared}."),
             (false, true) => " so the two need not meet.".into(),
@@ -101,7 +104,7 @@ impl Meeting {
             }
             (true, false) if has_happened => format!(" and the two met in {shared}."),
             (true, false) if is_certain => " so the two always meet.".into(),
-            (true, false) => " so the two meet if only these replicas count.".into(),
+            (true, false) => " so the two meet, unless fallbacks count.".into(),
         };
         (format!("{w} + {r} {} {n},", if r + w > n { '>' } else { '≤' }), rest)
     }
@@ -225,7 +228,7 @@ mod tests {
             (
                 "r=3 w=3",
                 "n1 n4 n5 | n2 n3 n4 | 3 + 3 > 3, and the two met in n4, but the write was no \
-                 longer there.",
+                 longer there. The others did not have it when they replied.",
             ),
         ] {
             let (mut run, key) = (run(setup, ""), Key::new("basket").unwrap());

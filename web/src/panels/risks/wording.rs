@@ -30,35 +30,31 @@ pub fn wording(risk: Risk, answers: &Answers, view: &View) -> Option<Wording> {
         Risk::StaleRead => (
             stale_read(answers.stale_read?, quorums.r),
             match keeps_all {
-                true => "Assumes no lost disk, and no change of members or W.",
-                false => {
-                    "Assumes no lost disk, conflict or wrong clock, and no change of members or W."
-                }
+                true => "Assumes no lost disk, same members, same W.",
+                false => "Assumes no lost disk, conflict or wrong clock, same members, same W.",
             },
         ),
         Risk::LostWrite => (
             lost_write(answers.lost_write?, quorums.n),
             match (quorums.w < quorums.n, keeps_all) {
-                (true, true) => "Assumes that those copies are still on their way.",
-                (true, false) => {
-                    "Assumes that those copies are still on their way, and no conflict."
-                }
-                (false, true) => "Assumes that no replica is repaired in between.",
+                (true, true) => "Assumes those copies are still on their way.",
+                (true, false) => "Assumes those copies are still on their way, and no conflict.",
+                (false, true) => "Assumes no replica is repaired in between.",
                 (false, false) => "Assumes no repair in between, and no conflict.",
             },
         ),
         Risk::FailedPut => (
             failed_put(answers.failed_put?, quorums),
-            "Assumes no crash during the put, and no lost or late message.",
+            "Assumes they are down first; no lost or late message.",
         ),
         Risk::Conflict => match answers.conflict? {
             Conflict::Siblings => (
-                (2, "Yes. No R or W prevents it.".into()),
-                "Assumes that neither client has read the other's write. Both are kept, as siblings.",
+                (2, "Yes, for any R and W. Both are kept, as siblings.".into()),
+                "Assumes neither client has read the other's write.",
             ),
             Conflict::OneDiscarded => (
                 (0, "Yes, for any R and W. Last write wins, so one is discarded.".into()),
-                "Assumes that neither client has read the other's write.",
+                "Assumes neither client has read the other's write.",
             ),
         },
     };
@@ -79,9 +75,7 @@ fn stale_read(staleness: Staleness, r: u8) -> (u8, String) {
         }
         Staleness::SlowMessages => (0, "Yes, with no failure: slow messages are enough."),
         Staleness::Fallbacks => (2, "Only when fallbacks count, as in a partition."),
-        Staleness::Handoff => {
-            (2, "Only when fallbacks count, and hand off their hints before they reply.")
-        }
+        Staleness::Handoff => (2, "Only when fallbacks count, and a handoff races the get."),
         Staleness::Never => (u8::MAX, "No. Every get hears from a replica that confirmed the put."),
     };
     (faults, text.into())
@@ -105,7 +99,7 @@ fn failed_put(Outage { nodes, cause }: Outage, quorums: Quorums) -> (u8, String)
         Cause::TooFewNodes if nodes == all => format!("Only with all {all} {what} down."),
         Cause::TooFewNodes => format!("Yes, with {nodes} of {whose} {all} {what} down."),
         Cause::Deadline | Cause::Forwarding => {
-            format!("Yes, with {nodes} nodes down: it can time out while it tries them in turn.")
+            format!("Yes, with {nodes} nodes down: it can time out trying them.")
         }
     };
     (nodes, text)
