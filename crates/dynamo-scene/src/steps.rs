@@ -15,12 +15,13 @@ mod outage;
 mod repair;
 mod requests;
 pub(crate) mod sentences;
+mod subject;
 mod timeline;
 
 use alloc::string::String;
 
 use dynamo_check::audit::Audit;
-use dynamo_core::{Duration, Subject};
+use dynamo_core::Duration;
 use dynamo_sim::trace::Record;
 use dynamo_sim::{EventId, Moment, Run, Trace, TraceEvent, View};
 
@@ -32,8 +33,9 @@ pub(crate) use narrator::Narrator;
 pub use narrator::{noted, versions};
 pub use repair::Repair;
 pub use sentences::state;
+pub use subject::{Kind, Subject, Tampering};
 use timeline::{At, Timeline};
-pub use timeline::{Cue, Kind, Step};
+pub use timeline::{Cue, Step};
 
 /// How many cues are searched for a caption that still applies.
 const LOOK_BACK: usize = 40;
@@ -161,7 +163,8 @@ impl Steps {
         let instant = later.take_while(|it| it.moment.time == record.moment.time);
         let is_drawn = |it: &&Record| match &it.event {
             TraceEvent::MessageSent { name, message, .. } => {
-                (matches!(name.subject, Subject::Request(_)) || message.as_write().is_some())
+                (matches!(name.subject, dynamo_core::Subject::Request(_))
+                    || message.as_write().is_some())
                     && (it.cause == Some(id) || it.cause == record.cause)
             }
             // A message that is about to arrive would cover the result.

@@ -13,7 +13,8 @@ use dynamo_sim::{Command, EventId, Moment, Run, Time, TraceEvent, View};
 
 use super::handoff;
 use super::narrator::{Narrator, nodes, version};
-use super::timeline::{Kind, Step};
+use super::subject::Kind;
+use super::timeline::Step;
 use crate::phrases::Names;
 use crate::phrases::told::Told;
 use crate::stage::{Counted, Quorums};
@@ -211,46 +212,75 @@ impl Case<'_> {
 
     /// Faults of one kind share a step, and so do the earliest if there is no room for more.
     fn faults(&self, room: usize) -> Vec<Reason> {
-        let mut all: Vec<Reason> = Vec::new();
+        let mut all: Vec<(Fault, Reason)> = Vec::new();
         for told in self.told.iter().filter(|it| self.diagnosis.faults.contains(&it.id)) {
-            let Some((title, moment)) = self.fault(told.id) else { continue };
-            match all.last_mut().filter(|it| it.title == title || it.moment == moment) {
-                Some(last) => last.moment = moment,
-                None => all.push(Reason { title: title.into(), moment, ..Reason::default() }),
+            let Some(record) = self.run.trace().get(told.id) else { continue };
+            let (fault, moment) = (Fault::of(&record.event), record.moment);
+            match all.last_mut().filter(|(last, it)| *last == fault || it.moment == moment) {
+                Some((_, last)) => last.moment = moment,
+                None => all.push((fault, Reason { moment, ..Reason::default() })),
             }
-            all.last_mut().into_iter().for_each(|it| it.text.push(told.text.clone()));
+            all.last_mut().into_iter().for_each(|(_, it)| it.text.push(told.text.clone()));
         }
         while all.len() > room {
-            let first = all.remove(0);
-            all[0].title = "Several faults".into();
-            all[0].text.splice(..0, first.text);
+            let (_, first) = all.remove(0);
+            all[0].0 = Fault::Several;
+            all[0].1.text.splice(..0, first.text);
         }
-        for reason in all.iter_mut().filter(|it| it.title == CRASH) {
-            if reason.text.len() > 1 {
-                reason.title = "Nodes crashed".into();
-            }
-            if let Some(last) = reason.text.last_mut() {
+        let reasons = all.into_iter().map(|(fault, mut reason)| {
+            reason.title = fault.title(reason.text.len()).into();
+            if let Some(last) = reason.text.last_mut().filter(|_| fault == Fault::Crash) {
                 last.push_str(" Other nodes can detect this only by timeout.");
             }
+            reason
+        });
+        reasons.collect()
+    }
+}
+
+/// The kinds of faults that share a step.
+#[derive(Clone, Copy, PartialEq)]
+enum Fault {
+    Crash,
+    Disk,
+    Partition,
+    Membership,
+    Machine,
+    Setting,
+    Network,
+    Other,
+    Several,
+}
+
+impl Fault {
+    fn of(event: &TraceEvent) -> Fault {
+        match event {
+            TraceEvent::NodeCrashed { .. } => Fault::Crash,
+            TraceEvent::DiskChanged { .. } => Fault::Disk,
+            TraceEvent::CommandApplied { command, .. } => match command {
+                Command::Cut(_) => Fault::Partition,
+                Command::Membership { .. } => Fault::Membership,
+                Command::Machine(..) => Fault::Machine,
+                Command::Set(_) => Fault::Setting,
+                _ => Fault::Network,
+            },
+            _ => Fault::Other,
         }
-        all
     }
 
-    fn fault(&self, id: EventId) -> Option<(&'static str, Moment)> {
-        let record = self.run.trace().get(id)?;
-        let title = match &record.event {
-            TraceEvent::NodeCrashed { .. } => CRASH,
-            TraceEvent::DiskChanged { .. } => "A disk lost data",
-            TraceEvent::CommandApplied { command, .. } => match command {
-                Command::Cut(_) => "The network split",
-                Command::Membership { .. } => "The ring changed",
-                Command::Machine(..) => "A machine had a fault",
-                Command::Set(_) => "A setting changed",
-                _ => "The network had a fault",
-            },
-            _ => "A fault",
-        };
-        Some((title, record.moment))
+    fn title(self, count: usize) -> &'static str {
+        match self {
+            Fault::Crash if count > 1 => "Nodes crashed",
+            Fault::Crash => "A node crashed",
+            Fault::Disk => "A disk lost data",
+            Fault::Partition => "The network split",
+            Fault::Membership => "The ring changed",
+            Fault::Machine => "A machine had a fault",
+            Fault::Setting => "A setting changed",
+            Fault::Network => "The network had a fault",
+            Fault::Other => "A fault",
+            Fault::Several => "Several faults",
+        }
     }
 }
 
@@ -265,5 +295,3 @@ fn hints(run: &Run, view: &View, put: RequestId) -> Vec<String> {
     }
     all
 }
-
-const CRASH: &str = "A node crashed";

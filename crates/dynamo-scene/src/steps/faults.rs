@@ -4,7 +4,7 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use dynamo_core::{Change, Detector, Fact, NodeId, RequestId, Strictness, Subject, TaskKind};
+use dynamo_core::{Change, Detector, Fact, NodeId, RequestId, Strictness, TaskKind};
 use dynamo_sim::machine::MachineFault;
 use dynamo_sim::script::Setting;
 use dynamo_sim::trace::{Access, Loss, Refused};
@@ -13,49 +13,51 @@ use dynamo_words::{self as say, number};
 
 use super::messages;
 use super::narrator::{Narrator, named, nodes};
-use super::timeline::{At, Kind, Step, Timeline};
+use super::subject::{Kind, Subject, Tampering};
+use super::timeline::{At, Step, Timeline};
 use crate::overview::{Belief, Damage, Placement, Reason};
 use crate::phrases::overview::counted;
 use crate::phrases::{key_words, listed, loss, refused_named};
 
-/// The kind of a command's step, the verb of its label, and the node that it applies to.
-fn classify(command: &Command) -> (Kind, &'static str, Option<NodeId>) {
-    use Kind::{Command as Plain, Fault, Traffic};
+/// The subject of a command's step, and the node that it applies to.
+fn classify(command: &Command) -> (Subject, Option<NodeId>) {
     match command {
-        Command::Crash(node) | Command::Tear(node, _) => (Fault, "crash", Some(*node)),
-        Command::Wipe(node) => (Fault, "wipe", Some(*node)),
-        Command::Rot(node, _) | Command::Misplace(node, ..) => (Fault, "corrupt", Some(*node)),
-        Command::CrashZone(_) => (Fault, "zone down", None),
-        Command::Cut(_) => (Fault, "partition", None),
-        Command::Clog(_) | Command::Link(_) => (Fault, "link fault", None),
-        Command::Message(..) => (Fault, "message", None),
-        Command::Machine(node, MachineFault::Slow(1)) => (Plain, "recover", Some(*node)),
+        Command::Crash(node) | Command::Tear(node, _) => (Subject::Crash, Some(*node)),
+        Command::Wipe(node) => (Subject::Wipe, Some(*node)),
+        Command::Rot(node, _) | Command::Misplace(node, ..) => (Subject::Corruption, Some(*node)),
+        Command::CrashZone(_) => (Subject::ZoneDown, None),
+        Command::Cut(_) => (Subject::Partition, None),
+        Command::Clog(_) | Command::Link(_) => (Subject::LinkFault, None),
+        Command::Message(..) => (Subject::FutureMessage, None),
+        Command::Machine(node, MachineFault::Slow(1)) => {
+            (Subject::Machine { name: "recover", is_fault: false }, Some(*node))
+        }
         Command::Machine(node, fault) => {
             use MachineFault::{Free, Resume, Snapshot};
-            let kind = if matches!(fault, Resume | Free | Snapshot) { Plain } else { Fault };
-            (kind, fault.name(), Some(*node))
+            let is_fault = !matches!(fault, Resume | Free | Snapshot);
+            (Subject::Machine { name: fault.name(), is_fault }, Some(*node))
         }
-        Command::Restart(node) => (Plain, "restart", Some(*node)),
-        Command::RestartZone(_) => (Plain, "zone up", None),
-        Command::Heal | Command::HealLinks(_) => (Plain, "heal", None),
-        Command::Set(Setting::R(_)) => (Plain, "set R", None),
-        Command::Set(Setting::W(_)) => (Plain, "set W", None),
-        Command::Set(Setting::Mode(Strictness::Strict)) => (Plain, "strict", None),
-        Command::Set(Setting::Mode(Strictness::Sloppy)) => (Plain, "sloppy", None),
-        Command::Set(_) => (Plain, "setting", None),
+        Command::Restart(node) => (Subject::Restart, Some(*node)),
+        Command::RestartZone(_) => (Subject::ZoneUp, None),
+        Command::Heal | Command::HealLinks(_) => (Subject::Heal, None),
+        Command::Set(Setting::R(_)) => (Subject::Set('R'), None),
+        Command::Set(Setting::W(_)) => (Subject::Set('W'), None),
+        Command::Set(Setting::Mode(Strictness::Strict)) => (Subject::Strict, None),
+        Command::Set(Setting::Mode(Strictness::Sloppy)) => (Subject::Sloppy, None),
+        Command::Set(_) => (Subject::Setting, None),
         Command::Membership { change, .. } => match change {
-            Change::Join(member) => (Plain, "add", Some(member.node)),
-            Change::Leave(node) => (Plain, "leave", Some(*node)),
-            Change::Remove(node) => (Plain, "remove", Some(*node)),
-            Change::Replace { dead, .. } => (Plain, "replace", Some(*dead)),
-            Change::Replicas(_) => (Plain, "set N", None),
-            Change::Strategy(_) => (Plain, "tokens", None),
+            Change::Join(member) => (Subject::Join, Some(member.node)),
+            Change::Leave(node) => (Subject::Leave, Some(*node)),
+            Change::Remove(node) => (Subject::Remove, Some(*node)),
+            Change::Replace { dead, .. } => (Subject::Replace, Some(*dead)),
+            Change::Replicas(_) => (Subject::Set('N'), None),
+            Change::Strategy(_) => (Subject::Tokens, None),
         },
-        Command::Gossip(node, _) => (Plain, "gossip", Some(*node)),
-        Command::Repair(node) => (Plain, "repair", Some(*node)),
-        Command::Workload(it) if it.is_off() => (Plain, "traffic off", None),
-        Command::Workload(_) => (Traffic, "traffic", None),
-        Command::Operation(_) => (Kind::Request, "", None),
+        Command::Gossip(node, _) => (Subject::StartGossip, Some(*node)),
+        Command::Repair(node) => (Subject::StartRepair, Some(*node)),
+        Command::Workload(it) if it.is_off() => (Subject::TrafficOff, None),
+        Command::Workload(_) => (Subject::Traffic, None),
+        Command::Operation(_) => (Subject::Requests, None),
     }
 }
 
@@ -64,12 +66,12 @@ fn is_command(step: &Step) -> bool {
 }
 
 /// Commands at one time are one step if they do the same, or if no picture lies between them.
-fn command(line: &mut Timeline, at: &At<'_>, kind: Kind, verb: &str, node: Option<NodeId>) {
+fn command(line: &mut Timeline, at: &At<'_>, subject: Subject, node: Option<NodeId>) {
     let now = at.record.moment;
-    let is_same = |it: &Step| it.label.split(' ').next() == verb.split(' ').next();
+    let is_same = |it: &Step| it.subject.is_like(subject);
     // A node that joins during a partition is put on one of its sides.
-    let is_join = |it: &Step| it.end.time == now.time && it.label.starts_with("add");
-    if verb == "partition"
+    let is_join = |it: &Step| it.end.time == now.time && it.subject == Subject::Join;
+    if subject == Subject::Partition
         && let Some(step) = line.extend(&is_join)
     {
         return step.commands.push(at.id);
@@ -77,41 +79,32 @@ fn command(line: &mut Timeline, at: &At<'_>, kind: Kind, verb: &str, node: Optio
     let joins =
         |it: &Step| is_command(it) && (it.end == now || it.end.time == now.time && is_same(it));
     if line.extend(&joins).is_none() {
-        line.open(at, kind, verb);
+        line.open(at, subject);
     }
     let Some(step) = line.steps.last_mut() else { return };
     if !is_same(step) {
         step.nodes.clear();
     }
     node.into_iter().for_each(|it| step.add_node(it));
-    let names: Vec<String> = step.nodes.iter().map(|it| at.names.node(*it)).collect();
-    step.label = match names.len() {
-        0 => verb.into(),
-        1..=3 => format!("{verb} {}", names.join(", ")),
-        count => format!("{verb} {count} nodes"),
-    };
-    (step.kind, step.record) = (kind, at.id);
+    step.set_subject(subject, at);
+    step.record = at.id;
     step.commands.push(at.id);
 }
 
 /// Reads a record. `open` is the request that is in flight, and whether it is a get.
 pub(super) fn see(line: &mut Timeline, at: &At<'_>, open: Option<(RequestId, bool)>) {
     let now = at.record.moment.time;
-    let (label, node) = match &at.record.event {
+    let (subject, node) = match &at.record.event {
         TraceEvent::CommandApplied { command: Command::Operation(_), .. } => return,
         TraceEvent::CommandApplied { command: it, .. } => {
-            let (kind, verb, node) = classify(it);
+            let (subject, node) = classify(it);
             let fault = messages::Fault::of(at.trace, at.id);
-            let kind =
-                if fault.as_ref().is_some_and(|it| it.is_release()) { Kind::Command } else { kind };
-            let label = fault.as_ref().map(|it| it.label(at.trace));
-            command(line, at, kind, label.as_deref().unwrap_or(verb), node);
+            command(line, at, fault.as_ref().map_or(subject, |it| it.subject(at.trace)), node);
             if let Some(step) = line.steps.last_mut().filter(|_| fault.is_none()) {
                 if messages::is_restored_at_once(at.trace, at.id) {
-                    step.label = "no effect".into();
+                    step.set_subject(Subject::NoEffect, at);
                 } else if let Some((request, is_get)) = open.filter(|_| step.kind == Kind::Fault) {
-                    step.label += if is_get { " during get" } else { " during put" };
-                    step.during = Some(request);
+                    step.set_during(request, is_get);
                 }
             }
             // The command before a send has no caption, because its message is not drawn yet.
@@ -127,7 +120,7 @@ pub(super) fn see(line: &mut Timeline, at: &At<'_>, open: Option<(RequestId, boo
         // A link loses a message on its way, and the step's picture has to show that.
         TraceEvent::MessageLost { sent, why: Loss::Dropped } => {
             let is_own = |it: &Step| {
-                it.label.starts_with("drop")
+                matches!(it.subject, Subject::Message(Tampering::Drop, _))
                     && messages::Fault::of(at.trace, it.record).is_some_and(|it| it.sent == *sent)
             };
             if let Some(step) = line.find(&is_own) {
@@ -136,16 +129,16 @@ pub(super) fn see(line: &mut Timeline, at: &At<'_>, open: Option<(RequestId, boo
             return;
         }
         TraceEvent::CommandRefused { .. } => {
-            command(line, at, Kind::Command, "rejected", None);
+            command(line, at, Subject::Rejected, None);
             return line.cue(at);
         }
-        TraceEvent::NodeStarted { boot } if now > Time::ZERO => ("restart", boot.node),
-        TraceEvent::NodeCrashed { node } => ("crash", *node),
+        TraceEvent::NodeStarted { boot } if now > Time::ZERO => (Subject::Restart, boot.node),
+        TraceEvent::NodeCrashed { node } => (Subject::Crash, *node),
         TraceEvent::DiskChanged { node, .. }
-        | TraceEvent::Noted { node, fact: Fact::SectorBroken { .. } } => ("data loss", *node),
-        TraceEvent::Noted { node, fact: Fact::ChangeRefused { .. } } => ("rejected", *node),
+        | TraceEvent::Noted { node, fact: Fact::SectorBroken { .. } } => (Subject::DataLoss, *node),
+        TraceEvent::Noted { node, fact: Fact::ChangeRefused { .. } } => (Subject::Rejected, *node),
         TraceEvent::Noted { node, fact: Fact::RingFetched { .. } } => {
-            let is_restart = |it: &Step| it.label.starts_with("restart") && it.nodes.contains(node);
+            let is_restart = |it: &Step| it.subject == Subject::Restart && it.nodes.contains(node);
             line.extend(&is_restart).into_iter().for_each(|it| it.record = at.id);
             return line.cue(at);
         }
@@ -155,13 +148,19 @@ pub(super) fn see(line: &mut Timeline, at: &At<'_>, open: Option<(RequestId, boo
     let step = match line.extend(&|it| is_command(it) && it.end.time == now) {
         // The start of a new node is part of its join.
         Some(step)
-            if label == "restart"
-                && ["add", "replace"].iter().any(|it| step.label.starts_with(it)) =>
+            if subject == Subject::Restart
+                && matches!(step.subject, Subject::Join | Subject::Replace) =>
         {
             return;
         }
         Some(step) => step,
-        None => line.open(at, Kind::Fault, &format!("{label} {}", at.names.node(node))),
+        None => {
+            let step = line.open(at, subject);
+            step.add_node(node);
+            step.set_subject(subject, at);
+            step.kind = Kind::Fault;
+            step
+        }
     };
     step.record = at.id;
     step.add_node(node);
@@ -216,7 +215,8 @@ pub(super) fn lost(it: &Narrator<'_>, sent: EventId, why: Loss) -> Option<String
 }
 
 /// What a suspected node did not respond to.
-pub(super) fn unanswered(because: &Subject) -> String {
+pub(super) fn unanswered(because: &dynamo_core::Subject) -> String {
+    use dynamo_core::Subject;
     match because {
         Subject::Request(request) => say::silence::request(request.client),
         Subject::Poll(_) => say::silence::POLL.into(),

@@ -5,12 +5,13 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use dynamo_core::message::Write;
-use dynamo_core::{Endpoint, Fact, Key, Message, NodeId, Subject, TaskKind};
+use dynamo_core::{Endpoint, Fact, Key, Message, NodeId, TaskKind};
 use dynamo_sim::TraceEvent;
 use dynamo_sim::trace::Record;
 
 use super::narrator::Narrator;
-use super::timeline::{At, Kind, Timeline};
+use super::subject::{Kind, Subject};
+use super::timeline::{At, Timeline};
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Handoff {
@@ -23,7 +24,7 @@ pub(super) struct Handoff {
 /// Whether a message delivers a hint to its owner.
 pub(crate) fn is_handoff(message: &Message) -> bool {
     let subject = message.as_write().map(|it| &it.subject);
-    matches!(subject, Some(Subject::Task(task)) if matches!(task.kind, TaskKind::Handoff { .. }))
+    matches!(subject, Some(dynamo_core::Subject::Task(task)) if matches!(task.kind, TaskKind::Handoff { .. }))
 }
 
 impl Handoff {
@@ -52,8 +53,9 @@ impl Handoff {
                 });
                 let requests = request.map(|it| it.requests.clone()).unwrap_or_default();
                 if !is_waiting {
-                    let (step, is_new) = line.carry_on(at, Kind::Hint, "");
-                    (step.record, step.key, step.label) = (at.id, Some(key.clone()), "hint".into());
+                    let (step, is_new) = line.carry_on(at, Subject::Hint);
+                    (step.record, step.key) = (at.id, Some(key.clone()));
+                    step.set_subject(Subject::Hint, at);
                     step.requests.extend(requests.into_iter().filter(|_| is_new));
                     step.add_node(*node);
                 } else if let Some(step) = line.extend(&|it| it.kind == Kind::Request) {
@@ -68,7 +70,7 @@ impl Handoff {
                     && let TraceEvent::MessageSent { name, message, .. } = event
                     && is_handoff(message)
                 {
-                    let (step, is_new) = line.carry_on(at, Kind::Handoff, "handoff");
+                    let (step, is_new) = line.carry_on(at, Subject::Handoff);
                     self.told.retain(|_| !is_new);
                     step.start = step.start.min(*moment);
                     if !self.told.contains(&(name.from, name.to)) {

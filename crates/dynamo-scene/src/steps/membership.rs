@@ -8,7 +8,8 @@ use dynamo_core::{Change, Fact, NodeId, Operation};
 use dynamo_sim::{TraceEvent, View};
 
 use super::narrator::{Narrator, named};
-use super::timeline::{At, Kind, Timeline};
+use super::subject::{Kind, Subject};
+use super::timeline::{At, Timeline};
 use crate::gossip::{self, Spread};
 use crate::overview::{Rebalance, Telling, share, share_range};
 use crate::phrases::length;
@@ -31,7 +32,7 @@ impl Changes {
                 if line.command.is_none_or(|it| it.1.time < at.record.moment.time) =>
             {
                 self.storing.push(*node);
-                let (step, is_new) = line.carry_on(at, Kind::Gossip, "gossip");
+                let (step, is_new) = line.carry_on(at, Subject::Gossip);
                 step.record = at.id;
                 if is_new {
                     line.cue(at);
@@ -60,11 +61,11 @@ impl Changes {
     }
 
     fn rebalance(&mut self, line: &mut Timeline, at: &At<'_>, part: usize) {
-        let (step, is_new) = line.carry_on(at, Kind::Rebalance, "new ring");
+        let (step, is_new) = line.carry_on(at, Subject::NewRing);
         self.told = self.told.map(|it| it && !is_new);
         step.record = at.id;
         if part == 0 {
-            step.label = "keys move".into();
+            step.set_subject(Subject::KeysMove, at);
         }
         if !core::mem::replace(&mut self.told[part], true) {
             line.cue(at);

@@ -6,12 +6,13 @@
 use alloc::format;
 use alloc::string::String;
 
-use dynamo_core::{Endpoint, Message, Outcome, Subject};
+use dynamo_core::{Endpoint, Message, Outcome};
 use dynamo_sim::script::{LinkCommand, MessageFault};
 use dynamo_sim::trace::{Access, Record};
 use dynamo_sim::{Command, EventId, Trace, TraceEvent, hold};
 
 use super::narrator::{MOST_READ, Narrator};
+use super::subject::{Subject, Tampering};
 use super::timeline::{At, Timeline};
 use crate::phrases::{key_words, label};
 
@@ -21,14 +22,8 @@ const NEAR: usize = 24;
 /// What a command does to one message.
 pub(super) struct Fault {
     pub sent: EventId,
-    /// The verb and its participle.
-    words: [&'static str; 2],
+    tampering: Tampering,
 }
-
-const DROP: [&str; 2] = ["drop", "dropped"];
-const DELAY: [&str; 2] = ["delay", "delayed"];
-const HOLD: [&str; 2] = ["hold", "held"];
-const RELEASE: [&str; 2] = ["release", "released"];
 
 impl Fault {
     /// The fault that the command in a record injects, or is one half of.
@@ -54,15 +49,15 @@ impl Fault {
                     is_it(*earlier)
                 })?;
                 is_held |= matches!(trace.get(sent)?.event, TraceEvent::MessageSent { due, .. } if hold::is_held(due));
-                let words = match fault {
-                    MessageFault::Lose => DROP,
-                    _ if *fault == hold::HOLD => HOLD,
-                    MessageFault::Deliver if is_held => RELEASE,
-                    MessageFault::Delay(_) => DELAY,
-                    MessageFault::Copy(_) => ["duplicate", "duplicated"],
-                    MessageFault::Deliver => ["deliver", "delivered at once"],
+                let tampering = match fault {
+                    MessageFault::Lose => Tampering::Drop,
+                    _ if *fault == hold::HOLD => Tampering::Hold,
+                    MessageFault::Deliver if is_held => Tampering::Release,
+                    MessageFault::Delay(_) => Tampering::Delay,
+                    MessageFault::Copy(_) => Tampering::Duplicate,
+                    MessageFault::Deliver => Tampering::Deliver,
                 };
-                Some(Fault { sent, words })
+                Some(Fault { sent, tampering })
             }
             Command::Link(it) => near(trace, id).find_map(|(sent, record)| {
                 let TraceEvent::MessageSent { name, .. } = &record.event else { return None };
@@ -72,10 +67,10 @@ impl Fault {
                     rule(trace, sent, link).filter(|_| is_beside && link == (it.from, it.to))?;
                 Some(Fault {
                     sent,
-                    words: if changed.loss.is_some_and(|it| it.hits(u64::MAX)) {
-                        DROP
+                    tampering: if changed.loss.is_some_and(|it| it.hits(u64::MAX)) {
+                        Tampering::Drop
                     } else {
-                        DELAY
+                        Tampering::Delay
                     },
                 })
             }),
@@ -83,18 +78,15 @@ impl Fault {
         }
     }
 
-    /// Its name on the time bar.
-    pub fn label(&self, trace: &Trace) -> String {
-        format!("{} {}", self.words[0], purpose(trace, self.sent))
-    }
-
-    pub fn is_release(&self) -> bool {
-        self.words == RELEASE
+    pub fn subject(&self, trace: &Trace) -> Subject {
+        Subject::Message(self.tampering, purpose(trace, self.sent))
     }
 
     pub fn sentence(&self, it: &Narrator<'_>) -> Option<String> {
         let (name, message) = it.trace.message(self.sent)?;
-        let written = self.is_release().then(|| stored(it.trace, it.id, self.sent)).flatten();
+        let written = (self.tampering == Tampering::Release)
+            .then(|| stored(it.trace, it.id, self.sent))
+            .flatten();
         if let Some((write, (_, has_changed))) = message.as_write().zip(written) {
             let (data, to) =
                 (it.data(&write.slot.key, Some(&write.versions)), it.names.endpoint(name.to));
@@ -108,11 +100,11 @@ impl Fault {
         let about = message.key().map(|key| format!(" of {}", key_words(key)));
         let (purpose, about) = (purpose(it.trace, self.sent), about.unwrap_or(" message".into()));
         let (from, to) = (it.names.endpoint(name.from), it.names.endpoint(name.to));
-        Some(format!("The {purpose}{about} from {from} to {to} is {}.", self.words[1]))
+        Some(format!("The {purpose}{about} from {from} to {to} is {}.", self.tampering.words()[1]))
     }
 
     pub fn dropped(sent: EventId) -> Self {
-        Fault { sent, words: DROP }
+        Fault { sent, tampering: Tampering::Drop }
     }
 }
 
@@ -126,8 +118,8 @@ pub(super) fn see(line: &mut Timeline, at: &At<'_>) {
         }
         TraceEvent::DiskCompleted { .. } => {
             line.extend(&|step| {
-                let fault =
-                    step.label.starts_with(RELEASE[0]).then(|| Fault::of(at.trace, step.record));
+                let fault = matches!(step.subject, Subject::Message(Tampering::Release, _))
+                    .then(|| Fault::of(at.trace, step.record));
                 let written = fault.flatten().and_then(|it| stored(at.trace, step.record, it.sent));
                 written.is_some_and(|(id, _)| id == at.id)
             });
@@ -182,7 +174,10 @@ pub fn purpose(trace: &Trace, sent: EventId) -> &'static str {
         matches!(trace.get(id).map(|it| &it.event), Some(TraceEvent::OperationStarted(it))
             if name.subject == it.request.into() && matches!(it.access, Access::Get { .. }))
     };
-    label(message, matches!(name.subject, Subject::Request(_)) && earlier(sent).any(is_get))
+    label(
+        message,
+        matches!(name.subject, dynamo_core::Subject::Request(_)) && earlier(sent).any(is_get),
+    )
 }
 
 fn earlier(id: EventId) -> impl Iterator<Item = EventId> {

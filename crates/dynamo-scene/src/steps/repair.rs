@@ -12,7 +12,8 @@ use dynamo_sim::{EventId, Moment, TraceEvent};
 use dynamo_words::{self as say, number};
 
 use super::narrator::{Narrator, nodes, noted};
-use super::timeline::{At, Kind, Step, Timeline};
+use super::subject::{Kind, Subject};
+use super::timeline::{At, Step, Timeline};
 use crate::phrases::{key_words, length};
 
 /// The children of a node in a Merkle tree.
@@ -39,9 +40,10 @@ pub(super) struct Repairs {
 }
 
 /// The latest step goes on if it is of this kind and has just ended.
-fn continued<'a>(line: &'a mut Timeline, at: &At<'_>, kind: Kind, label: &str) -> &'a mut Step {
+fn continued<'a>(line: &'a mut Timeline, at: &At<'_>, subject: Subject) -> &'a mut Step {
+    let kind = subject.kind();
     if line.extend(&is_recent(at, kind)).is_none() {
-        line.open(at, kind, label);
+        line.open(at, subject);
     }
     let index = line.find(&|it| it.kind == kind).unwrap_or_default();
     &mut line.steps[index]
@@ -66,14 +68,14 @@ impl Repairs {
                     && !is_busy
                     && !line.steps.last().is_some_and(is_recent(at, Kind::Repair))
                 {
-                    let step = continued(line, at, Kind::Comparison, "trees differ");
+                    let step = continued(line, at, Subject::TreesDiffer);
                     (step.record, step.key) = (at.id, message.key().cloned());
                     line.cue(at);
                 }
             }
             _ if is_busy => {}
             TraceEvent::Noted { node, fact: Fact::KeyRepaired { key, with } } => {
-                let step = continued(line, at, Kind::Repair, "anti-entropy");
+                let step = continued(line, at, Subject::AntiEntropy);
                 let is_new = [node, with].iter().any(|it| !step.nodes.contains(it));
                 (step.record, step.key) = (at.id, Some(key.clone()));
                 [*node, *with].into_iter().for_each(|it| step.add_node(it));
@@ -85,11 +87,11 @@ impl Repairs {
             TraceEvent::Noted { fact: Fact::ExchangeEnded { keys: 1.., hashes, .. }, .. }
                 if *hashes > FAN_OUT =>
             {
-                continued(line, at, Kind::Repair, "anti-entropy").record = at.id;
+                continued(line, at, Subject::AntiEntropy).record = at.id;
                 line.cue(at);
             }
             TraceEvent::Noted { node, fact: Fact::TombstoneReaped { key } } => {
-                let step = continued(line, at, Kind::Collection, "tombstone GC");
+                let step = continued(line, at, Subject::Collection);
                 step.nodes.retain(|_| step.key.as_ref() == Some(key));
                 (step.record, step.key) = (at.id, Some(key.clone()));
                 step.add_node(*node);

@@ -3,15 +3,15 @@
 
 pub(super) mod captions;
 
-use alloc::format;
 use alloc::vec::Vec;
 
-use dynamo_core::{Duration, Fact, Message, NodeId, RequestId, Subject};
+use dynamo_core::{Duration, Fact, Message, NodeId, RequestId};
 use dynamo_sim::trace::{Access, Ended, Loss, Started};
 use dynamo_sim::{Command, EventId, Time, TraceEvent};
 
 use super::narrator::noted;
-use super::timeline::{At, Kind, Step, Timeline};
+use super::subject::{Kind, Subject};
+use super::timeline::{At, Step, Timeline};
 
 /// More requests in flight than this are a batch.
 const MOST_CONCURRENT: usize = 2;
@@ -81,7 +81,7 @@ fn request_of(at: &At<'_>) -> Option<RequestId> {
         }
         _ => return None,
     };
-    if let Subject::Request(request) = subject { Some(*request) } else { None }
+    if let dynamo_core::Subject::Request(request) = subject { Some(*request) } else { None }
 }
 
 impl Requests {
@@ -141,32 +141,24 @@ impl Requests {
             *kind == Kind::Request
                 && (self.is_batch() || is_close && key.as_ref() != Some(&started.key))
         });
-        let step = match batch.map(|it| line.resume(it)) {
-            Some(step) => {
-                let is_get = |label: &str| label.ends_with("get") || label.ends_with("gets");
-                let noun = match self.is_reading {
-                    _ if step.label.ends_with("requests") => "requests",
-                    is_reading if is_reading != is_get(&step.label) => "requests",
-                    true => "gets",
-                    false => "puts",
-                };
-                step.label = format!("{} {noun}", step.requests.len() + 1);
-                step.key.take_if(|it| *it != started.key);
-                step
-            }
-            None => {
-                let label = match &started.access {
-                    Access::Get { .. } => &format!("{client} get"),
-                    Access::Put { value: None, .. } => "delete",
-                    Access::Put { replaces, .. } if replaces.len() > 1 => "merge",
-                    Access::Put { .. } => "put",
-                };
-                let step = line.open(at, Kind::Request, label);
-                step.key = Some(started.key.clone());
-                step
-            }
+        let subject = match (batch.map(|it| line.steps[it].subject), &started.access) {
+            (Some(Subject::Requests), _) => Subject::Requests,
+            (Some(before), _) if before.only_reads() != self.is_reading => Subject::Requests,
+            (Some(_), Access::Get { .. }) => Subject::Gets,
+            (Some(_), Access::Put { .. }) => Subject::Puts,
+            (None, Access::Get { .. }) => Subject::Get(client),
+            (None, Access::Put { value: None, .. }) => Subject::Delete,
+            (None, Access::Put { replaces, .. }) if replaces.len() > 1 => Subject::Merge,
+            (None, Access::Put { .. }) => Subject::Put,
         };
+        let step = match batch {
+            Some(index) => line.resume(index),
+            None => line.open(at, subject),
+        };
+        let is_one_key = batch.is_none() || step.key.as_ref() == Some(&started.key);
+        step.key = is_one_key.then(|| started.key.clone());
         step.requests.push(started.request);
+        step.set_subject(subject, at);
         step.commands.push(self.followed[index].command);
         if step.requests.len() == 1 {
             line.cue(at);
@@ -185,10 +177,12 @@ impl Requests {
         (step.record, step.failures) = (at.id, step.failures + usize::from(has_failed));
         match ended {
             _ if step.requests.len() > 1 => {}
-            Ended::Found { siblings } if siblings.len() > 1 => step.label = "siblings".into(),
-            Ended::Failed(_) if !is_get => step.label = "put fails".into(),
-            Ended::Unknown(_) => step.label = "put timeout".into(),
-            Ended::Failed(_) => step.label = "get fails".into(),
+            Ended::Found { siblings } if siblings.len() > 1 => {
+                step.set_subject(Subject::Siblings, at)
+            }
+            Ended::Failed(_) if !is_get => step.set_subject(Subject::PutFailed, at),
+            Ended::Unknown(_) => step.set_subject(Subject::PutTimedOut, at),
+            Ended::Failed(_) => step.set_subject(Subject::GetFailed, at),
             _ => {}
         }
         let is_open = |it: &Request| it.phase != Phase::Ended && step.requests.contains(&it.id);
@@ -229,7 +223,7 @@ impl Request {
                 self.fallbacks.push(*fallback);
                 self.is_closed |= before == Phase::Ended && self.is_get;
                 if before == Phase::Ended && !self.is_get && !is_batch {
-                    let step = line.carry_on(at, Kind::Hint, "fallback").0;
+                    let step = line.carry_on(at, Subject::Fallback).0;
                     (step.record, step.key) = (at.id, key);
                     step.requests.push(id);
                 }
@@ -258,7 +252,8 @@ impl Request {
             {
                 if let Some(step) = line.find(&is_of(Kind::ReadRepair, id)) {
                     let step = line.resume(step);
-                    (step.record, step.label) = (at.id, "repair lost".into());
+                    step.record = at.id;
+                    step.set_subject(Subject::RepairLost, at);
                 }
                 return;
             }
@@ -283,7 +278,7 @@ impl Request {
 fn repair<'a>(line: &'a mut Timeline, at: &At<'_>, get: RequestId, node: NodeId) -> &'a mut Step {
     let step = match line.find(&is_of(Kind::ReadRepair, get)) {
         Some(index) => line.resume(index),
-        None => line.open(at, Kind::ReadRepair, "read repair"),
+        None => line.open(at, Subject::ReadRepair),
     };
     (step.record, step.requests) = (at.id, Vec::from([get]));
     step.add_node(node);

@@ -3,43 +3,15 @@
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use dynamo_core::{Key, NodeId, RequestId, Subject};
+use dynamo_core::{Key, NodeId, RequestId};
 use dynamo_sim::trace::Record;
 use dynamo_sim::{Command, EventId, Moment, Trace, TraceEvent};
 
+use super::subject::{Kind, Subject};
 use crate::phrases::Names;
 
 /// How many steps are searched for one that goes on.
 const MOST_SEARCHED: usize = 64;
-
-/// What a step is about.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
-    /// A request of the script, or a batch of them.
-    Request,
-    /// A command that breaks something.
-    Fault,
-    /// Any other command.
-    Command,
-    /// A workload.
-    Traffic,
-    /// A put that already has its response goes to a fallback.
-    Hint,
-    /// Hints reach their owners.
-    Handoff,
-    /// A get updates stale replicas.
-    ReadRepair,
-    /// Two Merkle trees differ.
-    Comparison,
-    /// Anti-entropy updates replicas.
-    Repair,
-    /// Tombstones are garbage-collected.
-    Collection,
-    /// A membership change spreads.
-    Gossip,
-    /// Keys move, and nodes switch to the new ring.
-    Rebalance,
-}
 
 /// One step of a run.
 #[derive(Clone, Debug, PartialEq)]
@@ -47,12 +19,14 @@ pub struct Step {
     /// Its first record.
     pub id: EventId,
     /// What it is about.
+    pub subject: Subject,
+    /// Its mechanism. What no command has asked for is a fault, even a restart.
     pub kind: Kind,
     /// When it begins, which can be before the previous step ends.
     pub start: Moment,
     /// The moment of its still picture.
     pub end: Moment,
-    /// Its name on the time bar.
+    /// Its name on the time bar, which follows from its subject.
     pub label: String,
     /// The record that its last caption describes.
     pub record: EventId,
@@ -108,6 +82,17 @@ pub(super) struct Timeline {
 }
 
 impl Step {
+    pub(super) fn set_subject(&mut self, subject: Subject, at: &At<'_>) {
+        let label = subject.label(self.requests.len(), &self.nodes, at.names);
+        (self.subject, self.kind, self.label) = (subject, subject.kind(), label);
+    }
+
+    /// Notes that its fault has struck a get or a put in flight.
+    pub(super) fn set_during(&mut self, request: RequestId, is_get: bool) {
+        self.label += if is_get { " during get" } else { " during put" };
+        self.during = Some(request);
+    }
+
     pub(super) fn add_node(&mut self, node: NodeId) {
         if !self.nodes.contains(&node) {
             self.nodes.push(node);
@@ -143,14 +128,15 @@ impl Timeline {
     }
 
     /// Begins a step.
-    pub fn open(&mut self, at: &At<'_>, kind: Kind, label: &str) -> &mut Step {
+    pub fn open(&mut self, at: &At<'_>, subject: Subject) -> &mut Step {
         let (nodes, requests, commands) = Default::default();
         self.place(Step {
             id: at.id,
-            kind,
+            subject,
+            kind: subject.kind(),
             start: self.now,
             end: self.now,
-            label: label.into(),
+            label: subject.label(0, &[], at.names),
             record: at.id,
             key: None,
             nodes,
@@ -180,11 +166,12 @@ impl Timeline {
     }
 
     /// Lets the step of some kind go on, unless there is none since the last command. Returns whether it is new.
-    pub fn carry_on(&mut self, at: &At<'_>, kind: Kind, label: &str) -> (&mut Step, bool) {
+    pub fn carry_on(&mut self, at: &At<'_>, subject: Subject) -> (&mut Step, bool) {
+        let kind = subject.kind();
         let index = self.find(&|it| it.kind == kind || !it.commands.is_empty());
         match index.filter(|it| self.steps[*it].kind == kind) {
             Some(index) => (self.resume(index), false),
-            None => (self.open(at, kind, label), true),
+            None => (self.open(at, subject), true),
         }
     }
 
@@ -205,7 +192,7 @@ impl Timeline {
     pub fn include_send(&mut self, at: &At<'_>) {
         let Record { moment, cause, event } = at.record;
         if let TraceEvent::MessageSent { name, .. } = event
-            && matches!(name.subject, Subject::Request(_))
+            && matches!(name.subject, dynamo_core::Subject::Request(_))
             && let Some(&Cue { moment: cue, record, .. }) = self.cues.last()
             && cue.time == moment.time
             && (*cause == Some(record) || at.trace.get(record).is_some_and(|it| it.cause == *cause))
