@@ -168,7 +168,7 @@ impl Evidence {
             Overruled::Partition(_, [one, other], at) => {
                 known.faults.partition(one.into(), other.into(), (at, at))
             }
-            Overruled::Duplicate(by) => known.trails.of(by)?.repeat.map(|it| it.1),
+            Overruled::Duplicate(by) => known.trails.repeat_of(by).map(|it| it.1),
         };
         Evidence::new(Reason::Overruled(why), source)
     }
@@ -176,7 +176,7 @@ impl Evidence {
     /// A put has a second version, for one of the causes in `trails.rs`.
     pub(crate) fn repeated(put: RequestId, known: &Known) -> Option<Self> {
         let (why, source) =
-            known.trails.of(put)?.repeat.filter(|_| known.oracle.puts.has_two_dots(put))?;
+            known.trails.repeat_of(put).filter(|_| known.oracle.puts.has_two_dots(put))?;
         Some(Evidence { reason: Reason::Repeated(put, why), source })
     }
 

@@ -154,8 +154,11 @@ impl Faults {
 
     /// What kept a process from running.
     pub(crate) fn halted(&self, end: Endpoint, span: Span) -> Option<Source> {
-        let pauses = |it| matches!(it, Pause | Resume).then_some(it == Pause);
-        self.outage(end, span).or_else(|| self.machine(end, span, pauses))
+        self.outage(end, span).or_else(|| self.pause(end, span))
+    }
+
+    fn pause(&self, end: Endpoint, span: Span) -> Option<Source> {
+        self.machine(end, span, |it| matches!(it, Pause | Resume).then_some(it == Pause))
     }
 
     pub(crate) fn full(&self, end: Endpoint, span: Span) -> Option<Source> {
@@ -191,6 +194,11 @@ impl Faults {
             .or_else(|| self.blocked(by, peer, span, true))
             .or_else(|| self.blocked(peer, by, span, true))
             .or_else(|| self.halted(by, span))
+    }
+
+    /// What may have kept a message waiting at the end of a link: a pause, or a held link.
+    pub(crate) fn stall(&self, (from, to): Link, span: Span) -> Option<Source> {
+        self.pause(to, span).or_else(|| self.blocked(from, to, span, true))
     }
 
     /// The command that delays, duplicates or loses a message of a request on a link.

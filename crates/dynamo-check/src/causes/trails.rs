@@ -37,7 +37,9 @@ pub(crate) struct Trail {
     /// The replicas that each coordinator skipped or gave up on.
     pub(crate) missed: Vec<(Endpoint, NodeId, Source)>,
     /// The first reason for another coordinator.
-    pub(crate) repeat: Option<(Repeat, Source)>,
+    repeat: Option<(Repeat, Source)>,
+    /// A node has kept the put waiting for longer than a deadline, and no fault explains that.
+    is_replayed: bool,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -72,6 +74,12 @@ fn task_of(subject: &Subject) -> Option<(NodeId, TaskKind)> {
 impl Trails {
     pub(crate) fn of(&self, request: RequestId) -> Option<&Trail> {
         self.trails.get(&request)
+    }
+
+    /// Why a put may have a second coordinator. A timeout does not entitle a node to coordinate a
+    /// put that it has kept past the deadline.
+    pub(crate) fn repeat_of(&self, put: RequestId) -> Option<(Repeat, Source)> {
+        self.of(put).filter(|it| !it.is_replayed)?.repeat
     }
 
     /// The replicas that a request went without, and why.
@@ -212,7 +220,11 @@ impl Trails {
                     _ => self.tasks.get_mut(&task_of(&name.subject)?)?.1 = source,
                 }
             }
-            TraceEvent::MessageArrived { .. } => self.arrived(known.io.landed.as_ref()?, known)?,
+            TraceEvent::MessageArrived { .. } => {
+                let flight = known.io.landed.as_ref()?;
+                self.waited(flight, now, known);
+                self.arrived(flight, known)?;
+            }
             TraceEvent::TimerDisarmed { node, timer } => {
                 self.running.remove(&(*node, *timer));
             }
@@ -237,6 +249,15 @@ impl Trails {
         if length.as_micros() >= config.answer_within.min(config.deadline).as_micros() / 4 {
             let last = self.delays.entry(link).or_insert((due, length));
             *last = (*last).max((due, length));
+        }
+    }
+
+    fn waited(&mut self, Flight { name, message, due, .. }: &Flight, now: Time, known: &Known) {
+        let (Message::Put(put) | Message::PutAgain(put)) = &**message else { return };
+        if now.since(due.1) > known.cluster.setup().config.deadline
+            && known.faults.stall((name.from, name.to), (due.0, NOW)).is_none()
+        {
+            self.trail(put.request).is_replayed = true;
         }
     }
 

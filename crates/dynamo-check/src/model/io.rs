@@ -12,6 +12,8 @@ pub(crate) struct Flight {
     pub(crate) message: Shared<Message>,
     /// When it, or its original, was sent.
     pub(crate) sent: Time,
+    /// When the network delivers it, and the event that set this time.
+    pub(crate) due: (EventId, Time),
 }
 
 /// What a replica or a disk responds.
@@ -61,13 +63,18 @@ impl Io {
     pub(crate) fn see(&mut self, id: EventId, record: &Record) {
         self.landed = None;
         match &record.event {
-            TraceEvent::MessageSent { name, message, .. } => {
+            TraceEvent::MessageSent { name, message, due } => {
                 let (name, message) = (name.clone(), message.clone());
-                self.flights.insert(id, Flight { name, message, sent: record.moment.time });
+                let (sent, due) = (record.moment.time, (id, *due));
+                self.flights.insert(id, Flight { name, message, sent, due });
             }
-            TraceEvent::MessageCopied { original, .. } => {
+            TraceEvent::MessageCopied { original, due } => {
                 let Some(copy) = self.flights.get(original).cloned() else { return };
-                self.flights.insert(id, copy);
+                self.flights.insert(id, Flight { due: (id, *due), ..copy });
+            }
+            TraceEvent::MessageDelayed { sent, due } => {
+                let Some(flight) = self.flights.get_mut(sent) else { return };
+                flight.due = (id, *due);
             }
             TraceEvent::MessageLost { sent, .. } => self.landed = self.flights.remove(sent),
             TraceEvent::MessageArrived { sent } => {
