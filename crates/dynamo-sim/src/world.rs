@@ -126,6 +126,8 @@ struct PendingEffect {
 #[derive(Clone, Debug)]
 enum QueuedEvent {
     Arrival(FlightId),
+    // A message has waited as long as it may for its receiver to fetch the ring.
+    Expiry(FlightId),
     Loss(FlightId, Loss),
     DiskDone { node: NodeId, boots: u32 },
     DiskAnswer { node: NodeId, boots: u32 },
@@ -316,10 +318,17 @@ impl<A: Actor> World<A> {
 
     fn handle(&mut self, event: QueuedEvent, recorder: &mut dyn Recorder) {
         if let Some(host) = self.paused_host(&event) {
-            return host.delayed.push(event);
+            let is_fetching = host.is_fetching;
+            host.delayed.push(event.clone());
+            if let (QueuedEvent::Arrival(flight), true) = (event, is_fetching) {
+                let due = self.moment.time + self.config.deadline;
+                self.queue.schedule(due, QueuedEvent::Expiry(flight));
+            }
+            return;
         }
         match event {
             QueuedEvent::Arrival(flight) => self.arrive(flight, flight.sent, recorder),
+            QueuedEvent::Expiry(flight) => self.expire(flight, recorder),
             QueuedEvent::Loss(flight, why) => self.lose(flight, why, recorder),
             QueuedEvent::DiskDone { node, boots } => self.disk_done(node, boots, recorder),
             QueuedEvent::DiskAnswer { node, boots } => self.disk_answer(node, boots, recorder),

@@ -71,3 +71,12 @@ fn a_put_that_a_fault_kept_waiting_is_still_exempt() {
         assert_eq!(finding(&run, "resurrection").status.name(), "counted", "{fault}");
     }
 }
+
+#[test]
+fn a_wiped_node_does_not_coordinate_a_put_that_has_waited_past_the_deadline() {
+    let run = play(WIPED);
+    for found in dynamo_check::findings(&run) {
+        assert_ne!(found.status, Status::Violated, "{found}");
+    }
+    assert_eq!(results(&run), ["ok", "milk", "ok", ""]);
+}

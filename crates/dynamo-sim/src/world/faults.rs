@@ -6,7 +6,7 @@ use dynamo_core::storage::Content;
 use dynamo_core::{Endpoint, EngineKind, Key, MessageKind, NodeId, Subject};
 
 use super::disk::Tear;
-use super::flights::FlightState;
+use super::flights::{FlightId, FlightState};
 use super::hosts::Host;
 use super::network::Delivery;
 use super::{Actor, QueuedEvent, World};
@@ -108,12 +108,26 @@ impl<A: Actor> World<A> {
             QueuedEvent::DiskAnswer { node, .. } | QueuedEvent::TimerDue { node, .. } => *node,
             // The network and the disk are not paused.
             QueuedEvent::Loss(..)
+            | QueuedEvent::Expiry(_)
             | QueuedEvent::DiskDone { .. }
             | QueuedEvent::ClientTimeout { .. }
             | QueuedEvent::NextOfWorkload(_)
             | QueuedEvent::LibraryTimerDue { .. } => return None,
         };
         self.nodes.get_mut(node).filter(|host| host.machine.paused)
+    }
+
+    /// A node that is still fetching the ring reads a message that has waited for a deadline, and
+    /// ignores it. Its sender has moved on, so acting on it later could undo newer writes.
+    pub(super) fn expire(&mut self, id: FlightId, recorder: &mut dyn Recorder) {
+        let Some(Endpoint::Node(node)) = self.flights.get(id).map(|it| it.name.to) else { return };
+        let host = self.nodes.get_mut(node).filter(|it| it.is_fetching && !it.machine.paused);
+        let Some(Host { delayed, .. }) = host else { return };
+        let is_it = |event: &QueuedEvent| matches!(event, QueuedEvent::Arrival(it) if *it == id);
+        if let Some(index) = delayed.iter().position(is_it) {
+            delayed.remove(index);
+            self.arrive(id, id.sent, recorder);
+        }
     }
 
     /// The events that a pause has delayed happen now, in their order. The timers of a process that

@@ -29,7 +29,8 @@ pub(super) struct Host<A> {
     /// How often each timer has fired: chance is drawn from it.
     pub firings: Map<Timer, u64>,
     pub machine: MachineState,
-    /// Whether the process is fetching the ring. Until then, requests wait in its sockets.
+    /// Whether the process is fetching the ring. Until then, messages wait in its sockets, each for
+    /// one deadline at most.
     pub is_fetching: bool,
     /// The events that wait until a paused process goes on.
     pub delayed: Vec<QueuedEvent>,
