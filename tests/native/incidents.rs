@@ -12,6 +12,7 @@ mod libraries;
 mod mechanisms;
 mod membership;
 mod messages;
+mod remedies;
 mod rules;
 mod sentences;
 mod vacuity;

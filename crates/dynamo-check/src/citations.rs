@@ -1,14 +1,16 @@
-//! Confirms the cause of a check's result: replays run the same check and look for the same breach.
+//! Confirms the cause and the remedy of a check's result: replays run the same check and look for the
+//! same breach.
 
 use alloc::vec::Vec;
 
 use dynamo_core::Node;
 use dynamo_sim::{EventId, Finding, Moment, Record, Run, Script, Status, Time, TraceEvent};
 
-use crate::causes::{Causes, Evidence, Observer, PATIENCE, Source};
+use crate::causes::{BUDGET, Causes, Evidence, Observer, PATIENCE, Source, occurs};
 use crate::check::Breach;
 use crate::checks::Checks;
 use crate::known::Known;
+use crate::reasons::{Candidates, Remedy, with_settings};
 use crate::running::Citation;
 
 /// The results of one run whose causes have been tested.
@@ -21,30 +23,68 @@ impl Citations {
         checks.checks.iter().map(|it| it.finding(now, &checks.known, &self.0)).collect()
     }
 
-    /// Tests the cause of one more result. `None` if none is left.
+    /// Tests the cause and the remedy of one more result. `None` if none is left.
     pub(crate) fn test_next(&mut self, run: &Run, checks: &Checks, now: Time) -> Option<()> {
         let known = &checks.known;
         let (breach, proposed) = checks.checks.iter().find_map(|check| {
             let breach = check.breach(now, known)?;
-            let evidence = breach.evidence().filter(|it| it.source != Source::Named)?;
+            let evidence = breach.evidence().filter(|evidence| {
+                evidence.source != Source::Named
+                    || Candidates::of(*evidence, &breach.found, known).is_some()
+            })?;
             (!self.0.iter().any(|it| it.is_for(&breach, known))).then_some((breach, evidence))
         })?;
         let until = Moment::end_of(breach.at.map_or(now, |it| it.time + PATIENCE));
         let span = (breach.at.unwrap_or(until), until);
-        let mut observer = Recurrence { breach: &breach, now, checks: None, evidence: None };
-        let causes = Causes::find(run, known, &[proposed.source], span, &mut observer);
+        let mut observer = Recurrence {
+            breach: &breach,
+            now,
+            original: Some(known),
+            checks: None,
+            evidence: None,
+        };
+        let causes = match proposed.source {
+            Source::Named => Causes::default(),
+            source => Causes::find(run, known, &[source], span, &mut observer),
+        };
         // If the trace blamed a harmless fault, its explanation is wrong too.
         let is_refuted =
             known.faults.origin(proposed.source).is_some_and(|it| !causes.contains(it));
         let evidence = observer.evidence.filter(|_| is_refuted).unwrap_or(proposed);
-        self.0.push(Citation { breach, faults: known.faults.all.len(), evidence, causes });
+        // A remedy must prevent the breach, whatever would cause it then.
+        observer.original = None;
+        let remedy = Candidates::of(evidence, &breach.found, known)
+            .filter(|_| run.trace().count_until(span.0) < BUDGET)
+            .and_then(|candidates| test_remedies(candidates, run.script(), until, &mut observer))
+            .unwrap_or_default();
+        self.0.push(Citation { breach, faults: known.faults.all.len(), evidence, causes, remedy });
         Some(())
     }
+}
+
+/// Replays the script with each candidate until one prevents the breach. `None` if the budget runs
+/// out.
+fn test_remedies(
+    candidates: Candidates,
+    script: &Script,
+    until: Moment,
+    observer: &mut dyn Observer,
+) -> Option<Remedy> {
+    let mut budget = BUDGET;
+    for settings in candidates.settings {
+        let Some(changed) = with_settings(script, &settings) else { continue };
+        if !occurs(&changed, until, observer, &mut budget)? {
+            return Some(Remedy::Confirmed(settings));
+        }
+    }
+    Some(Remedy::Refuted)
 }
 
 struct Recurrence<'a> {
     breach: &'a Breach,
     now: Time,
+    /// If given, a breach counts only if its explanation is also true of this run.
+    original: Option<&'a Known>,
     checks: Option<Checks>,
     /// From the last replay with the breach, which has none of the harmless faults.
     evidence: Option<Evidence>,
@@ -62,8 +102,12 @@ impl Observer for Recurrence<'_> {
         let Checks { checks, clients, .. } = self.checks.as_mut()?;
         checks[0].see(id, record, known, clients);
         if let Some(again) = checks[0].breaches.first() {
-            self.evidence = again.evidence();
-            return Some(true);
+            let evidence = again.evidence();
+            let is_same = evidence.zip(self.original).is_none_or(|(it, run)| it.is_true_of(run));
+            if is_same {
+                self.evidence = evidence;
+            }
+            return Some(is_same);
         }
         let TraceEvent::OperationEnded { request, .. } = record.event else { return None };
         (self.breach.response == Some(request)).then_some(false)

@@ -113,12 +113,13 @@ pub use summary::Summary;
 
 /// What all checks find at the horizon of a run. None is `ok` if the run reached a limit before.
 ///
-/// It replays nothing, so it calls a command a "possible cause". [`report`] tests each cause.
+/// It replays nothing, so it calls a command a "possible cause" and a setting a "possible remedy".
+/// [`report`] tests both.
 pub fn findings(run: &Run) -> Vec<Finding> {
     findings_at_horizon(&checked(run), run, false)
 }
 
-/// The same, with each cause tested by replay.
+/// The same, with each cause and remedy tested by replay.
 #[doc(hidden)]
 pub fn confirmed_findings(run: &Run) -> Vec<Finding> {
     findings_at_horizon(&checked(run), run, true)

@@ -3,6 +3,7 @@
 
 mod exempt;
 mod holds;
+mod remedies;
 
 use alloc::string::{String, ToString};
 
@@ -17,6 +18,7 @@ use crate::check::{Breach, Grounds};
 use crate::known::Known;
 use crate::severity::Fault;
 pub(crate) use exempt::cite;
+pub(crate) use remedies::{Candidates, Remedy, with_settings};
 
 /// The finding of a breach, with its cause and remedy.
 pub(crate) fn explained(Breach { found, grounds, at, .. }: Breach, known: &Known) -> Finding {

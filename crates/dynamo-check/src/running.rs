@@ -9,7 +9,7 @@ use crate::check::property::{self, Property, Verdict};
 use crate::check::{Breach, Breaches, Check, Grounds, Step};
 use crate::clients::ClientHistory;
 use crate::known::Known;
-use crate::reasons;
+use crate::reasons::{self, Candidates, Remedy};
 
 impl<P: Property + Clone + 'static> Check for P {
     fn name(&self) -> &'static str {
@@ -63,17 +63,20 @@ impl Running {
     pub(crate) fn finding(&self, now: Time, known: &Known, tested: &[Citation]) -> Finding {
         let holds = || Breach::plain(Finding::plain(self.breaches.check, Status::Holds));
         let mut breach = self.breach(now, known).unwrap_or_else(holds);
-        let cause = match tested.iter().find(|it| it.is_for(&breach, known)) {
-            Some(it) => {
-                breach.grounds = Grounds::Evidence(it.evidence);
-                Some((it.evidence.source, it.causes.clone()))
-            }
-            None => breach.evidence().map(|it| (it.source, Causes::untested(it.source, known))),
-        };
+        let citation = tested.iter().find(|it| it.is_for(&breach, known));
+        if let Some(citation) = citation {
+            breach.grounds = Grounds::Evidence(citation.evidence);
+        }
+        let evidence = breach.evidence();
+        let candidates = evidence.and_then(|it| Candidates::of(it, &breach.found, known));
         let mut found = reasons::explained(breach, known);
         found.detail = reasons::sentence(&found, self.breaches.skipped, known);
-        if let (Some(sentence), Some((source, causes))) = (&mut found.detail, cause) {
-            reasons::cite(sentence, source, &causes, known);
+        if let (Some(sentence), Some(Evidence { source, .. })) = (&mut found.detail, evidence) {
+            let untested = Causes::untested(source, known);
+            reasons::cite(sentence, source, citation.map_or(&untested, |it| &it.causes), known);
+            if let Some(candidates) = candidates {
+                candidates.recommend(citation.map_or(&Remedy::Untested, |it| &it.remedy), sentence);
+            }
         }
         found
     }
@@ -87,6 +90,7 @@ pub(crate) struct Citation {
     pub(crate) faults: usize,
     pub(crate) evidence: Evidence,
     pub(crate) causes: Causes,
+    pub(crate) remedy: Remedy,
 }
 
 impl Citation {

@@ -38,7 +38,7 @@ fn a_write_lost_to_clock_skew_is_named_and_stays_lost() {
         finding(&run, "durability").to_string(),
         "counted durability: put c2.1 of key k was acknowledged but is on no disk, because clock \
          skew gave the earlier put c1.1 on n1 a higher timestamp than it got on n2 (see `clock n1 \
-         +10s` at 0s); synchronize the clocks or use versions=dotted."
+         +10s` at 0s); synchronize the clocks, or use versions=dotted."
     );
     let summary = Summary::of(&run);
     assert_eq!((summary.lost_writes, summary.stale_reads), (1, 1));

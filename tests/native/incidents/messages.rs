@@ -64,7 +64,10 @@ fn a_healthy_cluster_that_fails_requests_is_not_ok() {
     let run = play("latency=constant-40ms; at 0s c1 put k v; at 1s c1 get k");
     let found = finding(&run, "liveness").to_string();
     assert!(
-        found.starts_with("counted") && found.ends_with("timeouts (first of 2 cases)."),
+        found.starts_with("counted")
+            && found.ends_with(
+                "; use answer-within=175ms deadline=420ms client-timeout=1.75s (first of 2 cases)."
+            ),
         "{found}"
     );
 }

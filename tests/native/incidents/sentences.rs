@@ -151,7 +151,7 @@ fn a_result_names_the_subject_the_cause_and_the_remedy() {
             format!("{named} exchange-every=never; {missed}; until 30s"),
             "convergence",
             "counted convergence: key k differs between A and its other replicas, because a write \
-             was missed and anti-entropy is off (see `crash A` at 0s); add `repair A` or set exchange-every.",
+             was missed and anti-entropy is off (see `crash A` at 0s); add `repair A`, or use exchange-every=1s.",
         ),
         (
             format!(
@@ -159,14 +159,14 @@ fn a_result_names_the_subject_the_cause_and_the_remedy() {
             ),
             "register",
             "counted register: get c2.1 of key k did not return put c1.1, because R = 1 and W = 2 \
-             need not overlap with N = 3; choose R + W > N.",
+             need not overlap with N = 3; use r=2.",
         ),
         (
             format!("{named}; at 0s c1 put k v; at 1s wipe A; at 1s wipe B; at 2s wipe C"),
             "durability",
             "excused durability: put c1.1 of key k was acknowledged but is on no disk, because C was \
              wiped (see `wipe A` at 1s, `wipe B` at 1s and `wipe C` at 2s); \
-             raise W or N, and let repair finish between disk faults.",
+             let repair finish between disk faults.",
         ),
     ] {
         assert_eq!(finding(&play(&text), check).to_string(), expected);

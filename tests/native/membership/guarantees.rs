@@ -141,7 +141,10 @@ fn a_missed_write_names_the_read_the_key_the_cause_and_the_remedy() {
             format!("{ring}; {split}"),
             "count fallbacks and need not overlap (see `cut n1 n4 from n2 n3 n5` at 0s); use mode=strict",
         ),
-        (format!("{ring} mode=strict w=1; {split}"), "R + W = 2 + 1 does not exceed N = 3; raise"),
+        (
+            format!("{ring} mode=strict w=1; {split}"),
+            "R + W = 2 + 1 does not exceed N = 3; use r=3",
+        ),
         (
             format!(
                 "{SIX} {NO_REPAIR} mode=local-quorum; at 0s crash zone east; at 0s c1 put k v; \
@@ -153,7 +156,7 @@ fn a_missed_write_names_the_read_the_key_the_cause_and_the_remedy() {
             "nodes=6 n=6 mode=local-quorum zones=\"east: n1-n4, west: n5-n6\"; \
              at 0s cut n1 n2 from n3 n4; at 0s c1 put k v via n1; at 0.5s c1 get k via n3"
                 .into(),
-            "does not exceed the 4 replicas in east; raise",
+            "does not exceed the 4 replicas in east; use mode=strict r=5",
         ),
         (
             format!(

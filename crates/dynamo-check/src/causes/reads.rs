@@ -95,7 +95,45 @@ fn fallback(request: RequestId, is_any: bool, known: &Known) -> Option<Source> {
     })
 }
 
+/// Why a get or the put that it missed depended on a fallback.
+fn sloppy(
+    put: RequestId,
+    get: RequestId,
+    is_unacknowledged: bool,
+    known: &Known,
+) -> Option<Source> {
+    // A strict put that failed can still be a hint, which only a sloppy read finds.
+    let is_own = |it: &Round| it.replicas().any(|own| it.by == own.node.into());
+    let is_hinted = !known.requests.rounds(put).iter().all(is_own);
+    fallback(get, false, known)
+        .or_else(|| fallback(put, is_unacknowledged, known))
+        .or((is_unacknowledged && is_hinted).then_some(Source::Named))
+}
+
 impl Evidence {
+    /// Whether evidence from a replay is also true of the original run. Leaving out a command can
+    /// bring the same result about in another way: a dead node that is not removed gets a fallback.
+    pub(crate) fn is_true_of(&self, original: &Known) -> bool {
+        let Known { oracle, requests, .. } = original;
+        let (put, get, gap) = match self.reason {
+            Reason::Missed { put, get, gap } => (put, get, gap),
+            Reason::Repeated(put, _) => return oracle.puts.has_two_dots(put),
+            _ => return true,
+        };
+        let (Some(write), Some(read)) = (oracle.operation(put), oracle.operation(get)) else {
+            return false;
+        };
+        let is_unacknowledged =
+            oracle.puts.acknowledged(put).is_none_or(|at| at >= requests.began(get));
+        match gap {
+            Gap::Sloppy => sloppy(put, get, is_unacknowledged, original).is_some(),
+            Gap::Small(n) => read.needed + write.needed <= n,
+            Gap::Zones => [read, write].iter().any(|it| it.strictness == Strictness::Local),
+            Gap::Unacknowledged => is_unacknowledged,
+            Gap::FormerMember | Gap::DiskFault | Gap::Removal => true,
+        }
+    }
+
     /// Why a get may miss a put.
     pub(crate) fn missed(put: RequestId, get: &Started, known: &Known) -> Option<Self> {
         let discarded = Evidence::discarded(put, known);
@@ -120,9 +158,6 @@ impl Evidence {
         };
         let since = known.oracle.puts.began(put);
         let is_unacknowledged = matches!(gap, Gap::Unacknowledged);
-        // A strict put that failed can still be a hint, which only a sloppy read finds.
-        let is_own = |it: &Round| it.replicas().any(|own| it.by == own.node.into());
-        let is_hinted = !requests.rounds(put).iter().all(is_own);
         let reads_all = get.strictness.primaries(get.needed) >= transitions.largest_n_since(since);
         match gap {
             _ if !rounds.is_empty() && rounds.iter().all(has_heard_it) => None,
@@ -132,12 +167,9 @@ impl Evidence {
             Gap::Small(..) | Gap::Zones => with(gap, Some(Source::Named)),
             Gap::Unacknowledged if !reads_all => with(gap, Some(Source::Named)),
             Gap::Sloppy | Gap::Unacknowledged => {
-                let sloppy = fallback(get.request, false, known)
-                    .or_else(|| fallback(put, is_unacknowledged, known))
-                    .or((is_unacknowledged && is_hinted).then_some(Source::Named));
                 // A transfer need not include a write that is on one replica only.
                 let moved = || ring_change(&get.key, since, known).filter(|_| is_unacknowledged);
-                with(Gap::Sloppy, sloppy)
+                with(Gap::Sloppy, sloppy(put, get.request, is_unacknowledged, known))
                     .or_else(|| with(Gap::Removal, removal(put, known)))
                     .or_else(|| with(gap, moved()))
             }

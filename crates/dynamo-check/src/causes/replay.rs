@@ -17,8 +17,8 @@ use super::search::search;
 use super::{Known, Source};
 use crate::conditions::is_wrong_on_purpose;
 
-/// The most events that are replayed for one result.
-const BUDGET: usize = 250_000;
+/// The most events that are replayed for the causes of one result, and for its remedy.
+pub(crate) const BUDGET: usize = 250_000;
 /// Starting a replay takes about as long as this many events.
 const START: usize = 200;
 /// A result that comes this much later in a replay has not gone away.
@@ -159,7 +159,7 @@ fn with_only(faults: &mut dyn Iterator<Item = &Fault>, original: &Script) -> Scr
 }
 
 /// Whether the result occurs in a run of this script. `None` if the budget runs out.
-fn occurs(
+pub(crate) fn occurs(
     script: &Script,
     until: Moment,
     observer: &mut dyn Observer,

@@ -8,7 +8,7 @@ use dynamo_sim::trace::Ended;
 use dynamo_sim::{EventId, Record, TraceEvent};
 
 use crate::audit::{Anomaly, Audit, Flag};
-use crate::causes::{Observer, PATIENCE};
+use crate::causes::{Evidence, Observer, PATIENCE};
 use crate::known::Known;
 use crate::oracle::writers;
 
@@ -16,8 +16,8 @@ use crate::oracle::writers;
 const NEARBY: Duration = Duration::millis(500);
 
 pub(super) enum Symptom<'a> {
-    /// A wrong read or a lost write.
-    Flagged(&'a Flag),
+    /// A wrong read or a lost write, with the state after it.
+    Flagged(&'a Flag, &'a Known),
     Fails(RequestId),
     /// A get returns the versions of these puts.
     Siblings(RequestId, Vec<RequestId>),
@@ -42,7 +42,7 @@ impl<'a> Symptom<'a> {
         known: &'a Known,
     ) -> Option<Self> {
         if let Some(flag) = audit.flags().iter().rfind(|it| it.event == id) {
-            return Some(Symptom::Flagged(flag));
+            return Some(Symptom::Flagged(flag, known));
         }
         let (request, ended) = match &record.event {
             TraceEvent::OperationEnded { request, ended } => (*request, ended),
@@ -79,18 +79,20 @@ impl Observer for Symptom<'_> {
             _ => None,
         };
         match self {
-            Symptom::Flagged(Flag { anomaly: Anomaly::LostWrite, write, key, .. }) => {
+            Symptom::Flagged(Flag { anomaly: Anomaly::LostWrite, write, key, .. }, _) => {
                 let may_lose =
                     response(*write).is_some() || known.changes.iter().any(|it| it.key == *key);
                 (may_lose && oracle.lost(key).contains(write)).then_some(true)
             }
-            Symptom::Flagged(Flag { anomaly, request, write, .. }) => {
+            Symptom::Flagged(Flag { anomaly, request, write, .. }, original) => {
                 let Ended::Found { siblings } = response(*request)? else { return Some(false) };
                 let (read, found) = (oracle.read(siblings)?, writers(siblings));
+                let cause = Evidence::missed(*write, oracle.operation(*request)?, known);
                 Some(match anomaly {
                     Anomaly::Resurrected(value) => {
                         read.resurrected().iter().any(|it| it.0 == *value)
                     }
+                    _ if cause.is_some_and(|it| !it.is_true_of(original)) => false,
                     Anomaly::MissedSibling => {
                         read.acks.iter().any(|it| it.write == *write)
                             && !puts.is_covered(*write, &found)

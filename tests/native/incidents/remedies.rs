@@ -1,0 +1,66 @@
+//! A result recommends a setting only if the setting prevents it.
+
+use dynamo_check::audit::Audit;
+use dynamo_check::diagnosis::diagnose;
+use dynamo_sim::explain::Question;
+use dynamo_sim::{Status, TraceEvent};
+
+use super::{finding, play};
+
+const RING: &str = "nodes=5 positions=even key-positions=\"cart: 10\" anti-entropy=off";
+
+#[test]
+fn a_stale_read_after_a_removal_is_not_blamed_on_fallbacks() {
+    let run = play(&format!(
+        "{RING} n=1 r=1 w=1; at 0s c1 put cart a; at 1s crash n1; at 2s remove n1; at 10s c1 get cart"
+    ));
+    for check in ["sessions", "register"] {
+        let text = finding(&run, check).to_string();
+        assert!(text.contains("a removal") && text.contains("`remove n1"), "{text}");
+        assert!(!text.contains("fallback") && !text.contains("mode=strict"), "{text}");
+    }
+    let mut audit = Audit::new(&run.script().setup);
+    audit.follow(run.trace());
+    let read = Question::Event(finding(&run, "sessions").guilty[0]);
+    let faults = diagnose(&run, &audit, &read, &|put| put.to_string()).faults;
+    let mut events = faults.iter().map(|id| &run.trace().get(*id).expect("a record").event);
+    assert!(events.any(|event| matches!(event, TraceEvent::CommandApplied { line: 2, .. })));
+}
+
+#[test]
+fn a_recommended_setting_prevents_the_result() {
+    let split =
+        "at 0s cut n1 n4 from n2 n3 n5; at 0s c1 put cart a via n1; at 1s c1 get cart via n3";
+    let wipes = "at 0s c1 put cart a; at 1s wipe n1; at 1s wipe n2; at 1s wipe n3";
+    let rivals = "at 0s c1 put cart a via n1; at 1s c2 put cart b via n1";
+    for (setting, lines, check, remedy) in [
+        ("", split, "register", "mode=strict"),
+        // With fallbacks, a larger R alone does not help.
+        ("r=1", split, "register", "mode=strict r=2"),
+        // Nor does a larger W, since all three replicas had the write.
+        ("", wipes, "durability", "n=4"),
+        ("versions=clocks", rivals, "durability", "versions=dotted"),
+    ] {
+        let run = play(&format!("{RING} {setting}; {lines}"));
+        let text = finding(&run, check).to_string();
+        assert!(text.ends_with(&format!(" use {remedy}.")), "{text}");
+        let remedied = play(&format!("{RING} {remedy}; {lines}"));
+        assert_eq!(finding(&remedied, check).status, Status::Holds, "{remedy}");
+
+        let untested = dynamo_check::findings(&run).into_iter().find(|it| it.check == check);
+        assert!(untested.expect("a check").to_string().contains("; possible remedy: "));
+    }
+}
+
+#[test]
+fn a_setting_that_changes_nothing_is_not_recommended() {
+    // One node allows neither a larger W nor a larger N.
+    let text = finding(&play("nodes=1; at 0s c1 put cart a; at 1s wipe n1"), "durability");
+    assert!(text.to_string().ends_with("; let repair finish between disk faults."), "{text}");
+
+    // The crash takes the write buffer, but the wipe would take a log as well.
+    let run = play("nodes=1 engine=buffered; at 0s c1 put cart a; at 20ms crash n1; at 1s wipe n1");
+    let text = finding(&run, "durability").to_string();
+    assert!(text.contains("write buffer"), "{text}");
+    assert!(text.ends_with("; replays found no setting that prevents it."), "{text}");
+}
