@@ -106,3 +106,25 @@ fn phi_convicts_a_dead_node_after_as_many_periods_as_the_setting_says() {
         }
     }
 }
+
+#[test]
+fn phi_notices_a_second_crash_after_a_long_outage_as_quickly_as_the_first() {
+    // If the outage counted as an interval between heartbeats, it would multiply their mean.
+    let text = format!(
+        "dynamo 1\nsetup {USUAL} detector=phi probe-every=100ms\n\
+         at 2s crash n3\nat 30s restart n3\nat 32s crash n3\nuntil 36s\n"
+    );
+    let run = Run::new(text.parse().expect("a run"));
+    let suspicions = run.trace().iter().filter(|(_, record)| {
+        matches!(
+            record.event,
+            TraceEvent::Noted { fact: Fact::SeemsDown { node: NodeId(3), .. }, .. }
+        )
+    });
+    let times: Vec<u64> = suspicions.map(|(_, it)| it.moment.time.as_micros() / 1_000).collect();
+    for crash in [2_000, 32_000] {
+        // Phi reaches 8 after 19 heartbeats, counted from the last response.
+        let in_time = times.iter().filter(|time| (crash + 1_700..crash + 2_100).contains(*time));
+        assert_eq!(in_time.count(), 4, "the crash at {crash}ms: {times:?}");
+    }
+}
