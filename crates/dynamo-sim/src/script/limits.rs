@@ -14,3 +14,9 @@ pub const MAX_LAB_NODES: u16 = 1_000;
 pub const MAX_CLIENTS: u16 = 64;
 /// The latest simulated time.
 pub const MAX_TIME: Time = Time(3_600_000_000);
+/// The most words in a line.
+pub(super) const MAX_WORDS: usize = 512;
+/// The most entries of a list: enough to name every node and every client once.
+pub(super) const MAX_LISTED: usize = (MAX_NODES + MAX_CLIENTS) as usize;
+/// The most latency rules: enough for every link between 32 nodes.
+pub(super) const MAX_LATENCY_RULES: usize = 1_024;

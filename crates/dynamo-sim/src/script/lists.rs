@@ -11,7 +11,7 @@ use dynamo_core::{ClientId, Endpoint, MessageKind, MessageName, NodeId, Zone};
 use dynamo_words as say;
 use serde::{Deserialize, Serialize};
 
-use super::limits::MAX_NODES;
+use super::limits::{MAX_LATENCY_RULES, MAX_LISTED, MAX_NODES};
 use super::values::{client, endpoint, named_node, zone};
 use crate::latency::Latency;
 
@@ -61,14 +61,17 @@ impl fmt::Display for LatencyRule {
     }
 }
 
-/// Splits `left: right, left: right`; none if a part has no colon. An empty text has no parts.
-fn parts(text: &str) -> Option<Vec<(&str, &str)>> {
+/// Splits `left: right, left: right` into at most so many parts. An empty text has none.
+fn parts<'a>(text: &'a str, most: usize, form: &str) -> Result<Vec<(&'a str, &'a str)>, String> {
     let mut parts = Vec::new();
     for part in text.split(',').filter(|_| !text.trim().is_empty()) {
-        let (left, right) = part.split_once(':')?;
+        if parts.len() == most {
+            return Err(say::layout::at_most(most));
+        }
+        let (left, right) = part.split_once(':').ok_or(form)?;
         parts.push((left.trim(), right.trim()));
     }
-    Some(parts)
+    Ok(parts)
 }
 
 /// A node or a client in a list.
@@ -115,9 +118,9 @@ impl Listed for ClientId {
     }
 }
 
-/// Reads `n1 n4-n6` or `c1 c4-c6`.
-fn ids<T: Listed>(text: &str, names: &[String]) -> Option<Vec<T>> {
-    let id = |text| T::read(text, names);
+/// Reads `n1 n4-n6` or `c1 c4-c6`. `form` is the error for anything else.
+fn ids<T: Listed>(text: &str, names: &[String], form: &str) -> Result<Vec<T>, String> {
+    let id = |text| T::read(text, names).ok_or(form);
     let mut ids = Vec::new();
     for word in text.split_whitespace() {
         match word.split_once('-') {
@@ -125,13 +128,16 @@ fn ids<T: Listed>(text: &str, names: &[String]) -> Option<Vec<T>> {
             Some((first, last)) => {
                 let (first, last) = (id(first)?.number(), id(last)?.number());
                 if first >= last || last > MAX_NODES {
-                    return None;
+                    return Err(form.into());
                 }
                 ids.extend((first..=last).map(T::numbered));
             }
         }
+        if ids.len() > MAX_LISTED {
+            return Err(say::layout::at_most(MAX_LISTED));
+        }
     }
-    (!ids.is_empty()).then_some(ids)
+    if ids.is_empty() { Err(form.into()) } else { Ok(ids) }
 }
 
 /// Prints what [`ids`] reads; three or more in a row as a range.
@@ -147,17 +153,17 @@ pub(super) fn show_ids<T: Listed>(ids: &[T]) -> String {
 }
 
 pub(super) fn seeds(text: &str, names: &[String]) -> Result<Vec<NodeId>, String> {
-    let seeds = ids(text, names).filter(|seeds| seeds.len() <= 8);
+    let seeds = ids(text, names, say::script::SEEDS).ok().filter(|seeds| seeds.len() <= 8);
     seeds.ok_or_else(|| say::script::SEEDS.to_string())
 }
 
 pub(super) fn weights(text: &str, names: &[String]) -> Result<Map<NodeId, u8>, String> {
     let wrong = || say::script::weights(MAX_WEIGHT);
     let mut weights = Map::new();
-    for (left, right) in parts(text).ok_or_else(wrong)? {
+    for (left, right) in parts(text, MAX_LISTED, &wrong())? {
         let weight = right.parse().ok().filter(|weight| (1..=MAX_WEIGHT).contains(weight));
         let weight = weight.ok_or_else(wrong)?;
-        for node in ids::<NodeId>(left, names).ok_or_else(wrong)? {
+        for node in ids::<NodeId>(left, names, &wrong())? {
             if weights.insert(node, weight).is_some() {
                 return Err(say::script::only_once(node));
             }
@@ -172,14 +178,13 @@ pub(super) fn show_weights(weights: &Map<NodeId, u8>) -> String {
 }
 
 pub(super) fn zones<T: Listed>(text: &str, names: &[String]) -> Result<Map<T, Zone>, String> {
-    let wrong = || T::ZONES.to_string();
     let mut zones = Map::new();
-    for (left, right) in parts(text).ok_or_else(wrong)? {
-        let zone = zone(left).ok_or_else(wrong)?;
+    for (left, right) in parts(text, MAX_LISTED, T::ZONES)? {
+        let zone = zone(left).ok_or(T::ZONES)?;
         if zones.values().any(|other| *other == zone) {
             return Err(say::script::only_once(zone));
         }
-        for node in ids::<T>(right, names).ok_or_else(wrong)? {
+        for node in ids::<T>(right, names, T::ZONES)? {
             if zones.insert(node, zone.clone()).is_some() {
                 return Err(say::script::only_once(node));
             }
@@ -229,7 +234,7 @@ pub(super) fn rules(text: &str, names: &[String]) -> Result<Vec<LatencyRule>, St
         };
         Ok(LatencyRule { kind, link, latency: right.parse()? })
     };
-    parts(text).ok_or_else(wrong)?.into_iter().map(read).collect()
+    parts(text, MAX_LATENCY_RULES, say::script::LATENCIES)?.into_iter().map(read).collect()
 }
 
 pub(super) fn show_rules(rules: &[LatencyRule]) -> String {
@@ -269,8 +274,8 @@ mod tests {
     fn nodes_in_a_row_are_written_as_a_range() {
         let all = [1, 3, 4, 5, 6, 8, 9].map(NodeId);
         assert_eq!(show_ids(&all), "n1 n3-n6 n8 n9");
-        assert_eq!(ids::<NodeId>("n1 n3-n6 n8 n9", &[]).unwrap(), all);
-        assert_eq!(ids::<NodeId>("n5-n99999", &[]), None);
+        assert_eq!(ids::<NodeId>("n1 n3-n6 n8 n9", &[], "").unwrap(), all);
+        assert_eq!(ids::<NodeId>("n5-n99999", &[], "a list"), Err("a list".into()));
     }
 
     #[test]

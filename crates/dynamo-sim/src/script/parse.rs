@@ -146,9 +146,10 @@ fn read_setup(words: &mut Words) -> Result<Setup, ParseError> {
     Ok(setup)
 }
 
-fn expectations(words: &mut Words) -> Result<Vec<Expectation>, ParseError> {
-    let mut expect = Vec::new();
-    while let Some(token) = words.next() {
+fn read_expectations(expect: &mut Vec<Expectation>, words: &mut Words) -> Result<(), ParseError> {
+    loop {
+        words.check_room(expect.len())?;
+        let Some(token) = words.next() else { return Ok(()) };
         let (check, status) = token.text.split_once('=').unwrap_or((&token.text, "ok"));
         let known = ["ok", "not-yet-due", "counted", "excused", "violated"];
         if !known.contains(&status) {
@@ -156,7 +157,6 @@ fn expectations(words: &mut Words) -> Result<Vec<Expectation>, ParseError> {
         }
         expect.push(Expectation { check: check.to_string(), status: status.to_string() });
     }
-    Ok(expect)
 }
 
 /// The part of a script in which the next line stands.
@@ -331,7 +331,7 @@ fn read_line(
             Ok(Part::End)
         }
         (Part::Lines | Part::End, "expect") => {
-            script.expect.extend(expectations(words)?);
+            read_expectations(&mut script.expect, words)?;
             script.closing.extend(comments);
             Ok(Part::End)
         }

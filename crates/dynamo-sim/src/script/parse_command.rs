@@ -22,11 +22,14 @@ use crate::rate::Rate;
 /// The operations of clients.
 pub(super) const OPERATIONS: [&str; 3] = ["put", "get", "delete"];
 
-/// Endpoints up to `from`, `to` or the end of the line.
-fn group(words: &mut Words) -> Result<Vec<Endpoint>, ParseError> {
-    let mut group = Vec::from([words.endpoint()?]);
-    while words.peek().is_some_and(|word| word != "from" && word != "to") {
+/// Endpoints up to `from`, `to` or the end of the line. `listed` counts those of all groups, since
+/// a command affects every pair of them.
+fn group(words: &mut Words, listed: &mut usize) -> Result<Vec<Endpoint>, ParseError> {
+    let mut group = Vec::new();
+    while group.is_empty() || words.peek().is_some_and(|word| word != "from" && word != "to") {
+        words.check_room(*listed)?;
         group.push(words.endpoint()?);
+        *listed += 1;
     }
     Ok(group)
 }
@@ -36,15 +39,16 @@ pub(super) fn links(words: &mut Words) -> Result<Cut, ParseError> {
     if let Some(first) = words.optional_zone()? {
         return zones(words, first);
     }
-    let first = group(words)?;
+    let listed = &mut 0;
+    let first = group(words, listed)?;
     if words.peek() == Some("to") {
         words.exactly("to")?;
-        return Ok(Cut::OneWay(first, group(words)?));
+        return Ok(Cut::OneWay(first, group(words, listed)?));
     }
     let mut groups = Vec::from([first]);
     loop {
         words.exactly("from")?;
-        groups.push(group(words)?);
+        groups.push(group(words, listed)?);
         if words.tokens.peek().is_none() {
             return Ok(Cut::Groups(groups));
         }
@@ -55,6 +59,7 @@ fn zones(words: &mut Words, first: Zone) -> Result<Cut, ParseError> {
     let mut zones = Vec::from([first]);
     while zones.len() < 2 || words.tokens.peek().is_some() {
         words.exactly("from")?;
+        words.check_room(zones.len())?;
         match words.optional_zone()? {
             Some(zone) => zones.push(zone),
             None => words.exactly("zone")?,

@@ -12,7 +12,7 @@ use super::aliases::{self, Aliases};
 use super::command::MessageRef;
 use super::error::{ParseError, nearest};
 use super::levels::Levels;
-use super::limits::{MAX_CLIENTS, MAX_TIME};
+use super::limits::{MAX_CLIENTS, MAX_LISTED, MAX_TIME, MAX_WORDS};
 use super::setting::{self, Setting};
 use super::setup::Setup;
 use super::suggest::closest;
@@ -48,6 +48,11 @@ impl Words {
                 continue;
             }
             let (token, next) = read_token(line, &characters, at)?;
+            if tokens.len() == MAX_WORDS {
+                let (column, found) = (token.column, token.written.chars().take(40).collect());
+                let expected = format!("a line of at most {MAX_WORDS} words");
+                return Err(ParseError { line, column, found, expected, meant: None });
+            }
             if let Some(last) = tokens.last_mut() {
                 last.is_before_sign = token.text.starts_with('=') && token.quoted_from != Some(0);
             }
@@ -186,6 +191,14 @@ impl Words {
     /// The next word if it is not in quotes.
     pub(crate) fn peek(&mut self) -> Option<&str> {
         self.tokens.peek().filter(|token| token.quoted_from.is_none()).map(|it| it.text.as_str())
+    }
+
+    /// Fails at the next word if a list that has this many entries is full.
+    pub(super) fn check_room(&mut self, listed: usize) -> Result<(), ParseError> {
+        match self.tokens.next_if(|_| listed >= MAX_LISTED) {
+            None => Ok(()),
+            Some(token) => Err(self.error(&token, say::layout::at_most(MAX_LISTED))),
+        }
     }
 
     /// Fails if words are left.
