@@ -73,6 +73,8 @@ pub mod explain;
 pub mod history;
 #[doc(hidden)]
 pub mod hold;
+#[doc(hidden)]
+pub mod reach;
 pub mod script;
 pub mod swarm;
 pub mod trace;

@@ -4,4 +4,5 @@ mod idle;
 mod lists;
 mod messages;
 mod models;
+mod reach;
 mod typed;

@@ -51,3 +51,27 @@ fn a_slow_network_does_not_make_every_node_coordinate() {
         assert!((1..=2).contains(&coordinators.len()), "{coordinators:?}");
     }
 }
+
+#[test]
+fn the_load_balancer_picks_a_node_that_runs_and_that_the_client_reaches() {
+    let puts: String = (1..=12).map(|second| format!("at {second}s c1 put cart v;")).collect();
+    for faults in [
+        // The only running nodes are cut off from most of the cluster.
+        "at 0s partition n1 n2 from n3 n4 n5; at 0s crash n3; at 0s crash n4; at 0s crash n5",
+        "at 0s hold c1 from n3 n4 n5",
+        "at 0s hold n1 n2 n4 from n3 n5",
+    ] {
+        let run =
+            play(&format!("nodes=5 positions=even key-positions=\"cart: 10\"; {faults}; {puts}"));
+        assert_eq!(results(&run), ["ok"; 12], "{faults}");
+    }
+}
+
+#[test]
+fn a_retry_returns_to_the_only_running_node() {
+    let run = play(
+        "nodes=3 r=1 w=1 retries=1; at 0s crash n2; at 0s crash n3; at 0s lose put c1.1 c1 n1; \
+         at 1s c1 put cart v",
+    );
+    assert_eq!(results(&run), ["ok"]);
+}

@@ -1,20 +1,10 @@
 //! Whether the cluster has finished reacting to a membership change or a recovery.
 
 use dynamo_core::{NodeId, Operation, Store};
+pub use dynamo_sim::reach::{are_connected, is_running};
 use dynamo_sim::script::Setting;
 use dynamo_sim::{Command, View};
 use dynamo_words as say;
-
-/// Whether a node is up and processes messages.
-pub fn is_running(view: &View, node: NodeId) -> bool {
-    view.nodes.get(&node).is_some_and(|it| it.is_up() && !it.machine.paused)
-}
-
-/// Whether two nodes can exchange messages.
-pub fn are_connected(view: &View, one: NodeId, other: NodeId) -> bool {
-    let is_cut = |from: NodeId, to: NodeId| view.links.cuts.holds_back(from.into(), to.into());
-    is_running(view, one) && is_running(view, other) && !is_cut(one, other) && !is_cut(other, one)
-}
 
 /// Whether a running member has yet to complete a membership change.
 pub fn is_changing(view: &View) -> bool {

@@ -13,10 +13,10 @@ use dynamo_core::node::coordinator::Round;
 use dynamo_core::quorum::{Demand, Standing};
 use dynamo_core::ring::PreferenceList;
 use dynamo_core::{ClientId, NodeId, NotFound, Replica, Ring, Strictness};
-use dynamo_sim::View;
+use dynamo_sim::{View, reach};
 
 use super::inventory::{Inventory, Spoke};
-use super::reach::{Nodes, entries, peers};
+use super::reach::{Nodes, peers};
 
 /// How a request would end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -128,7 +128,7 @@ struct Cluster<'a> {
 
 impl<'a> Cluster<'a> {
     fn of(view: &'a View, client: ClientId) -> Self {
-        let (direct, balanced) = (peers(view, client.into()), entries(view, client));
+        let (direct, balanced) = (peers(view, client.into()), reach::entries(view, client));
         let (mut nodes, mut entries) = (Vec::new(), Vec::new());
         for (&node, state) in &view.nodes {
             let coordinator = Coordinator {
@@ -137,11 +137,14 @@ impl<'a> Cluster<'a> {
                 suspects: state.suspects.keys().fold(Nodes(0), |all, it| all.with(*it)),
             };
             nodes.push((node, coordinator));
-            if balanced.has(node) && !entries.contains(&coordinator) {
+            if balanced.contains(&node) && !entries.contains(&coordinator) {
                 entries.push(coordinator);
             }
         }
-        let slow = Nodes::matching(view, &|_, it| it.machine.slow > 1);
+        // A wiped node responds only if it gets the ring in time.
+        let slow = Nodes::matching(view, &|node, it| {
+            it.machine.slow > 1 || reach::is_fetching(view, node)
+        });
         Cluster {
             view,
             nodes,

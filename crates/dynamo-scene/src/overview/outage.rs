@@ -5,10 +5,11 @@ use core::cell::OnceCell;
 
 use dynamo_core::{ClientId, Key, NodeId};
 use dynamo_sim::View;
+use dynamo_sim::reach::{are_all_open, is_running};
 
 use super::availability::Availability;
 use super::inventory::{Inventory, Spoke, State};
-use super::reach::{Nodes, is_running, reachable};
+use super::reach::{Nodes, reachable};
 
 /// How many reachable nodes store a key's acknowledged writes, as a replica or as a hint. With
 /// siblings, the one with the fewest copies decides.
@@ -75,12 +76,12 @@ pub struct Outage {
 
 /// Whether a member or a link is out of service.
 pub(super) fn has_fault(view: &View) -> bool {
-    let mut faulty = view.nodes.iter().filter(|it| !is_running(it.1) || it.1.machine.full);
+    let mut faulty = view.nodes.iter().filter(|it| !is_running(view, *it.0) || it.1.machine.full);
     is_partition(view) || faulty.any(|it| view.ring.member(*it.0).is_some())
 }
 
 fn is_partition(view: &View) -> bool {
-    !view.links.cuts.is_empty() || !view.links.clogs.is_empty()
+    !are_all_open(&view.links)
 }
 
 impl Outage {

@@ -5,10 +5,11 @@ use alloc::vec::Vec;
 
 use dynamo_core::node::get::Get;
 use dynamo_core::node::put::{Hop, Put};
-use dynamo_core::{Call, ClientId, Duration, Endpoint, Message, NodeId, RequestId, Shared};
+use dynamo_core::{Call, Duration, Message, NodeId, RequestId, Shared};
 
 use super::clients::{Clients, Held, OpenOperation};
 use super::{Actor, QueuedEvent, World};
+use crate::reach::{Backend, choices};
 use crate::script::{Driven, OperationCommand, OperationKind};
 use crate::trace::{Access, EventId, QuorumKind, Recorder, Refused, Started, TraceEvent};
 
@@ -154,59 +155,30 @@ impl<A: Actor> World<A> {
         }
     }
 
-    /// The node that a load balancer chooses: one that serves the client, and not the one that was
-    /// silent. If there is none, a node on the client's side of a partition, or else any node. Nodes
-    /// in the client's zone come first.
+    /// The node that a load balancer chooses. `silent` did not respond to the last attempt.
     fn balanced(&self, request: RequestId, attempt: u32, silent: Option<NodeId>) -> NodeId {
         let seed = self.setup.seed;
         let chance = match silent {
             None => seed.draw("balance", &request),
             Some(_) => seed.draw("balance", &(request, attempt)),
         };
-        let is_other = |node: &NodeId| Some(*node) != silent;
-        let serves = |node: &NodeId| self.serves(*node, request.client);
-        let mut among: Vec<_> = self.nodes.names().filter(serves).filter(is_other).collect();
-        let is_apart = |node: NodeId| self.is_cut(request.client.into(), node.into());
-        if among.is_empty() && self.nodes.names().any(is_apart) {
-            let is_near = |node: &NodeId| !is_apart(*node) && self.runs(*node);
-            among = self.nodes.names().filter(is_near).filter(is_other).collect();
-        }
-        if among.is_empty() {
-            among = self.nodes.names().filter(is_other).collect();
-        }
-        if among.is_empty() {
-            among = self.nodes.names().collect();
-        }
-        if let Some(zone) = self.setup.client_zones.get(&request.client) {
-            let is_local = |node: &NodeId| self.setup.zone(*node) == Some(zone);
-            if among.iter().any(is_local) {
-                among.retain(is_local);
-            }
-        }
+        let zone = self.setup.client_zones.get(&request.client);
+        let backend = |node| Backend {
+            node,
+            is_up: self.is_up(node),
+            is_ready: self.is_ready(node),
+            is_local: zone.is_some() && self.setup.zone(node) == zone,
+        };
+        let backends: Vec<Backend> = self.nodes.names().map(backend).collect();
+        let among = choices(&self.network.links, &backends, request.client, silent);
         among[chance.below(among.len() as u64) as usize]
     }
 
-    /// Whether a load balancer sends this client to a node: the node runs, the client reaches it, it
-    /// reaches most other nodes, and it was not told to leave. A joining node serves once it has
-    /// heard that it joins.
-    fn serves(&self, node: NodeId, client: ClientId) -> bool {
-        let lacks = |other: &NodeId| self.is_cut(node.into(), (*other).into());
-        let is_alone = || 2 * self.nodes.names().filter(lacks).count() > self.nodes.len();
-        let is_whole = self.network.links.cuts.is_empty();
-        self.runs(node) && (is_whole || !self.is_cut(client.into(), node.into()) && !is_alone())
-    }
-
     /// Whether a node is listed and able to handle requests.
-    fn runs(&self, node: NodeId) -> bool {
+    fn is_ready(&self, node: NodeId) -> bool {
         let Some(host) = self.nodes.get(node) else { return false };
         let runs = host.process.is_some() && !host.machine.paused && !host.disk.has_lost_ring();
         runs && self.is_listed(node)
-    }
-
-    /// Whether a link is cut in either direction.
-    fn is_cut(&self, one: Endpoint, other: Endpoint) -> bool {
-        let cuts = &self.network.links.cuts;
-        cuts.holds_back(one, other) || cuts.holds_back(other, one)
     }
 
     /// Whether load balancers and service discovery list a node.

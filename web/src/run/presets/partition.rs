@@ -1,9 +1,10 @@
 //! The network partition of free play, and the commands that keep its picture true: every node and
 //! every client is on one side and reaches only that side.
 
-use dynamo_core::{Change, ClientId, Endpoint, Key, Member, NodeId, Strictness};
+use dynamo_core::{Change, ClientId, Endpoint, Key, Member, NodeId};
 use dynamo_scene::layout::Layout;
 use dynamo_scene::network;
+pub use dynamo_sim::reach::Walk;
 use dynamo_sim::script::Cut;
 use dynamo_sim::{Command, View};
 use dynamo_words as say;
@@ -46,53 +47,13 @@ pub fn cut(view: &View, key: &Key) -> Result<Command, String> {
     Ok(Command::Cut(Cut::Groups(vec![side(false), side(true)])))
 }
 
-/// The nodes that a request for a key can use before its deadline: the primaries, then one round of
-/// fallbacks.
-pub struct Walk<'a> {
-    view: &'a View,
-    primaries: Vec<NodeId>,
-    fallbacks: Vec<NodeId>,
-}
-
-impl<'a> Walk<'a> {
-    /// The walk of a key.
-    pub fn of(view: &'a View, key: &Key) -> Self {
-        let list = view.ring.preference(key, view.founding.n());
-        let is_sloppy =
-            matches!(view.settings.strictness, Strictness::Sloppy | Strictness::Primaries(_));
-        let fallbacks = match is_sloppy && view.settings.config.hinted_handoff {
-            true => list.others().to_vec(),
-            false => Vec::new(),
-        };
-        Walk { view, primaries: list.primaries().to_vec(), fallbacks }
-    }
-
-    /// How many primaries and fallbacks respond, if only the nodes on one side are reachable.
-    pub fn responses(&self, is_on_side: &dyn Fn(NodeId) -> bool) -> [usize; 2] {
-        let responds = |node: &&NodeId| is_on_side(**node) && is_running(self.view, **node);
-        let primaries = self.primaries.iter().filter(responds).count();
-        let asked = self.fallbacks.iter().take(self.primaries.len() - primaries);
-        [primaries, asked.filter(responds).count()]
-    }
-
-    /// Whether a side can form a quorum of this size.
-    pub fn has_quorum(&self, needed: u8, is_on_side: &dyn Fn(NodeId) -> bool) -> bool {
-        let [primaries, fallbacks] = self.responses(is_on_side);
-        let required = match self.view.settings.strictness {
-            Strictness::Primaries(count) => count,
-            _ => 0,
-        };
-        primaries + fallbacks >= needed.into() && primaries >= required.into()
-    }
-}
-
 /// Neighbours in the picture, chosen so that both sides can write and, if possible, read. Among
 /// those, a minority with the key's last primary and as few other primaries as possible.
 fn minority(view: &View, key: &Key) -> Vec<NodeId> {
     let (layout, walk) = (Layout::of(view), Walk::of(view, key));
     let mut order: Vec<NodeId> =
         layout.nodes.iter().in_order(|(_, spot)| spot.angle.to_bits()).map(|it| *it.0).collect();
-    let last = walk.primaries.iter().rfind(|it| is_running(view, **it));
+    let last = walk.primaries().iter().rfind(|it| is_running(view, **it));
     let at = order.iter().position(|it| Some(it) == last).unwrap_or(0);
     order.rotate_left(at);
     let (count, (_, r, w)) = (order.len(), view.settings.quorum.into());
@@ -123,7 +84,7 @@ pub fn warning(view: &View, key: &Key) -> Option<String> {
     let members = view.ring.members();
     let up = members.iter().filter(|it| is_running(view, it.node)).count();
     let remedy = if up < members.len() { "Restart" } else { "Add" };
-    Some(if walk.fallbacks.is_empty() && walk.primaries.len() < members.len() {
+    Some(if !walk.is_sloppy() && walk.primaries().len() < members.len() {
         format!("{who} write: without a sloppy quorum, each side needs W = {w} primary replicas.")
     } else if up < 2 * usize::from(w) {
         let up = say::number::nodes(up);

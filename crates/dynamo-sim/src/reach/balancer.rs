@@ -1,0 +1,69 @@
+//! The nodes among which the load balancer picks.
+
+use alloc::vec::Vec;
+
+use dynamo_core::membership::Stage;
+use dynamo_core::{Change, ClientId, NodeId};
+
+use super::{are_all_open, are_linked, is_fetching, is_running};
+use crate::links::Links;
+use crate::view::View;
+
+/// What the load balancer knows of a node.
+pub(crate) struct Backend {
+    pub node: NodeId,
+    pub is_up: bool,
+    /// It is running, has the ring, has heard that it is a member, and was not told to leave.
+    pub is_ready: bool,
+    /// It is in the client's zone.
+    pub is_local: bool,
+}
+
+/// The nodes that are equally good for a client. `silent` did not respond to its last attempt.
+pub(crate) fn choices(
+    links: &Links,
+    backends: &[Backend],
+    client: ClientId,
+    silent: Option<NodeId>,
+) -> Vec<NodeId> {
+    let is_isolated = |node: NodeId| {
+        let is_apart = |other: &&Backend| !are_linked(links, node.into(), other.node.into());
+        !are_all_open(links) && 2 * backends.iter().filter(is_apart).count() > backends.len()
+    };
+    // The worst drawback comes first.
+    let drawbacks = |&Backend { node, is_up, is_ready, is_local }: &Backend| {
+        let serves = is_ready && are_linked(links, client.into(), node.into());
+        [!is_up, !serves, Some(node) == silent, serves && is_isolated(node), !is_local]
+    };
+    let (mut least, mut best) = ([true; 5], Vec::new());
+    for backend in backends {
+        let own = drawbacks(backend);
+        if own < least {
+            least = own;
+            best.clear();
+        }
+        best.extend((own == least).then_some(backend.node));
+    }
+    best
+}
+
+/// The nodes to which the load balancer may send a client's next request.
+pub fn entries(view: &View, client: ClientId) -> Vec<NodeId> {
+    let (newest, zone) = (view.newest(), view.links.client_zones().get(&client));
+    let is_listed = |node: NodeId| {
+        let is_leaving = newest.history.iter().any(|(_, entry)| {
+            entry.stage != Stage::InEffect
+                && (entry.change == Change::Leave(node) || entry.change.dead_node() == Some(node))
+        });
+        !is_leaving && newest.zone_of(node).and(view.membership(node).zone_of(node)).is_some()
+    };
+    let backend = |node: &NodeId| Backend {
+        node: *node,
+        is_up: view.nodes[node].is_up(),
+        is_ready: is_running(view, *node) && !is_fetching(view, *node) && is_listed(*node),
+        is_local: zone
+            .zip(newest.last_zone_of(*node))
+            .is_some_and(|(own, its)| own == its.as_str()),
+    };
+    choices(&view.links, &view.nodes.keys().map(backend).collect::<Vec<_>>(), client, None)
+}
