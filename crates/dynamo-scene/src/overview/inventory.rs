@@ -6,7 +6,7 @@ use core::ops::Range;
 use dynamo_core::collections::{Map, sorted};
 use dynamo_core::{Endpoint, Key, NodeId, Operation, Position, Ring, Shared, Store, Versions};
 use dynamo_sim::trace::Ended;
-use dynamo_sim::{Trace, TraceEvent, View};
+use dynamo_sim::{Trace, TraceEvent, View, reach};
 
 use super::acknowledged::{Acknowledged, Puts};
 
@@ -247,9 +247,8 @@ fn coming(view: &View) -> Vec<(NodeId, &Key)> {
         let (from, to) = (flight.name.from, flight.name.to);
         if let (Some(write), Endpoint::Node(node)) = (flight.message.as_write(), to)
             && write.slot.store == Store::Main
-            && !view.links.cuts.holds_back(from, to)
-            && !view.links.clogs.holds_back(from, to)
-            && view.nodes.get(&node).is_some_and(|it| it.is_up() && !it.machine.paused)
+            && reach::is_open(&view.links, from, to)
+            && reach::is_running(view, node)
         {
             all.push((node, &write.slot.key));
         }

@@ -2,13 +2,14 @@
 
 use dynamo_core::{ClientId, Endpoint, NodeId};
 use dynamo_scene::layout::Layout;
-use dynamo_scene::network::{clients, reaches};
+use dynamo_scene::network::clients;
 use dynamo_scene::replicas::merged;
+use dynamo_sim::reach::{are_all_open, are_partitioned};
 use dynamo_sim::script::{Cut, OperationCommand, OperationKind};
 use dynamo_sim::{Command, View};
 
 use super::Session;
-use crate::run::cluster::{are_connected, is_running};
+use crate::run::cluster::is_running;
 use crate::run::proposal;
 
 impl Session {
@@ -39,7 +40,7 @@ fn other_coordinator(view: &View, request: &OperationCommand) -> Option<NodeId> 
     let used: Vec<NodeId> =
         later.chain(unseen).filter_map(|put| view.requests.get(put)?.coordinator).collect();
     // During a partition, only the load balancer knows which nodes can reach a quorum.
-    let is_chosen = !used.is_empty() && view.links.cuts.is_empty();
+    let is_chosen = !used.is_empty() && are_all_open(&view.links);
     let is_free = |node: &NodeId| is_chosen && !used.contains(node) && is_running(view, *node);
     view.primaries(key).into_iter().find(is_free)
 }
@@ -48,7 +49,9 @@ fn other_coordinator(view: &View, request: &OperationCommand) -> Option<NodeId> 
 /// of the node it asks, or else that of the corner where it is drawn.
 fn confine(view: &View, client: ClientId, via: Option<NodeId>) -> Option<Command> {
     let (known, nodes) = (clients(view), || view.nodes.keys().copied());
-    let is_confined = |it: &ClientId| nodes().any(|node| !reaches(view, *it, node));
+    // A held link is no partition, so it confines nobody.
+    let is_apart = |end: Endpoint, node: NodeId| are_partitioned(&view.links, end, node.into());
+    let is_confined = |it: &ClientId| nodes().any(|node| is_apart((*it).into(), node));
     if known.contains(&client) || !known.iter().any(is_confined) {
         return None;
     }
@@ -57,7 +60,10 @@ fn confine(view: &View, client: ClientId, via: Option<NodeId>) -> Option<Command
     let layout = Layout::of(view);
     let nearest = layout.nodes.iter().min_by_key(|(_, it)| (it.at.y + right * it.at.x) as i64);
     let near = via.or(nearest.map(|it| *it.0))?;
-    let is_far = |node: &NodeId| *node != near && !are_connected(view, near, *node);
+    let is_far = |node: &NodeId| {
+        *node != near
+            && (is_apart(near.into(), *node) || !is_running(view, near) || !is_running(view, *node))
+    };
     let far: Vec<Endpoint> = nodes().filter(is_far).map(Endpoint::Node).collect();
     (!far.is_empty()).then(|| Command::Cut(Cut::Groups(vec![vec![client.into()], far])))
 }
