@@ -27,6 +27,7 @@
 //! | `inspect` | the versions of a key, an anti-entropy session, the cost of an operation |
 //! | `overview` | where all keys are, what a membership change moved, and who told whom |
 //! | `replicas`, `gossip` | the replicas of a key with their clocks; the progress of a membership change |
+//! | `json` | the parts of a JSON value, and which of them correspond in two versions |
 //! | `phrases` | names and short descriptions |
 //! | `layout`, `network`, `mark`, `letters`, `excerpt`, `pick`, `shape`, `svg` | positions, reachability, message styles, version labels, shortened values, selection, shapes and SVG output |
 #![no_std]
@@ -42,6 +43,8 @@ pub mod excerpt;
 pub mod film;
 pub mod gossip;
 pub mod inspect;
+#[doc(hidden)]
+pub mod json;
 pub mod ladder;
 pub mod layout;
 pub mod letters;
