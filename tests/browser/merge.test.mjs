@@ -70,6 +70,20 @@ journey("on a phone, single items are united into the version that the table sho
   assert.deepEqual(await page.locator(".replicas .stored").allTextContents(), [text, text, text]);
 });
 
+journey("an array of numbers has no proposal until the user says how to compare it", async ({ page }) => {
+  await merge(page, ['{"at":[8.55,47.37]}', '{"at":[8.54,47.38]}'], '{"at":[8.54,47.37]}');
+  await button(page, "Put merged value").click();
+  await page.getByRole("alert").getByText("Choose how to compare them").waitFor();
+  await expect(page.getByRole("radio", { name: "by item" })).toBeFocused();
+  await page.keyboard.press("ArrowRight");
+  await expect(page.getByRole("radio", { name: "by position", checked: true })).toBeFocused();
+  await row(page, "at[0]").getByRole("radio", { name: "8.55" }).check();
+  await row(page, "at[1]").getByRole("radio", { name: "47.38" }).check();
+  await expect(warnings(page)).toBeEmpty();
+  await clean(page, "the readings of an array", { part: ".merge" });
+  assert.equal(await submit(page), '{"at":[8.55,47.38]}');
+});
+
 journey("six siblings of 4,096 bytes with a tombstone leave Put on a phone's screen", PHONE, async ({ page }) => {
   const value = (client) => `<b>${client} ${"a word. ".repeat(511)}`.padEnd(4096, `${client}`);
   const puts = [1, 2, 3, 4, 5].map((client) => `at ${client}00ms c${client} put cart "${value(client)}"`);

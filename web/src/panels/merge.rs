@@ -3,6 +3,7 @@
 mod conflict;
 mod form;
 mod outlook;
+mod readings;
 mod rows;
 
 pub use conflict::CreateConflict;

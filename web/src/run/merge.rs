@@ -2,10 +2,12 @@
 //! value from the user's choices, and says what those lose. Nothing here needs a browser.
 
 mod ancestry;
+mod arrays;
 mod comparison;
 mod draft;
 mod effects;
 mod entries;
+mod order;
 mod prose;
 mod row;
 mod table;
@@ -14,14 +16,15 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 use std::rc::Rc;
 
 pub use ancestry::{Ancestry, Version};
+pub use arrays::Array;
 pub use comparison::Comparison;
 pub use draft::{Choice, Draft};
 use dynamo_core::{ClientId, Key, RequestId, Sibling, Value};
+use dynamo_scene::json::Reading;
 use dynamo_sim::script::{ContextChoice, OperationCommand, OperationKind};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Command, View};
 pub use effects::{Change, Edit, Effect};
-pub use entries::syntax_error;
 pub use row::{Cell, Kind, Row};
 
 /// A merge that the user has begun.
@@ -70,7 +73,21 @@ impl Merging {
 
     /// The siblings side by side.
     pub fn comparison(&self) -> Comparison {
-        Comparison::of(self.ancestry.clone(), self.draft.typed(), !self.is_exercise)
+        Comparison::of(self.ancestry.clone(), &self.draft, !self.is_exercise)
+    }
+
+    /// The draft after the user has said how to compare an array. That changes its rows, and only
+    /// the choices for the other rows remain.
+    pub fn with_reading(&self, array: &str, reading: Reading) -> Draft {
+        let mut draft = Draft::clone(&self.draft);
+        draft.readings.retain(|it| it.0 != array);
+        draft.readings.push((array.into(), reading));
+        let (old, new) = (self.comparison(), Comparison::of(self.ancestry.clone(), &draft, false));
+        draft.rows.retain_mut(|(at, _)| {
+            let is_same = |row: &Row| old.rows().get(*at).is_some_and(|it| it.is_same(row));
+            new.rows().iter().position(is_same).map(|moved| *at = moved).is_some()
+        });
+        draft
     }
 }
 
@@ -102,5 +119,7 @@ pub fn put(client: ClientId, key: &Key, value: Option<Value>) -> Command {
     })
 }
 
+#[cfg(test)]
+mod json_tests;
 #[cfg(test)]
 mod tests;

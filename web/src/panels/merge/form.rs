@@ -3,17 +3,19 @@
 use std::rc::Rc;
 
 use dynamo_core::RequestId;
+use dynamo_scene::json::syntax_error;
 use dynamo_scene::letters::hue;
 use dynamo_words as say;
 use itertools::Itertools;
 use yew::prelude::*;
 
 use super::outlook::Outlook;
+use super::readings::readings;
 use super::rows::{Rows, plain, span, wrapped};
 use crate::kit::fields::{on_submit, on_type, switch};
 use crate::kit::hooks::{focus_first, use_size};
 use crate::kit::text::text;
-use crate::run::merge::{Cell, Choice, Draft, Merging, syntax_error};
+use crate::run::merge::{Cell, Choice, Draft, Merging};
 use crate::run::session::{Action, Merge};
 use crate::run::shown::Shown;
 use crate::run::store::use_dispatch;
@@ -39,8 +41,8 @@ pub fn MergeTable(MergeTableProps { shown, merging }: &MergeTableProps) -> Html 
     let Merging { read, key, ancestry, draft, is_exercise } = merging;
     let (dispatch, node) = (use_dispatch(), use_node_ref());
     let (is_unfolded, was_submitted) = (use_state_eq(|| false), use_state_eq(|| false));
-    let comparison =
-        use_memo((draft.conflict, draft.typed().map(String::from)), |_| merging.comparison());
+    let compared = (draft.conflict, draft.typed().map(String::from), draft.readings.clone());
+    let comparison = use_memo(compared, |_| merging.comparison());
     let puts = (0..ancestry.siblings.len()).map(|it| ancestry.sibling(it).put).collect_vec();
     let knows_past = !draft.hides_ancestor && !is_exercise;
     let common = ancestry.common.as_ref();
@@ -206,6 +208,9 @@ fn body<'a>(rows: &Rows<'a>, merging: &Merging, is_unfolded: bool) -> Body<'a> {
     let (mut shown, mut folded, mut warnings) = (Vec::new(), Vec::new(), Vec::new());
     for (at, result) in comparison.results(rows.draft).iter().enumerate() {
         let row = &comparison.rows()[at];
+        for (index, array) in comparison.arrays().iter().enumerate().filter(|it| it.1.row == at) {
+            shown.push(readings(index, array, merging, &rows.choose));
+        }
         let judged = result.as_ref().filter(|_| !merging.is_exercise);
         let effects =
             judged.map(|it| comparison.effects(row, it, has_ancestor)).unwrap_or_default();

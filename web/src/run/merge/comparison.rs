@@ -5,8 +5,9 @@ use std::rc::Rc;
 use dynamo_core::Value;
 
 use super::ancestry::Ancestry;
+use super::arrays::Array;
 use super::draft::{Choice, Draft};
-use super::row::{Cell, Row};
+use super::row::{Cell, Kind, Row};
 use super::table::Table;
 
 /// Siblings side by side. Their columns are followed by a typed value and by earlier versions.
@@ -21,19 +22,25 @@ pub struct Comparison {
 
 impl Comparison {
     /// Compares siblings and the value that a draft has typed. If it `proposes`, lists are united.
-    pub fn of(ancestry: Rc<Ancestry>, typed: Option<&str>, proposes: bool) -> Comparison {
+    pub fn of(ancestry: Rc<Ancestry>, draft: &Draft, proposes: bool) -> Comparison {
         let text = |at: &usize| ancestry.versions[*at].value.as_deref();
         let mut texts: Vec<_> = ancestry.siblings.iter().map(text).collect();
         // A text that is too long to put is not worth comparing.
-        texts.extend(typed.map(|it| Value::new(it).is_ok().then_some(it)));
+        texts.extend(draft.typed().map(|it| Value::new(it).is_ok().then_some(it)));
         let earlier = texts.len();
         texts.extend(ancestry.earlier.iter().map(text));
-        Comparison { table: Table::of(&texts, earlier), ancestry, earlier, proposes }
+        let table = Table::of(&texts, ancestry.siblings.len(), earlier, &draft.readings);
+        Comparison { table, ancestry, earlier, proposes }
     }
 
     /// All parts of the value, including those on which the siblings agree.
     pub fn rows(&self) -> &[Row] {
         &self.table.rows
+    }
+
+    /// The arrays that can be compared in several ways, in the order of their rows.
+    pub fn arrays(&self) -> &[Array] {
+        &self.table.arrays
     }
 
     /// The union of plain lists.
@@ -118,6 +125,9 @@ impl Comparison {
             let subject = self.rows()[row].subject();
             match draft.choice(row) {
                 Some(_) => format!("Enter JSON for {subject}, such as 12, true or \"text\"."),
+                None if self.rows()[row].kind == Kind::Array => {
+                    format!("The siblings disagree on {subject}. Choose how to compare them.")
+                }
                 None => format!("The siblings disagree on {subject}. Choose what to keep."),
             }
         })?;

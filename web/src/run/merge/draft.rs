@@ -1,5 +1,11 @@
 //! What the user has chosen in the merge table.
 
+use dynamo_scene::json::{Reading, quoted, unquoted};
+
+/// The readings of an array, with their names in browser storage.
+const READINGS: [(Reading, &str); 3] =
+    [(Reading::Field, "field"), (Reading::Item, "item"), (Reading::Position, "position")];
+
 /// Where a cell of the result, or all of it, comes from.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Choice {
@@ -18,6 +24,8 @@ pub struct Draft {
     pub whole: Option<Choice>,
     /// Later choices, each with its row.
     pub rows: Vec<(usize, Choice)>,
+    /// How to compare the arrays with these labels.
+    pub readings: Vec<(String, Reading)>,
     /// Whether the result is edited as one text.
     pub is_text: bool,
     /// Whether the table shows only what a client knows.
@@ -53,8 +61,12 @@ impl Draft {
         for (row, choice) in self.whole.iter().map(|it| ("all".into(), it)).chain(rows) {
             text += &match choice {
                 Choice::Sibling(column) => format!("\n{row} {column}"),
-                Choice::Typed(typed) => format!("\n{row} {}", super::entries::quoted(typed)),
+                Choice::Typed(typed) => format!("\n{row} {}", quoted(typed)),
             };
+        }
+        for (array, reading) in &self.readings {
+            let name = READINGS.iter().find(|it| it.0 == *reading).map_or("", |it| it.1);
+            text += &format!("\n{name} {}", quoted(array));
         }
         text
     }
@@ -66,7 +78,11 @@ impl Draft {
         (draft.is_text, draft.hides_ancestor) = (lines.next()? == "true", lines.next()? == "true");
         for line in lines {
             let (row, choice) = line.split_once(' ')?;
-            let typed = |_| Choice::Typed(super::entries::unquoted(choice));
+            if let Some((reading, _)) = READINGS.iter().find(|it| it.1 == row) {
+                draft.readings.push((unquoted(choice), *reading));
+                continue;
+            }
+            let typed = |_| Choice::Typed(unquoted(choice));
             draft =
                 draft.with(row.parse().ok(), choice.parse().map_or_else(typed, Choice::Sibling));
         }

@@ -1,6 +1,6 @@
 //! A row of the merge table, and its cells as the user reads and types them.
 
-use super::entries::{compact, quoted, syntax_error, unquoted};
+use dynamo_scene::json::{canonical, compact, quoted, syntax_error, unquoted};
 
 /// What a version has in a row, if anything.
 pub type Cell = Option<String>;
@@ -14,6 +14,8 @@ pub enum Kind {
     Item,
     /// The order of a list's items.
     Order,
+    /// A whole array, until the user has said how to compare it.
+    Array,
     /// A JSON string.
     String,
     /// Any JSON value.
@@ -40,6 +42,11 @@ pub struct Row {
 impl Row {
     pub(super) fn has(&self, column: usize) -> bool {
         self.cells[column].is_some()
+    }
+
+    /// Whether a row of another table compares the same part.
+    pub(super) fn is_same(&self, other: &Row) -> bool {
+        self.label == other.label && self.cells == other.cells
     }
 
     /// Whether it chooses between a tombstone and a value.
@@ -83,15 +90,17 @@ impl Row {
                 text.replace(' ', "␣").replace('\n', "↵")
             }
             Kind::Words => text.trim_start().into(),
-            Kind::Json | Kind::Order => text.clone(),
+            Kind::Json | Kind::Array | Kind::Order => text.clone(),
         };
         if text.is_empty() { Err("nothing") } else { Ok(text) }
     }
 
     /// The cell for a typed text. `None` if it must be JSON and is not.
     pub(super) fn parse(&self, typed: &str) -> Option<String> {
+        let respelled = Some(canonical(typed));
         match self.kind {
             Kind::String => Some(quoted(typed)),
+            Kind::Json if self.cells.contains(&respelled) => respelled,
             Kind::Words if typed.is_empty() || typed.starts_with(['␣', '↵']) => {
                 Some(typed.replace('␣', " ").replace('↵', "\n"))
             }

@@ -2,9 +2,11 @@
 
 use std::ops::Range;
 
-use dynamo_core::collections::Map;
+use dynamo_scene::json::{Entry, Reading, canonical, syntax_error, unquoted};
 
-use super::entries::{Entry, Notation, compact, identify, syntax_error, unquoted};
+use super::arrays::{Array, Arrays};
+use super::entries::Notation;
+use super::order::{Matched, arranged, arranged_in_place, matched, moved};
 use super::prose;
 use super::row::{Cell, Kind, Row, shortened};
 use crate::kit::sort::InOrder;
@@ -17,6 +19,12 @@ pub struct Table {
     pub rows: Vec<Row>,
     /// The union, if the values are lists.
     pub union: Option<String>,
+    /// The arrays that can be compared in several ways.
+    pub arrays: Vec<Array>,
+    /// How the user wants them compared.
+    readings: Vec<(String, Reading)>,
+    /// How many of the sources are siblings. A typed value follows them.
+    siblings: usize,
     /// The columns from which a result can be made. They are ordered by their texts, so that the
     /// order of the siblings has no effect.
     sources: Vec<usize>,
@@ -42,6 +50,7 @@ enum Shape {
         /// The order of the parts in each column.
         orders: Vec<Vec<usize>>,
         order_row: Option<usize>,
+        notation: Notation,
     },
 }
 
@@ -50,7 +59,8 @@ enum Shape {
 struct Path {
     label: String,
     depth: usize,
-    parent: Option<Notation>,
+    /// How the array is read of which it is an item. The items of a plain list are read by value.
+    reading: Option<Reading>,
     within: Option<usize>,
     unites: bool,
 }
@@ -58,9 +68,21 @@ struct Path {
 impl Table {
     /// Compares texts; `None` is a tombstone. The first `sources` decide what kind of value it is,
     /// and the others are earlier versions, newest first.
-    pub fn of(texts: &[Option<&str>], sources: usize) -> Table {
-        let sources = (0..sources).in_order(|it| texts[*it]).collect();
-        let mut table = Table { rows: Vec::new(), union: None, sources, root: None };
+    pub fn of(
+        texts: &[Option<&str>],
+        siblings: usize,
+        sources: usize,
+        readings: &[(String, Reading)],
+    ) -> Table {
+        let mut table = Table {
+            rows: Vec::new(),
+            union: None,
+            arrays: Vec::new(),
+            readings: readings.into(),
+            siblings,
+            sources: (0..sources).in_order(|it| texts[*it]).collect(),
+            root: None,
+        };
         table.root = Some(table.part(texts, &Path::default(), true));
         table
     }
@@ -88,21 +110,27 @@ impl Table {
             && self.sources.iter().any(|it| {
                 texts[*it].is_none() && path.within.is_none_or(|at| self.rows[at].has(*it))
             });
-        let (is_root, is_item) = (path.depth == 0, path.parent != Some(Notation::Object));
-        let are_equal = |all: &[&str]| all.iter().all(|it| compact(it) == compact(all[0]));
+        let is_root = path.depth == 0;
+        let is_item = matches!(path.reading, Some(Reading::Field | Reading::Item));
+        let are_equal = |all: &[&str]| {
+            all.windows(2).all(|it| it[0] == it[1] || canonical(it[0]) == canonical(it[1]))
+        };
         if is_missing && (is_root || nested.is_some() && !are_equal(&values)) {
             let within = Some(self.row(Kind::Presence, path, cells(texts, |_| String::new())));
             let inner = Path { within, unites: false, ..path.clone() };
             return Shape::Optional(Box::new(self.part(texts, &inner, false)));
         }
-        if !is_root && is_item && are_equal(&texts.iter().flatten().copied().collect::<Vec<_>>()) {
-            self.row(Kind::Item, path, cells(texts, compact));
+        if is_item && are_equal(&texts.iter().flatten().copied().collect::<Vec<_>>()) {
+            self.row(Kind::Item, path, cells(texts, canonical));
         } else if let Some(notation) = nested.filter(|_| !is_missing) {
             return self.entries(notation, texts, path);
         } else if !is_root || values.iter().all(|it| syntax_error(it).is_none()) {
             let is_string = texts.iter().flatten().all(|it| it.starts_with('"'));
-            let cell = |it: &str| syntax_error(it).map_or_else(|| compact(it), |_| it.into());
-            self.row(if is_string { Kind::String } else { Kind::Json }, path, cells(texts, cell));
+            self.row(
+                if is_string { Kind::String } else { Kind::Json },
+                path,
+                cells(texts, canonical),
+            );
         } else {
             if fits(&Notation::Commas) {
                 let has_many =
@@ -143,15 +171,29 @@ impl Table {
     fn entries(&mut self, notation: Notation, texts: &[Option<&str>], path: &Path) -> Shape {
         let lists = texts.iter().map(|it| it.and_then(|it| notation.entries(it)));
         let mut lists: Vec<Vec<Entry<'_>>> = lists.map(Option::unwrap_or_default).collect();
+        let mut reading = (notation == Notation::Commas).then_some(Reading::Item);
         if notation == Notation::Array {
-            identify(&mut lists, self.sources.len());
+            let arrays = Arrays::of(texts, &self.sources, self.siblings);
+            let chosen = self.readings.iter().find(|it| it.0 == path.label).map(|it| it.1);
+            reading = arrays.reading(chosen, path.reading);
+            self.arrays.extend(arrays.offer(&path.label, self.rows.len(), reading));
+            let Some(reading) = reading else {
+                self.row(
+                    Kind::Array,
+                    &Path { unites: false, ..path.clone() },
+                    cells(texts, canonical),
+                );
+                return Shape::Cells;
+            };
+            lists = arrays.entries(reading);
         }
+        let is_tuple = reading == Some(Reading::Position);
         let columns: Vec<usize> =
             self.sources.iter().copied().chain(self.sources.len()..texts.len()).collect();
         let (all, orders) = matched(&lists, &columns);
         let holders = |it: &Matched<'_>| self.sources.iter().filter_map(|at| it.1[*at]).count();
         // "Smith, Anna" and "Jones, Ben" did not grow from one list.
-        let unites = notation == Notation::Array
+        let unites = notation == Notation::Array && !is_tuple
             || notation == Notation::Commas && all.iter().any(|it| holders(it) > 1);
         let longest = self.sources.iter().copied().max_by_key(|it| lists[*it].len()).unwrap_or(0);
         let punctuation = notation.punctuation(texts[longest].unwrap_or(""), &lists[longest]);
@@ -161,9 +203,13 @@ impl Table {
         };
         let joint = if notation == Notation::Object { "." } else { ": " };
         let child = |name: String, unites| Path {
-            label: if path.depth == 0 { name } else { format!("{}{joint}{name}", path.label) },
+            label: match path.depth {
+                _ if is_tuple => format!("{}[{name}]", path.label),
+                0 => name,
+                _ => format!("{}{joint}{name}", path.label),
+            },
             depth: path.depth + 1,
-            parent: Some(notation),
+            reading,
             within: path.within,
             unites,
         };
@@ -187,7 +233,7 @@ impl Table {
             let items = arranged(&orders, &self.sources).into_iter().map(name);
             self.union = Some(items.collect::<Vec<_>>().join(&punctuation[1]));
         }
-        Shape::Entries { punctuation, parts, orders, order_row }
+        Shape::Entries { punctuation, parts, orders, order_row, notation }
     }
 
     /// The value with these cells, formatted like the `model` column if there is one.
@@ -207,10 +253,18 @@ impl Table {
             Shape::Optional(inner) => {
                 cells[part.rows.start].as_ref().and_then(|_| self.write_part(inner, cells, columns))
             }
-            Shape::Entries { punctuation: [open, comma, close], parts, orders, order_row } => {
+            Shape::Entries {
+                punctuation: [open, comma, close],
+                parts,
+                orders,
+                order_row,
+                notation,
+            } => {
                 let lead = columns.iter().find(|it| order_row.is_none_or(|row| agrees(**it, row)));
                 let ranked: Vec<usize> = lead.into_iter().chain(columns).copied().collect();
-                let written = arranged(orders, &ranked).into_iter().filter_map(|at| {
+                let arrange =
+                    if *notation == Notation::Array { arranged_in_place } else { arranged };
+                let written = arrange(orders, &ranked).into_iter().filter_map(|at| {
                     Some(parts[at].0.clone() + &self.write_part(&parts[at].1, cells, columns)?)
                 });
                 Some(format!("{open}{}{close}", written.collect::<Vec<_>>().join(comma)))
@@ -221,60 +275,4 @@ impl Table {
 
 fn cells(texts: &[Option<&str>], cell: fn(&str) -> String) -> Vec<Cell> {
     texts.iter().map(|it| it.map(cell)).collect()
-}
-
-/// An entry, and its value in each column.
-type Matched<'a> = (&'a Entry<'a>, Vec<Option<&'a str>>);
-
-/// The distinct entries of all lists, and their order in each. A repeated item counts each time.
-fn matched<'a>(
-    lists: &'a [Vec<Entry<'a>>],
-    columns: &[usize],
-) -> (Vec<Matched<'a>>, Vec<Vec<usize>>) {
-    let (mut all, mut orders) = (Vec::<Matched<'a>>::new(), vec![Vec::new(); lists.len()]);
-    let mut by_name: Map<&str, Vec<usize>> = Map::new();
-    for &column in columns {
-        for entry in &lists[column] {
-            let same = by_name.entry(&entry.name).or_default();
-            let repeats = same.partition_point(|it| all[*it].1[column].is_some());
-            if repeats == same.len() {
-                same.push(all.len());
-                all.push((entry, vec![None; lists.len()]));
-            }
-            all[same[repeats]].1[column] = Some(entry.value);
-            orders[column].push(same[repeats]);
-        }
-    }
-    (all, orders)
-}
-
-/// For each item, whether two lists disagree on its place among the items that both have.
-fn moved(all: &[Matched<'_>], orders: &[Vec<usize>]) -> Vec<bool> {
-    let mut moved = vec![false; all.len()];
-    let shared = |one: usize, other: usize| {
-        orders[one].iter().filter(move |it| all[**it].1[other].is_some())
-    };
-    for one in 0..orders.len() {
-        for other in 0..one {
-            for (mine, theirs) in shared(one, other).zip(shared(other, one)) {
-                moved[*mine] |= mine != theirs;
-            }
-        }
-    }
-    moved
-}
-
-/// The entries of the first column, with those of the others inserted before their successors.
-fn arranged(orders: &[Vec<usize>], columns: &[usize]) -> Vec<usize> {
-    let mut all = Vec::new();
-    for column in columns {
-        let mut next = all.len();
-        for entry in orders[*column].iter().rev() {
-            match all.iter().position(|it| it == entry) {
-                Some(at) => next = at,
-                None => all.insert(next, *entry),
-            }
-        }
-    }
-    all
 }

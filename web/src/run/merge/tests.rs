@@ -1,37 +1,38 @@
 use std::collections::BTreeSet;
 
+use dynamo_scene::json::syntax_error;
 use dynamo_sim::Seed;
 use itertools::Itertools;
 
 use super::*;
 
-fn version(client: usize, value: Option<&str>, parents: &[usize]) -> Version {
+pub(super) fn version(client: usize, value: Option<&str>, parents: &[usize]) -> Version {
     let put = RequestId { client: ClientId(client as u16), operation: 1 };
     Version { put, value: value.map(String::from), parents: parents.into() }
 }
 
-fn compare(versions: &[Version], siblings: &[usize], typed: Option<&str>) -> Comparison {
-    Comparison::of(Rc::new(Ancestry::new(versions.into(), siblings.into())), typed, true)
+fn compare(versions: &[Version], siblings: &[usize], draft: &Draft) -> Comparison {
+    Comparison::of(Rc::new(Ancestry::new(versions.into(), siblings.into())), draft, true)
 }
 
 /// Siblings by c1, c2 and so on. An empty text is a tombstone, or no ancestor.
-fn fork(ancestor: &str, sides: &[&str], draft: &Draft) -> Comparison {
+pub(super) fn fork(ancestor: &str, sides: &[&str], draft: &Draft) -> Comparison {
     let parents: &[usize] = if ancestor.is_empty() { &[] } else { &[0] };
     let mut all = vec![version(9, Some(ancestor), &[])];
     for side in sides {
         all.push(version(all.len(), Some(*side).filter(|it| !it.is_empty()), parents));
     }
-    compare(&all, &(1..all.len()).collect_vec(), draft.typed())
+    compare(&all, &(1..all.len()).collect_vec(), draft)
 }
 
-fn warnings(it: &Comparison, draft: &Draft) -> Vec<String> {
+pub(super) fn warnings(it: &Comparison, draft: &Draft) -> Vec<String> {
     let rows = it.rows().iter().zip(it.results(draft));
     let effects = rows.filter_map(|(row, result)| Some(it.effects(row, &result?, true)));
     effects.flatten().map(|it| it.sentence).collect()
 }
 
 /// The result or the undecided row, then the warnings.
-fn outcome(ancestor: &str, sides: &[&str], whole: Option<Choice>) -> String {
+pub(super) fn outcome(ancestor: &str, sides: &[&str], whole: Option<Choice>) -> String {
     let draft = Draft { whole, ..Draft::default() };
     let it = fork(ancestor, sides, &draft);
     let open = |row: usize| format!("open: {}", it.rows()[row].label());
@@ -53,15 +54,11 @@ fn only_lists_have_a_proposal() {
             r#"{"c":["p","q","r"]} | q comes back, although c1 removed it."#,
         ),
         ("茶", ["茶、卵", "茶、米"], "茶、卵、米"),
-        (
-            "",
-            ["[1, 1, 1.50]", "[1, 12345678901234567890123]"],
-            "[1, 1, 1.50, 12345678901234567890123]",
-        ),
+        ("", ["[1, 2, 50]", "[1, 12345678901234567890123]"], "[1, 12345678901234567890123, 2, 50]"),
         (r#"{"a":1}"#, [r#"{"a":1}"#, r#"{"a":2}"#], "open: a"),
         ("{}", ["{}", r#"{"a":2}"#], "open: a"),
         ("", [r#"[{"id":7,"n":1}]"#, r#"[{"id":7,"n":2}]"#], "open: 7.n"),
-        ("", ["[1,2]", "[2,1]"], "open: order"),
+        ("", [r#"["a","b"]"#, r#"["b","a"]"#], "open: order"),
         ("100", ["105", "103"], "open: the value"),
         ("", ["Smith, Anna", "Jones, Ben"], "open: Jones"),
         ("tea", ["", "tea, jam"], "open: the key"),
@@ -116,7 +113,7 @@ fn a_removal_is_traced_to_its_author_and_to_the_ancestor_of_each_pair() {
     let siblings = [("tea, rice", Some(2)), ("tea, jam, oil", Some(1)), ("ham", None)];
     let all = history.iter().chain(&siblings).enumerate();
     let all = all.map(|(at, it)| version(at, Some(it.0), it.1.as_slice())).collect_vec();
-    let found = warnings(&compare(&all, &[3, 4, 5], None), &Draft::default());
+    let found = warnings(&compare(&all, &[3, 4, 5], &Draft::default()), &Draft::default());
     assert_eq!(found, ["jam comes back, although c2 removed it."]);
 }
 
@@ -127,6 +124,7 @@ fn deep_nesting_is_chosen_as_a_whole_and_a_draft_can_be_stored() {
     assert_eq!(fork("", &[&deep(1), &deep(2)], &draft).text(&draft), Ok(Some(deep(2))));
     let draft =
         draft.with(None, Choice::Typed("1\n \"".into())).with(Some(3), Choice::Typed("7".into()));
+    let draft = Draft { readings: vec![("a \n".into(), Reading::Position)], ..draft };
     assert_eq!(Draft::parse(&draft.print()), Some(draft));
 }
 
@@ -171,8 +169,9 @@ fn properties_hold_on_random_histories() {
 
         // A loss is reported exactly when a change is missing from the result.
         let result: Slots = [0, 1, 2, 3, 4].map(|at| sides[draw(sides.len())][at]);
-        let typed = Draft::default().with(None, Choice::Typed(render(&result, format)));
-        let found = warnings(&compare(&all, &siblings, typed.typed()), &typed);
+        let by_item = Draft { readings: vec![("list".into(), Reading::Item)], ..Draft::default() };
+        let typed = by_item.with(None, Choice::Typed(render(&result, format)));
+        let found = warnings(&compare(&all, &siblings, &typed), &typed);
         let mut missing = 0;
         for ((side, slots), at) in sides.iter().enumerate().cartesian_product(0..5) {
             let is_missing = slots[at] != base[at] && slots[at] != result[at];
@@ -188,7 +187,7 @@ fn properties_hold_on_random_histories() {
             siblings.push(all.len());
             all.push(version(8, *value, &[0][..draw(2)]));
         }
-        let it = compare(&all, &siblings, None);
+        let it = compare(&all, &siblings, &by_item);
         let choose = |it: &Comparison, picks: &[usize]| {
             let rows = it.rows().iter().enumerate().filter_map(|(at, row)| {
                 let mut columns =
@@ -214,7 +213,7 @@ fn properties_hold_on_random_histories() {
         };
         let mut shuffled = siblings.clone();
         shuffled.swap(0, 1 + draw(siblings.len() - 1));
-        assert_eq!(mixed(&it), mixed(&compare(&all, &shuffled, None)), "seed {seed}");
+        assert_eq!(mixed(&it), mixed(&compare(&all, &shuffled, &by_item)), "seed {seed}");
         if format < 2 && siblings.len() == sides.len() {
             let text = it.text(&choose(&it, &siblings)).unwrap().unwrap();
             assert_eq!(syntax_error(&text), None, "{text}");
