@@ -1,11 +1,13 @@
 //! Shortens a value to the part that tells it from the other versions of its key.
 
+mod changes;
 mod fields;
 
 use alloc::string::String;
 use alloc::vec::Vec;
+use core::ops::Range;
 
-use dynamo_core::{Key, Value};
+use dynamo_core::{Key, RequestId, Value};
 use dynamo_sim::View;
 use dynamo_sim::trace::Access;
 
@@ -13,14 +15,31 @@ pub use fields::Fields;
 
 /// How many of a key's latest versions a value is compared with.
 const MOST_COMPARED: usize = 6;
-/// Of a longer value, only this many bytes around its first difference are looked at.
+/// How many versions are added to those because a node or client still has them.
+const MOST_IN_USE: usize = 8;
+/// Of a longer value, only this many bytes around its differences are looked at.
 const MOST_BYTES: usize = 600;
+/// By how many bytes an edit may have moved the rest of such a value.
+const SHIFT: usize = 100;
 /// How many characters stay before a difference inside a word.
 const CONTEXT: usize = 2;
 
-/// The values of a key's latest versions.
+/// The puts of a key that nodes store or clients hold. The stage shows these, however old they are.
+fn in_use(view: &View, key: &Key) -> Vec<RequestId> {
+    let stored = view.nodes.values().filter_map(|it| it.replica(key)).flat_map(|it| it.siblings());
+    let held = view.clients.values().filter_map(|it| it.held.get(key)).flat_map(|it| it.iter());
+    let mut puts = Vec::new();
+    for put in stored.map(|(_, it)| it.request).chain(held.copied()) {
+        puts.extend((puts.len() < MOST_IN_USE && !puts.contains(&put)).then_some(put));
+    }
+    puts
+}
+
+/// The values of a key's latest versions, and of older ones that are still in use.
 pub fn values(view: &View, key: &Key) -> Vec<Value> {
-    let puts = view.minted.get(key).into_iter().flat_map(|it| it.iter().rev().take(MOST_COMPARED));
+    let all = view.minted.get(key).map_or(&[][..], |it| it);
+    let (latest, used) = (&all[all.len().saturating_sub(MOST_COMPARED)..], in_use(view, key));
+    let puts = latest.iter().chain(used.iter().filter(|it| !latest.contains(it)));
     let value = |put| match &view.requests.get(put)?.started.access {
         Access::Put { value, .. } => value.clone(),
         Access::Get { .. } => None,
@@ -33,43 +52,73 @@ pub fn within_characters(most: usize) -> impl Fn(&str) -> bool {
     move |text| text.chars().nth(most).is_none()
 }
 
-/// As much of a value as fits, on one line. The items of a list, the fields of JSON and the words of
-/// a text are kept in the order of how few other values have them. An ellipsis marks each gap.
+/// As much of a value as fits, on one line. Of the items of a list, the fields of JSON or the words
+/// of a text, it first keeps one that each other value lacks, and then those that the fewest have. A
+/// union thus shows something from each sibling. An ellipsis marks each gap.
 pub fn of(value: &str, others: &[Value], fits: &dyn Fn(&str) -> bool) -> String {
-    let others: Vec<&str> = others.iter().map(Value::as_str).filter(|it| *it != value).collect();
-    let skipped = match value.len() {
-        ..=MOST_BYTES => 0,
-        _ => others.iter().map(|it| common(value, it)).max().unwrap_or(0).saturating_sub(40),
-    };
-    let start = value.floor_char_boundary(skipped);
-    let own = window(value, start);
+    shortest(value, &others.iter().map(Value::as_str).collect::<Vec<_>>(), fits)
+}
+
+fn shortest(value: &str, others: &[&str], fits: &dyn Fn(&str) -> bool) -> String {
+    let others: Vec<&str> = others.iter().copied().filter(|it| *it != value).collect();
+    let ranges = ranges(value, &others);
+    let own = window(value, &ranges, 0);
     if fits(&own) {
         return own;
     }
-    let others: Vec<String> = others.iter().map(|it| window(it, start)).collect();
+    let others: Vec<String> = others.iter().map(|it| window(it, &ranges, SHIFT)).collect();
     let separator = if own.contains(',') && !is_prose(&own) { ',' } else { ' ' };
     let parts: Vec<&str> = own.split_inclusive(separator).collect();
     let foreign: Vec<Vec<&str>> =
         others.iter().map(|it| it.split(separator).map(core).collect()).collect();
     let shared = |part: &str| foreign.iter().filter(|it| it.contains(&core(part))).count();
-    // Among equals, the later part is the newer item of a list. Without rivals, a value begins at its start.
-    let rank = |index: usize| if others.is_empty() { index } else { parts.len() - index };
-    let ranked = parts.iter().enumerate().map(|(index, it)| (shared(it), rank(index), index));
-    let ranked = dynamo_core::collections::sorted(ranked.collect());
+    // Among equals, the later part is the newer item of a list. A long value, or one without
+    // rivals, begins at its start.
+    let is_forward = others.is_empty() || value.len() > MOST_BYTES;
+    let rank = |index: usize| if is_forward { index } else { parts.len() - index };
+    let ranked = parts
+        .iter()
+        .enumerate()
+        .filter(|it| *it.1 != "…")
+        .map(|(index, it)| (shared(it), rank(index), index));
+    let mut ranked = dynamo_core::collections::sorted(ranked.collect());
+    let (mut untold, mut needed): (Vec<_>, _) = (foreign.iter().collect(), 0);
+    loop {
+        let lacking =
+            |at: usize| untold.iter().filter(|it| !it.contains(&core(parts[ranked[at].2]))).count();
+        let best = (needed..ranked.len()).rev().max_by_key(|at| lacking(*at));
+        let Some(best) = best.filter(|at| lacking(*at) > 0) else { break };
+        ranked[needed..=best].rotate_right(1);
+        untold.retain(|it| it.contains(&core(parts[ranked[needed].2])));
+        needed += 1;
+    }
     let (mut kept, mut best) = (alloc::vec![false; parts.len()], None);
-    for (.., index) in &ranked {
+    for (count, (.., index)) in ranked.iter().enumerate() {
         kept[*index] = true;
         let text = joined(&parts, &kept);
-        if !fits(&text) {
-            break;
+        if count + 1 >= needed {
+            if !fits(&text) {
+                break;
+            }
+            best = Some(text);
         }
-        best = Some(text);
     }
-    best.unwrap_or_else(|| {
-        let (.., index) = ranked.first().copied().unwrap_or_default();
+    let cut = |index: usize, has_gap: bool, fits: &dyn Fn(&str) -> bool| {
         let part = parts.get(index).map_or("", |it| core(it));
         let same = foreign.iter().flatten().filter(|it| **it != part).map(|it| common(part, it));
-        inside(part, same.max().unwrap_or(0), index > 0, fits)
+        inside(part, same.max().unwrap_or(0), has_gap, fits)
+    };
+    // Only the needed parts, each in at most so many characters.
+    let tight = |most: usize| {
+        let indices = (0..parts.len()).filter(|at| ranked[..needed].iter().any(|it| it.2 == *at));
+        let pieces: Vec<String> =
+            indices.map(|at| cut(at, false, &within_characters(most))).collect();
+        pieces.iter().map(|it| it.trim_matches('…')).collect::<Vec<_>>().join("…")
+    };
+    let tightest = || (4..=12).rev().filter(|_| needed > 1).map(tight).find(|it| fits(it));
+    best.or_else(tightest).unwrap_or_else(|| {
+        let (.., index) = ranked.first().copied().unwrap_or_default();
+        cut(index, index > 0, fits)
     })
 }
 
@@ -78,12 +127,37 @@ fn is_prose(text: &str) -> bool {
     !text.contains(['{', '[', '"']) && text.split(',').any(|it| it.split(' ').count() > 5)
 }
 
-/// The part of a value that is looked at, without control characters.
-fn window(value: &str, start: usize) -> String {
-    let [from, until] = [start, start + MOST_BYTES].map(|it| value.floor_char_boundary(it));
-    let text = value[from..until].chars().map(|c| if c.is_control() { ' ' } else { c });
-    let gap = |is_cut: bool| is_cut.then_some('…');
-    gap(from > 0).into_iter().chain(text).chain(gap(until < value.len())).collect()
+/// The bytes that are looked at: those around the first and the last point at which another value
+/// begins to differ. In a merge, these are the edits of its two siblings.
+fn ranges(value: &str, others: &[&str]) -> [Range<usize>; 2] {
+    let starts = || others.iter().map(|it| common(value, it).saturating_sub(40));
+    let (first, last) = (starts().min().unwrap_or(0), starts().max().unwrap_or(0));
+    let (half, has_parts) = (MOST_BYTES / 2, value.contains([' ', ',']));
+    match value.len() {
+        ..=MOST_BYTES => [0..MOST_BYTES, 0..0],
+        _ if !has_parts => [last..last + MOST_BYTES, 0..0],
+        _ if last < first + half => [first..first + MOST_BYTES, 0..0],
+        _ => [first..first + half, last..last + half],
+    }
+}
+
+/// These ranges of a value and a margin, without control characters. No word is cut in two.
+fn window(value: &str, ranges: &[Range<usize>], margin: usize) -> String {
+    let snapped = |at: usize| {
+        let at = value.floor_char_boundary(at);
+        let word = value[..at].rfind([' ', ',']).filter(|it| at - it < 30 && at < value.len());
+        word.map_or(at, |it| it + 1)
+    };
+    let (mut text, mut end) = (String::new(), 0);
+    for range in ranges.iter().filter(|it| !it.is_empty()) {
+        // Before the first range, all values are equal.
+        let from = snapped(range.start.saturating_sub(if end > 0 { margin } else { 0 })).max(end);
+        text.extend((from > end).then_some('…'));
+        end = snapped(range.end + margin).max(from);
+        text.extend(value[from..end].chars().map(|c| if c.is_control() { ' ' } else { c }));
+    }
+    text.extend((end < value.len()).then_some('…'));
+    text
 }
 
 /// A part without the punctuation around it.
@@ -100,7 +174,11 @@ fn joined(parts: &[&str], kept: &[bool]) -> String {
     let mut text = String::new();
     for (part, is_kept) in parts.iter().zip(kept) {
         if *is_kept {
-            text.push_str(part);
+            text.push_str(if text.ends_with('…') {
+                part.trim_start_matches('…')
+            } else {
+                part
+            });
         } else if !text.ends_with('…') {
             text.truncate(text.trim_end_matches([' ', ',']).len());
             text.push('…');
@@ -145,6 +223,31 @@ mod tests {
     fn a_list_keeps_the_items_that_other_versions_lack() {
         let lists = ["milk, bread, butter", "bread, butter", "bread, jam, butter, tea"];
         assert_eq!(each(&lists, 13), ["milk… butter", "bread, butter", "… jam… tea"]);
+    }
+
+    #[test]
+    fn a_union_keeps_an_item_of_each_sibling() {
+        let lists = [
+            "milk, eggs, ham, oil",
+            "milk, bread, rice, tea",
+            "milk, eggs, ham, oil, bread, rice, tea",
+        ];
+        assert_eq!(each(&lists, 13)[2], "… oil… tea");
+        assert_eq!(each(&lists, 8), ["… oil", "… tea", "oil…tea"]);
+    }
+
+    #[test]
+    fn a_merge_of_long_texts_keeps_both_edits() {
+        let text = |first: &str, second: &str| {
+            let words = |from: u32| (from..from + 200).map(|it| alloc::format!("w{it} ")).collect();
+            [words(0), first.into(), words(200), second.into(), words(400)]
+                .map(|it: String| it)
+                .concat()
+        };
+        let all = [text("", ""), text("early ", ""), text("", "late "), text("early ", "late ")];
+        let labels = each(&all.each_ref().map(String::as_str), 13);
+        assert_eq!(labels[3], "…early…late…", "{labels:?}");
+        assert!(!labels[1].contains("late") && !labels[2].contains("early"), "{labels:?}");
     }
 
     #[test]

@@ -1,6 +1,7 @@
 //! Labels a JSON document by the fields that its put changed: `plan: pro`, `cart: +mug`.
 //!
-//! A label needs only the boundaries of fields, so the text is split and not validated.
+//! For each earlier version, a label states something that is false of that version, so two labels
+//! are equal only if their values are. A merge names something from each of its siblings.
 
 use alloc::format;
 use alloc::string::String;
@@ -10,184 +11,238 @@ use dynamo_core::{RequestId, Value};
 use dynamo_sim::View;
 use dynamo_sim::trace::Access;
 
-/// Objects that are nested deeper are compared as a whole.
-const DEEPEST: usize = 4;
-/// No chip has room for more fields.
-const MOST: usize = 8;
+use super::changes::{self, Change, Kind};
+use super::{in_use, shortest, within_characters};
+use crate::json;
+use crate::phrases::Names;
 
-/// The fields that tell a document from the versions that it replaced.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct Fields(Vec<Field>);
+/// A label is compared with this many versions before it, as many as the Versions view shows.
+const MOST_EARLIER: usize = 11;
+const MOST_PARENTS: usize = 6;
+/// No chip has room for more fields.
+const MOST: usize = 16;
+
+/// The fields that tell a document from the other versions of its key.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Fields {
+    /// The most telling first.
+    fields: Vec<Field>,
+    /// How many of them a label needs.
+    needed: usize,
+    /// The paths at which any of the versions differ.
+    paths: Vec<String>,
+    /// For a merge: the names of the siblings from which it took something.
+    sources: Vec<String>,
+    document: Option<Value>,
+}
 
 #[derive(Clone, Debug, PartialEq)]
 struct Field {
     path: String,
     text: String,
-    before: Option<Value>,
+    is_item: bool,
+    before: Vec<String>,
+}
+
+impl Field {
+    /// Only an edit adds and removes. Other differences say what the document has.
+    fn new(Change { path, kind, text, before, .. }: Change, is_edit: bool) -> Field {
+        let word = match (kind, is_edit) {
+            (Kind::Set, _) => "",
+            (Kind::Unset, true) => "removed",
+            (Kind::Unset, false) => "absent",
+            (Kind::Added, true) => "+",
+            (Kind::Added, false) => "has ",
+            (Kind::Removed, true) => "−",
+            (Kind::Removed, false) => "no ",
+        };
+        let is_item = matches!(kind, Kind::Added | Kind::Removed);
+        Field { path, text: [word, &text].concat(), is_item, before }
+    }
+
+    /// Whether its text means anything without its name, as `pro` does and `2` does not.
+    fn speaks(&self) -> bool {
+        !matches!(&*self.text, "removed" | "absent") && json::syntax_error(&self.text).is_some()
+    }
 }
 
 impl Fields {
-    /// Those of a put, if it wrote a JSON object. One that replaced nothing is compared with its
-    /// neighbour in the key's history.
+    /// Those of a put, if it wrote a JSON object. One that replaced nothing is compared with the
+    /// version before it, and the first shows the fields that the next ones change.
     pub fn of(view: &View, put: RequestId) -> Option<Fields> {
         let document = |put: &RequestId| match &view.requests.get(put)?.started.access {
             Access::Put { value: Some(value), replaces, .. } => {
-                Some((value.as_str().trim(), replaces)).filter(|it| it.0.starts_with('{'))
+                Some((value, replaces)).filter(|_| value.as_str().trim_start().starts_with('{'))
             }
             _ => None,
         };
-        let (own, parents) = document(&put)?;
+        let (own, replaces) = document(&put)?;
         let key = &view.requests.get(&put)?.started.key;
         let all = view.minted.get(key).map_or(&[][..], |it| it);
-        let others = match all.iter().position(|it| *it == put).unwrap_or(all.len()) {
-            _ if !parents.is_empty() => parents,
-            0 => &all[all.len().min(1)..all.len().min(3)],
-            at => &all[at - 1..at],
+        let at = all.iter().rposition(|it| *it == put).unwrap_or(all.len());
+        let is_document = |it: &&RequestId| document(it).is_some();
+        let parents = all[..at].iter().filter(|it| replaces.contains(it)).filter(is_document);
+        let mut puts: Vec<RequestId> = parents.take(MOST_PARENTS).copied().collect();
+        let name =
+            |put: &RequestId| Some(Names::of(view).version(all.iter().position(|it| it == put)?));
+        let names: Vec<String> = puts.iter().filter_map(name).collect();
+        let used = in_use(view, key);
+        let older = used.iter().filter(|it| all[..at].contains(it));
+        for other in all[..at].iter().rev().take(MOST_EARLIER).chain(older) {
+            puts.extend((is_document(&other) && !puts.contains(other)).then_some(other));
+        }
+        let others: Vec<_> = puts.iter().filter_map(|it| Some(document(it)?.0.as_str())).collect();
+        let mut fields = Fields::between(own.as_str(), &others, &names)?;
+        if at == 0 {
+            let next = all.iter().skip(1).take(2).filter_map(|it| Some(document(it)?.0.as_str()));
+            fields.keep_changing(own.as_str(), &next.collect::<Vec<_>>());
+        }
+        Some(Fields { document: Some(own.clone()), ..fields })
+    }
+
+    /// `others` begin with the versions that it replaced, which have these names.
+    fn between(own: &str, others: &[&str], parents: &[String]) -> Option<Fields> {
+        json::fields(own)?;
+        let mut all = changes::between(own, others);
+        let paths = all.iter().map(|it| it.path.clone()).collect();
+        let edited: u32 = (1 << parents.len()) - 1;
+        let (mut chosen, mut sources) = (Vec::<Change>::new(), Vec::new());
+        let mut take = |chosen: &mut Vec<Change>, rate: &dyn Fn(u32) -> Option<(bool, u32)>| {
+            let rated = all.iter().enumerate().filter_map(|(at, it)| Some((rate(it.rivals)?, at)));
+            let best = rated.rev().max_by_key(|it| it.0);
+            best.map(|(_, at)| chosen.push(all.remove(at))).is_some()
         };
-        let others: Vec<_> = others.iter().take(3).filter_map(|it| Some(document(it)?.0)).collect();
-        Fields::between(own, &others, !parents.is_empty())
+        // What agrees with one sibling and differs from another was taken from the first.
+        for (index, name) in parents.iter().enumerate() {
+            let is_taken = |rivals: u32| rivals & edited != 0 && rivals & (1 << index) == 0;
+            let rate = |rivals: u32| is_taken(rivals).then_some((true, rivals.count_ones()));
+            sources.extend(take(&mut chosen, &rate).then(|| name.clone()));
+        }
+        // Then whatever tells it from the most remaining versions, its own edits first.
+        loop {
+            let told = chosen.iter().fold(0, |told, it| told | it.rivals);
+            let rate = |rivals: u32| {
+                let count = (rivals & !told).count_ones();
+                (count > 0).then_some((rivals & edited.max(1) != 0, count))
+            };
+            if !take(&mut chosen, &rate) {
+                break;
+            }
+        }
+        let needed = chosen.len().max(1);
+        chosen.extend(all.into_iter().filter(|it| it.rivals & edited.max(1) != 0));
+        let is_whole = chosen.is_empty();
+        if is_whole {
+            chosen = changes::between(own, &[""]);
+        }
+        let field = |change: Change| {
+            let is_edit = change.rivals & edited != 0 && !is_whole;
+            Field::new(change, is_edit)
+        };
+        let fields: Vec<Field> = chosen.into_iter().take(needed.max(MOST)).map(field).collect();
+        (!fields.is_empty()).then_some(Fields { fields, needed, paths, sources, document: None })
     }
 
-    fn between(own: &str, others: &[&str], is_edit: bool) -> Option<Fields> {
-        let (own, mut fields) = (compact(own), Fields::default());
-        others.iter().for_each(|it| fields.compare(&[], &own, &compact(it), is_edit));
-        if fields.0.is_empty() {
-            fields.compare(&[], &own, "", false);
-        }
-        (!fields.0.is_empty()).then_some(fields)
-    }
-
-    /// An absent value is empty. Only an edit adds and removes.
-    fn compare(&mut self, path: &[&str], new: &str, old: &str, is_edit: bool) {
-        if new == old || self.0.len() == MOST {
-            return;
-        }
-        if let Some(own) = members(new).filter(|_| path.len() < DEEPEST) {
-            let mut before = members(old).unwrap_or_default();
-            for (name, value) in own {
-                let old = before.iter().position(|it| it.0 == name).map(|at| before.remove(at).1);
-                self.compare(&[path, &[name]].concat(), value, old.unwrap_or(""), is_edit);
-            }
-            for (name, old) in before.into_iter().filter(|_| is_edit) {
-                self.compare(&[path, &[name]].concat(), "", old, is_edit);
-            }
-            return;
-        }
-        let mut text = if new.is_empty() { "removed".into() } else { plain(new) };
-        if let (Some(mut added), Some(mut removed), true) = (items(new), items(old), is_edit) {
-            added.retain(|it| {
-                removed.iter().position(|old| old == it).map(|at| removed.remove(at)).is_none()
-            });
-            let mut changes = Vec::new();
-            for (sign, all) in [('+', added), ('−', removed)] {
-                changes.extend(all.iter().map(|it| format!("{sign}{}", plain(it))));
-            }
-            text = if changes.is_empty() { text } else { changes.join(" ") };
-        }
-        let path = path.join(".");
-        if !path.is_empty() && self.0.iter().all(|it| it.path != path) {
-            self.0.push(Field { path, text, before: Value::new(plain(old).as_str()).ok() });
+    /// Keeps only the fields that later versions change, if there are any.
+    fn keep_changing(&mut self, own: &str, later: &[&str]) {
+        let changes = changes::between(own, later);
+        let is_changing = |field: &Field| {
+            let mut ends = changes.iter().filter_map(|it| it.path.strip_prefix(&field.path));
+            ends.any(|end| end.is_empty() || end.starts_with(['.', '[']))
+        };
+        if self.fields.iter().any(is_changing) {
+            self.fields.retain(is_changing);
         }
     }
 
-    /// As many fields as fit. A single one loses its path, then part of its value, then its name.
+    /// The first fields, each with the name and text that `word` gives it. Items of one array stay
+    /// together.
+    fn listed(&self, count: usize, word: &dyn Fn(&Field) -> (String, String)) -> String {
+        let (shown, mut parts) = (&self.fields[..count], Vec::new());
+        for (at, field) in shown.iter().enumerate() {
+            let is_beside = |it: &&Field| field.is_item && it.is_item && it.path == field.path;
+            if !shown[..at].iter().any(|it| is_beside(&it)) {
+                let (name, mut text) = word(field);
+                for item in shown[at + 1..].iter().filter(is_beside) {
+                    let comma = if item.text.starts_with(['+', '−']) { "" } else { "," };
+                    text = format!("{text}{comma} {}", word(item).1);
+                }
+                parts.push(if name.is_empty() { text } else { format!("{name}: {text}") });
+            }
+        }
+        let is_cut = count < self.fields.len() && parts.last().is_some_and(|it| !it.ends_with('…'));
+        parts.join(", ") + if is_cut { "…" } else { "" }
+    }
+
+    /// The shortest end of a field's path that no other path has.
+    fn name<'a>(&self, field: &'a Field) -> &'a str {
+        let mut ends = field.path.rmatch_indices('.').map(|(at, _)| &field.path[at + 1..]);
+        let is_own =
+            |end: &&str| self.paths.iter().all(|it| *it == field.path || !it.ends_with(end));
+        ends.find(is_own).unwrap_or(&field.path)
+    }
+
+    /// The name and text of a field in at most so many characters each.
+    fn abbreviated(&self, field: &Field, [name, text]: [usize; 2]) -> (String, String) {
+        let paths: Vec<&str> = self.paths.iter().map(String::as_str).collect();
+        let names: Vec<&str> =
+            paths.iter().map(|it| &it[it.rfind('.').map_or(0, |at| at + 1)..]).collect();
+        let own = self.name(field);
+        let name = match name {
+            0 => String::new(),
+            _ => shortest(
+                own,
+                if own.contains('.') { &paths } else { &names },
+                &within_characters(name),
+            ),
+        };
+        let before: Vec<&str> = field.before.iter().map(String::as_str).collect();
+        (name, shortest(&field.text, &before, &within_characters(text)))
+    }
+
+    /// As many fields as fit. The needed ones lose their paths, then their names where the values
+    /// speak for themselves, then characters. A merge finally names only its siblings: `C + D`.
     pub fn fitted(&self, fits: &dyn Fn(&str) -> bool) -> String {
-        let all: Vec<_> = self.0.iter().map(|it| format!("{}: {}", it.path, it.text)).collect();
-        let first = |count| all[..count].join(", ") + if count < all.len() { "…" } else { "" };
-        let whole = (1..=all.len()).rev().map(first).find(|it| fits(it));
-        let (None, Some(field)) = (&whole, self.0.first()) else {
-            return whole.unwrap_or_default();
-        };
-        let name = format!("{}: ", field.path.rsplit('.').next().unwrap_or_default());
-        let has_room = fits(&format!("{name}{}", field.text)) || fits(&format!("{name}…abc…"));
-        let name = if has_room { name.as_str() } else { "" };
-        let fits = |text: &str| fits(&[name, text].concat());
-        [name, &super::of(&field.text, field.before.as_slice(), &fits)].concat()
-    }
-}
-
-/// Each character with its offset, and whether it is outside all strings.
-fn scan(text: &str) -> impl Iterator<Item = (usize, char, bool)> {
-    let (mut is_quoted, mut is_escaped) = (false, false);
-    text.char_indices().map(move |(at, c)| {
-        is_quoted ^= c == '"' && !is_escaped;
-        is_escaped = c == '\\' && !is_escaped;
-        (at, c, !is_quoted)
-    })
-}
-
-fn compact(text: &str) -> String {
-    let kept =
-        scan(text).filter(|(_, c, is_outside)| !(c.is_control() || *is_outside && *c == ' '));
-    kept.map(|it| it.1).collect()
-}
-
-/// Splits at a separator that is outside strings and brackets.
-fn split(text: &str, separator: char) -> Vec<&str> {
-    let (mut parts, mut start, mut depth) = (Vec::new(), 0, 0);
-    for (at, c, _) in scan(text).filter(|it| it.2) {
-        depth += i32::from(matches!(c, '{' | '[')) - i32::from(matches!(c, '}' | ']'));
-        if c == separator && depth == 0 {
-            parts.push(&text[start..at]);
-            start = at + 1;
+        let whole = |count| self.listed(count, &|it| (it.path.clone(), it.text.clone()));
+        if let Some(text) = (self.needed..=self.fields.len()).rev().map(whole).find(|it| fits(it)) {
+            return text;
         }
+        const ALL: usize = 200;
+        let is_merge = self.sources.len() > 1;
+        // The most characters of a name before a word, of a name before a number, and of a text.
+        let mut limits = Vec::from([[ALL; 3]]);
+        let shorter = |least| (least..=24).rev().filter(|it| *it < 10 || it % 3 == 0);
+        if self.needed == 1 {
+            limits.extend(shorter(6).map(|text| [ALL, ALL, text]));
+        }
+        limits.push([0, ALL, ALL]);
+        limits.extend(shorter(if is_merge { 5 } else { 4 }).map(|most| [0, most, most.max(6)]));
+        let limited = |count, [word, number, text]: [usize; 3]| {
+            let name = |field: &Field| if field.speaks() { word } else { number };
+            self.listed(count, &|field| self.abbreviated(field, [name(field), text]))
+        };
+        let texts = limits.into_iter().map(|it| limited(self.needed, it));
+        let merge = is_merge.then(|| self.sources.join(" + "));
+        let bare = [6, 4].into_iter().map(|text| limited(self.needed, [0, 0, text]));
+        texts.chain(merge).chain(bare).find(|it| fits(it)).unwrap_or_else(|| {
+            let before: Vec<&str> = self.fields[0].before.iter().map(String::as_str).collect();
+            shortest(&self.fields[0].text, &before, fits)
+        })
     }
-    parts.extend((start < text.len()).then(|| &text[start..]));
-    parts
-}
 
-fn unquoted(text: &str) -> Option<&str> {
-    text.strip_prefix('"')?.strip_suffix('"')
-}
-
-fn members(text: &str) -> Option<Vec<(&str, &str)>> {
-    let member = |text| match split(text, ':')[..] {
-        [name, value] => Some((unquoted(name)?, value)),
-        _ => None,
-    };
-    split(text.strip_prefix('{')?.strip_suffix('}')?, ',').into_iter().map(member).collect()
-}
-
-fn items(text: &str) -> Option<Vec<&str>> {
-    Some(split(text.strip_prefix('[')?.strip_suffix(']')?, ','))
-}
-
-fn plain(value: &str) -> String {
-    match unquoted(value) {
-        Some("") => value.into(),
-        Some(text) => text.replace("\\\"", "\""),
-        None => value.replace('"', ""),
+    /// In parentheses, as many of the document's other fields as fit, if any do.
+    pub(crate) fn rest(&self, fits: &dyn Fn(&str) -> bool) -> Option<String> {
+        let is_named = |path: &str| self.fields.iter().any(|it| !it.is_item && it.path == path);
+        let all = changes::between(self.document.as_ref()?.as_str(), &[""]);
+        let (mut shown, mut is_cut) = (String::new(), false);
+        for field in all.iter().filter(|it| !is_named(&it.path)) {
+            let comma = if shown.is_empty() { "" } else { ", " };
+            let longer = format!("{shown}{comma}{}: {}", field.path, field.text);
+            if fits(&format!("({longer}…)")) { shown = longer } else { is_cut = true }
+        }
+        (!shown.is_empty()).then(|| format!("({shown}{})", if is_cut { "…" } else { "" }))
     }
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::excerpt::within_characters;
-
-    const OLD: &str = r#"{"name":"A, \"B\"}","plan":"free","home":{"city":"Rome"},"cart":["rug"]}"#;
-
-    #[test]
-    fn a_label_names_what_changed() {
-        for (from, to, room, expected) in [
-            (r#""free""#, "\n \"pro\"", 40, "plan: pro"),
-            ("free", "pro", 5, "pro"),
-            ("Rome", "São Paulo", 40, "home.city: São Paulo"),
-            ("Rome", "Oslo", 12, "city: Oslo"),
-            ("rug", "mug", 40, "cart: +mug −rug"),
-            (r#""plan":"free","#, "", 40, "plan: removed"),
-            (r#""free""#, r#"1,"age":30"#, 40, "plan: 1, age: 30"),
-            ("", "", 16, r#"name: A, "B"}…"#),
-        ] {
-            let fields = Fields::between(&OLD.replace(from, to), &[OLD], true).expect(to);
-            assert_eq!(fields.fitted(&within_characters(room)), expected);
-        }
-    }
-
-    #[test]
-    fn other_text_has_no_fields() {
-        for text in ["{", "{milk, tea}", r#"{"a":1"#, r#"{"a"}"#] {
-            assert_eq!(Fields::between(text, &[OLD], true), None, "{text}");
-        }
-    }
-}
+mod tests;
