@@ -3,8 +3,12 @@
 /// A level of detail, from the most to the least.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Detail {
+    /// Like `Large`, but a tile with a long value grows wider and shows more of it.
+    WideLarge,
     /// Values in large type.
     Large,
+    /// Like `Small`, and grows in the same way.
+    WideSmall,
     /// Values.
     Small,
     /// The role, and the names of the versions.
@@ -21,6 +25,8 @@ impl Detail {
     /// The greatest width and height.
     pub fn size(self) -> (f64, f64) {
         match self {
+            Detail::WideLarge => (208.0, 108.0),
+            Detail::WideSmall => (176.0, 88.0),
             Detail::Large => (156.0, 108.0),
             Detail::Small => (112.0, 88.0),
             Detail::Letters => (82.0, 51.0),
@@ -29,6 +35,19 @@ impl Detail {
             Detail::Number => (21.0, 21.0),
             Detail::Dot => (6.0, 6.0),
         }
+    }
+
+    /// The same level without the room to grow.
+    pub fn narrow(self) -> Detail {
+        match self {
+            Detail::WideLarge => Detail::Large,
+            Detail::WideSmall => Detail::Small,
+            other => other,
+        }
+    }
+
+    pub fn is_wide(self) -> bool {
+        self != self.narrow()
     }
 
     /// The radius of a circle that contains the tile with its round corners.
@@ -43,7 +62,7 @@ impl Detail {
 
     /// The height of the line with the name.
     pub fn head(self) -> f64 {
-        match self {
+        match self.narrow() {
             Detail::Large => 30.0,
             Detail::Small => 23.0,
             Detail::Letters => 25.0,
@@ -53,7 +72,7 @@ impl Detail {
 
     /// The height of a chip.
     pub fn row(self) -> f64 {
-        match self {
+        match self.narrow() {
             Detail::Large => 24.0,
             Detail::Small => 20.0,
             _ => 18.0,
@@ -62,12 +81,12 @@ impl Detail {
 
     /// The font size of a chip.
     pub fn font(self) -> f64 {
-        if self == Detail::Large { 14.0 } else { 12.0 }
+        if self <= Detail::Large { 14.0 } else { 12.0 }
     }
 
     /// The size with one chip.
     pub fn usual(self) -> (f64, f64) {
-        let (width, height) = self.size();
+        let (width, height) = self.narrow().size();
         (width, height.min(self.head() + self.row() + 10.0))
     }
 

@@ -17,8 +17,25 @@ const OLD: &str = "old";
 /// The space before a chip's name, and between two chips without values.
 const PAD: f64 = 6.0;
 const GAP: f64 = 2.0;
-/// The height of a chip whose value has two lines.
-pub(super) const TWO_LINES: f64 = 33.0;
+/// The distance between the lines of a value.
+const LINE: f64 = 14.0;
+
+/// The height of a chip whose value has so many lines.
+pub(super) fn height(lines: usize) -> f64 {
+    LINE * lines as f64 + 5.0
+}
+
+/// A text in lines of a width, if it needs at most so many.
+fn broken(mut text: &str, size: f64, width: f64, most: usize) -> Option<Vec<&str>> {
+    let mut lines = Vec::new();
+    while lines.len() + 1 < most && !text.is_empty() {
+        let (line, rest) = wrapped(text, size, width);
+        lines.push(line);
+        text = rest;
+    }
+    lines.extend((lines.is_empty() || !text.is_empty()).then_some(text));
+    (text_width(text, size) <= width + 1e-9).then_some(lines)
+}
 
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Chip {
@@ -87,34 +104,55 @@ impl Chip {
         Item::new(id, self.class("chip"), area.shape(corner))
     }
 
+    /// As much of the value as fits. With `has_rest`, spare lines show a document's other fields.
+    fn lines(&self, width: f64, font: f64, most: usize, has_rest: bool) -> Vec<String> {
+        let (size, room) = (font * REGULAR, width - self.indent(font) - 2.0);
+        let split = |text: &str, most| {
+            broken(text, size, room, most)
+                .map(|it| it.into_iter().map(String::from).collect::<Vec<_>>())
+        };
+        let fits = |text: &str| broken(text, size, room, most).is_some();
+        let text = match &self.fields {
+            Some(fields) => fields.fitted(&fits),
+            None => excerpt::of(self.text(), &self.others, &fits),
+        };
+        let mut lines = split(&text, most).unwrap_or_else(|| Vec::from([text]));
+        let spare = most - lines.len();
+        if let Some(fields) = self.fields.as_ref().filter(|_| has_rest && spare > 0) {
+            let rest = fields.rest(&|text| broken(text, size, room, spare).is_some());
+            lines.extend(rest.and_then(|it| split(&it, spare)).unwrap_or_default());
+        }
+        lines
+    }
+
+    /// How many of `most` lines it uses at a width.
+    pub fn line_count(&self, width: f64, most: usize, is_wide: bool) -> usize {
+        match is_wide {
+            true => self.lines(width, SMALLEST, most, true).len(),
+            false if self.width(SMALLEST) > width + 4.0 => most,
+            false => 1,
+        }
+    }
+
     /// The plate, then the name and as much of the value as fits: in smaller type before it is shortened.
     pub fn items(&self, id: &str, area: Area, font: f64) -> Vec<Item> {
-        let font = if self.width(font) > area.width + 4.0 { SMALLEST } else { font };
+        let most = (2..=4).rfind(|lines| height(*lines) <= area.height).unwrap_or(1);
+        let font = if most > 1 || self.width(font) > area.width + 4.0 { SMALLEST } else { font };
         let at = |x: f64| Point::new(area.left() + x, area.at.y);
         let mut items = Vec::from([self.plate(id, area)]);
         if !self.name.is_empty() {
             let name = starting(at(PAD), self.name.clone(), font);
             items.push(Item::new(format!("{id}.letter"), self.class("chip-letter"), name));
         }
-        let (size, room) = (font * REGULAR, area.width - self.indent(font) - 2.0);
-        let is_tall = area.height >= TWO_LINES;
-        let fits = |text: &str| {
-            text_width(if is_tall { wrapped(text, size, room).1 } else { text }, size)
-                <= room + 1e-9
-        };
-        let text = match &self.fields {
-            Some(fields) => fields.fitted(&fits),
-            None => excerpt::of(self.text(), &self.others, &fits),
-        };
-        let (first, second) = if is_tall { wrapped(&text, size, room) } else { (&*text, "") };
-        let shift = if second.is_empty() { 0.0 } else { 7.0 };
-        for (name, line, y) in [("value", first, -shift), ("value.rest", second, shift)] {
-            if name == "value" || !line.is_empty() {
-                let line = starting(at(self.indent(font)).shifted(0.0, y), isolated(line), font);
-                items.push(Item::new(format!("{id}.{name}"), self.class("value"), line));
-            }
+        let lines = self.lines(area.width, font, most, true);
+        for (index, line) in lines.iter().enumerate() {
+            let y = LINE * (index as f64 - (lines.len() - 1) as f64 / 2.0);
+            let line = starting(at(self.indent(font)).shifted(0.0, y), isolated(line), font);
+            let id = format!("{id}.value{}", ".rest".repeat(index));
+            items.push(Item::new(id, self.class("value"), line));
         }
-        if self.is_superseded && self.width(font) + text_width(OLD, SMALLEST) + 3.0 <= area.width {
+        let has_room = self.width(font) + text_width(OLD, SMALLEST) + 3.0 <= area.width;
+        if self.is_superseded && has_room && lines.len() == 1 {
             let (at, anchor) = (at(area.width - PAD), Anchor::End);
             let word = Shape::Text { at, text: OLD.into(), size: SMALLEST, anchor };
             items.push(Item::new(format!("{id}.old"), "stale", word));

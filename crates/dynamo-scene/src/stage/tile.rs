@@ -22,11 +22,22 @@ const POWER: f64 = 19.0;
 /// How the versions are arranged, from the most room to the least.
 #[derive(Clone, Copy, PartialEq, PartialOrd)]
 enum Rows {
-    /// A value that is too long for one line has two.
-    Wrapped,
+    /// A long value has up to four lines, three or two.
+    Four,
+    Three,
+    Two,
     EachVersion,
     EachGroup,
     One,
+}
+
+/// The space at the left and right of a tile's content.
+fn pad(detail: Detail) -> f64 {
+    match detail.narrow() {
+        Detail::Large => 8.0,
+        Detail::Mini => 4.5,
+        _ => 6.0,
+    }
 }
 
 /// A content that has been fitted to its room.
@@ -34,6 +45,8 @@ pub(super) struct Tile {
     pub content: Content,
     pub detail: Detail,
     pub area: Area,
+    /// Its width with a body. Only a long value makes a tile wider than usual.
+    width: f64,
     rows: Rows,
     /// How many notes are shown.
     notes: usize,
@@ -41,8 +54,15 @@ pub(super) struct Tile {
 
 impl Tile {
     pub fn new(content: Content, detail: Detail, at: Point) -> Self {
-        let area = Area::new(at, detail.size());
-        let mut tile = Tile { content, detail, area, rows: Rows::One, notes: 0 };
+        let mut chips = content.groups.iter().flat_map(|it| &it.chips);
+        let is_long = |chip: &Chip| {
+            chip.fields.is_some()
+                || chip.width(detail.font()) > detail.usual().0 - 2.0 * pad(detail) + 4.0
+        };
+        let size =
+            if detail.is_wide() && chips.any(is_long) { detail } else { detail.narrow() }.size();
+        let area = Area::new(at, size);
+        let mut tile = Tile { content, detail, area, width: size.0, rows: Rows::One, notes: 0 };
         if !detail.has_body() || tile.content.is_card {
             tile.notes = tile.content.notes.len().min(detail.has_body().into());
             return tile;
@@ -50,10 +70,15 @@ impl Tile {
         let room = area.height - detail.head() - GAP;
         let essential = tile.content.notes.iter().filter(|it| it.is_essential).count().min(2);
         let fits = |rows: &Rows| tile.height(*rows) + LINE * essential as f64 <= room;
-        let roomy = [Rows::Wrapped, Rows::EachVersion, Rows::EachGroup].into_iter().find(fits);
+        let all = [Rows::Four, Rows::Three, Rows::Two, Rows::EachVersion, Rows::EachGroup];
+        let roomy = all.into_iter().skip(if detail.is_wide() { 0 } else { 2 }).find(fits);
         tile.rows = roomy.filter(|_| detail.has_values()).unwrap_or(Rows::One);
         let held = tile.height(tile.rows);
         let lines = if detail == Detail::Mini { 0 } else { ((room - held) / LINE) as usize };
+        // An optional note must not take the line of an essential one.
+        if essential >= lines {
+            tile.content.notes.retain(|it| it.is_essential);
+        }
         tile.notes = lines.min(tile.content.notes.len());
         let body = held + LINE * tile.notes as f64;
         tile.area.height = (detail.head() + GAP + body + 2.0).min(area.height);
@@ -81,16 +106,18 @@ impl Tile {
     }
 
     fn chip_height(&self, rows: Rows, chip: &Chip) -> f64 {
-        let is_long = chip.width(SMALLEST) > self.detail.size().0 - 2.0 * self.pad() + 4.0;
-        if rows == Rows::Wrapped && is_long { chip::TWO_LINES } else { self.detail.row() }
+        let most = match rows {
+            Rows::Four => 4,
+            Rows::Three => 3,
+            Rows::Two => 2,
+            _ => return self.detail.row(),
+        };
+        let lines = chip.line_count(self.width - 2.0 * self.pad(), most, self.detail.is_wide());
+        chip::height(lines).max(self.detail.row())
     }
 
     fn pad(&self) -> f64 {
-        match self.detail {
-            Detail::Large => 8.0,
-            Detail::Mini => 4.5,
-            _ => 6.0,
-        }
+        pad(self.detail)
     }
 
     fn power_inside(&self) -> bool {
@@ -116,7 +143,7 @@ impl Tile {
         let font = self.detail.font() + if self.detail == Detail::Mini { 1.0 } else { 2.0 };
         let has_icon = self.content.is_client() && self.detail.has_values();
         let x = self.pad() + 2.0 + if has_icon { ICON } else { 0.0 };
-        let room = self.detail.size().0 - x - 4.0 - if self.power_inside() { POWER } else { 0.0 };
+        let room = self.width - x - 4.0 - if self.power_inside() { POWER } else { 0.0 };
         (fitted_name(&self.content.name, font, room), font, x)
     }
 
@@ -128,7 +155,7 @@ impl Tile {
     /// The roles that fit after the name, each with its text and where the next one would start.
     fn roles(&self) -> Vec<(&Note, &String, f64)> {
         let power = if self.power_inside() { POWER } else { 0.0 };
-        let (mut x, end) = (self.after_name(), self.detail.size().0 - 3.0 - power);
+        let (mut x, end) = (self.after_name(), self.width - 3.0 - power);
         let mut shown = Vec::new();
         for (index, role) in self.content.roles.iter().enumerate() {
             let shortest = |it: &Note| text_width(it.texts.last().map_or("", |it| it), it.font());
