@@ -1,12 +1,17 @@
 //! A still picture tells a conflict, its merge and what last write wins discarded.
 
 use dynamo_check::{Summary, report};
+use dynamo_scene::layout::Size;
 use dynamo_sim::explain::Question;
 use dynamo_sim::{Moment, Time, TraceEvent};
 use dynamo_web::run::session::{Action, Session};
 use dynamo_web::run::why;
 
-use super::{Picture, SIZES};
+use super::{Case, Dice, Picture, SIZES, action, cluster, played, view};
+use super::{check_quorum, check_reach, check_room, check_tiles};
+
+/// The stage on a large screen, and in a presentation on it.
+const LARGE: [Size; 2] = [Size::new(1000.0, 700.0), Size::new(1080.0, 480.0)];
 
 const FORK: &str = r#"at 0s c1 put basket "{\"plan\":\"free\",\"seats\":1}"; at 100ms c2 get basket
     at 1s c1 put basket "{\"plan\":\"pro\",\"seats\":1}" via n1
@@ -48,6 +53,52 @@ fn the_ring_labels_a_conflict_until_a_write_follows_its_merge() {
 fn the_chips_of_documents_name_their_changes() {
     let tile = texts(&ended(&format!("nodes=5 positions=even; {FORK}")), 0, "node.n1.");
     assert!(tile.contains("B plan: pro C seats: 2"), "{tile}");
+}
+
+#[test]
+fn the_chip_of_a_merge_shows_both_changes_and_a_large_stage_the_other_fields() {
+    let put = |client, courses: &str| {
+        format!("{client} put basket {:?}", format!(r#"{{"name":"Ada","courses":[{courses}]}}"#))
+    };
+    let session = ended(&format!(
+        "nodes=5 positions=even; at 0s {}; at 100ms c2 get basket; at 1s {} via n1; \
+         at 2s {} via n2; at 3s c1 get basket; at 4s {}",
+        put("c1", r#""AI""#),
+        put("c1", r#""AI","OS""#),
+        put("c2", r#""AI","DB""#),
+        put("c1", r#""AI","OS","DB""#),
+    ));
+    for size in SIZES[..3].iter().chain(&LARGE) {
+        let items = Picture::of(&session, *size).items;
+        let chip = |tile: &str| {
+            let own = items.iter().filter(|it| it.id.starts_with(&format!("{tile}.value")));
+            own.filter_map(|it| it.shape.text()).collect::<Vec<_>>().join(" ")
+        };
+        let (merge, sibling) = (chip("client.c1"), chip("client.c2"));
+        assert!(merge.contains("+OS +DB") && sibling.contains("+DB"), "{merge}, {sibling}");
+        assert_eq!(chip("node.n1").contains("(name: Ada"), LARGE.contains(size), "{size:?}");
+    }
+}
+
+#[test]
+fn wide_tiles_cover_nothing() {
+    let seeds = if std::env::var_os("DYNAMO_FULL").is_some() { 200 } else { 5 };
+    for seed in 0..seeds {
+        let mut dice = Dice(seed);
+        let mut session = cluster(seed, &mut dice);
+        for _ in 0..10 {
+            session = played(&session, action(&view(&session), &mut dice));
+            let view = view(&session);
+            for size in LARGE {
+                let _case = Case(format!("{}# {size:?}", session.document.run.get().script()));
+                let picture = Picture::of(&session, size);
+                check_tiles(&view, &picture);
+                check_quorum(&view, &picture);
+                check_room(&picture);
+                check_reach(&view, &picture);
+            }
+        }
+    }
 }
 
 #[test]

@@ -29,6 +29,9 @@ const SHIFT: f64 = 12.0;
 /// The room outside a ring of single tokens, for the key's marker.
 const RIM: f64 = 12.0;
 
+/// From this width on, tiles on the ring may grow wider without making the ring smaller.
+const WIDE_STAGE: f64 = 890.0;
+
 /// How far the round corner of a client may reach into that room.
 pub(super) const OVERLAP: f64 = 10.0;
 
@@ -89,7 +92,7 @@ pub(super) fn place(view: &View, size: Size) -> Nodes {
         for &form in forms {
             let mut attempts = details.iter().map(|detail| attempt(&wanted, size, *detail, form));
             if let Some((nodes, _)) = attempts.find(|(_, fits)| *fits) {
-                return nodes;
+                return widened(nodes, &wanted, size);
             }
         }
     }
@@ -101,6 +104,20 @@ pub(super) fn place(view: &View, size: Size) -> Nodes {
         return nodes;
     }
     attempt(&wanted, size, Detail::Dot, inside).0
+}
+
+/// The same layout with tiles that can grow, if a large stage has room for them.
+fn widened(nodes: Nodes, wanted: &[(f64, NodeId)], size: Size) -> Nodes {
+    if size.width < WIDE_STAGE || nodes.form != Form::OnRing || size == Size::default() {
+        return nodes;
+    }
+    let detail = match nodes.detail {
+        Detail::Large => Detail::WideLarge,
+        Detail::Small => Detail::WideSmall,
+        _ => return nodes,
+    };
+    let (wide, fits) = attempt(wanted, size, detail, nodes.form);
+    if fits { wide } else { nodes }
 }
 
 /// The layout in one level of detail, and whether it fits.
@@ -139,7 +156,7 @@ fn attempt(wanted: &[(f64, NodeId)], size: Size, detail: Detail, form: Form) -> 
     let seats: Vec<Seat> = wanted.iter().zip(&angles).map(seat).collect();
     // The inside of the ring has to stay free for messages.
     let least = match size.mode {
-        Mode::Key if detail == Detail::Large && form == Form::OnRing => 2.25,
+        Mode::Key if detail <= Detail::Large && form == Form::OnRing => 2.25,
         Mode::Key => 1.7,
         Mode::Keys | Mode::Gossip => 2.2,
     };

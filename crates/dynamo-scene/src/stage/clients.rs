@@ -99,7 +99,12 @@ fn describe(scene: &Scene<'_>, request: &RequestView, tile: &mut Content) {
     if let Some((at, ..)) = &request.ended {
         let latency = phrases::length(at.since(request.at));
         // The first line of a small tile has no room for it.
-        match scene.plan.clients.get(&id.client).is_some_and(|it| it.detail == Detail::Small) {
+        match scene
+            .plan
+            .clients
+            .get(&id.client)
+            .is_some_and(|it| it.detail.narrow() == Detail::Small)
+        {
             true if scene.focus == Some(key) => {
                 tile.notes.push(Note::new("latency", "remark", format!("in {latency}")).optional());
             }

@@ -104,7 +104,7 @@ pub(super) fn paint_marker(scene: &Scene<'_>, room: &mut Room<'_>, items: &mut V
     let area = Area::new(plan.polar(angle, radius), MARKER);
     room.reserve(area.grown(2.0));
     let corner = |turn: f64, length: f64| place(around(area.at, angle + turn, length));
-    let size = if plan.detail == Detail::Large && plan.form != Form::Virtual { 12.0 } else { 9.5 };
+    let size = if plan.detail <= Detail::Large && plan.form != Form::Virtual { 12.0 } else { 9.5 };
     let quarter = core::f64::consts::FRAC_PI_2;
     let d = format!(
         "M{}L{}L{}Z",

@@ -71,7 +71,7 @@ pub(super) fn paint(scene: &Scene<'_>, trail: &Trail, room: &mut Room<'_>, items
         let text = "% = share of the ring";
         let area = room.take_clear(edges(plan, size(text, "note plain")));
         put("shares.note".into(), "note plain", text.into(), area);
-    } else if plan.detail == Detail::Large {
+    } else if plan.detail <= Detail::Large {
         for (id, text, from, to) in walk::parts(scene) {
             let angles = [0.5, 0.42, 0.58, 0.3, 0.7].map(|it| from + (to - from) * it);
             let places = angles

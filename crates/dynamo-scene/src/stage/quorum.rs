@@ -117,7 +117,7 @@ impl Quorum {
 
     /// The label, and the texts of the slots. An empty one waits for a response.
     fn texts(&self, detail: Detail) -> (String, Vec<String>) {
-        let is_wide = detail == Detail::Large;
+        let is_wide = detail <= Detail::Large;
         let strict = if self.is_strict { "strict " } else { "" };
         let count = self.needed.max(self.voters.len() as u8);
         let (equals, both) =
@@ -142,7 +142,7 @@ impl Quorum {
         let (label, slots) = self.texts(detail);
         let widest = slots.iter().map(|it| text_width(it, SMALLEST) + 4.0).fold(28.0, f64::max);
         let width = indent(&label) + (widest + GAP) * slots.len() as f64;
-        (if detail.has_values() { width.max(detail.size().0) } else { width }, HEIGHT)
+        (if detail.has_values() { width.max(detail.narrow().size().0) } else { width }, HEIGHT)
     }
 
     pub fn paint(&self, area: Area, detail: Detail, items: &mut Vec<Item>) {
