@@ -140,3 +140,19 @@ fn random_runs_get_plain_clocks_exactly_if_those_are_right() {
     }
     assert!(plain > 50 && dotted > 30 && restarted > 10, "{plain} {dotted} {restarted}");
 }
+
+#[test]
+fn a_long_clock_keeps_the_entry_that_is_new() {
+    for scheme in ["dotted", "clocks clock-pairs=20"] {
+        let put = |node| format!("at {node}00ms c1 put cart v via n{node}\n");
+        let puts: String = (1..=11).map(put).collect();
+        let script = format!(
+            "dynamo 1\nsetup nodes=11 n=11 versions={scheme}\n{puts}at 1.5s c1 put cart v via n9\nuntil 2s\n"
+        );
+        let run = Run::new(script.parse().expect("a script"));
+        let texts = texts(&run, &run.view_at(Moment::at(Time(2_000_000))));
+        assert_eq!(texts[4], "[n1:1, n2:1, n3:1, n4:1, n5:1]");
+        assert!(texts[10].ends_with("n7:1, …, n11:1]"), "{texts:?}");
+        assert!(texts[11].ends_with("n7:1, …, n9:2, …]"), "{texts:?}");
+    }
+}

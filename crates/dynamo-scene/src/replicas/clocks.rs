@@ -130,18 +130,30 @@ impl Dotted {
     }
 }
 
-/// At most four entries of a clock.
-pub(super) fn shortened(clock: &Clock) -> String {
-    const MOST: usize = 4;
-    let start = Clock { entries: clock.entries.iter().take(MOST).cloned().collect(), ..*clock };
-    start.to_string().replace(']', if clock.entries.len() > MOST { ", …]" } else { "]" })
+/// At most eight entries of a clock. The entry of the node that coordinated the version stays,
+/// because it tells the clock from its parent's.
+pub(super) fn shortened(clock: &Clock, dot: &Dot) -> String {
+    const MOST: usize = 8;
+    if clock.entries.len() <= MOST {
+        return clock.to_string();
+    }
+    let own = clock.entries.iter().rposition(|it| it.actor.node() == dot.actor.node());
+    let (mut parts, own) = (Vec::new(), own.unwrap_or(0).max(MOST - 1));
+    for (index, entry) in clock.entries.iter().enumerate() {
+        if index < MOST - 1 || index == own {
+            parts.push(format!("{}:{}", entry.name, entry.events()));
+        } else if index == MOST - 1 || index == own + 1 {
+            parts.push("…".into());
+        }
+    }
+    format!("[{}]", parts.join(", "))
 }
 
 /// The clock of the version with this dot, or its dot and its context if it is dotted.
 pub(super) fn clock_text(clock: &Clock, versions: &Versions, dot: &Dot) -> String {
     match Dotted::of(clock, versions, dot) {
-        Some(it) => say::narration::dotted(&it.name, shortened(&it.context)),
-        None => shortened(clock),
+        Some(it) => say::narration::dotted(&it.name, shortened(&it.context, dot)),
+        None => shortened(clock, dot),
     }
 }
 

@@ -81,7 +81,7 @@ impl<'a> Notation<'a> {
     /// What the page prints beside it.
     pub fn text(&self, versions: &Versions, dot: &Dot) -> String {
         match self.plain.get(dot) {
-            Some(clock) => shortened(clock),
+            Some(clock) => shortened(clock, dot),
             None => clock_text(&self.clocks.clock(versions, dot), versions, dot),
         }
     }
