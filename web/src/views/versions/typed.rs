@@ -34,6 +34,12 @@ fn clocks(left: &Entries, right: &Entries) -> [Clock; 3] {
     [clock(&[left]), clock(&[right]), clock(&[left, right])]
 }
 
+/// How a clock was read, with its zeros, so that a misreading is visible.
+fn reading(entries: &Entries) -> String {
+    let mut entries = entries.iter().map(|(name, counter)| format!("{name}:{counter}"));
+    format!("Read as [{}]", entries.join(", "))
+}
+
 #[derive(PartialEq, Properties)]
 pub struct TypedProps {
     /// What the fields contain at first.
@@ -43,11 +49,15 @@ pub struct TypedProps {
 #[component]
 pub fn TypedClocks(TypedProps { first }: &TypedProps) -> Html {
     let texts = [use_state_eq(|| first[0].clone()), use_state_eq(|| first[1].clone())];
-    let parsed = texts.each_ref().map(|it| (!it.trim().is_empty()).then(|| typed_clock::clock(it)));
+    let parsed = [0, 1].map(|at| {
+        (!texts[at].trim().is_empty())
+            .then(|| typed_clock::clock_beside(&texts[at], &texts[1 - at]))
+    });
     let fields = FIELDS.into_iter().zip(&texts).zip(&parsed).map(|(((id, label, placeholder), typed), parsed)| {
         let error = parsed.as_ref().and_then(|it| it.as_ref().err()).map(String::as_str);
         let setter = typed.setter();
-        Field { id, label, error, ..Field::default() }.around(html! {
+        let hint = &parsed.iter().flatten().map(|entries| reading(entries)).join("");
+        Field { id, label, error, hint, ..Field::default() }.around(html! {
             <input {id} class="input mono" {placeholder} value={(**typed).clone()} maxlength="1000" autocomplete="off"
                 autocapitalize="off" spellcheck="false" aria-describedby={format!("{id}-more")}
                 aria-invalid={error.is_some().to_string()} oninput={on_type(move |text| setter.set(text))} />
