@@ -144,13 +144,15 @@ pub fn clock_beside(typed: &str, other: &str) -> Result<Entries, String> {
     let as_pairs = has_pairs(&own) || is_ambiguous(&own) && has_numbers;
     let read = entries(&own, as_pairs)?;
     let has_position = |name: &str| (1..=MOST).any(|it| is_same(name, &format!("n{it}")));
-    match named.iter().find(|it| !has_position(&it.0)) {
-        Some((name, _)) if !as_pairs && !read.is_empty() => Err(format!(
-            "The other clock names its nodes. Name them here too, as in [{name}:{}].",
-            read[0].1
-        )),
-        _ => Ok(read),
+    if as_pairs || read.is_empty() || named.iter().all(|it| has_position(&it.0)) {
+        return Ok(read);
     }
+    let example: Vec<String> =
+        named.iter().zip(&read).map(|(node, own)| format!("{}:{}", node.0, own.1)).collect();
+    Err(format!(
+        "The other clock names its nodes. Name them here too, as in [{}].",
+        example.join(", ")
+    ))
 }
 
 /// Whether two names mean the same node.
