@@ -22,7 +22,7 @@ use crate::run::store::use_dispatch;
 use crate::run::things::Chip;
 
 /// The narrowest column, in pixels.
-const COLUMN: f64 = 140.0;
+const COLUMN: f64 = 150.0;
 /// The fold names this many of its rows.
 const MOST_NAMED: usize = 5;
 
