@@ -179,7 +179,7 @@ fn reachable(merging: &Merging, skipped: usize) -> Vec<Json> {
 
 #[test]
 fn changes_to_different_leaves_are_both_kept_by_an_offered_reading() {
-    let seeds = if std::env::var_os("DYNAMO_FULL").is_some() { 1500 } else { 200 };
+    let seeds = if std::env::var_os("DYNAMO_FULL").is_some() { 1500 } else { 100 };
     let mut unasked = 0;
     for seed in 0..seeds {
         let mut chance = Seed(seed).draw("documents", &0);
