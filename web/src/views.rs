@@ -12,7 +12,7 @@ mod messages;
 mod outage;
 mod replicas;
 mod summary;
-mod versions;
+pub(crate) mod versions;
 mod walk;
 
 use dynamo_words as say;

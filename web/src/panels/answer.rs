@@ -1,12 +1,12 @@
 //! The result of the latest request, and whether it was right.
 
 use dynamo_check::audit::{Anomaly, Flag};
-use dynamo_core::{ClientId, Replica};
+use dynamo_core::{ClientId, NodeId, Replica};
 use dynamo_scene::words::{Tone, ended_after_named, instant, tone};
-use dynamo_sim::View;
 use dynamo_sim::explain::Question;
 use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::view::RequestView;
+use dynamo_sim::{EventId, View};
 use dynamo_words as say;
 use dynamo_words::decision::hint_kept;
 use dynamo_words::result_card;
@@ -17,7 +17,7 @@ use crate::kit::text::{length, list, text, woven};
 use crate::panels::timeout_hint::TimeoutHint;
 use crate::run::flags;
 use crate::run::shown::Shown;
-use crate::run::store::{Dispatch, use_dispatch};
+use crate::run::store::use_dispatch;
 use crate::run::things::{chip, node, version, why};
 
 /// The most lost writes that are listed.
@@ -43,7 +43,7 @@ pub struct AnswerProps {
 /// The result of the latest request, or of the selected client's if it was selected since.
 #[component]
 pub fn Answer(props: &AnswerProps) -> Html {
-    let AnswerProps { shown, client, .. } = props;
+    let AnswerProps { shown, client, on_edit } = props;
     let dispatch = use_dispatch();
     let requests = shown.view.clients.keys().filter_map(|it| last_request(shown, *it));
     // After a request in the past, later ones of the script may begin before it has its response.
@@ -58,6 +58,35 @@ pub fn Answer(props: &AnswerProps) -> Html {
     let is_selected = selected.borrow().1 == id && id.is_none_or(|it| it.0.client != *client);
     let last = if is_selected { last_request(shown, *client) } else { latest };
     let Some(last) = last else { return html! {} };
+    card(shown, last, *client, &|control| match control {
+        Control::Node(id) => node(&dispatch, id),
+        Control::Why(event, about) => why(&dispatch, Question::Event(event), about),
+        Control::Edit(client, value) => {
+            let onclick = on_edit.reform(move |_: MouseEvent| (client, value.clone()));
+            html! { <button type="button" class="link" aria-label="Edit what was read" {onclick}>{ "Edit" }</button> }
+        }
+    })
+}
+
+/// A button on the card.
+pub(crate) enum Control {
+    /// Selects a node.
+    Node(NodeId),
+    /// Explains an event, which the text names for screen readers.
+    Why(EventId, String),
+    /// Edits the value that a client has read.
+    Edit(ClientId, String),
+}
+
+type Controls<'a> = &'a dyn Fn(Control) -> Html;
+
+/// All that the card says about a request. It needs no browser, so that tests can read it.
+pub(crate) fn card(
+    shown: &Shown,
+    last: &RequestView,
+    selected: ClientId,
+    control: Controls<'_>,
+) -> Html {
     let request = last.started.request;
     let audit = shown.run.audit();
     let flag = audit.flag(request, shown.events).filter(|it| it.anomaly != Anomaly::LostWrite);
@@ -74,8 +103,8 @@ pub fn Answer(props: &AnswerProps) -> Html {
         <>
         <div {class} role="group" aria-label={say::play::ANSWER}
             data-say={last.ended.as_ref().map(|_| "result")} data-say-id={request.to_string()}>
-            { answer(props, &dispatch, last, flag) }
-            { losses(shown, &dispatch, &lost) }
+            { answer(shown, control, last, selected, flag) }
+            { losses(shown, control, &lost) }
         </div>
         if has_moved_on { <p class="hint answered">{ result_card::earlier(request.client, instant(last.at)) }</p> }
         </>
@@ -94,9 +123,10 @@ fn last_request(shown: &Shown, client: ClientId) -> Option<&RequestView> {
 }
 
 fn answer(
-    AnswerProps { shown, client: selected, on_edit }: &AnswerProps,
-    dispatch: &Dispatch,
+    shown: &Shown,
+    control: Controls<'_>,
     asked: &RequestView,
+    selected: ClientId,
     flag: Option<&Flag>,
 ) -> Html {
     let (request, key) = (asked.started.request, &asked.started.key);
@@ -130,13 +160,11 @@ fn answer(
     let got: Html = got.map(|it| html! { <>{ draw(shown, key, it.request) }{ " " }</> }).collect();
     let other_key =
         html! { if shown.focus.as_ref() != Some(key) { { text(key.as_str()) }{ ": " } } };
-    let why = why(dispatch, Question::Event(*event), request);
+    let why = control(Control::Why(*event, request.to_string()));
     let read =
         siblings.first().filter(|_| siblings.len() == 1 && shown.focus.as_ref() == Some(key));
     let edit = read.and_then(|it| it.text()).map(|value| {
-        let value = (request.client, value.to_string());
-        let onclick = on_edit.reform(move |_: MouseEvent| value.clone());
-        html! { <>{ " " }<button type="button" class="link" aria-label="Edit what was read" {onclick}>{ "Edit" }</button></> }
+        html! { <>{ " " }{ control(Control::Edit(request.client, value.to_string())) }</> }
     });
     if let Some(flag) = flag {
         let got = if siblings.is_empty() { "nothing ".into() } else { got };
@@ -148,13 +176,13 @@ fn answer(
         };
     }
     let is_stored = matches!(ended, Ended::Stored);
-    let other_client = (request.client != *selected).then(|| format!("{}: ", request.client));
+    let other_client = (request.client != selected).then(|| format!("{}: ", request.client));
     html! {
         <>
             <p class={classes!("ending", class)}>
                 { for other_client }{ other_key }{ said }if !is_stored { { " " }{ why.clone() }{ edit } }
             </p>
-            if is_stored { <p>{ chip(shown, key, request) }{ " " }{ why }{ places(&shown.view, dispatch, asked) }</p> }
+            if is_stored { <p>{ chip(shown, key, request) }{ " " }{ why }{ places(&shown.view, control, asked) }</p> }
             else if !siblings.is_empty() { <p>{ got }</p> }
             { concurrent(shown, asked) }
             if matches!(ended, Ended::Failed(_) | Ended::Unknown(_)) {
@@ -183,14 +211,14 @@ fn lost_since<'a>(shown: &Shown, flags: &'a [Flag], asked: &RequestView) -> Vec<
     lost.filter(|it| it.key == asked.started.key && it.applies_after(shown.events)).collect()
 }
 
-fn losses(shown: &Shown, dispatch: &Dispatch, lost: &[&Flag]) -> Html {
+fn losses(shown: &Shown, control: Controls<'_>, lost: &[&Flag]) -> Html {
     let loss = |flag: &&Flag| {
         let write = chip(shown, &flag.key, flag.write);
         let about = result_card::loss_of(flag.write);
         html! {
             <p>
                 { woven([write], |[write]| result_card::lost(write, instant(flag.time))) }{ " " }
-                { why(dispatch, Question::Event(flag.event), about) }
+                { control(Control::Why(flag.event, about)) }
             </p>
         }
     };
@@ -204,14 +232,14 @@ fn losses(shown: &Shown, dispatch: &Dispatch, lost: &[&Flag]) -> Html {
 }
 
 /// The replicas that acknowledged a put, and the fallbacks that still have its hints.
-fn places(view: &View, dispatch: &Dispatch, put: &RequestView) -> Html {
+fn places(view: &View, control: Controls<'_>, put: &RequestView) -> Html {
     let acknowledged = put
         .answered
         .iter()
         .filter_map(|id| put.replicas.iter().find(|replica| replica.node == *id));
     let (hints, primaries): (Vec<&Replica>, Vec<_>) =
         acknowledged.partition(|replica| replica.hint().is_some());
-    let on: Vec<Html> = primaries.iter().map(|it| node(dispatch, it.node)).collect();
+    let on: Vec<Html> = primaries.iter().map(|it| control(Control::Node(it.node))).collect();
     let key = &put.started.key;
     let hints = hints.iter().filter_map(|it| {
         view.nodes.get(&it.node)?.hints().find(|hint| (hint.0, hint.1) == (it.place(), key))?;

@@ -4,7 +4,7 @@ mod client;
 mod key;
 mod message;
 mod node;
-mod request;
+pub(crate) mod request;
 
 use dynamo_scene::Pick;
 use dynamo_scene::badges::Origin;

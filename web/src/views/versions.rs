@@ -1,9 +1,9 @@
 //! The Versions view: the causal graph of the focused key, and what follows from its clocks.
 
-mod comparison;
-mod graph;
+pub(crate) mod comparison;
+pub(crate) mod graph;
 mod levels;
-mod relations;
+pub(crate) mod relations;
 mod schemes;
 mod typed;
 
@@ -52,7 +52,7 @@ pub fn Versions(PanelProps { shown }: &PanelProps) -> Html {
 }
 
 /// How many versions a key has, and which of them no other has replaced.
-fn sentence(view: &View, key: &Key) -> Option<String> {
+pub(crate) fn sentence(view: &View, key: &Key) -> Option<String> {
     let (count, latest) = (say::number::versions(view.minted.get(key)?.len()), merged(view, key));
     let names = versions(view, key, &mut latest.siblings().map(|(_, it)| it.request));
     let state = if latest.siblings().len() > 1 { "Siblings" } else { "Current" };

@@ -3,9 +3,10 @@
 use crate::kit::text::{fact, text};
 use crate::run::store::Dispatch;
 use crate::run::things::{chip, key, link, node, time};
-use dynamo_core::RequestId;
+use dynamo_core::{NodeId, RequestId};
 use dynamo_scene::Pick;
 use dynamo_sim::trace::Access;
+use dynamo_sim::view::RequestView;
 use dynamo_words as say;
 use yew::prelude::*;
 
@@ -13,6 +14,14 @@ use crate::panels::meter::cost_of;
 use crate::panels::operations::outcome;
 use crate::run::shown::Shown;
 use crate::words;
+
+/// Whether a replica has responded to a request, in words.
+pub fn response(_: &Shown, request: &RequestView, node: NodeId) -> &'static str {
+    match request.answered.contains(&node) {
+        true => say::operation_card::ANSWERED,
+        false => say::operation_card::NO_ANSWER,
+    }
+}
 
 pub fn inspect(shown: &Shown, dispatch: &Dispatch, id: RequestId) -> Html {
     let Some(view) = shown.view.requests.get(&id) else {
@@ -66,12 +75,13 @@ pub fn inspect(shown: &Shown, dispatch: &Dispatch, id: RequestId) -> Html {
                 if view.replicas.is_empty() { <p class="hint">{ say::operation_card::NOBODY_ASKED }</p> }
                 <ul class="plain">
                     { for view.replicas.iter().map(|replica| {
-                        let answered = view.answered.contains(&replica.node);
+                        let response = response(shown, view, replica.node);
+                        let answered = response == say::operation_card::ANSWERED;
                         html! {
                             <li key={replica.node.0}>
                                 { node(dispatch, replica.node) }{ " " }<span class="hint">{ words::role(replica.role, shown.names()) }</span>{ " " }
                                 <span class={if answered { "state is-up" } else { "state is-open" }}>
-                                    { if answered { say::operation_card::ANSWERED } else { say::operation_card::NO_ANSWER } }
+                                    { response }
                                 </span>
                             </li>
                         }

@@ -48,6 +48,26 @@ impl<'a> Graph<'a> {
         Names::of(self.view).version(it.number)
     }
 
+    /// Names in a sentence: `A, B and C`.
+    pub fn names(&self, versions: &[&Version]) -> String {
+        let names = versions.iter().map(|it| self.name(it)).collect_vec();
+        match names.split_last() {
+            Some((last, rest)) if !rest.is_empty() => format!("{} and {last}", rest.join(", ")),
+            _ => names.concat(),
+        }
+    }
+
+    /// How a version relates to the others, in clauses.
+    pub fn relations(&self, it: &Version) -> Vec<String> {
+        let names =
+            |places| Some(self.names(&self.at(places).collect_vec())).filter(|it| !it.is_empty());
+        let clauses = [
+            names(&it.newer_than).map(say::graph::newer_than),
+            names(&it.in_conflict).map(say::graph::in_conflict_with),
+        ];
+        clauses.into_iter().flatten().collect()
+    }
+
     /// Whether a node stores it, and none stores a version that replaces it.
     pub fn is_current(&self, it: &Version) -> bool {
         self.latest.dot_of(it.put).is_some()
@@ -131,7 +151,6 @@ impl<'a> Graph<'a> {
             };
             return html! { <div {class}><div class="graph-node">{ chip.with(html! {}) }{ " " }<span class="hint">{ "not yet put" }</span></div></div> };
         };
-        let names = |places| self.at(places).map(|other| self.name(other)).join(", ");
         let fits = excerpt::within_characters(SHORT);
         let short = |text: String| match excerpt::Fields::of(self.view, it.put) {
             Some(fields) => fields.fitted(&fits),
@@ -143,10 +162,7 @@ impl<'a> Graph<'a> {
             <>
                 { self.chip(it).with(html! { <>{ " " }<span class={classes!("value", tombstone)}>{ text }</span></> }) }
                 { self.clocks(it) }
-                <span class="hidden">
-                    if !it.newer_than.is_empty() { { ", " }{ say::graph::newer_than(names(&it.newer_than)) } }
-                    if !it.in_conflict.is_empty() { { ", " }{ say::graph::in_conflict_with(names(&it.in_conflict)) } }
-                </span>
+                <span class="hidden">{ self.relations(it).iter().flat_map(|clause| [", ", clause]).collect::<String>() }</span>
             </>
         };
         let put = it.put;

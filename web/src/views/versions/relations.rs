@@ -1,5 +1,6 @@
 //! The graph in words: why it shows dots, and all about a selected version.
 
+use dynamo_core::NodeId;
 use dynamo_scene::Pick;
 use dynamo_scene::history::Version;
 use dynamo_words as say;
@@ -13,15 +14,6 @@ use crate::run::store::Dispatch;
 use crate::run::things::{node, request, time};
 use crate::words::inspect;
 
-/// Names in a sentence: `A, B and C`.
-fn names<'a>(graph: &Graph<'_>, versions: impl IntoIterator<Item = &'a Version>) -> String {
-    let names = versions.into_iter().map(|it| graph.name(it)).collect_vec();
-    match names.split_last() {
-        Some((last, rest)) if !rest.is_empty() => format!("{} and {last}", rest.join(", ")),
-        _ => names.concat(),
-    }
-}
-
 /// Why the graph shows dots in place of vector clocks, if it does.
 pub fn notation(graph: &Graph<'_>) -> Html {
     let versions = &graph.history.versions;
@@ -33,7 +25,7 @@ pub fn notation(graph: &Graph<'_>) -> Html {
         if let Some(pair) = misordered {
             <p class="hint">{ format!(
                 "Dots are shown because plain vector clocks would misorder {}.",
-                if pair.len() == 2 { names(graph, pair) } else { "some of these versions".into() },
+                if pair.len() == 2 { graph.names(&pair) } else { "some of these versions".into() },
             ) }</p>
         }
     }
@@ -41,9 +33,6 @@ pub fn notation(graph: &Graph<'_>) -> Html {
 
 /// A version in full: who wrote it and when, its relations, and who stores it.
 pub fn details(graph: &Graph<'_>, dispatch: &Dispatch, it: &Version) -> Html {
-    let holders = it.holders.iter().map(|holder| {
-        html! { <>{ node(dispatch, holder.node) }{ inspect::holder(graph.view, holder) }</> }
-    });
     html! {
         <section class="version-details" aria-label={format!("Version {}", graph.name(it))}>
             <p>{ graph.chip(it).with_put(graph.view, it.put, &graph.values(it)) }{ graph.clocks(it) }</p>
@@ -56,12 +45,19 @@ pub fn details(graph: &Graph<'_>, dispatch: &Dispatch, it: &Version) -> Html {
                         onclick={dispatch.callback::<MouseEvent>(Action::Show(birth.event, Some(Pick::Request(it.put))))}>{ time(birth.at) }</button>
                 }
             </p>
-            if !it.newer_than.is_empty() { <p>{ say::graph::newer_than(names(graph, graph.at(&it.newer_than))) }</p> }
-            if !it.in_conflict.is_empty() { <p>{ say::graph::in_conflict_with(names(graph, graph.at(&it.in_conflict))) }</p> }
-            <p>
-                if it.holders.is_empty() { { say::graph::NOBODY_HOLDS } }
-                else { { woven([list(holders.collect())], |[holders]| say::graph::held_by(holders)) } }
-            </p>
+            { for graph.relations(it).into_iter().map(|relation| html! { <p>{ relation }</p> }) }
+            <p>{ holders(graph, it, &|id| node(dispatch, id)) }</p>
         </section>
     }
+}
+
+/// Which nodes store a version.
+pub fn holders(graph: &Graph<'_>, it: &Version, node: &dyn Fn(NodeId) -> Html) -> Html {
+    if it.holders.is_empty() {
+        return say::graph::NOBODY_HOLDS.into();
+    }
+    let holders = it.holders.iter().map(|holder| {
+        html! { <>{ node(holder.node) }{ inspect::holder(graph.view, holder) }</> }
+    });
+    woven([list(holders.collect())], |[holders]| say::graph::held_by(holders))
 }
