@@ -22,6 +22,7 @@ mod conflicts;
 mod outage;
 mod overview;
 mod shapes;
+mod statements;
 mod steps;
 
 /// The stage on a laptop, beside a lesson and a view, on two phones, in the documented iframe and

@@ -3,11 +3,12 @@
 
 use std::collections::BTreeSet;
 
-use dynamo_core::{Key, NodeId, Versions};
+use dynamo_core::{Endpoint, Key, NodeId, Versions};
 use dynamo_scene::steps::Step;
 use dynamo_scene::words::Names;
 use dynamo_scene::{Item, Pick};
 use dynamo_sim::View;
+use dynamo_sim::hold::held;
 use dynamo_sim::trace::Ended;
 use dynamo_web::run::famous::RUNS;
 use dynamo_web::run::selection::Mode;
@@ -64,12 +65,12 @@ impl Still<'_> {
     }
 
     /// Whether the line of a message from one node to another is drawn.
-    fn has_line(&self, from: NodeId, to: NodeId) -> bool {
+    fn has_line(&self, from: Endpoint, to: Endpoint) -> bool {
         let run = self.session.document.run.get();
         self.items.iter().any(|item| {
             let id = item.id.strip_prefix("path.").or(item.id.strip_prefix("way."));
             let sent = id.and_then(|it| run.trace().message(dynamo_sim::EventId(it.parse().ok()?)));
-            sent.is_some_and(|(name, _)| (name.from, name.to) == (from.into(), to.into()))
+            sent.is_some_and(|(name, _)| (name.from, name.to) == (from, to))
         })
     }
 
@@ -96,6 +97,8 @@ impl Still<'_> {
         }
         let is_up = |node: &NodeId| view.nodes[node].is_up();
         let has = |part: &str| text.contains(part);
+        let is_held = |end| held(view).any(|(_, it)| [it.name.from, it.name.to].contains(&end));
+        assert!(!has("too slow") || !is_held(nodes[0].into()), "its message is held");
         Some(if has(" crashes.") || has(" crash.") {
             assert!(!nodes.iter().any(is_up));
             "crash"
@@ -112,11 +115,13 @@ impl Still<'_> {
         } else if has("Handoff complete") {
             assert!(has("versions,") || self.stored(nodes[0]) == self.versions());
             assert!(view.nodes[&nodes[1]].hints().all(|it| (it.0, it.1) != (nodes[0], self.key())));
-            assert!(self.has_line(nodes[1], nodes[0]), "the handoff is not drawn");
+            assert!(self.has_line(nodes[1].into(), nodes[0].into()), "the handoff is not drawn");
             "handoff"
         } else if has("reply was stale") {
-            assert!(self.has_line(nodes[0], nodes[1]), "the reply is not drawn");
-            assert!(self.has_line(nodes[1], nodes[0]), "the repair is not drawn");
+            let library = Endpoint::Client(self.step.requests[0].client);
+            let (stale, by) = (nodes[0].into(), nodes.get(1).map_or(library, |it| (*it).into()));
+            assert!(self.has_line(stale, by), "the reply is not drawn");
+            assert!(self.has_line(by, stale), "the repair is not drawn");
             "read repair"
         } else if has("Anti-entropy synchronized") {
             assert!(!self.stored(nodes[0]).is_empty() && !self.stored(nodes[1]).is_empty());
@@ -198,6 +203,12 @@ fn the_caption_of_every_step_is_true_and_drawn() {
             session = played(&session, action(&view(&session), &mut dice));
         }
         kinds.extend(check_steps(&session, &format!("seed {seed}")));
+    }
+    for (name, script) in super::statements::runs::all(seeds) {
+        kinds.extend(check_steps(
+            &Session::default().reduce(Action::Open(Box::new(script.into()))),
+            &name,
+        ));
     }
     // Versions are numbered where nodes have letters.
     for example in RUNS.iter().filter(|it| !it.script().contains("names=")) {

@@ -1,0 +1,160 @@
+//! The result card, the card of a request, and the events behind "Why?".
+
+use dynamo_core::{ClientId, RequestId};
+use dynamo_sim::TraceEvent;
+use dynamo_sim::explain::Question;
+use dynamo_sim::links::Links;
+use dynamo_sim::trace::{Access, Ended};
+use dynamo_web::panels::answer::{Control, card};
+use dynamo_web::panels::inspector::request::response;
+use dynamo_web::run::selection::Selection;
+use dynamo_web::run::shown::Shown;
+use dynamo_web::run::why;
+use yew::Html;
+
+use super::facts::{Facts, key, nodes, number};
+use super::{Verdicts, parts, read};
+
+pub const KINDS: &[&str] = &[
+    "card: succeeded",
+    "card: failed",
+    "card: timed out",
+    "card: siblings",
+    "card: not found",
+    "card: missed",
+    "card: hint",
+    "card: lost",
+    "card: concurrent",
+    "card: had not read",
+    "card: outdated context",
+    "card: partition",
+    "card: same time",
+    "request: responded",
+    "request: no response",
+    "why: without having read",
+];
+
+pub fn judge(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts) {
+    let control = |control| match control {
+        Control::Node(node) => node.to_string().into(),
+        _ => Html::default(),
+    };
+    for (id, request) in (1..=3).filter_map(|it| shown.view.requests.last_of(ClientId(it))) {
+        let text = read(&card(shown, request, id.client, &control));
+        for line in text.lines() {
+            judge_line(line, &text, id, facts, verdicts);
+        }
+        for replica in &request.replicas {
+            let (node, word) = (replica.node, response(shown, request, replica.node));
+            let has_responded = facts.responders(id, None).contains(&node);
+            let text = format!("{id}, {node}: {word}");
+            match word {
+                "responded" => verdicts.judge("request: responded", &text, has_responded),
+                _ => verdicts.judge("request: no response", &text, !has_responded),
+            }
+        }
+    }
+}
+
+fn judge_line(line: &str, card: &str, id: RequestId, facts: &Facts<'_>, verdicts: &mut Verdicts) {
+    let (request, ended, returned) = (facts.request(id), facts.ended(id), facts.returned(id));
+    let mut judge = |kind, is_true| verdicts.judge(kind, &format!("{id}: {line}"), is_true);
+    if line.contains(" succeeded in ") {
+        let verb = match request.started.access {
+            Access::Get { .. } => "Get",
+            _ if facts.is_delete(id) => "Delete",
+            Access::Put { .. } => "Put",
+        };
+        let has_succeeded = facts.acknowledged(id).is_some()
+            || returned.as_ref().is_some_and(|it| facts.versions(card) == *it);
+        judge("card: succeeded", line.starts_with(verb) && has_succeeded);
+    } else if line.starts_with("Failed: ") {
+        judge("card: failed", matches!(ended, Some(Ended::Failed(_))) && !facts.was_stored(id));
+    } else if line.starts_with("Timed out: ") {
+        judge("card: timed out", matches!(ended, Some(Ended::Failed(_) | Ended::Unknown(_))));
+    } else if let Some([count]) = parts(line, "Get returned * siblings") {
+        let is_true =
+            matches!(ended, Some(Ended::Found { siblings }) if siblings.len() == number(count));
+        judge("card: siblings", is_true && Some(facts.versions(card)) == returned);
+    } else if line.starts_with("Not found") {
+        judge("card: not found", returned.is_some_and(|it| it.is_empty()));
+    } else if let Some([got, missed]) = parts(line, " got * and missed *") {
+        let (got, put) = (facts.versions(got), facts.version(missed));
+        let was_due = facts.acknowledged(put).is_some_and(|it| it < request.event);
+        let is_own = !missed.starts_with("its own") || put.client == id.client;
+        let is_missed = got.iter().all(|it| *it != put && !facts.descends(*it, put));
+        judge("card: missed", Some(got) == returned && was_due && is_own && is_missed);
+    } else if let Some([lost]) = parts(line, "* was acknowledged, but since") {
+        let put = facts.version(lost);
+        let is_gone = facts.acknowledged(put).is_some() && facts.holders(put).is_empty();
+        judge("card: lost", is_gone && facts.was_stored(put));
+    } else if let Some([others, reason]) = parts(line, "Concurrent with *: *") {
+        for other in facts.versions(others) {
+            judge("card: concurrent", facts.are_concurrent(id, other));
+            let (kind, is_true) = judge_reason(reason, id, other, facts);
+            judge(kind, is_true);
+        }
+    }
+    if let Some([list]) = parts(line, "Stored on *.") {
+        judge("card: stored on", nodes(list).is_subset(&facts.holders(id)));
+    }
+    for sentence in line.split('.') {
+        if let Some([fallback, owner]) = parts(sentence, "* stores it as a hint for *") {
+            let is_true = nodes(fallback).iter().all(|node| {
+                let mut hints = facts.view.nodes[node].hints();
+                hints.any(|it| nodes(owner).contains(&it.0) && it.2.dot_of(id).is_some())
+            });
+            judge("card: hint", is_true);
+        }
+    }
+}
+
+/// Why a put is concurrent with another one.
+fn judge_reason(
+    reason: &str,
+    put: RequestId,
+    other: RequestId,
+    facts: &Facts<'_>,
+) -> (&'static str, bool) {
+    let (own, history) = (facts.request(put), facts.history(put));
+    if reason.contains("had not read the key") {
+        ("card: had not read", history.iter().all(|it| facts.returned(*it).is_none()))
+    } else if reason.contains("outdated context") {
+        ("card: outdated context", !history.is_empty())
+    } else if reason.contains("across the partition") {
+        // A client reads before it writes, so a partition that begins later is no reason.
+        let mut links = Links::default();
+        for (_, record) in facts.trace.iter().take(own.event.0 as usize) {
+            if let TraceEvent::CommandApplied { command, .. } = &record.event {
+                links.apply(command);
+            }
+        }
+        ("card: partition", !links.cuts.is_empty())
+    } else if reason.contains("at the same time") {
+        let was_open = facts.request(other).ended.as_ref().is_none_or(|it| it.2 > own.event);
+        ("card: same time", was_open || facts.births(other).any(|it| it.0 > own.event))
+    } else {
+        ("card: unknown reason", false)
+    }
+}
+
+/// An event in the list behind a result mentions only the puts that had begun by then.
+pub fn judge_explanations(shown: &Shown, verdicts: &mut Verdicts) {
+    let run = shown.run.get();
+    let facts = Facts::new(run.trace(), &shown.view, shown.events);
+    let conflict = shown.view.requests.values().find_map(|get| match &get.ended {
+        Some((_, Ended::Found { siblings }, end)) if siblings.len() > 1 => Some(*end),
+        _ => None,
+    });
+    let Some(end) = conflict else { return };
+    let selection = Selection::of(shown.mode, Some(key()));
+    for told in why::find(&shown.run, &selection, &Question::Event(end)).told {
+        if let Some([own, others]) = parts(&told.text, " writes * without having read *,") {
+            let own = facts.version(own);
+            let is_true = facts.versions(others).into_iter().all(|other| {
+                facts.request(other).event < told.id && facts.are_concurrent(own, other)
+            });
+            verdicts.judge("why: without having read", &told.text, is_true);
+        }
+    }
+}
