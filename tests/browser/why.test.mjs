@@ -88,7 +88,7 @@ journey("siblings are explained by clients who had not seen each other",
     await seek(page, 530_000);
     await answer(page).getByRole("button", { name: "Why?" }).click();
     const told = await sentences(page);
-    assert.match(told[0], /c1 writes A = “milk” without having read B/);
+    assert.match(told[0], /c1 writes basket = “milk”: version A/);
     assert.match(told[1], /c2 writes B = “eggs” without having read A/);
   });
 

@@ -107,7 +107,7 @@ fn siblings_go_back_to_two_clients_who_had_not_seen_each_other() {
         "basket",
         &Question::Event(ended(&run, "c1.2")),
         expect![[r#"
-            100.000 c1 writes A = “milk” without having read B, so they are concurrent.
+            100.000 c1 writes basket = “milk”: version A.
             110.000 c2 writes B = “eggs” without having read A, so they are concurrent.
             500.000 c1 reads basket.
             503.072 n4 coordinates c1's request for basket: 2 of n1, n2 and n3 must respond.

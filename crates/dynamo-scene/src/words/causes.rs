@@ -106,15 +106,13 @@ fn sentence(source: &Source<'_>, link: &Step, names: Names<'_>) -> Option<String
         (Role::Missed { by }, TraceEvent::OperationEnded { request, .. }) => {
             say::why::was_told_before(stored(source, names, *request), by)
         }
-        (Role::Unseen { others }, TraceEvent::OperationStarted(started)) => {
+        // The first of two concurrent writes could not have read the second.
+        (Role::Unseen { others }, TraceEvent::OperationStarted(started))
+            if let earlier @ [_, ..] = &begun_before(source, link.id, others)[..] =>
+        {
             let (own, value) = version(source, names, &started.key, started.request);
-            let (client, list) =
-                (started.request.client, version_list(source, names, &started.key, others));
-            match others.len() {
-                1 => say::why::writes_unseen(client, own, value, list),
-                // Most of them are written later.
-                _ => format!("{client} writes {own}{value} concurrently with {list}."),
-            }
+            let list = version_list(source, names, &started.key, earlier);
+            say::why::writes_unseen(started.request.client, own, value, list)
         }
         (_, TraceEvent::OperationStarted(started))
             if matches!(started.access, Access::Put { .. }) =>
@@ -177,6 +175,16 @@ fn sentence(source: &Source<'_>, link: &Step, names: Names<'_>) -> Option<String
         _ => source.words_named(link.id, names),
     };
     (!text.is_empty()).then_some(text)
+}
+
+/// Those of some puts that had begun before a record.
+fn begun_before(source: &Source<'_>, id: EventId, puts: &[RequestId]) -> Vec<RequestId> {
+    let mut begun = Vec::new();
+    source.trace.show(0, id.0 as usize, |_, record| match &record.event {
+        TraceEvent::OperationStarted(it) if puts.contains(&it.request) => begun.push(it.request),
+        _ => {}
+    });
+    begun
 }
 
 /// A message in words.
