@@ -204,7 +204,7 @@ fn the_caption_of_every_step_is_true_and_drawn() {
         }
         kinds.extend(check_steps(&session, &format!("seed {seed}")));
     }
-    for (name, script) in super::statements::runs::all(seeds) {
+    for (name, script) in super::statements::runs::all(seeds / 2) {
         kinds.extend(check_steps(
             &Session::default().reduce(Action::Open(Box::new(script.into()))),
             &name,

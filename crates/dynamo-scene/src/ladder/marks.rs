@@ -6,6 +6,7 @@ use alloc::vec::Vec;
 
 use dynamo_core::MessageKind;
 use dynamo_sim::trace::{Access, Ended, Started};
+use dynamo_sim::view::RequestView;
 use dynamo_sim::{Command, TraceEvent};
 
 use super::Thing;
@@ -88,11 +89,14 @@ impl<'a> Painter<'a> {
             Kind::Quorum(request, is_met) => {
                 let started = self.started(it.pair?)?;
                 let letter = if matches!(started.access, Access::Get { .. }) { 'R' } else { 'W' };
-                // After a retry, the view knows only the nodes of the last attempt.
-                let view = self
-                    .context
-                    .view
-                    .filter(|it| it.requests.get(request).is_some_and(|it| it.attempts == 1));
+                // The view knows only the nodes of the last attempt, at its last coordinator.
+                let is_last = |state: &RequestView| {
+                    state.attempts == 1
+                        && state.coordinator.is_none_or(|by| it.ends[0] == by.into())
+                };
+                let view = self.context.view;
+                let view =
+                    view.filter(|view| view.requests.get(request).is_some_and(|it| is_last(it)));
                 let nodes = view.map(|it| counted(self.context.source.trace, it, *request));
                 let nodes: Vec<String> =
                     nodes.into_iter().flatten().map(|it| names.node(it)).collect();

@@ -7,7 +7,9 @@ use alloc::vec::Vec;
 
 use dynamo_core::node::get::GetOutcome;
 use dynamo_core::node::put::PutOutcome;
-use dynamo_core::{Endpoint, Message, NodeId, NotFound, Refusal, Replica, RequestId, Strictness};
+use dynamo_core::{
+    Endpoint, Message, NodeId, NotFound, Refusal, Replica, RequestId, Strictness, Timer,
+};
 use dynamo_sim::trace::{Access, Doubt, Ended};
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{Trace, View};
@@ -48,8 +50,8 @@ impl Quorum {
     /// None until the request has reached a coordinator.
     pub fn of(view: &View, trail: &Trail) -> Option<Self> {
         let request = view.requests.get(&trail.request?)?;
-        let (started, verdict) = (&request.started, verdict(view, request));
-        let mut voters = voters(view, request, &trail.responses);
+        let (started, verdict) = (&request.started, verdict(view, request, trail));
+        let mut voters = voters(view, request, trail);
         let needed = usize::from(started.needed);
         let (state, reason) = match verdict {
             None if request.replicas.is_empty() => return None,
@@ -205,7 +207,7 @@ pub fn counted(trace: &Trace, view: &View, request: RequestId) -> Vec<NodeId> {
     let Some(state) = view.requests.get(&request) else { return Vec::new() };
     let mut trail = Trail::default();
     trail.follow(trace, view, None, Some(&Pick::Request(request)));
-    let voters = voters(view, state, &trail.responses);
+    let voters = voters(view, state, &trail);
     // A get that finds nothing also ends on responses that do not count by themselves.
     let is_short = voters.len() < state.started.needed.into();
     if is_short { trail.responses.iter().map(|it| it.0).collect() } else { voters }
@@ -213,11 +215,11 @@ pub fn counted(trace: &Trace, view: &View, request: RequestId) -> Vec<NodeId> {
 
 /// The nodes that count toward R or W, in the order of their responses. A primary and its fallback
 /// fill the same slot of the preference list.
-fn voters(view: &View, request: &RequestView, responses: &[(NodeId, bool)]) -> Vec<NodeId> {
+fn voters(view: &View, request: &RequestView, trail: &Trail) -> Vec<NodeId> {
     let started = &request.started;
     let required = started.strictness.primaries(started.needed);
     let (mut counting, mut fallbacks) = (Vec::<&Replica>::new(), 0);
-    for (node, has_version) in responses {
+    for (node, has_version) in &trail.responses {
         let Some(replica) = request.replicas.iter().find(|it| it.node == *node) else { continue };
         let is_primary = replica.hint().is_none();
         let counts_if_empty = started.access == Access::Get { not_found: NotFound::Counts };
@@ -243,35 +245,66 @@ fn voters(view: &View, request: &RequestView, responses: &[(NodeId, bool)]) -> V
     // It may therefore have waited for more than W nodes.
     let places = request.replicas.iter().filter(|it| it.hint().is_none()).count();
     if places > view.ring.replicas(view.founding.n()).into()
-        && verdict(view, request) == Some(Ended::Stored)
+        && verdict(view, request, trail) == Some(Ended::Stored)
     {
         count = counting.len();
     }
     counting.iter().take(count).map(|it| it.node).collect()
 }
 
-/// The result that the client has, or that the coordinator has sent.
-fn verdict(view: &View, request: &RequestView) -> Option<Ended> {
-    let id = request.started.request;
-    let ended = request.ended.as_ref().map(|(_, ended, _)| ended.clone());
-    // After a retry, a lost response belongs to an earlier attempt.
-    let lost = view.losses.iter().map(|it| &it.flight).filter(|_| request.attempts == 1);
-    ended.or_else(|| {
-        view.flights.values().chain(lost).find_map(|flight| match &*flight.message {
-            // A failure reported to a forwarder is not final.
-            _ if flight.name.to != id.client.into() => None,
-            Message::PutReply(reply) if reply.request == id => Some(match reply.outcome {
-                PutOutcome::Stored(_) => Ended::Stored,
-                PutOutcome::Failed(why) => Ended::Failed(why),
-                PutOutcome::Unknown { answers, needed } => {
-                    Ended::Unknown(Doubt::TooFewAcks { answers, needed })
-                }
-            }),
-            Message::GetReply(reply) if reply.request == id => Some(match &reply.outcome {
-                GetOutcome::Found { siblings, .. } => Ended::Found { siblings: siblings.clone() },
-                GetOutcome::Failed(why) => Ended::Failed(*why),
-            }),
-            _ => None,
-        })
-    })
+fn is_success(ended: &Ended) -> bool {
+    matches!(ended, Ended::Stored | Ended::Found { .. })
+}
+
+/// What the coordinator has decided, even if its client never learns it. None while it waits.
+fn verdict(view: &View, request: &RequestView, trail: &Trail) -> Option<Ended> {
+    let (id, coordinator) = (request.started.request, request.coordinator);
+    let ended = request.ended.as_ref().map(|(_, ended, _)| ended);
+    let node = coordinator.and_then(|it| view.nodes.get(&it));
+    let is_waiting = node.is_some_and(|it| it.timers.contains_key(&Timer::Deadline(id)));
+    // After a retry, a response that is no longer in flight belongs to an earlier attempt.
+    let past = trail.hops.iter().filter(|_| request.attempts == 1 || ended.is_some());
+    let flights = view.flights.values().map(|it| (&it.name, &it.message));
+    let (mut sent, mut is_answered_elsewhere) = (None, false);
+    for (name, message) in past.map(|it| (&it.name, &it.message)).chain(flights) {
+        // A failure reported to a forwarder is not final.
+        let Some(result) = result(message, id).filter(|_| name.to == id.client.into()) else {
+            continue;
+        };
+        let is_other = coordinator.is_some_and(|it| name.from != it.into());
+        if is_other && (is_waiting || is_success(&result)) {
+            is_answered_elsewhere = true;
+        } else if !sent.as_ref().is_some_and(is_success) {
+            sent = Some(result);
+        }
+    }
+    let timeout = (!is_waiting).then_some(Ended::Unknown(Doubt::NoAnswer));
+    match ended {
+        _ if sent.as_ref().is_some_and(is_success) => sent,
+        None => sent,
+        // The client's result says nothing about this coordinator.
+        Some(Ended::Failed(Refusal::NoAnswer) | Ended::Unknown(Doubt::NoAnswer)) => {
+            sent.or(timeout)
+        }
+        Some(_) if is_answered_elsewhere => sent.or(timeout),
+        Some(ended) => Some(ended.clone()),
+    }
+}
+
+/// The result of a request that a message carries.
+fn result(message: &Message, id: RequestId) -> Option<Ended> {
+    match message {
+        Message::PutReply(reply) if reply.request == id => Some(match reply.outcome {
+            PutOutcome::Stored(_) => Ended::Stored,
+            PutOutcome::Failed(why) => Ended::Failed(why),
+            PutOutcome::Unknown { answers, needed } => {
+                Ended::Unknown(Doubt::TooFewAcks { answers, needed })
+            }
+        }),
+        Message::GetReply(reply) if reply.request == id => Some(match &reply.outcome {
+            GetOutcome::Found { siblings, .. } => Ended::Found { siblings: siblings.clone() },
+            GetOutcome::Failed(why) => Ended::Failed(*why),
+        }),
+        _ => None,
+    }
 }

@@ -7,6 +7,7 @@ use alloc::vec::Vec;
 use dynamo_core::message::Write;
 use dynamo_core::{Endpoint, Fact, Key, Message, NodeId, TaskKind};
 use dynamo_sim::TraceEvent;
+use dynamo_sim::hold::held;
 use dynamo_sim::trace::Record;
 
 use super::narrator::Narrator;
@@ -132,10 +133,12 @@ pub(super) fn complete(it: &Narrator<'_>, by: &str, owner: NodeId, key: &Key) ->
 }
 
 /// Whether only a delay explains that a node missed a timeout: it is up, no link is blocked, and no
-/// message was lost recently.
+/// message is held or was lost recently.
 fn is_slow(it: &Narrator<'_>, node: NodeId) -> bool {
     let is_lost = |it: &Record| matches!(it.event, TraceEvent::MessageLost { .. });
     it.is_up(node)
-        && it.view.is_some_and(|it| it.links.cuts.is_empty())
+        && it.view.is_some_and(|view| {
+            view.links.cuts.is_empty() && view.links.clogs.is_empty() && held(view).next().is_none()
+        })
         && !it.earlier().any(is_lost)
 }

@@ -169,6 +169,9 @@ fn explained(it: &Narrator<'_>, request: RequestId, ended: &Ended) -> Option<Str
                     };
                     format!("{client} gets {found}, “{}”.", isolated(&value))
                 }
+                [first, rest @ ..] if rest.iter().all(|it| it.request == first.request) => {
+                    format!("{client} gets duplicates of {found}, which several nodes coordinated.")
+                }
                 _ => format!("{client} gets {found}: siblings, written concurrently."),
             }
         }
@@ -197,6 +200,15 @@ fn explained(it: &Narrator<'_>, request: RequestId, ended: &Ended) -> Option<Str
             )
         }
         (Ended::Failed(Refusal::NoAnswer) | Ended::Unknown(Doubt::NoAnswer), _) => {
+            let met = it.earlier().find_map(|record| match noted(record)? {
+                (by, Fact::QuorumMet { request: met, .. }) if met == request => Some(by),
+                _ => None,
+            });
+            if let Some(by) = met.map(|by| it.names.endpoint(by)) {
+                return Some(format!(
+                    "{client}’s {verb} times out: {by} reached its quorum, but no response arrives."
+                ));
+            }
             let (silent, from) = silent(it, state)?;
             // A running node may have sent a reply that was lost.
             let state = match (it.is_up(silent), view.name(silent)) {
