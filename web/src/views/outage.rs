@@ -70,6 +70,7 @@ fn risks(view: &View, inventory: &Inventory, outage: &Outage, dispatch: &Dispatc
         let keys = outage.count(risk);
         let name = match risk {
             Risk::Lost if keys > 0 => "lost for good".into(),
+            Risk::Stranded if keys > 0 => format!("only {}", outage.refuge),
             Risk::Unreachable => "none".into(),
             Risk::Stale if keys > 0 => "only stale".into(),
             Risk::One if n > 1 => "1".into(),

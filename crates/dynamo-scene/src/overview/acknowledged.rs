@@ -3,9 +3,11 @@
 
 use alloc::vec::Vec;
 
-use dynamo_core::{Key, Operation, Outcome, RequestId, Versions};
+use dynamo_core::{Key, NodeId, Operation, Outcome, RequestId, Versions};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{EventId, Trace, TraceEvent, View};
+
+use crate::replicas;
 
 /// How many of a key's latest successful puts are considered. Each includes all that its
 /// coordinator stored, and a hot key has thousands.
@@ -51,6 +53,15 @@ impl Puts {
 
 /// The acknowledged versions of a key. A subset of them is a mask with a bit for each sibling.
 pub(super) struct Acknowledged(Versions);
+
+/// A place outside the cluster's disks from which a write can return.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Refuge {
+    /// The disk of a node that was removed while it was down.
+    Removed(NodeId),
+    /// A message in flight, such as a held one.
+    Message,
+}
 
 fn is_acknowledged(view: &View, put: RequestId) -> bool {
     view.requests.get(&put).is_some_and(|it| matches!(it.ended, Some((_, Ended::Stored, _))))
@@ -101,6 +112,27 @@ impl Acknowledged {
             }
         }
         mask
+    }
+
+    /// Where these versions of a key survive, which no disk of the cluster has, if they all do.
+    pub fn refuge(&self, view: &View, key: &Key, mut lost: u32) -> Option<Refuge> {
+        if lost == 0 {
+            return None;
+        }
+        for (node, state) in &view.nodes {
+            for (_, versions) in replicas::stored(state, key) {
+                lost &= self.lacked_by(view, versions);
+            }
+            if lost == 0 {
+                return Some(Refuge::Removed(*node));
+            }
+        }
+        for write in view.flights.values().filter_map(|it| it.message.as_write()) {
+            if write.slot.key == *key {
+                lost &= self.lacked_by(view, &write.versions);
+            }
+        }
+        (lost == 0).then_some(Refuge::Message)
     }
 }
 

@@ -8,7 +8,7 @@ use dynamo_core::{Endpoint, Key, NodeId, Operation, Position, Ring, Shared, Stor
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Trace, TraceEvent, View, reach};
 
-use super::acknowledged::{Acknowledged, Puts};
+use super::acknowledged::{Acknowledged, Puts, Refuge};
 
 /// After more records than this, reading all disks is quicker than finding what has changed.
 const MOST_FOLLOWED: usize = 3_000;
@@ -56,12 +56,19 @@ pub struct Spoke {
     pub has_siblings: bool,
     /// The acknowledged versions that an empty node lacks.
     pub(super) values: u32,
+    /// Where its acknowledged values survive, if one of them is on no disk of the cluster.
+    pub(super) refuge: Option<Refuge>,
 }
 
 impl Spoke {
-    /// Whether an acknowledged value is on no disk.
+    /// The acknowledged values that are on no disk of the cluster.
+    fn lost(&self) -> u32 {
+        self.dots.iter().fold(self.values, |all, it| all & it.lacks)
+    }
+
+    /// Whether there are any.
     pub(super) fn is_lost(&self) -> bool {
-        self.dots.iter().fold(self.values, |all, it| all & it.lacks) != 0
+        self.lost() != 0
     }
 
     /// The bit of each acknowledged version that some replica or hint lacks.
@@ -302,5 +309,6 @@ fn spoke(
     dots.extend(others.map(|it| replica(it.0)));
     let hints = stored.iter().filter(|it| it.1 != Store::Main);
     dots.extend(hints.map(|it| Dot { node: it.0, state: State::Hint, lacks: lacks(it) }));
-    Spoke { key, position, dots, has_siblings, values }
+    let spoke = Spoke { key, position, dots, has_siblings, values, refuge: None };
+    Spoke { refuge: acknowledged.refuge(view, &spoke.key, spoke.lost()), ..spoke }
 }

@@ -7,6 +7,7 @@ use dynamo_core::{ClientId, Key, NodeId};
 use dynamo_sim::View;
 use dynamo_sim::reach::{are_all_open, is_running};
 
+use super::acknowledged::Refuge;
 use super::availability::Availability;
 use super::inventory::{Inventory, Spoke, State};
 use super::reach::{Nodes, reachable};
@@ -15,8 +16,10 @@ use super::reach::{Nodes, reachable};
 /// siblings, the one with the fewest copies decides.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Risk {
-    /// An acknowledged write is on no disk, reachable or not.
+    /// An acknowledged write is on no disk, reachable or not, and in no message.
     Lost,
+    /// It survives only on a removed node or in a message.
+    Stranded,
     /// No reachable node stores the key.
     Unreachable,
     /// Some do, but all of them lack an acknowledged write.
@@ -31,12 +34,27 @@ pub enum Risk {
 
 impl Risk {
     /// All levels, the worst first.
-    pub const ALL: [Risk; 6] =
-        [Risk::Lost, Risk::Unreachable, Risk::Stale, Risk::One, Risk::Reduced, Risk::Full];
+    pub const ALL: [Risk; 7] = [
+        Risk::Lost,
+        Risk::Stranded,
+        Risk::Unreachable,
+        Risk::Stale,
+        Risk::One,
+        Risk::Reduced,
+        Risk::Full,
+    ];
 
     /// The CSS class of its colour.
     pub fn class(self) -> &'static str {
-        ["risk-lost", "risk-none", "risk-stale", "risk-one", "risk-some", "risk-all"][self as usize]
+        match self {
+            Risk::Lost => "risk-lost",
+            Risk::Stranded => "risk-stranded",
+            Risk::Unreachable => "risk-none",
+            Risk::Stale => "risk-stale",
+            Risk::One => "risk-one",
+            Risk::Reduced => "risk-some",
+            Risk::Full => "risk-all",
+        }
     }
 
     fn of(spoke: &Spoke, reached: Nodes, n: u8) -> Self {
@@ -51,6 +69,7 @@ impl Risk {
         };
         let any = copies(0);
         match spoke.lacked().map(copies).min().unwrap_or(any) {
+            _ if spoke.refuge.is_some() => Risk::Stranded,
             _ if spoke.is_lost() => Risk::Lost,
             0 if any == 0 => Risk::Unreachable,
             0 => Risk::Stale,
@@ -70,6 +89,8 @@ pub struct Outage {
     pub is_partition: bool,
     /// The risk of each key of the inventory.
     pub risks: Vec<Risk>,
+    /// Where the stranded keys survive, such as `on a removed node`.
+    pub refuge: &'static str,
     reached: Nodes,
     availability: OnceCell<Availability>,
 }
@@ -87,8 +108,15 @@ fn is_partition(view: &View) -> bool {
 impl Outage {
     pub(super) fn of(view: &View, inventory: &Inventory, client: ClientId) -> Self {
         let (reached, n) = (reachable(view, client), view.ring.replicas(view.founding.n()));
+        let refuges = || inventory.spokes.iter().filter_map(|it| it.refuge);
+        let refuge = match refuges().filter(|it| *it == Refuge::Message).count() {
+            0 => "on a removed node",
+            count if count == refuges().count() => "in a message",
+            _ => "outside the cluster",
+        };
         Outage {
             client,
+            refuge,
             is_partition: is_partition(view),
             risks: inventory.spokes.iter().map(|it| Risk::of(it, reached, n)).collect(),
             reached,

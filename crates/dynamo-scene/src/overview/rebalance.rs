@@ -7,8 +7,9 @@ use dynamo_core::membership::Stamp;
 use dynamo_core::{Change, Key, Member, NodeId, Position, Ring, Shared, Stage};
 use dynamo_sim::{EventId, View};
 
+use super::acknowledged::Refuge;
 use super::chronicle::{Chronicle, Step};
-use super::inventory::{Inventory, Spoke};
+use super::inventory::{Inventory, Spoke, State};
 
 /// The membership change in progress, or else the last one.
 #[derive(Clone, Debug)]
@@ -31,6 +32,10 @@ pub struct Rebalance {
     pub replicas: u32,
     /// How many of them modulo hashing would move, if the number of nodes changes.
     pub modulo: Option<u32>,
+    /// How many keys have a new owner, but no copy in the cluster that it could get.
+    pub orphans: u32,
+    /// The removed node that has them all, if there is one.
+    pub orphans_on: Option<NodeId>,
     /// The replicas that were copied, in order.
     moved: Vec<(NodeId, Key)>,
     dropped: Map<NodeId, u32>,
@@ -102,7 +107,16 @@ impl Rebalance {
         let n = rings[1].replicas(view.founding.n());
         let is_rejoin = leave.is_some() && matches!(entry.change, Change::Join(_));
         let resizes = !is_rejoin && rings[0].members().len() != rings[1].members().len();
+        let is_orphan = |spoke: &&&Spoke| {
+            let owners = |ring: &Ring| ring.preference_of(ring.partition_of(spoke.position), n);
+            spoke.dots.iter().all(|it| it.state == State::Missing)
+                && owners(&rings[0]).primaries() != owners(&rings[1]).primaries()
+        };
+        let orphans = || spokes.iter().filter(is_orphan);
+        let has_all = |node: &NodeId| orphans().all(|it| it.refuge == Some(Refuge::Removed(*node)));
         Some(Rebalance {
+            orphans: orphans().count() as u32,
+            orphans_on: entry.change.dead_node().filter(has_all),
             change: entry.change.clone(),
             is_agreed: agreed.is_some(),
             is_done,

@@ -23,6 +23,7 @@ fn predicate(outage: &Outage, risk: Risk) -> [String; 2] {
     let (up, client) = (outage.up(), outage.client);
     let (long, short) = match risk {
         Risk::Lost => ("lost for good".into(), "lost"),
+        Risk::Stranded => (format!("only {}", outage.refuge), "stranded"),
         Risk::Unreachable if outage.is_partition => {
             (format!("unreachable for {client}"), "unreachable")
         }
@@ -46,7 +47,7 @@ pub(super) fn paint_headline(
 ) {
     let (plan, worst, all) = (scene.plan, outage.worst(), outage.risks.len());
     let classes = |risk| match risk {
-        Risk::Lost | Risk::Unreachable => ["headline alarm", "note alarm"],
+        Risk::Lost | Risk::Stranded | Risk::Unreachable => ["headline alarm", "note alarm"],
         Risk::Stale | Risk::One => ["headline warning", "note warning"],
         _ => ["headline", "note"],
     };
@@ -58,7 +59,7 @@ pub(super) fn paint_headline(
         let mut lines =
             Vec::from([Line { font: large, key, ..Line::new("risk", headline, first) }]);
         lines.extend(second.map(|it| Line { font: small, ..Line::new("risk.more", note, it) }));
-        for risk in [Risk::Unreachable, Risk::Stale, Risk::One] {
+        for risk in [Risk::Stranded, Risk::Unreachable, Risk::Stale, Risk::One] {
             if let key @ Some(_) = outage.example(inventory, risk).filter(|_| risk > worst) {
                 let words = &predicate(outage, risk)[usize::from(is_short)];
                 let text = format!("{} {words}", outage.count(risk));

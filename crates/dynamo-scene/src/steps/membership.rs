@@ -145,6 +145,17 @@ pub(super) fn moves(view: &View, it: &Rebalance) -> String {
         }
         Change::Replicas(n) if it.moved() == 0 => format!("N is now {n}. Nothing was copied."),
         Change::Replicas(n) => format!("N is now {n}, so {moved} were copied to the next nodes."),
+        _ if it.orphans > 0 => {
+            let holder = it
+                .orphans_on
+                .map_or("no member".into(), |node| format!("only {}", view.name(node)));
+            let keys = dynamo_words::number::keys(it.orphans);
+            format!("{}. {keys} had to move, but {holder} has a copy.", news(view, &it.change))
+        }
+        // The cluster cannot know what only the dead node stores.
+        _ if it.moved() == 0 && it.change.dead_node().is_some() => {
+            format!("{}. Nothing was copied.", news(view, &it.change))
+        }
         _ if it.moved() == 0 => "The ring has changed, and no stored key had to move.".into(),
         Change::Join(ref member) if member.weight > 1 => format!(
             "With weight {}, {} owns {}% of the ring, and took {moved}.",

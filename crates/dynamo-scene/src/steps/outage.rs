@@ -14,6 +14,9 @@ pub(super) fn consequence(outage: &Outage) -> Option<String> {
         Risk::Lost => {
             format!("For {keys}, an acknowledged write is on no disk. No repair can bring it back.")
         }
+        Risk::Stranded => {
+            format!("For {keys}, an acknowledged write survives only {}.", outage.refuge)
+        }
         Risk::Unreachable if outage.is_partition => {
             format!("{client} cannot reach any replica of {keys}. The data is safe on other nodes.")
         }

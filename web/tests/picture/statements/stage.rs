@@ -28,6 +28,10 @@ pub const KINDS: &[&str] = &[
     "label: merge",
     "label: last write wins",
     "headline: lost for good",
+    "headline: removed node",
+    "headline: message",
+    "caption: survives",
+    "caption: had to move",
     "headline: unreachable",
     "headline: reachable",
     "headline: one copy",
@@ -146,6 +150,13 @@ pub fn judge_all_keys(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts)
     let running = |nodes: BTreeSet<NodeId>| nodes.into_iter().filter(is_running).count();
     let is_gone = |put| facts.coverers(put).is_empty();
     let lost = keys_with(facts, &|put| is_gone(put) && !facts.is_in_flight(put));
+    let is_outside =
+        |nodes: &BTreeSet<NodeId>| nodes.iter().all(|it| view.ring.member(*it).is_none());
+    let removed = keys_with(facts, &|put| {
+        [facts.holders(put), facts.coverers(put)].iter().any(|it| !it.is_empty() && is_outside(it))
+    });
+    let in_flight =
+        keys_with(facts, &|put| is_outside(&facts.coverers(put)) && facts.is_in_flight(put));
     let down = view.minted.keys().map(|key| copies(facts, key));
     let down = down.filter(|it| !it.is_empty() && running(it.clone()) == 0).count();
     // What one client reaches across a partition is judged by its requests, in `outage.rs`.
@@ -159,6 +170,10 @@ pub fn judge_all_keys(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts)
     let mut judge = |kind, is_true| verdicts.judge(kind, &text, is_true);
     if headline.contains("lost") {
         judge("headline: lost for good", number(&headline) <= lost);
+    } else if headline.contains("on a removed node") {
+        judge("headline: removed node", number(&headline) <= removed);
+    } else if headline.contains("in a message") {
+        judge("headline: message", number(&headline) <= in_flight);
     } else if headline.contains("unreachable") && is_settled {
         judge("headline: unreachable", number(&headline) <= down);
     } else if headline.contains("reachable") && is_settled {
@@ -180,6 +195,18 @@ pub fn judge_all_keys(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts)
     let mut judge = |kind, is_true| verdicts.judge(kind, &text, is_true);
     if text.contains("is on no disk") {
         judge("caption: on no disk", number(&text) <= lost);
+    } else if text.contains("survives only") {
+        judge("caption: survives", number(&text) <= removed + in_flight);
+    } else if let Some([count, holder]) = parts(&text, ". * had to move, but * has a copy") {
+        let is_orphan = |key: &&Key| {
+            let mut members =
+                copies(facts, key).into_iter().filter(|it| view.ring.member(*it).is_some());
+            members.next().is_none() && nodes(holder).is_subset(&copies(facts, key))
+        };
+        judge(
+            "caption: had to move",
+            number(count) <= view.minted.keys().filter(is_orphan).count(),
+        );
     } else if text.starts_with("Every copy of") {
         judge("caption: down", number(&text) <= down);
     } else if text.contains("no stored key had to move") {
