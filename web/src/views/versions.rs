@@ -5,6 +5,7 @@ pub(crate) mod graph;
 mod levels;
 pub(crate) mod relations;
 mod schemes;
+mod seen;
 mod typed;
 
 use dynamo_core::{Key, RequestId};
@@ -55,7 +56,12 @@ pub fn Versions(PanelProps { shown }: &PanelProps) -> Html {
 pub(crate) fn sentence(view: &View, key: &Key) -> Option<String> {
     let (count, latest) = (say::number::versions(view.minted.get(key)?.len()), merged(view, key));
     let names = versions(view, key, &mut latest.siblings().map(|(_, it)| it.request));
-    let state = if latest.siblings().len() > 1 { "Siblings" } else { "Current" };
+    // A put that two coordinators stored is one version.
+    let state = if latest.siblings().map(|(_, it)| it.request).all_equal() {
+        "Current"
+    } else {
+        "Siblings"
+    };
     Some(format!("{count} written. {state}: {names}."))
 }
 

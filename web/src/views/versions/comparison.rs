@@ -14,7 +14,11 @@ pub fn of_versions(graph: &Graph<'_>, versions: [&Version; 2]) -> Html {
     let names = versions.map(|it| graph.name(it));
     match [a, b].map(|it| graph.notation.dotted(&it.versions, &it.dot)) {
         [Some(left), Some(right)] => dots(&names, &[left, right]),
-        _ => comparison(&names, &[a, b].map(|it| graph.notation.clock(&it.versions, &it.dot))),
+        _ => {
+            let clocks = [a, b].map(|it| graph.notation.clock(&it.versions, &it.dot));
+            let [a, b] = versions;
+            table(&names, &clocks, [graph.seen.has(a, b), graph.seen.has(b, a)])
+        }
     }
 }
 
@@ -39,25 +43,33 @@ fn row(name: &str, [left, right]: [String; 2], includes: [bool; 2]) -> Html {
     }
 }
 
-fn verdict([a, b]: &[String; 2], [left, right]: &[Clock; 2]) -> String {
+fn verdict([a, b]: &[String; 2], [left, right]: &[Clock; 2], has_seen: [bool; 2]) -> String {
     let ahead = |one: &Clock, other: &Clock| {
         let unseen = one.entries.iter().filter(|it| !includes(other.entry(&it.actor), Some(it)));
         unseen.map(|it| &it.name).join(", ")
     };
-    let replaces = |new, old| match left.timestamp {
+    let replaces = |new, old, has_seen| match left.timestamp {
         Some(_) => say::views::later(new, old),
-        None => say::views::descends(new, old),
+        None if has_seen => say::views::descends(new, old),
+        None => format!(
+            "{new} overwrites {old}: its clock includes every entry of {old}’s, although its client had not read {old}."
+        ),
     };
     match (left.includes(right), right.includes(left)) {
         (true, true) => say::views::same_clock(a, b),
-        (true, false) => replaces(a, b),
-        (false, true) => replaces(b, a),
+        (true, false) => replaces(a, b, has_seen[0]),
+        (false, true) => replaces(b, a, has_seen[1]),
         (false, false) => say::views::concurrent(a, b, ahead(left, right), ahead(right, left)),
     }
 }
 
 /// The entries of two versions' clocks, and what follows from them.
 pub fn comparison(letters: &[String; 2], clocks: &[Clock; 2]) -> Html {
+    table(letters, clocks, [true; 2])
+}
+
+/// The same, given whether the client of each had seen the other.
+fn table(letters: &[String; 2], clocks: &[Clock; 2], has_seen: [bool; 2]) -> Html {
     let label = format!("{}: {}", say::views::COMPARISON, letters.join(", "));
     let [left, right] = clocks;
     let all = || left.entries.iter().chain(&right.entries);
@@ -83,7 +95,7 @@ pub fn comparison(letters: &[String; 2], clocks: &[Clock; 2]) -> Html {
                     }
                 </tbody>
             </table>
-            <p>{ verdict(letters, clocks) }</p>
+            <p>{ verdict(letters, clocks, has_seen) }</p>
             { notation(all(), false) }
         </section>
     }

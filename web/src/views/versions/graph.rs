@@ -7,13 +7,13 @@ use dynamo_scene::history::{Birth, History, Version};
 use dynamo_scene::letters::hue;
 use dynamo_scene::replicas::{Notation, merged};
 use dynamo_scene::words::Names;
-use dynamo_sim::trace::Access;
 use dynamo_sim::{Trace, TraceEvent, View};
 use dynamo_words as say;
 use itertools::Itertools;
 use yew::prelude::*;
 
 use super::levels::{Cell, levels};
+use super::seen::Seen;
 use crate::kit::text::value;
 use crate::run::shown::written;
 use crate::run::things::Chip;
@@ -30,6 +30,9 @@ pub struct Graph<'a> {
     pub view: &'a View,
     pub history: History,
     pub notation: Notation<'a>,
+    pub seen: Seen,
+    /// With last write wins, the same versions as their timestamps order them.
+    by_timestamp: Vec<Version>,
     latest: Versions,
 }
 
@@ -38,10 +41,16 @@ impl<'a> Graph<'a> {
         trace: &'a Trace,
         view: &'a View,
         key: &Key,
-        history: History,
+        mut history: History,
         notation: Notation<'a>,
     ) -> Self {
-        Graph { trace, view, history, notation, latest: merged(view, key) }
+        let (seen, mut by_timestamp) = (Seen::of(view, &history), Vec::new());
+        // Timestamps order all versions, so there a line shows what a write was based on.
+        if view.settings.config.versions == Versioning::Newest {
+            by_timestamp = std::mem::take(&mut history.versions);
+            history.versions = seen.relate(&by_timestamp);
+        }
+        Graph { trace, view, history, notation, seen, by_timestamp, latest: merged(view, key) }
     }
 
     pub fn name(&self, it: &Version) -> String {
@@ -59,13 +68,21 @@ impl<'a> Graph<'a> {
 
     /// How a version relates to the others, in clauses.
     pub fn relations(&self, it: &Version) -> Vec<String> {
-        let names =
-            |places| Some(self.names(&self.at(places).collect_vec())).filter(|it| !it.is_empty());
+        let (bases, unseen): (Vec<_>, Vec<_>) =
+            self.at(&it.newer_than).partition(|old| self.seen.has(it, old));
+        let own = self.by_timestamp.iter().filter(|ranked| ranked.put == it.put);
+        let outranked = own.flat_map(|ranked| &ranked.newer_than).map(|at| &self.by_timestamp[*at]);
         let clauses = [
-            names(&it.newer_than).map(say::graph::newer_than),
-            names(&it.in_conflict).map(say::graph::in_conflict_with),
+            (say::graph::newer_than(""), bases),
+            ("overwrites ".into(), unseen),
+            (say::graph::in_conflict_with(""), self.at(&it.in_conflict).collect()),
+            (
+                "has a later timestamp than ".into(),
+                outranked.filter(|old| !self.seen.has(it, old)).collect(),
+            ),
         ];
-        clauses.into_iter().flatten().collect()
+        let clauses = clauses.into_iter().filter(|(_, others)| !others.is_empty());
+        clauses.map(|(relation, others)| relation + &self.names(&others)).collect()
     }
 
     /// Whether a node stores it, and none stores a version that replaces it.
@@ -96,17 +113,8 @@ impl<'a> Graph<'a> {
     pub fn draw(&self, selection: Option<Selection<'_>>, merging: &[RequestId]) -> Html {
         let merged =
             self.history.versions.iter().positions(|it| merging.contains(&it.put)).collect_vec();
-        // Timestamps order all versions, so there a line shows what a write was based on.
-        let all = &self.history.versions;
-        let bases =
-            all.iter().enumerate().map(|(at, it)| match self.view.settings.config.versions {
-                Versioning::Newest => {
-                    all[..at].iter().positions(|old| had_seen(self.view, it.put, old.put)).collect()
-                }
-                _ => it.newer_than.clone(),
-            });
-        let bases = bases.collect_vec();
-        let mut parents = bases.iter().map(Vec::as_slice).collect_vec();
+        let mut parents =
+            self.history.versions.iter().map(|it| it.newer_than.as_slice()).collect_vec();
         parents.extend((!merged.is_empty()).then_some(merged.as_slice()));
         let levels = levels(&parents);
         let x = |at: usize, of: usize| format!("{:.2}%", (at as f64 + 0.5) / of as f64 * 100.0);
@@ -180,7 +188,6 @@ impl<'a> Graph<'a> {
 
     /// Where the order of the versions differs from what their clients had seen.
     pub fn notes(&self, discards: &[Discard]) -> Html {
-        let has_clocks = self.view.settings.config.versions != Versioning::Newest;
         let name = |put: RequestId| {
             let version = self.history.versions.iter().find(|it| it.put == put);
             version.map_or_else(|| put.to_string(), |it| self.name(it))
@@ -188,9 +195,7 @@ impl<'a> Graph<'a> {
         let mut lines = Vec::new();
         for it in &self.history.versions {
             let others = |places, is_seen: bool| {
-                let found = self
-                    .at(places)
-                    .filter(|other| had_seen(self.view, it.put, other.put) == is_seen);
+                let found = self.at(places).filter(|other| self.seen.has(it, other) == is_seen);
                 Some(found.map(|other| self.name(other)).join(", ")).filter(|it| !it.is_empty())
             };
             let dropped = it.births.first().and_then(|birth| dropped(self.trace, self.view, birth));
@@ -202,7 +207,7 @@ impl<'a> Graph<'a> {
                 dropped.map(|entries| format!("Truncation dropped {entries}.")),
                 others(&it.in_conflict, true)
                     .map(|it| format!("False conflict: its client had read {it}.")),
-                others(&it.newer_than, false).filter(|_| has_clocks).map(|it| {
+                others(&it.newer_than, false).map(|it| {
                     format!("Lost update: replaces {it}, which its client had not read.")
                 }),
             ];
@@ -225,10 +230,4 @@ fn dropped(trace: &Trace, view: &View, birth: &Birth) -> Option<String> {
     let mut names =
         entries.iter().map(|it| format!("{}:{}", view.name(it.actor.node()), it.counter));
     (!entries.is_empty()).then(|| names.join(", "))
-}
-
-/// Whether the client of a put had read or written another version.
-fn had_seen(view: &View, put: RequestId, other: RequestId) -> bool {
-    let access = view.requests.get(&put).map(|it| &it.started.access);
-    matches!(access, Some(Access::Put { replaces, .. }) if replaces.contains(&other))
 }

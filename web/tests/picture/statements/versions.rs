@@ -14,6 +14,7 @@ pub const KINDS: &[&str] = &[
     "versions: current",
     "versions: siblings",
     "versions: descends",
+    "versions: overwrites",
     "versions: concurrent",
     "versions: stored on",
     "versions: later timestamp",
@@ -94,6 +95,10 @@ fn judge_relation(text: &str, facts: &Facts<'_>, verdicts: &mut Verdicts) {
     };
     if claim.contains("descends from") {
         judge("versions: descends", &|other| facts.descends(own, other));
+    } else if claim.contains("overwrites") {
+        judge("versions: overwrites", &|other| {
+            facts.scheme() == Versioning::Clocks && !facts.descends(own, other)
+        });
     } else if claim.contains("concurrent") {
         judge("versions: concurrent", &|other| facts.are_concurrent(own, other));
     } else if claim.contains("later timestamp") {
