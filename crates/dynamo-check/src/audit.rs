@@ -11,13 +11,14 @@ mod tallies;
 
 use alloc::vec::Vec;
 
-use dynamo_core::collections::{Map, Set};
-use dynamo_core::{Key, RequestId, Sibling, Versioning};
+use dynamo_core::collections::Map;
+use dynamo_core::{ClientId, Key, RequestId, Sibling, Versioning};
 use dynamo_sim::links::Links;
 use dynamo_sim::trace::{Access, Ended, Started};
 use dynamo_sim::{EventId, Record, Setup, Time, Trace, TraceEvent};
 
 use crate::oracle::{Ack, Oracle, writers};
+use concurrency::Before;
 pub use concurrency::{Concurrent, Unseen};
 pub use discards::Discard;
 pub use tallies::AuditedTallies;
@@ -88,8 +89,10 @@ pub struct Audit {
     oracle: Oracle,
     keeps_siblings: bool,
     links: Links,
-    /// For each open put, the versions that disks held when it began.
-    open: Map<RequestId, Set<RequestId>>,
+    /// For each open put, how things stood when it began.
+    open: Map<RequestId, Before>,
+    /// For each client's last read of a key, how many writes were acknowledged before it began.
+    reads: Map<(ClientId, Key), usize>,
     flags: Vec<Flag>,
     /// The index in `flags` of each request's last flag.
     flagged: Map<RequestId, usize>,
@@ -109,6 +112,7 @@ impl Audit {
             keeps_siblings: setup.config.versions != Versioning::Newest,
             links: Links::default(),
             open: Map::new(),
+            reads: Map::new(),
             flags: Vec::new(),
             flagged: Map::new(),
             lost: Map::new(),
@@ -198,7 +202,12 @@ impl Audit {
                 access: Access::Put { .. },
                 ..
             }) => {
-                self.open.insert(*request, self.oracle.live(key));
+                let before = Before {
+                    live: self.oracle.live(key),
+                    read: self.reads.get(&(request.client, key.clone())).copied(),
+                    is_split: !self.links.cuts.is_empty(),
+                };
+                self.open.insert(*request, before);
             }
             TraceEvent::OperationEnded { request, ended } => self.end(id, now, *request, ended),
             _ => {}
@@ -207,8 +216,8 @@ impl Audit {
 
     fn end(&mut self, id: EventId, now: Time, request: RequestId, ended: &Ended) {
         let Some(started) = self.oracle.operation(request).cloned() else { return };
-        let live = self.open.remove(&request).unwrap_or_default();
-        let concurrent = concurrency::of(&started, &live, &self.oracle, &self.links.cuts);
+        let before = self.open.remove(&request).unwrap_or_default();
+        let concurrent = concurrency::of(&started, &before, &self.oracle, &self.links.cuts);
         if !concurrent.is_empty() {
             self.concurrent.insert(request, concurrent);
         }
@@ -220,6 +229,7 @@ impl Audit {
             }
             Ended::Found { siblings } => {
                 let Some(read) = self.oracle.read(siblings) else { return };
+                self.reads.insert((request.client, key.clone()), read.acks.len());
                 let stale = read.stale();
                 let resurrected = read.resurrected().into_iter().next();
                 let anomaly = resurrected

@@ -1,7 +1,7 @@
 //! The result of the latest request, and whether it was right.
 
-use dynamo_check::audit::{Anomaly, Flag};
-use dynamo_core::{ClientId, NodeId, Replica};
+use dynamo_check::audit::{Anomaly, Flag, Unseen};
+use dynamo_core::{ClientId, NodeId};
 use dynamo_scene::words::{Tone, ended_after_named, instant, tone};
 use dynamo_sim::explain::Question;
 use dynamo_sim::trace::{Access, Ended};
@@ -97,7 +97,12 @@ pub(crate) fn card(
     let has_moved_on = last.ended.as_ref().is_some_and(|(at, _, event)| {
         let mut others =
             shown.view.clients.keys().filter_map(|it| shown.view.requests.last_of(*it));
-        shown.view.moment.time.since(*at) > OLD || others.any(|(_, it)| it.event > *event)
+        let steps = &shown.run.index().steps;
+        let mut past = steps.all()[..steps.over(shown.view.moment)].iter().rev();
+        let command = past.find_map(|step| step.commands.last());
+        shown.view.moment.time.since(*at) > OLD
+            || command > Some(event)
+            || others.any(|(_, it)| it.event > *event)
     });
     html! {
         <>
@@ -212,15 +217,22 @@ fn lost_since<'a>(shown: &Shown, flags: &'a [Flag], asked: &RequestView) -> Vec<
 }
 
 fn losses(shown: &Shown, control: Controls<'_>, lost: &[&Flag]) -> Html {
+    let audit = shown.run.audit();
+    let discards = audit.discards(shown.events);
     let loss = |flag: &&Flag| {
         let write = chip(shown, &flag.key, flag.write);
         let about = result_card::loss_of(flag.write);
-        html! {
-            <p>
-                { woven([write], |[write]| result_card::lost(write, instant(flag.time))) }{ " " }
-                { control(Control::Why(flag.event, about)) }
-            </p>
-        }
+        let sentence = match discards.iter().rfind(|it| it.write == flag.write) {
+            Some(discard) => {
+                woven([write, version(shown, &flag.key, discard.winner)], |[write, winner]| {
+                    format!(
+                        "{write} was acknowledged, but replicas kept {winner}, which has a later timestamp."
+                    )
+                })
+            }
+            None => woven([write], |[write]| result_card::lost(write, instant(flag.time))),
+        };
+        html! { <p>{ sentence }{ " " }{ control(Control::Why(flag.event, about)) }</p> }
     };
     html! {
         <>
@@ -231,23 +243,20 @@ fn losses(shown: &Shown, control: Controls<'_>, lost: &[&Flag]) -> Html {
     }
 }
 
-/// The replicas that acknowledged a put, and the fallbacks that still have its hints.
+/// The nodes that acknowledged a put, and the fallbacks that still have it as a hint. An
+/// acknowledgement does not say what a node stores: it may have kept another version.
 fn places(view: &View, control: Controls<'_>, put: &RequestView) -> Html {
-    let acknowledged = put
-        .answered
-        .iter()
-        .filter_map(|id| put.replicas.iter().find(|replica| replica.node == *id));
-    let (hints, primaries): (Vec<&Replica>, Vec<_>) =
-        acknowledged.partition(|replica| replica.hint().is_some());
-    let on: Vec<Html> = primaries.iter().map(|it| control(Control::Node(it.node))).collect();
-    let key = &put.started.key;
-    let hints = hints.iter().filter_map(|it| {
-        view.nodes.get(&it.node)?.hints().find(|hint| (hint.0, hint.1) == (it.place(), key))?;
-        Some(format!(" {} {}.", view.name(it.node), hint_kept("it", view.name(it.place()))))
-    });
+    let (id, key) = (put.started.request, &put.started.key);
+    let nodes: Vec<Html> = put.answered.iter().map(|node| control(Control::Node(*node))).collect();
+    let hints =
+        put.replicas.iter().filter(|it| put.answered.contains(&it.node)).filter_map(|fallback| {
+            let (owner, mut hints) = (fallback.hint()?, view.nodes.get(&fallback.node)?.hints());
+            hints.find(|hint| (hint.0, hint.1) == (owner, key))?.2.dot_of(id)?;
+            Some(format!(" {} {}.", view.name(fallback.node), hint_kept("it", view.name(owner))))
+        });
     html! {
         <span class="stored-on">
-            if !on.is_empty() { { " " }{ woven([list(on)], |[nodes]| say::play::on(nodes)) } }
+            if !nodes.is_empty() { { " Acknowledged by " }{ list(nodes) }{ "." } }
             { hints.collect::<String>() }
         </span>
     }
@@ -256,7 +265,10 @@ fn places(view: &View, control: Controls<'_>, put: &RequestView) -> Html {
 /// The versions that a put did not replace, grouped by the reason.
 fn concurrent(shown: &Shown, put: &RequestView) -> Html {
     let (audit, request) = (shown.run.audit(), put.started.request);
-    let groups = audit.concurrent(request).chunk_by(|one, other| one.reason == other.reason);
+    // One reason is worded for a single version.
+    let groups = audit
+        .concurrent(request)
+        .chunk_by(|one, other| one.reason == other.reason && one.reason != Unseen::MissedByRead);
     let lines = groups.map(|group| {
         let versions = group.iter().map(|it| version(shown, &put.started.key, it.with)).collect();
         let reason = group[0].reason.describe(request);

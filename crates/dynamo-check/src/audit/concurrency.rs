@@ -25,10 +25,12 @@ pub enum Unseen {
     Partitioned,
     /// The version had not been acknowledged when the put began.
     Overlapping,
-    /// The client had never read a version of the key.
+    /// The client had never read the key.
     NeverRead,
     /// The client's context comes from a response without the version.
     OlderContext,
+    /// The client's last read began after the version was acknowledged, and did not return it.
+    MissedByRead,
 }
 
 impl Unseen {
@@ -40,6 +42,7 @@ impl Unseen {
             Unseen::Overlapping => say::OVERLAPPING.into(),
             Unseen::NeverRead => say::never_read(put.client),
             Unseen::OlderContext => say::older_context(put.client),
+            Unseen::MissedByRead => say::missed_by_read(put.client),
         }
     }
 }
@@ -54,11 +57,21 @@ pub struct Concurrent {
     pub reason: Unseen,
 }
 
-/// The versions that a request is concurrent with when it ends, oldest first. `before` are those
-/// that existed when it began, which last write wins may have dropped since.
+/// How things stood when a put began.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Before {
+    /// The versions on disks, which last write wins may have dropped since.
+    pub live: Set<RequestId>,
+    /// How many writes were acknowledged before its client's last read of the key began, if it had one.
+    pub read: Option<usize>,
+    /// Whether a link was cut.
+    pub is_split: bool,
+}
+
+/// The versions that a request is concurrent with when it ends, oldest first.
 pub(super) fn of(
     started: &Started,
-    before: &Set<RequestId>,
+    before: &Before,
     oracle: &Oracle,
     cuts: &Cuts,
 ) -> Vec<Concurrent> {
@@ -70,7 +83,7 @@ pub(super) fn of(
     };
     let covers = |new, old| puts.descends_from(new, old);
     let mut existing = oracle.live(key);
-    existing.extend(before.iter().copied());
+    existing.extend(before.live.iter().copied());
     let others = existing.iter().filter(|it| !covers(put, **it) && !covers(**it, put));
     let others = sorted(others.map(|it| (puts.began(*it), *it)).collect());
     let newest = &others[others.len().saturating_sub(MOST)..];
@@ -90,13 +103,15 @@ pub(super) fn of(
     };
     let is_overlapping = |other| match puts.acknowledged(other) {
         Some(acknowledged) => acknowledged > puts.began(put),
-        None => !before.contains(&other),
+        None => !before.live.contains(&other),
     };
+    let due = &oracle.acks(key)[..before.read.unwrap_or(0)];
     let reason = |other| match context {
         ContextChoice::None => Unseen::BlindWrite,
-        _ if !cuts.is_empty() && is_partitioned(other) => Unseen::Partitioned,
+        _ if before.is_split && !cuts.is_empty() && is_partitioned(other) => Unseen::Partitioned,
         _ if is_overlapping(other) => Unseen::Overlapping,
-        _ if replaces.is_empty() => Unseen::NeverRead,
+        ContextChoice::Held if due.iter().any(|it| it.write == other) => Unseen::MissedByRead,
+        _ if replaces.is_empty() && before.read.is_none() => Unseen::NeverRead,
         _ => Unseen::OlderContext,
     };
     let relevant = newest.iter().map(|(_, it)| *it).filter(|it| is_relevant(*it));

@@ -65,6 +65,7 @@ texts! {
     #[deprecated = "The page no longer shows this text."]
     mod play;
 
+    on(nodes) = "Stored on {nodes}.";
     waits(count) = { 1 => "1 more request is queued.", _ => "{count} more requests are queued." };
     hint(keeper, owner) = "{keeper} stores a hint for {owner}.";
 }
@@ -288,4 +289,12 @@ texts! {
     mod why;
 
     reads(client, key) = "{client} reads {key}.";
+}
+
+texts! {
+    #[deprecated = "The page no longer shows this text."]
+    mod operation_card;
+
+    NO_CONTEXT = "nothing (blind write)";
+    IN_PLACE_OF = "Supersedes";
 }

@@ -29,7 +29,6 @@ texts! {
     found(length) = "Get succeeded in {length}.";
     found_deleted(length) = "Get returned a tombstone in {length}: the key was deleted.";
     in_conflict(count, length) = "Get returned {count} siblings in {length}.";
-    on(nodes) = "Stored on {nodes}.";
     MERGE = "Merge siblings";
 }
 

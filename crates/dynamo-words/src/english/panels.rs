@@ -121,7 +121,7 @@ texts! {
 
 texts! {
     /// An operation in the inspector.
-    mod operation_card;
+    mod operation_card + deprecated;
 
     stands_in(missing) = "fallback for {missing}";
     sloppy_with_primaries(count) = "sloppy, primary replicas required: {count}";
@@ -130,12 +130,10 @@ texts! {
     NOT_FOUND_MAJORITY = "does not count toward R; a majority of N ends the read";
     title(id) = "Request {id}";
     NOT_BEGUN = "Not started yet.";
-    NO_CONTEXT = "nothing (blind write)";
     NOBODY_ASKED = "No replica contacted yet.";
     NO_ANSWER = "no response yet";
     CLIENT = "Client";
     VALUE = "Value";
-    IN_PLACE_OF = "Supersedes";
     ATTEMPTS = "Attempts";
     BEGAN = "Started";
     ASKED = "Sent to";

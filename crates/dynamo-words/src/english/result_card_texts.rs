@@ -22,6 +22,7 @@ texts! {
     OVERLAPPING = "both were written at the same time";
     earlier(client, time) = "Result of {client}'s request at {time}";
     never_read(client) = "{client} had not read the key";
+    missed_by_read(client) = "{client}'s last read had missed it";
     older_context(client) = "{client} wrote with an outdated context";
 
     short_stale(version) = "stale: missed {version}";

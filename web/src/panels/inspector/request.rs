@@ -3,8 +3,9 @@
 use crate::kit::text::{fact, text};
 use crate::run::store::Dispatch;
 use crate::run::things::{chip, key, link, node, time};
-use dynamo_core::{NodeId, RequestId};
+use dynamo_core::{NodeId, Operation, RequestId};
 use dynamo_scene::Pick;
+use dynamo_sim::TraceEvent;
 use dynamo_sim::trace::Access;
 use dynamo_sim::view::RequestView;
 use dynamo_words as say;
@@ -15,12 +16,31 @@ use crate::panels::operations::outcome;
 use crate::run::shown::Shown;
 use crate::words;
 
+/// How many records after its beginning are searched for the events of a request.
+const MOST_READ: usize = 2_000;
+
 /// Whether a replica has responded to a request, in words.
-pub fn response(_: &Shown, request: &RequestView, node: NodeId) -> &'static str {
-    match request.answered.contains(&node) {
+pub fn response(shown: &Shown, request: &RequestView, node: NodeId) -> &'static str {
+    match request.answered.contains(&node) || has_read_locally(shown, request, node) {
         true => say::operation_card::ANSWERED,
+        false if request.ended.is_some() => "no response",
         false => say::operation_card::NO_ANSWER,
     }
+}
+
+/// The coordinator of a get reads its own replica without a message.
+fn has_read_locally(shown: &Shown, request: &RequestView, node: NodeId) -> bool {
+    let (run, started) = (shown.run.get(), &request.started);
+    let is_own = |event: &TraceEvent| {
+        matches!(event, TraceEvent::DiskCompleted { node: by, asked, .. } if *by == node
+            && matches!(run.trace().operation(*asked), Some(Operation::Read { key }) if *key == started.key))
+    };
+    let first = request.event.0 as usize;
+    let mut records =
+        run.trace().iter_from(first).take(shown.events.saturating_sub(first).min(MOST_READ));
+    request.coordinator == Some(node)
+        && matches!(started.access, Access::Get { .. })
+        && records.any(|(_, record)| is_own(&record.event))
 }
 
 pub fn inspect(shown: &Shown, dispatch: &Dispatch, id: RequestId) -> Html {
@@ -47,8 +67,8 @@ pub fn inspect(shown: &Shown, dispatch: &Dispatch, id: RequestId) -> Html {
                 { fact(say::common::KEY, key(dispatch, &started.key)) }
                 if let Access::Put { replaces, .. } = &started.access {
                     { fact(say::operation_card::VALUE, chip(shown, &started.key, id)) }
-                    { fact(say::operation_card::IN_PLACE_OF, if replaces.is_empty() {
-                        html! { say::operation_card::NO_CONTEXT }
+                    { fact("Based on", if replaces.is_empty() {
+                        html! { "nothing (empty context)" }
                     } else {
                         replaces.iter().map(|old| chip(shown, &started.key, *old)).collect()
                     }) }
@@ -61,6 +81,7 @@ pub fn inspect(shown: &Shown, dispatch: &Dispatch, id: RequestId) -> Html {
                 }) }
                 { fact(say::settings::COORDINATOR, match view.coordinator {
                     Some(id) => node(dispatch, id),
+                    None if view.replicas.is_empty() && view.ended.is_some() => html! { "none" },
                     None if view.replicas.is_empty() => html! { say::operation_card::NOBODY_YET },
                     None => link(dispatch, Pick::Client(id.client), id.client),
                 }) }

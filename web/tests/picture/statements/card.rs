@@ -22,6 +22,9 @@ pub const KINDS: &[&str] = &[
     "card: siblings",
     "card: not found",
     "card: missed",
+    "card: acknowledged",
+    "card: kept another",
+    "card: read missed",
     "card: hint",
     "card: lost",
     "card: concurrent",
@@ -41,8 +44,9 @@ pub fn judge(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts) {
     };
     for (id, request) in (1..=3).filter_map(|it| shown.view.requests.last_of(ClientId(it))) {
         let text = read(&card(shown, request, id.client, &control));
+        let result = text.split("Write lost").next().unwrap_or_default();
         for line in text.lines() {
-            judge_line(line, &text, id, facts, verdicts);
+            judge_line(line, result, id, facts, verdicts);
         }
         for replica in &request.replicas {
             let (node, word) = (replica.node, response(shown, request, replica.node));
@@ -56,7 +60,7 @@ pub fn judge(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts) {
     }
 }
 
-fn judge_line(line: &str, card: &str, id: RequestId, facts: &Facts<'_>, verdicts: &mut Verdicts) {
+fn judge_line(line: &str, result: &str, id: RequestId, facts: &Facts<'_>, verdicts: &mut Verdicts) {
     let (request, ended, returned) = (facts.request(id), facts.ended(id), facts.returned(id));
     let mut judge = |kind, is_true| verdicts.judge(kind, &format!("{id}: {line}"), is_true);
     if line.contains(" succeeded in ") {
@@ -66,7 +70,7 @@ fn judge_line(line: &str, card: &str, id: RequestId, facts: &Facts<'_>, verdicts
             Access::Put { .. } => "Put",
         };
         let has_succeeded = facts.acknowledged(id).is_some()
-            || returned.as_ref().is_some_and(|it| facts.versions(card) == *it);
+            || returned.as_ref().is_some_and(|it| facts.versions(result) == *it);
         judge("card: succeeded", line.starts_with(verb) && has_succeeded);
     } else if line.starts_with("Failed: ") {
         judge("card: failed", matches!(ended, Some(Ended::Failed(_))) && !facts.was_stored(id));
@@ -75,7 +79,7 @@ fn judge_line(line: &str, card: &str, id: RequestId, facts: &Facts<'_>, verdicts
     } else if let Some([count]) = parts(line, "Get returned * siblings") {
         let is_true =
             matches!(ended, Some(Ended::Found { siblings }) if siblings.len() == number(count));
-        judge("card: siblings", is_true && Some(facts.versions(card)) == returned);
+        judge("card: siblings", is_true && Some(facts.versions(result)) == returned);
     } else if line.starts_with("Not found") {
         judge("card: not found", returned.is_some_and(|it| it.is_empty()));
     } else if let Some([got, missed]) = parts(line, " got * and missed *") {
@@ -88,6 +92,10 @@ fn judge_line(line: &str, card: &str, id: RequestId, facts: &Facts<'_>, verdicts
         let put = facts.version(lost);
         let is_gone = facts.acknowledged(put).is_some() && facts.holders(put).is_empty();
         judge("card: lost", is_gone && facts.was_stored(put));
+    } else if let Some([lost, kept]) = parts(line, "* was acknowledged, but replicas kept *,") {
+        let (put, kept) = (facts.version(lost), facts.version(kept));
+        let is_gone = facts.acknowledged(put).is_some() && facts.holders(put).is_empty();
+        judge("card: kept another", is_gone && facts.was_stored(kept) && facts.outranks(kept, put));
     } else if let Some([others, reason]) = parts(line, "Concurrent with *: *") {
         for other in facts.versions(others) {
             judge("card: concurrent", facts.are_concurrent(id, other));
@@ -95,8 +103,12 @@ fn judge_line(line: &str, card: &str, id: RequestId, facts: &Facts<'_>, verdicts
             judge(kind, is_true);
         }
     }
-    if let Some([list]) = parts(line, "Stored on *.") {
-        judge("card: stored on", nodes(list).is_subset(&facts.holders(id)));
+    if let Some([list]) = parts(line, "Acknowledged by *.") {
+        let is_quorum = nodes(list).len() >= request.started.needed.into();
+        judge(
+            "card: acknowledged",
+            is_quorum && nodes(list).is_subset(&facts.responders(id, None)),
+        );
     }
     for sentence in line.split('.') {
         if let Some([fallback, owner]) = parts(sentence, "* stores it as a hint for *") {
@@ -119,6 +131,13 @@ fn judge_reason(
     let (own, history) = (facts.request(put), facts.history(put));
     if reason.contains("had not read the key") {
         ("card: had not read", history.iter().all(|it| facts.returned(*it).is_none()))
+    } else if reason.contains("last read had missed it") {
+        let last = history.iter().rev().find_map(|get| Some((*get, facts.returned(*get)?)));
+        let is_true = last.is_some_and(|(get, returned)| {
+            facts.acknowledged(other).is_some_and(|it| it < facts.request(get).event)
+                && !returned.contains(&other)
+        });
+        ("card: read missed", is_true)
     } else if reason.contains("outdated context") {
         ("card: outdated context", !history.is_empty())
     } else if reason.contains("across the partition") {
