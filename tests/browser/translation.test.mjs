@@ -67,3 +67,13 @@ journey("keys, values, node names and clocks stay untranslated", { hash: "#free"
     assert.doesNotMatch(text, /PANTRY|FLAVOUR|LEMON|GINGER|\b[NC]\d\b/);
   }
 });
+
+journey("with Firefox's rules, sentences that name a node are translated, and pictures are not", { hash: "#free" }, async ({ page }) => {
+  await ask(page, "Put", { key: "pantry", value: "lemon" });
+  await rested(page);
+  await translate(page, { isFirefox: true });
+  await button(page, /^crash a replica$/i).click();
+  await expect.poll(() => translated(page.locator(".caption"))).toMatch(/^n\d CRASHES\.$/);
+  assert.match(await translated(page.locator(".stage-field")), /pantry.*lemon|lemon.*pantry/s);
+  await expect(page.locator("svg font")).toHaveCount(0);
+});

@@ -2,8 +2,9 @@
 
 // Each text node becomes <font><font>TEXT</font></font>, as in Chrome. With `reorders`, the root's
 // language changes first, text nodes are merged, and sentences get a new order and cloned elements.
-export const translate = (page, { reorders = false } = {}) => page.locator("html").evaluate(async (root, reorders) => {
-  const skipped = "font, svg, script, style, noscript, textarea, code, select, [translate=no]";
+// With `isFirefox`, the language changes first too, <var> is skipped, and pictures are not.
+export const translate = (page, options = {}) => page.locator("html").evaluate(async (root, { reorders, isFirefox }) => {
+  const skipped = `font, ${isFirefox ? "var" : "svg"}, script, style, noscript, textarea, code, select, [translate=no]`;
   globalThis.translateNow = () => {
     if (reorders) document.querySelectorAll("p, button, h2").forEach((it) => it.closest(skipped) ?? it.normalize());
     const [walker, texts] = [document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT), []];
@@ -18,7 +19,7 @@ export const translate = (page, { reorders = false } = {}) => page.locator("html
     }
     for (const it of sentences) it.replaceChildren(...[...it.childNodes].reverse().map((child) => child.cloneNode(true)));
   };
-  if (reorders) root.lang = "de";
+  if (reorders || isFirefox) root.lang = "de";
   await new Promise((later) => setTimeout(later));
   let timer;
   new MutationObserver(() => timer ??= setTimeout(() => {
@@ -26,7 +27,7 @@ export const translate = (page, { reorders = false } = {}) => page.locator("html
     globalThis.translateNow();
   }, 50)).observe(document.body, { subtree: true, childList: true, characterData: true });
   globalThis.translateNow();
-}, reorders);
+}, options);
 
 // The text of a part of the page, once the translator has caught up.
 export const translated = (part) => part.evaluate((it) => {

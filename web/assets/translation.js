@@ -40,14 +40,23 @@
   };
 
   /**
-   * An inline element that no style sheet selects.
+   * An inline element that no style sheet changes.
+   * @param {string} name
    * @param {(Node | string)[]} content
    */
-  const inline = (...content) => {
-    const element = document.createElement("var");
+  const inline = (name, ...content) => {
+    const element = document.createElement(name);
     element.style.all = "unset";
     element.append(...content);
     return element;
+  };
+
+  /** @type {(text: string) => HTMLElement} Firefox skips all of a `<var>`, so only data is in one. */
+  const data = (text) => Object.assign(inline("var", text), { translate: false });
+
+  /** @type {(node: Node) => void} Pictures show no copies, so a translator must leave them alone. */
+  const protect = (node) => {
+    if (node instanceof SVGSVGElement) node.setAttribute("translate", "no");
   };
 
   /**
@@ -57,7 +66,7 @@
   const copy = (text) => {
     const parts = text.split(pattern ??= compile());
     if (parts.length === 1) return text;
-    return inline(...parts.map((it, index) => (index % 2 ? Object.assign(inline(it), { translate: false }) : it)));
+    return inline("span", ...parts.map((it, index) => (index % 2 ? data(it) : it)));
   };
 
   /** @param {Node} parent */
@@ -75,7 +84,7 @@
       text += child.data;
       if (own[index + 1] instanceof Text) return child.remove();
       if (isOption) child.replaceWith(text);
-      else child.replaceWith(isData && text.trim() ? Object.assign(inline(text), { translate: false }) : copy(text));
+      else child.replaceWith(isData && text.trim() ? data(text) : copy(text));
       text = "";
     });
   };
@@ -122,6 +131,7 @@
     Node.prototype.insertBefore = function (node, next) {
       restoreAround(node);
       restore(this);
+      protect(node);
       insertBefore.call(this, node, next);
       return node;
     };
@@ -152,6 +162,7 @@
     observer.disconnect();
     if (fonts[0]) revert(records);
     intercept();
+    document.querySelectorAll("svg").forEach(protect);
     document.querySelectorAll("body *").forEach(showCopies);
   };
   const observer = new MutationObserver(detect);

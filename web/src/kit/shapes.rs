@@ -61,8 +61,9 @@ pub fn element(item: &Item) -> Html {
         Shape::Dots { d, size } => html! {
             <path {key} {class} d={d.clone()} stroke-width={number(*size)} />
         },
+        // Firefox translates the text of pictures too, much of which is keys and values.
         Shape::Text { at, text, size, anchor } => html! {
-            <text {key} {class} {opacity} data-id={id} text-anchor={anchor.name()}
+            <text translate="no" {key} {class} {opacity} data-id={id} text-anchor={anchor.name()}
                 x={number(at.x)} y={number(at.y + size * 0.35)} font-size={number(*size)}>
                 { tip }{ text.clone() }
             </text>
