@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { brotliDecompressSync } from "node:zlib";
-import { eventually } from "./expect.mjs";
+import { eventually, expect } from "./expect.mjs";
 import { journey } from "./journey.mjs";
 import { button } from "./page.mjs";
 import { BASE, begun, DIST, serveText } from "./support.mjs";
@@ -58,6 +58,22 @@ for (const [screen, options] of [["", {}], [" on a phone", { viewport: { width: 
     assert.deepEqual(await seen(), before);
   });
 }
+
+journey("before the module runs, the caption says that the put has succeeded only once the picture does", FIRST_VISIT, async ({ context, page, url }) => {
+  await forget(page);
+  // Holds the animation at its beginning.
+  await page.addInitScript(() => new MutationObserver(() => {
+    for (const film of document.querySelectorAll(".is-drawn .stage")) film.pauseAnimations();
+  }).observe(document, { childList: true, subtree: true }));
+  await visitBefore(context, page, url);
+  const [caption, films] = [page.locator(".is-drawn .caption"), page.locator(".is-drawn .stage")];
+  const result = films.getByText("wrote ✓").filter({ visible: true });
+  await expect(caption).toHaveText("c1 writes basket.");
+  await expect(result).toHaveCount(0);
+  await films.evaluateAll((all, at) => all.forEach((it) => it.setCurrentTime(at + 0.01)), Number(await caption.getAttribute("data-at")));
+  await expect(result).toHaveCount(1);
+  await expect(caption).toHaveText(/^Put succeeded/);
+});
 
 journey("while the module loads, the first chapter answers, and the module continues at its step", FIRST_VISIT, async ({ context, page, url }) => {
   await forget(page);

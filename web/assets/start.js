@@ -39,6 +39,15 @@
     }
   };
 
+  /** Gives the opening put the caption of its result, once its animation has got there. */
+  const followFilm = () => {
+    const [caption, film] = [document.querySelector(".caption[data-result]"), document.querySelector(".is-drawn .stage")];
+    if (!(caption instanceof HTMLElement && film instanceof SVGSVGElement)) return;
+    const left = Number(caption.dataset.at) - film.getCurrentTime();
+    if (left > 0 && !matchMedia("(prefers-reduced-motion: reduce)").matches) setTimeout(followFilm, Math.max(left * 1000, 50));
+    else caption.textContent = caption.dataset.result;
+  };
+
   /** Shows the next of the first chapter's steps, which the document holds as text. False after the last. */
   const showStep = async () => {
     await new Promise((arrived) => {
@@ -57,6 +66,7 @@
     if (!step) return false;
     document.querySelector(".is-drawn")?.remove();
     step.outerHTML = step.textContent;
+    followFilm();
     return true;
   };
 

@@ -7,12 +7,21 @@ import { FAST, fixFrames } from "./frame-clock.mjs";
 
 // The page as HTML in which only the button of the tour can be pressed (start.js). Rooms side by side hold
 // everything; a small screen hides what it does without (main.css).
-function drawn(films) {
+function drawn({ films, opening }) {
   const page = document.querySelector(".page").cloneNode(true);
   page.classList.add("is-drawn");
   // The module starts with nothing to undo.
   page.querySelector(".history")?.remove();
   page.querySelector(".stage-field").innerHTML = films.join("");
+  page.querySelector(".stage-field").setAttribute("translate", "no");
+  if (opening) {
+    // The result is not true until the animation shows it; start.js then puts it in.
+    const changes = [...page.querySelectorAll(".stage-field animate")].map((it) =>
+      parseFloat(it.getAttribute("dur")) * Number(it.getAttribute("keyTimes").split(";").at(-1)));
+    const caption = page.querySelector(".caption");
+    Object.assign(caption.dataset, { result: caption.textContent, at: Math.max(0, ...changes).toFixed(2) });
+    caption.textContent = opening;
+  }
   for (const part of page.querySelectorAll(".stage-room, a, summary")) part.toggleAttribute("inert", true);
   for (const control of page.querySelectorAll("button, input, select, textarea")) {
     // What a field holds is no part of its text.
@@ -29,16 +38,19 @@ function drawn(films) {
 
 /**
  * Takes a step of the tour, and returns its picture for each kind of screen. The opening put is an
- * animation that plays once; a press shows its result at once.
+ * animation that plays once, with its first caption; a press shows its result at once.
  * @param {{ isOpening: boolean, stages: [string, number, number][] }} step
  */
-function press({ isOpening, stages }) {
+async function press({ isOpening, stages }) {
   document.querySelector(isOpening ? ".tour-chapters button" : ".next").click();
-  return stages.map(([screen, width, height]) => {
+  const films = stages.map(([screen, width, height]) => {
     const film = dynamo.animation(width, height).replace("standalone", `standalone ${screen}`);
     if (!isOpening) return film.replace(/<g id="film-moving">.*<g id="film-still" display="none">/s, "<g>");
     return film.replaceAll(' id="film-', ' class="film-').replaceAll('repeatCount="indefinite"', 'fill="freeze"');
   });
+  // Yew renders in microtasks. After a frame, the put would have gone on.
+  for (let turn = 0; turn < 20; turn += 1) await Promise.resolve();
+  return { films, opening: isOpening ? document.querySelector(".caption").textContent : "" };
 }
 
 /**
@@ -53,11 +65,11 @@ async function firstChapter(page) {
     stages.push([screen, ...await page.locator(".stage-field").evaluate((it) => [it.clientWidth, it.clientHeight])]);
   }
   while (await page.locator(".tour-lessons").count() === 0) {
-    const films = await page.evaluate(press, { isOpening: steps.length === 0, stages });
+    const step = await page.evaluate(press, { isOpening: steps.length === 0, stages });
     await page.evaluate(() => new Promise((rendered) => setTimeout(rendered, 20)));
     await page.getByRole("button", { name: "Play", exact: true }).waitFor();
     await page.locator("[data-late]").first().waitFor({ state: "detached" });
-    steps.push(await page.evaluate(drawn, films));
+    steps.push(await page.evaluate(drawn, step));
   }
   return steps.map((html) => `<script type="text/html" class="tour-step">${html}</script>`).join("");
 }
