@@ -191,10 +191,15 @@ fn Page(props: &PageProps) -> Html {
     let (views, views_in_sheet) = if is_in_sheet { (None, views) } else { (views, None) };
     let cluster = |part| html! { <ClusterControls shown={shown.clone()} can_reset=true {part} /> };
     let is_scaling = !is_wide && is_scaling(shown);
+    // The card of a message must not take the place of the diagram in which it was selected.
+    let is_beside_diagram = views_in_sheet.is_some()
+        && view == Some(Tab::Messages)
+        && shown.why.is_none()
+        && matches!(shown.pick, Some(dynamo_scene::Pick::Message(_)));
     let classes = classes!(
         "rooms",
         session.selection.tool.is_some().then_some("has-tool"),
-        has_card.then_some("has-card"),
+        has_card.then_some(if is_beside_diagram { "has-message" } else { "has-card" }),
         shown.why.is_some().then_some("has-why"),
         (views.is_some() || totals.is_some()).then_some("has-views"),
         (view == Some(Tab::Load)).then_some("has-load"),
