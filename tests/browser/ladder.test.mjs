@@ -1,5 +1,6 @@
 // The message diagram, and Drop and Hold.
 import assert from "node:assert/strict";
+import { focusIsVisible, listen } from "./access.mjs";
 import { expect } from "./expect.mjs";
 import { FAST } from "./frame-clock.mjs";
 import { journey } from "./journey.mjs";
@@ -21,10 +22,28 @@ journey("it draws what the trace says, and two clicks drop a message that has ar
     assert.equal(await text(page), script);
   }
 
-  await panel.getByRole("group").press("ArrowDown");
+  await panel.getByRole("listbox").press("ArrowDown");
   await button(page, "Drop").waitFor();
   for (const key of ["Enter", "Enter"]) await page.keyboard.press(key);
   await rested(page);
   assert.match(await text(page), /delay put .* by 3600s/);
-  await expect(panel.getByRole("group")).toBeFocused();
+  await expect(panel.getByRole("listbox")).toBeFocused();
+});
+
+journey("on a narrow screen the diagram keeps the focus, and Drop says what was dropped", { ...FREE, frame: FAST, viewport: { width: 960, height: 540 } }, async ({ page }) => {
+  const heard = await listen(page);
+  await perform(page, "Put");
+  await heard();
+  const diagram = (await view(page, "Messages")).getByRole("listbox");
+  const last = diagram.getByRole("option").last();
+  await diagram.press("ArrowUp");
+  await button(page, "Drop").waitFor();
+  await expect(diagram).toBeFocused();
+  await focusIsVisible(page, "Up");
+  await expect(diagram.locator(".rung.picked")).toBeInViewport();
+  await expect(diagram).toHaveAttribute("aria-activedescendant", await last.getAttribute("id"));
+  await expect(last).toHaveAttribute("aria-selected", "true");
+  for (const key of ["Enter", "Tab", "Enter"]) await page.keyboard.press(key);
+  assert.match((await heard())[0], /^The .* from n\d to [nc]\d is dropped\./);
+  await expect(diagram).toBeFocused();
 });

@@ -67,7 +67,7 @@
 
   const allLines = () => ORDER.flatMap((kind) => sources(kind).flatMap((source) => {
     const id = source.closest("[data-say-id]")?.getAttribute("data-say-id");
-    // Where a put is stored changes later, which the caption already tells.
+    // Who has acknowledged a put changes later, which the caption already tells.
     return linesOf(source).map(({ block, text }) =>
       ({ kind, block, text: sentence(text), key: `${id} ${block.querySelector("span.stored-on") ? "stored" : text}` }));
   }));
@@ -93,7 +93,7 @@
     // A new step of a lesson begins with the results of earlier ones.
     const isTurned = currentStep() && currentStep() !== step;
     const omitted = isTurned ? ["caption", "request", "result"] : fresh.some((it) => it.kind === "result") ? ["request"] : [];
-    const said = fresh.filter((it) => !omitted.includes(it.kind)).map((it) => it.text);
+    const said = [...new Set(fresh.filter((it) => !omitted.includes(it.kind)).map((it) => it.text))];
     step = currentStep();
     if (said.length > 0) {
       // A new element, so that the same words are said again, and changed ones in full.

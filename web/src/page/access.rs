@@ -3,6 +3,7 @@
 
 use std::rc::Rc;
 
+use dynamo_sim::{Command, EventId, Moment, Record, TraceEvent};
 use dynamo_words as say;
 use gloo_utils::{document, window};
 use yew::prelude::*;
@@ -51,8 +52,34 @@ pub fn use_access(session: &Rc<Session>, shown: &Shown) -> Html {
             let _ = Event::new("dynamo:rendered").and_then(|it| window().dispatch_event(&it));
         }
     });
-    Html::clone(&use_memo(state, |(_, is_busy, ..)| {
+    let fault = use_message_fault(session, shown);
+    let narration = Html::clone(&use_memo(state, |(_, is_busy, ..)| {
         let is_replay = player.stop().is_some() || player.playhead().time >= shown.run.horizon();
         if is_practice && is_replay { Html::default() } else { narration(session, shown, *is_busy) }
+    }));
+    html! { <>{ narration }<p class="hidden narration" aria-hidden="true" data-say="notice">{ for fault }</p></> }
+}
+
+/// What the last edit has done to a message. The replay that follows ends on a later caption, which
+/// is often the same as before.
+#[hook]
+fn use_message_fault(session: &Session, shown: &Shown) -> Option<String> {
+    let known = use_mut_ref(|| None);
+    let opened = session.document.opened;
+    Option::clone(&use_memo((opened, shown.run.get().script().lines.len()), |_| {
+        let (run, steps) = (shown.run.get(), shown.run.index().steps.all());
+        let fault = |id: &EventId| match run.trace().get(*id)? {
+            Record { moment, event: TraceEvent::CommandApplied { command, .. }, .. } => {
+                matches!(command, Command::Message(..) | Command::Link(_)).then_some(*moment)
+            }
+            _ => None,
+        };
+        let faults = || steps.iter().filter_map(|step| Some((step, fault(step.commands.last()?)?)));
+        let now: Vec<Moment> = faults().map(|it| it.1).collect();
+        let count = now.len();
+        let (of, before) = known.replace(Some((opened, now)))?;
+        let (step, _) =
+            faults().find(|it| of == opened && before.len() < count && !before.contains(&it.1))?;
+        Some(shown.run.caption(&run.view_at(step.end), Some(step.record))?.text)
     }))
 }

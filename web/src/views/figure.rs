@@ -45,12 +45,13 @@ pub(super) fn sight(shown: &Shown) -> Sight {
     }
 }
 
-/// A picture, whose label is the summary of its view.
-pub(super) fn figure(picture: Picture, label: String, draw: Rc<Draw>) -> Html {
+/// A picture, whose label is the summary of its view. Inside a list, the options speak for it.
+pub(super) fn figure(picture: Picture, label: String, draw: Rc<Draw>, is_in_list: bool) -> Html {
     let view_box = format!("0 0 {} {}", number(picture.width), number(picture.height));
     let shapes: Html = picture.items.iter().map(element).collect();
     DRAWN.set(Some(Figure { picture, draw }));
-    html! { <svg id={summary::ID} class="stage standalone" viewBox={view_box} role="img" aria-label={label}>{ shapes }</svg> }
+    html! { <svg id={summary::ID} class="stage standalone" viewBox={view_box} role="img" aria-label={label}
+    aria-hidden={is_in_list.then_some("true")}>{ shapes }</svg> }
 }
 
 /// A button below a picture. Without an action it is disabled, but keeps the focus.

@@ -123,7 +123,7 @@ fn Trees(PanelProps { shown }: &PanelProps) -> Html {
     let on = Setting::Knob(Knob::ExchangeEvery(Config::default().exchange_every));
     html! {
         <>
-            <div ref={node} class="figure trees" tabindex="0" role="group" aria-label="Merkle trees">{ figure(picture, label, Rc::new(draw)) }</div>
+            <div ref={node} class="figure trees" tabindex="0" role="group" aria-label="Merkle trees">{ figure(picture, label, Rc::new(draw), false) }</div>
             <div class="figure-bar">
                 { for buttons }
                 <span class="hint">{ note }</span>

@@ -3,17 +3,17 @@
 use std::cell::OnceCell;
 use std::rc::Rc;
 
-use dynamo_scene::Pick;
 use dynamo_scene::ladder::{Context, Events, Page, Scope, Source};
 use dynamo_scene::shape::Point;
 use dynamo_scene::words::Names;
+use dynamo_scene::{Item, Pick};
 use dynamo_sim::EventId;
-use web_sys::Element;
+use web_sys::{Element, ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
 
 use super::figure::{button, figure, sight, use_figure};
 use crate::kit::fields::Choice;
-use crate::kit::hooks::focus_first;
+use crate::kit::hooks::{find, focus_first};
 use crate::run::flags;
 use crate::run::session::Action;
 use crate::run::shown::PanelProps;
@@ -24,8 +24,7 @@ use crate::run::store::use_dispatch;
 const PART: usize = 4_000;
 /// A click selects the nearest arrow within half the width of a finger.
 const REACH: f64 = 22.0;
-const KEYS: &str =
-    "Message diagram. Up and Down select a message, and Enter leads to Drop and Delay.";
+const KEYS: &str = "Message diagram. Enter on a message leads to Hold and Drop.";
 
 /// The first record that is read for a page.
 fn start(records: usize) -> usize {
@@ -54,6 +53,10 @@ fn page(
     let flag = &|it| sight.run.audit().flag(it, events).map(|it| flags::label(&sight.run, it));
     let context = Context { source, names: Names::of(view), view: Some(view), key, events, flag };
     read.page(&context, records, size)
+}
+
+fn option_id(arrow: &Pick) -> Option<String> {
+    if let Pick::Message(sent) = arrow { Some(format!("message-{}", sent.0)) } else { None }
 }
 
 #[component]
@@ -96,16 +99,30 @@ pub fn Messages(PanelProps { shown }: &PanelProps) -> Html {
     let at = arrows.iter().position(|it| Some(it) == pick);
     let items = &page.picture.items;
     let rungs = items.iter().filter(|it| it.id.starts_with("rung."));
-    let spoken = at.and_then(|at| rungs.clone().nth(at)?.title.clone());
+    // For a screen reader the diagram is a list, whose arrow keys it passes on.
+    let option = |(index, (arrow, rung)): (usize, (&Pick, &Item))| {
+        let selected = if Some(index) == at { "true" } else { "false" };
+        html! { <span id={option_id(arrow)} class="hidden" role="option" aria-selected={selected}>{ for rung.title.clone() }</span> }
+    };
+    let options: Html = arrows.iter().zip(rungs).enumerate().map(option).collect();
+    let active = at.and(pick).and_then(option_id);
+    // On a narrow screen the diagram is taller than its part of the window.
+    use_effect_with(active.clone(), |_| {
+        if let Some(arrow) = find(".ladder-field:focus .rung.picked") {
+            let options = ScrollIntoViewOptions::new();
+            options.set_block(ScrollLogicalPosition::Nearest);
+            arrow.scroll_into_view_with_scroll_into_view_options(&options);
+        }
+    });
     let results =
         items.iter().filter(|it| it.class.contains("span")).filter_map(|it| it.shape.text());
     let label = format!("{} messages. {}", arrows.len(), results.collect::<Vec<_>>().join("; "));
     let hint =
-        if arrows.is_empty() { "No messages yet." } else { "Select an arrow to drop or delay it." };
+        if arrows.is_empty() { "No messages yet." } else { "Select an arrow to hold or drop it." };
     let redraw = move |it: &Sight, size| {
         Some(self::page(it, &[], scope, &OnceCell::new(), it.events, size).picture)
     };
-    let picture = figure(page.picture.clone(), label, Rc::new(redraw));
+    let picture = figure(page.picture.clone(), label, Rc::new(redraw), true);
     let onkeydown = {
         let dispatch = dispatch.clone();
         Callback::from(move |event: KeyboardEvent| {
@@ -140,12 +157,12 @@ pub fn Messages(PanelProps { shown }: &PanelProps) -> Html {
     let (now, on_choose) = ((*chosen).clone(), Callback::from(move |it| chosen.set(it)));
     html! {
         <>
-            <div ref={node} class="figure ladder-field" tabindex="0" role="group" aria-label={KEYS} {onclick} {onkeydown}>{ picture }</div>
+            <div ref={node} class="figure ladder-field" tabindex="0" role="listbox" aria-label={KEYS}
+                aria-activedescendant={active} {onclick} {onkeydown}>{ picture }{ options }</div>
             <div class="figure-bar">
                 <Choice id="message-scope" label={Some("Messages to show")} {of} {now} {on_choose} />
                 if earlier.is_some() || later.is_some() { { button("Earlier", earlier) }{ button("Later", later) } }
                 <span class="hint what-if-hint">{ hint }</span>
-                <span class="hidden" data-say="result">{ for spoken }</span>
             </div>
         </>
     }
