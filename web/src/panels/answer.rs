@@ -1,7 +1,7 @@
 //! The result of the latest request, and whether it was right.
 
 use dynamo_check::audit::{Anomaly, Flag, Unseen};
-use dynamo_core::{ClientId, NodeId};
+use dynamo_core::{ClientId, NodeId, RequestId};
 use dynamo_scene::words::{Tone, ended_after_named, instant, tone};
 use dynamo_sim::explain::Question;
 use dynamo_sim::trace::{Access, Ended};
@@ -109,7 +109,7 @@ pub(crate) fn card(
         <div {class} role="group" aria-label={say::play::ANSWER}
             data-say={last.ended.as_ref().map(|_| "result")} data-say-id={request.to_string()}>
             { answer(shown, control, last, selected, flag) }
-            { losses(shown, control, &lost) }
+            { losses(shown, control, request, &lost) }
         </div>
         if has_moved_on { <p class="hint answered">{ result_card::earlier(request.client, instant(last.at)) }</p> }
         </>
@@ -216,11 +216,13 @@ fn lost_since<'a>(shown: &Shown, flags: &'a [Flag], asked: &RequestView) -> Vec<
     lost.filter(|it| it.key == asked.started.key && it.applies_after(shown.events)).collect()
 }
 
-fn losses(shown: &Shown, control: Controls<'_>, lost: &[&Flag]) -> Html {
+fn losses(shown: &Shown, control: Controls<'_>, own: RequestId, lost: &[&Flag]) -> Html {
     let audit = shown.run.audit();
     let discards = audit.discards(shown.events);
     let loss = |flag: &&Flag| {
-        let write = chip(shown, &flag.key, flag.write);
+        // The value of the card's own put is just above.
+        let draw = if flag.write == own { version } else { chip };
+        let write = draw(shown, &flag.key, flag.write);
         let about = result_card::loss_of(flag.write);
         let sentence = match discards.iter().rfind(|it| it.write == flag.write) {
             Some(discard) => {

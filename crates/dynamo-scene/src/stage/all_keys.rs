@@ -263,7 +263,8 @@ pub(super) fn paint_notes(
         }
         if outage.count(Risk::Full) > 0 {
             let full = Look { risk: Some(Risk::Full), ..look(State::Current) };
-            lines.push(plain("full", &format!("all {n} copies {}", outage.up())).marked(full));
+            let copies = if n == 1 { "its only copy".into() } else { format!("all {n} copies") };
+            lines.push(plain("full", &format!("{copies} {}", outage.up())).marked(full));
         }
         lines.push(key);
     } else if count > 0 {
