@@ -15,6 +15,7 @@ use yew::Html;
 
 use facts::Facts;
 
+mod captions;
 mod card;
 mod facts;
 pub mod runs;
@@ -104,6 +105,7 @@ fn judge_run(name: &str, script: Script, verdicts: &mut Verdicts) {
         let facts = Facts::new(played.trace(), &shown.view, shown.events);
         stage::judge_one_key(&shown, &facts, verdicts);
         if ends.contains(&moment) {
+            captions::judge(&shown, &facts, verdicts);
             card::judge(&shown, &facts, verdicts);
             stage::judge_all_keys(&shown, &facts, verdicts);
             versions::judge(&shown, &facts, verdicts);
@@ -124,7 +126,7 @@ fn every_statement_is_true_of_the_run() {
         list.map(|(kind, (count, example))| format!("{kind}: {count} false, such as {example}\n"));
     assert!(verdicts.false_ones.is_empty(), "\n{}", list.collect::<String>());
     // A statement that is reworded is no longer recognized, and must not pass for that reason.
-    let all = [card::KINDS, stage::KINDS, versions::KINDS].concat();
+    let all = [captions::KINDS, card::KINDS, stage::KINDS, versions::KINDS].concat();
     let unseen: Vec<_> = all.iter().filter(|kind| !verdicts.seen.contains(*kind)).collect();
     assert!(unseen.is_empty(), "never stated: {unseen:?}");
 }

@@ -99,7 +99,7 @@ impl Still<'_> {
         let has = |part: &str| text.contains(part);
         let is_held = |end| held(view).any(|(_, it)| [it.name.from, it.name.to].contains(&end));
         assert!(!has("too slow") || !is_held(nodes[0].into()), "its message is held");
-        Some(if has(" crashes.") || has(" crash.") {
+        Some(if has(" crashes.") || has(" crash.") || has(" crashes during") {
             assert!(!nodes.iter().any(is_up));
             "crash"
         } else if has(" starts.") || has(" start.") {
@@ -196,6 +196,12 @@ fn check_steps(session: &Session, name: &str) -> BTreeSet<&'static str> {
 fn the_caption_of_every_step_is_true_and_drawn() {
     let seeds = std::env::var("PICTURE_SEEDS").map_or(SEEDS, |it| it.parse().expect("a number"));
     let mut kinds = BTreeSet::new();
+    for (name, script) in super::statements::runs::all(seeds / 2) {
+        kinds.extend(check_steps(
+            &Session::default().reduce(Action::Open(Box::new(script.into()))),
+            &name,
+        ));
+    }
     for seed in 0..seeds {
         let mut dice = Dice(seed);
         let mut session = cluster(seed, &mut dice);
@@ -203,12 +209,6 @@ fn the_caption_of_every_step_is_true_and_drawn() {
             session = played(&session, action(&view(&session), &mut dice));
         }
         kinds.extend(check_steps(&session, &format!("seed {seed}")));
-    }
-    for (name, script) in super::statements::runs::all(seeds / 2) {
-        kinds.extend(check_steps(
-            &Session::default().reduce(Action::Open(Box::new(script.into()))),
-            &name,
-        ));
     }
     // Versions are numbered where nodes have letters.
     for example in RUNS.iter().filter(|it| !it.script().contains("names=")) {

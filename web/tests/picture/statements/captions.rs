@@ -1,0 +1,61 @@
+//! The captions about held messages, timeouts and faults during a request. Those about the
+//! mechanisms are judged in `steps.rs`.
+
+use dynamo_core::{Endpoint, RequestId, Versions};
+use dynamo_sim::TraceEvent;
+use dynamo_sim::hold::held;
+use dynamo_sim::trace::Access;
+use dynamo_web::run::shown::Shown;
+
+use super::facts::{Facts, key, nodes, puts_in};
+use super::{Verdicts, parts};
+
+pub const KINDS: &[&str] =
+    &["caption: held", "caption: released", "caption: during", "caption: quorum, but timeout"];
+
+/// Judges the caption at the end of a step.
+pub fn judge(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts) {
+    let (view, steps) = (facts.view, shown.run.index().steps.all());
+    let Some(step) = steps.iter().rfind(|step| step.end == view.moment) else { return };
+    let Some(caption) = shown.run.caption(view, None).filter(|it| it.id == step.record) else {
+        return;
+    };
+    let text = &caption.text;
+    let mut judge = |kind, is_true| verdicts.judge(kind, text, is_true);
+    let has = |node: &str, test: &dyn Fn(&Versions) -> bool| {
+        let disk = &view.nodes[nodes(node).first().expect("a node")].disk;
+        disk.iter().any(|(slot, versions)| slot.key == key() && test(versions))
+    };
+    if let Some([from, to]) = parts(text, " from * to * is held") {
+        let is_it = |ends: [Endpoint; 2]| ends.map(|end| end.to_string()) == [from, to];
+        judge("caption: held", held(view).any(|(_, it)| is_it([it.name.from, it.name.to])));
+    } else if let Some([sent, node]) = parts(text, "Released: * reaches * at last") {
+        let sent = facts.versions(sent);
+        judge("caption: released", has(node, &|stored| !puts_in(stored).is_disjoint(&sent)));
+    } else if let Some([node, sent]) = parts(text, "nothing changes: * has received * or a later") {
+        let sent = facts.versions(sent);
+        judge(
+            "caption: released",
+            has(node, &|stored| sent.iter().all(|put| facts.covers(stored, *put))),
+        );
+    } else if let Some([node]) = parts(text, "times out: * reached its quorum") {
+        let TraceEvent::OperationEnded { request, .. } =
+            facts.trace.get(caption.id).expect("a record").event
+        else {
+            panic!("{text}")
+        };
+        let [successes, _] = facts.verdicts(request);
+        judge("caption: quorum, but timeout", successes.iter().any(|it| it.to_string() == node));
+    }
+    if let Some([client, verb]) = parts(text, "during *’s *.") {
+        let is_open = |id: RequestId| {
+            let request = facts.request(id);
+            let is_get = matches!(request.started.access, Access::Get { .. });
+            id.client.to_string() == client
+                && is_get == (verb == "get")
+                && request.event < caption.id
+                && request.ended.as_ref().is_none_or(|(.., end)| *end > step.id)
+        };
+        judge("caption: during", view.requests.values().any(|it| is_open(it.started.request)));
+    }
+}
