@@ -15,8 +15,8 @@ async function follow(page, steps) {
 
 // Each picture's name, theme and URL fragment, and what leads to it.
 const PICTURES = [
-  ["light", "light", "#chapter=handoff", (page) => follow(page, 11)],
-  ["dark", "dark", "#chapter=handoff", (page) => follow(page, 11)],
+  ["light", "light", "#chapter=conflicts", (page) => follow(page, 4)],
+  ["dark", "dark", "#chapter=conflicts", (page) => follow(page, 4)],
   // The main job on a document: hinted handoff, then an edit on each side of a partition.
   ["merge", "light", "#free", async (page) => {
     const user = { name: "Ada", email: "ada@old.example", plan: "free", visits: 10, cart: ["lamp", "rug"] };

@@ -17,16 +17,18 @@ const STEPS = [
   ["put with a strict quorum"],
   ["restart n2 and n3"],
   ["chapter 2"],
-  ["get as c1"],
-  ["get as c2"],
+  ["put with R = 1 and W = 1"],
+  ["get through n3", /^Stale read/],
+  ["repeat with R = 2 and W = 2", /^c2 gets B/],
+  ["chapter 3"],
   ["partition the network", /separates/],
-  ["put as c1"],
-  ["put as c2"],
+  ["remove tea as c1"],
+  ["add jam as c2"],
   ["get as c1", /^Stale read/],
   ["heal the network"],
   ["get as c1", /siblings/],
-  ["merge C and D"],
-  ["Put merged value", /E replaces C and D on every replica/],
+  ["merge B and C"],
+  ["Put merged value", /D replaces B and C on every replica/],
 ];
 
 journey("on a phone, the suggested button alone leads from a put to the merge", { ...FREE, ...PHONE, hash: "", frame: FAST }, async ({ page }) => {
@@ -42,9 +44,9 @@ journey("on a phone, the suggested button alone leads from a put to the merge", 
     await rested(await rendered(page));
     assert.match(await page.locator(".caption").textContent(), caption);
   }
-  assert.deepEqual((await facts(page, "HintDelivered")).map(({ owner }) => owner).sort(), [1, 2, 3, 3]);
+  assert.deepEqual((await facts(page, "HintDelivered")).map(({ owner }) => owner).sort(), [1, 3]);
   assert.deepEqual(await facts(page, "KeyRepaired"), []);
-  assert.match(await text(page), /put basket "milk, tea, ham, jam"/);
+  assert.match(await text(page), /put basket "milk, tea, jam"/);
   await fits(page);
   await clean(page, "the tour", { part: ".tour" });
 });

@@ -7,7 +7,7 @@ import { button, rested, text, tool } from "./page.mjs";
 import { begun } from "./support.mjs";
 
 journey("a chapter continues after a reload at its last step, and after a lesson", { hash: "#chapter=repair", frame: FAST }, async ({ page }) => {
-  for (const label of ["Put", "Wipe", "Restart", "Get", "Find"]) {
+  for (const label of ["Wipe", "Get", "Find"]) {
     await expect(page.locator(".next")).toContainText(label);
     await page.keyboard.press("PageDown");
   }
@@ -19,7 +19,7 @@ journey("a chapter continues after a reload at its last step, and after a lesson
   await page.locator(".lesson").waitFor();
   await button(page, "Tour").click();
   assert.equal(await text(page), script);
-  await button(page, "Chapter 4: The cluster grows").click();
+  await button(page, "Chapter 5: The cluster grows").click();
   await expect(page).toHaveURL(/#chapter=scaling$/);
 });
 

@@ -236,7 +236,7 @@ fn Page(props: &PageProps) -> Html {
                             { exercise::controls(session, shown) }
                         </LessonStep>
                     }
-                    if let Some(chapter) = chapter { <Tour shown={shown.clone()} {chapter} /> }
+                    if let Some(chapter) = chapter { <Tour shown={shown.clone()} {chapter} is_playing={session.player.is_playing()} /> }
                     if is_free {
                         <Modes mode={shown.mode} />
                         if is_scaling { <div class="scaling">{ cluster(Part::Members) }</div> }

@@ -13,6 +13,7 @@ pub mod forms;
 pub mod health;
 pub mod hold;
 pub mod index;
+pub mod insight;
 pub mod look;
 pub mod merge;
 pub mod pair;

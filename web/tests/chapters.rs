@@ -1,10 +1,12 @@
 //! The chapters of the guided path, and the controls that scale the cluster.
 #![cfg(not(target_arch = "wasm32"))]
 
-use dynamo_core::NodeId;
+use dynamo_core::{ClientId, NodeId};
 use dynamo_scene::overview::{share, share_range};
-use dynamo_sim::View;
+use dynamo_sim::trace::Ended;
+use dynamo_sim::{Moment, Time, View, hold};
 use dynamo_web::run::chapter::Chapter;
+use dynamo_web::run::insight::Insight;
 use dynamo_web::run::presets::Preset;
 use dynamo_web::run::selection::Mode;
 use dynamo_web::run::session::{Action, Session};
@@ -12,6 +14,7 @@ use dynamo_web::run::sight::Sight;
 use dynamo_web::run::suggestion::Step;
 use itertools::Itertools;
 
+use super::insights::assert_true;
 use super::narration::watch;
 
 fn view(session: &Session) -> View {
@@ -38,6 +41,7 @@ fn follow(mut session: Session, chapter: Chapter) -> Vec<String> {
             break;
         }
         session = after(&session, Action::Next);
+        assert_true(&session);
         told.push(format!("{}: {}", next.label, caption(&session)));
         assert!(
             told.len() < 30 && session.notice.as_ref().is_none_or(|it| !it.is_error),
@@ -52,91 +56,75 @@ fn enter(chapter: Chapter) -> Session {
     Session::default().reduce(Action::Chapter(chapter))
 }
 
+/// `tour.txt` has every stop as a visitor reads it, and `UPDATE_STOPS=1` rewrites it.
 #[test]
-fn next_alone_covers_all_chapters_within_six_minutes_and_ends() {
+fn the_button_alone_tells_the_story_in_at_most_37_presses_and_six_minutes() {
     let (mut session, mut chapters, mut seconds) = (enter(Chapter::Handoff), Vec::new(), 0.0);
+    let (mut told, mut words, mut watching) = (String::new(), 0, 0.0);
     loop {
-        let next = session.suggestion().expect("a step");
+        let is_new = chapters.last() != session.chapter().as_ref();
+        if session.mode() == Mode::Key && !is_new {
+            let seen = watch(session);
+            (words, watching) = (words + seen.words, watching + seen.seconds);
+            (session, seconds) = (seen.session, seconds + seen.seconds);
+        }
+        while session.player.is_playing() {
+            (session, seconds) = (session.reduce(Action::Tick(20.0)), seconds + 0.02);
+        }
+        let (next, insight) = (session.suggestion().expect("a step"), assert_true(&session));
+        let caption = Sight::of(&session, session.playhead()).caption(session.caption());
+        let caption = caption.unwrap_or_default();
+        assert!(!insight.text.is_empty() && !insight.text.contains(&caption), "{insight:?}");
+        let Insight { heading, text, .. } = insight;
+        told +=
+            &format!("({caption})\n# {heading}\n{text}\n{} [{}]\n\n", next.question, next.label);
         chapters.push(next.chapter);
-        assert!(chapters.len() < 50, "{}", next.label);
         if next.step == Step::End {
             break;
         }
-        session = session.reduce(Action::Next);
-        if session.mode() == Mode::Key {
-            let seen = watch(session);
-            (session, seconds) = (seen.session, seconds + seen.seconds);
-        } else {
-            while session.player.is_playing() {
-                (session, seconds) = (session.reduce(Action::Tick(20.0)), seconds + 0.02);
-            }
-            // The caption is read at 250 words a minute once the picture is still.
-            seconds += caption(&session).split(' ').count() as f64 * 0.24;
-        }
+        assert!(chapters.len() <= 37, "{told}");
         // Two seconds to read the button and press it.
-        seconds += 2.0;
+        (session, seconds) = (session.reduce(Action::Next), seconds + 2.0);
     }
-    println!("{} presses, {seconds} s", chapters.len());
-    assert_eq!(chapters.into_iter().dedup().collect_vec(), Chapter::ALL);
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/tour.txt");
+    if std::env::var_os("UPDATE_STOPS").is_some() {
+        std::fs::write(path, &told).expect("a writable file");
+    }
+    let recorded = std::fs::read_to_string(path).expect("the recorded tour");
+    assert_eq!(told.lines().collect_vec(), recorded.lines().collect_vec());
+    assert!(chapters.into_iter().dedup().eq(Chapter::all()));
+    assert!(words as f64 / watching * 60.0 <= 250.0, "{words} words in {watching} s");
     assert!(seconds <= 360.0, "{seconds} s");
 }
 
 #[test]
-fn a_chapter_that_is_entered_directly_is_about_its_own_subject() {
-    for (chapter, subject, earlier) in [
-        (Chapter::Handoff, "Handoff complete", "partition"),
-        (Chapter::Conflicts, "siblings", "crash"),
-        (Chapter::Repair, "Anti-entropy", "partition"),
-    ] {
-        let told = follow(enter(chapter), chapter).join("\n");
-        assert!(told.contains(subject) && !told.contains(earlier), "{told}");
+fn the_same_race_is_stale_with_small_quorums_only() {
+    let (mut session, mut stale) = (enter(Chapter::Quorums), Vec::new());
+    while !session.suggestion().expect("a step").step.ends_chapter() {
+        session = after(&session, Action::Next);
+        let view = view(&session);
+        let Some((_, get)) = view.requests.last_of(ClientId(2)) else { continue };
+        let Some((_, Ended::Found { siblings }, _)) = &get.ended else { panic!("{get:?}") };
+        let (put, _) = view.requests.last_of(ClientId(1)).expect("a put");
+        assert!(view.nodes.values().all(|it| it.is_up()) && hold::held(&view).count() == 1);
+        stale.push((get.started.needed, siblings[0].request != put));
     }
+    assert_eq!(stale, [(1, true), (2, false)]);
 }
 
 #[test]
-fn scaling_shows_why_virtual_nodes_exist() {
-    assert_eq!(
-        follow(enter(Chapter::Scaling), Chapter::Scaling),
-        [
-            "add 96 keys: Every replica is current. Nodes store from 4 to 31 keys.",
-            "add a node: n6 got 7 keys from n4. Nothing else moved.",
-            "remove n5: n5 left. 24 keys went to n6.",
-            "use 32 tokens each: With the new tokens, nodes own 18% to 26% of the ring; before, 2% to 40%.",
-            "remove n4: n4 left. 15 keys went to n1, n2, n3 and n6.",
-            "add a large node: With weight 2, n7 owns 33% of the ring, and took 34 keys.",
-            "keep 3 replicas: N is now 3, so 192 replicas were copied to the next nodes.",
-            "crash n3: n3 is down. Every key still has a current copy in reach.",
-            "write 24 more keys: n3 is down. 18 replicas missing and 18 hints waiting.",
-            "crash n1 and n6: Every copy of 11 keys is down. The data is safe on disk, but no read can reach it.",
-            "restart 3 nodes: Every replica is current. Nodes store from 64 to 98 keys."
-        ]
-    );
-}
-
-#[test]
-fn gossip_shows_the_spread_of_a_join_and_a_local_suspicion() {
-    assert_eq!(
-        follow(enter(Chapter::Gossip), Chapter::Gossip),
-        [
-            "add a node: Gossip between random pairs reached every node in 0.52 s.",
-            "crash n2: n2 is down, but no node notices until a request to it times out.",
-            "put as c1: Failure detection is local: only n8 suspects n2.",
-            "restart n2: n2 has replied, so no node suspects it."
-        ]
-    );
-}
-
-#[test]
-fn the_later_chapters_end_after_a_detour() {
+fn chapters_end_after_a_detour() {
     let line = |it: &str| Action::Do(it.parse().expect(it));
-    for chapter in [Chapter::Scaling, Chapter::Gossip] {
+    for chapter in [Chapter::Quorums, Chapter::Scaling, Chapter::Gossip] {
         for detour in [
             line("crash n1"),
             Action::Preset(Preset::Partition),
             Action::Tokens(4),
+            Action::Seek(Moment::at(Time(5_000_000))),
             Action::Preset(Preset::RemoveNode(NodeId(2))),
         ] {
             let session = after(&after(&enter(chapter), Action::Next), detour);
+            assert_true(&session);
             follow(session, chapter);
         }
     }
@@ -154,11 +142,11 @@ fn more_tokens_in_free_play_are_compared_with_the_even_ring() {
 
 #[test]
 fn twice_the_weight_gives_a_node_about_twice_the_share() {
-    let session = after(&after(&enter(Chapter::Scaling), Action::AddKeys(48)), Action::Tokens(128));
+    let session = after(&enter(Chapter::Scaling).at_result(), Action::Tokens(128));
     let view = view(&after(&session, Action::Preset(Preset::Weight(NodeId(2), 2))));
     let own = f64::from(share(&view.ring, NodeId(2)));
     assert!((1.7..2.3).contains(&(own / ((100.0 - own) / 4.0))), "{own}");
-    assert_eq!(view.nodes.values().map(|it| it.disk.len()).sum::<usize>(), 48);
+    assert_eq!(view.nodes.values().map(|it| it.disk.len()).sum::<usize>(), 96);
 }
 
 #[test]

@@ -6,6 +6,7 @@ mod figures;
 mod grades;
 mod habits;
 mod index;
+mod insights;
 mod layers;
 mod mechanisms;
 mod merge;

@@ -127,7 +127,10 @@ fn a_timeout_names_the_coordinator_and_not_the_forwarder() {
 #[test]
 fn a_caption_claims_no_more_than_has_happened() {
     for (name, expected) in [
-        ("a-network-that-cannot-be-trusted", "c1’s put times out: n3 reached its quorum, but no response arrives."),
+        (
+            "a-network-that-cannot-be-trusted",
+            "c1’s put times out: n3 reached its quorum, but no response arrives.",
+        ),
         ("two-halves-of-a-cluster", "n3 does not respond, and n1 cannot reach fallback n5."),
     ] {
         let captions = presented(example(name));

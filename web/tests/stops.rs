@@ -44,7 +44,7 @@ fn examples_lessons_and_chapters_stop_where_they_did() {
     let lessons = dynamo_lessons::syllabus().into_iter().flat_map(|it| it.lessons);
     let addresses = (RUNS.iter().map(|it| format!("#open={}", it.name)))
         .chain(lessons.map(|it| format!("#lesson={}", it.name)))
-        .chain(Chapter::ALL.map(|it| format!("#chapter={}", it.name())));
+        .chain(Chapter::all().map(|it| format!("#chapter={}", it.name())));
     let found: String = addresses.map(|it| stops(&it)).collect();
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/stops.txt");
     if std::env::var_os("UPDATE_STOPS").is_some() {

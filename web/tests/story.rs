@@ -17,7 +17,6 @@ use dynamo_web::run::suggestion::{Mechanism, Step};
 use itertools::Itertools;
 
 use super::mechanisms::{Cause, Update, updates};
-use super::narration::watch;
 
 fn basket() -> Key {
     Key::new("basket").expect("a key")
@@ -62,6 +61,14 @@ fn after(session: &Session, action: Action) -> Session {
 
 /// Takes the suggested step. A merge needs a second press, which accepts the form.
 fn press(session: &Session) -> Session {
+    // The chapters on one key also work on any cluster, as saved runs of earlier releases need.
+    match session.suggestion().map(|it| it.step) {
+        Some(Step::Enter(Chapter::Quorums)) => {
+            return session.reduce(Action::Guide(Chapter::Conflicts));
+        }
+        Some(Step::Enter(chapter)) => return session.reduce(Action::Guide(chapter)),
+        _ => {}
+    }
     let pressed = session.reduce(Action::Next);
     let Some(merging) = &pressed.selection.merging else { return pressed };
     // Unrelated lists have no proposal, so the user presses Union.
@@ -129,6 +136,7 @@ fn has_acted(mechanism: Mechanism, before: &Session, now: &Session) -> bool {
                 && !changes.is_empty()
         }
         Mechanism::AntiEntropy => only(Cause::AntiEntropy),
+        Mechanism::Overlap => unreachable!("`chapters.rs` follows the chapter on quorums"),
     }
 }
 
@@ -152,50 +160,6 @@ fn was_too_slow(before: &Session, now: &Session) -> bool {
     })
 }
 
-#[test]
-fn the_button_alone_tells_the_story_of_one_key() {
-    let (mut session, mut told) = (tour(), Vec::new());
-    let (mut seconds, mut words) = (0.0, 0);
-    while let Some(next) =
-        session.suggestion().filter(|it| it.step != Step::Enter(Chapter::Scaling))
-    {
-        if next.step.ends_chapter() {
-            session = press(&session);
-            continue;
-        }
-        let seen = watch(press(&session));
-        told.push(format!("{}: {}", next.label, seen.captions.last().expect("a caption")));
-        // Two seconds to read the button and press it.
-        (seconds, words) = (seconds + seen.seconds + 2.0, words + seen.words);
-        session = seen.session;
-    }
-    assert_eq!(
-        told,
-        [
-            "put as c1: Put succeeded: write quorum reached.",
-            "crash n2 and n3: n2 and n3 crash.",
-            "put as c1: Put succeeded: fallback n4 counted toward W.",
-            "put with a strict quorum: c1’s strict put fails: it needs 2 primaries and reaches 1.",
-            "restart n2 and n3: Handoff complete: n2 has B, and n4 deletes its hint.",
-            "get as c1: c1 gets B, “milk, tea”.",
-            "get as c2: c2 gets B, “milk, tea”.",
-            "partition the network: A network partition separates n1, n2, n5 and c1 from n3, n4 and c2.",
-            "put as c1: Sloppy quorum: n5 stores C as a hint for n3.",
-            "put as c2: Put succeeded: fallback n4 counted toward W.",
-            "get as c1: Stale read: c1 gets C and misses D.",
-            "heal the network: Handoff complete: n1 has C and D, and n4 deletes its hint.",
-            "get as c1: c1 gets C and D: siblings, written concurrently.",
-            "merge C and D: Merged: E replaces C and D on every replica.",
-            "wipe n3’s disk: n3's disk is wiped (1 entry lost). The node keeps its ID.",
-            "restart n3: n3 is back, without its data.",
-            "get as c1: Read repair: n3’s reply was stale, so n1 updates it.",
-            "find one stale key among many: Anti-entropy compared 25 hashes to repair 1 of 76 shared keys."
-        ]
-    );
-    let watching = seconds - 2.0 * told.len() as f64;
-    assert!(words as f64 / watching * 60.0 <= 250.0, "{words} words in {watching} s");
-}
-
 /// Something that a user does instead of pressing the button.
 fn detour(session: &Session, draw: &mut impl FnMut(u64) -> u64) -> Session {
     let (node, client) = (1 + draw(5), ClientId(1 + draw(3) as u16));
@@ -215,8 +179,11 @@ fn detour(session: &Session, draw: &mut impl FnMut(u64) -> u64) -> Session {
             ["set mode=strict", "set w=3", "set r=1", "set exchange-every=1s"][draw(4) as usize],
         ),
         12 => command(&format!("pause n{node}")),
-        // The last step of the story would leave it.
-        _ if session.suggestion().is_some_and(|it| matches!(it.step, Step::Open(_))) => {
+        // These steps would leave the run.
+        _ if session
+            .suggestion()
+            .is_some_and(|it| matches!(it.step, Step::Open(_) | Step::Enter(_))) =>
+        {
             return session.clone();
         }
         // The suggested step, paused half way.
@@ -260,6 +227,7 @@ fn follow(mut session: Session, seed: u64, mut detours: u32) -> BTreeSet<Mechani
             assert_eq!(replicas.flatten().sorted().dedup().count(), 1, "{}", script(&session));
             return seen;
         }
+        super::insights::assert_true(&session);
         let pressed = press(&session);
         let context =
             format!("seed {seed}, {}, {:?}:\n{}", next.label, next.mechanism, script(&pressed));
@@ -300,7 +268,7 @@ fn the_put_of_the_sloppy_quorum_fails_under_a_strict_one() {
     }
     let Step::Do(put) = session.suggestion().expect("a step").step else { panic!("a put") };
     let is_stored = |session: &Session| {
-        let view = view(&after(session, Action::Do(put[0].clone())));
+        let view = view(&after(session, Action::Do(put[0][0].clone())));
         matches!(last_request(&view).expect("a put").ended, Some((_, Ended::Stored, _)))
     };
     assert!(is_stored(&session) && !is_stored(&after(&session, command("set mode=strict"))));

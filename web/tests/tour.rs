@@ -30,22 +30,31 @@ fn a_clicker_leads_through_every_chapter_and_a_link_continues_at_its_end() {
     let mut session = open("#chapter=handoff");
     let first_lessons = [
         "Write availability",
+        "Quorums: N, R and W",
         "Concurrent writes and siblings",
         "Read repair",
         "Consistent hashing",
         "Gossip",
     ];
-    for (chapter, lesson) in Chapter::ALL.into_iter().zip(first_lessons) {
+    for (chapter, lesson) in Chapter::all().zip(first_lessons) {
         let mut presses = 0;
         while session.has_step(Way::Forward) {
             (session, presses) = (after(&session, Action::Page(Way::Forward)), presses + 1);
             assert!(presses < 20 && session.chapter() == Some(chapter));
         }
-        assert!(presses >= 4 && chapter.lessons()[0].title == lesson, "{chapter:?}");
+        assert!(presses >= 3 && chapter.lessons()[0].title == lesson, "{chapter:?}");
         let linked = open(&fragment(&session).expect("a link"));
         assert_eq!((linked.suggestion(), linked.mode()), (session.suggestion(), session.mode()));
         let next = after(&session, Action::Page(Way::Forward));
-        assert_eq!(script(&next.reduce(Action::Page(Way::Back))), script(&session));
+        let mut back = next.reduce(Action::Page(Way::Back));
+        for _ in 0..8 {
+            back = if back.chapter() == Some(chapter) {
+                back
+            } else {
+                back.reduce(Action::Page(Way::Back))
+            };
+        }
+        assert_eq!(script(&back), script(&session));
         session = next;
     }
 }

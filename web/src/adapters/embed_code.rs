@@ -65,7 +65,7 @@ impl Embedding {
             return Ok(Self::new(Kind::Lesson, fragment, &study.lesson.title));
         }
         let beginning = document.activity.staging().map_or(Time::ZERO, |it| it.start);
-        let title = session.chapter().map(|it| it.heading().0.into()).or(document.title());
+        let title = session.chapter().map(|it| it.row().heading.into()).or(document.title());
         let mut run =
             Self::new(Kind::Run(beginning), fragment, title.as_deref().unwrap_or(say::page::NAME));
         (run.defaults.start, run.defaults.mode) =

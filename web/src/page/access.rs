@@ -22,7 +22,7 @@ fn title(session: &Session) -> String {
             Some(step) => format!("{} · {}", step.title, study.lesson.title),
             None => study.lesson.title.clone(),
         },
-        (.., Some(chapter)) => format!("Tour: {}", chapter.heading().0),
+        (.., Some(chapter)) => format!("Tour: {}", chapter.row().heading),
         _ => session.document.title().unwrap_or_else(|| FREE_PLAY.into()),
     };
     format!("{subject} · {}", say::page::NAME)

@@ -97,7 +97,7 @@ pub fn Embed(props: &EmbedProps) -> Html {
     let is_lesson = session.document.study().is_some();
     let (is_all, is_timed) = (controls == Controls::All || is_lesson, controls != Controls::None);
     let tour = session.chapter().filter(|_| is_timed);
-    let tour = tour.map(|chapter| html! { <Tour shown={shown.clone()} {chapter} /> });
+    let tour = tour.map(|chapter| html! { <Tour shown={shown.clone()} {chapter} is_playing={session.player.is_playing()} /> });
     let has_card = shown.why.is_some() || (is_all && shown.pick.is_some());
     // A lesson rewrites the URL at each step, so its texts are read once. They do not apply to the next.
     let opened = session.document.study().map(|it| it.id.clone()).ok_or(session.document.opened);
@@ -108,7 +108,7 @@ pub fn Embed(props: &EmbedProps) -> Html {
     let title = heading
         .clone()
         .or(lesson)
-        .or(session.chapter().map(|it| it.heading().0.into()))
+        .or(session.chapter().map(|it| it.row().heading.into()))
         .or_else(|| session.document.title());
     let reset = {
         let dispatch = dispatch.clone();

@@ -1,13 +1,16 @@
-//! The tour: what comes next, the button that does it, and the chapters.
+//! The tour: what the picture shows, the question that follows, its button, and the chapters.
 
 use yew::prelude::*;
 
+use super::quorums::QuorumDrawing;
 use crate::platform::{location, progress};
 use crate::run::chapter::Chapter;
+use crate::run::insight::{Insight, VERSION};
 use crate::run::session::Action;
 use crate::run::shown::Shown;
 use crate::run::store::use_dispatch;
 use crate::run::suggestion::Step;
+use crate::run::things::version;
 
 /// The props of [`Tour`].
 #[derive(PartialEq, Properties)]
@@ -16,11 +19,13 @@ pub struct TourProps {
     pub shown: Shown,
     /// The open chapter.
     pub chapter: Chapter,
+    /// Whether a step is playing.
+    pub is_playing: bool,
 }
 
 /// The text beside the ring.
 #[component]
-pub fn Tour(TourProps { shown, chapter }: &TourProps) -> Html {
+pub fn Tour(TourProps { shown, chapter, is_playing }: &TourProps) -> Html {
     let dispatch = use_dispatch();
     let session = dispatch.session();
     // While an action plays, the suggestion is about its result and does not change.
@@ -28,46 +33,65 @@ pub fn Tour(TourProps { shown, chapter }: &TourProps) -> Html {
     let inputs = (shown.run.clone(), shown.run.events_at(until), shown.focus.clone(), *chapter);
     let suggestion = use_memo(inputs, |_| session.suggestion());
     let lessons = use_memo(*chapter, |it| lessons(*it));
-    let Some(it) = &*suggestion else { return Html::default() };
+    let (Some(it), Some(insight)) = (&*suggestion, session.insight()) else {
+        return Html::default();
+    };
+    let is_opening = insight == Insight::opening();
+    let insight =
+        if it.step == Step::End && !is_playing { insight.with_summary() } else { insight };
     let is_merging = shown.merging.as_ref().is_some_and(|open| it.step == Step::Merge(open.read));
-    let mut label = if is_merging { "accept this merge".into() } else { it.label.clone() };
+    let (mut label, question) = match is_merging {
+        true => ("accept this merge".into(), "What becomes of the removed item?"),
+        false => (it.label.clone(), it.question),
+    };
     label.get_mut(..1).into_iter().for_each(str::make_ascii_uppercase);
+    // The next question would give the result away.
+    let is_watching = *is_playing && !is_opening;
     let onclick = dispatch.callback::<MouseEvent>(Action::Next);
     let leave =
         dispatch.callback::<()>(Action::LeaveTour).reform(|_: MouseEvent| progress::leave());
     let entry = |it: Chapter| {
-        let (name, subjects) = it.heading();
         html! {
-            <button type="button" aria-current={(it == *chapter).then_some("step")} onclick={dispatch.callback::<MouseEvent>(Action::Chapter(it))}>
-                <i>{ it as usize + 1 }</i>{ " " }<b>{ name }</b>{ " " }<small>{ subjects }</small>
+            <button type="button" aria-current={(it == *chapter).then_some("step")} data-link={format!("#chapter={}", it.name())} onclick={dispatch.callback::<MouseEvent>(Action::Chapter(it))}>
+                <i>{ it.number() }</i>{ " " }<b>{ it.row().heading }</b>{ " " }<small>{ it.row().subjects }</small>
             </button>
         }
     };
-    let mut lines = it.purpose.lines();
-    let text = lines.next();
-    let terms = lines.filter_map(|it| it.split_once(": "));
-    let heading = match chapter {
-        Chapter::Handoff => "A database that you are meant to break",
-        _ => chapter.heading().0,
-    };
     html! {
-        <article class="tour">
+        <article class={classes!("tour", is_opening.then_some("is-opening"))}>
             <div class="tour-text" data-say="text">
-                <h2 tabindex="-1" data-focus="tour">{ heading }</h2>
-                <p>{ text }</p>
+                <h2 tabindex="-1" data-focus="tour">{ &insight.heading }</h2>
+                <p>{ with_chips(shown, &insight.text) }</p>
+                if insight.has_quorums { <QuorumDrawing shown={shown.clone()} /> }
+                <div class="tour-notes">
+                    { for insight.terms.iter().map(|(term, meaning)| html! { <p><b>{ *term }{ ": " }</b>{ with_chips(shown, meaning) }</p> }) }
+                </div>
             </div>
-            <button type="button" class="button is-main next" data-next="" {onclick}>{ label }</button>
-            <div class="tour-notes" data-say="text">
-                { for terms.map(|(term, meaning)| html! { <p><b>{ term }{ ": " }</b>{ meaning }</p> }) }
-                if it.step.ends_chapter() { { Html::clone(&lessons) } }
+            <div class="tour-next">
+                <p class="tour-question" data-say="text">{ if is_watching { "" } else { question } }</p>
+                <button type="button" class="button is-main next" data-next="" {onclick}>{ label }</button>
             </div>
-            <nav class="tour-chapters" aria-label="Chapters">
-                <h3>{ "The tour · 6 minutes" }</h3>
-                { for Chapter::ALL.map(entry) }
-            </nav>
+            if it.step.ends_chapter() && !is_watching { { Html::clone(&lessons) } }
+            <nav class="tour-chapters" aria-label="Chapters">{ for Chapter::all().map(entry) }</nav>
             <button type="button" class="link tour-leave" onclick={leave}>{ "Show all controls" }</button>
         </article>
     }
+}
+
+/// A text in which the names of versions are their chips.
+fn with_chips(shown: &Shown, text: &str) -> Html {
+    let chip = |name: &str| {
+        let key = shown.focus.as_ref()?;
+        let mut puts = shown.view.minted.get(key)?.iter().enumerate();
+        let (_, put) = puts.find(|(number, _)| shown.names().version(*number) == name)?;
+        Some(version(shown, key, *put))
+    };
+    let parts = text.split(VERSION).enumerate();
+    parts
+        .map(|(index, part)| {
+            (index % 2 == 1).then(|| chip(part)).flatten().unwrap_or_else(|| part.into())
+        })
+        .collect()
 }
 
 /// Links to the lessons of a chapter. An embed opens them in a new tab.
@@ -75,5 +99,5 @@ fn lessons(chapter: Chapter) -> Html {
     let target = location::is_embedded().then_some("_blank");
     let base = target.map(|_| location::base()).unwrap_or_default();
     let link = |it: dynamo_lessons::Entry| html! { <a href={format!("{base}#lesson={}", it.name)} {target}>{ it.title }</a> };
-    html! { <p class="tour-lessons" data-say="off"><b>{ "Lessons:" }</b>{ for chapter.lessons().into_iter().map(link) }</p> }
+    html! { <p class="tour-lessons"><b>{ "Lessons:" }</b>{ for chapter.lessons().into_iter().map(link) }</p> }
 }

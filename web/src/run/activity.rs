@@ -27,9 +27,7 @@ impl Activity {
     /// The activity of a run that comes from outside.
     pub fn of(saved: &Saved) -> Activity {
         let script = saved.tree.trunk();
-        // Saved files and released links name their chapter only in the title.
-        let is_it = |it: &Chapter| script.title() == Some(it.title()) && script.setup == it.setup();
-        match Chapter::ALL.into_iter().find(is_it).filter(|_| saved.bookmark.is_some()) {
+        match Chapter::of(script).filter(|_| saved.bookmark.is_some()) {
             Some(chapter) => Activity::Chapter(chapter, None),
             None => famous::of(script).map_or(Activity::Opened, Activity::Example),
         }

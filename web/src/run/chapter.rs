@@ -1,94 +1,179 @@
-//! The chapters of the tour. Next leads from each into the following one, and each can be
-//! entered directly, on a cluster of its own.
+//! The chapters of the tour. Each has a cluster of its own, and its button leads to the next.
 
 use dynamo_core::{Duration, Quorum};
 use dynamo_scene::overview::Mode;
-use dynamo_sim::Setup;
 use dynamo_sim::latency::Model;
+use dynamo_sim::{Script, Setup};
 
 /// A chapter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Chapter {
     /// Replication, the sloppy quorum and hinted handoff.
     Handoff,
-    /// A partition, a stale read, siblings and their merge.
+    /// N, R and W, and a stale read without a failure.
+    Quorums,
+    /// A partition, a stale read despite R + W > N, siblings and their merge.
     Conflicts,
     /// Read repair and anti-entropy.
     Repair,
-    /// Consistent hashing, virtual nodes and weights.
+    /// Consistent hashing and virtual nodes.
     Scaling,
     /// Gossip and failure detection.
     Gossip,
 }
 
+/// All that is fixed about a chapter. Its steps are in `suggestion.rs`.
+pub struct Row {
+    chapter: Chapter,
+    /// Its name in links.
+    pub name: &'static str,
+    /// The title of its run, and then those that released files have.
+    titles: &'static [&'static str],
+    /// Its heading.
+    pub heading: &'static str,
+    /// The mechanisms that it shows.
+    pub subjects: &'static str,
+    /// The names of the lessons on them.
+    lessons: &'static [&'static str],
+    /// The mode in which it is shown.
+    pub mode: Mode,
+    /// Its cluster.
+    pub setup: fn() -> Setup,
+}
+
+static ROWS: [Row; 6] = [
+    Row {
+        chapter: Chapter::Handoff,
+        name: "handoff",
+        titles: &["Chapter 1: Hinted handoff"],
+        heading: "Nodes fail",
+        subjects: "sloppy quorum, hinted handoff",
+        lessons: &[
+            "a-write-while-a-node-is-dead",
+            "the-hint-that-comes-home",
+            "when-the-keeper-dies-too",
+        ],
+        mode: Mode::Key,
+        setup: free_play,
+    },
+    Row {
+        chapter: Chapter::Quorums,
+        name: "quorums",
+        titles: &["Chapter 2: Quorums"],
+        heading: "N, R and W",
+        subjects: "quorums, stale reads",
+        lessons: &["n-r-and-w", "one-request-in-a-thousand"],
+        mode: Mode::Key,
+        setup: free_play,
+    },
+    Row {
+        chapter: Chapter::Conflicts,
+        name: "conflicts",
+        titles: &["Chapter 3: Conflicts", "Chapter 2: Conflicts"],
+        heading: "Writes conflict",
+        subjects: "vector clocks, siblings",
+        lessons: &[
+            "two-writers-two-values",
+            "what-a-vector-clock-knows",
+            "the-item-that-comes-back",
+            "r-plus-w-and-still-stale",
+        ],
+        mode: Mode::Key,
+        setup: free_play,
+    },
+    Row {
+        chapter: Chapter::Repair,
+        name: "repair",
+        titles: &["Chapter 4: Repair", "Chapter 3: Repair"],
+        heading: "Replicas drift",
+        subjects: "read repair, Merkle trees",
+        lessons: &[
+            "a-read-that-repairs",
+            "one-difference-among-many-keys",
+            "values-that-rise-again",
+        ],
+        mode: Mode::Key,
+        setup: free_play,
+    },
+    Row {
+        chapter: Chapter::Scaling,
+        name: "scaling",
+        titles: &["Chapter 5: Scaling", "Chapter 4: Scaling"],
+        heading: "The cluster grows",
+        subjects: "consistent hashing",
+        lessons: &["the-ring-and-its-walk", "strong-and-weak-machines", "a-node-joins"],
+        mode: Mode::Keys,
+        setup: unreplicated,
+    },
+    Row {
+        chapter: Chapter::Gossip,
+        name: "gossip",
+        titles: &["Chapter 6: Gossip", "Chapter 5: Gossip"],
+        heading: "Nobody is in charge",
+        subjects: "gossip, failure detection",
+        lessons: &["gossip", "who-seems-down-and-to-whom", "a-node-leaves"],
+        mode: Mode::Gossip,
+        setup: || Setup { nodes: 7, ..free_play() },
+    },
+];
+
 impl Chapter {
     /// All chapters, in order.
-    pub const ALL: [Chapter; 5] =
-        [Chapter::Handoff, Chapter::Conflicts, Chapter::Repair, Chapter::Scaling, Chapter::Gossip];
+    pub fn all() -> impl Iterator<Item = Chapter> {
+        ROWS.iter().map(|it| it.chapter)
+    }
+
+    /// What is fixed about it.
+    pub fn row(self) -> &'static Row {
+        &ROWS[self as usize]
+    }
+
+    /// Its number, from 1.
+    pub fn number(self) -> usize {
+        self as usize + 1
+    }
+
+    /// The one after it.
+    pub fn next(self) -> Option<Chapter> {
+        Chapter::all().find(|it| *it > self)
+    }
 
     /// Its name in links.
     pub fn name(self) -> &'static str {
-        ["handoff", "conflicts", "repair", "scaling", "gossip"][self as usize]
+        self.row().name
     }
 
-    /// Its number and its subject. It is the title of its run, which saved files keep.
+    /// The title of its run, which saved files keep.
     pub fn title(self) -> &'static str {
-        [
-            "Chapter 1: Hinted handoff",
-            "Chapter 2: Conflicts",
-            "Chapter 3: Repair",
-            "Chapter 4: Scaling",
-            "Chapter 5: Gossip",
-        ][self as usize]
-    }
-
-    /// Its heading, and the mechanisms that it shows.
-    pub fn heading(self) -> (&'static str, &'static str) {
-        [
-            ("Nodes fail", "sloppy quorum, hinted handoff"),
-            ("Writes conflict", "vector clocks, siblings"),
-            ("Replicas drift", "read repair, Merkle trees"),
-            ("The cluster grows", "consistent hashing"),
-            ("Nobody is in charge", "gossip, failure detection"),
-        ][self as usize]
+        self.row().titles[0]
     }
 
     /// The lessons on its subject.
     pub fn lessons(self) -> Vec<dynamo_lessons::Entry> {
-        // The syllabus has partitioning second.
-        let section = dynamo_lessons::syllabus().into_iter().nth([0, 2, 3, 1, 4][self as usize]);
-        section.map(|it| it.lessons).unwrap_or_default()
+        let all = dynamo_lessons::syllabus().into_iter().flat_map(|it| it.lessons);
+        all.filter(|it| self.row().lessons.contains(&it.name.as_str())).collect()
     }
 
     /// The chapter with this name, in any case.
     pub fn named(name: &str) -> Option<Chapter> {
-        Chapter::ALL.into_iter().find(|it| it.name().eq_ignore_ascii_case(name))
+        Chapter::all().find(|it| it.name().eq_ignore_ascii_case(name))
     }
 
-    /// The mode in which it is shown.
-    pub fn mode(self) -> Mode {
-        match self {
-            Chapter::Scaling => Mode::Keys,
-            Chapter::Gossip => Mode::Gossip,
-            _ => Mode::Key,
-        }
+    /// The chapter that a script is a run of. Files and released links have only its title to go by.
+    pub fn of(script: &Script) -> Option<Chapter> {
+        let title = script.title()?;
+        let row = ROWS.iter().find(|it| it.titles.contains(&title))?;
+        (script.setup == (row.setup)()).then_some(row.chapter)
     }
+}
 
-    /// Its cluster, as a variation of that of free play.
-    pub fn setup(self) -> Setup {
-        let mut setup = free_play();
-        match self {
-            // One replica of each key and one hashed token: replication and balance come later.
-            Chapter::Scaling => {
-                let one = Quorum::new(1, 1, 1).unwrap_or(setup.quorum);
-                (setup.quorum, setup.config.replicas) = (one, 1);
-                setup.layout.even = false;
-            }
-            Chapter::Gossip => setup.nodes = 7,
-            _ => {}
-        }
-        setup
-    }
+/// One replica of each key and one hashed token, so that only hashing decides where a key is.
+fn unreplicated() -> Setup {
+    let mut setup = free_play();
+    let one = Quorum::new(1, 1, 1).unwrap_or(setup.quorum);
+    (setup.quorum, setup.config.replicas) = (one, 1);
+    setup.layout.even = false;
+    setup
 }
 
 /// The cluster of free play.

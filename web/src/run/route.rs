@@ -88,7 +88,9 @@ impl Route {
             Ok(Route::Term(name.into()))
         } else if let Some(name) = part("chapter").filter(|_| part("run").is_none()) {
             let chapter = Chapter::named(name).map(Route::Chapter);
-            chapter.ok_or_else(|| unknown("chapter", name, &Chapter::ALL.map(Chapter::name)))
+            chapter.ok_or_else(|| {
+                unknown("chapter", name, &Chapter::all().map(Chapter::name).collect::<Vec<_>>())
+            })
         } else if let Some(name) = part("open") {
             match RUNS.into_iter().find(|it| it.name == name) {
                 Some(it) => boxed(Link::of(it.script().parse().ok()?, fragment))

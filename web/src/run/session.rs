@@ -13,6 +13,7 @@ mod open;
 mod order;
 mod own;
 mod plans;
+mod race;
 mod routing;
 mod scaling;
 mod seek;
@@ -59,6 +60,8 @@ pub struct Session {
     own: Option<Rc<Snapshot>>,
     /// The tour, as it was left.
     tour: Option<Rc<Snapshot>>,
+    /// The question that the playing step of the tour answers.
+    asked: Option<&'static str>,
     /// The number of runs that have been opened.
     opened: u32,
     /// The results of each lesson, by its ID.
@@ -82,6 +85,9 @@ impl Session {
         let mut next = self.clone();
         if !matches!(action, Action::SearchOn | Action::Quiet(_)) {
             next.player.set_search(None);
+        }
+        if !matches!(action, Action::Tick(_) | Action::Still | Action::Quiet(_) | Action::Pick(_)) {
+            next.asked = None;
         }
         let is_command = matches!(
             action,

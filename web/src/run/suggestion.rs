@@ -1,27 +1,27 @@
 //! The suggested next step of the tour. Following it shows one mechanism after the other:
 //!
 //! ```text
-//! 1  put                                  replication
-//!    crash replicas, put, put, restart    sloppy and strict quorum, hinted handoff
-//! 2  get, get, partition, put, put, get   a stale read
-//!    heal, get, merge                     siblings and their merge
-//! 3  wipe a replica, restart, get         read repair
-//!    open an example                      anti-entropy
-//! 4  see `suggestion/cluster.rs`          scaling
-//! 5                                       gossip
+//! 1  put, crash replicas, put, put, restart   sloppy and strict quorum, hinted handoff
+//! 2  see `suggestion/quorums.rs`              N, R and W
+//! 3  see `suggestion/conflicts.rs`            a stale read, siblings and their merge
+//! 4  put, wipe a replica, get                 read repair
+//!    open an example                          anti-entropy
+//! 5  see `suggestion/cluster.rs`              scaling
+//! 6                                           gossip
 //! ```
 //!
 //! It is a function of the run and the current moment, so it also fits after any detour.
 
 mod cluster;
+mod conflicts;
 mod facts;
-mod text;
+mod quorums;
 
 use dynamo_core::{ClientId, Key, Knob, NodeId, RequestId, Strictness, Value};
 use dynamo_scene::steps::versions;
 use dynamo_sim::machine::MachineFault;
 use dynamo_sim::script::{ContextChoice, OperationCommand, OperationKind, Setting};
-use dynamo_sim::{Command, View};
+use dynamo_sim::{Command, View, hold};
 
 use crate::run::chapter::Chapter;
 use crate::run::cluster::is_running;
@@ -30,6 +30,7 @@ use crate::run::merge::unmerged;
 use crate::run::presets::Preset;
 use crate::run::presets::partition::{self, CLIENTS};
 use crate::run::proposal;
+use crate::run::selection::Mode;
 use crate::run::shared::SharedRun;
 use facts::Facts;
 
@@ -56,13 +57,19 @@ pub enum Mechanism {
     ReadRepair,
     /// A comparison of Merkle trees updates a replica.
     AntiEntropy,
+    /// A get sees the last acknowledged put, although one replica lacks it.
+    Overlap,
 }
 
 /// What a step does.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Step {
-    /// Applies commands, and plays them to their result.
-    Do(Vec<Command>),
+    /// Applies stages of commands, and plays them to their result.
+    Do(Vec<Vec<Command>>),
+    /// Puts with R = W = 1, and holds the write to one replica.
+    Race,
+    /// Begins again, and lets a get overtake that write with R = W = 2.
+    Repeat,
     /// Opens the merge table for the siblings of this get, and then puts its result.
     Merge(RequestId),
     /// Plays the next step, after the user has gone back.
@@ -93,8 +100,8 @@ impl Step {
 pub struct Suggestion {
     /// What to do, such as "restart n3".
     pub label: String,
-    /// A sentence or two. Each further line explains a term in the picture, as `Term: meaning`.
-    pub purpose: &'static str,
+    /// What it answers.
+    pub question: &'static str,
     /// What it promises to show. A step that only prepares another one promises nothing.
     pub mechanism: Option<Mechanism>,
     /// What it does.
@@ -104,33 +111,22 @@ pub struct Suggestion {
 }
 
 impl Suggestion {
-    fn with(label: impl Into<String>, purpose: &'static str, step: Step) -> Self {
+    fn with(label: impl Into<String>, question: &'static str, step: Step) -> Self {
         Suggestion {
             label: label.into(),
-            purpose,
+            question,
             mechanism: None,
             step,
             chapter: Chapter::Handoff,
         }
     }
 
-    fn new(label: impl Into<String>, purpose: &'static str, command: Command) -> Self {
-        Suggestion::with(label, purpose, Step::Do(vec![command]))
+    fn new(label: impl Into<String>, question: &'static str, command: Command) -> Self {
+        Suggestion::with(label, question, Step::Do(vec![vec![command]]))
     }
 
     fn showing(self, mechanism: Mechanism) -> Self {
-        let purpose = match mechanism {
-            Mechanism::Replication => text::REPLICATION,
-            Mechanism::SloppyQuorum => text::SLOPPY,
-            Mechanism::StrictQuorum => text::STRICT,
-            Mechanism::HintedHandoff => text::HANDOFF,
-            Mechanism::StaleRead => text::STALE,
-            Mechanism::Siblings => text::SIBLINGS,
-            Mechanism::Merge => text::MERGE,
-            Mechanism::ReadRepair => text::READ_REPAIR,
-            Mechanism::AntiEntropy => text::ANTI_ENTROPY,
-        };
-        Suggestion { purpose, mechanism: Some(mechanism), ..self }
+        Suggestion { mechanism: Some(mechanism), ..self }
     }
 }
 
@@ -147,43 +143,72 @@ pub fn suggest(
 }
 
 fn ending(chapter: Chapter) -> Suggestion {
-    let summary = text::SUMMARIES[chapter as usize];
-    match Chapter::ALL.get(chapter as usize + 1) {
+    let question = match chapter {
+        Chapter::Handoff => "Why wait for two confirmations, and not for one?",
+        Chapter::Quorums => "Is R + W > N enough when the network fails?",
+        Chapter::Conflicts => "What if a replica loses data that it already had?",
+        Chapter::Repair => "How are keys divided among the nodes?",
+        Chapter::Scaling => "How do the nodes learn of such changes?",
+        Chapter::Gossip => "That ends the tour. What would you like to try yourself?",
+    };
+    match chapter.next() {
         Some(next) => {
-            let label = format!("chapter {}: {}", *next as usize + 1, next.heading().0);
-            Suggestion::with(label, summary, Step::Enter(*next))
+            let label = format!("chapter {}: {}", next.number(), next.row().heading);
+            Suggestion::with(label, question, Step::Enter(next))
         }
-        None => Suggestion::with("open the lessons", summary, Step::End),
+        None => Suggestion::with("open the lessons", question, Step::End),
     }
 }
 
 fn step(facts: &Facts) -> Option<Suggestion> {
     if facts.has_later_commands() {
-        return Some(Suggestion::with("play the next step", text::REWOUND, Step::Advance));
+        return Some(Suggestion::with("play the next step", "What happened next?", Step::Advance));
+    }
+    let held = hold::held(facts.view).next().map(|(id, _)| id);
+    let is_racing = held.is_some() && facts.chapter == Chapter::Quorums && facts.down().is_empty();
+    if is_racing && !facts.has_network_fault() && facts.view.under_way.is_empty() {
+        return quorums::scene(facts);
+    }
+    if let Some(release) = held
+        .and_then(|id| crate::run::hold::release(facts.view, id))
+        .filter(|_| !is_racing || facts.has_network_fault())
+    {
+        return Some(Suggestion::new(
+            "release the message",
+            "What happens once the held message arrives?",
+            release,
+        ));
     }
     if facts.is_unsettled() {
         return Some(Suggestion::with(
             "let time pass",
-            "The cluster is still reacting.",
+            "What does the cluster do by itself?",
             Step::Resume,
         ));
     }
     if facts.has_network_fault() {
-        let step = while_partitioned(facts).filter(|_| facts.chapter < Chapter::Scaling);
+        let is_of_key = facts.chapter.row().mode == Mode::Key;
+        let step = conflicts::while_partitioned(facts).filter(|_| is_of_key);
         return step.or_else(|| Some(heal(facts)));
     }
     let scene = match facts.chapter {
         Chapter::Handoff => crash,
-        Chapter::Conflicts => split,
+        Chapter::Quorums => quorums::scene,
+        Chapter::Conflicts => conflicts::split,
         Chapter::Repair => repair,
         Chapter::Scaling => return cluster::scaling(facts),
         Chapter::Gossip => return cluster::gossip(facts),
     };
-    outage(facts).or_else(|| divergence(facts)).or_else(|| scene(facts))
+    let opening = || conflicts::opening(facts).filter(|_| facts.chapter == Chapter::Conflicts);
+    outage(facts).or_else(opening).or_else(|| divergence(facts)).or_else(|| scene(facts))
 }
 
 fn repair(facts: &Facts) -> Option<Suggestion> {
-    let example = Suggestion::with("find one stale key among many", "", Step::Open(MERKLE_REPAIR));
+    let example = Suggestion::with(
+        "find one stale key among many",
+        "What repairs a key that nobody reads?",
+        Step::Open(MERKLE_REPAIR),
+    );
     wipe(facts).or(Some(example.showing(Mechanism::AntiEntropy)))
 }
 
@@ -198,10 +223,12 @@ fn request(facts: &Facts, client: ClientId, kind: OperationKind, needed: Option<
     })
 }
 
-fn get(facts: &Facts, client: ClientId, purpose: &'static str) -> Suggestion {
-    let kind = OperationKind::Get { not_found: None };
-    let command = request(facts, client, kind, facts.read_quorum(client));
-    Suggestion::new(format!("get as {client}"), purpose, command)
+fn read(facts: &Facts, client: ClientId) -> Command {
+    request(facts, client, OperationKind::Get { not_found: None }, facts.read_quorum(client))
+}
+
+fn get(facts: &Facts, client: ClientId, question: &'static str) -> Suggestion {
+    Suggestion::new(format!("get as {client}"), question, read(facts, client))
 }
 
 fn write(facts: &Facts, client: ClientId, value: Option<String>) -> Command {
@@ -210,14 +237,17 @@ fn write(facts: &Facts, client: ClientId, value: Option<String>) -> Command {
 }
 
 /// A put, or first the get without which it would create an unintended sibling.
-fn put(facts: &Facts, client: ClientId, mechanism: Option<Mechanism>) -> Suggestion {
+fn put(facts: &Facts, client: ClientId, question: &'static str) -> Suggestion {
     if !facts.is_informed(client) {
-        return get(facts, client, "A client reads before it writes.");
+        return get(facts, client, "What does the client find when it reads before writing?");
     }
     let value = proposal::value(facts.view, facts.key, client);
-    let command = write(facts, client, Some(value));
-    let put = Suggestion::new(format!("put as {client}"), text::ONE_SIDE, command);
-    mechanism.into_iter().fold(put, Suggestion::showing)
+    Suggestion::new(format!("put as {client}"), question, write(facts, client, Some(value)))
+}
+
+/// The same for c1, with what the put shows.
+fn put_showing(facts: &Facts, question: &'static str, mechanism: Mechanism) -> Suggestion {
+    Suggestion { mechanism: facts.is_informed(C1).then_some(mechanism), ..put(facts, C1, question) }
 }
 
 /// A step that makes nodes reachable again. `is_restored` says whether a holder then reaches an owner.
@@ -231,13 +261,21 @@ fn recover(
     }
     if facts.view.settings.config.exchange_every.is_some() {
         let off = Command::Set(Setting::Knob(Knob::ExchangeEvery(None)));
-        return Suggestion::new("turn off anti-entropy", "It could overtake the hint.", off);
+        return Suggestion::new(
+            "turn off anti-entropy",
+            "Can hints repair the replica on their own?",
+            off,
+        );
     }
     step.showing(Mechanism::HintedHandoff)
 }
 
 fn heal(facts: &Facts) -> Suggestion {
-    let step = Suggestion::new("heal the network", "Let the sides meet again.", Command::Heal);
+    let step = Suggestion::new(
+        "heal the network",
+        "What happens when the two sides meet again?",
+        Command::Heal,
+    );
     let runs = |node| is_running(facts.view, node);
     // Links that hold messages back deliver the write itself.
     let only_drops = facts.view.links.are_only_cut();
@@ -248,40 +286,20 @@ fn restart(facts: &Facts, node: NodeId) -> Suggestion {
     let (view, name) = (facts.view, facts.view.name(node));
     if view.nodes.get(&node).is_some_and(|it| it.is_up()) {
         let resume = Command::Machine(node, MachineFault::Resume);
-        return Suggestion::new(format!("resume {name}"), "Its messages are waiting.", resume);
+        return Suggestion::new(
+            format!("resume {name}"),
+            "What happens to the messages that wait for it?",
+            resume,
+        );
     }
     let holds_hint = facts.missed_hints().any(|(holder, _)| holder == node);
-    let purpose = if holds_hint {
-        "A node that is down holds a hint."
-    } else {
-        "A node is down. What does it store when it returns?"
+    let question = match holds_hint {
+        true => "What becomes of a hint on a node that was down?",
+        false => "What does a node store when it returns?",
     };
     let runs = |other| other == node || is_running(view, other);
-    let step = Suggestion::new(format!("restart {name}"), purpose, Command::Restart(node));
+    let step = Suggestion::new(format!("restart {name}"), question, Command::Restart(node));
     recover(facts, step, &|holder, owner| runs(holder) && runs(owner))
-}
-
-/// Both clients write on their sides, and the first one misses the second one's write.
-fn while_partitioned(facts: &Facts) -> Option<Suggestion> {
-    let since = facts.usable_partition().filter(|_| !facts.has_seen_conflict())?;
-    let [one, other] = CLIENTS.map(|client| facts.last_write(client, since));
-    let (first, second) = match (one, other) {
-        (Some(one), Some(other)) if one.event < other.event => (one, other),
-        (Some(one), Some(other)) => (other, one),
-        _ => {
-            let client = CLIENTS[usize::from(one.is_some())];
-            let mechanism = facts.uses_fallback(client).then_some(Mechanism::SloppyQuorum);
-            let mut step = put(facts, client, mechanism);
-            if step.mechanism.is_some() {
-                step.purpose = text::ONE_SIDE;
-            }
-            return (facts.failures(since) < 2).then_some(step);
-        }
-    };
-    let reader = first.started.request.client;
-    let is_due = !facts.has_stale_read(second.event) && facts.would_miss(reader, second);
-    (is_due && facts.failures(since) < 2)
-        .then(|| get(facts, reader, "").showing(Mechanism::StaleRead))
 }
 
 /// A put leaves hints for the replicas that are down, and fails under a strict quorum if it needed
@@ -295,7 +313,11 @@ fn outage(facts: &Facts) -> Option<Suggestion> {
     let node = *down.first()?;
     let is_new = facts.is_handoff_due() && facts.can_serve(C1) && facts.uses_fallback(C1);
     if is_new && facts.missed_hints().next().is_none() && !facts.has_written_since_crash() {
-        return Some(put(facts, C1, Some(Mechanism::SloppyQuorum)));
+        return Some(put_showing(
+            facts,
+            "Can you still add to the basket?",
+            Mechanism::SloppyQuorum,
+        ));
     }
     if is_new && facts.would_refuse_strict_put(C1) && facts.is_informed(C1) {
         let mut command = write(facts, C1, Some(proposal::value(facts.view, facts.key, C1)));
@@ -303,18 +325,22 @@ fn outage(facts: &Facts) -> Option<Suggestion> {
             it.strictness = Some(Strictness::Strict);
         }
         return Some(
-            Suggestion::new("put with a strict quorum", "", command)
-                .showing(Mechanism::StrictQuorum),
+            Suggestion::new(
+                "put with a strict quorum",
+                "What if fallbacks did not count?",
+                command,
+            )
+            .showing(Mechanism::StrictQuorum),
         );
     }
     if down.len() == 1 || down.iter().any(|it| facts.view.nodes.get(it).is_none_or(|it| it.is_up()))
     {
         return Some(restart(facts, node));
     }
-    let all = Step::Do(down.iter().copied().map(Command::Restart).collect());
+    let all = Step::Do(vec![down.iter().copied().map(Command::Restart).collect()]);
     let step = Suggestion::with(
         format!("restart {}", names(facts, &down)),
-        "Several nodes are down.",
+        "What happens when the replicas return?",
         all,
     );
     Some(recover(facts, step, &|holder, _| is_running(facts.view, holder)))
@@ -332,32 +358,47 @@ fn names(facts: &Facts, nodes: &[NodeId]) -> String {
 fn divergence(facts: &Facts) -> Option<Suggestion> {
     let (view, latest) = (facts.view, facts.latest(C1));
     if latest.is_empty() {
-        return Some(put(facts, C1, Some(Mechanism::Replication)));
+        return Some(put_showing(facts, "Where does a write go?", Mechanism::Replication));
     }
     if latest.len() > 1 {
         let mut informed = CLIENTS.into_iter().filter(|it| facts.is_informed(*it));
         let Some((read, _)) = informed.find_map(|it| unmerged(view, facts.key, it)) else {
-            return Some(get(facts, C1, "").showing(Mechanism::Siblings));
+            return Some(
+                get(facts, C1, "Which version does a get return?").showing(Mechanism::Siblings),
+            );
         };
         let names = versions(view, facts.key, &mut latest.iter().copied());
-        let merge = Suggestion::with(format!("merge {names}"), "", Step::Merge(read));
+        let merge = Suggestion::with(
+            format!("merge {names}"),
+            "Who decides what is in the basket?",
+            Step::Merge(read),
+        );
         return Some(merge.showing(Mechanism::Merge));
     }
     let stale = facts.stale_replica()?;
     if !view.settings.config.read_repair {
         let label = format!("repair {}", view.name(stale));
         return Some(
-            Suggestion::new(label, "", Command::Repair(stale)).showing(Mechanism::AntiEntropy),
+            Suggestion::new(label, "What repairs it without a read?", Command::Repair(stale))
+                .showing(Mechanism::AntiEntropy),
         );
     }
-    Some(get(facts, C1, "").showing(Mechanism::ReadRepair))
+    Some(
+        get(facts, C1, "Does anybody notice that a replica is behind?")
+            .showing(Mechanism::ReadRepair),
+    )
 }
 
 /// The setting without which no fallback is used.
 fn sloppy_quorum(facts: &Facts) -> Option<Suggestion> {
     let sloppy = Command::Set(Setting::Mode(Strictness::Sloppy));
-    (facts.view.settings.strictness == Strictness::Strict)
-        .then(|| Suggestion::new("turn on the sloppy quorum", "Fallbacks must count.", sloppy))
+    (facts.view.settings.strictness == Strictness::Strict).then(|| {
+        Suggestion::new(
+            "turn on the sloppy quorum",
+            "What if other nodes may stand in for replicas?",
+            sloppy,
+        )
+    })
 }
 
 /// So many replicas crash that a put needs a fallback, if the cluster can still serve it then.
@@ -375,32 +416,10 @@ fn crash(facts: &Facts) -> Option<Suggestion> {
     // One replica stays up to coordinate, unless there is only one.
     let kept = [usize::from(view.settings.quorum.w()).max(2) - 1, n - 1].map(|it| it.min(n - 1));
     let crash = kept.map(|it| &facts.primaries[it..]).into_iter().find(is_possible).map(|down| {
-        let step = Step::Do(down.iter().copied().map(Command::Crash).collect());
-        Suggestion::with(format!("crash {}", names(facts, down)), text::CRASH, step)
+        let step = Step::Do(vec![down.iter().copied().map(Command::Crash).collect()]);
+        Suggestion::with(format!("crash {}", names(facts, down)), "What if replicas fail?", step)
     });
     sloppy_quorum(facts).or(crash)
-}
-
-/// Both clients read the same version, and the network splits between them.
-fn split(facts: &Facts) -> Option<Suggestion> {
-    if facts.has_seen_conflict() {
-        return None;
-    }
-    let cut = partition::cut(facts.view, facts.key).ok()?;
-    if !facts.could_serve_both(&cut) {
-        return sloppy_quorum(facts).or_else(|| smaller_quorum(facts));
-    }
-    Some(match CLIENTS.into_iter().find(|it| !facts.has_read_latest(*it)) {
-        Some(client) => get(facts, client, text::READ),
-        None => Suggestion::new("partition the network", text::PARTITION, cut),
-    })
-}
-
-fn smaller_quorum(facts: &Facts) -> Option<Suggestion> {
-    let (_, r, w) = facts.view.settings.quorum.into();
-    let (name, setting) = if w > 2 { ("W", Setting::W(2)) } else { ("R", Setting::R(2)) };
-    let (label, purpose) = (format!("lower {name} to 2"), "Both sides need a quorum.");
-    (r.max(w) > 2).then(|| Suggestion::new(label, purpose, Command::Set(setting)))
 }
 
 /// A replica loses its data, for which no hint exists.
@@ -408,5 +427,6 @@ fn wipe(facts: &Facts) -> Option<Suggestion> {
     let (config, node) = (&facts.view.settings.config, *facts.primaries.last()?);
     let is_due = facts.primaries.len() > 1 && config.read_repair && !facts.has_seen_data_loss();
     let label = format!("wipe {}’s disk", facts.view.name(node));
-    is_due.then(|| Suggestion::new(label, text::WIPE, Command::Wipe(node)))
+    let step = Step::Do(vec![vec![Command::Wipe(node), Command::Restart(node)]]);
+    is_due.then(|| Suggestion::with(label, "What if one of them gets a new, empty disk?", step))
 }

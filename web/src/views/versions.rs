@@ -9,7 +9,7 @@ mod seen;
 mod typed;
 
 use dynamo_core::{Key, RequestId};
-use dynamo_scene::history::History;
+use dynamo_scene::history::{History, Version};
 use dynamo_scene::replicas::{Notation, merged};
 use dynamo_scene::steps::versions;
 use dynamo_sim::View;
@@ -105,8 +105,13 @@ fn KeyHistory(PanelProps { shown }: &PanelProps) -> Html {
         history,
         Notation::of(run.trace(), &shown.view, key),
     );
-    let selected =
-        graph.history.versions.iter().filter(|it| chosen.contains(&it.put)).collect_vec();
+    // The tour opens this view to compare the siblings.
+    let compares =
+        chosen.is_empty() && merging.is_empty() && dispatch.session().chapter().is_some();
+    let latest = merged(&shown.view, key);
+    let is_sibling = |put| compares && latest.siblings().len() == 2 && latest.dot_of(put).is_some();
+    let is_selected = |it: &&Version| chosen.contains(&it.put) || is_sibling(it.put);
+    let selected = graph.history.versions.iter().filter(is_selected).collect_vec();
     let toggle = {
         let (chosen, now) = (chosen.clone(), selected.iter().map(|it| it.put).collect_vec());
         Callback::from(move |put: RequestId| {
@@ -129,7 +134,7 @@ fn KeyHistory(PanelProps { shown }: &PanelProps) -> Html {
                 { graph.notes(shown.run.audit().discards(shown.events)) }
                 <div class="history-selection" data-say="result">
                     if let [a, b] = selected[..] { { comparison::of_versions(&graph, [a, b]) } }
-                    { for selected.iter().map(|it| relations::details(&graph, &dispatch, it)) }
+                    { for selected.iter().filter(|_| !compares).map(|it| relations::details(&graph, &dispatch, it)) }
                 </div>
                 if let Some((a, b)) = newest.filter(|_| selected.is_empty()) {
                     <div class="if-room">{ comparison::of_versions(&graph, [a, b]) }</div>

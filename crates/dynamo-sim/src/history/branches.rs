@@ -92,6 +92,13 @@ impl Tree {
         Tree { trunk_grows: true, ..Tree::new(trunk) }
     }
 
+    /// The same runs without a title, to be continued like one that is being made.
+    #[doc(hidden)]
+    pub fn untitled(&self) -> Self {
+        let trunk = Script { about: Vec::new(), ..self.trunk().clone() };
+        Tree { branches: self.branches.clone(), ..Tree::begin(trunk) }
+    }
+
     /// The run that was opened or begun.
     pub fn trunk(&self) -> &Script {
         &self.trunk

@@ -1,7 +1,5 @@
 //! Next and Back, as a presenter's clicker sends them, and the ways into and out of the tour.
 
-use dynamo_sim::{Saved, Tree};
-
 use super::{Session, Way};
 use crate::run::activity::Activity;
 use crate::run::chapter::Chapter;
@@ -78,18 +76,8 @@ impl Session {
         self.opened += 1;
         self.change(Edit::Adopt(example.unwrap_or(plain), self.opened));
         // With the chapter's title, a link to the run would open the tour again.
-        let title = self.document.tree.trunk().title();
-        let Some(chapter) = Chapter::ALL.into_iter().find(|it| Some(it.title()) == title) else {
-            return;
-        };
-        let text = self.autosave().to_string().replacen(&format!("# {}\n", chapter.title()), "", 1);
-        if let Ok(saved) = text.parse::<Saved>() {
-            // In a parsed tree, the next command would start a branch.
-            let tree = match saved.tree.branches() {
-                [] => Tree::begin(saved.script()),
-                _ => saved.tree,
-            };
-            self.change(Edit::Replace(tree, saved.shown));
+        if Chapter::of(self.document.tree.trunk()).is_some() {
+            self.change(Edit::Replace(self.document.tree.untitled(), self.document.place));
         }
     }
 }

@@ -94,7 +94,7 @@ impl Session {
     /// The look of the steps that remember none.
     pub fn base_look(&self) -> Look {
         let activity = &self.document.activity;
-        let chapter = activity.chapter().map(crate::run::chapter::Chapter::mode);
+        let chapter = activity.chapter().map(|it| it.row().mode);
         Look::of(activity.staging().map(|it| it.look.mode).or(chapter).unwrap_or_default())
     }
 

@@ -1,8 +1,9 @@
-//! Offers the suggested step of the tour, and takes it.
+//! Says what the tour's picture shows, offers the next step, and takes it.
 
 use super::{Merge, Session, Way};
 use crate::run::activity::Activity;
 use crate::run::chapter::Chapter;
+use crate::run::insight::Insight;
 use crate::run::look::Look;
 use crate::run::selection::Mode;
 use crate::run::stops::Stop;
@@ -21,6 +22,20 @@ impl Session {
         Some(suggest(run, &view, result.selection.focus.as_ref()?, chapter, example.is_some()))
     }
 
+    /// What the picture shows. While a step plays, that is only the question which it answers.
+    pub fn insight(&self) -> Option<Insight> {
+        let (chapter, run) = (self.chapter()?, &self.document.run);
+        let is_first = chapter == Chapter::Handoff && run.get().script().lines.len() == 1;
+        Some(if self.player.is_playing() {
+            let heading = self.asked.unwrap_or(chapter.row().heading).into();
+            if is_first { Insight::opening() } else { Insight { heading, ..Insight::default() } }
+        } else if self.selection.merging.as_ref().is_some_and(|it| self.is_merging(it.read)) {
+            Insight::merging()
+        } else {
+            Insight::of(run, &self.view(), self.selection.focus.as_ref()?, chapter)
+        })
+    }
+
     pub(super) fn follow_suggestion(&mut self) -> Result<(), String> {
         self.skip_to_result();
         let Some(suggestion) = self.suggestion() else { return Ok(()) };
@@ -28,21 +43,27 @@ impl Session {
         self.player.set_playing(false);
         let look = look_for(&suggestion, self.selection.look());
         self.selection_mut().show(look);
-        match suggestion.step {
-            Step::Do(commands) => return self.submit_all(vec![commands]),
+        self.take(suggestion.step, suggestion.chapter)?;
+        self.asked = Some(suggestion.question);
+        Ok(())
+    }
+
+    fn take(&mut self, step: Step, chapter: Chapter) -> Result<(), String> {
+        match step {
+            Step::Do(stages) => return self.submit_all(stages),
+            Step::Race => return self.race(1, false),
+            Step::Repeat => return self.repeat_race(),
             Step::Merge(read) if self.is_merging(read) => return self.merge(Merge::Put),
             Step::Merge(read) => return self.merge(Merge::Open(read)),
             Step::Preset(preset) => return self.submit_preset(preset),
             Step::AddKeys(count) => return self.add_keys(count),
             Step::Resume => self.resume(),
             Step::Advance => self.advance(Way::Forward),
-            // The first three chapters follow one key on one cluster.
-            Step::Enter(chapter) if chapter < Chapter::Scaling => self.guide(chapter),
             Step::Enter(chapter) => self.enter(chapter),
             Step::End => self.selection_mut().tool = Some(Tool::Lessons),
             Step::Open(example) => {
                 self.play_example(example)?;
-                self.guide(suggestion.chapter);
+                self.guide(chapter);
             }
         }
         Ok(())
@@ -59,7 +80,8 @@ impl Session {
 /// How a step of the tour is shown, given how the one before it was.
 fn look_for(suggestion: &Suggestion, before: Look) -> Look {
     // The later chapters make sense in their own mode only.
-    let mode = Some(suggestion.chapter.mode()).filter(|it| *it != Mode::Key).unwrap_or(before.mode);
+    let mode =
+        Some(suggestion.chapter.row().mode).filter(|it| *it != Mode::Key).unwrap_or(before.mode);
     let same = Look { mode, view: before.view.map(|it| it.in_mode(mode)), ..before };
     match suggestion.mechanism {
         // Read repair is about the order of messages, which the ring does not show.

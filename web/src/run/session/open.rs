@@ -49,7 +49,7 @@ impl Session {
             (key.or_else(|| first_key(run.get().script())), has_workload(run.get().script()));
         let mode = activity
             .chapter()
-            .map_or_else(|| plain_mode(run.get().script(), first.is_some()), Chapter::mode);
+            .map_or_else(|| plain_mode(run.get().script(), first.is_some()), |it| it.row().mode);
         let focus =
             first.or_else(|| Key::new(if is_loaded { FIRST_WORKLOAD_KEY } else { FIRST_KEY }).ok());
         let pick = pick.and_then(|name| Pick::named(&name, focus.as_ref()));
@@ -62,6 +62,7 @@ impl Session {
             history: Rc::default(),
             own: None,
             tour: None,
+            asked: None,
             opened,
             grades: Rc::default(),
         };
@@ -164,7 +165,7 @@ impl Session {
     pub(super) fn enter(&mut self, chapter: Chapter) {
         let script = Script {
             about: vec![format!("# {}", chapter.title())],
-            ..fresh(chapter.setup()).script()
+            ..fresh((chapter.row().setup)()).script()
         };
         self.open(
             Saved { tree: Tree::begin(script.clone()), ..script.into() },
@@ -172,12 +173,10 @@ impl Session {
         );
         let selection = self.selection_mut();
         (selection.tool, selection.view) = (None, None);
-        if chapter == Chapter::Handoff {
-            // The opening put is part of the chapter, and not something to undo.
-            let history = self.history.clone();
-            self.attempt(Session::follow_suggestion);
-            self.history = history;
-        }
+        // The opening step is part of the chapter, and not something to undo.
+        let history = self.history.clone();
+        self.attempt(Session::follow_suggestion);
+        self.history = history;
     }
 
     /// Continues the open run as a chapter.

@@ -175,14 +175,6 @@ impl Facts<'_> {
         all.siblings().all(|(_, it)| held.contains(&it.request) || is_replaced(it.request))
     }
 
-    /// Whether a client's last get returned the latest versions.
-    pub fn has_read_latest(&self, client: ClientId) -> bool {
-        let read = self.view.clients.get(&client).and_then(|it| it.answers.get(self.key));
-        let ended = read.and_then(|it| self.view.requests.get(it)?.ended.as_ref());
-        let Some((_, Ended::Found { siblings }, _)) = ended else { return false };
-        self.latest(client).iter().all(|put| siblings.iter().any(|it| it.request == *put))
-    }
-
     /// Whether a put is the last acknowledged one, and on no node that a client reaches.
     pub fn would_miss(&self, client: ClientId, put: &RequestView) -> bool {
         let has_put = |it: &Versions| it.dot_of(put.started.request).is_some();
@@ -224,14 +216,6 @@ impl<'a> Facts<'a> {
         self.outages().rfind(is_crash).unwrap_or(EventId(0))
     }
 
-    pub fn has_written_since_crash_to_any_key(&self) -> bool {
-        let since = self.last_crash();
-        self.view
-            .requests
-            .values()
-            .any(|it| it.event > since && matches!(it.started.access, Access::Put { .. }))
-    }
-
     pub fn has_later_commands(&self) -> bool {
         self.run.index().acts.last().is_some_and(|it| it.0 as usize >= self.events)
     }
@@ -250,6 +234,11 @@ impl<'a> Facts<'a> {
     pub fn last_write(&self, client: ClientId, since: EventId) -> Option<&'a RequestView> {
         let own = self.requests(since).filter(|it| it.started.request.client == client);
         own.filter(|it| is_stored(it)).max_by_key(|it| it.event)
+    }
+
+    /// Whether a get has begun since an event.
+    pub fn has_read_since(&self, since: EventId) -> bool {
+        self.requests(since).any(|it| matches!(it.started.access, Access::Get { .. }))
     }
 
     /// How many requests have failed since an event.

@@ -1,0 +1,69 @@
+//! What a fault, or the end of one, means for the key.
+
+use dynamo_scene::replicas::merged;
+use dynamo_scene::steps::{Step, Subject, Tampering};
+
+use super::{Insight, Scene, form};
+
+/// The result of a command, unless [`state`] says all.
+pub(super) fn of(scene: &Scene<'_>, step: &Step) -> Option<Insight> {
+    let view = scene.view;
+    match step.subject {
+        Subject::Restart | Subject::Wipe => {
+            let node = *step.nodes.iter().find(|it| view.nodes[*it].is_up())?;
+            let is_hinted =
+                view.nodes.values().any(|it| it.hints().any(|(owner, ..)| owner == node));
+            let is_missing = view.primaries(scene.key).contains(&node)
+                && view.nodes[&node].disk.is_empty()
+                && !merged(view, scene.key).is_empty();
+            let name = view.name(node);
+            Some(match is_missing && !is_hinted {
+                true => Insight::new(
+                    format!("{name} is running, but empty"),
+                    "No fallback keeps a hint for it, so hinted handoff will not bring the basket back.",
+                ),
+                false => Insight::new(
+                    format!("{name} is running again"),
+                    "A restart keeps what is on a node’s disk.",
+                ),
+            })
+        }
+        Subject::Message(Tampering::Release, _) => Some(Insight::new(
+            "The slow message is on the move again",
+            "A message can take any time. Replicas agree once all have arrived, which is called eventual consistency.",
+        )),
+        Subject::Heal if scene.down().is_empty() => {
+            Some(Insight::new("The network is whole again", "Every node can reach every other."))
+        }
+        _ => None,
+    }
+}
+
+/// The faults that are in effect.
+pub(super) fn state(scene: &Scene<'_>) -> Option<Insight> {
+    let (view, down) = (scene.view, scene.down());
+    if down.is_empty() {
+        let text = "Every node still runs, but no message gets through the partition. To each side, the other seems to have crashed.";
+        return (!view.links.cuts.is_empty()).then(|| Insight::new("The network has split", text));
+    }
+    let (replicas, w) = (view.primaries(scene.key), usize::from(view.settings.quorum.w()));
+    let (all, left) = (replicas.len(), replicas.iter().filter(|it| !down.contains(it)).count());
+    let text = match left {
+        _ if !view.minted.contains_key(scene.key) => {
+            "A node that is down keeps what is on its disk.".into()
+        }
+        _ if left == all => {
+            "The basket’s replicas are on other nodes, and all of them are up.".into()
+        }
+        0 => "No replica of the basket is left. Their disks keep it, but no read can reach them."
+            .into(),
+        _ if left < w => format!(
+            "That leaves {left} of the basket’s {all} replicas, and a put needs W = {w} confirmations."
+        ),
+        _ => format!(
+            "That leaves {left} of the basket’s {all} replicas, enough for W = {w} confirmations."
+        ),
+    };
+    let who = if down.len() > 3 { format!("{} nodes", down.len()) } else { scene.names(&down) };
+    Some(Insight::new(format!("{who} {} down", form(&down, "is", "are")), text))
+}

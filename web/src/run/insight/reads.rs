@@ -1,0 +1,121 @@
+//! What a get has found, and how replicas are repaired.
+
+use dynamo_core::RequestId;
+use dynamo_scene::replicas::{Notation, merged};
+use dynamo_scene::stage::counted;
+use dynamo_scene::steps::{Step, Subject};
+use dynamo_sim::hold;
+use dynamo_sim::trace::Ended;
+use dynamo_sim::view::RequestView;
+use itertools::Itertools;
+
+use super::writes::{fallbacks, latency};
+use super::{Insight, Scene};
+
+pub(super) fn get(scene: &Scene<'_>, get: &RequestView) -> Option<Insight> {
+    let (id, r) = (get.started.request, get.started.needed);
+    let Ended::Found { siblings } = &get.ended.as_ref()?.1 else {
+        let text = format!("No response with the replies of R = {r} nodes reached it.");
+        return Some(Insight::new(format!("{} got no result", id.client), text));
+    };
+    let found: Vec<RequestId> = siblings.iter().map(|it| it.request).collect();
+    let missed = {
+        let audit = scene.run.audit();
+        audit
+            .flag(id, scene.run.events_at(scene.view.moment))
+            .filter(|it| it.is_stale)
+            .map(|it| it.write)
+    };
+    match (missed, &found[..]) {
+        (Some(missed), _) => stale(scene, get, scene.view.requests.get(&missed)?),
+        (None, []) => None,
+        (None, [put]) => Some(fresh(scene, get, scene.view.requests.get(put)?)),
+        (None, _) => Some(concurrent(scene, &found)),
+    }
+}
+
+fn stale(scene: &Scene<'_>, get: &RequestView, put: &RequestView) -> Option<Insight> {
+    let (view, client) = (scene.view, get.started.request.client);
+    let (n, r, w) = (view.settings.quorum.n(), get.started.needed, put.started.needed);
+    let version = scene.versions(&[put.started.request]);
+    let standing = [fallbacks(scene, put), fallbacks(scene, get)].concat();
+    let is_intact = scene.down().is_empty() && view.links.cuts.is_empty();
+    let insight = match r + w > n {
+        false => Insight::new(
+            format!(
+                "{client} got an old basket{}",
+                if is_intact { ", and nothing is broken" } else { "" }
+            ),
+            format!(
+                "This read is stale: it missed {version}, which was confirmed. With R + W ≤ N, the put and the get can wait for different replicas."
+            ),
+        ),
+        true if standing.is_empty() => return None,
+        true => Insight::new(
+            "A stale read, although R + W > N",
+            format!(
+                "Fallback {} counted, but is not one of the N replicas. So the quorums met only on paper, and {client} missed {version}.",
+                scene.view.name(standing[0])
+            ),
+        ),
+    };
+    Some(insight.with_quorums())
+}
+
+fn fresh(scene: &Scene<'_>, get: &RequestView, put: &RequestView) -> Insight {
+    let (view, reader, writer) =
+        (scene.view, get.started.request.client, put.started.request.client);
+    let (n, r, w) = (view.settings.quorum.n(), get.started.needed, put.started.needed);
+    let version = scene.versions(&[put.started.request]);
+    let [read, written] =
+        [get, put].map(|it| counted(scene.run.get().trace(), view, it.started.request));
+    let shared = read.iter().find(|it| written.contains(it));
+    match shared.zip(latency(put)).filter(|_| r + w > n && hold::held(view).next().is_some()) {
+        Some((node, took)) => Insight::new(
+            "With R + W > N, the get meets the put",
+            format!("{r} + {w} > {n}, so some replica is in both groups, here {}, and it has {version}. The price is waiting for more replicas: this put took {took}.", view.name(*node)),
+        )
+        .with_quorums(),
+        None if reader != writer => Insight::new(
+            "Two clients share one basket",
+            format!("{writer} wrote {version}, and {reader} has read it. Either may change it next."),
+        ),
+        None => Insight::new(format!("{reader} read its own basket"), format!("The get waited for R = {r} replies.")),
+    }
+}
+
+fn concurrent(scene: &Scene<'_>, puts: &[RequestId]) -> Insight {
+    let text = format!(
+        "One version replaces another only if its clock is at least as high in every entry. {} are each ahead somewhere, so they conflict, and Dynamo keeps them as siblings.",
+        scene.versions(puts),
+    );
+    let (latest, run) = (merged(scene.view, scene.key), scene.run.get());
+    let notation = Notation::of(run.trace(), scene.view, scene.key);
+    let clocks = puts.iter().filter_map(|put| {
+        Some(format!(
+            "{} {}",
+            scene.versions(&[*put]),
+            notation.text(&latest, &latest.dot_of(*put)?)
+        ))
+    });
+    let meaning = format!(
+        "the writes that a version knows of, counted for each node. {}",
+        { clocks }.join(" ")
+    );
+    Insight::new("Neither version is the newer one", text).term("Vector clock", meaning)
+}
+
+pub(super) fn repair(scene: &Scene<'_>, step: &Step) -> Option<Insight> {
+    Some(match step.subject {
+        Subject::ReadRepair => Insight::new(
+            format!("A get repaired {}", scene.names(&step.nodes)),
+            "The node that handles a get compares all replies, and sends the latest version to any replica that lacks it. This read repair reaches only keys that somebody reads.",
+        ),
+        Subject::TreesDiffer | Subject::AntiEntropy => Insight::new(
+            "Replicas find differences by themselves",
+            "They compare hashes from the root down, and follow only those that differ. This anti-entropy runs in the background, so it also reaches keys that nobody reads.",
+        )
+        .term("Merkle tree", "each hash covers all keys below it."),
+        _ => return None,
+    })
+}

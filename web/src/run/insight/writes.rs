@@ -1,0 +1,206 @@
+//! What a put, a merge and a handoff have done.
+
+use dynamo_core::{Endpoint, NodeId, RequestId, Strictness};
+use dynamo_scene::replicas::merged;
+use dynamo_scene::stage::counted;
+use dynamo_scene::steps::Step;
+use dynamo_scene::words::length;
+use dynamo_sim::hold;
+use dynamo_sim::trace::{Access, Ended};
+use dynamo_sim::view::RequestView;
+
+use super::{Insight, Scene, form};
+use crate::run::chapter::Chapter;
+use crate::run::proposal::{is_shopping_list, written};
+
+/// The items of a version, if it is a shopping list.
+fn items<'a>(scene: &Scene<'a>, put: RequestId) -> Vec<&'a str> {
+    let list = written(scene.view, put).filter(|it| is_shopping_list(it));
+    list.into_iter().flat_map(|it| it.split(", ")).collect()
+}
+
+/// The versions that a put has replaced.
+fn parents<'a>(scene: &Scene<'a>, put: RequestId) -> &'a [RequestId] {
+    match scene.view.requests.get(&put).map(|it| &it.started.access) {
+        Some(Access::Put { replaces, .. }) => replaces,
+        _ => &[],
+    }
+}
+
+/// An item of the versions before a put that the put lacks.
+fn removed<'a>(scene: &Scene<'a>, put: RequestId) -> Option<&'a str> {
+    let own = Some(items(scene, put)).filter(|it| !it.is_empty())?;
+    parents(scene, put).iter().flat_map(|it| items(scene, *it)).find(|it| !own.contains(it))
+}
+
+/// The fallbacks that counted toward a request's quorum.
+pub(super) fn fallbacks(scene: &Scene<'_>, request: &RequestView) -> Vec<NodeId> {
+    let mut nodes = counted(scene.run.get().trace(), scene.view, request.started.request);
+    nodes.retain(|node| request.replicas.iter().any(|it| it.node == *node && it.hint().is_some()));
+    nodes
+}
+
+/// How long a request took.
+pub(super) fn latency(request: &RequestView) -> Option<String> {
+    Some(length(request.ended.as_ref()?.0.since(request.at)))
+}
+
+pub(super) fn put(scene: &Scene<'_>, put: &RequestView) -> Option<Insight> {
+    let (id, w) = (put.started.request, put.started.needed);
+    match put.ended.as_ref()?.1 {
+        Ended::Stored if parents(scene, id).len() > 1 => Some(merge(scene, id)),
+        Ended::Stored => held(scene, put)
+            .or_else(|| one_sided(scene, put))
+            .or_else(|| hinted(scene, put))
+            .or_else(|| replicated(scene, put)),
+        Ended::Failed(_) if put.started.strictness == Strictness::Strict => Some(Insight::new(
+            "A strict quorum refuses the put",
+            format!(
+                "It counts only the key’s own replicas, and fewer than W = {w} of them respond. The shop would have lost this sale."
+            ),
+        )),
+        _ => Some(Insight::new(
+            format!("{} has no confirmation", id.client),
+            format!("No response told it that W = {w} nodes have the write."),
+        )),
+    }
+}
+
+fn replicated(scene: &Scene<'_>, put: &RequestView) -> Option<Insight> {
+    let (id, view) = (put.started.request, scene.view);
+    let (n, r, w) = view.settings.quorum.into();
+    let mut holders = view.primaries(scene.key);
+    holders.retain(|it| scene.has(*it, id));
+    let (version, nodes) = (scene.versions(&[id]), scene.names(&holders));
+    let is_everywhere = holders.len() == usize::from(n);
+    Some(match scene.chapter {
+        _ if holders.is_empty() => return None,
+        Chapter::Handoff if is_everywhere && n == 3 && w == 2 && view.requests.len() == 1 => Insight::opening(),
+        Chapter::Quorums => Insight::new(
+            "Three numbers: N, R and W",
+            format!("N = {n} replicas store the basket. A put waits until W = {w} of them confirm it, and a read, called a get, until R = {r} of them reply."),
+        )
+        .with_quorums(),
+        _ => Insight::new(
+            if is_everywhere { "The replicas agree" } else { "The put reached some replicas" },
+            format!("{nodes} {} {version} on disk.", form(&holders, "has", "have")),
+        ),
+    })
+}
+
+/// A confirmed put, one of whose writes is held.
+fn held(scene: &Scene<'_>, put: &RequestView) -> Option<Insight> {
+    let (id, w) = (put.started.request, put.started.needed);
+    let is_own = |it: &dynamo_sim::view::Flight| {
+        it.name.subject == id.into() && it.message.as_write().is_some()
+    };
+    let Endpoint::Node(slow) = hold::held(scene.view).find(|(_, it)| is_own(it))?.1.name.to else {
+        return None;
+    };
+    let before = parents(scene, id).first().and_then(|it| scene.view.requests.get(it));
+    let before = before.filter(|it| it.started.needed != w).and_then(|it| latency(it));
+    let heading = format!(
+        "Confirmed in {}{}",
+        latency(put)?,
+        before.map(|it| format!(" instead of {it}")).unwrap_or_default()
+    );
+    let text = format!(
+        "With W = {w}, the put does not wait for every replica. {} is still on its way to {}: that slow message is held, so that you can see it.",
+        scene.versions(&[id]),
+        scene.view.name(slow),
+    );
+    Some(Insight::new(heading, text).with_quorums())
+}
+
+/// A put on one side of a partition.
+fn one_sided(scene: &Scene<'_>, put: &RequestView) -> Option<Insight> {
+    let (id, view) = (put.started.request, scene.view);
+    let mut unaware = view.primaries(scene.key);
+    unaware.retain(|it| !scene.has(*it, id));
+    if view.links.cuts.is_empty() || unaware.is_empty() {
+        return None;
+    }
+    let before: Vec<&str> = parents(scene, id).iter().flat_map(|it| items(scene, *it)).collect();
+    let added = items(scene, id).into_iter().find(|it| !before.contains(it));
+    let change = match (removed(scene, id), added) {
+        (Some(item), _) => format!("removed {item}"),
+        (None, Some(item)) => format!("added {item}"),
+        (None, None) => "wrote".into(),
+    };
+    let (standing, w) = (fallbacks(scene, put), put.started.needed);
+    let reason = match standing.len() {
+        0 => format!("That side has enough replicas for W = {w}."),
+        _ => format!(
+            "That side has too few replicas for W = {w}, so {} stood in.",
+            scene.names(&standing)
+        ),
+    };
+    let (nodes, verb) = (scene.names(&unaware), form(&unaware, "knows", "know"));
+    let text = format!(
+        "{reason} {} is confirmed, although {nodes} {verb} nothing of it.",
+        scene.versions(&[id])
+    );
+    Some(Insight::new(format!("{} {change} on its side", id.client), text))
+}
+
+/// A put that fallbacks keep for replicas.
+fn hinted(scene: &Scene<'_>, put: &RequestView) -> Option<Insight> {
+    let (id, mut holders, mut owners) = (put.started.request, Vec::new(), Vec::new());
+    for (holder, node) in &scene.view.nodes {
+        for (owner, ..) in node.hints().filter(|(.., hint)| hint.dot_of(id).is_some()) {
+            holders.push(*holder);
+            owners.push(owner);
+        }
+    }
+    holders.first()?;
+    let (nodes, verb) = (scene.names(&holders), form(&holders, "stands", "stand"));
+    let text = format!(
+        "Further along the ring, {nodes} {verb} in as {}. In this sloppy quorum, a fallback counts toward W like a replica.",
+        form(&holders, "a fallback", "fallbacks"),
+    );
+    let insight = Insight::new(format!("The put succeeded without {}", scene.names(&owners)), text);
+    Some(insight.term("Hint", "a write that a fallback keeps for a replica, to deliver it later."))
+}
+
+fn merge(scene: &Scene<'_>, put: RequestId) -> Insight {
+    let (siblings, own) = (parents(scene, put), items(scene, put));
+    let returned = siblings.iter().find_map(|sibling| {
+        removed(scene, *sibling).filter(|it| own.contains(it)).map(|item| (item, sibling.client))
+    });
+    match returned {
+        Some((item, client)) => Insight::new(
+            format!("The {item} is back, although {client} removed it"),
+            "A union cannot tell an item that one client removed from one that the other added. Amazon accepted that, because a union never loses an addition.",
+        ),
+        None => Insight::new(
+            "The conflict is resolved",
+            format!(
+                "{} had read {} when it wrote {}, so that version descends from them.",
+                put.client,
+                scene.versions(siblings),
+                scene.versions(&[put])
+            ),
+        ),
+    }
+}
+
+pub(super) fn handoff(scene: &Scene<'_>, step: &Step) -> Option<Insight> {
+    let latest = merged(scene.view, scene.key);
+    let latest: Vec<RequestId> = latest.siblings().map(|(_, it)| it.request).collect();
+    let mut owners =
+        if latest.len() > 1 { scene.view.primaries(scene.key) } else { step.nodes.clone() };
+    owners.retain(|node| latest.iter().all(|put| scene.has(*node, *put)));
+    let owners = dynamo_core::collections::sorted(owners);
+    owners.first()?;
+    Some(match latest.len() {
+        ..=1 => Insight::new(
+            format!("{} {} caught up", scene.names(&owners), form(&owners, "has", "have")),
+            "A fallback keeps trying to reach the replica that it stands in for, and then delivers its hint. This is called hinted handoff.",
+        ),
+        _ => Insight::new(
+            "The two writes have met",
+            format!("Fallbacks delivered them as hints. Neither overwrites the other: {} now {} both.", scene.names(&owners), form(&owners, "keeps", "keep")),
+        ),
+    })
+    .filter(|_| latest.len() <= 2)
+}

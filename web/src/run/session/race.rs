@@ -1,0 +1,72 @@
+//! Stages the race of the chapter on N, R and W: a put whose write to the last replica is held.
+
+use dynamo_core::{ClientId, Value};
+use dynamo_sim::script::{Setting, Trigger};
+use dynamo_sim::{Command, EventId};
+
+use super::Session;
+use crate::run::chapter::Chapter;
+use crate::run::stops::Stop;
+use crate::run::{hold, merge, proposal};
+
+impl Session {
+    /// Sets R and W, and puts with a held write. If it `reads`, a get overtakes that write. The times
+    /// of these commands depend on each other, so they are tried out first.
+    pub(super) fn race(&mut self, quorum: u8, reads: bool) -> Result<(), String> {
+        let mut trial = self.clone();
+        trial.submit_all(vec![vec![
+            Command::Set(Setting::R(quorum)),
+            Command::Set(Setting::W(quorum)),
+        ]])?;
+        if let Some(write) = trial.put_to_all()? {
+            trial.hold(write)?;
+            trial.skip_to_result();
+            if let Some((_, get)) = hold::overtaking_get(&trial.view(), write).filter(|_| reads) {
+                trial.submit(get)?;
+            }
+        }
+        trial.skip_to_result();
+        let known = self.document.run.get().script().lines.len();
+        let lines = trial.document.run.get().script().lines[known..].to_vec();
+        let commands = lines.into_iter().filter_map(|line| match line.trigger {
+            Trigger::At(at) => Some((at, line.command)),
+            Trigger::When(_) => None,
+        });
+        self.checkpoint();
+        self.add(commands.collect())?;
+        self.player.play_to(Stop::at(trial.playhead()));
+        self.present();
+        Ok(())
+    }
+
+    /// Begins the chapter again, with the larger quorums.
+    pub(super) fn repeat_race(&mut self) -> Result<(), String> {
+        self.enter(Chapter::Quorums);
+        self.skip_to_result();
+        let history = self.history.clone();
+        self.race(2, true)?;
+        self.history = history;
+        Ok(())
+    }
+
+    /// Puts through the first replica, and returns the record of its write to the last one.
+    fn put_to_all(&mut self) -> Result<Option<EventId>, String> {
+        let Some(key) = self.preset_key() else { return Ok(None) };
+        let (view, client) = (self.view(), ClientId(1));
+        let replicas = view.primaries(&key);
+        let mut put =
+            merge::put(client, &key, Value::new(proposal::value(&view, &key, client)).ok());
+        if let Command::Operation(it) = &mut put {
+            it.via = replicas.first().copied();
+        }
+        self.submit(put)?;
+        let (first, run) = (self.document.run.events_at(self.playhead()), self.document.run.get());
+        let write = run.trace().iter_from(first).map(|(id, _)| id).find(|id| {
+            run.trace().message(*id).is_some_and(|(name, message)| {
+                message.as_write().is_some()
+                    && replicas.last().is_some_and(|it| name.to == (*it).into())
+            })
+        });
+        Ok(write)
+    }
+}
