@@ -59,7 +59,10 @@ fn a_setting_that_changes_nothing_is_not_recommended() {
     assert!(text.to_string().ends_with("; let repair finish between disk faults."), "{text}");
 
     // The crash takes the write buffer, but the wipe would take a log as well.
-    let run = play("nodes=1 engine=buffered; at 0s c1 put cart a; at 20ms crash n1; at 1s wipe n1");
+    let run = play(
+        "nodes=2 engine=buffered; at 0s c1 put cart a; at 40ms wipe n1; at 41ms crash n2; \
+         at 1s wipe n2",
+    );
     let text = finding(&run, "durability").to_string();
     assert!(text.contains("write buffer"), "{text}");
     assert!(text.ends_with("; replays found no setting that prevents it."), "{text}");
