@@ -13,12 +13,12 @@
   const isCached = visit?.deliveryType === "cache";
   const parsed = new Promise((parsed) => addEventListener("DOMContentLoaded", parsed, { once: true }));
 
-  const script = (name) => new Promise((loaded, failed) => {
+  const script = (name, parent = document.head) => new Promise((loaded, failed) => {
     const element = document.createElement("script");
     element.src = new URL(name, document.baseURI);
     element.onload = loaded;
     element.onerror = () => failed(new Error(`${name} could not be loaded`));
-    document.head.append(element);
+    parent.append(element);
   });
 
   /**
@@ -70,17 +70,85 @@
     return true;
   };
 
-  // The module repeats these presses.
-  addEventListener("click", async ({ target }) => {
-    if (!(target instanceof Element && target.closest(".is-drawn .next:not([aria-disabled])"))) return;
+  /**
+   * The link of the static page that was pressed last, and its place among those like it.
+   * @type {{ link: HTMLElement, index: number, name: string } | undefined}
+   */
+  let chosen;
+
+  /** @param {HTMLElement} [link] */
+  const choose = (link) => {
+    chosen?.link.classList.remove("is-chosen");
+    link?.classList.add("is-chosen");
+    chosen = link && {
+      link,
+      index: [...document.querySelectorAll(link.dataset.group)].indexOf(link),
+      name: `“${(link.querySelector("b") ?? link).innerText}”`,
+    };
+  };
+
+  addEventListener("hashchange", () => choose());
+
+  /** Presses the same link in the running page, so that it does exactly what it would have done. */
+  const follow = async () => {
+    if (!chosen) return;
+    // The module renders in microtasks.
+    await new Promise((rendered) => setTimeout(rendered));
+    const { link, index } = chosen;
+    // After the last step of the static page, the running one no longer has its links to lessons.
+    const control = link.matches("a") ? link : document.querySelectorAll(link.dataset.group)[index];
+    control?.focus({ preventScroll: true });
+    control?.click();
+  };
+
+  /** @param {string} text for the status beside the progress bar, which screen readers announce */
+  const say = (text) => document.querySelector("#loading-text")?.replaceChildren(text);
+
+  /**
+   * Shows a note where the visitor is looking: at the pointer, or at the control that a key has pressed.
+   * @param {string} text
+   * @param {MouseEvent} click
+   */
+  const note = (text, { target, detail, clientX, clientY }) => {
+    const box = target.getBoundingClientRect();
+    const [x, y] = detail ? [clientX, clientY] : [box.x + box.width / 2, box.y + box.height / 2];
+    const bubble = Object.assign(document.createElement("p"), { className: "loading-note", ariaHidden: "true", textContent: text });
+    document.querySelector(".is-drawn").append(bubble);
+    const { offsetWidth: width, offsetHeight: height } = bubble;
+    bubble.style.left = `${Math.max(8, Math.min(x - width / 2, innerWidth - width - 8))}px`;
+    bubble.style.top = `${y < 160 ? y + 32 : y - height - 32}px`;
+  };
+
+  /** The module repeats these presses. */
+  const pressNext = async () => {
+    if (chosen) say("Loading the simulator …");
+    choose();
     root.dataset.presses = String(Number(root.dataset.presses ?? 0) + 1);
     const isShown = await showStep();
     const button = document.querySelector(".next");
     button.focus({ preventScroll: true });
     if (isShown) return;
     button.setAttribute("aria-disabled", "true");
-    const text = document.querySelector(".loading")?.getAttribute("data-pressed-text");
-    if (text) document.querySelector("#loading-text")?.replaceChildren(text);
+    say(document.querySelector(".loading")?.getAttribute("data-pressed-text"));
+  };
+
+  addEventListener("click", (click) => {
+    const control = click.target.closest?.(".is-drawn :is(button, a, summary, label, .scrubber)");
+    // With a modifier key, the browser opens a link elsewhere.
+    if (!control || control.matches("a") && (click.ctrlKey || click.metaKey || click.shiftKey)) return;
+    click.preventDefault();
+    document.querySelector(".loading-note")?.remove();
+    if (control.matches(".next:not([aria-disabled])")) return pressNext();
+    // The module has failed, and a notice says so.
+    if (!document.querySelector(".loading")) return;
+    if (control.dataset.group) {
+      choose(control);
+      say(`Loading ${chosen.name} …`);
+      note(`${chosen.name} opens when the simulator has loaded.`, click);
+    } else {
+      say(`Still loading ${chosen?.name ?? "the simulator"} …`);
+      note("The simulator is still loading. Try this again in a moment.", click);
+    }
   });
 
   // A browser hands files to a page without an origin only as scripts, so the program is there as one,
@@ -131,7 +199,7 @@
     const film = document.querySelector(".is-drawn .stage");
     if (film) root.dataset.played = String(Math.round(film.getCurrentTime() * 1000));
     clearTimeout(reveal);
-    const start = () => wasm_bindgen({ module_or_path: wasm });
+    const start = () => wasm_bindgen({ module_or_path: wasm }).then(follow);
     // The picture was drawn for a similar size. If the visitor has had time to look, it dissolves.
     const isSeen = film && (root.dataset.presses || Number(root.dataset.played) > 1_000);
     const transition = isSeen ? document.startViewTransition?.(start) : undefined;
@@ -188,18 +256,23 @@
   } catch {
     // Storage is blocked: nothing was chosen.
   }
-  const showPicture = () => isPlain && showStep();
+  const showPicture = () => {
+    if (isPlain) return showStep();
+    // See web/publish/preview.mjs. It stays out of the head, whose scripts package.js copies.
+    if (files.wasm && files.preview && location.hash && !isFrame && !options.has("print")) script(files.preview, root).catch(() => {});
+  };
   const reveal = isCached ? setTimeout(showPicture, 500) : undefined;
   if (!isCached) showPicture();
 
   (isFrame ? wanted().then(run) : run()).catch((error) => {
     if ("retrying" in root.dataset) return;
     console.error(error);
+    choose();
     const card = document.createElement("p");
     card.setAttribute("role", "alert");
     card.className = "notice is-error";
     card.textContent = `${document.querySelector('meta[name="broken"]').content} (${error.message ?? error})`;
-    document.querySelector(".loading")?.remove();
+    for (const part of document.querySelectorAll(".loading, .loading-preview")) part.remove();
     document.body.append(card);
   });
 }

@@ -8,6 +8,7 @@ import { bundle } from "./bundle.mjs";
 import { executable } from "./chrome.mjs";
 import { draw } from "./drawings.mjs";
 import { HEAD_SCRIPT } from "./head.mjs";
+import { writePreview } from "./preview.mjs";
 import { release } from "./release.mjs";
 import { packLessons } from "./scorm.mjs";
 
@@ -47,6 +48,7 @@ insert('<meta charset="?utf-8"?( /)?>', `$&<script id="policy">${HEAD_SCRIPT}</s
 if (executable()) {
   const drawn = await draw();
   insert("</body>", () => `${drawn}</body>`);
+  insert("data-js=", `data-preview="${writePreview(DIST, drawn)}" $&`);
 } else {
   console.log("Chromium was not found, so the page and its embeds have no static preview while the Wasm module loads.");
 }
