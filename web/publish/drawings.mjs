@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { DIST, launch, opened, openTab, serve } from "./browser.mjs";
 import { FAST, fixFrames } from "./frame-clock.mjs";
 
-// The page as HTML in which only the button of the tour can be pressed (start.js). Rooms side by side hold
+// The page as HTML whose controls start.js answers. Rooms side by side hold
 // everything; a small screen hides what it does without (main.css).
 function drawn({ films, opening }) {
   const page = document.querySelector(".page").cloneNode(true);
@@ -22,12 +22,18 @@ function drawn({ films, opening }) {
     Object.assign(caption.dataset, { result: caption.textContent, at: Math.max(0, ...changes).toFixed(2) });
     caption.textContent = opening;
   }
-  for (const part of page.querySelectorAll(".stage-room, a, summary")) part.toggleAttribute("inert", true);
-  for (const control of page.querySelectorAll("button, input, select, textarea")) {
+  for (const part of page.querySelectorAll(".stage-field, .skip")) part.toggleAttribute("inert", true);
+  page.querySelector(".stage-frame").insertAdjacentHTML("afterend", '<button class="ring-cover" aria-label="Controls of the ring"></button>');
+  // A press on one of these is repeated when the module starts.
+  for (const group of [".nav-item", ".tour-chapters button", ".tour-lessons a", ".tour-leave"]) {
+    for (const link of page.querySelectorAll(group)) link.dataset.group = group;
+  }
+  for (const control of page.querySelectorAll(":is(button, a, summary):not(.next, [data-group])")) control.setAttribute("aria-disabled", "true");
+  for (const control of page.querySelectorAll("input, select, textarea")) {
     // What a field holds is no part of its text.
     control.toggleAttribute("checked", Boolean(control.checked));
     if (control.matches("input:not([type=radio])")) control.setAttribute("value", control.value);
-    control.disabled = !control.matches(".next");
+    control.disabled = true;
   }
   for (const name of ["title", "data-id", "aria-controls", "tabindex"]) {
     for (const element of page.querySelectorAll(`[${name}]`)) element.removeAttribute(name);
