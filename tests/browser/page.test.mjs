@@ -78,11 +78,9 @@ journey("before the module runs, the caption says that the put has succeeded onl
 journey("while the module loads, the first chapter answers, and the module continues at its step", FIRST_VISIT, async ({ context, page, url }) => {
   await forget(page);
   const comes = await visitBefore(context, page, url);
-  const controls = page.locator(".is-drawn").locator("button, input, select, textarea");
-  await controls.nth(5).waitFor({ state: "attached" });
-  assert.deepEqual(await controls.and(page.locator(":enabled")).allTextContents(), ["Crash n2 and n3"]);
-  await page.keyboard.press("Tab");
-  await page.keyboard.press("Enter");
+  // A later press of the tour's button replaces this choice.
+  await button(page, "Examples").press("Enter");
+  await button(page, "Crash n2 and n3").press("Enter");
   await page.locator(".caption").getByText("n2 and n3 crash").waitFor();
   await page.keyboard.press("Enter");
   await button(page, "Put with a strict quorum").waitFor();
@@ -93,6 +91,75 @@ journey("while the module loads, the first chapter answers, and the module conti
   await begun(page);
   await eventually(async () => assert.deepEqual([await labels(), await words(page)], before));
   assert.equal(await page.evaluate(() => document.activeElement.textContent), "Put with a strict quorum");
+});
+
+const status = (page) => page.locator(".loading").getByRole("status");
+
+journey("while the module loads, each control answers, and the last link is followed", FIRST_VISIT, async ({ context, page, url }) => {
+  await forget(page);
+  const comes = await visitBefore(context, page, url);
+  const note = page.locator(".loading-note");
+  const node = await page.locator(".stage:visible text").getByText("n4", { exact: true }).first().boundingBox();
+  await page.mouse.click(node.x, node.y);
+  await expect(status(page)).toHaveText("Still loading the simulator …");
+  await expect(note).toHaveText(/still loading/);
+  await button(page, "Lessons").click();
+  await expect(status(page)).toHaveText("Loading “Lessons” …");
+  await button(page, "Controls of the ring").press("Enter");
+  await expect(status(page)).toHaveText("Still loading “Lessons” …");
+  const chapter = page.locator(".tour-chapters button").last();
+  const title = await chapter.locator("b").textContent();
+  await chapter.press("Enter");
+  await expect(note).toHaveText(`“${title}” opens when the simulator has loaded.`);
+  await button(page, "Play").press("Space");
+  await expect(status(page)).toHaveText(`Still loading “${title}” …`);
+  comes();
+  await begun(page);
+  await expect(page.locator(".tour-chapters [aria-current] b")).toHaveText(title);
+});
+
+const PHONE = { ...FIRST_VISIT, viewport: { width: 360, height: 740 }, hasTouch: true };
+
+journey("a section tapped while the module loads opens, and Back returns to the tour's step", PHONE, async ({ context, page, url }) => {
+  await forget(page);
+  const comes = await visitBefore(context, page, url);
+  const first = await page.locator(".next").textContent();
+  await page.locator(".next").tap();
+  await expect(page.locator(".next")).not.toHaveText(first);
+  const second = await page.locator(".next").textContent();
+  await button(page, "Lessons").tap();
+  await expect(page.locator(".loading-note")).toHaveText(/“Lessons” opens/);
+  comes();
+  await expect(page).toHaveURL(/#page=lessons$/);
+  await page.goBack();
+  await expect(page.locator(".next")).toHaveText(second);
+});
+
+journey("while the module loads, an address shows what it opens", { ...FIRST_VISIT, colorScheme: "dark" }, async ({ context, page, url }) => {
+  const chapter = page.locator(".tour-chapters button").last();
+  const [link, title] = [await chapter.getAttribute("data-link"), await chapter.locator("b").textContent()];
+  const comes = await visitBefore(context, page, url + link);
+  const [heading, picture] = [page.locator(".loading-preview h1"), page.locator(".loading-preview img")];
+  await expect(heading).toHaveText(title);
+  for (const [hash, titles, file] of [
+    ["#lesson=the-hint-that-comes-home&step=2", ["Hinted handoff"], "lesson-the-hint-that-comes-home-dark.svg"],
+    ["#chapter=handoff&run=1.x", ["A shared run"]],
+    ["#md=1.x", ["A shared lesson"]],
+    ["#tune&n=3", ["Laboratory"]],
+    ["#practice", ["A set of practice problems"]],
+    ["#lesson=no-such-lesson", []],
+    ["#open=two-carts-merged-by-hand", ["Two carts, merged by hand"], "open-two-carts-merged-by-hand-dark.svg"],
+  ]) {
+    await page.evaluate((next) => { location.hash = next; }, hash);
+    await expect(heading).toHaveText(titles);
+    const drawn = await picture.evaluateAll((all) => Promise.all(all.map((it) => it.decode().then(() => it.src))));
+    assert.deepEqual(drawn, file ? [`${url}pictures/${file}`] : []);
+  }
+  assert.equal(await words(page), false);
+  comes();
+  await begun(page);
+  await page.locator(".page").getByRole("heading", { name: "Two carts, merged by hand" }).waitFor();
+  assert.equal(await heading.count(), 0);
 });
 
 journey("the document and what it loads have Brotli copies", FIRST_VISIT, async ({ page, url }) => {
@@ -126,13 +193,6 @@ journey("who comes back never sees another text first", FIRST_VISIT, async ({ co
   comes();
   await begun(page);
   if (before) assert.equal(await words(page), before);
-});
-
-journey("who follows a link never sees another run first", FIRST_VISIT, async ({ context, page, url }) => {
-  const comes = await visitBefore(context, page, `${url}#open=two-carts-merged-by-hand`);
-  assert.equal(await words(page), false);
-  comes();
-  await page.getByRole("heading", { name: "Two carts, merged by hand" }).waitFor();
 });
 
 journey("the only inline script is the first one, which sets the policy", FIRST_VISIT, async ({ page, url }) => {
