@@ -13,17 +13,18 @@ const ROOT = join(import.meta.dirname, "..", "..");
 const read = (name) => readFileSync(join(ROOT, name), "utf8");
 const matches = (text, pattern) => [...text.matchAll(pattern)].map(([, match]) => match);
 
-// In a numbered step, bold marks a control to click and code marks words that the stage then shows.
+// In a numbered step, bold marks a control to click and code marks words that the stage or the tour then shows.
 journey("each step of the tutorial has the result that it describes", { ...FREE, hash: "" }, async ({ page }) => {
   const steps = matches(read("docs/tutorial.md"), /^\d\. (.*)$/gm);
   assert.ok(steps.length > 0);
+  await rested(await rendered(page));
   for (const step of steps) {
     for (const name of matches(step, /\*\*(.+?)\*\*/g)) {
       const button = page.getByRole("button").filter({ hasText: new RegExp(`^${name}$`) }).first();
       await button.or(page.getByRole("radio", { name })).or(page.getByRole("tab", { name })).click();
       await rested(await rendered(page));
     }
-    const stage = await (await rendered(page)).locator(".stage-room").locator("text, .caption").allTextContents();
+    const stage = await (await rendered(page)).locator(".stage-room :is(text, .caption), .tour-text").allTextContents();
     for (const words of matches(step, /`(.+?)`/g)) assert.ok(stage.some((it) => it.includes(words)), `${step}\n${stage}`);
   }
 });
