@@ -107,7 +107,7 @@ fn a_removal_and_a_wipe_move_the_keys_of_that_node_and_an_outage_moves_none() {
     let on_n2 = on_n2.collect::<std::collections::BTreeSet<Key>>().len() as u64;
     assert_eq!(moved("at 1s wipe n2\nat 2s restart n2").0, [on_n2]);
     assert!(moved("at 1s crash n2\nat 2s remove n2").0[0] >= on_n2);
-    assert_eq!(moved("at 0s crash n2\nat 5s restart n2").0, []);
+    assert_eq!(moved("at 0s crash n2\nat 5s restart n2").0, [0; 0]);
 }
 
 #[test]
@@ -127,7 +127,7 @@ at 100ms c1 put a v via n1
 at 1s c1 put b v via n1
 at 2s restart n3
 ";
-    assert_eq!(values(&format!("{outage}until 30s\n"), Measure::Moved), []);
+    assert_eq!(values(&format!("{outage}until 30s\n"), Measure::Moved), [0; 0]);
     let wiped = format!("{outage}at 30s wipe n2\nat 31s restart n2\nuntil 60s\n");
     assert_eq!(values(&wiped, Measure::Moved), [2], "only the keys of the wiped node");
 }
