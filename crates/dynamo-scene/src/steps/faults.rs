@@ -40,8 +40,8 @@ fn classify(command: &Command) -> (Subject, Option<NodeId>) {
         Command::Restart(node) => (Subject::Restart, Some(*node)),
         Command::RestartZone(_) => (Subject::ZoneUp, None),
         Command::Heal | Command::HealLinks(_) => (Subject::Heal, None),
-        Command::Set(Setting::R(_)) => (Subject::Set('R'), None),
-        Command::Set(Setting::W(_)) => (Subject::Set('W'), None),
+        Command::Set(Setting::R(_)) => (Subject::Set("R"), None),
+        Command::Set(Setting::W(_)) => (Subject::Set("W"), None),
         Command::Set(Setting::Mode(Strictness::Strict)) => (Subject::Strict, None),
         Command::Set(Setting::Mode(Strictness::Sloppy)) => (Subject::Sloppy, None),
         Command::Set(_) => (Subject::Setting, None),
@@ -50,7 +50,7 @@ fn classify(command: &Command) -> (Subject, Option<NodeId>) {
             Change::Leave(node) => (Subject::Leave, Some(*node)),
             Change::Remove(node) => (Subject::Remove, Some(*node)),
             Change::Replace { dead, .. } => (Subject::Replace, Some(*dead)),
-            Change::Replicas(_) => (Subject::Set('N'), None),
+            Change::Replicas(_) => (Subject::Set("N"), None),
             Change::Strategy(_) => (Subject::Tokens, None),
         },
         Command::Gossip(node, _) => (Subject::StartGossip, Some(*node)),
@@ -86,7 +86,8 @@ fn command(line: &mut Timeline, at: &At<'_>, subject: Subject, node: Option<Node
         step.nodes.clear();
     }
     node.into_iter().for_each(|it| step.add_node(it));
-    step.set_subject(subject, at);
+    let sets_both = (step.subject, subject) == (Subject::Set("R"), Subject::Set("W"));
+    step.set_subject(if sets_both { Subject::Set("R, W") } else { subject }, at);
     step.record = at.id;
     step.commands.push(at.id);
 }

@@ -104,8 +104,8 @@ pub enum Subject {
     Restart,
     ZoneUp,
     Heal,
-    /// R, W or N changes.
-    Set(char),
+    /// These of N, R and W change.
+    Set(&'static str),
     Strict,
     Sloppy,
     Setting,

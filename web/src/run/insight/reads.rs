@@ -93,15 +93,12 @@ fn concurrent(scene: &Scene<'_>, puts: &[RequestId]) -> Insight {
     let notation = Notation::of(run.trace(), scene.view, scene.key);
     let clocks = puts.iter().filter_map(|put| {
         Some(format!(
-            "{} {}",
+            "{}\u{a0}{}",
             scene.versions(&[*put]),
-            notation.text(&latest, &latest.dot_of(*put)?)
+            notation.text(&latest, &latest.dot_of(*put)?).replace(' ', "\u{a0}")
         ))
     });
-    let meaning = format!(
-        "the writes that a version knows of, counted for each node. {}",
-        { clocks }.join(" ")
-    );
+    let meaning = format!("the writes that a version has seen, by node. {}", { clocks }.join(" "));
     Insight::new("Neither version is the newer one", text).term("Vector clock", meaning)
 }
 
