@@ -57,10 +57,21 @@ fn is_redundant(scene: &Scene<'_>, Flight { name, message, .. }: &Flight) -> boo
         })
 }
 
-/// The messages in flight, except transfers that would look like a move and are none.
+/// Whether a message can change neither a replica nor a response any more.
+fn is_spent(scene: &Scene<'_>, flight: &Flight) -> bool {
+    let Subject::Request(request) = &flight.name.subject else { return false };
+    let is_reply_or_read =
+        !flight.message.is_request() || matches!(*flight.message, Message::Read(_));
+    is_reply_or_read && !scene.view.under_way.contains(request) && !hold::is_held(flight.due)
+}
+
+/// The messages in flight, except transfers that would look like a move and are none. While one is
+/// held, playback stops with others in flight, and those that are spent would only cover the race.
 fn drawn<'a>(scene: &'a Scene<'_>) -> impl Iterator<Item = (&'a EventId, &'a Flight)> {
+    let is_race = hold::held(scene.view).next().is_some();
+    let is_hidden = move |it: &Flight| is_redundant(scene, it) || is_race && is_spent(scene, it);
     let all = scene.view.flights.iter().map(|(id, it)| (id, &**it));
-    all.filter(|(id, it)| !is_redundant(scene, it) || is_picked(scene, **id, it))
+    all.filter(move |(id, it)| !is_hidden(it) || is_picked(scene, **id, it))
 }
 
 /// Draws the ways of messages, below the tiles.
@@ -150,8 +161,7 @@ fn paint_flight(
         items.extend(chips);
         below = area.height / 2.0 + 3.0;
         let owner = hint.map(|it| say::ring_label::hint_for(scene.view.name(it)));
-        let late = is_late(scene, flight).then_some("late reply");
-        text = owner.or_else(|| scene.mechanism(name, message).or(late).map(String::from));
+        text = owner.or_else(|| scene.mechanism(name, message).map(String::from));
     }
     if let Some(text) = text.filter(|_| is_few && scene.plan.band > 100.0) {
         let [under, over] = [1.0, -1.0].map(|side| at.shifted(0.0, side * (below + 10.0)));
@@ -160,12 +170,6 @@ fn paint_flight(
             centred(if is_free(under) || !is_free(over) { under } else { over }, text, SMALLEST);
         items.push(Item::new(format!("{item}.name"), "note message-name", shape));
     }
-}
-
-/// Whether a message is a reply to a get whose client already has its response.
-fn is_late(scene: &Scene<'_>, flight: &Flight) -> bool {
-    let Subject::Request(get) = &flight.name.subject else { return false };
-    matches!(*flight.message, Message::ReadReply(_)) && !scene.view.under_way.contains(get)
 }
 
 /// The chips of a message around a point, and their area. A single one shows its value.
