@@ -57,7 +57,7 @@ pub fn use_access(session: &Rc<Session>, shown: &Shown) -> Html {
         let is_replay = player.stop().is_some() || player.playhead().time >= shown.run.horizon();
         if is_practice && is_replay { Html::default() } else { narration(session, shown, *is_busy) }
     }));
-    html! { <>{ narration }<p class="hidden narration" aria-hidden="true" data-say="notice">{ for fault }</p></> }
+    html! { <>{ narration }<div class="hidden announcer" aria-hidden="true" data-say="notice">{ for fault }</div></> }
 }
 
 /// What the last edit has done to a message. The replay that follows ends on a later caption, which
