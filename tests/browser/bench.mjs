@@ -4,11 +4,11 @@ import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { crowd, keys, traffic, usual } from "./bench/frames.mjs";
-import { click, load, memory, paint, press, seek } from "./bench/measures.mjs";
+import { click, load, memory, paint, press, risks, seek } from "./bench/measures.mjs";
 import { alternate, compare, ROUNDS } from "./bench/rounds.mjs";
 import { launch, serve } from "./support.mjs";
 
-const MEASURES = { load, press, paint, usual, crowd, keys, traffic, click, seek, memory };
+const MEASURES = { load, press, paint, usual, crowd, keys, traffic, click, risks, seek, memory };
 const USAGE = `Usage: node bench.mjs BASELINE_DIST CANDIDATE_DIST [--rounds N] [--measure ${Object.keys(MEASURES).join("|")}]`;
 
 function options() {
@@ -41,10 +41,10 @@ const browser = await launch();
 try {
   print(`median of ${rounds} (min to max)`, "baseline", "candidate", "ratio (budget)");
   for (const name of names) {
-    const samples = await alternate(sites, rounds, (site) => MEASURES[name]({ browser, site }));
+    const samples = await alternate(sites, rounds, (site) => MEASURES[name]({ browser, site, isBaseline: site === sites[0] }));
     for (const { label, baseline, candidate, ratio, budget, passes } of compare(...samples)) {
       const verdict = budget === Infinity ? "" : `(${budget.toFixed(2)}) ${passes ? "ok" : "OVER BUDGET"}`;
-      print(label, spread(baseline), spread(candidate), `${ratio.toFixed(2)} ${verdict}`);
+      print(label, baseline ? spread(baseline) : "none", spread(candidate), `${ratio.toFixed(2)} ${verdict}`);
       if (!passes) process.exitCode = 1;
     }
   }

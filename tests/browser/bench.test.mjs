@@ -16,6 +16,7 @@ test("a median above the budget of its measure fails", () => {
     ["slow first visit, until it responds, ms", 108],
     ["repeat visit, until it responds, ms", 108],
     ["fast first visit, until it responds, ms", 108],
+    ["first press, until its result, ms", 115],
     ["frame, usual load, p95, ms", 115],
     ["frame, crowd, p95, ms", 115],
     ["traffic frame, at 10 s, p95, ms", 115],
@@ -33,4 +34,11 @@ test("a median above the budget of its measure fails", () => {
 test("a missing figure fails, and so does a measure that has no entry in the budgets", () => {
   assert.throws(() => passes("memory, MB", [100, 100, NaN]), /measured nothing/);
   assert.equal(passes("scroll, ms", [1, 1, 1]), false);
+});
+
+test("a figure with a budget of its own is judged without the baseline, but the candidate must have it", () => {
+  const label = "risks, opening, in clicks";
+  assert.deepEqual([1.5, 1.6].map((figure) => compare([{}], [{ [label]: figure }])[0].passes), [true, false]);
+  assert.throws(() => compare([{ [label]: 1 }], [{}]), /measured nothing/);
+  assert.throws(() => compare([{}], [{ "memory, MB": 1 }]), /measured nothing/);
 });

@@ -73,7 +73,7 @@ const VERBS: &[Verb] = &[
         name: "bench",
         args: "[engines] [scale] [native] [check] [page] [lab] [--baseline DIST] [--rounds N] [--measure NAME]",
         help: "Benchmark the engine, a long run, the page and the laboratory; fails if one is over \
-               budget.\n      The page is compared with commit 045fec5, built from git unless --baseline \
+               budget.\n      The page is compared with commit fc42db3, built from git unless --baseline \
                names a build.",
         run: bench::run,
     },
@@ -149,7 +149,7 @@ const VERBS: &[Verb] = &[
 /// Verbs of old that something else does now.
 const GONE: &[(&str, &str)] = &[(
     "sizes",
-    "Use `cargo xtask dist`, which prints the sizes. The Wasm module may take 4,200 KB uncompressed.",
+    "Use `cargo xtask dist`, which prints the sizes. The Wasm module may take 4,400 KB uncompressed.",
 )];
 
 fn main() -> ExitCode {

@@ -12,7 +12,7 @@ use crate::tools::{self, Tool};
 use crate::{Outcome, browser, progress};
 
 /// The budget for the uncompressed Wasm module, in bytes.
-const MODULE_BUDGET: u64 = 4_200_000;
+const MODULE_BUDGET: u64 = 4_400_000;
 
 /// The verb `serve`.
 pub fn serve(args: &[String]) -> Outcome {

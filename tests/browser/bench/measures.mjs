@@ -54,7 +54,7 @@ export async function load(build) {
   };
 }
 
-// Presses the tour's button as soon as it is painted. A build without it answers once its module runs.
+// Presses the tour's button as soon as it is painted.
 export async function press(build) {
   await warm(build);
   return withNetwork(build, MOBILE, async (page) => {
@@ -62,8 +62,7 @@ export async function press(build) {
       window.pressed = (async () => {
         const button = () => document.querySelector(".tour .next");
         const isReady = () => button()?.checkVisibility() && performance.getEntriesByName("first-contentful-paint").length > 0;
-        while (!isReady() && !window.dynamo) await new Promise((later) => setTimeout(later, 50));
-        if (!button()) return window.bench.responds;
+        while (!isReady()) await new Promise((later) => setTimeout(later, 50));
         await window.bench.time(() => button().click(), () => document.querySelector(".caption")?.textContent.includes("crash"));
         return performance.now();
       })();
@@ -84,9 +83,9 @@ export async function paint(build) {
   });
 }
 
-export const click = (build) => inTab(build, IDLE, async ({ page, throttle }) => {
+// Presses Put, and returns the milliseconds until the first result and the median until the first feedback.
+async function puts(page) {
   const put = await page.getByRole("button", { name: "Put", exact: true }).elementHandle();
-  await throttle();
   const { result, feedback } = await put.evaluate(async (put) => {
     const { time } = window.bench;
     const hasSucceeded = () => document.querySelector(".answer .is-ok");
@@ -101,7 +100,46 @@ export const click = (build) => inTab(build, IDLE, async ({ page, throttle }) =>
     }
     return { result, feedback };
   });
-  return { "click to first feedback, ms": quantile(feedback, 0.5), "click to result, ms": result };
+  return { result, feedback: quantile(feedback, 0.5) };
+}
+
+export const click = (build) => inTab(build, IDLE, async ({ page, throttle }) => {
+  await throttle();
+  const { result, feedback } = await puts(page);
+  return { "click to first feedback, ms": feedback, "click to result, ms": result };
+});
+
+// "What can go wrong?", as a multiple of the first feedback of a click in the same tab.
+export const risks = (build) => inTab(build, IDLE, async ({ page, throttle }) => {
+  const opener = page.getByRole("button", { name: "What can go wrong?" });
+  if (build.isBaseline && await opener.count() === 0) return {};
+  await throttle();
+  const { feedback } = await puts(page);
+  await page.evaluate(() => dynamo.seek(16e6));
+  const r = await page.getByRole("combobox", { name: /^R:/ }).elementHandle();
+  const { opens, follows } = await r.evaluate(async (r) => {
+    const { time } = window.bench;
+    const side = () => [...document.querySelectorAll(".rooms > :not(.desk, .stage-room)")].map((it) => it.textContent).join();
+    const isOpen = () => side().includes("Can a read be stale?");
+    const open = () => [...document.querySelectorAll(".desk button")].find((it) => it.textContent.includes("What can go wrong?")).click();
+    const close = () => document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "Escape", bubbles: true }));
+    const [opens, follows] = [[], []];
+    for (let round = 0; round < 9; round += 1) {
+      if (isOpen()) await time(close, () => !isOpen());
+      opens.push(await time(open, isOpen));
+      const before = side();
+      const choose = () => {
+        r.value = r.value === "1" ? "2" : "1";
+        r.dispatchEvent(new Event("change", { bubbles: true }));
+      };
+      follows.push(await time(choose, () => isOpen() && side() !== before));
+    }
+    return { opens, follows };
+  });
+  return {
+    "risks, opening, in clicks": quantile(opens, 0.5) / feedback,
+    "risks, a new R, in clicks": quantile(follows, 0.5) / feedback,
+  };
 });
 
 const seekTimes = (page) => page.evaluate(async (targets) => {

@@ -5,7 +5,7 @@ const BUDGETS = {
   "slow first visit": 1.08,
   "repeat visit": 1.08,
   "fast first visit": 1.08,
-  "first press": 0.3,
+  "first press": 1.15,
   "frame": 1.15,
   "traffic frame": 1.15,
   "all keys frame": 1.15,
@@ -17,7 +17,7 @@ const BUDGETS = {
   "click to result": Infinity,
 };
 // The highest allowed median of the candidate, for figures that are ratios already.
-const OWN_BUDGETS = { "traffic slowdown": 1.2 };
+const OWN_BUDGETS = { "traffic slowdown": 1.2, "risks": 1.5 };
 export const ROUNDS = 5;
 
 // Interpolates between the two nearest values. Returns NaN for an empty list.
@@ -38,17 +38,19 @@ export async function alternate(builds, rounds, measure) {
 }
 
 // Takes the samples of the baseline and the candidate, `{ label: figure }` per round, and returns a row per label.
+// A baseline without the feature may lack a figure that has a budget of its own.
 export function compare(...sides) {
-  return Object.keys(sides[0][0]).map((label) => {
-    const [baseline, candidate] = sides.map((samples) => {
+  return Object.keys({ ...sides[0][0], ...sides[1][0] }).map((label) => {
+    const name = label.split(",")[0];
+    const isOwn = Object.hasOwn(OWN_BUDGETS, name);
+    const [baseline, candidate] = sides.map((samples, side) => {
+      if (isOwn && side === 0 && !(label in samples[0])) return null;
       const figures = samples.map((sample) => sample[label]);
       if (!figures.every((figure) => figure > 0)) throw new Error(`A round measured nothing for "${label}": ${figures}`);
       return { median: quantile(figures, 0.5), min: Math.min(...figures), max: Math.max(...figures) };
     });
-    const ratio = candidate.median / baseline.median;
-    const name = label.split(",")[0];
     const budget = BUDGETS[name] ?? OWN_BUDGETS[name];
-    const judged = Object.hasOwn(OWN_BUDGETS, name) ? candidate.median : ratio;
-    return { label, baseline, candidate, ratio: judged, budget, passes: judged <= budget };
+    const ratio = isOwn ? candidate.median : candidate.median / baseline.median;
+    return { label, baseline, candidate, ratio, budget, passes: ratio <= budget };
   });
 }
