@@ -1,15 +1,18 @@
 //! Links, files and names of released versions, as the page opens them.
 #![cfg(not(target_arch = "wasm32"))]
 
+use dynamo_lab::health::variant::Variant;
 use dynamo_lessons::Lesson;
 use dynamo_sim::link::Link;
 use dynamo_sim::recorded::Recorded;
 use dynamo_sim::{Moment, Saved, Time};
 use dynamo_web::adapters::address::asked;
+use dynamo_web::adapters::options::with_options;
 use dynamo_web::adapters::practice_link::seed_of;
 use dynamo_web::run::famous;
 use dynamo_web::run::results::Results;
 use dynamo_web::run::session::{Action, Session, Study};
+use dynamo_web::run::tab::Tab;
 
 const NAMES: &str = include_str!("../../tests/released/43bc9ec/famous-runs.txt");
 const LINKS: &str = include_str!("../../tests/released/0.1.0/links.txt");
@@ -159,4 +162,106 @@ fn scorm_records_of_c7d3a3f_keep_their_score_and_their_students_problems() {
             assert!(is_exercise || is_right == stored.right.contains(&task.number), "{}", task.id);
         }
     }
+}
+
+fn sample(path: &str) -> String {
+    let path = format!("{}/../tests/released/fc42db3/{path}", env!("CARGO_MANIFEST_DIR"));
+    std::fs::read_to_string(&path).expect(&path)
+}
+
+fn list(path: &str) -> Vec<serde_json::Value> {
+    serde_json::from_str(&sample(path)).expect("a list")
+}
+
+fn file(text: &str) -> Session {
+    open(Action::Open(Box::new(text.parse().expect("a saved file"))))
+}
+
+fn follow(hash: &str) -> Session {
+    with_options(open(asked(hash).unwrap_or_else(|| panic!("{hash} does not open"))), hash)
+}
+
+/// Asserts that the setup, the commands with their comments, the time and the key are those of a
+/// saved file. The title may differ, because a chapter's number can change.
+fn assert_shows(page: &Session, text: &str) {
+    let parts = |saved: Saved| (saved.script().setup, saved.script().lines, saved.bookmark);
+    assert_eq!(parts(page.saved()), parts(text.parse().expect("a saved file")));
+    assert_eq!(said(page), None, "{text}");
+}
+
+fn chapter(page: &Session) -> Option<&'static str> {
+    page.chapter().map(|it| it.name())
+}
+
+/// The files, and the links of `dynamo.link()`, name their chapter only by its numbered title.
+#[test]
+fn files_and_links_of_fc42db3_continue_their_chapter() {
+    let chapters = list("chapters.json");
+    assert_eq!(chapters.len(), 5);
+    for row in &chapters {
+        let field = |name: &str| row[name].as_str().expect(name);
+        let name = field("name");
+        assert_eq!(chapter(&follow(&format!("#chapter={name}"))), Some(name));
+        let saved = sample(&format!("saved/chapter-{name}.txt"));
+        for (page, text) in [
+            (file(field("start")), field("start")),
+            (file(&saved), &saved),
+            (follow(field("link")), &saved),
+            (follow(field("bare")), &saved),
+        ] {
+            assert_eq!(chapter(&page), Some(name));
+            assert_shows(&page, text);
+            let next = page.reduce(Action::Next);
+            assert_eq!((chapter(&next), said(&next)), (Some(name), None));
+            assert_ne!(next.saved().tree, page.saved().tree, "{name} has no next step");
+        }
+    }
+}
+
+#[test]
+fn a_script_of_fc42db3_keeps_the_captions_modes_and_views_of_its_steps() {
+    let text = sample("saved/narrated.txt");
+    let page = file(&text);
+    assert_shows(&page, &text);
+    let count = page.document.run.index().steps.all().len();
+    let mut steps = (0..count).map(|step| page.reduce(Action::GoTo(step)));
+    for step in list("narrated-steps.json") {
+        let field = |name: &str| step[name].as_str().expect(name);
+        let is_it = |page: Session| {
+            let (run, mode) = (&page.document.run, page.mode());
+            let view = run.get().view_at(page.saved().bookmark.expect("a bookmark").moment);
+            let tab = page.selection.view.unwrap_or(Tab::of(mode)[0]);
+            // The page wrote the other captions itself, and may reword them.
+            let has_caption = !text.contains(field("caption"))
+                || run.caption_in(mode, &view, None, None, None).as_deref()
+                    == step["caption"].as_str();
+            has_caption && mode.name() == field("mode") && tab.name() == field("view")
+        };
+        assert!(steps.any(is_it), "{step}");
+    }
+}
+
+#[test]
+fn links_of_fc42db3_keep_their_mode_view_and_comparison() {
+    for line in sample("view-links.txt").lines() {
+        let (look, hash) = line.rsplit_once(' ').expect("a mode, a view and a link");
+        let page = follow(hash);
+        assert_shows(&page, &sample("saved/narrated.txt"));
+        let view = page.selection.view.map(Tab::name).unwrap_or_default();
+        assert_eq!(format!("{} {view}", page.mode().name()), look);
+    }
+    let compared = |hash: &str| {
+        let page = follow(hash);
+        assert_eq!((said(&page), page.selection.view), (None, Some(Tab::Traffic)));
+        page.document.comparison.as_ref().and_then(|it| it.variant).expect("a comparison")
+    };
+    assert_eq!(
+        sample("compare-links.txt").lines().map(compared).collect::<Vec<_>>(),
+        [
+            Variant::Sloppy(false),
+            Variant::Handoff(false),
+            Variant::LastWriteWins(true),
+            Variant::Quorum(1, 1)
+        ]
+    );
 }

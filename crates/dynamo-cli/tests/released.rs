@@ -13,6 +13,7 @@ const SAMPLES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/released
 const PASSING: &str = "0.2.0/transcripts/a-write-and-a-read.txt";
 const FAILING: &str = "0.2.0/transcripts/a-violation.txt";
 const CAPTIONS: &str = "045fec5/saved/captions.txt";
+const NARRATED: &str = "fc42db3/saved/narrated.txt";
 /// It reaches the time limit, and its timeouts are too short for its latency.
 const TRUNCATED: &str = "678c2f7/runs/truncated.txt";
 
@@ -54,7 +55,7 @@ fn fields(value: &Value, path: &str) -> BTreeSet<String> {
 
 #[test]
 fn subcommands_keep_their_flags() {
-    let flags = ["0.2.0", "678c2f7", "c7d3a3f", "43bc9ec", "045fec5"]
+    let flags = ["0.2.0", "678c2f7", "c7d3a3f", "43bc9ec", "045fec5", "fc42db3"]
         .map(|it| sample(&format!("{it}/cli/flags.txt")));
     for line in flags.concat().lines() {
         let (subcommand, flags) = line.split_once(' ').expect("a subcommand and flags");
@@ -80,6 +81,8 @@ fn json_output_keeps_its_fields() {
         ("43bc9ec", "check", PASSING, 0),
         ("045fec5", "run", CAPTIONS, 0),
         ("045fec5", "check", CAPTIONS, 0),
+        ("fc42db3", "run", NARRATED, 0),
+        ("fc42db3", "check", NARRATED, 0),
     ] {
         let released = fields(&json(&sample(&format!("{version}/cli/{subcommand}.json"))), "");
         let now = fields(&json(&dynamo(&[subcommand, file, "--json"], code)), "");

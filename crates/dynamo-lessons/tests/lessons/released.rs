@@ -74,18 +74,19 @@ fn lesson_files_play_to_their_end() {
 
 /// Teachers' lessons began as copies of these, with their views and goal requirements.
 #[test]
-fn lesson_files_of_43bc9ec_and_045fec5_keep_their_views_and_solutions() {
+fn lesson_files_since_43bc9ec_keep_their_views_and_solutions() {
     let folder = |it| std::fs::read_dir(format!("{SAMPLES}/../{it}/lessons")).expect("a folder");
-    let files = ["43bc9ec", "045fec5"].into_iter().flat_map(folder);
+    let files = ["43bc9ec", "045fec5", "fc42db3"].into_iter().flat_map(folder);
     let files: Vec<_> = files.flatten().map(|file| file.path()).collect();
-    assert_eq!(files.len(), 11 + 3);
+    assert_eq!(files.len(), 11 + 3 + 2);
     for file in files {
         let (name, text) = (file.display(), std::fs::read_to_string(&file).expect("a lesson"));
         let lesson: Lesson = text.parse().unwrap_or_else(|error| panic!("{name}: {error:?}"));
         assert_eq!(dynamo_lessons::unsolved(&text), None, "{name}");
         let view = |step| {
             let options = lesson.view_options_at(step).into_iter();
-            let options: String = options.map(|it| format!("{} {}\n", it.0, it.1)).collect();
+            let options: String =
+                options.map(|it| format!("{} {}", it.0, it.1).trim().to_owned() + "\n").collect();
             // A block may have only options, such as `mode keys`.
             lesson.view_at(step).map(|it| format!("{}\n", it.name())).unwrap_or_default() + &options
         };
