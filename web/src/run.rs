@@ -4,6 +4,7 @@
 pub mod activity;
 pub mod chapter;
 pub mod cluster;
+pub mod conflict;
 pub mod document;
 pub mod enlarge;
 pub mod famous;

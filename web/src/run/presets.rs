@@ -6,7 +6,6 @@ use dynamo_core::{
     Change, ClientId, Key, Member, NodeId, RequestId, Strategy, Strictness, Value, Versioning,
 };
 use dynamo_scene::network::reaches;
-use dynamo_scene::replicas::merged;
 use dynamo_sim::script::{
     ContextChoice, MAX_CLIENTS, MAX_NODES, OperationCommand, OperationKind, Setting,
 };
@@ -14,11 +13,7 @@ use dynamo_sim::{Command, View};
 use dynamo_words as say;
 
 use crate::run::cluster::{are_connected, is_running, unreachable};
-use crate::run::proposal::{is_shopping_list, written};
-
-/// What the two clients of a conflict add to a shopping list.
-const GROCERIES: [&str; 10] =
-    ["eggs", "bread", "tea", "jam", "rice", "figs", "salt", "oats", "nuts", "milk"];
+use crate::run::conflict::conflicting_values;
 
 /// An action whose commands depend on the state of the cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -162,14 +157,4 @@ pub(super) fn conflict(
     // With the same context, both writes descend from the current version.
     let reads = view.minted.contains_key(key).then(|| vec![get(0), get(1)]);
     Ok(reads.into_iter().chain([puts.collect(), vec![get(0)]]).collect())
-}
-
-/// The key's present value for each side of a conflict. Only the page's own shopping list is edited.
-pub fn conflicting_values(view: &View, key: &Key) -> [String; 2] {
-    let (current, puts) = (merged(view, key), view.minted.get(key).map_or(&[][..], |it| it));
-    let mut newest = puts.iter().rev().filter(|it| current.dot_of(**it).is_some());
-    let value =
-        newest.find_map(|it| written(view, *it)).filter(|it| !it.is_empty()).unwrap_or("milk");
-    let mut new = GROCERIES.iter().filter(|it| is_shopping_list(value) && !value.contains(**it));
-    [(); 2].map(|()| new.next().map_or_else(|| value.into(), |item| format!("{value}, {item}")))
 }

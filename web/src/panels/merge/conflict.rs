@@ -2,19 +2,31 @@
 
 use dynamo_core::Value;
 use dynamo_words as say;
+use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
 use crate::kit::dialog::Dialog;
 use crate::kit::fields::{Field, on_submit, on_type};
-use crate::run::presets::{Preset, conflicting_values};
+use crate::kit::hooks::{WIDE, find, focus_first, use_media};
+use crate::run::conflict::conflicting_values;
+use crate::run::presets::Preset;
 use crate::run::session::{Action, Merge};
 use crate::run::store::use_dispatch;
+
+/// On a phone, the button is far below the result of free play.
+fn show_result() {
+    if let Some(desk) = find(".desk:has(> .modes)") {
+        focus_first(".desk");
+        desk.set_scroll_top(0);
+    }
+}
 
 /// The button and its dialog.
 #[component]
 pub fn CreateConflict() -> Html {
     let dispatch = use_dispatch();
     let sides = use_state_eq(|| None::<[String; 2]>);
+    let is_wide = use_media(WIDE);
     let open = {
         let (dispatch, sides) = (dispatch.clone(), sides.setter());
         move |_: MouseEvent| {
@@ -49,6 +61,8 @@ pub fn CreateConflict() -> Html {
             if let [Ok(one), Ok(other)] = values.clone() {
                 close.emit(());
                 dispatch.dispatch(Action::Merge(Merge::Create([one, other])));
+                // After the dialog has returned the focus to its button.
+                Timeout::new(0, move || _ = (!is_wide).then(show_result)).forget();
             }
         });
         html! {
@@ -56,6 +70,9 @@ pub fn CreateConflict() -> Html {
                 <form class="form" {onsubmit}>
                     <p>{ "Two clients read the key’s present value and change it at the same time. Edit what each of them puts." }</p>
                     <div class="conflict-sides">{ for fields }</div>
+                    if texts[0] == texts[1] {
+                        <p class="hint" role="status">{ "Both put the same value. Change one, or the siblings will look alike." }</p>
+                    }
                     <button type="submit" class="button is-main">{ "Put both" }</button>
                 </form>
             </Dialog>

@@ -4,7 +4,7 @@ use dynamo_core::{ClientId, Key, Value};
 use dynamo_sim::View;
 use serde_json::value::RawValue;
 
-use crate::run::presets::conflicting_values;
+use crate::run::conflict::conflicting_values;
 use crate::run::proposal;
 use crate::run::shown::written;
 
