@@ -39,6 +39,7 @@ pub mod suggestion;
 pub mod tab;
 pub mod task;
 pub mod things;
+pub mod timeouts;
 pub mod tool;
 mod value;
 pub mod why;

@@ -179,6 +179,13 @@ impl Draft {
 
     /// Applies the edits to a setup, or shows what is wrong with them.
     pub fn apply(&self, setup: Setup) -> Option<Setup> {
+        let result = self.applied(setup);
+        self.errors.set(result.as_ref().err().cloned().unwrap_or_default());
+        result.ok()
+    }
+
+    /// A setup with the edits, or what is wrong with them.
+    pub fn applied(&self, setup: Setup) -> Result<Setup, Vec<SetupError>> {
         // An unchanged `strategy` must not override the one that `positions` implies.
         let mut fields = (*self.edits).clone();
         fields.retain(|(name, text)| *text != forms::value(&self.base, name));
@@ -186,8 +193,6 @@ impl Draft {
         if fields.iter().any(|(name, _)| *name == "n") {
             fields.extend(["r", "w"].map(|name| (name, self.value(name))));
         }
-        let result = forms::setup(setup, &fields);
-        self.errors.set(result.as_ref().err().cloned().unwrap_or_default());
-        result.ok()
+        forms::setup(setup, &fields)
     }
 }

@@ -6,12 +6,14 @@ use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::fields::{Field, on_choose, on_submit};
+use crate::kit::text::length;
 use crate::panels::setting_fields::{Draft, grouped, is_live, use_draft};
 use crate::panels::strategy::StrategyForm;
 use crate::run::forms;
 use crate::run::session::Action;
 use crate::run::shown::Shown;
 use crate::run::store::{Dispatch, use_dispatch};
+use crate::run::timeouts::{Misfit, misfit};
 
 const APPLY: &str = "Apply";
 
@@ -160,6 +162,7 @@ fn Form(FormProps { current, live, members, only }: &FormProps) -> Html {
             <div class="actions settings-submit">
                 // The wrong field may be out of view.
                 { for draft.errors(|_| true).iter().map(|error| html! { <p class="error">{ error }</p> }) }
+                { timeout_warning(&draft).unwrap_or_default() }
                 if let Some(spec) = fixed {
                     <p class="hint">{ format!("“{}” needs a new run. {}", spec.label(), say::new_run::UNDO_ABOUT) }</p>
                 }
@@ -168,6 +171,25 @@ fn Form(FormProps { current, live, members, only }: &FormProps) -> Html {
             </div>
         </form>
     }
+}
+
+/// Warns that the network in the form is too slow for its timeouts, and offers longer ones.
+fn timeout_warning(draft: &Draft) -> Option<Html> {
+    let setup = draft.applied(draft.base.clone()).ok()?;
+    let Misfit { round_trip, fields } = misfit(&setup)?;
+    let text = format!(
+        "A round trip to a replica can take {}, but times out after {}. Healthy nodes will be suspected.",
+        length(round_trip),
+        length(setup.config.answer_within),
+    );
+    let draft = draft.clone();
+    let onclick = Callback::from(move |_: MouseEvent| draft.edit(&fields));
+    Some(html! {
+        <div class="settings-warning">
+            <p data-say="text">{ text }</p>
+            <button type="button" class="button is-small" {onclick}>{ "Raise timeouts" }</button>
+        </div>
+    })
 }
 
 /// The fields that a preset fills in.
