@@ -2,11 +2,13 @@
 
 use std::rc::Rc;
 
+use dynamo_check::audit::Unseen;
+use dynamo_core::Versioning;
 use dynamo_lab::csv;
 use dynamo_lab::health::{Interval, Timeline, chart, describe};
 use dynamo_lab::picture::time;
 use dynamo_scene::words::instant;
-use dynamo_sim::{EventId, Time};
+use dynamo_sim::{EventId, Time, TraceEvent};
 use dynamo_words::health as say;
 use yew::prelude::*;
 
@@ -16,10 +18,14 @@ use crate::kit::text::length;
 use crate::platform::theme;
 use crate::run::health::{ADDED, Report};
 use crate::run::session::Action;
+use crate::run::shared::SharedRun;
 use crate::run::store::{Dispatch, use_dispatch};
 
 /// The percentiles of the tail, the highest first.
 const TAILS: [(u64, &str); 3] = [(999, "p99.9"), (990, "p99"), (900, "p90")];
+
+/// How many of the latest responses explain the siblings.
+const LATEST: usize = 100;
 
 /// The props of [`Totals`].
 #[derive(PartialEq, Properties)]
@@ -50,6 +56,9 @@ pub fn Totals(TotalsProps { report }: &TotalsProps) -> Html {
         });
         html! { <button type="button" class="link" {onclick}>{ name }</button> }
     };
+    let session = dispatch.session();
+    let is_free = !session.document.is_lesson() && !report.is_added;
+    let siblings = is_free.then(|| why_siblings(&session.document.run, report.until())).flatten();
     let toggle = {
         let is_open = is_open.clone();
         Callback::from(move |_: MouseEvent| is_open.set(!*is_open))
@@ -57,6 +66,7 @@ pub fn Totals(TotalsProps { report }: &TotalsProps) -> Html {
     html! {
         <section class="totals" aria-label={say::TOTALS}>
             { totals(report) }
+            if let Some(why) = siblings { <p class="hint totals-siblings">{ why }</p> }
             if report.is_added {
                 <p class="hint">{ ADDED }</p>
             } else {
@@ -77,6 +87,40 @@ pub fn Totals(TotalsProps { report }: &TotalsProps) -> Html {
             if *is_open { { for (0..report.runs.len()).map(|run| intervals(report, run, &dispatch)) } }
         </section>
     }
+}
+
+/// The most common reason why the latest puts before a time have created siblings, if any has.
+fn why_siblings(run: &SharedRun, until: Time) -> Option<&'static str> {
+    let (health, run) = (run.health(), run.get());
+    if run.script().setup.config.versions == Versioning::Newest {
+        return None;
+    }
+    let (mut unread, mut overlapping, mut partitioned) = (0, 0, 0);
+    for response in health.responses(until).iter().rev().take(LATEST) {
+        let TraceEvent::OperationEnded { request, .. } = run.trace().get(response.event)?.event
+        else {
+            continue;
+        };
+        for version in health.audit().concurrent(request) {
+            match version.reason {
+                Unseen::Partitioned => partitioned += 1,
+                Unseen::Overlapping => overlapping += 1,
+                _ => unread += 1,
+            }
+        }
+    }
+    Some(match unread.max(overlapping).max(partitioned) {
+        0 => return None,
+        most if most == partitioned => {
+            "Keys get siblings mostly because both sides of the partition write them."
+        }
+        most if most == overlapping => {
+            "Keys get siblings mostly because their puts overlap in time."
+        }
+        _ => {
+            "Keys get siblings mostly because these clients put without reading first. A put replaces only the versions that its client has seen."
+        }
+    })
 }
 
 /// The rows of all runs. Two runs are told apart by a last column.
@@ -187,5 +231,34 @@ fn intervals(report: &Report, run: usize, dispatch: &Dispatch) -> Html {
                 <tbody>{ for timeline.intervals.iter().map(row) }</tbody>
             </table>
         </>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_siblings_of_traffic_are_explained_by_what_made_them() {
+        for (setup, lines, cause) in [
+            ("", "workload clients=3 rate=10 reads=0 keys=1", Some("without reading first")),
+            ("", "workload clients=3 rate=30 reads=1 keys=5", None),
+            ("versions=lww", "workload clients=3 rate=10 reads=0 keys=1", None),
+            ("", "c1 put k a\nat 0s c2 put k b", Some("overlap")),
+            (
+                "",
+                "cut n1 n2 c1 from n3 n4 n5 c2\nat 0s c1 put k a\nat 500ms c2 put k b",
+                Some("partition"),
+            ),
+        ] {
+            let script = format!("dynamo 1\nsetup nodes=5 w=1 {setup}\nat 0s {lines}\nuntil 1s\n");
+            let why =
+                why_siblings(&SharedRun::play(script.parse().expect("a script")), Time(1_000_000));
+            assert_eq!(
+                why.map(|it| it.contains(cause.unwrap_or("?"))),
+                cause.map(|_| true),
+                "{lines}: {why:?}"
+            );
+        }
     }
 }
