@@ -60,9 +60,15 @@ journey("of two impatient presses the second follows the response to the first",
   assert.equal((await ends(page)).at(-1).ended.Found.siblings.length, 1);
 });
 
-journey("a client that has seen nothing of a key is told why it cannot delete it", async ({ page }) => {
-  await ask(page, "Delete", { key: "nothing-here" });
-  await page.getByRole("alert").getByText("get it first").waitFor();
+journey("a client that has seen nothing of a key is offered a get in place of its delete", { hash: "#free" }, async ({ page }) => {
+  await ask(page, "Put");
+  await rested(page);
+  await ask(page, "Delete", { client: "c2" });
+  await page.getByRole("alert").getByText("c2 has seen no version").waitFor();
+  await page.getByRole("button", { name: "Get it first" }).click();
+  // The delete follows the get, even while that is in flight.
+  await ask(page, "Delete");
+  await answer(page).getByText(/^Delete succeeded/).waitFor();
 });
 
 journey("the ring shows the versions of one key, and another key can be chosen", async ({ page }) => {

@@ -1,23 +1,27 @@
 //! The form for writing and reading, with the answer.
 
-use dynamo_core::{ClientId, Key, NodeId, Quorum, RequestId};
+mod options;
+
+use dynamo_core::{ClientId, Key, RequestId};
 use dynamo_scene::replicas::latest_request;
-use dynamo_sim::{Command, View};
+use dynamo_sim::Command;
 use dynamo_words as say;
+use options::{Options, node_labels};
 use yew::prelude::*;
 
-use crate::kit::fields::{Field, on_choose, on_submit, on_type, use_select};
+use crate::kit::fields::{Field, on_submit, on_type, use_select};
 use crate::kit::hooks::{WIDE, find, focus_first, use_media};
+use crate::kit::text::text;
 use crate::panels::answer::Answer;
 use crate::panels::merge;
 use crate::run::forms::{OperationErrors, OperationForm, Verb};
 use crate::run::index::{FIRST_WORKLOAD_KEY, clients};
-use crate::run::proposal;
 use crate::run::selection::Mode;
-use crate::run::session::Action;
+use crate::run::session::{Action, Session};
 use crate::run::shared::SharedRun;
 use crate::run::shown::Shown;
 use crate::run::store::use_dispatch;
+use crate::run::{problems, proposal};
 
 fn first_form(shown: &Shown) -> OperationForm {
     let key = shown.focus.as_ref().map_or(FIRST_WORKLOAD_KEY, |key| key.as_str()).to_string();
@@ -75,26 +79,58 @@ pub fn Write(props: &WriteProps) -> Html {
     });
     // Once the user has typed a value, none is proposed.
     let typed = use_state_eq(|| None::<String>);
-    let proposed =
-        || Some(proposal::value(&shown.view, &Key::new(form.key.as_str()).ok()?, *client));
-    let value = (*typed).clone().or_else(proposed).unwrap_or_default();
-    let on_value = use_callback(typed.setter(), |text, typed| typed.set(Some(text)));
+    let key = Key::new(form.key.as_str()).ok();
+    let proposed = |key: &Key| {
+        proposal::retry(&shown.view, key, *client)
+            .unwrap_or_else(|| proposal::value(&shown.view, key, *client))
+    };
+    let value = (*typed).clone().or_else(|| key.as_ref().map(proposed)).unwrap_or_default();
+    // A typed value follows later versions once it has been put, and until it is edited again.
+    let is_edited = use_mut_ref(|| false);
+    let newest = key.as_ref().and_then(|key| shown.view.minted.get(key)?.last().copied());
+    use_effect_with(newest, {
+        let (typed, view, is_edited) = (typed.clone(), shown.view.clone(), is_edited.clone());
+        move |_| {
+            let old = key.as_ref().zip(typed.as_ref()).filter(|_| !*is_edited.borrow());
+            if let Some(new) = old.and_then(|(key, old)| proposal::successor(&view, key, old)) {
+                typed.set(Some(new));
+            }
+        }
+    });
+    let on_value = use_callback(typed.setter(), {
+        let is_edited = is_edited.clone();
+        move |text, typed| {
+            // A reload restores the field without the focus.
+            is_edited.replace(find("#put-value:focus").is_some());
+            typed.set(Some(text));
+        }
+    });
     // An error is about what was typed before.
     use_effect_with(((*form).clone(), (*typed).clone()), {
         let errors = errors.setter();
         move |_| errors.set(OperationErrors::default())
     });
+    // The run in which a delete lacked its context. Any other action withdraws the offer to read.
+    let unread = use_state_eq(|| None::<(SharedRun, ClientId, OperationForm)>);
+    let is_unread = unread.as_ref().is_some_and(|(run, of, asked)| {
+        run.is_same_run(&shown.run) && *of == *client && asked.key == form.key
+    });
     let n = shown.view.settings.quorum.n();
     let ask =
         use_callback((*client, OperationForm { value: value.clone(), ..(*form).clone() }, n), {
-            let (errors, dispatch) = (errors.setter(), dispatch.clone());
+            let (errors, unread, dispatch) = (errors.setter(), unread.setter(), dispatch.clone());
             move |verb: Verb, (client, form, n)| {
                 let request = RequestId { client: *client, operation: 0 };
                 match form.command(verb, request, *n) {
                     Ok(command) => {
                         errors.set(OperationErrors::default());
-                        if let Command::Operation(request) = command {
-                            dispatch.dispatch(Action::Request(request));
+                        *is_edited.borrow_mut() &= verb != Verb::Put;
+                        let Command::Operation(request) = command else { return };
+                        let (action, session) = (Action::Request(request), dispatch.session());
+                        if verb == Verb::Delete && lacks_context(&session, action.clone()) {
+                            unread.set(Some((session.document.run.clone(), *client, form.clone())));
+                        } else {
+                            dispatch.dispatch(action);
                         }
                     }
                     Err(wrong) => errors.set(wrong),
@@ -114,6 +150,7 @@ pub fn Write(props: &WriteProps) -> Html {
             value.emit(text);
             focus_first("#put-value");
         });
+    let offer = is_unread.then(|| read_first(*client, &form, ask.reform(|_| Verb::Get)));
     let submit = {
         let ask = ask.clone();
         on_submit(move || ask.emit(Verb::Put))
@@ -131,11 +168,36 @@ pub fn Write(props: &WriteProps) -> Html {
             </form>
             { props.faults.clone().unwrap_or_default() }
             <div class="write-result" data-empty="Results appear here.">
-                if has_result { <Answer shown={shown.clone()} client={*client} {on_edit} /> }
-                { merge::offer(shown, &dispatch, *client, select_client) }
+                if let Some(offer) = offer {
+                    { offer }
+                } else {
+                    if has_result { <Answer shown={shown.clone()} client={*client} {on_edit} /> }
+                    { merge::offer(shown, &dispatch, *client, select_client) }
+                }
             </div>
             <div class="write-after">{ props.children.clone() }</div>
         </section>
+    }
+}
+
+/// Whether a delete would be refused. It follows its client's request in flight, so only the
+/// session can tell.
+fn lacks_context(session: &Session, delete: Action) -> bool {
+    let notice = session.reduce(delete).notice.filter(|it| Some(it) != session.notice.as_ref());
+    notice.is_some_and(|it| it.is_error && problems::lacks_context(&it.text))
+}
+
+/// Says why a client cannot delete a key, and offers to read it.
+fn read_first(client: ClientId, form: &OperationForm, onclick: Callback<MouseEvent>) -> Html {
+    html! {
+        <div class="answer read-first">
+            if form.forgets {
+                <p role="alert">{ format!("A delete needs a context. Turn off “{}” under More options.", say::client::BLIND_WRITE) }</p>
+            } else {
+                <p role="alert">{ format!("{client} has seen no version of this key, and a delete removes only those that its client has seen.") }</p>
+                <button type="button" class="button is-small is-main" {onclick}>{ "Get it first" }</button>
+            }
+        </div>
     }
 }
 
@@ -190,15 +252,18 @@ fn Request(props: &RequestProps) -> Html {
             put.emit(Verb::Put);
         }
     };
+    // The field may show only a line or two, which should be the first.
+    let onblur = |_| find("#put-value").iter().for_each(|field| field.set_scroll_top(0));
     let (key_length, lines) = (form.key.chars().count(), value.chars().count().div_ceil(LINE));
     let is_long = key_length > SHORT_KEY || lines > 1 || value.contains('\n');
     // Only an `input` can suggest keys, and it cannot wrap.
-    let whole_key = if key_length > LINE { form.key.as_str() } else { "" };
+    let is_cut = key_length > LINE && Key::new(form.key.as_str()).is_ok();
+    let whole_key = if is_cut { text(&form.key) } else { String::new() };
     html! {
         <>
-            <div class={classes!("request-fields", is_long.then_some("is-long"))}>
+            <div class={classes!("request-fields", is_long.then_some("is-long"), (key_length > SHORT_KEY).then_some("has-long-key"))}>
                 <Client key="client" run={run.clone()} client={client.clone()} />
-                { Field { id: "put-key", label: say::common::KEY, error: errors.key.as_deref(), hint: whole_key, ..Field::default() }.around(html! { <>
+                { Field { id: "put-key", label: say::common::KEY, error: errors.key.as_deref(), hint: &whole_key, ..Field::default() }.around(html! { <>
                     <input id="put-key" class="input" list="known-keys" autocomplete="off" spellcheck="false"
                         autocapitalize="none" aria-describedby="put-key-more" value={form.key.clone()}
                         oninput={on_type(on_key)} />
@@ -207,7 +272,7 @@ fn Request(props: &RequestProps) -> Html {
                     </datalist>
                 </> }) }
                 { Field { id: "put-value", label: say::play::VALUE, error: errors.value.as_deref(), ..Field::default() }.around(html! {
-                    <textarea id="put-value" class="input" rows={lines.clamp(1, 5).to_string()} enterkeyhint="send" {onkeydown} autocomplete="off" spellcheck="false"
+                    <textarea id="put-value" class="input" rows={lines.clamp(1, 5).to_string()} enterkeyhint="send" {onkeydown} {onblur} autocomplete="off" spellcheck="false"
                         autocapitalize="none" aria-describedby="put-value-more" value={value.clone()}
                         oninput={on_type(move |text| on_value.emit(text))} />
                 }) }
@@ -264,63 +329,5 @@ fn Client(props: &ClientProps) -> Html {
                 }) }
             </select>
         </div>
-    }
-}
-
-fn node_labels(view: &View) -> Vec<(NodeId, String)> {
-    let label = |name, is_up| if is_up { name } else { say::client::is_down(name) };
-    view.nodes.iter().map(|(id, node)| (*id, label(view.name(*id), node.is_up()))).collect()
-}
-
-#[derive(Clone, PartialEq, Properties)]
-struct OptionsProps {
-    quorum: Quorum,
-    nodes: Vec<(NodeId, String)>,
-    form: FormState,
-    errors: UseStateHandle<OperationErrors>,
-}
-
-/// The node to ask, R and W, and whether to write without the context.
-#[component]
-fn Options(props: &OptionsProps) -> Html {
-    let OptionsProps { quorum, nodes, form, errors } = props;
-    let number = |id: &'static str,
-                  label: &'static str,
-                  value: &str,
-                  now: u8,
-                  then: fn(&mut OperationForm, String)| {
-        Field { id, label, class: "is-small", ..Field::default() }.around(html! {
-            <input {id} class="input" inputmode="numeric" autocomplete="off" placeholder={now.to_string()}
-                aria-describedby="put-needed-more" value={value.to_string()} oninput={on_type(change(form, then))} />
-        })
-    };
-    let forgets = {
-        let form = form.clone();
-        Callback::from(move |_: Event| {
-            form.set(OperationForm { forgets: !form.forgets, ..(*form).clone() });
-        })
-    };
-    html! {
-        <>
-            <div class="row">
-                { Field { id: "put-via", label: say::client::VIA, ..Field::default() }.around(html! {
-                    <select id="put-via" class="input" onchange={on_choose(change(form, |form, text| form.via = text))}>
-                        <option value="" selected={form.via.is_empty()}>{ say::client::ANY_NODE }</option>
-                        { for nodes.iter().map(|(node, label)| html! {
-                            <option key={node.0} value={node.to_string()} selected={form.via == node.to_string()}>{ label }</option>
-                        }) }
-                    </select>
-                }) }
-                { number("put-r", say::client::R_FOR_GET, &form.r, quorum.r(), |form, text| form.r = text) }
-                { number("put-w", say::client::W_FOR_PUT, &form.w, quorum.w(), |form, text| form.w = text) }
-            </div>
-            <div id="put-needed-more" class="field-more">
-                if let Some(error) = &errors.needed { <p class="error" role="alert">{ error }</p> }
-            </div>
-            <label class="check">
-                <input type="checkbox" checked={form.forgets} onchange={forgets} />
-                <span>{ say::client::BLIND_WRITE }<span class="hint">{ say::client::BLIND_WRITE_ABOUT }</span></span>
-            </label>
-        </>
     }
 }

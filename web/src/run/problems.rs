@@ -2,10 +2,12 @@
 
 use dynamo_sim::script::MAX_TIME;
 use dynamo_sim::timeline::MAX_BYTES;
+use dynamo_sim::trace::Refused;
 use dynamo_sim::world::MAX_RECORDS;
 use dynamo_sim::{Time, TraceEvent, idle, transcript};
 use dynamo_words as say;
 
+use crate::kit::text::text;
 use crate::run::shared::SharedRun;
 use crate::words::search;
 
@@ -46,19 +48,24 @@ pub fn newly_refused(old: &SharedRun, new: &SharedRun) -> Vec<RefusedLine> {
 /// Says why a command was refused.
 pub fn refused(refused: &RefusedLine) -> String {
     let RefusedLine { act, why, .. } = refused;
-    say::act::refused(act, why)
+    say::act::refused(text(act), why)
+}
+
+/// Whether a notice says that a delete was refused because its client has no context.
+pub fn lacks_context(notice: &str) -> bool {
+    notice.contains(&transcript::refused(&Refused::NothingSeen))
 }
 
 /// Says why a command of a branch cannot be applied.
 pub fn does_not_apply(refused: &RefusedLine) -> String {
     let RefusedLine { act, why, .. } = refused;
-    say::act::does_not_apply(act, why)
+    say::act::does_not_apply(text(act), why)
 }
 
 /// Lists the commands that are refused because of an earlier one.
 pub fn no_longer_apply(acts: &[RefusedLine]) -> String {
     const MOST: usize = 3;
-    let act = |RefusedLine { act, why, .. }: &RefusedLine| format!("“{act}”: {why}");
+    let act = |RefusedLine { act, why, .. }: &RefusedLine| format!("“{}”: {why}", text(act));
     let told = acts.iter().take(MOST).map(act).collect::<Vec<_>>().join("; ");
     let end = if acts.len() > MOST { "; …" } else { "." };
     format!("{}: {told}{end}", say::act::no_longer_apply(acts.len()))

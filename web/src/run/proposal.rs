@@ -2,7 +2,7 @@
 
 use dynamo_core::{ClientId, Key, RequestId};
 use dynamo_sim::View;
-use dynamo_sim::trace::Access;
+use dynamo_sim::trace::{Access, Ended};
 use itertools::Itertools;
 
 /// Short, so that two lists still differ on a narrow chip.
@@ -57,14 +57,34 @@ pub(super) fn is_shopping_list(value: &str) -> bool {
         .all(|it| ITEMS.contains(&it) || OTHER_ITEMS.contains(&it) || it.starts_with("item "))
 }
 
+/// The value of a client's last request, if that was a put of this key that failed or timed out.
+/// Another put is then a retry.
+pub fn retry(view: &View, key: &Key, client: ClientId) -> Option<String> {
+    let (put, last) = view.requests.last_of(client).filter(|it| it.1.started.key == *key)?;
+    let has_failed = matches!(last.ended, Some((_, Ended::Failed(_) | Ended::Unknown(_), _)));
+    by_hand(view, put).filter(|_| has_failed).map(String::from)
+}
+
+/// The value of a key's newest version, if `value` is that of an earlier one. Putting that again
+/// would revert the newest, such as a merge.
+pub fn successor(view: &View, key: &Key, value: &str) -> Option<String> {
+    let (newest, earlier) = view.minted.get(key)?.split_last()?;
+    let mut earlier = earlier.iter().rev().take(MOST_SEARCHED);
+    let is_old = earlier.any(|put| written(view, *put) == Some(value));
+    by_hand(view, *newest).filter(|_| is_old).map(String::from)
+}
+
+/// A workload writes the names of its requests, which nobody has typed.
+fn by_hand(view: &View, put: RequestId) -> Option<&str> {
+    written(view, put).filter(|it| *it != put.to_string())
+}
+
 /// What a client has read of a key, extended by an item that no version has had. A value that the
 /// user has made up is proposed unchanged.
 pub fn value(view: &View, key: &Key, client: ClientId) -> String {
     let held = held(view, key, client);
     let minted = view.minted.get(key).map_or(&[][..], |it| it.as_slice());
-    // A workload writes the names of its requests, which nobody has typed.
-    let by_hand = |put: &RequestId| written(view, *put).filter(|it| *it != put.to_string());
-    let last = held.last().or(minted.last()).and_then(by_hand);
+    let last = held.last().or(minted.last()).and_then(|put| by_hand(view, *put));
     if let Some(own) = last.filter(|it| !is_shopping_list(it)) {
         return own.into();
     }

@@ -1,0 +1,70 @@
+//! The rarer fields of a request, under "More options".
+
+use dynamo_core::{NodeId, Quorum};
+use dynamo_sim::View;
+use dynamo_words as say;
+use yew::prelude::*;
+
+use super::{FormState, change};
+use crate::kit::fields::{Field, on_choose, on_type};
+use crate::run::forms::{OperationErrors, OperationForm};
+
+/// Each node with its name in the list.
+pub fn node_labels(view: &View) -> Vec<(NodeId, String)> {
+    let label = |name, is_up| if is_up { name } else { say::client::is_down(name) };
+    view.nodes.iter().map(|(id, node)| (*id, label(view.name(*id), node.is_up()))).collect()
+}
+
+/// The props of [`Options`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct OptionsProps {
+    pub quorum: Quorum,
+    pub nodes: Vec<(NodeId, String)>,
+    pub form: FormState,
+    pub errors: UseStateHandle<OperationErrors>,
+}
+
+/// The node to ask, R and W, and whether to write without the context.
+#[component]
+pub fn Options(props: &OptionsProps) -> Html {
+    let OptionsProps { quorum, nodes, form, errors } = props;
+    let number = |id: &'static str,
+                  label: &'static str,
+                  value: &str,
+                  now: u8,
+                  then: fn(&mut OperationForm, String)| {
+        Field { id, label, class: "is-small", ..Field::default() }.around(html! {
+            <input {id} class="input" inputmode="numeric" autocomplete="off" placeholder={now.to_string()}
+                aria-describedby="put-needed-more" value={value.to_string()} oninput={on_type(change(form, then))} />
+        })
+    };
+    let forgets = {
+        let form = form.clone();
+        Callback::from(move |_: Event| {
+            form.set(OperationForm { forgets: !form.forgets, ..(*form).clone() });
+        })
+    };
+    html! {
+        <>
+            <div class="row">
+                { Field { id: "put-via", label: say::client::VIA, ..Field::default() }.around(html! {
+                    <select id="put-via" class="input" onchange={on_choose(change(form, |form, text| form.via = text))}>
+                        <option value="" selected={form.via.is_empty()}>{ say::client::ANY_NODE }</option>
+                        { for nodes.iter().map(|(node, label)| html! {
+                            <option key={node.0} value={node.to_string()} selected={form.via == node.to_string()}>{ label }</option>
+                        }) }
+                    </select>
+                }) }
+                { number("put-r", say::client::R_FOR_GET, &form.r, quorum.r(), |form, text| form.r = text) }
+                { number("put-w", say::client::W_FOR_PUT, &form.w, quorum.w(), |form, text| form.w = text) }
+            </div>
+            <div id="put-needed-more" class="field-more">
+                if let Some(error) = &errors.needed { <p class="error" role="alert">{ error }</p> }
+            </div>
+            <label class="check">
+                <input type="checkbox" checked={form.forgets} onchange={forgets} />
+                <span>{ say::client::BLIND_WRITE }<span class="hint">{ say::client::BLIND_WRITE_ABOUT }</span></span>
+            </label>
+        </>
+    }
+}
