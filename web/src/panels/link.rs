@@ -91,9 +91,11 @@ pub fn LinkForm(props: &LinkFormProps) -> Html {
                 <p class="hint" data-say="text">{ state(shown, from, to) }</p>
                 <div class="actions">
                     <button type="submit" class="button is-main">{ say::one_link::CHANGE }</button>
-                    { button(say::one_link::CUT, Command::Cut(one_way())) }
-                    { button(say::one_link::HEAL, Command::HealLinks(one_way())) }
-                    { button(say::one_link::AS_ALL, Command::Link(LinkCommand::usual(from, to))) }
+                    if from != to {
+                        { button(say::one_link::CUT, Command::Cut(one_way())) }
+                        { button(say::one_link::HEAL, Command::HealLinks(one_way())) }
+                        { button(say::one_link::AS_ALL, Command::Link(LinkCommand::usual(from, to))) }
+                    }
                 </div>
             </form>
         </section>
