@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { FAST } from "./frame-clock.mjs";
 import { journey } from "./journey.mjs";
-import { answer, ask, button, notice, rested, text } from "./page.mjs";
+import { answer, ask, button, rested, text } from "./page.mjs";
 import { FREE, perform, rendered, rows, view } from "./views.mjs";
 
 const statuses = async (page) => (await rendered(page)).locator(".replicas .state").allTextContents();
@@ -46,10 +46,8 @@ journey("a put succeeds right after N, R and W are set to 5, 4 and 4", FREE, asy
 journey("a change of N that waits for a crashed node says so, and W cannot outrun it", FREE, async ({ page }) => {
   await perform(page, "Crash a replica");
   await quorum(page, "N").selectOption("5");
-  await quorum(page, "W").selectOption("4");
-  await notice(page).getByText("choose at most 3").waitFor();
   await page.locator(".cluster-status").getByText("is waiting for n3").waitFor();
-  assert.equal(await quorum(page, "W").inputValue(), "2");
+  assert.deepEqual(await quorum(page, "W").locator("option").allTextContents(), ["1", "2", "3"]);
 });
 
 journey("a strict quorum fails in a partition and succeeds after healing; reset can be undone and redone", { ...FREE, frame: FAST }, async ({ page }) => {

@@ -17,6 +17,7 @@ pub mod index;
 pub mod insight;
 pub mod look;
 pub mod merge;
+pub mod offers;
 pub mod pair;
 pub mod plan;
 pub mod player;

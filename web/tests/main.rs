@@ -2,6 +2,7 @@
 
 mod actions;
 mod chapters;
+mod clicks;
 mod figures;
 mod grades;
 mod habits;

@@ -1,5 +1,6 @@
 //! Fields of forms.
 
+use gloo_timers::callback::Timeout;
 use web_sys::{
     Element, EventInit, HtmlButtonElement, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement,
 };
@@ -163,20 +164,72 @@ pub struct NumberChoiceProps {
     pub most: u8,
     /// Called with the chosen number.
     pub on_choose: Callback<u8>,
+    /// The numbers to offer, if not all up to the highest.
+    #[prop_or_default]
+    pub only: &'static [u8],
+    /// What the list shows in place of the current number.
+    #[prop_or_default]
+    pub other: Option<&'static str>,
+    /// Whether a choice with the keyboard waits for Enter, because it starts a long action. In a
+    /// closed list, every arrow key is a choice.
+    #[prop_or_default]
+    pub is_costly: bool,
+    /// Why no other number can be chosen now.
+    #[prop_or_default]
+    pub obstacle: Option<String>,
 }
 
 /// A list of the numbers from 1.
 #[component]
 pub fn NumberChoice(props: &NumberChoiceProps) -> Html {
-    let chosen = props.on_choose.filter_reform(|text: String| text.parse().ok());
-    let (node, onchange) =
-        use_select(props.now.to_string(), Callback::from(move |text| _ = chosen.emit(text)));
+    let NumberChoiceProps { label, about, now, most, only, other, is_costly, obstacle, .. } = props;
+    let (pending, is_key_down) = (use_state_eq(|| None::<String>), use_mut_ref(|| false));
+    let now_text = other.map_or_else(|| now.to_string(), String::from);
+    let shown = (*pending).clone().unwrap_or_else(|| now_text.clone());
+    let apply = {
+        let (pending, on_choose) = (pending.setter(), props.on_choose.clone());
+        Callback::from(move |text: Option<String>| {
+            pending.set(None);
+            text.and_then(|it| it.parse().ok()).into_iter().for_each(|it| on_choose.emit(it));
+        })
+    };
+    let choose = {
+        let (apply, pending, is_key_down) = (apply.clone(), pending.setter(), is_key_down.clone());
+        Callback::from(move |text: String| match *is_key_down.borrow() {
+            true => pending.set(Some(text).filter(|it| *it != now_text)),
+            false => apply.emit(Some(text)),
+        })
+    };
+    let (node, onchange) = use_select(shown.clone(), choose);
+    let onkeydown = is_costly.then(|| {
+        let (apply, pending) = (apply.clone(), (*pending).clone());
+        Callback::from(move |event: KeyboardEvent| {
+            if pending.is_some() && ["Enter", "Escape"].contains(&event.key().as_str()) {
+                event.prevent_default();
+                event.stop_propagation();
+                return apply.emit(pending.clone().filter(|_| event.key() == "Enter"));
+            }
+            // A key that opens the list has no `keyup` here, and a choice from that list is final.
+            let is_key_down = is_key_down.clone();
+            is_key_down.replace(event.key() != "Enter");
+            Timeout::new(0, move || _ = is_key_down.replace(false)).forget();
+        })
+    });
+    let onblur = pending.is_some().then(|| {
+        apply.reform({
+            let pending = (*pending).clone();
+            move |_: FocusEvent| pending.clone()
+        })
+    });
+    let is_listed = |it: &u8| only.is_empty() || only.contains(it) || it == now && other.is_none();
+    let numbers = (1..=*most.max(now)).filter(is_listed).map(|it| it.to_string());
     html! {
-        <label class="labelled" title={&props.about}>
-            { &props.label }
-            <select ref={node} class="input" aria-label={&props.about} {onchange}>
-                { for (1..=props.most).map(|it| html! { <option selected={it == props.now}>{ it }</option> }) }
+        <label class="labelled" title={obstacle.clone().unwrap_or_else(|| about.to_string())}>
+            { label }
+            <select ref={node} class="input" aria-label={about} aria-disabled={obstacle.as_ref().map(|_| "true")} {onchange} {onkeydown} {onblur}>
+                { for other.map(String::from).into_iter().chain(numbers).map(|it| html! { <option selected={it == shown}>{ it }</option> }) }
             </select>
+            if pending.is_some() { <span class="pending" role="status">{ "Press Enter to apply" }</span> }
         </label>
     }
 }

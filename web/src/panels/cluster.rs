@@ -1,10 +1,14 @@
 //! The main controls of free play: N, R, W, membership and the most common faults.
 
-use dynamo_core::{Change, NodeId, Quorum, Strategy, Strictness};
+mod ailing;
+mod versioning;
+
+use dynamo_core::{Key, NodeId, Quorum, Strictness, Versioning};
 use dynamo_scene::Pick;
 use dynamo_scene::members::change_named;
 use dynamo_scene::words::Names;
 use dynamo_sim::script::{Setting, Workload};
+use dynamo_sim::view::NodeView;
 use dynamo_sim::{Command, View};
 use dynamo_words as say;
 use itertools::Itertools;
@@ -14,17 +18,20 @@ use super::ring::{RingProps, RingSettings};
 use crate::kit::fields::{NumberChoice, switch};
 use crate::panels::merge::CreateConflict;
 use crate::run::cluster::{is_changing, unreachable};
+use crate::run::index::FIRST_WORKLOAD_KEY;
+use crate::run::offers::{self, obstacle};
 use crate::run::presets::Preset;
 use crate::run::selection::Mode;
 use crate::run::session::Action;
 use crate::run::shown::Shown;
 use crate::run::store::use_dispatch;
-use crate::run::things::process_button;
 use crate::run::tool::Tool;
 use crate::words;
 
 /// How many keys one press adds.
 const BATCH: u16 = 48;
+
+const SLOW: &str = "Slow a replica";
 
 /// Which controls are shown. A phone has the most common faults directly below the ring.
 #[derive(Clone, Copy, Default, PartialEq)]
@@ -45,7 +52,8 @@ pub enum Part {
 pub struct ClusterProps {
     /// The run at the current moment.
     pub shown: Shown,
-    /// Whether Reset is offered. In a lesson or an embed, it would discard the author's setup.
+    /// Whether this is free play, which has Reset and a few more controls. A lesson or an embed keeps
+    /// its author's setup.
     pub can_reset: bool,
     /// Which controls are shown.
     #[prop_or_default]
@@ -55,18 +63,38 @@ pub struct ClusterProps {
 /// The controls. They are rendered again only when what they show changes.
 #[component]
 pub fn ClusterControls(ClusterProps { shown, can_reset, part }: &ClusterProps) -> Html {
-    let view = &shown.view;
+    let (view, is_playing) = (&shown.view, use_dispatch().session().player.is_playing());
     let loads = &shown.run.index().loads;
-    let down = view.nodes.iter().filter(|(_, node)| !node.is_up());
+    let Some(key) = shown.focus.clone().or_else(|| Key::new(FIRST_WORKLOAD_KEY).ok()) else {
+        return Html::default();
+    };
+    let nodes = |is_it: fn(&NodeView) -> bool| {
+        let nodes = view.nodes.iter().filter(|(_, node)| is_it(node));
+        nodes.map(|(id, _)| (*id, view.name(*id))).collect()
+    };
+    let selected = if let Some(Pick::Node(node)) = shown.pick { Some(node) } else { None };
+    let removable = offers::removable(view, selected).filter(|_| shown.mode != Mode::Key);
+    // A change back to the N in effect is the one most likely to be refused.
+    let other_n = [view.ring.replicas(view.founding.n()), 1]
+        .into_iter()
+        .find(|n| *n != view.settings.quorum.n());
+    let other_n = Preset::Replicas(other_n.unwrap_or(2));
+    let last = removable.map_or(Preset::Conflict, Preset::RemoveNode);
+    let presets = [Preset::CrashReplica, Preset::Partition, Preset::AddNode, other_n, last];
     let props = ControlsProps {
         quorum: view.settings.quorum,
         strictness: view.settings.strictness,
-        members: u8::try_from(view.ring.members().len()).unwrap_or(u8::MAX),
+        is_lww: view.settings.config.versions == Versioning::Newest,
+        limits: offers::quorum_limits(view),
+        obstacles: presets.map(|preset| obstacle(view, &key, preset)),
+        slow_replica: offers::slow_replica(view, &key),
+        removable: removable.map(|id| (id, view.name(id))),
         mode: shown.mode,
         is_scaling: is_scaling(shown),
-        ring: ring_settings(shown),
+        ring: ring_settings(shown, &key, is_playing),
         is_partitioned: !view.links.cuts.is_empty(),
-        down: down.map(|(id, _)| (*id, view.name(*id))).collect(),
+        down: nodes(|node| !node.is_up()),
+        slow: nodes(|node| node.is_up() && node.machine.slow > 1),
         change: change_status(view),
         traffic: loads.at(view.moment),
         next_traffic: loads.next_traffic(view.moment),
@@ -81,26 +109,19 @@ pub fn is_scaling(shown: &Shown) -> bool {
     shown.mode != Mode::Key && shown.report.is_none()
 }
 
-/// What the controls of All keys and Gossip apply to.
-fn ring_settings(shown: &Shown) -> Option<RingProps> {
+/// What the lists of All keys apply to.
+fn ring_settings(shown: &Shown, key: &Key, is_playing: bool) -> Option<RingProps> {
     let (view, members) = (&shown.view, shown.view.ring.members());
     let selected = members.iter().find(|it| shown.pick == Some(Pick::Node(it.node)));
-    let member = selected.or(members.last()).filter(|_| shown.mode != Mode::Key)?;
+    let member = selected.or(members.last()).filter(|_| shown.mode == Mode::Keys)?;
+    let others = [Preset::Tokens(0), Preset::Weight(member.node, 0)];
     Some(RingProps {
-        strategy: requested_strategy(view),
+        strategy: offers::requested_strategy(view),
         is_even: view.ring.layout().even,
         node: (member.node, view.name(member.node), member.weight),
-        replicas: [view.settings.quorum.n(), u8::try_from(members.len()).unwrap_or(u8::MAX)],
+        is_busy: is_playing || is_changing(view),
+        obstacles: others.map(|preset| obstacle(view, key, preset)),
     })
-}
-
-/// The partitioning strategy once all membership changes are complete.
-fn requested_strategy(view: &View) -> Strategy {
-    let last = view.newest().history.iter().rev().find_map(|(_, entry)| match entry.change {
-        Change::Strategy(strategy) => Some(strategy),
-        _ => None,
-    });
-    last.unwrap_or(view.ring.strategy())
 }
 
 /// The membership change in progress, and what blocks it.
@@ -122,12 +143,20 @@ fn change_status(view: &View) -> Option<String> {
 struct ControlsProps {
     quorum: Quorum,
     strictness: Strictness,
-    members: u8,
+    is_lww: bool,
+    /// The highest N, and the highest R or W.
+    limits: [u8; 2],
+    /// What prevents a crash, a partition, a new node, another N, and a removal or else a conflict.
+    obstacles: [Option<String>; 5],
+    slow_replica: Option<Command>,
+    /// The node that Remove applies to, in the modes that have it.
+    removable: Option<(NodeId, String)>,
     mode: Mode,
     is_scaling: bool,
     ring: Option<RingProps>,
     is_partitioned: bool,
     down: Vec<(NodeId, String)>,
+    slow: Vec<(NodeId, String)>,
     change: Option<String>,
     /// The running workload, and the one that the switch would start.
     traffic: Option<Workload>,
@@ -145,51 +174,73 @@ fn Controls(props: &ControlsProps) -> Html {
     };
     let set = send.reform(|setting| Action::Do(Command::Set(setting)));
     let preset = send.reform(Action::Preset);
-    let button = |name: &str, action: Action| {
+    // A button that cannot work keeps its place, and says why.
+    let offer = |text: &str, label: Option<String>, action: Action, obstacle: &Option<String>| {
+        let onclick = dispatch.callback::<MouseEvent>(obstacle.clone().map_or(action, Action::Say));
         html! {
-            <button type="button" class="button" onclick={dispatch.callback::<MouseEvent>(action)}>{ name }</button>
+            <button type="button" class="button" aria-label={label} aria-disabled={obstacle.as_ref().map(|_| "true")}
+                title={obstacle.clone()} {onclick}>{ text }</button>
         }
     };
+    let button = |text: &str, preset, obstacle| offer(text, None, Action::Preset(preset), obstacle);
+    let [no_crash, no_partition, no_join, no_other_n, no_last] = &props.obstacles;
     let (n, r, w) = props.quorum.into();
     let is_sloppy = matches!(props.strictness, Strictness::Sloppy | Strictness::Primaries(_));
     let mode =
         |is_sloppy| Setting::Mode(if is_sloppy { Strictness::Sloppy } else { Strictness::Strict });
     let network = match props.is_partitioned {
-        true => button(say::controls::HEAL, Action::Do(Command::Heal)),
-        false => button(say::controls::PARTITION, Action::Preset(Preset::Partition)),
+        true => offer(say::controls::HEAL, None, Action::Do(Command::Heal), &None),
+        false => button(say::controls::PARTITION, Preset::Partition, no_partition),
     };
-    let crash = button(say::controls::CRASH, Action::Preset(Preset::CrashReplica));
-    let add = button(say::controls::ADD_NODE, Action::Preset(Preset::AddNode));
-    // Under traffic, the quorum decides what clients experience in any mode.
-    let has_quorum = props.mode == Mode::Key || props.traffic.is_some();
-    let ring = props.ring.clone().filter(|_| props.mode == Mode::Keys && !has_quorum);
-    let members = match &props.ring {
-        Some(_) if props.mode == Mode::Keys => [button("Add keys", Action::AddKeys(BATCH)), add],
-        None => [html! { <CreateConflict /> }, add],
-        Some(RingProps { node: (node, name, _), .. }) => {
-            [button(&format!("Remove {name}"), Action::Preset(Preset::RemoveNode(*node))), add]
+    let crash = button(say::controls::CRASH, Preset::CrashReplica, no_crash);
+    let add = button(say::controls::ADD_NODE, Preset::AddNode, no_join);
+    let remove = props
+        .removable
+        .as_ref()
+        .map(|(node, name)| button(&format!("Remove {name}"), Preset::RemoveNode(*node), no_last));
+    let members = match remove {
+        Some(remove) if props.mode == Mode::Keys => {
+            vec![offer("Add keys", None, Action::AddKeys(BATCH), &None), add, remove]
         }
+        Some(remove) => vec![remove, add],
+        None if no_last.is_some() => {
+            vec![button(say::controls::CONFLICT, Preset::Conflict, no_last), add]
+        }
+        None => vec![html! { <CreateConflict /> }, add],
     };
-    let remove = props.ring.as_ref().filter(|_| props.mode == Mode::Keys).map(|it| {
-        button(&format!("Remove {}", it.node.1), Action::Preset(Preset::RemoveNode(it.node.0)))
-    });
     if props.part == Part::Members {
-        return html! { <div class="quick-faults" role="group" aria-label={say::controls::CLUSTER}>{ for members }{ for remove }</div> };
+        return html! { <div class="quick-faults" role="group" aria-label={say::controls::CLUSTER}>{ for members }</div> };
     }
     if props.part == Part::Faults {
-        let (label, name, action) = match props.down.first() {
-            Some((id, name)) => {
-                ("Restart", say::next::restart(name), Action::Do(Command::Restart(*id)))
-            }
-            None => ("Crash", say::controls::CRASH.into(), Action::Preset(Preset::CrashReplica)),
+        let process = match props.down.first() {
+            Some((id, name)) => offer(
+                "Restart",
+                Some(say::next::restart(name)),
+                Action::Do(Command::Restart(*id)),
+                &None,
+            ),
+            None => offer(
+                "Crash",
+                Some(say::controls::CRASH.into()),
+                Action::Preset(Preset::CrashReplica),
+                no_crash,
+            ),
         };
-        return html! {
-            <div class="quick-faults" role="group" aria-label={say::toolbox::FAULTS}>
-                <button type="button" class="button" aria-label={name} onclick={dispatch.callback::<MouseEvent>(action)}>{ label }</button>
-                { network }
-            </div>
-        };
+        return html! { <div class="quick-faults" role="group" aria-label={say::toolbox::FAULTS}>{ process }{ network }</div> };
     }
+    let (slow, no_slow) = match props.slow_replica.clone() {
+        Some(command) => (Action::Do(command), None),
+        None => (Action::Pause, Some("Every primary replica of this key is slow or down.".into())),
+    };
+    // Under traffic, the quorum decides what clients experience in any mode.
+    let has_quorum = props.mode == Mode::Key || props.traffic.is_some();
+    let [most_n, most] = props.limits;
+    let replicas = |label: &'static str| {
+        html! {
+            <NumberChoice {label} about={say::controls::N} now={n} most={most_n} is_costly=true
+                obstacle={no_other_n.clone()} on_choose={preset.reform(Preset::Replicas)} />
+        }
+    };
     let has_faults = props.part == Part::All;
     let next = props.next_traffic;
     let traffic =
@@ -197,33 +248,31 @@ fn Controls(props: &ControlsProps) -> Html {
     html! {
         <section class="cluster" aria-label={say::controls::NAME}>
             <p class="cluster-status" data-say="text">{ for props.change.clone() }</p>
-            <ul class="plain cluster-down">{ for props.down.iter().skip(usize::from(!has_faults)).map(|(id, name)| html! {
-                <li key={id.0}>{ say::controls::is_down(name) }{ process_button(&dispatch, *id, false) }</li>
-            }) }</ul>
+            { ailing::ailing(&dispatch, props.down.get(usize::from(!has_faults)..).unwrap_or_default(), &props.slow) }
             if has_quorum {
                 <h2>{ say::controls::QUORUM }</h2>
                 <div class="quorum-numbers">
-                    <NumberChoice label="N" about={say::controls::N} now={n} most={props.members.max(n)} on_choose={preset.reform(Preset::Replicas)} />
-                    <NumberChoice label="R" about={say::controls::R} now={r} most={n} on_choose={set.reform(Setting::R)} />
-                    <NumberChoice label="W" about={say::controls::W} now={w} most={n} on_choose={set.reform(Setting::W)} />
+                    { replicas("N") }
+                    <NumberChoice label="R" about={say::controls::R} now={r} {most} on_choose={set.reform(Setting::R)} />
+                    <NumberChoice label="W" about={say::controls::W} now={w} {most} on_choose={set.reform(Setting::W)} />
                 </div>
                 { switch(say::controls::SLOPPY, is_sloppy, set.reform(mode)) }
+                if props.can_reset { { versioning::last_write_wins(&dispatch, props.is_lww) } }
                 <button type="button" class="button open-risks" onclick={dispatch.callback::<MouseEvent>(Action::Tool(Some(Tool::Risks)))}>{ Tool::Risks.name() }</button>
-            } else if let Some(ring) = ring {
-                <RingSettings ..ring />
+            } else if let Some(ring) = props.ring.clone() {
+                <div class="ring-settings"><RingSettings ..ring />{ replicas("Replicas (N)") }</div>
             }
-            <div class="cluster-head">
-                <h2>{ say::controls::CLUSTER }</h2>
-                if props.can_reset {
-                    <button type="button" class="button is-small is-quiet" onclick={dispatch.callback::<MouseEvent>(Action::Reset)}>{ say::controls::RESET }</button>
-                }
-            </div>
+            <h2>{ say::controls::CLUSTER }</h2>
             <div class="cluster-actions">
-                if has_faults || !props.down.is_empty() { { crash } }
-                if has_faults { { network } }
-                if has_faults || !props.is_scaling { { for members }{ for remove } }
+                <div class="cluster-faults">
+                    if has_faults || !props.down.is_empty() { { crash } }
+                    if props.can_reset { { offer(if has_faults { "Slow" } else { SLOW }, Some(SLOW.into()), slow, &no_slow) } }
+                    if has_faults { { network } }
+                </div>
+                if has_faults || !props.is_scaling { { for members } }
             </div>
             <div class="traffic" title={say::traffic::ABOUT}>
+                { switch(say::traffic::NAME, props.traffic.is_some(), send.reform(traffic)) }
                 if let Some(Workload { rate, keys, .. }) = props.traffic {
                     if props.can_reset {
                         <button type="button" class="link traffic-rate" title={say::traffic::CHANGE} onclick={dispatch.callback::<MouseEvent>(Action::Tool(Some(Tool::Load)))}>
@@ -233,7 +282,9 @@ fn Controls(props: &ControlsProps) -> Html {
                         <p class="traffic-rate">{ say::traffic::rate(rate, say::number::keys(keys)) }</p>
                     }
                 }
-                { switch(say::traffic::NAME, props.traffic.is_some(), send.reform(traffic)) }
+                if props.can_reset {
+                    <button type="button" class="button is-small is-quiet" title="Start again with a new cluster" onclick={dispatch.callback::<MouseEvent>(Action::Reset)}>{ say::controls::RESET }</button>
+                }
             </div>
         </section>
     }

@@ -1,15 +1,16 @@
 //! Forms made from the table of commands: a menu for one node, and a form for any command.
 
 use crate::run::store::use_dispatch;
-use dynamo_core::{Change, NodeId};
+use dynamo_core::NodeId;
 use dynamo_scene::words::command_help;
 use dynamo_sim::Command;
-use dynamo_sim::machine::MachineFault;
 use dynamo_sim::script::{COMMANDS, CommandSpec};
 use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::fields::{Field, on_choose, on_submit, on_type};
+use crate::kit::text::text;
+use crate::run::offers::is_offered;
 use crate::run::session::{Action, Session};
 use crate::run::shown::Shown;
 use crate::run::store::Dispatch;
@@ -56,7 +57,7 @@ fn acts(
     let doses = COMMANDS.iter().flat_map(|spec| spec.menu.iter().map(move |dose| (spec, *dose)));
     let acts = doses.filter_map(|(spec, dose)| {
         let command: Command = format!("{} {id} {dose}", spec.name).parse().ok()?;
-        has_effect(shown, &command).then_some((spec, dose, command))
+        is_offered(&shown.view, &command).then_some((spec, dose, command))
     });
     html! {
         <div class="menu-list" role="group" aria-label={say::menu::about(id)} {onkeydown}>
@@ -69,30 +70,6 @@ fn acts(
                 }
             }) }
         </div>
-    }
-}
-
-/// Whether a membership or machine command would change anything. Other commands are always
-/// offered: the simulator refuses those that do not apply, and says why.
-fn has_effect(shown: &Shown, command: &Command) -> bool {
-    let node = |id: &NodeId| shown.view.nodes.get(id);
-    match command {
-        Command::Membership { change, .. } => {
-            let ring = &shown.view.newest().ring;
-            let is_member = change.node().is_some_and(|node| ring.member(node).is_some());
-            matches!(change, Change::Join(_)) != is_member
-        }
-        Command::Machine(id, fault) => node(id).is_some_and(|it| {
-            let mut after = it.machine;
-            after.apply(shown.view.moment.time, *fault);
-            match fault {
-                MachineFault::Restore => it.machine.backed_up,
-                MachineFault::Snapshot => true,
-                MachineFault::Clock(drift) => it.machine.clock.drift() != *drift,
-                _ => !it.machine.has(*fault) && after != it.machine,
-            }
-        }),
-        _ => true,
     }
 }
 
@@ -117,7 +94,7 @@ pub fn AnyCommand() -> Html {
             }
             Err(wrong) => {
                 let found = if wrong.found.is_empty() { say::menu::THE_END } else { &wrong.found };
-                let expected = || say::menu::expected_found(&wrong.expected, found);
+                let expected = || say::menu::expected_found(&wrong.expected, text(found));
                 error.set(Some(wrong.suggestion().unwrap_or_else(expected)));
             }
         }

@@ -16,6 +16,7 @@ use yew::prelude::*;
 use crate::panels::commands::{AnyCommand, node_menu};
 use crate::panels::link::LinkForm;
 use crate::run::index::clients;
+use crate::run::offers::{is_offered, zone_has};
 use crate::run::session::Action;
 use crate::run::shown::Shown;
 
@@ -44,11 +45,12 @@ pub fn Faults(props: &PanelProps) -> Html {
                     { for shown.zones().into_iter().map(|zone| {
                         let ends = Command::CrashZone(zone.clone());
                         let starts = Command::RestartZone(zone.clone());
+                        let has = |is_up| zone_has(&shown.view, &shown.run.get().script().setup, &zone, is_up);
                         html! {
                             <li key={format!("zone {zone}")}>
                                 <span>{ say::faults::zone(&zone) }</span>
-                                { act_button(dispatch, say::faults::CRASH, say::faults::crash_zone(&zone), ends) }
-                                { act_button(dispatch, say::faults::RESTART, say::faults::restart_zone(&zone), starts) }
+                                if has(true) { { act_button(dispatch, say::faults::CRASH, say::faults::crash_zone(&zone), ends) } }
+                                if has(false) { { act_button(dispatch, say::faults::RESTART, say::faults::restart_zone(&zone), starts) } }
                             </li>
                         }
                     }) }
@@ -68,33 +70,33 @@ pub fn Faults(props: &PanelProps) -> Html {
 /// The members, with buttons to let nodes join and leave.
 fn members(shown: &Shown, dispatch: &Dispatch) -> Html {
     let next = shown.view.nodes.keys().map(|node| node.0).max().unwrap_or(0) + 1;
+    let offer = |name: &str, label: String, change: Change| {
+        let command = Command::Membership { change, via: None };
+        html! { if is_offered(&shown.view, &command) { { act_button(dispatch, name, label, command) } } }
+    };
     let change = |name: &str, change: Change| {
         let label =
             format!("{name} {}", change.node().map(|it| shown.view.name(it)).unwrap_or_default());
-        act_button(dispatch, name, label, Command::Membership { change, via: None })
+        offer(name, label, change)
     };
     let replace = |dead: NodeId| {
         let (new, name) = (NodeId(next), shown.view.name(NodeId(next)));
         let label = say::faults::replace_label(shown.view.name(dead), &name);
-        let command = Command::Membership { change: Change::Replace { dead, new }, via: None };
-        act_button(dispatch, &say::faults::replace_with(name), label, command)
+        offer(&say::faults::replace_with(name), label, Change::Replace { dead, new })
     };
     html! {
         <section>
             <h3>{ say::faults::MEMBERS }</h3>
             <p class="hint">{ say::faults::MEMBERS_ABOUT }</p>
             <ul class="nodes-list">
-                { for shown.view.nodes.iter().map(|(id, state)| html! {
+                { for shown.view.nodes.keys().map(|id| html! {
                     <li key={id.0}>
                         { node(dispatch, *id) }
                         <span>{ standing(&shown.view, *id).unwrap_or(say::faults::MEMBER) }</span>
-                        if shown.view.newest().ring.member(*id).is_some() {
-                            { change(say::faults::LEAVE, Change::Leave(*id)) }
-                            { change(say::faults::REMOVE, Change::Remove(*id)) }
-                            if !state.is_up() && next <= MAX_NODES { { replace(*id) } }
-                        } else {
-                            { change(say::faults::JOIN, Change::Join((*id).into())) }
-                        }
+                        { change(say::faults::LEAVE, Change::Leave(*id)) }
+                        { change(say::faults::REMOVE, Change::Remove(*id)) }
+                        if next <= MAX_NODES { { replace(*id) } }
+                        { change(say::faults::JOIN, Change::Join((*id).into())) }
                     </li>
                 }) }
                 if next <= MAX_NODES {
@@ -174,7 +176,7 @@ fn CutForm(props: &PanelProps) -> Html {
                 <div class="actions">
                     <button type="submit" class="button is-main">{ say::faults::CUT }</button>
                     <button type="button" class="button" onclick={dispatch.callback::<MouseEvent>(Action::Cutting(true))}>{ say::hand::BY_HAND }</button>
-                    <button type="button" class="button" onclick={heal}>{ say::faults::HEAL_ALL }</button>
+                    if links > 0 || !shown.view.links.clogs.is_empty() { <button type="button" class="button" onclick={heal}>{ say::faults::HEAL_ALL }</button> }
                     <p class="hint">
                         { if links == 0 { say::faults::NOTHING_CUT.to_string() }
                           else { say::faults::links_cut(say::number::one_way_links(links)) } }

@@ -1,14 +1,14 @@
-//! The settings of All keys: tokens per node, the weight of a node, and N.
+//! The settings of All keys: tokens per node, and the weight of a node.
 
 use dynamo_core::{NodeId, Strategy};
 use yew::prelude::*;
 
-use crate::kit::fields::{NumberChoice, use_select};
+use crate::kit::fields::NumberChoice;
 use crate::run::presets::Preset;
 use crate::run::session::Action;
 use crate::run::store::use_dispatch;
 
-const TOKENS: [u16; 6] = [1, 2, 4, 8, 32, 128];
+const TOKENS: &[u8] = &[1, 2, 4, 8, 32, 128];
 const MOST_WEIGHT: u8 = 4;
 
 /// The props of [`RingSettings`].
@@ -20,41 +20,47 @@ pub struct RingProps {
     pub is_even: bool,
     /// The node that is selected, or else the newest member, with its name and its weight.
     pub node: (NodeId, String, u8),
-    /// N, and the number of members.
-    pub replicas: [u8; 2],
+    /// Whether an action is playing, or the membership is changing.
+    pub is_busy: bool,
+    /// Why the tokens cannot be changed now, and why the weight cannot.
+    pub obstacles: [Option<String>; 2],
 }
 
-/// Three lists.
+/// The lists for the tokens and the weight.
 #[component]
 pub fn RingSettings(props: &RingProps) -> Html {
-    let (dispatch, (node, name, weight), [n, members]) =
-        (use_dispatch(), &props.node, props.replicas);
-    let send = Callback::from(move |action| dispatch.dispatch(action));
-    let (node, preset) = (*node, send.reform(Action::Preset));
-    let now = match props.strategy {
-        Strategy::RandomRanges { tokens: 1 } if props.is_even => "1, even".to_string(),
-        Strategy::RandomRanges { tokens } => tokens.to_string(),
-        Strategy::RandomOwners { .. } => "strategy 2".into(),
-        Strategy::EqualShares { .. } => "strategy 3".into(),
-    };
-    let mut options = Vec::from(TOKENS.map(|it| it.to_string()));
-    if !options.contains(&now) {
-        options.insert(0, now.clone());
+    let dispatch = use_dispatch();
+    // A node leaves the ring to change its weight. Meanwhile the list stays its own.
+    let changing = use_state_eq(|| None::<(NodeId, String, u8)>);
+    if !props.is_busy && changing.is_some() {
+        changing.set(None);
     }
-    let choose = send.filter_reform(|text: String| text.parse().ok().map(Action::Tokens));
-    let (select, onchange) =
-        use_select(now.clone(), Callback::from(move |text| _ = choose.emit(text)));
+    let (node, name, weight) = (*changing).clone().unwrap_or_else(|| props.node.clone());
+    let [fixed_tokens, fixed_weight] = props.obstacles.clone();
+    let (about, fixed_weight) =
+        (format!("Weight of {name}"), fixed_weight.filter(|_| changing.is_none()));
+    let reweigh = {
+        let dispatch = dispatch.clone();
+        Callback::from(move |weight| {
+            changing.set(Some((node, name.clone(), weight)));
+            dispatch.dispatch(Action::Preset(Preset::Weight(node, weight)));
+        })
+    };
+    let (tokens, other) = match props.strategy {
+        Strategy::RandomRanges { tokens: 1 } if props.is_even => (1, Some("1, even")),
+        Strategy::RandomRanges { tokens } => {
+            u8::try_from(tokens).map_or((1, Some("over 255")), |it| (it, None))
+        }
+        Strategy::RandomOwners { .. } => (1, Some("strategy 2")),
+        Strategy::EqualShares { .. } => (1, Some("strategy 3")),
+    };
+    let set_tokens = Callback::from(move |it: u8| dispatch.dispatch(Action::Tokens(it.into())));
     html! {
-        <div class="ring-settings">
-            <label class="labelled" title="More tokens, or virtual nodes, even out the load">
-                { "Tokens per node" }
-                <select ref={select} class="input" aria-label="Tokens per node" {onchange}>
-                    { for options.iter().map(|it| html! { <option selected={*it == now}>{ it }</option> }) }
-                </select>
-            </label>
-            <NumberChoice label={format!("Weight of {name}")} about={format!("Weight of {name}")} now={*weight}
-                most={MOST_WEIGHT.max(*weight)} on_choose={preset.reform(move |it| Preset::Weight(node, it))} />
-            <NumberChoice label="Replicas (N)" about={dynamo_words::controls::N} now={n} most={members.max(n)} on_choose={preset.reform(Preset::Replicas)} />
-        </div>
+        <>
+            <NumberChoice label="Tokens per node" about="Tokens per node" now={tokens} {other} most={u8::MAX} only={TOKENS}
+                is_costly=true obstacle={fixed_tokens} on_choose={set_tokens} />
+            <NumberChoice label={about.clone()} {about} now={weight} most={MOST_WEIGHT}
+                is_costly=true obstacle={fixed_weight} on_choose={reweigh} />
+        </>
     }
 }

@@ -8,6 +8,7 @@ use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::fields::{Choice, Field, on_submit, on_type};
+use crate::run::offers::requested_strategy;
 use crate::run::session::Action;
 use crate::run::shown::PanelProps;
 use crate::run::shown::Shown;
@@ -28,6 +29,8 @@ pub fn StrategyForm(props: &PanelProps) -> Html {
     let values: [String; 3] =
         core::array::from_fn(|index| typed[index].clone().unwrap_or_else(|| now[index].clone()));
     let which = STRATEGIES.iter().position(|it| it.0 == values[0]).unwrap_or(2);
+    let is_same = matches!(command(which, &values),
+        Ok(Command::Membership { change: Change::Strategy(it), .. }) if it == requested_strategy(&shown.view));
     let act = {
         let (dispatch, typed, error) = (dispatch.clone(), typed.clone(), error.clone());
         let command = command(which, &values);
@@ -71,7 +74,7 @@ pub fn StrategyForm(props: &PanelProps) -> Html {
             if has_tokens { { number(1, words::TOKENS) } }
             if has_partitions { { number(2, words::PARTITIONS) } }
             <div class="actions">
-                <button type="submit" class="button">{ say::settings::CHANGE_STRATEGY }</button>
+                <button type="submit" class="button" disabled={is_same}>{ say::settings::CHANGE_STRATEGY }</button>
                 <p class="hint" data-say="text">{ under_way(shown) }</p>
             </div>
         </form>

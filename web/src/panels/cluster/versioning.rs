@@ -1,0 +1,49 @@
+//! The switch for last write wins. Stored versions cannot be converted, so it replays the run.
+
+use dynamo_core::Versioning;
+use dynamo_sim::{ParseError, Saved, Tree};
+use yew::prelude::*;
+
+use crate::kit::fields::switch;
+use crate::run::forms::sentence;
+use crate::run::session::Action;
+use crate::run::store::Dispatch;
+
+/// The switch.
+pub fn last_write_wins(dispatch: &Dispatch, is_on: bool) -> Html {
+    let dispatch = dispatch.clone();
+    let replay = move |is_on: bool| {
+        let session = dispatch.session();
+        let versions = if is_on { Versioning::Newest } else { Versioning::Dotted };
+        let saved = match with_versioning(session.autosave(), versions) {
+            Ok(saved) => saved,
+            Err(wrong) => {
+                let why = format!("another setting excludes this one: expected {}", wrong.expected);
+                return dispatch.dispatch(Action::Fail(sentence(&why)));
+            }
+        };
+        let has_commands = !saved.script().lines.is_empty();
+        dispatch.dispatch(Action::Edit(Box::new(saved)));
+        dispatch.dispatch(Action::Mode(session.mode()));
+        if has_commands && dispatch.session().notice.is_none() {
+            let rule = if is_on { "the later timestamp wins" } else { "both stay as siblings" };
+            let text = format!("Your steps were replayed. Of two concurrent writes, {rule}.");
+            dispatch.dispatch(Action::Say(text));
+        }
+    };
+    switch("Last write wins", is_on, Callback::from(replay))
+}
+
+/// The same steps and branches under another scheme. The parser knows which settings exclude it.
+fn with_versioning(saved: Saved, versions: Versioning) -> Result<Saved, ParseError> {
+    let mut setup = saved.tree.trunk().setup.clone();
+    let old = format!("\nsetup {setup}\n");
+    setup.config.versions = versions;
+    let text = saved.to_string().replacen(&old, &format!("\nsetup {setup}\n"), 1);
+    let mut saved: Saved = text.parse()?;
+    // In a parsed tree, the next command would start a branch.
+    if saved.tree.branches().is_empty() {
+        saved.tree = Tree::begin(saved.script());
+    }
+    Ok(saved)
+}

@@ -1,0 +1,72 @@
+//! In random states, the simulator accepts whatever `run/offers.rs` lets the page offer.
+//! `CLICKS=500` tries that many runs. `tests/browser/clicks.test.mjs` presses the real controls.
+
+use dynamo_core::{Duration, Key};
+use dynamo_sim::script::COMMANDS;
+use dynamo_sim::{Command, Moment, Run, Script, Seed, Time, View};
+use dynamo_web::run::offers::{is_offered, obstacle, quorum_limits, removable, slow_replica};
+use dynamo_web::run::presets::Preset;
+
+const RUNS: u64 = 4;
+const LENGTH: u32 = 30;
+
+/// The commands of the menus, of the Faults tool and of the cluster's buttons that are offered now,
+/// in groups of which each is equally likely.
+fn offered(view: &View) -> Vec<Vec<Command>> {
+    let key = Key::new("basket").expect("a key");
+    let next = view.nodes.len() + 1;
+    let (mut menus, mut members, mut processes) = (vec![], vec![format!("join n{next}")], vec![]);
+    for (id, node) in &view.nodes {
+        for spec in &COMMANDS {
+            menus.extend(spec.menu.iter().map(|dose| format!("{} {id} {dose}", spec.name)));
+        }
+        members.extend(["join", "leave", "remove"].map(|verb| format!("{verb} {id}")));
+        members.push(format!("replace {id} with n{next}"));
+        processes.push(format!("{} {id}", if node.is_up() { "crash" } else { "restart" }));
+    }
+    let parsed = |lines: Vec<String>| {
+        let commands = lines.into_iter().map(|line| line.parse().expect(&line));
+        commands.filter(|command| is_offered(view, command)).collect()
+    };
+    let [most_n, most] = quorum_limits(view);
+    let sizes = (1..=most).flat_map(|size| [format!("set r={size}"), format!("set w={size}")]);
+    let presets = [Preset::CrashReplica, Preset::AddNode, Preset::Partition].into_iter();
+    let presets = presets.chain(removable(view, None).map(Preset::RemoveNode));
+    let presets = presets.chain((1..=most_n).map(Preset::Replicas));
+    let presets = presets.filter(|preset| obstacle(view, &key, *preset).is_none());
+    let first =
+        |preset: Preset| preset.stages(view, &key).expect("stages").concat().into_iter().next();
+    let buttons = presets.filter_map(first).chain(slow_replica(view, &key)).chain([Command::Heal]);
+    vec![
+        parsed(menus),
+        parsed(members),
+        parsed(processes),
+        parsed(sizes.collect()),
+        buttons.collect(),
+    ]
+}
+
+#[test]
+fn the_simulator_accepts_every_command_that_is_offered() {
+    let runs = std::env::var("CLICKS").map_or(RUNS, |it| it.parse().expect("a number"));
+    let mut failures = Vec::new();
+    for seed in 0..runs {
+        let text =
+            format!("dynamo 1\nsetup nodes={} exchange-every=never\nuntil 0s\n", 3 + seed % 3);
+        let (mut run, mut now) = (Run::new(text.parse::<Script>().expect("a script")), Time::ZERO);
+        for press in 0..LENGTH {
+            let chance = Seed(seed).draw("click", &press);
+            now = now + Duration::millis([1, 5, 50, 700][chance.below(4) as usize]);
+            run.extend_to(now);
+            let mut groups = offered(&run.view_at(Moment::end_of(now)));
+            groups.retain(|group| !group.is_empty());
+            let group = &groups[chance.next().below(groups.len() as u64) as usize];
+            let command = group[chance.aside().below(group.len() as u64) as usize].clone();
+            if let Err(why) = run.act(command.clone()) {
+                failures.push(format!("{command}: {why:?}\n{}", run.script()));
+                break;
+            }
+        }
+    }
+    assert!(failures.is_empty(), "{} of {runs}:\n{}", failures.len(), failures.join("\n"));
+}
