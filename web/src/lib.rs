@@ -6,7 +6,7 @@
 //! |---|---|
 //! | `page` | layout, header, keyboard |
 //! | `lesson`, `stage`, `timeline`, `panels`, `views` | lesson text, ring, time bar, forms and tools, live views |
-//! | `adapters` | URL, files, reload, animation clock, `window.dynamo` |
+//! | `adapters`, `parts` | URL, files, reload, animation clock, `window.dynamo`; chips and buttons that panels share |
 //! | `run` | state and reducers |
 //! | `platform`, `words` | storage, theme, iframe messages; values as text |
 //! | `kit` | fields, dialogs, hooks |
@@ -15,6 +15,7 @@ pub mod kit;
 pub mod lesson;
 pub mod page;
 pub mod panels;
+pub mod parts;
 pub mod platform;
 pub mod run;
 pub mod stage;

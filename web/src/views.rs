@@ -19,7 +19,7 @@ use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::tabs::tab_row;
-use crate::run::enlarge::size_button;
+use crate::parts::enlarge::size_button;
 use crate::run::selection::Mode;
 use crate::run::session::Action;
 use crate::run::shown::Shown;

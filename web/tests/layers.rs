@@ -9,7 +9,7 @@ const LAYERS: [&[&str]; 6] = [
     &["kit"],
     &["platform", "words"],
     &["run"],
-    &["adapters"],
+    &["adapters", "parts"],
     &["lesson", "stage", "timeline", "panels", "views"],
     &["page"],
 ];

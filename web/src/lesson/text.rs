@@ -12,10 +12,10 @@ use itertools::Itertools;
 use yew::prelude::*;
 
 use crate::kit::fields::is_within;
+use crate::parts::Chip;
 use crate::run::session::{Action, Session};
 use crate::run::shown::written;
 use crate::run::store::{Dispatch, use_dispatch};
-use crate::run::things::Chip;
 use crate::words;
 
 /// The props of [`Text`].

@@ -15,10 +15,10 @@ use yew::prelude::*;
 use crate::kit::sort::InOrder;
 use crate::kit::text::{length, list, text, woven};
 use crate::panels::timeout_hint::TimeoutHint;
+use crate::parts::{chip, node, version, why};
 use crate::run::flags;
 use crate::run::shown::Shown;
 use crate::run::store::use_dispatch;
-use crate::run::things::{chip, node, version, why};
 
 /// The most lost writes that are listed.
 const MOST_LOST: usize = 2;

@@ -10,11 +10,11 @@ use yew::prelude::*;
 
 use crate::kit::fields::{Field, on_choose, on_submit, on_type};
 use crate::kit::text::text;
+use crate::parts::act_button;
 use crate::run::offers::is_offered;
 use crate::run::session::{Action, Session};
 use crate::run::shown::Shown;
 use crate::run::store::Dispatch;
-use crate::run::things::act_button;
 use crate::words::labels;
 
 /// A button that opens a menu with the commands for this node. One menu is open at a time.

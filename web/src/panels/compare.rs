@@ -7,12 +7,12 @@ use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::text::fact;
+use crate::parts::link;
 use crate::run::pair::{Beside, Count};
 use crate::run::session::Action;
 use crate::run::shown::sides;
 use crate::run::shown::{PanelProps, Shown};
 use crate::run::store::{Dispatch, use_dispatch};
-use crate::run::things::link;
 use crate::words::compare as said;
 
 /// How many differences are listed.

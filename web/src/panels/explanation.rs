@@ -8,11 +8,11 @@ use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::dialog::focus;
+use crate::parts::step_number;
 use crate::run::replay::Replay;
 use crate::run::session::Action;
 use crate::run::shown::{PanelProps, Shown};
 use crate::run::store::{Dispatch, use_dispatch};
-use crate::run::things::step_number;
 use crate::run::why::Why;
 use crate::words;
 

@@ -1,10 +1,10 @@
 //! Faults: nodes that crash and restart, links that are cut. Also nodes that join and leave.
 
 use crate::kit::fields::{Field, on_choose, on_submit};
+use crate::parts::{act_button, node, process_button};
 use crate::run::shown::PanelProps;
 use crate::run::store::Dispatch;
 use crate::run::store::use_dispatch;
-use crate::run::things::{act_button, node, process_button};
 use dynamo_core::{Change, Endpoint, NodeId};
 use dynamo_scene::members::standing;
 use dynamo_scene::{NoCut, Stops, cut_off};

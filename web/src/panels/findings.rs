@@ -9,6 +9,7 @@ use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::text::woven;
+use crate::parts::{time, why};
 use crate::run::findings::Findings;
 use crate::run::problems;
 use crate::run::session::Action;
@@ -16,7 +17,6 @@ use crate::run::shown::PanelProps;
 use crate::run::shown::Shown;
 use crate::run::store::Dispatch;
 use crate::run::store::use_dispatch;
-use crate::run::things::{time, why};
 use gloo_timers::callback::Interval;
 
 /// Milliseconds between the replays for two results.

@@ -11,6 +11,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use crate::kit::text::{text, woven};
+use crate::parts::{step_number, why};
 use crate::run::index::{LogRow, Look};
 use crate::run::session::Action;
 use crate::run::shared::SharedRun;
@@ -18,7 +19,6 @@ use crate::run::shown::PanelProps;
 use crate::run::shown::Shown;
 use crate::run::store::Dispatch;
 use crate::run::store::use_dispatch;
-use crate::run::things::{step_number, why};
 use crate::words::who;
 
 /// How many rows are rendered. That is slightly more than a screen shows, because rendering rows

@@ -14,10 +14,10 @@ use yew::prelude::*;
 use super::meter::meter;
 use crate::kit::sort::InOrder;
 use crate::kit::text::{text, woven};
+use crate::parts::{chip, request, time, version, why};
 use crate::run::session::Action;
 use crate::run::shown::Shown;
 use crate::run::store::Dispatch;
-use crate::run::things::{chip, request, time, version, why};
 use crate::words;
 
 /// How many operations are listed.

@@ -10,9 +10,9 @@ use dynamo_scene::replicas::{Row, rows};
 use itertools::Itertools;
 use yew::prelude::*;
 
+use crate::parts::version;
 use crate::run::index::FIRST_WORKLOAD_KEY;
 use crate::run::shown::Shown;
-use crate::run::things::version;
 use meeting::{Meeting, Side};
 
 /// A node shows this many of its siblings.

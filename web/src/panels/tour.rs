@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use super::quorums::QuorumDrawing;
+use crate::parts::version;
 use crate::platform::{location, progress};
 use crate::run::chapter::Chapter;
 use crate::run::insight::{Insight, VERSION};
@@ -10,7 +11,6 @@ use crate::run::session::Action;
 use crate::run::shown::Shown;
 use crate::run::store::use_dispatch;
 use crate::run::suggestion::Step;
-use crate::run::things::version;
 
 /// The props of [`Tour`].
 #[derive(PartialEq, Properties)]

@@ -6,11 +6,11 @@ use yew::prelude::*;
 
 use crate::kit::fields::{on_submit, on_type};
 use crate::kit::text::woven;
+use crate::parts::time;
 use crate::run::problems::{does_not_apply, refusals};
 use crate::run::session::Action;
 use crate::run::shown::Shown;
 use crate::run::store::{Dispatch, use_dispatch};
-use crate::run::things::time;
 use crate::timeline::bar::span;
 use crate::timeline::tracks::Tracks;
 use crate::words;

@@ -8,10 +8,10 @@ use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::fields::{on_choose, on_submit};
+use crate::parts::node_name;
 use crate::run::player::Search;
 use crate::run::session::Action;
 use crate::run::store::use_dispatch;
-use crate::run::things::node_name;
 use crate::words::until as said;
 
 /// The condition that is chosen at first.

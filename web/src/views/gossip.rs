@@ -8,9 +8,9 @@ use dynamo_words as say;
 use yew::prelude::*;
 
 use super::summary::{nothing, summary};
+use crate::parts::node;
 use crate::run::shown::PanelProps;
 use crate::run::store::use_dispatch;
-use crate::run::things::node;
 
 #[component]
 pub fn Gossip(PanelProps { shown }: &PanelProps) -> Html {

@@ -5,9 +5,9 @@ use itertools::Itertools;
 use yew::prelude::*;
 
 use crate::kit::text::{list, woven};
+use crate::parts::{key, node};
 use crate::run::shown::PanelProps;
 use crate::run::store::use_dispatch;
-use crate::run::things::{key, node};
 
 /// How many keys of each pair of nodes are listed at first.
 const FIRST: usize = 12;

@@ -8,10 +8,10 @@ use yew::prelude::*;
 
 use super::summary::{nothing, summary};
 use crate::kit::text::text;
+use crate::parts::{self, down};
 use crate::run::session::Action;
 use crate::run::shown::PanelProps;
 use crate::run::store::use_dispatch;
-use crate::run::things::{self, down};
 
 /// How many keys are listed at first.
 const FIRST: usize = 25;
@@ -80,7 +80,7 @@ pub fn AllKeys(PanelProps { shown }: &PanelProps) -> Html {
                     <thead><tr>
                         <th scope="col">{ say::common::KEY }</th>
                         { for view.nodes.iter().map(|(id, node)| html! {
-                            <th scope="col">{ things::node(&dispatch, *id) }{ down(node.is_up()) }</th>
+                            <th scope="col">{ parts::node(&dispatch, *id) }{ down(node.is_up()) }</th>
                         }) }
                     </tr></thead>
                     <tbody>{ for view.minted.keys().take(*most).map(row) }</tbody>

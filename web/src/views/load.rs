@@ -12,9 +12,9 @@ use yew::prelude::*;
 use super::bar::bar;
 use super::outage::outage;
 use super::summary::summary;
+use crate::parts::node;
 use crate::run::shown::PanelProps;
 use crate::run::store::{Dispatch, use_dispatch};
-use crate::run::things::node;
 
 /// The most transfers that are listed.
 const MOST_FLOWS: usize = 12;

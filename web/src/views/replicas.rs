@@ -16,11 +16,11 @@ use super::keys::{AllKeys, status_class};
 use super::summary::remark;
 use super::walk::skipped_tokens;
 use crate::kit::text::text;
+use crate::parts::{Chip, down, hint, node};
 use crate::run::selection::Mode;
 use crate::run::session::Action;
 use crate::run::shown::PanelProps;
 use crate::run::store::use_dispatch;
-use crate::run::things::{Chip, down, hint, node};
 
 /// How many versions of a node are listed at first. Only a workload makes more.
 const FIRST: usize = 12;

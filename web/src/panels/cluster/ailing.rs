@@ -6,8 +6,8 @@ use dynamo_sim::machine::MachineFault;
 use dynamo_words as say;
 use yew::prelude::*;
 
+use crate::parts::act_button;
 use crate::run::store::Dispatch;
-use crate::run::things::act_button;
 
 /// Nodes with their names.
 pub type Nodes = [(NodeId, String)];

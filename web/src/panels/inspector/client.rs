@@ -1,8 +1,8 @@
 //! Details of a client: the contexts it holds, and its operations.
 
 use crate::kit::text::woven;
+use crate::parts::{chip, key, node, time};
 use crate::run::store::Dispatch;
-use crate::run::things::{chip, key, node, time};
 use dynamo_core::ClientId;
 use dynamo_words as say;
 use yew::prelude::*;

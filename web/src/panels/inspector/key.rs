@@ -1,8 +1,8 @@
 //! Details of a key: its position, its preference list, and its puts.
 
 use crate::kit::text::{fact, list as commas, text, woven};
+use crate::parts::node;
 use crate::run::store::Dispatch;
-use crate::run::things::node;
 use dynamo_core::Key;
 use dynamo_words as say;
 use yew::prelude::*;

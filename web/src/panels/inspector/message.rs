@@ -1,8 +1,8 @@
 //! Details of a message: its content, why it was sent, and what becomes of it.
 
 use crate::kit::text::{fact, woven};
+use crate::parts::{key, link, time};
 use crate::run::store::Dispatch;
-use crate::run::things::{key, link, time};
 use dynamo_core::{Duration, Endpoint, Message, MessageName, Shared, Subject};
 use dynamo_scene::steps::purpose;
 use dynamo_scene::{Pick, caption};

@@ -2,8 +2,8 @@
 
 use crate::kit::fields::on_choose;
 use crate::kit::text::{HOLE, fact, weave, woven};
+use crate::parts::{hint, key, node, request, time, versions};
 use crate::run::store::Dispatch;
-use crate::run::things::{hint, key, node, request, time, versions};
 use dynamo_core::{EngineKind, Key, NodeId, Operation, RequestId, Stage, Store, Strategy, Timer};
 use dynamo_sim::Command;
 use dynamo_sim::view::NodeView;
@@ -11,10 +11,10 @@ use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::panels::commands::node_menu;
+use crate::parts::{act_button, process_button};
 use crate::run::forms;
 use crate::run::session::Action;
 use crate::run::shown::Shown;
-use crate::run::things::{act_button, process_button};
 use crate::words::inspect;
 
 pub fn inspect(

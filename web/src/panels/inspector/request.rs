@@ -1,8 +1,8 @@
 //! Details of a request: who was asked, who answered, how it ended, and what it cost.
 
 use crate::kit::text::{fact, text};
+use crate::parts::{chip, key, link, node, time};
 use crate::run::store::Dispatch;
-use crate::run::things::{chip, key, link, node, time};
 use dynamo_core::{NodeId, Operation, RequestId};
 use dynamo_scene::Pick;
 use dynamo_sim::TraceEvent;

@@ -15,11 +15,11 @@ use super::rows::{Rows, plain, span, wrapped};
 use crate::kit::fields::{on_submit, on_type, switch};
 use crate::kit::hooks::{focus_first, use_size};
 use crate::kit::text::text;
+use crate::parts::Chip;
 use crate::run::merge::{Cell, Choice, Draft, Merging};
 use crate::run::session::{Action, Merge};
 use crate::run::shown::Shown;
 use crate::run::store::use_dispatch;
-use crate::run::things::Chip;
 
 /// The narrowest column, in pixels.
 const COLUMN: f64 = 150.0;

@@ -3,8 +3,8 @@
 use yew::prelude::*;
 
 use crate::kit::fields::on_type;
+use crate::parts::Chip;
 use crate::run::merge::{Cell, Choice, Comparison, Draft, Edit, Effect, Row};
-use crate::run::things::Chip;
 
 /// What all rows are drawn from.
 pub struct Rows<'a> {

@@ -15,8 +15,8 @@ use yew::prelude::*;
 use super::levels::{Cell, levels};
 use super::seen::Seen;
 use crate::kit::text::value;
+use crate::parts::Chip;
 use crate::run::shown::written;
-use crate::run::things::Chip;
 
 /// The most characters of a value in the graph.
 const SHORT: usize = 40;

@@ -9,9 +9,9 @@ use yew::prelude::*;
 
 use super::graph::Graph;
 use crate::kit::text::{list, woven};
+use crate::parts::{node, request, time};
 use crate::run::session::Action;
 use crate::run::store::Dispatch;
-use crate::run::things::{node, request, time};
 use crate::words::inspect;
 
 /// Why the graph shows dots in place of vector clocks, if it does.

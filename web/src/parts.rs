@@ -1,5 +1,8 @@
 //! Nodes, keys, requests, versions and times as they look in every panel. A press selects them.
 
+pub mod enlarge;
+mod value;
+
 use std::fmt::Display;
 
 use dynamo_core::{Key, NodeId, RequestId, Versions};
@@ -17,7 +20,7 @@ use crate::kit::text::text;
 use crate::run::session::Action;
 use crate::run::shown::Shown;
 use crate::run::store::Dispatch;
-pub use crate::run::value::{Chip, stored_value};
+pub use value::{Chip, stored_value};
 
 /// A time in milliseconds.
 pub fn time(time: Time) -> Html {
