@@ -52,7 +52,8 @@ fn union(view: &View, puts: &[RequestId]) -> Option<String> {
     (union.len() <= LONGEST && union.chars().all(is_plain)).then_some(union)
 }
 
-pub(super) fn is_shopping_list(value: &str) -> bool {
+/// Whether a value has only items that the page proposes.
+pub fn is_shopping_list(value: &str) -> bool {
     items(value)
         .all(|it| ITEMS.contains(&it) || OTHER_ITEMS.contains(&it) || it.starts_with("item "))
 }

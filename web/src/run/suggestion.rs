@@ -427,6 +427,6 @@ fn wipe(facts: &Facts) -> Option<Suggestion> {
     let (config, node) = (&facts.view.settings.config, *facts.primaries.last()?);
     let is_due = facts.primaries.len() > 1 && config.read_repair && !facts.has_seen_data_loss();
     let label = format!("wipe {}’s disk", facts.view.name(node));
-    let step = Step::Do(vec![vec![Command::Wipe(node)], vec![Command::Restart(node)]]);
+    let step = Step::Do(vec![vec![Command::Wipe(node), Command::Restart(node)]]);
     is_due.then(|| Suggestion::with(label, "What if one of them gets a new, empty disk?", step))
 }

@@ -9,9 +9,8 @@ use dynamo_sim::view::Flight;
 use dynamo_sim::{EventId, View, hold};
 
 use super::messages::chips;
-use super::room::{Room, inward};
+use super::room::{FINGER, Room, inward};
 use super::scene::Scene;
-use super::stops::FINGER;
 use super::text::{SMALLEST, centred, fitted, text_width};
 use crate::layout::area::Area;
 use crate::phrases::label;

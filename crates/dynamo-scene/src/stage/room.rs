@@ -7,6 +7,8 @@ use crate::layout::plan::Plan;
 use crate::layout::regions::Region;
 use crate::shape::Point;
 
+/// The size of a finger.
+pub(super) const FINGER: (f64, f64) = (44.0, 44.0);
 /// The least distance between a label and anything else.
 const CLEAR: f64 = 2.0;
 

@@ -11,6 +11,7 @@ use dynamo_words as say;
 
 use super::board::Board;
 use super::preference::OTHERS;
+use super::room::FINGER;
 use super::scene::Scene;
 use super::spokes::Spokes;
 use super::text::{SMALLEST, centred};
@@ -24,8 +25,6 @@ use crate::pick::Pick;
 use crate::replicas::{self, Status};
 use crate::shape::{Item, Shape, Touch, place};
 
-/// The size of a finger.
-pub(super) const FINGER: (f64, f64) = (44.0, 44.0);
 /// The beginning of the ID of a node's power button.
 pub const POWER: &str = "power.";
 

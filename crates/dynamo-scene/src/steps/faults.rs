@@ -86,8 +86,12 @@ fn command(line: &mut Timeline, at: &At<'_>, subject: Subject, node: Option<Node
         step.nodes.clear();
     }
     node.into_iter().for_each(|it| step.add_node(it));
-    let sets_both = (step.subject, subject) == (Subject::Set("R"), Subject::Set("W"));
-    step.set_subject(if sets_both { Subject::Set("R, W") } else { subject }, at);
+    let joined = match (step.subject, subject) {
+        (Subject::Set("R"), Subject::Set("W")) => Subject::Set("R, W"),
+        (Subject::Wipe, Subject::Restart) => Subject::Wipe,
+        _ => subject,
+    };
+    step.set_subject(joined, at);
     step.record = at.id;
     step.commands.push(at.id);
 }
@@ -139,7 +143,9 @@ pub(super) fn see(line: &mut Timeline, at: &At<'_>, open: Option<(RequestId, boo
         | TraceEvent::Noted { node, fact: Fact::SectorBroken { .. } } => (Subject::DataLoss, *node),
         TraceEvent::Noted { node, fact: Fact::ChangeRefused { .. } } => (Subject::Rejected, *node),
         TraceEvent::Noted { node, fact: Fact::RingFetched { .. } } => {
-            let is_restart = |it: &Step| it.subject == Subject::Restart && it.nodes.contains(node);
+            let is_restart = |it: &Step| {
+                matches!(it.subject, Subject::Restart | Subject::Wipe) && it.nodes.contains(node)
+            };
             line.extend(&is_restart).into_iter().for_each(|it| it.record = at.id);
             return line.cue(at);
         }

@@ -22,7 +22,8 @@ pub fn values(view: &View, key: &Key, typed: &str) -> Option<[Value; 2]> {
         || (1..=3).any(|client| proposal::value(view, key, ClientId(client)) == typed);
     // A proposal depends on what the form's client has read, so it may not extend the latest list.
     let own = (!is_proposed || used.is_empty()).then(|| typed.to_string());
-    let lists = is_proposed.then(|| conflicting_values(view, key)).into_iter().flatten();
+    let is_list = is_proposed && proposal::is_shopping_list(typed);
+    let lists = is_list.then(|| conflicting_values(view, key)).into_iter().flatten();
     let edits = (1..=MOST_SEARCHED + 2).map(|number| edited(typed, number));
     // A value of the greatest length has no room for an edit.
     let numbers = (1..=MOST_SEARCHED + 2).map(|number| number.to_string());

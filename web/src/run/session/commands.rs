@@ -173,7 +173,7 @@ impl Session {
     fn start(&mut self, commands: Vec<Command>, queue: Stages) -> Result<(), String> {
         let mut runs_freely = self.is_live() || self.player.is_free();
         let mut awaited = self.player.stop().map(|it| it.awaited.clone()).unwrap_or_default();
-        let (mut request, mut plays) = (None, self.player.is_playing() || !queue.is_empty());
+        let (mut request, mut plays) = (None, self.player.is_playing());
         let is_step = match commands.first() {
             Some(command @ Command::Message(..)) => hold::released(&self.view(), command).is_some(),
             _ => true,
@@ -207,7 +207,7 @@ impl Session {
         self.player.set_playing(plays);
         if runs_freely && queue.is_empty() {
             self.player.clear_stop();
-        } else if !awaited.is_empty() || !queue.is_empty() {
+        } else if !awaited.is_empty() {
             // Every command changes the future, and with it the result of those before it.
             let mut run = self.document.run.clone();
             let mut stop = Stop::result(&mut run, now, awaited);
