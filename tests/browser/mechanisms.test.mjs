@@ -36,14 +36,15 @@ journey("only a node that is down can be replaced", async ({ page }) => {
   await button(page, "Join n3").waitFor();
 });
 
-journey("a local quorum and the zone of a client are shown", { hash: "#open=two-data-centres" }, async ({ page }) => {
+journey("zones and the zone of a client are shown", { hash: "#open=two-data-centres" }, async ({ page }) => {
   await seek(page, 900_000);
-  await page.getByText(/^Local quorum: R and W count only/).waitFor();
   const names = await page.locator(".stage-field .region-name").allTextContents();
   assert.deepEqual(names.sort(), ["Zone east", "Zone west"]);
   await page.getByText(/^\d+ ms between zones$/).waitFor();
   await onRing(page, "c2").click();
   await card(page).getByText(/^This client is in zone west/).waitFor();
+  await button(page, "What can go wrong?").click();
+  await page.getByText("This cluster is not covered.").waitFor();
 });
 
 journey("a new cluster explains an invalid combination and keeps the input", async ({ page }) => {

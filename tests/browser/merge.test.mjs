@@ -31,7 +31,7 @@ journey("JSON objects are merged row by row, and the table says what each choice
   await ask(page, "Put", { key: "user:1042:profile", value: user() });
   await rested(page);
   await button(page, "Create a conflict").click();
-  await expect(page.getByLabel("The other puts")).toHaveValue(user());
+  await expect(page.getByLabel("The other puts")).toHaveValue(user({ cart: ["lamp", "rug (edit 2)"] }));
   await page.getByLabel("One client puts").fill(user({ email: "ada@new.example", visits: 11, cart: ["rug"] }));
   await page.getByLabel("The other puts").fill(user({ plan: "pro", visits: 11, cart: ["lamp", "rug", "mug"] }));
   await perform(page, "Put both");

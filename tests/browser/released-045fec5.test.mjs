@@ -49,7 +49,8 @@ journey("links and files of 045fec5 keep their captions, mode, view and chapter"
 });
 
 journey("the #chapter and #page links of 045fec5 open what they name", FREE, async ({ page }) => {
-  const start = (script) => script.split("\n").slice(0, 3);
+  // A new chapter changes the numbers of later ones, but not their subjects.
+  const start = (script) => script.replace(/Chapter \d/, "").split("\n").slice(0, 3);
   for (const { hash, script } of json("045fec5/chapters.json")) {
     await follow(page, hash);
     await eventually(async () => assert.deepEqual(start(await text(page)), start(script)));

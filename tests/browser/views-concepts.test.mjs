@@ -70,7 +70,7 @@ journey("Merkle says which replica wins, or that neither does", FREE, async ({ p
 });
 
 for (const [step, texts, micros] of [
-  ["the-ring-and-its-walk&step=3", [/^\d+% moved$/, /mod N: \d+%$/], 2_000_000],
+  ["the-ring-and-its-walk&step=3", [/^\d+% moved$/, /mod nodes: \d+%$/], 2_000_000],
   ["strong-and-weak-machines&step=5", [/^1$/, /^3$/, "× 3 replicas"], 10_000_000],
   ["what-a-vector-clock-knows&step=6", ["Truncation dropped n1:2.", "False conflict: its client had read B.", "returned 2 siblings"]],
   ["what-a-vector-clock-knows&step=7", ["P and Q are concurrent", "[Sx:2, Sy:1, Sz:1]"]],

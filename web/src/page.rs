@@ -206,6 +206,7 @@ fn Page(props: &PageProps) -> Html {
         shown.report.is_some().then_some("has-health"),
         (!is_free).then_some("has-lesson"),
         chapter.map(|_| "has-tour"),
+        session.is_first_screen().then_some("is-first-screen"),
         is_text_only.then_some("is-text-only"),
         is_staged.then_some("has-inset"),
         is_covered.then_some("is-covered"),

@@ -104,12 +104,17 @@ pub(crate) fn card(
             || command > Some(event)
             || others.any(|(_, it)| it.event > *event)
     });
+    let mut parts =
+        [answer(shown, control, last, selected, flag), losses(shown, control, request, &lost)];
+    // A small card shows only its beginning, which must not be the success of a lost write.
+    if lost.iter().any(|it| it.write == request) {
+        parts.reverse();
+    }
     html! {
         <>
         <div {class} role="group" aria-label={say::play::ANSWER}
             data-say={last.ended.as_ref().map(|_| "result")} data-say-id={request.to_string()}>
-            { answer(shown, control, last, selected, flag) }
-            { losses(shown, control, request, &lost) }
+            { for parts }
         </div>
         if has_moved_on { <p class="hint answered">{ result_card::earlier(request.client, instant(last.at)) }</p> }
         </>
@@ -220,7 +225,7 @@ fn losses(shown: &Shown, control: Controls<'_>, own: RequestId, lost: &[&Flag]) 
     let audit = shown.run.audit();
     let discards = audit.discards(shown.events);
     let loss = |flag: &&Flag| {
-        // The value of the card's own put is just above.
+        // The value of the card's own put is in its result.
         let draw = if flag.write == own { version } else { chip };
         let write = draw(shown, &flag.key, flag.write);
         let about = result_card::loss_of(flag.write);

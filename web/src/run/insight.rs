@@ -58,13 +58,20 @@ impl Insight {
         let text = "A shop must accept every addition to a cart, even while machines fail. So Amazon’s \
             Dynamo, simulated here, stores your basket on three nodes, its replicas.";
         Insight::new("A database that you are meant to break", text)
-            .term("Put", "a write. W = 2 replicas must confirm it.")
+            .term(
+                "Put",
+                "a client’s write, here version A. A quorum of W = 2 replicas must confirm it.",
+            )
+            .term(
+                "Triangle",
+                "the place of the key “basket”. Its replicas are the next nodes clockwise.",
+            )
     }
 
     /// While the merge table is open.
     pub fn merging() -> Self {
-        let text = "Dynamo cannot know what a basket means, so the client must merge the siblings. It is not \
-            told what they started from, so Amazon took every item of both: their union.";
+        let text = "Dynamo cannot know what a basket means, so the client must merge the siblings. Only this \
+            simulator knows what they started from, so Amazon took every item of both: their union.";
         Insight::new("The client has to decide", text)
     }
 

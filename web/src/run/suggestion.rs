@@ -223,12 +223,10 @@ fn request(facts: &Facts, client: ClientId, kind: OperationKind, needed: Option<
     })
 }
 
-fn read(facts: &Facts, client: ClientId) -> Command {
-    request(facts, client, OperationKind::Get { not_found: None }, facts.read_quorum(client))
-}
-
 fn get(facts: &Facts, client: ClientId, question: &'static str) -> Suggestion {
-    Suggestion::new(format!("get as {client}"), question, read(facts, client))
+    let kind = OperationKind::Get { not_found: None };
+    let command = request(facts, client, kind, facts.read_quorum(client));
+    Suggestion::new(format!("get as {client}"), question, command)
 }
 
 fn write(facts: &Facts, client: ClientId, value: Option<String>) -> Command {

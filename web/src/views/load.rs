@@ -126,7 +126,7 @@ fn comparison(title: String, ring: u32, modulo: Option<u32>) -> Html {
     html! {
         <table class="load moves">
             <caption>{ title }</caption>
-            <tbody>{ row("this ring", "by-ring", ring) }{ for modulo.map(|it| row("hash mod N", "by-modulo", it)) }</tbody>
+            <tbody>{ row("this ring", "by-ring", ring) }{ for modulo.map(|it| row("hash mod nodes", "by-modulo", it)) }</tbody>
         </table>
     }
 }

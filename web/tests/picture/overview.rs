@@ -394,7 +394,7 @@ fn modulo_hashing_is_compared_on_the_stored_keys() {
     let after = picture(&at(&script, 9.0), Mode::Keys, SIZES[0]);
     let lines =
         ["moved", "moved.count", "moved.modulo"].map(|it| text(&after, &format!("legend.{it}")));
-    assert_eq!(lines, ["33% moved", "2 of 6 keys", "hash mod N: 50%"].map(Some));
+    assert_eq!(lines, ["33% moved", "2 of 6 keys", "hash mod nodes: 50%"].map(Some));
 }
 
 #[test]

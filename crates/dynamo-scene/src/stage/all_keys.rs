@@ -187,7 +187,7 @@ fn headline(
     lines.push(Line::new("moved.count", "note", count).marked(moved));
     let hash = if is_roomy { "hash " } else { "" };
     lines.extend(
-        modulo.map(|it| Line::new("moved.modulo", "note plain", format!("{hash}mod N: {it}%"))),
+        modulo.map(|it| Line::new("moved.modulo", "note plain", format!("{hash}mod nodes: {it}%"))),
     );
     lines
 }

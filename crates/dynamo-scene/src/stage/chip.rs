@@ -13,7 +13,6 @@ use crate::layout::area::Area;
 use crate::phrases::isolated;
 use crate::shape::{Anchor, Item, Point, Shape};
 
-const OLD: &str = "old";
 /// The space before a chip's name, and between two chips without values.
 const PAD: f64 = 6.0;
 const GAP: f64 = 2.0;
@@ -51,6 +50,8 @@ pub(super) struct Chip {
     pub fields: Option<excerpt::Fields>,
     pub is_superseded: bool,
     pub is_unflushed: bool,
+    /// Whether no later version was written. If it is superseded anyway, it is lost and not old.
+    pub is_newest: bool,
 }
 
 impl Chip {
@@ -65,6 +66,7 @@ impl Chip {
             fields: None,
             is_superseded: false,
             is_unflushed: false,
+            is_newest: false,
         }
     }
 
@@ -151,10 +153,11 @@ impl Chip {
             let id = format!("{id}.value{}", ".rest".repeat(index));
             items.push(Item::new(id, self.class("value"), line));
         }
-        let has_room = self.width(font) + text_width(OLD, SMALLEST) + 3.0 <= area.width;
+        let tag = if self.is_newest { "lost" } else { "old" };
+        let has_room = self.width(font) + text_width(tag, SMALLEST) + 3.0 <= area.width;
         if self.is_superseded && has_room && lines.len() == 1 {
             let (at, anchor) = (at(area.width - PAD), Anchor::End);
-            let word = Shape::Text { at, text: OLD.into(), size: SMALLEST, anchor };
+            let word = Shape::Text { at, text: tag.into(), size: SMALLEST, anchor };
             items.push(Item::new(format!("{id}.old"), "stale", word));
         }
         items

@@ -96,8 +96,10 @@ impl Meeting {
                      did not have it when they replied."
                 )
             }
-            (false, false) => format!(" so the two need not meet. This time they met in {shared}."),
-            (false, true) => " so the two need not meet.".into(),
+            (false, false) => {
+                format!(" so the get can miss the put. This time the two met in {shared}.")
+            }
+            (false, true) => " so the get can miss the put.".into(),
             (true, true) => {
                 let verb = if has_happened { "did not" } else { "need not" };
                 format!(" but only on paper: with {fallbacks} standing in, the two {verb} meet.")
@@ -212,14 +214,14 @@ mod tests {
         assert_eq!(at(2), "n1 n3 | (n2 n3) | 2 + 2 > 3, so the two always meet.");
         assert_eq!(at(3), "n1 n3 | n1 n3 | 2 + 2 > 3, and the two met in n1, n3.");
         assert_eq!(at(4), at(2), "the get came before this put");
-        assert_eq!(at(5), "(n1 n2) | (n3) | 2 + 1 ≤ 3, so the two need not meet.");
+        assert_eq!(at(5), "(n1 n2) | (n3) | 2 + 1 ≤ 3, so the get can miss the put.");
     }
 
     #[test]
     fn each_kind_of_stale_read_is_drawn_with_its_cause() {
         let values = ["one", "two"].map(|it| dynamo_core::Value::new(it).unwrap());
         for (setup, expected) in [
-            ("r=1 w=1", "n1 | n3 | 1 + 1 ≤ 3, so the two need not meet."),
+            ("r=1 w=1", "n1 | n3 | 1 + 1 ≤ 3, so the get can miss the put."),
             (
                 "r=2 w=2",
                 "n1 n4 | n2 n3 | 2 + 2 > 3, but only on paper: with n4 standing in, the two did \

@@ -27,7 +27,7 @@ fn scaling(scene: &Scene<'_>, step: &Step) -> Option<Insight> {
             "A key belongs to the next node clockwise",
             "Keys and nodes are hashed to positions on one ring. With one random position each, the nodes get uneven shares.",
         )
-        .term("Dot", "one key, in the colour of its node. Here each has only one replica."),
+        .term("Dot", "a replica, in the colour of its node. Here each key has only one."),
         (Subject::Join, true) => Insight::new(
             "Only one neighbour gave up keys",
             "A new node takes over just the stretch before its position. This is consistent hashing: with a hash modulo the number of nodes, most keys would move.",
@@ -56,7 +56,10 @@ fn gossip(scene: &Scene<'_>, step: &Step) -> Option<Insight> {
     Some(match (step.subject, &down[..], &suspecting[..]) {
         (Subject::Join, [], _) => Insight::new(
             "Everybody knows, and nobody is in charge",
-            "Only one node was told of the new one. Each regularly exchanges its list of members with a random other, which is called gossip.",
+            format!(
+                "Only one node was told that {} joins. Each regularly exchanges its list of members with a random other, which is called gossip.",
+                scene.names(&step.nodes)
+            ),
         ),
         (_, [_, ..], []) => Insight::new(
             format!("{} {} down, and nobody knows", scene.names(&down), form(&down, "is", "are")),

@@ -9,7 +9,7 @@ use dynamo_sim::trace::Ended;
 use dynamo_sim::view::RequestView;
 use itertools::Itertools;
 
-use super::writes::{fallbacks, latency};
+use super::writes::fallbacks;
 use super::{Insight, Scene};
 
 pub(super) fn get(scene: &Scene<'_>, get: &RequestView) -> Option<Insight> {
@@ -69,18 +69,33 @@ fn fresh(scene: &Scene<'_>, get: &RequestView, put: &RequestView) -> Insight {
     let version = scene.versions(&[put.started.request]);
     let [read, written] =
         [get, put].map(|it| counted(scene.run.get().trace(), view, it.started.request));
+    let hint = view.nodes.iter().find_map(|(holder, node)| Some((*holder, node.hints().next()?.0)));
+    let hint = hint.map(|(holder, owner)| {
+        ("Hint", format!("{} stands in for slow {}.", view.name(holder), view.name(owner)))
+    });
     let shared = read.iter().find(|it| written.contains(it));
-    match shared.zip(latency(put)).filter(|_| r + w > n && hold::held(view).next().is_some()) {
-        Some((node, took)) => Insight::new(
-            "With R + W > N, the get meets the put",
-            format!("{r} + {w} > {n}, so some replica is in both groups, here {}, and it has {version}. The price is waiting for more replicas: this put took {took}.", view.name(*node)),
-        )
-        .with_quorums(),
+    match shared.filter(|_| r + w > n && hold::held(view).next().is_some()) {
+        Some(node) => Insight {
+            terms: hint.into_iter().collect(),
+            has_quorums: true,
+            ..Insight::new(
+                "With R + W > N, the get meets the put",
+                format!(
+                    "{r} + {w} > {n}, so some replica is in both groups, here {}, and it has {version}. The price is time: every request waits for more replicas.",
+                    view.name(*node)
+                ),
+            )
+        },
         None if reader != writer => Insight::new(
             "Two clients share one basket",
-            format!("{writer} wrote {version}, and {reader} has read it. Either may change it next."),
+            format!(
+                "{writer} wrote {version}, and {reader} has read it. Either may change it next."
+            ),
         ),
-        None => Insight::new(format!("{reader} read its own basket"), format!("The get waited for R = {r} replies.")),
+        None => Insight::new(
+            format!("{reader} read its own basket"),
+            format!("The get waited for R = {r} replies."),
+        ),
     }
 }
 
@@ -98,7 +113,10 @@ fn concurrent(scene: &Scene<'_>, puts: &[RequestId]) -> Insight {
             notation.text(&latest, &latest.dot_of(*put)?).replace(' ', "\u{a0}")
         ))
     });
-    let meaning = format!("the writes that a version has seen, by node. {}", { clocks }.join(" "));
+    let meaning = format!(
+        "how many writes a version has seen from each node; 0 if missing. {}",
+        { clocks }.join(" ")
+    );
     Insight::new("Neither version is the newer one", text).term("Vector clock", meaning)
 }
 
@@ -112,7 +130,7 @@ pub(super) fn repair(scene: &Scene<'_>, step: &Step) -> Option<Insight> {
             "Replicas find differences by themselves",
             "They compare hashes from the root down, and follow only those that differ. This anti-entropy runs in the background, so it also reaches keys that nobody reads.",
         )
-        .term("Merkle tree", "each hash covers all keys below it."),
+        .term("Merkle tree", "each hash, a short fingerprint of data, covers all keys below it."),
         _ => return None,
     })
 }

@@ -41,7 +41,7 @@ pub(super) fn fallbacks(scene: &Scene<'_>, request: &RequestView) -> Vec<NodeId>
 }
 
 /// How long a request took.
-pub(super) fn latency(request: &RequestView) -> Option<String> {
+fn latency(request: &RequestView) -> Option<String> {
     Some(length(request.ended.as_ref()?.0.since(request.at)))
 }
 
@@ -105,7 +105,7 @@ fn held(scene: &Scene<'_>, put: &RequestView) -> Option<Insight> {
         before.map(|it| format!(" instead of {it}")).unwrap_or_default()
     );
     let text = format!(
-        "With W = {w}, the put does not wait for every replica. {} is still on its way to {}: that slow message is held, so that you can see it.",
+        "With W = {w}, the put waits for only {w} of the replicas. {} is still on its way to {}: that slow message is held, so that you can see it.",
         scene.versions(&[id]),
         scene.view.name(slow),
     );
@@ -129,6 +129,9 @@ fn one_sided(scene: &Scene<'_>, put: &RequestView) -> Option<Insight> {
     };
     let (standing, w) = (fallbacks(scene, put), put.started.needed);
     let reason = match standing.len() {
+        0 if hinted(scene, put).is_some() => {
+            format!("That side has enough replicas for W = {w}, and a fallback keeps a hint.")
+        }
         0 => format!("That side has enough replicas for W = {w}."),
         _ => format!(
             "That side has too few replicas for W = {w}, so {} stood in.",

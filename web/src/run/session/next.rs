@@ -22,13 +22,22 @@ impl Session {
         Some(suggest(run, &view, result.selection.focus.as_ref()?, chapter, example.is_some()))
     }
 
+    /// Whether the tour has done no more than its opening put.
+    pub fn is_first_screen(&self) -> bool {
+        self.chapter() == Some(Chapter::Handoff)
+            && self.document.run.get().script().lines.len() == 1
+    }
+
     /// What the picture shows. While a step plays, that is only the question which it answers.
     pub fn insight(&self) -> Option<Insight> {
         let (chapter, run) = (self.chapter()?, &self.document.run);
-        let is_first = chapter == Chapter::Handoff && run.get().script().lines.len() == 1;
         Some(if self.player.is_playing() {
             let heading = self.asked.unwrap_or(chapter.row().heading).into();
-            if is_first { Insight::opening() } else { Insight { heading, ..Insight::default() } }
+            if self.is_first_screen() {
+                Insight::opening()
+            } else {
+                Insight { heading, ..Insight::default() }
+            }
         } else if self.selection.merging.as_ref().is_some_and(|it| self.is_merging(it.read)) {
             Insight::merging()
         } else {

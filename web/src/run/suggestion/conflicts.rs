@@ -2,10 +2,10 @@
 
 use dynamo_core::{ClientId, Strictness};
 use dynamo_sim::Command;
-use dynamo_sim::script::Setting;
+use dynamo_sim::script::{OperationKind, Setting};
 
 use super::facts::Facts;
-use super::{C1, Mechanism, Step, Suggestion, get, put, read, sloppy_quorum, write};
+use super::{C1, Mechanism, Step, Suggestion, get, put, request, sloppy_quorum, write};
 use crate::run::presets::partition::{self, CLIENTS};
 use crate::run::proposal;
 
@@ -14,7 +14,8 @@ const BASKET: &str = "milk, tea";
 
 /// c1 fills the basket, and c2 reads it.
 pub(super) fn opening(facts: &Facts) -> Option<Suggestion> {
-    let stages = vec![vec![write(facts, C1, Some(BASKET.into()))], vec![read(facts, CLIENTS[1])]];
+    let read = request(facts, CLIENTS[1], OperationKind::Get { not_found: None }, None);
+    let stages = vec![vec![write(facts, C1, Some(BASKET.into()))], vec![read]];
     let is_due =
         facts.view.minted.is_empty() && facts.view.settings.strictness == Strictness::Sloppy;
     is_due.then(|| {
