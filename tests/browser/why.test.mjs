@@ -36,7 +36,7 @@ journey("a stale read is explained back to the cut, in words, in the diagram and
     }
 
     // The diagram and the log number the events.
-    const picture = page.getByRole("group", { name: /^Message diagram/ });
+    const picture = page.getByRole("listbox", { name: /^Message diagram/ });
     await picture.locator("text.because-number").first().waitFor();
     await tool(page, "Log");
     const numbers = await page.locator(".log-rows .step-number").allTextContents();

@@ -60,7 +60,7 @@ impl Insight {
         Insight::new("A database that you are meant to break", text)
             .term(
                 "Put",
-                "a client’s write, here version A. A quorum of W = 2 replicas must confirm it.",
+                "a client’s write, here version A. A quorum of W\u{a0}=\u{a0}2 replicas must confirm it.",
             )
             .term(
                 "Triangle",

@@ -44,7 +44,8 @@ impl Session {
     /// Starts a command at the moment on screen, unless it depends on something that is unfinished.
     pub(super) fn submit(&mut self, command: Command) -> Result<(), String> {
         let is_join = matches!(command, Command::Membership { change: Change::Join(_), .. });
-        if !is_join && cluster::depends_on_membership(&self.view(), &command) {
+        let may_wait = self.player.stop().is_some() && (!is_join || self.document.is_lesson());
+        if may_wait && cluster::depends_on_membership(&self.view(), &command) {
             self.wait_for_membership();
         }
         if let Some(request) = command.request() {
