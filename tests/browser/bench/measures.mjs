@@ -120,18 +120,21 @@ export const risks = (build) => inTab(build, IDLE, async ({ page, throttle }) =>
   const { opens, follows } = await r.evaluate(async (r) => {
     const { time } = window.bench;
     const side = () => [...document.querySelectorAll(".rooms > :not(.desk, .stage-room)")].map((it) => it.textContent).join();
-    const isOpen = () => side().includes("Can a read be stale?");
+    // A closed tool stays in the page, hidden.
+    const isOpen = () => document.querySelector(".rooms.has-tool .risks") !== null;
     const open = () => [...document.querySelectorAll(".desk button")].find((it) => it.textContent.includes("What can go wrong?")).click();
     const close = () => document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "Escape", bubbles: true }));
+    const choose = () => {
+      r.value = String(Number(r.value) % 3 + 1);
+      r.dispatchEvent(new Event("change", { bubbles: true }));
+    };
     const [opens, follows] = [[], []];
     for (let round = 0; round < 9; round += 1) {
       if (isOpen()) await time(close, () => !isOpen());
+      // With another R, the panel cannot reuse its answers.
+      await time(choose, () => true);
       opens.push(await time(open, isOpen));
       const before = side();
-      const choose = () => {
-        r.value = r.value === "1" ? "2" : "1";
-        r.dispatchEvent(new Event("change", { bubbles: true }));
-      };
       follows.push(await time(choose, () => isOpen() && side() !== before));
     }
     return { opens, follows };
