@@ -6,11 +6,11 @@ use alloc::vec::Vec;
 
 use dynamo_core::message::Write;
 use dynamo_core::{Endpoint, Fact, Key, Message, NodeId, TaskKind};
-use dynamo_sim::TraceEvent;
 use dynamo_sim::hold::held;
 use dynamo_sim::trace::Record;
+use dynamo_sim::{EventId, Trace, TraceEvent};
 
-use super::narrator::Narrator;
+use super::narrator::{MOST_READ, Narrator};
 use super::subject::{Kind, Subject};
 use super::timeline::{At, Timeline};
 
@@ -84,6 +84,9 @@ impl Handoff {
             TraceEvent::Noted { node, fact: Fact::HintForgotten { owner, key } } => {
                 self.hints.retain(|it| (it.0, it.1, &it.2) != (*node, *owner, key));
                 let Some(step) = line.find(&|it| it.kind == Kind::Handoff) else { return };
+                if is_redirected(at.trace, at.id) {
+                    return;
+                }
                 let step = line.resume(step);
                 (step.record, step.key) = (at.id, Some(key.clone()));
                 step.add_node(*owner);
@@ -128,8 +131,32 @@ pub(super) fn delivery(it: &Narrator<'_>, [from, to]: &[String; 2], write: &Writ
 }
 
 pub(super) fn complete(it: &Narrator<'_>, by: &str, owner: NodeId, key: &Key) -> Option<String> {
+    if is_redirected(it.trace, it.id) {
+        let owner = it.names.node(owner);
+        return Some(format!(
+            "{by} deletes its hint for {owner}, because it has passed the data on to other nodes."
+        ));
+    }
     let (stored, owner) = (it.replica(owner.into(), key)?, it.names.node(owner));
     Some(format!("Handoff complete: {owner} has {stored}, and {by} deletes its hint."))
+}
+
+/// Whether the hint that a record deletes went to other nodes than its owner.
+fn is_redirected(trace: &Trace, deletion: EventId) -> bool {
+    let noted = |id| match &trace.get(EventId(id))?.event {
+        TraceEvent::Noted { node, fact } => Some((*node, fact)),
+        _ => None,
+    };
+    let Some((holder, Fact::HintForgotten { owner, key })) = noted(deletion.0) else {
+        return false;
+    };
+    let earlier = (0..deletion.0).rev().take(MOST_READ).filter_map(noted);
+    let cause = earlier.filter(|it| it.0 == holder).find_map(|(_, fact)| match fact {
+        Fact::HintDelivered { owner: to, key: of } if (to, of) == (owner, key) => Some(false),
+        Fact::HintRerouted { owner: to, key: of } if (to, of) == (owner, key) => Some(true),
+        _ => None,
+    });
+    cause.unwrap_or(false)
 }
 
 /// Whether only a delay explains that a node missed a timeout: it is up, no link is blocked, and no

@@ -130,6 +130,21 @@ fn the_story_of_a_hint_in_captions() {
 }
 
 #[test]
+fn a_redirected_hint_is_not_called_handed_off() {
+    let run = run("dynamo 1\nsetup nodes=5 positions=even\nat 0s c1 put basket milk\n\
+        at 0.1s crash n2\nat 0.1s crash n3\n\
+        at 0.2s c1 put basket tea via n1\nat 1s restart n2\nat 4s remove n3\nuntil 12s\n");
+    let view = run.view_at(Moment::at(Time(12_000_000)));
+    let captions = run.trace().iter().filter_map(|(id, _)| caption(run.trace(), &view, id));
+    let texts = captions.map(|caption| caption.text);
+    let deletions: Vec<String> = texts.filter(|text| text.contains("deletes its hint")).collect();
+    expect![[r#"
+        Handoff complete: n2 has basket, and n4 deletes its hint.
+        n5 deletes its hint for n3, because it has passed the data on to other nodes."#]]
+    .assert_eq(&deletions.join("\n"));
+}
+
+#[test]
 fn a_cut_is_one_torn_line_that_heals_at_a_touch() {
     let run = run(TROUBLE);
     let cut = stage(&run.view_at(Moment::at(Time(2_400_000))), None, None);
