@@ -71,7 +71,7 @@ journey("a write is flagged from the time it is lost", async ({ page }) => {
   const before = await said(page);
   assert.doesNotMatch(before, /lost/);
   await seek(page, 3_100_000);
-  assert.equal(await said(page), `${before} Write lost A was acknowledged, but since 3 s no node has it. Why?`);
+  assert.equal(await said(page), `Write lost A was acknowledged, but since 3 s no node has it. Why? ${before}`);
   await answer(page).getByRole("button", { name: "Why? loss of c1.1" }).click();
   await card(page).locator(".reasons").getByText("Disk faults destroyed every copy").waitFor();
 });
@@ -79,7 +79,7 @@ journey("a write is flagged from the time it is lost", async ({ page }) => {
 journey("with last write wins, a put that loses to a clock that is ahead says so", async ({ page }) => {
   await open(page, "nodes=3 versions=lww; at 0s clock n1 +10s; at 0s c1 put basket milk via n1; at 1s c2 put basket tea via n2", 2);
   await select(page, "c2");
-  assert.match(await said(page), /Concurrent with A: c2 had not read the key\. Write lost B was acknowledged, but replicas kept A,/);
+  assert.match(await said(page), /^Write lost B was acknowledged, but replicas kept A,.* Concurrent with A: c2 had not read the key\./);
 });
 
 journey("a missed own write and a resurrected value are flagged", async ({ page }) => {
