@@ -3,6 +3,7 @@
 use std::ops::Range;
 
 use dynamo_core::{Key, Value};
+use dynamo_scene::json::{fields, items, offset, syntax_error};
 use dynamo_scene::replicas::merged;
 use dynamo_sim::View;
 
@@ -21,10 +22,10 @@ pub fn conflicting_values(view: &View, key: &Key) -> [String; 2] {
 
 /// Two edits of a value. One stays unedited if it has nothing to change, or no room.
 fn edits(value: &str) -> [String; 2] {
-    let mut items = GROCERIES.iter().filter(|it| is_shopping_list(value) && !value.contains(**it));
-    let is_json = serde_json::from_str::<&serde_json::value::RawValue>(value).is_ok();
+    let mut unused = GROCERIES.iter().filter(|it| is_shopping_list(value) && !value.contains(**it));
+    let is_json = syntax_error(value).is_none();
     [1, 2].map(|side| {
-        let edited = match items.next() {
+        let edited = match unused.next() {
             Some(item) => Some(format!("{value}, {item}")),
             None if is_json => edit_json(value, side),
             None => Some(format!("{value} (edit {side})")),
@@ -53,23 +54,14 @@ fn edit_json(json: &str, side: u8) -> Option<String> {
 
 /// Where valid JSON has its strings, numbers and booleans, apart from the names of fields.
 fn scalars(json: &str) -> Vec<Range<usize>> {
-    let (bytes, mut all, mut start) = (json.as_bytes(), Vec::new(), 0);
-    let is_word = |at: usize| bytes.get(at).is_some_and(|it| !b"{}[],: \t\r\n".contains(it));
-    while start < bytes.len() {
-        let mut end = start + 1;
-        if bytes[start] == b'"' {
-            while bytes.get(end).is_some_and(|it| *it != b'"') {
-                end += 1 + usize::from(bytes[end] == b'\\');
-            }
+    let (mut all, mut open) = (Vec::new(), vec![json.trim()]);
+    while let Some(part) = open.pop() {
+        let values = || Some(fields(part)?.iter().map(|it| it.value).collect());
+        match items(part).or_else(values) {
+            Some(inner) => open.extend(inner.into_iter().rev()),
+            None if part == "null" => {}
+            None => all.push(offset(json, part)..offset(json, part) + part.len()),
         }
-        while is_word(start) && is_word(end) {
-            end += 1;
-        }
-        let is_name = json[end..].trim_start().starts_with(':');
-        if is_word(start) && !is_name && &json[start..end] != "null" {
-            all.push(start..end);
-        }
-        start = end;
     }
     all
 }

@@ -1,8 +1,8 @@
 //! The two values that a demonstration writes: the user's own, made different from every version.
 
 use dynamo_core::{ClientId, Key, Value};
+use dynamo_scene::json::syntax_error;
 use dynamo_sim::View;
-use serde_json::value::RawValue;
 
 use crate::run::conflict::conflicting_values;
 use crate::run::proposal;
@@ -40,7 +40,7 @@ pub fn values(view: &View, key: &Key, typed: &str) -> Option<[Value; 2]> {
 fn edited(text: &str, number: usize) -> String {
     let text = text.trim();
     let is_digit = |letter: char| letter.is_ascii_digit();
-    if serde_json::from_str::<&RawValue>(text).is_err() {
+    if syntax_error(text).is_some() {
         let plain = text.trim_end_matches(is_digit).strip_suffix(", edit ").unwrap_or(text);
         return format!("{plain}, edit {number}");
     }
