@@ -1,5 +1,6 @@
 //! Judges an attempt at an exercise: whether it reaches the goal, and if not, why.
 
+use dynamo_check::audit::Audit;
 use dynamo_core::{Change, Duration, RequestId};
 use dynamo_sim::script::{ContextChoice, Trigger, aliased_command};
 use dynamo_sim::trace::{Access, Ended, Started, TraceEvent};
@@ -8,6 +9,7 @@ use dynamo_sim::{Command, EventId, Moment, Run, Script, Time, Trace};
 use crate::event::node_named;
 use crate::markdown::blocks;
 use crate::requirement::{Condition, Requirement, Rules, contains};
+use crate::results::{self, Span};
 use crate::{Act, Block, Event, Goal, Step, Target};
 
 impl Step {
@@ -16,30 +18,65 @@ impl Step {
 
     /// When the run first reaches this step's goal with all requirements met, up to `until`.
     pub fn goal_reached(&self, run: &Run, until: Moment) -> Option<Moment> {
+        self.goal_reached_with(run, until, None)
+    }
+
+    /// The same, without auditing the run again if the caller has an audit of it.
+    #[doc(hidden)]
+    pub fn goal_reached_with(
+        &self,
+        run: &Run,
+        until: Moment,
+        audit: Option<&Audit>,
+    ) -> Option<Moment> {
         let (goal, rules) = self.exercise(run)?;
-        let mut attempts = attempts(goal, &rules, run, until);
-        attempts.find(|it| rules.requirements.iter().all(|rule| it.meets(rule))).map(|it| it.at)
+        let results = results(&rules, &Span::new(run, goal.from, until, audit));
+        let mut attempts = attempts(goal, &rules, &results, run, until);
+        attempts.find(|it| it.unmet(&rules, &results, |_| true).is_none()).map(|it| it.at)
     }
 
     /// Why a run that has not reached this step's goal by `until` falls short.
     #[doc(hidden)]
     pub fn feedback(&self, run: &Run, until: Moment) -> Vec<Block> {
+        self.feedback_with(run, until, None)
+    }
+
+    /// The same with an audit of the run.
+    #[doc(hidden)]
+    pub fn feedback_with(&self, run: &Run, until: Moment, audit: Option<&Audit>) -> Vec<Block> {
         let Some((goal, rules)) = self.exercise(run) else { return Vec::new() };
+        let span = Span::new(run, goal.from, until, audit);
+        let results = results(&rules, &span);
         let now = Attempt { run, from: goal.from, at: until, event: None };
         // No later action makes up for a forbidden one, so it is reported at once.
-        let forbidden = rules.requirements.iter().find(|it| {
-            it.is_negated && matches!(it.condition, Condition::Action(_)) && !now.meets(it)
+        let forbidden = now.unmet(&rules, &results, |it| {
+            it.is_negated && matches!(it.condition, Condition::Action(_) | Condition::Result(_))
         });
         let unmet = forbidden.or_else(|| {
-            let last = attempts(goal, &rules, run, until).last()?;
-            rules.requirements.iter().find(|it| !last.meets(it))
+            attempts(goal, &rules, &results, run, until).last()?.unmet(&rules, &results, |_| true)
         });
-        let text = match (unmet, rules.missing) {
-            (Some(requirement), _) => requirement.feedback(),
-            (None, Some(text)) => text.into(),
-            (None, None) => missing(&goal.target),
+        let awaited = now.unmet(&rules, &results, |it| {
+            goal.target == Target::RESULT && matches!(it.condition, Condition::Result(_))
+        });
+        let mut text = match (unmet, rules.missing, awaited) {
+            (Some(requirement), ..) | (_, None, Some(requirement)) => requirement.feedback(&span),
+            (_, Some(text), _) => text.into(),
+            _ => missing(&goal.target),
         };
+        if forbidden.is_none() && self.is_judged_later(run, until) {
+            text += " This goal is judged only at the end of the run, so play on to the end.";
+        }
         blocks(&text).into_iter().map(|(_, block)| block).collect()
+    }
+
+    /// Whether this step has a check as its goal, and the run goes on after `now`.
+    #[doc(hidden)]
+    pub fn is_judged_later(&self, run: &Run, now: Moment) -> bool {
+        let is_check = |it: &Target| matches!(it, Target::Check(..));
+        now.time < run.script().horizon()
+            && self.exercise(run).is_some_and(|(goal, rules)| {
+                is_check(&goal.target) || rules.alternatives.iter().any(is_check)
+            })
     }
 
     /// Whether this step's solution reaches its goal if it begins no earlier than `time`.
@@ -82,29 +119,48 @@ fn missing(target: &Target) -> String {
         Target::Event(Event::Other(condition)) => condition.name,
     };
     match name {
+        results::GOAL => "The goal needs a line such as `result stale-read` in a \
+                          `dynamo-require` block."
+            .into(),
         "ended" => "No request has finished.".into(),
         "ended-ok" => "No request has succeeded.".into(),
         _ => format!("The required “{name}” event has not occurred."),
     }
 }
 
+/// For each requirement, the events of its result. Other requirements have none.
+fn results(rules: &Rules, span: &Span) -> Vec<Vec<EventId>> {
+    let events = |requirement: &Requirement| match &requirement.condition {
+        Condition::Result(wanted) => span.events(wanted),
+        _ => Vec::new(),
+    };
+    rules.requirements.iter().map(events).collect()
+}
+
 /// Each point up to `until` at which the goal's target or an alternative is reached, in order.
 fn attempts<'a>(
     goal: &'a Goal,
     rules: &'a Rules,
+    results: &'a [Vec<EventId>],
     run: &'a Run,
     until: Moment,
 ) -> impl Iterator<Item = Attempt<'a>> {
     let targets = move || std::iter::once(&goal.target).chain(&rules.alternatives);
     let (trace, from) = (run.trace(), goal.from);
     let mut count = trace.count_until(from);
+    // Unlike an event, a result can be a command at `from` itself.
+    let mut last = None;
     let events = std::iter::from_fn(move || {
         let next = targets().filter_map(|target| match target {
+            _ if *target == Target::RESULT => {
+                let wanted = rules.requirements.iter().zip(results).filter(|it| !it.0.is_negated);
+                wanted.filter_map(|(_, ids)| ids.iter().copied().find(|id| Some(*id) > last)).min()
+            }
             Target::Event(event) => event.first(trace, count),
             Target::Check(..) => None,
         });
         let id = next.min()?;
-        count = id.0 as usize + 1;
+        (count, last) = (count.max(id.0 as usize + 1), Some(id));
         let at = trace.get(id)?.moment;
         (at.time <= until.time).then_some(Attempt { run, from, at, event: Some(id) })
     });
@@ -115,8 +171,8 @@ fn attempts<'a>(
 }
 
 /// A client request.
-struct Request<'a> {
-    started: &'a Started,
+pub struct Request<'a> {
+    pub started: &'a Started,
     sent: Moment,
     /// The command that sent it.
     cause: Option<EventId>,
@@ -138,7 +194,11 @@ impl<'a> Request<'a> {
     }
 
     /// A request starts shortly before its events, so this searches backwards.
-    fn before(trace: &'a Trace, event: EventId, is: &dyn Fn(RequestId) -> bool) -> Option<Self> {
+    pub fn before(
+        trace: &'a Trace,
+        event: EventId,
+        is: &dyn Fn(RequestId) -> bool,
+    ) -> Option<Self> {
         (0..event.0).rev().find_map(|id| {
             let record = trace.get(EventId(id))?;
             let TraceEvent::OperationStarted(started) = &record.event else { return None };
@@ -168,11 +228,18 @@ struct Attempt<'a> {
 }
 
 impl Attempt<'_> {
-    fn meets(&self, requirement: &Requirement) -> bool {
-        self.holds(&requirement.condition) != requirement.is_negated
+    /// The first of the selected requirements that it does not meet.
+    fn unmet<'a, 'b>(
+        &self,
+        rules: &'a Rules<'b>,
+        results: &[Vec<EventId>],
+        select: impl Fn(&Requirement) -> bool,
+    ) -> Option<&'a Requirement<'b>> {
+        let mut selected = rules.requirements.iter().zip(results).filter(|it| select(it.0));
+        selected.find(|(it, ids)| self.holds(&it.condition, ids) == it.is_negated).map(|it| it.0)
     }
 
-    fn holds(&self, condition: &Condition) -> bool {
+    fn holds(&self, condition: &Condition, results: &[EventId]) -> bool {
         let request = || Request::of(self.run.trace(), self.event?);
         let siblings = || match request().and_then(|it| it.response) {
             Some(Ended::Found { siblings }) => siblings.as_slice(),
@@ -180,6 +247,10 @@ impl Attempt<'_> {
         };
         let nodes = || self.run.view_at(self.at).nodes;
         match *condition {
+            Condition::Result(_) => {
+                let first = results.first().and_then(|id| self.run.trace().get(*id));
+                first.is_some_and(|it| it.moment <= self.at)
+            }
             Condition::Action(words) => self.has_action(words),
             Condition::Request(words) => {
                 request().is_some_and(|it| self.matches(it.started, it.cause, words))

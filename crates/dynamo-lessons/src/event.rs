@@ -7,6 +7,8 @@ use dynamo_sim::trace::TraceEvent;
 use dynamo_sim::until::{self, Condition};
 use dynamo_sim::{Command, EventId, Moment, Record, Run, Script, Setup, Trace};
 
+use crate::results;
+
 /// An event of a run, by its name and some of its fields.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Event {
@@ -106,6 +108,10 @@ pub enum Target {
 }
 
 impl Target {
+    /// `goal result`. No record has this name: the step's `result` lines find its events.
+    pub(crate) const RESULT: Target =
+        Target::Event(Event::Other(Condition { name: results::GOAL, node: None }));
+
     /// Reads an event, or a check and what it finds.
     pub fn parse(text: &str) -> Result<Target, String> {
         Target::parse_in(text, &Setup::default())
@@ -116,6 +122,10 @@ impl Target {
             Some((check, status)) if dynamo_check::NAMES.contains(&check) => {
                 Ok(Target::Check(check.to_string(), status.trim().to_string()))
             }
+            _ if text.trim() == results::GOAL => Ok(Target::RESULT),
+            _ if text.split_whitespace().next() == Some(results::GOAL) => {
+                Err(format!("expected `goal result`, with `{text}` in a `dynamo-require` block"))
+            }
             _ => Event::parse_in(text, setup).map(Target::Event),
         }
     }
@@ -123,7 +133,8 @@ impl Target {
 
 impl Goal {
     /// When the run reaches the target, up to `until`: at the event, or for a check at the end of
-    /// the run. [`Step::goal_reached`](crate::Step::goal_reached) also applies the requirements.
+    /// the run. [`Step::goal_reached`](crate::Step::goal_reached) also applies the requirements,
+    /// and it alone judges `goal result`.
     pub fn reached(&self, run: &Run, until: Moment) -> Option<Moment> {
         match &self.target {
             Target::Event(event) => {

@@ -14,6 +14,7 @@
 //! | parsing blocks into a lesson | `read.rs` |
 //! | events that end a step or complete an exercise | `event.rs` |
 //! | the requirements of a goal | `requirement.rs` |
+//! | results as goals, such as a stale read | `results.rs` |
 //! | judging an attempt at a goal | `attempt.rs` |
 //! | the view that a step selects | `live_view.rs` |
 //! | validating a lesson against its run | `check.rs` |
@@ -30,6 +31,8 @@ mod markdown;
 pub mod practice;
 mod read;
 mod requirement;
+#[doc(hidden)]
+pub mod results;
 mod syllabus;
 #[doc(hidden)]
 pub mod typed_clock;

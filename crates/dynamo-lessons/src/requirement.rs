@@ -6,13 +6,14 @@ use dynamo_sim::{Setup, Time};
 
 use crate::event::node_named;
 use crate::read::{moment, problem};
+use crate::results::{Span, Wanted};
 use crate::{Problem, Target};
 
-const EXPECTED: &str = "expected a requirement, optionally after `not`: `action WORDS`, \
-    `request WORDS`, `returns WORDS`, `contains TEXT`, `lacks TEXT`, `equals TEXT`, `lists WORD`, \
-    `omits WORD`, `siblings COUNT`, `survives TEXT`, `within TIME`, `failed`, `down NODE`, \
-    `down COUNT`, `slow NODE FACTOR`, `weight NODE WEIGHT` or `stores NODE KEY`; or `else TEXT`, \
-    `missing TEXT` or `or EVENT`";
+const EXPECTED: &str = "expected a requirement, optionally after `not`: `result KIND`, \
+    `action WORDS`, `request WORDS`, `returns WORDS`, `contains TEXT`, `lacks TEXT`, \
+    `equals TEXT`, `lists WORD`, `omits WORD`, `siblings COUNT`, `survives TEXT`, \
+    `within TIME`, `failed`, `down NODE`, `down COUNT`, `slow NODE FACTOR`, \
+    `weight NODE WEIGHT` or `stores NODE KEY`; or `else TEXT`, `missing TEXT` or `or EVENT`";
 
 /// The lines of all `dynamo-require` blocks of a step.
 #[derive(Default)]
@@ -33,6 +34,7 @@ pub struct Requirement<'a> {
 }
 
 pub enum Condition<'a> {
+    Result(Wanted),
     Action(&'a str),
     Request(&'a str),
     Returns(&'a str),
@@ -71,8 +73,11 @@ impl<'a> Rules<'a> {
                 word => {
                     let is_negated = word == "not";
                     let (keyword, argument) = first_word(if is_negated { rest } else { text });
-                    let condition = condition(keyword, argument, setup)
-                        .ok_or_else(|| problem(line, EXPECTED))?;
+                    let condition = match keyword.eq_ignore_ascii_case("result") {
+                        true => Wanted::parse(argument, setup).map(Condition::Result),
+                        false => condition(keyword, argument, setup).ok_or_else(|| EXPECTED.into()),
+                    };
+                    let condition = condition.map_err(|why| problem(line, why))?;
                     let requirement =
                         Requirement { condition, is_negated, argument, message: None };
                     self.requirements.push(requirement);
@@ -85,11 +90,12 @@ impl<'a> Rules<'a> {
 
 impl Requirement<'_> {
     /// What a student is told if the requirement is unmet, in Markdown.
-    pub fn feedback(&self) -> String {
+    pub fn feedback(&self, span: &Span) -> String {
         if let Some(message) = self.message {
             return message.into();
         }
         let (subject, predicate) = match self.condition {
+            Condition::Result(ref wanted) => return span.feedback(wanted, self.is_negated),
             Condition::Action(_) => ("Your actions", "include `{}`"),
             Condition::Request(_) => ("The final request", "match `{}`"),
             Condition::Returns(_) => ("The get", "return a value from `{}`"),

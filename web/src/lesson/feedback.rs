@@ -20,7 +20,7 @@ pub fn feedback(session: &Session) -> Html {
     html! {
         <div class="lesson-feedback" data-say="text">
             <b>{ say::exercise::NOT_REACHED }</b>
-            <Text blocks={step.feedback(&document.run.get(), player.playhead())} />
+            <Text blocks={step.feedback_with(&document.run.get(), player.playhead(), Some(&document.run.audit()))} />
             <StartOver />
         </div>
     }

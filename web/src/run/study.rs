@@ -154,7 +154,7 @@ impl Study {
         match &step.act {
             Act::Read => true,
             Act::Until(_) => now >= self.places[self.step].0,
-            Act::Goal(_) => step.goal_reached(&run.get(), now).is_some(),
+            Act::Goal(_) => step.goal_reached_with(&run.get(), now, Some(&run.audit())).is_some(),
         }
     }
 

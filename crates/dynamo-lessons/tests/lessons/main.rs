@@ -6,6 +6,7 @@ mod markdown;
 mod practice;
 mod quizzes;
 mod released;
+mod results;
 
 use std::fs;
 use std::path::{Path, PathBuf};

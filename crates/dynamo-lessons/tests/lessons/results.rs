@@ -1,0 +1,195 @@
+//! `goal result`: each kind of result is reached by the actions that cause it, and not by waiting.
+
+use dynamo_core::Duration;
+use dynamo_lessons::results::{describe, produced};
+use dynamo_lessons::{Block, Lesson, plain, unsolved};
+use dynamo_sim::{Moment, Run, Setup, Time};
+
+use crate::run_with;
+
+/// The replicas of `basket` are n1, n2 and n3.
+fn text(setup: &str, goal: &str, requirements: &str) -> String {
+    format!(
+        "# Title\n```dynamo\ndynamo 1\nsetup nodes=5 positions=even {setup}\n\
+         at 0s c1 put basket milk via n1\nuntil 20s\n```\n## Step\n\
+         ```dynamo\ngoal {goal}\nfrom 1s\n```\n```dynamo-require\n{requirements}\n```\n"
+    )
+}
+
+fn attempt(setup: &str, requirements: &str, actions: &str) -> (Lesson, Run) {
+    let lesson: Lesson = text(setup, "result", requirements).parse().expect(requirements);
+    let run = run_with(&lesson.script, actions);
+    (lesson, run)
+}
+
+fn at(millis: u64) -> Moment {
+    Moment::at(Time::ZERO + Duration::millis(millis))
+}
+
+fn feedback(lesson: &Lesson, run: &Run, until: Moment) -> String {
+    match &lesson.steps[0].feedback(run, until)[..] {
+        [Block::Paragraph(text)] => plain(text),
+        other => panic!("expected a paragraph, found {other:?}"),
+    }
+}
+
+const STALE: &str = "1s cut n3 from n1 n2 n4 n5; 1s c1 put basket tea via n1; \
+    2s c2 get basket r=1 via n3";
+const SIBLINGS: &str = "1s c2 put basket tea via n2; 2s c2 get basket";
+const HINT: &str = "1s crash n3; 1s c1 put basket tea via n1; 2s restart n3";
+const DOWN: &str = "1s crash n2; 1s crash n3; 1s c1 put basket tea via n1; 2s c2 get basket via n1";
+
+/// The setup, the actions, a line that they produce, and its phrase.
+const CASES: &[(&str, &str, &str, &str)] = &[
+    ("", STALE, "stale-read client=c2", "c2 gets a stale read"),
+    ("", STALE, "stale-read", "a client gets a stale read"),
+    ("", STALE, "partition", "the network is partitioned in any way"),
+    ("", STALE, "command cut n3 from n1 n2 n4 n5", "a partition separates n1, n2, n4, n5 from n3"),
+    (
+        "",
+        "1s cut n3 from n1 n2 n4 n5; 1s c1 put basket tea via n1; 2s c1 get basket r=1 via n3",
+        "missed-own-write client=c1",
+        "c1 misses its own write",
+    ),
+    (
+        "",
+        "1s cut n3 from n1 n2 n4 n5; 1s c1 put basket tea via n1; \
+         2s c2 put basket jam w=1 via n3; 3s c2 get basket r=1 via n3",
+        "missed-sibling client=c2",
+        "a get by c2 misses a sibling",
+    ),
+    (
+        "tombstone-life=2s",
+        "1s snapshot n3; 2s c1 delete basket; 10s restore n3; 10s restart n3; \
+         10.1s c2 get basket r=3",
+        "resurrected client=c2",
+        "c2 gets a deleted value back",
+    ),
+    ("", "1s wipe n1; 1s wipe n2; 1s wipe n3", "lost-write", "an acknowledged write is lost"),
+    ("versions=lww", SIBLINGS, "discarded-write", "last write wins discards a write"),
+    ("mode=strict", DOWN, "failed-put client=c1", "a put by c1 fails"),
+    ("mode=strict", DOWN, "failed-get client=c2", "a get by c2 fails"),
+    ("", SIBLINGS, "conflict client=c2", "c2 writes a concurrent version"),
+    ("", SIBLINGS, "siblings client=c2 count=2", "c2 gets 2 siblings"),
+    (
+        "",
+        "1s c2 put basket a; 2s c2 get basket; 3s c2 put basket b",
+        "merge",
+        "a client merges the siblings",
+    ),
+    ("", HINT, "hint-stored by=n4 for=n3", "n4 stores a hint for n3"),
+    ("", HINT, "hint-delivered by=n4 for=n3", "n4 delivers a hint to n3"),
+    ("", HINT, "command crash n3", "n3 crashes"),
+    (
+        "",
+        "1s wipe n3; 1s restart n3; 1.1s c1 get basket r=3",
+        "read-repair node=n3",
+        "a get repairs n3",
+    ),
+    ("", "1s wipe n3; 1s restart n3; 1.1s repair n3", "key-repaired", "anti-entropy repairs a key"),
+    ("", "1s join n6 weight=2", "joined node=n6", "n6 finishes joining"),
+    ("", "1s join n6 weight=2", "command join n6 weight=2", "n6 is added with weight 2"),
+    ("", "1s leave n5", "left node=n5", "n5 is out of the ring"),
+    ("", "1s set r=1", "command set r=1", "R is set to 1"),
+    ("", "1s c2 put cart x", "put client=c2 key=cart", "a write of “cart” by c2 succeeds"),
+    ("", "1s c2 get basket", "get client=c2", "a get by c2 succeeds"),
+];
+
+#[test]
+fn each_result_is_produced_described_and_reached_only_by_its_actions() {
+    for (setup, actions, line, phrase) in CASES {
+        let line = format!("result {line}");
+        let (lesson, run) = attempt(setup, &line, actions);
+        let lines = produced(&run, at(1_000), at(20_000));
+        assert!(lines.contains(&line), "{line}: {lines:?}");
+        assert_eq!(describe(&line, &lesson.script.setup).as_deref(), Some(*phrase));
+        // A put and a get that go well produce nothing else.
+        let plain = run_with(&lesson.script, "1s c1 put basket tea via n1; 2s c1 get basket");
+        assert_eq!(lesson.steps[0].goal_reached(&plain, at(20_000)), None, "{line}");
+        for line in lines {
+            let lesson: Lesson = text(setup, "result", &line).parse().expect(&line);
+            assert!(lesson.steps[0].goal_reached(&run, at(20_000)).is_some(), "{line}");
+            assert_eq!(lesson.steps[0].goal_reached(&run, at(999)), None, "{line}");
+        }
+    }
+}
+
+#[test]
+fn the_most_interesting_result_comes_first_and_only_the_span_counts() {
+    let (_, run) = attempt("", "", STALE);
+    assert_eq!(produced(&run, at(1_000), at(3_000))[0], "result stale-read client=c2");
+    assert_eq!(produced(&run, at(1_000), at(1_000))[0], "result command cut n3 from n1 n2 n4 n5");
+    assert_eq!(produced(&run, at(3_000), at(4_000)), [""; 0]);
+}
+
+#[test]
+fn a_result_is_judged_at_its_event_and_combines_with_other_lines() {
+    for (requirements, is_reached) in [
+        ("result stale-read client=c1", false),
+        ("result stale-read key=cart", false),
+        ("result stale-read\nrequest via n3 r=1\nlacks tea", true),
+        ("result stale-read\nrequest via n1", false),
+        ("result stale-read\nresult partition", true),
+        ("result stale-read\nnot result partition", false),
+        ("result stale-read\nresult merge", false),
+        ("result command partition n5 n4 n2 n1 c1 from n3", true),
+        ("result command partition n1 from n2 n3 n4 n5", false),
+    ] {
+        let (lesson, run) = attempt("", requirements, STALE);
+        let reached = lesson.steps[0].goal_reached(&run, at(2_050));
+        assert_eq!(reached.is_some(), is_reached, "{requirements}");
+    }
+}
+
+#[test]
+fn feedback_names_the_result_and_how_an_attempt_differs() {
+    for (requirements, expected) in [
+        (
+            "result siblings",
+            "The goal is that a client gets siblings. So far, no get has returned more than one version.",
+        ),
+        (
+            "result stale-read client=c1",
+            "The goal is that c1 gets a stale read. It happened with c2 instead.",
+        ),
+        (
+            "result get key=*a*",
+            "The goal is that a get of “*a*” succeeds. It happened with the key “basket” instead.",
+        ),
+        (
+            "result merge\nnot result stale-read",
+            "It must not happen that a client gets a stale read. Start over.",
+        ),
+        ("result merge\nelse Merge them.", "Merge them."),
+    ] {
+        let (lesson, run) = attempt("", requirements, STALE);
+        assert_eq!(feedback(&lesson, &run, at(3_000)), expected);
+    }
+}
+
+#[test]
+fn the_feedback_of_a_check_goal_says_to_play_on() {
+    for requirements in ["", "missing Not yet."] {
+        let lesson: Lesson = text("", "register=counted", requirements).parse().expect("a lesson");
+        let run = run_with(&lesson.script, "1s c1 get basket");
+        assert!(feedback(&lesson, &run, at(3_000)).ends_with("play on to the end."));
+        assert!(!feedback(&lesson, &run, at(20_000)).contains("play on"));
+    }
+}
+
+#[test]
+fn an_invalid_result_is_rejected_with_its_line_and_what_to_write() {
+    for (goal, line, expected) in [
+        ("result", "result stale", "line 14: expected a result: lost-write, "),
+        ("result", "result merge by=n1", "line 14: expected `result merge client=c2 key=basket`"),
+        ("result", "result merge client=n1", "line 14: expected a field such as client=c2"),
+        ("result", "result command c1 get k", "line 14: expected a command that is not a request"),
+        ("result merge", "", "line 10: expected `goal result`, with `result merge` in a"),
+    ] {
+        let error = text("", goal, line).parse::<Lesson>().expect_err(line).to_string();
+        assert!(error.starts_with(expected), "{error}");
+    }
+    let without = text("", "result", "").replace("from 1s", "solution at 1s crash n1");
+    assert!(unsolved(&without).is_some_and(|it| it.text.contains("result stale-read")));
+    assert_eq!(describe("result", &Setup::default()), None);
+}
