@@ -4,7 +4,7 @@ if (globalThis.customElements && !customElements.get("dynamo-playground")) {
   // A bundler's module has no address: there the option `home` says where the page is.
   const home = document.currentScript?.src;
   const QUERY = ["theme", "controls"];
-  const FRAGMENT = ["open", "lesson", "practice", "seed", "salt", "md", "run", "step", "t", "key", "view", "mode", "heading", "description"];
+  const FRAGMENT = ["open", "chapter", "lesson", "practice", "seed", "salt", "md", "run", "step", "t", "key", "view", "mode", "heading", "description"];
   const OPTIONS = [...QUERY, ...FRAGMENT, "home", "sandbox", "clicker"];
   // A running embed changes these without a reload, which would discard what the reader has done.
   const LIVE = ["theme", "step", "t", "mode", "view"];
@@ -56,8 +56,6 @@ if (globalThis.customElements && !customElements.get("dynamo-playground")) {
       this.#frame = Object.assign(document.createElement("iframe"), {
         src,
         allow: "fullscreen",
-        // Only built-in runs have a picture to print before they have started.
-        loading: this.open || this.lesson ? "lazy" : "eager",
         slot: "frame",
         style: `border:0;display:block;height:${old?.style.height || "560px"};width:100%`,
       });
@@ -91,10 +89,12 @@ if (globalThis.customElements && !customElements.get("dynamo-playground")) {
   const blocks = ".language-dynamo, .highlight-dynamo, pre.dynamo, pre > code.dynamo";
   const tried = new WeakSet();
   const replace = async (code) => {
-    if (code.hidden || tried.has(code) || code.parentNode.closest(blocks)) return;
+    if (code.hidden || !code.isConnected || tried.has(code) || code.parentNode.closest(blocks)) return;
     tried.add(code);
+    // reveal.js copies a block for each step of its `data-line-numbers`.
+    code.closest("pre")?.querySelectorAll("code ~ code.fragment").forEach((it) => it.remove());
     // Some sites end a line with an element alone.
-    code.querySelectorAll("br").forEach((it) => it.append("\n"));
+    code.querySelectorAll("br, .hljs-ln-code").forEach((it) => it.append("\n"));
     const text = code.textContent;
     const packed = new Response(new Blob([text]).stream().pipeThrough(new CompressionStream("deflate-raw")));
     const frame = document.createElement("dynamo-playground");

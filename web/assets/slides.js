@@ -12,7 +12,11 @@
    */
 
   const BACK = ["PageUp", "ArrowLeft", "ArrowUp"];
-  const KEYS = [...BACK, "PageDown", "ArrowRight", "ArrowDown", " "];
+  /** @type {Record<string, string>} The keys that step, by the codes that the speaker view posts. */
+  const CODES = { 33: "PageUp", 37: "ArrowLeft", 38: "ArrowUp", 34: "PageDown", 39: "ArrowRight", 40: "ArrowDown", 32: " " };
+  const KEYS = Object.values(CODES);
+  /** @type {Window | null} In the speaker view's copy of the deck, the window of the projected one. */
+  const projected = /[?&]receiver\b/.test(location.search) ? parent.opener : null;
   // An embed that fails to load holds up the lecture for at most this many milliseconds.
   const PATIENCE = 15_000;
   // A code block that embed.js has yet to replace.
@@ -37,8 +41,12 @@
     /** @type {number[]} The times of the presses that wait for the embed to start. */
     const waiting = [];
     const embed = () => [...deck.getCurrentSlide()?.querySelectorAll("iframe") ?? []].find((it) => /[?&]clicker\b/.test(it.dataset.src ?? it.src));
+    /** @type {Window | undefined} The speaker view's copy, whose embed repeats each step. */
+    let copy;
     /** @param {boolean} back */
-    const step = (back) => embed()?.contentWindow?.postMessage({ subject: "dynamo.step", back }, "*");
+    const step = (back) => {
+      for (const it of [embed()?.contentWindow, copy]) it?.postMessage({ subject: "dynamo.step", back }, "*");
+    };
 
     /**
      * Returns whether the slide's embed takes a press, now or once it has started.
@@ -47,7 +55,8 @@
     const press = (back) => {
       const frame = embed()?.contentWindow;
       if (!frame && !deck.getCurrentSlide()?.querySelector(`[data-dynamo-clicker] ${BLOCK}`)) return false;
-      if (frame && running.has(frame)) step(back);
+      if (projected) projected.postMessage({ subject: "dynamo.press", back }, "*");
+      else if (frame && running.has(frame)) step(back);
       else if (back) return waiting.pop() !== undefined;
       else if (waiting.length > 0 && Date.now() - waiting[0] > PATIENCE) return false;
       else waiting.push(Date.now());
@@ -60,20 +69,35 @@
       for (const it of document.querySelectorAll("iframe")) if (!it.src && it.dataset.src?.includes("?embed")) it.src = it.dataset.src;
     });
 
+    /** @param {boolean} back */
+    const turn = (back) => (back ? deck.prev() : deck.next());
+    /** @param {string | undefined} key */
+    const takes = (key) => KEYS.includes(key) && !deck.isOverview() && !deck.isPaused() && press(BACK.includes(key));
+
+    // The speaker view posts its keys to its copy of the deck, and reveal.js would turn the slide.
+    addEventListener("message", (event) => {
+      const { source, data } = event;
+      const code = typeof data === "string" && data.match(/^{"method":"triggerKey","args":\[(\d+)\]}$/)?.[1];
+      if (code && source === parent && takes(CODES[code])) event.stopImmediatePropagation();
+      if (projected && source === projected && data?.subject === "dynamo.step") step(data.back);
+      const from = /** @type {Window | null} */ (source);
+      if (data?.subject !== "dynamo.press" || from?.parent?.opener !== window) return;
+      copy = from;
+      if (!press(data.back)) turn(data.back);
+    }, { capture: true });
+
     addEventListener("message", ({ source, data }) => {
-      if (!source || source !== embed()?.contentWindow) return;
+      if (!source || source !== embed()?.contentWindow || projected) return;
       if (running.has(source)) waiting.splice(0).forEach(() => step(false));
       if (data?.subject !== "dynamo.end") return;
       embed()?.blur();
       window.focus();
-      if (data.back) deck.prev();
-      else deck.next();
+      turn(data.back);
     });
 
     addEventListener("keydown", (event) => {
       const isTyping = event.target instanceof Element && event.target.closest("input, textarea, select, [contenteditable]");
-      if (!KEYS.includes(event.key) || isTyping || deck.isOverview() || deck.isPaused()) return;
-      if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey || !press(BACK.includes(event.key))) return;
+      if (isTyping || event.altKey || event.ctrlKey || event.metaKey || event.shiftKey || !takes(event.key)) return;
       event.preventDefault();
       event.stopPropagation();
     }, { capture: true });

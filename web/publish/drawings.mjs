@@ -1,5 +1,5 @@
 // What a visitor sees before the program is there: a picture of the page as it opens, in the document
-// itself, and for frames the first picture of every run and lesson, light and dark.
+// itself, and for frames a picture of every run and lesson, light and dark.
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { DIST, launch, opened, openTab, serve } from "./browser.mjs";
@@ -80,14 +80,22 @@ async function firstChapter(page) {
   return steps.map((html) => `<script type="text/html" class="tour-step">${html}</script>`).join("");
 }
 
-// Opens each run and lesson as an address would, and hands over its first picture.
+// Opens each run and lesson in an embed, and hands over the picture that it would print: an embed that
+// has not loaded prints this one.
 async function pictures() {
   const pictures = {};
+  const rendered = () => new Promise((done) => setTimeout(done, 4));
   for (const [kind, names] of Object.entries(dynamo.names())) {
     for (const name of names) {
       location.hash = `#${kind}=${name}`;
       await new Promise((heard) => addEventListener("hashchange", heard, { once: true }));
-      pictures[`${kind}-${name}`] = dynamo.picture();
+      // A lesson prints its current step, so its script is opened as a run.
+      if (kind === "lesson") dynamo.open(dynamo.text());
+      await rendered();
+      dispatchEvent(new Event("beforeprint"));
+      await rendered();
+      pictures[`${kind}-${name}`] = dynamo.picture(true);
+      dispatchEvent(new Event("afterprint"));
     }
   }
   return pictures;
@@ -105,7 +113,7 @@ export async function draw() {
     mkdirSync(join(DIST, "pictures"), { recursive: true });
     const names = new Set();
     for (const theme of ["light", "dark"]) {
-      await opened(tab.page, `${site.url}?theme=${theme}#free`);
+      await opened(tab.page, `${site.url}?embed&theme=${theme}#free`);
       for (const [name, picture] of Object.entries(await tab.page.evaluate(pictures))) {
         writeFileSync(join(DIST, "pictures", `${name}-${theme}.svg`), picture);
         names.add(name);

@@ -6,6 +6,8 @@ export interface DynamoPlaygroundAttributes {
   home?: string;
   /** A built-in example, such as `the-write-that-survives`. */
   open?: string;
+  /** A chapter of the tour, such as `handoff`. */
+  chapter?: string;
   /** Any run, as Share writes it after `run=`. */
   run?: string;
   /** A built-in lesson, such as `the-hint-that-comes-home`. */
@@ -30,7 +32,7 @@ export interface DynamoPlaygroundAttributes {
   mode?: "key" | "keys" | "gossip";
   /** The default follows the system. */
   theme?: "light" | "dark";
-  /** What a reader can do: everything, play and seek (the default), or only look. */
+  /** What a reader can do: everything, play and seek, or only look. The default is `all` in free play, else `time`. */
   controls?: "all" | "time" | "none";
   /** If present, a presenter's clicker steps through the embed; see slides.js. */
   clicker?: boolean | string;

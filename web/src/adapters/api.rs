@@ -148,9 +148,13 @@ impl Dynamo {
         transcript::transcript(run.script(), run.trace(), run.script().horizon())
     }
 
-    /// The ring at the current moment as an SVG file.
-    pub fn picture(&self) -> String {
-        pictures::picture(&self.page.session(), None)
+    /// The ring at the current moment as an SVG file. The whole picture also has the ring of a
+    /// variant, or the open diagram.
+    pub fn picture(&self, is_whole: Option<bool>) -> String {
+        let (session, is_whole) = (self.page.session(), is_whole == Some(true));
+        let figure = crate::views::figure::picture().filter(|_| is_whole);
+        let pair = is_whole.then(|| pictures::pair(&session)).flatten();
+        pair.unwrap_or_else(|| pictures::picture(&session, figure.as_ref().map(|it| &it.picture)))
     }
 
     /// The run from the current moment as an animated SVG file. With a size, it has no captions and

@@ -1,7 +1,8 @@
 //! The URL and the line of HTML that embed a run, a lesson or a practice set in another page.
 
+use dynamo_scene::steps::notes::Note;
 use dynamo_sim::link::MAX_CHARACTERS;
-use dynamo_sim::{Moment, Place, Time};
+use dynamo_sim::{Moment, Place, Script, Time};
 use dynamo_words as say;
 
 use crate::adapters::address;
@@ -75,8 +76,11 @@ impl Embedding {
             let lines = trunk.about.iter().skip(1).map(|it| it.trim_start_matches('#').trim());
             run.defaults.description = lines.collect::<Vec<_>>().join(" ");
         }
-        // Free play has no story to watch, so its embed has all controls.
-        if document.study().is_none() && title.is_none() {
+        // A run without a title or captions has no story to watch, so its embed has all controls.
+        if document.study().is_none()
+            && title.is_none()
+            && !is_captioned(document.run.get().script())
+        {
             run.defaults.controls = "all".into();
         }
         Ok(run)
@@ -143,14 +147,18 @@ impl Embedding {
     }
 }
 
-/// The line of HTML that embeds a URL.
+fn is_captioned(script: &Script) -> bool {
+    let comments = script.lines.iter().flat_map(|line| &line.comments);
+    comments.filter_map(|comment| Note::parse(comment)).any(|(_, note)| !note.text.is_empty())
+}
+
+/// The line of HTML that embeds a URL. It is not lazy, or it would be blank in print; `start.js`
+/// defers the module instead.
 pub fn iframe(url: &str, title: &str) -> String {
-    // Only built-in runs have a picture to print before they have started.
-    let loading = if url.contains("#open=") || url.contains("#lesson=") { "lazy" } else { "eager" };
     let (url, title) = (attribute(url), attribute(title));
     format!(
         "<iframe src=\"{url}\" title=\"{title}\" width=\"100%\" height=\"560\" \
-         loading=\"{loading}\" allow=\"fullscreen\" sandbox=\"{SANDBOX}\"></iframe>"
+         allow=\"fullscreen\" sandbox=\"{SANDBOX}\"></iframe>"
     )
 }
 

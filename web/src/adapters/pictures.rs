@@ -14,6 +14,7 @@ use web_sys::{Blob, CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElemen
 pub use crate::adapters::animation::Draw;
 use crate::adapters::standalone::written_out;
 use crate::adapters::{animation, files};
+use crate::run::health::counts;
 use crate::run::session::{Action, Session};
 use crate::run::sight::{Frame, Sight};
 use crate::run::store::Dispatch;
@@ -84,7 +85,33 @@ pub fn picture(session: &Session, diagram: Option<&Picture>) -> String {
     written_out(&drawn).unwrap_or(drawn)
 }
 
-/// The same in dots: the browser draws the file and hands the dots back.
+/// A run beside its variant as one file, each under its name and its counts.
+pub fn pair(session: &Session) -> Option<String> {
+    const HEAD: f64 = 60.0;
+    let (document, now) = (&session.document, session.playhead());
+    let runs = [&document.run, &document.comparison.as_ref()?.run];
+    let mut sides = String::new();
+    for ((run, name), x) in runs.into_iter().zip(document.variant_names()?).zip([0.0, WIDTH]) {
+        let [_, stale, failed] = counts(run, now.time);
+        let ring = svg::document(
+            &Sight::at(run, now, &session.selection).items(Frame::default()),
+            &name,
+            "",
+        );
+        sides += &format!(
+            "<g transform=\"translate({x} {HEAD})\">{ring}<text class=\"heading\" x=\"{}\" y=\"-16\" font-size=\"22\" \
+             text-anchor=\"middle\">{name}: {failed} failed, {stale} stale</text></g>",
+            WIDTH / 2.0,
+        );
+    }
+    let (width, height) = (2.0 * WIDTH, HEAD + svg::height_above(None));
+    written_out(&format!(
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"stage standalone\" width=\"{width}\" height=\"{height}\" \
+         viewBox=\"0 0 {width} {height}\"><rect class=\"paper\" width=\"100%\" height=\"100%\"/>{sides}</svg>"
+    ))
+}
+
+/// The stage in dots: the browser draws the file and hands the dots back.
 fn png(session: Session, diagram: Option<&Picture>, dispatch: Dispatch) {
     let failed = {
         let dispatch = dispatch.clone();

@@ -2,7 +2,7 @@
 
 mod examples;
 mod lessons;
-mod picture;
+pub(super) mod picture;
 
 pub use examples::examples;
 pub use lessons::Lessons;

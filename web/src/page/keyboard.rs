@@ -15,6 +15,7 @@ use crate::kit::hooks::{find, use_window_event};
 use crate::platform::{presentation, shortcuts};
 use crate::run::session::{Action, Way};
 use crate::run::store::Dispatch;
+use crate::timeline::bar::present;
 
 /// The controls that keep only Space.
 const KEEPS_SPACE: &str = "button:not([aria-disabled]), a, summary, label";
@@ -127,7 +128,8 @@ pub fn use_keys(dispatch: &Dispatch, open: UseStateSetter<Option<Open>>, form: F
                 element.set_scroll_top(element.scroll_top() + distance);
             }
             Some(Asked::Help) => open.set(Some(Open::Help)),
-            Some(Asked::Present(on)) => presentation::set(on),
+            Some(Asked::Present(true)) => present(&dispatch),
+            Some(Asked::Present(false)) => presentation::set(false),
             None => {}
         }
     });

@@ -90,7 +90,7 @@ pub fn ClusterControls(ClusterProps { shown, can_reset, part }: &ClusterProps) -
         slow_replica: offers::slow_replica(view, &key),
         removable: removable.map(|id| (id, view.name(id))),
         mode: shown.mode,
-        is_scaling: is_scaling(shown),
+        is_scaling: *can_reset && is_scaling(shown),
         ring: ring_settings(shown, &key, is_playing),
         is_partitioned: !view.links.cuts.is_empty(),
         down: nodes(|node| !node.is_up()),
@@ -214,7 +214,8 @@ fn Controls(props: &ControlsProps) -> Html {
     if props.part == Part::Faults {
         let process = match props.down.first() {
             Some((id, name)) => offer(
-                "Restart",
+                // A phone's free play has Delete in the same row.
+                &if props.can_reset { "Restart".into() } else { say::next::restart(name) },
                 Some(say::next::restart(name)),
                 Action::Do(Command::Restart(*id)),
                 &None,

@@ -42,6 +42,6 @@ pub fn offer(
     let open = dispatch.callback::<()>(Action::Merge(Merge::Open(read)));
     let onclick = open.reform(move |_: MouseEvent| on_open.emit(read.client));
     Some(
-        html! { <button type="button" id="merge-open" class="button is-main" data-next="" {onclick}>{ say::merge::NAME }</button> },
+        html! { <button type="button" id="merge-open" class="button is-main" data-next="" aria-label={say::merge::NAME} {onclick}><span>{ "Merge" }<span>{ " siblings" }</span></span></button> },
     )
 }

@@ -1,21 +1,22 @@
 //! The form for writing and reading, with the answer.
 
 mod options;
+mod request;
 
 use dynamo_core::{ClientId, Key, RequestId};
 use dynamo_scene::replicas::latest_request;
 use dynamo_sim::Command;
 use dynamo_words as say;
 use options::{Options, node_labels};
+use request::{Piece, Request, RequestProps};
 use yew::prelude::*;
 
-use crate::kit::fields::{Field, on_submit, on_type, use_select};
-use crate::kit::hooks::{WIDE, find, focus_first, use_media};
-use crate::kit::text::text;
+use crate::kit::fields::on_submit;
+use crate::kit::hooks::{find, focus_first};
 use crate::panels::answer::Answer;
 use crate::panels::merge;
 use crate::run::forms::{OperationErrors, OperationForm, Verb};
-use crate::run::index::{FIRST_WORKLOAD_KEY, clients};
+use crate::run::index::FIRST_WORKLOAD_KEY;
 use crate::run::selection::Mode;
 use crate::run::session::{Action, Session};
 use crate::run::shared::SharedRun;
@@ -39,6 +40,29 @@ pub struct WriteProps {
     /// Buttons that share a row with Put on a phone.
     #[prop_or_default]
     pub faults: Option<Html>,
+    /// In an embed the form is one row, and the rest is under More.
+    #[prop_or_default]
+    pub row: Option<Row>,
+}
+
+/// The state of the row of actions.
+#[derive(Clone, PartialEq)]
+pub struct Row {
+    /// Whether it has room for the client and the value.
+    pub has_fields: bool,
+    /// Whether More is open.
+    pub is_open: UseStateHandle<bool>,
+}
+
+impl Row {
+    /// The pieces in the row, and those under More.
+    fn pieces(&self) -> [&'static [Piece]; 2] {
+        use Piece::{Client, Delete, Get, Key, Put, Value};
+        match self.has_fields {
+            true => [&[Client, Value, Put, Get], &[Key, Delete]],
+            false => [&[Put, Get], &[Client, Key, Value, Delete]],
+        }
+    }
 }
 
 /// The form for a put, a get or a delete, with the answer below.
@@ -119,6 +143,7 @@ pub fn Write(props: &WriteProps) -> Html {
     let ask =
         use_callback((*client, OperationForm { value: value.clone(), ..(*form).clone() }, n), {
             let (errors, unread, dispatch) = (errors.setter(), unread.setter(), dispatch.clone());
+            let more = props.row.as_ref().map(|it| it.is_open.setter());
             move |verb: Verb, (client, form, n)| {
                 let request = RequestId { client: *client, operation: 0 };
                 match form.command(verb, request, *n) {
@@ -133,7 +158,11 @@ pub fn Write(props: &WriteProps) -> Html {
                             dispatch.dispatch(action);
                         }
                     }
-                    Err(wrong) => errors.set(wrong),
+                    Err(wrong) => {
+                        // The field that is wrong may be under More.
+                        more.iter().for_each(|more| more.set(true));
+                        errors.set(wrong);
+                    }
                 }
             }
         });
@@ -155,29 +184,55 @@ pub fn Write(props: &WriteProps) -> Html {
         let ask = ask.clone();
         on_submit(move || ask.emit(Verb::Put))
     };
-    html! {
-        <section class="write" aria-label={say::play::WRITE_AND_READ}>
-            <form class="form" onsubmit={submit}>
-                <Request run={shown.run.clone()} client={client.clone()} form={form.clone()}
-                    {value} {on_value} errors={errors.clone()} {ask} />
-                <details class="more" open={*was_wrong.borrow()}>
-                    <summary>{ say::play::MORE }</summary>
-                    <Options quorum={shown.view.settings.quorum}
-                        nodes={node_labels(&shown.view)} form={form.clone()} errors={errors.clone()} />
-                </details>
-            </form>
-            { props.faults.clone().unwrap_or_default() }
+    let options = html! {
+        <details class="more" open={*was_wrong.borrow()}>
+            <summary>{ say::play::MORE }</summary>
+            <Options quorum={shown.view.settings.quorum}
+                nodes={node_labels(&shown.view)} form={form.clone()} errors={errors.clone()} />
+        </details>
+    };
+    let (run, id, pieces) = (shown.run.clone(), *client, Piece::ALL);
+    let all = RequestProps { pieces, run, client, form, value, on_value, errors, ask };
+    let request = |pieces| html! { <Request {pieces} ..all.clone() /> };
+    let mut merge = merge::offer(shown, &dispatch, id, select_client);
+    let merge_in_row = merge.take_if(|_| props.row.is_some());
+    let faults = props.faults.clone().unwrap_or_default();
+    let result = html! {
+        <>
             <div class="write-result" data-empty="Results appear here.">
                 if let Some(offer) = offer {
                     { offer }
                 } else {
-                    if has_result { <Answer shown={shown.clone()} client={*client} {on_edit} /> }
-                    { merge::offer(shown, &dispatch, *client, select_client) }
+                    if has_result { <Answer shown={shown.clone()} client={id} {on_edit} /> }
+                    { merge }
                 }
             </div>
             <div class="write-after">{ props.children.clone() }</div>
-        </section>
-    }
+        </>
+    };
+    let body = match props.row.as_ref().map(|it| (it.pieces(), it.is_open.clone())) {
+        None => html! {
+            <><form class="form" onsubmit={submit}>{ request(pieces) }{ options }</form>{ faults }{ result }</>
+        },
+        Some(([first, rest], more)) => {
+            let is_open = *more;
+            html! {
+                <>
+                    <div class="action-row">
+                        <form class="form" onsubmit={submit}>{ request(first) }</form>
+                        { faults }{ merge_in_row }
+                        <button type="button" class="button" aria-expanded={is_open.to_string()} aria-controls="more-panel"
+                            onclick={move |_| more.set(!is_open)}>{ "More" }</button>
+                    </div>
+                    <div id="more-panel" class="more-panel" hidden={!is_open}>
+                        <div class="form">{ request(rest) }{ options }</div>
+                        { result }
+                    </div>
+                </>
+            }
+        }
+    };
+    html! { <section class="write" aria-label={say::play::WRITE_AND_READ}>{ body }</section> }
 }
 
 /// Whether a delete would be refused. It follows its client's request in flight, so only the
@@ -209,125 +264,5 @@ fn change(form: &FormState, change: fn(&mut OperationForm, String)) -> impl Fn(S
         let mut next = (*form).clone();
         change(&mut next, text);
         form.set(next);
-    }
-}
-
-#[derive(Clone, PartialEq, Properties)]
-struct RequestProps {
-    run: SharedRun,
-    client: UseStateHandle<ClientId>,
-    form: FormState,
-    value: String,
-    on_value: Callback<String>,
-    errors: UseStateHandle<OperationErrors>,
-    ask: Callback<Verb>,
-}
-
-/// The characters that fit into Key beside Value, and into a line of their own.
-const SHORT_KEY: usize = 8;
-const LINE: usize = 26;
-
-/// Key, value and the buttons. Nothing here depends on the moment, so it rests while time passes.
-#[component]
-fn Request(props: &RequestProps) -> Html {
-    let RequestProps { run, client, form, value, on_value, errors, ask } = props;
-    let on_value = on_value.clone();
-    let (dispatch, set_key) = (use_dispatch(), change(form, |form, text| form.key = text));
-    let on_key = move |text: String| {
-        // A reload restores the field too, but the run has its own focused key.
-        let is_typed = !text.is_empty() && find("#put-key:focus").is_some();
-        let key = Key::new(text.as_str()).ok().filter(|_| is_typed);
-        set_key(text);
-        key.into_iter().for_each(|it| dispatch.dispatch(Action::Type(it)));
-    };
-    let keys = run.index().keys.iter().map(|key| key.as_str().to_string());
-    let button = |name: &'static str, verb: Verb| {
-        let onclick = ask.reform(move |_: MouseEvent| verb);
-        html! { <button type="button" class="button" {onclick}>{ name }</button> }
-    };
-    let put = ask.clone();
-    let onkeydown = move |key: KeyboardEvent| {
-        if key.key() == "Enter" && !key.shift_key() && !key.is_composing() {
-            key.prevent_default();
-            put.emit(Verb::Put);
-        }
-    };
-    // The field may show only a line or two, which should be the first.
-    let onblur = |_| find("#put-value").iter().for_each(|field| field.set_scroll_top(0));
-    let (key_length, lines) = (form.key.chars().count(), value.chars().count().div_ceil(LINE));
-    let is_long = key_length > SHORT_KEY || lines > 1 || value.contains('\n');
-    // Only an `input` can suggest keys, and it cannot wrap.
-    let is_cut = key_length > LINE && Key::new(form.key.as_str()).is_ok();
-    let whole_key = if is_cut { text(&form.key) } else { String::new() };
-    html! {
-        <>
-            <div class={classes!("request-fields", is_long.then_some("is-long"), (key_length > SHORT_KEY).then_some("has-long-key"))}>
-                <Client key="client" run={run.clone()} client={client.clone()} />
-                { Field { id: "put-key", label: say::common::KEY, error: errors.key.as_deref(), hint: &whole_key, ..Field::default() }.around(html! { <>
-                    <input id="put-key" class="input" list="known-keys" autocomplete="off" spellcheck="false"
-                        autocapitalize="none" aria-describedby="put-key-more" value={form.key.clone()}
-                        oninput={on_type(on_key)} />
-                    <datalist id="known-keys">
-                        { for keys.map(|key| html! { <option key={key.clone()} value={key} /> }) }
-                    </datalist>
-                </> }) }
-                { Field { id: "put-value", label: say::play::VALUE, error: errors.value.as_deref(), ..Field::default() }.around(html! {
-                    <textarea id="put-value" class="input" rows={lines.clamp(1, 5).to_string()} enterkeyhint="send" {onkeydown} {onblur} autocomplete="off" spellcheck="false"
-                        autocapitalize="none" aria-describedby="put-value-more" value={value.clone()}
-                        oninput={on_type(move |text| on_value.emit(text))} />
-                }) }
-            </div>
-            <div class="actions">
-                <button type="submit" class="button is-main">{ say::play::PUT }</button>
-                { button(say::play::GET, Verb::Get) }{ button(say::play::DELETE, Verb::Delete) }
-            </div>
-        </>
-    }
-}
-
-#[derive(Clone, PartialEq, Properties)]
-struct ClientProps {
-    run: SharedRun,
-    client: UseStateHandle<ClientId>,
-}
-
-/// With more clients than this, they are chosen from a list.
-const MOST_SEGMENTS: usize = 4;
-
-/// Who writes and reads.
-#[component]
-fn Client(props: &ClientProps) -> Html {
-    let ClientProps { run, client } = props;
-    let all = clients(&run.get());
-    let choose = {
-        let (client, all) = (client.clone(), all.clone());
-        Callback::from(move |name: String| {
-            let chosen = all.iter().find(|it| it.to_string() == name);
-            client.set(chosen.copied().unwrap_or(ClientId(1)));
-        })
-    };
-    let (node, onchange) = use_select(client.to_string(), choose);
-    if use_media(WIDE) && all.len() <= MOST_SEGMENTS {
-        return html! {
-            <div class="segments" role="radiogroup" aria-label={say::play::CLIENT}>
-                <span aria-hidden="true">{ say::play::CLIENT }</span>
-                { for all.into_iter().map(|id| html! {
-                    <label>
-                        <input type="radio" name="client" value={id.to_string()} checked={id == **client} onchange={onchange.clone()} />
-                        { id.to_string() }
-                    </label>
-                }) }
-            </div>
-        };
-    }
-    html! {
-        <div class="entry is-client">
-            <label for="put-client">{ say::play::CLIENT }</label>
-            <select ref={node} id="put-client" class="input" {onchange}>
-                { for all.into_iter().map(|id| html! {
-                    <option key={id.0} value={id.to_string()} selected={id == **client}>{ id.to_string() }</option>
-                }) }
-            </select>
-        </div>
     }
 }

@@ -15,12 +15,11 @@ use crate::platform::location::{hash, parameters};
 use crate::platform::theme::Theme;
 
 /// What a reader can do in a frame.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Controls {
     /// Write, read, and act on nodes.
     All,
     /// Play, pause, go to a moment.
-    #[default]
     Time,
     /// Look.
     None,
@@ -37,14 +36,14 @@ impl Controls {
     }
 
     /// Those that the address asks for. What it says that is no option is named in the console.
-    pub fn of_the_address() -> Self {
-        let mut controls = Controls::default();
+    pub fn of_the_address() -> Option<Self> {
+        let mut controls = None;
         for (name, value) in parameters() {
             let is_known = match name.as_str() {
                 // The second is set by `retryAfterRedeploy` in `web/publish/head.mjs`.
                 "embed" | "retry" | "clicker" => true,
                 "theme" => Theme::named(&value).is_some(),
-                "controls" => Controls::named(&value).map(|it| controls = it).is_some(),
+                "controls" => Controls::named(&value).map(|it| controls = Some(it)).is_some(),
                 _ => false,
             };
             if !is_known {

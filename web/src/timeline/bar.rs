@@ -20,7 +20,7 @@ use crate::platform::presentation;
 use crate::run::selection::Mode;
 use crate::run::session::{Action, Session, Way};
 use crate::run::shared::SharedRun;
-use crate::run::store::use_dispatch;
+use crate::run::store::{Dispatch, use_dispatch};
 
 /// The props of [`TimeBar`].
 #[derive(Clone, PartialEq, Properties)]
@@ -178,6 +178,7 @@ fn Transport(props: &TransportProps) -> Html {
             <button type="button" class="button is-icon is-quiet" aria-label={name} title={name} {onclick}>{ icon_html(icon) }</button>
         }
     };
+    let presenter = dispatch.clone();
     html! {
         <div class="transport" role="group" aria-label={say::time::TRANSPORT}>
             <button type="button" class="button is-main is-play" title={say::keyboard::SPACE}
@@ -186,10 +187,16 @@ fn Transport(props: &TransportProps) -> Html {
             </button>
             { step(Way::Back, "Previous step", BACK) }
             { step(Way::Forward, "Next step", FORWARD) }
-            <button type="button" class="button is-icon is-quiet present" aria-label="Present" title="Present (P)" onclick={|_| presentation::set(true)}>{ Icon::Present.html() }</button>
+            <button type="button" class="button is-icon is-quiet present" aria-label="Present" title="Present (P)" onclick={move |_| present(&presenter)}>{ Icon::Present.html() }</button>
             <button type="button" class="button is-quiet present-exit" onclick={|_| presentation::set(false)}>{ "Exit" }</button>
         </div>
     }
+}
+
+/// Begins to present. An open tool is closed, because it has the place of the views.
+pub fn present(dispatch: &Dispatch) {
+    dispatch.dispatch(Action::Tool(None));
+    presentation::set(true);
 }
 
 const PLAY: &str = "M4 2.5v11l9-5.5z";

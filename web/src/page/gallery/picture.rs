@@ -75,7 +75,7 @@ fn interest(view: &View, key: Option<&Key>) -> usize {
 }
 
 /// The most interesting of the states before each command and at the end.
-fn telling_sight(script: Script) -> Sight {
+pub fn telling_sight(script: Script) -> Sight {
     let (key, end, mode) = (first_key(&script), script.horizon(), default_mode(&script, false));
     let commands = script.lines.iter().filter_map(|line| match line.trigger {
         Trigger::At(moment) => moment.time.as_micros().checked_sub(1).map(Time),

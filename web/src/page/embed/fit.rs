@@ -1,0 +1,78 @@
+//! How the ring and a view share the stage of an embed.
+
+use crate::run::session::Session;
+use crate::run::shown::Shown;
+use crate::run::tab::Tab;
+
+/// A stage of this width has room for the ring and a view side by side; in pixels.
+const SIDE_BY_SIDE: f64 = 560.0;
+/// A stage of this height has room for a small ring below a view.
+const STACKED: f64 = 400.0;
+
+/// What the stage shows. The caption is always there.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Fit {
+    /// The ring alone.
+    Ring,
+    /// The ring, with the view beside it.
+    RingAndView,
+    /// The view, with a small ring beside it.
+    ViewAndRing,
+    /// The view, with a small ring below it.
+    ViewAboveRing,
+    /// The view alone.
+    View,
+}
+
+impl Fit {
+    /// What fits a stage of this size.
+    pub fn of(session: &Session, shown: &Shown, view: Option<Tab>, size: (f64, f64)) -> Fit {
+        let Some(view) = view else { return Fit::Ring };
+        let (is_wide, is_high) = (size.0 >= SIDE_BY_SIDE, size.1 >= STACKED);
+        let chosen = session.selection.enlarged;
+        let is_subject = chosen.unwrap_or(shown.step_view.takes_stage);
+        // The ring shows the replicas too, exercises are solved on it, and it shows what is playing.
+        let is_wanted = chosen.is_none()
+            && session.selection.view.is_some()
+            && !(session.document.is_lesson() && view == Tab::Replicas)
+            && !is_exercise(session)
+            && (is_high || !session.player.is_playing());
+        // A diagram needs the whole width.
+        let is_diagram = matches!(view, Tab::Messages | Tab::Merkle);
+        match (is_subject, is_wide) {
+            (false, true) => Fit::RingAndView,
+            (false, false) if !is_wanted => Fit::Ring,
+            (true, true) if !is_diagram || size.0 >= 1.2 * SIDE_BY_SIDE => Fit::ViewAndRing,
+            _ if is_high && !(is_subject && is_diagram) => Fit::ViewAboveRing,
+            _ => Fit::View,
+        }
+    }
+
+    /// Whether the view has the stage.
+    pub fn is_staged(self) -> bool {
+        !matches!(self, Fit::Ring | Fit::RingAndView)
+    }
+
+    /// Whether the two are side by side, so that nobody has to switch between them.
+    pub fn is_wide(self) -> bool {
+        matches!(self, Fit::RingAndView | Fit::ViewAndRing)
+    }
+
+    /// Its class in `embed.css`.
+    pub fn class(self) -> &'static str {
+        match self {
+            Fit::Ring => "is-ring",
+            Fit::RingAndView => "is-ring-and-view",
+            Fit::ViewAndRing => "is-view-and-ring",
+            Fit::ViewAboveRing => "is-view-above-ring",
+            Fit::View => "is-view",
+        }
+    }
+}
+
+/// Whether the student is working on an exercise.
+pub fn is_exercise(session: &Session) -> bool {
+    let step = session.document.study().and_then(|study| study.lesson.steps.get(study.step));
+    step.is_some_and(|step| matches!(step.act, dynamo_lessons::Act::Goal(_)))
+        && !session.is_step_over()
+}

@@ -1,0 +1,128 @@
+//! What an embed does for the page around it: it follows commands, asks for a height and prints.
+
+use dynamo_sim::link::Link;
+use gloo_utils::{document, window};
+use wasm_bindgen::prelude::*;
+use web_sys::HtmlElement;
+use yew::prelude::*;
+
+use crate::adapters::options;
+use crate::kit::hooks::{find, use_size, use_window_event};
+use crate::page::clicker;
+use crate::page::gallery::picture::telling_sight;
+use crate::platform::frame::{field, number, tell, use_messages};
+use crate::platform::theme::Theme;
+use crate::run::session::{Action, Reader, Session};
+use crate::run::store::Dispatch;
+
+/// The ring asks for no more than this, in pixels, and its caption for the second.
+const HIGHEST_RING: i32 = 520;
+const CAPTION: i32 = 44;
+/// What a text below the stage asks for, in pixels.
+const TEXT: i32 = 240;
+
+/// Follows `dynamo.set` and the slide events of reveal.js.
+#[hook]
+pub fn use_commands(dispatch: &Dispatch, theme: &UseStateHandle<Theme>) {
+    let (dispatch, theme) = (dispatch.clone(), theme.clone());
+    use_messages(move |message| match field(&message, "subject").as_string().as_deref() {
+        Some("dynamo.set") => set(&dispatch, &theme, &message),
+        _ if message == "slide:start" && !clicker::is_on() => set_playing(&dispatch, true),
+        _ if message == "slide:stop" => set_playing(&dispatch, false),
+        _ => {}
+    });
+}
+
+/// Does what the page around this one asks for: `{ play, t, step, mode, view, theme }`, each of which may
+/// be missing.
+fn set(dispatch: &Dispatch, theme: &UseStateHandle<Theme>, asked: &JsValue) {
+    if let Some(asked) = field(asked, "theme").as_string().and_then(|it| Theme::named(&it)) {
+        theme.set(asked);
+    }
+    if let Some(step) = number(asked, "step") {
+        dispatch.dispatch(Action::Read(Reader::Turns(step.saturating_sub(1))));
+    }
+    if let Some(t) = field(asked, "t").as_string() {
+        // As in the address.
+        let script = dispatch.session().document.run.get().script().clone();
+        let link = Link::of(script, &format!("t={t}")).ok();
+        if let Some(bookmark) = link.and_then(|link| link.bookmark) {
+            dispatch.dispatch(Action::Seek(bookmark.moment));
+        }
+    }
+    if let Some(name) = field(asked, "mode").as_string() {
+        dispatch.dispatch(options::mode(&name));
+    }
+    if let Some(name) = field(asked, "view").as_string() {
+        dispatch.dispatch(options::view(&name));
+    }
+    if let Some(play) = field(asked, "play").as_bool() {
+        set_playing(dispatch, play);
+    }
+}
+
+fn set_playing(dispatch: &Dispatch, play: bool) {
+    if play != dispatch.session().player.is_playing() {
+        dispatch.dispatch(Action::Toggle);
+    }
+}
+
+/// The page around hears how high the frame should be: now, and whenever its size or `parts` change.
+#[hook]
+pub fn use_height(node: &NodeRef, parts: (bool, Option<usize>)) {
+    let size = use_size(node);
+    use_effect_with((size, parts, node.clone()), |(.., node)| {
+        if let Some(embed) = node.cast::<HtmlElement>() {
+            tell(&[
+                ("subject", "lti.frameResize".into()),
+                // The `frames.js` of release 0.1.0 goes by this.
+                ("type", "dynamo-playground-height".into()),
+                ("height", wanted_height(&embed).into()),
+            ]);
+        }
+    });
+}
+
+/// The bars as they are, the ring as high as it is wide, and room for a text below it.
+fn wanted_height(embed: &HtmlElement) -> i32 {
+    let Some(stage) = find(".embed-stage:not([hidden])") else { return embed.scroll_height() };
+    let below = find(".embed > :is(.lesson, .tour)").filter(|text| {
+        text.get_bounding_client_rect().right() > stage.get_bounding_client_rect().left() + 1.0
+    });
+    let text = below.map_or(0, |text| TEXT - text.client_height());
+    let around = embed.scroll_height() - stage.client_height() + text;
+    around + stage.client_width().min(HIGHEST_RING) + CAPTION
+}
+
+/// A run that nobody has started is printed at the moment that it is about.
+#[hook]
+pub fn use_printing(dispatch: &Dispatch, is_unplayed: bool) {
+    let on_screen = use_mut_ref(|| None::<std::rc::Rc<Session>>);
+    use_window_event("beforeprint", {
+        let (dispatch, on_screen) = (dispatch.clone(), on_screen.clone());
+        move |_| {
+            if is_unplayed {
+                let session = dispatch.session();
+                let script = session.document.run.get().script().clone();
+                dispatch.replace(session.reduce(Action::Seek(telling_sight(script).view.moment)));
+                on_screen.replace(Some(session));
+            }
+        }
+    });
+    let dispatch = dispatch.clone();
+    use_window_event("afterprint", move |_| {
+        on_screen.take().into_iter().for_each(|session| dispatch.replace(Session::clone(&session)));
+    });
+}
+
+/// Gives the keyboard back to the page around this one.
+pub fn let_go() {
+    let focused = document().active_element().and_then(|it| it.dyn_into::<HtmlElement>().ok());
+    if let Some(element) = focused {
+        // An element that cannot let go keeps the keyboard.
+        let _ = element.blur();
+    }
+    if let Some(parent) = window().parent().ok().flatten() {
+        let _ = parent.focus();
+    }
+}

@@ -1,0 +1,44 @@
+//! The link from an embed to the whole playground.
+
+use dynamo_words as say;
+use web_sys::HtmlAnchorElement;
+use yew::prelude::*;
+
+use crate::adapters::address::{self, Form};
+use crate::lesson::score::UNGRADED;
+use crate::run::session::Action;
+use crate::run::store::{Dispatch, use_dispatch};
+
+#[derive(PartialEq, Properties)]
+pub struct OpenLinkProps {
+    /// Whether the embed is a graded activity, which its copy must not be mistaken for.
+    pub is_graded: bool,
+}
+
+/// A link to the playground with the run as it is now. Its address is found when somebody is
+/// about to follow it: while time passes it would change with every frame.
+#[component]
+pub fn OpenLink(&OpenLinkProps { is_graded }: &OpenLinkProps) -> Html {
+    let (node, dispatch) = (use_node_ref(), use_dispatch());
+    let aim = |dispatch: Dispatch, node: NodeRef| {
+        Callback::from(move |event: MouseEvent| {
+            let Some(anchor) = node.cast::<HtmlAnchorElement>() else { return };
+            match address::of(&dispatch.session(), Form::Page) {
+                Ok(address) if is_graded => {
+                    anchor.set_href(&address.replacen('#', &format!("?{UNGRADED}#"), 1));
+                }
+                Ok(address) => anchor.set_href(&address),
+                Err(long) => {
+                    event.prevent_default();
+                    dispatch.dispatch(Action::Fail(long));
+                }
+            }
+        })
+    };
+    let aim = aim(dispatch, node.clone());
+    html! {
+        <a ref={node} class="button is-small is-quiet" href="./" target="_blank" rel="noopener" aria-label={say::page::OPEN_HERE} title={say::page::OPEN_HERE} onmousedown={aim.clone()} onclick={aim}>
+            { "Open ↗\u{fe0e}" }
+        </a>
+    }
+}
