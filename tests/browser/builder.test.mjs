@@ -8,7 +8,7 @@ import { hosted } from "./released.mjs";
 const field = (page, name) => page.getByRole("dialog").getByLabel(name, { exact: true });
 const code = (page) => field(page, "Embed code").inputValue();
 const url = async (page) => (await code(page)).match(/src="(.*?)"/)[1].replaceAll("&amp;", "&");
-const showsMode = (page, name) => page.getByRole("radio", { name, checked: true }).waitFor({ state: "attached" });
+const showsMode = (page, name) => page.getByRole("radio", { name, checked: true, includeHidden: true }).waitFor({ state: "attached" });
 
 // The preview, once it shows the URL of the code.
 async function preview(page) {
@@ -58,6 +58,7 @@ journey("the embed of the user's own run plays what they did", { hash: "#free" }
   await rested(page);
   await button(page, "Share").click();
   const frame = await preview(page);
+  await button(frame, "More").click();
   assert.equal(await answer(frame).getByText(/^Put succeeded/).count(), 0);
   await button(frame, "Play").click();
   await answer(frame).getByText(/^Put succeeded/).waitFor();

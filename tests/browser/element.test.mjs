@@ -68,7 +68,7 @@ hostJourney("the element follows its attributes, keeps the reader's work where i
     await change(page, { theme: "dark", t: "2s", mode: "keys", view: "replicas", title: "Figure 1" });
     await frame.locator("html[data-theme=dark] #tab-replicas[aria-selected=true]").waitFor();
     await frame.waitForFunction(() => dynamo.moment().micros === 2_000_000, null, POLL);
-    await frame.getByRole("radio", { name: "All keys", checked: true }).waitFor({ state: "attached" });
+    await frame.getByRole("radio", { name: "All keys", checked: true, includeHidden: true }).waitFor({ state: "attached" });
     assert.match(await text(frame), /crash n5/);
     assert.equal(await page.locator("iframe").getAttribute("title"), "Figure 1");
 
@@ -78,6 +78,8 @@ hostJourney("the element follows its attributes, keeps the reader's work where i
     await next.getByRole("heading", { name: heading }).waitFor();
     assert.match(await next.evaluate(() => dynamo.file()), /Figure 3[^]*key="my key & ü"/);
     assert.deepEqual([await next.locator("#put-value").count(), await next.evaluate(() => origin)], [0, "null"]);
+    await change(page, { open: null, heading: null, key: null, t: null, mode: null, view: null, chapter: "scaling" });
+    await (await inside(page.locator("iframe"))).getByRole("heading", { name: "The cluster grows", level: 1 }).waitFor();
     // A copy of the element has one iframe, too.
     await page.locator("dynamo-playground").evaluate((it) => it.replaceWith(it.cloneNode(true)));
     assert.deepEqual(await page.evaluate(() => [history.length, document.querySelectorAll("iframe").length]), [entries, 1]);

@@ -47,7 +47,7 @@ host("jupyter", {
 });
 
 // An iframe with `data-src` is blank at first and so has the deck's origin, which Chromium warns of.
-host("reveal.js", { build: [NODE], page: "index.html", noise: /can escape its sandboxing/ }, async ({ page }) => {
+host("reveal.js", { build: [NODE], page: "index.html", noise: /can escape its sandboxing|language 'dynamo'|no-highlight mode/ }, async ({ page }) => {
   const next = () => page.evaluate(() => Reveal.next());
   const moves = (frame) => frame.waitForFunction(() => dynamo.moment().micros > 0, null, POLL);
   await next();
@@ -105,6 +105,22 @@ host("reveal.js", { build: [NODE], page: "index.html", noise: /can escape its sa
     await page.keyboard.press("PageDown");
     return await slide() === 6;
   });
+
+  // The speaker view's keys step the projected embed and its own copy, and then turn the slide.
+  await page.goto("about:blank");
+  await page.goto(`${deck}#/4`);
+  const projected = await inside(page.locator("section.present iframe"));
+  const [speaker] = await Promise.all([page.waitForEvent("popup"), page.keyboard.press("s")]);
+  const copy = speaker.frameLocator("#current-slide iframe").frameLocator("section.present iframe").locator(".caption");
+  await copy.waitFor();
+  await speaker.keyboard.press("PageDown");
+  for (const it of [projected.locator(".caption"), copy]) await expect(it).toHaveText(told[1]);
+  assert.equal(await slide(), 4);
+  await until(async () => {
+    await speaker.keyboard.press("PageUp");
+    return await slide() < 4;
+  });
+  await speaker.close();
 
   await page.goto(`${deck}?print-pdf`);
   await isDrawnUnseen(page.locator(".pdf-page iframe[src*='#run=']"));

@@ -75,7 +75,9 @@ test("the package holds the page once, and no packages for learning platforms", 
   assert.deepEqual(names.filter((name) => /^\d|scorm/.test(name)), []);
 });
 
-test("embed.js can be imported, and its types hold", LIMIT, async () => {
+test("embed.js and slides.js can be imported, and the types hold", LIMIT, async () => {
+  writeFileSync(join(folder, "deck.mjs"), 'import "dynamo-playground/slides.js"; console.log(DynamoSlides.id);');
+  assert.equal((await run("node", ["deck.mjs"], { cwd: folder })).stdout.trim(), "dynamo");
   writeFileSync(join(folder, "resolve.mjs"), 'console.log(import.meta.resolve("dynamo-playground/embed.js"));');
   const { stdout } = await run("node", ["resolve.mjs"], { cwd: folder });
   assert.match(stdout, /dynamo-playground\/dist\/embed\.js$/m);

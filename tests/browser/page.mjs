@@ -123,9 +123,16 @@ export async function chooseClient(page, client) {
   else await control.selectOption(client);
 }
 
+// In an embed, opens the controls that are not in the row of actions.
+export async function more(page) {
+  const closed = page.locator("[aria-controls=more-panel][aria-expanded=false]");
+  if (await closed.count() > 0) await closed.click();
+}
+
 // Asks for something as a client would: Put, Get or Delete.
 export async function ask(page, verb, { client, key, value } = {}) {
   const desk = page.getByRole("region", { name: "Write and read" });
+  if (client || key !== undefined || value !== undefined) await more(page);
   if (client) await chooseClient(page, client);
   if (key !== undefined) await desk.getByLabel("Key", { exact: true }).fill(key);
   if (value !== undefined) await desk.getByLabel("Value", { exact: true }).fill(value);

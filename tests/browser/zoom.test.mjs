@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { expect } from "./expect.mjs";
 import { journey } from "./journey.mjs";
-import { answer, ask, button, onRing, rested, settled, step, tool, useSecondFallback } from "./page.mjs";
+import { answer, ask, button, more, onRing, rested, settled, step, tool, useSecondFallback } from "./page.mjs";
 import { solveClocks } from "./problems.mjs";
 import { perform } from "./views.mjs";
 
@@ -43,6 +43,8 @@ for (const [name, query] of [["the page", ""], ["an embed", "?embed&controls=all
   journey(`at 400% zoom siblings are merged, and a lesson and a practice set are completed, in ${name}`, zoomed(`${query}#free`), async ({ page, url }) => {
     await ask(page, "Put", { value: '{"name":"Ada Lovelace","plan":"free"}' });
     await rested(page);
+    await more(page);
+    await reflows(page);
     await button(page, "Create a conflict").click();
     await reflows(page);
     await page.getByLabel("One client puts").fill('{"name":"Ada Lovelace","plan":"pro"}');

@@ -15,8 +15,6 @@
   /** @type {Record<string, string>} The keys that step, by the codes that the speaker view posts. */
   const CODES = { 33: "PageUp", 37: "ArrowLeft", 38: "ArrowUp", 34: "PageDown", 39: "ArrowRight", 40: "ArrowDown", 32: " " };
   const KEYS = Object.values(CODES);
-  /** @type {Window | null} In the speaker view's copy of the deck, the window of the projected one. */
-  const projected = /[?&]receiver\b/.test(location.search) ? parent.opener : null;
   // An embed that fails to load holds up the lecture for at most this many milliseconds.
   const PATIENCE = 15_000;
   // A code block that embed.js has yet to replace.
@@ -24,13 +22,16 @@
 
   /** @type {WeakSet<object>} The windows of the embeds that have started. */
   const running = new WeakSet();
-  addEventListener("message", ({ source, data }) => {
-    if (source && data?.type === "dynamo-playground-height") running.add(source);
-  });
-  // reveal.js unloads an iframe with `data-src` when its slide is left.
-  new MutationObserver((changes) => {
-    for (const { target } of changes) if (target instanceof HTMLIFrameElement && target.contentWindow) running.delete(target.contentWindow);
-  }).observe(document, { attributeFilter: ["src"], subtree: true });
+  // Not during server-side rendering.
+  if (globalThis.document) {
+    addEventListener("message", ({ source, data }) => {
+      if (source && data?.type === "dynamo-playground-height") running.add(source);
+    });
+    // reveal.js unloads an iframe with `data-src` when its slide is left.
+    new MutationObserver((changes) => {
+      for (const { target } of changes) if (target instanceof HTMLIFrameElement && target.contentWindow) running.delete(target.contentWindow);
+    }).observe(document, { attributeFilter: ["src"], subtree: true });
+  }
 
   /** @param {Deck} deck */
   const init = (deck) => {
@@ -41,6 +42,8 @@
     /** @type {number[]} The times of the presses that wait for the embed to start. */
     const waiting = [];
     const embed = () => [...deck.getCurrentSlide()?.querySelectorAll("iframe") ?? []].find((it) => /[?&]clicker\b/.test(it.dataset.src ?? it.src));
+    /** @type {Window | null} In the speaker view's copy of the deck, the window of the projected one. */
+    const projected = /[?&]receiver\b/.test(location.search) ? parent.opener : null;
     /** @type {Window | undefined} The speaker view's copy, whose embed repeats each step. */
     let copy;
     /** @param {boolean} back */

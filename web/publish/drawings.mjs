@@ -80,22 +80,16 @@ async function firstChapter(page) {
   return steps.map((html) => `<script type="text/html" class="tour-step">${html}</script>`).join("");
 }
 
-// Opens each run and lesson in an embed, and hands over the picture that it would print: an embed that
-// has not loaded prints this one.
+// Opens each run and lesson as an address would, and hands over its poster, which is also what is printed.
 async function pictures() {
   const pictures = {};
-  const rendered = () => new Promise((done) => setTimeout(done, 4));
   for (const [kind, names] of Object.entries(dynamo.names())) {
     for (const name of names) {
       location.hash = `#${kind}=${name}`;
       await new Promise((heard) => addEventListener("hashchange", heard, { once: true }));
-      // A lesson prints its current step, so its script is opened as a run.
-      if (kind === "lesson") dynamo.open(dynamo.text());
-      await rendered();
-      dispatchEvent(new Event("beforeprint"));
-      await rendered();
-      pictures[`${kind}-${name}`] = dynamo.picture(true);
-      dispatchEvent(new Event("afterprint"));
+      // The view must have been drawn.
+      await new Promise((rendered) => setTimeout(rendered, 4));
+      pictures[`${kind}-${name}`] = dynamo.poster();
     }
   }
   return pictures;
@@ -113,7 +107,7 @@ export async function draw() {
     mkdirSync(join(DIST, "pictures"), { recursive: true });
     const names = new Set();
     for (const theme of ["light", "dark"]) {
-      await opened(tab.page, `${site.url}?embed&theme=${theme}#free`);
+      await opened(tab.page, `${site.url}?theme=${theme}#free`);
       for (const [name, picture] of Object.entries(await tab.page.evaluate(pictures))) {
         writeFileSync(join(DIST, "pictures", `${name}-${theme}.svg`), picture);
         names.add(name);

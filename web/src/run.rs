@@ -5,6 +5,7 @@ pub mod activity;
 pub mod chapter;
 pub mod cluster;
 pub mod conflict;
+pub mod cover;
 pub mod document;
 pub mod famous;
 pub mod findings;

@@ -11,6 +11,7 @@ use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::prelude::*;
 use yew::prelude::*;
 
+use crate::adapters::pictures::Figure;
 use crate::adapters::{animation, pictures};
 use crate::platform::frame::object;
 use crate::run::famous;
@@ -21,16 +22,18 @@ use crate::run::store::Dispatch;
 #[wasm_bindgen]
 pub struct Dynamo {
     page: Dispatch,
+    view: fn() -> Option<Figure>,
 }
 
-/// Sets `window.dynamo`, and keeps the translation script informed.
+/// Sets `window.dynamo`, and keeps the translation script informed. `view` draws the open view.
 #[hook]
-pub fn use_scripts(dispatch: &Dispatch) {
+pub fn use_scripts(dispatch: &Dispatch, view: fn() -> Option<Figure>) {
     super::translation::use_untranslated(&dispatch.session());
     let page = dispatch.clone();
     use_effect_with((), move |()| {
         // If the window object is frozen, the page works without `window.dynamo`.
-        let _ = Reflect::set(&gloo_utils::window(), &"dynamo".into(), &Dynamo { page }.into());
+        let _ =
+            Reflect::set(&gloo_utils::window(), &"dynamo".into(), &Dynamo { page, view }.into());
     });
 }
 
@@ -148,13 +151,14 @@ impl Dynamo {
         transcript::transcript(run.script(), run.trace(), run.script().horizon())
     }
 
-    /// The ring at the current moment as an SVG file. The whole picture also has the ring of a
-    /// variant, or the open diagram.
-    pub fn picture(&self, is_whole: Option<bool>) -> String {
-        let (session, is_whole) = (self.page.session(), is_whole == Some(true));
-        let figure = crate::views::figure::picture().filter(|_| is_whole);
-        let pair = is_whole.then(|| pictures::pair(&session)).flatten();
-        pair.unwrap_or_else(|| pictures::picture(&session, figure.as_ref().map(|it| &it.picture)))
+    /// The ring at the current moment as an SVG file.
+    pub fn picture(&self) -> String {
+        pictures::picture(&self.page.session(), None)
+    }
+
+    /// The open run or built-in lesson at the moment that it is about, as an SVG file.
+    pub fn poster(&self) -> String {
+        pictures::poster(&self.page.session(), (self.view)())
     }
 
     /// The run from the current moment as an animated SVG file. With a size, it has no captions and

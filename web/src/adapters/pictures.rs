@@ -14,6 +14,7 @@ use web_sys::{Blob, CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElemen
 pub use crate::adapters::animation::Draw;
 use crate::adapters::standalone::written_out;
 use crate::adapters::{animation, files};
+use crate::run::cover;
 use crate::run::health::counts;
 use crate::run::session::{Action, Session};
 use crate::run::sight::{Frame, Sight};
@@ -78,15 +79,33 @@ pub fn take_along(session: &Session, what: Export, view: Option<&Figure>, dispat
 /// The stage at this moment as a file of its own, with the message diagram below if that is open.
 /// It has the colours that the page wears.
 pub fn picture(session: &Session, diagram: Option<&Picture>) -> String {
-    let run = session.document.run.get();
-    let items = Sight::of(session, session.playhead()).items(Frame::default());
+    file(&Sight::of(session, session.playhead()), diagram)
+}
+
+fn file(sight: &Sight, diagram: Option<&Picture>) -> String {
+    let items = sight.items(Frame::default());
+    let run = sight.run.get();
     let title = run.script().title().unwrap_or_default();
     let drawn = svg::document_above(&items, diagram, title, "");
     written_out(&drawn).unwrap_or(drawn)
 }
 
+/// The picture that stands for the open run or built-in lesson where its embed has not started.
+pub fn poster(session: &Session, view: Option<Figure>) -> String {
+    let lesson = session.document.study().and_then(|study| study.name.as_deref());
+    if let Some(sight) = lesson.and_then(|name| cover::of_lesson(name, cover::PRINTED_RECORDS)) {
+        return file(&sight, None);
+    }
+    let session = cover::of_session(session);
+    let sight = Sight::of(&session, session.playhead());
+    let is_staged =
+        session.document.activity.staging().is_some_and(|it| it.look.enlarged == Some(true));
+    let diagram = view.filter(|_| is_staged).and_then(|view| (view.draw)(&sight, (WIDTH, 360.0)));
+    pair(&session).unwrap_or_else(|| file(&sight, diagram.as_ref()))
+}
+
 /// A run beside its variant as one file, each under its name and its counts.
-pub fn pair(session: &Session) -> Option<String> {
+fn pair(session: &Session) -> Option<String> {
     const HEAD: f64 = 60.0;
     let (document, now) = (&session.document, session.playhead());
     let runs = [&document.run, &document.comparison.as_ref()?.run];
@@ -99,7 +118,7 @@ pub fn pair(session: &Session) -> Option<String> {
             "",
         );
         sides += &format!(
-            "<g transform=\"translate({x} {HEAD})\">{ring}<text class=\"heading\" x=\"{}\" y=\"-16\" font-size=\"22\" \
+            "<g transform=\"translate({x} {HEAD})\">{ring}<text class=\"heading\" x=\"{}\" y=\"-16\" font-size=\"32\" \
              text-anchor=\"middle\">{name}: {failed} failed, {stale} stale</text></g>",
             WIDTH / 2.0,
         );

@@ -2,7 +2,7 @@
 
 mod examples;
 mod lessons;
-pub(super) mod picture;
+mod picture;
 
 pub use examples::examples;
 pub use lessons::Lessons;

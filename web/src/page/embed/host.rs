@@ -9,9 +9,9 @@ use yew::prelude::*;
 use crate::adapters::options;
 use crate::kit::hooks::{find, use_size, use_window_event};
 use crate::page::clicker;
-use crate::page::gallery::picture::telling_sight;
 use crate::platform::frame::{field, number, tell, use_messages};
 use crate::platform::theme::Theme;
+use crate::run::cover;
 use crate::run::session::{Action, Reader, Session};
 use crate::run::store::Dispatch;
 
@@ -103,8 +103,7 @@ pub fn use_printing(dispatch: &Dispatch, is_unplayed: bool) {
         move |_| {
             if is_unplayed {
                 let session = dispatch.session();
-                let script = session.document.run.get().script().clone();
-                dispatch.replace(session.reduce(Action::Seek(telling_sight(script).view.moment)));
+                dispatch.replace(cover::of_session(&session));
                 on_screen.replace(Some(session));
             }
         }
