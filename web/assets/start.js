@@ -13,6 +13,24 @@
   const isCached = visit?.deliveryType === "cache";
   const parsed = new Promise((parsed) => addEventListener("DOMContentLoaded", parsed, { once: true }));
 
+  /** Whether the browser has what the style sheets need: `:has()` and the final syntax of nesting. */
+  const isSupported = () => {
+    if (!CSS.supports("selector(:has(a))") || !CSSStyleSheet.prototype.replaceSync) return false;
+    const sheet = new CSSStyleSheet();
+    sheet.replaceSync("a { b { color: red } }");
+    return sheet.cssRules[0]?.cssRules?.length === 1;
+  };
+
+  if (!isSupported()) {
+    const warning = Object.assign(document.createElement("div"), { className: "outdated" });
+    warning.setAttribute("role", "alert");
+    const button = Object.assign(document.createElement("button"), { className: "button is-main", textContent: "Continue anyway" });
+    button.onclick = () => warning.remove();
+    warning.append(document.querySelector('meta[name="outdated"]').content, button);
+    // Beside the body, whose content the module replaces.
+    parsed.then(() => document.body.before(warning));
+  }
+
   const script = (name, parent = document.head) => new Promise((loaded, failed) => {
     const element = document.createElement("script");
     element.src = new URL(name, document.baseURI);
