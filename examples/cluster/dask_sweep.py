@@ -2,8 +2,15 @@
 
 DASK_SCHEDULER_ADDRESS names the scheduler; without it, a cluster is started on this machine.
 `dynamo` must be on PATH here and on every worker. No shared file system is needed.
-See docs/laboratory.md for the setup.
 """
+
+# Every machine needs `pip install -r examples/cluster/requirements.txt`. For several machines, use
+# the scheduler's address on a trusted network:
+#
+#   dask scheduler --host 127.0.0.1
+#   dask worker tcp://127.0.0.1:8786 --nthreads 1
+#   DASK_SCHEDULER_ADDRESS=tcp://127.0.0.1:8786 python examples/cluster/dask_sweep.py \
+#     16 all.jsonl crates/dynamo-lab/questions/freshness.txt --vary r=1..3 --seeds 0..1000
 
 import argparse
 import subprocess

@@ -1,5 +1,12 @@
 # A sweep in 8 shards. Each pod prints its results, so no shared storage is needed.
-# See docs/laboratory.md for the commands.
+# They must fit into its log (10 MiB by default). Make the image available to your cluster, and name
+# it below.
+#
+#   docker build --file examples/cluster/Dockerfile --tag dynamo:local .
+#   kubectl apply --filename examples/cluster/kubernetes.yaml
+#   kubectl wait --for=condition=complete --timeout=1h job/dynamo-sweep
+#   kubectl logs --selector job-name=dynamo-sweep --tail=-1 | grep '^{' > shards.jsonl
+#   dynamo merge shards.jsonl
 apiVersion: v1
 kind: ConfigMap
 metadata:

@@ -8,6 +8,9 @@ use std::path::{Path, PathBuf};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Run, Time, TraceEvent};
 
+/// The tests of each invariant, pitfall, check and fault.
+const INDEX: &str = "tests/README.md";
+
 fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("..")
 }
@@ -64,9 +67,8 @@ fn invariants_pitfalls_checks_and_faults_cite_tests_that_exist() {
             || root().join(format!("tests/transcripts/{name}.txt")).is_file()
             || functions.iter().any(|function| function.starts_with(name))
     };
-    let (protocol, checks) = (read("docs/protocol.md"), read("docs/checks.md"));
-    let tables = [(&protocol, "INV-"), (&protocol, "P"), (&checks, "*"), (&checks, "F")];
-    for row in tables.into_iter().flat_map(|(text, prefix)| rows(text, prefix)) {
+    let index = read(INDEX);
+    for row in ["INV-", "P", "*", "F"].into_iter().flat_map(|prefix| rows(&index, prefix)) {
         let (id, cited) = (row[0], row[row.len() - 1]);
         let (tests, checks) = (spans(cited, '`'), spans(cited, '*'));
         assert!(!tests.is_empty() || !checks.is_empty(), "{id} cites no test or check");
@@ -81,7 +83,7 @@ fn invariants_pitfalls_checks_and_faults_cite_tests_that_exist() {
 
 #[test]
 fn every_pitfall_has_a_test_with_its_number() {
-    let (functions, text) = (functions(), read("docs/protocol.md"));
+    let (functions, text) = (functions(), read(INDEX));
     for id in rows(&text, "P").iter().flat_map(|row| row[0].split(", ")) {
         let id = id.to_lowercase();
         let has_id = |name: &String| name.starts_with('p') && name.split('_').any(|it| it == id);
@@ -115,10 +117,15 @@ fn the_example_of_every_fault_is_accepted_and_changes_the_run() {
 }
 
 #[test]
-fn every_check_is_documented() {
-    let text = read("docs/checks.md");
-    let documented = rows(&text, "*").into_iter().map(|row| row[0].trim_matches('*'));
-    assert_eq!(documented.collect::<BTreeSet<_>>(), dynamo_check::NAMES.into());
+fn every_check_and_fault_is_documented_and_in_the_index() {
+    let (manual, index) = (read("docs/checks.md"), read(INDEX));
+    let ids = |text: &str, prefix| -> BTreeSet<String> {
+        rows(text, prefix).iter().map(|row| row[0].trim_matches('*').to_owned()).collect()
+    };
+    for text in [&manual, &index] {
+        assert_eq!(ids(text, "*"), dynamo_check::NAMES.map(str::to_owned).into());
+    }
+    assert_eq!(ids(&manual, "F"), ids(&index, "F"));
 }
 
 #[test]
@@ -142,12 +149,29 @@ fn anchors(text: &str) -> Vec<String> {
     text.lines().filter(|line| line.starts_with('#')).map(anchor).collect()
 }
 
+fn manual() -> Vec<PathBuf> {
+    let top = ["README.md", "ARCHITECTURE.md", "CONTRIBUTING.md", "CHANGELOG.md"];
+    [files(&root().join("docs"), "md"), top.map(|page| root().join(page)).into()].concat()
+}
+
+#[test]
+fn the_manual_has_at_most_30_000_words() {
+    let words: usize = manual().iter().map(|page| read(page).split_whitespace().count()).sum();
+    assert!(words <= 30_000, "the manual has {words} words, as `wc -w` counts them");
+}
+
+#[test]
+fn every_page_is_in_the_table_of_contents() {
+    let summary = read("docs/SUMMARY.md");
+    for page in files(&root().join("docs"), "md") {
+        let name = page.file_name().unwrap().to_string_lossy();
+        assert!(name == "SUMMARY.md" || summary.contains(&format!("({name})")), "{name}");
+    }
+}
+
 #[test]
 fn links_anchors_and_source_paths_in_the_docs_resolve() {
-    let mut pages = files(&root().join("docs"), "md");
-    let top = ["README.md", "ARCHITECTURE.md", "CONTRIBUTING.md", "SECURITY.md"];
-    pages.extend(top.map(|page| root().join(page)));
-    for page in pages {
+    for page in manual().into_iter().chain(["SECURITY.md", INDEX].map(|page| root().join(page))) {
         let (text, name) = (read(&page), page.display());
         let links = text.split("](").skip(1).filter_map(|rest| rest.split(')').next());
         for link in links.filter(|link| !link.contains("://")) {

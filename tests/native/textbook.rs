@@ -33,7 +33,9 @@ fn holders(run: &Run, name: &str, millis: u64) -> String {
 #[test]
 fn the_documented_exercise_has_the_documented_result() {
     let (_, section) = include_str!("../../docs/formats.md").split_once("### Textbook").unwrap();
-    let run = Run::new(section.split("```").nth(1).unwrap().parse().unwrap());
+    let run = Run::new(
+        section.split("```").nth(1).unwrap().strip_prefix("dynamo\n").unwrap().parse().unwrap(),
+    );
     assert_eq!(holders(&run, "cart", 900), "AC");
     assert_eq!(holders(&run, "cart", 30_000), "CD");
 }

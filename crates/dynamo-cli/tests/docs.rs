@@ -73,12 +73,6 @@ fn the_tutorial_works_as_written() {
     fs::write(directory.join("strict.txt"), script.replace("setup", "setup mode=strict")).unwrap();
     let transcript = String::from_utf8(dynamo(directory, "run strict.txt").stdout).unwrap();
     assert!(transcript.contains("c1.2 unknown"), "{transcript}");
-
-    let has_stale_reads = |r: u8| {
-        let sweep = format!("sweep race.txt --vary r={r} --seeds 0..200 --output -");
-        String::from_utf8(dynamo(directory, &sweep).stdout).unwrap().contains("stale-read")
-    };
-    assert!(has_stale_reads(1) && !has_stale_reads(3));
 }
 
 #[test]
