@@ -8,6 +8,7 @@ import { bundle } from "./bundle.mjs";
 import { executable } from "./chrome.mjs";
 import { draw } from "./drawings.mjs";
 import { HEAD_SCRIPT } from "./head.mjs";
+import { buildManual } from "./manual.mjs";
 import { writePreview } from "./preview.mjs";
 import { release } from "./release.mjs";
 import { packLessons } from "./scorm.mjs";
@@ -56,6 +57,9 @@ if (executable()) {
 const embed = join(DIST, "embed.js");
 writeFileSync(embed, readFileSync(embed, "utf8").replace(/^ *(\/\/.*\n)?/gm, ""));
 bundle();
+// After the single file, which has no manual beside it. web/src/platform/manual.rs reads the link.
+buildManual(join(DIST, "manual"));
+insert('<link [^>]*rel="?license', '<link rel="help" href="manual/" />$&');
 await packLessons();
 await Promise.all([compressed, compress(DIST, /^index\.html$|\.css$|(?<!\.wasm)\.js$/)]);
 release();

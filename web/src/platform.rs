@@ -3,6 +3,7 @@
 pub mod clipboard;
 pub mod frame;
 pub mod location;
+pub mod manual;
 pub mod presentation;
 pub mod progress;
 pub mod shortcuts;

@@ -62,7 +62,12 @@ const VERBS: &[Verb] = &[
         help: "Check formatting, Clippy warnings, rustdoc, crate layers, licences and JavaScript.",
         run: test::lint,
     },
-    Verb { name: "dist", args: "", help: "Build the release page into dist/.", run: page::dist },
+    Verb {
+        name: "dist",
+        args: "",
+        help: "Build the page and the manual into dist/.",
+        run: page::dist,
+    },
     Verb {
         name: "site",
         args: "",

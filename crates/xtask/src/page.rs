@@ -67,7 +67,13 @@ pub fn site(_: &[String]) -> Outcome {
 /// Builds the release page, without a path of this machine in it, and everything beside it.
 /// Returns the size of the uncompressed Wasm module.
 pub fn build() -> Outcome<u64> {
-    tools::ensure(&[Tool::Targets, Tool::WasmBindgen, Tool::Trunk, Tool::NodePackages])?;
+    tools::ensure(&[
+        Tool::Targets,
+        Tool::WasmBindgen,
+        Tool::Trunk,
+        Tool::MdBook,
+        Tool::NodePackages,
+    ])?;
     capture(command("cargo").args(["fetch", "--locked"]))?.ok()?;
     // Trunk takes the first wasm-opt on PATH, and Debian's is too old for today's output.
     let mut trunk = command_with("trunk", &[root().join("node_modules/.bin")]);

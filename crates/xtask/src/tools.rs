@@ -21,6 +21,8 @@ pub enum Tool {
     Trunk,
     /// Writes the JavaScript around the wasm file.
     WasmBindgen,
+    /// Builds the manual.
+    MdBook,
     /// Judges licences and sources.
     CargoDeny,
     /// Collects the licence notices of the libraries.
@@ -40,6 +42,8 @@ pub enum Tool {
 const TRUNK: &str = "0.21.14";
 /// Every later Trunk reads `Trunk.toml`, too.
 const TRUNK_SERIES: &str = "0.21.0";
+/// Exactly this one, because our template uses its scripts.
+const MDBOOK: &str = "0.5.2";
 const CARGO_DENY: &str = "0.20.2";
 const CARGO_ABOUT: &str = "0.9.3";
 const CARGO_FUZZ: &str = "0.13.2";
@@ -82,6 +86,7 @@ impl Tool {
             Tool::Targets => missing_targets()?.is_empty(),
             Tool::Trunk => version("trunk").is_some_and(|found| at_least(&found, TRUNK_SERIES)),
             Tool::WasmBindgen => version("wasm-bindgen") == Some(wasm_bindgen()?),
+            Tool::MdBook => version("mdbook").is_some_and(|found| found == MDBOOK),
             Tool::CargoDeny => version("cargo-deny").is_some_and(|v| at_least(&v, CARGO_DENY)),
             Tool::CargoAbout => version("cargo-about").is_some_and(|v| at_least(&v, CARGO_ABOUT)),
             Tool::CargoFuzz => version("cargo-fuzz").is_some_and(|v| at_least(&v, CARGO_FUZZ)),
@@ -103,6 +108,7 @@ impl Tool {
             Tool::Targets => format!("Rust targets {}", TARGETS.join(" ")),
             Tool::Trunk => format!("trunk {TRUNK}"),
             Tool::WasmBindgen => format!("wasm-bindgen-cli {}", wasm_bindgen()?),
+            Tool::MdBook => format!("mdbook {MDBOOK}"),
             Tool::CargoDeny => format!("cargo-deny {CARGO_DENY}"),
             Tool::CargoAbout => format!("cargo-about {CARGO_ABOUT}"),
             Tool::CargoFuzz => format!("cargo-fuzz {CARGO_FUZZ}"),
@@ -127,6 +133,8 @@ impl Tool {
                 let features = "--no-default-features";
                 compile("wasm-bindgen-cli", "wasm-bindgen", &wasm_bindgen()?, features)
             }
+            Tool::MdBook if from_conda("mdbook", MDBOOK) => Ok(()),
+            Tool::MdBook => cargo("mdbook", MDBOOK, "--no-default-features --features=search"),
             Tool::CargoDeny => cargo("cargo-deny", CARGO_DENY, ""),
             Tool::CargoAbout => cargo("cargo-about", CARGO_ABOUT, "--features=cli"),
             Tool::CargoFuzz => cargo("cargo-fuzz", CARGO_FUZZ, ""),
@@ -151,7 +159,7 @@ fn locked_version(lock: &str, package: &str) -> Option<String> {
     Some(version.trim_end_matches('"').to_owned())
 }
 
-/// The version a program says it has: the first word of `--version` that starts with a digit.
+/// The first word of a program's `--version` that starts with a digit, or with `v` and a digit.
 fn version(program: &str) -> Option<String> {
     version_of(program, &["--version"])
 }
@@ -159,8 +167,8 @@ fn version(program: &str) -> Option<String> {
 fn version_of(program: &str, question: &[&str]) -> Option<String> {
     find(program)?;
     let said = capture(command(program).args(question)).ok()?.ok().ok()?;
-    let word = said.stdout.split_whitespace().find(|w| w.starts_with(|c: char| c.is_ascii_digit()));
-    word.map(str::to_owned)
+    let mut words = said.stdout.split_whitespace().map(|word| word.trim_start_matches('v'));
+    words.find(|word| word.starts_with(|c: char| c.is_ascii_digit())).map(str::to_owned)
 }
 
 fn at_least(found: &str, wanted: &str) -> bool {

@@ -8,7 +8,7 @@ use yew::prelude::*;
 use crate::kit::dialog::Dialog;
 use crate::kit::fields::switch;
 use crate::kit::shapes::element;
-use crate::platform::shortcuts;
+use crate::platform::{manual, shortcuts};
 use crate::words;
 
 /// The props of [`Help`].
@@ -40,6 +40,7 @@ pub fn Help(props: &HelpProps) -> Html {
     });
     html! {
         <Dialog id="help" title={say::header::HELP} on_close={props.on_close.clone()}>
+            { manual::link("index.html", "Manual: tutorial, teacher’s guide and reference") }
             { for words::HELP.iter().map(|sentence| html! { <p>{ *sentence }</p> }) }
             <h3>{ say::badge::TITLE }</h3>
             <ul class="plain badges">

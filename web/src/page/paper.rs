@@ -18,6 +18,7 @@ use crate::adapters::package::Package;
 use crate::adapters::{address, embed_code, files};
 use crate::lesson::text::{Text, inlines};
 use crate::platform::location::hash;
+use crate::platform::manual;
 use crate::platform::theme::use_theme;
 use crate::run::selection::Selection;
 use crate::run::session::{Action, Reader, Session, Study, first_key};
@@ -205,6 +206,7 @@ fn teachers(dispatch: &Dispatch) -> Html {
         <article>
             <h1>{ say::paper::TEACHERS }</h1>
             <p>{ say::paper::TEACHERS_ABOUT }</p>
+            { manual::link("teaching.html", "Teacher’s guide: from clicks to a graded embed") }
             <pre class="mono">{ embed_code::iframe(&address::with_fragment(address::Form::Embed, "lesson=NAME"), say::page::NAME) }</pre>
             <p>
                 { "For exam-style problems that differ for each student, choose Lessons, Practice on the page, or open " }

@@ -15,7 +15,7 @@ use crate::adapters::pictures::{EXPORTS, Export, Figure, take_along};
 use crate::adapters::{files, practice_link};
 use crate::kit::dialog::Dialog;
 use crate::kit::fields::switch;
-use crate::platform::clipboard;
+use crate::platform::{clipboard, manual};
 use crate::run::session::Session;
 use crate::run::store::use_dispatch;
 use crate::run::task::Practice;
@@ -90,6 +90,7 @@ pub fn Share(props: &ShareProps) -> Html {
                 }
             </section>
             <Builder embedding={(*embedding).clone()} copied={copied.clone()} />
+            { manual::link("embedding.html#supported-hosts", "Manual: embedding in books, slides and learning platforms") }
             if let Some((title, source)) = lesson {
                 <section>
                     <h3>{ say::author::LESSON }</h3>
@@ -168,6 +169,7 @@ pub fn SharePractice(SharePracticeProps { practice, on_close }: &SharePracticePr
                 { line(LINK, "Link to these problems", &Ok(address::with_fragment(Form::Page, &fragment)), &copied) }
             </section>
             <Builder {embedding} copied={copied.clone()} />
+            { manual::link("grades.html#practice-problems", "Manual: assigning and grading practice problems") }
             <section>
                 <h3>{ "Files and paper" }</h3>
                 <p class="hint">{ "The SCORM package reports each answer and the score to your platform; links and HTML files report nothing. A determined student can look up the answers, so use paper for exams." }</p>
