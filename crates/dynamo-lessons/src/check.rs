@@ -14,7 +14,7 @@ pub const MOST_WORDS: usize = 60;
 pub fn obstacles(lesson: &Lesson) -> Vec<Problem> {
     let run = Run::new(lesson.script.clone());
     let mut problems = Vec::new();
-    let mut count = 0;
+    let (mut count, mut last) = (0, Moment::default());
     for step in &lesson.steps {
         let mut tell = |text: &str| problems.push(Problem { line: step.line, text: text.into() });
         if !step.prediction.is_empty() {
@@ -22,6 +22,15 @@ pub fn obstacles(lesson: &Lesson) -> Vec<Problem> {
             if right == 0 || right == step.prediction.len() {
                 tell("a prediction needs a correct option, marked `[x]`, and an incorrect one");
             }
+        }
+        if let Some(stop) = step.stop() {
+            if stop < last {
+                tell(&format!("expected a time from {last} on, where an earlier step ends"));
+            } else if stop.time > lesson.script.horizon() {
+                tell("this step's time is after the end of the script: raise its `until`");
+            }
+            (count, last) = (run.trace().count_until(stop), stop);
+            continue;
         }
         let Act::Until(event) = &step.act else { continue };
         match event.first(run.trace(), count) {
@@ -39,7 +48,7 @@ pub fn obstacles(lesson: &Lesson) -> Vec<Problem> {
 pub fn problems(lesson: &Lesson) -> Vec<Problem> {
     let run = Run::new(lesson.script.clone());
     let mut problems = obstacles(lesson);
-    for step in &lesson.steps {
+    for (index, step) in lesson.steps.iter().enumerate() {
         let mut tell = |text: String| problems.push(Problem { line: step.line, text });
         let words = step.text.iter().chain(&step.after).map(words).sum::<usize>();
         if words > MOST_WORDS {
@@ -50,13 +59,11 @@ pub fn problems(lesson: &Lesson) -> Vec<Problem> {
                 tell(format!("`{name}` does not exist in this run"));
             }
         }
-        if matches!(step.act, Act::Goal(_)) {
-            if step.goal_reached(&run, run_end(&run)).is_some() {
-                tell("the goal is reached without any action".into());
-            }
-            if let Some(text) = why_unsolved(step, &lesson.script) {
-                tell(text);
-            }
+        if lesson.is_solved_by_waiting(index) {
+            tell("the goal is reached without any action".into());
+        }
+        if let Some(text) = why_unsolved(step, &lesson.script_at(index)) {
+            tell(text);
         }
     }
     let is_unanswered = |it: &Question| it.answer.is_empty() && it.options().is_empty();
@@ -66,6 +73,18 @@ pub fn problems(lesson: &Lesson) -> Vec<Problem> {
         problems.push(Problem { line, text });
     }
     problems
+}
+
+impl Lesson {
+    /// Whether a step has a goal that is reached without any action.
+    #[doc(hidden)]
+    pub fn is_solved_by_waiting(&self, index: usize) -> bool {
+        let exercise = self.steps.get(index).filter(|it| matches!(it.act, Act::Goal(_)));
+        exercise.is_some_and(|step| {
+            let run = Run::new(self.script_at(index));
+            step.goal_reached(&run, run_end(&run)).is_some()
+        })
+    }
 }
 
 /// The end of a run, behind all that happens there.
@@ -78,8 +97,8 @@ fn run_end(run: &Run) -> Moment {
 #[doc(hidden)]
 pub fn unsolved(text: &str) -> Option<Problem> {
     let lesson: Lesson = text.parse().ok()?;
-    lesson.steps.iter().find_map(|step| {
-        let why = why_unsolved(step, &lesson.script)?;
+    lesson.steps.iter().enumerate().find_map(|(index, step)| {
+        let why = why_unsolved(step, &lesson.script_at(index))?;
         let goal = text.lines().skip(step.line).position(|it| it.trim().starts_with("goal "));
         Some(Problem { line: step.line + goal.map_or(0, |index| index + 1), text: why })
     })

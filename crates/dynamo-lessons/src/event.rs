@@ -168,7 +168,8 @@ impl Goal {
             {
                 operation.request.operation = solved.next_operation(operation.request.client);
             }
-            solved.insert(at, command);
+            let index = solved.insert(at, command);
+            solved.lines[index].comments.clone_from(&line.comments);
         }
         solved
     }

@@ -13,6 +13,7 @@
 //! | parsing Markdown into text blocks | `markdown.rs` |
 //! | parsing blocks into a lesson | `read.rs` |
 //! | events that end a step or complete an exercise | `event.rs` |
+//! | steps that end at a time, and exercises that the lesson continues from | `timed.rs` |
 //! | the requirements of a goal | `requirement.rs` |
 //! | results as goals, such as a stale read | `results.rs` |
 //! | judging an attempt at a goal | `attempt.rs` |
@@ -34,6 +35,7 @@ mod requirement;
 #[doc(hidden)]
 pub mod results;
 mod syllabus;
+mod timed;
 #[doc(hidden)]
 pub mod typed_clock;
 

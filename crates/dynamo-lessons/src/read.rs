@@ -8,6 +8,7 @@ use dynamo_sim::{Moment, ParseError, Script, Setup, Time};
 use crate::event::{Event, Goal, Target};
 use crate::markdown::{Block, Extension, Inline, Placed, blocks, plain};
 use crate::requirement::Rules;
+use crate::timed::TIME;
 use crate::{Act, Answer, Lesson, LiveView, MAX_BYTES, MAX_STEPS, Problem, Question, Step};
 
 /// The heading over the questions.
@@ -56,7 +57,7 @@ impl FromStr for Lesson {
             }
         }
         let missing = "expected a script before the first step: a code block marked `dynamo`";
-        let script = script.ok_or_else(|| problem(1, missing))?;
+        let mut script = script.ok_or_else(|| problem(1, missing))?;
         let (mut steps, mut questions) = (Vec::new(), Vec::new());
         while let Some((line, heading)) = blocks.next() {
             let Block::Heading(_, title) = heading else { continue };
@@ -73,6 +74,9 @@ impl FromStr for Lesson {
         }
         if !(1..=MAX_STEPS).contains(&steps.len()) {
             return Err(problem(1, format!("expected 1 to {MAX_STEPS} steps: `## A heading`")));
+        }
+        for goal in steps.iter().filter_map(Step::continued_goal) {
+            script = goal.solved(&script);
         }
         Ok(Lesson { title, about, script, steps, questions })
     }
@@ -157,6 +161,8 @@ fn step(line: usize, title: String, blocks: Vec<Placed>, setup: &Setup) -> Resul
                     ));
                 }
                 step.act = act(line, &code, setup)?;
+                let time = code.lines().find_map(|it| time_of(it.trim().strip_prefix("until ")?));
+                step.after.extend(time.map(|it| Block::Code(Step::STOP.into(), it.into())));
             }
             Block::Code(language, code) if language == Step::REQUIREMENTS => {
                 if !matches!(step.act, Act::Goal(_)) {
@@ -249,15 +255,31 @@ fn read_questions(blocks: Vec<Placed>) -> Vec<Question> {
     questions
 }
 
-/// The lines of a block: an event, or a goal with its beginning and its solution.
+/// The rest of an `until` line, if it is a time and not an event.
+fn time_of(text: &str) -> Option<&str> {
+    Some(text.trim()).filter(|it| it.starts_with(|letter: char| letter.is_ascii_digit()))
+}
+
+/// The lines of a block: an event or a time, or a goal with its beginning and its solution.
 pub fn act(first: usize, code: &str, setup: &Setup) -> Result<Act, Problem> {
-    let mut goal: Option<Goal> = None;
+    let (mut goal, mut comments) = (None::<Goal>, Vec::new());
     for (index, text) in code.lines().enumerate() {
         let line = first + 1 + index;
         let (word, rest) = text.trim().split_once(' ').unwrap_or((text.trim(), ""));
         let rest = rest.trim();
         match (word, &mut goal) {
             ("", _) => {}
+            (_, Some(_)) if word.starts_with('#') => comments.push(text.trim().into()),
+            ("until", None) if time_of(rest).is_some() => {
+                return moment(line, rest).map(|_| Act::Until(TIME));
+            }
+            ("until", Some(goal)) if time_of(rest).is_some() => {
+                let end = moment(line, rest)?;
+                let is_late = |it: &Line| matches!(it.trigger, Trigger::At(at) if at > end);
+                if end < goal.from || goal.solution.iter().any(is_late) {
+                    return Err(problem(line, "expected a time after `from` and the solution"));
+                }
+            }
             ("until", None) => {
                 return Event::parse_in(rest, setup)
                     .map(Act::Until)
@@ -268,10 +290,13 @@ pub fn act(first: usize, code: &str, setup: &Setup) -> Result<Act, Problem> {
                 goal = Some(Goal { target, from: Moment::default(), solution: Vec::new() });
             }
             ("from", Some(goal)) => goal.from = moment(line, rest)?,
-            ("solution", Some(goal)) => goal.solution.push(solution(line, rest, setup)?),
+            ("solution", Some(goal)) => {
+                let comments = std::mem::take(&mut comments);
+                goal.solution.push(Line { comments, ..solution(line, rest, setup)? });
+            }
             _ => {
-                let expected = "expected `until EVENT`, or `goal EVENT` with `from TIME` and \
-                                `solution at TIME COMMAND` below it";
+                let expected = "expected `until EVENT`, `until TIME`, or `goal EVENT` with \
+                                `from TIME` and `solution at TIME COMMAND` below it";
                 return Err(problem(line, expected));
             }
         }

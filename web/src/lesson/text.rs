@@ -61,7 +61,9 @@ fn block(dispatch: &Dispatch, block: &Block) -> Html {
         Block::Paragraph(text) => html! { <p>{ inlines(dispatch, text) }</p> },
         Block::Quote(blocks) => html! { <blockquote>{ inner(blocks) }</blockquote> },
         Block::Code(language, _) if language == LiveView::BLOCK => html! {},
-        Block::Code(language, _) if language == Step::REQUIREMENTS => html! {},
+        Block::Code(language, _) if language == Step::REQUIREMENTS || language == Step::STOP => {
+            html! {}
+        }
         Block::Code(_, text) => html! { <pre><code>{ text }</code></pre> },
         Block::List { is_numbered, items } => {
             let items = items.iter().map(|(_, blocks)| html! { <li>{ inner(blocks) }</li> });

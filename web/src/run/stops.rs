@@ -157,6 +157,10 @@ pub fn lesson(lesson: &Lesson) -> Vec<(Moment, Option<EventId>)> {
     let (mut count, mut last, mut event) = (0, shared.start(), None);
     let run = shared.get();
     let places = lesson.steps.iter().enumerate().map(|(index, step)| match &step.act {
+        Act::Until(_) if let Some(stop) = step.stop() => {
+            (count, last, event) = (run.trace().count_until(stop), stop.max(last), None);
+            (last, None)
+        }
         Act::Until(awaited) => {
             let mut id = awaited.first(run.trace(), count);
             // All keys shows what a change has moved, which is complete only later.
@@ -171,7 +175,13 @@ pub fn lesson(lesson: &Lesson) -> Vec<(Moment, Option<EventId>)> {
             event = id.filter(|_| !is_change);
             (last, id)
         }
-        Act::Goal(goal) => (goal.from.max(last), None),
+        Act::Goal(goal) => {
+            let start = goal.from.max(last);
+            if let Some(stop) = step.stop() {
+                (count, last, event) = (run.trace().count_until(stop), stop.max(last), None);
+            }
+            (start, None)
+        }
         Act::Read => (last, event),
     });
     places.collect()

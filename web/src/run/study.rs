@@ -5,6 +5,7 @@ use std::rc::Rc;
 use dynamo_core::{Key, wire};
 use dynamo_lessons::practice::Problem;
 use dynamo_lessons::{Act, Event, Lesson, Step, Target};
+use dynamo_sim::script::{Line, Trigger};
 use dynamo_sim::{Command, EventId, Moment, Script, Setup, Time};
 
 use crate::run::shared::SharedRun;
@@ -126,13 +127,20 @@ impl Study {
         self.places.get(step).map_or(Moment::default(), |(moment, _)| *moment)
     }
 
-    /// The key of an exercise: that of the last request in its solution, or else that of its goal.
+    /// The key of a step: that of the last request before its time or in its solution, or else that
+    /// of its goal.
     pub(super) fn key(&self, step: usize) -> Option<Key> {
-        let Act::Goal(goal) = &self.lesson.steps.get(step)?.act else { return None };
-        let requested = goal.solution.iter().rev().find_map(|line| match &line.command {
+        let key = |line: &Line| match &line.command {
             Command::Operation(it) => Some(it.key.clone()),
             _ => None,
-        });
+        };
+        let step = self.lesson.steps.get(step)?;
+        if let Some(stop) = step.stop() {
+            let is_past = |it: &&Line| matches!(it.trigger, Trigger::At(at) if at <= stop);
+            return self.lesson.script.lines.iter().rev().filter(is_past).find_map(key);
+        }
+        let Act::Goal(goal) = &step.act else { return None };
+        let requested = goal.solution.iter().rev().find_map(key);
         let Target::Event(Event::Fact(awaited)) = &goal.target else { return requested };
         requested.or_else(|| Key::new(&*awaited.fields.iter().find(|it| it.0 == "key")?.1).ok())
     }
@@ -141,10 +149,10 @@ impl Study {
     pub(super) fn begins(&self, step: usize) -> Moment {
         match self.lesson.steps.get(step).map(|step| &step.act) {
             Some(Act::Goal(_)) => self.places[step].0,
-            _ => step
-                .checked_sub(1)
-                .and_then(|before| self.places.get(before))
-                .map_or(Moment::default(), |it| it.0),
+            _ => step.checked_sub(1).map_or(Moment::default(), |before| {
+                let stop = self.lesson.steps.get(before).and_then(Step::stop);
+                self.ends(before).max(stop.unwrap_or_default())
+            }),
         }
     }
 

@@ -3,11 +3,12 @@
 use std::cmp::Ordering;
 
 use dynamo_lessons::{Act, Goal, Step};
-use dynamo_sim::script::Trigger;
-use dynamo_sim::{Command, Moment, Place, Saved};
+use dynamo_sim::script::{Line, Trigger};
+use dynamo_sim::{Command, Moment, Place, Saved, Script, Tree};
 
 use super::{Session, Way};
 use crate::run::activity::Activity;
+use crate::run::document::Edit;
 use crate::run::step_view::StepView;
 use crate::run::stops;
 use crate::run::study::{Reader, Study};
@@ -20,7 +21,7 @@ impl Session {
     }
 
     pub(super) fn open_lesson(&mut self, study: Study, step: usize) {
-        self.open(Saved::from(study.lesson.script.clone()), Activity::Lesson(study));
+        self.open(Saved::from(study.lesson.script_at(step)), Activity::Lesson(study));
         self.notice = None;
         let selection = self.selection_mut();
         (selection.tool, selection.view) = (None, None);
@@ -37,7 +38,7 @@ impl Session {
         };
         let start = study.begins(study.step);
         let is_late = || {
-            let is_solvable = |at: Moment| step.is_solvable_at(&study.lesson.script, at.time);
+            let is_solvable = |at: Moment| step.is_solvable_at(document.tree.trunk(), at.time);
             document.place == Place::Trunk && !is_solvable(now) && is_solvable(start)
         };
         let rewinds = now.time < start.time || (now.time > start.time && is_late());
@@ -57,6 +58,7 @@ impl Session {
         }
         let (moment, view) = (study.begins(study.step), StepView::of(&study.lesson, study.step));
         let key = study.key(study.step);
+        self.continue_with(study.lesson.script_at(study.step));
         self.switch(Place::Trunk);
         self.pause_at(moment);
         if let Some(step @ Step { act: Act::Goal(goal), .. }) =
@@ -72,6 +74,23 @@ impl Session {
         selection.focus = key.or(selection.focus.take());
         (selection.why, selection.pick) = (None, None);
         selection.show(view.look(selection.look()));
+    }
+
+    /// Loads the script of a step, which has the solutions of earlier exercises.
+    fn continue_with(&mut self, script: Script) {
+        let (old, trunk) = (self.document.run.clone(), self.document.tree.trunk());
+        if script.lines == trunk.lines {
+            return;
+        }
+        let (known, has_acted) = (trunk.lines.len(), self.document.place != Place::Trunk);
+        let is_own = |(own, line): (&Line, &Line)| own.command == line.command;
+        if has_acted
+            && script.lines.len() > known
+            && !old.get().script().lines.iter().zip(&script.lines).all(is_own)
+        {
+            self.say("The lesson continues from its author's solution.".into(), false);
+        }
+        self.change(Edit::Replace(Tree::new(script), Place::Trunk));
     }
 
     /// What Play does in a lesson: it plays to the end of the step, and then through the next one,

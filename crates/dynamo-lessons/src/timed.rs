@@ -1,0 +1,53 @@
+//! Steps with an `until TIME` line. A step that is watched plays to that time. After an exercise,
+//! the lesson continues there from the solution, which is therefore part of its script.
+
+use dynamo_sim::script::{Line, Trigger};
+use dynamo_sim::until::Condition;
+use dynamo_sim::{Moment, Script};
+
+use crate::read::moment;
+use crate::{Act, Block, Event, Goal, Lesson, Step};
+
+/// What such a step waits for. No record matches it: `Event` has no variant for a time.
+pub(crate) const TIME: Event = Event::Other(Condition { name: "time", node: None });
+
+impl Step {
+    /// The language of the block in which the parser keeps the time.
+    #[doc(hidden)]
+    pub const STOP: &str = "dynamo-until";
+
+    /// The time of its `until` line.
+    #[doc(hidden)]
+    pub fn stop(&self) -> Option<Moment> {
+        self.after.iter().find_map(|block| match block {
+            Block::Code(language, time) if language == Self::STOP => moment(0, time.trim()).ok(),
+            _ => None,
+        })
+    }
+
+    /// Its goal, if later steps continue from the solution.
+    pub(crate) fn continued_goal(&self) -> Option<&Goal> {
+        let Act::Goal(goal) = &self.act else { return None };
+        self.stop().map(|_| goal)
+    }
+}
+
+impl Lesson {
+    /// The script that a student sees at a step. It ends where the next solution begins.
+    #[doc(hidden)]
+    pub fn script_at(&self, step: usize) -> Script {
+        let mut script = self.script.clone();
+        let Some(goal) = self.steps.iter().skip(step).find_map(Step::continued_goal) else {
+            return script;
+        };
+        let is_past = |it: &Line| matches!(it.trigger, Trigger::At(at) if at <= goal.from);
+        script.until = Some(script.horizon());
+        script.lines.retain(|it| is_past(it) || matches!(it.trigger, Trigger::When(_)));
+        // A solution can begin at the moment of an earlier command, and then stands behind it.
+        for own in goal.solution.iter().filter(|it| is_past(it)) {
+            let index = script.lines.iter().rposition(|it| it.trigger == own.trigger);
+            index.into_iter().for_each(|it| drop(script.lines.remove(it)));
+        }
+        script
+    }
+}
