@@ -20,7 +20,7 @@ async function click({ seed, length }) {
   const controls = (part) => [...document.querySelectorAll(`:is(${part}) :is(button, select, [role=button], [type=radio], [type=checkbox])`)]
     .filter((control) => control.checkVisibility({ visibilityProperty: true }) && !control.matches(":disabled, [aria-disabled=true]"))
     // These need typed text, open other sections, or make runs too long for a test.
-    .filter((control) => !/^(Execute|Traffic|Present|Edit step|Add keys)/.test(name(control)));
+    .filter((control) => !/^(Execute|Traffic|Present|Edit steps|Add keys)/.test(name(control)));
   const named = (part, text) => controls(part).find((control) => name(control) === text);
   const isOwn = () => document.querySelector("header [aria-current=page]")?.textContent === "Free play";
   // The commands of all branches, without the times that an inserted step changes.

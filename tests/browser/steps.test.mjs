@@ -1,11 +1,9 @@
-// A run as steps that one can present and narrate.
+// A run as steps that one can present.
 import assert from "node:assert/strict";
 import { eventually, expect } from "./expect.mjs";
 import { FAST } from "./frame-clock.mjs";
 import { journey } from "./journey.mjs";
-import { answer, button, card, clean, facts, fits, moment, rested, seek, text } from "./page.mjs";
-import { opened } from "./support.mjs";
-import { FREE, openAt } from "./views.mjs";
+import { answer, button, card, clean, facts, fits, moment, rested, seek } from "./page.mjs";
 
 const caption = (page) => page.locator(".caption");
 const bar = (page) => page.locator(".timebar .range");
@@ -61,57 +59,6 @@ journey("PageDown leads through a lesson, also from one of its buttons", { hash:
   });
   await page.keyboard.press("PageUp");
   await expect(page.locator(".lesson-place")).toHaveText(/\b2 of/);
-});
-
-journey("an edited caption stays text, and survives a link and a reload", FREE, async ({ page, url }) => {
-  const typed = "<b>n3</b> is “größer” # 1";
-  await openAt(page, "# A title\nsetup nodes=5\n# The first victim.\nat 1s crash n3", 1_000_001);
-  await expect(caption(page)).toHaveText("The first victim.");
-  await button(page, "Edit step").click();
-  const field = page.getByLabel("Caption", { exact: true });
-  await expect(field).toHaveValue("The first victim.");
-  await field.fill(typed);
-  await clean(page);
-  await field.press("Enter");
-  await expect(caption(page)).toHaveText(typed);
-  assert.ok((await text(page)).includes(`# ${typed}\nat 1s crash n3`));
-
-  const link = await page.evaluate(() => dynamo.link());
-  await page.reload();
-  await expect(caption(page)).toHaveText(typed);
-  await page.goto("about:blank");
-  await opened(page, `${url.split("#")[0]}?embed#${link}`);
-  await seek(page, 1_000_001);
-  await expect(caption(page)).toHaveText(typed);
-  await expect(button(page, "Edit step")).toHaveCount(0);
-});
-
-journey("a step is corrected and deleted from the time bar, with Undo", FREE, async ({ page }) => {
-  await openAt(page, "setup nodes=5\nat 1s c1 put basket milk\nat 2s crash n3", 1_900_000);
-  await button(page, "Edit step").click();
-  await page.getByRole("dialog").getByLabel("Value").fill("tea");
-  await button(page, "Change the client, key or options").click();
-  await page.getByLabel("Commands").fill((await page.getByLabel("Commands").inputValue()).replace("basket", "cart"));
-  await button(page, "Save").click();
-  await expect(button(page, "Edit step")).toBeFocused();
-  assert.match(await text(page), /put cart "tea"/);
-  await seek(page, 2_000_001);
-  await button(page, "Edit step").click();
-  await page.getByLabel("Commands").fill("crash n9");
-  await button(page, "Save").click();
-  await expect(page.getByRole("dialog").getByRole("alert")).toContainText("no n9");
-  await button(page, "Delete step").click();
-  await isAt(page, /step 1 of 1/);
-  await page.keyboard.press("Control+z");
-  await isAt(page, /crash n3$/);
-});
-
-journey("an embed with all controls captions a step, also under traffic on a phone", { hash: "?embed&controls=all#free", viewport: { width: 360, height: 740 } }, async ({ page }) => {
-  await openAt(page, "setup nodes=5\nat 0s workload clients=2 rate=20 length=5s\nat 1s crash n3", 1_000_001);
-  await button(page, "Edit step").click();
-  await page.getByLabel("Caption", { exact: true }).fill("Watch the hints.");
-  await button(page, "Save").click();
-  await expect(caption(page)).toHaveText("Watch the hints.");
 });
 
 journey("Why? draws its steps one by one, and replays with the setting that helps",

@@ -121,7 +121,10 @@ fn Page(props: &PageProps) -> Html {
     let draft = reload::use_draft();
     let is_held_over = files::use_dropped_files();
     // One callback for good: what gets another one is drawn again with every frame.
-    let on_open = use_callback(open.setter(), |what: Open, open| open.set(Some(what)));
+    let dispatch = use_dispatch();
+    let on_open = use_callback((open.setter(), dispatch.clone()), |what, (open, dispatch)| {
+        dialogs::show(what, open, dispatch);
+    });
     let has_card = shown.why.is_some() || shown.pick.is_some();
     let has_panel = session.selection.tool.is_some_and(|it| !it.is_full_width());
     let open_parts = [shown.why.is_some(), shown.pick.is_some(), has_panel];
@@ -129,7 +132,6 @@ fn Page(props: &PageProps) -> Html {
         let open = open.setter();
         move |_| open.set(None)
     });
-    let dispatch = use_dispatch();
     use_back_button(open_parts.into_iter().filter(|it| *it).count(), &dispatch);
     let is_over = session.playhead().time >= session.document.run.horizon();
     let study = session.document.study();
@@ -142,8 +144,14 @@ fn Page(props: &PageProps) -> Html {
         .filter(|_| !is_minimal || session.selection.view.is_some());
     let view = view.filter(|_| chapter.is_none() || session.selection.view.is_some());
     // A tool takes the place of the views, and so does the second ring of a comparison.
+    let has_steps = session.selection.tool == Some(Tool::Steps);
+    let is_wide = use_media(WIDE);
+    // The list of steps takes the place of the controls instead, and shows a step's own view.
+    let is_beside_list = has_steps && is_wide && session.selection.view.is_some();
     let view = view.filter(|_| {
-        session.selection.tool.is_none() && shown.comparison.is_none() && !is_text_only
+        (session.selection.tool.is_none() || is_beside_list)
+            && shown.comparison.is_none()
+            && !is_text_only
     });
     // With hundreds of messages in flight, a view would change faster than anyone can read it.
     let is_busy =
@@ -165,7 +173,6 @@ fn Page(props: &PageProps) -> Html {
             desk.set_scroll_top(0);
         }
     });
-    let is_wide = use_media(WIDE);
     let totals = |shown: &Shown| shown.report.clone().map(|report| html! { <Totals {report} /> });
     let views = view.zip(readable).map(|(view, shown)| {
         html! { <Views totals={totals(&shown).filter(|_| is_wide)} {shown} {view} {is_staged} /> }
@@ -183,6 +190,7 @@ fn Page(props: &PageProps) -> Html {
         (false, false) => (None, None, totals),
     };
     let title = session.document.title().filter(|_| study.is_none() && chapter.is_none());
+    let presented = title.clone().map(|title| html! { <h2 class="present-title">{ title }</h2> });
     let story = title.map(|title| html! { <Story shown={shown.clone()} {title} {is_over} /> });
     // Two rings are there to be watched, so their story comes before the form on a phone, too.
     let is_first = is_wide || shown.comparison.as_ref().is_some_and(|it| it.is_variant);
@@ -199,6 +207,7 @@ fn Page(props: &PageProps) -> Html {
     let classes = classes!(
         "rooms",
         session.selection.tool.is_some().then_some("has-tool"),
+        has_steps.then_some("has-steps"),
         has_card.then_some(if is_beside_diagram { "has-message" } else { "has-card" }),
         shown.why.is_some().then_some("has-why"),
         (views.is_some() || totals.is_some()).then_some("has-views"),
@@ -232,6 +241,9 @@ fn Page(props: &PageProps) -> Html {
             <Header {skips} can_undo={session.can_undo()} can_redo={session.can_redo()} {is_free} is_tour={chapter.is_some()} is_own={session.is_own()} tool={session.selection.tool} on_open={on_open.clone()} />
             <main class={classes}>
                 <div class="desk" tabindex="-1">
+                    if session.is_trial() {
+                        <p class="trial">{ "Student view" }<button type="button" class="button" onclick={dispatch.callback::<MouseEvent>(Action::EndTrial)}>{ "Back to the steps" }</button></p>
+                    }
                     if let Some(study) = session.document.study().cloned() {
                         <LessonStep results={session.results(&study)} {study} is_aside={is_free} is_over={session.is_step_over()} is_playing={session.player.is_playing()} credit={Credit::Private}>
                             { exercise::controls(session, shown) }
@@ -250,14 +262,14 @@ fn Page(props: &PageProps) -> Html {
                 </div>
                 if !is_text_only { <RingArea session={session.clone()} shown={shown.clone()} {feedback} /> }
                 // In a fragment, so that their number does not make Yew mount the other parts again.
-                <>{ for views }{ for totals }</>
+                <>{ for views }{ for totals }{ for presented }</>
                 if let Some(report) = shown.report.clone() { <HealthPanel {report} now={session.playhead().time} /> }
                 <Tools {tool} {is_staged} shown={shown.clone()} now={tools::now(session)} {theme} {on_open} />
                 if has_card { <Card shown={shown.clone()} tool={session.selection.tool} /> }
             </main>
             if !is_text_only && !is_covered { <TimeBar session={session.clone()} chart_end={shown.report.as_ref().map(|it| it.end)} /> }
             if is_held_over { <p class="drop-here">{ say::file::DROP_HERE }</p> }
-            { dialog(session, open, draft) }
+            { dialog(session, open, draft, &dispatch) }
         </div>
     }
 }

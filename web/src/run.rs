@@ -18,6 +18,7 @@ pub mod insight;
 pub mod look;
 pub mod merge;
 pub mod offers;
+pub mod outline;
 pub mod pair;
 pub mod plan;
 pub mod player;

@@ -3,10 +3,10 @@
 mod axis;
 pub mod bar;
 pub mod branches;
-mod editor;
 pub mod health;
 mod incidents;
 mod labels;
+pub mod list;
 mod speed;
 pub mod tools;
 pub mod tracks;

@@ -1,6 +1,7 @@
 //! A run, a lesson and an explanation can be presented step by step, and an author can narrate.
 #![cfg(not(target_arch = "wasm32"))]
 
+mod authoring;
 mod editing;
 
 use dynamo_lessons::Act;
@@ -301,9 +302,9 @@ fn an_edited_caption_survives_links_files_and_branches_and_can_be_undone() {
         Action::Do("c2 get k via n1".parse().unwrap()),
     );
     let narrate = |session: &Session, step: usize, text: &str| {
-        let mut edit = session.step_edit(step).unwrap();
-        edit.note.text = text.into();
-        session.with_edit(step, edit).unwrap()
+        session
+            .with_outline(&|it| it.items[step].caption = text.into(), false)
+            .reduce(Action::GoTo(step))
     };
     let edited = narrate(&narrate(&branch, 0, " "), 1, "# 1: “größer”\nuntil 1s");
     assert_eq!(caption(&edited), "# 1: “größer” until 1s");

@@ -22,6 +22,7 @@ use crate::platform::{location, storage};
 use crate::run::merge::Draft;
 use crate::run::session::{Action, Merge, Session};
 use crate::run::store::Dispatch;
+use crate::run::tool::Tool;
 
 /// In storage: the hash of the address, then the text of the run.
 const RUN: &str = "run";
@@ -35,6 +36,8 @@ const LAST: &str = "last-run";
 const MERGE: &str = "merge";
 /// In storage: the typed fields, one `ID=TEXT` in each line.
 const TYPED: &str = "typed";
+/// In storage: set while the list of steps is open.
+const STEPS: &str = "steps";
 /// In storage: the text of a run that is being edited.
 const DRAFT: &str = "draft";
 
@@ -124,6 +127,8 @@ pub fn resumed(begun: Session) -> Session {
     let options = storage::read_here(MODE)
         .filter(|it| is_restored && !it.is_empty())
         .map(|it| format!("run=&mode={it}"));
+    let has_steps = is_restored && storage::read_here(STEPS).is_some_and(|it| !it.is_empty());
+    let tool = tool.or(has_steps.then_some(Tool::Steps));
     // After a panic nothing is stored, and these would then apply to another run.
     storage::keep_here(MODE, "");
     let resumed = with_options(resumed, &options.unwrap_or_default()).reduce(Action::Tool(tool));
@@ -219,6 +224,10 @@ pub fn use_reload(session: &Rc<Session>, dispatch: &Dispatch) {
         storage::keep_here(RUN, &format!("{}\n{run}", location::hash()));
         let mode = session.mode();
         storage::keep_here(MODE, &format!("{}{}", mode.name(), options(&session, mode, None)));
+        storage::keep_here(
+            STEPS,
+            if session.selection.tool == Some(Tool::Steps) { "yes" } else { "" },
+        );
         let merge = session.selection.merging.as_ref();
         let merge = merge.map(|it| format!("{}\n{}", it.read, it.draft.print()));
         storage::keep_here(MERGE, &merge.unwrap_or_default());
@@ -239,7 +248,9 @@ fn is_there(line: &str) -> bool {
 
 /// The content of all fields on the page.
 fn typed() -> Option<String> {
-    let fields = document()?.query_selector_all(".page :is(input, select, textarea)[id]").ok()?;
+    // The script holds what is typed in the list of steps.
+    let selector = ".page :is(input, select, textarea)[id]:not(.steps *)";
+    let fields = document()?.query_selector_all(selector).ok()?;
     let field = |index| {
         let field = fields.item(index)?.dyn_into::<web_sys::Element>().ok()?;
         // A text may have several lines.

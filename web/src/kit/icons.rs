@@ -12,6 +12,8 @@ pub enum Icon {
     Shrink,
     Edit,
     Present,
+    Up,
+    Down,
 }
 
 impl Icon {
@@ -22,6 +24,8 @@ impl Icon {
             Icon::Redo => "M10.5 2.5 14 6l-3.5 3.5M14 6H6a3.75 3.75 0 0 0 0 7.5h3",
             Icon::Enlarge => "M9.5 2.5h4v4m0-4L9 7M6.5 13.5h-4v-4m0 4L7 9",
             Icon::Edit => "M3 13l.7-3.2 7-7 2.5 2.5-7 7zM9.3 4.2l2.5 2.5",
+            Icon::Up => "M8 13V3M4 7l4-4 4 4",
+            Icon::Down => "M8 3v10M4 9l4 4 4-4",
             Icon::Present => "M2 3h12v8H2zM8 11v2.5M5.5 13.5h5",
             Icon::Shrink => "M13.5 6.5h-4v-4m0 4L14 2M2.5 9.5h4v4m0-4L2 14",
         };

@@ -26,6 +26,7 @@ pub const UNGRADED: &str = "ungraded";
 #[hook]
 pub fn use_stored_results(session: &Session) {
     let (dispatch, study) = (use_dispatch(), session.document.study().cloned());
+    let study = study.filter(|_| !session.is_trial());
     let now = study.as_ref().map(|it| (it.id.clone(), session.results(it)));
     use_effect_with(now, move |now| {
         let (Some(study), Some((id, results))) = (study, now) else { return };

@@ -8,7 +8,9 @@ use super::help::Help;
 use super::paper::Preview;
 use crate::panels::run_text::RunText;
 use crate::panels::share::{Share, SharePractice};
-use crate::run::session::Session;
+use crate::run::session::{Action, Session};
+use crate::run::store::Dispatch;
+use crate::run::tool::Tool;
 use crate::views::figure;
 
 /// A dialog.
@@ -20,8 +22,19 @@ pub enum Open {
     Text,
     /// The open lesson in Markdown, or else the first one as a template.
     Lesson,
+    /// The list of steps as a lesson in Markdown.
+    Markdown,
     /// The help.
     Help,
+}
+
+/// Opens a dialog. A lesson that the list of steps can show opens there instead.
+pub fn show(what: Open, open: &UseStateSetter<Option<Open>>, dispatch: &Dispatch) {
+    let session = dispatch.session();
+    let text = session.document.study().and_then(|it| it.text.as_deref());
+    let list = text.filter(|_| what == Open::Lesson).and_then(|it| session.with_list(it));
+    open.set(list.is_none().then_some(what));
+    list.into_iter().for_each(|it| dispatch.replace(it));
 }
 
 /// The open dialog, if any.
@@ -29,14 +42,21 @@ pub fn dialog(
     session: &Rc<Session>,
     open: &UseStateHandle<Option<Open>>,
     draft: UseStateHandle<Option<String>>,
+    dispatch: &Dispatch,
 ) -> Html {
     let on_close = {
         let open = open.setter();
         Callback::from(move |()| open.set(None))
     };
     let on_edit = {
-        let open = open.setter();
-        Callback::from(move |_| open.set(Some(Open::Lesson)))
+        let (open, dispatch) = (open.setter(), dispatch.clone());
+        Callback::from(move |_| {
+            if dispatch.session().document.study().is_some() {
+                return show(Open::Lesson, &open, &dispatch);
+            }
+            open.set(None);
+            dispatch.dispatch(Action::Tool(Some(Tool::Steps)));
+        })
     };
     match **open {
         None => html! {},
@@ -49,7 +69,7 @@ pub fn dialog(
         Some(Open::Share) => {
             html! { <Share session={session.clone()} diagram={figure::picture as fn() -> _} {on_edit} {on_close} /> }
         }
-        Some(which @ (Open::Text | Open::Lesson)) => {
+        Some(which @ (Open::Text | Open::Lesson | Open::Markdown)) => {
             let document = &session.document;
             let template = || {
                 dynamo_lessons::source(&dynamo_lessons::syllabus().first()?.lessons.first()?.name)
@@ -58,8 +78,10 @@ pub fn dialog(
                 Open::Lesson => document.study().and_then(|it| it.source()).or(template()),
                 _ => document.custom_lesson().and_then(|it| it.source()),
             };
-            let script =
-                lesson.map_or_else(|| document.run.get().script().to_string(), String::from);
+            let script = match which {
+                Open::Markdown => session.markdown(),
+                _ => lesson.map_or_else(|| document.run.get().script().to_string(), String::from),
+            };
             let preview = Callback::from(|text: String| html! { <Preview {text} /> });
             html! { <RunText {script} {draft} {preview} {on_close} /> }
         }

@@ -184,7 +184,7 @@ pub fn Embed(props: &EmbedProps) -> Html {
                 }
                 if is_timed && !is_text_only { <TimeBar session={session.clone()} chart_end={shown.report.as_ref().map(|it| it.end)} /> }
             </main>
-            { dialog(session, open, draft) }
+            { dialog(session, open, draft, &dispatch) }
         </div>
     }
 }

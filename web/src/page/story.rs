@@ -5,6 +5,7 @@ use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::run::famous::Famous;
+use crate::run::outline;
 use crate::run::session::Action;
 use crate::run::shown::Shown;
 use crate::run::store::use_dispatch;
@@ -25,10 +26,8 @@ pub struct StoryProps {
 pub fn Story(props: &StoryProps) -> Html {
     let StoryProps { shown, title, is_over } = props;
     let dispatch = use_dispatch();
-    let trunk = shown.tree.trunk();
-    let lines = trunk.about.iter().skip(1).map(|line| line.trim_start_matches('#').trim());
-    // The story is about the run that was opened, not about its branches.
-    let about = lines.filter(|_| shown.place == Place::Trunk).collect::<Vec<_>>().join(" ");
+    let is_true = dispatch.session().document.is_as_described();
+    let about = if is_true { outline::description(shown.tree.trunk()) } else { String::new() };
     let activity = &dispatch.session().document.activity;
     let example =
         activity.example().filter(|_| shown.place == Place::Trunk && activity.chapter().is_none());

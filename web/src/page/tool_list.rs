@@ -38,11 +38,16 @@ pub fn ToolList(props: &ToolListProps) -> Html {
         ),
         (
             say::tool::RUN,
-            vec![
-                tool(Tool::Branches),
-                dialog(say::toolbox::SCRIPT, Open::Text),
-                dialog(say::tool::HELP, Open::Help),
-            ],
+            // A lesson's steps are in its file.
+            (!dispatch.session().document.is_lesson())
+                .then(|| tool(Tool::Steps))
+                .into_iter()
+                .chain([
+                    tool(Tool::Branches),
+                    dialog(say::toolbox::SCRIPT, Open::Text),
+                    dialog(say::tool::HELP, Open::Help),
+                ])
+                .collect(),
         ),
     ];
     // A narrow header has room only for Lessons, and an embed has no header.

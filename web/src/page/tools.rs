@@ -19,6 +19,7 @@ use crate::run::shown::Shown;
 use crate::run::store::use_dispatch;
 use crate::run::tool::Tool;
 use crate::timeline::branches::branches;
+use crate::timeline::list::StepList;
 use crate::timeline::tools::time_tools;
 
 /// The ID of the element that holds the open tool.
@@ -82,7 +83,7 @@ pub fn Tools(props: &ToolsProps) -> Html {
     html! {
         <section {class} hidden={!is_open} aria-label={tool.name()}>
             <div class="tool-head" tabindex="-1" role={selected.map(|_| "group")} aria-label={selected.map(|_| tool.name())} data-focus={selected.map(|_| "tabs")}>
-                if !matches!(tool, Tool::All | Tool::Risks) && !tool.is_full_width() {
+                if !matches!(tool, Tool::All | Tool::Risks | Tool::Steps) && !tool.is_full_width() {
                     <button type="button" class="link" onclick={to(Some(Tool::All))}>{ "‹ " }{ say::tool::BACK }</button>
                 }
                 <h2 id="tool-name" class={selected.map(|_| "hidden")} tabindex="-1" data-focus={(is_open && selected.is_none()).then(|| tool.name())}>{ tool.name() }</h2>
@@ -115,7 +116,7 @@ struct KeptProps {
 impl PartialEq for KeptProps {
     /// A tool that waits behind another is not drawn again.
     fn eq(&self, other: &Self) -> bool {
-        let is_moving = self.tool == Tool::Time && self.now != other.now;
+        let is_moving = matches!(self.tool, Tool::Time | Tool::Steps) && self.now != other.now;
         self.is_open == other.is_open && (!self.is_open || self.shown == other.shown && !is_moving)
     }
 }
@@ -137,6 +138,11 @@ fn Kept(props: &KeptProps) -> Html {
         }
         Tool::Glossary => html! { <Glossary /> },
         Tool::Runs => examples(&dispatch),
+        Tool::Steps => {
+            let current = shown.run.index().steps.current(props.now.0);
+            let on = |what| props.on_open.reform(move |_| what);
+            html! { <StepList tree={shown.tree} run={shown.run} focus={shown.focus} {current} on_markdown={on(Open::Markdown)} on_share={on(Open::Share)} /> }
+        }
         Tool::Branches => {
             html! { <><compare::Compare shown={shown.clone()} />{ branches(&shown, &dispatch) }</> }
         }

@@ -3,8 +3,9 @@
 use crate::adapters::files::{self, Unreadable, opening};
 use crate::kit::dialog::Dialog;
 use crate::kit::fields::{on_submit, on_type};
-use crate::run::session::Action;
+use crate::run::session::{Action, Session};
 use crate::run::store::{Dispatch, use_dispatch};
+use crate::run::tool::Tool;
 use dynamo_words as say;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
@@ -36,10 +37,7 @@ pub fn RunText(props: &RunTextProps) -> Html {
             Ok(action) => {
                 error.set(None);
                 draft.set(None);
-                dispatch.dispatch(match action {
-                    Action::Open(saved) => Action::Edit(saved),
-                    lesson => lesson,
-                });
+                dispatch.replace(applied(&dispatch.session(), action, &text));
                 on_close.emit(());
             }
             Err(wrong) => {
@@ -112,6 +110,19 @@ pub fn RunText(props: &RunTextProps) -> Html {
 fn checked(text: &str) -> Result<Action, Unreadable> {
     let action = opening(text)?;
     dynamo_lessons::unsolved(text).map_or(Ok(action), |it| Err(Unreadable::Lesson(it)))
+}
+
+/// A lesson that came from the list of steps returns there, unless the list cannot show it.
+fn applied(session: &Session, action: Action, text: &str) -> Session {
+    match action {
+        Action::Open(saved) => session.reduce(Action::Edit(saved)),
+        lesson if session.selection.tool != Some(Tool::Steps) => session.reduce(lesson),
+        lesson => session.with_list(text).unwrap_or_else(|| {
+            let told = "The list of steps cannot show all of this file, so it stays Markdown. \
+                To change it, choose Lessons, Edit lesson.";
+            session.reduce(lesson).reduce(Action::Say(told.into()))
+        }),
+    }
 }
 
 /// The error and its position.

@@ -16,9 +16,11 @@ use crate::adapters::{files, practice_link};
 use crate::kit::dialog::Dialog;
 use crate::kit::fields::switch;
 use crate::platform::{clipboard, manual};
+use crate::run::activity::Activity;
 use crate::run::session::Session;
 use crate::run::store::use_dispatch;
 use crate::run::task::Practice;
+use crate::run::tool::Tool;
 use builder::Builder;
 use copy::line;
 
@@ -36,28 +38,43 @@ pub struct ShareProps {
 }
 
 impl PartialEq for ShareProps {
-    fn eq(&self, _: &Self) -> bool {
-        // The page does not change under an open dialog.
-        true
+    fn eq(&self, other: &Self) -> bool {
+        // Under an open dialog, only the title of the run changes.
+        Rc::ptr_eq(&self.session.document.tree, &other.session.document.tree)
+    }
+}
+
+/// What is shared, and why that cannot be published. A run with questions is shared as its lesson.
+fn shared(session: &Rc<Session>) -> (Rc<Session>, Option<String>) {
+    if let Some(study) = session.document.study() {
+        let unsolved = study.text.as_deref().and_then(dynamo_lessons::unsolved);
+        return (session.clone(), unsolved.map(say::exercise::not_published));
+    }
+    match session.outline().has_questions().then(|| session.trial()) {
+        Some(Ok(lesson)) => (Rc::new(lesson), None),
+        Some(Err((_, why))) => (session.clone(), Some(format!("This lesson is not ready. {why}"))),
+        None => (session.clone(), None),
     }
 }
 
 /// The dialog for sharing a run.
 #[component]
 pub fn Share(props: &ShareProps) -> Html {
-    let (session, dispatch) = (props.session.clone(), use_dispatch());
-    let unsolved = use_state_eq(|| {
-        let text = session.document.study()?.text.as_ref()?;
-        dynamo_lessons::unsolved(text).map(say::exercise::not_published)
+    let dispatch = use_dispatch();
+    let made = use_memo(Rc::as_ptr(&props.session.document.tree), |_| {
+        let (session, unsolved) = shared(&props.session);
+        let is_run = matches!(session.document.activity, Activity::Sandbox(_));
+        let refusal = || unsolved.clone().filter(|_| !is_run);
+        let link = refusal().map_or_else(|| address::of(&session, Form::Page), Err);
+        let embedding = refusal().map_or_else(|| Embedding::of(&session), Err);
+        (session, unsolved, link, embedding)
     });
-    let refusal = || (*unsolved).clone().filter(|_| session.document.custom_lesson().is_some());
-    let link = use_state_eq(|| refusal().map_or_else(|| address::of(&session, Form::Page), Err));
-    let embedding = use_memo((), |()| refusal().map_or_else(|| Embedding::of(&session), Err));
+    let (session, unsolved, link, embedding) = &*made;
     let copied = use_state_eq(|| None::<(&'static str, bool)>);
     use_effect_with((), {
         let (link, copied) = (link.clone(), copied.clone());
         move |()| {
-            if let Ok(link) = &*link {
+            if let Ok(link) = &link {
                 clipboard::copy(link, move |is_done| copied.set(Some((LINK, is_done))));
             }
         }
@@ -84,12 +101,12 @@ pub fn Share(props: &ShareProps) -> Html {
             <section>
                 <h3>{ say::share::LINK }</h3>
                 <p class="hint">{ if is_lesson { say::author::LINK_ABOUT } else { say::share::LINK_ABOUT } }</p>
-                { line(LINK, say::share::LINK_TO_THIS_RUN, &link, &copied) }
+                { line(LINK, say::share::LINK_TO_THIS_RUN, link, &copied) }
                 if let Some(long) = link.as_ref().ok().map(String::len).filter(|it| *it > SAFE) {
                     <p class="hint">{ say::share::long_link(long) }</p>
                 }
             </section>
-            <Builder embedding={(*embedding).clone()} copied={copied.clone()} />
+            <Builder embedding={embedding.clone()} copied={copied.clone()} is_run={props.session.document.study().is_none() && props.session.chapter().is_none()} />
             { manual::link("embedding.html#supported-hosts", "Manual: embedding in books, slides and learning platforms") }
             if let Some((title, source)) = lesson {
                 <section>
@@ -105,6 +122,12 @@ pub fn Share(props: &ShareProps) -> Html {
                         }) }
                     </div>
                 </section>
+            } else if study.is_none() && session.chapter().is_none() {
+                <section>
+                    <h3>{ say::author::LESSON }</h3>
+                    <p class="hint">{ "Caption the steps of this run, or turn them into predictions and graded exercises." }</p>
+                    <button type="button" class="button" onclick={props.on_edit.clone()}>{ Tool::Steps.name() }</button>
+                </section>
             }
             <section>
                 <h3>{ say::share::FILE }</h3>
@@ -118,7 +141,7 @@ pub fn Share(props: &ShareProps) -> Html {
                     { for EXPORTS.iter().map(|(what, name)| html! {
                         <button type="button" class="button" onclick={export(*what)}>{ *name }</button>
                     }) }
-                    if let Ok(link) = &*link {
+                    if let Ok(link) = link {
                         <a class="button" href={link.replacen('#', "?print#", 1)} target="_blank" rel="noopener">{ "Print all steps" }</a>
                     }
                 </div>

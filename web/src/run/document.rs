@@ -94,13 +94,24 @@ impl Document {
         self.0.activity = activity;
     }
 
-    /// The title of the run. The title of a branch says that the run was changed.
+    /// The title of the run. On a branch of somebody else's run, it says that the run was changed.
     pub fn title(&self) -> Option<String> {
-        let own = self.tree.trunk().title()?;
-        Some(match self.place {
-            Place::Trunk => own.to_string(),
-            Place::Branch(_) => say::page::changed(own),
-        })
+        let title = self.tree.trunk().title().filter(|it| !it.is_empty())?;
+        Some(if self.is_as_described() { title.into() } else { say::page::changed(title) })
+    }
+
+    /// Whether the title and the description are about the shown run.
+    pub fn is_as_described(&self) -> bool {
+        self.place == Place::Trunk || self.is_authored()
+    }
+
+    /// Whether the user has made the run, or given it its title.
+    fn is_authored(&self) -> bool {
+        match self.activity {
+            Activity::Own => true,
+            Activity::Opened => self.tree.is_begun(),
+            _ => false,
+        }
     }
 
     /// The open lesson, even if its text is put aside.
@@ -157,6 +168,7 @@ impl Document {
     /// Whether the end is part of a prepared script, so that playback pauses there under traffic.
     pub fn has_planned_end(&self) -> bool {
         let script = self.tree.trunk();
-        self.place == Place::Trunk && script.until.is_some() && script.title().is_some()
+        let is_prepared = script.until.is_some() && script.title().is_some() && !self.is_authored();
+        self.place == Place::Trunk && is_prepared
     }
 }

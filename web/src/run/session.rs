@@ -3,12 +3,14 @@
 
 mod action;
 mod activity;
+mod authoring;
 mod branches;
 mod commands;
 mod edit;
 mod grades;
 mod merge;
 mod next;
+mod notes;
 mod open;
 mod order;
 mod own;
@@ -35,7 +37,6 @@ use crate::run::results::Results;
 use crate::run::selection::{Mode, Selection};
 pub use crate::run::study::{Reader, Study};
 pub use action::{Action, Way};
-pub use edit::StepEdit;
 pub use merge::Merge;
 pub use open::{default_mode, first_key};
 use undo::History;
@@ -60,6 +61,8 @@ pub struct Session {
     own: Option<Rc<Snapshot>>,
     /// The tour, as it was left.
     tour: Option<Rc<Snapshot>>,
+    /// The list of steps that a lesson was made from, while its author tries it.
+    author: Option<Rc<Snapshot>>,
     /// The question that the playing step of the tour answers.
     asked: Option<&'static str>,
     /// The number of runs that have been opened.

@@ -75,9 +75,16 @@ impl SharedRun {
         next
     }
 
-    /// Adds a comment to a run that has just been made, and that no earlier state shares.
-    pub(super) fn comment(&self, line: usize, comment: String) {
-        self.run.borrow_mut().comment(line, comment);
+    /// Takes over the comments of a script. No earlier state may share the run.
+    pub(super) fn annotate(&self, script: &Script) {
+        self.run.borrow_mut().annotate(script);
+    }
+
+    /// A copy that shares nothing. It is cheaper than a replay.
+    pub(super) fn copy(&self) -> Self {
+        let copy = SharedRun::of(self.get().clone(), RunIndex::clone(&self.index));
+        copy.health.replace(self.health.borrow().clone());
+        copy
     }
 
     fn save_reading(&self) {

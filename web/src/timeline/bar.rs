@@ -7,9 +7,9 @@ use dynamo_words as say;
 use yew::prelude::*;
 
 use super::axis::Axis;
-use super::editor::StepEditor;
 use super::incidents::Incidents;
 use super::labels::{self, Label};
+use super::list;
 use super::speed::SpeedChoice;
 use crate::kit::fields::on_type;
 use crate::kit::hooks::use_size;
@@ -21,6 +21,7 @@ use crate::run::selection::Mode;
 use crate::run::session::{Action, Session, Way};
 use crate::run::shared::SharedRun;
 use crate::run::store::{Dispatch, use_dispatch};
+use crate::run::tool::Tool;
 
 /// The props of [`TimeBar`].
 #[derive(Clone, PartialEq, Properties)]
@@ -56,9 +57,10 @@ pub fn TimeBar(props: &TimeBarProps) -> Html {
     let axis = match chart_end {
         Some(end) => Axis::Linear(end, width),
         // The end changes in large steps, so that playback does not rescale the bar all the time.
-        None if is_linear => {
-            Axis::Linear(span(run, session.document.title().is_none(), now.time), width)
-        }
+        None if is_linear => Axis::Linear(
+            span(run, session.is_own() || session.document.title().is_none(), now.time),
+            width,
+        ),
         None => {
             let anchor = press.map_or(current.unwrap_or(0), |it| it.1);
             let mut widths: Vec<f64> = labels.iter().map(Label::width).collect();
@@ -95,6 +97,7 @@ pub fn TimeBar(props: &TimeBarProps) -> Html {
             }));
         })
     };
+    let opener = list::opener(&dispatch, session.selection.tool == Some(Tool::Steps));
     // A click goes to the end of a step, and only a drag to a time within it.
     let onpointer = {
         let (press, axis) = (press.clone(), axis.clone());
@@ -129,7 +132,7 @@ pub fn TimeBar(props: &TimeBarProps) -> Html {
                     aria-valuetext={spoken.unwrap_or(said.clone())} oninput={seek}
                     onpointerdown={onpress.clone()} onpointercancel={onpress} onclick={onpointer} />
             </div>
-            if can_edit && !is_lesson && !steps.all().is_empty() && (has_chart || !is_linear) { <StepEditor /> }
+            if can_edit && !is_lesson && !steps.all().is_empty() && (has_chart || !is_linear) { { opener } }
             <span class="clock">{ said }</span>
         </section>
     }

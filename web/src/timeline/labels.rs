@@ -8,6 +8,7 @@ use dynamo_scene::steps::Kind;
 use dynamo_scene::words::Names;
 use yew::prelude::*;
 
+use crate::parts::Chip;
 use crate::run::flags;
 use crate::run::shared::SharedRun;
 
@@ -66,6 +67,14 @@ impl Label {
     /// Its words, for a screen reader.
     pub fn words(&self) -> String {
         self.version.as_ref().map_or(self.text.clone(), |it| format!("{} {}", self.text, it.0))
+    }
+
+    /// The label in a line of text.
+    pub fn inline(&self) -> Html {
+        let chip = |(name, hue): (String, _)| {
+            Chip { name, hue: Some(hue), is_hollow: false }.with(html! {})
+        };
+        html! { <span class={classes!("step-label", self.class)}>{ &self.text }{ " " }{ for self.version.clone().map(chip) }</span> }
     }
 
     /// The label of the step with this index, in a cell between two edges. Each new step moves all

@@ -1,18 +1,18 @@
-//! Steps keep their order when they are inserted, edited and deleted.
+//! Steps keep their order when they are inserted, edited, moved and deleted.
 
 use dynamo_sim::{Command, Place, Seed};
 use dynamo_web::run::presets::Preset;
 use dynamo_web::run::selection::Mode;
-use dynamo_web::run::session::{Action, Session, StepEdit};
+use dynamo_web::run::session::{Action, Session, Way};
 use dynamo_web::run::tab::Tab;
 
 use super::{Link, after, caption, labels, opened};
 
-fn command(line: &str) -> Action {
+pub fn command(line: &str) -> Action {
     Action::Do(line.parse().expect("a command"))
 }
 
-fn clicked(lines: &[&str]) -> Session {
+pub fn clicked(lines: &[&str]) -> Session {
     lines.iter().fold(Session::default(), |it, line| after(&it, command(line)))
 }
 
@@ -54,9 +54,8 @@ fn links_and_files_keep_the_caption_mode_and_view_of_any_step() {
     let session = clicked(&["crash n3", "c1 put basket a", "restart n3"]);
     let session = after(&session.reduce(Action::Mode(Mode::Keys)), Action::AddKeys(4));
     assert_eq!(labels(&session)[4..], ["handoff", "4 puts"]);
-    let mut edit = session.step_edit(4).unwrap();
-    (edit.note.text, edit.note.view) = ("[hint] Home.".into(), "replicas".into());
-    let edited = session.with_edit(4, edit).unwrap();
+    let edited = captioned(&session.reduce(Action::GoTo(4)), 4, "[hint] Home.")
+        .with_outline(&|it| it.items[4].look.view = Some(Tab::Replicas), false);
     let link = Link::read(&edited.link().fragment().unwrap()).unwrap().unwrap();
     for mut it in
         [Session::default().reduce(Action::OpenLink(Box::new(link))), opened(&edited.text())]
@@ -73,10 +72,80 @@ fn links_and_files_keep_the_caption_mode_and_view_of_any_step() {
     }
 }
 
+pub fn captioned(session: &Session, step: usize, text: &str) -> Session {
+    session.with_outline(&|it| it.items[step].caption = text.into(), false)
+}
+
+/// Each step that has a caption, as "label: caption".
+fn captions(session: &Session) -> Vec<String> {
+    let all = labels(session).into_iter().zip(session.outline().items);
+    all.filter(|it| !it.1.caption.is_empty())
+        .map(|(label, it)| format!("{label}: {}", it.caption))
+        .collect()
+}
+
+#[test]
+fn the_caption_of_an_automatic_step_goes_with_that_step() {
+    let outage = ["crash n3", "c1 put basket a", "restart n3"];
+    let session = clicked(&[outage, outage].concat());
+    assert_eq!((&*labels(&session)[4], &*labels(&session)[9]), ("handoff", "handoff"));
+    let first = captioned(&session, 4, "First.");
+    let both = captioned(&first, 9, "Second.");
+
+    let deleted = first.with_commands(0, &[]).unwrap();
+    assert_eq!(labels(&deleted).iter().filter(|it| *it == "handoff").count(), 1);
+    assert_eq!(captions(&deleted), [""; 0]);
+    let notice = deleted.notice.clone().unwrap().text;
+    assert!(
+        notice.contains("n3 is up") && notice.contains("“handoff” no longer happens"),
+        "{notice}"
+    );
+    assert_eq!(deleted.reduce(Action::Undo).document.tree, first.document.tree);
+    assert_eq!(captions(&both.with_commands(0, &[]).unwrap()), ["handoff: Second."]);
+    assert_eq!(captions(&both.with_commands(5, &[]).unwrap()), ["handoff: First."]);
+}
+
+#[test]
+fn a_moved_step_keeps_its_caption_and_stays_selected() {
+    let session = clicked(&["c1 put basket a", "crash n3", "c1 put basket b", "c1 get basket"]);
+    let session = captioned(&captioned(&captioned(&session, 1, "Down."), 3, "Kept."), 4, "Read.");
+    let moved = session.with_move(4, Way::Back).unwrap();
+    assert_eq!(captions(&moved), ["crash n3: Down.", "c1 get: Read.", "hint: Kept."]);
+    assert_eq!(caption(&moved), "Read.");
+    let back = moved.with_move(2, Way::Forward).unwrap();
+    assert_eq!((labels(&back), captions(&back)), (labels(&session), captions(&session)));
+    assert_eq!(caption(&back), "Read.");
+    assert_eq!(moved.reduce(Action::Undo).document.tree, session.document.tree);
+    assert!(session.with_move(0, Way::Back).is_none() && session.with_move(3, Way::Back).is_none());
+}
+
+#[test]
+fn a_title_reaches_links_and_files_also_from_a_branch() {
+    let session = clicked(&["c1 put basket a", "c1 get basket"]).with_title("Week", "", false);
+    let session = session.with_title("Week 7 ", "Why?\nBecause.", true);
+    let branch = after(&session.reduce(Action::GoTo(0)), command("crash n3"));
+    assert_eq!(branch.link().script.about, ["# Week 7", "# Why? Because."]);
+    assert_eq!(opened(&session.text()).document.title().unwrap(), "Week 7");
+    assert_eq!(session.reduce(Action::Undo).document.title(), None);
+}
+
+#[test]
+fn swapped_lines_of_a_script_get_a_notice() {
+    let session = opened("dynamo 1\nsetup nodes=5\nat 1s crash n1\nat 2s crash n2");
+    let edit = |text: &str| session.reduce(Action::Edit(Box::new(text.parse().unwrap()))).notice;
+    assert!(
+        edit("dynamo 1\nsetup nodes=5\nat 2s crash n2\nat 1s crash n1")
+            .unwrap()
+            .text
+            .contains("order of their times")
+    );
+    assert_eq!(edit("dynamo 1\nsetup nodes=5\nat 1s crash n2\nat 2s crash n1"), None);
+}
+
 /// The steps that have a command, each with that command without its request number.
 fn actions(session: &Session) -> Vec<(usize, Command)> {
     let action = |index| {
-        let mut command = session.step_edit(index)?.commands.pop()?;
+        let mut command = session.step_commands(index).pop()?;
         if let Command::Operation(it) = &mut command {
             it.request.operation = 0;
         }
@@ -86,7 +155,7 @@ fn actions(session: &Session) -> Vec<(usize, Command)> {
 }
 
 #[test]
-fn random_clicks_rewinds_and_edits_keep_steps_in_order() {
+fn random_clicks_rewinds_moves_and_edits_keep_steps_in_order() {
     const LINES: [&str; 9] = [
         "c1 put basket a",
         "c2 put basket b",
@@ -108,19 +177,24 @@ fn random_clicks_rewinds_and_edits_keep_steps_in_order() {
         for _ in 0..16 {
             let new: Command = LINES[below(LINES.len())].parse().unwrap();
             let chosen = below(expected.len().max(1));
-            match (below(7), actions(&session).get(chosen)) {
+            match (below(9), actions(&session).get(chosen)) {
                 (0, Some((step, _))) => {
                     (session, position) = (session.reduce(Action::GoTo(*step)), chosen + 1)
                 }
                 (kind @ (1 | 2), Some((step, _))) => {
                     let commands = vec![new; kind - 1];
-                    let edit = StepEdit { commands: commands.clone(), ..StepEdit::default() };
-                    let Ok(next) = session.reduce(Action::GoTo(*step)).with_edit(*step, edit)
+                    let Ok(next) =
+                        session.reduce(Action::GoTo(*step)).with_commands(*step, &commands)
                     else {
                         continue;
                     };
                     (session, position) = (next, chosen + commands.len());
                     expected.splice(chosen..=chosen, commands);
+                }
+                (7 | 8, Some((step, _))) => {
+                    let Some(next) = session.with_move(*step, Way::Back) else { continue };
+                    (session, position) = (next, chosen);
+                    expected.swap(chosen - 1, chosen);
                 }
                 (kind, _) => {
                     let next = match kind % 2 {

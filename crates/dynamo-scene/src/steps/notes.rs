@@ -2,11 +2,13 @@
 //!
 //! A plain comment is the caption of the command's step. A tag in brackets can add a mode and a
 //! view, and can name an automatic step that follows: `# [handoff 2 mode=keys] The second one.`
+//! With `part=NAME`, the text is a part of the step's question instead of its caption.
 
 use alloc::format;
 use alloc::string::String;
+use alloc::vec::Vec;
 
-use dynamo_sim::Run;
+use dynamo_sim::{Run, Script};
 
 use super::{Kind, Step, lines};
 use crate::overview::Mode;
@@ -26,7 +28,7 @@ const AUTOMATIC: [(Kind, &str); 9] = [
 /// The n-th automatic step of a kind after a command, or else the command's own step.
 pub type Target = Option<(Kind, usize)>;
 
-/// A caption, a mode and a view, each of which can be missing.
+/// A caption, a mode, a view and a question, each of which can be missing.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Note {
     /// The caption.
@@ -35,6 +37,8 @@ pub struct Note {
     pub mode: Option<Mode>,
     /// The name of the view.
     pub view: String,
+    /// The names and the texts of the question's parts.
+    pub question: Vec<(String, String)>,
 }
 
 impl Note {
@@ -55,6 +59,9 @@ impl Note {
             match (word.split_once('='), target) {
                 (Some(("mode", name)), _) => note.mode = Some(Mode::named(name)?),
                 (Some(("view", name)), _) => note.view = name.into(),
+                (Some(("part", name)), _) => {
+                    note.question.push((name.into(), core::mem::take(&mut note.text)));
+                }
                 (_, None) => target = Some((AUTOMATIC.iter().find(|it| it.1 == word)?.0, 1)),
                 (_, Some((kind, _))) => target = Some((kind, word.parse().ok()?)),
             }
@@ -62,18 +69,34 @@ impl Note {
         Some((target, note))
     }
 
-    /// The comment that holds it, unless it is empty.
-    pub fn comment(&self, target: Target) -> Option<String> {
-        let plain = format!("# {}", self.text);
-        if Note::parse(&plain).is_some_and(|it| it.0 == target && it.1 == *self) {
-            return Some(plain);
-        }
+    /// The comments that hold it.
+    pub fn comments(&self, target: Target) -> Vec<String> {
         let name = AUTOMATIC.iter().find(|it| Some(it.0) == target.map(|it| it.0));
-        let mut tag = String::from(name.map_or("step", |it| it.1));
-        tag.extend(target.filter(|it| it.1 > 1).map(|it| format!(" {}", it.1)));
-        tag.extend(self.mode.map(|it| format!(" mode={}", it.name())));
-        tag.extend((!self.view.is_empty()).then(|| format!(" view={}", self.view)));
-        (*self != Note::default()).then(|| format!("# [{tag}] {}", self.text).trim_end().into())
+        let mut step = String::from(name.map_or("step", |it| it.1));
+        step.extend(target.filter(|it| it.1 > 1).map(|it| format!(" {}", it.1)));
+        let tagged = |more: &str, text: &str| format!("# [{step}{more}] {text}").trim_end().into();
+        let mut look = self.mode.map(|it| format!(" mode={}", it.name())).unwrap_or_default();
+        look.extend((!self.view.is_empty()).then(|| format!(" view={}", self.view)));
+        let (mut all, plain) = (Vec::new(), format!("# {}", self.text));
+        let is_read_back = |it: (Target, Note)| it.0 == target && it.1.text == self.text;
+        if look.is_empty() && Note::parse(&plain).is_some_and(is_read_back) {
+            all.push(plain);
+        } else if !look.is_empty() || !self.text.is_empty() {
+            all.push(tagged(&look, &self.text));
+        }
+        all.extend(self.question.iter().map(|(name, text)| tagged(&format!(" part={name}"), text)));
+        all
+    }
+
+    /// Makes it the note of a step, in a copy of the run's script.
+    pub fn write(&self, script: &mut Script, run: &Run, steps: &[Step], step: &Step) {
+        for (index, (line, target)) in anchors(run, steps, step).enumerate() {
+            let comments = &mut script.lines[line].comments;
+            comments.retain(|it| Note::parse(it).is_none_or(|it| it.0 != target));
+            if index == 0 {
+                comments.extend(self.comments(target));
+            }
+        }
     }
 
     /// What the script notes about a step.
@@ -84,6 +107,7 @@ impl Note {
             for (_, note) in notes.filter(|it| it.0 == target) {
                 all.text = format!("{} {}", all.text, note.text).trim().into();
                 all.mode = all.mode.or(note.mode);
+                all.question.extend(note.question);
                 if all.view.is_empty() {
                     all.view = note.view;
                 }

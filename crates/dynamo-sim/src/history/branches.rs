@@ -92,11 +92,17 @@ impl Tree {
         Tree { trunk_grows: true, ..Tree::new(trunk) }
     }
 
-    /// The same runs without a title, to be continued like one that is being made.
+    /// The same runs with another title and description, to be continued like one that is being made.
     #[doc(hidden)]
-    pub fn untitled(&self) -> Self {
-        let trunk = Script { about: Vec::new(), ..self.trunk().clone() };
+    pub fn titled(&self, about: Vec<String>) -> Self {
+        let trunk = Script { about, ..self.trunk().clone() };
         Tree { branches: self.branches.clone(), ..Tree::begin(trunk) }
+    }
+
+    /// Whether it is being made, and was not just opened.
+    #[doc(hidden)]
+    pub fn is_begun(&self) -> bool {
+        self.trunk_grows
     }
 
     /// The run that was opened or begun.

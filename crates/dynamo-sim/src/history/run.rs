@@ -167,11 +167,12 @@ impl Run {
         line
     }
 
-    /// Adds a comment above a line. Comments never change the trace.
+    /// Takes over the comments of a script with the same lines. Comments never change the trace.
     #[doc(hidden)]
-    pub fn comment(&mut self, line: usize, comment: alloc::string::String) {
-        if let Some(line) = self.script.lines.get_mut(line) {
-            line.comments.push(comment);
+    pub fn annotate(&mut self, from: &Script) {
+        self.script.about.clone_from(&from.about);
+        for (line, other) in self.script.lines.iter_mut().zip(&from.lines) {
+            line.comments.clone_from(&other.comments);
         }
     }
 

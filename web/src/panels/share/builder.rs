@@ -9,6 +9,7 @@ use crate::adapters::embed_code::{Embedding, Kind, Options};
 use crate::kit::fields::{Choice, Field, on_type};
 use crate::kit::hooks::find;
 use crate::run::selection::Mode;
+use crate::run::store::use_dispatch;
 
 const CODE: &str = "share-embed";
 /// The preview reloads once the options have not changed for this long, in milliseconds.
@@ -19,11 +20,15 @@ pub struct BuilderProps {
     /// What is embedded, or why it cannot be.
     pub embedding: Result<Embedding, String>,
     pub copied: Copied,
+    /// Whether the title and the description belong to the open run, and not only to this embed.
+    #[prop_or_default]
+    pub is_run: bool,
 }
 
 /// Two sections of the dialog: the form with the code, and the preview.
 #[component]
-pub fn Builder(BuilderProps { embedding, copied }: &BuilderProps) -> Html {
+pub fn Builder(BuilderProps { embedding, copied, is_run }: &BuilderProps) -> Html {
+    let (dispatch, has_typed) = (use_dispatch(), use_mut_ref(|| false));
     let options =
         use_state_eq(|| embedding.as_ref().map(|it| it.defaults.clone()).unwrap_or_default());
     let url = embedding.as_ref().ok().and_then(|it| it.url(&options).ok());
@@ -48,9 +53,23 @@ pub fn Builder(BuilderProps { embedding, copied }: &BuilderProps) -> Html {
             html! { <Choice {id} of={of.to_vec()} now={now.clone()} on_choose={change(field)} /> },
         )
     };
-    let typed = |field| {
-        let change = change(field);
-        on_type(move |text| change.emit(text))
+    let typed = |field: fn(&mut Options) -> &mut String| {
+        let (change, options, is_run) = (change(field), options.clone(), *is_run);
+        let (dispatch, has_typed) = (dispatch.clone(), has_typed.clone());
+        on_type(move |text| {
+            change.emit(text.clone());
+            if is_run {
+                let (session, mut new) = (dispatch.session(), Options::clone(&options));
+                *field(&mut new) = text;
+                // The page's name stands in for a missing title.
+                let title = if new.title == say::page::NAME { "" } else { &new.title };
+                dispatch.replace(session.with_title(
+                    title,
+                    &new.description,
+                    has_typed.replace(true),
+                ));
+            }
+        })
     };
     let mut fields = Vec::new();
     if let Ok(Embedding { kind, .. }) = embedding {

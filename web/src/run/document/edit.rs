@@ -24,8 +24,10 @@ const FEW: usize = 2;
 pub enum Edit {
     /// Adds commands. In the past, that starts a branch. Fails if the simulator rejects one.
     Add(Vec<(Moment, Command)>),
-    /// Adds a comment to the line with this index, which has just been added.
-    Comment(usize, String),
+    /// Adds comments to the line with this index, which has just been added.
+    Comment(usize, Vec<String>),
+    /// Takes over the title and the comments of a copy of the shown script.
+    Annotate(Box<Script>),
     /// Moves the line with this index to an earlier moment.
     Advance(usize, Moment),
     /// Delays the commands from a moment on.
@@ -61,6 +63,7 @@ impl Document {
         next.0.is_edited |= matches!(
             edit,
             Edit::Add(_)
+                | Edit::Annotate(_)
                 | Edit::Advance(..)
                 | Edit::Postpone(..)
                 | Edit::Replace(..)
@@ -68,7 +71,15 @@ impl Document {
         );
         match edit {
             Edit::Add(commands) => next.add(&commands)?,
-            Edit::Comment(line, comment) => next.comment(line, comment),
+            Edit::Comment(line, comments) => {
+                let mut script = self.run.get().script().clone();
+                script.lines[line].comments.extend(comments);
+                next.annotate(&script);
+            }
+            Edit::Annotate(script) => {
+                next.0.run = self.run.copy();
+                next.annotate(&script);
+            }
             Edit::Advance(line, to) => next.advance(line, to)?,
             Edit::Postpone(from, by) => {
                 let mut tree = Tree::clone(&self.tree);
@@ -155,11 +166,17 @@ impl Document {
         Ok(())
     }
 
-    fn comment(&mut self, index: usize, comment: String) {
-        let line = self.run.get().script().lines[index].clone();
-        let comments = line.comments.iter().chain([&comment]).cloned().collect();
-        Rc::make_mut(&mut self.0.tree).comment(self.0.place, &line, comments);
-        self.run.comment(index, comment);
+    fn annotate(&mut self, script: &Script) {
+        let tree = Rc::make_mut(&mut self.0.tree);
+        for (old, new) in self.0.run.get().script().lines.iter().zip(&script.lines) {
+            if old.comments != new.comments {
+                tree.comment(self.0.place, old, new.comments.clone());
+            }
+        }
+        if script.about != tree.trunk().about {
+            *tree = tree.titled(script.about.clone());
+        }
+        self.run.annotate(script);
     }
 
     /// Replays the shown run and its comparison from a changed tree.

@@ -172,6 +172,8 @@ pub enum Action {
     Quiet(u32),
     /// Opens a lesson at a step.
     Study(Box<Study>, usize),
+    /// Returns from trying a lesson to its list of steps.
+    EndTrial,
     /// Applies what the reader does in the lesson.
     Read(Reader),
     /// Merges stored results into those of the lesson with this ID.
@@ -288,6 +290,7 @@ impl Session {
             Action::Fail(text) => self.say(text, true),
             Action::Quiet(number) => drop(self.notice.take_if(|it| it.number == number)),
             Action::Study(study, step) => self.open_lesson(*study, step),
+            Action::EndTrial => self.end_trial(),
             Action::Read(reader) => self.read(reader),
             Action::Restore(id, stored) => self.restore_results(id, *stored),
             Action::ForgetResults => self.forget_results(),

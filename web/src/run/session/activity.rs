@@ -77,7 +77,7 @@ impl Session {
         self.change(Edit::Adopt(example.unwrap_or(plain), self.opened));
         // With the chapter's title, a link to the run would open the tour again.
         if Chapter::of(self.document.tree.trunk()).is_some() {
-            self.change(Edit::Replace(self.document.tree.untitled(), self.document.place));
+            self.change(Edit::Replace(self.document.tree.titled(Vec::new()), self.document.place));
         }
     }
 }

@@ -1,151 +1,178 @@
-//! Edits and deletes steps, and shows each in the mode and view that it remembers.
+//! Changes, deletes and moves steps.
 
-use dynamo_scene::steps::lines;
+use dynamo_core::Duration;
 use dynamo_scene::steps::notes::{Note, anchors};
-use dynamo_sim::script::Line;
-use dynamo_sim::{Command, Tree};
+use dynamo_scene::steps::{Step, lines};
+use dynamo_sim::script::{Line, Trigger};
+use dynamo_sim::{Command, Moment, Tree};
 
-use super::Session;
-use super::order::boundaries;
+use super::order::{boundaries, next_millisecond, start};
+use super::{Session, Way};
 use crate::run::document::Edit;
-use crate::run::look::Look;
 use crate::run::problems::{no_longer_apply, refusals, refused};
-use crate::run::tab::Tab;
-
-/// What can be changed about a step.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct StepEdit {
-    /// Its commands. Those that are missing at the end are deleted.
-    pub commands: Vec<Command>,
-    /// Its caption, mode and view.
-    pub note: Note,
-}
+use crate::run::shared::SharedRun;
 
 impl Session {
-    /// The step with this index, as it is now.
-    pub fn step_edit(&self, index: usize) -> Option<StepEdit> {
-        let (run, steps) = (self.document.run.get(), self.document.run.index().steps.all());
-        let step = steps.get(index)?;
-        let commands = lines(run.trace(), step).map(|it| run.script().lines[it].command.clone());
-        Some(StepEdit { commands: commands.collect(), note: Note::of(&run, steps, step) })
+    /// The commands of the step with this index.
+    pub fn step_commands(&self, index: usize) -> Vec<Command> {
+        let run = self.document.run.get();
+        let step = self.document.run.index().steps.all().get(index);
+        let own = step.into_iter().flat_map(|it| lines(run.trace(), it));
+        own.map(|it| run.script().lines[it].command.clone()).collect()
     }
 
-    /// The state after an edit of a step.
+    /// The state after a step has got other commands. Those that are missing at the end are deleted.
     ///
     /// # Errors
     ///
-    /// The reason why one of its commands is rejected.
-    pub fn with_edit(&self, index: usize, edit: StepEdit) -> Result<Session, String> {
-        let mut next = self.clone();
-        next.checkpoint();
-        let (old, StepEdit { commands, mut note }) = (next.document.clone(), edit);
-        let steps = old.run.index().steps.all();
-        let (Some(step), Some(before)) = (steps.get(index), next.step_edit(index)) else {
+    /// The reason why one of them is rejected.
+    pub fn with_commands(&self, index: usize, commands: &[Command]) -> Result<Session, String> {
+        let (old, before) = (&self.document.run, self.step_commands(index));
+        let Some(step) = old.index().steps.all().get(index).filter(|_| commands != before) else {
             return Ok(self.clone());
         };
-        if commands.len() > before.commands.len() {
-            return Err("Remove the added line. To insert a step, close this form and act at the end of the step before it.".into());
+        if commands.len() > before.len() {
+            return Err("Remove the added line. To insert a step, select the step before it and choose Add steps.".into());
         }
-        note.text = note.text.replace(char::is_control, " ").trim().into();
-        let (mut tree, mut place) = (Tree::clone(&old.tree), old.place);
-        let own: Vec<usize> = lines(old.run.get().trace(), step).collect();
-        if note != before.note {
-            let run = old.run.get();
-            for (line, target) in anchors(&run, steps, step) {
-                let line = &run.script().lines[line];
-                let mut comments = line.comments.clone();
-                comments.retain(|it| Note::parse(it).is_none_or(|it| it.0 != target));
-                comments.extend(std::mem::take(&mut note).comment(target));
-                tree.comment(place, line, comments);
+        let own: Vec<usize> = lines(old.get().trace(), step).collect();
+        let mut next = self.rearranged(&mut |next| {
+            let (mut tree, mut place) = (Tree::clone(&next.document.tree), next.document.place);
+            let script = tree.script(place);
+            for (position, line) in own.iter().map(|it| &script.lines[*it]).enumerate() {
+                let command = commands.get(position).map(|it| numbered(&tree, it, &line.command));
+                let new = command.map(|command| Line { command, ..line.clone() });
+                place = tree.replace(place, line, new);
             }
+            next.change(Edit::Replace(tree, place));
+            next.reflow(boundaries(old), step.start);
+        });
+        let is_own = |line| own[..commands.len()].contains(line);
+        if let Some(it) = refusals(&next.document.run).iter().find(|it| is_own(&it.line)) {
+            return Err(refused(it));
         }
-        let script = tree.script(place);
-        for (position, line) in own.iter().map(|it| &script.lines[*it]).enumerate() {
-            let command = commands.get(position).map(|it| numbered(&tree, it, &line.command));
-            place =
-                tree.replace(place, line, command.map(|command| Line { command, ..line.clone() }));
+        if commands.is_empty() && next.notice.is_none() {
+            next.say(format!("Deleted “{}”. Undo restores it.", step.label), false);
         }
-        if tree == *old.tree {
-            return Ok(self.clone());
-        }
-        next.change(Edit::Replace(tree, place));
-        let mut shown = Some(index);
-        if commands != before.commands {
-            next.reflow(boundaries(&old.run), step.start);
-            let (mut new, known) = (refusals(&next.document.run), refusals(&old.run));
-            if let Some(it) = new.iter().find(|it| own[..commands.len()].contains(&it.line)) {
-                return Err(refused(it));
-            }
-            new.retain(|it| known.iter().all(|other| other.act != it.act));
-            if !new.is_empty() {
-                next.say(no_longer_apply(&new), false);
-            } else if commands.is_empty() {
-                next.say(format!("Deleted “{}”. Undo restores it.", step.label), false);
-            }
-            shown = index.checked_sub(usize::from(commands.is_empty()));
-        }
-        next.pause_at(if shown.is_some() { step.start } else { Default::default() });
-        shown.into_iter().for_each(|it| next.go_to(it));
-        next.follow_look(self.step_look());
-        next.sync_comparison();
+        next.show_step(index.checked_sub(usize::from(commands.is_empty())), self);
         Ok(next)
     }
 
-    /// The look of the steps that remember none.
-    pub fn base_look(&self) -> Look {
-        let activity = &self.document.activity;
-        let chapter = activity.chapter().map(|it| it.row().mode);
-        Look::of(activity.staging().map(|it| it.look.mode).or(chapter).unwrap_or_default())
+    /// The step that one would trade places with. Automatic steps follow their causes instead, and
+    /// of two overlapping steps, the one that ends first can be the later one.
+    pub fn neighbour(&self, index: usize, way: Way) -> Option<usize> {
+        let (run, steps) = (&self.document.run, self.document.run.index().steps.all());
+        let at = |index: usize| start(run, &steps[index]);
+        let own = start(run, steps.get(index)?)?;
+        match way {
+            Way::Back => (0..index).rev().find(|it| at(*it).is_some_and(|it| it <= own)),
+            Way::Forward => (index + 1..steps.len()).find(|it| at(*it).is_some_and(|it| it >= own)),
+        }
     }
 
-    pub(super) fn current_step(&self) -> Option<usize> {
-        self.document.run.index().steps.current(self.playhead())
+    /// The state after a step has traded places with its neighbour.
+    pub fn with_move(&self, index: usize, way: Way) -> Option<Session> {
+        let (old, other) = (&self.document.run, self.neighbour(index, way)?);
+        let steps = old.index().steps.all();
+        let (to, moved) = (start(old, &steps[index.min(other)])?, &steps[index.max(other)]);
+        let timed = |line: usize| match old.get().script().lines[line].trigger {
+            Trigger::At(at) => Some((at, old.get().script().lines[line].command.clone())),
+            Trigger::When(_) => None,
+        };
+        let commands: Vec<_> = lines(old.get().trace(), moved).filter_map(timed).collect();
+        let (first, last) = (commands.first()?.0, commands.last()?.0);
+        let offset = |at: Moment| at.time.since(first.time);
+        let by: Duration = next_millisecond(to.time + offset(last)).since(to.time);
+        let later = |at: Moment| Moment { time: at.time + by, ..at };
+        let mut next = self.rearranged(&mut |next| {
+            next.change(Edit::Postpone(to, by));
+            for (at, command) in &commands {
+                if let Some(line) = next.document.line_of(later(*at), command) {
+                    let new = Moment { time: to.time + offset(*at), ..to };
+                    next.change(Edit::Advance(line, new));
+                }
+            }
+            let mut kept = boundaries(old);
+            kept.retain(|it| *it != first && *it != to);
+            kept.iter_mut().filter(|it| **it > to).for_each(|it| *it = later(*it));
+            let index = kept.partition_point(|it| *it < to);
+            kept.splice(index..index, [to, later(to)]);
+            next.reflow(kept, to);
+        });
+        let rank = steps[..other].iter().filter(|it| !it.commands.is_empty()).count();
+        let run = next.document.run.clone();
+        let all = run.index().steps.all().iter().enumerate();
+        let shown = all.filter(|it| !it.1.commands.is_empty()).nth(rank);
+        next.show_step(shown.map(|it| it.0), self);
+        Some(next)
     }
 
-    /// What the current step remembers. An automatic step otherwise looks like the one before it.
-    pub fn step_look(&self) -> Option<Look> {
-        let (run, steps) = (self.document.run.get(), self.document.run.index().steps.all());
-        for step in steps[..=self.current_step()?].iter().rev() {
-            let note = Note::of(&run, steps, step);
-            let view = Tab::named(&note.view);
-            if note.mode.is_some() || view.is_some() {
-                let mode = note.mode.unwrap_or(self.base_look().mode);
-                return Some(Look { view, ..Look::of(view.map_or(mode, |it| it.mode(mode))) });
-            } else if !step.commands.is_empty() {
-                break;
+    fn show_step(&mut self, index: Option<usize>, before: &Session) {
+        self.pause_at(Moment::default());
+        index.into_iter().for_each(|it| self.go_to(it));
+        self.follow_look(before.step_look());
+        self.sync_comparison();
+    }
+
+    /// The state after a change of the lines, with a notice about what it has broken.
+    ///
+    /// A command carries its note. That of an automatic step only says which one it follows, and
+    /// could pass to a similar step. So it is replaced by a mark, and written anew afterwards.
+    fn rearranged(&self, change: &mut dyn FnMut(&mut Session)) -> Session {
+        let mut next = self.clone();
+        next.checkpoint();
+        let old = next.document.run.clone();
+        let (mut script, mut notes) = (old.get().script().clone(), Vec::new());
+        let steps = old.index().steps.all();
+        for step in steps.iter().filter(|it| it.commands.is_empty()) {
+            let (run, note) = (old.get(), Note::of(&old.get(), steps, step));
+            let anchor = anchors(&run, steps, step).next().filter(|_| note != Note::default());
+            if let Some((line, target)) = anchor {
+                Note::default().write(&mut script, &run, steps, step);
+                let mark = format!("#{}", "@".repeat(notes.len() + 1));
+                script.lines[line].comments.push(mark.clone());
+                notes.push((step, note, mark, target));
             }
         }
-        None
-    }
+        next.change(Edit::Annotate(Box::new(script)));
+        change(&mut next);
 
-    /// Between steps that look alike, the user's own choice stays.
-    pub(super) fn follow_look(&mut self, before: Option<Look>) {
-        let look = self.step_look();
-        if look != before && !self.document.is_lesson() && self.selection.why.is_none() {
-            let look =
-                Look { enlarged: self.selection.enlarged, ..look.unwrap_or(self.base_look()) };
-            self.selection_mut().show(look);
+        let new = next.document.run.clone();
+        let (mut script, mut lost) = (new.get().script().clone(), None);
+        for (step, note, mark, target) in notes {
+            let (run, all) = (new.get(), new.index().steps.all());
+            let line = script.lines.iter().position(|it| it.comments.contains(&mark));
+            line.into_iter().for_each(|it| script.lines[it].comments.retain(|it| *it != mark));
+            let (before, after) = (similar(&old, step), similar(&new, step));
+            let is_marked = |it: &&Step| anchors(&run, all, it).next() == line.zip(Some(target));
+            let same = match before.len() == after.len() {
+                true => before.iter().position(|it| *it == step).map(|it| after[it]),
+                false => after.into_iter().find(is_marked),
+            };
+            match same {
+                Some(same) => note.write(&mut script, &run, all, same),
+                None if note.text.is_empty() && note.question.is_empty() => {}
+                None => lost = Some(&step.label),
+            }
         }
-    }
+        next.change(Edit::Annotate(Box::new(script)));
 
-    /// Notes the mode and the view on the step that the user has just begun.
-    pub(super) fn remember_look(&mut self) {
-        let (mode, view, now) = (self.mode(), self.selection.view, self.playhead());
-        if self.document.is_lesson() || (mode, view) == (self.base_look().mode, None) {
-            return;
+        let (mut rejected, known) = (refusals(&new), refusals(&old));
+        rejected.retain(|it| known.iter().all(|other| other.act != it.act));
+        let mut told = Vec::from_iter((!rejected.is_empty()).then(|| no_longer_apply(&rejected)));
+        told.extend(lost.map(|it| {
+            format!("“{it}” no longer happens, so its text is gone too. Undo restores it.")
+        }));
+        if !told.is_empty() {
+            next.say(told.join(" "), false);
         }
-        let note = Note {
-            mode: Some(mode),
-            view: view.map(Tab::name).unwrap_or_default(),
-            ..Note::default()
-        };
-        let is_new =
-            |it: &Line| matches!(it.trigger, dynamo_sim::script::Trigger::At(at) if at <= now);
-        let index = self.document.run.get().script().lines.iter().rposition(is_new);
-        if let Some((index, comment)) = index.zip(note.comment(None)) {
-            self.change(Edit::Comment(index, comment));
-        }
+        next
     }
+}
+
+/// The automatic steps of a run that do what this one does.
+fn similar<'a>(run: &'a SharedRun, step: &Step) -> Vec<&'a Step> {
+    let is_similar = |it: &&Step| (it.kind, &it.nodes) == (step.kind, &step.nodes);
+    run.index().steps.all().iter().filter(|it| it.commands.is_empty()).filter(is_similar).collect()
 }
 
 /// A request keeps its number while it keeps its client, or else gets one that no branch uses.

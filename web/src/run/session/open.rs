@@ -6,7 +6,8 @@ use dynamo_core::Key;
 use dynamo_scene::Pick;
 use dynamo_sim::link::Link;
 use dynamo_sim::recorded::Recorded;
-use dynamo_sim::{Bookmark, Command, Moment, Place, Saved, Script, Setup, Time, Tree};
+use dynamo_sim::script::Trigger;
+use dynamo_sim::{Bookmark, Command, Moment, Saved, Script, Setup, Time, Tree};
 use dynamo_words as say;
 
 use super::{Action, Session};
@@ -25,6 +26,17 @@ const FRESH_RUN: Time = Time(10_000_000);
 
 /// The focused key of a new cluster.
 const FIRST_KEY: &str = "basket";
+
+const TIMES_DECIDE: &str = "Commands run in the order of their times, not of their lines. \
+    Change the times, or move a step with Edit steps.";
+
+fn is_in_order(script: &Script) -> bool {
+    let times = script.lines.iter().filter_map(|line| match line.trigger {
+        Trigger::At(moment) => Some(moment),
+        Trigger::When(_) => None,
+    });
+    times.is_sorted()
+}
 
 /// A run without commands. Later commands are added to it instead of making branches.
 fn fresh(setup: Setup) -> Saved {
@@ -63,6 +75,7 @@ impl Session {
             own: None,
             tour: None,
             asked: None,
+            author: None,
             opened,
             grades: Rc::default(),
         };
@@ -131,8 +144,12 @@ impl Session {
             same @ (Activity::Chapter(..) | Activity::Example(_)) if is_revision => same.clone(),
             _ => Activity::of(&saved),
         };
+        let is_reordered = !is_in_order(new) && is_in_order(old);
         self.open(saved, activity.clone());
         self.change(Edit::Adopt(activity, self.opened));
+        if is_reordered && self.notice.is_none() {
+            self.say(TIMES_DECIDE.into(), false);
+        }
     }
 
     /// Replaces the document, and puts the user's own run aside. Shows a notice if the run differs from its recording.
@@ -227,7 +244,7 @@ impl Session {
     pub fn link(&self) -> Link {
         let run = self.document.run.get();
         let mut script = run.script().clone();
-        if let (Place::Branch(_), Some(title)) = (self.document.place, self.document.title()) {
+        if let Some(title) = self.document.title().filter(|_| !self.document.is_as_described()) {
             script.about = vec![format!("# {title}")];
         }
         Link { script, bookmark: Some(self.bookmark()), recorded: Some(Recorded::of(&run)) }

@@ -30,7 +30,7 @@ fn result(run: &SharedRun, from: Moment, until: Moment) -> Moment {
 }
 
 /// The moment at which the script gives a step's first command.
-fn start(run: &SharedRun, step: &Step) -> Option<Moment> {
+pub(super) fn start(run: &SharedRun, step: &Step) -> Option<Moment> {
     let run = run.get();
     let line = lines(run.trace(), step).next()?;
     if let Trigger::At(moment) = run.script().lines[line].trigger { Some(moment) } else { None }

@@ -1,0 +1,44 @@
+// Helpers for the list of steps.
+import { button, card, onRing, pointOn, rested } from "./page.mjs";
+import { perform, rendered } from "./views.mjs";
+
+export const list = (page) => page.getByRole("region", { name: "Edit steps" });
+export const row = (page, number) => list(page).locator(".step-row").nth(number - 1);
+export const field = (page, name) => list(page).getByLabel(name, { exact: true });
+
+export async function pressOnRing(page, name) {
+  await onRing(page, name).click();
+  await rested(await rendered(page));
+}
+
+// In a new cluster, clicks a stale read and makes a lesson of it, with a prediction and an exercise.
+// `stage` is called after "clicks", "prediction" and "exercise".
+export async function teach(page, stage = async () => {}) {
+  await perform(page, "Put");
+  await page.getByRole("combobox", { name: /^R\b/ }).selectOption("1");
+  await perform(page, "Put");
+  await page.mouse.click(...await pointOn(page.locator(".way-target").filter({ hasText: /^write basket.*to n3/ })));
+  await button(card(page), "Hold").click();
+  await rested(await rendered(page));
+  await pressOnRing(page, "Get through n3");
+  await pressOnRing(page, "Release");
+  await stage("clicks");
+
+  await button(page, "Edit steps").click();
+  await field(page, "Title").fill("Week 7: when is a read stale?");
+  const open = (label) => list(page).getByRole("button", { name: label }).click();
+  await open(/^1 put/);
+  await field(page, "Caption").fill("Three replicas store the basket.");
+  await open(/^\d put B/);
+  await list(page).getByRole("radio", { name: "Predict" }).check();
+  await field(page, "Question").fill("The write to n3 is held. Does the put wait for it?");
+  await field(page, "Option 1").fill("No, two replicas are enough.");
+  await field(page, "Option 2").fill("Yes, until n3 has it.");
+  await field(page, "Option 1 is correct").check();
+  await stage("prediction");
+  await open(/stale get/);
+  await list(page).getByRole("radio", { name: "Do it themselves" }).check();
+  await field(page, "Task").fill("Make c2 read the basket without tea.");
+  await field(page, "Hint").fill("Which replica does not have B yet?");
+  await stage("exercise");
+}

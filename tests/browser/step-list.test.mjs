@@ -1,0 +1,132 @@
+// The list of steps: captions, changes, and the way from clicks to a graded exercise.
+import assert from "node:assert/strict";
+import { expect } from "./expect.mjs";
+import { journey } from "./journey.mjs";
+import { button, clean, fits, rested, seek, text, tool } from "./page.mjs";
+import { hosted } from "./released.mjs";
+import { field, list, pressOnRing, row, teach } from "./step-list.mjs";
+import { opened } from "./support.mjs";
+import { FREE, openAt, perform, rendered } from "./views.mjs";
+
+const caption = (page) => page.locator(".caption");
+const labels = (page) => list(page).locator(".step-label");
+
+async function solve(page) {
+  while (!await page.getByText("Make c2 read the basket without tea.").isVisible()) {
+    const option = page.getByRole("button", { name: /No, two replicas/ });
+    if (await option.count() > 0) await option.click();
+    await button(page, "See what happens").click();
+    await button(page, "Next").click();
+    await rendered(page);
+  }
+  await pressOnRing(page, "Get through n3");
+  await page.getByText("Goal reached.").waitFor();
+}
+
+journey("clicks become a lesson that a student solves in an iframe", FREE, async (visit) => {
+  const { page } = visit;
+  await teach(page);
+  await expect(field(page, "Solved when").locator(":checked")).toHaveText("c2 gets a stale read");
+  await expect(list(page).getByRole("status")).toHaveText("Your clicks solve it, and waiting does not.");
+  await clean(page, "the list", { part: ".tool" });
+
+  await button(page, "Try as a student").click();
+  await solve(page);
+  await button(page, "Back to the steps").click();
+  await page.reload();
+  await expect(field(page, "Task")).toHaveValue("Make c2 read the basket without tea.");
+
+  await button(list(page), "Share").click();
+  await expect(page.getByRole("dialog").getByRole("button", { name: /SCORM/ })).toBeEnabled();
+  await hosted(visit, { html: await page.getByLabel("Embed code", { exact: true }).inputValue() }, async (_, frame) => {
+    await solve(frame);
+    await frame.getByText("You earned 1 of 1 point.").waitFor();
+  });
+});
+
+journey("Markdown returns to the list if that can show it, and an unfinished lesson is not shared", FREE, async ({ page }) => {
+  await perform(page, "Put");
+  await button(page.getByRole("banner"), "Share").click();
+  await button(page.getByRole("dialog"), "Edit steps").click();
+  await list(page).getByRole("radio", { name: "Do it themselves" }).check();
+  await button(list(page), "Share").click();
+  await page.getByRole("dialog").getByText("Step 1: Enter the task.").first().waitFor();
+  await page.keyboard.press("Escape");
+  await field(page, "Task").fill("Write.");
+
+  const source = page.locator("#run-text-area");
+  const edit = async (from, to) => {
+    await button(page, "Edit as Markdown").click();
+    await source.fill((await source.inputValue()).replace(from, to));
+    await button(page.getByRole("dialog"), "Apply").click();
+  };
+  await edit("Write.", "Write a value.");
+  await expect(field(page, "Task")).toHaveValue("Write a value.");
+  await edit("a value", "a *value*");
+  await page.getByText("so it stays Markdown").first().waitFor();
+  await tool(page, "Edit lesson");
+  await expect(source).toHaveValue(/Write a \*value\*/);
+});
+
+journey("a title and a caption stay text, and reach a link, a reload, Present and print", FREE, async ({ page, url }) => {
+  const typed = "<b>n3</b> is “größer” # 1";
+  await perform(page, "Put");
+  await button(page, "Share").click();
+  await page.getByLabel("Title", { exact: true }).fill("Week 7");
+  await page.keyboard.press("Escape");
+  await button(page, "Edit steps").click();
+  await expect(field(page, "Title")).toHaveValue("Week 7");
+  await field(page, "Caption").pressSequentially(typed);
+  await expect(caption(page)).toHaveText(typed);
+  await button(page, "Undo").click();
+  await expect(field(page, "Caption")).toHaveValue("");
+  await button(page, "Redo").click();
+  await page.reload();
+  await expect(caption(page)).toHaveText(typed);
+  await button(page, "Present").click();
+  await expect(page.getByRole("heading", { name: "Week 7" })).toBeVisible();
+
+  const link = await page.evaluate(() => dynamo.link());
+  await opened(page, `${url.split("#")[0]}?print#${link}`);
+  await expect(page.getByRole("heading", { name: "Week 7" })).toBeVisible();
+  await expect(page.locator("figcaption")).toHaveText(typed);
+});
+
+journey("steps are changed, moved and deleted, and an impossible one says why", FREE, async ({ page }) => {
+  await openAt(page, "setup nodes=5\nat 1s c1 put basket milk\nat 2s crash n3\nat 3s restart n3", 1_900_000);
+  await tool(page, "Edit steps");
+  await list(page).getByText("Change this step").click();
+  await field(page, "Value").fill("tea");
+  await button(page, "Change the client, key or options").click();
+  await field(page, "Commands").fill((await field(page, "Commands").inputValue()).replace("basket", "cart"));
+  await button(page, "Apply").click();
+  assert.match(await text(page), /put cart "tea"/);
+  await field(page, "View").selectOption("Replicas");
+  await expect(page.getByRole("tabpanel", { name: "Replicas" })).toBeVisible();
+
+  await row(page, 2).click();
+  await list(page).getByText("Change this step").click();
+  await field(page, "Commands").fill("crash n9");
+  await button(page, "Apply").click();
+  await expect(list(page).getByRole("alert")).toContainText("no n9");
+  await button(page, "Move down").press("Enter");
+  await expect(list(page).getByText("“restart n3” is impossible here: n3 is up.")).toBeVisible();
+  await expect(row(page, 3)).toBeFocused();
+  await button(page, "Move up").press("Enter");
+  await expect(button(page, "Move up")).toBeFocused();
+  await expect(labels(page)).toHaveText([/^put/, "crash n3", "restart n3"]);
+  await button(list(page), "Delete").press("Enter");
+  await expect(labels(page)).toHaveCount(2);
+  await page.keyboard.press("Control+z");
+  await expect(labels(page)).toHaveCount(3);
+});
+
+journey("an embed with all controls captions a step, also under traffic on a phone", { hash: "?embed&controls=all#free", viewport: { width: 360, height: 740 } }, async ({ page }) => {
+  await openAt(page, "setup nodes=5\nat 0s workload clients=2 rate=20 length=5s\nat 1s crash n3", 1_000_001);
+  await button(page, "Edit steps").click();
+  await field(page, "Caption").fill("Watch the hints.");
+  await fits(page);
+  await seek(page, 1_000_001);
+  await rested(page);
+  await expect(caption(page)).toHaveText("Watch the hints.");
+});

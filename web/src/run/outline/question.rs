@@ -1,0 +1,71 @@
+//! What students do with a step, and how its note stores that.
+
+use super::one_line;
+
+/// What students do with a step.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Role {
+    /// They watch it.
+    #[default]
+    Watch,
+    /// They predict it, and then watch it.
+    Predict,
+    /// They reach its result themselves.
+    Exercise,
+}
+
+/// The question of a step. Only the parts that its role uses are stored.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Question {
+    /// What students do.
+    pub role: Role,
+    /// The question or the task.
+    pub prompt: String,
+    /// The options of a prediction, and whether each is correct.
+    pub options: Vec<(bool, String)>,
+    /// The goal of an exercise, as a `dynamo-require` line.
+    pub goal: String,
+    /// Its hint.
+    pub hint: String,
+    /// Whether the solution of the next exercise begins with this step.
+    pub(super) begins: bool,
+}
+
+impl Question {
+    pub(super) fn read(parts: &[(String, String)]) -> Question {
+        let mut it = Question::default();
+        for (name, text) in parts.iter().cloned() {
+            match name.as_str() {
+                "predict" => (it.role, it.prompt) = (Role::Predict, text),
+                "task" => (it.role, it.prompt) = (Role::Exercise, text),
+                "right" | "wrong" => it.options.push((name == "right", text)),
+                "goal" => it.goal = text,
+                "hint" => it.hint = text,
+                "solution" => it.begins = true,
+                _ => {}
+            }
+        }
+        it
+    }
+
+    pub(super) fn parts(&self) -> Vec<(String, String)> {
+        let mut all = Vec::new();
+        let mut add = |name: &str, text: &str| all.push((name.to_string(), one_line(text)));
+        match self.role {
+            Role::Watch if self.begins => add("solution", ""),
+            Role::Watch => {}
+            Role::Predict => {
+                add("predict", &self.prompt);
+                for (is_right, text) in &self.options {
+                    add(if *is_right { "right" } else { "wrong" }, text);
+                }
+            }
+            Role::Exercise => {
+                add("task", &self.prompt);
+                add("goal", &self.goal);
+                add("hint", &self.hint);
+            }
+        }
+        all
+    }
+}

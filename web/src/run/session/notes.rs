@@ -1,0 +1,98 @@
+//! The title of a run and the notes of its steps: captions, questions, modes and views.
+
+use dynamo_scene::steps::notes::Note;
+use dynamo_sim::Script;
+use dynamo_sim::script::Line;
+
+use super::Session;
+use crate::run::document::Edit;
+use crate::run::look::Look;
+use crate::run::outline::{self, Outline};
+
+impl Session {
+    /// The steps of the shown run with their notes.
+    pub fn outline(&self) -> Outline {
+        Outline::of(self.document.own_run(), self.base_look())
+    }
+
+    /// The state after the texts, questions or looks of the outline have changed. If it `continues`
+    /// the last change, as the next key in a field does, one Undo reverts both.
+    pub fn with_outline(&self, change: &dyn Fn(&mut Outline), continues: bool) -> Session {
+        let (old, mut next) = (self.outline(), self.clone());
+        let mut new = old.clone();
+        change(&mut new);
+        let script = new.annotated(&old, self.document.own_run());
+        if script != *self.document.own_run().get().script() {
+            next.annotate(script, continues);
+            next.player.set_playing(false);
+            next.follow_look(self.step_look());
+        }
+        next
+    }
+
+    /// The state after the title or the description of the run has changed.
+    pub fn with_title(&self, title: &str, description: &str, continues: bool) -> Session {
+        let about = outline::about(title, description);
+        let script = Script { about, ..self.document.own_run().get().script().clone() };
+        let mut next = self.clone();
+        next.annotate(script, continues);
+        next
+    }
+
+    fn annotate(&mut self, script: Script, continues: bool) {
+        if !continues {
+            self.checkpoint();
+        }
+        self.leave_variant();
+        self.change(Edit::Annotate(Box::new(script)));
+    }
+
+    /// The look of the steps that remember none.
+    pub fn base_look(&self) -> Look {
+        let activity = &self.document.activity;
+        let chapter = activity.chapter().map(|it| it.row().mode);
+        Look::of(activity.staging().map(|it| it.look.mode).or(chapter).unwrap_or_default())
+    }
+
+    pub(super) fn current_step(&self) -> Option<usize> {
+        self.document.run.index().steps.current(self.playhead())
+    }
+
+    /// What the current step remembers. An automatic step otherwise looks like the one before it.
+    pub fn step_look(&self) -> Option<Look> {
+        let (run, steps) = (self.document.run.get(), self.document.run.index().steps.all());
+        for step in steps[..=self.current_step()?].iter().rev() {
+            let look = Look::noted(&Note::of(&run, steps, step), self.base_look());
+            if look.is_some() || !step.commands.is_empty() {
+                return look;
+            }
+        }
+        None
+    }
+
+    /// Between steps that look alike, the user's own choice stays.
+    pub(super) fn follow_look(&mut self, before: Option<Look>) {
+        let look = self.step_look();
+        if look != before && !self.document.is_lesson() && self.selection.why.is_none() {
+            let look =
+                Look { enlarged: self.selection.enlarged, ..look.unwrap_or(self.base_look()) };
+            self.selection_mut().show(look);
+        }
+    }
+
+    /// Notes the mode and the view on the step that the user has just begun.
+    pub(super) fn remember_look(&mut self) {
+        let (mode, view, now) = (self.mode(), self.selection.view, self.playhead());
+        if self.document.is_lesson() || (mode, view) == (self.base_look().mode, None) {
+            return;
+        }
+        let mut note = Note::default();
+        Look { view, ..Look::of(mode) }.note(&mut note);
+        let is_new =
+            |it: &Line| matches!(it.trigger, dynamo_sim::script::Trigger::At(at) if at <= now);
+        let index = self.document.run.get().script().lines.iter().rposition(is_new);
+        if let Some(index) = index {
+            self.change(Edit::Comment(index, note.comments(None)));
+        }
+    }
+}

@@ -1,0 +1,209 @@
+//! The list of steps, in which an author captions, changes, moves and deletes them, and makes
+//! questions of them.
+
+mod change;
+mod fields;
+mod question;
+
+use std::rc::Rc;
+
+use dynamo_core::Key;
+use dynamo_scene::steps::lines;
+use dynamo_sim::Tree;
+use web_sys::{ScrollIntoViewOptions, ScrollLogicalPosition};
+use yew::prelude::*;
+
+use super::labels;
+use crate::kit::hooks::{find, focus_first};
+use crate::kit::icons::Icon;
+use crate::platform::location::is_embedded;
+use crate::run::outline::{self, Outline, Role};
+use crate::run::problems::refusals;
+use crate::run::session::{Action, Session, Way};
+use crate::run::shared::SharedRun;
+use crate::run::store::{Dispatch, use_dispatch};
+use crate::run::tool::Tool;
+use change::Change;
+use fields::Fields;
+use question::QuestionForm;
+
+/// Automatic captions are listed for this many steps, because each needs the state at its time.
+const MOST_CAPTIONS: usize = 60;
+
+/// The props of [`StepList`].
+#[derive(PartialEq, Properties)]
+pub struct StepListProps {
+    /// The script, which has the title.
+    pub tree: Rc<Tree>,
+    /// The shown run.
+    pub run: SharedRun,
+    /// The key whose versions have names.
+    pub focus: Option<Key>,
+    /// The step at the playhead.
+    pub current: Option<usize>,
+    /// Opens the lesson as Markdown.
+    pub on_markdown: Callback<MouseEvent>,
+    /// Opens Share.
+    pub on_share: Callback<MouseEvent>,
+}
+
+/// The button on the time bar that opens and closes the list.
+pub fn opener(dispatch: &Dispatch, is_open: bool) -> Html {
+    let onclick = dispatch.callback::<MouseEvent>(Action::Tool((!is_open).then_some(Tool::Steps)));
+    html! {
+        <button type="button" class="button is-quiet is-icon step-edit" aria-label={Tool::Steps.name()} aria-expanded={is_open.to_string()}
+            title="Caption or change the steps, and make a lesson of them" {onclick}>{ Icon::Edit.html() }</button>
+    }
+}
+
+/// The title, a row for each step, and the ways to the lesson.
+#[component]
+pub fn StepList(props: &StepListProps) -> Html {
+    let StepListProps { tree, run, focus, current, .. } = props;
+    let dispatch = use_dispatch();
+    let fields = (*use_memo((), |()| Fields::new(dispatch.clone()))).clone();
+    let (session, steps) = (dispatch.session(), run.index().steps.all());
+    let outline = Rc::new(Outline::of(run, session.base_look()));
+    // Steps that end together have one picture, so the playhead cannot tell them apart.
+    let chosen = use_state_eq(|| 0);
+    let end = |index: usize| steps.get(index).map(|it| it.end);
+    let open = current.map(|it| if end(*chosen) == end(it) { *chosen } else { it });
+    // Neither depends on the texts, so typing does not run them again.
+    let roles = outline.items.iter().enumerate().map(|(index, it)| {
+        (it.caption.is_empty(), it.question.goal.clone(), outline.exercise_of(index))
+    });
+    let script = run.get().script().without_comments();
+    let facts = use_memo((script.setup, script.lines, roles.collect::<Vec<_>>()), |_| {
+        (automatic_captions(run), outline.defects(run))
+    });
+    let (automatic, defects) = &*facts;
+    use_effect_with(open, |_| {
+        let options = ScrollIntoViewOptions::new();
+        options.set_block(ScrollLogicalPosition::Nearest);
+        find(".step.is-open")
+            .iter()
+            .for_each(|it| it.scroll_into_view_with_scroll_into_view_options(&options));
+    });
+    use_effect({
+        let fields = fields.clone();
+        move || _ = fields.take_focus().map(|it| it.split(',').any(focus_first))
+    });
+
+    let refused = refusals(run);
+    let rows = labels::of(run, focus.as_ref()).into_iter().enumerate().map(|(index, label)| {
+        let (item, is_open) = (&outline.items[index], open == Some(index));
+        let defect = defects.iter().find(|it| it.0 == index).map(|it| it.1);
+        let own: Vec<usize> = lines(run.get().trace(), &steps[index]).collect();
+        let rejection = refused.iter().find(|it| own.contains(&it.line));
+        let badge = match item.question.role {
+            Role::Predict => Some("Predict"),
+            Role::Exercise => Some("Exercise"),
+            Role::Watch => outline.exercise_of(index).map(|_| "Solution"),
+        };
+        let is_flawed = defect.or(outline.omission(index)).is_some();
+        let text = [&item.question.prompt, &item.caption].into_iter().find(|it| !it.is_empty());
+        let automatic = automatic.get(index).map_or("", String::as_str);
+        let onclick = {
+            let (dispatch, chosen) = (dispatch.clone(), chosen.setter());
+            move |_| {
+                chosen.set(index);
+                dispatch.dispatch(Action::GoTo(index));
+            }
+        };
+        html! {
+            <li class={classes!("step", is_open.then_some("is-open"))}>
+                <button type="button" class="step-row" aria-expanded={is_open.to_string()} {onclick}>
+                    <span class="step-index">{ index + 1 }</span>{ " " }{ label.inline() }{ " " }
+                    if !is_open {
+                        <span class={classes!("step-text", text.is_none().then_some("is-automatic"))}>{ text.map_or(automatic, |it| it) }</span>
+                        if let Some(badge) = badge {
+                            { " " }<span class={classes!("step-badge", is_flawed.then_some("is-flawed"))}>{ if is_flawed { "Unfinished" } else { badge } }</span>
+                        }
+                    }
+                </button>
+                if is_open && !own.is_empty() { { arrange(&fields, &session, index) } }
+                if let Some(it) = rejection { <p class="error">{ format!("“{}” is impossible here: {}.", it.act, it.why) }</p> }
+                if is_open {
+                    <QuestionForm fields={fields.clone()} outline={outline.clone()} run={run.clone()} {index} {defect} automatic={automatic.to_string()} />
+                    <Change fields={fields.clone()} {index} commands={session.step_commands(index)} look={item.look} />
+                }
+            </li>
+        }
+    });
+    let description = outline::description(tree.trunk());
+    let title = fields.input(
+        "step-title",
+        tree.trunk().title().unwrap_or_default(),
+        "Title",
+        Rc::new(move |session, text, continues| session.with_title(&text, &description, continues)),
+    );
+    let try_it = fields.button(
+        "Try as a student",
+        "button",
+        Rc::new(|session| {
+            session.trial().unwrap_or_else(|(step, why)| {
+                let shown =
+                    step.map_or_else(|| session.clone(), |it| session.reduce(Action::GoTo(it)));
+                shown.reduce(Action::Fail(why))
+            })
+        }),
+    );
+    html! {
+        <div class="steps">
+            <div class="steps-scroll">
+                <label class="hidden" for="step-title">{ "Title" }</label>
+                { title }
+                if steps.is_empty() { <p class="hint">{ "Each put, get or fault becomes a step here. You can then caption it, or make it a question for students." }</p> }
+                <ol class="plain">{ for rows }</ol>
+                <button type="button" class="link steps-add" onclick={dispatch.callback::<MouseEvent>(Action::Tool(None))}>
+                    { open.filter(|it| it + 1 < steps.len()).map_or("Add steps".into(), |it| format!("Add steps after step {}", it + 1)) }
+                </button>
+            </div>
+            if !steps.is_empty() {
+                <div class="actions steps-foot">
+                    <button type="button" class="link" onclick={props.on_markdown.clone()}>{ "Edit as Markdown" }</button>
+                    if !is_embedded() { { try_it } }
+                    <button type="button" class="button is-main" onclick={props.on_share.clone()}>{ "Share" }</button>
+                </div>
+            }
+        </div>
+    }
+}
+
+/// The buttons that move and delete a step.
+fn arrange(fields: &Fields, session: &Session, index: usize) -> Html {
+    let arrow = |way: Way, name: &'static str, icon: Icon, focus: &'static str| {
+        let onclick = fields.focusing(focus).callback(Rc::new(move |session| {
+            session.with_move(index, way).unwrap_or_else(|| session.clone())
+        }));
+        html! {
+            <button type="button" class="button is-icon" aria-label={name} title={name} disabled={session.neighbour(index, way).is_none()} {onclick}>{ icon.html() }</button>
+        }
+    };
+    let delete = fields.focusing(".is-open > .step-row,.steps-add").button(
+        "Delete",
+        "button",
+        Rc::new(move |session| {
+            session
+                .with_commands(index, &[])
+                .unwrap_or_else(|why| session.reduce(Action::Fail(why)))
+        }),
+    );
+    html! {
+        <div class="step-arrange">
+            { arrow(Way::Back, "Move up", Icon::Up, ".step-arrange > :first-child:enabled,.is-open > .step-row") }
+            { arrow(Way::Forward, "Move down", Icon::Down, ".step-arrange > :nth-child(2):enabled,.is-open > .step-row") }
+            { delete }
+        </div>
+    }
+}
+
+fn automatic_captions(run: &SharedRun) -> Vec<String> {
+    let (steps, mut cursor) = (&run.index().steps, run.get().cursor());
+    let captions = steps.all().iter().take(MOST_CAPTIONS).map(|step| {
+        cursor.seek(&run.get(), steps.rest(step));
+        let caption = run.caption(cursor.view(), Some(step.record));
+        caption.filter(|it| !it.is_narrated).map(|it| it.text).unwrap_or_default()
+    });
+    captions.collect()
+}

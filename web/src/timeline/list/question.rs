@@ -1,0 +1,180 @@
+//! The form of the open step: whether students watch it, predict it or do it, and its texts.
+
+use std::rc::Rc;
+
+use dynamo_lessons::results::describe;
+use yew::prelude::*;
+
+use super::fields::Fields;
+use crate::kit::fields::{Field, use_select};
+use crate::run::outline::{Item, Outline, Role};
+use crate::run::shared::SharedRun;
+
+/// A prediction has at most so many options.
+const MOST_OPTIONS: usize = 8;
+const ROLES: [(Role, &str); 3] = [
+    (Role::Watch, "Students watch"),
+    (Role::Predict, "Predict"),
+    (Role::Exercise, "Do it themselves"),
+];
+
+#[derive(PartialEq, Properties)]
+pub struct QuestionFormProps {
+    pub fields: Fields,
+    pub outline: Rc<Outline>,
+    pub run: SharedRun,
+    pub index: usize,
+    /// Why its exercise does not work.
+    pub defect: Option<&'static str>,
+    /// The caption that it has without the author's.
+    pub automatic: String,
+}
+
+type Change = Rc<dyn Fn(&mut Outline, &SharedRun, String)>;
+
+#[component]
+pub fn QuestionForm(props: &QuestionFormProps) -> Html {
+    let QuestionFormProps { fields, outline, run, defect, automatic, .. } = props;
+    let (index, item) = (props.index, &outline.items[props.index]);
+    let question = &item.question;
+    let on = |fields: &Fields, change: Change| {
+        let (fields, run) = (fields.clone(), run.clone());
+        Callback::from(move |text: String| {
+            fields.apply(&|it| {
+                it.with_outline(&|outline| change(outline, &run, text.clone()), false)
+            });
+        })
+    };
+    let input =
+        |name: &str, value: &str, placeholder: &str, part: Rc<dyn Fn(&mut Item) -> &mut String>| {
+            fields.input(
+                &format!("step-{index}-{name}"),
+                value,
+                placeholder,
+                Rc::new(move |session, text, continues| {
+                    session
+                        .with_outline(&|it| part(&mut it.items[index]).clone_from(&text), continues)
+                }),
+            )
+        };
+    let field = |name: &str, label, control| {
+        Field { id: &format!("step-{index}-{name}"), label, ..Field::default() }.around(control)
+    };
+    let text = |name, label, value: &str, placeholder, part: fn(&mut Item) -> &mut String| {
+        field(name, label, input(name, value, placeholder, Rc::new(part)))
+    };
+    let goal = use_select(
+        question.goal.clone(),
+        on(fields, Rc::new(move |it, _, goal| it.items[index].question.goal = goal)),
+    );
+    let first = outline.beginning(index).to_string();
+    let begins = use_select(
+        first.clone(),
+        on(fields, Rc::new(move |it, _, first| it.begin(index, first.parse().unwrap_or(index)))),
+    );
+    let select = |name,
+                  label,
+                  (node, onchange): (NodeRef, Callback<Event>),
+                  now: &str,
+                  of: Vec<(String, String)>| {
+        field(
+            name,
+            label,
+            html! {
+                <select ref={node} id={format!("step-{index}-{name}")} class="input" {onchange}>
+                    { for of.into_iter().map(|(value, name)| html! { <option selected={value == now} value={value.clone()}>{ name }</option> }) }
+                </select>
+            },
+        )
+    };
+
+    let mut parts = Vec::new();
+    match question.role {
+        Role::Watch => {}
+        Role::Predict => {
+            parts.push(text(
+                "prompt",
+                "Question",
+                &question.prompt,
+                "What will happen next?",
+                |it| &mut it.question.prompt,
+            ));
+            let options = question.options.iter().enumerate().map(|(number, (is_right, value))| {
+                let (name, id) = (format!("Option {}", number + 1), format!("option-{number}"));
+                let toggle = on(fields, Rc::new(move |it, _, _| it.items[index].question.options[number].0 ^= true));
+                html! {
+                    <div class="step-option">
+                        <input type="checkbox" aria-label={format!("{name} is correct")} checked={*is_right} onchange={toggle.reform(|_| String::new())} />
+                        <label class="hidden" for={format!("step-{index}-{id}")}>{ &name }</label>
+                        { input(&id, value, &name, Rc::new(move |it| &mut it.question.options[number].1)) }
+                    </div>
+                }
+            });
+            let add = on(
+                &fields.focusing(".step-option:last-of-type > .input"),
+                Rc::new(move |it, _, text| it.items[index].question.options.push((false, text))),
+            );
+            parts.push(html! {
+                <fieldset key="options" class="step-options">
+                    <legend>{ "Options: tick the correct ones" }</legend>
+                    { for options }
+                    if question.options.len() < MOST_OPTIONS {
+                        <button type="button" class="link" onclick={add.reform(|_| String::new())}>{ "Add an option" }</button>
+                    }
+                </fieldset>
+            });
+        }
+        Role::Exercise => {
+            parts.push(text(
+                "prompt",
+                "Task",
+                &question.prompt,
+                "What should students make happen?",
+                |it| &mut it.question.prompt,
+            ));
+            let mut goals = outline.goals(index, run);
+            if !goals.contains(&question.goal) {
+                goals.insert(0, question.goal.clone());
+            }
+            let name = |line: &str| describe(line, &run.get().script().setup).unwrap_or_default();
+            let goals = goals.into_iter().map(|it| (it.clone(), name(&it))).collect();
+            parts.push(select("goal", "Solved when", goal, &question.goal, goals));
+            let steps = outline.beginnings(index).into_iter().map(|it| {
+                (it.to_string(), format!("Step {}: {}", it + 1, run.index().steps.all()[it].label))
+            });
+            let steps: Vec<_> = steps.collect();
+            if steps.len() > 1 {
+                parts.push(select("first", "Students take over at", begins, &first, steps));
+            }
+            parts
+                .push(text("hint", "Hint", &question.hint, "Optional", |it| &mut it.question.hint));
+        }
+    }
+    let label = if question.role == Role::Watch { "Caption" } else { "Caption after the answer" };
+    parts.push(text("caption", label, &item.caption, automatic, |it| &mut it.caption));
+
+    let verdict = match (defect.or(outline.omission(index)), question.role) {
+        (Some(why), _) => Some(("is-flawed", why.to_string())),
+        (None, Role::Exercise) => {
+            Some(("is-good", "Your clicks solve it, and waiting does not.".into()))
+        }
+        (None, _) => outline
+            .exercise_of(index)
+            .map(|it| ("", format!("Students do this themselves, as part of step {}.", it + 1))),
+    };
+    let roles = ROLES.map(|(role, name)| {
+        let assign = on(fields, Rc::new(move |it, run, _| it.assign(index, role, run)));
+        html! {
+            <label><input type="radio" name="step-role" checked={role == question.role} onchange={assign.reform(|_| String::new())} />{ name }</label>
+        }
+    });
+    html! {
+        <div class="step-form">
+            <div class="segments" role="radiogroup" aria-label="What students do">{ for roles }</div>
+            <>{ for parts }</>
+            <div role="status">
+                if let Some((class, text)) = verdict { <p class={classes!("step-verdict", class)}>{ text }</p> }
+            </div>
+        </div>
+    }
+}
