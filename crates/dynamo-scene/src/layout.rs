@@ -9,6 +9,7 @@
 //! detail, and its text keeps its size.
 
 pub(crate) mod area;
+mod arrange;
 mod clients;
 pub(crate) mod detail;
 mod nodes;

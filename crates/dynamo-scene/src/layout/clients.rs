@@ -9,7 +9,7 @@ use dynamo_sim::View;
 use super::area::Area;
 use super::detail::Detail;
 use super::nodes::OVERLAP;
-use super::plan::Plan;
+use super::plan::{Place, Plan};
 use super::{MARGIN, turn};
 use crate::network;
 
@@ -17,22 +17,6 @@ use crate::network;
 const GAP: f64 = 5.0;
 /// A client is near a node within this angle of the node's sector, which then bends to include it.
 const NEAR: f64 = 0.3;
-
-/// The room of a client. It fills it from the top.
-#[derive(Clone, Copy)]
-pub(crate) struct Place {
-    pub area: Area,
-    pub detail: Detail,
-    /// Whether there was no room left, so that only its messages are drawn.
-    pub is_hidden: bool,
-}
-
-impl Place {
-    /// The area of a client with one chip and one note.
-    pub fn usual(&self) -> Area {
-        self.area.upper(self.detail.usual().1 + 14.0)
-    }
-}
 
 pub(super) fn place(view: &View, plan: &Plan) -> Map<ClientId, Place> {
     use Detail::{Large, Letters, Mini, Name, Number, Small};

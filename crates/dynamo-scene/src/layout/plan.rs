@@ -3,22 +3,16 @@
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use dynamo_core::collections::{Map, map};
+use dynamo_core::collections::Map;
 use dynamo_core::{ClientId, Endpoint, NodeId};
-use dynamo_sim::View;
 
-use super::area::Area;
-pub(crate) use super::clients::Place;
+use super::area::{Area, contains};
 use super::detail::Detail;
 pub(crate) use super::nodes::Form;
-use super::regions::{self, Region};
-use super::{Size, Spot, Way, arc, around, bearing, clients, nodes, way};
+use super::{Size, Spot, Way, arc, around, bearing, way};
 use crate::network::Sides;
 use crate::overview::Mode;
 use crate::shape::Point;
-
-/// With more messages in flight than this, their ways do not go around nodes.
-const MOST_ROUTED: usize = 40;
 
 pub(crate) struct Plan {
     pub size: Size,
@@ -37,40 +31,42 @@ pub(crate) struct Plan {
     pub clients: Map<ClientId, Place>,
     pub sides: Sides,
     pub regions: Vec<Region>,
-    is_routed: bool,
+    pub(super) is_routed: bool,
+}
+
+/// The room of a client. It fills it from the top.
+#[derive(Clone, Copy)]
+pub(crate) struct Place {
+    pub area: Area,
+    pub detail: Detail,
+    /// Whether there was no room left, so that only its messages are drawn.
+    pub is_hidden: bool,
+}
+
+impl Place {
+    /// The area of a client with one chip and one note.
+    pub fn usual(&self) -> Area {
+        self.area.upper(self.detail.usual().1 + 14.0)
+    }
+}
+
+/// A sector of the picture that belongs to one side of a partition.
+pub(crate) struct Region {
+    pub side: usize,
+    /// The angle of the line between it and the region before it.
+    pub angle: f64,
+    /// That line, from the inside to the edge of the picture.
+    pub boundary: [Point; 4],
+    pub outline: Vec<Point>,
+}
+
+impl Region {
+    pub fn contains(&self, at: Point) -> bool {
+        contains(&self.outline, at)
+    }
 }
 
 impl Plan {
-    pub fn of(view: &View, size: Size) -> Self {
-        let nodes::Nodes { form, detail, centre, band, half, rim, orbit, seats } =
-            nodes::place(view, size);
-        let spot =
-            |it: &nodes::Seat| Spot { at: around(centre, it.angle, it.orbit), angle: it.token };
-        let mut plan = Plan {
-            size,
-            form,
-            detail,
-            centre,
-            band,
-            half,
-            rim,
-            orbit,
-            nodes: map(seats.iter().map(|seat| (seat.node, spot(seat)))),
-            order: seats.iter().map(|seat| (seat.angle, seat.node)).collect(),
-            clients: Map::new(),
-            sides: Sides::of(view),
-            regions: Vec::new(),
-            // The arrows of the other modes must not bend with the number of messages.
-            is_routed: detail.has_body()
-                && (size.mode != Mode::Key || view.flights.len() <= MOST_ROUTED),
-        };
-        if size.mode == Mode::Key {
-            plan.clients = clients::place(view, &plan);
-        }
-        plan.regions = regions::place(view, &plan);
-        plan
-    }
-
     pub fn polar(&self, angle: f64, radius: f64) -> Point {
         around(self.centre, angle, radius)
     }

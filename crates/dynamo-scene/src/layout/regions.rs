@@ -8,8 +8,8 @@ use core::f64::consts::TAU;
 
 use dynamo_sim::View;
 
-use super::area::{Area, contains};
-use super::plan::Plan;
+use super::area::Area;
+use super::plan::{Place, Plan, Region};
 use super::{around, clockwise, turn};
 use crate::overview::Mode;
 use crate::shape::Point;
@@ -33,21 +33,6 @@ fn bends(angle: f64) -> impl Iterator<Item = Bend> {
     TURNS.into_iter().map(|it| (1.0, it)).chain(inside)
 }
 
-pub(crate) struct Region {
-    pub side: usize,
-    /// The angle of the line between it and the region before it.
-    pub angle: f64,
-    /// That line, from the inside to the edge of the picture.
-    pub boundary: [Point; 4],
-    pub outline: Vec<Point>,
-}
-
-impl Region {
-    pub fn contains(&self, at: Point) -> bool {
-        contains(&self.outline, at)
-    }
-}
-
 /// The regions clockwise; none if all nodes are on one side.
 pub(super) fn place(view: &View, plan: &Plan) -> Vec<Region> {
     let (order, count) = (&plan.order, plan.order.len());
@@ -67,7 +52,7 @@ pub(super) fn place(view: &View, plan: &Plan) -> Vec<Region> {
             let astray = |bend: &Bend| {
                 chosen[index] = *bend;
                 let regions = regions(plan, &starts, &chosen);
-                let is_astray = |(place, sides): &(&super::clients::Place, &Vec<usize>)| {
+                let is_astray = |(place, sides): &(&Place, &Vec<usize>)| {
                     let side = side_of(&regions, &place.usual());
                     side.is_none_or(|it| !sides.is_empty() && !sides.contains(&it))
                 };

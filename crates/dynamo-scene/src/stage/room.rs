@@ -3,8 +3,7 @@
 use alloc::vec::Vec;
 
 use crate::layout::area::Area;
-use crate::layout::plan::Plan;
-use crate::layout::regions::Region;
+use crate::layout::plan::{Plan, Region};
 use crate::shape::Point;
 
 /// The size of a finger.

@@ -1,0 +1,46 @@
+//! Makes a [`Plan`]: places the nodes, then the clients, then the regions of a partition.
+
+use alloc::vec::Vec;
+
+use dynamo_core::collections::{Map, map};
+use dynamo_sim::View;
+
+use super::plan::Plan;
+use super::{Size, Spot, around, clients, nodes, regions};
+use crate::network::Sides;
+use crate::overview::Mode;
+
+/// With more messages in flight than this, their ways do not go around nodes.
+const MOST_ROUTED: usize = 40;
+
+impl Plan {
+    pub fn of(view: &View, size: Size) -> Self {
+        let nodes::Nodes { form, detail, centre, band, half, rim, orbit, seats } =
+            nodes::place(view, size);
+        let spot =
+            |it: &nodes::Seat| Spot { at: around(centre, it.angle, it.orbit), angle: it.token };
+        let mut plan = Plan {
+            size,
+            form,
+            detail,
+            centre,
+            band,
+            half,
+            rim,
+            orbit,
+            nodes: map(seats.iter().map(|seat| (seat.node, spot(seat)))),
+            order: seats.iter().map(|seat| (seat.angle, seat.node)).collect(),
+            clients: Map::new(),
+            sides: Sides::of(view),
+            regions: Vec::new(),
+            // The arrows of the other modes must not bend with the number of messages.
+            is_routed: detail.has_body()
+                && (size.mode != Mode::Key || view.flights.len() <= MOST_ROUTED),
+        };
+        if size.mode == Mode::Key {
+            plan.clients = clients::place(view, &plan);
+        }
+        plan.regions = regions::place(view, &plan);
+        plan
+    }
+}
