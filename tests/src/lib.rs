@@ -21,9 +21,12 @@ pub struct Transcript {
 }
 
 impl Transcript {
-    /// Its script.
+    /// Its script. For an example, that is the page's file of the same name, so the transcript is
+    /// out of date as soon as the two differ.
     pub fn script(&self) -> Script {
-        match self.text.parse() {
+        let examples = Path::new(env!("CARGO_MANIFEST_DIR")).join("../web/src/run/famous");
+        let example = fs::read_to_string(examples.join(format!("{}.txt", self.name)));
+        match example.as_ref().unwrap_or(&self.text).parse() {
             Ok(script) => script,
             Err(error) => panic!("{}: {error}", self.path.display()),
         }

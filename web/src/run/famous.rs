@@ -1,5 +1,5 @@
-//! The gallery of ready-made runs. Each is a transcript from `tests/transcripts` or, if a workload
-//! would make that too long, a script in `famous/`.
+//! The gallery of ready-made runs. Their scripts are in `famous/`. Most have a transcript of the same
+//! name in `tests/transcripts`, which `cargo xtask transcripts --write` generates from the script.
 
 use dynamo_lab::health::variant::Variant;
 use dynamo_sim::{Script, Time};
@@ -20,18 +20,11 @@ pub struct Famous {
     pub staging: Option<Staging>,
 }
 
-/// Makes a run of the gallery from a name and a transcript. The recorded events are cut off at
-/// compile time: the page plays the script anyway, and they would only make the download larger.
+/// An example, from its name and the name of its script.
 macro_rules! famous {
-    ($name:literal, $transcript:literal) => {{
-        const TRANSCRIPT: &[u8] =
-            include_bytes!(concat!("../../../tests/transcripts/", $transcript, ".txt"));
-        const SCRIPT: [u8; script_length(TRANSCRIPT)] = head(TRANSCRIPT);
-        match std::str::from_utf8(&SCRIPT) {
-            Ok(script) => Famous { name: $name, script, staging: None },
-            Err(_) => panic!("a transcript is text"),
-        }
-    }};
+    ($name:literal, $file:literal) => {
+        Famous { name: $name, script: include_str!(concat!("famous/", $file, ".txt")), staging: None }
+    };
 }
 
 /// The same traffic and partition under a sloppy and a strict quorum.
@@ -100,7 +93,7 @@ pub const RUNS: [Famous; 21] = [
 ];
 
 /// Examples with one decision changed, each under the name of its example and with the label of
-/// its button. They are transcripts too, so their stories are checked like the others.
+/// its button. They have transcripts too, so their stories are checked like the others.
 const VARIATIONS: [(&str, Famous); 5] = [
     (
         say::examples::TRY_UNLIMITED_WINDOW,
@@ -198,29 +191,6 @@ impl Famous {
     }
 }
 
-/// The length of the script in a transcript: it ends before the line that begins with `----`.
-const fn script_length(transcript: &[u8]) -> usize {
-    let mut at = 1;
-    while at + 4 <= transcript.len() {
-        let (_, here) = transcript.split_at(at);
-        if transcript[at - 1] == b'\n' && matches!(here, [b'-', b'-', b'-', b'-', ..]) {
-            return at;
-        }
-        at += 1;
-    }
-    transcript.len()
-}
-
-const fn head<const LENGTH: usize>(bytes: &[u8]) -> [u8; LENGTH] {
-    let mut head = [0; LENGTH];
-    let mut at = 0;
-    while at < LENGTH {
-        head[at] = bytes[at];
-        at += 1;
-    }
-    head
-}
-
 #[cfg(test)]
 mod tests {
     use dynamo_sim::script::{Cut, SETTINGS};
@@ -299,7 +269,7 @@ mod tests {
         for run in all() {
             let script: Script = run.script.parse().expect("a script");
             assert_eq!(script.title(), Some(run.title()));
-            assert_eq!(script.to_string(), run.script, "nothing is cut off");
+            assert_eq!(script.to_string(), run.script);
             assert!(run.title().len() <= 40, "{}", run.title());
             assert!((40..400).contains(&run.about().len()), "{}", run.about());
             assert!(!script.expect.is_empty(), "{}: a checked claim", run.title());
