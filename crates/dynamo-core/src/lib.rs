@@ -129,6 +129,7 @@ extern crate alloc;
 pub mod clock;
 pub mod collections;
 pub mod config;
+mod deprecated;
 pub mod effect;
 pub mod fact;
 pub mod id;

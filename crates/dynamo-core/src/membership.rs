@@ -491,10 +491,4 @@ impl Membership {
         let all = moves_at(&self.ring, &pending.next, &pending.removed, self.n, at);
         all.into_iter().filter(|(from, _)| *from == source).map(|(_, to)| to).collect()
     }
-
-    /// The old name of [`Membership::new_owners`].
-    #[deprecated(note = "use `new_owners`")]
-    pub fn takers(&self, source: NodeId, key: &Key) -> Vec<NodeId> {
-        self.new_owners(source, key)
-    }
 }

@@ -45,25 +45,8 @@ use buffer::Durability;
 use disk::Continuation;
 use retry::Attempt;
 
-/// The old place of a setting.
-#[deprecated(note = "use `dynamo_core::config`")]
-pub mod choice {
-    pub use crate::config::CoordinatorChoice;
-}
-
-/// The old names of failure detection.
-#[deprecated(note = "use `dynamo_core::node::detector` and `dynamo_core::Detector`")]
-pub mod opinion {
-    pub use super::detector::FailureDetector as Opinions;
-    pub use crate::config::Detector;
-
-    /// A node that did not answer. Nothing returns this any more.
-    #[derive(Clone, Debug)]
-    pub struct Suspect {
-        /// When it began to seem down.
-        pub since: crate::LocalTime,
-    }
-}
+#[allow(deprecated, reason = "released paths")]
+pub use crate::deprecated::{choice, opinion};
 
 /// A storage node: all that it knows, but none of the data on its disk.
 #[derive(Clone, Debug)]

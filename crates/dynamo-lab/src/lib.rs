@@ -34,6 +34,7 @@ extern crate alloc;
 pub mod cluster;
 pub mod coverage;
 pub mod csv;
+mod deprecated;
 pub mod experiment;
 pub mod failure;
 pub mod goal;

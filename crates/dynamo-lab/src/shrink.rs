@@ -5,12 +5,15 @@
 //! other message.
 
 use alloc::format;
-use alloc::string::{String, ToString};
+use alloc::string::ToString;
 use alloc::vec::Vec;
 
 use dynamo_core::Quorum;
-use dynamo_sim::script::{Expectation, FIELDS, OperationCommand, Trigger};
+use dynamo_sim::script::{FIELDS, OperationCommand, Trigger};
 use dynamo_sim::{Command, Moment, Script, Setup, Time};
+
+#[allow(deprecated, reason = "released paths")]
+pub use crate::deprecated::label;
 
 struct Shrinker<F> {
     best: Script,
@@ -162,12 +165,4 @@ fn rename_nodes(script: &Script, nodes: u16, first: u16) -> Option<Script> {
         false => line.to_string(),
     });
     lines.collect::<Vec<_>>().join("\n").parse().ok()
-}
-
-/// Gives a small run its comment, and the expectation that it does not meet.
-#[deprecated = "a minimized script often ends before its check can be `ok`"]
-pub fn label(mut script: Script, check: &str, about: String) -> Script {
-    script.about = Vec::from([about]);
-    script.expect = Vec::from([Expectation { check: check.to_string(), status: "ok".into() }]);
-    script
 }

@@ -23,6 +23,9 @@ use crate::phrases::{listed, machines, shortened, tone};
 use crate::pick::Pick;
 use crate::shape::{Anchor, Item, Point, Shape};
 
+#[allow(deprecated, reason = "released paths")]
+pub use crate::deprecated::stage::difference_marks as marks;
+
 /// Something that each of two runs has, and in which they can differ.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Aspect {
@@ -281,11 +284,6 @@ fn became(view: &RequestView, letters: &Letters, names: Names<'_>) -> String {
 }
 
 /// Marks whatever differs on a ring: the nodes and the clients that have to do with it.
-pub fn marks(view: &View, differences: &[Aspect]) -> Vec<Item> {
-    marks_at(view, Size::default(), differences)
-}
-
-/// The same in a picture of some size.
 #[doc(hidden)]
 pub fn marks_at(view: &View, size: Size, differences: &[Aspect]) -> Vec<Item> {
     let plan = Plan::of(view, size);
@@ -393,8 +391,10 @@ mod tests {
         let (one, other) = (at(&one, 600), at(&other, 600));
         let differences = differences(&one, &other);
         for view in [&one, &other] {
-            let ids: Vec<String> =
-                marks(view, &differences).into_iter().map(|item| item.id).collect();
+            let ids: Vec<String> = marks_at(view, Size::default(), &differences)
+                .into_iter()
+                .map(|item| item.id)
+                .collect();
             assert_eq!(ids, ["twin.n5.badge", "twin.n5.sign"]);
         }
     }

@@ -2,7 +2,8 @@
 //! hashes, what an operation cost.
 
 pub mod cost;
-pub mod descent;
 pub mod exchange;
 pub mod history;
-pub mod rail;
+
+#[allow(deprecated, reason = "released paths")]
+pub use crate::deprecated::{descent, rail};

@@ -15,7 +15,7 @@ pub(crate) mod detail;
 mod nodes;
 pub(crate) mod plan;
 pub(crate) mod regions;
-mod way;
+pub(crate) mod way;
 
 use alloc::format;
 use alloc::string::String;
@@ -23,7 +23,7 @@ use alloc::vec::Vec;
 use core::f64::consts::TAU;
 use dynamo_core::collections::{Map, map};
 
-use dynamo_core::{ClientId, Endpoint, NodeId, Position};
+use dynamo_core::{ClientId, NodeId, Position};
 use dynamo_sim::View;
 
 use crate::overview::Mode;
@@ -31,6 +31,9 @@ use crate::shape::{Point, number, place};
 use area::Area;
 pub(crate) use detail::Detail;
 pub use way::Way;
+
+#[allow(deprecated, reason = "released paths")]
+pub use crate::deprecated::stage::{CLIENTS, polar};
 
 /// The width of a scene of the default size.
 pub const WIDTH: f64 = 700.0;
@@ -40,10 +43,6 @@ pub const HEIGHT: f64 = 620.0;
 pub const CENTRE: Point = Point::new(350.0, 320.0);
 /// The radius of the ring at the default size.
 pub const BAND: f64 = 232.0;
-/// The height of a row below the ring.
-#[deprecated = "Clients are drawn on their side of a partition: use `Layout::clients`."]
-pub const CLIENTS: f64 = 592.0;
-
 /// The distance that everything keeps from the edge of the picture.
 pub(crate) const MARGIN: f64 = 4.0;
 
@@ -84,11 +83,6 @@ impl Default for Size {
     fn default() -> Self {
         Size::new(WIDTH, HEIGHT)
     }
-}
-
-/// A place at an angle and a distance from [`CENTRE`].
-pub fn polar(angle: f64, radius: f64) -> Point {
-    around(CENTRE, angle, radius)
 }
 
 /// The angle of a position on the ring.
@@ -214,40 +208,6 @@ impl Layout {
             nodes: plan.nodes,
         }
     }
-
-    /// Whether nodes are drawn at their tokens.
-    pub fn is_on_ring(&self) -> bool {
-        self.orbit >= self.band()
-    }
-
-    /// The radius of the ring.
-    pub fn band(&self) -> f64 {
-        BAND
-    }
-
-    /// Whether the nodes stand so close that their values are left out.
-    pub fn is_crowded(&self) -> bool {
-        self.radius < Detail::Small.reach()
-    }
-
-    /// Whether a node has room for its name.
-    pub fn holds_names(&self) -> bool {
-        self.radius >= Detail::Name.reach()
-    }
-
-    /// The place of a node or a client, and how far it reaches.
-    pub fn rim(&self, endpoint: Endpoint) -> Option<(Point, f64)> {
-        match endpoint {
-            Endpoint::Node(node) => self.nodes.get(&node).map(|spot| (spot.at, self.radius)),
-            Endpoint::Client(client) => self.clients.get(&client).map(|at| (*at, 2.0)),
-        }
-    }
-
-    /// A way from rim to rim; none if one of them is not on the stage.
-    pub fn way(&self, from: Endpoint, to: Endpoint) -> Option<Way> {
-        let area = |it| self.rim(it).map(|(at, radius)| Area::new(at, (radius, radius)));
-        Way::between(area(from)?, area(to)?, CENTRE, way::bends(from, to).next()?)
-    }
 }
 
 #[cfg(test)]
@@ -258,6 +218,6 @@ mod tests {
     fn the_ring_starts_at_the_top_and_runs_clockwise() {
         assert_eq!(angle_of(Position(0)), 0.0);
         assert!((angle_of(Position(1 << 126)) - TAU / 4.0).abs() < 1e-9);
-        assert!(polar(TAU / 4.0, 10.0).x > CENTRE.x);
+        assert!(around(CENTRE, TAU / 4.0, 10.0).x > CENTRE.x);
     }
 }

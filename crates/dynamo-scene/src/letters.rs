@@ -9,6 +9,9 @@ use dynamo_core::node::get::GetOutcome;
 use dynamo_core::{Key, Message, RequestId, Versions};
 use dynamo_sim::View;
 
+#[allow(deprecated, reason = "released paths")]
+pub use crate::deprecated::words::spelled;
+
 /// How many hues there are before they repeat; the letter tells apart what the hue does not.
 pub const HUES: usize = 8;
 
@@ -117,12 +120,6 @@ impl Letters {
             | Message::RangeConfirm(_) => Vec::new(),
         }
     }
-}
-
-/// Letters in a row, `A B`.
-pub fn spelled(numbers: &[usize]) -> String {
-    let letters: Vec<String> = numbers.iter().map(|number| letter(*number)).collect();
-    letters.join(" ")
 }
 
 #[cfg(test)]

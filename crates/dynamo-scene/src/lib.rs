@@ -17,6 +17,7 @@
 //!
 //! | Module | Contents |
 //! |---|---|
+//! | `deprecated` | released items that are no longer used; other modules only export them |
 //! | `ladder`, `search`, `canvas` | the message diagram; anti-entropy as a search; the shapes of both |
 //! | `words` | captions, explanations and other descriptions |
 //! | `steps` | a run as steps with captions; an explanation as steps |
@@ -37,6 +38,7 @@ extern crate alloc;
 mod canvas;
 pub mod chart;
 pub mod compare;
+mod deprecated;
 #[doc(hidden)]
 pub mod excerpt;
 #[doc(hidden)]
@@ -67,19 +69,25 @@ pub mod steps;
 pub mod svg;
 pub mod words;
 
-pub use inspect::{cost, exchange, history, rail};
-pub use ladder::Ladder;
+pub use inspect::{cost, exchange, history};
 pub use letters::Letters;
 pub use palette::node_class;
 pub use pick::Pick;
 pub use shape::{Item, Shape, Touch};
 pub use stage::belief as eyes;
 pub use stage::{
-    Knife, LAYERS, Lasso, Layer, NoCut, Stops, cut_off, in_crowd, is_crowd, is_same_ring, knife,
-    lasso, layers, marks, seen, stage,
+    Knife, LAYERS, Lasso, Layer, NoCut, Stops, cut_off, is_crowd, is_same_ring, layers, seen, stage,
 };
-pub use words::captions::{Caption, caption, latest};
+pub use words::captions::{Caption, caption};
 pub use words::{badges, captions, machines, members};
+
+#[allow(deprecated, reason = "released paths")]
+pub use deprecated::{
+    ladder::Ladder,
+    rail,
+    stage::{in_crowd, knife, lasso, marks},
+    words::latest,
+};
 
 /// The style sheet for [`svg::document`], in light and dark. Without one, every shape is black.
 // The page links these files, and should not be compiled again when one changes.
@@ -92,6 +100,7 @@ pub const STYLE: &str = concat!(
 
 /// Why something happened: in words, and on the ring.
 pub mod why {
-    pub use crate::stage::on_the_ring;
-    pub use crate::words::causes::{Told, numbered, told, told_named};
+    #[allow(deprecated, reason = "released paths")]
+    pub use crate::deprecated::{stage::on_the_ring, words::told};
+    pub use crate::words::causes::{Told, numbered, told_named};
 }

@@ -17,16 +17,16 @@ mod text;
 pub(crate) mod told;
 pub mod until;
 
-pub use checks::{CheckWords, check, settled, status};
-pub use commands::{command_help, refused, refused_named, workload};
-pub use ends::{Tone, ended, ended_after, ended_after_named, refusal, tone};
-pub use faults::{disk_fault, fault_section, machine_fault, recovery, recovery_found};
+pub use checks::{CheckWords, check, status};
+pub use commands::{command_help, refused_named, workload};
+pub use ends::{Tone, ended_after_named, refusal, tone};
+pub use faults::{fault_section, recovery_found};
 pub use messages::{KindWords, kind, loss};
 pub use names::Names;
 
 pub use text::{instant, length};
 
 pub(crate) use commands::command_words;
-pub(crate) use faults::disk_fault_named;
+pub(crate) use faults::{disk_fault_named, machine_fault_named};
 pub(crate) use messages::{label, message_title};
 pub(crate) use text::{isolated, key_words, listed, shortened};

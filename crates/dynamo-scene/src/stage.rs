@@ -64,12 +64,11 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use dynamo_core::{Key, NodeId, RequestId};
-use dynamo_sim::{Trace, TraceEvent, View};
+use dynamo_sim::View;
 
 use crate::layout::Size;
 use crate::layout::plan::Plan;
 use crate::overview::Overview;
-use crate::phrases::told::Told;
 use crate::pick::Pick;
 use crate::shape::Item;
 use board::Board;
@@ -77,11 +76,11 @@ use preference::Walk;
 use scene::Scene;
 use spokes::Spokes;
 
-pub use crowd::{in_crowd, is_crowd};
+pub use crowd::is_crowd;
 #[doc(hidden)]
 pub use held::{GET_THROUGH, RELEASE, behind_held};
-pub use knife::{Knife, knife};
-pub use lasso::{Lasso, NoCut, Stops, cut_off, lasso, marks};
+pub use knife::Knife;
+pub use lasso::{Lasso, NoCut, Stops, cut_off};
 #[doc(hidden)]
 pub use quorum::{Counted, Quorums, counted};
 #[doc(hidden)]
@@ -92,6 +91,9 @@ pub use text::{fitted, text_width};
 pub use {crowd::in_crowd_at, knife::knife_at, stops::POWER, trail::Trail};
 #[doc(hidden)]
 pub use {lasso::lasso_at, lasso::marks_at};
+
+#[allow(deprecated, reason = "released paths")]
+pub use crate::deprecated::stage::{in_crowd, knife, lasso, marks, on_the_ring};
 
 /// A view as shapes, from the back to the front. The versions of the key in focus give the hues;
 /// what is picked is marked.
@@ -107,24 +109,6 @@ pub fn seen(
     pick: Option<&Pick>,
 ) -> Vec<Item> {
     layers(LAYERS, view, eyes, focus, pick).into_iter().flatten().collect()
-}
-
-/// What an explanation adds to the ring of a view: the nodes that counted for the last request in it.
-pub fn on_the_ring(view: &View, trace: &Trace, told: &[Told]) -> Vec<Item> {
-    let last = told.iter().rev().find_map(|it| match trace.get(it.id)?.event {
-        TraceEvent::OperationEnded { request, .. } => view.requests.get(&request),
-        _ => None,
-    });
-    let Some(started) = last.map(|it| &it.started) else { return Vec::new() };
-    let counted = Counted::of(trace, view, started.request);
-    let quorums = match started.access {
-        dynamo_sim::trace::Access::Get { .. } => Quorums { write: None, read: counted },
-        _ => Quorums { write: counted, read: None },
-    };
-    let drawing =
-        Drawing { focus: Some(&started.key), quorums: Some(&quorums), ..Drawing::of(view) };
-    let items = drawing.layers([Layer::Nodes, Layer::Holds]).into_iter().flatten();
-    items.filter(|it| it.class.starts_with("quorum-")).collect()
 }
 
 /// The layers, from the back to the front.
@@ -223,11 +207,6 @@ impl<'a> Drawing<'a> {
             is_typed: false,
             has_power: false,
         }
-    }
-
-    /// Whether a node's tile has its power button on it, and not only on hover.
-    pub fn shows_power(&self) -> bool {
-        self.has_power && Plan::of(self.view, self.size).detail.has_values()
     }
 
     /// Some of its layers.

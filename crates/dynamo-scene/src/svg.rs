@@ -7,10 +7,8 @@ use alloc::vec::Vec;
 use crate::layout::{HEIGHT, WIDTH};
 use crate::shape::{Item, number};
 
-/// The SVG attribute `viewBox` of every scene.
-pub fn view_box() -> String {
-    format!("0 0 {} {}", number(WIDTH), number(HEIGHT))
-}
+#[allow(deprecated, reason = "released paths")]
+pub use crate::deprecated::stage::view_box;
 
 /// The items as an SVG document with this title and this style sheet.
 pub fn document(items: &[Item], title: &str, style: &str) -> String {

@@ -5,5 +5,9 @@ pub mod causes;
 mod source;
 
 pub use crate::phrases::*;
-pub use crate::steps::sentences::{fact, fact_named};
 pub use source::{Life, Source};
+
+#[allow(deprecated, reason = "released paths")]
+pub use crate::deprecated::words::{
+    disk_fault, ended, ended_after, fact, fact_named, machine_fault, recovery, refused, settled,
+};

@@ -1,11 +1,10 @@
 //! Captions, explanations and the message diagram: display names, quorums and membership changes.
 
-use dynamo_core::{Endpoint, NodeId};
-use dynamo_scene::ladder::{Source, USUAL, Window, ladder_named};
+use dynamo_scene::ladder::{Context, Events, Scope, Source};
 use dynamo_scene::words::Names;
 use dynamo_scene::{Letters, Shape, caption, why};
 use dynamo_sim::explain::{Question, explain};
-use dynamo_sim::{Moment, Run, Script, Time, TraceEvent};
+use dynamo_sim::{Moment, Run, Script, TraceEvent};
 
 /// Every caption, the explanation of every result, and the text of a message diagram.
 fn texts(script: Script) -> Vec<String> {
@@ -23,17 +22,11 @@ fn texts(script: Script) -> Vec<String> {
             texts.extend(why::told_named(&source, &chain, names).into_iter().map(|it| it.text));
         }
     }
-    let window = Window {
-        top: Time::ZERO,
-        above: 0.0,
-        level: USUAL,
-        width: 900.0,
-        height: 900.0,
-        lines: (1..=3).map(|it| Endpoint::Node(NodeId(it))).collect(),
-        with_background: true,
-    };
-    let diagram = ladder_named(&source, &window, names);
-    for item in diagram.head.into_iter().chain(diagram.items) {
+    let (key, events) = (view.minted.keys().next(), trace.len().min(3_000));
+    let context =
+        Context { source: &source, names, view: Some(&view), key, events, flag: &|_| None };
+    let diagram = Events::read(&source, Scope::Everything, None, 0..events);
+    for item in diagram.page(&context, 0, (500.0, 2_000.0)).picture.items {
         texts.extend(item.title);
         if let Shape::Text { text, .. } = item.shape {
             texts.push(text);

@@ -6,9 +6,10 @@ mod requests;
 use std::collections::BTreeSet;
 
 use dynamo_core::{Key, NodeId};
-use dynamo_scene::layout::WIDTH;
+use dynamo_scene::layout::{Size, WIDTH};
 use dynamo_scene::shape::{Point, Shape, number};
-use dynamo_scene::{Item, Pick, Touch, caption, in_crowd, latest, stage, svg};
+use dynamo_scene::stage::in_crowd_at;
+use dynamo_scene::{Item, Pick, Touch, caption, stage, svg};
 use dynamo_sim::{Moment, Run, Script, Time, View};
 use expect_test::expect;
 
@@ -94,7 +95,6 @@ fn walk(run: &Run, focus: Option<&Key>, pick: Option<&Pick>, step: usize) {
             assert!(!item.is_stop || item.title.is_some(), "{} has no words", item.id);
             assert!(!item.is_stop || item.touch.is_some(), "{} does nothing", item.id);
         }
-        let _ = latest(run.trace(), cursor.view());
     }
 }
 
@@ -193,8 +193,8 @@ fn a_crowd_of_messages_is_one_shape_for_each_look_and_each_can_still_be_picked()
     let drawn = picked.iter().find(|item| item.id == format!("message.{}", id.0));
     let drawn = drawn.expect("it is drawn by itself while it is picked");
     assert!(drawn.title.is_some());
-    assert_eq!(in_crowd(view, circle(drawn), 0.5), Some(Pick::Message(*id)));
-    assert_eq!(in_crowd(view, Point::new(-500.0, -500.0), 14.0), None);
+    assert_eq!(in_crowd_at(view, Size::default(), circle(drawn), 0.5), Some(Pick::Message(*id)));
+    assert_eq!(in_crowd_at(view, Size::default(), Point::new(-500.0, -500.0), 14.0), None);
 }
 
 #[test]

@@ -2,6 +2,7 @@
 
 use dynamo_core::{EngineKind, Key, NodeId};
 use dynamo_scene::ladder::Source;
+use dynamo_scene::words::Names;
 use dynamo_scene::{Letters, why};
 use dynamo_sim::explain::{Question, explain};
 use dynamo_sim::trace::Ended;
@@ -43,7 +44,7 @@ fn says(run: &Run, key: &str, question: &Question, expected: Expect) {
     let (trace, engine) = (run.trace(), EngineKind::Memory);
     let source = Source { trace, lives: &[], engine, letters: &letters, pick: None, because: &[] };
     let chain = explain(trace, question);
-    let text: String = why::told(&source, &chain)
+    let text: String = why::told_named(&source, &chain, Names::default())
         .iter()
         .map(|told| {
             let time = trace.get(told.id).expect("it exists").moment.time;

@@ -69,6 +69,7 @@ pub mod machine;
 pub mod rate;
 pub mod time;
 
+mod deprecated;
 pub mod explain;
 pub mod history;
 #[doc(hidden)]

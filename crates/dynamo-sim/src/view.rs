@@ -24,7 +24,9 @@ use crate::time::{Moment, Time};
 use crate::trace::{Ended, EventId, Loss, Started};
 pub use by_request::ByRequest;
 pub use tree_diff::{DiffBelow, RangeDiff, TreeDiff};
-pub use trees::TreeView;
+
+#[allow(deprecated, reason = "released paths")]
+pub use crate::deprecated::TreeView;
 
 /// How long an operation counts as just ended.
 pub const LATELY: Duration = Duration::millis(120);

@@ -26,6 +26,8 @@ mod window;
 
 pub use authoring::*;
 pub use basics::*;
+#[allow(deprecated, reason = "released paths")]
+pub use deprecated::{document, famous, nodes};
 pub use examples_texts::*;
 pub use findings::*;
 pub use first_minute::*;
@@ -46,13 +48,6 @@ pub use traffic_texts::*;
 pub use transcripts::*;
 pub use verdicts::*;
 pub use window::*;
-
-/// The title and the story of a famous run, by the title in its script; none where they are told as
-/// they stand there.
-#[must_use]
-pub fn famous(_title: &str) -> Option<(&'static str, &'static str)> {
-    None
-}
 
 /// The translated label and help of a setting, by its name in scripts. `None` selects the text in
 /// the setting's declaration.

@@ -1,4 +1,3 @@
 //! The integration tests, in one binary because each binary is linked with every dependency.
 
-mod document;
 mod vocabulary;

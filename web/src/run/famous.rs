@@ -23,7 +23,11 @@ pub struct Famous {
 /// An example, from its name and the name of its script.
 macro_rules! famous {
     ($name:literal, $file:literal) => {
-        Famous { name: $name, script: include_str!(concat!("famous/", $file, ".txt")), staging: None }
+        Famous {
+            name: $name,
+            script: include_str!(concat!("famous/", $file, ".txt")),
+            staging: None,
+        }
     };
 }
 

@@ -8,7 +8,6 @@ mod loads;
 use crate::kit::sort::InOrder;
 use dynamo_core::collections::sorted;
 use dynamo_core::{ClientId, Endpoint, Fact, Key, NodeId, Operation, Outcome, RequestId};
-use dynamo_scene::ladder::Life;
 use dynamo_scene::overview::Chronicle;
 use dynamo_scene::steps::Steps;
 use dynamo_scene::words::Names;
@@ -48,8 +47,6 @@ pub struct RunIndex {
     pub keys: Vec<Key>,
     /// The records in which two nodes began to compare their trees, in order.
     pub exchanges: Vec<EventId>,
-    /// The starts and crashes of nodes, in order.
-    pub lives: Vec<Life>,
     /// The records of script lines, applied or refused, in order.
     pub acts: Vec<EventId>,
     /// For each of these, how many moments had been told before it.
@@ -224,7 +221,6 @@ impl RunIndex {
     }
 
     fn see(&mut self, trace: &Trace, record: &Record) {
-        self.lives.extend(Life::of(record));
         if let TraceEvent::DiskCompleted { asked, outcome: Outcome::Updated { .. }, .. } =
             &record.event
             && let Some(Operation::Update { slot, request, .. }) = trace.operation(*asked)
@@ -398,11 +394,6 @@ pub fn endpoint_pick(endpoint: Endpoint) -> Pick {
         Endpoint::Node(node) => Pick::Node(node),
         Endpoint::Client(client) => Pick::Client(client),
     }
-}
-
-/// The nodes that the setup names.
-pub fn nodes(run: &Run) -> Vec<NodeId> {
-    (1..=run.script().setup.nodes).map(NodeId).collect()
 }
 
 /// The clients that forms offer: the first three, and all others that the script uses.

@@ -24,8 +24,6 @@ pub enum Preset {
     Tokens(u16),
     /// Lets a new node join.
     AddNode,
-    /// Lets a new node of weight 2 join.
-    AddLargeNode,
     /// Lets a node leave, or removes it if it cannot hand over its keys.
     RemoveNode(NodeId),
     /// Changes the weight of a node. As in Cassandra, it has to leave and join again.
@@ -60,10 +58,7 @@ impl Preset {
                 strategy if strategy == view.ring.strategy() => return Ok(Vec::new()),
                 strategy => membership(Change::Strategy(strategy)),
             },
-            Preset::AddNode | Preset::AddLargeNode => {
-                let weight = if self == Preset::AddNode { 1 } else { 2 };
-                return Ok(vec![partition::join(view, Member { weight, ..new_member(view)? })]);
-            }
+            Preset::AddNode => return Ok(vec![partition::join(view, new_member(view)?)]),
             Preset::RemoveNode(node) if is_running(view, node) => membership(Change::Leave(node)),
             Preset::RemoveNode(node) => membership(Change::Remove(node)),
             Preset::Weight(node, weight) => return reweigh(view, node, weight),

@@ -13,7 +13,6 @@ use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::sort::InOrder;
-use crate::run::flags;
 use crate::run::health::{Report, use_report};
 use crate::run::merge::Merging;
 use crate::run::pair::{Beside, use_beside};
@@ -188,17 +187,6 @@ impl Shown {
     /// order in which the key's puts were stored.
     pub fn version(&self, key: &Key, request: RequestId) -> Option<usize> {
         self.view.minted.get(key)?.iter().position(|minted| *minted == request)
-    }
-
-    /// What is wrong with a request's result at the current time, in at most 16 characters.
-    pub fn flag(&self, request: RequestId) -> Option<String> {
-        self.run.audit().flag(request, self.events).map(|it| flags::label(&self.run, it))
-    }
-
-    /// The short name of a put's dot.
-    pub fn dot(&self, key: &Key, request: RequestId) -> Option<String> {
-        let dot = self.view.requests.get(&request)?.dot?;
-        Some(self.run.index().names.dot(key, &dot))
     }
 
     /// A key's puts so far, oldest first.

@@ -69,7 +69,7 @@ pub fn find(shared: &SharedRun, selection: &Selection, question: &Question) -> W
     let letters = index.letters(key);
     let source = Source {
         trace: run.trace(),
-        lives: &index.lives,
+        lives: &[],
         engine: run.script().setup.config.engine,
         letters: &letters,
         pick: None,

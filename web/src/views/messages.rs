@@ -43,8 +43,7 @@ fn page(
     let (run, index, key) = (sight.run.get(), sight.run.index(), sight.focus.as_ref());
     let (trace, pick, letters) = (run.trace(), sight.pick.as_ref(), &index.letters(key));
     let (view, events, start) = (&*sight.view, sight.events, start(records));
-    let source =
-        &Source { trace, lives: &index.lives, engine: view.engine, letters, pick, because };
+    let source = &Source { trace, lives: &[], engine: view.engine, letters, pick, because };
     let read = read.get_or_init(|| {
         let before = trace.get(EventId(start as u32)).filter(|_| start > 0);
         let before = before.map(|it| run.view_at(it.moment));

@@ -39,6 +39,9 @@ use crate::storage::EngineKind;
 use crate::time::Duration;
 use crate::wire::{self, Hash};
 
+#[allow(deprecated, reason = "released paths")]
+pub use crate::deprecated::{MENDED_AT_ONCE, PATIENCE};
+
 /// The number of tree nodes in one question.
 const NODES_AT_ONCE: usize = 16;
 /// The number of keys that are repaired at one time, so that disks and links have time for clients
@@ -46,13 +49,6 @@ const NODES_AT_ONCE: usize = 16;
 pub const REPAIRS_AT_ONCE: usize = 16;
 /// If a peer is silent for this long, in whole periods, the exchange ends.
 pub const PEER_TIMEOUT: Duration = Duration::seconds(2);
-
-/// The old name of [`REPAIRS_AT_ONCE`].
-#[deprecated(note = "use `REPAIRS_AT_ONCE`")]
-pub const MENDED_AT_ONCE: usize = REPAIRS_AT_ONCE;
-/// The old name of [`PEER_TIMEOUT`].
-#[deprecated(note = "use `PEER_TIMEOUT`")]
-pub const PATIENCE: Duration = PEER_TIMEOUT;
 
 /// A node's trees and its current exchange.
 #[derive(Clone, Debug, Default)]

@@ -3,14 +3,16 @@
 
 use alloc::vec::Vec;
 
-use dynamo_core::collections::sorted;
 use dynamo_core::{
     ClientId, Duration, Endpoint, MessageKind, NodeId, RequestId, Subject, Timer, wire,
 };
 use dynamo_sim::trace::TraceEvent;
 use dynamo_sim::view::RequestView;
 use dynamo_sim::view::requests::Completed;
-use dynamo_sim::{EventId, Time, Trace, View};
+use dynamo_sim::{EventId, Time, Trace};
+
+#[allow(deprecated, reason = "released paths")]
+pub use crate::deprecated::percentiles::{Percentiles, Sort, percentiles};
 
 /// The paper's target for the slowest of a thousand operations.
 pub const TARGET: Duration = Duration::millis(300);
@@ -142,48 +144,6 @@ pub fn longest(waits: &[Wait]) -> Option<&Wait> {
     waits.iter().max_by_key(|wait| wait.length())
 }
 
-/// Reads or writes.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Sort {
-    /// Reads.
-    Gets,
-    /// Writes, deletions included.
-    Puts,
-}
-
-/// How long successful operations took, by nearest rank.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Percentiles {
-    /// How many ended.
-    pub ended: usize,
-    /// How many of them failed or ended unknown.
-    pub failed: usize,
-    /// Half of them took no longer.
-    pub p50: Duration,
-    /// 99 of 100 took no longer.
-    pub p99: Duration,
-    /// 999 of 1000 took no longer.
-    pub p999: Duration,
-    /// How many took longer than the target, failed or not.
-    pub missed: usize,
-}
-
-/// The exact latencies of the operations of one sort that have succeeded so far, if there are any.
-#[deprecated(note = "use `dynamo_lab::health::Timeline`, whose figures the page and the CLI show")]
-pub fn percentiles(view: &View, sort: Sort) -> Option<Percentiles> {
-    let all = view.requests.values().filter_map(|it| Completed::of(it));
-    let all: Vec<Completed> = all.filter(|it| it.is_get == (sort == Sort::Gets)).collect();
-    let times = sorted(all.iter().filter_map(|it| Some(it.latency()?.as_micros())).collect());
-    let (ended, failed) = (all.len(), all.len() - times.len());
-    let rank = |thousandths: usize| {
-        let rank = (times.len() * thousandths).div_ceil(1_000).max(1);
-        times.get(rank - 1).map(|micros| Duration::micros(*micros))
-    };
-    let missed = all.iter().filter(|it| it.waited > TARGET).count();
-    let (p50, p99, p999) = (rank(500)?, rank(990)?, rank(999)?);
-    Some(Percentiles { ended, failed, p50, p99, p999, missed })
-}
-
 /// Where a length of time stands on a line from 1 ms to 10 s on which every tenfold is as long, in
 /// percent.
 pub fn place(length: Duration) -> f64 {
@@ -198,10 +158,7 @@ pub fn length(view: &RequestView) -> Option<(RequestId, Duration)> {
 
 #[cfg(test)]
 mod tests {
-    use alloc::format;
-    use alloc::string::String;
-
-    use dynamo_sim::{Moment, Run};
+    use dynamo_sim::{Moment, Run, View};
 
     use super::*;
 
@@ -266,23 +223,6 @@ mod tests {
         assert_eq!((cost.messages, cost.bytes), (all.len(), all.iter().sum()));
         let at_start = super::cost(run.trace(), put, put.event.0 as usize + 2);
         assert!(at_start.messages <= 1);
-    }
-
-    #[test]
-    #[expect(deprecated)]
-    fn percentiles_leave_out_a_request_that_timed_out() {
-        let mut script = String::from(
-            "dynamo 1\nsetup nodes=3 n=3 r=1 w=1 seed=7 latency=constant-3ms client-timeout=400ms\n",
-        );
-        for number in 1..=99 {
-            script.push_str(&format!("at {number}0ms c1.{number} get cart via n1\n"));
-        }
-        script.push_str("at 2s crash n1\nat 3s c1.100 get cart via n1\nuntil 9s\n");
-        let (_, view) = at_end(&script);
-        let gets = percentiles(&view, Sort::Gets).expect("a hundred");
-        assert_eq!((gets.ended, gets.failed, gets.missed), (100, 1, 1));
-        assert!(gets.p50 == gets.p999 && gets.p999 < TARGET, "{gets:?}");
-        assert_eq!(percentiles(&view, Sort::Puts), None);
     }
 
     #[test]

@@ -45,7 +45,7 @@ impl Context<'_> {
 }
 
 /// Where lines and events are.
-pub(super) struct Frame {
+pub(crate) struct Frame {
     /// Whether time runs to the right.
     pub is_across: bool,
     pub size: (f64, f64),
@@ -99,7 +99,7 @@ pub(super) fn between([from, to]: [Point; 2], share: f64) -> Point {
 }
 
 /// The shapes, the names of the lines, and what can be selected.
-pub(super) fn paint(
+pub(crate) fn paint(
     context: &Context<'_>,
     events: &[Event],
     frame: &Frame,

@@ -25,7 +25,7 @@ pub enum Scope {
 }
 
 #[derive(PartialEq)]
-pub(super) enum Kind {
+pub(crate) enum Kind {
     Send,
     /// The message that this record sent arrives or is lost.
     Arrive(EventId, Option<Loss>),
@@ -40,7 +40,7 @@ pub(super) enum Kind {
     Command,
 }
 
-pub(super) struct Event {
+pub(crate) struct Event {
     pub id: EventId,
     pub time: Time,
     /// Where it happens, and the other end if it is a message.
@@ -55,7 +55,7 @@ pub(super) struct Event {
 /// The events of a part of a trace.
 #[derive(Default)]
 pub struct Events {
-    pub(super) all: Vec<Event>,
+    pub(crate) all: Vec<Event>,
     /// The number of events that only give the state at the start.
     pub(super) initial: usize,
     open_requests: usize,
@@ -85,7 +85,7 @@ impl Events {
     }
 
     /// The number of events among the first records of the trace.
-    pub(super) fn count_before(&self, records: usize) -> usize {
+    pub(crate) fn count_before(&self, records: usize) -> usize {
         self.all.partition_point(|it| (it.id.0 as usize) < records)
     }
 

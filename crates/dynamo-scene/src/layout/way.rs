@@ -14,12 +14,12 @@ const SIDE: f64 = 14.0;
 const CLEAR: f64 = 12.0;
 
 /// How strongly a way bends toward the centre of the ring, and how far to its right.
-pub(super) type Bend = (f64, f64);
+pub(crate) type Bend = (f64, f64);
 
 pub(super) const STRAIGHT: Bend = (0.0, 0.0);
 
 /// The bends of a way, in order of preference. The wide ones pass a node on the line to the centre.
-pub(super) fn bends(from: Endpoint, to: Endpoint) -> impl Iterator<Item = Bend> {
+pub(crate) fn bends(from: Endpoint, to: Endpoint) -> impl Iterator<Item = Bend> {
     let pulls = match (from, to) {
         (Endpoint::Node(_), Endpoint::Node(_)) => [0.6, 1.0, 1.3, 0.3],
         _ => [0.0, 0.5, 1.0, 1.5],
@@ -40,7 +40,7 @@ pub struct Way {
 }
 
 impl Way {
-    pub(super) fn between(from: Area, to: Area, centre: Point, (pull, side): Bend) -> Option<Way> {
+    pub(crate) fn between(from: Area, to: Area, centre: Point, (pull, side): Bend) -> Option<Way> {
         let length = from.at.distance(to.at);
         if length < 1.0 {
             return None;

@@ -1,9 +1,5 @@
 //! The checks in words, and what they found.
 
-use alloc::string::String;
-
-use dynamo_core::Duration;
-use dynamo_sim::Settled;
 use dynamo_words as say;
 
 /// What a check is called and what it promises.
@@ -56,10 +52,4 @@ pub fn status(name: &str) -> Option<(&'static str, &'static str)> {
         "violated" => (say::status::VIOLATED, say::status::VIOLATED_ABOUT),
         _ => return None,
     })
-}
-
-/// How the world came to rest, as a sentence behind others.
-pub fn settled(Settled { took, bound }: Settled) -> String {
-    let millis = |it: Duration| it.as_micros().div_ceil(1_000);
-    say::finding::settled(millis(took), millis(bound))
 }

@@ -13,11 +13,6 @@ use super::text::listed;
 use super::{members, settings};
 
 /// Why a command could not be carried out.
-pub fn refused(why: &Refused) -> String {
-    refused_named(why, Names::default())
-}
-
-/// Like [`refused()`], with display names.
 pub fn refused_named(why: &Refused, names: Names<'_>) -> String {
     match why {
         Refused::NoSuchNode(node) => say::refused::no_such_node(names.node(*node)),

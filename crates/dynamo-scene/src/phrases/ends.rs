@@ -29,15 +29,6 @@ impl Tone {
         }
     }
 
-    /// The sign beside the colour.
-    pub fn sign(self) -> &'static str {
-        match self {
-            Tone::Good => "✓",
-            Tone::Bad => "✗",
-            Tone::Unknown => "?",
-        }
-    }
-
     /// The short name.
     pub fn name(self) -> &'static str {
         match self {
@@ -57,17 +48,7 @@ pub fn tone(ended: &Ended) -> Tone {
     }
 }
 
-/// How an operation ended.
-pub fn ended(ended: &Ended) -> String {
-    ended_after(ended, None)
-}
-
 /// How an operation ended. If nobody answered, the node that was asked is named.
-pub fn ended_after(ended: &Ended, asked: Option<NodeId>) -> String {
-    ended_after_named(ended, asked, Names::default())
-}
-
-/// Like [`ended_after()`], with display names.
 pub fn ended_after_named(ended: &Ended, asked: Option<NodeId>, names: Names<'_>) -> String {
     let silence = || match asked {
         Some(node) => say::ended::never_answered(names.node(node)),
@@ -115,10 +96,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_three_ends_look_and_read_differently() {
+    fn the_three_ends_look_different() {
         let ends =
             [Ended::Stored, Ended::Failed(Refusal::NoAnswer), Ended::Unknown(Doubt::NoAnswer)];
         assert_eq!(ends.each_ref().map(|it| tone(it).class()), ["good", "bad", "warn"]);
-        assert_eq!(ends.each_ref().map(|it| tone(it).sign()), ["✓", "✗", "?"]);
     }
 }

@@ -11,11 +11,6 @@ use dynamo_words as say;
 use super::Names;
 
 /// What a fault did to a node's disk.
-pub fn disk_fault(node: NodeId, fault: DiskFault, slots: usize) -> String {
-    disk_fault_named(node, fault, slots, Names::default())
-}
-
-/// Like [`disk_fault()`], with display names.
 pub(crate) fn disk_fault_named(
     node: NodeId,
     fault: DiskFault,
@@ -43,12 +38,7 @@ pub fn fault_section(fault: DiskFault) -> &'static str {
 }
 
 /// What befalls a machine; nothing if what follows tells it.
-pub fn machine_fault(node: NodeId, fault: MachineFault) -> Option<String> {
-    machine_fault_named(node, fault, Names::default())
-}
-
-/// Like [`machine_fault()`], with display names.
-pub(super) fn machine_fault_named(
+pub(crate) fn machine_fault_named(
     node: NodeId,
     fault: MachineFault,
     names: Names<'_>,
@@ -73,11 +63,6 @@ pub(super) fn machine_fault_named(
         MachineFault::Restore => return None,
         MachineFault::Reuse => say::machine::reuse(node),
     })
-}
-
-/// What a process found in its log, if it found anything but whole records.
-pub fn recovery(node: NodeId, found: &Recovery) -> Option<String> {
-    recovery_found(found).map(|found| say::recovery::found(node, found))
 }
 
 /// The same as it goes on in a sentence.

@@ -9,12 +9,10 @@ use dynamo_words as say;
 
 use super::Names;
 
-/// A membership change as a noun phrase: `the addition of n6`.
-pub fn change(change: &Change) -> String {
-    change_named(change, Names::default())
-}
+#[allow(deprecated, reason = "released paths")]
+pub use crate::deprecated::words::{bad_change, change};
 
-/// Like [`change()`], with display names.
+/// A membership change as a noun phrase: `the addition of n6`.
 pub fn change_named(change: &Change, names: Names<'_>) -> String {
     match change {
         Change::Join(member) => say::change::join(names.node(member.node)),
@@ -32,11 +30,6 @@ pub fn change_named(change: &Change, names: Names<'_>) -> String {
 }
 
 /// Why a change cannot be.
-pub fn bad_change(why: BadChange) -> String {
-    bad_change_named(why, Names::default())
-}
-
-/// Like [`bad_change()`], with display names.
 pub fn bad_change_named(why: BadChange, names: Names<'_>) -> String {
     match why {
         BadChange::Member(node) => say::refused::member(names.node(node)),

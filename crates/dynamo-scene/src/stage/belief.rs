@@ -15,6 +15,9 @@ use dynamo_words as say;
 
 use crate::phrases::{Names, members};
 
+#[allow(deprecated, reason = "released paths")]
+pub use crate::deprecated::words::said;
+
 /// In what the belief of a node differs from how things stand.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Difference {
@@ -131,15 +134,6 @@ pub fn believed(view: &View, eyes: NodeId) -> View {
 }
 
 /// A difference in a sentence; `letters` spells versions.
-pub fn said(
-    difference: &Difference,
-    eyes: NodeId,
-    letters: &dyn Fn(&[RequestId]) -> String,
-) -> String {
-    said_named(difference, eyes, letters, Names::default())
-}
-
-/// The same as [`said`], with display names.
 pub fn said_named(
     difference: &Difference,
     eyes: NodeId,

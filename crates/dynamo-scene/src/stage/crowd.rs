@@ -129,11 +129,6 @@ impl Look {
 }
 
 /// The message of a crowd that is nearest to a place, within reach.
-pub fn in_crowd(view: &View, place: Point, reach: f64) -> Option<Pick> {
-    in_crowd_at(view, Size::default(), place, reach)
-}
-
-/// The same in a picture of some size.
 pub fn in_crowd_at(view: &View, size: Size, place: Point, reach: f64) -> Option<Pick> {
     if !is_crowd(view) || is_countless(view) {
         return None;

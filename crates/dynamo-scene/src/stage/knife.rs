@@ -29,11 +29,6 @@ pub struct Knife {
 
 /// The cut that a stroke between two places means, if it means one: the line through both crosses
 /// the ring and leaves nodes on both sides.
-pub fn knife(view: &View, from: Point, to: Point) -> Option<Knife> {
-    knife_at(view, Size::default(), from, to)
-}
-
-/// The same in a picture of some size.
 pub fn knife_at(view: &View, size: Size, from: Point, to: Point) -> Option<Knife> {
     let length = from.distance(to);
     if length < SHORTEST {
@@ -114,9 +109,11 @@ mod tests {
     #[test]
     fn a_stroke_across_the_ring_parts_the_nodes_on_both_sides() {
         let (from, to) = (CENTRE.shifted(-400.0, -150.0), CENTRE.shifted(400.0, -150.0));
-        let cut = knife(&view(), from, to).expect("the stroke crosses the ring");
+        let cut =
+            knife_at(&view(), Size::default(), from, to).expect("the stroke crosses the ring");
         assert_eq!(cut.sides, [[1, 2, 3, 4].map(NodeId).to_vec(), vec![NodeId(5)]]);
-        let back = knife(&view(), to, from).expect("the stroke crosses the ring");
+        let back =
+            knife_at(&view(), Size::default(), to, from).expect("the stroke crosses the ring");
         assert_eq!(format!("{}", back.command()), "cut n1 n2 n3 n4 from n5 c1");
     }
 
@@ -124,15 +121,15 @@ mod tests {
     fn a_stroke_parts_nodes_inside_the_ring_and_takes_the_client_along() {
         let view = Run::new("dynamo 1\nsetup nodes=5\n".parse().expect("a valid script"))
             .view_at(Moment::default());
-        let cut =
-            knife(&view, CENTRE, CENTRE.shifted(200.0, 0.0)).expect("the stroke crosses the ring");
+        let cut = knife_at(&view, Size::default(), CENTRE, CENTRE.shifted(200.0, 0.0))
+            .expect("the stroke crosses the ring");
         assert_eq!(format!("{}", cut.command()), "cut n1 n4 n5 c1 from n2 n3");
     }
 
     #[test]
     fn a_stroke_beside_the_ring_or_a_short_one_cuts_nothing() {
         let above = CENTRE.shifted(0.0, -380.0);
-        assert_eq!(knife(&view(), above, above.shifted(200.0, 0.0)), None);
-        assert_eq!(knife(&view(), CENTRE, CENTRE.shifted(20.0, 0.0)), None);
+        assert_eq!(knife_at(&view(), Size::default(), above, above.shifted(200.0, 0.0)), None);
+        assert_eq!(knife_at(&view(), Size::default(), CENTRE, CENTRE.shifted(20.0, 0.0)), None);
     }
 }

@@ -72,11 +72,6 @@ pub struct Lasso {
 }
 
 /// What a stroke goes around, if it comes back to where it began.
-pub fn lasso(view: &View, line: &[Point]) -> Option<Lasso> {
-    lasso_at(view, Size::default(), line)
-}
-
-/// The same in a picture of some size.
 pub fn lasso_at(view: &View, size: Size, line: &[Point]) -> Option<Lasso> {
     let (first, last) = (line.first()?, line.last()?);
     let length: f64 = line.windows(2).map(|two| two[0].distance(two[1])).sum();
@@ -106,11 +101,6 @@ impl Lasso {
 }
 
 /// A mark at each of some.
-pub fn marks(view: &View, these: &[Endpoint]) -> Vec<Item> {
-    marks_at(view, Size::default(), these)
-}
-
-/// The same in a picture of some size.
 pub fn marks_at(view: &View, size: Size, these: &[Endpoint]) -> Vec<Item> {
     if these.is_empty() {
         return Vec::new();
@@ -130,7 +120,7 @@ mod tests {
     use dynamo_core::{ClientId, NodeId};
     use dynamo_sim::{Moment, Run, Script, Time};
 
-    use crate::layout::{CENTRE, Layout, polar};
+    use crate::layout::{CENTRE, Layout};
 
     fn view() -> View {
         let text = "dynamo 1\nsetup nodes=5 positions=even n=3 r=2 w=2 seed=1\nat 0s c1 get cart\nuntil 1s\n";
@@ -150,7 +140,7 @@ mod tests {
     }
 
     fn command(line: &[Point], stops: Stops) -> Result<String, NoCut> {
-        let around = lasso(&view(), line).expect("it goes around");
+        let around = lasso_at(&view(), Size::default(), line).expect("it goes around");
         cut_off(&view(), &around.inside, stops).map(|command| command.to_string())
     }
 
@@ -179,22 +169,34 @@ mod tests {
     fn a_line_around_nobody_or_around_all_nodes_cuts_nothing() {
         assert_eq!(command(&round(CENTRE, 60.0, 1.0), Stops::Both), Err(NoCut::Nobody));
         assert_eq!(command(&round(CENTRE, 330.0, 1.0), Stops::Both), Err(NoCut::Everybody));
-        let around = lasso(&view(), &round(CENTRE, 60.0, 1.0)).expect("it goes around");
+        let around =
+            lasso_at(&view(), Size::default(), &round(CENTRE, 60.0, 1.0)).expect("it goes around");
         assert_eq!(around.preview(&view()).len(), 1);
     }
 
     #[test]
     fn a_line_that_does_not_come_back_or_is_short_goes_around_nobody() {
-        assert_eq!(lasso(&view(), &round(CENTRE, 200.0, 0.5)), None);
-        assert_eq!(lasso(&view(), &round(CENTRE, 20.0, 1.0)), None);
-        assert_eq!(lasso(&view(), &[polar(0.0, 300.0), polar(3.0, 300.0)]), None);
-        assert_eq!(lasso(&view(), &[]), None);
+        assert_eq!(lasso_at(&view(), Size::default(), &round(CENTRE, 200.0, 0.5)), None);
+        assert_eq!(lasso_at(&view(), Size::default(), &round(CENTRE, 20.0, 1.0)), None);
+        assert_eq!(
+            lasso_at(
+                &view(),
+                Size::default(),
+                &[
+                    crate::layout::around(CENTRE, 0.0, 300.0),
+                    crate::layout::around(CENTRE, 3.0, 300.0)
+                ]
+            ),
+            None
+        );
+        assert_eq!(lasso_at(&view(), Size::default(), &[]), None);
     }
 
     #[test]
     fn whoever_is_inside_is_marked() {
         let line = round(place_of(1), 60.0, 1.0);
-        let items = lasso(&view(), &line).expect("it goes around").preview(&view());
+        let items =
+            lasso_at(&view(), Size::default(), &line).expect("it goes around").preview(&view());
         let ids: Vec<String> = items.iter().map(|item| item.id.to_string()).collect();
         assert_eq!(ids, ["mark.n1", "lasso"]);
         assert_eq!(items[1].class, "lasso");

@@ -7,7 +7,7 @@ use alloc::string::String;
 
 use dynamo_core::node::sync::ExchangeEnd;
 use dynamo_core::{CoordinatorChoice, Endpoint, Fact, Message, NodeId, Store, Subject};
-use dynamo_sim::{EventId, Time, Trace, TraceEvent, View};
+use dynamo_sim::{EventId, Time, TraceEvent, View};
 use dynamo_words::{caption, fact as say, number, recovery};
 
 use super::narrator::Narrator;
@@ -16,9 +16,7 @@ use super::{faults, handoff, membership, messages, repair};
 use crate::mark::hint_owner;
 use crate::overview::{Overview, Rumour};
 use crate::phrases::members::{bad_change_named, change_named};
-use crate::phrases::{
-    Names, command_words, disk_fault_named, key_words, length, recovery_found, refusal,
-};
+use crate::phrases::{command_words, disk_fault_named, key_words, length, recovery_found, refusal};
 
 /// The caption of All keys or Gossip, which describes the state. Without one, that of the latest
 /// record applies.
@@ -111,17 +109,7 @@ fn message(it: &Narrator<'_>, sent: EventId) -> Option<String> {
     }
 }
 
-/// What a node decided and why.
-pub fn fact(by: Endpoint, fact: &Fact) -> String {
-    fact_named(by, fact, Names::default())
-}
-
-/// Like [`fact()`], with display names.
-pub fn fact_named(by: Endpoint, fact: &Fact, names: Names<'_>) -> String {
-    decision(&Narrator::new(&Trace::default(), EventId(0), names), by, fact).unwrap_or_default()
-}
-
-fn decision(it: &Narrator<'_>, actor: Endpoint, fact: &Fact) -> Option<String> {
+pub(crate) fn decision(it: &Narrator<'_>, actor: Endpoint, fact: &Fact) -> Option<String> {
     let (names, by) = (it.names, &it.names.endpoint(actor));
     let name = |node: &NodeId| names.node(*node);
     Some(match fact {

@@ -9,6 +9,9 @@ use super::{Names, fault_section};
 use crate::letters::Letters;
 use crate::steps::{Narrator, is_handoff, noted};
 
+#[allow(deprecated, reason = "released paths")]
+pub use crate::deprecated::words::latest;
+
 /// A sentence on what happened.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Caption {
@@ -20,16 +23,6 @@ pub struct Caption {
     pub text: String,
     /// The section of the paper; empty if there is none.
     pub section: &'static str,
-}
-
-/// How many records before a moment are searched for something to tell.
-const LOOK_BACK: usize = 400;
-
-/// The last thing worth telling up to the moment of a view.
-pub fn latest(trace: &Trace, view: &View) -> Option<Caption> {
-    let end = trace.count_until(view.moment);
-    let first = end.saturating_sub(LOOK_BACK);
-    (first..end).rev().find_map(|index| caption(trace, view, EventId(index as u32)))
 }
 
 /// What a record tells a reader; none if it is only a step on the way. The view, at or after the

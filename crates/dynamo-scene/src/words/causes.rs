@@ -17,12 +17,10 @@ use super::{instant, key_words, listed, shortened};
 pub use crate::phrases::told::Told;
 use crate::pick::Pick;
 
-/// The links of a chain in words.
-pub fn told(source: &Source<'_>, chain: &[Step]) -> Vec<Told> {
-    told_named(source, chain, Names::default())
-}
+#[allow(deprecated, reason = "released paths")]
+pub use crate::deprecated::words::told;
 
-/// Like [`told()`], with display names.
+/// The links of a chain in words.
 pub fn told_named(source: &Source<'_>, chain: &[Step], names: Names<'_>) -> Vec<Told> {
     let tell = |link: &Step| {
         let text = sentence(source, link, names)?;

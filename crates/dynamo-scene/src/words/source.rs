@@ -3,7 +3,7 @@
 use alloc::string::String;
 
 use dynamo_core::{EngineKind, Key, NodeId};
-use dynamo_sim::{EventId, Record, Time, Trace, TraceEvent};
+use dynamo_sim::{EventId, Time, Trace, TraceEvent};
 
 use super::Names;
 use crate::letters::Letters;
@@ -15,7 +15,7 @@ use crate::steps::Narrator;
 pub struct Source<'a> {
     /// What happened.
     pub trace: &'a Trace,
-    /// The starts and crashes of nodes, in order.
+    /// No longer read: pass an empty slice.
     pub lives: &'a [Life],
     /// The engine of the disks.
     pub engine: EngineKind,
@@ -27,8 +27,7 @@ pub struct Source<'a> {
     pub because: &'a [(EventId, Option<usize>)],
 }
 
-/// A node starts, or dies. Whoever draws a window goes through all of them, so they are kept apart
-/// from the trace, which is packed.
+/// A node starts, or dies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Life {
     /// When.
@@ -39,25 +38,8 @@ pub struct Life {
     pub is_up: bool,
 }
 
-impl Life {
-    /// What a record says of it, if it does.
-    pub fn of(record: &Record) -> Option<Life> {
-        let time = record.moment.time;
-        match &record.event {
-            TraceEvent::NodeStarted { boot } => Some(Life { time, node: boot.node, is_up: true }),
-            TraceEvent::NodeCrashed { node } => Some(Life { time, node: *node, is_up: false }),
-            _ => None,
-        }
-    }
-}
-
 impl Source<'_> {
     /// What a record tells a reader; empty if it tells nothing.
-    pub fn words(&self, id: EventId) -> String {
-        self.words_named(id, Names::default())
-    }
-
-    /// Like [`Source::words`], with display names.
     pub fn words_named(&self, id: EventId, names: Names<'_>) -> String {
         let letters = &|key: &Key| match self.letters.is_about(key) {
             true => self.letters.clone(),

@@ -227,13 +227,7 @@ impl Run {
         cursor.view
     }
 
-    /// The moment of the next counting event, if it has been played.
-    pub fn next_moment(&self, moment: Moment) -> Option<Moment> {
-        let after = self.trace.count_until(moment);
-        self.trace.get(EventId(after as u32)).map(|record| record.moment)
-    }
-
-    /// The moment of the counting event before.
+    /// The moment of the previous counting event.
     pub fn previous_moment(&self, moment: Moment) -> Option<Moment> {
         let before = self.trace.count_before(moment).checked_sub(1)?;
         self.trace.get(EventId(before as u32)).map(|record| record.moment)

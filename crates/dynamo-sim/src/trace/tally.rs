@@ -2,12 +2,12 @@
 
 use alloc::vec::Vec;
 
-use dynamo_core::collections::Map;
-use dynamo_core::{Key, RequestId, wire};
+use dynamo_core::wire;
 
+use crate::deprecated::Contexts;
 use crate::time::Moment;
 use crate::trace::until;
-use crate::trace::{Access, Ended, EventId, Record, Started, Trace, TraceEvent};
+use crate::trace::{Ended, EventId, Record, Trace, TraceEvent};
 
 /// What is counted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -86,41 +86,14 @@ pub struct Tallies {
     counted: [Vec<EventId>; Counter::ALL.len()],
     /// The bytes of all messages up to and including each message.
     bytes: Vec<u64>,
-    /// Every operation, in the order in which they began.
-    begun: Vec<Begun>,
-    /// The index of each operation there.
-    places: Map<RequestId, usize>,
-    /// By key: the acknowledged puts that no acknowledged put replaced.
-    newest: Map<Key, Vec<RequestId>>,
     /// How many records were read.
-    read: usize,
-}
-
-/// An operation as its client began it.
-#[derive(Clone, Debug)]
-struct Begun {
-    key: Key,
-    /// What a write replaces, or what a read must not miss.
-    before: Vec<RequestId>,
-    is_deletion: bool,
+    pub(crate) read: usize,
+    /// State of the deprecated `read_on`.
+    pub(crate) contexts: Contexts,
 }
 
 impl Tallies {
-    /// Reads the records that a trace has had since. Stale reads are judged by client contexts
-    /// alone, so an overwrite under last write wins counts as a miss.
-    pub fn read_on(&mut self, trace: &Trace) {
-        trace.show(self.read, trace.len(), |id, record| {
-            self.read_record(trace, id, record);
-            match &record.event {
-                TraceEvent::OperationStarted(it) => self.begin(it),
-                TraceEvent::OperationEnded { request, ended } => self.end(id, *request, ended),
-                _ => {}
-            }
-        });
-        self.read = trace.len();
-    }
-
-    /// Like [`Tallies::read_on`], but the caller says which of the new records are stale reads.
+    /// Reads the new records of a trace. The caller says which of them are stale reads.
     #[doc(hidden)]
     pub fn read_on_with(&mut self, trace: &Trace, stale: impl Iterator<Item = EventId>) {
         trace.show(self.read, trace.len(), |id, record| self.read_record(trace, id, record));
@@ -179,74 +152,6 @@ impl Tallies {
         self.bytes.push(before + bytes as u64);
         self.count(Counter::Messages, id);
     }
-
-    fn begin(&mut self, started: &Started) {
-        let (before, is_deletion) = match &started.access {
-            Access::Put { value, replaces, .. } => (replaces.clone(), value.is_none()),
-            Access::Get { .. } => {
-                (self.newest.get(&started.key).cloned().unwrap_or_default(), false)
-            }
-        };
-        self.places.insert(started.request, self.begun.len());
-        self.begun.push(Begun { key: started.key.clone(), before, is_deletion });
-    }
-
-    fn end(&mut self, id: EventId, request: RequestId, ended: &Ended) {
-        match ended {
-            Ended::Stored => self.acknowledge(request),
-            Ended::Found { siblings } => {
-                let found: Vec<RequestId> = siblings.iter().map(|it| it.request).collect();
-                let is_missed = |put: &RequestId| {
-                    // The tombstone may have been erased everywhere.
-                    let is_gone =
-                        found.is_empty() && self.of(*put).is_some_and(|(_, it)| it.is_deletion);
-                    !is_gone && !self.covers(&found, *put)
-                };
-                if self.of(request).is_some_and(|(_, read)| read.before.iter().any(is_missed)) {
-                    self.count(Counter::Stale, id);
-                }
-            }
-            Ended::Failed(_) | Ended::Unknown(_) => {}
-        }
-    }
-
-    /// An operation and its index.
-    fn of(&self, request: RequestId) -> Option<(usize, &Begun)> {
-        let place = *self.places.get(&request)?;
-        Some((place, self.begun.get(place)?))
-    }
-
-    /// Later reads must find this put; they need not find what it replaced.
-    fn acknowledge(&mut self, request: RequestId) {
-        let Some(key) = self.of(request).map(|(_, put)| put.key.clone()) else { return };
-        let mut newest = self.newest.get(&key).cloned().unwrap_or_default();
-        if !self.covers(&newest, request) {
-            newest.retain(|put| !self.covers(&[request], *put));
-            newest.push(request);
-        }
-        self.newest.insert(key, newest);
-    }
-
-    /// Whether a put is among these or replaced by them.
-    fn covers(&self, these: &[RequestId], put: RequestId) -> bool {
-        let Some((begun, _)) = self.of(put) else { return false };
-        let mut left = these.to_vec();
-        let mut seen = Vec::new();
-        while let Some(next) = left.pop() {
-            if next == put {
-                return true;
-            }
-            // No client can have seen a put that began later.
-            if let Some((place, it)) = self.of(next)
-                && place > begun
-                && !seen.contains(&next)
-            {
-                seen.push(next);
-                left.extend(it.before.iter().copied());
-            }
-        }
-        false
-    }
 }
 
 /// The moment since which two runs differ in a counter. Each side is given by its counters, its trace
@@ -281,7 +186,7 @@ mod tests {
     fn counts(script: &str) -> (Run, Tallies) {
         let run = Run::new(script.parse().expect("a script"));
         let mut tallies = Tallies::default();
-        tallies.read_on(run.trace());
+        tallies.read_on_with(run.trace(), [].into_iter());
         (run, tallies)
     }
 
@@ -319,16 +224,15 @@ mod tests {
         }
         assert_eq!((ended, hints), (2, 1));
         assert_eq!(tallies.at(Counter::HintsHome, run.trace().len()), 1);
-        assert_eq!(tallies.at(Counter::Stale, run.trace().len()), 0);
     }
 
     #[test]
     fn reading_on_counts_as_reading_at_once() {
         let (mut run, mut twice) = counts(HANDOFF);
         run.extend_to(crate::Time(20_000_000));
-        twice.read_on(run.trace());
+        twice.read_on_with(run.trace(), [].into_iter());
         let mut once = Tallies::default();
-        once.read_on(run.trace());
+        once.read_on_with(run.trace(), [].into_iter());
         for counter in Counter::ALL {
             let all = run.trace().len();
             assert_eq!(twice.at(counter, all), once.at(counter, all), "{counter:?}");
@@ -336,23 +240,11 @@ mod tests {
     }
 
     #[test]
-    fn a_read_is_stale_if_it_misses_what_was_acknowledged_before_it_began() {
-        // Both halves take writes; the second half has not heard of the first half's.
-        let cut = "dynamo 1\nsetup nodes=5 n=3 r=1 w=1 seed=7\nat 0s cut n1 n2 from n3 n4 n5\n\
-            at 1s c1.1 put cart \"a\" via n1\nat 2s c2.1 get cart via n4\nuntil 4s\n";
-        assert_eq!(of(Counter::Stale, cut), 1);
-        let healed =
-            cut.replace("at 2s", "at 1500ms heal\nat 30s").replace("until 4s", "until 40s");
-        assert_eq!(of(Counter::Stale, &healed), 0);
-    }
-
-    #[test]
-    fn what_was_replaced_is_not_missed_and_conflicts_are_counted() {
+    fn conflicts_are_counted() {
         let script = "dynamo 1\nsetup nodes=5 n=3 r=2 w=2 seed=7\nat 1s c1.1 put cart \"a\"\n\
             at 2s c2.1 put cart \"b\" context none\nat 3s c3.1 get cart\nat 4s c3.2 put cart \"c\"\n\
             at 5s c4.1 get cart\nat 6s c4.2 delete cart\nat 7s c5.1 get cart\nuntil 9s\n";
         assert_eq!(of(Counter::Siblings, script), 1);
-        assert_eq!(of(Counter::Stale, script), 0);
         assert_eq!(of(Counter::Ok, script), 7);
     }
 

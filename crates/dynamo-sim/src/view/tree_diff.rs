@@ -44,11 +44,6 @@ pub enum DiffBelow {
 }
 
 impl TreeDiff {
-    /// Whether both trees are the same here.
-    pub fn is_equal(&self) -> bool {
-        self.below == DiffBelow::Equal
-    }
-
     fn of(trees: [&Tree; 2], path: Path) -> TreeDiff {
         let hashes = trees.map(|tree| tree.hash_at(path));
         let below = match trees.map(|tree| tree.below(path)) {
@@ -159,9 +154,10 @@ mod tests {
         let (ranges, found) = at(5_020);
         let [only] = found.as_slice() else { panic!("{found:?}") };
         assert!(only.ends_with(" k7") && only.len() > " k7".len(), "a digit leads to it: {only}");
-        let open = ranges.iter().find(|it| !it.root.is_equal()).expect("one range differs");
+        let open =
+            ranges.iter().find(|it| it.root.below != DiffBelow::Equal).expect("one range differs");
         let DiffBelow::Children(children) = &open.root.below else { panic!("it is divided") };
-        assert_eq!(children.iter().filter(|child| !child.is_equal()).count(), 1);
+        assert_eq!(children.iter().filter(|child| child.below != DiffBelow::Equal).count(), 1);
         assert!(open.bytes[0] > 20 * open.keys[0].min(20), "{:?}", open.bytes);
         assert_eq!(at(19_000).1, Vec::<String>::new());
         assert_eq!(Path::ROOT.to_string(), "");

@@ -22,7 +22,7 @@ texts! {
 
 texts! {
     /// So many of something.
-    mod number;
+    mod number + deprecated;
 
     clients(count) = { 1 => "1 client", _ => "{count} clients" };
     keys(count) = { 1 => "1 key", _ => "{count} keys" };
@@ -33,10 +33,7 @@ texts! {
     ranges(count) = { 1 => "1 range", _ => "{count} ranges" };
     changes(count) = { 1 => "1 change", _ => "{count} changes" };
     versions(count) = { 1 => "1 version", _ => "{count} versions" };
-    background_messages(count) = { 1 => "1 background message", _ => "{count} background messages" };
-    lifelines(count) = { 1 => "1 lifeline", _ => "{count} lifelines" };
     roots(count) = { 1 => "1 root", _ => "{count} roots" };
-    hashes_that_differ(count) = { 1 => "1 differing hash", _ => "{count} differing hashes" };
     hashes(count) = { 1 => "1 hash", _ => "{count} hashes" };
     one_way_links(count) = { 1 => "1 one-way link", _ => "{count} one-way links" };
     times(count) = { 1 => "1 time", _ => "{count} times" };

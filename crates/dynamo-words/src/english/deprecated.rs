@@ -1,5 +1,5 @@
 //! Released texts that the page no longer shows. Each keeps its path through `+ deprecated` in its
-//! chapter.
+//! chapter. A chapter with no other text is exported from here.
 
 texts! {
     #[deprecated = "The page no longer shows this text."]
@@ -18,6 +18,8 @@ texts! {
     OVERLAP_SLOPPY = "R + W > N: read and write quorums overlap unless fallback nodes are used.";
     NO_OVERLAP = "R + W ≤ N: a get can miss the latest put.";
     LOCAL = "Local quorum: R and W count only the replicas in the coordinator's zone.";
+    VIRTUAL_NODES = "Virtual nodes";
+    is_down(node) = "{node} is down.";
 }
 
 texts! {
@@ -34,6 +36,20 @@ texts! {
     mod new_run;
 
     MORE_ABOUT = "These start from their defaults, not from the current run.";
+    N_ABOUT = "Replicas per key. In the paper: 3.";
+    R_ABOUT = "Read quorum size. In the paper: 2.";
+    W_ABOUT = "Write quorum size. In the paper: 2.";
+    RETRIES_ABOUT = "Client retries after a timeout.";
+    EXCHANGE_ABOUT = "An interval such as 5s, or “never”. See section 4.7 of the paper.";
+    DETECTOR_ABOUT = "How nodes detect failures. In the paper (section 4.8.3): timeouts.";
+    COORDINATOR_ABOUT = "Which node in the preference list coordinates a write. See section 5 of the paper.";
+    NOT_FOUND_ABOUT = "Whether a “not found” response counts toward R.";
+    STORAGE_ABOUT = "Buffered: only one of N replicas writes durably. See section 6.1 of the paper.";
+    VERSIONS = "Versions";
+    VERSIONS_ABOUT = "Plain vector clocks and last-write-wins (lww) can lose writes.";
+    ZONE_LATENCY_ABOUT = "“same”, or a distribution such as lognormal-40ms-60ms.";
+    QUORUM_ABOUT = "Whether fallbacks count. In the paper: sloppy.";
+    DRIVEN_BY_ABOUT = "Client: the client library coordinates. See section 6.4 of the paper.";
 }
 
 texts! {
@@ -68,6 +84,7 @@ texts! {
     on(nodes) = "Stored on {nodes}.";
     waits(count) = { 1 => "1 more request is queued.", _ => "{count} more requests are queued." };
     hint(keeper, owner) = "{keeper} stores a hint for {owner}.";
+    MERGE = "Merge siblings";
 }
 
 texts! {
@@ -82,6 +99,7 @@ texts! {
     waits_for_its_disk(node) = "{node} is waiting for disk I/O";
     client_has_seen(versions) = "Its context covers {versions}";
     more_hints(count) = { 1 => "and 1 more hint", _ => "and {count} more hints" };
+    a_virtual_node_of(owner) = "a virtual node of {owner}";
 }
 
 texts! {
@@ -92,6 +110,10 @@ texts! {
     responses(count, needed) = "{count} of {needed} replies";
     acks(count, needed) = "{count} of {needed} acks";
     SKIP = "skip";
+    moved_key(key) = "Key {key}: the membership change gives it different replicas";
+    MOVING = "ranges to move";
+    MOVED = "moved ranges";
+    MOVED_RANGES = "The membership change gives these ranges different replicas";
 }
 
 texts! {
@@ -103,6 +125,8 @@ texts! {
     WHOLE_RUN_ABOUT =
         "Changing these requires a new run. Start an empty one with the current settings, or \
          replay the same actions.";
+    set(label) = "Set {label}";
+    SET = "Set";
 }
 
 texts! {
@@ -114,6 +138,9 @@ texts! {
     COMPARE = "Compare two runs";
     TEXT = "Script";
     TIME = "Time and speed";
+    DIAGRAM = "Message diagram";
+    NODES = "Nodes";
+    VERSIONS = "Versions and merging";
 }
 
 texts! {
@@ -128,6 +155,8 @@ texts! {
     missed_by(get) = "missed by {get}";
     seen_times(promise, times, rest) = "{promise} Anomalies: {times}.{rest}";
     waits_for(node) = "waiting for {node}";
+    settled(took, bound) =
+        " Settled {took} ms after the last action; checked after a quiet period of {bound} ms.";
 }
 
 texts! {
@@ -136,6 +165,7 @@ texts! {
 
     SAME_COUNT = "a list with the same number of tokens for every node";
     scale_above(last) = "greater than the highest position, {last}";
+    position(found, last) = "whole numbers from 0 to {last} (`{found}` is not one; scale= sets the range)";
 }
 
 texts! {
@@ -145,6 +175,7 @@ texts! {
     CHANGE_LOST = "the change was lost in a crash or wipe before it spread; issue it again";
     HINT_FORBIDDEN = "a hint was sent although hinted handoff is off or the hint window has passed";
     REPAIR_INCOMPLETE = "a manual repair reported success, but this replica still lacks the write";
+    REPAIRING = "anti-entropy has not repaired every key yet; run longer";
 }
 
 texts! {
@@ -156,6 +187,29 @@ texts! {
     compare_version(letter) = "Compare version {letter}";
     VALUE_AND_CLOCK = "Value and clock";
     reason(why) = " Reason: {why}.";
+    REPLICAS = "Replicas";
+    MERKLE = "Merkle";
+    GOSSIP = "Gossip";
+    ALL_KEYS = "All keys";
+    LEFT_TREE = "Left replica";
+    RIGHT_TREE = "Right replica";
+    trees_of(key) = "Trees of the range that contains {key}";
+    BOTH_EMPTY = "Neither node stores a key in this range.";
+    ROOTS_EQUAL = "The root hashes are equal, so the comparison stops at the root.";
+    ROOTS_DIFFER = "The root hashes differ.";
+    subtrees_differ(count, all) = "Differing subtrees: {count} of {all}.";
+    keys_differ(keys) = "Keys that differ between the two nodes: {keys}";
+    MISSING = "missing";
+    EMPTY = "empty";
+    MESSAGES = "Messages of this comparison";
+    change(change, by) = "{change}, issued at {by}";
+    known_by(count, all) = "Known to {count} of {all} nodes.";
+    KNOWLEDGE = "What each node knows";
+    KNOWS_CHANGE = "Knows the change";
+    KNOWS = "✓ yes";
+    NOT_YET = "not yet";
+    SUSPECTS = "Suspects";
+    IS_UP = " (is up)";
 }
 
 texts! {
@@ -165,6 +219,10 @@ texts! {
     version(number) = "Version {number}: ";
     TOMBSTONE = "tombstone";
     CONFLICT = "concurrent";
+    TITLE = "Version history";
+    NEWER = "descends from the version above";
+    show_older(older) = "Show {older} before these";
+    born_at(node, dot) = " at {node} {dot}";
 }
 
 texts! {
@@ -174,6 +232,14 @@ texts! {
     EDIT = "Edit";
     BY_FIELD = "Merge by field";
     UNION = "Union of the lists";
+    HOW = "Keep one value, or combine them";
+    field(path) = "Field {path}";
+    AS_UNION = " (union)";
+    loses(items) = "This merge loses {items}.";
+    revives(items) = "This merge brings back {items}, which a client had removed.";
+    OMIT = "omit this field";
+    CHOOSE = "Choose a value to keep, or a way to combine them.";
+    choose_field(path) = "The siblings disagree on {path}. Choose a value for it.";
 }
 
 texts! {
@@ -197,6 +263,30 @@ texts! {
     holds(client, values, key) =
         "{client} read {values} concurrent versions of {key}: none descends from another. Its \
          context covers all of them.";
+    WHO_HOLDS = "Clients that have read siblings";
+    empty(name) =
+        "No client has read siblings of {name}. When a get returns siblings, you can merge them \
+         here.";
+    MERGE_BY_HAND = "Merge manually";
+    AS_SETS = "Union of all items";
+    AS_SETS_ABOUT = "Items are separated by commas.";
+    BY_HAND = "Edit manually";
+    BY_HAND_ABOUT = "Type below.";
+    LAST_WRITE_WINS = "Last write wins";
+    SET_UNION = "Set union";
+    THIS_MERGE = "This merge";
+    COSTS = "Comparison of merge strategies";
+    WAY = "Strategy";
+    KEEPS = "Result";
+    COST = "Side effects";
+    loses(loses) = "loses {loses}";
+    brings_back(revives) = "resurrects {revives}";
+    THE_LAST_MERGE = "Last merge";
+    by(request) = "by {request}";
+    at(time) = " at {time}";
+    dot(dot) = ", dot {dot}";
+    merged(request, version, replaced) = "{request} merged {replaced} into {version}";
+    clock(clock) = "Merged vector clock: {clock}";
 }
 
 texts! {
@@ -261,6 +351,7 @@ texts! {
     stops_waiting(client, ended) = "{client}: {ended}";
     strictly(via) = "{via} (strict quorum)";
     unconfirmed(client, ended) = "{client}: {ended}";
+    member_change(via) = "Submitted to {via}: ";
 }
 
 texts! {
@@ -289,6 +380,9 @@ texts! {
     mod why;
 
     reads(client, key) = "{client} reads {key}.";
+    ABOUT =
+        "The events that caused this, in order. Their numbers also appear on the ring, in the \
+         message diagram and in the log.";
 }
 
 texts! {
@@ -297,4 +391,218 @@ texts! {
 
     NO_CONTEXT = "nothing (blind write)";
     IN_PLACE_OF = "Supersedes";
+}
+
+texts! {
+    #[deprecated = "The page no longer shows this text."]
+    mod number;
+
+    background_messages(count) = { 1 => "1 background message", _ => "{count} background messages" };
+    lifelines(count) = { 1 => "1 lifeline", _ => "{count} lifelines" };
+    hashes_that_differ(count) = { 1 => "1 differing hash", _ => "{count} differing hashes" };
+}
+
+texts! {
+    /// The list of nodes.
+    #[deprecated = "The page no longer shows this text."]
+    mod nodes;
+
+    TABLE = "Node table";
+    CAPTION = "Current state of the nodes";
+    NODE = "Node";
+    PROCESS = "Process";
+    HOLDS = "Stores";
+    holds_of(key) = "Versions of {key}";
+    KEEPS_FOR = "Hints for";
+    SUSPECTS = "Suspects";
+    primary(place) = " replica {place}";
+}
+
+texts! {
+    #[deprecated = "The page no longer shows this text."]
+    mod message_card;
+
+    LOSE = "Drop it";
+    DELAY = "Delay it by 50 ms";
+}
+
+texts! {
+    #[deprecated = "The page no longer shows this text."]
+    mod key_card;
+
+    CAN_STAND_IN = "possible fallback";
+    hint_for(owner) = "hint for {owner}";
+}
+
+texts! {
+    #[deprecated = "The page no longer shows this text."]
+    mod trees;
+
+    TITLE = "Merkle trees";
+    NO_TREES = "None: this node stores no keys as a primary replica.";
+    BESIDE = "Compare with";
+    ALL_EQUAL = "All root hashes match: the replicas are in sync.";
+    NO_EXCHANGE = "These nodes have not compared their trees yet.";
+    asks_with(hashes) = "sends {hashes}";
+    asks_below(things) = "requests the children of {things}";
+    NOTHING_DIFFERS = "responds: no differences";
+    answers_with(hashes) = "responds with {hashes}";
+    OFFERS = "sends its versions of a key";
+    SENDS_BACK = "returns the merged versions";
+    AGREED = "completed";
+    ENDED_SILENT = "aborted: the peer timed out";
+    ENDED_OTHER_RING = "aborted: the peer uses a different ring";
+    partition(partition) = "Partition {partition}";
+    in_partition(partition) = "partition {partition}";
+    and_more(more) = "and {more} more";
+    equal(equal) = "{equal} equal";
+    DIFFERS = " differs";
+    LAST_EXCHANGE = "Last comparison";
+    HASHES_SENT = "Hashes sent";
+    KEYS_REPAIRED = "Keys repaired";
+    BYTES_SENT = "Bytes sent";
+    bytes(bytes) = " {bytes} bytes";
+    compares(peer, time) = "Comparing with {peer} since {time}";
+    tree(partition, keys, root) = "Partition {partition}: {keys}, root {root}";
+    is_equal(peer) = "{peer} equal ";
+    differs(peer) = "{peer} differs ";
+    ROOT = "root";
+    part(path) = "subtree {path}";
+    ranges_stay_shut(count) = {
+        1 => "1 range is equal",
+        _ => "{count} ranges are equal",
+    };
+    parts_stay_shut(count) = {
+        1 => "1 subtree is equal",
+        _ => "{count} subtrees are equal",
+    };
+    last_exchange(by, with, time, end) = "{by} with {with} at {time}, {end}";
+}
+
+texts! {
+    #[deprecated = "The page no longer shows this text."]
+    mod ladder;
+
+    ZOOM_IN = "Zoom in";
+    ZOOM_OUT = "Zoom out";
+    SHOW = "Show";
+    AS_A_TABLE = "As a table";
+    BACKGROUND_MESSAGES = "Background messages";
+    MS = "ms";
+    SECONDS = "s";
+    WHO = "Participant";
+    WHAT_HAPPENS = "Event";
+    FIELD =
+        "Message diagram around the current time. Arrow keys move between events, Page Up and \
+         Page Down scroll, plus and minus zoom. A table view is available under “Show”.";
+    TABLE = "Events in this part of the message diagram";
+    LIFELINES = "Lifelines";
+    lifelines_left_out(hidden) = "{hidden} hidden.";
+    messages_folded(folded) = "{folded} collapsed.";
+    TOO_MUCH = "Too many events to draw: zoom in.";
+    ARRIVES = "arrives";
+}
+
+texts! {
+    #[deprecated = "The page no longer shows this text."]
+    mod refused_row;
+
+    outside_n(given, n) = "{given} exceeds n={n}";
+}
+
+texts! {
+    #[deprecated = "The page no longer shows this text."]
+    mod script;
+
+    SERVER_OR_CLIENT = "server or client";
+    NOT_FOUND = "counts, waits or majority";
+    COORDINATOR = "any, first, fastest or asked";
+    DETECTOR = "timeouts, phi, contrary or erratic";
+    SETTING =
+        "r=2, w=2, mode=sloppy, latency=constant-5ms, zone-latency=same, loss=0.05, copies=0.05, \
+         late=10s, corruption=0.01, checksums=off, capacity=20, not-found=counts, retries=1, \
+         coordinator=any, detector=phi, exchange-every=5s, background-slices=128, or an \
+         interval: client-timeout=250ms, answer-within, probe-every, hint-scan-every, \
+         gossip-every, transfer-retry, flush-every, ring-poll-every, tombstone-life, \
+         foreground-target, health-window";
+    ON_OR_OFF = "on or off";
+    fact(facts) = "a protocol event: {facts}";
+    AT_MOST_60S = "at most 60s";
+    PERIOD = "never or a duration from 100ms to 60s, such as 5s";
+    ENGINE = "memory, buffered or log";
+    VERSIONS = "dotted, clocks or lww";
+    STRICTNESS = "sloppy, strict or primaries-2";
+}
+
+texts! {
+    /// What the HTML document says before the Wasm module runs.
+    #[deprecated = "The page no longer shows this text."]
+    mod document;
+
+    LANGUAGE = "en";
+    DESCRIPTION =
+        "Amazon's Dynamo, running in your browser: write, read, partition the network, and watch \
+         every message.";
+    LOADING = "Loading the simulator …";
+    BROKEN =
+        "The playground could not start. Reload the page, or use a browser released in the last \
+         two years.";
+    NO_SCRIPT =
+        "The Dynamo Playground runs a simulation in your browser: please enable JavaScript.";
+}
+
+texts! {
+    #[deprecated = "The page no longer shows this text."]
+    mod keyboard;
+
+    SHIFT_RIGHT = "Shift →";
+    NEXT_INTERESTING = "next timeline marker";
+    SHIFT_LEFT = "Shift ←";
+    INTERESTING_BEFORE = "previous timeline marker";
+    IN_LADDER = "in the message diagram: previous or next event";
+    PAGES = "Page Up, Page Down";
+    SCROLL = "in the message diagram: scroll (or use the mouse wheel)";
+    PLUS_MINUS = "+ and −";
+    ZOOM = "in the message diagram: zoom (or use Shift and the mouse wheel)";
+    PAGE_UP = "Page Up";
+    PAGE_DOWN = "Page Down";
+}
+
+texts! {
+    #[deprecated = "The page no longer shows this text."]
+    mod api;
+
+    NO_ACT = "expected an action";
+}
+
+texts! {
+    #[deprecated = "The page no longer shows this text."]
+    mod time;
+
+    STEP_BACK = "Step back";
+    STEP_FORWARD = "Step forward";
+    MARK_BACK = "Previous marker";
+    MARK_ON = "Next marker";
+}
+
+texts! {
+    #[deprecated = "The page no longer shows this text."]
+    mod mark;
+
+    STORED = "a put succeeds";
+    FOUND = "a get succeeds";
+    FAILED = "an operation fails";
+    CONFLICT = "a read finds siblings";
+    QUORUM_MISSED = "quorum missed";
+    HINT_DELIVERED = "a hint is delivered";
+    READ_REPAIR = "read repair";
+    KEY_REPAIRED = "a key is repaired";
+}
+
+/// The title and the story of a famous run, by the title in its script; none where they are told as
+/// they stand there.
+#[must_use]
+#[deprecated = "Examples take their title and story from their script."]
+pub fn famous(_title: &str) -> Option<(&'static str, &'static str)> {
+    None
 }

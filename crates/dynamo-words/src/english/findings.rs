@@ -4,8 +4,6 @@ texts! {
     /// What the checks find.
     mod finding + deprecated;
 
-    settled(took, bound) =
-        " Settled {took} ms after the last action; checked after a quiet period of {bound} ms.";
     READING = "Checking the run …";
     broken_at(events) = "Seen at {events}";
     key(key) = "key {key}";

@@ -29,7 +29,6 @@ texts! {
     found(length) = "Get succeeded in {length}.";
     found_deleted(length) = "Get returned a tombstone in {length}: the key was deleted.";
     in_conflict(count, length) = "Get returned {count} siblings in {length}.";
-    MERGE = "Merge siblings";
 }
 
 texts! {
@@ -58,10 +57,7 @@ texts! {
     SETTINGS = "Settings";
     LOAD = "Traffic";
     SEARCH = "Find a counterexample";
-    DIAGRAM = "Message diagram";
     LOG = "Log";
-    NODES = "Nodes";
-    VERSIONS = "Versions and merging";
     CHECKS = "Checks";
     OPEN = "Open a file";
     SAVE = "Save as a file";

@@ -11,7 +11,6 @@ texts! {
     W = "W: acknowledgements per put";
     SLOPPY = "Sloppy quorum";
     CLUSTER = "Cluster";
-    VIRTUAL_NODES = "Virtual nodes";
     ADD_NODE = "Add node";
     CRASH = "Crash a replica";
     PARTITION = "Partition";
@@ -23,7 +22,6 @@ texts! {
     REDO_HELP = "redo the last undone change";
     REDONE = "Redone.";
     NOTHING_TO_REDO = "There is nothing to redo.";
-    is_down(node) = "{node} is down.";
     in_progress(change) = "In progress: {change}.";
     blocked(change, nodes) =
         "{change} is waiting for {nodes}. Every member must be reachable, or be removed.";
@@ -45,14 +43,10 @@ texts! {
     mod views + deprecated;
 
     NAME = "Live views";
-    REPLICAS = "Replicas";
     VERSIONS = "Versions";
-    MERKLE = "Merkle";
-    GOSSIP = "Gossip";
     unknown(name, names) = "There is no view “{name}”. In the link, set view to one of: {names}.";
     not_written(key) = "{key} has not been written yet.";
 
-    ALL_KEYS = "All keys";
     NODE = "Node";
     STATUS = "Status";
     COORDINATOR = "coordinator";
@@ -81,33 +75,14 @@ texts! {
     GAPS = "Braces list the writes that a version has seen when there are gaps between them.";
     PRIMES = "A suffix such as '2 marks a new counter of the same node, as after a restart.";
 
-    LEFT_TREE = "Left replica";
-    RIGHT_TREE = "Right replica";
     ONE_REPLICA = "With N = 1 there is no second replica to compare with.";
-    trees_of(key) = "Trees of the range that contains {key}";
-    BOTH_EMPTY = "Neither node stores a key in this range.";
-    ROOTS_EQUAL = "The root hashes are equal, so the comparison stops at the root.";
-    ROOTS_DIFFER = "The root hashes differ.";
-    subtrees_differ(count, all) = "Differing subtrees: {count} of {all}.";
-    keys_differ(keys) = "Keys that differ between the two nodes: {keys}";
-    MISSING = "missing";
-    EMPTY = "empty";
     ANTI_ENTROPY_OFF = "Anti-entropy is off, so the nodes do not exchange these trees.";
-    MESSAGES = "Messages of this comparison";
 
     NO_CHANGE = "Membership has not changed. When a node joins or leaves, gossip spreads the update.";
-    change(change, by) = "{change}, issued at {by}";
-    known_by(count, all) = "Known to {count} of {all} nodes.";
     SPREADING = "Gossip is spreading it.";
     TRANSFERRING = "Keys are being transferred.";
     SWITCHING = "Nodes are switching to the new ring.";
     COMPLETE = "It is in effect.";
-    KNOWLEDGE = "What each node knows";
-    KNOWS_CHANGE = "Knows the change";
-    KNOWS = "✓ yes";
-    NOT_YET = "not yet";
-    SUSPECTS = "Suspects";
-    IS_UP = " (is up)";
     SUSPICION = "Failure detection is local: a node suspects a peer that does not respond to it.";
 }
 
@@ -116,15 +91,7 @@ texts! {
     mod merge + deprecated;
 
     NAME = "Merge siblings";
-    HOW = "Keep one value, or combine them";
-    field(path) = "Field {path}";
-    AS_UNION = " (union)";
     CANCEL = "Cancel";
-    loses(items) = "This merge loses {items}.";
-    revives(items) = "This merge brings back {items}, which a client had removed.";
-    OMIT = "omit this field";
-    CHOOSE = "Choose a value to keep, or a way to combine them.";
-    choose_field(path) = "The siblings disagree on {path}. Choose a value for it.";
     DELETES = "Keeping the tombstone deletes the key.";
     not_json(why) = "The siblings are JSON, but this text is not: {why}.";
     SHOW_ALL = "Show all";

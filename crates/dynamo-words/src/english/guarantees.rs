@@ -27,9 +27,6 @@ texts! {
     REMOVAL = "because a removal or a lower N gave up replicas of the write; run `repair` before such a change, or use `leave`";
     UNACKNOWLEDGED = "because that write had not reached a quorum and reads do not wait for read repair; use mode=strict with R = N";
     DETECTOR = "because the failure detector suspected healthy primaries on purpose; use detector=timeouts";
-    overruled(cause) = "because {cause}";
-    CLOCKS = "because plain vector clocks let a concurrent write replace it; use versions=dotted";
-    FORGED = "because a forged context claimed the write; send only contexts that the store returned";
     BUG = "although their quorums must overlap; this is a bug in the protocol, so minimize the script with `dynamo shrink` and report it";
 }
 

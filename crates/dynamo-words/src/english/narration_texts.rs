@@ -38,7 +38,6 @@ texts! {
     GC = "GC";
 
     PLAY_TO_REPAIR = "Press Play to watch anti-entropy repair the difference.";
-    last_repair(time) = "Go back to the last difference found, at {time}";
 
     hint_for(owner) = "hint for {owner}";
     ALL_HINTS = "Hints for all keys";

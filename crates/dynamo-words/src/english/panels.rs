@@ -13,21 +13,6 @@ texts! {
 }
 
 texts! {
-    /// The table of nodes.
-    mod nodes;
-
-    TABLE = "Node table";
-    CAPTION = "Current state of the nodes";
-    NODE = "Node";
-    PROCESS = "Process";
-    HOLDS = "Stores";
-    holds_of(key) = "Versions of {key}";
-    KEEPS_FOR = "Hints for";
-    SUSPECTS = "Suspects";
-    primary(place) = " replica {place}";
-}
-
-texts! {
     /// A node in the inspector.
     mod node_card;
 
@@ -96,7 +81,7 @@ texts! {
 
 texts! {
     /// A message in the inspector.
-    mod message_card;
+    mod message_card + deprecated;
 
     UNKNOWN = "This run has no such message.";
     A_COPY = " (duplicate)";
@@ -110,8 +95,6 @@ texts! {
     NOT_SENT = "not sent yet";
     ITS_OWN_TIMER = "a local timer";
     DELIVER = "Deliver it now";
-    LOSE = "Drop it";
-    DELAY = "Delay it by 50 ms";
     COPY = "Duplicate it";
     on_its_way(time) = "in flight, due at {time}";
     ARRIVED = "arrived";
@@ -144,7 +127,7 @@ texts! {
 
 texts! {
     /// A key in the inspector.
-    mod key_card;
+    mod key_card + deprecated;
 
     IN_FOCUS = "in focus";
     FOCUS = "Show its versions";
@@ -154,11 +137,9 @@ texts! {
     walk(primaries) =
         "Nodes in clockwise order from the key; the first {primaries} are its primary replicas.";
     PRIMARY = "replica";
-    CAN_STAND_IN = "possible fallback";
     PUTS = "Puts, newest first";
     NEVER_WRITTEN = "Not written yet.";
     title(key) = "Key {key}";
-    hint_for(owner) = "hint for {owner}";
 }
 
 texts! {
@@ -180,15 +161,11 @@ texts! {
     /// The graph of a key's versions.
     mod graph + deprecated;
 
-    TITLE = "Version history";
-    NEWER = "descends from the version above";
     GO = "Go to its first write";
     NOBODY_HOLDS = "No longer stored on any node.";
     as_hint(owner) = " (hint for {owner})";
     BUFFERED = " (not flushed)";
     DOWN = " (down)";
-    show_older(older) = "Show {older} before these";
-    born_at(node, dot) = " at {node} {dot}";
     newer_than(others) = "descends from {others}";
     in_conflict_with(others) = "concurrent with {others}";
     held_by(holders) = "stored on {holders}";
@@ -196,48 +173,9 @@ texts! {
 
 texts! {
     /// Merkle trees.
-    mod trees;
+    mod trees + deprecated;
 
-    TITLE = "Merkle trees";
-    NO_TREES = "None: this node stores no keys as a primary replica.";
-    BESIDE = "Compare with";
-    ALL_EQUAL = "All root hashes match: the replicas are in sync.";
-    NO_EXCHANGE = "These nodes have not compared their trees yet.";
-    asks_with(hashes) = "sends {hashes}";
-    asks_below(things) = "requests the children of {things}";
-    NOTHING_DIFFERS = "responds: no differences";
-    answers_with(hashes) = "responds with {hashes}";
-    OFFERS = "sends its versions of a key";
-    SENDS_BACK = "returns the merged versions";
-    AGREED = "completed";
-    ENDED_SILENT = "aborted: the peer timed out";
-    ENDED_OTHER_RING = "aborted: the peer uses a different ring";
     against_copy(whole, tenths, copy) = "{whole}.{tenths}% of a full transfer of {copy} bytes";
-    partition(partition) = "Partition {partition}";
-    in_partition(partition) = "partition {partition}";
-    and_more(more) = "and {more} more";
-    equal(equal) = "{equal} equal";
-    DIFFERS = " differs";
-    LAST_EXCHANGE = "Last comparison";
-    HASHES_SENT = "Hashes sent";
-    KEYS_REPAIRED = "Keys repaired";
-    BYTES_SENT = "Bytes sent";
-    bytes(bytes) = " {bytes} bytes";
-    compares(peer, time) = "Comparing with {peer} since {time}";
-    tree(partition, keys, root) = "Partition {partition}: {keys}, root {root}";
-    is_equal(peer) = "{peer} equal ";
-    differs(peer) = "{peer} differs ";
-    ROOT = "root";
-    part(path) = "subtree {path}";
-    ranges_stay_shut(count) = {
-        1 => "1 range is equal",
-        _ => "{count} ranges are equal",
-    };
-    parts_stay_shut(count) = {
-        1 => "1 subtree is equal",
-        _ => "{count} subtrees are equal",
-    };
-    last_exchange(by, with, time, end) = "{by} with {with} at {time}, {end}";
 }
 
 texts! {

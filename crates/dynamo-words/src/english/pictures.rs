@@ -33,7 +33,6 @@ texts! {
     keeps_hints_for(owners) = "stores hints for {owners}";
     suspects(suspects) = "suspects {suspects}";
     suspected_by(believers) = "suspected by {believers}";
-    a_virtual_node_of(owner) = "a virtual node of {owner}";
     key(key, names) = "Position of the key {key}. Clockwise from it: {names}";
     answers_so_far(what, answered) = "{what}; responses so far: {answered}";
     client(client) = "{client}: a client";
@@ -147,27 +146,9 @@ texts! {
 
 texts! {
     /// The message diagram.
-    mod ladder;
+    mod ladder + deprecated;
 
     lost(words, why) = "Lost: {words}. {why}";
-    ZOOM_IN = "Zoom in";
-    ZOOM_OUT = "Zoom out";
-    SHOW = "Show";
-    AS_A_TABLE = "As a table";
-    BACKGROUND_MESSAGES = "Background messages";
-    MS = "ms";
-    SECONDS = "s";
-    WHO = "Participant";
-    WHAT_HAPPENS = "Event";
-    FIELD =
-        "Message diagram around the current time. Arrow keys move between events, Page Up and \
-         Page Down scroll, plus and minus zoom. A table view is available under “Show”.";
-    TABLE = "Events in this part of the message diagram";
-    LIFELINES = "Lifelines";
-    lifelines_left_out(hidden) = "{hidden} hidden.";
-    messages_folded(folded) = "{folded} collapsed.";
-    TOO_MUCH = "Too many events to draw: zoom in.";
-    ARRIVES = "arrives";
 }
 
 texts! {

@@ -10,11 +10,9 @@ texts! {
     MISSED_SIBLING = "Incomplete read";
     RESURRECTED = "Resurrected value";
     LOST_WRITE = "Write lost";
-    NOT_FOUND = "Not found.";
     lost(write, time) = "{write} was acknowledged, but since {time} no node has it.";
     loss_of(put) = "loss of {put}";
     more_lost(count) = { 1 => "1 more write was lost.", _ => "{count} more writes were lost." };
-    stored_hint(fallback, primary) = "{fallback} stored a hint for {primary}.";
 
     concurrent_with(versions, reason) = "Concurrent with {versions}: {reason}.";
     blind_write(client) = "{client} wrote blind, without a context";
@@ -31,7 +29,6 @@ texts! {
     short_resurrected(version) = "resurrected {version}";
     SHORT_LOST = "write lost";
 
-    PARTITION = "partition";
     version_lost(version) = "write {version} lost";
     flag_at(time, client, key, flag) = "At {time}, {client}, {key} ({flag}).";
     more_flags(count) = { 1 => "1 more result is flagged.", _ => "{count} more results are flagged." };
@@ -42,7 +39,6 @@ texts! {
     #[doc(hidden)]
     mod root_cause;
 
-    TITLE = "Root cause";
     why_missed(client, version) = "Why did {client}'s get miss {version}?";
     why_resurrected(client, version) = "Why did {client}'s get return the deleted value {version}?";
     why_lost(version) = "Why was {version} lost?";

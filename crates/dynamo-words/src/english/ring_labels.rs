@@ -20,7 +20,6 @@ texts! {
     token(owner) = "A token of {owner}";
     at(name, position) = "{name} at {position}";
     other_key(key) = "Key {key}";
-    moved_key(key) = "Key {key}: the membership change gives it different replicas";
     SKIPPED_ZONE = "skipped, to spread the replicas across zones";
     SKIPPED_DOWN = "skipped, because it is down";
     SKIPPED_TOKENS = "Skipped: this node is already in the preference list";
@@ -30,9 +29,6 @@ texts! {
     NOT_FOUND = "not found";
     REJECTED = "rejected";
     TIMED_OUT = "timed out";
-    MOVING = "ranges to move";
-    MOVED = "moved ranges";
-    MOVED_RANGES = "The membership change gives these ranges different replicas";
     informed(count, all) = "known to {count} of {all}";
     INFORMED = "knows the membership change";
     UNINFORMED = "does not know the membership change yet";

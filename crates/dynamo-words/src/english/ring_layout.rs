@@ -9,7 +9,6 @@ texts! {
     at_most(most) = "a list of at most {most} entries";
     POSITIONS = "even, hashed, or a list such as \"A: 10, B: 45, C: 72\"";
     KEY_POSITIONS = "a list such as \"cart: 50, basket: 7\"";
-    position(found, last) = "whole numbers from 0 to {last} (`{found}` is not one; scale= sets the range)";
     unknown_node(name) = "a list of nodes from n1 to n64 or from names= (`{name}` is neither)";
     NODES = "nodes=NUMBER with these positions, to say how many of the nodes are members at the start";
     JOIN_POSITION = "the position of a joining node in the setup line, such as positions=\"A: 10, B: 45, C: 72, D: 60\"";

@@ -30,12 +30,11 @@ texts! {
 
 texts! {
     /// Why a line was rejected; follows “rejected:”.
-    mod refused_row;
+    mod refused_row + deprecated;
 
     no_such_node(node) = "there is no {node}";
     is_down(node) = "{node} is down";
     is_up(node) = "{node} is up";
-    outside_n(given, n) = "{given} exceeds n={n}";
     in_two_groups(endpoint) = "{endpoint} is in two groups";
     no_context(request) = "{request} has returned no context";
     NOTHING_SEEN = "the client has not read the key: get it first";
@@ -68,7 +67,7 @@ texts! {
 
 texts! {
     /// What a run's text should have where it has something else; behind “expected”.
-    mod script;
+    mod script + deprecated;
 
     END_OF_LINE = "the end of the line";
     NOTHING = "empty input";
@@ -104,22 +103,10 @@ texts! {
     LATENCIES =
         "message types or links and their latencies, such as \"write: exponential-6ms, n1 to n3: \
          constant-40ms, read n1 to n2: constant-9ms\"";
-    SERVER_OR_CLIENT = "server or client";
-    NOT_FOUND = "counts, waits or majority";
-    COORDINATOR = "any, first, fastest or asked";
-    DETECTOR = "timeouts, phi, contrary or erratic";
     whole_number(least, most) = "a whole number from {least} to {most}";
     WORKLOAD = "clients=3, rate=20, reads=0.5, keys=5, skew=1, length=10s, deletes=0.1 or off";
     EACH_FIELD_ONCE = "each field once";
     workload_within(most) = "rate x length of at most {most} operations";
-    SETTING =
-        "r=2, w=2, mode=sloppy, latency=constant-5ms, zone-latency=same, loss=0.05, copies=0.05, \
-         late=10s, corruption=0.01, checksums=off, capacity=20, not-found=counts, retries=1, \
-         coordinator=any, detector=phi, exchange-every=5s, background-slices=128, or an \
-         interval: client-timeout=250ms, answer-within, probe-every, hint-scan-every, \
-         gossip-every, transfer-retry, flush-every, ring-poll-every, tombstone-life, \
-         foreground-target, health-window";
-    ON_OR_OFF = "on or off";
     CAPACITY = "any, or a number of messages from 1 to 65535";
     not_n(expected) = "a setting other than N (use the replicas command to change N): {expected}";
     not_ring(expected) = "a setting (use the strategy command to change the ring): {expected}";
@@ -147,7 +134,6 @@ texts! {
     GET_OPTION = "via NODE, r=2, mode=strict or not-found=waits";
     CONTEXT = "none, forged, or of REQUEST";
     one_of(names) = "one of: {names}";
-    fact(facts) = "a protocol event: {facts}";
     fact_field(names) = "NAME=VALUE, where NAME is one of: {names}";
     to_be(field, expected) = "{field} to be {expected}";
     check(known) = "CHECK or CHECK=STATUS: {known}";
@@ -183,16 +169,11 @@ texts! {
     CLIENT_ZONES = "zones and their clients, such as \"east: c1 c2, west: c3\"";
     POSITIVE = "greater than zero";
     duration_within(from, to, example) = "a duration from {from} to {to}, such as {example}";
-    AT_MOST_60S = "at most 60s";
     SHARE = "a fraction from 0 to 1, such as 0.5";
     RATE = "a rate from 0 to 0.9, such as 0.05";
     LENGTH = "a duration from 1us to 60s, such as 25ms";
     length_or(latency) = "a duration, such as 1ms, or a distribution: {latency}";
-    PERIOD = "never or a duration from 100ms to 60s, such as 5s";
     POWER_OF_TWO = "a power of two from 2 to 1024";
-    ENGINE = "memory, buffered or log";
-    VERSIONS = "dotted, clocks or lww";
-    STRICTNESS = "sloppy, strict or primaries-2";
     DURATION = "a time with its unit, such as 2s, 25ms or 300us";
     NUMBER_OF_NODES = "a node count of at least 1";
 }

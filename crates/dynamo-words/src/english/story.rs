@@ -22,7 +22,6 @@ texts! {
     links_between_zones(zones) = "between zones {zones}";
     LINKED_WITH = " with ";
     link_changed(command) = "Link settings changed: {command}.";
-    member_change(via) = "Submitted to {via}: ";
     change_requested(change) = "An administrator requests {change}.";
     change_requested_at(change, via) = "An administrator requests {change} through {via}.";
     told_to_gossip(node, peer) = "{node} will gossip with {peer} next.";
@@ -380,9 +379,6 @@ texts! {
     version(letter) = "version {letter}";
     versions(letters) = "versions {letters}";
     WHY = "Why?";
-    ABOUT =
-        "The events that caused this, in order. Their numbers also appear on the ring, in the \
-         message diagram and in the log.";
     NO_CAUSES = "The trace records no causes for this.";
     replica_question(node, key, time) = "Why is {node}'s replica of {key} in this state at {time}?";
     message_with(message, versions) = "{message} with {versions}";

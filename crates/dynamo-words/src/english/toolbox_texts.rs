@@ -5,7 +5,6 @@ texts! {
     #[doc(hidden)]
     mod toolbox + deprecated;
 
-    EVENTS = "Message diagram and log";
     STEPPING = "Step and run until";
     BRANCHES = "Branches and comparison";
     SCRIPT = "Script and files";
@@ -20,7 +19,6 @@ texts! {
     link_loss(rate) = "loss rate {rate}";
     link_duplication(rate) = "duplication rate {rate}";
     CRASH_SELECTED = "crash or restart the selected node";
-    STARTS_WHEN_LOADED = "Starts as soon as it has loaded …";
 }
 
 texts! {

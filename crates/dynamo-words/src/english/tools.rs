@@ -33,33 +33,9 @@ texts! {
     /// Merging siblings.
     mod siblings + deprecated;
 
-    WHO_HOLDS = "Clients that have read siblings";
-    empty(name) =
-        "No client has read siblings of {name}. When a get returns siblings, you can merge them \
-         here.";
     THE_MERGED_VALUE = "Merged value";
-    MERGE_BY_HAND = "Merge manually";
-    AS_SETS = "Union of all items";
-    AS_SETS_ABOUT = "Items are separated by commas.";
-    BY_HAND = "Edit manually";
-    BY_HAND_ABOUT = "Type below.";
     PUT_BACK = "Put merged value";
     too_long(long) = "{long}: shorten it.";
-    LAST_WRITE_WINS = "Last write wins";
-    SET_UNION = "Set union";
-    THIS_MERGE = "This merge";
-    COSTS = "Comparison of merge strategies";
-    WAY = "Strategy";
-    KEEPS = "Result";
-    COST = "Side effects";
-    loses(loses) = "loses {loses}";
-    brings_back(revives) = "resurrects {revives}";
-    THE_LAST_MERGE = "Last merge";
-    by(request) = "by {request}";
-    at(time) = " at {time}";
-    dot(dot) = ", dot {dot}";
-    merged(request, version, replaced) = "{request} merged {replaced} into {version}";
-    clock(clock) = "Merged vector clock: {clock}";
 }
 
 texts! {
@@ -306,8 +282,6 @@ texts! {
     DRIVEN = "Coordinated by";
     DRIVEN_ABOUT = "Who sends a request to the replicas and waits for the quorum.";
     DRIVEN_PAPER = "In the paper (section 6.4): both. Default: server.";
-    set(label) = "Set {label}";
-    SET = "Set";
 }
 
 texts! {
@@ -401,20 +375,9 @@ texts! {
 
     NODES = "Nodes";
     NODES_ABOUT = "From 1 to 64.";
-    N_ABOUT = "Replicas per key. In the paper: 3.";
-    R_ABOUT = "Read quorum size. In the paper: 2.";
-    W_ABOUT = "Write quorum size. In the paper: 2.";
-    RETRIES_ABOUT = "Client retries after a timeout.";
     SEED = "Seed";
     SEED_ABOUT = "Determines all randomness: the same seed gives the same run.";
-    EXCHANGE_ABOUT = "An interval such as 5s, or “never”. See section 4.7 of the paper.";
-    DETECTOR_ABOUT = "How nodes detect failures. In the paper (section 4.8.3): timeouts.";
-    COORDINATOR_ABOUT = "Which node in the preference list coordinates a write. See section 5 of the paper.";
-    NOT_FOUND_ABOUT = "Whether a “not found” response counts toward R.";
     STORAGE = "Storage";
-    STORAGE_ABOUT = "Buffered: only one of N replicas writes durably. See section 6.1 of the paper.";
-    VERSIONS = "Versions";
-    VERSIONS_ABOUT = "Plain vector clocks and last-write-wins (lww) can lose writes.";
     USUAL = "3, 2, 2: default";
     READ_ENGINE = "R = 1, W = N: fast reads";
     NEVER_REFUSE = "W = 1: highest write availability";
@@ -425,9 +388,6 @@ texts! {
     WEIGHTS_ABOUT = "Relative capacities (default 1), such as n1: 2, n4-n6: 3.";
     ZONES = "Zones";
     ZONES_ABOUT = "Replicas are spread across zones, such as east: n1-n3, west: n4 n5.";
-    ZONE_LATENCY_ABOUT = "“same”, or a distribution such as lognormal-40ms-60ms.";
-    QUORUM_ABOUT = "Whether fallbacks count. In the paper: sloppy.";
-    DRIVEN_BY_ABOUT = "Client: the client library coordinates. See section 6.4 of the paper.";
     PRESET = "N, R, W preset";
     PRESET_ABOUT = "Configurations from section 6 of the paper.";
     AS_BELOW = "custom";

@@ -12,12 +12,6 @@ texts! {
     starts(clients, rate, keys) = "Traffic starts: {clients}, about {rate} requests per second on {keys}.";
     STOPS = "Traffic stops.";
     OFF_ALONE = "either `workload off` or fields such as rate=20, not both";
-    ALL_KEYS = "All keys";
-    stale_keys(count) = { 1 => "1 stale key", _ => "{count} stale keys" };
-    LAST_SECOND = "last second";
-    ok(count) = "{count} ok";
-    stale(count) = "{count} stale";
-    failed(count) = "{count} failed";
 }
 
 texts! {

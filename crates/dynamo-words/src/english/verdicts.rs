@@ -25,7 +25,6 @@ texts! {
     NO_BOUND = "repair is still in progress and may take longer than a run can last; use fewer keys or shorter intervals";
     COORDINATED_TWICE = "the put was coordinated twice, and its second version outlived the write that replaced it";
     STRANDED = "the write survives only on nodes that are no longer members; keep one of them up until it has handed the write off";
-    REPAIRING = "anti-entropy has not repaired every key yet; run longer";
     fetching(node) = "{node} lost its disk and waits for the ring from the other members; keep them up and run longer";
     rejected(why) = "the change was accepted, but another change made it impossible: {why}; issue changes one at a time";
     blocks_tombstones(node) = "the former member {node} blocks tombstone collection";
@@ -103,7 +102,6 @@ texts! {
     restored(node) = "{node} was restored from an older backup; raise W or N, and let repair finish between disk faults";
     fence(node) = "{node} was removed and fenced, and discarded its data when it learned of the fence; keep clients away from removed nodes";
     RESTARTED = "a restarted node took a late duplicate for a new request; treat a failure during a restart as an unknown outcome";
-    CLOCKS = "plain vector clocks misjudge which writes are concurrent after truncation, a lost disk or two writes through one node; use versions=dotted";
     SAME_TIMESTAMP = "its coordinator's clock stood still or went back; synchronize the clocks or use versions=dotted";
     skew(winner, ahead, behind) = "clock skew gave the earlier {winner} on {ahead} a higher timestamp than it got on {behind}; synchronize the clocks or use versions=dotted";
     partition(winner) = "last write wins kept {winner}, which was written on the other side of a partition; use versions=dotted to keep both";
@@ -117,7 +115,6 @@ texts! {
     small_quorums(r, w, n) = "R = {r} and W = {w} need not overlap with N = {n}; choose R + W > N";
     FALLBACKS = "a sloppy quorum used fallback nodes in place of primaries; use mode=strict";
     LOCAL_QUORUMS = "local quorums overlap only within one zone whose replicas are fewer than R + W; read in the zone of the write, raise R or W, or use mode=strict";
-    REPLICAS_CHANGED = "the replicas that responded had not received it yet; raise R or W, or let membership changes and repair finish";
     NO_ORDER = "replicas apply concurrent or unacknowledged writes at different times; use a consensus protocol if you need one order";
     CLONE = "`reuse` gave two processes one identity; start every process with a new identity";
     CORRUPTION = "a corrupted message was accepted; set checksums=on";

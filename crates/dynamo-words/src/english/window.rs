@@ -1,22 +1,6 @@
 //! The page itself: its frame, its time, its ways in and out.
 
 texts! {
-    /// What the document says while the program is not there (`index.html`).
-    mod document;
-
-    LANGUAGE = "en";
-    DESCRIPTION =
-        "Amazon's Dynamo, running in your browser: write, read, partition the network, and watch \
-         every message.";
-    LOADING = "Loading the simulator …";
-    BROKEN =
-        "The playground could not start. Reload the page, or use a browser released in the last \
-         two years.";
-    NO_SCRIPT =
-        "The Dynamo Playground runs a simulation in your browser: please enable JavaScript.";
-}
-
-texts! {
     /// The page as a whole.
     mod page;
 
@@ -96,16 +80,12 @@ texts! {
 
 texts! {
     /// The keys of the keyboard and what they do.
-    mod keyboard;
+    mod keyboard + deprecated;
 
     SPACE = "Space";
     PLAY_OR_PAUSE = "play or pause";
     NEXT = "next event";
     BEFORE = "previous event";
-    SHIFT_RIGHT = "Shift →";
-    NEXT_INTERESTING = "next timeline marker";
-    SHIFT_LEFT = "Shift ←";
-    INTERESTING_BEFORE = "previous timeline marker";
     TO_START = "go to the start";
     BRACKETS = "[ and ]";
     TO_BRANCH = "previous or next branch";
@@ -120,14 +100,7 @@ texts! {
     X_THEN_C = "X, then C";
     MARK_AND_CUT = "on the ring: mark nodes or clients, then isolate them";
     UP_DOWN = "↑ and ↓";
-    IN_LADDER = "in the message diagram: previous or next event";
-    PAGES = "Page Up, Page Down";
-    SCROLL = "in the message diagram: scroll (or use the mouse wheel)";
-    PLUS_MINUS = "+ and −";
-    ZOOM = "in the message diagram: zoom (or use Shift and the mouse wheel)";
     HOME = "Home";
-    PAGE_UP = "Page Up";
-    PAGE_DOWN = "Page Down";
 }
 
 texts! {
@@ -197,28 +170,25 @@ texts! {
 
 texts! {
     /// What a script of an embedding page hears.
-    mod api;
+    mod api + deprecated;
 
     not_whole(name, most, found) =
         "{name}: expected a whole number from 0 to {most}, found {found}";
     no_branch(name) = "there is no branch {name}; branches() lists them";
     AFTER_TOO_LARGE = "after: too large";
     NOT_ONE_ACT = "expected one action on one line";
-    NO_ACT = "expected an action";
 }
 
 texts! {
     /// The time bar.
-    mod time;
+    mod time + deprecated;
 
     TIME = "Time";
     time_runs_at(rate) = "Slow motion: time runs at {rate}.";
     TIME_STANDS_STILL = "Paused.";
     TRANSPORT = "Playback controls";
-    STEP_BACK = "Step back";
     PAUSE = "Pause";
     PLAY = "Play";
-    STEP_FORWARD = "Step forward";
     SPEED = "Speed";
     PLACE_IN_TIME = "Simulation time";
     NOW = "Current time";
@@ -226,25 +196,15 @@ texts! {
     STEPS = "Step";
     EVENT_BACK = "Previous event";
     EVENT_ON = "Next event";
-    MARK_BACK = "Previous marker";
-    MARK_ON = "Next marker";
     TO_START = "Go to start";
     AUTOMATIC = "automatic";
 }
 
 texts! {
     /// The marks of the time bar.
-    mod mark;
+    mod mark + deprecated;
 
     ACT = "action";
-    STORED = "a put succeeds";
-    FOUND = "a get succeeds";
-    FAILED = "an operation fails";
-    CONFLICT = "a read finds siblings";
-    QUORUM_MISSED = "quorum missed";
-    HINT_DELIVERED = "a hint is delivered";
-    READ_REPAIR = "read repair";
-    KEY_REPAIRED = "a key is repaired";
 }
 
 texts! {

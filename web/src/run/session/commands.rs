@@ -64,7 +64,7 @@ impl Session {
             Preset::CrashReplica | Preset::Partition => {}
             Preset::Conflict | Preset::Weight(..) => self.finish_step(),
             _ if self.document.is_lesson() || self.player.has_stages() => self.skip_to_result(),
-            Preset::AddNode | Preset::AddLargeNode => {}
+            Preset::AddNode => {}
             Preset::Replicas(_) | Preset::Tokens(_) | Preset::RemoveNode(_) => {
                 self.wait_for_membership();
             }

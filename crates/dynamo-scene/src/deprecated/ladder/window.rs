@@ -8,9 +8,9 @@ use dynamo_core::Endpoint;
 use dynamo_sim::{EventId, Moment, Time};
 
 use super::axis::{Axis, height};
-use super::paint::{Context, Frame, paint};
-use super::read::{Events, Kind, Scope};
 use super::{FARTHEST, HEAD, Ladder, Source, TIMES, Window};
+use crate::ladder::paint::{Context, Frame, paint};
+use crate::ladder::read::{Events, Kind, Scope};
 use crate::phrases::Names;
 use crate::shape::{Anchor, Item, Point, Shape};
 

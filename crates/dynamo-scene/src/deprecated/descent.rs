@@ -78,28 +78,3 @@ pub fn differing_keys(diff: &TreeDiff) -> Vec<Key> {
         }
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use dynamo_sim::{Moment, Run, Time};
-
-    use super::*;
-
-    #[test]
-    fn the_path_follows_the_differing_hashes_and_remains_after_the_repair() {
-        let script = "dynamo 1\nsetup nodes=2 n=2 r=1 w=1 seed=7 partitions=2 disk-write=100us\n\
-            at 0s workload clients=20 rate=1000 reads=0 keys=1000 skew=0 length=100ms\n\
-            at 4s crash n2\nat 4.1s c1 put basket milk via n1\nat 4.5s restart n2\nuntil 20s\n";
-        let run = Run::new(script.parse().expect("a script"));
-        let (nodes, key) = ([NodeId(1), NodeId(2)], Key::new("basket").expect("a key"));
-        let at = |micros| Descent::to(&run.view_at(Moment::at(Time(micros))), nodes, &key);
-        let (before, after) = (at(4_400_000), at(20_000_000));
-        let [level] = before.levels.as_slice() else { panic!("{before:?}") };
-        for (digit, [left, right]) in level.children.iter().enumerate() {
-            assert_eq!(left != right, digit == level.followed);
-        }
-        assert!(before.keys.iter().any(|it| it.0 == key && matches!(it.1, [Some(_), None])));
-        assert!(before.roots[0] != before.roots[1] && after.roots[0] == after.roots[1]);
-        assert_eq!(after.levels[0].followed, level.followed);
-    }
-}

@@ -4,7 +4,7 @@
 use alloc::vec;
 use alloc::vec::Vec;
 
-use super::history::History;
+use crate::inspect::history::History;
 
 /// The most broken lines beside each other; what has no line is still said in words.
 pub const TRACKS: usize = 5;
@@ -47,7 +47,6 @@ pub struct Rail {
 }
 
 /// Draws a history.
-#[deprecated(note = "the page lays out `History` in levels instead")]
 pub fn rail(history: &History) -> Rail {
     let mut rows = vec![Row::default(); history.versions.len()];
     let lanes = lay_lanes(history, &mut rows);
@@ -128,88 +127,4 @@ fn lay_tracks(history: &History, rows: &mut [Row]) -> usize {
         }
     }
     taken.len()
-}
-
-#[cfg(test)]
-#[allow(deprecated, reason = "tests the released function")]
-mod tests {
-    use alloc::string::String;
-
-    use dynamo_core::{ClientId, RequestId};
-
-    use super::*;
-    use crate::inspect::history::Version;
-
-    /// A history from what each version replaced and what it is in conflict with.
-    fn history(versions: &[(&[usize], &[usize])]) -> History {
-        let version =
-            |(number, (newer_than, in_conflict)): (usize, &(&[usize], &[usize]))| Version {
-                put: RequestId { client: ClientId(1), operation: number as u32 + 1 },
-                number,
-                is_tombstone: false,
-                births: Vec::new(),
-                newer_than: newer_than.to_vec(),
-                in_conflict: in_conflict.to_vec(),
-                holders: Vec::new(),
-            };
-        History { versions: versions.iter().enumerate().map(version).collect(), older: 0 }
-    }
-
-    /// The lanes from top to bottom, as a person would draw them with letters.
-    fn drawn(rail: &Rail) -> Vec<String> {
-        let row = |row: &Row| {
-            let lane = |lane: usize| match lane {
-                _ if lane == row.lane => 'o',
-                _ if row.across.contains(&lane) => '+',
-                _ if row.above.contains(&lane) && row.below.contains(&lane) => '|',
-                _ => '.',
-            };
-            (0..rail.lanes).map(lane).collect()
-        };
-        rail.rows.iter().map(row).collect()
-    }
-
-    /// A line that leaves a row at the bottom enters the next one at the top.
-    fn is_whole(rail: &Rail) -> bool {
-        let first = rail.rows.first().is_none_or(|row| row.above.is_empty());
-        let last = rail.rows.last().is_none_or(|row| row.below.is_empty());
-        let meet = |two: &[Row]| {
-            two[0].below == two[1].above && two[0].conflict.below == two[1].conflict.above
-        };
-        first && last && rail.rows.windows(2).all(meet)
-    }
-
-    #[test]
-    fn a_chain_is_one_lane() {
-        let rail = rail(&history(&[(&[], &[]), (&[0], &[]), (&[1], &[])]));
-        assert_eq!(drawn(&rail), ["o", "o", "o"]);
-        assert!(is_whole(&rail));
-    }
-
-    #[test]
-    fn branches_run_beside_each_other_until_they_are_merged() {
-        let diamond = rail(&history(&[(&[], &[]), (&[0], &[2]), (&[0], &[1]), (&[1, 2], &[])]));
-        assert_eq!(drawn(&diamond), ["o+", "o|", "|o", "o+"]);
-        assert_eq!(diamond.tracks, 1);
-        assert!(is_whole(&diamond));
-        assert_eq!(diamond.rows[1].conflict.across, [0]);
-    }
-
-    #[test]
-    fn what_nobody_replaced_and_replaces_nothing_stands_alone() {
-        let rail = rail(&history(&[(&[], &[1]), (&[], &[0]), (&[0], &[])]));
-        assert!(is_whole(&rail));
-        assert_ne!(rail.rows[0].lane, rail.rows[1].lane);
-    }
-
-    #[test]
-    fn many_in_conflict_take_no_more_than_their_tracks() {
-        let all: Vec<Vec<usize>> =
-            (0..12).map(|at| (0..12).filter(|other| *other != at).collect()).collect();
-        let each: Vec<(&[usize], &[usize])> =
-            all.iter().map(|others| (&[][..], others.as_slice())).collect();
-        let rail = rail(&history(&each));
-        assert_eq!(rail.tracks, TRACKS);
-        assert!(is_whole(&rail));
-    }
 }

@@ -91,34 +91,3 @@ impl Axis {
         before + Duration::micros(((y - from) / (to - from) * length + 0.5) as u64)
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn axis() -> Axis {
-        let mut axis = Axis::new(Time(1_000), 30.0, 8.0);
-        for micros in [3_000, 3_000, 9_000, 800_000, 801_000] {
-            axis.push(Time(micros));
-        }
-        axis
-    }
-
-    #[test]
-    fn time_runs_down_and_a_long_silence_takes_little_room() {
-        let axis = axis();
-        let heights: Vec<f64> = axis.knots().iter().map(|(_, y)| *y).collect();
-        assert_eq!(heights, [30.0, 46.0, 94.0, 94.0 + FOLDED, 102.0 + FOLDED]);
-        assert_eq!(Axis::new(Time(0), 0.0, 8.0).next(Time(14_000)), (112.0, false));
-        assert_eq!(Axis::new(Time(0), 0.0, 8.0).next(Time(16_000)), (FOLDED, true));
-    }
-
-    #[test]
-    fn every_instant_is_found_again_by_its_height() {
-        let axis = axis();
-        for micros in [0, 900, 1_000, 2_500, 3_000, 8_999, 400_000, 800_500, 801_000, 820_000] {
-            let found = axis.time(axis.y(Time(micros)));
-            assert!(found.0.abs_diff(micros) < 20, "{micros} is found as {found:?}");
-        }
-    }
-}
