@@ -11,6 +11,7 @@ use alloc::vec::Vec;
 use core::ops::Range;
 
 use super::draw::Draw;
+use super::outline::in_order;
 use crate::script::Script;
 
 /// How long clients are busy. All times here are in milliseconds.
@@ -59,10 +60,7 @@ pub fn calm_script(seed: u64) -> Script {
     text += &plan.strike();
     plan.traffic();
     plan.ending();
-    plan.lines.sort_by_key(|(time, _)| *time);
-    for (time, command) in &plan.lines {
-        text += &format!("at {time}ms {command}\n");
-    }
+    text += &in_order(&plan.lines);
     text += &format!("until {END}ms\n");
     text.parse().unwrap_or_else(|error| unreachable!("{error}\n{text}"))
 }

@@ -4,6 +4,8 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
+use dynamo_core::collections::sorted;
+
 use super::draw::Draw;
 use crate::script::Script;
 
@@ -35,13 +37,15 @@ impl Outline {
         self.triggers += &format!("when {event} {command}\n");
     }
 
-    pub fn until(mut self, end: u64) -> Script {
-        let mut text = format!("{}\n{}", self.head, self.triggers);
-        self.lines.sort_by_key(|(time, _)| *time);
-        for (time, command) in &self.lines {
-            text += &format!("at {time}ms {command}\n");
-        }
+    pub fn until(self, end: u64) -> Script {
+        let mut text = format!("{}\n{}{}", self.head, self.triggers, in_order(&self.lines));
         text += &format!("until {end}ms\n");
         text.parse().unwrap_or_else(|error| unreachable!("{error}\n{text}"))
     }
+}
+
+/// Commands as lines of a script, by time. Those at the same time keep their order.
+pub(super) fn in_order(lines: &[(u64, String)]) -> String {
+    let order = sorted(lines.iter().map(|(time, _)| *time).zip(0_usize..).collect());
+    order.into_iter().map(|(time, index)| format!("at {time}ms {}\n", lines[index].1)).collect()
 }
