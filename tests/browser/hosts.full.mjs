@@ -123,7 +123,8 @@ host("reveal.js", { build: [NODE], page: "index.html", noise: /can escape its sa
   await speaker.close();
 
   await page.goto(`${deck}?print-pdf`);
-  await isDrawnUnseen(page.locator(".pdf-page iframe[src*='#run=']"));
+  // reveal.js prints a page for each of the block's two highlights.
+  for (const index of [0, 1]) await isDrawnUnseen(page.locator(".pdf-page iframe[src*='#run=']").nth(index));
   const isOnItsPage = (all) => all.map((it) => Boolean(it.src) && it.getBoundingClientRect().bottom <= it.closest(".pdf-page").getBoundingClientRect().bottom);
-  assert.deepEqual(await page.locator("iframe").evaluateAll(isOnItsPage), Array(5).fill(true));
+  assert.deepEqual(await page.locator("iframe").evaluateAll(isOnItsPage), Array(6).fill(true));
 });

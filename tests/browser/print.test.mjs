@@ -24,7 +24,7 @@ hostJourney("a long course page prints each figure at the moment that it is abou
   const [documented] = readFileSync(new URL("../../docs/embedding.md", import.meta.url), "utf8").match(/<iframe.*/);
   const line = (fragment) => documented.replace("https://HOST/", url).replace(/#[^"]*/, `#${fragment}`);
   const unseen = {
-    "open=sloppy-against-strict": /sloppy quorum: 0 failed, [1-9][^]*strict quorum: [1-9]\d* failed/,
+    "open=sloppy-against-strict": /sloppy quorum: \d failed, \d{2,} stale[^]*strict quorum: \d{2,} failed, 0 stale/,
     "open=the-write-that-survives": /hint for n3/,
     "open=merkle-repair": /differ/,
     "lesson=the-hint-that-comes-home": /hint for n3/,

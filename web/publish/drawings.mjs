@@ -87,8 +87,6 @@ async function pictures() {
     for (const name of names) {
       location.hash = `#${kind}=${name}`;
       await new Promise((heard) => addEventListener("hashchange", heard, { once: true }));
-      // The view must have been drawn.
-      await new Promise((rendered) => setTimeout(rendered, 4));
       pictures[`${kind}-${name}`] = dynamo.poster();
     }
   }

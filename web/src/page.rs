@@ -74,7 +74,7 @@ pub fn App() -> Html {
     use_window_event("click", |click| _ = submit_on_click(click));
     history::use_history(&session, &dispatch);
     reload::use_reload(&session, &dispatch);
-    api::use_scripts(&dispatch, crate::views::figure::picture);
+    api::use_scripts(&dispatch, crate::views::merkle::draw);
     use_early_press(&dispatch);
     let narration = access::use_access(&session, &shown);
     let body = match form {

@@ -7,7 +7,7 @@ mod hints;
 mod keys;
 mod latency;
 mod load;
-mod merkle;
+pub(crate) mod merkle;
 mod messages;
 mod outage;
 mod replicas;

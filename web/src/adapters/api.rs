@@ -11,7 +11,7 @@ use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::prelude::*;
 use yew::prelude::*;
 
-use crate::adapters::pictures::Figure;
+use crate::adapters::pictures::Trees;
 use crate::adapters::{animation, pictures};
 use crate::platform::frame::object;
 use crate::run::famous;
@@ -22,18 +22,18 @@ use crate::run::store::Dispatch;
 #[wasm_bindgen]
 pub struct Dynamo {
     page: Dispatch,
-    view: fn() -> Option<Figure>,
+    trees: Trees,
 }
 
-/// Sets `window.dynamo`, and keeps the translation script informed. `view` draws the open view.
+/// Sets `window.dynamo`, and keeps the translation script informed.
 #[hook]
-pub fn use_scripts(dispatch: &Dispatch, view: fn() -> Option<Figure>) {
+pub fn use_scripts(dispatch: &Dispatch, trees: Trees) {
     super::translation::use_untranslated(&dispatch.session());
     let page = dispatch.clone();
     use_effect_with((), move |()| {
         // If the window object is frozen, the page works without `window.dynamo`.
         let _ =
-            Reflect::set(&gloo_utils::window(), &"dynamo".into(), &Dynamo { page, view }.into());
+            Reflect::set(&gloo_utils::window(), &"dynamo".into(), &Dynamo { page, trees }.into());
     });
 }
 
@@ -158,7 +158,7 @@ impl Dynamo {
 
     /// The open run or built-in lesson at the moment that it is about, as an SVG file.
     pub fn poster(&self) -> String {
-        pictures::poster(&self.page.session(), (self.view)())
+        pictures::poster(&self.page.session(), self.trees)
     }
 
     /// The run from the current moment as an animated SVG file. With a size, it has no captions and

@@ -90,17 +90,18 @@ fn file(sight: &Sight, diagram: Option<&Picture>) -> String {
     written_out(&drawn).unwrap_or(drawn)
 }
 
+/// Draws the Merkle view in a size.
+pub type Trees = fn(&Sight, (f64, f64)) -> Option<Picture>;
+
 /// The picture that stands for the open run or built-in lesson where its embed has not started.
-pub fn poster(session: &Session, view: Option<Figure>) -> String {
+pub fn poster(session: &Session, trees: Trees) -> String {
     let lesson = session.document.study().and_then(|study| study.name.as_deref());
     if let Some(sight) = lesson.and_then(|name| cover::of_lesson(name, cover::PRINTED_RECORDS)) {
         return file(&sight, None);
     }
     let session = cover::of_session(session);
     let sight = Sight::of(&session, session.playhead());
-    let is_staged =
-        session.document.activity.staging().is_some_and(|it| it.look.enlarged == Some(true));
-    let diagram = view.filter(|_| is_staged).and_then(|view| (view.draw)(&sight, (WIDTH, 360.0)));
+    let diagram = cover::is_merkle(&session).then(|| trees(&sight, (WIDTH, 360.0))).flatten();
     pair(&session).unwrap_or_else(|| file(&sight, diagram.as_ref()))
 }
 

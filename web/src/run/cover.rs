@@ -44,12 +44,21 @@ pub fn of_lesson(name: &str, most_records: usize) -> Option<Sight> {
     Some(Sight::at(&SharedRun::new(run), end, &selection))
 }
 
-/// The open run at that moment. The Merkle view is about its comparison, not about the fault.
+/// Whether the open example is about a comparison of Merkle trees, and not about its fault.
+pub fn is_merkle(session: &Session) -> bool {
+    session
+        .document
+        .activity
+        .staging()
+        .is_some_and(|staging| staging.look.view == Some(Tab::Merkle))
+}
+
+/// The open run at the moment that it is about.
 pub fn of_session(session: &Session) -> Session {
     let run = &session.document.run;
     let differs =
         run.index().steps.all().iter().position(|step| step.subject == Subject::TreesDiffer);
-    session.reduce(match differs.filter(|_| session.selection.view == Some(Tab::Merkle)) {
+    session.reduce(match differs.filter(|_| is_merkle(session)) {
         Some(step) => Action::GoTo(step),
         None => {
             let script = run.get().script().clone();

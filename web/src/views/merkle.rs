@@ -45,8 +45,8 @@ fn search(sight: &Sight, repair: Option<&Repair>, key: Option<&Key>) -> Option<S
     Some(Search::of(&run, view, it.nodes, all.find(|found| found.by == it.nodes[0]), key?))
 }
 
-/// The latest search, for an animated export.
-fn draw(sight: &Sight, size: (f64, f64)) -> Option<Picture> {
+/// The latest search, for an animated export or a poster.
+pub fn draw(sight: &Sight, size: (f64, f64)) -> Option<Picture> {
     let repair =
         sight.run.index().steps.repairs().iter().rfind(|it| (it.id.0 as usize) < sight.events);
     let search = search(sight, repair, sight.focus.as_ref())?;
