@@ -39,7 +39,7 @@ hostJourney("a long course page prints each figure at the moment that it is abou
       assert.match(await (await fetch(src)).text(), expected);
     }
     const loaded = await inside(page.locator("iframe").first());
-    await loaded.evaluate(() => addEventListener("afterprint", () => { globalThis.printed = document.querySelector(".stage-field").textContent; }, { capture: true }));
+    await loaded.evaluate(() => addEventListener("beforeprint", () => { globalThis.printed = document.querySelector(".stage-field").textContent; }));
     await page.pdf({ pageRanges: "1" });
     assert.match(await loaded.evaluate(() => globalThis.printed), /hint for n3/);
     // On the screen it still waits at its beginning.

@@ -49,6 +49,6 @@ fn precedes_change(event: &Event) -> bool {
 
 /// The first poll does all pending work. Awaiting the future would hang the page: until Yew's
 /// timer fires, two of them wake each other without end.
-fn flush() {
+pub fn flush() {
     let _ = pin!(yew::scheduler::flush()).poll(&mut Context::from_waker(Waker::noop()));
 }

@@ -8,6 +8,7 @@ use yew::prelude::*;
 
 use crate::adapters::options;
 use crate::kit::hooks::{find, use_size, use_window_event};
+use crate::kit::scheduler;
 use crate::page::clicker;
 use crate::platform::frame::{field, number, tell, use_messages};
 use crate::platform::theme::Theme;
@@ -105,6 +106,8 @@ pub fn use_printing(dispatch: &Dispatch, is_unplayed: bool) {
                 let session = dispatch.session();
                 dispatch.replace(cover::of_session(&session));
                 on_screen.replace(Some(session));
+                // The browser prints before any task or microtask runs.
+                scheduler::flush();
             }
         }
     });
