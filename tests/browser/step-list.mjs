@@ -42,3 +42,16 @@ export async function teach(page, stage = async () => {}) {
   await field(page, "Hint").fill("Which replica does not have B yet?");
   await stage("exercise");
 }
+
+// Plays that lesson as a student, until its goal is reached.
+export async function solve(page) {
+  while (!await page.getByText("Make c2 read the basket without tea.").isVisible()) {
+    const option = page.getByRole("button", { name: /No, two replicas/ });
+    if (await option.count() > 0) await option.click();
+    await button(page, "See what happens").click();
+    await button(page, "Next").click();
+    await rendered(page);
+  }
+  await pressOnRing(page, "Get through n3");
+  await page.getByText("Goal reached.").waitFor();
+}

@@ -4,24 +4,12 @@ import { expect } from "./expect.mjs";
 import { journey } from "./journey.mjs";
 import { button, clean, fits, rested, seek, text, tool } from "./page.mjs";
 import { hosted } from "./released.mjs";
-import { field, list, pressOnRing, row, teach } from "./step-list.mjs";
+import { field, list, row, solve, teach } from "./step-list.mjs";
 import { opened } from "./support.mjs";
 import { FREE, openAt, perform, rendered } from "./views.mjs";
 
 const caption = (page) => page.locator(".caption");
 const labels = (page) => list(page).locator(".step-label");
-
-async function solve(page) {
-  while (!await page.getByText("Make c2 read the basket without tea.").isVisible()) {
-    const option = page.getByRole("button", { name: /No, two replicas/ });
-    if (await option.count() > 0) await option.click();
-    await button(page, "See what happens").click();
-    await button(page, "Next").click();
-    await rendered(page);
-  }
-  await pressOnRing(page, "Get through n3");
-  await page.getByText("Goal reached.").waitFor();
-}
 
 journey("clicks become a lesson that a student solves in an iframe", FREE, async (visit) => {
   const { page } = visit;
