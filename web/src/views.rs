@@ -1,6 +1,7 @@
 //! The live views beside the stage, as tabs.
 
 mod bar;
+mod durations;
 pub mod figure;
 mod gossip;
 mod hints;
@@ -25,7 +26,6 @@ use crate::run::session::Action;
 use crate::run::shown::Shown;
 use crate::run::store::use_dispatch;
 use crate::run::tab::Tab;
-use summary::nothing;
 
 /// The props of [`Views`].
 #[derive(Clone, PartialEq, Properties)]
@@ -50,7 +50,8 @@ fn id(tab: Tab) -> String {
 pub fn Views(ViewsProps { shown, view, is_staged, totals }: &ViewsProps) -> Html {
     let (shown, dispatch, selected) = (shown.clone(), use_dispatch(), *view);
     let (opened, step) = (dispatch.session().document.opened, shown.step_view.step);
-    let (mode, has_traffic) = (shown.mode, shown.report.is_some() || selected == Tab::Traffic);
+    let (mode, has_traffic) = (shown.mode, shown.report.is_some());
+    let has_latency = selected == Tab::Traffic || shown.step_view.tab == Some(Tab::Traffic);
     // What was chosen in a view applies to one key of one document.
     let key = format!("{opened} {step:?} {}", shown.focus.as_ref().map_or("", |key| key.as_str()));
     let body = match (selected, shown.report.clone()) {
@@ -60,14 +61,18 @@ pub fn Views(ViewsProps { shown, view, is_staged, totals }: &ViewsProps) -> Html
         (Tab::Merkle, _) => html! { <merkle::Merkle {key} {shown} /> },
         (Tab::Gossip, _) => html! { <gossip::Gossip {shown} /> },
         (Tab::Load, _) => html! { <load::Load {shown} /> },
+        // A step that selects this tab is about the histogram.
+        (Tab::Traffic, Some(report)) if shown.step_view.tab == Some(Tab::Traffic) => {
+            html! { <><latency::Latency {report} />{ for totals.clone() }</> }
+        }
         (Tab::Traffic, Some(report)) => {
             html! { <>{ for totals.clone() }<latency::Latency {report} /></> }
         }
-        (Tab::Traffic, None) => nothing("This run has no traffic."),
+        (Tab::Traffic, None) => durations::durations(&shown),
     };
     html! {
         <section class={classes!("views", is_staged.then_some("is-staged"), dispatch.session().selection.view.map(|_| "is-chosen"))} aria-label={say::views::NAME}>
-            <div class="views-head"><Tabs {selected} {mode} {has_traffic} />{ size_button(&dispatch, *is_staged) }</div>
+            <div class="views-head"><Tabs {selected} {mode} {has_traffic} {has_latency} />{ size_button(&dispatch, *is_staged) }</div>
             <div id="view" class="view" role="tabpanel" tabindex="0" aria-labelledby={id(selected)} aria-describedby={summary::ID}>{ body }</div>
         </section>
     }
@@ -78,14 +83,21 @@ struct TabsProps {
     selected: Tab,
     mode: Mode,
     has_traffic: bool,
+    /// Without traffic, that tab has the latencies of single requests.
+    has_latency: bool,
 }
 
 #[component]
-fn Tabs(&TabsProps { selected, mode, has_traffic }: &TabsProps) -> Html {
+fn Tabs(&TabsProps { selected, mode, has_traffic, has_latency }: &TabsProps) -> Html {
     let dispatch = use_dispatch();
-    let all: Vec<Tab> =
-        Tab::of(mode).iter().copied().chain(has_traffic.then_some(Tab::Traffic)).collect();
-    let tabs = all.iter().map(|it| (id(*it), it.label())).collect();
+    let all: Vec<Tab> = Tab::of(mode)
+        .iter()
+        .copied()
+        .chain((has_traffic || has_latency).then_some(Tab::Traffic))
+        .collect();
+    let label =
+        |tab: Tab| if tab == Tab::Traffic && !has_traffic { "Latency" } else { tab.label() };
+    let tabs = all.iter().map(|it| (id(*it), label(*it))).collect();
     let at = all.iter().position(|it| *it == selected).unwrap_or(0);
     let on_select = Callback::from(move |at: usize| dispatch.dispatch(Action::View(all[at])));
     tab_row(say::views::NAME, "view", tabs, at, on_select)

@@ -32,6 +32,8 @@ pub struct Search {
     /// The levels below the root.
     pub levels: Vec<Level>,
     roots: [Hash; 2],
+    /// The roots of the other range, on a ring of two that both nodes replicate.
+    other_roots: Option<[Hash; 2]>,
     /// What each node had of the key, and the message from which that is known.
     had: Option<(EventId, [Versions; 2])>,
     repaired: Option<EventId>,
@@ -99,8 +101,11 @@ impl Search {
         let range =
             answers.first().filter(|_| offered.is_none()).map_or(range_of(&key), |it| it.1.0);
         let empty = || Tree::for_partition(&view.ring, range);
-        let [own, mut both] =
-            nodes.map(|it| view.trees_of(it).remove(&range).unwrap_or_else(empty));
+        let mut trees = nodes.map(|it| view.trees_of(it));
+        let [own, mut both] = trees.each_mut().map(|it| it.remove(&range).unwrap_or_else(empty));
+        let other = trees[0].iter().next().filter(|_| view.ring.partitions().len() == 2);
+        let other_roots =
+            other.and_then(|(it, tree)| Some([tree.root(), trees[1].get(it)?.root()]));
         let mut roots = [own.root(), both.root()];
         if let Some((_, Message::Compare(Compare { at: Places::Roots(all), .. }))) =
             sent.first().and_then(|it| trace.message(it.event))
@@ -173,7 +178,20 @@ impl Search {
             shared += it.keys[0].max(it.keys[1]);
             bytes += it.bytes[0].max(it.bytes[1]);
         }
-        Search { nodes, exchange, stale, key, shared, bytes, levels, roots, had, repaired, ended }
+        Search {
+            nodes,
+            exchange,
+            stale,
+            key,
+            shared,
+            bytes,
+            levels,
+            roots,
+            other_roots,
+            had,
+            repaired,
+            ended,
+        }
     }
 
     /// Whether the exchange has ended within this many records.

@@ -6,8 +6,8 @@ use dynamo_check::audit::health::Outcome;
 use dynamo_lab::health::variant::Variant;
 use dynamo_lab::health::{Interval, Timeline, interval_for};
 use dynamo_sim::explain::Question;
-use dynamo_sim::script::Workload;
-use dynamo_sim::{EventId, Moment, Script, Time};
+use dynamo_sim::script::{Trigger, Workload};
+use dynamo_sim::{Command, EventId, Moment, Script, Time};
 use dynamo_words as say;
 use yew::prelude::*;
 
@@ -120,7 +120,20 @@ impl Report {
         if step.traffic.is_empty() {
             return None;
         }
-        let (mut script, end) = (script.clone(), script.horizon().max(Time(1)));
+        let (mut script, mut end) = (script.clone(), script.horizon().max(Time(1)));
+        let lengths = step.traffic.iter().filter_map(|it| match it {
+            Command::Workload(workload) if !workload.is_unlimited() => {
+                Some(Time::ZERO + workload.length)
+            }
+            _ => None,
+        });
+        // A fault after the traffic would seem to have stopped it.
+        if let Some(last) = lengths.max().filter(|it| *it > Time::ZERO)
+            && script.lines.iter().any(|it| matches!(it.trigger, Trigger::At(at) if at.time > last))
+        {
+            end = end.min(last);
+            script.lines.retain(|it| !matches!(it.trigger, Trigger::At(at) if at.time > last));
+        }
         for workload in &step.traffic {
             script.insert(Moment::default(), workload.clone());
         }
@@ -224,6 +237,7 @@ mod tests {
         let mean = latencies.iter().sum::<u64>() / latencies.len() as u64;
         assert!(tail > 4 * median && mean < median * 11 / 10, "{median} {mean} {tail}");
         assert_eq!(latencies.len() as u64, total.requests());
+        assert_eq!(report.end, Time(3_800_000), "the chart ends before the next slowdown");
     }
 
     #[test]

@@ -46,6 +46,8 @@ pub struct StepView {
     pub tab: Option<Tab>,
     /// The clocks that are entered in the Versions view.
     pub clocks: Option<[String; 2]>,
+    /// Whether the Versions view shows contexts in place of clocks.
+    pub shows_contexts: bool,
     /// The scheme that the Versions view compares the run's own with.
     pub scheme: Option<Scheme>,
     /// Whether the Merkle view keeps the last repair although the replicas differ again.
@@ -96,6 +98,7 @@ impl StepView {
                     it.solution =
                         value.parse().ok().filter(|it| (1..=step).contains(it)).map(|it| it - 1);
                 }
+                ("contexts", _) => it.shows_contexts = true,
                 ("trees", _) => it.before_repair = true,
                 ("layout", _) => is_large = Some(value == "stage"),
                 ("health", _) => it.hides_health = true,

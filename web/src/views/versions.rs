@@ -43,7 +43,7 @@ pub fn Versions(PanelProps { shown }: &PanelProps) -> Html {
             if clocks.is_some() { { typed.clone() } }
             if let Some(other) = *other { <schemes::Schemes shown={shown.clone()} {other} /> }
             else { <KeyHistory shown={shown.clone()} /> }
-            <details class="clock-tools">
+            <details class="clock-tools" hidden={shown.step_view.shows_contexts}>
                 <summary>{ "More about clocks" }</summary>
                 <schemes::SchemeChoice {own} other={*other} {on_choose} />
                 if clocks.is_none() { { typed } }
@@ -98,13 +98,14 @@ fn KeyHistory(PanelProps { shown }: &PanelProps) -> Html {
         return nothing(&say::views::not_written(text(key.as_str())));
     }
     let (older, more) = (history.older, *most * 3);
-    let graph = Graph::new(
+    let mut graph = Graph::new(
         run.trace(),
         &shown.view,
         key,
         history,
         Notation::of(run.trace(), &shown.view, key),
     );
+    graph.shows_contexts = shown.step_view.shows_contexts;
     // The tour opens this view to compare the siblings.
     let compares =
         chosen.is_empty() && merging.is_empty() && dispatch.session().chapter().is_some();
@@ -119,7 +120,10 @@ fn KeyHistory(PanelProps { shown }: &PanelProps) -> Html {
             chosen.set(kept.into_iter().chain((!now.contains(&put)).then_some(put)).collect());
         })
     };
-    let newest = graph.history.versions.iter().rev().take(2).rev().collect_tuple();
+    // Comparisons are about clocks.
+    let has_clocks = !graph.shows_contexts;
+    let newest =
+        graph.history.versions.iter().rev().take(2).rev().collect_tuple().filter(|_| has_clocks);
     html! {
         <div class="key-history">
             <h2 class="hidden">{ say::views::versions_of(text(key.as_str())) }</h2>
@@ -130,10 +134,10 @@ fn KeyHistory(PanelProps { shown }: &PanelProps) -> Html {
                 { graph.draw(Some((&chosen, &toggle)), &merging) }
             </div>
             <div class="history-text">
-                { relations::notation(&graph) }
+                { if has_clocks { relations::notation(&graph) } else { relations::contexts(&graph, key) } }
                 { graph.notes(shown.run.audit().discards(shown.events)) }
                 <div class="history-selection" data-say="result">
-                    if let [a, b] = selected[..] { { comparison::of_versions(&graph, [a, b]) } }
+                    if let (&[a, b], true) = (&selected[..], has_clocks) { { comparison::of_versions(&graph, [a, b]) } }
                     { for selected.iter().filter(|_| !compares).map(|it| relations::details(&graph, &dispatch, it)) }
                 </div>
                 if let Some((a, b)) = newest.filter(|_| selected.is_empty()) {

@@ -51,27 +51,40 @@ impl Search {
         let step = f64::from((((height - y - 76.0) / rows) as u32).clamp(68, 128));
 
         let differs = self.roots[0] != self.roots[1];
-        let [one, other] = [0, 1].map(|side| {
-            let hash = self.roots[side].to_string();
-            let hash = if self.roots[side] == Hash::default() { "empty" } else { &hash[..4] };
-            format!("{}: {hash}", cut(&view.name(self.nodes[side]), 80.0))
-        });
-        let (class, sign) = look(Some(differs));
-        let text = format!("{one} {sign} {other}");
-        let mut from = Point::new(it.middle(), y);
-        it.canvas.plate(class, Area::new(from, (label_width(&text) + 24.0, CELL)), 7.0, &text);
+        let pairs = [Some(self.roots), self.other_roots];
+        let share = (width - MARGIN - left) / pairs.iter().flatten().count() as f64;
+        let mut from = Point::new(left + share / 2.0, y);
+        for (roots, x) in pairs.into_iter().flatten().zip([from.x, from.x + share]) {
+            let [one, other] = [0, 1].map(|side| {
+                let hash = roots[side].to_string();
+                let hash = if roots[side] == Hash::default() { "empty" } else { &hash[..4] };
+                match share < 160.0 {
+                    true => hash.into(),
+                    false => format!(
+                        "{}: {hash}",
+                        cut(&view.name(self.nodes[side]), share.min(320.0) / 4.0)
+                    ),
+                }
+            });
+            let (class, sign) = look(Some(roots[0] != roots[1]));
+            let text = format!("{one} {sign} {other}");
+            let area = Area::new(Point::new(x, y), (label_width(&text) + 24.0, CELL));
+            it.canvas.plate(class, area, 7.0, &text);
+        }
         let keys: usize = self.levels[0].cells.iter().map(|it| it.0.len()).sum();
-        let range = if keys < self.shared {
+        let range = if self.other_roots.is_some() {
+            "one per range".into()
+        } else if keys < self.shared {
             format!("a range of {}", count(keys, "key", "keys"))
         } else {
             String::new()
         };
-        it.heading(
-            y,
-            None,
-            if differs { "The roots differ" } else { "The roots are equal" },
-            &range,
-        );
+        let heading = match self.other_roots.map(|[one, other]| one != other) {
+            Some(other_differs) if other_differs != differs => "One root differs",
+            _ if differs => "The roots differ",
+            _ => "The roots are equal",
+        };
+        it.heading(y, None, heading, &range);
         for level in &self.levels {
             y += step;
             let Some(next) = it.level(level, from.shifted(0.0, CELL / 2.0), y) else { break };

@@ -272,6 +272,9 @@ pub(super) fn paint_notes(
         lines.push(Line::new("total", "note", format!("{} × {each}", number::keys(count))));
         if plan.size.width > 350.0 {
             lines.extend([key, replica]);
+            if super::ring::marks_tokens(scene) {
+                lines.push(plain("token", "tick: a token"));
+            }
         }
         if is_roomy && change.is_some() {
             lines.push(plain(
@@ -294,9 +297,11 @@ pub(super) fn paint_notes(
 
     let lines = match scene.pick {
         Some(Pick::Node(node)) if change.is_none() => {
-            let tokens = counted(view.ring.marks_of(*node).count() as u32, "token");
-            let share = share(&view.ring, *node);
-            [format!("{} has {tokens}", view.name(*node)), format!("{share}% of the ring")]
+            let next = super::ring::ring_after_join(view, *node);
+            let (ring, verb) = next.map_or((&*view.ring, "has"), |it| (it, "will have"));
+            let tokens = counted(ring.marks_of(*node).count() as u32, "token");
+            let share = share(ring, *node);
+            [format!("{} {verb} {tokens}", view.name(*node)), format!("{share}% of the ring")]
         }
         _ => match scene.focus.filter(|_| scene.walk.is_some()) {
             Some(key) => keys::hash_lines(view, key),

@@ -9,6 +9,7 @@ use core::f64::consts::TAU;
 
 use dynamo_core::collections::Map;
 use dynamo_core::{NodeId, Position, Range, Ring, Strategy};
+use dynamo_sim::View;
 use dynamo_words as say;
 
 use super::scene::Scene;
@@ -22,6 +23,8 @@ use crate::shape::{Item, Shape, place};
 
 /// The most ranges or tokens that are separate items.
 pub(super) const MOST_ITEMS: usize = 256;
+/// The most range boundaries that are marked as tokens.
+const MOST_TICKS: usize = 64;
 /// Beyond this many ranges each is about a pixel long, so the ring is sampled instead.
 const SAMPLES: usize = 1024;
 /// The space between two ranges, and the length that a range needs for a label.
@@ -164,21 +167,39 @@ pub(super) fn has_free_tokens(ring: &Ring) -> bool {
     matches!(ring.strategy(), Strategy::RandomOwners { .. })
 }
 
-fn paint_tokens(scene: &Scene<'_>, items: &mut Vec<Item>) {
-    let (ring, plan) = (&scene.view.ring, scene.plan);
-    let Strategy::RandomOwners { tokens, .. } = ring.strategy() else { return };
+/// The ring in which a node that is still joining will have its tokens.
+pub(super) fn ring_after_join(view: &View, node: NodeId) -> Option<&Ring> {
+    let next = &*view.newest().pending.as_ref()?.next;
+    (view.ring.member(node).is_none() && next.member(node).is_some()).then_some(next)
+}
+
+/// Whether tokens have marks of their own. In All keys, colours alone would hide the token between
+/// two ranges of one node.
+pub(super) fn marks_tokens(scene: &Scene<'_>) -> bool {
+    let ring = &scene.view.ring;
+    let (tokens, most) = match ring.strategy() {
+        Strategy::RandomOwners { tokens, .. } => (tokens, MOST_ITEMS),
+        Strategy::RandomRanges { tokens: tokens @ 2.. } if scene.plan.size.mode == Mode::Keys => {
+            (tokens, MOST_TICKS)
+        }
+        _ => return false,
+    };
     let weights: usize = ring.members().iter().map(|member| usize::from(member.weight)).sum();
-    if weights * usize::from(tokens) > MOST_ITEMS {
-        return;
-    }
-    for node in ring.members().iter().map(|member| member.node) {
-        for (index, angle) in ring.marks_of(node).map(angle_of).enumerate() {
+    weights * usize::from(tokens) <= most
+}
+
+fn paint_tokens(scene: &Scene<'_>, items: &mut Vec<Item>) {
+    let (view, plan) = (scene.view, scene.plan);
+    for node in view.nodes.keys().copied().filter(|_| marks_tokens(scene)) {
+        let next = ring_after_join(view, node).filter(|_| plan.size.mode == Mode::Keys);
+        for (index, angle) in next.unwrap_or(&view.ring).marks_of(node).map(angle_of).enumerate() {
             let at = |offset: f64| plan.polar(angle, plan.band + offset);
             // In All keys a dot is a replica, and the outside of the ring is for those.
+            let tick =
+                |length: f64| Shape::Line { from: at(plan.half), to: at(-plan.half - length) };
             let (class, shape) = match plan.size.mode {
-                Mode::Keys => {
-                    ("pointer", Shape::Line { from: at(-plan.half), to: at(-plan.half - 7.0) })
-                }
+                Mode::Keys if next.is_some() => ("pointer joining", tick(22.0)),
+                Mode::Keys => ("pointer", tick(10.0)),
                 _ => ("walk token", Shape::Circle { at: at(plan.half + 4.0), radius: 3.0 }),
             };
             let class = format!("{class} {}", node_class(node));

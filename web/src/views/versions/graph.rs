@@ -31,6 +31,8 @@ pub struct Graph<'a> {
     pub history: History,
     pub notation: Notation<'a>,
     pub seen: Seen,
+    /// Whether a version has the context of its put in place of its clock.
+    pub shows_contexts: bool,
     /// With last write wins, the same versions as their timestamps order them.
     by_timestamp: Vec<Version>,
     latest: Versions,
@@ -50,7 +52,8 @@ impl<'a> Graph<'a> {
             by_timestamp = std::mem::take(&mut history.versions);
             history.versions = seen.relate(&by_timestamp);
         }
-        Graph { trace, view, history, notation, seen, by_timestamp, latest: merged(view, key) }
+        let latest = merged(view, key);
+        Graph { trace, view, history, notation, seen, shows_contexts: false, by_timestamp, latest }
     }
 
     pub fn name(&self, it: &Version) -> String {
@@ -101,6 +104,13 @@ impl<'a> Graph<'a> {
 
     /// A put that two coordinators stored has two clocks.
     pub fn clocks(&self, it: &Version) -> Html {
+        if self.shows_contexts {
+            let context = match self.names(&self.at(&it.newer_than).collect_vec()) {
+                names if names.is_empty() => "no context".into(),
+                names => format!("context: {names}"),
+            };
+            return html! { <>{ " " }<span class="hint">{ context }</span></> };
+        }
         let text = |birth: &Birth| self.notation.text(&birth.versions, &birth.dot);
         it.births
             .iter()

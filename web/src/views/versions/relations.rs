@@ -1,6 +1,6 @@
 //! The graph in words: why it shows dots, and all about a selected version.
 
-use dynamo_core::NodeId;
+use dynamo_core::{Key, NodeId};
 use dynamo_scene::Pick;
 use dynamo_scene::history::Version;
 use dynamo_words as say;
@@ -28,6 +28,22 @@ pub fn notation(graph: &Graph<'_>) -> Html {
                 if pair.len() == 2 { graph.names(&pair) } else { "some of these versions".into() },
             ) }</p>
         }
+    }
+}
+
+/// The versions that each client's next put would supersede.
+pub fn contexts(graph: &Graph<'_>, key: &Key) -> Html {
+    let rows = graph.view.clients.iter().filter_map(|(id, client)| {
+        let held = client.held.get(key)?;
+        let versions = graph.history.versions.iter().filter(|it| held.contains(&it.put));
+        let chips = versions.map(|it| html! { <>{ " " }{ graph.chip(it).with(html! {}) }</> });
+        Some(html! { <li><b>{ id.to_string() }</b>{ " has the context" }{ for chips }</li> })
+    });
+    html! {
+        <div class="contexts">
+            <ul class="plain">{ for rows }</ul>
+            <p class="hint">{ "A client’s next put supersedes the versions in its context." }</p>
+        </div>
     }
 }
 
