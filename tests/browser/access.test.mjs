@@ -70,7 +70,7 @@ journey("a lesson announces the verdict, and a new step focuses its heading", le
   await expect(page.locator(":is(.lesson, .lesson *):is([aria-live], [role=status])")).toHaveCount(0);
 
   // The skip links lead to the ring and back.
-  await keys(page, "Tab Tab Tab Enter Tab Tab");
+  await keys(page, "Tab Enter Tab Tab");
   for (const node of ["n2", "n4", "n5"]) {
     await reach(page, onRing(page, node));
     await keys(page, "Enter");
@@ -78,9 +78,9 @@ journey("a lesson announces the verdict, and a new step focuses its heading", le
     await keys(page, "Escape");
     await expect(onRing(page, node)).toBeFocused();
   }
-  await reach(page, page.locator(".stage-room").getByRole("link", { name: "Skip to Put and Get" }));
+  await reach(page, page.locator(".stage-room").getByRole("link", { name: "Skip to the controls" }));
   await keys(page, "Enter");
-  await expect(button(page, "Put")).toBeFocused();
+  await expect(page.getByLabel("Node", { exact: true })).toBeFocused();
   await says("Put", /Timed out.* Goal reached\. Four of five/);
   await expect(button(page, "Next")).toBeFocused();
 });

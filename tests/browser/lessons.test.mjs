@@ -151,28 +151,21 @@ journey("a frame shows a lesson with its ring", { hash: "?embed#lesson=gossip", 
   assert.ok(await onRing(page, "n1").isVisible());
 });
 
-journey("an exercise rejects a put when it asks for a get, and hides its requirements", { hash: "#lesson=a-busy-friday&step=7" }, async ({ page }) => {
-  await ask(page, "Put", { value: "tea" });
-  await answer(page).getByText(/^Put succeeded in/).waitFor();
+journey("an exercise names a slow coordinator, and hides its requirements", { hash: "#lesson=one-request-in-a-thousand&step=5" }, async ({ page }) => {
+  await lesson(page).getByLabel("R", { exact: true }).selectOption("2");
+  await lesson(page).getByLabel("Send to").selectOption("n3");
+  await ask(page, "Get");
+  await page.getByText(/^The slow n3 coordinated the get/).waitFor();
   assert.equal(await page.getByText("Goal reached.").count(), 0);
-  await page.evaluate(() => dynamo.act("c1 get basket via n1 r=2"));
-  await page.evaluate((end) => dynamo.seek(end), END);
+  await lesson(page).getByLabel("Send to").selectOption("n1");
+  await ask(page, "Get");
   await page.getByText("Goal reached.").waitFor();
   assert.equal(await lesson(page).locator("pre").count(), 0);
 });
 
-journey("an exercise shows the form that its solution needs", { hash: "#lesson=a-busy-friday&step=5" }, async ({ page }) => {
-  const setting = lesson(page).getByRole("textbox", { name: "Anti-entropy" });
-  await setting.fill("1s");
-  await setting.press("Enter");
-  await page.evaluate((end) => dynamo.seek(end), END);
-  await page.getByText("Goal reached.").waitFor();
-});
-
 async function readFromN3(page) {
-  await lesson(page).getByText("More options").click();
   await lesson(page).getByLabel("Send to").selectOption("n3");
-  await lesson(page).getByLabel("R for get").fill("1");
+  await lesson(page).getByLabel("R", { exact: true }).selectOption("1");
   await ask(page, "Get");
   await page.getByText("Goal reached.").waitFor();
 }
@@ -186,6 +179,19 @@ journey("a wrong attempt is explained, and Start over keeps the hints", { hash: 
   await button(page, "Start over").waitFor({ state: "detached" });
   await lesson(page).getByText("Which replica has not received the last write?").waitFor();
   await readFromN3(page);
+});
+
+journey("the tokens that a lesson speaks of are on the ring", { hash: "#lesson=three-ways-to-cut-a-ring" }, async ({ page }) => {
+  const ticks = page.locator(".stage .pointer");
+  await page.getByRole("list", { name: "What do you think?" }).getByRole("button").first().click();
+  await button(page, "See what happens").click();
+  await button(page, "Next").waitFor();
+  assert.deepEqual([await ticks.count(), await ticks.and(page.locator(".joining")).count()], [15, 3]);
+  await page.evaluate(() => { location.hash = "lesson=a-node-joins"; });
+  await button(page, "See what happens").click();
+  await button(page, "Next").waitFor();
+  await lesson(page).getByText("n5", { exact: true }).first().hover();
+  await page.locator(".stage").getByText("n5 will have 1 token").waitFor();
 });
 
 journey("a lesson links to the paper's figure", { hash: "#lesson=the-ring-and-its-walk&step=4" }, async ({ page }) => {

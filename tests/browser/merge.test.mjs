@@ -101,9 +101,12 @@ journey("six siblings of 4,096 bytes with a tombstone leave Put on a phone's scr
   assert.equal(await submit(page, 6), undefined);
 });
 
-journey("in an exercise, the table does not give the answer away", { hash: "#lesson=the-item-that-comes-back&step=5", frame: FAST }, async ({ page }) => {
-  await button(page, "Create a conflict").click();
-  await perform(page, "Put both");
+journey("in an exercise, the table does not give the answer away", { hash: "#lesson=a-busy-friday&step=4", frame: FAST }, async ({ page }) => {
+  await page.evaluate(() => ["c1 get family", "c2 get family", 'c1 put family "milk, eggs, tea"', 'c2 put family "milk, eggs, jam"'].forEach((line, index) => {
+    dynamo.act(line);
+    dynamo.seek(9_200_000 + index * 200_000);
+  }));
+  await perform(page, "Get");
   await button(page, "Merge siblings").click();
   await expect(page.locator(".merge .is-open")).toHaveCount(2);
   await page.getByRole("button", { name: /^Keep/ }).first().click();

@@ -134,8 +134,10 @@ function describeBrowser([name, [[program, ...args], capabilities]]) {
       await embed(await sharedLine("#free"));
       await mainJob();
       await embed(await sharedLine("#lesson=the-hint-that-comes-home&step=5"));
-      await click("Crash a replica");
-      await driver.executeScript(() => window.dynamo.act("crash n4"));
+      for (const node of ["n3", "n4"]) {
+        await (await find(By.css(`.exercise option[value=${node}]`))).click();
+        await click("Crash");
+      }
       await click("Put");
       await shows("Goal reached.");
     });

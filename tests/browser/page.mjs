@@ -118,7 +118,7 @@ export async function clean(page, where = "the page", { part = "html", rules } =
 
 // A few clients are radio buttons on a wide screen, and otherwise a list.
 export async function chooseClient(page, client) {
-  const control = page.getByRole("region", { name: "Write and read" }).getByLabel("Client", { exact: true });
+  const control = page.getByRole("region", { name: /^(Write and read|Exercise)$/ }).getByLabel("Client", { exact: true });
   if (await control.getAttribute("role") === "radiogroup") await control.getByRole("radio", { name: client }).check();
   else await control.selectOption(client);
 }
@@ -131,7 +131,7 @@ export async function more(page) {
 
 // Asks for something as a client would: Put, Get or Delete.
 export async function ask(page, verb, { client, key, value } = {}) {
-  const desk = page.getByRole("region", { name: "Write and read" });
+  const desk = page.getByRole("region", { name: /^(Write and read|Exercise)$/ });
   if (client || key !== undefined || value !== undefined) await more(page);
   if (client) await chooseClient(page, client);
   if (key !== undefined) await desk.getByLabel("Key", { exact: true }).fill(key);
@@ -188,8 +188,10 @@ export async function step(page) {
 
 // Solves the exercise of "Hinted handoff".
 export async function useSecondFallback(page) {
-  await button(page, "Crash a replica").click();
-  await page.evaluate(() => dynamo.act("crash n4"));
+  for (const node of ["n3", "n4"]) {
+    await page.getByLabel("Node", { exact: true }).selectOption(node);
+    await button(page, "Crash").click();
+  }
   await button(page, "Put").click();
   await page.getByText("Goal reached.").waitFor();
 }

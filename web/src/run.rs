@@ -7,6 +7,7 @@ pub mod cluster;
 pub mod conflict;
 pub mod cover;
 pub mod document;
+pub mod exercise;
 pub mod famous;
 pub mod findings;
 pub mod flags;

@@ -17,7 +17,6 @@ use crate::platform::{location, progress, skip};
 use crate::run::results::Results;
 use crate::run::session::{Action, Reader, Study};
 use crate::run::store::{Dispatch, use_dispatch};
-use crate::run::tool::Tool;
 
 /// The space between the text and its buttons, in pixels.
 const GAP: f64 = 16.0;
@@ -230,22 +229,21 @@ fn goal(dispatch: &Dispatch, step: &Step, study: &Study, points: Html, controls:
     let has_more = study.hints < step.hints.len();
     html! {
         <div class="lesson-goal" data-say="off">
-            { skip::links(&[skip::REQUEST, skip::FAULTS, skip::RING]) }
+            { skip::links(&[skip::RING]) }
+            { controls }
             <ul class="plain lesson-hints" data-say="text">
                 { for step.hints.iter().take(study.hints).enumerate().map(|(index, hint)| html! {
                     <li key={index}>{ inlines(dispatch, hint) }</li>
                 }) }
             </ul>
-            { points }
-            <p class="actions">
-                <button type="button" class="button" onclick={dispatch.callback::<MouseEvent>(Action::Tool(Some(Tool::Faults)))}>{ say::tool::FAULTS }</button>
+            <div class="actions">
                 if has_more {
                     <button type="button" class="button" onclick={reader(Reader::AsksForHint)}>{ say::lesson::HINT }</button>
                 } else {
                     <button type="button" class="button" onclick={reader(Reader::GivesUp)}>{ say::lesson::SHOW }</button>
                 }
-            </p>
-            { controls }
+                { points }
+            </div>
         </div>
     }
 }

@@ -127,7 +127,7 @@ fn Kept(props: &KeptProps) -> Html {
     let body = match props.tool {
         Tool::All => html! {},
         Tool::Faults => html! { <faults::Faults {shown} /> },
-        Tool::Settings => settings::settings(&shown, None),
+        Tool::Settings => settings::settings(&shown),
         Tool::Load => html! { <load::Load {shown} /> },
         Tool::Log => html! { <log::Log {shown} /> },
         Tool::Checks => html! { <findings::Checks {shown} /> },

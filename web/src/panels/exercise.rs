@@ -1,50 +1,149 @@
-//! The controls of a lesson's exercise.
+//! The controls of a lesson's exercise, as one wrapping row.
 
-use dynamo_core::Change;
-use dynamo_lessons::Act;
-use dynamo_sim::Command;
-use dynamo_sim::script::Setting;
+use std::rc::Rc;
+
+use dynamo_core::ClientId;
+use dynamo_lessons::{Act, Lesson};
+use dynamo_sim::Place;
+use dynamo_words as say;
 use yew::prelude::*;
 
-use super::cluster::ClusterControls;
-use super::commands::AnyCommand;
-use super::modes::Modes;
-use super::settings::settings;
-use super::strategy::StrategyForm;
-use super::write::Write;
-use crate::run::session::Session;
+use super::answer::Answer;
+use super::merge;
+use crate::kit::fields::{on_type, switch, use_select};
+use crate::run::exercise::{self, Control, Entries};
+use crate::run::session::{Action, Session};
 use crate::run::shown::Shown;
+use crate::run::store::use_dispatch;
 
-/// The main controls, after any form from Tools that the exercise's solution needs.
+/// The controls that the open exercise needs, and the result of the student's last request.
 pub fn controls(session: &Session, shown: &Shown) -> Html {
-    let step = session.document.study().and_then(|it| it.lesson.steps.get(it.step));
-    let Some(Act::Goal(goal)) = step.map(|step| &step.act) else { return html! {} };
-    let extra = goal.solution.iter().find_map(|line| form_for(&line.command, shown.clone()));
+    let Some(study) = session.document.study() else { return html! {} };
+    let (lesson, step) = (study.lesson.clone(), study.step);
+    html! {
+        if lesson.steps.get(step).is_some_and(|it| matches!(it.act, Act::Goal(_))) {
+            <Exercise key={format!("{} {step}", study.id)} {lesson} {step} shown={shown.clone()} />
+        }
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct ExerciseProps {
+    lesson: Rc<Lesson>,
+    step: usize,
+    shown: Shown,
+}
+
+#[component]
+fn Exercise(ExerciseProps { lesson, step, shown }: &ExerciseProps) -> Html {
+    let (dispatch, entries) = (use_dispatch(), use_state_eq(Entries::new));
+    let enter = {
+        let entries = entries.clone();
+        Callback::from(move |new: Entries| {
+            let kept = entries.iter().filter(|old| new.iter().all(|it| it.0 != old.0));
+            entries.set(kept.chain(&new).cloned().collect());
+        })
+    };
+    let controls = exercise::controls(&lesson.steps[*step], shown, &entries);
+    let action_of = |label: &str| {
+        controls.iter().find_map(|it| match it {
+            (name, Control::Button(action)) if name == label => Some(action.clone()),
+            _ => None,
+        })
+    };
+    let (put, get) = (action_of(say::play::PUT), action_of(say::play::GET));
+    let client = match put.as_ref().or(get.as_ref()) {
+        Some(Ok(Action::Request(it))) => Some(it.request.client),
+        _ => None,
+    };
+    let main = if put.is_some() { say::play::PUT } else { say::play::GET };
+    let on_client = |it: ClientId| (say::play::CLIENT.to_string(), it.to_string());
+    let control = |(label, control): (String, Control)| {
+        let name = label.clone();
+        let remember = enter.reform(move |text: String| vec![(name.clone(), text)]);
+        let html = match control {
+            Control::List(options, now) => {
+                let (names, dispatch) =
+                    (options.iter().map(|it| it.0.clone()).collect::<Vec<_>>(), dispatch.clone());
+                let on_choose = Callback::from(move |name: String| {
+                    match options.iter().find(|it| it.0 == name).and_then(|it| it.1.clone()) {
+                        Some(action) => dispatch.dispatch(action),
+                        None => remember.emit(name),
+                    }
+                });
+                html! { <List label={label.clone()} {names} {now} {on_choose} /> }
+            }
+            Control::Text(value) => {
+                let put =
+                    put.clone().map(|it| dispatch.callback::<()>(it.unwrap_or_else(Action::Fail)));
+                let onkeydown = move |key: KeyboardEvent| {
+                    if key.key() == "Enter" && !key.shift_key() && !key.is_composing() {
+                        key.prevent_default();
+                        put.iter().for_each(|it| it.emit(()));
+                    }
+                };
+                html! {
+                    <label class="labelled is-text">
+                        { &label }
+                        <textarea class="input" aria-label={label.clone()} rows="1" wrap="off" autocomplete="off" spellcheck="false"
+                            autocapitalize="none" {value} {onkeydown} oninput={on_type(move |text| remember.emit(text))} />
+                    </label>
+                }
+            }
+            Control::Switch(is_on, Some(action)) => {
+                switch(say::controls::SLOPPY, is_on, dispatch.callback(action))
+            }
+            Control::Switch(is_on, None) => {
+                switch(say::client::BLIND_WRITE, is_on, remember.reform(|it: bool| it.to_string()))
+            }
+            Control::Button(action) => {
+                let obstacle = action.as_ref().err().cloned();
+                html! {
+                    <button type="button" class={classes!("button", (label == main).then_some("is-main"))}
+                        aria-disabled={obstacle.as_ref().map(|_| "true")} title={obstacle}
+                        onclick={dispatch.callback::<MouseEvent>(action.unwrap_or_else(Action::Say))}>{ &label }</button>
+                }
+            }
+            Control::Merge(client) => {
+                let on_open = enter.reform(move |it| vec![on_client(it)]);
+                merge::offer(shown, &dispatch, client, on_open).unwrap_or_default()
+            }
+        };
+        // Crash becomes Restart, and must keep the focus.
+        let key = if label == say::faults::RESTART { say::faults::CRASH.into() } else { label };
+        html! { <key={key}>{ html }</> }
+    };
+    let on_edit = enter
+        .reform(move |(client, text)| vec![on_client(client), (say::play::VALUE.into(), text)]);
+    let has_acted = shown.place != Place::Trunk && dispatch.session().player.request().is_some();
     html! {
         <>
-            // An open tool may show the same form, with the same element IDs.
-            if let Some(form) = extra.filter(|_| session.selection.tool.is_none()) { <div>{ form }</div> }
-            <Modes mode={shown.mode} />
-            <Write shown={shown.clone()} />
-            <ClusterControls shown={shown.clone()} can_reset=false />
+            <section class="exercise" aria-label="Exercise">{ for controls.into_iter().map(control) }</section>
+            if let Some(client) = client.filter(|_| has_acted) {
+                <div class="exercise-result"><Answer shown={shown.clone()} {client} {on_edit} /></div>
+            }
         </>
     }
 }
 
-/// The form for a command that neither the main controls nor a node's card offer.
-fn form_for(command: &Command, shown: Shown) -> Option<Html> {
-    Some(match command {
-        Command::Set(Setting::R(_) | Setting::W(_) | Setting::Mode(_)) => return None,
-        Command::Set(setting) => {
-            let only = setting.to_string().split('=').next().map(String::from);
-            settings(&shown, only)
-        }
-        Command::Membership { change: Change::Strategy(_), .. } => {
-            html! { <StrategyForm {shown} /> }
-        }
-        Command::Membership { change: Change::Join(it), .. } if it.weight != 1 => {
-            html! { <AnyCommand /> }
-        }
-        _ => return None,
-    })
+#[derive(PartialEq, Properties)]
+struct ListProps {
+    label: String,
+    names: Vec<String>,
+    now: usize,
+    on_choose: Callback<String>,
+}
+
+#[component]
+fn List(ListProps { label, names, now, on_choose }: &ListProps) -> Html {
+    let now = names.get(*now).cloned().unwrap_or_default();
+    let (node, onchange) = use_select(now.clone(), on_choose.clone());
+    html! {
+        <label class="labelled">
+            { label }
+            <select ref={node} class="input" aria-label={label.clone()} {onchange}>
+                { for names.iter().map(|it| html! { <option value={it.clone()} selected={*it == now}>{ it }</option> }) }
+            </select>
+        </label>
+    }
 }

@@ -32,25 +32,22 @@ fn is_rare(spec: &SettingSpec) -> bool {
     !COMMON.contains(&spec.name)
 }
 
-/// The settings as they are at the current moment, or only the one with this name.
-pub fn settings(shown: &Shown, only: Option<String>) -> Html {
+/// The settings as they are at the current moment.
+pub fn settings(shown: &Shown) -> Html {
     let settings = &shown.view.settings;
     let live = SETTINGS.iter().filter(|spec| spec.field.is_none());
     let props = FormProps {
         current: settings.over(&shown.run.get().script().setup),
         live: live.filter_map(|it| Some((it.name, it.current(settings)?.describe().1))).collect(),
         members: shown.view.newest().ring.members().len(),
-        only: only.clone(),
     };
     html! {
         <>
             <Form ..props />
-            if only.is_none() {
-                <details class="settings-group">
-                    <summary>{ say::new_run::WHERE_KEYS_LIE }</summary>
-                    <StrategyForm shown={shown.clone()} />
-                </details>
-            }
+            <details class="settings-group">
+                <summary>{ say::new_run::WHERE_KEYS_LIE }</summary>
+                <StrategyForm shown={shown.clone()} />
+            </details>
         </>
     }
 }
@@ -63,7 +60,6 @@ struct FormProps {
     /// The values of the settings that are no part of a setup.
     live: Vec<(&'static str, String)>,
     members: usize,
-    only: Option<String>,
 }
 
 /// What a button of the form does.
@@ -97,7 +93,7 @@ fn submit(how: Use, draft: &Draft, dispatch: &Dispatch, members: usize) -> Optio
 }
 
 #[component]
-fn Form(FormProps { current, live, members, only }: &FormProps) -> Html {
+fn Form(FormProps { current, live, members }: &FormProps) -> Html {
     let dispatch = use_dispatch();
     let draft = use_draft("set", current.clone()).with_live(live.clone());
     let run = {
@@ -119,10 +115,6 @@ fn Form(FormProps { current, live, members, only }: &FormProps) -> Html {
         move || run.emit(main)
     });
     let field = |spec| draft.field(spec);
-    if let Some(only) = only {
-        let field = SettingSpec::find(only).filter(|spec| is_live(spec)).map(field);
-        return html! { <form class="form" {onsubmit}>{ for field }{ button(APPLY, Use::Apply) }</form> };
-    }
     let restore_defaults = {
         let draft = draft.clone();
         Callback::from(move |_| {

@@ -11,8 +11,8 @@ pub const CONTENT: Target =
 /// The button that crashes a replica.
 pub const FAULTS: Target =
     ("Crash and Partition", ".write .quick-faults button, .cluster-actions button");
-/// The form for requests.
-pub const REQUEST: Target = ("Put and Get", ".write .is-main");
+/// The controls of an exercise.
+pub const REQUEST: Target = ("the controls", ".exercise :is(select, textarea, button)");
 /// The summary of the ring, which precedes its nodes, or the merge table that covers it.
 pub const RING: Target = ("the ring", ".ring-summary, .merge");
 /// The selected tab of the views.

@@ -104,7 +104,11 @@ fn feedback_names_the_requirement_that_the_last_attempt_missed() {
         ("", "No request has succeeded."),
         ("4s c1 put basket x", "Finish with a get of basket."),
         ("4s c1 put basket x; 5s c1 get basket r=1", "The get used only one replica."),
-        ("4s c1 get basket r=2 via n3", "The get took longer than 5 ms."),
+        ("4s c1 get basket via n5", "The get took longer than 5 ms."),
+        (
+            "4s c1 get basket r=2 via n3",
+            "The slow n3 coordinated the get. Choose another coordinator with “Send to”.",
+        ),
     ] {
         assert_eq!(feedback(&lesson, 5, actions), expected);
     }

@@ -1,6 +1,7 @@
 //! Drops, delays or holds one message.
 
 use dynamo_core::Duration;
+use dynamo_lessons::Act;
 use dynamo_sim::rate::Rate;
 use dynamo_sim::script::{LinkCommand, MessageFault};
 use dynamo_sim::trace::Loss;
@@ -88,7 +89,8 @@ impl Session {
         if at != self.playhead() {
             self.seek(at);
         }
-        if self.document.is_lesson() {
+        let step = self.document.lesson().and_then(|it| it.lesson.steps.get(it.step));
+        if self.document.is_lesson() && !step.is_some_and(|it| matches!(it.act, Act::Goal(_))) {
             let text = "The lesson describes the run without this fault. Undo returns to it.";
             self.say(text.into(), false);
         }
