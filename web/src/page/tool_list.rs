@@ -27,6 +27,7 @@ pub struct ToolListProps {
 pub fn ToolList(props: &ToolListProps) -> Html {
     let ToolListProps { theme, on_open } = props;
     let dispatch = use_dispatch();
+    let session = dispatch.session();
     let show = |tool: Tool| dispatch.callback::<MouseEvent>(Action::Tool(Some(tool)));
     let tool = |tool: Tool| (tool.name(), show(tool));
     let dialog = |name, what: Open| (name, on_open.reform(move |_: MouseEvent| what));
@@ -38,8 +39,8 @@ pub fn ToolList(props: &ToolListProps) -> Html {
         ),
         (
             say::tool::RUN,
-            // A lesson's steps are in its file.
-            (!dispatch.session().document.is_lesson())
+            // A lesson's steps are in its file, and the tour chooses its own.
+            (!session.document.is_lesson() && session.chapter().is_none())
                 .then(|| tool(Tool::Steps))
                 .into_iter()
                 .chain([
