@@ -6,7 +6,7 @@ export const list = (page) => page.getByRole("region", { name: "Edit steps" });
 export const row = (page, number) => list(page).locator(".step-row").nth(number - 1);
 export const field = (page, name) => list(page).getByLabel(name, { exact: true });
 
-export async function pressOnRing(page, name) {
+async function pressOnRing(page, name) {
   await onRing(page, name).click();
   await rested(await rendered(page));
 }
