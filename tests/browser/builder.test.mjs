@@ -103,3 +103,13 @@ journey("with controls=all, Reset returns to the author's run, and can be undone
   await button(page, "Undo").click();
   assert.match(await text(page), /put list "nails"/);
 });
+
+journey("a run with a caption is embedded for playback, with an invitation to start", { hash: "#free" }, async ({ page }) => {
+  await page.evaluate(() => dynamo.open("dynamo 1\nsetup nodes=5\n# Ada enrols.\nat 1s c1 put ada DS\n"));
+  await button(page, "Share").click();
+  assert.equal(await field(page, "Controls").inputValue(), "time");
+  const frame = await preview(page);
+  await button(frame, "Watch this run").click();
+  await frame.locator(".caption").getByText("Ada enrols.").waitFor();
+  assert.equal(await button(frame, "Watch this run").count() + await button(frame, "Put").count(), 0);
+});

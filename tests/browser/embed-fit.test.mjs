@@ -121,7 +121,7 @@ journey("a chapter, a lesson and an example fit the minimum sizes", at(580, 400)
     await page.setViewportSize({ width, height });
     assert.equal(await page.evaluate(walk, [fragments, END]), "", `${width} by ${height}`);
   };
-  await check(580, 400, [chapter, lesson]);
+  await check(580, 400, [chapter, "chapter=quorums", lesson]);
   await check(480, 400, [run, chapter]);
   await check(320, 480, [run, chapter]);
   await page.goto(url.replace("?embed", "?embed&controls=all"));
@@ -179,4 +179,13 @@ journey("a view takes the stage where both do not fit, and a switch leads back t
   await expect(page.locator(".views")).toHaveCount(0);
   await button(page, "Show Versions").click();
   await expect(staged).toBeVisible();
+
+  // An exercise begins with the ring, and an action returns to it.
+  await page.evaluate(() => { location.hash = "lesson=two-writers-two-values&step=5"; });
+  await page.locator(".lesson-goal").waitFor();
+  await expect(ring).toBeVisible();
+  await button(page, "Show Versions").click();
+  await expect(ring).toBeHidden();
+  await button(page, "Put").click();
+  await expect(ring).toBeVisible();
 });

@@ -114,8 +114,15 @@ pub fn Embed(props: &EmbedProps) -> Html {
     let view = view.filter(|_| !is_text_only && !is_merging);
     let size = use_size(&stage);
     // Present has a layout of its own.
-    let fit =
-        Fit::of(session, shown, view, if presentation::is_on() { (f64::MAX, 0.0) } else { size });
+    let size = if presentation::is_on() { (f64::MAX, 0.0) } else { size };
+    // The switch holds until the next step of a lesson, or the next action.
+    let (switched, place) =
+        (use_state_eq(|| None), (Rc::as_ptr(&shown.tree), study.map(|it| it.step)));
+    use_effect_with(place, {
+        let switched = switched.setter();
+        move |_| switched.set(None)
+    });
+    let fit = Fit::of(session, shown, view, size, *switched);
     let is_staged = fit.is_staged();
 
     let chapter = session.chapter().filter(|_| is_timed);
@@ -129,9 +136,9 @@ pub fn Embed(props: &EmbedProps) -> Html {
     let quiet = |text: &str, onclick: Callback<MouseEvent>| {
         html! { <button type="button" class="button is-small is-quiet" {onclick}>{ text }</button> }
     };
-    let switch = view.filter(|_| !fit.is_wide()).map(|view| {
+    let switch = view.filter(|_| !fit.is_wide() || switched.is_some()).map(|view| {
         let other = if is_staged { "Ring".into() } else { view.label().to_string() };
-        let onclick = dispatch.callback::<MouseEvent>(Action::Enlarge(!is_staged));
+        let onclick = move |_| switched.set(Some(!is_staged));
         html! { <button type="button" class="button is-small stage-switch" aria-label={format!("Show {other}")} {onclick}>{ other }</button> }
     });
     let class = classes!(

@@ -25,24 +25,37 @@ pub enum Fit {
 }
 
 impl Fit {
-    /// What fits a stage of this size.
-    pub fn of(session: &Session, shown: &Shown, view: Option<Tab>, size: (f64, f64)) -> Fit {
+    /// What fits a stage of this size. `switched` is what the student has asked for with the switch.
+    pub fn of(
+        session: &Session,
+        shown: &Shown,
+        view: Option<Tab>,
+        size: (f64, f64),
+        switched: Option<bool>,
+    ) -> Fit {
         let Some(view) = view else { return Fit::Ring };
         let (is_wide, is_high) = (size.0 >= SIDE_BY_SIDE, size.1 >= STACKED);
-        let chosen = session.selection.enlarged;
+        // Whoever acts must see the ring, whatever was enlarged before.
+        let is_acting = is_exercise(session)
+            || session.player.is_playing()
+                && session.document.is_edited
+                && session.chapter().is_none();
+        let chosen =
+            switched.or((is_acting && !is_wide).then_some(false)).or(session.selection.enlarged);
         let is_subject = chosen.unwrap_or(shown.step_view.takes_stage);
-        // The ring shows the replicas too, exercises are solved on it, and it shows what is playing.
+        // The ring shows the replicas too, and it shows what is playing.
         let is_wanted = chosen.is_none()
             && session.selection.view.is_some()
             && !(session.document.is_lesson() && view == Tab::Replicas)
-            && !is_exercise(session)
             && (is_high || !session.player.is_playing());
         // A diagram needs the whole width.
         let is_diagram = matches!(view, Tab::Messages | Tab::Merkle);
         match (is_subject, is_wide) {
             (false, true) => Fit::RingAndView,
             (false, false) if !is_wanted => Fit::Ring,
-            (true, true) if !is_diagram || size.0 >= 1.2 * SIDE_BY_SIDE => Fit::ViewAndRing,
+            (true, true) if !is_diagram || is_acting || size.0 >= 1.2 * SIDE_BY_SIDE => {
+                Fit::ViewAndRing
+            }
             _ if is_high && !(is_subject && is_diagram) => Fit::ViewAboveRing,
             _ => Fit::View,
         }
