@@ -42,7 +42,7 @@ for (const [width, height] of [[360, 740], [1024, 768], [1280, 720], [1920, 1080
 }
 
 const box = (page, selector) => page.locator(selector).first().boundingBox();
-const area = async (page, selector) => box(page, selector).then(({ width, height }) => width * height);
+const area = async (page, selector) => box(page, selector).then((it) => (it ? it.width * it.height : 0));
 
 // Opens another address from scratch, on a screen of this size.
 async function visit(page, url, address, width, height) {

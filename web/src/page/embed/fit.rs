@@ -5,7 +5,7 @@ use crate::run::shown::Shown;
 use crate::run::tab::Tab;
 
 /// A stage of this width has room for the ring and a view side by side; in pixels.
-const SIDE_BY_SIDE: f64 = 560.0;
+const SIDE_BY_SIDE: f64 = 530.0;
 /// A stage of this height has room for a small ring below a view.
 const STACKED: f64 = 400.0;
 
