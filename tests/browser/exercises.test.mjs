@@ -80,7 +80,10 @@ const OWN = [
   [["1s replicas 2"], "command replicas 2", "N,Change N", 'Set N to 2 and click "Change N".'],
   [["1s slow n2 10"], "command slow n2 10", "Node,Make it 10× slower", 'Choose node n2 and click "Make it 10× slower".'],
   [["1s c2 put basket tea", "2s c2 get basket", "3s c2 put basket both"], "merge", "Client,Value,Put,Get",
-    'Choose client c2, click Put, click Get and click "Merge siblings".', (page) => page.locator(".merge .is-main").click()],
+    'Choose client c2, click Put, click Get and click "Merge siblings".', async (page) => {
+      await page.getByRole("button", { name: /^Keep/ }).first().click();
+      await button(page, "Put merged value").click();
+    }],
 ];
 
 journey("a teacher's exercise has controls for the clicks of its solution", { hash: "#free" }, async ({ page }) => {
