@@ -1,7 +1,9 @@
 // Takes the manual's screenshots of the release build. `cargo xtask picture` runs this.
+// With the argument `guide`, it takes only those of the teacher's guide.
 import { join } from "node:path";
 import { FAST, fixFrames } from "./frame-clock.mjs";
-import { ask, rested, seek } from "./page.mjs";
+import { ask, button, rested, seek } from "./page.mjs";
+import { list, solve, teach } from "./step-list.mjs";
 import { launch, opened, openTab, serve } from "./support.mjs";
 import { perform, rendered } from "./views.mjs";
 
@@ -46,14 +48,42 @@ const PICTURES = [
 
 const site = await serve();
 const browser = await launch();
-for (const [name, colorScheme, fragment, prepare] of PICTURES) {
-  const { context, page } = await openTab(browser, site.origin, { viewport: { width: 1366, height: 768 }, colorScheme });
-  await fixFrames(context, FAST);
-  await opened(page, site.url + fragment);
-  await prepare(page);
+
+async function open(colorScheme, fragment, viewport) {
+  const tab = await openTab(browser, site.origin, { viewport, colorScheme, permissions: ["clipboard-write"] });
+  await fixFrames(tab.context, FAST);
+  await opened(tab.page, site.url + fragment);
+  return tab;
+}
+
+async function save(page, name, part = page) {
   await page.mouse.move(0, 0);
   await page.evaluate(() => document.activeElement.blur());
-  await (await rendered(page)).screenshot({ path: join(import.meta.dirname, "..", "..", "docs", `screenshot-${name}.png`) });
+  await rendered(page);
+  await part.screenshot({ path: join(import.meta.dirname, "..", "..", "docs", `${name}.png`) });
+}
+
+for (const [name, theme, fragment, prepare] of process.argv[2] === "guide" ? [] : PICTURES) {
+  const { context, page } = await open(theme, fragment, { width: 1366, height: 768 });
+  await prepare(page);
+  await save(page, `screenshot-${name}`);
+  await context.close();
+}
+
+for (const theme of ["light", "dark"]) {
+  const { context, page } = await open(theme, "#free", { width: 1200, height: 760 });
+  await teach(page, (stage) => save(page, `guide-${stage}-${theme}`, stage === "prediction" ? list(page) : page));
+  await button(list(page), "Share").click();
+  const [, embed] = (await page.getByLabel("Embed code", { exact: true }).inputValue()).match(/src="([^"]+)"/);
+  // The test server's address would differ in every picture.
+  await page.locator(".share :is(input, textarea)").evaluateAll((fields, url) => {
+    for (const field of fields) field.value = field.value.replace(url, "https://example.org/");
+  }, site.url);
+  await save(page, `guide-share-${theme}`, page.getByRole("dialog"));
+  await page.setViewportSize({ width: 700, height: 560 });
+  await opened(page, embed.replaceAll("&amp;", "&"));
+  await solve(page);
+  await save(page, `guide-student-${theme}`);
   await context.close();
 }
 await browser.close();
