@@ -205,8 +205,8 @@ fn teachers(dispatch: &Dispatch) -> Html {
     html! {
         <article>
             <h1>{ say::paper::TEACHERS }</h1>
-            <p>{ say::paper::TEACHERS_ABOUT }</p>
             { manual::link("teaching.html", "Teacher’s guide: from clicks to a graded embed") }
+            <p>{ say::paper::TEACHERS_ABOUT }</p>
             <pre class="mono">{ embed_code::iframe(&address::with_fragment(address::Form::Embed, "lesson=NAME"), say::page::NAME) }</pre>
             <p>
                 { "For exam-style problems that differ for each student, choose Lessons, Practice on the page, or open " }
