@@ -21,7 +21,6 @@ mod tools;
 use std::rc::Rc;
 
 use dynamo_words as say;
-use yew::prelude::*;
 
 use crate::adapters::address::{self, Form};
 use crate::adapters::back::use_back_button;
@@ -30,6 +29,7 @@ use crate::adapters::{api, files, history, reload, trap};
 use crate::kit::fields::submit_on_click;
 use crate::kit::hooks::{WIDE, find, focus_first};
 use crate::kit::hooks::{use_intersection, use_media, use_readable, use_window_event};
+use crate::kit::prelude::*;
 use crate::lesson::feedback::feedback;
 use crate::lesson::score::{Credit, use_stored_results};
 use crate::lesson::step::LessonStep;

@@ -22,9 +22,9 @@ use dynamo_scene::{Pick, Touch};
 use dynamo_sim::{Command, View};
 use dynamo_words as say;
 use web_sys::Element;
-use yew::prelude::*;
 
 use crate::kit::hooks::{find, use_size};
+use crate::kit::prelude::*;
 use crate::kit::shapes::element;
 use crate::platform::{presentation, shortcuts};
 use crate::run::hold;

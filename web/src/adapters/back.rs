@@ -2,9 +2,9 @@
 //! without close watchers it goes to the previous entry.
 
 use wasm_bindgen::prelude::*;
-use yew::prelude::*;
 
 use crate::kit::hooks::{WIDE, use_media};
+use crate::kit::prelude::*;
 use crate::run::session::Action;
 use crate::run::store::Dispatch;
 

@@ -5,9 +5,9 @@ use std::rc::Rc;
 
 use gloo_render::{AnimationFrame, request_animation_frame};
 use gloo_timers::callback::Interval;
-use yew::prelude::*;
 
 use crate::kit::hooks::{REDUCED_MOTION, use_media};
+use crate::kit::prelude::*;
 use crate::run::player::STILL_FRAME;
 use crate::run::session::Action;
 use crate::run::store::Dispatch;

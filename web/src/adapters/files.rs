@@ -11,9 +11,9 @@ use js_sys::Uint8Array;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{Blob, DragEvent, Event, File, HtmlAnchorElement, HtmlInputElement, Url};
-use yew::prelude::*;
 
 use crate::kit::hooks::use_window_event;
+use crate::kit::prelude::*;
 use crate::run::store::use_dispatch;
 
 use crate::run::session::{Action, Session, Study};

@@ -5,11 +5,11 @@ use std::rc::Rc;
 
 use gloo_utils::window;
 use wasm_bindgen::JsValue;
-use yew::prelude::*;
 
 use crate::adapters::address;
 use crate::adapters::options::with_options;
 use crate::kit::hooks::use_window_event;
+use crate::kit::prelude::*;
 use crate::platform::location::{hash, is_embedded};
 use crate::run::activity::Activity;
 use crate::run::route::Route;

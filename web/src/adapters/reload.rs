@@ -13,11 +13,11 @@ use wasm_bindgen::JsCast;
 use web_sys::{
     Document, Event, EventInit, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement,
 };
-use yew::prelude::*;
 
 use crate::adapters::files::opening;
 use crate::adapters::options::{options, with_options};
 use crate::kit::hooks::use_window_event;
+use crate::kit::prelude::*;
 use crate::platform::{location, storage};
 use crate::run::merge::Draft;
 use crate::run::session::{Action, Merge, Session};

@@ -5,8 +5,8 @@ use std::rc::Rc;
 use dynamo_sim::Command;
 use dynamo_sim::script::OperationKind;
 use wasm_bindgen::prelude::*;
-use yew::prelude::*;
 
+use crate::kit::prelude::*;
 use crate::run::session::Session;
 
 #[wasm_bindgen]

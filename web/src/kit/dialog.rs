@@ -4,7 +4,8 @@ use dynamo_words as say;
 use gloo_utils::document;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlDialogElement, HtmlElement};
-use yew::prelude::*;
+
+use super::prelude::*;
 
 /// The props of [`Dialog`].
 #[derive(Clone, PartialEq, Properties)]

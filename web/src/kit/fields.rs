@@ -4,7 +4,8 @@ use gloo_timers::callback::Timeout;
 use web_sys::{
     Element, EventInit, HtmlButtonElement, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement,
 };
-use yew::prelude::*;
+
+use super::prelude::*;
 
 /// A handler for submitted forms. It keeps the browser from sending the form.
 pub fn on_submit(then: impl Fn() + 'static) -> Callback<SubmitEvent> {

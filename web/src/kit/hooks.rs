@@ -10,7 +10,8 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Element, Event, HtmlElement, ResizeObserver};
 use web_sys::{IntersectionObserver, IntersectionObserverEntry};
-use yew::prelude::*;
+
+use super::prelude::*;
 
 /// Matches if the person prefers reduced motion.
 pub const REDUCED_MOTION: &str = "(prefers-reduced-motion: reduce)";

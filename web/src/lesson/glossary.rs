@@ -1,8 +1,8 @@
 //! The glossary: all terms on one page, each with a short run.
 
 use dynamo_words as say;
-use yew::prelude::*;
 
+use crate::kit::prelude::*;
 use crate::lesson::text::Text;
 use crate::run::session::{Action, Study};
 use crate::run::store::use_dispatch;

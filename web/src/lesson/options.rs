@@ -2,9 +2,9 @@
 
 use dynamo_lessons::Answer;
 use dynamo_words as say;
-use yew::prelude::*;
 
 use super::text::{Text, inlines};
+use crate::kit::prelude::*;
 use crate::run::store::use_dispatch;
 use crate::run::task::right_options;
 

@@ -1,10 +1,10 @@
 //! The form for a practice set: how many problems of each kind.
 
 use dynamo_lessons::practice::{Kind, MAX_PER_KIND, Set};
-use yew::prelude::*;
 
 use crate::adapters::practice_link;
 use crate::kit::fields::on_choose;
+use crate::kit::prelude::*;
 use crate::run::session::Action;
 use crate::run::store::use_dispatch;
 

@@ -5,11 +5,11 @@ use std::rc::Rc;
 use dynamo_lessons::practice::{Figure, Input, Part, Problem};
 use dynamo_words as say;
 use itertools::Itertools;
-use yew::prelude::*;
 
 use super::text::Text;
 use crate::kit::fields::{on_submit, on_type};
 use crate::kit::hooks::focus_first;
+use crate::kit::prelude::*;
 use crate::run::session::{Action, Reader};
 use crate::run::store::use_dispatch;
 use crate::run::task::{Practice, SEPARATOR};

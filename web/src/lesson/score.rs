@@ -1,7 +1,6 @@
 //! The score and its rule as the student sees them, and their storage on the device.
 
-use yew::prelude::*;
-
+use crate::kit::prelude::*;
 use crate::platform::{location, progress};
 use crate::run::results::{HINT_COST, Results};
 use crate::run::session::{Action, Session, Study};

@@ -6,12 +6,12 @@ use std::rc::Rc;
 use dynamo_lessons::{Act, Step};
 use dynamo_words as say;
 use web_sys::Element;
-use yew::prelude::*;
 
 use super::ending::ending;
 use super::options::Options;
 use super::problem::{self, ProblemForm};
 use super::score::{self, Credit};
+use crate::kit::prelude::*;
 use crate::lesson::text::{Text, inlines};
 use crate::platform::{location, progress, skip};
 use crate::run::results::Results;

@@ -9,9 +9,9 @@ use dynamo_scene::words::Names;
 use dynamo_sim::Moment;
 use dynamo_words as say;
 use itertools::Itertools;
-use yew::prelude::*;
 
 use crate::kit::fields::is_within;
+use crate::kit::prelude::*;
 use crate::parts::Chip;
 use crate::run::session::{Action, Session};
 use crate::run::shown::written;

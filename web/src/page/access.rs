@@ -6,9 +6,9 @@ use std::rc::Rc;
 use dynamo_sim::{Command, EventId, Moment, Record, TraceEvent};
 use dynamo_words as say;
 use gloo_utils::{document, window};
-use yew::prelude::*;
 
 use super::header::FREE_PLAY;
+use crate::kit::prelude::*;
 use crate::run::session::Session;
 use crate::run::shown::Shown;
 use crate::stage::captions::narration;

@@ -5,10 +5,10 @@ use dynamo_scene::Pick;
 use dynamo_sim::Command;
 use dynamo_words as say;
 use wasm_bindgen::JsCast;
-use yew::prelude::*;
 
 use crate::kit::fields::keeps_all_keys;
 use crate::kit::hooks::{WIDE, find, focus_first, use_media, use_window_event};
+use crate::kit::prelude::*;
 use crate::panels::explanation::Explanation;
 use crate::panels::inspector::Inspector;
 use crate::platform::shortcuts;

@@ -2,10 +2,9 @@
 
 use std::rc::Rc;
 
-use yew::prelude::*;
-
 use super::help::Help;
 use super::paper::Preview;
+use crate::kit::prelude::*;
 use crate::panels::run_text::RunText;
 use crate::panels::share::{Share, SharePractice};
 use crate::run::session::{Action, Session};

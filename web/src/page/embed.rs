@@ -14,7 +14,6 @@ use dynamo_words as say;
 use fit::{Fit, is_exercise};
 pub use host::let_go;
 use open_link::OpenLink;
-use yew::prelude::*;
 
 use super::card::Card;
 use super::clicker;
@@ -24,6 +23,7 @@ use super::tools::{self, Tools};
 use crate::adapters::files::use_no_drops;
 use crate::adapters::{address, options};
 use crate::kit::hooks::{find, use_media, use_size};
+use crate::kit::prelude::*;
 use crate::lesson::feedback::feedback;
 use crate::lesson::grading::use_grading;
 use crate::lesson::score::Credit;

@@ -5,13 +5,13 @@ use std::iter::successors;
 
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
-use yew::prelude::*;
 
 use super::dialogs::Open;
 use super::embed;
 use crate::adapters::address::Form;
 use crate::kit::fields::{is_within, keeps_all_keys};
 use crate::kit::hooks::{find, use_window_event};
+use crate::kit::prelude::*;
 use crate::platform::{presentation, shortcuts};
 use crate::run::session::{Action, Way};
 use crate::run::store::Dispatch;

@@ -2,8 +2,8 @@
 
 use dynamo_words as say;
 use gloo_timers::callback::Timeout;
-use yew::prelude::*;
 
+use crate::kit::prelude::*;
 use crate::run::session::{Action, Notice};
 use crate::run::store::use_dispatch;
 

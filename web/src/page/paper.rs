@@ -10,12 +10,12 @@ use gloo_utils::{document_element, window};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
-use yew::prelude::*;
 
 use super::figures::{self, Figure};
 use super::sheet::Sheet;
 use crate::adapters::package::Package;
 use crate::adapters::{address, embed_code, files};
+use crate::kit::prelude::*;
 use crate::lesson::text::{Text, inlines};
 use crate::platform::location::hash;
 use crate::platform::manual;

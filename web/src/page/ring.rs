@@ -5,10 +5,10 @@ use std::rc::Rc;
 use dynamo_lessons::Act;
 use dynamo_scene::Pick;
 use dynamo_words as say;
-use yew::prelude::*;
 
 use super::notices::Notices;
 use crate::kit::hooks::{REDUCED_MOTION, use_media};
+use crate::kit::prelude::*;
 use crate::panels::merge::MergeTable;
 use crate::platform::skip;
 use crate::run::activity::Activity;

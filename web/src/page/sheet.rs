@@ -3,10 +3,10 @@
 use std::rc::Rc;
 
 use dynamo_lessons::practice::{Input, Kind, Part, Problem};
-use yew::prelude::*;
 
 use crate::adapters::practice_link;
 use crate::kit::fields::switch;
+use crate::kit::prelude::*;
 use crate::lesson::problem::statement;
 use crate::lesson::text::Text;
 use crate::run::session::Action;

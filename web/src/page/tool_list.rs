@@ -1,12 +1,12 @@
 //! The list of tools. It repeats nothing that the header shows.
 
 use dynamo_words as say;
-use yew::prelude::*;
 
 use super::dialogs::Open;
 use super::header::{FREE_PLAY, use_free_play};
 use crate::kit::fields::on_choose;
 use crate::kit::hooks::{WIDE, use_media};
+use crate::kit::prelude::*;
 use crate::platform::theme::Theme;
 use crate::platform::{location, presentation};
 use crate::run::session::Action;

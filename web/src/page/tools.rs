@@ -2,11 +2,11 @@
 
 use dynamo_sim::Moment;
 use dynamo_words as say;
-use yew::prelude::*;
 
 use super::dialogs::Open;
 use super::gallery::{Lessons, examples};
 use super::tool_list::ToolList;
+use crate::kit::prelude::*;
 use crate::kit::tabs::tab_row;
 use crate::lesson::glossary::Glossary;
 use crate::lesson::practice::PracticeForm;

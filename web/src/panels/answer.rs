@@ -10,8 +10,8 @@ use dynamo_sim::{EventId, View};
 use dynamo_words as say;
 use dynamo_words::decision::hint_kept;
 use dynamo_words::result_card;
-use yew::prelude::*;
 
+use crate::kit::prelude::*;
 use crate::kit::sort::InOrder;
 use crate::kit::text::{length, list, text, woven};
 use crate::panels::timeout_hint::TimeoutHint;

@@ -1,12 +1,12 @@
 //! Forms made from the table of commands: a menu for one node, and a form for any command.
 
+use crate::kit::prelude::*;
 use crate::run::store::use_dispatch;
 use dynamo_core::NodeId;
 use dynamo_scene::words::command_help;
 use dynamo_sim::Command;
 use dynamo_sim::script::{COMMANDS, CommandSpec};
 use dynamo_words as say;
-use yew::prelude::*;
 
 use crate::kit::fields::{Field, on_choose, on_submit, on_type};
 use crate::kit::text::text;

@@ -6,11 +6,11 @@ use dynamo_core::ClientId;
 use dynamo_lessons::{Act, Lesson};
 use dynamo_sim::Place;
 use dynamo_words as say;
-use yew::prelude::*;
 
 use super::answer::Answer;
 use super::merge;
 use crate::kit::fields::{on_type, switch, use_select};
+use crate::kit::prelude::*;
 use crate::run::exercise::{self, Control, Entries};
 use crate::run::session::{Action, Session};
 use crate::run::shown::Shown;

@@ -5,9 +5,9 @@ use dynamo_scene::steps::explanation::Reason;
 use dynamo_scene::words::instant;
 use dynamo_sim::explain::Question;
 use dynamo_words as say;
-use yew::prelude::*;
 
 use crate::kit::dialog::focus;
+use crate::kit::prelude::*;
 use crate::parts::step_number;
 use crate::run::replay::Replay;
 use crate::run::session::Action;

@@ -1,6 +1,7 @@
 //! Faults: nodes that crash and restart, links that are cut. Also nodes that join and leave.
 
 use crate::kit::fields::{Field, on_choose, on_submit};
+use crate::kit::prelude::*;
 use crate::parts::{act_button, node, process_button};
 use crate::run::shown::PanelProps;
 use crate::run::store::Dispatch;
@@ -11,7 +12,6 @@ use dynamo_scene::{NoCut, Stops, cut_off};
 use dynamo_sim::Command;
 use dynamo_sim::script::MAX_NODES;
 use dynamo_words as say;
-use yew::prelude::*;
 
 use crate::panels::commands::{AnyCommand, node_menu};
 use crate::panels::link::LinkForm;

@@ -6,8 +6,8 @@ use dynamo_sim::explain::Question;
 use dynamo_sim::script::unused_settings;
 use dynamo_sim::trace::timeouts;
 use dynamo_words as say;
-use yew::prelude::*;
 
+use crate::kit::prelude::*;
 use crate::kit::text::woven;
 use crate::parts::{time, why};
 use crate::run::findings::Findings;

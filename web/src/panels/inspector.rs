@@ -8,8 +8,8 @@ pub(crate) mod request;
 
 use dynamo_scene::Pick;
 use dynamo_scene::badges::Origin;
-use yew::prelude::*;
 
+use crate::kit::prelude::*;
 use crate::run::shown::PanelProps;
 use crate::run::store::use_dispatch;
 

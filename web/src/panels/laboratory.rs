@@ -20,11 +20,11 @@ use dynamo_lab::study::Study;
 use dynamo_lab::{Axis, Experiment, Measure, QUESTIONS, Question, Shows, csv};
 use dynamo_sim::Script;
 use dynamo_words as say;
-use yew::prelude::*;
 
 use crate::adapters::files;
 use crate::kit::fields::{Choice, Field, on_submit, on_type, switch};
 use crate::kit::hooks::use_size;
+use crate::kit::prelude::*;
 use crate::run::shown::{PanelProps, Shown};
 use crate::run::store::use_dispatch;
 use chart::{Frame, chart};

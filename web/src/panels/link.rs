@@ -1,12 +1,12 @@
 //! A form for one link in one direction: latency, loss and copies, or cut and heal.
 
 use crate::kit::fields::{Field, on_choose, on_submit, on_type};
+use crate::kit::prelude::*;
 use crate::run::store::use_dispatch;
 use dynamo_core::Endpoint;
 use dynamo_sim::Command;
 use dynamo_sim::script::{Cut, LinkCommand, ParseError};
 use dynamo_words as say;
-use yew::prelude::*;
 
 use crate::run::session::Action;
 use crate::run::shown::Shown;

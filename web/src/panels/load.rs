@@ -1,13 +1,13 @@
 //! The form behind the Traffic switch: a steady mix of reads, writes and deletes.
 
 use crate::kit::fields::{Field, on_submit, on_type};
+use crate::kit::prelude::*;
 use crate::run::shown::PanelProps;
 use crate::run::store::use_dispatch;
 use dynamo_sim::Command;
 use dynamo_sim::script::Workload;
 use dynamo_words as say;
 use web_sys::Element;
-use yew::prelude::*;
 
 use crate::panels::meter::meter;
 use crate::run::session::Action;

@@ -8,8 +8,8 @@ use dynamo_sim::transcript::millis;
 use dynamo_sim::{EventId, Moment};
 use dynamo_words as say;
 use web_sys::Element;
-use yew::prelude::*;
 
+use crate::kit::prelude::*;
 use crate::kit::text::{text, woven};
 use crate::parts::{step_number, why};
 use crate::run::index::{LogRow, Look};

@@ -1,9 +1,9 @@
 //! The settings of All keys: tokens per node, and the weight of a node.
 
 use dynamo_core::{NodeId, Strategy};
-use yew::prelude::*;
 
 use crate::kit::fields::NumberChoice;
+use crate::kit::prelude::*;
 use crate::run::presets::Preset;
 use crate::run::session::Action;
 use crate::run::store::use_dispatch;

@@ -8,10 +8,10 @@ use std::rc::Rc;
 
 use dynamo_lab::risks::{Answers, Demonstration, Risk, demonstrate};
 use wasm_bindgen::JsValue;
-use yew::prelude::*;
 
 use super::quorums::{QuorumDrawing, key_of};
 use crate::kit::hooks::find;
+use crate::kit::prelude::*;
 use crate::platform::location::is_embedded;
 use crate::run::plan::Plan;
 use crate::run::selection::Mode;

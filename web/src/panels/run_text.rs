@@ -3,12 +3,12 @@
 use crate::adapters::files::{self, Unreadable, opening};
 use crate::kit::dialog::Dialog;
 use crate::kit::fields::{on_submit, on_type};
+use crate::kit::prelude::*;
 use crate::run::session::{Action, Session};
 use crate::run::store::{Dispatch, use_dispatch};
 use crate::run::tool::Tool;
 use dynamo_words as say;
 use web_sys::HtmlTextAreaElement;
-use yew::prelude::*;
 
 /// The props of [`RunText`].
 #[derive(Clone, PartialEq, Properties)]

@@ -10,9 +10,9 @@ use dynamo_sim::swarm::FaultKind;
 use dynamo_sim::{Bookmark, PickName, Saved};
 use dynamo_words as say;
 use gloo_timers::callback::Timeout;
-use yew::prelude::*;
 
 use crate::kit::fields::{Field, on_submit, on_type};
+use crate::kit::prelude::*;
 use crate::run::session::Action;
 use crate::run::shown::PanelProps;
 use crate::run::shown::Shown;

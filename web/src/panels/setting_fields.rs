@@ -3,9 +3,9 @@
 use dynamo_sim::script::{SETTINGS, SettingGroup, SettingSpec};
 use dynamo_sim::{Command, Setup};
 use dynamo_words as say;
-use yew::prelude::*;
 
 use crate::kit::fields::{Field, on_type, use_select};
+use crate::kit::prelude::*;
 use crate::run::forms::{self, SetupError};
 use crate::words::{STRATEGIES, labels};
 

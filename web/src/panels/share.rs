@@ -6,7 +6,6 @@ mod copy;
 use std::rc::Rc;
 
 use dynamo_words as say;
-use yew::prelude::*;
 
 use crate::adapters::address::{self, Form};
 use crate::adapters::embed_code::{Embedding, Kind};
@@ -15,6 +14,7 @@ use crate::adapters::pictures::{EXPORTS, Export, Figure, take_along};
 use crate::adapters::{files, practice_link};
 use crate::kit::dialog::Dialog;
 use crate::kit::fields::switch;
+use crate::kit::prelude::*;
 use crate::platform::{clipboard, manual};
 use crate::run::activity::Activity;
 use crate::run::session::Session;

@@ -5,9 +5,9 @@ use dynamo_core::{Change, Strategy};
 use dynamo_sim::Command;
 use dynamo_sim::script::ParseError;
 use dynamo_words as say;
-use yew::prelude::*;
 
 use crate::kit::fields::{Choice, Field, on_submit, on_type};
+use crate::kit::prelude::*;
 use crate::run::offers::requested_strategy;
 use crate::run::session::Action;
 use crate::run::shown::PanelProps;

@@ -5,8 +5,8 @@ use dynamo_sim::script::{SettingSpec, setting_name, standard_term};
 use dynamo_sim::trace::timeouts;
 use dynamo_words as say;
 use itertools::Itertools;
-use yew::prelude::*;
 
+use crate::kit::prelude::*;
 use crate::kit::sort::InOrder;
 use crate::run::shown::Shown;
 

@@ -10,10 +10,10 @@ use dynamo_lab::picture::time;
 use dynamo_scene::words::instant;
 use dynamo_sim::{EventId, Time, TraceEvent};
 use dynamo_words::health as say;
-use yew::prelude::*;
 
 use crate::adapters::files;
 use crate::kit::fields::use_select;
+use crate::kit::prelude::*;
 use crate::kit::text::length;
 use crate::platform::theme;
 use crate::run::health::{ADDED, Report};

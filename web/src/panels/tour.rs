@@ -1,8 +1,7 @@
 //! The tour: what the picture shows, the question that follows, its button, and the chapters.
 
-use yew::prelude::*;
-
 use super::quorums::QuorumDrawing;
+use crate::kit::prelude::*;
 use crate::parts::version;
 use crate::platform::{location, progress};
 use crate::run::chapter::Chapter;

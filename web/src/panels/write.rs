@@ -9,10 +9,10 @@ use dynamo_sim::Command;
 use dynamo_words as say;
 use options::{Options, node_labels};
 use request::{Piece, Request, RequestProps};
-use yew::prelude::*;
 
 use crate::kit::fields::on_submit;
 use crate::kit::hooks::{find, focus_first};
+use crate::kit::prelude::*;
 use crate::panels::answer::Answer;
 use crate::panels::merge;
 use crate::run::forms::{OperationErrors, OperationForm, Verb};

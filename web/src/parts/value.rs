@@ -4,9 +4,9 @@ use dynamo_core::{RequestId, Value};
 use dynamo_scene::excerpt;
 use dynamo_sim::View;
 use dynamo_words as say;
-use yew::prelude::*;
 
 use crate::kit::dialog::Dialog;
+use crate::kit::prelude::*;
 use crate::kit::text::value;
 use crate::platform::clipboard;
 use crate::run::shown::written;

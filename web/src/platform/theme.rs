@@ -1,8 +1,8 @@
 //! The colours of the page: light, dark, or as the system has them.
 
 use dynamo_words as say;
-use yew::prelude::*;
 
+use crate::kit::prelude::*;
 use crate::platform::location;
 use crate::platform::storage;
 

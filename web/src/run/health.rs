@@ -9,8 +9,8 @@ use dynamo_sim::explain::Question;
 use dynamo_sim::script::{Trigger, Workload};
 use dynamo_sim::{Command, EventId, Moment, Script, Time};
 use dynamo_words as say;
-use yew::prelude::*;
 
+use crate::kit::prelude::*;
 use crate::run::document::Document;
 use crate::run::index::{has_workload, workloads};
 use crate::run::session::{Action, Session};

@@ -9,9 +9,9 @@ use dynamo_scene::Letters;
 use dynamo_scene::compare::{Aspect, differences};
 use dynamo_sim::tally::{Counter, differs_since};
 use dynamo_sim::{Cursor, Moment, Place, View};
-use yew::prelude::*;
 
 use crate::kit::hooks::{WIDE, use_media};
+use crate::kit::prelude::*;
 use crate::run::document::Comparison;
 use crate::run::session::Session;
 use crate::run::shared::SharedRun;

@@ -10,8 +10,8 @@ use dynamo_scene::words::Names;
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{Cursor, EventId, Place, Tree, View};
 use dynamo_words as say;
-use yew::prelude::*;
 
+use crate::kit::prelude::*;
 use crate::kit::sort::InOrder;
 use crate::run::health::{Report, use_report};
 use crate::run::merge::Merging;

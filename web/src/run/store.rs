@@ -5,8 +5,8 @@ use std::rc::Rc;
 
 use wasm_bindgen::prelude::*;
 use yew::functional::UseForceUpdateHandle;
-use yew::prelude::*;
 
+use crate::kit::prelude::*;
 use crate::run::session::{Action, Session};
 
 /// Changes the session and renders the page again. The new session can be read at once: scripts

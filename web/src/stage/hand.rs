@@ -11,9 +11,9 @@ use dynamo_scene::{Item, Shape};
 use dynamo_scene::{Knife, Lasso, NoCut, Pick, Stops, Touch, cut_off};
 use dynamo_sim::{Command, View};
 use dynamo_words as say;
-use yew::prelude::*;
 
 use crate::kit::fields::Choice;
+use crate::kit::prelude::*;
 use crate::kit::shapes::element;
 use crate::words::hand as words;
 

@@ -7,8 +7,8 @@ use dynamo_scene::layout::Size;
 use dynamo_scene::stage::Trail;
 use dynamo_scene::{Item, Layer, is_crowd, is_same_ring};
 use dynamo_sim::View;
-use yew::prelude::*;
 
+use crate::kit::prelude::*;
 use crate::kit::shapes::elements;
 use crate::run::selection::Mode;
 use crate::run::sight::{Frame, Sight};

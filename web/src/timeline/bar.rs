@@ -4,7 +4,6 @@ use std::rc::Rc;
 
 use dynamo_sim::{Moment, Time};
 use dynamo_words as say;
-use yew::prelude::*;
 
 use super::axis::Axis;
 use super::incidents::Incidents;
@@ -14,6 +13,7 @@ use super::speed::SpeedChoice;
 use crate::kit::fields::on_type;
 use crate::kit::hooks::use_size;
 use crate::kit::icons::Icon;
+use crate::kit::prelude::*;
 use crate::kit::text::length;
 use crate::platform::location::{is_embedded, parameter};
 use crate::platform::presentation;

@@ -2,9 +2,9 @@
 
 use dynamo_sim::Place;
 use dynamo_words as say;
-use yew::prelude::*;
 
 use crate::kit::fields::{on_submit, on_type};
+use crate::kit::prelude::*;
 use crate::kit::text::woven;
 use crate::parts::time;
 use crate::run::problems::{does_not_apply, refusals};

@@ -7,9 +7,9 @@ use dynamo_scene::shape::{Point, number};
 use dynamo_sim::Time;
 use dynamo_words::health as say;
 use web_sys::Element;
-use yew::prelude::*;
 
 use crate::kit::hooks::{find, use_media, use_size};
+use crate::kit::prelude::*;
 use crate::kit::shapes::element;
 use crate::run::health::Report;
 use crate::run::store::use_dispatch;

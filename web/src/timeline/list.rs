@@ -11,11 +11,11 @@ use dynamo_core::Key;
 use dynamo_scene::steps::lines;
 use dynamo_sim::Tree;
 use web_sys::{ScrollIntoViewOptions, ScrollLogicalPosition};
-use yew::prelude::*;
 
 use super::labels;
 use crate::kit::hooks::{find, focus_first};
 use crate::kit::icons::Icon;
+use crate::kit::prelude::*;
 use crate::platform::location::is_embedded;
 use crate::run::outline::{self, Outline, Role};
 use crate::run::problems::refusals;

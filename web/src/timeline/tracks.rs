@@ -8,8 +8,8 @@ use dynamo_sim::script::Trigger;
 use dynamo_sim::{Moment, Place, Time, Tree};
 use dynamo_words as say;
 use web_sys::Element;
-use yew::prelude::*;
 
+use crate::kit::prelude::*;
 use crate::run::session::Action;
 use crate::run::store::Dispatch;
 use crate::timeline::bar::per_cent;

@@ -5,9 +5,9 @@ use dynamo_scene::words::until::{Group, until};
 use dynamo_sim::Time;
 use dynamo_sim::until::{Condition, names};
 use dynamo_words as say;
-use yew::prelude::*;
 
 use crate::kit::fields::{on_choose, on_submit};
+use crate::kit::prelude::*;
 use crate::parts::node_name;
 use crate::run::player::Search;
 use crate::run::session::Action;

@@ -2,8 +2,8 @@
 
 use dynamo_words as say;
 use itertools::Itertools;
-use yew::prelude::*;
 
+use crate::kit::prelude::*;
 use crate::kit::text::{list, woven};
 use crate::parts::{key, node};
 use crate::run::shown::PanelProps;

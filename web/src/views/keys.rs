@@ -4,9 +4,9 @@ use dynamo_core::Key;
 use dynamo_scene::overview::Damage;
 use dynamo_scene::replicas::{Status, statuses};
 use dynamo_words as say;
-use yew::prelude::*;
 
 use super::summary::{nothing, summary};
+use crate::kit::prelude::*;
 use crate::kit::text::text;
 use crate::parts::{self, down};
 use crate::run::session::Action;

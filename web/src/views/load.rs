@@ -7,11 +7,11 @@ use dynamo_scene::overview::{Forecast, Placement, share};
 use dynamo_scene::words::overview::{counted, unit};
 use dynamo_sim::View;
 use dynamo_words::number;
-use yew::prelude::*;
 
 use super::bar::bar;
 use super::outage::outage;
 use super::summary::summary;
+use crate::kit::prelude::*;
 use crate::parts::node;
 use crate::run::shown::PanelProps;
 use crate::run::store::{Dispatch, use_dispatch};

@@ -11,10 +11,10 @@ use dynamo_scene::words::instant;
 use dynamo_sim::script::Setting;
 use dynamo_sim::{Command, EventId, View};
 use dynamo_words as say;
-use yew::prelude::*;
 
 use super::figure::{button, figure, sight, use_figure};
 use super::summary::nothing;
+use crate::kit::prelude::*;
 use crate::run::famous::MERKLE_REPAIR;
 use crate::run::session::Action;
 use crate::run::shown::PanelProps;

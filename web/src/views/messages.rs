@@ -9,11 +9,11 @@ use dynamo_scene::words::Names;
 use dynamo_scene::{Item, Pick};
 use dynamo_sim::EventId;
 use web_sys::{Element, ScrollIntoViewOptions, ScrollLogicalPosition};
-use yew::prelude::*;
 
 use super::figure::{button, figure, sight, use_figure};
 use crate::kit::fields::Choice;
 use crate::kit::hooks::{find, focus_first};
+use crate::kit::prelude::*;
 use crate::run::flags;
 use crate::run::session::Action;
 use crate::run::shown::PanelProps;

@@ -9,12 +9,12 @@ use dynamo_sim::View;
 use dynamo_sim::explain::Question;
 use dynamo_words as say;
 use itertools::Itertools;
-use yew::prelude::*;
 
 use super::hints::Hints;
 use super::keys::{AllKeys, status_class};
 use super::summary::remark;
 use super::walk::skipped_tokens;
+use crate::kit::prelude::*;
 use crate::kit::text::text;
 use crate::parts::{Chip, down, hint, node};
 use crate::run::selection::Mode;

@@ -16,9 +16,9 @@ use dynamo_sim::View;
 use dynamo_sim::trace::Ended;
 use dynamo_words as say;
 use itertools::Itertools;
-use yew::prelude::*;
 
 use super::summary::{nothing, summary};
+use crate::kit::prelude::*;
 use crate::kit::text::text;
 use crate::run::shown::PanelProps;
 use crate::run::step_view::Scheme;

@@ -1,9 +1,9 @@
 //! The picture on a gallery's card: the stage at the moment that its run is about.
 
 use gloo_timers::callback::Timeout;
-use yew::prelude::*;
 
 use crate::kit::hooks::use_intersection;
+use crate::kit::prelude::*;
 use crate::run::cover;
 use crate::run::famous::Famous;
 use crate::run::sight::Sight;

@@ -1,6 +1,7 @@
 //! Details of a node: its storage, its hints, its machine, its view of the others, its timers.
 
 use crate::kit::fields::on_choose;
+use crate::kit::prelude::*;
 use crate::kit::text::{HOLE, fact, weave, woven};
 use crate::parts::{hint, key, node, request, time, versions};
 use crate::run::store::Dispatch;
@@ -8,7 +9,6 @@ use dynamo_core::{EngineKind, Key, NodeId, Operation, RequestId, Stage, Store, S
 use dynamo_sim::Command;
 use dynamo_sim::view::NodeView;
 use dynamo_words as say;
-use yew::prelude::*;
 
 use crate::panels::commands::node_menu;
 use crate::parts::{act_button, process_button};

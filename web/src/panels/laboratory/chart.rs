@@ -8,9 +8,9 @@ use dynamo_scene::shape::{Item, Point, number};
 use dynamo_words as say;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
-use yew::prelude::*;
 
 use super::open::open;
+use crate::kit::prelude::*;
 use crate::kit::shapes::element;
 use crate::run::store::Dispatch;
 

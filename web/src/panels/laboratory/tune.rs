@@ -11,13 +11,13 @@ use std::rc::Rc;
 use dynamo_lab::study::Study;
 use dynamo_lab::tune::{Depth, Input, Inputs, Tuning};
 use dynamo_words::{lab, share, tune as say};
-use yew::prelude::*;
 
 use super::phase::Phase;
 use super::runner::use_runner;
 use crate::kit::dialog::focus;
 use crate::kit::fields::on_submit;
 use crate::kit::hooks::use_window_event;
+use crate::kit::prelude::*;
 use crate::platform::{clipboard, location};
 use crate::run::shown::Shown;
 use crate::run::store::use_dispatch;

@@ -3,11 +3,11 @@
 use dynamo_core::Value;
 use dynamo_words as say;
 use gloo_timers::callback::Timeout;
-use yew::prelude::*;
 
 use crate::kit::dialog::Dialog;
 use crate::kit::fields::{Field, on_submit, on_type};
 use crate::kit::hooks::{WIDE, find, focus_first, use_media};
+use crate::kit::prelude::*;
 use crate::run::conflict::conflicting_values;
 use crate::run::presets::Preset;
 use crate::run::session::{Action, Merge};

@@ -7,13 +7,13 @@ use dynamo_scene::json::syntax_error;
 use dynamo_scene::letters::hue;
 use dynamo_words as say;
 use itertools::Itertools;
-use yew::prelude::*;
 
 use super::outlook::Outlook;
 use super::readings::readings;
 use super::rows::{Rows, plain, span, wrapped};
 use crate::kit::fields::{on_submit, on_type, switch};
 use crate::kit::hooks::{focus_first, use_size};
+use crate::kit::prelude::*;
 use crate::kit::text::text;
 use crate::parts::Chip;
 use crate::run::merge::{Cell, Choice, Draft, Merging};

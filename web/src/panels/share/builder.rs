@@ -2,12 +2,12 @@
 
 use dynamo_words as say;
 use gloo_timers::callback::Timeout;
-use yew::prelude::*;
 
 use super::copy::{Copied, line};
 use crate::adapters::embed_code::{Embedding, Kind, Options};
 use crate::kit::fields::{Choice, Field, on_type};
 use crate::kit::hooks::find;
+use crate::kit::prelude::*;
 use crate::run::selection::Mode;
 use crate::run::store::use_dispatch;
 

@@ -2,8 +2,8 @@
 
 use dynamo_words as say;
 use web_sys::HtmlInputElement;
-use yew::prelude::*;
 
+use crate::kit::prelude::*;
 use crate::platform::clipboard;
 
 /// The field that was copied last, and whether the browser allowed that.

@@ -3,10 +3,10 @@
 use dynamo_core::{NodeId, Quorum};
 use dynamo_sim::View;
 use dynamo_words as say;
-use yew::prelude::*;
 
 use super::{FormState, change};
 use crate::kit::fields::{Field, on_choose, on_type};
+use crate::kit::prelude::*;
 use crate::run::forms::{OperationErrors, OperationForm};
 
 /// Each node with its name in the list.

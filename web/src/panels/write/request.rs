@@ -2,11 +2,11 @@
 
 use dynamo_core::{ClientId, Key};
 use dynamo_words as say;
-use yew::prelude::*;
 
 use super::{FormState, change};
 use crate::kit::fields::{Field, on_type, use_select};
 use crate::kit::hooks::{WIDE, find, use_media};
+use crate::kit::prelude::*;
 use crate::kit::text::text;
 use crate::run::forms::{OperationErrors, Verb};
 use crate::run::index::clients;

@@ -8,10 +8,10 @@ use dynamo_sim::trace::Ended;
 use dynamo_sim::{Moment, Trace, View};
 use dynamo_words as say;
 use itertools::Itertools;
-use yew::prelude::*;
 
 use super::graph::Graph;
 use crate::kit::fields::use_select;
+use crate::kit::prelude::*;
 use crate::kit::text::{text, value};
 use crate::run::shared::SharedRun;
 use crate::run::shown::Shown;

@@ -4,10 +4,10 @@ use dynamo_core::{Actor, NodeId};
 use dynamo_lessons::typed_clock;
 use dynamo_scene::replicas::{Clock, Entry};
 use itertools::Itertools;
-use yew::prelude::*;
 
 use super::comparison::comparison;
 use crate::kit::fields::{Field, on_type};
+use crate::kit::prelude::*;
 
 /// The ID, the label and the placeholder of each field.
 const FIELDS: [(&str, &str, &str); 2] =

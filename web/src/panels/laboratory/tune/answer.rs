@@ -6,10 +6,10 @@ use std::rc::Rc;
 use dynamo_lab::tune::{Advice, Pick, Role, Tone, Tuning};
 use dynamo_scene::chart::sign;
 use dynamo_scene::shape::{Item, Point};
-use yew::prelude::*;
 
 use super::table::table;
 use crate::kit::hooks::use_size;
+use crate::kit::prelude::*;
 use crate::kit::shapes::element;
 use crate::panels::laboratory::chart::{Frame, points};
 use crate::panels::laboratory::open::{Opener, open};

@@ -2,8 +2,8 @@
 
 use dynamo_lab::tune::{Figure, Figures, Input, Row, Tuning, Verdict};
 use dynamo_words::{lab, tune as say};
-use yew::prelude::*;
 
+use crate::kit::prelude::*;
 use crate::kit::sort::InOrder;
 use crate::panels::laboratory::open::Opener;
 
