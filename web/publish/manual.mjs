@@ -65,7 +65,7 @@ export function buildManual(output) {
   const book = mkdtempSync(join(tmpdir(), "dynamo-manual-"));
   try {
     cpSync(join(ROOT, "web", "manual"), book, { recursive: true });
-    cpSync(join(ROOT, "web", "styles", "tokens.css"), join(book, "tokens.css"));
+    cpSync(join(ROOT, "crates", "dynamo-scene", "styles", "tokens.css"), join(book, "tokens.css"));
     cpSync(join(ROOT, "web", "assets", "icon.svg"), join(book, "theme", "favicon.svg"));
     stage(join(book, "src"));
     execFileSync("mdbook", ["build", book, "--dest-dir", resolve(output)], { stdio: "inherit", env: { ...process.env, MDBOOK_LOG: "warn" } });

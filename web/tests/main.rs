@@ -21,4 +21,5 @@ mod session;
 mod steps;
 mod stops;
 mod story;
+mod styles;
 mod tour;

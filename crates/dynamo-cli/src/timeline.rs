@@ -86,7 +86,7 @@ fn text(timeline: &Timeline) -> String {
 
 /// A colour of the page's light theme, which its style sheet declares first.
 fn colour(name: &str) -> String {
-    const TOKENS: &str = include_str!("../../../web/styles/tokens.css");
-    let value = TOKENS.split(&format!(" {name}: ")).nth(1).and_then(|it| it.split(';').next());
+    let value =
+        dynamo_scene::STYLE.split(&format!(" {name}: ")).nth(1).and_then(|it| it.split(';').next());
     value.unwrap_or_default().into()
 }

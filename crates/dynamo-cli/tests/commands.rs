@@ -270,8 +270,7 @@ fn a_timeline_counts_each_request_once_and_draws_the_faults() {
 
     let svg = dynamo(&["timeline", "-", "--svg", "-"], text).1;
     assert!(svg.starts_with("<svg") && svg.contains(">n1 down</text>"), "{svg}");
-    let tokens = include_str!("../../../web/styles/tokens.css");
-    let light = tokens.split('}').next().expect("the light theme");
+    let light = dynamo_scene::STYLE.split('}').next().expect("the light theme");
     let paints = ["fill=\"", "stroke=\""].into_iter().flat_map(|it| svg.split(it).skip(1));
     for paint in paints.filter_map(|it| it.split('"').next()).filter(|it| *it != "none") {
         assert!(light.contains(&format!(": {paint};")), "the page has no colour `{paint}`");

@@ -8,14 +8,8 @@ use std::path::Path;
 use std::{env, error::Error, fs};
 
 use dynamo_core::{Key, NodeId};
-use dynamo_scene::{Pick, seen, svg};
+use dynamo_scene::{Pick, STYLE, seen, svg};
 use dynamo_sim::{Moment, PickName, Run, Time};
-
-const STYLE: &str = concat!(
-    include_str!("../../../web/styles/tokens.css"),
-    include_str!("../../../web/styles/versions.css"),
-    include_str!("../../../web/styles/stage.css")
-);
 
 fn main() -> Result<(), Box<dyn Error>> {
     let arguments: Vec<String> = env::args().skip(1).collect();

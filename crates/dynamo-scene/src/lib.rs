@@ -93,9 +93,9 @@ pub use deprecated::{
 // The page links these files, and should not be compiled again when one changes.
 #[cfg(not(target_family = "wasm"))]
 pub const STYLE: &str = concat!(
-    include_str!("../../../web/styles/tokens.css"),
-    include_str!("../../../web/styles/versions.css"),
-    include_str!("../../../web/styles/stage.css"),
+    include_str!("../styles/tokens.css"),
+    include_str!("../styles/versions.css"),
+    include_str!("../styles/stage.css"),
 );
 
 /// Why something happened: in words, and on the ring.

@@ -121,7 +121,7 @@ fn a_membership_change_spreads_and_takes_effect() {
 
 #[test]
 fn node_colours_have_text_contrast_in_both_themes() {
-    let css = include_str!("../../../web/styles/tokens.css");
+    let css = include_str!("../styles/tokens.css");
     let luminances = |name: &str| -> Vec<f64> {
         let luminance = |hex: &str| {
             let channel = |at: usize| {

@@ -268,7 +268,7 @@ impl HealthChart<'_> {
     }
 }
 
-/// The chart as a standalone file. `theme` gives the value of a colour of `web/styles/tokens.css`.
+/// The chart as a standalone file. `theme` gives the value of a colour of `tokens.css`.
 pub fn svg(runs: &[(String, Timeline)], title: &str, theme: &dyn Fn(&str) -> String) -> String {
     let end = runs.first().map_or(Time::ZERO, |(_, run)| run.total.end).max(Time(1));
     let chart = HealthChart { runs, end, width: export::WIDTH, lane: 80.0 };
@@ -281,7 +281,7 @@ pub fn svg(runs: &[(String, Timeline)], title: &str, theme: &dyn Fn(&str) -> Str
 }
 
 /// The presentation attributes for the classes of an item, as in `web/styles/health.css`.
-fn attributes(classes: &str, paint: &dyn Fn(&str) -> String) -> Vec<(&'static str, String)> {
+pub fn attributes(classes: &str, paint: &dyn Fn(&str) -> String) -> Vec<(&'static str, String)> {
     let has = |name| classes.split(' ').any(|it| it == name);
     let colour = paint(match classes.split(' ').nth(1).unwrap_or(classes) {
         "ok" => "--good",
@@ -306,28 +306,4 @@ fn attributes(classes: &str, paint: &dyn Fn(&str) -> String) -> Vec<(&'static st
     let mut all = Vec::from([(if is_line { "stroke" } else { "fill" }, colour)]);
     all.extend(optional.iter().filter(|it| it.0).map(|(_, name, it)| (*name, it.to_string())));
     all
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn an_export_paints_each_class_as_the_page_does() {
-        let css = include_str!("../../../../web/styles/health.css");
-        let mut compared = 0;
-        for rule in css.lines().filter_map(|line| line.strip_prefix(".health-")) {
-            let Some((selector, body)) = rule.split_once(" {") else { continue };
-            let classes = match selector {
-                "band" => "health-band node".into(),
-                _ => alloc::format!("health-{}", selector.replace('.', " ")),
-            };
-            let (property, token) = &attributes(&classes, &|name| name.into())[0];
-            if let Some((_, value)) = body.split_once(&alloc::format!(" {property}: var(")) {
-                assert_eq!(value.split(')').next(), Some(&**token), "{classes}");
-                compared += 1;
-            }
-        }
-        assert_eq!(compared, 10);
-    }
 }

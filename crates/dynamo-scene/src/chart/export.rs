@@ -20,7 +20,7 @@ const DASHES: [&str; 4] = ["none", "9 4", "2 3", "10 3 2 3"];
 
 impl Chart {
     /// The chart with a title, a legend and notes. `theme` gives the value of a colour of
-    /// `web/styles/tokens.css`, such as `--ink`.
+    /// `styles/tokens.css`, such as `--ink`.
     pub fn svg(&self, title: &str, notes: &[&str], theme: &dyn Fn(&str) -> String) -> String {
         let mut items = self.items(WIDTH);
         let mut bottom = HEIGHT;
