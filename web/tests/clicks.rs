@@ -47,6 +47,20 @@ fn offered(view: &View) -> Vec<Vec<Command>> {
 }
 
 #[test]
+fn a_removed_node_is_no_contact_until_it_has_heard_that_it_joins_again() {
+    // Only n2, which is down, knows that n3 joins again. So a change would go to n1, which has no ring.
+    let text = "dynamo 1\nsetup nodes=4 seed=1 exchange-every=never\nat 50ms pause n3\n\
+        at 55ms crash n4\nat 105ms remove n3\nat 805ms crash n1\nat 806ms crash n2\n\
+        at 1506ms wipe n1\nat 1507ms restart n1\nat 2207ms restart n2\n\
+        at 2909ms cut n1 n3 n4 c1 from n2 c2\nat 2910ms join n3\nat 2911ms crash n3\n\
+        at 2913ms crash n2\nat 2963ms restart n3\nuntil 2968ms\n";
+    let mut run = Run::new(text.parse().expect("a script"));
+    let leave: Command = "leave n1".parse().expect("a command");
+    assert!(!is_offered(&run.view_at(Moment::end_of(run.known_until())), &leave));
+    assert!(run.act(leave).is_err());
+}
+
+#[test]
 fn the_simulator_accepts_every_command_that_is_offered() {
     let runs = std::env::var("CLICKS").map_or(RUNS, |it| it.parse().expect("a number"));
     let mut failures = Vec::new();

@@ -60,20 +60,16 @@ fn contact(view: &View) -> Option<NodeId> {
         view.nodes.get(id).is_some_and(|node| node.is_up())
             && view.membership(*id).ring.member(*id).is_some()
     };
-    // The administrator knows of a removal, even if only one node has heard of it.
+    let last = |node: NodeId, is_wanted: &dyn Fn(&Change) -> bool| {
+        let history = unsaved(view, node).unwrap_or(&view.membership(node).history);
+        history.iter().filter(|(_, entry)| is_wanted(&entry.change)).map(|(stamp, _)| stamp).max()
+    };
+    // The administrator knows of a removal, even if only one node has heard of it. It counts until
+    // the removed node itself has heard that it joins again.
     let is_removed = |id| {
-        let histories = view
-            .nodes
-            .keys()
-            .map(|node| unsaved(view, *node).unwrap_or(&view.membership(*node).history));
-        let is_about =
-            |change: &Change| change.dead_node() == Some(id) || change.joiner() == Some(id);
-        let entries = histories
-            .flat_map(|history| history.iter())
-            .filter(|(_, entry)| is_about(&entry.change));
-        entries
-            .max_by_key(|(stamp, _)| *stamp)
-            .is_some_and(|(_, entry)| entry.change.dead_node() == Some(id))
+        let removal = |node: &NodeId| last(*node, &|change| change.dead_node() == Some(id));
+        view.nodes.keys().filter_map(removal).max()
+            > last(id, &|change| change.joiner() == Some(id))
     };
     all.filter(is_able)
         .min_by_key(|id| !is_running(view, *id) || is_removed(*id) || is_fetching_ring(view, *id))
