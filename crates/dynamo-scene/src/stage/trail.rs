@@ -16,6 +16,9 @@ use dynamo_sim::{Command, EventId, Trace, View};
 use crate::overview::{is_transfer, transfer_behind};
 use crate::pick::Pick;
 
+/// How many records before the deletion of a hint are searched for its delivery.
+const MOST_READ: usize = 400;
+
 /// The messages of a request or repair that have arrived or were lost. It is a fold of the trace.
 #[derive(Clone, Debug, Default)]
 pub struct Trail {
@@ -187,6 +190,11 @@ impl Trail {
             {
                 self.clear();
             }
+            TraceEvent::Noted { node, fact: Fact::HintForgotten { owner, key: hinted } }
+                if hinted == key && !stays =>
+            {
+                self.add_handoff(trace, id, ((*node).into(), (*owner).into()), key);
+            }
             TraceEvent::Noted { fact, .. } | TraceEvent::ClientNoted { fact, .. } => {
                 if let Fact::QuorumMet { request, .. } | Fact::QuorumMissed { request, .. } = fact {
                     self.is_met |= Some(*request) == own;
@@ -203,6 +211,30 @@ impl Trail {
             } if self.has_ended && !stays => self.clear(),
             _ => {}
         }
+    }
+
+    /// A handoff that overlaps a request was not followed, but its completion has a caption. Its line
+    /// joins those of the request.
+    fn add_handoff(&mut self, trace: &Trace, end: EventId, ends: (Endpoint, Endpoint), key: &Key) {
+        let is_wanted = |name: &MessageName, message: &Message| {
+            (name.from, name.to) == ends
+                && matches!(name.subject, Subject::Task(_))
+                && message.as_write().is_some_and(|it| it.slot.key == *key)
+        };
+        if self.hops.iter().any(|hop| is_wanted(&hop.name, &hop.message)) {
+            return;
+        }
+        let arrived = |index| {
+            let TraceEvent::MessageArrived { sent } = trace.get(EventId(index))?.event else {
+                return None;
+            };
+            let TraceEvent::MessageSent { name, message, .. } = &trace.get(sent)?.event else {
+                return None;
+            };
+            let hop = || Hop { id: sent, name: name.clone(), message: message.clone(), loss: None };
+            is_wanted(name, message).then(hop)
+        };
+        self.hops.extend((0..end.0).rev().take(MOST_READ).find_map(arrived));
     }
 
     fn clear(&mut self) {

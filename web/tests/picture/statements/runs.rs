@@ -10,7 +10,7 @@ use crate::integration::picture::Dice;
 const ACTIONS: usize = 12;
 
 /// Runs in which the page once stated something false.
-const CASES: [(&str, &str); 8] = [
+const CASES: [(&str, &str); 9] = [
     (
         "the response of a met quorum is dropped",
         "nodes=5 positions=even; at 0s drop put-reply c1.1 n1 c1; at 0s c1 put basket milk via n5",
@@ -48,6 +48,13 @@ const CASES: [(&str, &str); 8] = [
     (
         "every copy is wiped",
         "nodes=3; at 0s c1 put basket milk; at 1s wipe n1; at 2s wipe n2; at 3s wipe n3",
+    ),
+    (
+        "a handoff overlaps requests",
+        "nodes=4 w=1 seed=37 positions=even gossip-every=200ms; at 0s c4.1 put k1 x; \
+         at 1ms c5.1 put k2 y; at 100ms crash n1; at 500ms c2.2 put basket v2; \
+         at 2s c2.3 get basket; at 2.8s pause n2; at 4.3s restart n1; \
+         at 4.7s c1.7 put basket v7; at 4.703s c2.8 get basket; at 4.706s c2.9 put basket v9",
     ),
 ];
 
