@@ -29,7 +29,8 @@ pub fn misfit(setup: &Setup) -> Option<Misfit> {
         *trip = parts.iter().map(|(part, name)| part.sample(draw(*name)).as_micros()).sum();
         *trip += 2 * delay;
     }
-    let round_trip = Duration::millis(sorted(trips.into())[SAMPLES * 9 / 10].div_ceil(1_000));
+    let trips = sorted(trips.into());
+    let round_trip = Duration::millis(trips[SAMPLES * 9 / 10].div_ceil(1_000));
     if round_trip <= setup.config.answer_within {
         return None;
     }
