@@ -53,6 +53,9 @@ pub fn points(study: &Study, results: &Results) -> Html {
     let worth = results.worth(task.number);
     let text = match task.kind {
         _ if results.is_graded(task.number) => format!("You earned {worth} of 1 point."),
+        TaskKind::Exercise if study.lesson.steps[study.step].hints.is_empty() => {
+            "Worth 1 point. Asking for the solution costs all of it.".into()
+        }
         TaskKind::Exercise => format!(
             "Worth {worth} of 1 point. Asking for a hint costs {HINT_COST}, and the solution all of it."
         ),

@@ -77,7 +77,8 @@ pub fn StepList(props: &StepListProps) -> Html {
         (automatic_captions(run), outline.defects(run))
     });
     let (automatic, defects) = &*facts;
-    use_effect_with(open, |_| {
+    let role = open.and_then(|it| outline.items.get(it)).map(|it| it.question.role);
+    use_effect_with((open, role), |_| {
         let options = ScrollIntoViewOptions::new();
         options.set_block(ScrollLogicalPosition::Nearest);
         find(".step.is-open")
