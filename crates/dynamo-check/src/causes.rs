@@ -6,6 +6,62 @@
 //!
 //! Only this module can build [`Evidence`]. A constructor returns `None` if the run shows no such
 //! path, which makes the breach a violation. This file has the causes of single writes.
+//!
+//! These are the causes, their evidence, and the checks that accept them. "Reads" are *sessions*
+//! and *register*; "writes" are those two, *durability*, *domination*, *quorum*, *hints*, *overlap*
+//! and *resurrection*.
+//!
+//! - Destroyed replica (*durability*, *hints*). A crash, disk fault or fence took the last copy, or
+//!   the one just handed off.
+//! - Stranded write (*durability*). Only former members that are down hold it.
+//! - Unrecovered write (*overlap*, reads). Such a fault took one replica, and not all primaries
+//!   store the write again.
+//! - Forged context (writes, *concurrency*, *provenance*, *metadata*). A node accepted a forged
+//!   context, which claims that its client had seen this write.
+//! - Covering clock (writes). With `versions=clocks`, the reference model also lets another write
+//!   supersede this one, although its client had not seen this one.
+//! - Overruled write (writes). With `versions=lww`, it lost to a skewed clock, a write across a
+//!   partition, or a duplicate's new timestamp.
+//! - Truncated clock (*concurrency*, *resurrection*). The reference model also truncates the clock
+//!   of a write that was based on this one.
+//! - Reused ID (*identity*, *provenance*). In the reference model too, this coordinator issues a
+//!   counter or timestamp twice.
+//! - Second coordinator (*concurrency*, *resurrection*, *register*). A retry, duplicate, failure,
+//!   restart, or timeout during a fault repeated this put. No node kept it waiting for longer than
+//!   `deadline`, except during a pause or behind a held link.
+//! - Forgotten rejection (*answers*). The node restarted between the rejection and a duplicate.
+//! - Lost delete (*resurrection*). The delete itself was lost, for one of the causes above.
+//! - Old copy (*resurrection*). A backup, an old log record, or a message older than tombstones
+//!   carried the value.
+//! - Early collection (*resurrection*). `gc-grace` expired during a fault or while a node had the
+//!   value, or `tombstone-life` is below the maximum latency.
+//! - Forgotten node (*resurrection*). Wipes destroyed every record of the agreed join of a node
+//!   that has the value.
+//! - Former member (*resurrection*, reads). It took part in this read, or served the value before
+//!   learning of its fence.
+//! - Small quorums (reads). R + W ≤ N for these two requests, or they share no zone.
+//! - Fallback (reads). The quorum of one of the two requests depended on a fallback, or an
+//!   unacknowledged write was a hint.
+//! - Removal (reads). N changed, or a node that stored this write or was one of its primaries was
+//!   removed without transferring its data.
+//! - Unacknowledged write (reads). An earlier read saw a write that had not been acknowledged, and
+//!   this read skipped a primary or the ring changed.
+//! - Wrong detector (*overlap*). `contrary` or `erratic` made this read use a fallback.
+//! - Concurrent writes (*register*). The two overlapped in time, or one arrived after the other's
+//!   tombstone was collected.
+//! - Missed write (*convergence*). Anti-entropy is off or times out, and there is a reason for each
+//!   write that a primary lacks: it reached neither the primary nor a fallback, a disk fault
+//!   destroyed it, its hint is on a former member, or a cause above discarded or resurrected it. A
+//!   new primary may lack what an old one lacked. If the replicas hold the same values under
+//!   different contexts, that write must have reached a disk after they were last equal.
+//! - Lost change (*membership*). The accepting node crashed before storing it, or was wiped.
+//! - Impossible change (*membership*). A concurrent membership change conflicts with it.
+//! - Timing (*liveness*). A delay exceeded the timeouts, a lost or late message left a false
+//!   suspicion, or a client had an outdated ring.
+//! - Small zone (*liveness*). The zone has too few replicas for a local quorum.
+//!
+//! A read is never exempt for missing a write that a node of its quorum returned, unless the
+//! versioning scheme discards that write.
 
 mod cluster;
 mod faults;

@@ -2,6 +2,11 @@
 //!
 //! Runs are deterministic, and removing a line leaves all other random draws unchanged. The trace
 //! only decides which faults are tried first, and which are named if the budget runs out.
+//!
+//! Candidates are the faults, membership changes and `set` commands up to the result, and the
+//! setup's `loss`, `duplicates` and deliberately wrong detectors. A result counts as gone if a
+//! replay has it only for a reason that the original lacks, such as a fallback that only the replay
+//! uses.
 
 use alloc::vec::Vec;
 

@@ -1,5 +1,5 @@
 //! The advice for Riak and Cassandra: their settings, the conditions that their guarantees need, and
-//! where the model differs from them. `docs/laboratory.md` lists the sources.
+//! where the model differs from them. `docs/choosing.md` lists the sources.
 
 use alloc::format;
 use alloc::string::String;

@@ -1,4 +1,19 @@
 //! The rules by which a coordinator chooses and counts replicas (`docs/protocol.md`, 4.5 and 4.6).
+//!
+//! A fault often explains a stale read, and would hide a bug with the same outcome. These rules are
+//! therefore checked when a node acts. Only a fault of the nodes concerned suspends one.
+//!
+//! - A primary and its fallback fill one slot. A fallback does not count as a primary. Neither a
+//!   `not-mine` response nor the hint of a coordinator outside the preference list counts toward a
+//!   quorum.
+//! - A node never responds `not-mine` for a key that it owns in its ring in effect.
+//! - Empty responses count as the setting `not-found` says. A fallback's empty response does not
+//!   count while a primary may still respond, or if its primary responded `not-mine`.
+//! - A read fails as soon as R responses with data have become impossible.
+//! - During a membership change, a write has W acknowledgements on every ring, and a future primary
+//!   gets a replica, not a hint.
+//! - A fallback is the next healthy node, and replaces only a primary that is suspected, timed out
+//!   or declined. It returns its hints. No strict request uses one, and no read once R is met.
 
 use dynamo_core::collections::Set;
 use dynamo_core::{Endpoint, Fact, Message, NodeId, NotFound, Replica, Role, Strictness};
