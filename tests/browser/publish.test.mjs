@@ -59,6 +59,20 @@ test("later builds never change a release's directory, and publish none before i
   }
 });
 
+test("this version can be released from its changelog, beside 0.2.0", POSIX, (context) => {
+  const { write, build, pack, site, read } = repository(context);
+  const { version } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"));
+  write("CHANGELOG.md", readFileSync(join(ROOT, "CHANGELOG.md"), "utf8"));
+  build(version, "this release");
+  write(`dist/${version}/manual/index.html`, "its manual");
+  assert.equal(pack(`v${version}`).stderr, "");
+  assert.match(read(`releases/v${version}/notes.md`), /^### Upgrading from /m);
+  build(version, "main");
+  assert.equal(site().status, 0);
+  const pages = ["", "0.2.0/", `${version}/`, `${version}/manual/`].map((directory) => read(`site/${directory}index.html`));
+  assert.deepEqual(pages, ["main", "release 0.2.0", "this release", "its manual"]);
+});
+
 test("there is no site to deploy if a release cannot be listed, downloaded or unpacked", POSIX, (context) => {
   const { path, write, site } = repository(context);
   const fails = (env, message) => {
