@@ -52,16 +52,21 @@ pub fn points(study: &Study, results: &Results) -> Html {
     };
     let worth = results.worth(task.number);
     let text = match task.kind {
-        _ if results.is_graded(task.number) => format!("You earned {worth} of 1 point."),
+        _ if results.is_graded(task.number) => {
+            format!(
+                "You earned {worth} of 1 point. You have {} of all points.",
+                total(study, results)
+            )
+        }
         TaskKind::Exercise if study.lesson.steps[study.step].hints.is_empty() => {
-            "Worth 1 point. Asking for the solution costs all of it.".into()
+            "Worth 1 point, or none after “Show me”.".into()
         }
         TaskKind::Exercise => format!(
-            "Worth {worth} of 1 point. Asking for a hint costs {HINT_COST}, and the solution all of it."
+            "Worth {worth} of 1 point. Each hint costs {HINT_COST}, and “Show me” the rest."
         ),
         _ => "Worth 1 point if all parts are right. You can submit once.".into(),
     };
-    html! { <p class="hint lesson-points" data-say="text">{ text }{ " Your score, out of all tasks: " }{ total(study, results) }{ "." }</p> }
+    html! { <p class="hint lesson-points" data-say="text">{ text }</p> }
 }
 
 /// The score, the points of each task, and the rule.

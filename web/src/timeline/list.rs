@@ -97,9 +97,9 @@ pub fn StepList(props: &StepListProps) -> Html {
         let own: Vec<usize> = lines(run.get().trace(), &steps[index]).collect();
         let rejection = refused.iter().find(|it| own.contains(&it.line));
         let badge = match item.question.role {
-            Role::Predict => Some("Predict"),
-            Role::Exercise => Some("Exercise"),
-            Role::Watch => outline.exercise_of(index).map(|_| "Solution"),
+            Role::Predict => Some("Predict".to_string()),
+            Role::Exercise => Some("Exercise".into()),
+            Role::Watch => outline.exercise_of(index).map(|it| format!("Part of {}", it + 1)),
         };
         let is_flawed = defect.or(outline.omission(index)).is_some();
         let text = [&item.question.prompt, &item.caption].into_iter().find(|it| !it.is_empty());
@@ -118,7 +118,7 @@ pub fn StepList(props: &StepListProps) -> Html {
                     if !is_open {
                         <span class={classes!("step-text", text.is_none().then_some("is-automatic"))}>{ text.map_or(automatic, |it| it) }</span>
                         if let Some(badge) = badge {
-                            { " " }<span class={classes!("step-badge", is_flawed.then_some("is-flawed"))}>{ if is_flawed { "Unfinished" } else { badge } }</span>
+                            { " " }<span class={classes!("step-badge", is_flawed.then_some("is-flawed"))}>{ if is_flawed { "Unfinished" } else { &badge } }</span>
                         }
                     }
                 </button>

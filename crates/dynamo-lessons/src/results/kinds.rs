@@ -77,7 +77,7 @@ pub static KINDS: [Kind; 21] = [
     },
     Kind {
         name: "failed-put",
-        phrase: "a put{key| of ||}{client| by ||} fails",
+        phrase: "a put{key| of ||}{client| by ||} fails or times out",
         missing: "So far, no put has failed or timed out.",
         source: Source::Response(|access, ended| {
             matches!(access, Access::Put { .. }) && *ended != Ended::Stored

@@ -67,7 +67,7 @@ const CASES: &[(&str, &str, &str, &str)] = &[
     ),
     ("", "1s wipe n1; 1s wipe n2; 1s wipe n3", "lost-write", "an acknowledged write is lost"),
     ("versions=lww", SIBLINGS, "discarded-write", "last write wins discards a write"),
-    ("mode=strict", DOWN, "failed-put client=c1", "a put by c1 fails"),
+    ("mode=strict", DOWN, "failed-put client=c1", "a put by c1 fails or times out"),
     ("mode=strict", DOWN, "failed-get client=c2", "a get by c2 fails"),
     ("", SIBLINGS, "conflict client=c2", "c2 writes a concurrent version"),
     ("", SIBLINGS, "siblings client=c2 count=2", "c2 gets 2 siblings"),
