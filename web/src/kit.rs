@@ -9,4 +9,5 @@ pub mod scheduler;
 pub mod shapes;
 pub mod sort;
 pub mod tabs;
+pub mod tag;
 pub mod text;

@@ -30,6 +30,7 @@ use crate::kit::fields::submit_on_click;
 use crate::kit::hooks::{WIDE, find, focus_first};
 use crate::kit::hooks::{use_intersection, use_media, use_readable, use_window_event};
 use crate::kit::prelude::*;
+use crate::kit::tag;
 use crate::lesson::feedback::feedback;
 use crate::lesson::score::{Credit, use_stored_results};
 use crate::lesson::step::LessonStep;
@@ -242,7 +243,7 @@ fn Page(props: &PageProps) -> Html {
             <main class={classes}>
                 <div class="desk" tabindex="-1">
                     if session.is_trial() {
-                        <p class="trial">{ "Student view" }<button type="button" class="button" onclick={dispatch.callback::<MouseEvent>(Action::EndTrial)}>{ "Back to the steps" }</button></p>
+                        <p class="trial">{ "Student view" }{ tag::button("button", "Back to the steps", dispatch.callback::<MouseEvent>(Action::EndTrial)) }</p>
                     }
                     if let Some(study) = session.document.study().cloned() {
                         <LessonStep results={session.results(&study)} {study} is_aside={is_free} is_over={session.is_step_over()} is_playing={session.player.is_playing()} credit={Credit::Private}>

@@ -16,6 +16,7 @@ use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::sort::InOrder;
+use crate::kit::tag;
 use crate::kit::text::text;
 use crate::run::session::Action;
 use crate::run::shown::Shown;
@@ -97,7 +98,7 @@ pub fn why(dispatch: &Dispatch, question: Question, about: impl Display) -> Html
 pub fn link(dispatch: &Dispatch, pick: Pick, name: impl Display) -> Html {
     let dispatch = dispatch.clone();
     let onclick = Callback::from(move |_| dispatch.dispatch(Action::Pick(Some(pick.clone()))));
-    html! { <button type="button" class="link" {onclick}>{ name.to_string() }</button> }
+    tag::button("link", name.to_string(), onclick)
 }
 
 /// A button that selects a node.

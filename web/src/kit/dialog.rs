@@ -6,6 +6,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlDialogElement, HtmlElement};
 
 use super::prelude::*;
+use super::tag;
 
 /// The props of [`Dialog`].
 #[derive(Clone, PartialEq, Properties)]
@@ -44,7 +45,7 @@ pub fn Dialog(props: &DialogProps) -> Html {
         <dialog ref={node} id={*id} class="dialog" aria-labelledby={title_id.clone()} onclose={on_close.reform(|_: Event| ())}>
             <div class="dialog-head">
                 <h2 id={title_id}>{ *title }</h2>
-                <button type="button" class="button" onclick={close}>{ say::common::CLOSE }</button>
+                { tag::button("button", say::common::CLOSE, close) }
             </div>
             { children.clone() }
         </dialog>

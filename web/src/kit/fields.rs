@@ -6,6 +6,7 @@ use web_sys::{
 };
 
 use super::prelude::*;
+use super::tag;
 
 /// A handler for submitted forms. It keeps the browser from sending the form.
 pub fn on_submit(then: impl Fn() + 'static) -> Callback<SubmitEvent> {
@@ -93,7 +94,7 @@ impl Field<'_> {
                         <p class="error" role="alert">{ error }</p>
                     }
                     if !hint.is_empty() {
-                        <p class="hint">{ hint }</p>
+                        { tag::hint(hint) }
                     }
                 </div>
             </div>

@@ -8,6 +8,7 @@ use super::options::Options;
 use super::score::{self, Credit};
 use super::text::Text;
 use crate::adapters::practice_link;
+use crate::kit::tag;
 use crate::platform::{location, progress};
 use crate::run::results::Results;
 use crate::run::session::{Action, Reader, Study};
@@ -68,7 +69,7 @@ pub fn ending(
             if !questions.is_empty() { <ol class="lesson-questions" data-say="off" data-next={(!is_answered).then_some("answer the review questions")}>{ for questions.iter().enumerate().map(question) }</ol> }
             if let Some(credit) = credit { { score::summary(study, results, credit) } }
             <p class="actions">
-                <button type="button" class="button" onclick={dispatch.callback::<MouseEvent>(Action::Read(Reader::Turns(study.step - 1)))}>{ say::lesson::BACK }</button>
+                { tag::button("button", say::lesson::BACK, dispatch.callback::<MouseEvent>(Action::Read(Reader::Turns(study.step - 1)))) }
                 if let Some((name, onclick)) = next.or(again) {
                     <button type="button" class={classes!("button", is_answered.then_some("is-main"))} data-next={is_answered.then_some("")} {onclick}>{ name }</button>
                 }

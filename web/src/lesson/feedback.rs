@@ -6,6 +6,7 @@ use dynamo_words as say;
 use yew::prelude::*;
 
 use super::text::Text;
+use crate::kit::tag;
 use crate::run::session::{Action, Reader, Session};
 use crate::run::store::use_dispatch;
 
@@ -29,5 +30,5 @@ pub fn feedback(session: &Session) -> Html {
 #[component]
 fn StartOver() -> Html {
     let onclick = use_dispatch().callback::<MouseEvent>(Action::Read(Reader::StartsOver));
-    html! { <button type="button" class="button" {onclick}>{ say::exercise::START_OVER }</button> }
+    tag::button("button", say::exercise::START_OVER, onclick)
 }

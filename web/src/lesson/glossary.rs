@@ -3,6 +3,7 @@
 use dynamo_words as say;
 
 use crate::kit::prelude::*;
+use crate::kit::tag;
 use crate::lesson::text::Text;
 use crate::run::session::{Action, Study};
 use crate::run::store::use_dispatch;
@@ -26,7 +27,7 @@ pub fn Glossary() -> Html {
                     <dt>{ &term.name }</dt>
                     <dd>
                         <Text blocks={term.text.clone()} />
-                        <button type="button" class="link" onclick={see(index)}>{ say::lesson::SEE }</button>
+                        { tag::button("link", say::lesson::SEE, see(index)) }
                     </dd>
                 </div>
             }) }

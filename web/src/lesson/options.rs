@@ -5,6 +5,7 @@ use dynamo_words as say;
 
 use super::text::{Text, inlines};
 use crate::kit::prelude::*;
+use crate::kit::tag;
 use crate::run::store::use_dispatch;
 use crate::run::task::right_options;
 
@@ -89,7 +90,7 @@ pub fn Options(props: &OptionsProps) -> Html {
     html! {
         <div class="lesson-options" role={prompt.as_ref().map(|_| "group")} aria-labelledby={prompt.clone()} data-say="off"
             data-next={(!is_closed && !is_graded).then(|| format!("choose from {} options", options.len()))}>
-            if !rule.is_empty() { <p class="hint">{ rule }</p> }
+            if !rule.is_empty() { { tag::hint(rule) } }
             <ul class="plain lesson-answers" aria-label={if *is_graded { "Options" } else { say::lesson::PREDICT }}>
                 { for options.iter().enumerate().map(option) }
             </ul>

@@ -5,6 +5,7 @@ use dynamo_lessons::practice::{Kind, MAX_PER_KIND, Set};
 use crate::adapters::practice_link;
 use crate::kit::fields::on_choose;
 use crate::kit::prelude::*;
+use crate::kit::tag;
 use crate::run::session::Action;
 use crate::run::store::use_dispatch;
 
@@ -40,7 +41,7 @@ pub fn PracticeForm(props: &PracticeFormProps) -> Html {
     };
     html! {
         <div class="form practice-form">
-            <p class="hint">{ "Exam-style problems, newly generated each time. Choose how many of each kind." }</p>
+            { tag::hint("Exam-style problems, newly generated each time. Choose how many of each kind.") }
             { for Kind::ALL.iter().map(row) }
             <p class="actions">
                 { button("Start", "button is-main", Callback::noop()) }

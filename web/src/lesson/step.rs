@@ -12,6 +12,7 @@ use super::options::Options;
 use super::problem::{self, ProblemForm};
 use super::score::{self, Credit};
 use crate::kit::prelude::*;
+use crate::kit::tag;
 use crate::lesson::text::{Text, inlines};
 use crate::platform::{location, progress, skip};
 use crate::run::results::Results;
@@ -66,11 +67,11 @@ pub fn LessonStep(props: &StepProps) -> Html {
     );
     let reader = |reader: Reader| dispatch.callback::<MouseEvent>(Action::Read(reader));
     if *is_aside {
-        return html! {
-            <button type="button" class="link lesson-back" onclick={reader(Reader::PlaysFreely(false))}>
-                { say::lesson::back_to(study.step + 1) }
-            </button>
-        };
+        return tag::button(
+            "link lesson-back",
+            say::lesson::back_to(study.step + 1),
+            reader(Reader::PlaysFreely(false)),
+        );
     }
     let head = html! {
         <>
@@ -93,9 +94,10 @@ pub fn LessonStep(props: &StepProps) -> Html {
             dispatch.dispatch(Action::Read(Reader::Leaves));
         })
     };
-    let back = study.step.checked_sub(1).map(|before| html! {
-        <button type="button" class="button" onclick={reader(Reader::Turns(before))}>{ say::lesson::BACK }</button>
-    });
+    let back = study
+        .step
+        .checked_sub(1)
+        .map(|before| tag::button("button", say::lesson::BACK, reader(Reader::Turns(before))));
     let skip = html! {
         <button type="button" class="link lesson-free" data-say="off" onclick={leave}>{ say::lesson::SKIP }</button>
     };
@@ -108,7 +110,7 @@ pub fn LessonStep(props: &StepProps) -> Html {
                     { problem::result(problem, response.map_or("", |it| it), results.right.contains(&(study.step + 1)), points) }
                     <p class="actions">
                         { for back }
-                        <button type="button" class="button" onclick={reader(Reader::GoesOn)}>{ "Replay" }</button>
+                        { tag::button("button", "Replay", reader(Reader::GoesOn)) }
                         { on(&dispatch, step, study, true, false) }
                     </p>
                 } else {
@@ -238,9 +240,9 @@ fn goal(dispatch: &Dispatch, step: &Step, study: &Study, points: Html, controls:
             </ul>
             <div class="actions">
                 if has_more {
-                    <button type="button" class="button" onclick={reader(Reader::AsksForHint)}>{ say::lesson::HINT }</button>
+                    { tag::button("button", say::lesson::HINT, reader(Reader::AsksForHint)) }
                 } else {
-                    <button type="button" class="button" onclick={reader(Reader::GivesUp)}>{ say::lesson::SHOW }</button>
+                    { tag::button("button", say::lesson::SHOW, reader(Reader::GivesUp)) }
                 }
                 { points }
             </div>

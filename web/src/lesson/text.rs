@@ -12,6 +12,7 @@ use itertools::Itertools;
 
 use crate::kit::fields::is_within;
 use crate::kit::prelude::*;
+use crate::kit::tag;
 use crate::parts::Chip;
 use crate::run::session::{Action, Session};
 use crate::run::shown::written;
@@ -57,7 +58,7 @@ fn block(dispatch: &Dispatch, block: &Block) -> Html {
         _ => {}
     }
     match block {
-        Block::Heading(_, text) => html! { <h3>{ inlines(dispatch, text) }</h3> },
+        Block::Heading(_, text) => tag::heading(inlines(dispatch, text)),
         Block::Paragraph(text) => html! { <p>{ inlines(dispatch, text) }</p> },
         Block::Quote(blocks) => html! { <blockquote>{ inner(blocks) }</blockquote> },
         Block::Code(language, _) if language == LiveView::BLOCK => html! {},

@@ -9,6 +9,7 @@ use wasm_bindgen::JsCast;
 use crate::kit::fields::keeps_all_keys;
 use crate::kit::hooks::{WIDE, find, focus_first, use_media, use_window_event};
 use crate::kit::prelude::*;
+use crate::kit::tag;
 use crate::panels::explanation::Explanation;
 use crate::panels::inspector::Inspector;
 use crate::platform::shortcuts;
@@ -67,9 +68,7 @@ pub fn Card(props: &CardProps) -> Html {
     };
     html! {
         <section class="card-room" aria-label={label}>
-            <button type="button" class="button is-small is-quiet is-close" onclick={dispatch.callback::<MouseEvent>(close)}>
-                { say::common::CLOSE }
-            </button>
+            { tag::button("button is-small is-quiet is-close", say::common::CLOSE, dispatch.callback::<MouseEvent>(close)) }
             // Keyed, because Orca keeps saying the old name of a heading that is reused.
             if shown.why.is_some() { <Explanation {shown} /> } else { <Inspector key={node.map_or(0, |it| usize::from(it.0))} {shown} /> }
         </section>

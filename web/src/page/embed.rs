@@ -24,6 +24,7 @@ use crate::adapters::files::use_no_drops;
 use crate::adapters::{address, options};
 use crate::kit::hooks::{find, use_media, use_size};
 use crate::kit::prelude::*;
+use crate::kit::tag;
 use crate::lesson::feedback::feedback;
 use crate::lesson::grading::use_grading;
 use crate::lesson::score::Credit;
@@ -134,7 +135,7 @@ pub fn Embed(props: &EmbedProps) -> Html {
         .or_else(|| session.document.title());
     let untitled = if has_row { "Try it yourself" } else { say::page::NAME };
     let quiet = |text: &str, onclick: Callback<MouseEvent>| {
-        html! { <button type="button" class="button is-small is-quiet" {onclick}>{ text }</button> }
+        tag::button("button is-small is-quiet", text, onclick)
     };
     let switch = view.filter(|_| !fit.is_wide() || switched.is_some()).map(|view| {
         let other = if is_staged { "Ring".into() } else { view.label().to_string() };
@@ -171,7 +172,7 @@ pub fn Embed(props: &EmbedProps) -> Html {
                 if let Some(chapter) = chapter { <Tour shown={shown.clone()} {chapter} {is_playing} /> }
                 <div class={classes!("embed-stage", fit.class())} hidden={is_text_only} ref={stage}>
                     if is_unplayed && is_timed && !clicker::is_on() {
-                        <button type="button" class="button is-main invitation" onclick={dispatch.callback::<MouseEvent>(Action::Toggle)}>{ "Watch this run" }</button>
+                        { tag::button("button is-main invitation", "Watch this run", dispatch.callback::<MouseEvent>(Action::Toggle)) }
                     }
                     if !is_text_only { <RingArea session={session.clone()} shown={shown.clone()} is_drawn_on={false} is_editable={is_all} /> }
                     if let Some(view) = view.filter(|_| fit != Fit::Ring) { <Views shown={shown.clone()} {view} {is_staged} totals={totals_in_view} /> }

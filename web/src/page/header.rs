@@ -5,6 +5,7 @@ use yew::prelude::*;
 
 use super::dialogs::Open;
 use crate::kit::icons::Icon;
+use crate::kit::tag;
 use crate::platform::{progress, skip};
 use crate::run::session::Action;
 use crate::run::store::use_dispatch;
@@ -95,7 +96,7 @@ pub fn Header(props: &HeaderProps) -> Html {
                 { opener(say::lesson::LESSONS.into(), Tool::Lessons, None) }
                 { opener(say::top::RUNS.into(), Tool::Runs, Some("is-wide")) }
                 { opener(say::lab::NAME.into(), Tool::Laboratory, Some("is-wide")) }
-                <button type="button" class="nav-item is-wide" onclick={on_open.reform(|_: MouseEvent| Open::Share)}>{ say::top::SHARE }</button>
+                { tag::button("nav-item is-wide", say::top::SHARE, on_open.reform(|_: MouseEvent| Open::Share)) }
                 { opener(tools, Tool::All, None) }
             </nav>
         </header>

@@ -8,6 +8,7 @@ use yew::prelude::*;
 use crate::kit::dialog::Dialog;
 use crate::kit::fields::switch;
 use crate::kit::shapes::element;
+use crate::kit::tag;
 use crate::platform::{manual, shortcuts};
 use crate::words;
 
@@ -42,7 +43,7 @@ pub fn Help(props: &HelpProps) -> Html {
         <Dialog id="help" title={say::header::HELP} on_close={props.on_close.clone()}>
             { manual::link("index.html", "Manual: tutorial, teacher’s guide and reference") }
             { for words::HELP.iter().map(|sentence| html! { <p>{ *sentence }</p> }) }
-            <h3>{ say::badge::TITLE }</h3>
+            { tag::heading(say::badge::TITLE) }
             <ul class="plain badges">
                 { for BADGES.iter().map(|badge| html! {
                     <li key={badge.what}>
@@ -53,7 +54,7 @@ pub fn Help(props: &HelpProps) -> Html {
                     </li>
                 }) }
             </ul>
-            <h3>{ say::header::KEYS }</h3>
+            { tag::heading(say::header::KEYS) }
             { switch("Single-key shortcuts, such as F, K and P", shortcuts::are_on(), on_switch) }
             <dl class="keys">
                 { for words::KEYS.iter().map(|(key, what)| html! {

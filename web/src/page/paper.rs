@@ -16,6 +16,7 @@ use super::sheet::Sheet;
 use crate::adapters::package::Package;
 use crate::adapters::{address, embed_code, files};
 use crate::kit::prelude::*;
+use crate::kit::tag;
 use crate::lesson::text::{Text, inlines};
 use crate::platform::location::hash;
 use crate::platform::manual;
@@ -57,7 +58,7 @@ pub fn Paper(props: &PaperProps) -> Html {
     };
     html! {
         <main class="paper-page">
-            <p class="no-print"><button type="button" class="button is-main" onclick={print}>{ say::paper::PRINT }</button></p>
+            <p class="no-print">{ tag::button("button is-main", say::paper::PRINT, print) }</p>
             if let Some(practice) = study.and_then(|it| it.practice.clone()) {
                 <Sheet {practice} />
             } else if let Some(study) = study {
@@ -143,7 +144,7 @@ fn Handout(props: &HandoutProps) -> Html {
     let answers = asking.map(|(index, step)| {
         html! {
             <section key={index}>
-                <h3>{ &step.title }</h3>
+                { tag::heading(&step.title) }
                 { choices(&dispatch, &step.prediction, true) }
                 { end(index, step) }
             </section>
@@ -166,7 +167,7 @@ fn Handout(props: &HandoutProps) -> Html {
             <section class="paper-answers">
                 <h2>{ say::paper::ANSWERS }</h2>
                 { for answers }
-                if !lesson.questions.is_empty() { <h3>{ say::lesson::QUESTIONS }</h3> }
+                if !lesson.questions.is_empty() { { tag::heading(say::lesson::QUESTIONS) } }
                 { questions(true) }
             </section>
         </article>
@@ -231,14 +232,14 @@ fn taught(dispatch: &Dispatch, entry: Entry) -> Html {
     };
     html! {
         <section key={name.clone()}>
-            <h3>{ title }</h3>
+            { tag::heading(title) }
             <p>{ say::paper::aim(aim) }</p>
             <ul>{ for questions.iter().map(question) }</ul>
             <p class="hint">
                 <code>{ &name }</code>{ " · " }
                 <a href={format!("./#lesson={name}")}>{ say::paper::PLAY }</a>{ " · " }
                 <a href={format!("./?print#lesson={name}")} target="_blank" rel="noopener">{ say::paper::HANDOUT }</a>{ " · " }
-                <button type="button" class="link" onclick={package}>{ say::paper::PACKAGE }</button>
+                { tag::button("link", say::paper::PACKAGE, package) }
             </p>
         </section>
     }

@@ -7,6 +7,7 @@ use dynamo_lessons::practice::{Input, Kind, Part, Problem};
 use crate::adapters::practice_link;
 use crate::kit::fields::switch;
 use crate::kit::prelude::*;
+use crate::kit::tag;
 use crate::lesson::problem::statement;
 use crate::lesson::text::Text;
 use crate::run::session::Action;
@@ -55,7 +56,7 @@ pub fn Sheet(SheetProps { practice }: &SheetProps) -> Html {
         <article class="sheet">
             <p class="actions no-print">
                 { switch("Show the answer key instead", *is_key, on_change.into()) }
-                <button type="button" class="button" {onclick}>{ "Another version" }</button>
+                { tag::button("button", "Another version", onclick) }
             </p>
             <h1>{ if *is_key { "Answer key" } else { "Practice problems" } }</h1>
             <p>

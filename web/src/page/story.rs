@@ -4,6 +4,7 @@ use dynamo_sim::{Place, Saved};
 use dynamo_words as say;
 use yew::prelude::*;
 
+use crate::kit::tag;
 use crate::run::famous::Famous;
 use crate::run::outline;
 use crate::run::session::Action;
@@ -42,13 +43,13 @@ pub fn Story(props: &StoryProps) -> Html {
                 dispatch.dispatch(Action::Toggle);
             }
         });
-        html! { <button type="button" class="button" {onclick}>{ label }</button> }
+        tag::button("button", label, onclick)
     };
     html! {
         <section class="story" data-say="text">
             <h2>{ title }</h2>
             if !about.is_empty() {
-                if *is_over { <h3>{ say::watch::SEEN }</h3> }
+                if *is_over { { tag::heading(say::watch::SEEN) } }
                 <p>{ about }</p>
             }
             { for alternatives.iter().map(|(label, run)| button(label, *run, true)) }

@@ -7,6 +7,7 @@ use super::header::{FREE_PLAY, use_free_play};
 use crate::kit::fields::on_choose;
 use crate::kit::hooks::{WIDE, use_media};
 use crate::kit::prelude::*;
+use crate::kit::tag;
 use crate::platform::theme::Theme;
 use crate::platform::{location, presentation};
 use crate::run::session::Action;
@@ -71,17 +72,15 @@ pub fn ToolList(props: &ToolListProps) -> Html {
         <div class="tool-body tool-list">
             if !overflow.is_empty() {
                 <div class="actions">
-                    { for overflow.into_iter().map(|(name, onclick)| html! {
-                        <button type="button" class="button" {onclick}>{ name }</button>
-                    }) }
+                    { for overflow.into_iter().map(|(name, onclick)| tag::button("button", name, onclick)) }
                 </div>
             }
             { for groups.into_iter().map(|(title, entries)| html! {
                 <section>
-                    <h3>{ title }</h3>
+                    { tag::heading(title) }
                     <ul class="plain">
                         { for entries.into_iter().map(|(name, onclick)| html! {
-                            <li><button type="button" class="tool-name" {onclick}>{ name }</button></li>
+                            <li>{ tag::button("tool-name", name, onclick) }</li>
                         }) }
                     </ul>
                 </section>

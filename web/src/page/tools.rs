@@ -8,6 +8,7 @@ use super::gallery::{Lessons, examples};
 use super::tool_list::ToolList;
 use crate::kit::prelude::*;
 use crate::kit::tabs::tab_row;
+use crate::kit::tag;
 use crate::lesson::glossary::Glossary;
 use crate::lesson::practice::PracticeForm;
 use crate::panels::{compare, faults, findings, laboratory, load, log};
@@ -91,7 +92,7 @@ pub fn Tools(props: &ToolsProps) -> Html {
                     { tab_row(say::toolbox::SECTIONS, PANEL, named.collect(), selected, on_select) }
                 }
                 if let Some(is_large) = is_staged.filter(|_| tool.can_take_stage()) { { size_button(&dispatch, is_large) } }
-                <button type="button" class="button is-small is-quiet" onclick={to(None)}>{ say::common::CLOSE }</button>
+                { tag::button("button is-small is-quiet", say::common::CLOSE, to(None)) }
             </div>
             if is_open && tool == Tool::All { <ToolList theme={theme.clone()} on_open={on_open.clone()} /> }
             <div id={PANEL} class="tool-room" hidden={tool == Tool::All} role={selected.map(|_| "tabpanel")}

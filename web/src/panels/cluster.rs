@@ -16,6 +16,7 @@ use yew::prelude::*;
 
 use super::ring::{RingProps, RingSettings};
 use crate::kit::fields::{NumberChoice, switch};
+use crate::kit::tag;
 use crate::panels::merge::CreateConflict;
 use crate::run::cluster::{is_changing, unreachable};
 use crate::run::index::FIRST_WORKLOAD_KEY;
@@ -259,7 +260,7 @@ fn Controls(props: &ControlsProps) -> Html {
                 </div>
                 { switch(say::controls::SLOPPY, is_sloppy, set.reform(mode)) }
                 if props.can_reset { { versioning::last_write_wins(&dispatch, props.is_lww) } }
-                <button type="button" class="button open-risks" onclick={dispatch.callback::<MouseEvent>(Action::Tool(Some(Tool::Risks)))}>{ Tool::Risks.name() }</button>
+                { tag::button("button open-risks", Tool::Risks.name(), dispatch.callback::<MouseEvent>(Action::Tool(Some(Tool::Risks)))) }
             } else if let Some(ring) = props.ring.clone() {
                 <div class="ring-settings"><RingSettings ..ring />{ replicas("Replicas (N)") }</div>
             }

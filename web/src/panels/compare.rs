@@ -6,6 +6,7 @@ use dynamo_scene::words::tally::counter;
 use dynamo_words as say;
 use yew::prelude::*;
 
+use crate::kit::tag;
 use crate::kit::text::fact;
 use crate::parts::link;
 use crate::run::pair::{Beside, Count};
@@ -52,7 +53,7 @@ pub fn Compare(props: &PanelProps) -> Html {
                 }
             </table>
             if beside.differences.len() > MOST {
-                <p class="hint">{ said::more(beside.differences.len() - MOST) }</p>
+                { tag::hint(said::more(beside.differences.len() - MOST)) }
             }
         </div>
     }
@@ -62,7 +63,7 @@ pub fn Compare(props: &PanelProps) -> Html {
 fn offer(dispatch: &Dispatch) -> Html {
     html! {
         <div class="twins">
-            <p class="hint">{ say::compare::ABOUT }</p>
+            { tag::hint(say::compare::ABOUT) }
             <div class="actions">
                 <button type="button" class="button" title="F" onclick={dispatch.callback::<MouseEvent>(Action::Fork)}>{ say::compare::FORK }</button>
             </div>

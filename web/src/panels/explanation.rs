@@ -8,6 +8,7 @@ use dynamo_words as say;
 
 use crate::kit::dialog::focus;
 use crate::kit::prelude::*;
+use crate::kit::tag;
 use crate::parts::step_number;
 use crate::run::replay::Replay;
 use crate::run::session::Action;
@@ -55,8 +56,8 @@ pub fn Explanation(props: &PanelProps) -> Html {
         let (label, result) = (format!("Replay with {}", setting(it.variant)), it.result);
         html! {
             <>
-                <button type="button" class="button" onclick={dispatch.callback::<MouseEvent>(Action::Replay(it))}>{ label }</button>
-                <p class="hint">{ result }</p>
+                { tag::button("button", label, dispatch.callback::<MouseEvent>(Action::Replay(it))) }
+                { tag::hint(result) }
             </>
         }
     });

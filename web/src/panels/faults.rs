@@ -2,6 +2,7 @@
 
 use crate::kit::fields::{Field, on_choose, on_submit};
 use crate::kit::prelude::*;
+use crate::kit::tag;
 use crate::parts::{act_button, node, process_button};
 use crate::run::shown::PanelProps;
 use crate::run::store::Dispatch;
@@ -29,8 +30,8 @@ pub fn Faults(props: &PanelProps) -> Html {
     html! {
         <>
             <section>
-                <h3>{ say::faults::PROCESSES }</h3>
-                <p class="hint">{ say::faults::PROCESSES_ABOUT }</p>
+                { tag::heading(say::faults::PROCESSES) }
+                { tag::hint(say::faults::PROCESSES_ABOUT) }
                 <ul class="nodes-list">
                     { for shown.view.nodes.iter().map(|(id, view)| html! {
                         <li key={id.0}>
@@ -60,7 +61,7 @@ pub fn Faults(props: &PanelProps) -> Html {
             <LinkForm shown={shown.clone()} ends={endpoints(shown)} />
             { members(shown, dispatch) }
             <section>
-                <h3>{ say::menu::EVERY_COMMAND }</h3>
+                { tag::heading(say::menu::EVERY_COMMAND) }
                 <AnyCommand />
             </section>
         </>
@@ -86,8 +87,8 @@ fn members(shown: &Shown, dispatch: &Dispatch) -> Html {
     };
     html! {
         <section>
-            <h3>{ say::faults::MEMBERS }</h3>
-            <p class="hint">{ say::faults::MEMBERS_ABOUT }</p>
+            { tag::heading(say::faults::MEMBERS) }
+            { tag::hint(say::faults::MEMBERS_ABOUT) }
             <ul class="nodes-list">
                 { for shown.view.nodes.keys().map(|id| html! {
                     <li key={id.0}>
@@ -143,7 +144,7 @@ fn CutForm(props: &PanelProps) -> Html {
     };
     html! {
         <section>
-            <h3>{ say::faults::NETWORK }</h3>
+            { tag::heading(say::faults::NETWORK) }
             <form class="form" onsubmit={on_submit(cut)}>
                 <fieldset class="choices">
                     <legend>{ say::faults::WHOM_TO_CUT }</legend>
@@ -175,12 +176,10 @@ fn CutForm(props: &PanelProps) -> Html {
                 }) }
                 <div class="actions">
                     <button type="submit" class="button is-main">{ say::faults::CUT }</button>
-                    <button type="button" class="button" onclick={dispatch.callback::<MouseEvent>(Action::Cutting(true))}>{ say::hand::BY_HAND }</button>
-                    if links > 0 || !shown.view.links.clogs.is_empty() { <button type="button" class="button" onclick={heal}>{ say::faults::HEAL_ALL }</button> }
-                    <p class="hint">
-                        { if links == 0 { say::faults::NOTHING_CUT.to_string() }
-                          else { say::faults::links_cut(say::number::one_way_links(links)) } }
-                    </p>
+                    { tag::button("button", say::hand::BY_HAND, dispatch.callback::<MouseEvent>(Action::Cutting(true))) }
+                    if links > 0 || !shown.view.links.clogs.is_empty() { { tag::button("button", say::faults::HEAL_ALL, heal) } }
+                    { tag::hint(if links == 0 { say::faults::NOTHING_CUT.to_string() }
+                          else { say::faults::links_cut(say::number::one_way_links(links)) }) }
                 </div>
             </form>
         </section>

@@ -8,6 +8,7 @@ use dynamo_sim::trace::timeouts;
 use dynamo_words as say;
 
 use crate::kit::prelude::*;
+use crate::kit::tag;
 use crate::kit::text::woven;
 use crate::parts::{time, why};
 use crate::run::findings::Findings;
@@ -60,12 +61,12 @@ pub fn Checks(props: &PanelProps) -> Html {
                     <li key={row.name} class="finding" data-check={row.name} data-status={row.status}>
                         <p class="finding-head"><b>{ row.title }</b><span class="pill">{ row.word }</span></p>
                         <p>{ for row.sentence.split('`').enumerate().map(code) }</p>
-                        if row.status != "ok" { <p class="hint">{ row.about }</p> }
+                        if row.status != "ok" { { tag::hint(row.about) } }
                         if !row.guilty.is_empty() {
-                            <p class="hint">{ woven(
+                            { tag::hint(woven(
                                 [row.guilty.iter().map(|id| guilty(shown, dispatch, *id)).collect()],
                                 |[events]| say::finding::broken_at(events),
-                            ) }</p>
+                            )) }
                         }
                     </li>
                 }) }
@@ -89,7 +90,7 @@ fn guilty(shown: &Shown, dispatch: &Dispatch, id: EventId) -> Html {
     let onclick = Callback::from(move |_| show.dispatch(Action::Show(id, None)));
     html! {
         <span key={id.0}>
-            <button type="button" class="link" {onclick}>{ time(at) }</button>{ " " }
+            { tag::button("link", time(at), onclick) }{ " " }
             { why(dispatch, Question::Event(id), instant(at)) }{ " " }
         </span>
     }

@@ -25,6 +25,7 @@ use crate::adapters::files;
 use crate::kit::fields::{Choice, Field, on_submit, on_type, switch};
 use crate::kit::hooks::use_size;
 use crate::kit::prelude::*;
+use crate::kit::tag;
 use crate::run::shown::{PanelProps, Shown};
 use crate::run::store::use_dispatch;
 use chart::{Frame, chart};
@@ -161,13 +162,13 @@ pub fn Laboratory(props: &PanelProps) -> Html {
             <Tune shown={props.shown.clone()} is_shown={is_tuning} on_link={choose.reform(|()| TUNE.into())} />
             <form class="form" hidden={is_tuning} onsubmit={on_submit(press)}>
                 if !is_tuning {
-                    <p class="hint">{ say::lab::ABOUT }</p>
+                    { tag::hint(say::lab::ABOUT) }
                     if question(&form.question).is_some_and(Question::fits_any_cluster) {
                         { switch(say::tune::USE_CLUSTER, form.own_cluster, ask.reform(move |_| toggled.clone())) }
                     }
                     if let Ok((script, axes)) = asked {
                         // What is still being typed does not vary yet.
-                        <p class="hint">{ cluster(script, &read(axes).unwrap_or_default()) }</p>
+                        { tag::hint(cluster(script, &read(axes).unwrap_or_default())) }
                     }
                     if form.question == THIS_RUN {
                         { own(&form, error) }
@@ -228,7 +229,7 @@ fn results(running: &Running, shows: Shows, frame: &Frame) -> Html {
     let download = |label: &str, ending: &'static str, text: Box<dyn Fn() -> String>| {
         let (title, dispatch) = (running.title.clone(), frame.dispatch.clone());
         let onclick = move |_| dispatch.dispatch(files::save_text(&title, ending, &text()));
-        html! { <button type="button" class="button" {onclick}>{ label }</button> }
+        tag::button("button", label, onclick)
     };
     let svg = {
         let (picture, title) = (picture.clone(), running.title.clone());
@@ -243,13 +244,13 @@ fn results(running: &Running, shows: Shows, frame: &Frame) -> Html {
         <>
             if let Some(failed) = &picture.failed { <p>{ failed }</p> }
             { chart(frame, &picture, &runs, &running.title) }
-            <p class="hint">{ say::lab::BAND }</p>
+            { tag::hint(say::lab::BAND) }
             <div class="actions" role="group" aria-label={say::lab::DOWNLOAD}>
                 { download(say::lab::SAVE_SVG, "svg", Box::new(svg)) }
                 { download(say::lab::SAVE_CSV, "csv", Box::new(csv)) }
             </div>
             { published(results, theirs) }
-            if let Some(about) = running.about { <p class="hint">{ about }</p> }
+            if let Some(about) = running.about { { tag::hint(about) } }
             { numbers(&picture) }
         </>
     }

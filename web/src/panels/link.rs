@@ -2,6 +2,7 @@
 
 use crate::kit::fields::{Field, on_choose, on_submit, on_type};
 use crate::kit::prelude::*;
+use crate::kit::tag;
 use crate::run::store::use_dispatch;
 use dynamo_core::Endpoint;
 use dynamo_sim::Command;
@@ -60,12 +61,12 @@ pub fn LinkForm(props: &LinkFormProps) -> Html {
     let button = |name: &'static str, command: Command| {
         let act = act.clone();
         let onclick = Callback::from(move |_: MouseEvent| act(Ok(command.clone())));
-        html! { <button type="button" class="button" {onclick}>{ name }</button> }
+        tag::button("button", name, onclick)
     };
     let one_way = || Cut::OneWay(Vec::from([from]), Vec::from([to]));
     html! {
         <section>
-            <h3>{ say::one_link::TITLE }</h3>
+            { tag::heading(say::one_link::TITLE) }
             <form class="form" onsubmit={on_submit(change)}>
                 <div class="grid">
                     { end(shown, "link-from", say::one_link::FROM, ends, from, &form, |form, end| form.from = Some(end)) }

@@ -2,6 +2,7 @@
 
 use crate::kit::fields::{Field, on_submit, on_type};
 use crate::kit::prelude::*;
+use crate::kit::tag;
 use crate::run::shown::PanelProps;
 use crate::run::store::use_dispatch;
 use dynamo_sim::Command;
@@ -77,7 +78,7 @@ pub fn Load(props: &PanelProps) -> Html {
             }) }
             <div class="actions settings-submit">
                 <button type="submit" class="button is-main">{ if loads.is_live(now) { "Apply" } else { say::load::START } }</button>
-                if loads.at(now).is_some() { <button type="button" class="button" onclick={stop}>{ "Stop" }</button> }
+                if loads.at(now).is_some() { { tag::button("button", "Stop", stop) } }
             </div>
         </form>
     }

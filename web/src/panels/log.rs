@@ -10,6 +10,7 @@ use dynamo_words as say;
 use web_sys::Element;
 
 use crate::kit::prelude::*;
+use crate::kit::tag;
 use crate::kit::text::{text, woven};
 use crate::parts::{step_number, why};
 use crate::run::index::{LogRow, Look};
@@ -78,10 +79,10 @@ pub fn Log(props: &PanelProps) -> Html {
                 }
                 <span class="log-pages">
                     if rows.more_before {
-                        <button type="button" class="button is-small" onclick={page(1)}>{ say::log::EARLIER }</button>
+                        { tag::button("button is-small", say::log::EARLIER, page(1)) }
                     }
                     if *earlier > 0 {
-                        <button type="button" class="button is-small" onclick={page(-1)}>{ say::log::LATER }</button>
+                        { tag::button("button is-small", say::log::LATER, page(-1)) }
                     }
                 </span>
             </div>

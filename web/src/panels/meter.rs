@@ -9,6 +9,7 @@ use dynamo_sim::view::RequestView;
 use dynamo_words as say;
 use yew::prelude::*;
 
+use crate::kit::tag;
 use crate::kit::text::{fact, length};
 use crate::run::shown::Shown;
 use crate::words::inspect;
@@ -22,7 +23,7 @@ pub fn meter(shown: &Shown) -> Html {
     }
     html! {
         <section class="meter">
-            <h3>{ say::meter::TITLE }</h3>
+            { tag::heading(say::meter::TITLE) }
             <table class="table">
                 <caption class="hidden">{ say::meter::TITLE }</caption>
                 <thead><tr>
@@ -104,7 +105,7 @@ pub fn cost_of(shown: &Shown, view: &RequestView) -> Html {
     let whole = cost::length(view).map(|(_, length)| length);
     html! {
         <section class="cost-meter">
-            <h3>{ say::meter::COST }</h3>
+            { tag::heading(say::meter::COST) }
             <dl class="facts">
                 { fact(say::meter::MESSAGES, html! { inspect::messages(&spent) }) }
                 { fact(say::meter::BYTES, html! { spent.bytes }) }

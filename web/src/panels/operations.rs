@@ -13,6 +13,7 @@ use yew::prelude::*;
 
 use super::meter::meter;
 use crate::kit::sort::InOrder;
+use crate::kit::tag;
 use crate::kit::text::{text, woven};
 use crate::parts::{chip, request, time, version, why};
 use crate::run::session::Action;
@@ -35,9 +36,9 @@ pub fn operations(shown: &Shown, dispatch: &Dispatch, client: ClientId) -> Html 
     html! {
         <>
         <section class="operations" aria-label={say::operations::operations_of(client)}>
-            <h3>{ say::operations::what_did(client) }</h3>
+            { tag::heading(say::operations::what_did(client)) }
             if all.is_empty() {
-                <p class="hint">{ say::operations::EMPTY }</p>
+                { tag::hint(say::operations::EMPTY) }
             }
             <ul class="plain">
                 { for all.into_iter().rev().take(MOST).map(|view| html! {
@@ -45,7 +46,7 @@ pub fn operations(shown: &Shown, dispatch: &Dispatch, client: ClientId) -> Html 
                 }) }
             </ul>
             if older > 0 {
-                <p class="hint">{ say::operations::older(older) }</p>
+                { tag::hint(say::operations::older(older)) }
             }
         </section>
         { meter(shown) }

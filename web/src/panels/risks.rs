@@ -12,6 +12,7 @@ use wasm_bindgen::JsValue;
 use super::quorums::{QuorumDrawing, key_of};
 use crate::kit::hooks::find;
 use crate::kit::prelude::*;
+use crate::kit::tag;
 use crate::platform::location::is_embedded;
 use crate::run::plan::Plan;
 use crate::run::selection::Mode;
@@ -37,7 +38,7 @@ pub fn Risks(PanelProps { shown }: &PanelProps) -> Html {
     let answers = Answers::of(&shown.run.get().script().setup, &shown.view);
     let link = |tool: Tool, name: &'static str| {
         let onclick = dispatch.callback::<MouseEvent>(Action::Tool(Some(tool)));
-        html! { <button type="button" class="link" {onclick}>{ name }</button> }
+        tag::button("link", name, onclick)
     };
     let Some(answers) = answers else {
         return html! {
@@ -58,7 +59,7 @@ pub fn Risks(PanelProps { shown }: &PanelProps) -> Html {
         });
         html! {
             <li class={classes!("risk", is_shown.then_some("is-shown"))}>
-                <h3>{ question(risk) }</h3>
+                { tag::heading(question(risk)) }
                 if let Some(Wording { tone, answer, assumption }) = wording(risk, &answers, &shown.view) {
                     <p class={classes!("risk-answer", tone)}>{ answer }</p>
                     if answers.is_possible(risk) {

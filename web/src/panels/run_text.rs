@@ -4,6 +4,7 @@ use crate::adapters::files::{self, Unreadable, opening};
 use crate::kit::dialog::Dialog;
 use crate::kit::fields::{on_submit, on_type};
 use crate::kit::prelude::*;
+use crate::kit::tag;
 use crate::run::session::{Action, Session};
 use crate::run::store::{Dispatch, use_dispatch};
 use crate::run::tool::Tool;
@@ -70,7 +71,7 @@ pub fn RunText(props: &RunTextProps) -> Html {
             on_close.emit(());
             then(&dispatch);
         });
-        html! { <button type="button" class="button" {onclick}>{ name }</button> }
+        tag::button("button", name, onclick)
     };
     let preview = dynamo_lessons::is_lesson(&text).then(|| props.preview.emit(text.clone()));
     let (title, about, label) = match preview {
@@ -90,7 +91,7 @@ pub fn RunText(props: &RunTextProps) -> Html {
                 <div class="actions">
                     <button type="submit" class="button is-main">{ say::run_text::APPLY }</button>
                     if draft.is_some() {
-                        <button type="button" class="button" onclick={again}>{ say::run_text::BACK_TO_THE_RUN_SHOWN }</button>
+                        { tag::button("button", say::run_text::BACK_TO_THE_RUN_SHOWN, again) }
                     }
                     <span class="actions file-actions">
                         { file_button(say::tool::OPEN, files::choose) }

@@ -13,6 +13,7 @@ use gloo_timers::callback::Timeout;
 
 use crate::kit::fields::{Field, on_submit, on_type};
 use crate::kit::prelude::*;
+use crate::kit::tag;
 use crate::run::session::Action;
 use crate::run::shown::PanelProps;
 use crate::run::shown::Shown;
@@ -122,7 +123,7 @@ pub fn FindCounterexample(props: &PanelProps) -> Html {
     });
     html! {
         <form class="form" onsubmit={on_submit(start)}>
-            <p class="hint">{ say::search::ABOUT }</p>
+            { tag::hint(say::search::ABOUT) }
             { goals(&form) }
             <details open={error.is_some()}>
                 <summary>{ words::means(&form.troubles, &form.bound) }</summary>
@@ -201,9 +202,7 @@ fn progress(seen: &Seen) -> Html {
             if let Seen::Going { tried, bound, rate, is_found, .. } = seen {
                 <div class="search">
                     <progress max={bound.to_string()} value={tried.to_string()} aria-label={say::search::PROGRESS} />
-                    <p class="hint">
-                        { if *is_found { say::search::SHRINKING.to_string() } else { words::progress(*tried, *bound, *rate) } }
-                    </p>
+                    { tag::hint(if *is_found { say::search::SHRINKING.to_string() } else { words::progress(*tried, *bound, *rate) }) }
                 </div>
             }
             <p role="status">{ over }</p>

@@ -6,6 +6,7 @@ use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::fields::{Field, on_choose, on_submit};
+use crate::kit::tag;
 use crate::kit::text::length;
 use crate::panels::setting_fields::{Draft, grouped, is_live, use_draft};
 use crate::panels::strategy::StrategyForm;
@@ -137,17 +138,17 @@ fn Form(FormProps { current, live, members }: &FormProps) -> Html {
     };
     html! {
         <form class="form settings" {onsubmit}>
-            <p class="hint">{ say::settings::ABOUT }</p>
+            { tag::hint(say::settings::ABOUT) }
             <div class="settings-common">
                 { for COMMON.into_iter().filter_map(SettingSpec::find).map(field) }
                 { presets(&draft) }
             </div>
             <div>
-                <h3>{ say::new_run::MORE }</h3>
+                { tag::heading(say::new_run::MORE) }
                 { for grouped(is_rare).map(section) }
             </div>
             <div class="actions">
-                <button type="button" class="button" onclick={restore_defaults}>{ say::toolbox::RESTORE_DEFAULTS }</button>
+                { tag::button("button", say::toolbox::RESTORE_DEFAULTS, restore_defaults) }
                 { button(say::settings::SAME_ACTS, Use::Replay) }
                 { button(say::new_run::SAME_ACTS_NEXT_SEED, Use::NextSeed) }
             </div>
@@ -156,7 +157,7 @@ fn Form(FormProps { current, live, members }: &FormProps) -> Html {
                 { for draft.errors(|_| true).iter().map(|error| html! { <p class="error">{ error }</p> }) }
                 { timeout_warning(&draft).unwrap_or_default() }
                 if let Some(spec) = fixed {
-                    <p class="hint">{ format!("“{}” needs a new run. {}", spec.label(), say::new_run::UNDO_ABOUT) }</p>
+                    { tag::hint(format!("“{}” needs a new run. {}", spec.label(), say::new_run::UNDO_ABOUT)) }
                 }
                 { button(APPLY, Use::Apply) }
                 { button(say::new_run::START, Use::Start) }
@@ -179,7 +180,7 @@ fn timeout_warning(draft: &Draft) -> Option<Html> {
     Some(html! {
         <div class="settings-warning">
             <p data-say="text">{ text }</p>
-            <button type="button" class="button is-small" {onclick}>{ "Raise timeouts" }</button>
+            { tag::button("button is-small", "Raise timeouts", onclick) }
         </div>
     })
 }

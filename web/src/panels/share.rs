@@ -15,6 +15,7 @@ use crate::adapters::{files, practice_link};
 use crate::kit::dialog::Dialog;
 use crate::kit::fields::switch;
 use crate::kit::prelude::*;
+use crate::kit::tag;
 use crate::platform::{clipboard, manual};
 use crate::run::activity::Activity;
 use crate::run::session::Session;
@@ -99,19 +100,19 @@ pub fn Share(props: &ShareProps) -> Html {
         <Dialog id="share" title={say::header::SHARE} on_close={props.on_close.clone()}>
         <div class="share">
             <section>
-                <h3>{ say::share::LINK }</h3>
-                <p class="hint">{ if is_lesson { say::author::LINK_ABOUT } else { say::share::LINK_ABOUT } }</p>
+                { tag::heading(say::share::LINK) }
+                { tag::hint(if is_lesson { say::author::LINK_ABOUT } else { say::share::LINK_ABOUT }) }
                 { line(LINK, say::share::LINK_TO_THIS_RUN, link, &copied) }
                 if let Some(long) = link.as_ref().ok().map(String::len).filter(|it| *it > SAFE) {
-                    <p class="hint">{ say::share::long_link(long) }</p>
+                    { tag::hint(say::share::long_link(long)) }
                 }
             </section>
             <Builder embedding={embedding.clone()} copied={copied.clone()} is_run={props.session.document.study().is_none() && props.session.chapter().is_none()} />
             { manual::link("embedding.html#supported-hosts", "Manual: embedding in books, slides and learning platforms") }
             if let Some((title, source)) = lesson {
                 <section>
-                    <h3>{ say::author::LESSON }</h3>
-                    <p class="hint">{ unsolved.as_deref().unwrap_or(say::author::LESSON_ABOUT) }</p>
+                    { tag::heading(say::author::LESSON) }
+                    { tag::hint(unsolved.as_deref().unwrap_or(say::author::LESSON_ABOUT)) }
                     <div class="actions">
                         { for [
                             (say::author::HTML, Package::Html.download(title, source, &dispatch)),
@@ -124,23 +125,21 @@ pub fn Share(props: &ShareProps) -> Html {
                 </section>
             } else if study.is_none() && session.chapter().is_none() {
                 <section>
-                    <h3>{ say::author::LESSON }</h3>
-                    <p class="hint">{ "Caption the steps of this run, or turn them into predictions and graded exercises." }</p>
-                    <button type="button" class="button" onclick={props.on_edit.clone()}>{ Tool::Steps.name() }</button>
+                    { tag::heading(say::author::LESSON) }
+                    { tag::hint("Caption the steps of this run, or turn them into predictions and graded exercises.") }
+                    { tag::button("button", Tool::Steps.name(), props.on_edit.clone()) }
                 </section>
             }
             <section>
-                <h3>{ say::share::FILE }</h3>
-                <p class="hint">{ if is_markdown { say::author::SOURCE } else { say::share::FILE_ABOUT } }</p>
-                <button type="button" class="button" onclick={save}>{ say::share::SAVE_AS_A_FILE }</button>
+                { tag::heading(say::share::FILE) }
+                { tag::hint(if is_markdown { say::author::SOURCE } else { say::share::FILE_ABOUT }) }
+                { tag::button("button", say::share::SAVE_AS_A_FILE, save) }
             </section>
             <section>
-                <h3>{ say::share::PICTURES_AND_LOGS }</h3>
-                <p class="hint">{ say::share::EXPORTS_ABOUT }</p>
+                { tag::heading(say::share::PICTURES_AND_LOGS) }
+                { tag::hint(say::share::EXPORTS_ABOUT) }
                 <div class="actions">
-                    { for EXPORTS.iter().map(|(what, name)| html! {
-                        <button type="button" class="button" onclick={export(*what)}>{ *name }</button>
-                    }) }
+                    { for EXPORTS.iter().map(|(what, name)| tag::button("button", *name, export(*what))) }
                     if let Ok(link) = link {
                         <a class="button" href={link.replacen('#', "?print#", 1)} target="_blank" rel="noopener">{ "Print all steps" }</a>
                     }
@@ -175,9 +174,7 @@ pub fn SharePractice(SharePracticeProps { practice, on_close }: &SharePracticePr
         }
     };
     let package = |name: &'static str, package: Package| {
-        html! {
-            <button type="button" class="button" onclick={package.download(TITLE, &format!("#{fragment}"), &dispatch)}>{ name }</button>
-        }
+        tag::button("button", name, package.download(TITLE, &format!("#{fragment}"), &dispatch))
     };
     let embedding = Ok(Embedding::new(Kind::Practice, &fragment, TITLE));
     html! {
@@ -185,17 +182,17 @@ pub fn SharePractice(SharePracticeProps { practice, on_close }: &SharePracticePr
         <div class="share">
             <section>
                 { switch("Same problems for everyone", *is_same, on_change.into()) }
-                <p class="hint">{ if *is_same { "On: Everyone gets the problems that are open now." } else { "Off: Each student gets different problems of these kinds." } }</p>
+                { tag::hint(if *is_same { "On: Everyone gets the problems that are open now." } else { "Off: Each student gets different problems of these kinds." }) }
             </section>
             <section>
-                <h3>{ say::share::LINK }</h3>
+                { tag::heading(say::share::LINK) }
                 { line(LINK, "Link to these problems", &Ok(address::with_fragment(Form::Page, &fragment)), &copied) }
             </section>
             <Builder {embedding} copied={copied.clone()} />
             { manual::link("grades.html#practice-problems", "Manual: assigning and grading practice problems") }
             <section>
-                <h3>{ "Files and paper" }</h3>
-                <p class="hint">{ "The SCORM package reports each answer and the score to your platform; links and HTML files report nothing. A determined student can look up the answers, so use paper for exams." }</p>
+                { tag::heading("Files and paper") }
+                { tag::hint("The SCORM package reports each answer and the score to your platform; links and HTML files report nothing. A determined student can look up the answers, so use paper for exams.") }
                 <div class="actions">
                     { package(say::author::SCORM, Package::Scorm) }
                     { package(say::author::HTML, Package::Html) }

@@ -14,6 +14,7 @@ use dynamo_words::health as say;
 use crate::adapters::files;
 use crate::kit::fields::use_select;
 use crate::kit::prelude::*;
+use crate::kit::tag;
 use crate::kit::text::length;
 use crate::platform::theme;
 use crate::run::health::{ADDED, Report};
@@ -54,7 +55,7 @@ pub fn Totals(TotalsProps { report }: &TotalsProps) -> Html {
             let title = dispatch.session().document.title().map_or(say::NAME.into(), say::of);
             dispatch.dispatch(files::save_text(&title, ending, &text(&report, &title)));
         });
-        html! { <button type="button" class="link" {onclick}>{ name }</button> }
+        tag::button("link", name, onclick)
     };
     let session = dispatch.session();
     let is_free = !session.document.is_lesson() && !report.is_added;
@@ -68,7 +69,7 @@ pub fn Totals(TotalsProps { report }: &TotalsProps) -> Html {
             { totals(report) }
             if let Some(why) = siblings { <p class="hint totals-siblings">{ why }</p> }
             if report.is_added {
-                <p class="hint">{ ADDED }</p>
+                { tag::hint(ADDED) }
             } else {
                 <label class="labelled">
                     { say::SAME_RUN_WITH }
@@ -77,7 +78,7 @@ pub fn Totals(TotalsProps { report }: &TotalsProps) -> Html {
                         { for report.variants.iter().map(|it| html! { <option value={it.name()}>{ it.name() }</option> }) }
                     </select>
                 </label>
-                <p class="hint">{ say::SELECT }</p>
+                { tag::hint(say::SELECT) }
             }
             <div class="totals-links">
                 <button type="button" class="link" aria-expanded={is_open.to_string()} onclick={toggle}>{ say::TABLE }</button>

@@ -2,6 +2,7 @@
 
 use super::quorums::QuorumDrawing;
 use crate::kit::prelude::*;
+use crate::kit::tag;
 use crate::parts::version;
 use crate::platform::{location, progress};
 use crate::run::chapter::Chapter;
@@ -72,7 +73,7 @@ pub fn Tour(TourProps { shown, chapter, is_playing }: &TourProps) -> Html {
             </div>
             if it.step.ends_chapter() && !is_watching { { Html::clone(&lessons) } }
             <nav class="tour-chapters" aria-label="Chapters">{ for Chapter::all().map(entry) }</nav>
-            <button type="button" class="link tour-leave" onclick={leave}>{ "Show all controls" }</button>
+            { tag::button("link tour-leave", "Show all controls", leave) }
         </article>
     }
 }

@@ -13,6 +13,7 @@ use request::{Piece, Request, RequestProps};
 use crate::kit::fields::on_submit;
 use crate::kit::hooks::{find, focus_first};
 use crate::kit::prelude::*;
+use crate::kit::tag;
 use crate::panels::answer::Answer;
 use crate::panels::merge;
 use crate::run::forms::{OperationErrors, OperationForm, Verb};
@@ -250,7 +251,7 @@ fn read_first(client: ClientId, form: &OperationForm, onclick: Callback<MouseEve
                 <p role="alert">{ format!("A delete needs a context. Turn off “{}” under More options.", say::client::BLIND_WRITE) }</p>
             } else {
                 <p role="alert">{ format!("{client} has seen no version of this key, and a delete removes only those that its client has seen.") }</p>
-                <button type="button" class="button is-small is-main" {onclick}>{ "Get it first" }</button>
+                { tag::button("button is-small is-main", "Get it first", onclick) }
             }
         </div>
     }

@@ -7,6 +7,7 @@ use dynamo_words as say;
 
 use crate::kit::dialog::Dialog;
 use crate::kit::prelude::*;
+use crate::kit::tag;
 use crate::kit::text::value;
 use crate::platform::clipboard;
 use crate::run::shown::written;
@@ -93,13 +94,13 @@ fn LongValue(LongValueProps { text, short }: &LongValueProps) -> Html {
     html! {
         <>
             <span class="value">{ short }</span>{ " " }
-            <button type="button" class="link" onclick={set.reform(|_: MouseEvent| Some(""))}>{ say::merge::SHOW_ALL }</button>
+            { tag::button("link", say::merge::SHOW_ALL, set.reform(|_: MouseEvent| Some(""))) }
             if let Some(status) = *status {
                 <Dialog id="full-value" title={say::merge::FULL_VALUE} on_close={set.reform(|()| None)}>
                     <div class="form">
                         <textarea class="input mono" readonly=true rows="12" aria-label={say::play::VALUE} value={text.clone()} />
                         <div class="actions">
-                            <button type="button" class="button" onclick={copy}>{ say::share::COPY }</button>
+                            { tag::button("button", say::share::COPY, copy) }
                             <span class="hint" role="status">{ status }</span>
                         </div>
                     </div>

@@ -15,6 +15,7 @@ use dynamo_words as say;
 use crate::kit::fields::Choice;
 use crate::kit::prelude::*;
 use crate::kit::shapes::element;
+use crate::kit::tag;
 use crate::words::hand as words;
 
 /// The state of cutting by hand, and its callbacks.
@@ -194,7 +195,7 @@ pub fn hand_bar(view: &Rc<View>, hand: &Hand) -> Html {
             <button type="button" class="button is-main" disabled={hand.marked.is_empty()} onclick={cut}>
                 { if hand.marked.is_empty() { say::faults::CUT.to_string() } else { words::cut_off(view, &hand.marked) } }
             </button>
-            <button type="button" class="button" onclick={close}>{ say::common::CLOSE }</button>
+            { tag::button("button", say::common::CLOSE, close) }
         </div>
     }
 }

@@ -6,6 +6,7 @@ use dynamo_scene::steps::{Kind, versions};
 use dynamo_sim::{Command, View};
 use yew::prelude::*;
 
+use crate::kit::tag;
 use crate::run::cluster::{are_connected, is_running};
 use crate::run::hold::get_through;
 use crate::run::selection::Mode;
@@ -67,7 +68,7 @@ pub fn caption(session: &Session, shown: &Shown, dispatch: &Dispatch) -> Option<
         return None;
     }
     let link = |label: &str, command| {
-        html! { <button type="button" class="link" onclick={dispatch.callback::<MouseEvent>(Action::Do(command))}>{ label }</button> }
+        tag::button("link", label, dispatch.callback::<MouseEvent>(Action::Do(command)))
     };
     let get = link("a get", get_through(shown.client.unwrap_or(ClientId(1)), key, node));
     Some(html! {

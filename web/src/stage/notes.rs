@@ -3,6 +3,7 @@
 use dynamo_words as say;
 use yew::prelude::*;
 
+use crate::kit::tag;
 use crate::run::session::Action;
 use crate::run::shown::PanelProps;
 use crate::run::store::use_dispatch;
@@ -17,7 +18,7 @@ pub fn Notes(props: &PanelProps) -> Html {
         if let Some(node) = shown.eyes {
             <p class="eyes-said" data-say="text">
                 { inspect::eyes(&shown.view, shown.focus.as_ref(), node) }{ " " }
-                <button type="button" class="link" onclick={dispatch.callback::<MouseEvent>(Action::Eyes(None))}>{ say::eyes::SEE_ALL }</button>
+                { tag::button("link", say::eyes::SEE_ALL, dispatch.callback::<MouseEvent>(Action::Eyes(None))) }
             </p>
         } else if let Some(variant) = dispatch.session().document.shown_variant() {
             <p class="eyes-said" data-say="text">{ say::health::shows_other(variant.name()) }</p>

@@ -14,6 +14,7 @@ use crate::kit::fields::on_type;
 use crate::kit::hooks::use_size;
 use crate::kit::icons::Icon;
 use crate::kit::prelude::*;
+use crate::kit::tag;
 use crate::kit::text::length;
 use crate::platform::location::{is_embedded, parameter};
 use crate::platform::presentation;
@@ -191,7 +192,7 @@ fn Transport(props: &TransportProps) -> Html {
             { step(Way::Back, "Previous step", BACK) }
             { step(Way::Forward, "Next step", FORWARD) }
             <button type="button" class="button is-icon is-quiet present" aria-label="Present" title="Present (P)" onclick={move |_| present(&presenter)}>{ Icon::Present.html() }</button>
-            <button type="button" class="button is-quiet present-exit" onclick={|_| presentation::set(false)}>{ "Exit" }</button>
+            { tag::button("button is-quiet present-exit", "Exit", |_| presentation::set(false)) }
         </div>
     }
 }

@@ -5,6 +5,7 @@ use dynamo_words as say;
 
 use crate::kit::fields::{on_submit, on_type};
 use crate::kit::prelude::*;
+use crate::kit::tag;
 use crate::kit::text::woven;
 use crate::parts::time;
 use crate::run::problems::{does_not_apply, refusals};
@@ -19,7 +20,7 @@ use crate::words;
 pub fn branches(shown: &Shown, dispatch: &Dispatch) -> Html {
     html! {
         <div class="branches">
-            <h3>{ say::runs::BRANCHES_ABOUT }</h3>
+            { tag::heading(say::runs::BRANCHES_ABOUT) }
             <Tracks tree={shown.tree.clone()} place={shown.place} comparison={shown.comparison.as_ref().filter(|it| !it.is_variant).map(|it| it.place)}
                 now={shown.view.moment.time} end={span(&shown.run, false, shown.view.moment.time)} dispatch={dispatch.clone()} />
             <ul class="plain">
@@ -111,7 +112,7 @@ fn Edit(props: &EditProps) -> Html {
         <form class="with-button branch-edit" onsubmit={on_submit(rename)}>
             <input id={format!("branch-name-{index}")} class="input" autocomplete="off" aria-label={whose} {value} {oninput} />
             <button type="submit" class="button is-small">{ say::runs::RENAME }</button>
-            <button type="button" class="button is-small" onclick={drop}>{ say::runs::DROP }</button>
+            { tag::button("button is-small", say::runs::DROP, drop) }
         </form>
     };
     if *is_open {

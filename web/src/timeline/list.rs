@@ -16,6 +16,7 @@ use super::labels;
 use crate::kit::hooks::{find, focus_first};
 use crate::kit::icons::Icon;
 use crate::kit::prelude::*;
+use crate::kit::tag;
 use crate::platform::location::is_embedded;
 use crate::run::outline::{self, Outline, Role};
 use crate::run::problems::refusals;
@@ -154,17 +155,15 @@ pub fn StepList(props: &StepListProps) -> Html {
             <div class="steps-scroll">
                 <label class="hidden" for="step-title">{ "Title" }</label>
                 { title }
-                if steps.is_empty() { <p class="hint">{ "Each put, get or fault becomes a step here. You can then caption it, or make it a question for students." }</p> }
+                if steps.is_empty() { { tag::hint("Each put, get or fault becomes a step here. You can then caption it, or make it a question for students.") } }
                 <ol class="plain">{ for rows }</ol>
-                <button type="button" class="link steps-add" onclick={dispatch.callback::<MouseEvent>(Action::Tool(None))}>
-                    { open.filter(|it| it + 1 < steps.len()).map_or("Add steps".into(), |it| format!("Add steps after step {}", it + 1)) }
-                </button>
+                { tag::button("link steps-add", open.filter(|it| it + 1 < steps.len()).map_or("Add steps".into(), |it| format!("Add steps after step {}", it + 1)), dispatch.callback::<MouseEvent>(Action::Tool(None))) }
             </div>
             if !steps.is_empty() {
                 <div class="actions steps-foot">
-                    <button type="button" class="link" onclick={props.on_markdown.clone()}>{ "Edit as Markdown" }</button>
+                    { tag::button("link", "Edit as Markdown", props.on_markdown.clone()) }
                     if !is_embedded() { { try_it } }
-                    <button type="button" class="button is-main" onclick={props.on_share.clone()}>{ "Share" }</button>
+                    { tag::button("button is-main", "Share", props.on_share.clone()) }
                 </div>
             }
         </div>

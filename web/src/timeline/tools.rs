@@ -4,6 +4,7 @@ use dynamo_sim::transcript::millis;
 use dynamo_words as say;
 use yew::prelude::*;
 
+use crate::kit::tag;
 use crate::run::session::{Action, Way};
 use crate::run::shown::Shown;
 use crate::run::store::Dispatch;
@@ -20,14 +21,14 @@ pub fn time_tools(shown: &Shown, dispatch: &Dispatch) -> Html {
     html! {
         <>
             <section>
-                <h3>{ say::time::NOW }</h3>
+                { tag::heading(say::time::NOW) }
                 <p class="exact">{ say::time::exactly(millis(session.playhead().time)) }</p>
                 <p class="hint">
                     if session.player.is_playing() { { say::time::time_runs_at(session.player.rate().name()) } } else { { say::time::TIME_STANDS_STILL } }
                 </p>
             </section>
             <section>
-                <h3>{ say::time::STEPS }</h3>
+                { tag::heading(say::time::STEPS) }
                 <div class="actions">
                     { button(say::time::EVENT_BACK, "←", Action::Step(Way::Back)) }
                     { button(say::time::EVENT_ON, "→", Action::Step(Way::Forward)) }
@@ -37,7 +38,7 @@ pub fn time_tools(shown: &Shown, dispatch: &Dispatch) -> Html {
                 </div>
             </section>
             <section>
-                <h3>{ say::run_until::RUN_UNTIL }</h3>
+                { tag::heading(say::run_until::RUN_UNTIL) }
                 <RunUntil nodes={shown.nodes()} {search} />
             </section>
         </>

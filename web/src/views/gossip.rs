@@ -8,6 +8,7 @@ use dynamo_words as say;
 use yew::prelude::*;
 
 use super::summary::{nothing, summary};
+use crate::kit::tag;
 use crate::parts::node;
 use crate::run::shown::PanelProps;
 use crate::run::store::use_dispatch;
@@ -65,7 +66,7 @@ pub fn Gossip(PanelProps { shown }: &PanelProps) -> Html {
             <h2>{ title }</h2>
             <ul class="plain rumour">{ lines }</ul>
             <p>{ note }</p>
-            <p class="hint">{ "Select a node to see what the others believe about it." }</p>
+            { tag::hint("Select a node to see what the others believe about it.") }
         </>
     }
 }

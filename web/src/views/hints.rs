@@ -4,6 +4,7 @@ use dynamo_words as say;
 use itertools::Itertools;
 
 use crate::kit::prelude::*;
+use crate::kit::tag;
 use crate::kit::text::{list, woven};
 use crate::parts::{key, node};
 use crate::run::shown::PanelProps;
@@ -28,7 +29,7 @@ pub fn Hints(PanelProps { shown }: &PanelProps) -> Html {
                         say::narration::hints_for(holder, owner, keys)
                     }) }
                     if left > 0 {
-                        { " " }<button type="button" class="link" onclick={move |_| most.set(*most * 4)}>{ say::views::more_keys(left) }</button>
+                        { " " }{ tag::button("link", say::views::more_keys(left), move |_| most.set(*most * 4)) }
                     }
                 </li>
             });
@@ -36,7 +37,7 @@ pub fn Hints(PanelProps { shown }: &PanelProps) -> Html {
     }
     html! {
         if !lines.is_empty() {
-            <h3>{ say::narration::ALL_HINTS }</h3>
+            { tag::heading(say::narration::ALL_HINTS) }
             <ul class="plain all-hints">{ for lines }</ul>
         }
     }

@@ -7,6 +7,7 @@ use dynamo_words as say;
 
 use super::summary::{nothing, summary};
 use crate::kit::prelude::*;
+use crate::kit::tag;
 use crate::kit::text::text;
 use crate::parts::{self, down};
 use crate::run::session::Action;
@@ -61,7 +62,7 @@ pub fn AllKeys(PanelProps { shown }: &PanelProps) -> Html {
         html! {
             <tr key={key.as_str()} class={(shown.focus.as_ref() == Some(key)).then_some("is-selected")}>
                 <th scope="row">
-                    <button type="button" class="link" onclick={dispatch.callback::<MouseEvent>(Action::Focus(key.clone()))}>{ text(key.as_str()) }</button>
+                    { tag::button("link", text(key.as_str()), dispatch.callback::<MouseEvent>(Action::Focus(key.clone()))) }
                 </th>
                 { for view.nodes.keys().map(|node| html! { <td>{ for status(*node) }</td> }) }
             </tr>
@@ -87,7 +88,7 @@ pub fn AllKeys(PanelProps { shown }: &PanelProps) -> Html {
                 </table>
             </div>
             if left > 0 {
-                <button type="button" class="button" onclick={move |_| most.set(*most * 4)}>{ say::views::more_keys(left) }</button>
+                { tag::button("button", say::views::more_keys(left), move |_| most.set(*most * 4)) }
             }
         </>
     }

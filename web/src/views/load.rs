@@ -12,6 +12,7 @@ use super::bar::bar;
 use super::outage::outage;
 use super::summary::summary;
 use crate::kit::prelude::*;
+use crate::kit::tag;
 use crate::parts::node;
 use crate::run::shown::PanelProps;
 use crate::run::store::{Dispatch, use_dispatch};
@@ -62,7 +63,7 @@ pub fn Load(PanelProps { shown }: &PanelProps) -> Html {
             { outage(view, &placement, &dispatch) }
             { loads(view, &placement, &dispatch) }
             { moves }
-            <p class="hint">{ "Select a key to follow its versions, or a node to see its keys." }</p>
+            { tag::hint("Select a key to follow its versions, or a node to see its keys.") }
         </>
     }
 }

@@ -10,6 +10,7 @@ use yew::prelude::*;
 use super::bar::bar;
 use crate::kit::fields::{NumberChoice, switch};
 use crate::kit::hooks::focus_first;
+use crate::kit::tag;
 use crate::run::session::Action;
 use crate::run::store::Dispatch;
 
@@ -156,7 +157,7 @@ fn working(view: &View, inventory: &Inventory, outage: &Outage, dispatch: &Dispa
                 <div class="quorum-numbers">{ choice("R", say::controls::R, r, Setting::R) }{ choice("W", say::controls::W, w, Setting::W) }</div>
                 { switch(say::controls::SLOPPY, column == 0, set.reform(|on: bool| Setting::Mode(MODES[usize::from(!on)]))) }
             </div>
-            <p class="hint">{ notes }</p>
+            { tag::hint(notes) }
             <div class="outage-controls" hidden={!is_free}>{ get.unwrap_or_default() }</div>
         </>
     }

@@ -15,6 +15,7 @@ use super::keys::{AllKeys, status_class};
 use super::summary::remark;
 use super::walk::skipped_tokens;
 use crate::kit::prelude::*;
+use crate::kit::tag;
 use crate::kit::text::text;
 use crate::parts::{Chip, down, hint, node};
 use crate::run::selection::Mode;
@@ -156,7 +157,7 @@ fn Replica(props: &ReplicaProps) -> Html {
             <td>
                 if row.versions.is_empty() { { "–" } }
                 if hidden > 0 {
-                    <button type="button" class="link" onclick={move |_| shows_all.set(true)}>{ say::views::show_more(hidden) }</button>
+                    { tag::button("link", say::views::show_more(hidden), move |_| shows_all.set(true)) }
                 }
                 { stored(row.versions.iter().zip(details).skip(hidden)) }
             </td>

@@ -19,6 +19,7 @@ use itertools::Itertools;
 
 use super::summary::{nothing, summary};
 use crate::kit::prelude::*;
+use crate::kit::tag;
 use crate::kit::text::text;
 use crate::run::shown::PanelProps;
 use crate::run::step_view::Scheme;
@@ -129,7 +130,7 @@ fn KeyHistory(PanelProps { shown }: &PanelProps) -> Html {
             <h2 class="hidden">{ say::views::versions_of(text(key.as_str())) }</h2>
             <div class="history-graph">
                 if older > 0 {
-                    <button type="button" class="link" onclick={move |_| most.set(*most + more)}>{ format!("Show {} more", older.min(more)) }</button>
+                    { tag::button("link", format!("Show {} more", older.min(more)), move |_| most.set(*most + more)) }
                 }
                 { graph.draw(Some((&chosen, &toggle)), &merging) }
             </div>

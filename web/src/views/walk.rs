@@ -7,6 +7,7 @@ use itertools::Itertools;
 use yew::prelude::*;
 
 use crate::kit::sort::InOrder;
+use crate::kit::tag;
 
 /// A longer walk is not shown.
 const MOST: usize = 12;
@@ -42,7 +43,7 @@ pub fn skipped_tokens(view: &View, key: &Key, primaries: &[NodeId]) -> Html {
                     <span>{ rank.map_or("skipped".into(), |rank| format!("replica {rank}")) }</span>
                 </li>
             }) }</ol>
-            <p class="hint">{ "A node counts only once, so the replicas are on different machines." }</p>
+            { tag::hint("A node counts only once, so the replicas are on different machines.") }
         </div>
     }
 }

@@ -6,6 +6,7 @@ use yew::prelude::*;
 
 use super::picture::{Picture, Subject};
 use crate::adapters::reload::last_run;
+use crate::kit::tag;
 use crate::run::famous::{Famous, RUNS};
 use crate::run::session::Action;
 use crate::run::store::Dispatch;
@@ -15,7 +16,7 @@ pub fn examples(dispatch: &Dispatch) -> Html {
     html! {
         <div class="gallery">
             <div class="gallery-head">
-                <p class="hint">{ say::share::OPEN_ABOUT }</p>
+                { tag::hint(say::share::OPEN_ABOUT) }
                 if let Some(last) = last_run() {
                     <button type="button" class="button famous" title={say::share::LAST_RUN_ABOUT} onclick={dispatch.callback::<MouseEvent>(last)}>
                         { say::share::LAST_RUN }

@@ -5,6 +5,7 @@ use dynamo_words as say;
 use yew::prelude::*;
 
 use super::picture::{Picture, Subject};
+use crate::kit::tag;
 use crate::platform::location;
 use crate::platform::progress::{self, Progress};
 use crate::run::session::{Action, Study};
@@ -54,7 +55,7 @@ pub fn Lessons(props: &LessonsProps) -> Html {
             </div>
             { for chapters.iter().map(|chapter| html! {
                 <section key={chapter.title.clone()}>
-                    <h3>{ &chapter.title }</h3>
+                    { tag::heading(&chapter.title) }
                     <ul class="plain gallery-cards">
                         { for chapter.lessons.iter().map(|entry| {
                             number += 1;
@@ -64,8 +65,8 @@ pub fn Lessons(props: &LessonsProps) -> Html {
                 </section>
             }) }
             <p class="actions">
-                <button type="button" class="button is-small" onclick={props.on_edit.clone()}>{ say::author::EDIT }</button>
-                <button type="button" class="button is-small" onclick={forget}>{ say::lesson::FORGET }</button>
+                { tag::button("button is-small", say::author::EDIT, props.on_edit.clone()) }
+                { tag::button("button is-small", say::lesson::FORGET, forget) }
                 <a class="link" href="?print" target="_blank" rel="noopener">{ say::paper::LINK }</a>
             </p>
         </div>

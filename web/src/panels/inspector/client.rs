@@ -1,5 +1,6 @@
 //! Details of a client: the contexts it holds, and its operations.
 
+use crate::kit::tag;
 use crate::kit::text::woven;
 use crate::parts::{chip, key, node, time};
 use crate::run::store::Dispatch;
@@ -17,11 +18,11 @@ pub fn inspect(shown: &Shown, dispatch: &Dispatch, id: ClientId) -> Html {
     html! {
         <>
             <div class="inspector-head"><h2>{ say::client_card::title(id) }</h2></div>
-            if let Some(zone) = zone { <p class="hint">{ say::client_card::zone(zone) }</p> }
+            if let Some(zone) = zone { { tag::hint(say::client_card::zone(zone)) } }
             <section>
-                <h3>{ say::client_card::CONTEXTS }</h3>
+                { tag::heading(say::client_card::CONTEXTS) }
                 if held.is_none_or(|held| held.is_empty()) {
-                    <p class="hint">{ say::client_card::NO_CONTEXTS }</p>
+                    { tag::hint(say::client_card::NO_CONTEXTS) }
                 }
                 { for held.into_iter().flatten().map(|(of, seen)| html! {
                     <div key={of.as_str().to_string()} class="slot">
@@ -38,7 +39,7 @@ pub fn inspect(shown: &Shown, dispatch: &Dispatch, id: ClientId) -> Html {
             </section>
             if let Some((from, epoch, since)) = client.and_then(|client| client.ring) {
                 <section>
-                    <h3>{ say::client_card::LIBRARY }</h3>
+                    { tag::heading(say::client_card::LIBRARY) }
                     <p>{ woven([node(dispatch, from), time(since)], |[node, time]| {
                         say::client_card::goes_by_ring(node, epoch, time)
                     }) }</p>

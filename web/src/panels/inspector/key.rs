@@ -1,5 +1,6 @@
 //! Details of a key: its position, its preference list, and its puts.
 
+use crate::kit::tag;
 use crate::kit::text::{fact, list as commas, text, woven};
 use crate::parts::node;
 use crate::run::store::Dispatch;
@@ -36,20 +37,20 @@ pub fn inspect(shown: &Shown, dispatch: &Dispatch, key: &Key) -> Html {
                     |[key]| say::key_card::title(key),
                 ) }</h2>
                 if in_focus { <span class="pill">{ say::key_card::IN_FOCUS }</span> }
-                else { <button type="button" class="button is-small" onclick={focus}>{ say::key_card::FOCUS }</button> }
+                else { { tag::button("button is-small", say::key_card::FOCUS, focus) } }
             </div>
             <dl class="facts">
                 { fact(say::key_card::POSITION, html! { <code class="dot" title={hash}>{ on_ring }</code> }) }
                 { fact(say::key_card::PARTITION, html! { shown.view.ring.partition_of(position).0.to_string() }) }
             </dl>
             <section>
-                <h3>{ say::key_card::PREFERENCE_LIST }</h3>
-                <p class="hint">{ say::key_card::walk(list.primaries().len()) }</p>
+                { tag::heading(say::key_card::PREFERENCE_LIST) }
+                { tag::hint(say::key_card::walk(list.primaries().len())) }
                 <p>{ commas(list.primaries().iter().chain(list.others()).map(|id| node(dispatch, *id)).collect()) }</p>
             </section>
             <section>
-                <h3>{ say::key_card::PUTS }</h3>
-                if puts.is_empty() { <p class="hint">{ say::key_card::NEVER_WRITTEN }</p> }
+                { tag::heading(say::key_card::PUTS) }
+                if puts.is_empty() { { tag::hint(say::key_card::NEVER_WRITTEN) } }
                 <ul class="plain">
                     { for puts.into_iter().map(|put| html! {
                         <li key={put.started.request.to_string()}>{ operation(shown, dispatch, put) }</li>

@@ -1,5 +1,6 @@
 //! Details of a message: its content, why it was sent, and what becomes of it.
 
+use crate::kit::tag;
 use crate::kit::text::{fact, woven};
 use crate::parts::{key, link, time};
 use crate::run::store::Dispatch;
@@ -125,7 +126,7 @@ fn cause(shown: &Shown, dispatch: &Dispatch, cause: Option<EventId>) -> Html {
                 ),
                 None => caption(run.trace(), &shown.view, id).map_or(row.row.what, |it| it.text),
             };
-            return html! { <button type="button" class="link" {onclick}>{ words }</button> };
+            return tag::button("link", words, onclick);
         }
         at = match run.trace().get(id) {
             Some(record) => match &record.event {
@@ -159,9 +160,7 @@ fn faults(shown: &Shown, dispatch: &Dispatch, id: EventId, name: &MessageName) -
     html! {
         if !actions.is_empty() {
             <div class="actions what-if" role="group" aria-label="Change what happens to this message">
-                { for actions.into_iter().map(|(label, action)| html! {
-                    <button type="button" class="button" onclick={dispatch.callback::<MouseEvent>(action)}>{ label }</button>
-                }) }
+                { for actions.into_iter().map(|(label, action)| tag::button("button", label, dispatch.callback::<MouseEvent>(action))) }
             </div>
         }
     }
@@ -184,7 +183,7 @@ fn acts(shown: &Shown, dispatch: &Dispatch, id: EventId, name: &MessageName) -> 
         let dispatch = dispatch.clone();
         let command = Command::Message(message, change);
         let onclick = Callback::from(move |_| dispatch.dispatch(Action::Do(command.clone())));
-        html! { <button type="button" class="button is-small" {onclick}>{ label }</button> }
+        tag::button("button is-small", label, onclick)
     };
     html! {
         <div class="actions">

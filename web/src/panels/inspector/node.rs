@@ -2,6 +2,7 @@
 
 use crate::kit::fields::on_choose;
 use crate::kit::prelude::*;
+use crate::kit::tag;
 use crate::kit::text::{HOLE, fact, weave, woven};
 use crate::parts::{hint, key, node, request, time, versions};
 use crate::run::store::Dispatch;
@@ -46,7 +47,7 @@ pub fn inspect(
             { suspects(dispatch, view) }
             { suspected_by(shown, id) }
             <section>
-                <h3>{ say::node_card::MACHINE }</h3>
+                { tag::heading(say::node_card::MACHINE) }
                 <dl class="facts">
                     { fact(say::node_card::STARTED, html! { say::number::times(view.boots as usize) }) }
                     { placement(shown, id) }
@@ -72,8 +73,8 @@ fn beliefs(shown: &Shown, dispatch: &Dispatch, id: NodeId) -> Html {
         Callback::from(move |_: MouseEvent| dispatch.dispatch(Action::Eyes(eyes)))
     };
     html! {
-        <section><h3>{ say::eyes::BLIND }</h3>
-            if differences.is_empty() { <p class="hint">{ say::eyes::NOT_BLIND }</p> }
+        <section>{ tag::heading(say::eyes::BLIND) }
+            if differences.is_empty() { { tag::hint(say::eyes::NOT_BLIND) } }
             <ul class="plain">
                 { for differences.into_iter().map(|said| html! { <li class="differs">{ said }</li> }) }
             </ul>
@@ -142,7 +143,7 @@ fn members(shown: &Shown, dispatch: &Dispatch, id: NodeId) -> Html {
     };
     html! {
         <section>
-            <h3>{ say::node_card::CHANGES_OF_THE_MEMBERS }</h3>
+            { tag::heading(say::node_card::CHANGES_OF_THE_MEMBERS) }
             <ul class="plain">
                 { for known.history.iter().map(|(stamp, entry)| html! {
                     <li key={format!("{}.{}", stamp.time, stamp.by)}>
@@ -204,8 +205,8 @@ fn storage(shown: &Shown, dispatch: &Dispatch, id: NodeId, view: &NodeView) -> H
         })
         .collect::<Vec<_>>();
     html! {
-        <section><h3>{ say::node_card::ITS_STORAGE }</h3>
-            if rows.is_empty() { <p class="hint">{ say::node_card::NOTHING_STORED }</p> }
+        <section>{ tag::heading(say::node_card::ITS_STORAGE) }
+            if rows.is_empty() { { tag::hint(say::node_card::NOTHING_STORED) } }
             { rows }
         </section>
     }
@@ -221,8 +222,8 @@ fn hints(shown: &Shown, dispatch: &Dispatch, view: &NodeView) -> Html {
         })
         .collect::<Vec<_>>();
     html! {
-        <section><h3>{ say::node_card::HINTS_IT_KEEPS }</h3>
-            if rows.is_empty() { <p class="hint">{ say::node_card::NONE }</p> }
+        <section>{ tag::heading(say::node_card::HINTS_IT_KEEPS) }
+            if rows.is_empty() { { tag::hint(say::node_card::NONE) } }
             { rows }
         </section>
     }
@@ -230,8 +231,8 @@ fn hints(shown: &Shown, dispatch: &Dispatch, view: &NodeView) -> Html {
 
 fn suspects(dispatch: &Dispatch, view: &NodeView) -> Html {
     html! {
-        <section><h3>{ say::node_card::WHOM_IT_BELIEVES_DOWN }</h3>
-            if view.suspects.is_empty() { <p class="hint">{ say::node_card::NOBODY }</p> }
+        <section>{ tag::heading(say::node_card::WHOM_IT_BELIEVES_DOWN) }
+            if view.suspects.is_empty() { { tag::hint(say::node_card::NOBODY) } }
             <ul class="plain">
                 { for view.suspects.iter().map(|(other, since)| html! {
                     <li key={other.0}>{ woven([node(dispatch, *other), time(*since)], |[node, time]| say::node_card::since(node, time)) }</li>
@@ -250,8 +251,8 @@ fn suspected_by(shown: &Shown, id: NodeId) -> Html {
 
 fn waits(shown: &Shown, dispatch: &Dispatch, id: NodeId, view: &NodeView) -> Html {
     html! {
-        <section><h3>{ say::node_card::WHAT_IT_WAITS_FOR }</h3>
-            if view.disk_queue.is_empty() && view.timers.is_empty() { <p class="hint">{ say::node_card::NOTHING }</p> }
+        <section>{ tag::heading(say::node_card::WHAT_IT_WAITS_FOR) }
+            if view.disk_queue.is_empty() && view.timers.is_empty() { { tag::hint(say::node_card::NOTHING) } }
             <ul class="plain">
                 { for view.disk_queue.iter().map(|(ticket, (_, operation, due))| html! {
                     <li key={format!("disk {}", ticket.0)}>{ woven(

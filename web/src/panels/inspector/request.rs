@@ -1,5 +1,6 @@
 //! Details of a request: who was asked, who answered, how it ended, and what it cost.
 
+use crate::kit::tag;
 use crate::kit::text::{fact, text};
 use crate::parts::{chip, key, link, node, time};
 use crate::run::store::Dispatch;
@@ -92,8 +93,8 @@ pub fn inspect(shown: &Shown, dispatch: &Dispatch, id: RequestId) -> Html {
             </dl>
             { cost_of(shown, view) }
             <section>
-                <h3>{ say::operation_card::REPLICAS }</h3>
-                if view.replicas.is_empty() { <p class="hint">{ say::operation_card::NOBODY_ASKED }</p> }
+                { tag::heading(say::operation_card::REPLICAS) }
+                if view.replicas.is_empty() { { tag::hint(say::operation_card::NOBODY_ASKED) } }
                 <ul class="plain">
                     { for view.replicas.iter().map(|replica| {
                         let response = response(shown, view, replica.node);

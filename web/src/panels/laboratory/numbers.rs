@@ -7,6 +7,8 @@ use dynamo_lab::{CellResult, Measure};
 use dynamo_words as say;
 use yew::prelude::*;
 
+use crate::kit::tag;
+
 /// Every point with what stands there.
 pub fn numbers(picture: &Picture) -> Html {
     html! {
@@ -56,7 +58,7 @@ pub fn published(results: &[CellResult], theirs: &[Published]) -> Html {
     }
     html! {
         <section>
-            <h3>{ say::lab::PUBLISHED }</h3>
+            { tag::heading(say::lab::PUBLISHED) }
             <div class="scroll-x"><table class="table">
                 <caption class="hidden">{ say::lab::PUBLISHED }</caption>
                 <thead><tr>
@@ -67,7 +69,7 @@ pub fn published(results: &[CellResult], theirs: &[Published]) -> Html {
                 </tr></thead>
                 <tbody>{ for rows }</tbody>
             </table></div>
-            <p class="hint">{ say::lab::OURS_THEIRS }</p>
+            { tag::hint(say::lab::OURS_THEIRS) }
         </section>
     }
 }

@@ -6,6 +6,7 @@ use dynamo_lab::study::Study;
 use dynamo_words as say;
 use yew::prelude::*;
 
+use crate::kit::tag;
 use crate::words::search::thousands;
 
 /// How far a study is, with the number of seeds that it should reach.
@@ -39,7 +40,7 @@ impl Phase<'_> {
                 bar = html! {
                     <div class="search">
                         <progress max={seeds.to_string()} value={played.to_string()} aria-label={say::lab::PROGRESS} />
-                        <p class="hint">{ say::lab::progress(count(played), count(seeds), cells) }</p>
+                        { tag::hint(say::lab::progress(count(played), count(seeds), cells)) }
                     </div>
                 };
             }

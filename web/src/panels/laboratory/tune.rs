@@ -18,6 +18,7 @@ use crate::kit::dialog::focus;
 use crate::kit::fields::on_submit;
 use crate::kit::hooks::use_window_event;
 use crate::kit::prelude::*;
+use crate::kit::tag;
 use crate::platform::{clipboard, location};
 use crate::run::shown::Shown;
 use crate::run::store::use_dispatch;
@@ -244,9 +245,9 @@ pub fn Tune(props: &TuneProps) -> Html {
                 if let Some((_, error)) = &state.error { <p id="tune-error" class="error" role="alert">{ error }</p> }
                 <div class="actions">
                     <button type="submit" class={classes!("button", (!is_current).then_some("is-main"))}>{ label }</button>
-                    <button type="button" class="button" onclick={move |_| copy.copy_link()}>{ say::COPY_LINK }</button>
+                    { tag::button("button", say::COPY_LINK, move |_| copy.copy_link()) }
                     if state.is_pinned {
-                        <button type="button" class="link hint" onclick={store.callback(|it| it.is_pinned = false)}>{ say::USE_CLUSTER }</button>
+                        { tag::button("link hint", say::USE_CLUSTER, store.callback(|it| it.is_pinned = false)) }
                     }
                     { progress }
                 </div>

@@ -8,6 +8,7 @@ use crate::kit::dialog::Dialog;
 use crate::kit::fields::{Field, on_submit, on_type};
 use crate::kit::hooks::{WIDE, find, focus_first, use_media};
 use crate::kit::prelude::*;
+use crate::kit::tag;
 use crate::run::conflict::conflicting_values;
 use crate::run::presets::Preset;
 use crate::run::session::{Action, Merge};
@@ -78,5 +79,5 @@ pub fn CreateConflict() -> Html {
             </Dialog>
         }
     });
-    html! { <><button type="button" class="button" onclick={open}>{ say::controls::CONFLICT }</button>{ dialog.unwrap_or_default() }</> }
+    html! { <>{ tag::button("button", say::controls::CONFLICT, open) }{ dialog.unwrap_or_default() }</> }
 }

@@ -8,6 +8,7 @@ use crate::adapters::embed_code::{Embedding, Kind, Options};
 use crate::kit::fields::{Choice, Field, on_type};
 use crate::kit::hooks::find;
 use crate::kit::prelude::*;
+use crate::kit::tag;
 use crate::run::selection::Mode;
 use crate::run::store::use_dispatch;
 
@@ -110,13 +111,13 @@ pub fn Builder(BuilderProps { embedding, copied, is_run }: &BuilderProps) -> Htm
     html! {
         <>
             <section>
-                <h3>{ say::share::EMBED }</h3>
+                { tag::heading(say::share::EMBED) }
                 <div class="embed-options">{ for fields }</div>
                 { line(CODE, say::share::LINE_OF_HTML, &code, copied) }
             </section>
             if let Some(url) = (*previewed).clone().filter(|_| is_hosted) {
                 <section class="embed-preview">
-                    <h3>{ "Preview" }</h3>
+                    { tag::heading("Preview") }
                     // The key replaces the iframe, because a new `src` would add to the history.
                     <iframe key={url.clone()} src={url.clone()} title="Preview of the embed" />
                 </section>

@@ -4,6 +4,7 @@ use dynamo_words as say;
 use web_sys::HtmlInputElement;
 
 use crate::kit::prelude::*;
+use crate::kit::tag;
 use crate::platform::clipboard;
 
 /// The field that was copied last, and whether the browser allowed that.
@@ -37,7 +38,7 @@ pub fn line(
         <>
             <div class="with-button">
                 <input {id} class="input mono" readonly=true aria-label={label} value={text} onfocus={select} />
-                <button type="button" class="button" onclick={copy}>{ say::share::COPY }</button>
+                { tag::button("button", say::share::COPY, copy) }
             </div>
             <p class="hint" role="status">{ match told {
                 Some(true) => say::share::COPIED,

@@ -7,6 +7,7 @@ use super::{FormState, change};
 use crate::kit::fields::{Field, on_type, use_select};
 use crate::kit::hooks::{WIDE, find, use_media};
 use crate::kit::prelude::*;
+use crate::kit::tag;
 use crate::kit::text::text;
 use crate::run::forms::{OperationErrors, Verb};
 use crate::run::index::clients;
@@ -63,7 +64,7 @@ pub fn Request(props: &RequestProps) -> Html {
     let keys = run.index().keys.iter().map(|key| key.as_str().to_string());
     let button = |name: &'static str, verb: Verb| {
         let onclick = ask.reform(move |_: MouseEvent| verb);
-        html! { <button type="button" class="button" {onclick}>{ name }</button> }
+        tag::button("button", name, onclick)
     };
     let put = ask.clone();
     let onkeydown = move |key: KeyboardEvent| {

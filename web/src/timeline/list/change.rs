@@ -8,6 +8,7 @@ use yew::prelude::*;
 use super::fields::Fields;
 use crate::kit::fields::{Choice, Field, on_submit, on_type};
 use crate::kit::hooks::focus_first;
+use crate::kit::tag;
 use crate::run::look::Look;
 use crate::run::selection::Mode;
 use crate::run::tab::Tab;
@@ -125,7 +126,7 @@ pub fn Change(ChangeProps { fields, index, commands, look }: &ChangeProps) -> Ht
                     }) }
                     <div class="actions">
                         <button type="submit" class="button">{ "Apply" }</button>
-                        if draft.is_value { <button type="button" class="link" onclick={expand}>{ "Change the client, key or options" }</button> }
+                        if draft.is_value { { tag::button("link", "Change the client, key or options", expand) } }
                     </div>
                 }
                 <div class="grid">

@@ -7,6 +7,7 @@ use yew::prelude::*;
 
 use super::fields::Fields;
 use crate::kit::fields::{Field, use_select};
+use crate::kit::tag;
 use crate::run::outline::{Item, Outline, Role};
 use crate::run::shared::SharedRun;
 
@@ -119,7 +120,7 @@ pub fn QuestionForm(props: &QuestionFormProps) -> Html {
                     <legend>{ "Options: tick the correct ones" }</legend>
                     { for options }
                     if question.options.len() < MOST_OPTIONS {
-                        <button type="button" class="link" onclick={add.reform(|_| String::new())}>{ "Add an option" }</button>
+                        { tag::button("link", "Add an option", add.reform(|_| String::new())) }
                     }
                 </fieldset>
             });

@@ -7,6 +7,7 @@ use itertools::Itertools;
 use yew::prelude::*;
 
 use super::graph::Graph;
+use crate::kit::tag;
 
 /// Two versions of a graph, in its notation.
 pub fn of_versions(graph: &Graph<'_>, versions: [&Version; 2]) -> Html {
@@ -105,8 +106,8 @@ fn table(letters: &[String; 2], clocks: &[Clock; 2], has_seen: [bool; 2]) -> Htm
 fn notation<'a>(mut entries: impl Iterator<Item = &'a Entry> + Clone, has_prime: bool) -> Html {
     html! {
         <>
-            if entries.clone().any(|it| !it.beyond.is_empty()) { <p class="hint">{ say::views::GAPS }</p> }
-            if has_prime || entries.any(|it| it.name.contains('\'')) { <p class="hint">{ say::views::PRIMES }</p> }
+            if entries.clone().any(|it| !it.beyond.is_empty()) { { tag::hint(say::views::GAPS) } }
+            if has_prime || entries.any(|it| it.name.contains('\'')) { { tag::hint(say::views::PRIMES) } }
         </>
     }
 }
@@ -143,7 +144,7 @@ fn dots([a, b]: &[String; 2], versions: &[Dotted; 2]) -> Html {
                 </tbody>
             </table>
             <p>{ verdict }</p>
-            <p class="hint">{ say::narration::DOTS }</p>
+            { tag::hint(say::narration::DOTS) }
             { notation(left.context.entries.iter().chain(&right.context.entries), has_prime) }
         </section>
     }

@@ -8,6 +8,7 @@ use itertools::Itertools;
 use yew::prelude::*;
 
 use super::graph::Graph;
+use crate::kit::tag;
 use crate::kit::text::{list, woven};
 use crate::parts::{node, request, time};
 use crate::run::session::Action;
@@ -23,10 +24,10 @@ pub fn notation(graph: &Graph<'_>) -> Html {
         .map(|puts| versions.iter().filter(move |it| puts.contains(&it.put)).collect_vec());
     html! {
         if let Some(pair) = misordered {
-            <p class="hint">{ format!(
+            { tag::hint(format!(
                 "Dots are shown because plain vector clocks would misorder {}.",
                 if pair.len() == 2 { graph.names(&pair) } else { "some of these versions".into() },
-            ) }</p>
+            )) }
         }
     }
 }
@@ -42,7 +43,7 @@ pub fn contexts(graph: &Graph<'_>, key: &Key) -> Html {
     html! {
         <div class="contexts">
             <ul class="plain">{ for rows }</ul>
-            <p class="hint">{ "A client’s next put supersedes the versions in its context." }</p>
+            { tag::hint("A client’s next put supersedes the versions in its context.") }
         </div>
     }
 }

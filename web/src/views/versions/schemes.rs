@@ -12,6 +12,7 @@ use itertools::Itertools;
 use super::graph::Graph;
 use crate::kit::fields::use_select;
 use crate::kit::prelude::*;
+use crate::kit::tag;
 use crate::kit::text::{text, value};
 use crate::run::shared::SharedRun;
 use crate::run::shown::Shown;
@@ -104,8 +105,8 @@ fn card(title: &str, trace: &Trace, view: &View, key: &Key, discards: &[Discard]
     let graph = Graph::new(trace, view, key, history, Notation::stored(view, key));
     html! {
         <section class="scheme" aria-label={title.to_string()}>
-            <h3>{ title }</h3>
-            if graph.history.versions.is_empty() { <p class="hint">{ say::views::not_written(text(key.as_str())) }</p> }
+            { tag::heading(title) }
+            if graph.history.versions.is_empty() { { tag::hint(say::views::not_written(text(key.as_str()))) } }
             { graph.draw(None, &[]) }
             { graph.notes(discards) }
             if let Some(result) = last_get(view, key) { <p class="scheme-result">{ result }</p> }

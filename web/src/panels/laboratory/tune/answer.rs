@@ -11,6 +11,7 @@ use super::table::table;
 use crate::kit::hooks::use_size;
 use crate::kit::prelude::*;
 use crate::kit::shapes::element;
+use crate::kit::tag;
 use crate::panels::laboratory::chart::{Frame, points};
 use crate::panels::laboratory::open::{Opener, open};
 use crate::run::store::use_dispatch;
@@ -65,7 +66,7 @@ pub fn Answer(props: &AnswerProps) -> Html {
                 { note("Where the model differs. ", &advice.differences) }
                 <div class="advice-more">
                     <button type="button" class="button" aria-expanded={props.has_all.to_string()} onclick={&props.on_all}>{ "All configurations" }</button>
-                    <p class="hint">{ tuning.description() }</p>
+                    { tag::hint(tuning.description()) }
                 </div>
                 if props.has_all { { table(&tuning, &order, &opener) } }
             }

@@ -1,0 +1,30 @@
+//! The most common elements. Each `html!` compiles to its own code, so sharing these keeps the
+//! module small.
+
+use yew::html::IntoEventCallback;
+use yew::prelude::*;
+
+/// A button that submits no form.
+pub fn button(
+    class: &'static str,
+    name: impl Into<Html>,
+    onclick: impl IntoEventCallback<MouseEvent>,
+) -> Html {
+    #[inline(never)]
+    fn build(class: &'static str, name: Html, onclick: Option<Callback<MouseEvent>>) -> Html {
+        html! { <button type="button" {class} {onclick}>{ name }</button> }
+    }
+    build(class, name.into(), onclick.into_event_callback())
+}
+
+/// A paragraph of secondary text.
+#[inline(never)]
+pub fn hint(text: impl Into<Html>) -> Html {
+    html! { <p class="hint">{ text.into() }</p> }
+}
+
+/// The heading of a section.
+#[inline(never)]
+pub fn heading(text: impl Into<Html>) -> Html {
+    html! { <h3>{ text.into() }</h3> }
+}
