@@ -226,7 +226,7 @@ fn Page(props: &PageProps) -> Html {
     let feedback = session
         .document
         .is_lesson()
-        .then(|| if is_paused { feedback(session) } else { Html::default() });
+        .then(|| if is_paused { feedback(session, &dispatch) } else { Html::default() });
     // On a narrow screen, a tool or a card takes the place of the controls.
     let has_desk = is_wide || tool.is_none() && !has_card;
     let is_merging = shown.merging.is_some() && !is_text_only;

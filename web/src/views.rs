@@ -55,11 +55,11 @@ pub fn Views(ViewsProps { shown, view, is_staged, totals }: &ViewsProps) -> Html
     // What was chosen in a view applies to one key of one document.
     let key = format!("{opened} {step:?} {}", shown.focus.as_ref().map_or("", |key| key.as_str()));
     let body = match (selected, shown.report.clone()) {
-        (Tab::Replicas, _) => html! { <replicas::Replicas {shown} /> },
+        (Tab::Replicas, _) => replicas::replicas(&shown),
         (Tab::Versions, _) => html! { <versions::Versions {key} {shown} /> },
         (Tab::Messages, _) => html! { <messages::Messages {key} {shown} /> },
-        (Tab::Merkle, _) => html! { <merkle::Merkle {key} {shown} /> },
-        (Tab::Gossip, _) => html! { <gossip::Gossip {shown} /> },
+        (Tab::Merkle, _) => merkle::merkle(&shown, key),
+        (Tab::Gossip, _) => gossip::gossip(&shown, &dispatch),
         (Tab::Load, _) => html! { <load::Load {shown} /> },
         // A step that selects this tab is about the histogram.
         (Tab::Traffic, Some(report)) if shown.step_view.tab == Some(Tab::Traffic) => {

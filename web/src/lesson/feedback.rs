@@ -8,10 +8,10 @@ use yew::prelude::*;
 use super::text::Text;
 use crate::kit::tag;
 use crate::run::session::{Action, Reader, Session};
-use crate::run::store::use_dispatch;
+use crate::run::store::Dispatch;
 
 /// Why the attempt so far falls short, once the result of the last action is visible.
-pub fn feedback(session: &Session) -> Html {
+pub fn feedback(session: &Session, dispatch: &Dispatch) -> Html {
     let Session { document, player, .. } = session;
     let step = document.study().and_then(|it| it.lesson.steps.get(it.step));
     let Some(step) = step.filter(|it| matches!(it.act, Act::Goal(_))) else { return html! {} };
@@ -22,13 +22,7 @@ pub fn feedback(session: &Session) -> Html {
         <div class="lesson-feedback" data-say="text">
             <b>{ say::exercise::NOT_REACHED }</b>
             <Text blocks={step.feedback_with(&document.run.get(), player.playhead(), Some(&document.run.audit()))} />
-            <StartOver />
+            { tag::button("button", say::exercise::START_OVER, dispatch.callback::<MouseEvent>(Action::Read(Reader::StartsOver))) }
         </div>
     }
-}
-
-#[component]
-fn StartOver() -> Html {
-    let onclick = use_dispatch().callback::<MouseEvent>(Action::Read(Reader::StartsOver));
-    tag::button("button", say::exercise::START_OVER, onclick)
 }

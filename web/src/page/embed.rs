@@ -166,7 +166,7 @@ pub fn Embed(props: &EmbedProps) -> Html {
                 }
                 if let Some(study) = study.cloned() {
                     <LessonStep results={session.results(&study)} is_over={session.is_step_over()} {is_playing} {credit} {study} is_aside={!session.document.is_lesson()}>
-                        { feedback(session) }
+                        { feedback(session, &dispatch) }
                     </LessonStep>
                 }
                 if let Some(chapter) = chapter { <Tour shown={shown.clone()} {chapter} {is_playing} /> }

@@ -145,7 +145,7 @@ fn Kept(props: &KeptProps) -> Html {
             html! { <StepList tree={shown.tree} run={shown.run} focus={shown.focus} {current} on_markdown={on(Open::Markdown)} on_share={on(Open::Share)} /> }
         }
         Tool::Branches => {
-            html! { <><compare::Compare shown={shown.clone()} />{ branches(&shown, &dispatch) }</> }
+            html! { <>{ compare::compare(&shown, &dispatch) }{ branches(&shown, &dispatch) }</> }
         }
         Tool::Risks => html! { <risks::Risks {shown} /> },
         Tool::Search => html! { <search::FindCounterexample {shown} /> },

@@ -11,19 +11,15 @@ use crate::kit::text::fact;
 use crate::parts::link;
 use crate::run::pair::{Beside, Count};
 use crate::run::session::Action;
-use crate::run::shown::sides;
-use crate::run::shown::{PanelProps, Shown};
-use crate::run::store::{Dispatch, use_dispatch};
+use crate::run::shown::{Shown, sides};
+use crate::run::store::Dispatch;
 use crate::words::compare as said;
 
 /// How many differences are listed.
 const MOST: usize = 60;
 
 /// The tables of the comparison. Without a second run, a button that makes one.
-#[component]
-pub fn Compare(props: &PanelProps) -> Html {
-    let shown = &props.shown;
-    let dispatch = &use_dispatch();
+pub fn compare(shown: &Shown, dispatch: &Dispatch) -> Html {
     let Some(beside) = shown.comparison.as_ref().filter(|it| !it.is_variant) else {
         return offer(dispatch);
     };

@@ -25,20 +25,9 @@ pub fn key_of(shown: &Shown) -> Option<Key> {
     shown.focus.clone().or_else(|| Key::new(FIRST_WORKLOAD_KEY).ok())
 }
 
-/// The props of [`QuorumDrawing`].
-#[derive(PartialEq, Properties)]
-pub struct QuorumProps {
-    /// The run at the current moment.
-    pub shown: Shown,
-    /// Whether a sentence below it compares W + R with N.
-    #[prop_or_default]
-    pub has_verdict: bool,
-}
-
 /// The nodes that confirmed the key's latest put, and those that replied to the latest get after it.
 /// A dashed bracket is the worst case, for a request that has not happened with these settings.
-#[component]
-pub fn QuorumDrawing(QuorumProps { shown, has_verdict }: &QuorumProps) -> Html {
+pub fn drawing(shown: &Shown, has_verdict: bool) -> Html {
     let Some(key) = key_of(shown) else { return Html::default() };
     let (run, view) = (shown.run.get(), &shown.view);
     let meeting = Meeting::of(&run, view, &key);
@@ -103,7 +92,7 @@ pub fn QuorumDrawing(QuorumProps { shown, has_verdict }: &QuorumProps) -> Html {
                 <div class="quorum-groups">{ for groups }</div>
                 <b class={classes!("quorum-get", align)}>{ get_label }</b>
             </div>
-            if *has_verdict { <p class="quorum-verdict"><b>{ sum }</b>{ verdict }</p> }
+            if has_verdict { <p class="quorum-verdict"><b>{ sum }</b>{ verdict }</p> }
         </div>
     }
 }

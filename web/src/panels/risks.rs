@@ -9,7 +9,7 @@ use std::rc::Rc;
 use dynamo_lab::risks::{Answers, Demonstration, Risk, demonstrate};
 use wasm_bindgen::JsValue;
 
-use super::quorums::{QuorumDrawing, key_of};
+use super::quorums::{self, key_of};
 use crate::kit::hooks::find;
 use crate::kit::prelude::*;
 use crate::kit::tag;
@@ -74,7 +74,7 @@ pub fn Risks(PanelProps { shown }: &PanelProps) -> Html {
     };
     html! {
         <div class="risks">
-            <QuorumDrawing shown={shown.clone()} has_verdict=true />
+            { quorums::drawing(shown, true) }
             <ul class="plain">{ for Risk::ALL.map(card) }</ul>
             <p class="hint">{ "With other faults: " }{ link(Tool::Search, Tool::Search.name()) }</p>
         </div>

@@ -1,6 +1,6 @@
 //! The tour: what the picture shows, the question that follows, its button, and the chapters.
 
-use super::quorums::QuorumDrawing;
+use super::quorums;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::parts::version;
@@ -62,7 +62,7 @@ pub fn Tour(TourProps { shown, chapter, is_playing }: &TourProps) -> Html {
             <div class="tour-text" data-say="text">
                 <h2 tabindex="-1" data-focus="tour">{ &insight.heading }</h2>
                 <p>{ with_chips(shown, &insight.text) }</p>
-                if insight.has_quorums { <QuorumDrawing shown={shown.clone()} /> }
+                if insight.has_quorums { { quorums::drawing(shown, false) } }
                 <div class="tour-notes">
                     { for insight.terms.iter().map(|(term, meaning)| html! { <p><b>{ *term }{ ": " }</b>{ with_chips(shown, meaning) }</p> }) }
                 </div>

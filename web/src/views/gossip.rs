@@ -10,13 +10,12 @@ use yew::prelude::*;
 use super::summary::{nothing, summary};
 use crate::kit::tag;
 use crate::parts::node;
-use crate::run::shown::PanelProps;
-use crate::run::store::use_dispatch;
+use crate::run::shown::Shown;
+use crate::run::store::Dispatch;
 
-#[component]
-pub fn Gossip(PanelProps { shown }: &PanelProps) -> Html {
-    let (dispatch, view) = (use_dispatch(), &*shown.view);
-    let line = |id, text: String| html! { <li>{ node(&dispatch, id) }{ " " }{ text }</li> };
+pub fn gossip(shown: &Shown, dispatch: &Dispatch) -> Html {
+    let view = &*shown.view;
+    let line = |id, text: String| html! { <li>{ node(dispatch, id) }{ " " }{ text }</li> };
     let rumour = shown.run.rumour(view, shown.pick.as_ref());
     let count = match &rumour {
         Rumour::Change(it, _) => format!(

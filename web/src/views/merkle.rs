@@ -17,7 +17,7 @@ use super::summary::nothing;
 use crate::kit::prelude::*;
 use crate::run::famous::MERKLE_REPAIR;
 use crate::run::session::Action;
-use crate::run::shown::PanelProps;
+use crate::run::shown::{PanelProps, Shown};
 use crate::run::sight::Sight;
 use crate::run::store::use_dispatch;
 use crate::words::inspect::against_copy;
@@ -53,10 +53,10 @@ pub fn draw(sight: &Sight, size: (f64, f64)) -> Option<Picture> {
     Some(search.picture(sight.run.get().trace(), &sight.view, sight.events, size))
 }
 
-#[component]
-pub fn Merkle(PanelProps { shown }: &PanelProps) -> Html {
+/// The trees of the focused key. A new `key` resets what was chosen in them.
+pub fn merkle(shown: &Shown, key: String) -> Html {
     match shown.focus.as_ref().and_then(|key| replicas(&shown.view, key)) {
-        Some(_) => html! { <Trees shown={shown.clone()} /> },
+        Some(_) => html! { <Trees {key} shown={shown.clone()} /> },
         None => nothing(say::views::ONE_REPLICA),
     }
 }

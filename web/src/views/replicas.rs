@@ -20,14 +20,13 @@ use crate::kit::text::text;
 use crate::parts::{Chip, down, hint, node};
 use crate::run::selection::Mode;
 use crate::run::session::Action;
-use crate::run::shown::PanelProps;
+use crate::run::shown::Shown;
 use crate::run::store::use_dispatch;
 
 /// How many versions of a node are listed at first. Only a workload makes more.
 const FIRST: usize = 12;
 
-#[component]
-pub fn Replicas(PanelProps { shown }: &PanelProps) -> Html {
+pub fn replicas(shown: &Shown) -> Html {
     if shown.mode == Mode::Keys {
         return html! { <><AllKeys shown={shown.clone()} /><Hints shown={shown.clone()} /></> };
     }
