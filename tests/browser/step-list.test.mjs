@@ -6,7 +6,7 @@ import { button, clean, fits, rested, seek, text, tool } from "./page.mjs";
 import { hosted } from "./released.mjs";
 import { field, list, row, solve, teach } from "./step-list.mjs";
 import { opened } from "./support.mjs";
-import { FREE, openAt, perform, rendered } from "./views.mjs";
+import { FREE, openAt, perform } from "./views.mjs";
 
 const caption = (page) => page.locator(".caption");
 const labels = (page) => list(page).locator(".step-label");
@@ -82,7 +82,7 @@ journey("a title and a caption stay text, and reach a link, a reload, Present an
 
 journey("steps are changed, moved and deleted, and an impossible one says why", FREE, async ({ page }) => {
   await openAt(page, "setup nodes=5\nat 1s c1 put basket milk\nat 2s crash n3\nat 3s restart n3", 1_900_000);
-  await tool(page, "Edit steps");
+  await button(page, "Edit steps").click();
   await list(page).getByText("Change this step").click();
   await field(page, "Value").fill("tea");
   await button(page, "Change the client, key or options").click();

@@ -28,7 +28,6 @@ pub struct ToolListProps {
 pub fn ToolList(props: &ToolListProps) -> Html {
     let ToolListProps { theme, on_open } = props;
     let dispatch = use_dispatch();
-    let session = dispatch.session();
     let show = |tool: Tool| dispatch.callback::<MouseEvent>(Action::Tool(Some(tool)));
     let tool = |tool: Tool| (tool.name(), show(tool));
     let dialog = |name, what: Open| (name, on_open.reform(move |_: MouseEvent| what));
@@ -40,16 +39,11 @@ pub fn ToolList(props: &ToolListProps) -> Html {
         ),
         (
             say::tool::RUN,
-            // A lesson's steps are in its file, and the tour chooses its own.
-            (!session.document.is_lesson() && session.chapter().is_none())
-                .then(|| tool(Tool::Steps))
-                .into_iter()
-                .chain([
-                    tool(Tool::Branches),
-                    dialog(say::toolbox::SCRIPT, Open::Text),
-                    dialog(say::tool::HELP, Open::Help),
-                ])
-                .collect(),
+            vec![
+                tool(Tool::Branches),
+                dialog(say::toolbox::SCRIPT, Open::Text),
+                dialog(say::tool::HELP, Open::Help),
+            ],
         ),
     ];
     // A narrow header has room only for Lessons, and an embed has no header.
