@@ -4,7 +4,7 @@ import { randomBytes } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { unzipSync } from "fflate";
 import { journey } from "./journey.mjs";
-import { END, answer, button, card, clean, notice, seek, step, tool, useSecondFallback } from "./page.mjs";
+import { END, answer, button, card, clean, more, notice, seek, step, tool, useSecondFallback } from "./page.mjs";
 import { hosted } from "./released.mjs";
 import { platform, recorded } from "./scorm.mjs";
 import { BASE, opened } from "./support.mjs";
@@ -159,6 +159,7 @@ journey("Put works by click and by Enter inside the sandboxed line that Share pr
   };
   await hosted(visit, await line("#free"), async (_, frame) => {
     await frame.locator("#put-value").press("Enter");
+    await more(frame);
     await answer(frame).getByText("Acknowledged by n1, n2, n3.").waitFor();
     await button(frame, "Create a conflict").click();
     await perform(frame, "Put both");

@@ -120,7 +120,7 @@ journey("every mode, view and chapter can be chosen by a link, and exports show 
     ["free&mode=Keys", "All keys", "Load"],
     ["free&view=gossip", "Gossip", "Gossip"],
     ["free&mode=keys&view=merkle", "All keys", "Merkle"],
-    ["open=merkle-repair&view=traffic", "One key", "Traffic"],
+    ["open=merkle-repair&view=traffic", "One key", "Latency"],
   ]) {
     await visit(`#${fragment}`);
     await isIn(page, name);

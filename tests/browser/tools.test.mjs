@@ -21,8 +21,9 @@ for (const [screen, options] of [["a wide screen", {}], ["a phone", PHONE]]) {
   });
 }
 
-journey("an embedded lesson has no header, so Tools offers its buttons, and dialogs open", { hash: "?embed#lesson=a-write-while-a-node-is-dead&step=5" }, async ({ page }) => {
-  await button(page, "Faults and partitions").click();
+journey("an embed has no header, so Tools offers its buttons, and dialogs open", { hash: "?embed#free" }, async ({ page }) => {
+  for (const name of ["More", "What can go wrong?"]) await button(page, name).click();
+  await page.getByText("With other faults").getByRole("button").click();
   await button(page, "‹ Tools").click();
   const all = await buttons(page.locator(".tool-list"));
   for (const name of IN_HEADER) assert.ok(all.includes(name), name);
