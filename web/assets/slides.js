@@ -74,8 +74,7 @@
 
     /** @param {boolean} back */
     const turn = (back) => (back ? deck.prev() : deck.next());
-    /** @param {string | undefined} key */
-    const takes = (key) => KEYS.includes(key) && !deck.isOverview() && !deck.isPaused() && press(BACK.includes(key));
+    const takes = (key = "") => KEYS.includes(key) && !deck.isOverview() && !deck.isPaused() && press(BACK.includes(key));
 
     // The speaker view posts its keys to its copy of the deck, and reveal.js would turn the slide.
     addEventListener("message", (event) => {
