@@ -108,8 +108,11 @@ impl Outline {
         let run = SharedRun::play(Script { about, ..lesson.script.clone() });
         let old = Outline::of(&run, Look::default());
         let (mut new, mut first) = (old.clone(), 0);
-        for (index, (step, stop)) in lesson.steps.iter().zip(stops).enumerate() {
-            let last = (first..new.items.len()).find(|it| new.items[*it].stop == stop)?;
+        for (index, (step, stop)) in lesson.steps.iter().zip(&stops).enumerate() {
+            // Of several steps that end together, the last ones are left for the lesson's next steps.
+            let later = stops[index + 1..].iter().filter(|it| *it == stop).count();
+            let ends = |it: &usize| new.items[*it].stop == *stop;
+            let last = (first..new.items.len()).rev().filter(ends).nth(later)?;
             let role = match step.act {
                 Act::Goal(_) => Role::Exercise,
                 _ if step.prediction.is_empty() => Role::Watch,
