@@ -105,7 +105,7 @@ function describeBrowser([name, [[program, ...args], capabilities]]) {
       await find(By.css("main.embed"));
     };
 
-    async function mainJob() {
+    async function mainJob(toConflict = []) {
       await click("Put");
       await shows("Acknowledged by n1, n2, n3.");
       await click("Crash a replica");
@@ -113,7 +113,7 @@ function describeBrowser([name, [[program, ...args], capabilities]]) {
       await shows("n4 stores it as a hint for n3.");
       await click("Restart n3");
       await shows("Handoff complete");
-      for (const label of ["Create a conflict", "Put both"]) await click(label);
+      for (const label of [...toConflict, "Create a conflict", "Put both"]) await click(label);
       await shows("Get returned 2 siblings");
       for (const label of ["Merge siblings", "Put merged value"]) await click(label);
       await shows("E replaces C and D");
@@ -132,7 +132,7 @@ function describeBrowser([name, [[program, ...args], capabilities]]) {
 
     test("the main job and an exercise work inside the line that Share produces", async () => {
       await embed(await sharedLine("#free"));
-      await mainJob();
+      await mainJob(["More"]);
       await embed(await sharedLine("#lesson=the-hint-that-comes-home&step=5"));
       for (const node of ["n3", "n4"]) {
         await (await find(By.css(`.exercise option[value=${node}]`))).click();
