@@ -2,11 +2,12 @@
 
 use dynamo_scene::steps::notes::Note;
 use dynamo_sim::link::MAX_CHARACTERS;
-use dynamo_sim::{Moment, Place, Script, Time};
+use dynamo_sim::{Moment, Script, Time};
 use dynamo_words as say;
 
 use crate::adapters::address;
 use crate::platform::location::base;
+use crate::run::outline;
 use crate::run::session::Session;
 
 /// An iframe without `allow-same-origin` has no cache, so each one would download the module.
@@ -71,10 +72,8 @@ impl Embedding {
             Self::new(Kind::Run(beginning), fragment, title.as_deref().unwrap_or(say::page::NAME));
         (run.defaults.start, run.defaults.mode) =
             (Options::BEGINNING.into(), session.mode().name().into());
-        // The description is about the run that was opened, not about its branches.
-        if document.place == Place::Trunk {
-            let lines = trunk.about.iter().skip(1).map(|it| it.trim_start_matches('#').trim());
-            run.defaults.description = lines.collect::<Vec<_>>().join(" ");
+        if document.is_as_described() {
+            run.defaults.description = outline::description(trunk);
         }
         // A run without a title or captions has no story to watch, so its embed has all controls.
         if document.study().is_none()
