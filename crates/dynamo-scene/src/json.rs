@@ -2,6 +2,7 @@
 //! numbers keep their digits and documents their indentation.
 
 mod arrays;
+mod notation;
 
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -14,6 +15,7 @@ use serde::de::{MapAccess, Visitor};
 use serde_json::value::RawValue;
 
 pub use arrays::{Matching, Reading};
+pub use notation::Notation;
 
 /// Values that are nested deeper are compared as written, which bounds the recursion.
 const DEEPEST: usize = 24;

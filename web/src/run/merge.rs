@@ -6,7 +6,6 @@ mod arrays;
 mod comparison;
 mod draft;
 mod effects;
-mod entries;
 mod order;
 mod prose;
 mod row;

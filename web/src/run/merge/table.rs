@@ -2,10 +2,9 @@
 
 use std::ops::Range;
 
-use dynamo_scene::json::{Entry, Reading, canonical, syntax_error, unquoted};
+use dynamo_scene::json::{Entry, Notation, Reading, canonical, syntax_error, unquoted};
 
 use super::arrays::{Array, Arrays};
-use super::entries::Notation;
 use super::order::{Matched, arranged, arranged_in_place, matched, moved};
 use super::prose;
 use super::row::{Cell, Kind, Row, shortened};

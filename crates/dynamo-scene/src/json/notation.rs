@@ -1,6 +1,9 @@
 //! Splits a JSON object, a JSON array or a plain list into its entries.
 
-use dynamo_scene::json::{self, Entry, offset};
+use alloc::string::String;
+use alloc::vec::Vec;
+
+use crate::json::{self, Entry, offset};
 
 /// An item of a plain list has at most this many words. More are probably prose.
 const MOST_WORDS: usize = 4;
@@ -9,7 +12,9 @@ const COMMAS: [char; 4] = [',', '、', '，', '،'];
 /// A notation for values that consist of entries.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Notation {
+    /// A JSON object.
     Object,
+    /// A JSON array.
     Array,
     /// Short names with commas between them: `milk, brown eggs`.
     Commas,
