@@ -4,12 +4,13 @@ use dynamo_check::audit::Audit;
 use dynamo_core::{Change, Duration, RequestId};
 use dynamo_sim::script::{ContextChoice, Trigger, aliased_command};
 use dynamo_sim::trace::{Access, Ended, Started, TraceEvent};
-use dynamo_sim::{Command, EventId, Moment, Run, Script, Time, Trace};
+use dynamo_sim::{Command, EventId, Moment, Run, Script, Time};
 
-use crate::event::node_named;
 use crate::markdown::blocks;
+use crate::request::Request;
 use crate::requirement::{Condition, Requirement, Rules, contains};
-use crate::results::{self, Span};
+use crate::results::Span;
+use crate::syntax::{GOAL, node_named};
 use crate::{Act, Block, Event, Goal, Step, Target};
 
 impl Step {
@@ -119,7 +120,7 @@ fn missing(target: &Target) -> String {
         Target::Event(Event::Other(condition)) => condition.name,
     };
     match name {
-        results::GOAL => "The goal needs a line such as `result stale-read` in a \
+        GOAL => "The goal needs a line such as `result stale-read` in a \
                           `dynamo-require` block."
             .into(),
         "ended" => "No request has finished.".into(),
@@ -168,55 +169,6 @@ fn attempts<'a>(
         .filter(|target| matches!(target, Target::Check(..)))
         .find_map(|it| Goal { target: it.clone(), from, solution: Vec::new() }.reached(run, until));
     events.chain(check.map(|at| Attempt { run, from, at, event: None }))
-}
-
-/// A client request.
-pub struct Request<'a> {
-    pub started: &'a Started,
-    sent: Moment,
-    /// The command that sent it.
-    cause: Option<EventId>,
-    /// Present only if the request was found through its response.
-    response: Option<&'a Ended>,
-}
-
-impl<'a> Request<'a> {
-    /// The request that an event belongs to.
-    fn of(trace: &'a Trace, event: EventId) -> Option<Self> {
-        let (name, response) = match &trace.get(event)?.event {
-            TraceEvent::OperationEnded { request, ended } => (request.to_string(), Some(ended)),
-            TraceEvent::Noted { fact, .. } | TraceEvent::ClientNoted { fact, .. } => {
-                (fact.fields().into_iter().find(|(field, _)| *field == "request")?.1, None)
-            }
-            _ => return None,
-        };
-        Some(Request { response, ..Request::before(trace, event, &|it| it.to_string() == name)? })
-    }
-
-    /// A request starts shortly before its events, so this searches backwards.
-    pub fn before(
-        trace: &'a Trace,
-        event: EventId,
-        is: &dyn Fn(RequestId) -> bool,
-    ) -> Option<Self> {
-        (0..event.0).rev().find_map(|id| {
-            let record = trace.get(EventId(id))?;
-            let TraceEvent::OperationStarted(started) = &record.event else { return None };
-            let (sent, cause) = (record.moment, record.cause);
-            is(started.request).then_some(Request { started, sent, cause, response: None })
-        })
-    }
-
-    /// Whether the value written, or one of the values read, passes a test.
-    fn has_value(&self, test: impl Fn(&str) -> bool) -> bool {
-        match (&self.started.access, self.response) {
-            (Access::Put { value: Some(value), .. }, _) => test(value.as_str()),
-            (_, Some(Ended::Found { siblings })) => {
-                siblings.iter().filter_map(|sibling| sibling.text()).any(test)
-            }
-            _ => false,
-        }
-    }
 }
 
 /// A point in a run at which requirements are evaluated.

@@ -1,13 +1,16 @@
 //! What a step waits for, and what a reader is to bring about.
 
 use dynamo_check::CheckCursor;
-use dynamo_core::{Fact, NodeId};
-use dynamo_sim::script::{Line, Pattern, Trigger, closest_events, event_name, node};
+use dynamo_core::Fact;
+use dynamo_sim::script::{Line, Pattern, Trigger, closest_events, event_name};
 use dynamo_sim::trace::TraceEvent;
 use dynamo_sim::until::{self, Condition};
 use dynamo_sim::{Command, EventId, Moment, Record, Run, Script, Setup, Trace};
 
-use crate::results;
+use crate::syntax::{GOAL, node_named};
+
+/// What a step with `until TIME` waits for. No record matches it: `Event` has no variant for a time.
+pub(crate) const TIME: Event = Event::Other(Condition { name: "time", node: None });
 
 /// An event of a run, by its name and some of its fields.
 #[derive(Clone, Debug, PartialEq)]
@@ -62,12 +65,6 @@ impl Event {
     }
 }
 
-/// Reads `n3`, or a name that the setup gives to a node.
-pub(crate) fn node_named(name: &str, setup: &Setup) -> Option<NodeId> {
-    let index = setup.layout.names.iter().position(|it| it.eq_ignore_ascii_case(name));
-    index.map(|index| NodeId(index as u16 + 1)).or_else(|| node(name))
-}
-
 /// A `when` line knows how facts and their fields are written.
 fn fact(text: &str, setup: &Setup) -> Result<Event, String> {
     let script = format!("dynamo 1\nsetup {setup}\nwhen {text} heal\n");
@@ -110,7 +107,7 @@ pub enum Target {
 impl Target {
     /// `goal result`. No record has this name: the step's `result` lines find its events.
     pub(crate) const RESULT: Target =
-        Target::Event(Event::Other(Condition { name: results::GOAL, node: None }));
+        Target::Event(Event::Other(Condition { name: GOAL, node: None }));
 
     /// Reads an event, or a check and what it finds.
     pub fn parse(text: &str) -> Result<Target, String> {
@@ -122,8 +119,8 @@ impl Target {
             Some((check, status)) if dynamo_check::NAMES.contains(&check) => {
                 Ok(Target::Check(check.to_string(), status.trim().to_string()))
             }
-            _ if text.trim() == results::GOAL => Ok(Target::RESULT),
-            _ if text.split_whitespace().next() == Some(results::GOAL) => {
+            _ if text.trim() == GOAL => Ok(Target::RESULT),
+            _ if text.split_whitespace().next() == Some(GOAL) => {
                 Err(format!("expected `goal result`, with `{text}` in a `dynamo-require` block"))
             }
             _ => Event::parse_in(text, setup).map(Target::Event),

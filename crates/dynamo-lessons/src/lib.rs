@@ -31,10 +31,12 @@ mod markdown;
 #[doc(hidden)]
 pub mod practice;
 mod read;
+mod request;
 mod requirement;
 #[doc(hidden)]
 pub mod results;
 mod syllabus;
+mod syntax;
 mod timed;
 #[doc(hidden)]
 pub mod typed_clock;

@@ -3,22 +3,18 @@
 use std::str::FromStr;
 
 use dynamo_sim::script::{Line, Trigger};
-use dynamo_sim::{Moment, ParseError, Script, Setup, Time};
+use dynamo_sim::{Moment, Setup};
 
-use crate::event::{Event, Goal, Target};
+use crate::event::{Event, Goal, TIME, Target};
 use crate::markdown::{Block, Extension, Inline, Placed, blocks, plain};
 use crate::requirement::Rules;
-use crate::timed::TIME;
+use crate::syntax::{moment, problem, run, solution};
 use crate::{Act, Answer, Lesson, LiveView, MAX_BYTES, MAX_STEPS, Problem, Question, Step};
 
 /// The heading over the questions.
 const QUESTIONS: &str = "Questions";
 
 const NO_GOAL: &str = "requirements need a goal: move them below a block with a `goal` line";
-
-pub fn problem(line: usize, text: impl Into<String>) -> Problem {
-    Problem { line, text: text.into() }
-}
 
 impl FromStr for Lesson {
     type Err = Problem;
@@ -121,14 +117,6 @@ fn split_front_matter(text: &str) -> (&str, &str) {
 
 fn is_step(block: &Block) -> bool {
     matches!(block, Block::Heading(2, _))
-}
-
-/// The run of a lesson; the fence stands a line above its text.
-pub fn run(line: usize, code: &str) -> Result<Script, Problem> {
-    code.parse().map_err(|wrong: ParseError| {
-        let said = wrong.suggestion().unwrap_or_else(|| format!("expected {}", wrong.expected));
-        problem(line + wrong.line, said)
-    })
 }
 
 fn step(line: usize, title: String, blocks: Vec<Placed>, setup: &Setup) -> Result<Step, Problem> {
@@ -302,19 +290,4 @@ pub fn act(first: usize, code: &str, setup: &Setup) -> Result<Act, Problem> {
         }
     }
     goal.map(Act::Goal).ok_or_else(|| problem(first, "expected `until EVENT` or `goal EVENT`"))
-}
-
-/// Parses a line as part of a script, since `r=quorum` depends on the setup.
-fn solution(line: usize, text: &str, setup: &Setup) -> Result<Line, Problem> {
-    let script = run(line, &format!("dynamo 1\nsetup {setup}\n{text}\n"));
-    let script = script.map_err(|wrong| problem(line, wrong.text))?;
-    let found = script.lines.into_iter().next();
-    found.ok_or_else(|| problem(line, "expected an action, such as `at 2s wipe n4`"))
-}
-
-pub fn moment(line: usize, text: &str) -> Result<Moment, Problem> {
-    match solution(line, &format!("at {text} heal"), &Setup::default())?.trigger {
-        Trigger::At(moment) => Ok(moment),
-        Trigger::When(_) => Ok(Moment::at(Time::ZERO)),
-    }
 }

@@ -4,9 +4,8 @@
 use dynamo_core::NodeId;
 use dynamo_sim::{Setup, Time};
 
-use crate::event::node_named;
-use crate::read::{moment, problem};
 use crate::results::{Span, Wanted};
+use crate::syntax::{moment, node_named, problem};
 use crate::{Problem, Target};
 
 const EXPECTED: &str = "expected a requirement, optionally after `not`: `result KIND`, \

@@ -10,11 +10,9 @@ use dynamo_check::audit::Audit;
 use dynamo_sim::trace::TraceEvent;
 use dynamo_sim::{Command, EventId, Moment, Run, Setup};
 
-use crate::event::node_named;
+use crate::syntax::{GOAL, node_named};
 use kinds::{Found, KINDS, Kind};
 
-/// The name of the goal that `result` lines define.
-pub(crate) const GOAL: &str = "result";
 /// Traffic produces one kind of result for many clients and keys.
 const MOST_OF_A_KIND: usize = 3;
 

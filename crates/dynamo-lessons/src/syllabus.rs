@@ -6,7 +6,7 @@ use dynamo_sim::Script;
 
 use crate::event::Event;
 use crate::markdown::{Block, Inline, blocks, plain};
-use crate::{Act, Lesson, Problem, Step, read};
+use crate::{Act, Lesson, Problem, Step, read, syntax};
 
 static LESSONS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/lessons");
 
@@ -150,16 +150,18 @@ pub fn read_glossary(text: &str) -> Result<Vec<Term>, Problem> {
             blocks.next_if(|(_, block)| !matches!(block, Block::Heading(..)))
         {
             match block {
-                Block::Code(_, code) if script.is_none() => script = Some(read::run(line, &code)?),
+                Block::Code(_, code) if script.is_none() => {
+                    script = Some(syntax::run(line, &code)?)
+                }
                 Block::Code(_, code) => match read::act(line, &code, &Default::default())? {
                     Act::Until(until) => event = Some(until),
-                    _ => return Err(read::problem(line, "expected `until EVENT`")),
+                    _ => return Err(syntax::problem(line, "expected `until EVENT`")),
                 },
                 block => text.push(block),
             }
         }
         let (Some(script), Some(event)) = (script, event) else {
-            return Err(read::problem(
+            return Err(syntax::problem(
                 line,
                 "expected a script and `until EVENT`, each in a block",
             ));

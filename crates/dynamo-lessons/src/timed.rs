@@ -2,14 +2,10 @@
 //! the lesson continues there from the solution, which is therefore part of its script.
 
 use dynamo_sim::script::{Line, Trigger};
-use dynamo_sim::until::Condition;
 use dynamo_sim::{Moment, Script};
 
-use crate::read::moment;
-use crate::{Act, Block, Event, Goal, Lesson, Step};
-
-/// What such a step waits for. No record matches it: `Event` has no variant for a time.
-pub(crate) const TIME: Event = Event::Other(Condition { name: "time", node: None });
+use crate::syntax::moment;
+use crate::{Act, Block, Goal, Lesson, Step};
 
 impl Step {
     /// The language of the block in which the parser keeps the time.

@@ -10,7 +10,7 @@ pub const NAME: &str = "command";
 
 pub fn parse(text: &str, setup: &Setup) -> Result<Command, String> {
     const EXPECTED: &str = "expected a command that is not a request, such as `crash n3`";
-    let script = crate::read::run(0, &format!("dynamo 1\nsetup {setup}\nat 0s {text}\n"));
+    let script = crate::syntax::run(0, &format!("dynamo 1\nsetup {setup}\nat 0s {text}\n"));
     let line = script.map_err(|it| it.text)?.lines.pop();
     line.map(|it| it.command).filter(|it| it.request().is_none()).ok_or_else(|| EXPECTED.into())
 }

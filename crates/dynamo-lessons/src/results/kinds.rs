@@ -6,7 +6,7 @@ use dynamo_sim::trace::{Access, Ended, TraceEvent};
 use dynamo_sim::{Command, EventId, Setup};
 
 use super::{Span, commands};
-use crate::attempt::Request;
+use crate::request::Request;
 
 type Fields = Vec<(&'static str, String)>;
 

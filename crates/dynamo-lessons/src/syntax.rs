@@ -1,0 +1,43 @@
+//! The parts of the script language that a lesson's blocks use.
+
+use dynamo_core::NodeId;
+use dynamo_sim::script::{Line, Trigger, node};
+use dynamo_sim::{Moment, ParseError, Script, Setup, Time};
+
+use crate::Problem;
+
+/// The name of the goal that `result` lines define.
+pub const GOAL: &str = "result";
+
+pub fn problem(line: usize, text: impl Into<String>) -> Problem {
+    Problem { line, text: text.into() }
+}
+
+/// The run of a lesson; the fence stands a line above its text.
+pub fn run(line: usize, code: &str) -> Result<Script, Problem> {
+    code.parse().map_err(|wrong: ParseError| {
+        let said = wrong.suggestion().unwrap_or_else(|| format!("expected {}", wrong.expected));
+        problem(line + wrong.line, said)
+    })
+}
+
+/// Parses a line as part of a script, since `r=quorum` depends on the setup.
+pub fn solution(line: usize, text: &str, setup: &Setup) -> Result<Line, Problem> {
+    let script = run(line, &format!("dynamo 1\nsetup {setup}\n{text}\n"));
+    let script = script.map_err(|wrong| problem(line, wrong.text))?;
+    let found = script.lines.into_iter().next();
+    found.ok_or_else(|| problem(line, "expected an action, such as `at 2s wipe n4`"))
+}
+
+pub fn moment(line: usize, text: &str) -> Result<Moment, Problem> {
+    match solution(line, &format!("at {text} heal"), &Setup::default())?.trigger {
+        Trigger::At(moment) => Ok(moment),
+        Trigger::When(_) => Ok(Moment::at(Time::ZERO)),
+    }
+}
+
+/// Reads `n3`, or a name that the setup gives to a node.
+pub fn node_named(name: &str, setup: &Setup) -> Option<NodeId> {
+    let index = setup.layout.names.iter().position(|it| it.eq_ignore_ascii_case(name));
+    index.map(|index| NodeId(index as u16 + 1)).or_else(|| node(name))
+}
