@@ -35,7 +35,7 @@ async function walk([fragments, end]) {
     const fault = (what) => faults.add(`${where}: ${what}`);
     // The ring is drawn again once its new size has been reported.
     await until(where, () => !one(".stage-field") || isDrawn(one(".stage-field")));
-    const [embed, caption, field] = [".embed", ".caption", ".stage-field"].map(one);
+    const [embed, caption, field] = [".is-embed", ".caption", ".stage-field"].map(one);
     if (embed.matches(".is-text-only") || one(".merge")) return;
     if (embed.scrollHeight > embed.clientHeight || embed.scrollWidth > embed.clientWidth) fault("it scrolls");
     if (!caption || !isInView(caption) || caption.scrollHeight > caption.clientHeight + 1) fault("the caption is cut");
@@ -47,7 +47,7 @@ async function walk([fragments, end]) {
       if (!isInView(ring) && !one(".invitation") || Math.min(box.width, box.height) < 150) fault(`the ring has ${box.width} by ${box.height}`);
       if (![...ring.querySelectorAll(".node")].every((it) => isWithin(it.getBoundingClientRect(), box))) fault("a node is cut");
     }
-    for (const part of document.querySelectorAll(".next, .lesson > .actions > .is-main:enabled, .action-row button, .tour .quorums, .is-play")) {
+    for (const part of document.querySelectorAll(".next, .lesson-actions > .is-main:enabled, .action-row button, .tour .quorums, .is-play")) {
       if (part.checkVisibility() ? !isInView(part) : part.matches(".quorums")) fault(`“${part.textContent}” is out of view`);
     }
   };
@@ -65,7 +65,7 @@ async function walk([fragments, end]) {
   const lesson = async (name) => {
     await until(name, () => one(".lesson-place")?.textContent.includes("· 1 of"));
     for (let step = 1; ; step += 1) {
-      if (!one(".lesson > h2") || one(".lesson-questions, .lesson-score")) return step - 1;
+      if (!one(".lesson-body > h2") || one(".lesson-questions, .lesson-score")) return step - 1;
       await check(`${name}, step ${step}`);
       one(".lesson-answers button:enabled")?.click();
       for (await rendered(); named("Give me a hint"); await rendered()) named("Give me a hint").click();

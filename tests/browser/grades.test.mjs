@@ -148,7 +148,7 @@ journey("in a frame of 1000 × 500, the rule and the buttons are in view togethe
   for (const name of names.slice(1)) {
     await page.evaluate((hash) => { location.hash = hash; }, `lesson=${name}&step=99`);
     await page.waitForURL((it) => it.hash.includes(name) && !it.hash.endsWith("99"));
-    await inView(page.getByText(/Worth 1 point if all/), button(page, "Submit"), page.locator(".lesson > .actions > button").last());
+    await inView(page.getByText(/Worth 1 point if all/), button(page, "Submit"), page.locator(".lesson-actions > button").last());
   }
 });
 

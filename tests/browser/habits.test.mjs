@@ -51,7 +51,7 @@ journey("Back and Forward lead between free play, galleries, lessons and the lab
       await at(page, hash);
       await settled(page);
       await check();
-      assert.equal(await page.locator(".is-covered").count(), Number(hash.startsWith("#page=")), hash);
+      assert.equal(await page.locator(".tool.is-full").count(), Number(hash.startsWith("#page=")), hash);
     }
   }
   await reload(page);

@@ -26,7 +26,7 @@ export async function inside(element) {
 // A frame below the fold has drawn its ring, so it can be printed.
 export async function isDrawnUnseen(element) {
   const frame = await (await element.elementHandle()).contentFrame();
-  await frame.waitForFunction(() => document.querySelector(".embed .stage-field")?.textContent.includes("n3"), null, POLL);
+  await frame.waitForFunction(() => document.querySelector(".is-embed .stage-field")?.textContent.includes("n3"), null, POLL);
   assert.ok(await element.evaluate((it) => it.getBoundingClientRect().top > innerHeight));
 }
 

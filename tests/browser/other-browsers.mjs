@@ -102,7 +102,7 @@ function describeBrowser([name, [[program, ...args], capabilities]]) {
       } finally {
         host.stop();
       }
-      await find(By.css("main.embed"));
+      await find(By.css(".is-embed"));
     };
 
     async function mainJob(toConflict = []) {

@@ -145,7 +145,7 @@ export const SCENES = {
   "chapter": {
     hash: "chapter.html",
     go: async (page) => {
-      await page.frameLocator("iframe").first().locator("main, .embed").first().waitFor();
+      await page.frameLocator("iframe").first().locator(".page").first().waitFor();
       await page.waitForTimeout(600);
     },
   },

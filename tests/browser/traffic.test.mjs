@@ -113,5 +113,5 @@ journey("the chart exports as SVG and as CSV with the same totals", { hash: "#fr
 journey("a lesson step with traffic has the chart, in an embed too", { hash: "#lesson=a-busy-friday&step=9" }, async ({ page, url }) => {
   await chart(page).getByText("n2 down").last().waitFor();
   await page.goto(url.replace("#", "?embed#"));
-  await page.locator(".embed").getByRole("region", { name: "Health" }).getByText("n2 down").last().waitFor();
+  await page.locator(".is-embed").getByRole("region", { name: "Health" }).getByText("n2 down").last().waitFor();
 });

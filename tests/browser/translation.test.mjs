@@ -13,7 +13,7 @@ function press([number, wanted]) {
     .filter((it) => it.checkVisibility({ visibilityProperty: true }) && !it.disabled);
   const [control] = wanted.flatMap(usable);
   // These depend on real time or on chance, or leave the page.
-  const all = usable(":is(main, .embed, dialog) :is(button, summary, [type=radio])")
+  const all = usable(":is(main, .is-embed, dialog) :is(button, summary, [type=radio])")
     .filter((it) => !it.closest(".timebar, .notice") && !/traffic|requests|save|copy|new|practi|full/i.test(it.textContent + it.ariaLabel + it.labels?.[0]?.textContent));
   (control ?? all[number % all.length])?.click();
 }
@@ -32,7 +32,7 @@ for (const [index, [name, hash, presses, wanted]] of WALKS.entries()) {
     await opened(plain.page, url);
     await translate(page, { reorders });
     const read = async (it) => {
-      const text = (await translated(it.locator("main, .embed").first())).toUpperCase();
+      const text = (await translated(it.locator(".page").first())).toUpperCase();
       return reorders ? [...text].sort().join("") : text;
     };
     const seen = new Set();

@@ -12,7 +12,7 @@ const zoomed = (hash, width = 320, height = 256) => ({ hash, viewport: { width, 
 async function reflows(page) {
   await settled(page);
   const faults = await page.evaluate(() => {
-    const column = ["dialog[open]", ".merge", ".embed", "html"].map((it) => document.querySelector(it)).find(Boolean);
+    const column = ["dialog[open]", ".merge", ".is-embed", "html"].map((it) => document.querySelector(it)).find(Boolean);
     const faults = column.scrollWidth > column.clientWidth ? ["it scrolls sideways"] : [];
     if (getComputedStyle(column.localName === "html" ? document.body : column).overflowY === "hidden") faults.push("it cannot scroll");
     const start = column.scrollTop;

@@ -9,13 +9,13 @@
   /** When one of these closes, the focus returns to where it came from. */
   const LAYERS = "dialog, .card-room, .tool, .hand, .notice";
   /** These are pressed again and again, so a new heading leaves the focus on them. */
-  const REPEATED = ".timebar *, [role=tab], dialog *";
+  const REPEATED = ".timebar :not(.step-edit), [role=tab], dialog *";
   /** For a part of the page, what is next when one of its controls goes. Elsewhere, the nearest is. */
   const SUCCESSORS = {
     ".merge": ["#merge-put", ".next", "#merge-open", ".write .is-main"],
     ".cluster-down": [".cluster-down button", ".cluster-actions button"],
     ".views": [".views .view-size"],
-    ".lesson, .lesson-feedback": [".lesson > .actions > .is-main", ".lesson > h2", ".lesson-back", ".desk"],
+    ".lesson, .lesson-feedback": [".lesson-actions > .is-main", ".lesson-body > h2", ".lesson-back", ".desk"],
     ".tour": [".next", ".desk"],
   };
 
@@ -59,14 +59,14 @@
     }
   }
 
-  /** Scrolls the focus into view, also from behind a sticky bar, which browsers do not do. */
+  /** Scrolls the focus into view, also from behind the head of a table, which browsers do not do. */
   const reveal = () => {
     const element = document.activeElement;
     if (!element || element === document.body || isPointer || isScrolling || !document.hasFocus()) return;
     const isSeen = () => {
       const { x, y, width, height } = element.getClientRects()[0] ?? new DOMRect();
       const top = document.elementFromPoint(x + width / 2, y + Math.min(height / 2, 24));
-      return (element.closest("label, .stage-room:not(:has(.merge))") ?? element).contains(top);
+      return (element.closest("label, .stage-room") ?? element).contains(top);
     };
     if (!isSeen()) element.scrollIntoView({ block: "nearest" });
     if (!isSeen()) element.scrollIntoView({ block: "center" });

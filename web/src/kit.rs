@@ -4,6 +4,7 @@ pub mod dialog;
 pub mod fields;
 pub mod hooks;
 pub mod icons;
+pub mod pane;
 pub mod prelude;
 pub mod scheduler;
 pub mod shapes;

@@ -71,9 +71,9 @@ pub fn Views(ViewsProps { shown, view, is_staged, totals }: &ViewsProps) -> Html
         (Tab::Traffic, None) => durations::durations(&shown),
     };
     html! {
-        <section class={classes!("views", is_staged.then_some("is-staged"), dispatch.session().selection.view.map(|_| "is-chosen"))} aria-label={say::views::NAME}>
+        <section class={classes!("views", is_staged.then_some("is-staged"))} aria-label={say::views::NAME}>
             <div class="views-head"><Tabs {selected} {mode} {has_traffic} {has_latency} />{ size_button(&dispatch, *is_staged) }</div>
-            <div id="view" class="view" role="tabpanel" tabindex="0" aria-labelledby={id(selected)} aria-describedby={summary::ID}>{ body }</div>
+            <div class="pane"><div id="view" class="pane-body view" role="tabpanel" tabindex="0" aria-labelledby={id(selected)} aria-describedby={summary::ID}>{ body }</div></div>
         </section>
     }
 }

@@ -15,9 +15,8 @@ use super::prelude::*;
 
 /// Matches if the person prefers reduced motion.
 pub const REDUCED_MOTION: &str = "(prefers-reduced-motion: reduce)";
-/// Matches if the screen has room for the panels beside the stage, as in `main.css`. On others they
-/// cover what is below the ring.
-pub const WIDE: &str = "(min-width: 64rem)";
+/// Matches if the window has room for three columns, as in `shell.css`.
+pub const WIDE: &str = "(width >= 64rem) and (height >= 28rem)";
 
 /// Handles an event of the window while the component is mounted. The handler may prevent the
 /// default.

@@ -15,13 +15,13 @@ use crate::run::session::{Action, Reader, Study};
 use crate::run::store::Dispatch;
 use crate::run::task::{Task, TaskKind, letters, selected};
 
-/// Without `credit`, nothing mentions points.
+/// The text and its buttons. Without `credit`, nothing mentions points.
 pub fn ending(
     dispatch: &Dispatch,
     study: &Study,
     results: &Results,
     credit: Option<Credit>,
-) -> Html {
+) -> (Html, Html) {
     let (questions, has_points) = (&study.lesson.questions, credit.is_some());
     // Until then, Submit is the button that leads on.
     let is_answered =
@@ -63,17 +63,20 @@ pub fn ending(
             </li>
         }
     };
-    html! {
+    let text = html! {
         <>
             <h2 tabindex="-1" data-focus="end">{ title }</h2>
             if !questions.is_empty() { <ol class="lesson-questions" data-say="off" data-next={(!is_answered).then_some("answer the review questions")}>{ for questions.iter().enumerate().map(question) }</ol> }
             if let Some(credit) = credit { { score::summary(study, results, credit) } }
-            <p class="actions">
-                { tag::button("button", say::lesson::BACK, dispatch.callback::<MouseEvent>(Action::Read(Reader::Turns(study.step - 1)))) }
-                if let Some((name, onclick)) = next.or(again) {
-                    <button type="button" class={classes!("button", is_answered.then_some("is-main"))} data-next={is_answered.then_some("")} {onclick}>{ name }</button>
-                }
-            </p>
         </>
-    }
+    };
+    let buttons = html! {
+        <>
+            { tag::button("button", say::lesson::BACK, dispatch.callback::<MouseEvent>(Action::Read(Reader::Turns(study.step - 1)))) }
+            if let Some((name, onclick)) = next.or(again) {
+                <button type="button" class={classes!("button", is_answered.then_some("is-main"))} data-next={is_answered.then_some("")} {onclick}>{ name }</button>
+            }
+        </>
+    };
+    (text, buttons)
 }

@@ -66,6 +66,10 @@ pub struct ProblemFormProps {
     pub step: usize,
     /// What the problem is worth.
     pub rule: Html,
+    /// What precedes the statement.
+    pub head: Html,
+    /// What follows Submit.
+    pub exit: Html,
     /// Further buttons.
     pub children: Html,
 }
@@ -111,13 +115,21 @@ pub fn ProblemForm(props: &ProblemFormProps) -> Html {
             </fieldset>
         }
     });
-    html! {
-        <form class="problem" {onsubmit}>
+    let body = html! {
+        <div class="problem">
             { statement(problem) }
             <div class="form" data-say="off" data-next={responses.borrow().iter().all(String::is_empty).then_some("answer each part, and submit")}>{ for fields }</div>
-            <div class="actions">
-                { props.rule.clone() }{ props.children.clone() }
-                <button type="submit" class="button is-main">{ "Submit" }</button>
+        </div>
+    };
+    html! {
+        <form class="pane" {onsubmit}>
+            <div class="pane-body lesson-body">{ props.head.clone() }{ body }</div>
+            <div class="pane-foot">
+                <div class="actions lesson-actions">
+                    { props.rule.clone() }{ props.children.clone() }
+                    <button type="submit" class="button is-main">{ "Submit" }</button>
+                    { props.exit.clone() }
+                </div>
             </div>
         </form>
     }

@@ -1,6 +1,5 @@
 //! One step of a lesson: its text, what the reader predicts or does, and the button that leads on.
 
-use std::iter::successors;
 use std::rc::Rc;
 
 use dynamo_lessons::{Act, Step};
@@ -11,6 +10,7 @@ use super::ending::ending;
 use super::options::Options;
 use super::problem::{self, ProblemForm};
 use super::score::{self, Credit};
+use crate::kit::pane::{pane, rewind};
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::lesson::text::{Text, inlines};
@@ -38,13 +38,18 @@ pub struct StepProps {
     /// Who receives the score.
     pub credit: Credit,
     /// The controls with which the reader reaches a goal.
+    #[prop_or_default]
     pub children: Html,
+    /// What follows the text.
+    #[prop_or_default]
+    pub after: Html,
 }
 
 /// The step beside the ring.
 #[component]
 pub fn LessonStep(props: &StepProps) -> Html {
-    let StepProps { study, is_aside, results, is_over, is_playing, credit, children } = props;
+    let StepProps { study, is_aside, results, is_over, is_playing, credit, children, after } =
+        props;
     let dispatch = use_dispatch();
     let lesson = &study.lesson;
     let count = lesson.steps.len();
@@ -63,7 +68,12 @@ pub fn LessonStep(props: &StepProps) -> Html {
     let response = results.responses.get(&(study.step + 1));
     use_reading_place(
         &text,
-        ((study.id.clone(), study.step, response.is_some()), *is_over, study.prediction.is_some()),
+        (
+            (study.id.clone(), study.step, response.is_some()),
+            *is_over,
+            study.prediction.is_some(),
+            study.hints,
+        ),
     );
     let reader = |reader: Reader| dispatch.callback::<MouseEvent>(Action::Read(reader));
     if *is_aside {
@@ -84,8 +94,20 @@ pub fn LessonStep(props: &StepProps) -> Html {
         }
         </>
     };
+    let class = classes!("lesson", (is_first && study.step == 0).then_some("is-opening"));
+    let article = |content: Html| html! { <article ref={&text} class={class.clone()} data-say="text" data-say-id={&place}>{ content }</article> };
+    let framed = |body: Html, buttons: Html| {
+        let body =
+            html! { <>{ head.clone() }{ body }<div class="lesson-end" />{ after.clone() }</> };
+        article(pane(
+            "lesson-body",
+            body,
+            html! { <div class="actions lesson-actions">{ buttons }</div> },
+        ))
+    };
     let Some(step) = lesson.steps.get(study.step) else {
-        return html! { <article ref={text} class="lesson" data-say="text" data-say-id={&place}>{ head }{ ending(&dispatch, study, results, has_points.then_some(credit)) }</article> };
+        let (body, buttons) = ending(&dispatch, study, results, has_points.then_some(credit));
+        return framed(body, buttons);
     };
     let leave = {
         let dispatch = dispatch.clone();
@@ -98,36 +120,37 @@ pub fn LessonStep(props: &StepProps) -> Html {
         .step
         .checked_sub(1)
         .map(|before| tag::button("button", say::lesson::BACK, reader(Reader::Turns(before))));
-    let skip = html! {
-        <button type="button" class="link lesson-free" data-say="off" onclick={leave}>{ say::lesson::SKIP }</button>
+    let exit = match study.step == 0 || study.problem().is_some() {
+        _ if location::is_embedded() => Html::default(),
+        true => tag::button("link lesson-free", say::lesson::SKIP, leave),
+        false => {
+            tag::button("link lesson-free", say::lesson::FREE, reader(Reader::PlaysFreely(true)))
+        }
     };
+    let title = html! { <h2 tabindex="-1" data-focus={&place}>{ &step.title }</h2> };
     if let (Some(practice), Some(problem)) = (study.practice.clone(), study.problem()) {
-        return html! {
-            <article ref={text} class="lesson" data-say="text" data-say-id={&place}>
-                { head }
-                <h2 tabindex="-1" data-focus={&place}>{ &step.title }</h2>
-                if results.is_graded(study.step + 1) {
-                    { problem::result(problem, response.map_or("", |it| it), results.right.contains(&(study.step + 1)), points) }
-                    <p class="actions">
-                        { for back }
-                        { tag::button("button", "Replay", reader(Reader::GoesOn)) }
-                        { on(&dispatch, step, study, true, false) }
-                    </p>
-                } else {
-                    <ProblemForm key={format!("{} {}", study.id, study.step)} {practice} step={study.step} rule={points}>{ back.unwrap_or_default() }</ProblemForm>
-                }
-                { skip }
-            </article>
-        };
+        if !results.is_graded(study.step + 1) {
+            let head = html! { <>{ head }{ title }</> };
+            return article(html! {
+                <ProblemForm key={place.as_str()} {practice} step={study.step} rule={points} {head} {exit}>{ back.unwrap_or_default() }</ProblemForm>
+            });
+        }
+        let is_right = results.right.contains(&(study.step + 1));
+        let result = problem::result(problem, response.map_or("", |it| it), is_right, points);
+        let replay = tag::button("button", "Replay", reader(Reader::GoesOn));
+        let next = on(&dispatch, step, study, true, false);
+        return framed(
+            html! { <>{ title }{ result }</> },
+            html! { <>{ back }{ replay }{ next }{ exit }</> },
+        );
     }
     // Its run is not stored, so an exercise that has its result is open again after a return.
     let is_goal = matches!(step.act, Act::Goal(_));
     let is_passed = *is_over || is_goal && results.is_graded(study.step + 1);
     let is_solved = is_goal && results.right.contains(&(study.step + 1));
-    html! {
-        <article ref={text} class={classes!("lesson", (is_first && study.step == 0).then_some("is-opening"))} data-say="text" data-say-id={&place}>
-            { head }
-            <h2 tabindex="-1" data-focus={&place}>{ &step.title }</h2>
+    let body = html! {
+        <>
+            { title }
             if study.step == 0 { <Text blocks={lesson.about.clone()} /> }
             // Keyed, so that an opened `<details>` does not stay open in the next step.
             <><Text key={study.step} blocks={step.text.clone()} /></>
@@ -138,54 +161,36 @@ pub fn LessonStep(props: &StepProps) -> Html {
                 if is_goal { <p class="lesson-reached">{ say::lesson::REACHED }</p>{ points } }
                 <Text blocks={step.after.clone()} />
             }
-            <p class="actions">
-                { for back }
-                { on(&dispatch, step, study, is_passed, *is_playing) }
-            </p>
-            if study.step == 0 {
-                { skip }
-            } else {
-                <button type="button" class="link lesson-free" data-say="off" onclick={reader(Reader::PlaysFreely(true))}>{ say::lesson::FREE }</button>
-            }
-        </article>
-    }
+        </>
+    };
+    let help = (is_goal && !is_over).then(|| match study.hints < step.hints.len() {
+        true => tag::button("button", say::lesson::HINT, reader(Reader::AsksForHint)),
+        false => tag::button("button", say::lesson::SHOW, reader(Reader::GivesUp)),
+    });
+    let next = on(&dispatch, step, study, is_passed, *is_playing);
+    framed(body, html! { <>{ back }{ help }{ next }{ exit }</> })
 }
 
 /// Keeps in sight what is to be read: a new step from its heading on, and what has appeared in it down
 /// to the button that leads on. `now` is the lesson, its step and whether its problem is answered, whether it is
-/// over, and whether a prediction was made.
+/// over, whether a prediction was made, and the number of hints.
 #[hook]
-fn use_reading_place(text: &NodeRef, now: ((Rc<str>, usize, bool), bool, bool)) {
+fn use_reading_place(text: &NodeRef, now: ((Rc<str>, usize, bool), bool, bool, usize)) {
     let before = use_mut_ref(|| None);
     use_effect_with(now, {
         let text = text.clone();
         move |(step, ..)| {
             let is_new = before.replace(Some(step.clone())).as_ref() != Some(step);
-            let Some(text) = text.cast::<Element>() else { return };
+            let part = |selector| text.cast::<Element>()?.query_selector(selector).ok()?;
             if is_new {
-                // Whichever part of the page scrolls.
-                for element in successors(Some(text), |it| it.parent_element()) {
-                    element.set_scroll_top(0);
-                }
-            } else if let Ok(Some(last)) = text.query_selector(".lesson > .actions") {
-                // Beside the ring the text's column scrolls, in a frame the text itself.
-                let room = text.closest(".desk").ok().flatten().unwrap_or(text);
-                // The buttons stick to the bottom, so the text has to end above them.
-                let end = last.previous_element_sibling().map_or(0.0, |it| end_of(&it));
-                let hidden = end + f64::from(last.client_height()) + GAP - end_of(&room);
-                room.set_scroll_top(room.scroll_top() + hidden.max(0.0).ceil() as i32);
+                rewind(&text);
+            } else if let Some((body, end)) = part(".lesson-body").zip(part(".lesson-end")) {
+                let bottom = |it: &Element| it.get_bounding_client_rect().bottom();
+                let hidden = bottom(&end) + GAP - bottom(&body);
+                body.set_scroll_top(body.scroll_top() + hidden.max(0.0).ceil() as i32);
             }
         }
     });
-}
-
-/// The lower edge of an element, or of its last child if it has no box of its own.
-fn end_of(element: &Element) -> f64 {
-    let area = element.get_bounding_client_rect();
-    match element.last_element_child().or_else(|| element.previous_element_sibling()) {
-        Some(other) if area.height() == 0.0 => end_of(&other),
-        _ => area.bottom(),
-    }
 }
 
 /// The button that leads on: to the event of the step, or to the next step.
@@ -225,10 +230,8 @@ fn prediction(
     }
 }
 
-/// The controls, the hints that were asked for, and a button for the next hint or the solution.
+/// The controls, the hints that were asked for, and what the exercise is worth.
 fn goal(dispatch: &Dispatch, step: &Step, study: &Study, points: Html, controls: Html) -> Html {
-    let reader = |reader: Reader| dispatch.callback::<MouseEvent>(Action::Read(reader));
-    let has_more = study.hints < step.hints.len();
     html! {
         <div class="lesson-goal" data-say="off">
             { skip::links(&[skip::RING]) }
@@ -238,14 +241,7 @@ fn goal(dispatch: &Dispatch, step: &Step, study: &Study, points: Html, controls:
                     <li key={index}>{ inlines(dispatch, hint) }</li>
                 }) }
             </ul>
-            <div class="actions">
-                if has_more {
-                    { tag::button("button", say::lesson::HINT, reader(Reader::AsksForHint)) }
-                } else {
-                    { tag::button("button", say::lesson::SHOW, reader(Reader::GivesUp)) }
-                }
-                { points }
-            </div>
+            { points }
         </div>
     }
 }

@@ -67,11 +67,11 @@ pub fn Card(props: &CardProps) -> Html {
         None => (Action::Pick(None), say::room::SELECTED),
     };
     html! {
-        <section class="card-room" aria-label={label}>
+        <section class="pane" aria-label={label}><div class="pane-body card-room">
             { tag::button("button is-small is-quiet is-close", say::common::CLOSE, dispatch.callback::<MouseEvent>(close)) }
             // Keyed, because Orca keeps saying the old name of a heading that is reused.
             if shown.why.is_some() { <Explanation {shown} /> } else { <Inspector key={node.map_or(0, |it| usize::from(it.0))} {shown} /> }
-        </section>
+        </div></section>
     }
 }
 

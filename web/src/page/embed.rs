@@ -18,7 +18,10 @@ use open_link::OpenLink;
 use super::card::Card;
 use super::clicker;
 use super::dialogs::{Open, dialog};
-use super::ring::RingArea;
+use super::notices::Notices;
+use super::regions::{self, Desk, More, Regions, Room, Wanted};
+use super::ring::{RingArea, merge_table};
+use super::shell::{Parts, region, shell};
 use super::tools::{self, Tools};
 use crate::adapters::files::use_no_drops;
 use crate::adapters::{address, options};
@@ -37,9 +40,8 @@ use crate::panels::tour::Tour;
 use crate::panels::write::{Row, Write};
 use crate::platform::frame::{Controls, text_option};
 use crate::platform::location::hash;
-use crate::platform::presentation;
+use crate::platform::presentation::use_presenting;
 use crate::platform::theme::use_theme;
-use crate::run::chapter::Chapter;
 use crate::run::session::{Action, Session};
 use crate::run::shown::Shown;
 use crate::run::store::{Dispatch, use_dispatch};
@@ -48,10 +50,14 @@ use crate::timeline::bar::TimeBar;
 use crate::timeline::health::HealthPanel;
 use crate::views::Views;
 
-/// Matches if the row has room for its fields, and More for a place beside the ring, as in `embed.css`.
+/// Matches if the row has room for its fields, and More for a place beside the ring.
 const ROOMY: &str = "(min-width: 36rem)";
+/// Matches if a card or a tool has room beside both a text and the ring.
+const WIDE: &str = "(min-width: 56rem)";
 /// Matches if the totals fit beside the health chart. Otherwise they are in the Traffic view.
 const HAS_TOTALS: &str = "(min-width: 42rem) and (min-height: 30rem)";
+const NARROW: &str = "(width < 30rem)";
+const LOW: &str = "(height < 30rem)";
 
 /// What the frame shows.
 #[derive(Clone, PartialEq, Properties)]
@@ -103,7 +109,7 @@ pub fn Embed(props: &EmbedProps) -> Html {
     // After a problem is submitted, its verdict comes first.
     use_stage_in_view(is_playing && study.is_none_or(|it| it.practice.is_none()));
     let credit = use_grading(session);
-    let row = use_row(session, shown);
+    let (has_fields, is_open) = use_more(session, shown);
     let draft = use_state_eq(|| None);
     let on_open = use_callback(open.setter(), |what: Open, open| open.set(Some(what)));
 
@@ -113,9 +119,14 @@ pub fn Embed(props: &EmbedProps) -> Html {
         if use_media(HAS_TOTALS) { (totals, None) } else { (None, totals) };
     let view = session.selection.view.or(totals_in_view.as_ref().map(|_| Tab::Traffic));
     let view = view.filter(|_| !is_text_only && !is_merging);
+    let room = match (use_presenting(), use_media(WIDE)) {
+        (true, _) => Room::Presenting,
+        (false, true) => Room::Wide,
+        (false, false) => Room::Compact,
+    };
     let size = use_size(&stage);
     // Present has a layout of its own.
-    let size = if presentation::is_on() { (f64::MAX, 0.0) } else { size };
+    let size = if room == Room::Presenting { (f64::MAX, 0.0) } else { size };
     // The switch holds until the next step of a lesson, or the next action.
     let (switched, place) =
         (use_state_eq(|| None), (Rc::as_ptr(&shown.tree), study.map(|it| it.step)));
@@ -142,59 +153,93 @@ pub fn Embed(props: &EmbedProps) -> Html {
         let onclick = move |_| switched.set(Some(!is_staged));
         html! { <button type="button" class="button is-small stage-switch" aria-label={format!("Show {other}")} {onclick}>{ other }</button> }
     });
-    let class = classes!(
-        "embed",
-        (!is_all).then_some("is-read-only"),
-        (study.is_some() || chapter.is_some()).then_some("has-text"),
-        (chapter == Some(Chapter::Quorums)).then_some("has-quorums"),
-        is_text_only.then_some("is-text-only"),
-        is_staged.then_some("has-inset"),
+    let wanted = Wanted {
+        desk: (study.is_some() || chapter.is_some()).then(|| Desk::of(session)),
+        is_text_only,
+        view: None,
+        has_totals: false,
+        is_staged: false,
+        tool: session.selection.tool.filter(|_| is_all),
+        has_card: shown.why.is_some() || is_all && shown.pick.is_some(),
+        more: Some(match (*is_open && has_row, has_fields) {
+            (false, _) => More::Closed,
+            (true, true) => More::BesideRing,
+            (true, false) => More::InPlaceOfRing,
+        }),
+    };
+    let regions = Regions::of(wanted, shown, room);
+    let can_act = regions.is_timed() && !is_merging && room != Room::Presenting;
+    let places = (can_act.then_some("actions"), regions.find(|it| it == regions::Part::More));
+    let place = use_callback(places, |(row, more), places| {
+        html! { <>{ region(places.0, row) }{ region(places.1, more) }</> }
+    });
+    let mut notes = Some(
+        html! { <>if !is_playing || session.is_live() { { feedback(session, &dispatch) } }<Notices notice={session.notice.clone()} /></> },
     );
-    html! {
-        <div class={if is_merging { "page is-embed is-merging" } else { "page is-embed" }}>
-            <main {class} ref={node}>
-                if is_timed || heading.is_some() || description.is_some() {
-                    <header class="embed-head">
-                        if is_timed || heading.is_some() { <h1 class="title">{ title.as_deref().unwrap_or(untitled) }</h1> }
-                        if is_timed {
-                            { switch }
-                            if session.can_undo() { { quiet(say::top::UNDO, dispatch.callback(Action::Undo)) } }
-                            <OpenLink is_graded={credit != Credit::Private} />
-                        }
-                        if let Some(description) = description { <p class="embed-description" tabindex="0">{ description }</p> }
-                    </header>
-                }
+    let below_ring = notes.take_if(|_| regions.stage == regions::Part::Ring && !is_staged);
+    // In a small frame, the chart gives way to the controls, or to a text with its view.
+    let is_crowded = match (use_media(NARROW), use_media(LOW)) {
+        (_, true) => has_row || is_exercise(session),
+        (true, _) => wanted.desk.is_some() && (has_row || is_exercise(session) || is_staged),
+        _ => false,
+    };
+    let report = report.filter(|_| !is_crowded);
+    let parts = Parts {
+        header: html! {
+            if is_timed || heading.is_some() || description.is_some() {
+                <header class="embed-head">
+                    if is_timed || heading.is_some() { <h1 class="title">{ title.as_deref().unwrap_or(untitled) }</h1> }
+                    if is_timed {
+                        { switch }
+                        if session.can_undo() { { quiet(say::top::UNDO, dispatch.callback(Action::Undo)) } }
+                        <OpenLink is_graded={credit != Credit::Private} />
+                    }
+                    if let Some(description) = description { <p class="embed-description" tabindex="0">{ description }</p> }
+                </header>
+            }
+        },
+        desk: html! {
+            <>
                 if let Some(study) = study.cloned() {
-                    <LessonStep results={session.results(&study)} is_over={session.is_step_over()} {is_playing} {credit} {study} is_aside={!session.document.is_lesson()}>
-                        { feedback(session, &dispatch) }
-                    </LessonStep>
+                    <LessonStep results={session.results(&study)} is_over={session.is_step_over()} {is_playing} {credit} {study} is_aside={!session.document.is_lesson()} />
                 }
                 if let Some(chapter) = chapter { <Tour shown={shown.clone()} {chapter} {is_playing} /> }
-                <div class={classes!("embed-stage", fit.class())} hidden={is_text_only} ref={stage}>
-                    if is_unplayed && is_timed && !clicker::is_on() {
-                        { tag::button("button is-main invitation", "Watch this run", dispatch.callback::<MouseEvent>(Action::Toggle)) }
-                    }
-                    if !is_text_only { <RingArea session={session.clone()} shown={shown.clone()} is_drawn_on={false} is_editable={is_all} /> }
-                    if let Some(view) = view.filter(|_| fit != Fit::Ring) { <Views shown={shown.clone()} {view} {is_staged} totals={totals_in_view} /> }
-                </div>
-                if has_row {
-                    <Write shown={shown.clone()} {row} faults={html! { <ClusterControls shown={shown.clone()} can_reset=false part={Part::Faults} /> }}>
-                        <Modes mode={shown.mode} />
-                        <ClusterControls shown={shown.clone()} can_reset=false part={Part::Rest} />
-                        { quiet(say::controls::RESET, reset(&dispatch)) }
-                    </Write>
+            </>
+        },
+        ring: html! {
+            <div class={classes!("embed-stage", fit.class())} ref={stage}>
+                if is_unplayed && is_timed && !clicker::is_on() {
+                    { tag::button("button is-main invitation", "Watch this run", dispatch.callback::<MouseEvent>(Action::Toggle)) }
                 }
-                if is_exercise(session) { <div class="action-row">{ exercise::controls(session, shown) }</div> }
-                if shown.why.is_some() || is_all && shown.pick.is_some() { <Card shown={shown.clone()} tool={session.selection.tool} /> }
-                if is_all { <Tools tool={session.selection.tool} shown={shown.clone()} now={tools::now(session)} {theme} {on_open} /> }
-                if let Some(report) = report {
-                    <div class="embed-health">{ totals }<HealthPanel {report} now={session.playhead().time} /></div>
+                if !is_text_only {
+                    <div class="embed-ring"><RingArea session={session.clone()} shown={shown.clone()} is_drawn_on={false} is_editable={is_all} notes={below_ring.unwrap_or_default()} /></div>
                 }
-                if is_timed && !is_text_only { <TimeBar session={session.clone()} chart_end={shown.report.as_ref().map(|it| it.end)} /> }
-            </main>
-            { dialog(session, open, draft, &dispatch) }
-        </div>
-    }
+                if let Some(view) = view.filter(|_| fit != Fit::Ring) { <Views shown={shown.clone()} {view} {is_staged} totals={totals_in_view} /> }
+            </div>
+        },
+        merge: merge_table(shown),
+        notice: notes.unwrap_or_default(),
+        actions: html! {
+            if has_row {
+                <Write shown={shown.clone()} row={Row { has_fields, is_open, place }} faults={html! { <ClusterControls shown={shown.clone()} can_reset=false part={Part::Faults} /> }}>
+                    <Modes mode={shown.mode} />
+                    <ClusterControls shown={shown.clone()} can_reset=false part={Part::Rest} />
+                    { quiet(say::controls::RESET, reset(&dispatch)) }
+                </Write>
+            } else if is_exercise(session) {
+                { region(places.0, html! { <div class="action-row">{ exercise::controls(session, shown) }</div> }) }
+            }
+        },
+        chart: report.map(|report| html! { <div class="embed-health">{ totals }<HealthPanel {report} now={session.playhead().time} /></div> }),
+        tools: html! { if is_all { <Tools tool={wanted.tool} shown={shown.clone()} now={tools::now(session)} {theme} {on_open} /> } },
+        card: html! { if wanted.has_card { <Card shown={shown.clone()} tool={wanted.tool} /> } },
+        time: html! {
+            if is_timed && !is_text_only { <TimeBar session={session.clone()} chart_end={shown.report.as_ref().map(|it| it.end)} /> }
+        },
+        overlays: dialog(session, open, draft, &dispatch),
+        ..Parts::default()
+    };
+    shell(&regions, parts, classes!("is-embed", (!is_all).then_some("is-read-only")), node)
 }
 
 /// Whether an author's run waits at its beginning.
@@ -218,9 +263,11 @@ fn reset(dispatch: &Dispatch) -> Callback<MouseEvent> {
     })
 }
 
+/// Whether the row has its fields, and whether More is open.
+///
 /// More makes way for a card or a tool. Where it covers the ring, it also closes at any action.
 #[hook]
-fn use_row(session: &Session, shown: &Shown) -> Row {
+fn use_more(session: &Session, shown: &Shown) -> (bool, UseStateHandle<bool>) {
     let (has_fields, is_open) = (use_media(ROOMY), use_state_eq(|| false));
     let covered = (!has_fields).then_some((Rc::as_ptr(&shown.tree), shown.mode));
     let panels = (shown.pick.clone(), shown.why.is_some(), session.selection.tool);
@@ -231,7 +278,7 @@ fn use_row(session: &Session, shown: &Shown) -> Row {
             close_to_play.set(false);
         }
     });
-    Row { has_fields, is_open }
+    (has_fields, is_open)
 }
 
 /// A frame below the minimum size scrolls, and does so to the stage when time begins to pass.
@@ -239,7 +286,7 @@ fn use_row(session: &Session, shown: &Shown) -> Row {
 fn use_stage_in_view(is_playing: bool) {
     use_effect_with(is_playing, |is_playing| {
         if let Some((embed, stage)) =
-            find(".embed").zip(find(".embed-stage")).filter(|_| *is_playing)
+            find(".is-embed").zip(find(".embed-stage")).filter(|_| *is_playing)
         {
             embed
                 .set_scroll_top(embed.scroll_top() + stage.get_bounding_client_rect().top() as i32);

@@ -22,7 +22,7 @@ const KEEPS_SPACE: &str = "button:not([aria-disabled]), a, summary, label";
 
 /// The parts that scroll with PageUp and PageDown, and the states in which the whole page does.
 const KEEPS_PAGE_KEYS: &str = "textarea, dialog, .tool";
-const SCROLLS_BY_PAGE: &str = ".is-covered, .is-text-only";
+const SCROLLS_BY_PAGE: &str = ".page:not(:has(.timebar, .stage-room)), .tool.is-full:not([hidden])";
 
 /// With no more than this left to scroll, no text is hidden; in pixels.
 const PADDING: i32 = 12;
@@ -46,11 +46,11 @@ fn page(event: &KeyboardEvent, way: Way) -> Asked {
         (if way == Way::Forward { below } else { it.scroll_top() }) > PADDING
             && (overflow.as_deref() == Some("auto") || it.parent_element().is_none())
     };
-    let starts = [event.target_dyn_into::<Element>(), find(".lesson, .tour-text")];
+    let starts = [event.target_dyn_into::<Element>(), find(".lesson-body, .tour-text")];
     let mut around = starts.into_iter().flat_map(|it| successors(it, |it| it.parent_element()));
     match around.find(can_scroll).filter(|_| !presentation::is_on()) {
         Some(element) => {
-            // Less than its height, because sticky buttons cover a part.
+            // Less than its height, so that the reader keeps their place.
             let distance = element.client_height() * if way == Way::Forward { 2 } else { -2 } / 3;
             Asked::Scroll(element, distance)
         }

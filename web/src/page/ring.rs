@@ -6,7 +6,6 @@ use dynamo_lessons::Act;
 use dynamo_scene::Pick;
 use dynamo_words as say;
 
-use super::notices::Notices;
 use crate::kit::hooks::{REDUCED_MOTION, use_media};
 use crate::kit::prelude::*;
 use crate::panels::merge::MergeTable;
@@ -35,13 +34,19 @@ pub struct RingProps {
     /// Whether the user may change the run on the ring.
     #[prop_or(true)]
     pub is_editable: bool,
-    /// The feedback on an exercise, to be shown in place of the captions.
+    /// Whether a view beside the ring has the counts of an outage.
     #[prop_or_default]
-    pub feedback: Option<Html>,
+    pub is_counted: bool,
+    /// A notice or feedback. They take the place of the caption, where they cover no control.
+    pub notes: Html,
 }
 
-/// The ring with what belongs to it. A notice takes the place of the captions, where it covers no
-/// control.
+/// The merge table, if it is open.
+pub fn merge_table(shown: &Shown) -> Html {
+    html! { if let Some(merging) = shown.merging.clone() { <MergeTable shown={shown.clone()} {merging} /> } }
+}
+
+/// The ring and its caption.
 #[component]
 pub fn RingArea(props: &RingProps) -> Html {
     let RingProps { session, shown, .. } = props;
@@ -64,20 +69,22 @@ pub fn RingArea(props: &RingProps) -> Html {
     });
     let dispatch = use_dispatch();
     let offer = props.is_editable.then(|| lagging::caption(session, shown, &dispatch)).flatten();
-    let class = if session.selection.cutting { "stage-room is-cutting" } else { "stage-room" };
+    let class = classes!(
+        "stage-room",
+        session.selection.cutting.then_some("is-cutting"),
+        props.is_counted.then_some("is-counted"),
+        shown.report.is_some().then_some("is-brief"),
+    );
     html! {
         <section {class} aria-label={say::room::STAGE}>
-            <Notes shown={shown.clone()} />
-            if shown.merging.is_none() { { Html::clone(&entrance) } }
+            { Html::clone(&entrance) }
             <Ring ..props.clone() />
             if let Some(offer) = offer {
                 { offer }
             } else {
                 <Captions shown={shown.clone()} held={session.caption()} playing={session.player.is_playing()} {is_paced} />
             }
-            if let Some(feedback) = props.feedback.clone() { <div class="stage-feedback">{ feedback }</div> }
-            if let Some(merging) = shown.merging.clone() { <MergeTable shown={shown.clone()} {merging} /> }
-            <Notices notice={session.notice.clone()} />
+            <div class="stage-notes"><Notes shown={shown.clone()} />{ props.notes.clone() }</div>
         </section>
     }
 }

@@ -6,6 +6,7 @@ use super::dialogs::Open;
 use super::header::{FREE_PLAY, use_free_play};
 use crate::kit::fields::on_choose;
 use crate::kit::hooks::{WIDE, use_media};
+use crate::kit::pane::pane;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::platform::theme::Theme;
@@ -62,8 +63,8 @@ pub fn ToolList(props: &ToolListProps) -> Html {
         let theme = theme.clone();
         on_choose(move |name| theme.set(Theme::named(&name).unwrap_or(Theme::System)))
     };
-    html! {
-        <div class="tool-body tool-list">
+    let body = html! {
+        <>
             if !overflow.is_empty() {
                 <div class="actions">
                     { for overflow.into_iter().map(|(name, onclick)| tag::button("button", name, onclick)) }
@@ -87,6 +88,7 @@ pub fn ToolList(props: &ToolListProps) -> Html {
                     }) }
                 </select>
             </label>
-        </div>
-    }
+        </>
+    };
+    pane("tool-body tool-list", body, Html::default())
 }

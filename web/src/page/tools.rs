@@ -70,9 +70,7 @@ pub fn Tools(props: &ToolsProps) -> Html {
     let opened = opened.borrow().clone();
     // Without an open tool the others still wait, out of sight.
     let (is_open, tool) = (tool.is_some(), tool.unwrap_or(Tool::All));
-    let is_wide = matches!(tool, Tool::Log | Tool::Laboratory);
-    let class =
-        classes!("tool", is_wide.then_some("is-wide"), tool.is_full_width().then_some("is-full"));
+    let class = classes!("tool", tool.is_full_width().then_some("is-full"));
     let tabs = tool.tabs();
     let selected = tabs.iter().position(|it| *it == tool);
     let on_select = {
@@ -128,7 +126,7 @@ fn Kept(props: &KeptProps) -> Html {
     let body = match props.tool {
         Tool::All => html! {},
         Tool::Faults => html! { <faults::Faults {shown} /> },
-        Tool::Settings => settings::settings(&shown),
+        Tool::Settings => html! { <settings::Settings {shown} /> },
         Tool::Load => html! { <load::Load {shown} /> },
         Tool::Log => html! { <log::Log {shown} /> },
         Tool::Checks => html! { <findings::Checks {shown} /> },
@@ -153,5 +151,10 @@ fn Kept(props: &KeptProps) -> Html {
     };
     // Findings have nothing that could take the keyboard, and may be longer than the room.
     let tabindex = (props.tool == Tool::Checks).then_some("0");
-    html! { <div class="tool-body" hidden={!props.is_open} {tabindex}>{ body }</div> }
+    let has_footer = matches!(props.tool, Tool::Settings | Tool::Steps);
+    html! {
+        <div class="tool-room" hidden={!props.is_open}>
+            if has_footer { { body } } else { <div class="pane"><div class="pane-body tool-body" {tabindex}>{ body }</div></div> }
+        </div>
+    }
 }

@@ -6,13 +6,14 @@ use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::fields::{Field, on_choose, on_submit};
+use crate::kit::pane::pane;
 use crate::kit::tag;
 use crate::kit::text::length;
 use crate::panels::setting_fields::{Draft, grouped, is_live, use_draft};
 use crate::panels::strategy::StrategyForm;
 use crate::run::forms;
 use crate::run::session::Action;
-use crate::run::shown::Shown;
+use crate::run::shown::PanelProps;
 use crate::run::store::{Dispatch, use_dispatch};
 use crate::run::timeouts::{Misfit, misfit};
 
@@ -34,15 +35,19 @@ fn is_rare(spec: &SettingSpec) -> bool {
 }
 
 /// The settings as they are at the current moment.
-pub fn settings(shown: &Shown) -> Html {
+#[component]
+pub fn Settings(PanelProps { shown }: &PanelProps) -> Html {
+    let footer = use_memo((), |()| gloo_utils::document().create_element("div").ok());
+    let Some(footer) = Option::clone(&footer) else { return Html::default() };
     let settings = &shown.view.settings;
     let live = SETTINGS.iter().filter(|spec| spec.field.is_none());
     let props = FormProps {
         current: settings.over(&shown.run.get().script().setup),
         live: live.filter_map(|it| Some((it.name, it.current(settings)?.describe().1))).collect(),
         members: shown.view.newest().ring.members().len(),
+        footer: footer.clone(),
     };
-    html! {
+    let body = html! {
         <>
             <Form ..props />
             <details class="settings-group">
@@ -50,7 +55,8 @@ pub fn settings(shown: &Shown) -> Html {
                 <StrategyForm shown={shown.clone()} />
             </details>
         </>
-    }
+    };
+    pane("tool-body", body, Html::VRef(footer.into()))
 }
 
 /// A component, so that the fields are not rendered again at every event.
@@ -61,6 +67,8 @@ struct FormProps {
     /// The values of the settings that are no part of a setup.
     live: Vec<(&'static str, String)>,
     members: usize,
+    /// Where the main buttons go. Another form follows this one in the body of the pane.
+    footer: web_sys::Element,
 }
 
 /// What a button of the form does.
@@ -94,7 +102,7 @@ fn submit(how: Use, draft: &Draft, dispatch: &Dispatch, members: usize) -> Optio
 }
 
 #[component]
-fn Form(FormProps { current, live, members }: &FormProps) -> Html {
+fn Form(FormProps { current, live, members, footer }: &FormProps) -> Html {
     let dispatch = use_dispatch();
     let draft = use_draft("set", current.clone()).with_live(live.clone());
     let run = {
@@ -107,7 +115,7 @@ fn Form(FormProps { current, live, members }: &FormProps) -> Html {
         let is_off = how == Use::Apply && fixed.is_some();
         let onclick = (how != main && !is_off).then(|| run.reform(move |_: MouseEvent| how));
         html! {
-            <button type={if how == main { "submit" } else { "button" }} {onclick}
+            <button type={if how == main { "submit" } else { "button" }} form="settings" {onclick}
                 class={classes!("button", (how == main).then_some("is-main"))} aria-disabled={is_off.then_some("true")}>{ name }</button>
         }
     };
@@ -136,8 +144,20 @@ fn Form(FormProps { current, live, members }: &FormProps) -> Html {
             </details>
         }
     };
+    let buttons = html! {
+        <div class="actions settings-submit">
+            // The wrong field may be out of view.
+            { for draft.errors(|_| true).iter().map(|error| html! { <p class="error">{ error }</p> }) }
+            { timeout_warning(&draft).unwrap_or_default() }
+            if let Some(spec) = fixed {
+                { tag::hint(format!("“{}” needs a new run. {}", spec.label(), say::new_run::UNDO_ABOUT)) }
+            }
+            { button(APPLY, Use::Apply) }
+            { button(say::new_run::START, Use::Start) }
+        </div>
+    };
     html! {
-        <form class="form settings" {onsubmit}>
+        <form id="settings" class="form settings" {onsubmit}>
             { tag::hint(say::settings::ABOUT) }
             <div class="settings-common">
                 { for COMMON.into_iter().filter_map(SettingSpec::find).map(field) }
@@ -152,16 +172,7 @@ fn Form(FormProps { current, live, members }: &FormProps) -> Html {
                 { button(say::settings::SAME_ACTS, Use::Replay) }
                 { button(say::new_run::SAME_ACTS_NEXT_SEED, Use::NextSeed) }
             </div>
-            <div class="actions settings-submit">
-                // The wrong field may be out of view.
-                { for draft.errors(|_| true).iter().map(|error| html! { <p class="error">{ error }</p> }) }
-                { timeout_warning(&draft).unwrap_or_default() }
-                if let Some(spec) = fixed {
-                    { tag::hint(format!("“{}” needs a new run. {}", spec.label(), say::new_run::UNDO_ABOUT)) }
-                }
-                { button(APPLY, Use::Apply) }
-                { button(say::new_run::START, Use::Start) }
-            </div>
+            { create_portal(buttons, footer.clone()) }
         </form>
     }
 }

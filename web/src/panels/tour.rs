@@ -1,6 +1,7 @@
 //! The tour: what the picture shows, the question that follows, its button, and the chapters.
 
 use super::quorums;
+use crate::kit::pane::{pane, rewind};
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::parts::version;
@@ -21,11 +22,14 @@ pub struct TourProps {
     pub chapter: Chapter,
     /// Whether a step is playing.
     pub is_playing: bool,
+    /// What follows the text.
+    #[prop_or_default]
+    pub after: Html,
 }
 
 /// The text beside the ring.
 #[component]
-pub fn Tour(TourProps { shown, chapter, is_playing }: &TourProps) -> Html {
+pub fn Tour(TourProps { shown, chapter, is_playing, after }: &TourProps) -> Html {
     let dispatch = use_dispatch();
     let session = dispatch.session();
     // While an action plays, the suggestion is about its result and does not change.
@@ -33,7 +37,10 @@ pub fn Tour(TourProps { shown, chapter, is_playing }: &TourProps) -> Html {
     let inputs = (shown.run.clone(), shown.run.events_at(until), shown.focus.clone(), *chapter);
     let suggestion = use_memo(inputs, |_| session.suggestion());
     let lessons = use_memo(*chapter, |it| lessons(*it));
-    let (Some(it), Some(insight)) = (&*suggestion, session.insight()) else {
+    let (node, insight) = (use_node_ref(), session.insight());
+    let stop = (*chapter, insight.as_ref().map(|it| it.heading.clone()));
+    use_effect_with((node.clone(), stop), |(node, _)| rewind(node));
+    let (Some(it), Some(insight)) = (&*suggestion, insight) else {
         return Html::default();
     };
     let is_opening = insight == Insight::opening();
@@ -57,8 +64,15 @@ pub fn Tour(TourProps { shown, chapter, is_playing }: &TourProps) -> Html {
             </button>
         }
     };
-    html! {
-        <article class={classes!("tour", is_opening.then_some("is-opening"))}>
+    // Rendered twice, because only the style sheet knows whether they have room outside the text.
+    let exits = html! {
+        if !location::is_embedded() {
+            <nav class="tour-chapters" aria-label="Chapters">{ for Chapter::all().map(entry) }</nav>
+            { tag::button("link tour-leave", "Show all controls", leave) }
+        }
+    };
+    let body = html! {
+        <>
             <div class="tour-text" data-say="text">
                 <h2 tabindex="-1" data-focus="tour">{ &insight.heading }</h2>
                 <p>{ with_chips(shown, &insight.text) }</p>
@@ -67,13 +81,20 @@ pub fn Tour(TourProps { shown, chapter, is_playing }: &TourProps) -> Html {
                     { for insight.terms.iter().map(|(term, meaning)| html! { <p><b>{ *term }{ ": " }</b>{ with_chips(shown, meaning) }</p> }) }
                 </div>
             </div>
-            <div class="tour-next">
-                <p class="tour-question" data-say="text">{ if is_watching { "" } else { question } }</p>
-                <button type="button" class="button is-main next" data-next="" {onclick}>{ label }</button>
-            </div>
             if it.step.ends_chapter() && !is_watching { { Html::clone(&lessons) } }
-            <nav class="tour-chapters" aria-label="Chapters">{ for Chapter::all().map(entry) }</nav>
-            { tag::button("link tour-leave", "Show all controls", leave) }
+            { exits.clone() }
+            { after.clone() }
+        </>
+    };
+    let footer = html! {
+        <div class="tour-next">
+            <p class="tour-question" data-say="text">{ if is_watching { "" } else { question } }</p>
+            <button type="button" class="button is-main next" data-next="" {onclick}>{ label }</button>
+        </div>
+    };
+    html! {
+        <article ref={node} class={classes!("tour", is_opening.then_some("is-opening"), insight.has_quorums.then_some("has-drawing"))}>
+            { pane("tour-body", body, footer) }{ exits }
         </article>
     }
 }

@@ -12,6 +12,7 @@ use request::{Piece, Request, RequestProps};
 
 use crate::kit::fields::on_submit;
 use crate::kit::hooks::{find, focus_first};
+use crate::kit::pane::pane;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::panels::answer::Answer;
@@ -35,7 +36,7 @@ fn first_form(shown: &Shown) -> OperationForm {
 pub struct WriteProps {
     /// The run at the current moment.
     pub shown: Shown,
-    /// What stands below the answer.
+    /// What follows the answer under More.
     #[prop_or_default]
     pub children: Html,
     /// Buttons that share a row with Put on a phone.
@@ -53,6 +54,8 @@ pub struct Row {
     pub has_fields: bool,
     /// Whether More is open.
     pub is_open: UseStateHandle<bool>,
+    /// Gives the row and the panel of More their places.
+    pub place: Callback<(Html, Html), Html>,
 }
 
 impl Row {
@@ -195,45 +198,39 @@ pub fn Write(props: &WriteProps) -> Html {
     let (run, id, pieces) = (shown.run.clone(), *client, Piece::ALL);
     let all = RequestProps { pieces, run, client, form, value, on_value, errors, ask };
     let request = |pieces| html! { <Request {pieces} ..all.clone() /> };
-    let mut merge = merge::offer(shown, &dispatch, id, select_client);
-    let merge_in_row = merge.take_if(|_| props.row.is_some());
+    let merge = merge::offer(shown, &dispatch, id, select_client).filter(|_| !is_unread);
     let faults = props.faults.clone().unwrap_or_default();
-    let result = html! {
-        <>
-            <div class="write-result" data-empty="Results appear here.">
-                if let Some(offer) = offer {
-                    { offer }
-                } else {
-                    if has_result { <Answer shown={shown.clone()} client={id} {on_edit} /> }
-                    { merge }
-                }
-            </div>
-            <div class="write-after">{ props.children.clone() }</div>
-        </>
-    };
-    let body = match props.row.as_ref().map(|it| (it.pieces(), it.is_open.clone())) {
-        None => html! {
-            <><form class="form" onsubmit={submit}>{ request(pieces) }{ options }</form>{ faults }{ result }</>
-        },
-        Some(([first, rest], more)) => {
-            let is_open = *more;
-            html! {
-                <>
-                    <div class="action-row">
-                        <form class="form" onsubmit={submit}>{ request(first) }</form>
-                        { faults }{ merge_in_row }
-                        <button type="button" class="button" aria-expanded={is_open.to_string()} aria-controls="more-panel"
-                            onclick={move |_| more.set(!is_open)}>{ "More" }</button>
-                    </div>
-                    <div id="more-panel" class="more-panel" hidden={!is_open}>
-                        <div class="form">{ request(rest) }{ options }</div>
-                        { result }
-                    </div>
-                </>
-            }
+    let result = offer.unwrap_or_else(|| {
+        html! {
+            if has_result { <Answer shown={shown.clone()} client={id} {on_edit} /> }
+        }
+    });
+    let body = match &props.row {
+        None => {
+            let result = pane("write-result", result, merge.unwrap_or_default());
+            html! { <><form class="form" onsubmit={submit}>{ request(pieces) }{ options }</form>{ faults }{ result }</> }
+        }
+        Some(row) => {
+            let ([first, rest], more, is_open) = (row.pieces(), row.is_open.clone(), *row.is_open);
+            let actions = html! {
+                <div class="action-row">
+                    <form class="form" onsubmit={submit}>{ request(first) }</form>
+                    { faults }{ merge }
+                    <button type="button" class="button" aria-expanded={is_open.to_string()} aria-controls="more-panel"
+                        onclick={move |_| more.set(!is_open)}>{ "More" }</button>
+                </div>
+            };
+            let panel = html! {
+                <div id="more-panel" class="pane"><div class="pane-body more-panel">
+                    <div class="form">{ request(rest) }{ options }</div>
+                    <div class="write-result">{ result }</div>
+                    { props.children.clone() }
+                </div></div>
+            };
+            row.place.emit((actions, panel))
         }
     };
-    html! { <section class="write" aria-label={say::play::WRITE_AND_READ}>{ body }</section> }
+    html! { <section class={classes!("write", props.row.as_ref().map(|_| "is-row"))} aria-label={say::play::WRITE_AND_READ}>{ body }</section> }
 }
 
 /// Whether a delete would be refused. It follows its client's request in flight, so only the

@@ -1,22 +1,33 @@
-//! The view for presenting. `present.css` does everything else, so no component needs to know.
+//! The view for presenting.
 
-use gloo_utils::{document, document_element};
+use gloo_utils::{document, document_element, window};
 use js_sys::{Function, Promise, Reflect};
 use wasm_bindgen::JsCast;
 
-use crate::kit::hooks::focus_first;
+use crate::kit::hooks::{focus_first, use_window_event};
+use crate::kit::prelude::*;
 
 const ATTRIBUTE: &str = "data-presenting";
+const EVENT: &str = "dynamo:presenting";
 
 /// Whether the page shows only the stage and its caption.
 pub fn is_on() -> bool {
     document_element().has_attribute(ATTRIBUTE)
 }
 
+/// Like [`is_on`], but renders the component again when that changes.
+#[hook]
+pub fn use_presenting() -> bool {
+    let render = use_force_update();
+    use_window_event(EVENT, move |_| render.force_update());
+    is_on()
+}
+
 /// Enters or leaves the view. Where full screen is not allowed, it fills the window or the frame.
 pub fn set(on: bool) {
     let root = document_element();
     let _ = root.toggle_attribute_with_force(ATTRIBUTE, on);
+    let _ = Event::new(EVENT).map(|event| window().dispatch_event(&event));
     focus_first(if on { ".transport [title='Next step']" } else { ".present" });
     if on && document().fullscreen_enabled() {
         // web-sys drops the promise, whose rejection would be an error in the console.

@@ -117,10 +117,12 @@ pub fn TimeBar(props: &TimeBarProps) -> Html {
         current.and_then(|it| Some((it + 1, labels[..known.min(labels.len())].get(it)?.words())));
     let spoken =
         step.map(|(number, name)| format!("{said}, step {number} of {}: {name}", labels.len()));
+    let kind = if has_chart { Some("is-axis") } else { (!is_linear).then_some("is-steps") };
+    let is_tour = session.chapter().is_some() && !is_embedded();
     html! {
-        <section class={classes!("timebar", (!is_linear).then_some("is-steps"))} aria-label={say::time::TIME}>
-            <Transport playing={session.player.is_playing()} />
-            <SpeedChoice speed={session.player.speed()} />
+        <section class={classes!("timebar", kind)} aria-label={say::time::TIME}>
+            <Transport playing={session.player.is_playing()} is_first={is_tour && session.is_first_screen()} />
+            if !is_tour { <SpeedChoice speed={session.player.speed()} /> }
             <div class="scrubber" ref={scrubber}>
                 if !has_chart { <Incidents run={run.clone()} axis={axis.clone()} labels={labels.clone()} known={known.min(labelled)} {current} /> }
                 <svg class="time-track" aria-hidden="true">
@@ -133,7 +135,7 @@ pub fn TimeBar(props: &TimeBarProps) -> Html {
                     aria-valuetext={spoken.unwrap_or(said.clone())} oninput={seek}
                     onpointerdown={onpress.clone()} onpointercancel={onpress} onclick={onpointer} />
             </div>
-            if can_edit && !is_lesson && !steps.all().is_empty() && (has_chart || !is_linear) { { opener } }
+            if can_edit && !is_tour && !is_lesson && !steps.all().is_empty() && (has_chart || !is_linear) { { opener } }
             <span class="clock">{ said }</span>
         </section>
     }
@@ -162,6 +164,8 @@ fn thumb(now: Time, end: Time) -> u64 {
 #[derive(Clone, PartialEq, Properties)]
 struct TransportProps {
     playing: bool,
+    /// Whether this is the first screen, which has no earlier step.
+    is_first: bool,
 }
 
 /// Buttons for play and pause, and for one step back or forward.
@@ -184,7 +188,7 @@ fn Transport(props: &TransportProps) -> Html {
     };
     let presenter = dispatch.clone();
     html! {
-        <div class="transport" role="group" aria-label={say::time::TRANSPORT}>
+        <div class={classes!("transport", props.is_first.then_some("is-first"))} role="group" aria-label={say::time::TRANSPORT}>
             <button type="button" class="button is-main is-play" title={say::keyboard::SPACE}
                 onclick={dispatch.callback::<MouseEvent>(Action::Toggle)}>
                 { icon_html(icon) }<span>{ name }</span>

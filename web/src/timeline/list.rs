@@ -151,8 +151,8 @@ pub fn StepList(props: &StepListProps) -> Html {
         }),
     );
     html! {
-        <div class="steps">
-            <div class="steps-scroll">
+        <div class="steps pane">
+            <div class="pane-body steps-scroll">
                 <label class="hidden" for="step-title">{ "Title" }</label>
                 { title }
                 if steps.is_empty() { { tag::hint("Each put, get or fault becomes a step here. You can then caption it, or make it a question for students.") } }
@@ -160,7 +160,7 @@ pub fn StepList(props: &StepListProps) -> Html {
                 { tag::button("link steps-add", open.filter(|it| it + 1 < steps.len()).map_or("Add steps".into(), |it| format!("Add steps after step {}", it + 1)), dispatch.callback::<MouseEvent>(Action::Tool(None))) }
             </div>
             if !steps.is_empty() {
-                <div class="actions steps-foot">
+                <div class="pane-foot actions steps-foot">
                     { tag::button("link", "Edit as Markdown", props.on_markdown.clone()) }
                     if !is_embedded() { { try_it } }
                     { tag::button("button is-main", "Share", props.on_share.clone()) }

@@ -86,8 +86,11 @@ pub fn use_height(node: &NodeRef, parts: (bool, Option<usize>)) {
 
 /// The bars as they are, the ring as high as it is wide, and room for a text below it.
 fn wanted_height(embed: &HtmlElement) -> i32 {
-    let Some(stage) = find(".embed-stage:not([hidden])") else { return embed.scroll_height() };
-    let below = find(".embed > :is(.lesson, .tour)").filter(|text| {
+    let Some(stage) = find("[data-region=stage]") else { return embed.scroll_height() };
+    if let Some(text) = find("[data-region=stage] .lesson-body") {
+        return embed.scroll_height() + text.scroll_height() - text.client_height();
+    }
+    let below = find("[data-region=panel]").filter(|text| {
         text.get_bounding_client_rect().right() > stage.get_bounding_client_rect().left() + 1.0
     });
     let text = below.map_or(0, |text| TEXT - text.client_height());

@@ -16,7 +16,7 @@ use crate::run::store::use_dispatch;
 
 /// On a phone, the button is far below the result of free play.
 fn show_result() {
-    if let Some(desk) = find(".desk:has(> .modes)") {
+    if let Some(desk) = find(".controls") {
         focus_first(".desk");
         desk.set_scroll_top(0);
     }

@@ -153,10 +153,10 @@ pub fn MergeTable(MergeTableProps { shown, merging }: &MergeTableProps) -> Html 
         Some(_) => "choose a value in each row that differs",
         None => "change a choice, or put the merged value",
     };
-    let class = classes!("merge", rows.is_stacked.then_some("is-stacked"));
+    let class = classes!("merge", "pane", rows.is_stacked.then_some("is-stacked"));
     html! {
         <form id="merge-form" ref={node} {class} tabindex="-1" data-next={next} aria-label={say::merge::NAME} {onsubmit} {onkeydown}>
-            <div class="merge-scroll">
+            <div class="pane-body merge-scroll">
                 <div class="merge-head">
                     <h2 tabindex="-1" data-focus="merge" data-say="text">{ format!("{} merges {} siblings of “{}”", read.client, puts.len(), text(key.as_str())) }</h2>
                     { span("merge-tools", tools(&rows)) }
@@ -164,12 +164,12 @@ pub fn MergeTable(MergeTableProps { shown, merging }: &MergeTableProps) -> Html 
                 { content }
                 <p class="merge-note">{ span("", note.into()) }{ ancestor }</p>
             </div>
-            <div class="merge-warnings" data-say="text">{ for warnings.into_iter().map(|it| span("", it)) }</div>
+            <div class="pane-foot"><div class="merge-warnings" data-say="text">{ for warnings.into_iter().map(|it| span("", it)) }</div>
             <div class="merge-foot">
                 if let Some(error) = error.filter(|_| *was_submitted) { <p class="error" role="alert">{ error }</p> }
                 { button("button", say::merge::CANCEL.into(), send.reform(|_| Merge::Cancel)) }
                 <button type="submit" id="merge-put" class="button is-main">{ say::siblings::PUT_BACK }</button>
-            </div>
+            </div></div>
         </form>
     }
 }

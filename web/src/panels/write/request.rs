@@ -5,7 +5,7 @@ use dynamo_words as say;
 
 use super::{FormState, change};
 use crate::kit::fields::{Field, on_type, use_select};
-use crate::kit::hooks::{WIDE, find, use_media};
+use crate::kit::hooks::{find, use_media};
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::kit::text::text;
@@ -117,6 +117,8 @@ struct ClientProps {
 
 /// With more clients than this, they are chosen from a list.
 const MOST_SEGMENTS: usize = 4;
+/// Matches if the clients have room for a row of their own.
+const ROOMY: &str = "(width >= 64rem) and (height >= 42rem)";
 
 /// Who writes and reads.
 #[component]
@@ -131,7 +133,7 @@ fn Client(props: &ClientProps) -> Html {
         })
     };
     let (node, onchange) = use_select(client.to_string(), choose);
-    if use_media(WIDE) && !is_list && all.len() <= MOST_SEGMENTS {
+    if use_media(ROOMY) && !is_list && all.len() <= MOST_SEGMENTS {
         return html! {
             <div class="segments" role="radiogroup" aria-label={say::play::CLIENT}>
                 <span aria-hidden="true">{ say::play::CLIENT }</span>

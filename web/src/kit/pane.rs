@@ -1,0 +1,21 @@
+//! A body that scrolls, and shows that it does, above a footer that does not; see `pane.css`.
+
+use super::prelude::*;
+
+/// A pane whose body has this class. An empty footer takes no room.
+#[inline(never)]
+pub fn pane(class: &'static str, body: Html, footer: Html) -> Html {
+    html! {
+        <div class="pane">
+            <div class={classes!("pane-body", class)}>{ body }</div>
+            <div class="pane-foot">{ footer }</div>
+        </div>
+    }
+}
+
+/// Scrolls a text back to its heading. At high zoom it is the document that has scrolled.
+pub fn rewind(text: &NodeRef) {
+    let body =
+        text.cast::<web_sys::Element>().and_then(|it| it.query_selector(".pane-body").ok()?);
+    std::iter::successors(body, |it| it.parent_element()).for_each(|it| it.set_scroll_top(0));
+}

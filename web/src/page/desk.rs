@@ -1,0 +1,81 @@
+//! The page's text or controls: the tour, a lesson or free play.
+
+use crate::kit::pane::pane;
+use crate::kit::prelude::*;
+use crate::kit::tag;
+use crate::lesson::score::Credit;
+use crate::lesson::step::LessonStep;
+use crate::page::story::Story;
+use crate::panels::cluster::{ClusterControls, Part, is_scaling};
+use crate::panels::exercise;
+use crate::panels::modes::Modes;
+use crate::panels::totals::Totals;
+use crate::panels::tour::Tour;
+use crate::panels::write::Write;
+use crate::run::selection::Mode;
+use crate::run::session::{Action, Session};
+use crate::run::shown::Shown;
+use crate::run::store::Dispatch;
+
+/// In a compact window, the `views` and the totals follow the text or the request.
+pub fn desk(
+    session: &Session,
+    shown: &Shown,
+    dispatch: &Dispatch,
+    is_wide: bool,
+    views: Html,
+) -> Html {
+    let (is_playing, is_lesson) = (session.player.is_playing(), session.document.is_lesson());
+    let is_free = !is_lesson && session.chapter().is_none();
+    let mut totals = totals(shown).filter(|_| !is_wide);
+    // The totals lead, unless the user is working with a key.
+    let leading = totals.take_if(|_| is_free && shown.mode != Mode::Key);
+    let after = html! { <div class="desk-after" data-say="off">{ views }{ totals }</div> };
+    html! {
+        <>
+            if session.is_trial() {
+                <p class="trial">{ "Student view" }{ tag::button("button", "Back to the steps", dispatch.callback::<MouseEvent>(Action::EndTrial)) }</p>
+            }
+            if let Some(study) = session.document.study().cloned() {
+                <LessonStep results={session.results(&study)} {study} is_aside={!is_lesson} is_over={session.is_step_over()} {is_playing} credit={Credit::Private} after={after.clone()}>
+                    { exercise::controls(session, shown) }
+                </LessonStep>
+            }
+            if let Some(chapter) = session.chapter() { <Tour shown={shown.clone()} {chapter} {is_playing} after={after.clone()} /> }
+            if is_free { { controls(session, shown, is_wide, leading, after) } }
+        </>
+    }
+}
+
+pub fn totals(shown: &Shown) -> Option<Html> {
+    shown.report.clone().map(|report| html! { <Totals {report} /> })
+}
+
+fn controls(
+    session: &Session,
+    shown: &Shown,
+    is_wide: bool,
+    totals: Option<Html>,
+    after: Html,
+) -> Html {
+    let is_over = session.playhead().time >= session.document.run.horizon();
+    let title = session.document.title().filter(|_| session.document.study().is_none());
+    let mut story = title.map(|title| html! { <Story shown={shown.clone()} {title} {is_over} /> });
+    // Two rings are there to be watched, so their story comes before the form on a phone, too.
+    let leading =
+        story.take_if(|_| is_wide || shown.comparison.as_ref().is_some_and(|it| it.is_variant));
+    let cluster = |part| html! { <ClusterControls shown={shown.clone()} can_reset=true {part} /> };
+    let body = html! {
+        <>
+            <Modes mode={shown.mode} />
+            if !is_wide && is_scaling(shown) { { cluster(Part::Members) } }
+            { leading }
+            { totals }
+            <Write shown={shown.clone()} faults={(!is_wide).then(|| cluster(Part::Faults))} />
+            { story }
+            { after }
+            { cluster(if is_wide { Part::All } else { Part::Rest }) }
+        </>
+    };
+    pane(if is_wide { "controls is-column" } else { "controls is-compact" }, body, Html::default())
+}

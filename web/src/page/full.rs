@@ -1,0 +1,177 @@
+//! The page in a window of its own.
+
+use std::rc::Rc;
+
+use dynamo_words as say;
+
+use super::card::Card;
+use super::desk::{desk, totals};
+use super::dialogs::{self, Open, dialog};
+use super::header::Header;
+use super::notices::Notices;
+use super::regions::{Desk, Part, Regions, Room, Wanted};
+use super::ring::{RingArea, merge_table};
+use super::shell::{Parts, shell};
+use super::tools::{self, Tools};
+use crate::adapters::back::use_back_button;
+use crate::adapters::{files, reload};
+use crate::kit::hooks::{WIDE, find, use_media, use_readable, use_window_event};
+use crate::kit::pane::pane;
+use crate::kit::prelude::*;
+use crate::lesson::feedback::feedback;
+use crate::lesson::score::use_stored_results;
+use crate::platform::presentation::use_presenting;
+use crate::platform::{skip, theme};
+use crate::run::session::Session;
+use crate::run::shown::Shown;
+use crate::run::store::use_dispatch;
+use crate::run::tab::Tab;
+use crate::run::tool::Tool;
+use crate::timeline::bar::TimeBar;
+use crate::timeline::health::HealthPanel;
+use crate::views::Views;
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct PageProps {
+    pub session: Rc<Session>,
+    pub shown: Shown,
+    pub open: UseStateHandle<Option<Open>>,
+}
+
+/// The header, the text or the controls, the ring, the time bar, and whatever was opened.
+#[component]
+pub fn Page(props: &PageProps) -> Html {
+    let PageProps { session, shown, open } = props;
+    let theme = theme::use_theme();
+    use_stored_results(session);
+    // What was typed and not applied stays while the dialog is closed.
+    let draft = reload::use_draft();
+    let is_held_over = files::use_dropped_files();
+    // A new callback would render its receivers again in every frame.
+    let dispatch = use_dispatch();
+    let on_open = use_callback((open.setter(), dispatch.clone()), |what, (open, dispatch)| {
+        dialogs::show(what, open, dispatch);
+    });
+    let has_panel = session.selection.tool.is_some_and(|it| !it.is_full_width());
+    let open_parts = [shown.why.is_some(), shown.pick.is_some(), has_panel];
+    use_window_event("popstate", {
+        let open = open.setter();
+        move |_| open.set(None)
+    });
+    use_back_button(open_parts.into_iter().filter(|it| *it).count(), &dispatch);
+
+    let room = match (use_presenting(), use_media(WIDE)) {
+        (true, _) => Room::Presenting,
+        (false, true) => Room::Wide,
+        (false, false) => Room::Compact,
+    };
+    let wanted = wanted(session, shown, room);
+    let (Wanted { view, tool, is_staged, .. }, is_wide) = (wanted, room != Room::Compact);
+    let regions = Regions::of(wanted, shown, room);
+    // On a phone the user has scrolled down to the views, which then leave the panel.
+    use_effect_with(is_staged, |is_staged| {
+        find(".desk .pane-body").filter(|_| *is_staged).inspect(|it| it.set_scroll_top(0));
+    });
+    let readable = use_readable_state(session, shown);
+    let mut views = view.zip(readable).map(|(view, shown)| {
+        html! { <Views totals={totals(&shown).filter(|_| is_wide)} {shown} {view} {is_staged} /> }
+    });
+    let views_in_desk = views.take_if(|_| !is_wide && !is_staged).unwrap_or_default();
+    let totals = totals(shown).filter(|_| wanted.has_totals && view.is_none());
+
+    let is_free = wanted.desk == Some(Desk::Controls);
+    let title = session.document.title().filter(|_| is_free && room == Room::Presenting);
+    // The feedback hides the captions, so it waits for a pause, unless traffic runs without end.
+    let is_paused = !session.player.is_playing() || session.is_live();
+    let feedback =
+        (session.document.is_lesson() && is_paused).then(|| feedback(session, &dispatch));
+    let mut notes = Some(html! { <>{ feedback }<Notices notice={session.notice.clone()} /></> });
+    let below_ring = notes.take_if(|_| regions.stage == Part::Ring).unwrap_or_default();
+    // The Load view has the same counts as the middle of the ring.
+    let is_counted = room == Room::Wide && view == Some(Tab::Load);
+    let parts = Parts {
+        header: html! {
+            <>
+                <Header skips={skips(&regions, wanted)} can_undo={session.can_undo()} can_redo={session.can_redo()} {is_free}
+                    is_tour={session.chapter().is_some()} is_own={session.is_own()} {tool} on_open={on_open.clone()} />
+                if let Some(title) = title { <h2 class="present-title">{ title }</h2> }
+            </>
+        },
+        desk: desk(session, shown, &dispatch, is_wide, views_in_desk),
+        ring: html! {
+            if !wanted.is_text_only { <RingArea session={session.clone()} shown={shown.clone()} {is_counted} notes={below_ring} /> }
+        },
+        merge: merge_table(shown),
+        notice: notes.unwrap_or_default(),
+        views: views.or(totals.map(|it| pane("", it, Html::default()))).unwrap_or_default(),
+        chart: shown
+            .report
+            .clone()
+            .map(|report| html! { <HealthPanel {report} now={session.playhead().time} /> }),
+        tools: html! { <Tools {tool} {is_staged} shown={shown.clone()} now={tools::now(session)} {theme} {on_open} /> },
+        card: html! { if wanted.has_card { <Card shown={shown.clone()} {tool} /> } },
+        time: html! {
+            if regions.is_timed() { <TimeBar session={session.clone()} chart_end={shown.report.as_ref().map(|it| it.end)} /> }
+        },
+        overlays: html! {
+            <>
+                if is_held_over { <p class="drop-here">{ say::file::DROP_HERE }</p> }
+                { dialog(session, open, draft, &dispatch) }
+            </>
+        },
+        ..Parts::default()
+    };
+    shell(&regions, parts, Classes::new(), NodeRef::default())
+}
+
+fn wanted(session: &Session, shown: &Shown, room: Room) -> Wanted {
+    let (selection, desk) = (&session.selection, Desk::of(session));
+    let (tool, is_chosen) = (selection.tool, selection.view.is_some());
+    let is_enlarged = selection.enlarged.unwrap_or(shown.step_view.takes_stage);
+    // These keep to the essentials, unless they select a view.
+    let is_minimal = desk == Desk::Tour
+        || desk != Desk::Controls && session.document.study().is_some_and(|study| study.step == 0)
+        || room == Room::Presenting && !is_enlarged;
+    // A tool takes the place of the views, but the list of steps shows a step's own view.
+    let has_place = tool.is_none() || tool == Some(Tool::Steps) && room == Room::Wide && is_chosen;
+    let is_text_only = session.is_text_only();
+    let has_view =
+        (is_chosen || !is_minimal) && has_place && shown.comparison.is_none() && !is_text_only;
+    Wanted {
+        desk: Some(desk),
+        is_text_only,
+        view: has_view.then(|| shown.tab(selection.view)),
+        has_totals: shown.report.is_some() && tool.is_none() && room == Room::Wide,
+        is_staged: match has_view {
+            true => is_enlarged,
+            false => tool.is_some_and(Tool::can_take_stage) && selection.enlarged == Some(true),
+        },
+        tool,
+        has_card: shown.why.is_some() || shown.pick.is_some(),
+        more: None,
+    }
+}
+
+/// With hundreds of messages in flight, a view would change faster than anyone can read it.
+#[hook]
+fn use_readable_state(session: &Session, shown: &Shown) -> Option<Shown> {
+    let is_busy =
+        session.is_fast() || session.player.is_playing() && dynamo_scene::is_crowd(&shown.view);
+    let readable = use_readable(vec![shown.clone()], is_busy).pop();
+    readable.map(|it| match it.mode == shown.mode {
+        // The totals must agree with the chart, which changes seldom enough.
+        true => Shown { report: shown.report.clone(), ..it },
+        false => shown.clone(),
+    })
+}
+
+fn skips(regions: &Regions, wanted: Wanted) -> Vec<skip::Target> {
+    let mut skips = vec![skip::CONTENT];
+    if regions.is_timed() {
+        skips.extend((regions.panel == Some(Part::Desk(Desk::Controls))).then_some(skip::FAULTS));
+        skips.push(skip::RING);
+        skips.extend(wanted.view.filter(|_| !wanted.has_card).map(|_| skip::VIEWS));
+        skips.push(skip::TIME);
+    }
+    skips
+}

@@ -1,0 +1,186 @@
+//! What is in each region of the window. A region holds one part, so two parts cannot overlap.
+//! `shell.css` decides where the regions go.
+
+use dynamo_scene::Pick;
+
+use crate::run::session::Session;
+use crate::run::shown::Shown;
+use crate::run::tab::Tab;
+use crate::run::tool::Tool;
+
+/// Something that fills a region.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Part {
+    Desk(Desk),
+    /// The ring and its caption. In an embed, a view may share their region.
+    Ring,
+    /// The same with room for only the caption.
+    Caption,
+    Merge,
+    /// The live views, or the totals of the traffic.
+    Views,
+    Tool(Tool),
+    Card,
+    /// The controls of an embed that are not in its row of actions.
+    More,
+}
+
+/// The text or the controls with which the user works.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Desk {
+    Controls,
+    Tour,
+    Lesson,
+    /// A step of a lesson whose prediction is unanswered.
+    Question,
+}
+
+impl Desk {
+    pub fn of(session: &Session) -> Desk {
+        let Some(study) = session.document.study().filter(|_| session.document.is_lesson()) else {
+            return if session.chapter().is_some() { Desk::Tour } else { Desk::Controls };
+        };
+        let asks = study.lesson.steps.get(study.step).is_some_and(|it| !it.prediction.is_empty());
+        let is_open = asks && study.prediction.is_none() && !session.player.is_playing();
+        if is_open { Desk::Question } else { Desk::Lesson }
+    }
+}
+
+/// How many regions there is room for.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Room {
+    /// A panel, the stage and a side.
+    Wide,
+    /// A panel and the stage.
+    Compact,
+    /// The stage and a view.
+    Presenting,
+}
+
+/// What the page or an embed has to show.
+#[derive(Clone, Copy)]
+pub struct Wanted {
+    pub desk: Option<Desk>,
+    /// Whether the desk needs the whole window.
+    pub is_text_only: bool,
+    pub view: Option<Tab>,
+    pub has_totals: bool,
+    /// Whether the view or the tool is enlarged.
+    pub is_staged: bool,
+    pub tool: Option<Tool>,
+    pub has_card: bool,
+    /// `None` on the page.
+    pub more: Option<More>,
+}
+
+/// The state of an embed's More.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum More {
+    Closed,
+    BesideRing,
+    InPlaceOfRing,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Regions {
+    pub stage: Part,
+    /// A strip below the stage.
+    pub inset: Option<Part>,
+    pub panel: Option<Part>,
+    pub side: Option<Part>,
+    /// Below the side.
+    pub detail: Option<Part>,
+}
+
+impl Regions {
+    pub fn of(wanted: Wanted, shown: &Shown, room: Room) -> Regions {
+        let only = |stage| Regions { stage, inset: None, panel: None, side: None, detail: None };
+        let (desk, tool) = (wanted.desk.map(Part::Desk), wanted.tool.map(Part::Tool));
+        let text = desk.filter(|_| wanted.desk != Some(Desk::Controls));
+        let (views, card) =
+            (wanted.view.map(|_| Part::Views), wanted.has_card.then_some(Part::Card));
+        let is_message = shown.why.is_none() && matches!(shown.pick, Some(Pick::Message(_)));
+        let (is_wide, is_embed) = (room == Room::Wide, wanted.more.is_some());
+
+        // The laboratory makes room for the ring while a card explains one of its runs.
+        let covers = |tool: &Tool| {
+            let is_menu = *tool == Tool::All && !is_wide && !is_embed;
+            tool.is_gallery()
+                || card.is_none() && (tool.is_full_width() || is_menu)
+                || wanted.is_text_only && !is_wide
+        };
+        if let Some(tool) = wanted.tool.filter(covers) {
+            return only(Part::Tool(tool));
+        }
+        if let Some(desk) = desk.filter(|_| wanted.is_text_only) {
+            return Regions { side: tool, ..only(desk) };
+        }
+        if shown.merging.is_some() {
+            let side = card.or(tool).or(views.filter(|_| text.is_none() && !wanted.is_staged));
+            let merge = only(Part::Merge);
+            return if is_wide { Regions { panel: text, side, ..merge } } else { merge };
+        }
+
+        let ring = Regions { panel: desk, ..only(Part::Ring) };
+        let staged = views.or(tool).filter(|_| wanted.is_staged);
+        let tool = tool.filter(|_| tool != staged);
+        match (room, wanted.more) {
+            (Room::Presenting, _) => {
+                Regions { panel: text, side: views, detail: card.filter(|_| is_message), ..ring }
+            }
+            (_, Some(More::InPlaceOfRing)) => only(Part::More),
+            (_, Some(more)) => {
+                let opened = (more == More::BesideRing).then_some(Part::More).or(card).or(tool);
+                match is_wide || desk.is_none() {
+                    true => Regions { side: opened, ..ring },
+                    false => Regions { panel: opened.or(desk), ..ring },
+                }
+            }
+            (Room::Wide, None) => {
+                // The list of steps takes the place of the controls.
+                let is_list = wanted.tool == Some(Tool::Steps);
+                let (panel, tool) = if is_list { (tool, None) } else { (desk, tool) };
+                if let Some(stage) = staged {
+                    return Regions { stage, panel, side: Some(Part::Ring), detail: card, ..ring };
+                }
+                let side = tool.or(views).or(wanted.has_totals.then_some(Part::Views));
+                // An explanation has the whole column, unless the diagram numbers its messages.
+                let explains =
+                    shown.why.is_some() && tool.is_none() && wanted.view != Some(Tab::Messages);
+                match side.is_none() || shown.report.is_some() || explains {
+                    true => Regions { panel, side: card.or(side), ..ring },
+                    false => Regions { panel, side, detail: card, ..ring },
+                }
+            }
+            (Room::Compact, None) => match staged {
+                Some(stage) => {
+                    let is_diagram = matches!(wanted.view, Some(Tab::Messages | Tab::Merkle));
+                    let is_tight = is_diagram || shown.report.is_some();
+                    let inset = Some(if is_tight { Part::Caption } else { Part::Ring });
+                    Regions { stage, inset, panel: card.or(views.and(desk)), ..ring }
+                }
+                // The card of a message leaves the diagram in which it was selected.
+                None if is_message && wanted.view == Some(Tab::Messages) => {
+                    Regions { stage: Part::Card, ..ring }
+                }
+                None => Regions { panel: card.or(tool).or(desk), ..ring },
+            },
+        }
+    }
+
+    /// The name of the region whose part matches.
+    pub fn find(&self, matches: fn(Part) -> bool) -> Option<&'static str> {
+        let parts = [Some(self.stage), self.inset, self.panel, self.side, self.detail];
+        let index = parts.iter().position(|part| part.is_some_and(matches))?;
+        Some(["stage", "inset", "panel", "side", "detail"][index])
+    }
+
+    /// Whether anything depends on the simulation time, so that the time bar is needed.
+    pub fn is_timed(&self) -> bool {
+        match self.stage {
+            Part::Desk(_) => false,
+            Part::Tool(_) | Part::Merge => self.inset.or(self.panel).or(self.side).is_some(),
+            _ => true,
+        }
+    }
+}
