@@ -59,7 +59,7 @@ const VERBS: &[Verb] = &[
     Verb {
         name: "lint",
         args: "[--from STEP] [STEP ...]",
-        help: "Check formatting, Clippy warnings, rustdoc, crate layers, licences and JavaScript.",
+        help: "Check formatting, Clippy warnings, rustdoc, crate layers, licences, JavaScript and CSS.",
         run: test::lint,
     },
     Verb {
@@ -78,7 +78,7 @@ const VERBS: &[Verb] = &[
         name: "bench",
         args: "[engines] [scale] [native] [check] [page] [lab] [--baseline DIST] [--rounds N] [--measure NAME]",
         help: "Benchmark the engine, a long run, the page and the laboratory; fails if one is over \
-               budget.\n      The page is compared with commit fc42db3, built from git unless --baseline \
+               budget.\n      The page is compared with commit 2c5835c, built from git unless --baseline \
                names a build.",
         run: bench::run,
     },

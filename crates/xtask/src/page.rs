@@ -11,8 +11,8 @@ use crate::shell::{self, capture, cargo_home, command, command_with, root};
 use crate::tools::{self, Tool};
 use crate::{Outcome, browser, progress};
 
-/// The budget for the uncompressed Wasm module, in bytes.
-const MODULE_BUDGET: u64 = 4_400_000;
+/// The budget for the download before the page responds, with gzip, in bytes.
+const DOWNLOAD_BUDGET: u64 = 2_010_000;
 
 /// The verb `serve`.
 pub fn serve(args: &[String]) -> Outcome {
@@ -46,8 +46,11 @@ fn compile_ahead() {
 pub fn dist(_: &[String]) -> Outcome {
     let module = build()?;
     println!("{}", root().join("dist").display());
-    println!("Wasm module: {module} bytes uncompressed (budget: {MODULE_BUDGET})");
-    println!("Download before the page responds: {} bytes with gzip", weigh()?);
+    println!("Wasm module: {module} bytes uncompressed");
+    println!(
+        "Download before the page responds: {} bytes with gzip (budget: {DOWNLOAD_BUDGET})",
+        weigh()?
+    );
     Ok(())
 }
 
@@ -121,15 +124,16 @@ fn stops_at_duplicate_keys(profile: &str) -> Outcome<bool> {
     Ok(String::from_utf8_lossy(&module).contains("duplicate key detected"))
 }
 
-/// The page in `dist/` survives a duplicate key, and a module of this size is within budget.
-pub fn check_release(module: u64) -> Outcome {
+/// The page in `dist/` survives a duplicate key, and its download is within budget.
+pub fn check_release() -> Outcome {
     if stops_at_duplicate_keys("page")? {
         return Err("Disable Yew's debug assertions: they would stop the released page.".into());
     }
-    match module <= MODULE_BUDGET {
+    let download = weigh()?;
+    match download <= DOWNLOAD_BUDGET {
         true => Ok(()),
         false => {
-            Err(format!("The Wasm module is {module} bytes, over the budget of {MODULE_BUDGET}."))
+            Err(format!("The download is {download} bytes, over the budget of {DOWNLOAD_BUDGET}."))
         }
     }
 }

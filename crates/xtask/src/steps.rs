@@ -7,7 +7,7 @@ use std::env;
 use std::process::Command;
 
 use crate::report::{self, Report};
-use crate::shell::{capture, command, root};
+use crate::shell::{capture, command, command_with, root};
 use crate::test::{Effort, Step};
 use crate::tools::{self, Tool};
 use crate::{Outcome, browser, page, rustc_wrapper};
@@ -26,6 +26,7 @@ pub const LINT: &[Step] = &[
     Step { name: "layers", needs: None, run: |_| layers::check().into() },
     Step { name: "foreign", needs: None, run: |_| foreign::check().into() },
     Step { name: "javascript", needs: None, run: |_| javascript::check().into() },
+    Step { name: "styles", needs: None, run: |_| styles().into() },
     Step { name: "deny", needs: None, run: |_| deny().into() },
     Step { name: "notices", needs: None, run: |_| crate::licenses::check().into() },
     Step { name: "clippy", needs: None, run: |_| clippy().into() },
@@ -42,7 +43,11 @@ pub const TEST: &[Step] = &[
     Step { name: "model", needs: None, run: model },
     Step { name: "semver", needs: None, run: |_| semver::check().into() },
     Step { name: "dask", needs: None, run: |_| dask::check().into() },
-    Step { name: "dist", needs: None, run: |_| page::build().and_then(page::check_release).into() },
+    Step {
+        name: "dist",
+        needs: None,
+        run: |_| page::build().and_then(|_| page::check_release()).into(),
+    },
     Step { name: "dev", needs: None, run: |_| page::build_for_tests().into() },
     Step { name: "smoke", needs: Some("dev"), run: |_| chromium::smoke() },
     Step { name: "remaining", needs: Some("dist"), run: |_| chromium::remaining() },
@@ -77,6 +82,11 @@ fn cargo(args: &str) -> Outcome {
 
 fn quiet(command: &mut Command) -> Outcome {
     capture(command)?.ok().map(drop)
+}
+
+fn styles() -> Outcome {
+    tools::ensure(&[Tool::NodePackages])?;
+    quiet(command_with("stylelint", &[root().join("node_modules/.bin")]).arg("web/styles/*.css"))
 }
 
 fn deny() -> Outcome {
