@@ -4,26 +4,15 @@ import assert from "node:assert/strict";
 import { eventually, expect } from "./expect.mjs";
 import { hostJourney, journey } from "./journey.mjs";
 import { button, text } from "./page.mjs";
-import { hosted, json, sample } from "./released.mjs";
-import { BASE, begun } from "./support.mjs";
+import { hosted, json, reloadInto, sample } from "./released.mjs";
+import { BASE } from "./support.mjs";
 
 const commands = (script) => script.match(/^at .*/gm);
 const [FIRST, SECOND] = json("fc42db3/narrated-steps.json");
 
 journey("tabs of fc42db3 keep their chapter, comparison and merge table when they reload into this version", { hash: "#free" }, async ({ page, origin }) => {
   async function reload(name) {
-    const { hash, local, session } = json(`fc42db3/browser/${name}.json`);
-    // Only a page that is visited again restores its tab, so the storage is replaced between two visits.
-    await page.goto(`${origin}${BASE}${hash}`);
-    await begun(page);
-    await page.goto(`${origin}${BASE}licenses.txt`);
-    await page.evaluate(([local, session]) => {
-      sessionStorage.clear();
-      Object.assign(sessionStorage, session);
-      Object.assign(localStorage, local);
-    }, [local, session]);
-    await page.goBack();
-    await begun(page);
+    const session = await reloadInto(page, origin, `fc42db3/browser/${name}.json`);
     assert.deepEqual(commands(await text(page)), commands(session["dynamo.run"]));
   }
 

@@ -4,11 +4,28 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { unzipSync } from "fflate";
 import { FAST, fixFrames } from "./frame-clock.mjs";
-import { DIST, openTab, serveText } from "./support.mjs";
+import { BASE, DIST, begun, openTab, serveText } from "./support.mjs";
 
 export const sample = (path) => readFileSync(new URL(`../released/${path}`, import.meta.url), "utf8");
 export const lines = (path) => sample(path).trimEnd().split("\n");
 export const json = (path) => JSON.parse(sample(path));
+
+// Continues a tab that a release has left in this state, and returns that tab's session storage.
+export async function reloadInto(page, origin, path) {
+  const { hash, local, session } = json(path);
+  // Only a page that is visited again restores its tab, so the storage is replaced between two visits.
+  await page.goto(`${origin}${BASE}${hash}`);
+  await begun(page);
+  await page.goto(`${origin}${BASE}licenses.txt`);
+  await page.evaluate(([local, session]) => {
+    sessionStorage.clear();
+    Object.assign(sessionStorage, session);
+    Object.assign(localStorage, local);
+  }, [local, session]);
+  await page.goBack();
+  await begun(page);
+  return session;
+}
 
 // Every field of a value with its type, such as `.open[]: string`.
 export function fields(value, path = "") {

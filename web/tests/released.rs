@@ -265,3 +265,29 @@ fn links_of_fc42db3_keep_their_mode_view_and_comparison() {
         ]
     );
 }
+
+/// Their scripts hold the questions in comments, and their lessons use `goal result` and `until TIME`.
+#[test]
+fn lessons_of_2c5835c_keep_their_questions_and_solutions() {
+    for line in sample("../2c5835c/lesson-links.txt").lines() {
+        let (name, hash) = line.split_once(' ').expect("a name and a link");
+        let script = sample(&format!("../2c5835c/saved/{name}.txt"));
+        let text = sample(&format!("../2c5835c/lessons/{name}.md"));
+        let (list, lesson) = (file(&script), follow(hash));
+        assert_shows(&list, &script);
+        assert_eq!((&lesson.text(), dynamo_lessons::unsolved(&text)), (&text, None));
+        let steps = |page: &Session| {
+            let study = page.document.study().expect("a lesson");
+            let stops = study.lesson.steps.iter().map(|it| (it.stop(), it.prediction.len()));
+            (stops.collect::<Vec<_>>(), study.tasks.len())
+        };
+        assert_eq!(steps(&lesson).1, 1, "{name} has one exercise");
+        for list in [list, lesson.with_list(&text).expect("the list of steps shows it")] {
+            let trial = list.trial().expect("it is ready for students");
+            assert_eq!(steps(&trial), steps(&lesson), "{name}");
+            for (_, part) in script.lines().filter_map(|it| it.split_once("] ")) {
+                assert!(part.starts_with("result ") || trial.text().contains(part), "{part}");
+            }
+        }
+    }
+}
