@@ -179,7 +179,14 @@ fn warn_about_unused_defaults(text: &str, script: &Script) {
 
 /// The branch of this name, or the run that was shown when the file was saved.
 fn choose(text: &str, branch: Option<&str>) -> Outcome<Saved> {
-    let saved: Saved = text.parse().map_err(|error: ParseError| error.to_string())?;
+    let saved: Saved = text.parse().map_err(|error: ParseError| {
+        let is_fence = |line: &str| line.trim_start().starts_with(['`', '~']) && line.contains("dynamo");
+        match text.split(['\n', '\r']).any(is_fence) {
+            true => "this is a lesson, not a script. To open it, drop the file onto the Dynamo \
+                     Playground page. To run its script here, save its first `dynamo` block as a file.".into(),
+            false => error.to_string(),
+        }
+    })?;
     warn_about_unused_defaults(text, &saved.script());
     let Some(name) = branch else { return Ok(saved) };
     let place = saved.tree.named(name).ok_or_else(|| {

@@ -42,6 +42,13 @@ fn a_committed_transcript_plays_as_it_stands_and_holds() {
 }
 
 #[test]
+fn a_lesson_is_recognized_and_sent_to_the_page() {
+    let (code, _, error) =
+        dynamo(&["check", &repository("crates/dynamo-lessons/lessons/gossip.md")], "");
+    assert!(code == 2 && error.contains("is a lesson") && error.contains("page"), "{error}");
+}
+
+#[test]
 fn standard_input_is_a_run_and_json_says_what_holds() {
     let (code, said, _) = dynamo(&["run", "-", "--json"], HOLDS);
     let said: Value = serde_json::from_str(&said).expect("JSON");
