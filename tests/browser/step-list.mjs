@@ -38,20 +38,24 @@ export async function teach(page, stage = async () => {}) {
   await stage("prediction");
   await open(/stale get/);
   await list(page).getByRole("radio", { name: "Do it themselves" }).check();
-  await field(page, "Task").fill("Make c2 read the basket without tea.");
-  await field(page, "Hint").fill("Which replica does not have B yet?");
+  await field(page, "Task").fill("Read the basket without tea.");
+  await field(page, "Tip").fill("Which replica does not have B yet?");
+  await list(page).locator(".attempts[aria-busy=false]").waitFor();
   await stage("exercise");
 }
 
 // Plays that lesson as a student, until its goal is reached.
 export async function solve(page) {
-  while (!await page.getByText("Make c2 read the basket without tea.").isVisible()) {
+  while (!await page.getByText("Read the basket without tea.").isVisible()) {
     const option = page.getByRole("button", { name: /No, two replicas/ });
     if (await option.count() > 0) await option.click();
     await button(page, "See what happens").click();
     await button(page, "Next").click();
     await rendered(page);
   }
-  await pressOnRing(page, "Get through n3");
+  // The teacher has read as c2.
+  await page.getByLabel("Client", { exact: true }).selectOption("c1");
+  await page.getByLabel("Send to", { exact: true }).selectOption("n3");
+  await button(page, "Get").click();
   await page.getByText("Goal reached.").waitFor();
 }

@@ -14,15 +14,19 @@ const labels = (page) => list(page).locator(".step-label");
 journey("clicks become a lesson that a student solves in an iframe", FREE, async (visit) => {
   const { page } = visit;
   await teach(page);
-  await expect(field(page, "Solved when").locator(":checked")).toHaveText("c2 gets a stale read");
-  await expect(list(page).getByRole("status")).toHaveText("Your clicks solve it, and waiting does not.");
+  const verdicts = list(page).getByRole("table", { name: "Trial attempts" }).getByRole("row");
+  await expect(field(page, "A client gets a stale read")).toBeChecked();
+  for (const [who, verdict] of [["only c2", "does not"], ["any client", "solves it"]]) {
+    await list(page).getByRole("combobox", { name: /stale read/ }).selectOption(who);
+    await expect(verdicts).toHaveText([/Your clicks.*solves it/, /Only waiting.*does not/, new RegExp(`By c1.*${verdict}`)]);
+  }
   await clean(page, "the list", { part: ".tool" });
 
   await button(page, "Try as a student").click();
   await solve(page);
   await button(page, "Back to the steps").click();
   await page.reload();
-  await expect(field(page, "Task")).toHaveValue("Make c2 read the basket without tea.");
+  await expect(field(page, "Task")).toHaveValue("Read the basket without tea.");
 
   await button(list(page), "Share").click();
   await expect(page.getByRole("dialog").getByRole("button", { name: /SCORM/ })).toBeEnabled();
@@ -40,6 +44,12 @@ journey("Markdown returns to the list if that can show it, and an unfinished les
   await button(list(page), "Share").click();
   await page.getByRole("dialog").getByText("Step 1: Enter the task.").first().waitFor();
   await page.keyboard.press("Escape");
+  const long = "Why? ".repeat(69) + "Tell!";
+  await field(page, "Task").fill(long);
+  await list(page).getByRole("radio", { name: "Do it themselves" }).focus();
+  for (const key of ["Left", "Left", "Right", "Right"]) await page.keyboard.press(`Arrow${key}`);
+  await expect(field(page, "Task")).toHaveValue(long);
+  await expect(field(page, "Task")).toHaveAccessibleDescription("350 of 1000 characters");
   await field(page, "Task").fill("Write.");
 
   const source = page.locator("#run-text-area");

@@ -9,9 +9,12 @@ use dynamo_sim::{Command, EventId, Moment, Run, Script, Time};
 use crate::markdown::blocks;
 use crate::request::Request;
 use crate::requirement::{Condition, Requirement, Rules, contains};
-use crate::results::Span;
+use crate::results::{Found, Span};
 use crate::syntax::{GOAL, node_named};
 use crate::{Act, Block, Event, Goal, Step, Target};
+
+/// A script without `until` also ends this long after its last command.
+const PATIENCE: Duration = Duration::seconds(10);
 
 impl Step {
     /// The language of the code block that lists the requirements of a step's goal.
@@ -31,7 +34,7 @@ impl Step {
         audit: Option<&Audit>,
     ) -> Option<Moment> {
         let (goal, rules) = self.exercise(run)?;
-        let results = results(&rules, &Span::new(run, goal.from, until, audit));
+        let results = results(&rules, &Span::new(run, &goal.solution, goal.from, until, audit));
         let mut attempts = attempts(goal, &rules, &results, run, until);
         attempts.find(|it| it.unmet(&rules, &results, |_| true).is_none()).map(|it| it.at)
     }
@@ -46,7 +49,7 @@ impl Step {
     #[doc(hidden)]
     pub fn feedback_with(&self, run: &Run, until: Moment, audit: Option<&Audit>) -> Vec<Block> {
         let Some((goal, rules)) = self.exercise(run) else { return Vec::new() };
-        let span = Span::new(run, goal.from, until, audit);
+        let span = Span::new(run, &goal.solution, goal.from, until, audit);
         let results = results(&rules, &span);
         let now = Attempt { run, from: goal.from, at: until, event: None };
         // No later action makes up for a forbidden one, so it is reported at once.
@@ -59,25 +62,21 @@ impl Step {
         let awaited = now.unmet(&rules, &results, |it| {
             goal.target == Target::RESULT && matches!(it.condition, Condition::Result(_))
         });
-        let mut text = match (unmet, rules.missing, awaited) {
+        let text = match (unmet, rules.missing, awaited) {
             (Some(requirement), ..) | (_, None, Some(requirement)) => requirement.feedback(&span),
             (_, Some(text), _) => text.into(),
             _ => missing(&goal.target),
         };
-        if forbidden.is_none() && self.is_judged_later(run, until) {
-            text += " This goal is judged only at the end of the run, so play on to the end.";
-        }
         blocks(&text).into_iter().map(|(_, block)| block).collect()
     }
 
-    /// Whether this step has a check as its goal, and the run goes on after `now`.
+    /// Until when waiting can complete an attempt whose last action is at this time.
     #[doc(hidden)]
-    pub fn is_judged_later(&self, run: &Run, now: Moment) -> bool {
-        let is_check = |it: &Target| matches!(it, Target::Check(..));
-        now.time < run.script().horizon()
-            && self.exercise(run).is_some_and(|(goal, rules)| {
-                is_check(&goal.target) || rules.alternatives.iter().any(is_check)
-            })
+    pub fn deadline(&self, run: &Run, last: Time) -> Moment {
+        // A check is judged at the end of the script.
+        let is_check = matches!(&self.act, Act::Goal(Goal { target: Target::Check(..), .. }));
+        let patience = if is_check { Duration::ZERO } else { PATIENCE };
+        Moment::end_of(run.script().horizon().max(last + patience))
     }
 
     /// Whether this step's solution reaches its goal if it begins no earlier than `time`.
@@ -129,20 +128,33 @@ fn missing(target: &Target) -> String {
     }
 }
 
-/// For each requirement, the events of its result. Other requirements have none.
-fn results(rules: &Rules, span: &Span) -> Vec<Vec<EventId>> {
-    let events = |requirement: &Requirement| match &requirement.condition {
-        Condition::Result(wanted) => span.events(wanted),
-        _ => Vec::new(),
-    };
-    rules.requirements.iter().map(events).collect()
+/// For each `result` line, its results. Other requirements have none.
+fn results(rules: &Rules, span: &Span) -> Vec<Vec<Found>> {
+    let mut all: Vec<Vec<Found>> = Vec::new();
+    for requirement in &rules.requirements {
+        let is_due = |found: &Found| {
+            rules.requirements.iter().zip(&all).all(|(above, results)| match &above.condition {
+                Condition::Result(it) => {
+                    it.holds(results, found.event.0 as usize + 1) != above.is_negated
+                }
+                _ => true,
+            })
+        };
+        let mut found = Vec::new();
+        if let Condition::Result(wanted) = &requirement.condition {
+            found = span.results(wanted);
+            found.retain(|it| !wanted.follows || is_due(it));
+        }
+        all.push(found);
+    }
+    all
 }
 
 /// Each point up to `until` at which the goal's target or an alternative is reached, in order.
 fn attempts<'a>(
     goal: &'a Goal,
     rules: &'a Rules,
-    results: &'a [Vec<EventId>],
+    results: &'a [Vec<Found>],
     run: &'a Run,
     until: Moment,
 ) -> impl Iterator<Item = Attempt<'a>> {
@@ -155,7 +167,11 @@ fn attempts<'a>(
         let next = targets().filter_map(|target| match target {
             _ if *target == Target::RESULT => {
                 let wanted = rules.requirements.iter().zip(results).filter(|it| !it.0.is_negated);
-                wanted.filter_map(|(_, ids)| ids.iter().copied().find(|id| Some(*id) > last)).min()
+                wanted
+                    .filter_map(|(_, found)| {
+                        found.iter().map(|it| it.event).find(|id| Some(*id) > last)
+                    })
+                    .min()
             }
             Target::Event(event) => event.first(trace, count),
             Target::Check(..) => None,
@@ -184,14 +200,14 @@ impl Attempt<'_> {
     fn unmet<'a, 'b>(
         &self,
         rules: &'a Rules<'b>,
-        results: &[Vec<EventId>],
+        results: &[Vec<Found>],
         select: impl Fn(&Requirement) -> bool,
     ) -> Option<&'a Requirement<'b>> {
         let mut selected = rules.requirements.iter().zip(results).filter(|it| select(it.0));
         selected.find(|(it, ids)| self.holds(&it.condition, ids) == it.is_negated).map(|it| it.0)
     }
 
-    fn holds(&self, condition: &Condition, results: &[EventId]) -> bool {
+    fn holds(&self, condition: &Condition, results: &[Found]) -> bool {
         let request = || Request::of(self.run.trace(), self.event?);
         let siblings = || match request().and_then(|it| it.response) {
             Some(Ended::Found { siblings }) => siblings.as_slice(),
@@ -199,10 +215,7 @@ impl Attempt<'_> {
         };
         let nodes = || self.run.view_at(self.at).nodes;
         match *condition {
-            Condition::Result(_) => {
-                let first = results.first().and_then(|id| self.run.trace().get(*id));
-                first.is_some_and(|it| it.moment <= self.at)
-            }
+            Condition::Result(ref it) => it.holds(results, self.run.trace().count_until(self.at)),
             Condition::Action(words) => self.has_action(words),
             Condition::Request(words) => {
                 request().is_some_and(|it| self.matches(it.started, it.cause, words))

@@ -16,7 +16,9 @@
 //! | steps that end at a time, and exercises that the lesson continues from | `timed.rs` |
 //! | the requirements of a goal | `requirement.rs` |
 //! | results as goals, such as a stale read | `results.rs` |
+//! | comparing a merged value with the author's | `kept.rs` |
 //! | judging an attempt at a goal | `attempt.rs` |
+//! | trial attempts, which show what a goal accepts | `trials.rs` |
 //! | the view that a step selects | `live_view.rs` |
 //! | validating a lesson against its run | `check.rs` |
 //! | generated practice problems | `practice.rs` |
@@ -26,6 +28,7 @@
 mod attempt;
 mod check;
 mod event;
+mod kept;
 mod live_view;
 mod markdown;
 #[doc(hidden)]
@@ -38,6 +41,8 @@ pub mod results;
 mod syllabus;
 mod syntax;
 mod timed;
+#[doc(hidden)]
+pub mod trials;
 #[doc(hidden)]
 pub mod typed_clock;
 

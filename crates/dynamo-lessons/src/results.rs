@@ -1,63 +1,31 @@
 //! The `result` requirement: a goal such as a stale read, a merge or a crash. Wrong results come
 //! from the audit that also flags them on the ring.
 
+mod checklist;
 mod commands;
+mod find;
 mod kinds;
+mod merges;
+mod replicas;
 
 use std::cell::OnceCell;
 
 use dynamo_check::audit::Audit;
+use dynamo_sim::script::Line;
 use dynamo_sim::trace::TraceEvent;
-use dynamo_sim::{Command, EventId, Moment, Run, Setup};
+use dynamo_sim::{Command, EventId, Moment, Record, Run, Setup};
 
-use crate::syntax::{GOAL, node_named};
-use kinds::{Found, KINDS, Kind};
-
-/// Traffic produces one kind of result for many clients and keys.
-const MOST_OF_A_KIND: usize = 3;
-
-/// The `result` lines that hold because of what happened from `from` to `until`, commands at `from`
-/// included. The most interesting comes first.
-pub fn produced(run: &Run, from: Moment, until: Moment) -> Vec<String> {
-    let (script, span) = (run.script(), Span::new(run, from, until, None));
-    let mut keys = script.lines.iter().filter_map(|line| match &line.command {
-        Command::Operation(operation) => Some(&operation.key),
-        _ => None,
-    });
-    let first_key = keys.next();
-    let has_one_key = keys.all(|key| Some(key) == first_key);
-    let mut lines = Vec::new();
-    for kind in &KINDS {
-        let (before, found) = (lines.len(), span.find(kind));
-        let is_command = kind.name == commands::NAME;
-        for found in &found {
-            let mut line = format!("{GOAL} {}", kind.name);
-            if let Some(mut command) = span.command(found.event).filter(|_| is_command).cloned() {
-                if let Command::Membership { via, .. } = &mut command {
-                    *via = None;
-                }
-                line += &format!(" {command}");
-            }
-            for (field, value) in &found.fields {
-                let is_word = !value.contains(|it: char| it.is_whitespace() || it == '`');
-                if is_word && !(*field == "key" && has_one_key) {
-                    line += &format!(" {field}={value}");
-                }
-            }
-            if !lines.contains(&line) && (is_command || lines.len() < before + MOST_OF_A_KIND) {
-                lines.push(line);
-            }
-        }
-        let general = format!("{GOAL} {}", kind.name);
-        if !found.is_empty() && !is_command && !lines.contains(&general) {
-            lines.push(general);
-        }
-    }
-    lines
-}
+use crate::syntax::node_named;
+pub use checklist::{Clicks, Condition};
+pub(crate) use kinds::Found;
+use kinds::{KINDS, Kind};
 
 /// A `result` line as a phrase, such as "c2 gets a stale read".
 pub fn describe(line: &str, setup: &Setup) -> Option<String> {
+    if let Some(line) = line.trim().strip_prefix("not ") {
+        let wanted = Wanted::parse(line.strip_prefix("result ")?, setup).ok()?;
+        return Some(format!("it never happens that {}", wanted.phrase));
+    }
     Some(Wanted::parse(line.trim().strip_prefix("result ")?, setup).ok()?.phrase)
 }
 
@@ -66,22 +34,34 @@ pub(crate) struct Wanted {
     kind: &'static Kind,
     fields: Vec<(&'static str, String)>,
     phrase: String,
+    /// The command of `command` and `command-like`.
+    command: Option<Command>,
+    /// For how many different nodes or keys it has to hold.
+    different: usize,
+    /// Whether it counts only while the results above it hold.
+    pub follows: bool,
 }
 
 impl Wanted {
     /// Reads what follows `result`.
     pub fn parse(text: &str, setup: &Setup) -> Result<Wanted, String> {
-        let (name, rest) = text.trim().split_once(' ').unwrap_or((text.trim(), ""));
-        let kind = KINDS.iter().find(|it| it.name.eq_ignore_ascii_case(name)).ok_or_else(|| {
+        let after_then = text.trim().strip_prefix("then ");
+        let (name, mut rest) = first_word(after_then.unwrap_or(text));
+        let kind = kinds::named(name).ok_or_else(|| {
             format!("expected a result: {}", KINDS.each_ref().map(|it| it.name).join(", "))
         })?;
-        if kind.name == commands::NAME {
-            let phrase = commands::phrase(&commands::parse(rest, setup)?, setup);
-            return Ok(Wanted { kind, fields: Vec::new(), phrase });
-        }
-        let mut fields = Vec::new();
-        for word in rest.split_whitespace() {
+        let has_command = [commands::NAME, commands::LIKE].contains(&kind.name);
+        let (mut fields, mut different) = (Vec::new(), 1);
+        while !rest.is_empty() && (!has_command || first_word(rest).0.contains('=')) {
+            let word;
+            (word, rest) = first_word(rest);
             let (name, value) = word.split_once('=').unwrap_or_default();
+            if name == "different" && !kind.subject().is_empty() {
+                let count = value.parse().ok().filter(|it| *it > 0);
+                different = count
+                    .ok_or_else(|| format!("expected a field such as different=2, found {word}"))?;
+                continue;
+            }
             let field = kind.fields().find(|it| *it == name).ok_or_else(|| {
                 let known = kind.fields().map(|it| format!(" {it}={}", example(it)));
                 let known: String = known.collect();
@@ -98,7 +78,35 @@ impl Wanted {
                 || format!("expected a field such as {field}={}, found {word}", example(field));
             fields.push((field, value.ok_or_else(expected)?));
         }
-        Ok(Wanted { kind, phrase: kind.phrase(&fields, setup), fields })
+        let command = has_command.then(|| commands::parse(rest, setup)).transpose()?;
+        let mut phrase = kind.phrase(&fields, setup);
+        if let Some(command) = &command {
+            phrase.insert_str(0, &kind.command_phrase(command, setup));
+        }
+        if different > 1 {
+            phrase += &format!(" ({different} different {})", kind.subjects());
+        }
+        if after_then.is_some() {
+            phrase += " afterwards";
+        }
+        Ok(Wanted { kind, fields, phrase, command, different, follows: after_then.is_some() })
+    }
+
+    /// Whether it holds after so many records, given its results.
+    pub fn holds(&self, results: &[Found], records: usize) -> bool {
+        self.count(results, records) >= self.different
+    }
+
+    fn count(&self, results: &[Found], records: usize) -> usize {
+        let is_past = |id: EventId| (id.0 as usize) < records;
+        let present = results.iter().filter(|it| is_past(it.event) && !it.end.is_some_and(is_past));
+        let (subject, enough) =
+            (self.kind.subject(), if self.different == 1 { 1 } else { usize::MAX });
+        distinct(&mut present.take(enough).map(|it| it.field(subject).unwrap_or_default()))
+    }
+
+    fn key(&self) -> Option<&str> {
+        self.fields.iter().find(|it| it.0 == "key").map(|it| it.1.as_str())
     }
 
     /// The first of this line's fields in which a result differs, with the result's value.
@@ -108,6 +116,20 @@ impl Wanted {
         };
         found.fields.iter().find(differs)
     }
+}
+
+fn first_word(text: &str) -> (&str, &str) {
+    text.trim().split_once(char::is_whitespace).unwrap_or((text.trim(), ""))
+}
+
+fn distinct(names: &mut dyn Iterator<Item = &str>) -> usize {
+    let mut seen = Vec::new();
+    for name in names {
+        if !seen.contains(&name) {
+            seen.push(name);
+        }
+    }
+    seen.len()
 }
 
 fn example(field: &str) -> &'static str {
@@ -122,6 +144,10 @@ fn example(field: &str) -> &'static str {
 /// The part of a run in which results count.
 pub(crate) struct Span<'a> {
     run: &'a Run,
+    /// The author's commands.
+    solution: &'a [Line],
+    from: Moment,
+    until: Moment,
     /// The indices of its records.
     records: std::ops::Range<usize>,
     shared_audit: Option<&'a Audit>,
@@ -130,9 +156,23 @@ pub(crate) struct Span<'a> {
 
 impl<'a> Span<'a> {
     /// Without an audit of the run, it makes one if a result needs it.
-    pub fn new(run: &'a Run, from: Moment, until: Moment, audit: Option<&'a Audit>) -> Self {
+    pub fn new(
+        run: &'a Run,
+        solution: &'a [Line],
+        from: Moment,
+        until: Moment,
+        audit: Option<&'a Audit>,
+    ) -> Self {
         let trace = run.trace();
-        let mut span = Span { run, records: 0..0, shared_audit: audit, own_audit: OnceCell::new() };
+        let mut span = Span {
+            run,
+            solution,
+            from,
+            until,
+            records: 0..0,
+            shared_audit: audit,
+            own_audit: OnceCell::new(),
+        };
         // A result at `from` belongs to the step before, unless it follows a command there.
         let after = trace.count_until(from);
         let command = (trace.count_before(from)..after)
@@ -141,24 +181,43 @@ impl<'a> Span<'a> {
         span
     }
 
-    /// The events at which a line holds, in order.
-    pub fn events(&self, wanted: &Wanted) -> Vec<EventId> {
-        let setup = &self.run.script().setup;
-        let holds = |found: &Found| match self.command(found.event) {
-            Some(command) if wanted.kind.name == commands::NAME => {
-                commands::phrase(command, setup) == wanted.phrase
+    /// The results that match a line, in order.
+    pub fn results(&self, wanted: &Wanted) -> Vec<Found> {
+        let phrase = |command| wanted.kind.command_phrase(command, &self.run.script().setup);
+        let mut found = self.find(wanted.kind, wanted.key());
+        found.retain(|found| match &wanted.command {
+            Some(command) => {
+                self.command(found.event).map(phrase) == Some(phrase(command))
+                    && wanted.key().is_none_or(|key| self.hits(found.event, key))
             }
-            _ => wanted.difference(found).is_none(),
-        };
-        self.find(wanted.kind).into_iter().filter(holds).map(|it| it.event).collect()
+            None => wanted.difference(found).is_none(),
+        });
+        found
     }
 
     /// What a student is told while a line does not hold, in Markdown.
     pub fn feedback(&self, wanted: &Wanted, is_negated: bool) -> String {
         let Wanted { kind, phrase, .. } = wanted;
-        let last = self.find(kind).pop();
+        let last = self.find(kind, wanted.key()).pop();
+        let count = wanted.count(&self.results(wanted), self.records.end);
         let text = match last.as_ref().and_then(|it| wanted.difference(it)) {
             _ if is_negated => format!("It must not happen that {phrase}. Start over."),
+            _ if kind.name == "complete-merge"
+                && let Some((_, Some(flaw))) = self.merges().pop() =>
+            {
+                flaw
+            }
+            _ if kind.name == "up-to-date"
+                && let Some(why) = self.why_outdated(wanted.key()) =>
+            {
+                format!("The goal is that {phrase}. {why}")
+            }
+            _ if (1..wanted.different).contains(&count) => {
+                format!("The goal is that {phrase}. So far, that is true of {count}.")
+            }
+            _ if wanted.follows && count > 0 => {
+                format!("The goal is that {phrase}. It happened too early, so try it again now.")
+            }
             Some((field, value)) => {
                 let value = kinds::shown(field, value, &self.run.script().setup);
                 let instead = match *field {
@@ -173,6 +232,19 @@ impl<'a> Span<'a> {
         // Keys and node names are text, not Markdown.
         let escape = |it: char| it.is_ascii_punctuation().then_some('\\').into_iter().chain([it]);
         text.chars().flat_map(escape).collect()
+    }
+
+    fn records(&self) -> impl Iterator<Item = (EventId, &'a Record)> {
+        self.run.trace().iter_from(self.records.start).take(self.records.len())
+    }
+
+    /// Whether the command of an event is a fault of a key's replicas.
+    fn hits(&self, event: EventId, key: &str) -> bool {
+        let replicas = || {
+            let view = self.run.view_at(self.run.trace().get(event)?.moment);
+            Some(view.primaries(&dynamo_core::Key::new(key).ok()?))
+        };
+        self.command(event).zip(replicas()).is_some_and(|(it, nodes)| commands::hits(it, &nodes))
     }
 
     fn audit(&self) -> &Audit {

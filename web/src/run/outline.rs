@@ -2,6 +2,7 @@
 //! stored in the comments of the script, so Undo, links and storage need nothing of their own.
 
 mod check;
+mod goal;
 mod lesson;
 mod question;
 
@@ -13,6 +14,7 @@ use dynamo_sim::{Moment, Script};
 use crate::run::look::Look;
 use crate::run::shared::SharedRun;
 use crate::run::stops;
+pub use goal::{Checklist, Entry};
 pub use question::{Question, Role};
 
 /// The steps of a run.
@@ -112,24 +114,6 @@ impl Outline {
         next.filter(|it| {
             self.items[*it].question.role == Role::Exercise && self.beginning(*it) <= step
         })
-    }
-
-    /// The goals that an exercise can have: the results of its solution.
-    pub fn goals(&self, exercise: usize, run: &SharedRun) -> Vec<String> {
-        let (first, stop) = (self.beginning(exercise), self.items[exercise].stop);
-        let from = self.start(first, exercise).unwrap_or(stop);
-        dynamo_lessons::results::produced(&run.get(), from, stop)
-    }
-
-    /// Changes what students do with a step. An exercise gets the most interesting goal.
-    pub fn assign(&mut self, step: usize, role: Role, run: &SharedRun) {
-        self.begin(step, step);
-        let goal = self.goals(step, run).into_iter().next().unwrap_or_default();
-        let question = &mut self.items[step].question;
-        (question.role, question.goal) = (role, goal);
-        if question.options.is_empty() {
-            question.options = vec![(false, String::new()); 2];
-        }
     }
 
     /// The moment of the first command of some steps.

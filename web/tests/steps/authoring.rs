@@ -16,8 +16,12 @@ fn asked(session: &Session, step: usize, role: Role, prompt: &str) -> Session {
     let ask = |it: &mut Outline| {
         it.assign(step, role, &session.document.run);
         let question = &mut it.items[step].question;
-        (question.prompt, question.hint) = (prompt.into(), "Try `n3`.".into());
-        question.options = vec![(false, "1. No".into()), (true, "<b>Yes</b>".into())];
+        question.prompt = prompt.into();
+        if role == Role::Exercise {
+            question.hint = "Try `n3`.".into();
+        } else {
+            question.options = vec![(false, "1. No".into()), (true, "<b>Yes</b>".into())];
+        }
     };
     session.with_outline(&ask, false)
 }
@@ -45,10 +49,6 @@ fn week() -> Session {
     let session = asked(&session, 2, Role::Predict, "Does it wait?");
     let session = asked(&captioned(&session, 3, "Down."), 5, Role::Exercise, "Store a hint.");
     let session = captioned(&session.with_outline(&|it| it.begin(5, 3), false), 5, "n4 has it.");
-    let general =
-        session.outline().goals(5, &session.document.run).into_iter().find(|it| !it.contains('='));
-    let session =
-        session.with_outline(&|it| it.items[5].question.goal = general.clone().unwrap(), false);
     let look = Look::of(Mode::Key).with(Tab::Replicas);
     let session = session.with_outline(&|it| it.items[7].look = look, false);
     asked(&session, 9, Role::Exercise, "Make a put fail.")
@@ -184,6 +184,13 @@ fn any_step_of_random_clicks_can_be_a_question() {
         }
         for step in 0..labels(&list).len() {
             let list = asked(&list, step, Role::Exercise, "Do it.");
+            // In every other run, the solution has several steps.
+            let first =
+                list.outline().beginnings(step).into_iter().rev().nth(seed as usize % 2 * 2);
+            let list = list.with_outline(
+                &|it| it.take_over(step, first.unwrap_or(step), &list.document.run),
+                false,
+            );
             let text = list.markdown();
             let context = format!("seed {seed}, step {step} of {:?}\n{text}", labels(&list));
             if let Err((_, why)) = list.trial() {

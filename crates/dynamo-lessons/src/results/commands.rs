@@ -1,5 +1,6 @@
 //! `result command crash n3`. A command counts if it has the same phrase, so whatever the phrase
-//! omits, such as the number of a request, is up to the student.
+//! omits, such as the number of a request, is up to the student. The phrase of `command-like`
+//! omits the nodes, too.
 
 use dynamo_core::{Change, Endpoint, NodeId};
 use dynamo_sim::machine::MachineFault;
@@ -7,6 +8,7 @@ use dynamo_sim::script::{Cut, MessageFault, Setting};
 use dynamo_sim::{Command, Setup};
 
 pub const NAME: &str = "command";
+pub const LIKE: &str = "command-like";
 
 pub fn parse(text: &str, setup: &Setup) -> Result<Command, String> {
     const EXPECTED: &str = "expected a command that is not a request, such as `crash n3`";
@@ -22,6 +24,46 @@ pub fn name(node: NodeId, setup: &Setup) -> String {
 }
 
 pub fn phrase(command: &Command, setup: &Setup) -> String {
+    phrase_with(command, setup, name)
+}
+
+/// The same for any node.
+pub fn general(command: &Command, setup: &Setup) -> String {
+    let is_link = sides(command).is_some_and(|it| it.concat().len() == 2);
+    match command {
+        Command::Cut(_) if is_link => "a link is blocked",
+        Command::Cut(Cut::OneWay(..)) => "the network is partitioned in one direction",
+        Command::Cut(_) => "the network is partitioned",
+        Command::Clog(_) => "a link holds its messages",
+        Command::HealLinks(_) => "the network heals",
+        Command::Link(link) if link.loss.is_some() => "a link loses messages",
+        Command::Link(link) if link.latency.is_some() => "a link’s latency changes",
+        Command::Link(link) if link.copies.is_some() => "a link duplicates messages",
+        Command::Link(_) => "a link returns to normal",
+        Command::CrashZone(_) => "a zone crashes",
+        Command::RestartZone(_) => "a zone restarts",
+        Command::Rot(..) => "a record is corrupted",
+        Command::Machine(_, MachineFault::Fill) => "a disk fills up",
+        Command::Machine(_, MachineFault::Free) => "a disk is freed",
+        Command::Membership { change: Change::Replace { .. }, .. } => "a node is replaced",
+        Command::Message(message, fault) => {
+            return format!("a {} message is {}", message.kind.name(), participle(fault));
+        }
+        _ => return phrase_with(command, setup, |_, _| "a node".into()),
+    }
+    .into()
+}
+
+fn participle(fault: &MessageFault) -> &'static str {
+    match fault {
+        MessageFault::Lose => "dropped",
+        MessageFault::Delay(_) => "held",
+        MessageFault::Copy(_) => "duplicated",
+        MessageFault::Deliver => "released",
+    }
+}
+
+fn phrase_with(command: &Command, setup: &Setup, name: fn(NodeId, &Setup) -> String) -> String {
     let of = |node: &NodeId, predicate: &str| format!("{} {predicate}", name(*node, setup));
     let endpoint = |it: &Endpoint| match it {
         Endpoint::Node(node) => name(*node, setup),
@@ -53,13 +95,7 @@ pub fn phrase(command: &Command, setup: &Setup) -> String {
             format!("a partition separates {}", Vec::from_iter(sides).join(" from "))
         }
         Command::Message(message, fault) => {
-            let verb = match fault {
-                MessageFault::Lose => "dropped",
-                MessageFault::Delay(_) => "held",
-                MessageFault::Copy(_) => "duplicated",
-                MessageFault::Deliver => "released",
-            };
-            format!("a message to {} is {verb}", endpoint(&message.to))
+            format!("a message to {} is {}", endpoint(&message.to), participle(fault))
         }
         Command::Machine(node, MachineFault::Pause) => of(node, "is paused"),
         Command::Machine(node, MachineFault::Resume) => of(node, "resumes"),
@@ -78,5 +114,68 @@ pub fn phrase(command: &Command, setup: &Setup) -> String {
             _ => format!("the ring changes by “{change}”"),
         },
         _ => format!("“{command}” is applied"),
+    }
+}
+
+/// A command without the node that the simulator has chosen to tell of a change.
+pub fn printed(command: &Command) -> String {
+    match command.clone() {
+        Command::Membership { change, .. } => Command::Membership { change, via: None }.to_string(),
+        command => command.to_string(),
+    }
+}
+
+/// The groups between which a command changes the network.
+pub fn sides(command: &Command) -> Option<Vec<Vec<Endpoint>>> {
+    match command {
+        Command::Cut(cut) | Command::Clog(cut) | Command::HealLinks(cut) => match cut {
+            Cut::Groups(groups) => Some(groups.clone()),
+            Cut::OneWay(from, to) => Some(vec![from.clone(), to.clone()]),
+            Cut::Zones(_) => None,
+        },
+        Command::Link(link) => Some(vec![vec![link.from], vec![link.to]]),
+        _ => None,
+    }
+}
+
+/// Where a command applies: `n3`, `n1 → n3` or `n1 n2 | n3`.
+pub fn place(command: &Command, setup: &Setup) -> String {
+    let printed = setup.print_command(command);
+    let words: Vec<&str> = printed.split(' ').skip(1).filter(|it| !it.contains('=')).collect();
+    match command {
+        Command::Message(..) => words.get(2..4).unwrap_or_default().join(" → "),
+        Command::CrashZone(zone) | Command::RestartZone(zone) => zone.as_str().into(),
+        _ if sides(command).is_some() => {
+            words.join(" ").replace(" from ", " | ").replace(" to ", " → ")
+        }
+        _ => words.first().copied().unwrap_or_default().into(),
+    }
+}
+
+/// Whether a command is a fault of one of these nodes, or of the network between two of them.
+pub fn hits(command: &Command, nodes: &[NodeId]) -> bool {
+    let has_one = |side: &&Vec<Endpoint>| nodes.iter().any(|it| side.contains(&(*it).into()));
+    match command {
+        Command::Crash(node) | Command::Wipe(node) | Command::Machine(node, _) => {
+            nodes.contains(node)
+        }
+        Command::HealLinks(_) => false,
+        _ => sides(command).is_some_and(|it| it.iter().filter(has_one).count() > 1),
+    }
+}
+
+/// Whether a command ends the effect of an earlier one.
+pub fn undoes(command: &Command, earlier: &Command) -> bool {
+    use Command::{Clog, Crash, Heal, HealLinks, Machine, Restart, Set};
+    use MachineFault::{Pause, Resume, Slow};
+    match (earlier, command) {
+        (Crash(one), Restart(other))
+        | (Restart(one), Crash(other))
+        | (Machine(one, Pause), Machine(other, Resume))
+        | (Machine(one, Slow(_)), Machine(other, Slow(_))) => one == other,
+        (Command::Cut(_) | Clog(_), Heal) => true,
+        (Command::Cut(one) | Clog(one), HealLinks(other)) => one == other,
+        (Set(one), Set(other)) => one.describe().0.name == other.describe().0.name,
+        _ => false,
     }
 }

@@ -2,13 +2,12 @@
 
 use dynamo_check::audit::{Anomaly, Flag};
 use dynamo_core::{Change, Fact, Key, NodeId, RequestId};
-use dynamo_sim::trace::{Access, Ended, TraceEvent};
+use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::{Command, EventId, Setup};
 
-use super::{Span, commands};
-use crate::request::Request;
+use super::commands;
 
-type Fields = Vec<(&'static str, String)>;
+pub type Fields = Vec<(&'static str, String)>;
 
 /// A kind of result.
 pub struct Kind {
@@ -17,15 +16,20 @@ pub struct Kind {
     phrase: &'static str,
     /// What is true while there is no such result.
     pub missing: &'static str,
-    source: Source,
+    pub source: Source,
 }
 
-enum Source {
+pub enum Source {
     Flag(fn(&Flag) -> bool),
     Discard,
     /// A put that is concurrent with an existing version.
     Conflict,
     Siblings,
+    FreshRead,
+    CompleteMerge,
+    UpToDate,
+    /// A command that has not been undone.
+    InEffect,
     Response(fn(&Access, &Ended) -> bool),
     Fact(fn(NodeId, &Fact) -> Option<Fields>),
     Command(fn(&Command) -> bool),
@@ -34,11 +38,23 @@ enum Source {
 /// A result in a run.
 pub struct Found {
     pub event: EventId,
+    /// The event that ends it, if it is a state.
+    pub end: Option<EventId>,
     pub fields: Fields,
 }
 
+impl Found {
+    pub fn at(event: EventId, fields: Fields) -> Found {
+        Found { event, end: None, fields }
+    }
+
+    pub fn field(&self, name: &str) -> Option<&str> {
+        self.fields.iter().find(|it| it.0 == name).map(|it| it.1.as_str())
+    }
+}
+
 /// The most interesting first.
-pub static KINDS: [Kind; 21] = [
+pub static KINDS: [Kind; 26] = [
     Kind {
         name: "lost-write",
         phrase: "an acknowledged write{key| of ||}{client| by ||} is lost",
@@ -99,6 +115,12 @@ pub static KINDS: [Kind; 21] = [
             matches!((access, ended), (Access::Put { value: Some(_), replaces, .. }, Ended::Stored)
                 if replaces.iter().any(|it| *it != replaces[0]))
         }),
+    },
+    Kind {
+        name: "complete-merge",
+        phrase: "a merge{key| of ||}{client| by ||} keeps what the author’s merge kept",
+        missing: "So far, no successful put has come from a client that had read siblings.",
+        source: Source::CompleteMerge,
     },
     Kind {
         name: "siblings",
@@ -171,16 +193,42 @@ pub static KINDS: [Kind; 21] = [
         }),
     },
     Kind {
+        name: "up-to-date",
+        phrase: "every replica{key| of ||} is up to date",
+        missing: "So far, no replica has had to catch up.",
+        source: Source::UpToDate,
+    },
+    Kind {
         name: "put",
         phrase: "a write{key| of ||}{client| by ||} succeeds",
         missing: "So far, no put or delete has succeeded.",
         source: Source::Response(|_, ended| *ended == Ended::Stored),
     },
     Kind {
+        name: "delete",
+        phrase: "a delete{key| of ||}{client| by ||} succeeds",
+        missing: "So far, no delete has succeeded.",
+        source: Source::Response(|access, ended| {
+            matches!((access, ended), (Access::Put { value: None, .. }, Ended::Stored))
+        }),
+    },
+    Kind {
+        name: "fresh-read",
+        phrase: "{client|||a client} gets the latest version{key| of ||}",
+        missing: "So far, no get has returned it.",
+        source: Source::FreshRead,
+    },
+    Kind {
         name: "get",
         phrase: "a get{key| of ||}{client| by ||} succeeds",
         missing: "So far, no get has succeeded.",
         source: Source::Response(|_, ended| matches!(ended, Ended::Found { .. })),
+    },
+    Kind {
+        name: commands::LIKE,
+        phrase: "{key| among the replicas of ||}",
+        missing: "That has not happened, or it has been undone.",
+        source: Source::InEffect,
     },
     Kind {
         name: commands::NAME,
@@ -196,12 +244,16 @@ pub static KINDS: [Kind; 21] = [
     },
 ];
 
+pub fn named(name: &str) -> Option<&'static Kind> {
+    KINDS.iter().find(|it| it.name.eq_ignore_ascii_case(name))
+}
+
 fn fields(nodes: &[(&'static str, NodeId)], key: &Key) -> Option<Fields> {
     let nodes = nodes.iter().map(|(field, node)| (*field, node.to_string()));
     Some(nodes.chain([("key", key.as_str().into())]).collect())
 }
 
-fn of_request(request: RequestId, key: &Key) -> Fields {
+pub fn of_request(request: RequestId, key: &Key) -> Fields {
     vec![("client", request.client.to_string()), ("key", key.as_str().into())]
 }
 
@@ -220,6 +272,31 @@ impl Kind {
         self.phrase.split('{').skip(1).filter_map(|it| it.split('|').next())
     }
 
+    /// The field whose values `different=` counts, if any.
+    pub fn subject(&self) -> &'static str {
+        match self.name {
+            "put" | "delete" => "key",
+            commands::LIKE => "node",
+            _ => self.fields().find(|it| ["for", "node"].contains(it)).unwrap_or_default(),
+        }
+    }
+
+    pub fn subjects(&self) -> &'static str {
+        match self.subject() {
+            "key" => "keys",
+            "for" => "replicas",
+            _ => "ones",
+        }
+    }
+
+    /// Two commands are the same result if they have the same phrase.
+    pub fn command_phrase(&self, command: &Command, setup: &Setup) -> String {
+        match self.source {
+            Source::InEffect => commands::general(command, setup),
+            _ => commands::phrase(command, setup),
+        }
+    }
+
     pub fn phrase(&self, fields: &Fields, setup: &Setup) -> String {
         let part = |part: &str| match part.split('|').collect::<Vec<_>>()[..] {
             [field, before, after, default] => match fields.iter().find(|it| it.0 == field) {
@@ -229,62 +306,5 @@ impl Kind {
             _ => part.into(),
         };
         self.phrase.split(['{', '}']).map(part).collect()
-    }
-}
-
-impl Span<'_> {
-    /// All results of a kind, in order.
-    pub(super) fn find(&self, kind: &Kind) -> Vec<Found> {
-        let mut found = Vec::new();
-        let mut add = |event: EventId, fields| {
-            if self.records.contains(&(event.0 as usize)) {
-                found.push(Found { event, fields });
-            }
-        };
-        match kind.source {
-            Source::Flag(test) => {
-                for flag in self.audit().flags().iter().filter(|it| test(it)) {
-                    add(flag.event, of_request(flag.request, &flag.key));
-                }
-            }
-            Source::Discard => {
-                for discard in self.audit().discards(self.records.end) {
-                    add(discard.event, of_request(discard.write, &discard.key));
-                }
-            }
-            _ => {
-                let records = self.run.trace().iter_from(self.records.start);
-                for (id, record) in records.take(self.records.len()) {
-                    if let Some(fields) = self.fields_of(&kind.source, id, &record.event) {
-                        add(id, fields);
-                    }
-                }
-            }
-        }
-        found
-    }
-
-    fn fields_of(&self, source: &Source, id: EventId, event: &TraceEvent) -> Option<Fields> {
-        let (request, ended) = match (source, event) {
-            (Source::Fact(fields), TraceEvent::Noted { node, fact }) => return fields(*node, fact),
-            (Source::Command(test), TraceEvent::CommandApplied { command, .. }) => {
-                return test(command).then(Vec::new);
-            }
-            (Source::Fact(_) | Source::Command(_), _) => return None,
-            (_, TraceEvent::OperationEnded { request, ended }) => (*request, ended),
-            _ => return None,
-        };
-        let started = Request::before(self.run.trace(), id, &|it| it == request)?.started;
-        let mut fields = of_request(request, &started.key);
-        let holds = match (source, ended) {
-            (Source::Response(test), _) => test(&started.access, ended),
-            (Source::Conflict, _) => !self.audit().concurrent(request).is_empty(),
-            (Source::Siblings, Ended::Found { siblings }) => {
-                fields.push(("count", siblings.len().to_string()));
-                siblings.len() > 1
-            }
-            _ => false,
-        };
-        holds.then_some(fields)
     }
 }

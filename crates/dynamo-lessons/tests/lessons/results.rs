@@ -1,7 +1,7 @@
 //! `goal result`: each kind of result is reached by the actions that cause it, and not by waiting.
 
 use dynamo_core::Duration;
-use dynamo_lessons::results::{describe, produced};
+use dynamo_lessons::results::{Clicks, describe};
 use dynamo_lessons::{Block, Lesson, plain, unsolved};
 use dynamo_sim::{Moment, Run, Setup, Time};
 
@@ -20,6 +20,11 @@ fn attempt(setup: &str, requirements: &str, actions: &str) -> (Lesson, Run) {
     let lesson: Lesson = text(setup, "result", requirements).parse().expect(requirements);
     let run = run_with(&lesson.script, actions);
     (lesson, run)
+}
+
+fn solved_by(setup: &str, requirements: &str, solution: &str) -> Lesson {
+    let lines: String = solution.split(';').map(|it| format!("\nsolution at {it}")).collect();
+    text(setup, &format!("result{lines}"), requirements).parse().expect(requirements)
 }
 
 fn at(millis: u64) -> Moment {
@@ -90,24 +95,32 @@ const CASES: &[(&str, &str, &str, &str)] = &[
     ("", "1s join n6 weight=2", "joined node=n6", "n6 finishes joining"),
     ("", "1s join n6 weight=2", "command join n6 weight=2", "n6 is added with weight 2"),
     ("", "1s leave n5", "left node=n5", "n5 is out of the ring"),
+    ("", "1s c1 delete basket", "delete", "a delete succeeds"),
+    ("", "1s c2 get basket", "fresh-read client=c2", "c2 gets the latest version"),
+    ("", "1s cut n1 to n3", "command-like cut n4 to n2", "a link is blocked"),
     ("", "1s set r=1", "command set r=1", "R is set to 1"),
     ("", "1s c2 put cart x", "put client=c2 key=cart", "a write of “cart” by c2 succeeds"),
     ("", "1s c2 get basket", "get client=c2", "a get by c2 succeeds"),
 ];
 
 #[test]
-fn each_result_is_produced_described_and_reached_only_by_its_actions() {
+fn each_result_is_described_and_reached_only_by_its_actions() {
     for (setup, actions, line, phrase) in CASES {
         let line = format!("result {line}");
         let (lesson, run) = attempt(setup, &line, actions);
-        let lines = produced(&run, at(1_000), at(20_000));
-        assert!(lines.contains(&line), "{line}: {lines:?}");
+        // So is everything that the checklist offers for these actions.
+        let (solution, from, end) = (&run.script().lines[1..], at(1_000), at(20_000));
+        let clicks = Clicks { run: &run, solution, from, step: (from, end), aftermath: end };
+        let variants = clicks.conditions().into_iter().flat_map(|it| it.variants).map(|it| it.1);
+        let lines = variants
+            .filter(|it| !it[0].starts_with("not"))
+            .chain([clicks.goal(), vec![line.clone()]]);
         assert_eq!(describe(&line, &lesson.script.setup).as_deref(), Some(*phrase));
         // A put and a get that go well produce nothing else.
         let plain = run_with(&lesson.script, "1s c1 put basket tea via n1; 2s c1 get basket");
         assert_eq!(lesson.steps[0].goal_reached(&plain, at(20_000)), None, "{line}");
-        for line in lines {
-            let lesson: Lesson = text(setup, "result", &line).parse().expect(&line);
+        for line in lines.map(|it| it.join("\n")) {
+            let lesson = solved_by(setup, &line, actions);
             assert!(lesson.steps[0].goal_reached(&run, at(20_000)).is_some(), "{line}");
             assert_eq!(lesson.steps[0].goal_reached(&run, at(999)), None, "{line}");
         }
@@ -115,11 +128,90 @@ fn each_result_is_produced_described_and_reached_only_by_its_actions() {
 }
 
 #[test]
-fn the_most_interesting_result_comes_first_and_only_the_span_counts() {
-    let (_, run) = attempt("", "", STALE);
-    assert_eq!(produced(&run, at(1_000), at(3_000))[0], "result stale-read client=c2");
-    assert_eq!(produced(&run, at(1_000), at(1_000))[0], "result command cut n3 from n1 n2 n4 n5");
-    assert_eq!(produced(&run, at(3_000), at(4_000)), [""; 0]);
+fn a_state_counts_only_while_it_lasts() {
+    const TWO: &str = "result command-like key=basket different=2 crash n3";
+    const THEN: &str = "result command-like set w=3\nresult then put";
+    let behind = |more| format!("1s crash n2; 1s crash n3; 1s c1 put basket tea via n1; {more}");
+    for (goal, actions, flaw) in [
+        (TWO, "1s crash n1; 2s crash n2", ""),
+        (TWO, "1s crash n1; 2s crash n5", "true of 1."),
+        (TWO, "1s crash n1; 2s restart n1; 3s crash n2", "true of 1."),
+        (THEN, "1s set w=3; 2s c1 put basket a", ""),
+        (THEN, "1s c1 put basket a; 2s set w=3", "try it again now."),
+        ("result up-to-date", &behind("2s restart n2; 2s restart n3"), ""),
+        (
+            "result up-to-date",
+            &behind("2s restart n3"),
+            "n2 is down and lacks the latest version of “basket”.",
+        ),
+        (
+            "result up-to-date",
+            &behind(
+                "2s wipe n1; 2s wipe n4; 2s wipe n5; 3s restart n1; 3s restart n2; 4s repair n1",
+            ),
+            "lost. Start over.",
+        ),
+    ] {
+        let (lesson, run) = attempt("", goal, actions);
+        assert_eq!(
+            lesson.steps[0].goal_reached(&run, at(20_000)).is_some(),
+            flaw.is_empty(),
+            "{actions}"
+        );
+        let said = feedback(&lesson, &run, at(20_000));
+        assert!(said.ends_with(flaw), "{actions}: {said}");
+    }
+}
+
+#[test]
+fn a_merge_has_to_keep_what_the_solution_kept() {
+    // The ancestor, two siblings and the merged value, with apostrophes for quotation marks.
+    let actions = |values: &str| {
+        let values: Vec<_> = values.split(" | ").map(|it| it.replace('\'', "\"")).collect();
+        let [base, one, other, merged] = &values[..] else { panic!("{values:?}") };
+        format!(
+            "1s c1 put k {base:?}; 2s c2 get k; 3s c1 put k {one:?}; 3s c2 put k {other:?}; 4s c3 get k; 5s c3 put k {merged:?}"
+        )
+    };
+    const LIST: &str = "milk | milk, tea | milk, jam";
+    const REMOVAL: &str = "milk, tea | milk | milk, tea, jam";
+    const USER: &str = "{'n':1,'cart':['a']} | {'n':2,'cart':['a','b']} | {'n':2,'cart':['a','c']}";
+    const MERGED: &str = "{'n':3,'cart':['a','b','c']}";
+    const ROWS: &str = "[{'id':1,'n':1}] | [{'id':1,'n':2}] | [{'id':1,'n':1},{'id':2}]";
+    for (conflict, model, answer, flaw) in [
+        (LIST, "milk, tea, jam, ham", "Jam,tea , milk, figs", ""),
+        (LIST, "milk, tea, jam", "milk, tea", "loses “jam”"),
+        (LIST, "milk, tea, jam", "milk tea jam", "with commas"),
+        (LIST, "milk, tea", "milk, tea, jam", ""),
+        (LIST, "milk, tea, jam", "milk | milk, x | milk, y | milk, x, y", ""),
+        (LIST, "milk, tea, jam", "milk | milk, x | milk, y | milk, x", "loses “y”"),
+        (REMOVAL, "milk, jam", "milk, tea, jam", "brings back “tea”"),
+        (USER, MERGED, "{ 'cart': ['c', 'b', 'a'], 'n': 3 }", ""),
+        (USER, MERGED, "{}", "loses “n”"),
+        (USER, MERGED, "{'n':3,'cart':['a','b']}", "loses “cart: c”"),
+        (USER, MERGED, "{'n':2,'cart':['a','b','c']}", "an update of “n”"),
+        (USER, MERGED, "{'n':3", "not valid JSON"),
+        (ROWS, "[{'id':1,'n':2},{'id':2}]", "[{'id':2},{'n':2,'id':1}]", ""),
+        (ROWS, "[{'id':1,'n':2},{'id':2}]", "[{'id':1,'n':1},{'id':2}]", "an update of “1.n”"),
+        ("[0,0] | [8,0] | [0,47]", "[8,47]", "[47,8]", "an update"),
+        ("Call. | Call Bo. | Call now.", "Call Bo now.", "Call Bo!", "loses “now”"),
+    ] {
+        let lesson = solved_by(
+            "anti-entropy=off",
+            "result complete-merge",
+            &actions(&format!("{conflict} | {model}")),
+        );
+        let own =
+            if answer.contains('|') { answer.into() } else { format!("{conflict} | {answer}") };
+        let run = run_with(&lesson.script, &actions(&own));
+        let said = feedback(&lesson, &run, at(6_000));
+        assert_eq!(
+            lesson.steps[0].goal_reached(&run, at(6_000)).is_some(),
+            flaw.is_empty(),
+            "{answer}: {said}"
+        );
+        assert!(said.contains(flaw), "{answer}: {said}");
+    }
 }
 
 #[test]
@@ -164,16 +256,6 @@ fn feedback_names_the_result_and_how_an_attempt_differs() {
     ] {
         let (lesson, run) = attempt("", requirements, STALE);
         assert_eq!(feedback(&lesson, &run, at(3_000)), expected);
-    }
-}
-
-#[test]
-fn the_feedback_of_a_check_goal_says_to_play_on() {
-    for requirements in ["", "missing Not yet."] {
-        let lesson: Lesson = text("", "register=counted", requirements).parse().expect("a lesson");
-        let run = run_with(&lesson.script, "1s c1 get basket");
-        assert!(feedback(&lesson, &run, at(3_000)).ends_with("play on to the end."));
-        assert!(!feedback(&lesson, &run, at(20_000)).contains("play on"));
     }
 }
 

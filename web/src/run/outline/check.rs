@@ -1,5 +1,6 @@
 //! Whether the questions of an outline work for students. Exercises are tried in the lesson itself.
 
+use dynamo_lessons::trials::Trials;
 use dynamo_lessons::{Lesson, MAX_STEPS};
 use dynamo_sim::Time;
 
@@ -39,20 +40,28 @@ impl Outline {
                 _ if self.start(first, last).is_none() => {
                     "Students have nothing to click here. Choose a step that follows your clicks."
                 }
-                _ if self.items[last].question.goal.is_empty() => "Choose when it is solved.",
+                _ if self.items[last].question.goal.is_empty() => "Tick at least one condition.",
                 // `obstacle` reports what is wrong with the lesson as a whole.
                 Err(_) => "It cannot be checked yet. “Try as a student” says why.",
                 Ok(it) if it.is_solved_by_waiting(index) => {
-                    "Waiting solves it too. Begin the solution earlier, or choose another goal."
+                    "Waiting solves it too. Begin the solution earlier, or tick another condition."
                 }
                 Ok(it) if it.steps[index].is_solvable_at(&it.script_at(index), Time::ZERO) => {
                     return None;
                 }
-                Ok(_) => "Your clicks do not reach this goal. Choose one of their results.",
+                Ok(_) => {
+                    "Your clicks do not reach this goal. Clear the conditions that they no longer meet."
+                }
             })
         };
         let exercises = sections.iter().enumerate().filter(|it| is_exercise(it.1));
         exercises.filter_map(|(index, it)| Some((it.1, defect(index, *it)?))).collect()
+    }
+
+    /// The trial attempts of an exercise, none of which has run yet.
+    pub fn trials(&self, exercise: usize, run: &SharedRun) -> Option<Trials> {
+        let index = self.sections().iter().position(|it| it.1 == exercise)?;
+        Trials::of(&self.markdown(run).parse().ok()?, index)
     }
 
     /// The first reason not to give the lesson to students, and the step that it is about.

@@ -3,6 +3,7 @@
 use std::fmt::Write;
 
 use dynamo_core::Duration;
+use dynamo_lessons::results::describe;
 use dynamo_lessons::{Act, Block, Lesson, Step, plain};
 use dynamo_scene::steps::notes::Note;
 use dynamo_sim::Script;
@@ -32,8 +33,12 @@ impl Outline {
         let (mut script, sections) = (run.script().clone(), self.sections());
         for &(first, last) in &sections {
             // Steps inside a solution have no text in the lesson, and so keep their captions.
-            let inner = Note { question: Vec::new(), ..Note::of(&run, steps, &steps[first]) };
-            inner.write(&mut script, &run, steps, &steps[first]);
+            for (index, step) in steps[first..last].iter().enumerate() {
+                let note = Note::of(&run, steps, step);
+                if index == 0 || !note.question.is_empty() {
+                    Note { question: Vec::new(), ..note }.write(&mut script, &run, steps, step);
+                }
+            }
             Note::default().write(&mut script, &run, steps, &steps[last]);
         }
         if let Some(end) = self.items.last().map(|it| it.stop.time + Duration::millis(1)) {
@@ -57,13 +62,7 @@ impl Outline {
             let mut act = String::new();
             if question.role == Role::Exercise {
                 let from = self.stop_before(first);
-                let start = self.start(first, last);
-                let is_solution = |line: &Line| match (&line.trigger, start) {
-                    (Trigger::At(at), Some(start)) => {
-                        (start..=stop).contains(at) || (from < *at && *at <= stop)
-                    }
-                    _ => false,
-                };
+                let is_solution = |line: &Line| self.is_solution(first, last, line);
                 _ = writeln!(act, "goal result\nfrom {from}");
                 for line in script.lines.iter().filter(|it| is_solution(it)) {
                     line.comments.iter().for_each(|it| _ = writeln!(act, "{it}"));
@@ -120,7 +119,10 @@ impl Outline {
             };
             let goal = step.after.iter().find_map(|block| match block {
                 Block::Code(language, code) if language == Step::REQUIREMENTS => {
-                    code.lines().next().map(one_line)
+                    // The checklist has no place for feedback or other requirements beside results.
+                    let is_result = |it: &&str| describe(it, &lesson.script.setup).is_some();
+                    let lines = code.lines().filter(|it| is_result(it) || it.trim() == code.trim());
+                    Some(lines.map(one_line).collect::<Vec<_>>().join("\n"))
                 }
                 _ => None,
             });
@@ -129,7 +131,7 @@ impl Outline {
             item.look = Look { view: view.tab, ..Look::of(view.mode) };
             item.question = Question {
                 role,
-                prompt: words(&step.text),
+                prompt: if role == Role::Watch { String::new() } else { words(&step.text) },
                 options: step.prediction.iter().map(|it| (it.is_right, plain(&it.text))).collect(),
                 goal: goal.unwrap_or_default(),
                 hint: step.hints.first().map(|it| plain(it)).unwrap_or_default(),

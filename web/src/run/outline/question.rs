@@ -14,7 +14,7 @@ pub enum Role {
     Exercise,
 }
 
-/// The question of a step. Only the parts that its role uses are stored.
+/// The question of a step. It keeps the parts of other roles, in case the author returns to one.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Question {
     /// What students do.
@@ -23,9 +23,9 @@ pub struct Question {
     pub prompt: String,
     /// The options of a prediction, and whether each is correct.
     pub options: Vec<(bool, String)>,
-    /// The goal of an exercise, as a `dynamo-require` line.
+    /// The goal of an exercise, as `dynamo-require` lines.
     pub goal: String,
-    /// Its hint.
+    /// Its tip.
     pub hint: String,
     /// Whether the solution of the next exercise begins with this step.
     pub(super) begins: bool,
@@ -39,7 +39,8 @@ impl Question {
                 "predict" => (it.role, it.prompt) = (Role::Predict, text),
                 "task" => (it.role, it.prompt) = (Role::Exercise, text),
                 "right" | "wrong" => it.options.push((name == "right", text)),
-                "goal" => it.goal = text,
+                "draft" => it.prompt = text,
+                "goal" => it.goal = format!("{}\n{text}", it.goal).trim().into(),
                 "hint" => it.hint = text,
                 "solution" => it.begins = true,
                 _ => {}
@@ -52,19 +53,22 @@ impl Question {
         let mut all = Vec::new();
         let mut add = |name: &str, text: &str| all.push((name.to_string(), one_line(text)));
         match self.role {
-            Role::Watch if self.begins => add("solution", ""),
-            Role::Watch => {}
-            Role::Predict => {
-                add("predict", &self.prompt);
-                for (is_right, text) in &self.options {
-                    add(if *is_right { "right" } else { "wrong" }, text);
-                }
+            Role::Watch if self.prompt.is_empty() => {}
+            Role::Watch => add("draft", &self.prompt),
+            Role::Predict => add("predict", &self.prompt),
+            Role::Exercise => add("task", &self.prompt),
+        }
+        if self.role == Role::Predict || self.options.iter().any(|it| !it.1.is_empty()) {
+            for (is_right, text) in &self.options {
+                add(if *is_right { "right" } else { "wrong" }, text);
             }
-            Role::Exercise => {
-                add("task", &self.prompt);
-                add("goal", &self.goal);
-                add("hint", &self.hint);
-            }
+        }
+        self.goal.lines().for_each(|line| add("goal", line));
+        if !self.hint.is_empty() {
+            add("hint", &self.hint);
+        }
+        if self.begins {
+            add("solution", "");
         }
         all
     }

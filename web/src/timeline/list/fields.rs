@@ -10,6 +10,11 @@ use crate::run::outline::one_line;
 use crate::run::session::Session;
 use crate::run::store::Dispatch;
 
+/// The length from which a field shows its limit.
+const COUNTED: usize = 120;
+/// About the characters of a line, for browsers that cannot fit a field to its text.
+const LINE: usize = 40;
+
 /// The session after a press.
 type Press = Rc<dyn Fn(&Session) -> Session>;
 /// The session after a text was typed, which may continue the last change.
@@ -23,6 +28,8 @@ pub struct Fields {
     typed: Rc<RefCell<(String, String)>>,
     /// Where the focus goes after a press: selectors, the best first.
     focus: &'static str,
+    /// The most characters of a text.
+    limit: usize,
     due: Rc<Cell<Option<&'static str>>>,
 }
 
@@ -34,12 +41,17 @@ impl PartialEq for Fields {
 
 impl Fields {
     pub fn new(dispatch: Dispatch) -> Self {
-        Fields { dispatch, typed: Rc::default(), focus: "", due: Rc::default() }
+        Fields { dispatch, typed: Rc::default(), focus: "", limit: 240, due: Rc::default() }
     }
 
     /// For a control that its own press moves or removes.
     pub fn focusing(&self, focus: &'static str) -> Self {
         Fields { focus, ..self.clone() }
+    }
+
+    /// For a text of several sentences.
+    pub fn long(&self) -> Self {
+        Fields { limit: 1_000, ..self.clone() }
     }
 
     pub fn take_focus(&self) -> Option<&'static str> {
@@ -73,8 +85,25 @@ impl Fields {
             let continues = draft(&fields.typed.replace((own.clone(), text.clone()))).is_some();
             fields.dispatch.replace(typing(&fields.dispatch.session(), text, continues));
         });
+        // A comment of the script has one line.
+        let onkeydown = |key: KeyboardEvent| {
+            if key.key() == "Enter" && !key.is_composing() {
+                key.prevent_default();
+            }
+        };
+        // As the browser counts.
+        let (length, limit) = (value.encode_utf16().count(), self.limit);
+        let (count, is_full) = ((length > COUNTED).then(|| format!("{id}-count")), length >= limit);
         html! {
-            <input id={id.to_string()} class="input" maxlength="240" autocomplete="off" placeholder={placeholder.to_string()} {value} {oninput} />
+            <>
+                <textarea id={id.to_string()} class="input is-growing" rows={(1 + length / LINE).to_string()} maxlength={limit.to_string()}
+                    aria-describedby={count.clone()} autocomplete="off" placeholder={placeholder.to_string()} {value} {oninput} {onkeydown} />
+                if let Some(id) = count {
+                    <p {id} class={classes!("text-count", is_full.then_some("is-full"))} data-say={is_full.then_some("text")}>
+                        { format!("{length} of {limit} characters{}", if is_full { ". Any further text is cut off." } else { "" }) }
+                    </p>
+                }
+            </>
         }
     }
 }

@@ -1,8 +1,9 @@
 //! The form of the open step: whether students watch it, predict it or do it, and its texts.
 
+mod goal;
+
 use std::rc::Rc;
 
-use dynamo_lessons::results::describe;
 use yew::prelude::*;
 
 use super::fields::Fields;
@@ -10,6 +11,7 @@ use crate::kit::fields::{Field, use_select};
 use crate::kit::tag;
 use crate::run::outline::{Item, Outline, Role};
 use crate::run::shared::SharedRun;
+use goal::Goal;
 
 /// A prediction has at most so many options.
 const MOST_OPTIONS: usize = 8;
@@ -48,6 +50,8 @@ pub fn QuestionForm(props: &QuestionFormProps) -> Html {
     };
     let input =
         |name: &str, value: &str, placeholder: &str, part: Rc<dyn Fn(&mut Item) -> &mut String>| {
+            // A caption has to fit below the ring.
+            let fields = if name == "caption" { fields.clone() } else { fields.long() };
             fields.input(
                 &format!("step-{index}-{name}"),
                 value,
@@ -64,14 +68,13 @@ pub fn QuestionForm(props: &QuestionFormProps) -> Html {
     let text = |name, label, value: &str, placeholder, part: fn(&mut Item) -> &mut String| {
         field(name, label, input(name, value, placeholder, Rc::new(part)))
     };
-    let goal = use_select(
-        question.goal.clone(),
-        on(fields, Rc::new(move |it, _, goal| it.items[index].question.goal = goal)),
-    );
     let first = outline.beginning(index).to_string();
     let begins = use_select(
         first.clone(),
-        on(fields, Rc::new(move |it, _, first| it.begin(index, first.parse().unwrap_or(index)))),
+        on(
+            fields,
+            Rc::new(move |it, run, first| it.take_over(index, first.parse().unwrap_or(index), run)),
+        ),
     );
     let select = |name,
                   label,
@@ -89,6 +92,18 @@ pub fn QuestionForm(props: &QuestionFormProps) -> Html {
         )
     };
 
+    let verdict = match (defect.or(outline.omission(index)), question.role) {
+        (Some(why), _) => Some(("is-flawed", why.to_string())),
+        (None, Role::Exercise) => None,
+        (None, _) => outline
+            .exercise_of(index)
+            .map(|it| ("", format!("Students do this themselves, as part of step {}.", it + 1))),
+    };
+    let status = html! {
+        <div key="status" role="status">
+            if let Some((class, text)) = verdict { <p class={classes!("step-verdict", class)}>{ text }</p> }
+        </div>
+    };
     let mut parts = Vec::new();
     match question.role {
         Role::Watch => {}
@@ -133,13 +148,10 @@ pub fn QuestionForm(props: &QuestionFormProps) -> Html {
                 "What should students make happen?",
                 |it| &mut it.question.prompt,
             ));
-            let mut goals = outline.goals(index, run);
-            if !goals.contains(&question.goal) {
-                goals.insert(0, question.goal.clone());
-            }
-            let name = |line: &str| describe(line, &run.get().script().setup).unwrap_or_default();
-            let goals = goals.into_iter().map(|it| (it.clone(), name(&it))).collect();
-            parts.push(select("goal", "Solved when", goal, &question.goal, goals));
+            let on_change =
+                on(fields, Rc::new(move |it, _, goal| it.items[index].question.goal = goal));
+            parts.push(html! { <Goal key="goal" outline={outline.clone()} run={run.clone()} {index} {on_change} /> });
+            parts.push(status.clone());
             let steps = outline.beginnings(index).into_iter().map(|it| {
                 (it.to_string(), format!("Step {}: {}", it + 1, run.index().steps.all()[it].label))
             });
@@ -147,22 +159,13 @@ pub fn QuestionForm(props: &QuestionFormProps) -> Html {
             if steps.len() > 1 {
                 parts.push(select("first", "Students take over at", begins, &first, steps));
             }
-            parts
-                .push(text("hint", "Hint", &question.hint, "Optional", |it| &mut it.question.hint));
+            parts.push(text("hint", "Tip", &question.hint, "Optional", |it| &mut it.question.hint));
         }
     }
     let label = if question.role == Role::Watch { "Caption" } else { "Caption after the answer" };
     parts.push(text("caption", label, &item.caption, automatic, |it| &mut it.caption));
+    parts.extend((question.role != Role::Exercise).then_some(status));
 
-    let verdict = match (defect.or(outline.omission(index)), question.role) {
-        (Some(why), _) => Some(("is-flawed", why.to_string())),
-        (None, Role::Exercise) => {
-            Some(("is-good", "Your clicks solve it, and waiting does not.".into()))
-        }
-        (None, _) => outline
-            .exercise_of(index)
-            .map(|it| ("", format!("Students do this themselves, as part of step {}.", it + 1))),
-    };
     let roles = ROLES.map(|(role, name)| {
         let assign = on(fields, Rc::new(move |it, run, _| it.assign(index, role, run)));
         html! {
@@ -173,9 +176,6 @@ pub fn QuestionForm(props: &QuestionFormProps) -> Html {
         <div class="step-form">
             <div class="segments" role="radiogroup" aria-label="What students do">{ for roles }</div>
             <>{ for parts }</>
-            <div role="status">
-                if let Some((class, text)) = verdict { <p class={classes!("step-verdict", class)}>{ text }</p> }
-            </div>
         </div>
     }
 }

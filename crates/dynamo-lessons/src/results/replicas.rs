@@ -1,0 +1,92 @@
+//! `result up-to-date`: every replica has caught up with the latest versions.
+
+use dynamo_check::audit::Anomaly;
+use dynamo_core::{Fact, Key, NodeId, Operation};
+use dynamo_scene::replicas::merged;
+use dynamo_sim::View;
+use dynamo_sim::trace::TraceEvent;
+
+use super::Span;
+use super::kinds::Found;
+
+/// The first replica of a key that lacks one of its latest versions.
+pub fn lagging(view: &View, key: &Key) -> Option<NodeId> {
+    let latest = merged(view, key);
+    view.primaries(key).into_iter().find(|node| {
+        let own = view.nodes.get(node).and_then(|it| it.replica(key));
+        latest.siblings().any(|(_, version)| match own {
+            Some(own) => own.dot_of(version.request).is_none(),
+            // A replica may have collected a tombstone before the others.
+            None => version.value.is_some(),
+        })
+    })
+}
+
+/// The keys that have such a replica.
+pub fn outdated(view: &View, only: Option<&str>) -> Vec<Key> {
+    let keys = view.minted.keys().filter(|key| only.is_none_or(|it| it == key.as_str()));
+    keys.filter(|key| lagging(view, key).is_some()).cloned().collect()
+}
+
+impl Span<'_> {
+    /// The periods from when the last replica catches up until one falls behind again.
+    pub(super) fn up_to_date(&self, only: Option<&str>) -> Vec<Found> {
+        let (trace, mut cursor) = (self.run.trace(), self.run.cursor());
+        cursor.seek(self.run, self.from);
+        let (mut behind, mut found) = (outdated(cursor.view(), only), Vec::<Found>::new());
+        for (id, record) in self.records() {
+            let written = match &record.event {
+                TraceEvent::DiskCompleted { asked, .. } => {
+                    match trace.get(*asked).map(|it| &it.event) {
+                        Some(TraceEvent::DiskAsked {
+                            operation:
+                                Operation::Update { slot, .. } | Operation::Merge { slot, .. },
+                            ..
+                        }) if only.is_none_or(|it| it == slot.key.as_str()) => Some(&slot.key),
+                        _ => continue,
+                    }
+                }
+                TraceEvent::DiskChanged { .. }
+                | TraceEvent::Noted { fact: Fact::ChangeInEffect { .. }, .. } => None,
+                _ => continue,
+            };
+            cursor.seek(self.run, record.moment);
+            let was_behind = !behind.is_empty();
+            match written {
+                Some(key) => {
+                    behind.retain(|it| it != key);
+                    behind.extend(lagging(cursor.view(), key).map(|_| key.clone()));
+                }
+                None => behind = outdated(cursor.view(), only),
+            }
+            if !behind.is_empty() {
+                found.last_mut().into_iter().for_each(|it| it.end = it.end.or(Some(id)));
+            } else if was_behind && !self.has_lost_write(trace.count_until(record.moment), only) {
+                found.push(Found::at(id, Vec::new()));
+            }
+        }
+        found
+    }
+
+    /// Replicas also agree once the newest version has been destroyed.
+    fn has_lost_write(&self, records: usize, only: Option<&str>) -> bool {
+        self.audit().flags().iter().any(|flag| {
+            flag.anomaly == Anomaly::LostWrite
+                && flag.event.0 as usize >= self.records.start
+                && flag.applies_after(records)
+                && only.is_none_or(|it| it == flag.key.as_str())
+        })
+    }
+
+    /// Why the replicas are not up to date at the end.
+    pub(super) fn why_outdated(&self, only: Option<&str>) -> Option<String> {
+        if self.has_lost_write(self.records.end, only) {
+            return Some("An acknowledged write has been lost. Start over.".into());
+        }
+        let view = self.run.view_at(self.until);
+        let key = outdated(&view, only).pop()?;
+        let node = lagging(&view, &key)?;
+        let down = if view.nodes.get(&node)?.is_up() { "" } else { " is down and" };
+        Some(format!("{}{down} lacks the latest version of “{}”.", view.name(node), key.as_str()))
+    }
+}

@@ -1,0 +1,127 @@
+//! The conditions of an exercise, and the trial attempts that show what they accept.
+
+use std::rc::Rc;
+
+use dynamo_lessons::trials::{Trial, Trials};
+use gloo_timers::callback::Timeout;
+
+use crate::kit::fields::use_select;
+use crate::kit::prelude::*;
+use crate::kit::tag;
+use crate::run::outline::Outline;
+use crate::run::shared::SharedRun;
+use crate::words::capital;
+
+/// The checklist begins with this many conditions, besides those that are ticked.
+const SHORT: usize = 3;
+/// The records that are simulated between two inputs.
+const SLICE: usize = 2_000;
+
+#[derive(PartialEq, Properties)]
+pub struct GoalProps {
+    pub outline: Rc<Outline>,
+    pub run: SharedRun,
+    pub index: usize,
+    /// Called with the lines of the new goal.
+    pub on_change: Callback<String>,
+}
+
+#[component]
+pub fn Goal(GoalProps { outline, run, index, on_change }: &GoalProps) -> Html {
+    // No text is part of this, so typing starts nothing again.
+    let script = run.get().script().without_comments();
+    let goal = outline.items[*index].question.goal.clone();
+    let work =
+        use_memo((script.setup, script.lines, outline.beginning(*index), *index, goal), |_| {
+            (outline.checklist(*index, run), std::cell::RefCell::new(outline.trials(*index, run)))
+        });
+    let (checklist, trials) = &*work;
+    let attempts = trials.borrow().as_ref().map_or(Vec::new(), |it| it.all().to_vec());
+    let is_busy = attempts.iter().any(|it| it.solves.is_none());
+    let render = use_force_update();
+    use_effect({
+        let work = work.clone();
+        move || {
+            let advance = move || {
+                work.1.borrow_mut().iter_mut().for_each(|it: &mut Trials| _ = it.advance(SLICE));
+                render.force_update();
+            };
+            let timer = is_busy.then(|| Timeout::new(0, advance));
+            move || drop(timer)
+        }
+    });
+
+    // A condition stays in the list when it is cleared, and so keeps the focus.
+    let (is_long, seen) = (use_state_eq(|| false), use_mut_ref(Vec::new));
+    let (mut rows, mut has_more) = (Vec::new(), false);
+    for (number, entry) in checklist.entries.iter().enumerate() {
+        if !seen.borrow().contains(&entry.phrase) {
+            if entry.chosen.is_some() || entry.rank < SHORT {
+                seen.borrow_mut().push(entry.phrase.clone());
+            } else {
+                has_more = true;
+                if !*is_long {
+                    continue;
+                }
+            }
+        }
+        let (work, labels) = (work.clone(), entry.variants.iter().map(|it| it.0.clone()));
+        let on_choose = on_change.reform(move |variant| work.0.goal_with(number, variant));
+        rows.push(html! {
+            <Condition key={number} phrase={entry.phrase.clone()} labels={labels.collect::<Vec<_>>()} chosen={entry.chosen} {on_choose} />
+        });
+    }
+    let more = if *is_long { "Fewer conditions" } else { "More conditions" };
+    html! {
+        <>
+            <fieldset class="goal">
+                <legend>{ "Solved when all of these hold" }</legend>
+                <>{ for rows }</>
+                if has_more { { tag::button("link", more, Callback::from(move |_: MouseEvent| is_long.set(!*is_long))) } }
+            </fieldset>
+            if !attempts.is_empty() {
+                <table class="attempts" aria-busy={is_busy.to_string()}>
+                    <caption>{ "Trial attempts" }</caption>
+                    <tbody>{ for attempts.into_iter().map(attempt) }</tbody>
+                </table>
+            }
+        </>
+    }
+}
+
+fn attempt(trial: Trial) -> Html {
+    let (class, verdict) = match trial.solves {
+        Some(true) => ("is-solved", "solves it"),
+        Some(false) => ("is-unsolved", "does not"),
+        None => ("", "…"),
+    };
+    html! { <tr><th scope="row">{ trial.label }</th><td {class}>{ verdict }</td></tr> }
+}
+
+#[derive(PartialEq, Properties)]
+struct ConditionProps {
+    phrase: String,
+    labels: Vec<String>,
+    chosen: Option<usize>,
+    on_choose: Callback<Option<usize>>,
+}
+
+#[component]
+fn Condition(ConditionProps { phrase, labels, chosen, on_choose }: &ConditionProps) -> Html {
+    let (now, toggled) = (chosen.unwrap_or(0), chosen.xor(Some(0)));
+    let (node, onchange) =
+        use_select(now.to_string(), on_choose.reform(|it: String| it.parse().ok()));
+    // The names of nodes and clients keep their case.
+    let is_name = phrase.split(' ').next().is_some_and(|it| it.contains(char::is_numeric));
+    let text = if is_name { phrase.clone() } else { capital(phrase) };
+    html! {
+        <div class="goal-condition">
+            <label><input type="checkbox" checked={chosen.is_some()} onchange={on_choose.reform(move |_| toggled)} />{ text }</label>
+            if labels.len() > 1 && chosen.is_some() {
+                <select ref={node} aria-label={format!("Which count when {phrase}")} {onchange}>
+                    { for labels.iter().enumerate().map(|(at, label)| html! { <option value={at.to_string()} selected={at == now}>{ label }</option> }) }
+                </select>
+            }
+        </div>
+    }
+}
