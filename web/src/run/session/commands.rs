@@ -89,6 +89,7 @@ impl Session {
         queue.extend(stages);
         self.start(first, queue)?;
         self.present();
+        self.play_to_verdict();
         Ok(())
     }
 
@@ -168,6 +169,7 @@ impl Session {
         }
         self.player.clear_stop();
         self.player.set_playing(goes_on);
+        self.play_to_verdict();
     }
 
     /// Gives the commands of one stage, and plays to their result.

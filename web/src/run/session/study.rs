@@ -48,6 +48,25 @@ impl Session {
         rewinds
     }
 
+    /// Plays on if waiting completes the student's attempt, so that it is never called wrong.
+    pub(super) fn play_to_verdict(&mut self) {
+        let (document, now) = (self.document.clone(), self.playhead());
+        let Activity::Lesson(study) = &document.activity else { return };
+        let step = study.lesson.steps.get(study.step);
+        let Some(step @ Step { act: Act::Goal(_), .. }) = step else { return };
+        if self.player.is_playing() || document.place == Place::Trunk || self.is_step_over() {
+            return;
+        }
+        let end = step.deadline(&document.run.get(), now.time);
+        self.simulate_to(end.time);
+        let run = self.document.run.clone();
+        let reached = step.goal_reached_with(&run.get(), end, Some(&run.audit()));
+        if let Some(reached) = reached.filter(|it| *it > now) {
+            self.play_to(stops::solution(&run, reached).max(reached));
+            self.player.set_deadline();
+        }
+    }
+
     fn turn_to(&mut self, step: usize) {
         let Some(mut study) = self.document.study().cloned() else { return };
         study.hints = self.results(&study).hints.get(&step.saturating_add(1)).copied().unwrap_or(0);
