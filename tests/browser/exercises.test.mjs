@@ -1,4 +1,4 @@
-// An exercise has only the controls that it needs, and the clicks of its last hint solve it.
+// An exercise has only the controls that it needs, and the clicks of its last tip solve it.
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
@@ -20,13 +20,13 @@ const CLICKS = new RegExp([
   String.raw`do the same with ([^.]+)`,
 ].join("|"), "gi");
 
-// Does what a hint says, and nothing else.
+// Does what a tip says, and nothing else.
 async function follow(page, hint) {
   const field = (name) => row(page).getByLabel(name.replaceAll('"', ""), { exact: true });
   let last;
   const click = async (name) => {
-    await button(name === "Play" ? page : row(page), name).click();
-    if (name !== "Play") await rested(page);
+    await button(row(page), name).click();
+    await rested(page);
     last = name;
   };
   for (const match of hint.replaceAll("`", "").matchAll(CLICKS)) {
@@ -49,7 +49,7 @@ async function follow(page, hint) {
 const EXERCISES = readdirSync(FOLDER).flatMap((file) => readFileSync(join(FOLDER, file), "utf8").split("\n## ")
   .flatMap((text, step) => (/^goal /m.test(text) ? [{ hash: `lesson=${file.replace(".md", "")}&step=${step}`, title: text.split("\n")[0], hint: text.match(/^> .*/gm).at(-1) }] : [])));
 
-journey("every exercise is solved at the first attempt by the clicks of its last hint", { hash: "#free" }, async ({ page }) => {
+journey("every exercise is solved at the first attempt by the clicks of its last tip", { hash: "#free" }, async ({ page }) => {
   assert.ok(EXERCISES.length >= 29, `${EXERCISES.length}`);
   for (const { hash, title, hint } of EXERCISES) {
     await page.evaluate((hash) => { location.hash = hash; }, hash);
@@ -75,7 +75,7 @@ const OWN = [
       await follow(page, 'Click Hold. Choose client c2, set "Send to" to n3 and click Get. Click Release.');
     }],
   [["1s cut n3 from n1 n2 n4 n5", "1s c1 put basket tea via n1", "2s heal"], "hint-delivered for=n3", "Cut off,Partition,Heal,Send to,Value,Put",
-    'Set "Cut off" to n3 and click Partition. Set "Send to" to n1, click Put, click Heal and click Play.'],
+    'Set "Cut off" to n3 and click Partition. Set "Send to" to n1, click Put and click Heal.'],
   [["1s join n6 weight=3"], "command join n6 weight=3", "Weight,Add node", 'Set Weight to 3 and click "Add node".'],
   [["1s replicas 2"], "command replicas 2", "N,Change N", 'Set N to 2 and click "Change N".'],
   [["1s slow n2 10"], "command slow n2 10", "Node,Make it 10× slower", 'Choose node n2 and click "Make it 10× slower".'],

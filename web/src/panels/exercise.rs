@@ -44,7 +44,7 @@ fn Exercise(ExerciseProps { lesson, step, shown }: &ExerciseProps) -> Html {
             entries.set(kept.chain(&new).cloned().collect());
         })
     };
-    let controls = exercise::controls(&lesson.steps[*step], shown, &entries);
+    let controls = exercise::controls(&lesson.steps[*step], &shown.run, &shown.view, &entries);
     let action_of = |label: &str| {
         controls.iter().find_map(|it| match it {
             (name, Control::Button(action)) if name == label => Some(action.clone()),

@@ -1,18 +1,18 @@
 //! The controls of an exercise, derived from its solution.
 //!
-//! Each kind of command in the solution gets a control. What the solution chooses, such as a node,
-//! a client or R, is a list that starts at its default, so that wrong attempts stay possible.
+//! Each kind of command in the solution gets a control. What the solution chooses, such as a node
+//! or R, is a list that starts elsewhere. Only the client and the key start as in the solution.
 
 mod cluster;
 mod messages;
 mod requests;
 
 use dynamo_lessons::{Act, Block, Step};
-use dynamo_sim::script::OperationCommand;
-use dynamo_sim::{Command, Script};
+use dynamo_sim::script::{Line, OperationCommand};
+use dynamo_sim::{Command, Script, View};
 
 use crate::run::session::Action;
-use crate::run::shown::Shown;
+use crate::run::shared::SharedRun;
 
 /// Stands in for a missing solution, which a shared lesson may have.
 const BASICS: &str = "dynamo 1\nat 0s crash n1\nat 0s set r=1\nat 0s set w=1\n\
@@ -37,11 +37,16 @@ pub enum Control {
 pub type Entries = Vec<(String, String)>;
 
 /// The controls of a step with their labels, in order.
-pub fn controls(step: &Step, shown: &Shown, entries: &Entries) -> Vec<(String, Control)> {
+pub fn controls(
+    step: &Step,
+    run: &SharedRun,
+    view: &View,
+    entries: &Entries,
+) -> Vec<(String, Control)> {
     let Act::Goal(goal) = &step.act else { return Vec::new() };
     let basics = goal.solution.is_empty().then(|| BASICS.parse::<Script>().ok()).flatten();
     let solution = basics.as_ref().map_or(&goal.solution, |it| &it.lines);
-    let mut row = Row { shown, entries, controls: Vec::new() };
+    let mut row = Row { run, view, entries, solution, controls: Vec::new() };
     let mut requests: Vec<&OperationCommand> = Vec::new();
     for line in solution {
         match &line.command {
@@ -52,7 +57,7 @@ pub fn controls(step: &Step, shown: &Shown, entries: &Entries) -> Vec<(String, C
     }
     let asks_for_merge = step.after.iter().any(|block| {
         matches!(block, Block::Code(language, code)
-            if language == Step::REQUIREMENTS && code.contains("result merge"))
+            if language == Step::REQUIREMENTS && ["result merge", "result complete-merge"].iter().any(|it| code.contains(it)))
     });
     row.requests(requests, asks_for_merge);
     for line in solution {
@@ -63,9 +68,18 @@ pub fn controls(step: &Step, shown: &Shown, entries: &Entries) -> Vec<(String, C
     row.controls
 }
 
+/// Whether the solution of a step has a blind write, and its controls therefore that switch.
+pub fn has_blind_write(step: &Step) -> bool {
+    let is_blind =
+        |line: &Line| matches!(&line.command, Command::Operation(it) if requests::is_blind(it));
+    matches!(&step.act, Act::Goal(goal) if goal.solution.iter().any(is_blind))
+}
+
 struct Row<'a> {
-    shown: &'a Shown,
+    run: &'a SharedRun,
+    view: &'a View,
     entries: &'a Entries,
+    solution: &'a [Line],
     controls: Vec<(String, Control)>,
 }
 

@@ -1,8 +1,9 @@
 //! The controls for faults, settings and membership.
 
 use dynamo_core::{Change, ClientId, Endpoint, Member, NodeId, Strategy, Strictness};
+use dynamo_scene::words::Names;
 use dynamo_sim::Command;
-use dynamo_sim::script::{Cut, Setting, node};
+use dynamo_sim::script::{Cut, Line, LinkCommand, Setting, node};
 use dynamo_words as say;
 use itertools::Itertools;
 
@@ -19,12 +20,18 @@ fn change(change: Change) -> Action {
 
 impl Row<'_> {
     pub(super) fn cluster(&mut self, command: &Command) {
-        let view = &*self.shown.view;
+        let view = self.view;
         let same = Action::Do(command.clone());
         match command {
             Command::Set(setting) => self.setting(setting),
             Command::Cut(cut) => {
-                self.partition(cut);
+                match cut {
+                    Cut::OneWay(from, to) if from.len() == 1 && to.len() == 1 => {
+                        let block = |from, to| Command::Cut(Cut::OneWay(vec![from], vec![to]));
+                        self.link("Block link", [from[0], to[0]], &block);
+                    }
+                    _ => self.partition(cut),
+                }
                 if !view.links.cuts.is_empty() {
                     self.button(say::controls::HEAL, Action::Do(Command::Heal));
                 }
@@ -35,11 +42,15 @@ impl Row<'_> {
             Command::CrashZone(zone) => self.button(&say::faults::crash_zone(zone), same),
             Command::RestartZone(zone) => self.button(&say::faults::restart_zone(zone), same),
             Command::Link(link) => {
-                let [from, to] = [link.from, link.to].map(|it| self.shown.names().endpoint(it));
                 // Dropping a message that belongs to no request changes its link twice.
-                let verb =
-                    if self.has(&format!("Change {from} → {to}")) { "Restore" } else { "Change" };
-                self.button(&format!("{verb} {from} → {to}"), same);
+                let label = if *link == LinkCommand::usual(link.from, link.to) {
+                    "Restore link"
+                } else {
+                    "Change link"
+                };
+                self.link(label, [link.from, link.to], &|from, to| {
+                    Command::Link(LinkCommand { from, to, ..*link })
+                });
             }
             Command::Membership { change: Change::Join(member), .. } => self.join(member),
             Command::Membership { change: Change::Strategy(it), .. } => self.strategy(*it),
@@ -51,15 +62,42 @@ impl Row<'_> {
         }
     }
 
+    /// A command for the chosen link. Both lists start at one node, which gives nothing away.
+    fn link(
+        &mut self,
+        label: &str,
+        own: [Endpoint; 2],
+        command: &dyn Fn(Endpoint, Endpoint) -> Command,
+    ) {
+        let nodes = self.view.nodes.keys().map(|it| Endpoint::Node(*it));
+        let ends = nodes
+            .chain(own.into_iter().filter(|it| matches!(it, Endpoint::Client(_))))
+            .collect_vec();
+        let names = ends.iter().map(|it| Names::of(self.view).endpoint(*it)).collect_vec();
+        let [from, to] = ["From", "To"].map(|list| ends[self.choose(list, names.clone(), 0)]);
+        let action = (from != to).then(|| Action::Do(command(from, to)));
+        self.add(
+            label,
+            Control::Button(action.ok_or_else(|| "Choose two different ends first.".into())),
+        );
+    }
+
     /// A command such as `wipe n2`, for the chosen node.
     fn for_node(&mut self, command: &str, same: Action) {
-        let view = &*self.shown.view;
+        let view = self.view;
         let mut words = command.splitn(3, ' ');
         let [mut name, target, rest] = [(); 3].map(|()| words.next().unwrap_or_default());
         if node(target).is_none() || name == "clog" || name == "heal" {
             return self.button(labels::command(name), same);
         }
-        let index = self.choose("Node", view.nodes.keys().map(|it| view.name(*it)).collect(), 0);
+        let target = |it: &Line| node(it.command.to_string().split(' ').nth(1)?);
+        let other =
+            view.nodes.keys().position(|id| self.solution.iter().all(|it| target(it) != Some(*id)));
+        let index = self.choose(
+            "Node",
+            view.nodes.keys().map(|it| view.name(*it)).collect(),
+            other.unwrap_or(0),
+        );
         let Some((id, state)) = view.nodes.iter().nth(index) else { return };
         if name == "crash" || name == "restart" {
             name = if state.is_up() { "crash" } else { "restart" };
@@ -80,7 +118,7 @@ impl Row<'_> {
     }
 
     fn setting(&mut self, setting: &Setting) {
-        let view = &*self.shown.view;
+        let view = self.view;
         let (spec, wanted) = setting.describe();
         let now = spec.current(&view.settings).map(|it| it.describe().1).unwrap_or_default();
         let (n, members) = (view.settings.quorum.n(), view.nodes.len());
@@ -97,7 +135,7 @@ impl Row<'_> {
             _ => (spec.label(), spec.choices()),
         };
         // A setting without choices offers its value in the setup, too.
-        let first = forms::value(&self.shown.run.get().script().setup, spec.name);
+        let first = forms::value(&self.run.get().script().setup, spec.name);
         for value in [first, now.clone(), wanted] {
             if !value.is_empty() && !values.contains(&value) {
                 values.push(value);
@@ -124,7 +162,7 @@ impl Row<'_> {
 
     /// The student chooses among the solution's partition and its rotations.
     fn partition(&mut self, cut: &Cut) {
-        let (view, names) = (&*self.shown.view, self.shown.names());
+        let (view, names) = (self.view, Names::of(self.view));
         let nodes = view.nodes.keys().copied().collect_vec();
         let has = |side: &[Endpoint], client| side.contains(&ClientId(client).into());
         let sides = match cut {
@@ -165,7 +203,13 @@ impl Row<'_> {
         let mut cut = cut.clone();
         if !cuts.is_empty() {
             let options = cuts.iter().map(|it| it.0.clone()).collect();
-            cut = cuts.swap_remove(self.choose(&format!("Cut off{suffix}"), options, 0)).1;
+            cut = cuts
+                .swap_remove(self.choose(
+                    &format!("Cut off{suffix}"),
+                    options,
+                    usize::from(first == 0 && cuts.len() > 1),
+                ))
+                .1;
         }
         self.button(
             &format!("{}{suffix}", say::controls::PARTITION),
@@ -174,7 +218,7 @@ impl Row<'_> {
     }
 
     fn join(&mut self, member: &Member) {
-        let view = &*self.shown.view;
+        let view = self.view;
         let weight =
             if member.weight == 1 { 1 } else { self.count("Weight", member.weight.max(4), 1) };
         let is_free = |node: &NodeId| {
@@ -190,7 +234,7 @@ impl Row<'_> {
     }
 
     fn strategy(&mut self, wanted: Strategy) {
-        let now = requested_strategy(&self.shown.view);
+        let now = requested_strategy(self.view);
         let (mut tokens, mut partitions) = (16, 64);
         for strategy in [now, wanted] {
             match strategy {

@@ -1,6 +1,7 @@
 //! The controls that hold, release, drop, delay or duplicate a message.
 
 use dynamo_core::{MessageKind, Subject};
+use dynamo_scene::words::Names;
 use dynamo_sim::script::MessageFault;
 use dynamo_sim::{Command, Moment, TraceEvent, hold};
 
@@ -14,12 +15,15 @@ const NEAR: usize = 1_000;
 impl Row<'_> {
     /// The student chooses among the messages of this kind of the latest request that has any.
     pub(super) fn message(&mut self, kind: MessageKind, fault: MessageFault, from: Moment) {
-        let (shown, view) = (self.shown, &*self.shown.view);
+        let view = self.view;
         let is_release = fault == MessageFault::Deliver;
         let held: Vec<_> = hold::held(view).map(|(id, flight)| (id, flight.name.clone())).collect();
-        let run = shown.run.get();
+        let run = self.run.get();
         let mut messages = Vec::new();
-        for (id, record) in run.trace().iter_from(shown.events.saturating_sub(NEAR)).take(2 * NEAR)
+        for (id, record) in run
+            .trace()
+            .iter_from(self.run.events_at(view.moment).saturating_sub(NEAR))
+            .take(2 * NEAR)
         {
             if let TraceEvent::MessageSent { name, due, .. } = &record.event
                 && let Subject::Request(request) = name.subject
@@ -41,7 +45,7 @@ impl Row<'_> {
         };
         let mut chosen = None;
         if !is_release || held.len() > 1 || self.has("Message") {
-            let names = shown.names();
+            let names = Names::of(self.view);
             let all = if self.has("Message") || !is_release { &messages } else { &held };
             let name = |it: &dynamo_core::MessageName| {
                 format!("{} → {}", names.endpoint(it.from), names.endpoint(it.to))

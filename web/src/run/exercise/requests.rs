@@ -1,8 +1,9 @@
 //! The controls for puts, gets and deletes.
 
 use dynamo_core::{ClientId, Key, RequestId};
-use dynamo_sim::Command;
+use dynamo_scene::json::canonical;
 use dynamo_sim::script::{ContextChoice, OperationCommand, OperationKind, Setting};
+use dynamo_sim::{Command, View};
 use dynamo_words as say;
 
 use super::{Control, Row};
@@ -22,9 +23,27 @@ fn verb(request: &OperationCommand) -> Verb {
     }
 }
 
+pub(super) fn is_blind(request: &OperationCommand) -> bool {
+    matches!(request.kind, OperationKind::Put { context: ContextChoice::None, .. })
+}
+
 fn is_from_batch(request: &OperationCommand) -> bool {
     matches!(&request.kind, OperationKind::Put { value: Some(value), .. } if value.as_str() == "v1")
         && request.key.as_str().starts_with('k')
+}
+
+/// A sibling to start from if the value is JSON, whose syntax the picture does not show.
+fn document(view: &View, siblings: &[RequestId], solution: &[&OperationCommand]) -> Option<String> {
+    let is_answer = |text: &str| {
+        solution.iter().any(|it| {
+        matches!(&it.kind, OperationKind::Put { value: Some(value), .. } if canonical(value.as_str()) == canonical(text))
+    })
+    };
+    let values = siblings.iter().filter_map(|put| proposal::written(view, *put));
+    values
+        .filter(|it| it.starts_with(['{', '[']) && !is_answer(it))
+        .min_by_key(|it| it.len())
+        .map(String::from)
 }
 
 impl Row<'_> {
@@ -34,26 +53,30 @@ impl Row<'_> {
             solution.retain(|it| !is_from_batch(it));
             self.button("Add keys", Action::AddKeys(batch as u16));
         }
-        let Some(last) = solution.last() else { return };
+        let Some(first) = solution.first() else { return };
         let any = |test: &dyn Fn(&OperationCommand) -> bool| solution.iter().any(|it| test(it));
-        let (shown, view) = (self.shown, &*self.shown.view);
+        let view = self.view;
         let (n, r, w) = view.settings.quorum.into();
         if let Some(mode) = solution.iter().find_map(|it| it.strictness) {
             self.cluster(&Command::Set(Setting::Mode(mode)));
         }
 
-        let mut client = ClientId(1);
+        let mut client = first.request.client;
         if any(&|it| it.request.client != ClientId(1)) {
-            let mut all = clients(&shown.run.get());
+            let mut all = clients(&self.run.get());
             for request in &solution {
                 if !all.contains(&request.request.client) {
                     all.push(request.request.client);
                 }
             }
-            client = all
-                [self.choose(say::play::CLIENT, all.iter().map(ClientId::to_string).collect(), 0)];
+            let own = all.iter().position(|it| *it == client).unwrap_or(0);
+            client = all[self.choose(
+                say::play::CLIENT,
+                all.iter().map(ClientId::to_string).collect(),
+                own,
+            )];
         }
-        let mut form = OperationForm { key: last.key.as_str().into(), ..OperationForm::default() };
+        let mut form = OperationForm { key: first.key.as_str().into(), ..OperationForm::default() };
         if any(&|it| it.via.is_some()) {
             let names = view.nodes.keys().map(|it| view.name(*it));
             let options = ["any".to_string()].into_iter().chain(names).collect();
@@ -69,18 +92,24 @@ impl Row<'_> {
                 *field = self.count(label, n, now).to_string();
             }
         }
-        if any(&|it| matches!(it.kind, OperationKind::Put { context: ContextChoice::None, .. })) {
+        if any(&is_blind) {
             form.forgets = self.entry(say::client::BLIND_WRITE).is_some_and(|it| it == "true");
             self.add(say::client::BLIND_WRITE, Control::Switch(form.forgets, None));
         }
-        if any(&|it| it.key != last.key) {
-            let focus = shown.focus.as_ref().map_or(form.key, |it| it.as_str().into());
-            form.key = self.text(say::common::KEY, focus);
+        if any(&|it| it.key != first.key) {
+            form.key = self.text(say::common::KEY, form.key);
         }
+        let mut is_merging = false;
         if any(&|it| verb(it) == Verb::Put) {
-            let proposed = Key::new(form.key.as_str()).map(|key| {
-                proposal::retry(view, &key, client)
-                    .unwrap_or_else(|| proposal::value(view, &key, client))
+            let proposed = Key::new(form.key.as_str()).ok().and_then(|key| {
+                let held = proposal::held(view, &key, client);
+                // The proposal would be the union of the siblings, which is the student's work.
+                is_merging = !form.forgets && held.len() > 1;
+                let new = || match is_merging {
+                    true => document(view, &held, &solution),
+                    false => Some(proposal::value(view, &key, client)),
+                };
+                proposal::retry(view, &key, client).or_else(new)
             });
             form.value = self.text(say::play::VALUE, proposed.unwrap_or_default());
         }
@@ -90,8 +119,13 @@ impl Row<'_> {
             (say::play::GET, Verb::Get),
             (say::play::DELETE, Verb::Delete),
         ];
-        for (label, kind) in verbs.into_iter().filter(|it| any(&|request| verb(request) == it.1)) {
+        // Only a client that has read the siblings can merge them.
+        let is_offered = |kind| any(&|it| verb(it) == kind) || kind == Verb::Get && asks_for_merge;
+        for (label, kind) in verbs.into_iter().filter(|it| is_offered(it.1)) {
             let action = match form.command(kind, RequestId { client, operation: 0 }, n) {
+                _ if kind == Verb::Put && is_merging && form.value.is_empty() => {
+                    Err(format!("{client} has read siblings. Enter the value that replaces them."))
+                }
                 Ok(Command::Operation(request)) => Ok(Action::Request(request)),
                 Ok(command) => Ok(Action::Do(command)),
                 Err(wrong) => Err(wrong.key.or(wrong.value).or(wrong.needed).unwrap_or_default()),
