@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use dynamo_core::{Key, wire};
 use dynamo_lessons::practice::Problem;
-use dynamo_lessons::{Act, Event, Lesson, Step, Target};
+use dynamo_lessons::{Act, Block, Event, Inline, Lesson, Step, Target};
 use dynamo_sim::script::{Line, Trigger};
 use dynamo_sim::{Command, EventId, Moment, Script, Setup, Time};
 
@@ -33,7 +33,7 @@ pub struct Study {
     pub step: usize,
     /// The options that the reader predicted.
     pub prediction: Option<Vec<usize>>,
-    /// How many hints are shown.
+    /// How many tips are shown.
     pub hints: usize,
 }
 
@@ -48,11 +48,11 @@ pub enum Reader {
     GoesOn,
     /// Turns to a step.
     Turns(usize),
-    /// Asks for a hint.
+    /// Asks for a tip.
     AsksForHint,
     /// Asks for the solution of a goal.
     GivesUp,
-    /// Returns to the start of an exercise. Hints and a shown solution still count.
+    /// Returns to the start of an exercise. Tips and a shown solution still count.
     StartsOver,
     /// Leaves the text to play freely, or returns to it.
     PlaysFreely(bool),
@@ -79,7 +79,8 @@ impl Study {
     }
 
     /// A lesson that exists only as this text.
-    pub fn custom(text: &str, lesson: Lesson) -> Self {
+    pub fn custom(text: &str, mut lesson: Lesson) -> Self {
+        add_captions(&mut lesson);
         let id = format!("md={}", wire::hash(text).0).into();
         Study { id, text: Some(text.into()), ..Study::new(None, lesson) }
     }
@@ -170,5 +171,21 @@ impl Study {
     pub fn event(&self, now: Moment) -> Option<EventId> {
         let (moment, event) = self.places.get(self.step)?;
         event.filter(|_| now == *moment)
+    }
+}
+
+/// Gives the run's own caption to each step that plays to a time and has no text.
+fn add_captions(lesson: &mut Lesson) {
+    let mut run = None;
+    for step in &mut lesson.steps {
+        let is_blank = step.text.iter().chain(&step.after).all(|it| matches!(it, Block::Code(..)));
+        let is_watched = matches!(step.act, Act::Until(_)) && step.prediction.is_empty();
+        let Some(stop) = step.stop().filter(|_| is_blank && is_watched) else { continue };
+        let run = &*run.get_or_insert_with(|| SharedRun::play(lesson.script.clone()));
+        // Of several steps that end together, the title names one.
+        let ending = run.index().steps.all().iter().filter(|it| stops::step(run, it) == stop);
+        let record = ending.max_by_key(|it| step.title.ends_with(&it.label)).map(|it| it.record);
+        let caption = run.caption(&run.get().view_at(stop), record);
+        step.text.extend(caption.map(|it| Block::Paragraph(vec![Inline::Text(it.text)])));
     }
 }
