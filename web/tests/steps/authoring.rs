@@ -9,6 +9,9 @@ use dynamo_web::run::selection::Mode;
 use dynamo_web::run::session::{Action, Reader, Session};
 use dynamo_web::run::tab::Tab;
 
+#[path = "goals.rs"]
+mod goals;
+
 use super::editing::{captioned, clicked, command};
 use super::{after, labels};
 

@@ -1,6 +1,7 @@
 //! A goal accepts what its text asks for and rejects other attempts.
 
 use dynamo_core::Duration;
+use dynamo_lessons::trials::Trials;
 use dynamo_lessons::{Act, Block, Lesson, obstacles, plain, unsolved};
 use dynamo_sim::{Moment, Run, Time};
 
@@ -33,6 +34,30 @@ fn every_goal_rejects_wrong_attempts_and_accepts_other_solutions() {
     }
     assert!(failures.is_empty(), "\n{}\n", failures.join("\n"));
     assert_eq!(tried, file.lines().filter(|line| line.starts_with(['+', '-'])).count());
+}
+
+#[test]
+fn a_built_in_goal_needs_its_whole_solution_and_only_a_client_that_its_task_names() {
+    let mut exceptions = Vec::new();
+    for (name, lesson) in all_lessons() {
+        for index in 0..lesson.steps.len() {
+            let Some(mut trials) = Trials::of(&lesson, index) else { continue };
+            while trials.advance(usize::MAX) {}
+            for (number, trial) in trials.all().iter().enumerate() {
+                if trial.solves != Some(number == 0 || trial.label.starts_with("By ")) {
+                    exceptions.push(format!("{name} {}: {}", index + 1, trial.label));
+                }
+            }
+        }
+    }
+    let expected = [
+        "what-a-vector-clock-knows 5: By c1 instead of c3",
+        // This put fails. It is there so that the controls do not start with the right client.
+        "r-plus-w-and-still-stale 5: Without “c1 put”",
+        "a-client-that-coordinates 5: By c1 instead of c2",
+        "a-busy-friday 4: By c1 instead of c3",
+    ];
+    assert_eq!(exceptions, expected);
 }
 
 fn exercise(action: &str, requirement: &str) -> String {
