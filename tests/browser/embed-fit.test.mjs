@@ -68,7 +68,7 @@ async function walk([fragments, end]) {
       if (!one(".lesson-body > h2") || one(".lesson-questions, .lesson-score")) return step - 1;
       await check(`${name}, step ${step}`);
       one(".lesson-answers button:enabled")?.click();
-      for (await rendered(); named("Give me a hint"); await rendered()) named("Give me a hint").click();
+      for (await rendered(); named("Give me a tip"); await rendered()) named("Give me a tip").click();
       const play = named("See what happens") ?? named("Show me");
       if (play) {
         play.click();

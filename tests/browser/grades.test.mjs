@@ -202,7 +202,7 @@ hostJourney("SPLICE: a host that stores no state gets the final score", async (v
 hostJourney("SCORM: hints and the question count, a prediction does not, and each task is an interaction", async (visit) => {
   await hosted(visit, platform(ZIP), async (page, frame) => {
     await fail(frame, 4);
-    await button(frame, "Give me a hint").click();
+    await button(frame, "Give me a tip").click();
     await frame.getByText("Worth 0.75 of 1 point.").waitFor();
     await useSecondFallback(frame);
     await button(frame, "Next").click();

@@ -171,7 +171,7 @@ async function readFromN3(page) {
 }
 
 journey("a wrong attempt is explained, and Start over keeps the hints", { hash: "#lesson=n-r-and-w&step=5" }, async ({ page }) => {
-  await button(page, "Give me a hint").click();
+  await button(page, "Give me a tip").click();
   assert.equal(await button(page, "Start over").count(), 0);
   await ask(page, "Get");
   await page.getByText(/^The get did not return the old value/).waitFor();
@@ -216,14 +216,14 @@ journey("on a phone the feedback is in sight, and outside the sheet with the con
 
 journey("the first lesson shows points only where a platform grades it", { hash: "#lesson=a-write-while-a-node-is-dead&step=5" }, async ({ page, url }) => {
   const grading = /\bpoints?\b|score|graded/;
-  await button(page, "Give me a hint").waitFor();
+  await button(page, "Give me a tip").waitFor();
   assert.doesNotMatch(await lesson(page).innerText(), grading);
   await page.goto(url.replace("step=5", "step=99"));
   await button(page, "Submit").first().waitFor();
   assert.doesNotMatch(await lesson(page).innerText(), grading);
 
   await page.goto(url.replace("#", "?embed#"));
-  await button(page, "Give me a hint").waitFor();
+  await button(page, "Give me a tip").waitFor();
   assert.doesNotMatch(await lesson(page).innerText(), grading);
   await page.evaluate(() => postMessage({ subject: "SPLICE.getState.response" }, "*"));
   await page.getByText(/^Worth 1 of 1 point/).waitFor();

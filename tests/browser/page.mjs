@@ -178,7 +178,7 @@ export async function step(page) {
     await button(page, "See what happens").click();
     await page.evaluate((end) => dynamo.seek(end), END);
   } else if (await next.count() === 0) {
-    while (await button(page, "Give me a hint").count() > 0) await button(page, "Give me a hint").click();
+    while (await button(page, "Give me a tip").count() > 0) await button(page, "Give me a tip").click();
     await button(page, "Show me").click();
     await page.evaluate((end) => dynamo.seek(end), END);
     await page.getByText("Goal reached.").waitFor();

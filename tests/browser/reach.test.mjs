@@ -57,7 +57,7 @@ journey("a whole lesson is played without the focus leaving it", { hash: "#lesso
       await press(prediction);
       assert.match(await focused(page), /^(See what happens|Next)$/);
     }
-    while (await button(page, "Give me a hint").count() > 0) await press(button(page, "Give me a hint"));
+    while (await button(page, "Give me a tip").count() > 0) await press(button(page, "Give me a tip"));
     const play = page.getByRole("button", { name: /^(See what happens|Show me)$/ });
     if (await play.count() > 0) {
       await press(play);
@@ -69,7 +69,7 @@ journey("a whole lesson is played without the focus leaving it", { hash: "#lesso
   await press(button(page, "Back"));
   await press(button(page, "Try it yourself"));
   await press(page.getByRole("button", { name: /^Back to the lesson/ }));
-  for (const name of ["See what happens", "Give me a hint", "Show me"]) assert.ok(pressed.has(name), name);
+  for (const name of ["See what happens", "Give me a tip", "Show me"]) assert.ok(pressed.has(name), name);
 });
 
 journey("Tab and Enter crash the selected node, and so does K from anywhere", FREE, async ({ page }) => {

@@ -61,9 +61,9 @@ pub fn points(study: &Study, results: &Results) -> Html {
         TaskKind::Exercise if study.lesson.steps[study.step].hints.is_empty() => {
             "Worth 1 point, or none after “Show me”.".into()
         }
-        TaskKind::Exercise => format!(
-            "Worth {worth} of 1 point. Each hint costs {HINT_COST}, and “Show me” the rest."
-        ),
+        TaskKind::Exercise => {
+            format!("Worth {worth} of 1 point. Each tip costs {HINT_COST}, and “Show me” the rest.")
+        }
         _ => "Worth 1 point if all parts are right. You can submit once.".into(),
     };
     html! { <p class="hint lesson-points" data-say="text">{ text }</p> }
@@ -93,7 +93,7 @@ pub fn summary(study: &Study, results: &Results, credit: Credit) -> Html {
                 } else {
                     { format!(
                         "Each exercise and graded question is worth 1 point. A question can be \
-                         answered once. In an exercise, asking for a hint costs {HINT_COST}, and the \
+                         answered once. In an exercise, asking for a tip costs {HINT_COST}, and the \
                          solution its point. Predictions are not graded."
                     ) }
                 }

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use dynamo_lessons::{Act, Step};
+use dynamo_lessons::{Act, Inline, Step};
 use dynamo_words as say;
 use web_sys::Element;
 
@@ -15,6 +15,7 @@ use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::lesson::text::{Text, inlines};
 use crate::platform::{location, progress, skip};
+use crate::run::exercise::has_blind_write;
 use crate::run::results::Results;
 use crate::run::session::{Action, Reader, Study};
 use crate::run::store::{Dispatch, use_dispatch};
@@ -230,12 +231,15 @@ fn prediction(
     }
 }
 
-/// The controls, the hints that were asked for, and what the exercise is worth.
+/// The controls, the tips that were asked for, and what the exercise is worth.
 fn goal(dispatch: &Dispatch, step: &Step, study: &Study, points: Html, controls: Html) -> Html {
     html! {
         <div class="lesson-goal" data-say="off">
             { skip::links(&[skip::RING]) }
             { controls }
+            if has_blind_write(step) {
+                <p class="hint">{ "What is a " }{ inlines(dispatch, &[Inline::Strong(vec![Inline::Text("blind write".into())])]) }{ "?" }</p>
+            }
             <ul class="plain lesson-hints" data-say="text">
                 { for step.hints.iter().take(study.hints).enumerate().map(|(index, hint)| html! {
                     <li key={index}>{ inlines(dispatch, hint) }</li>

@@ -84,7 +84,7 @@ texts! {
     PREDICT = "What do you think?";
     RIGHT = "Correct";
     WRONG = "Incorrect";
-    HINT = "Give me a hint";
+    HINT = "Give me a tip";
     SHOW = "Show me";
     REACHED = "Goal reached.";
     QUESTIONS = "Review questions";
