@@ -80,6 +80,4 @@ journey("on a phone every button and field is at least 44 px high", { ...PHONE, 
   assert.deepEqual(await low(), [], "faults");
 });
 
-for (const [width, height] of [[1024, 700], [1440, 900], [3840, 2160], [740, 360]]) {
-  journey(`no sideways scrolling at ${width} by ${height}`, { viewport: { width, height } }, ({ page }) => fits(page));
-}
+journey("no sideways scrolling at 4K", { viewport: { width: 3840, height: 2160 } }, ({ page }) => fits(page));

@@ -36,9 +36,12 @@ async function walk([fragments, end]) {
     // The ring is drawn again once its new size has been reported.
     await until(where, () => !one(".stage-field") || isDrawn(one(".stage-field")));
     const [embed, caption, field] = [".is-embed", ".caption", ".stage-field"].map(one);
-    if (embed.matches(".is-text-only") || one(".merge")) return;
+    if (!one(".timebar") || one(".merge")) return;
     if (embed.scrollHeight > embed.clientHeight || embed.scrollWidth > embed.clientWidth) fault("it scrolls");
     if (!caption || !isInView(caption) || caption.scrollHeight > caption.clientHeight + 1) fault("the caption is cut");
+    // In a narrow frame the picture yields to a question.
+    const options = [...document.querySelectorAll(".lesson-answers button:enabled")];
+    if (options.length > 0 && innerWidth < 480) return options.every(isInView) || fault("an option is out of view");
     const view = one(".views.is-staged");
     if (view && !isInView(view)) fault("the view is cut");
     if (!field && (!view || one(".lesson-goal"))) fault("there is no ring");

@@ -39,7 +39,7 @@ journey("a run needs no scrolling in a frame of 480 by 400 or 320 by 480", EMBED
   await page.evaluate(() => dynamo.seek(1_000_000));
   for (const [width, height] of [[480, 400], [320, 480]]) {
     await page.setViewportSize({ width, height });
-    const over = await page.locator("main").evaluate((it) => it.scrollHeight - it.clientHeight);
+    const over = await page.locator(".page").evaluate((it) => it.scrollHeight - it.clientHeight);
     assert.ok(over <= 0, `${width} by ${height}: ${over} px are below the frame`);
   }
 });
@@ -65,7 +65,7 @@ for (const [width, height] of [[320, 480], [480, 400], [700, 400]]) {
   });
 
   journey(`a frame of ${width} by ${height} is printed as it is shown`, { hash: LESSON, viewport: { width, height } }, async ({ page }) => {
-    const places = () => page.evaluate(() => [...document.querySelectorAll("main > *, .lesson > *, .stage, .vnode")].map((it) => {
+    const places = () => page.evaluate(() => [...document.querySelectorAll(".region, .lesson-body > *, .stage, .vnode")].map((it) => {
       const { x, y, width, height } = it.getBoundingClientRect();
       return [x, y, width, height].map(Math.round).join(" ");
     }));

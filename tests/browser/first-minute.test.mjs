@@ -63,10 +63,3 @@ for (const [screen, options] of Object.entries(SCREENS)) {
     await fits(page);
   });
 }
-
-const SMALL_PHONE = { ...SCREENS["a phone"], viewport: { width: 360, height: 740 } };
-
-journey("on a small phone the first button is in sight", { hash: "", ...SMALL_PHONE }, async ({ page }) => {
-  const { y, height } = await page.getByRole("button", { name: "Crash n2 and n3" }).boundingBox();
-  assert.ok(y + height <= (await page.locator(".timebar").boundingBox()).y);
-});

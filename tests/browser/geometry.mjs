@@ -35,15 +35,16 @@ export function layoutFaults(together) {
     range.selectNodeContents(texts.currentNode);
     // The ink of a line is lower than its box.
     for (const { left, right, top, bottom, height } of range.getClientRects()) {
-      lines.push({ element, left, right, top: top + height / 5, bottom: bottom - height / 5 });
+      lines.push({ node: texts.currentNode, element, left, right, top: top + height / 5, bottom: bottom - height / 5 });
     }
   }
 
   // Two lines in one scrolling part can be scrolled into view together, so only their other frames hide them.
+  // A line that ends in an ellipsis is reported twice, so a text is not compared with itself.
   const beside = (line, other) => frames(line.element).filter((it) => !frames(other.element).includes(it)).map(restingBox).reduce(shared, line);
   for (const [index, a] of lines.entries()) {
     for (const b of lines.slice(0, index)) {
-      if (a.top < b.bottom && b.top < a.bottom && hasArea(shared(a, b)) && hasArea(shared(beside(a, b), beside(b, a)))) {
+      if (a.node !== b.node && a.top < b.bottom && b.top < a.bottom && hasArea(shared(a, b)) && hasArea(shared(beside(a, b), beside(b, a)))) {
         faults.add(`${name(a.element)} overprints ${name(b.element)}`);
       }
     }

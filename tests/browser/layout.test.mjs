@@ -1,45 +1,10 @@
-// The layout: the ring has room, text is readable, and nothing covers a control.
+// The layout: the ring has room, and text is readable. `windows.test.mjs` looks for overlaps.
 import assert from "node:assert/strict";
+import { expect } from "./expect.mjs";
 import { journey } from "./journey.mjs";
-import { button, card, conflict, END, fits, notice, onRing, seek, settled, tool } from "./page.mjs";
+import { button, conflict, END, onRing, seek, settled, tool, until } from "./page.mjs";
 import { opened } from "./support.mjs";
-import { FREE, mode, openAt, view } from "./views.mjs";
-
-// The controls that a click would miss, and the parts of the page that overlap the ring.
-const covered = (page, { scroll = true } = {}) => page.evaluate((scroll) => {
-  const controls = [...document.querySelectorAll("button, input, select, summary")].filter((it) => it.checkVisibility());
-  const missed = controls.filter((control) => {
-    if (scroll) control.scrollIntoView({ block: "nearest", inline: "nearest" });
-    const { x, y, width, height } = control.getBoundingClientRect();
-    return !control.contains(document.elementFromPoint(x + width / 2, y + height / 2));
-  });
-  const ring = document.querySelector(".stage-field").getBoundingClientRect();
-  const overlapping = [...document.querySelectorAll(".desk, .rooms > .views, .tool, .card-room, .notice")].filter((part) => {
-    const { left, right, top, bottom } = part.getBoundingClientRect();
-    return left < ring.right - 1 && right > ring.left + 1 && top < ring.bottom - 1 && bottom > ring.top + 1;
-  });
-  return [...missed, ...overlapping].map((it) => it.outerHTML.slice(0, 120));
-}, scroll);
-
-for (const [width, height] of [[360, 740], [1024, 768], [1280, 720], [1920, 1080]]) {
-  journey(`at ${width} px, views, tools, cards and notices cover nothing`, { ...FREE, viewport: { width, height } }, async ({ page }) => {
-    const isWide = width >= 1024;
-    if (isWide) assert.deepEqual(await covered(page, { scroll: false }), [], "free play needs no scrolling");
-    for (const nodes of [3, 12, 64]) {
-      await openAt(page, `setup nodes=${nodes} positions=even\nat 0s c1 put "🛒购物车" "牛奶和鸡蛋"\nat 0s c2 put other x\nat 2s heal\nuntil 1s`, 500_000);
-      await notice(page).waitFor();
-      assert.deepEqual(await covered(page), []);
-      await tool(page, "Log");
-      await onRing(page, "n2").press("Enter");
-      await card(page).waitFor();
-      assert.deepEqual(await covered(page), []);
-      if (isWide) assert.ok(await button(page, "Put").isVisible());
-      await fits(page);
-      await page.keyboard.press("Escape");
-      await page.keyboard.press("Escape");
-    }
-  });
-}
+import { FREE, mode, view } from "./views.mjs";
 
 const box = (page, selector) => page.locator(selector).first().boundingBox();
 const area = async (page, selector) => box(page, selector).then((it) => (it ? it.width * it.height : 0));
@@ -160,4 +125,26 @@ journey("Free play leaves a lesson, and Undo returns to it", { hash: "#lesson=go
   assert.equal(await button(page, "Free play").getAttribute("aria-current"), "page");
   await button(page, "Undo").click();
   await page.getByText(/^Gossip · 2 of/).waitFor();
+});
+
+journey("each stop of the tour starts at its heading", { hash: "", viewport: { width: 390, height: 664 } }, async ({ page }) => {
+  await page.locator(".next").click();
+  await page.getByRole("button", { name: /^3 / }).click();
+  await expect(page.locator(".tour h2")).toBeInViewport({ ratio: 1 });
+});
+
+journey("a panel shows that more follows, until its end", { hash: "", viewport: { width: 390, height: 664 } }, async ({ page }) => {
+  const cue = () => page.locator(".tour > .pane").evaluate((it) => getComputedStyle(it, "::after").visibility);
+  await until(async () => await cue() === "visible");
+  await page.locator(".tour-body").evaluate((it) => it.scrollTo(0, it.scrollHeight));
+  await until(async () => await cue() === "hidden");
+});
+
+journey("the risks leave the ring as it is, and the pencil hands the focus to its list", { viewport: { width: 1280, height: 585 } }, async ({ page }) => {
+  const ring = await box(page, ".stage-field");
+  await button(page, "What can go wrong?").click();
+  await page.locator(".risk").first().waitFor();
+  assert.deepEqual(await box(page, ".stage-field"), ring);
+  await button(page, "Edit steps").press("Enter");
+  await expect(page.getByRole("heading", { name: "Edit steps" })).toBeFocused();
 });

@@ -107,7 +107,7 @@ journey("while the module loads, each control answers, and the last link is foll
   await expect(status(page)).toHaveText("Loading “Lessons” …");
   await button(page, "Controls of the ring").press("Enter");
   await expect(status(page)).toHaveText("Still loading “Lessons” …");
-  const chapter = page.locator(".tour-chapters button").last();
+  const chapter = page.locator(".tour-chapters:visible button").last();
   const title = await chapter.locator("b").textContent();
   await chapter.press("Enter");
   await expect(note).toHaveText(`“${title}” opens when the simulator has loaded.`);
@@ -115,7 +115,7 @@ journey("while the module loads, each control answers, and the last link is foll
   await expect(status(page)).toHaveText(`Still loading “${title}” …`);
   comes();
   await begun(page);
-  await expect(page.locator(".tour-chapters [aria-current] b")).toHaveText(title);
+  await expect(page.locator(".tour-chapters:visible [aria-current] b")).toHaveText(title);
 });
 
 const PHONE = { ...FIRST_VISIT, viewport: { width: 360, height: 740 }, hasTouch: true };
@@ -136,7 +136,7 @@ journey("a section tapped while the module loads opens, and Back returns to the 
 });
 
 journey("while the module loads, an address shows what it opens", { ...FIRST_VISIT, colorScheme: "dark" }, async ({ context, page, url }) => {
-  const chapter = page.locator(".tour-chapters button").last();
+  const chapter = page.locator(".tour-chapters:visible button").last();
   const [link, title] = [await chapter.getAttribute("data-link"), await chapter.locator("b").textContent()];
   const comes = await visitBefore(context, page, url + link);
   const [heading, picture] = [page.locator(".loading-preview h1"), page.locator(".loading-preview img")];

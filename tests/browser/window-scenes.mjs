@@ -38,6 +38,11 @@ async function freePlay(page, look) {
   await look("JSON with most nodes down");
   await onRing(page, "n1").press("Enter");
   await look("a card");
+  await page.keyboard.press("Escape");
+  await more(page);
+  await page.getByRole("switch", { name: "Traffic" }).click();
+  await seek(page, 8_000_000);
+  await look("traffic");
 }
 
 async function merge(page, look) {
@@ -102,7 +107,7 @@ const SHARED = [["the tour", "#chapter=handoff", tour], ["free play", "#free", f
 
 export const SCENES = [
   ...SHARED,
-  ...SHARED.map(([name, hash, scene]) => [`${name} in an embed`, `?embed${hash}`, scene]),
+  ...SHARED.map(([name, hash, scene]) => [`${name} in an embed`, `?embed${scene === panels ? "&controls=all" : ""}${hash}`, scene]),
   ["an example in an embed", "?embed#open=figure-3", (page, look) => seek(page, END).then(() => look("its end"))],
   ["the views", EXAMPLE, views],
   ["each tool", EXAMPLE, async (page, look) => {

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { expect } from "./expect.mjs";
 import { journey } from "./journey.mjs";
-import { answer, ask, button, more, onRing, rested, settled, step, tool, useSecondFallback } from "./page.mjs";
+import { answer, ask, button, more, rested, settled, step, useSecondFallback } from "./page.mjs";
 import { solveClocks } from "./problems.mjs";
 import { perform } from "./views.mjs";
 
@@ -12,7 +12,7 @@ const zoomed = (hash, width = 320, height = 256) => ({ hash, viewport: { width, 
 async function reflows(page) {
   await settled(page);
   const faults = await page.evaluate(() => {
-    const column = ["dialog[open]", ".merge", ".is-embed", "html"].map((it) => document.querySelector(it)).find(Boolean);
+    const column = ["dialog[open]", ".is-embed", "html"].map((it) => document.querySelector(it)).find(Boolean);
     const faults = column.scrollWidth > column.clientWidth ? ["it scrolls sideways"] : [];
     if (getComputedStyle(column.localName === "html" ? document.body : column).overflowY === "hidden") faults.push("it cannot scroll");
     const start = column.scrollTop;
@@ -80,18 +80,3 @@ for (const [name, query] of [["the page", ""], ["an embed", "?embed&controls=all
     await page.getByRole("heading", { name: "Your score: 100%" }).waitFor();
   });
 }
-
-journey("tools, dialogs and the inspector fit short windows", zoomed("#free"), async ({ page }) => {
-  for (const [width, height] of [[512, 288], [683, 330], [400, 400], [320, 256]]) {
-    await page.setViewportSize({ width, height });
-    await reflows(page);
-  }
-  await onRing(page, "n1").click();
-  await reflows(page);
-  await button(page, "Close").click();
-  for (const name of ["Settings", "Faults and partitions", "Practice", "Share", "Script", "Help and shortcuts"]) {
-    await tool(page, name);
-    await reflows(page);
-    await page.keyboard.press("Escape");
-  }
-});

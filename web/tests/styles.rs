@@ -1,4 +1,4 @@
-//! Exported pictures repeat the colours of the page's style sheets.
+//! Rules of the style sheets.
 
 use dynamo_lab::health::chart::attributes;
 
@@ -19,4 +19,21 @@ fn the_exported_health_chart_paints_each_class_as_the_page_does() {
         }
     }
     assert_eq!(compared, 10);
+}
+
+#[test]
+fn only_the_shell_and_the_modes_know_the_window_and_its_regions() {
+    let folder = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/styles")).unwrap();
+    for path in folder.map(|entry| entry.unwrap().path()) {
+        if ["shell.css", "present.css", "print.css"].iter().any(|name| path.ends_with(name)) {
+            continue;
+        }
+        for line in std::fs::read_to_string(&path).unwrap().lines() {
+            let prelude = line.split('{').next().unwrap();
+            let has = |words: &[&str]| words.iter().any(|word| prelude.contains(word));
+            let is_sized = has(&["@media"]) && has(&["width", "height", "aspect-ratio"]);
+            let names = [".page", ".region", ".is-embed", "[data-region", "[data-panel", "#_"];
+            assert!(!is_sized && !has(&names), "{}: {line}", path.display());
+        }
+    }
 }

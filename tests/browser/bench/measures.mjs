@@ -119,9 +119,9 @@ export const risks = (build) => inTab(build, IDLE, async ({ page, throttle }) =>
   const r = await page.getByRole("combobox", { name: /^R:/ }).elementHandle();
   const { opens, follows } = await r.evaluate(async (r) => {
     const { time } = window.bench;
-    const side = () => [...document.querySelectorAll(".rooms > :not(.desk, .stage-room)")].map((it) => it.textContent).join();
+    const side = () => document.querySelector(".tool").textContent;
     // A closed tool stays in the page, hidden.
-    const isOpen = () => document.querySelector(".rooms.has-tool .risks") !== null;
+    const isOpen = () => document.querySelector(".tool:not([hidden]) .risks") !== null;
     const open = () => [...document.querySelectorAll(".desk button")].find((it) => it.textContent.includes("What can go wrong?")).click();
     const close = () => document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "Escape", bubbles: true }));
     const choose = () => {

@@ -30,7 +30,7 @@ pub fn desk(
     let mut totals = totals(shown).filter(|_| !is_wide);
     // The totals lead, unless the user is working with a key.
     let leading = totals.take_if(|_| is_free && shown.mode != Mode::Key);
-    let after = html! { <div class="desk-after" data-say="off">{ views }{ totals }</div> };
+    let after = html! { <div class="desk-after" data-say="off">{ views }{ totals.unwrap_or_default() }</div> };
     html! {
         <>
             if session.is_trial() {
@@ -69,10 +69,11 @@ fn controls(
         <>
             <Modes mode={shown.mode} />
             if !is_wide && is_scaling(shown) { { cluster(Part::Members) } }
-            { leading }
-            { totals }
+            // Each keeps its slot, or Yew would mount the form again and lose what was typed.
+            { leading.unwrap_or_default() }
+            { totals.unwrap_or_default() }
             <Write shown={shown.clone()} faults={(!is_wide).then(|| cluster(Part::Faults))} />
-            { story }
+            { story.unwrap_or_default() }
             { after }
             { cluster(if is_wide { Part::All } else { Part::Rest }) }
         </>

@@ -215,7 +215,7 @@ pub fn Write(props: &WriteProps) -> Html {
             let actions = html! {
                 <div class="action-row">
                     <form class="form" onsubmit={submit}>{ request(first) }</form>
-                    { faults }{ merge }
+                    { faults }{ merge.unwrap_or_default() }
                     <button type="button" class="button" aria-expanded={is_open.to_string()} aria-controls="more-panel"
                         onclick={move |_| more.set(!is_open)}>{ "More" }</button>
                 </div>
