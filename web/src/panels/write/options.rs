@@ -28,6 +28,16 @@ pub struct OptionsProps {
 #[component]
 pub fn Options(props: &OptionsProps) -> Html {
     let OptionsProps { quorum, nodes, form, errors } = props;
+    // The list shows "any node" once the chosen one is gone, and the form must agree.
+    let is_gone = !form.via.is_empty() && nodes.iter().all(|it| it.0.to_string() != form.via);
+    use_effect({
+        let form = form.clone();
+        move || {
+            if is_gone {
+                form.set(OperationForm { via: String::new(), ..(*form).clone() });
+            }
+        }
+    });
     let number = |id: &'static str,
                   label: &'static str,
                   value: &str,
