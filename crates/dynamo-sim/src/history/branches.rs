@@ -3,6 +3,8 @@
 //! A command in the past of a run makes a branch: the same run with one more line. Later lines stay.
 //! `saved.rs` has the form of a tree as a file.
 
+mod rewrite;
+
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -25,6 +27,8 @@ pub struct Tree {
     trunk_grows: bool,
     // A parent stands before its children.
     branches: Vec<Branch>,
+    /// For each branch, the moment from which its own lines replace the timed ones of its parent.
+    replacing: Vec<Option<Moment>>,
 }
 
 /// A run that differs from another by some commands of its own.
@@ -34,7 +38,7 @@ pub struct Branch {
     pub name: String,
     /// The run that it branches from.
     pub parent: Place,
-    /// Its own commands, in the order in which they were added. Never empty.
+    /// Its own commands, in the order in which they were added. Empty only if it replaces its parent's.
     pub lines: Vec<Line>,
 }
 
@@ -84,7 +88,12 @@ impl Branch {
 impl Tree {
     /// An opened run. Commands never change it but make branches.
     pub fn new(trunk: Script) -> Self {
-        Tree { trunk: Shared::new(trunk), trunk_grows: false, branches: Vec::new() }
+        Tree {
+            trunk: Shared::new(trunk),
+            trunk_grows: false,
+            branches: Vec::new(),
+            replacing: Vec::new(),
+        }
     }
 
     /// A run that is being made. Commands at its end are added to it.
@@ -96,7 +105,7 @@ impl Tree {
     #[doc(hidden)]
     pub fn titled(&self, about: Vec<String>) -> Self {
         let trunk = Script { about, ..self.trunk().clone() };
-        Tree { branches: self.branches.clone(), ..Tree::begin(trunk) }
+        Tree { trunk: Shared::new(trunk), trunk_grows: true, ..self.clone() }
     }
 
     /// Whether it is being made, and was not just opened.
@@ -120,7 +129,16 @@ impl Tree {
     /// Replaces the comments above a line of a run, in whichever branch has that line.
     #[doc(hidden)]
     pub fn comment(&mut self, place: Place, line: &Line, comments: Vec<String>) {
-        self.replace(place, line, Some(Line { comments, ..line.clone() }));
+        for place in self.ancestry(place) {
+            let lines = match place {
+                Place::Trunk => &mut Shared::make_mut(&mut self.trunk).lines,
+                Place::Branch(index) => &mut self.branches[index].lines,
+            };
+            if let Some(own) = lines.iter_mut().find(|it| *it == line) {
+                own.comments = comments;
+                return;
+            }
+        }
     }
 
     /// Replaces or removes a line of a run, in whichever branch has it. A branch that loses its last
@@ -154,6 +172,9 @@ impl Tree {
     pub fn postpone(&mut self, from: Moment, by: Duration) {
         let trunk = Shared::make_mut(&mut self.trunk);
         trunk.until = trunk.until.map(|it| if it < from.time { it } else { MAX_TIME.min(it + by) });
+        for moment in self.replacing.iter_mut().flatten().filter(|it| **it >= from) {
+            moment.time = MAX_TIME.min(moment.time + by);
+        }
         for line in self.branches.iter_mut().flat_map(|it| &mut it.lines).chain(&mut trunk.lines) {
             if let Trigger::At(moment) = &mut line.trigger
                 && *moment >= from
@@ -182,6 +203,7 @@ impl Tree {
             None => Script::clone(&self.trunk),
             Some(branch) => {
                 let mut script = self.script(branch.parent);
+                script.lines.retain(|it| self.inherits(place, it));
                 for line in &branch.lines {
                     let index = script.insert(moment(line), line.command.clone());
                     script.lines[index].comments.clone_from(&line.comments);
@@ -191,15 +213,36 @@ impl Tree {
         }
     }
 
+    /// The moment from which a branch has none of its parent's timed lines.
+    pub(super) fn replacing(&self, place: Place) -> Option<Moment> {
+        if let Place::Branch(index) = place { *self.replacing.get(index)? } else { None }
+    }
+
+    fn inherits(&self, place: Place, line: &Line) -> bool {
+        !matches!((&line.trigger, self.replacing(place)), (Trigger::At(at), Some(from)) if *at >= from)
+    }
+
+    /// The lines of a run, each with the run that it comes from.
+    fn lines(&self, place: Place) -> Vec<(Place, &Line)> {
+        let branch = self.branch(place);
+        let mut all = branch.map(|it| self.lines(it.parent)).unwrap_or_default();
+        all.retain(|it| self.inherits(place, it.1));
+        let (source, own) =
+            branch.map_or((Place::Trunk, &self.trunk.lines), |it| (place, &it.lines));
+        all.extend(own.iter().map(|it| (source, it)));
+        all
+    }
+
     /// For each of two runs, the commands that the other does not have.
     pub fn apart(&self, one: Place, other: Place) -> [Vec<&Line>; 2] {
-        let [here, there] = [one, other].map(|place| self.ancestry(place));
-        let own = |these: &[Place], those: &[Place]| {
-            let own = these.iter().filter(|place| !those.contains(place));
-            let lines = own.filter_map(|place| self.branch(*place)).map(|branch| &branch.lines);
-            lines.rev().flatten().collect()
-        };
-        [own(&here, &there), own(&there, &here)]
+        [(one, other), (other, one)].map(|(here, there)| {
+            let ancestry = self.ancestry(there);
+            let is_shared = |(source, line): &(Place, &Line)| {
+                let mut heirs = ancestry.iter().take_while(|it| *it != source);
+                ancestry.contains(source) && heirs.all(|it| self.inherits(*it, line))
+            };
+            self.lines(here).into_iter().filter(|it| !is_shared(it)).map(|it| it.1).collect()
+        })
     }
 
     /// A run, its parent, and so on up to the trunk.
@@ -267,11 +310,15 @@ impl Tree {
         }
         let name = self.free_name(&command.to_string());
         let line = Line { comments: Vec::new(), trigger: Trigger::At(at), command };
-        self.add_branch(Branch { name, parent, lines: Vec::from([line]) })
+        self.add_branch(Branch { name, parent, lines: Vec::from([line]) }, None)
     }
 
     /// Adds a branch.
-    pub(super) fn add_branch(&mut self, branch: Branch) -> Result<Place, BranchError> {
+    pub(super) fn add_branch(
+        &mut self,
+        branch: Branch,
+        replacing: Option<Moment>,
+    ) -> Result<Place, BranchError> {
         if self.branches.len() >= MAX_BRANCHES {
             return Err(BranchError::TooMany);
         }
@@ -279,6 +326,7 @@ impl Tree {
             return Err(BranchError::Name);
         }
         self.branches.push(branch);
+        self.replacing.push(replacing);
         Ok(Place::Branch(self.branches.len() - 1))
     }
 
@@ -316,6 +364,7 @@ impl Tree {
             shown = self.drop_branch(child, shown);
         }
         self.branches.remove(index);
+        self.replacing.remove(index);
         for branch in &mut self.branches {
             branch.parent = after_drop(branch.parent, index);
         }

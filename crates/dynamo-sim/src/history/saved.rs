@@ -89,9 +89,13 @@ impl Saved {
     /// Everything but the last line.
     fn write(&self, f: &mut impl fmt::Write) -> fmt::Result {
         write!(f, "{}", self.tree.trunk())?;
-        for branch in self.tree.branches() {
+        for (index, branch) in self.tree.branches().iter().enumerate() {
             let parent = Of(self.tree.branch(branch.parent));
-            writeln!(f, "branch {} at {}{parent}", Quoted(&branch.name), branch.at())?;
+            write!(f, "branch {} at {}{parent}", Quoted(&branch.name), branch.at())?;
+            if let Some(from) = self.tree.replacing(Place::Branch(index)) {
+                write!(f, " replacing {from}")?;
+            }
+            writeln!(f)?;
             for line in &branch.lines {
                 line.comments.iter().try_for_each(|comment| writeln!(f, "{comment}"))?;
                 writeln!(f, "{}", self.tree.trunk().setup.print_line(line))?;
@@ -179,13 +183,19 @@ impl Reader {
         words.exactly("at")?;
         words.moment()?;
         let parent = self.of(number, &mut words)?;
+        let mut replacing = None;
+        if words.peek() == Some("replacing") {
+            words.exactly("replacing")?;
+            replacing = Some(words.moment()?);
+        }
         words.finish()?;
-        let lines = self.saved.tree.script(parent).lines;
-        self.taken = lines.iter().filter_map(|line| line.command.request()).collect();
         let branch = Branch { name: name.clone(), parent, lines: Vec::new() };
         self.comments.extend(words.comment);
-        let added = self.saved.tree.add_branch(branch);
-        added.map(drop).map_err(|wrong| error(number, &name, &wrong.to_string()))
+        let added = self.saved.tree.add_branch(branch, replacing);
+        let place = added.map_err(|wrong| error(number, &name, &wrong.to_string()))?;
+        let lines = self.saved.tree.script(place).lines;
+        self.taken = lines.iter().filter_map(|line| line.command.request()).collect();
+        Ok(())
     }
 
     /// Reads `of NAME`; the trunk if nothing is named.
@@ -243,9 +253,11 @@ impl Reader {
         Ok(())
     }
 
-    /// A branch must have commands of its own.
+    /// A branch must differ from its parent.
     fn complete(&self, number: usize) -> Result<(), ParseError> {
-        match self.saved.tree.branches().last().filter(|branch| branch.lines.is_empty()) {
+        let tree = &self.saved.tree;
+        let last = Place::Branch(tree.branches().len().saturating_sub(1));
+        match tree.branch(last).filter(|it| it.lines.is_empty() && tree.replacing(last).is_none()) {
             None => Ok(()),
             Some(branch) => Err(error(number, "", &say::script::at_least_one_act(&branch.name))),
         }
