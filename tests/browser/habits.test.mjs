@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { journey } from "./journey.mjs";
 import { answer, ask, button, card, fits, menu, onRing, rested, settled, text, tool } from "./page.mjs";
 import { begun } from "./support.mjs";
+import { openLatest } from "./work.mjs";
 
 const FREE = { hash: "#free", reducedMotion: "reduce" };
 const TOUCH = { hasTouch: true, isMobile: true };
@@ -63,7 +64,7 @@ journey("Back and Forward lead between free play, galleries, lessons and the lab
   assert.equal(await text(page), own);
 });
 
-journey("Reset is undone, and after a reload the run is still among the examples", FREE, async ({ page }) => {
+journey("Reset is undone, and after a reload the run is still in Your work", FREE, async ({ page }) => {
   await ask(page, "Put", { value: "Alice" });
   const own = await text(page);
   await button(page, "Reset").click();
@@ -72,8 +73,7 @@ journey("Reset is undone, and after a reload the run is still among the examples
   await button(page, "Reset").click();
   await reload(page);
   assert.doesNotMatch(await text(page), /Alice/);
-  await tool(page, "Examples");
-  await button(page, "Your last run").click();
+  await openLatest(page);
   assert.equal(await text(page), own);
 });
 

@@ -6,6 +6,7 @@ import { statement } from "./problems.mjs";
 import { hosted, json, lines, sample, scormHost } from "./released.mjs";
 import { responded } from "./scorm.mjs";
 import { BASE, begun, opened } from "./support.mjs";
+import { openLatest } from "./work.mjs";
 
 const LESSON = "the-hint-that-comes-home";
 const FREE = { hash: "#free" };
@@ -32,10 +33,7 @@ journey("the last run, lesson progress and grades stored by 43bc9ec are restored
   await page.locator(".lesson-verdict").waitFor();
   await page.locator(".lesson").getByText("[n1:3, n2:2, n3:2]").waitFor();
   await visit("#free");
-  if (!(await text(page)).includes("nails")) {
-    await tool(page, "Examples");
-    await page.locator("button.famous").first().click();
-  }
+  await openLatest(page);
   assert.equal(await file(page), content(stored["dynamo.last-run"]));
 });
 

@@ -6,6 +6,7 @@ import { branches, moment, text } from "./page.mjs";
 import { fields, hosted, json, lines, resultFields, sample, scormHost, spliceHost } from "./released.mjs";
 import { responded } from "./scorm.mjs";
 import { BASE, begun, opened, openTab } from "./support.mjs";
+import { openLatest } from "./work.mjs";
 import { rendered } from "./views.mjs";
 
 const VERSIONS = ["0.1.0", "0.2.0"];
@@ -125,11 +126,7 @@ journey("progress, theme and last run stored by 0.2.0 are restored", async ({ pa
   await page.waitForURL(/#lesson=n-r-and-w&step=3/);
   await page.locator("html[data-theme=dark]").waitFor();
   assert.equal(await page.evaluate(() => localStorage.getItem("dynamo.lessons")), stored["dynamo.lessons"]);
-  // The last run is the first entry of the examples, whichever header button opens them.
-  for (const opener of await page.locator(".header button[aria-expanded]").all()) {
-    if (!await has(page, "button.famous")) await opener.click();
-  }
-  await page.locator("button.famous").first().click();
+  await openLatest(page);
   assert.equal(await file(page), content(stored["dynamo.last-run"]));
 });
 

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { journey } from "./journey.mjs";
 import { allSettings, answer, ask, branches, conflict, moment, notice, seek, text, tool } from "./page.mjs";
 import { begun } from "./support.mjs";
+import { openLatest } from "./work.mjs";
 
 const value = (page) => page.getByLabel("Value", { exact: true });
 const reload = async (page) => {
@@ -109,13 +110,15 @@ journey("where storage is blocked a reload begins anew and nothing goes wrong", 
 
 journey("a run is there again after the program has stopped, unless it stops it each time", async ({ page, problems }) => {
   const opened = await text(page);
-  const [script] = await change(page);
-  for (const then of [script, opened]) {
+  const [script, , names] = await change(page);
+  for (const then of [[script, names], [opened, []]]) {
     await page.evaluate(() => { try { dynamo.trap(); } catch { /* it has to */ } });
     await page.getByRole("alertdialog").waitFor();
     await reload(page);
-    assert.equal(await text(page), then);
+    assert.deepEqual([await text(page), await branches(page)], then);
   }
+  await openLatest(page);
+  assert.equal(await text(page), script);
   assert.ok(problems.every((problem) => /trapped on purpose|unreachable/.test(problem)), problems.join());
   problems.length = 0;
 });
@@ -131,7 +134,6 @@ journey("who comes back another day finds their run, and the example that they e
   await begun(later);
   assert.equal(await text(later), own);
   await answer(later).getByText(/^Put succeeded in/).waitFor();
-  await tool(later, "Examples");
-  await later.getByRole("button", { name: /^Your last run/ }).click();
+  await openLatest(later);
   assert.equal(await text(later), edited);
 });

@@ -8,6 +8,7 @@ pub mod clock;
 pub mod embed_code;
 pub mod files;
 pub mod history;
+pub mod library;
 pub mod options;
 pub mod package;
 pub mod pictures;

@@ -7,6 +7,7 @@ pub mod health;
 mod incidents;
 mod labels;
 pub mod list;
+mod missing;
 mod speed;
 pub mod tools;
 pub mod tracks;

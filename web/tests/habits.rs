@@ -84,7 +84,7 @@ fn returning_to_an_earlier_run_keeps_later_work_on_the_users_own() {
     let [_, example, ..] = detours();
     let visited = act(&Session::default().reduce(example), "crash n2");
     let own = act(&visited.reduce(Action::FreePlay), "c1 put name Alice");
-    let again = own.reduce(Action::Revisit(visited.snapshot().into()));
+    let again = own.reduce(Action::Revisit(visited.handle()));
     assert_eq!(state(&again), state(&visited));
     assert_eq!(state(&again.reduce(Action::FreePlay)), state(&own));
 }

@@ -23,3 +23,4 @@ mod stops;
 mod story;
 mod styles;
 mod tour;
+mod work;

@@ -34,7 +34,7 @@ fn caption(session: &Session) -> String {
 
 /// The same run for somebody who has read no caption yet.
 fn newcomer(session: &Session) -> Session {
-    Session::default().reduce(Action::Revisit(session.snapshot().into()))
+    Session::default().with_stored(session.saved(), session.is_own())
 }
 
 fn start(session: &Session, line: &str) -> Session {

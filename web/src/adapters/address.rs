@@ -5,12 +5,13 @@ use dynamo_sim::script::nearest;
 use dynamo_words as say;
 
 use crate::adapters::options::{options, with_options};
-use crate::adapters::{files, package, practice_link, reload};
+use crate::adapters::{files, library, package, practice_link, reload};
 use crate::platform::location::{base, hash, is_embedded, parameter};
 use crate::platform::progress;
 use crate::run::route::Route;
 use crate::run::session::{Action, Session, Study};
 use crate::run::step_view::StepView;
+use crate::run::workspace::Workspace;
 use crate::words;
 
 /// The action for a hash, or for what is packaged with the page. `None` stands for free play.
@@ -66,11 +67,15 @@ fn home() -> Option<Action> {
     Some(if progress::is_new() { Action::Tour } else { lesson(&name, step) })
 }
 
-/// The session that the page begins with.
-pub fn session() -> Session {
+/// The session that the page begins with, and the workspace that stores it.
+pub fn session() -> (Session, Workspace) {
     let asked = asked(&hash()).or_else(home).into_iter();
     let begun = asked.fold(Session::default(), |session, action| session.begun_by(action));
-    with_options(reload::resumed(caught_up(begun)), &hash())
+    let (mut session, mut workspace) = (caught_up(begun), Workspace::new(library::open()));
+    if Form::of_the_address() == Form::Page {
+        session = reload::resumed(session, &mut workspace);
+    }
+    (workspace.commit(with_options(session, &hash())), workspace)
 }
 
 /// The tour at the step that the static page has reached; see `start.js`.

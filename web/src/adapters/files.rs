@@ -16,6 +16,7 @@ use crate::kit::hooks::use_window_event;
 use crate::kit::prelude::*;
 use crate::run::store::use_dispatch;
 
+use crate::run::library::Entry;
 use crate::run::session::{Action, Session, Study};
 use crate::run::store::Dispatch;
 use crate::words;
@@ -61,6 +62,12 @@ pub fn save_text(title: &str, ending: &str, content: &str) -> Action {
         Ok(content) => save_as(title, ending, &content),
         Err(_) => Action::Fail(say::file::NOT_TAKEN.to_string()),
     }
+}
+
+/// Saves a document of the library as it is stored, even if it cannot be read.
+pub fn save_entry(entry: &Entry) -> Action {
+    let ending = if dynamo_lessons::is_lesson(&entry.text) { "md" } else { "txt" };
+    save_text(&entry.title, ending, &entry.text)
 }
 
 /// Saves a file under a name that is derived from a title.

@@ -13,7 +13,7 @@ use crate::kit::prelude::*;
 use crate::platform::location::{hash, is_embedded};
 use crate::run::activity::Activity;
 use crate::run::route::Route;
-use crate::run::session::{Action, Session, Snapshot};
+use crate::run::session::{Action, Session};
 use crate::run::store::Dispatch;
 use crate::run::tool::Tool;
 
@@ -25,7 +25,7 @@ const MOST_VISITS: usize = 50;
 type Place = (u32, Option<Tool>);
 
 fn place(session: &Session) -> Place {
-    let run = if session.is_own() { 0 } else { session.document.opened };
+    let run = if session.is_own() { 0 } else { session.handle() };
     (run, session.selection.tool.filter(|it| it.is_full_width()))
 }
 
@@ -34,8 +34,6 @@ struct Visit {
     run: u32,
     /// The link that opened it.
     hash: Option<String>,
-    /// Its state when it was left.
-    left: Option<Rc<Snapshot>>,
 }
 
 struct History {
@@ -66,14 +64,11 @@ impl History {
         if !has_arrived && !has_moved && is_same {
             return;
         }
-        if let Some(visit) = self.visits.iter_mut().find(|it| it.run == left.0 && it.run != run) {
-            visit.left = Some(Rc::new(before.snapshot()));
-        }
         let arrived_at = has_arrived.then(hash);
         if run != 0 && self.visits.iter().all(|it| it.run != run) {
             self.visits.drain(..usize::from(self.visits.len() == MOST_VISITS));
             let hash = arrived_at.clone().filter(|_| section.is_none());
-            self.visits.push(Visit { run, hash, left: None });
+            self.visits.push(Visit { run, hash });
         }
         let link = self.visits.iter().find(|it| it.run == run).and_then(|it| it.hash.clone());
         let route = section.map(Route::Page).or_else(|| activity.route());
@@ -108,13 +103,12 @@ impl History {
 
     /// The state of the entry that the browser has gone to.
     fn arrive(&self, session: &Session) -> Session {
-        let (asked, now) = (address::asked(&hash()), place(session).0);
+        let asked = address::asked(&hash());
         let state = window().history().and_then(|it| it.state()).unwrap_or_default();
         let visit = self.visits.iter().find(|it| state == self.state(it.run));
         let is_free = asked.is_none() && matches!(Route::parse(&hash()), Some(Ok(Route::Free)));
-        let run = match visit.map(|it| (it.run, it.left.clone())) {
-            Some((run, _)) if run == now => Action::Tool(None),
-            Some((_, Some(left))) => Action::Revisit(left),
+        let run = match visit {
+            Some(visit) if session.has(visit.run) => Action::Revisit(visit.run),
             _ if state == self.state(0) || is_free && !is_embedded() => Action::FreePlay,
             // A link, or an entry from before a reload.
             _ => return with_options(after(session.clone(), asked), &hash()),

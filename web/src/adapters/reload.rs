@@ -1,20 +1,16 @@
-//! Stores the user's work. Their own run is stored after each change, and free play resumes it in
-//! this tab or a new one. When the page closes, the open run and the typed fields are stored for
-//! this tab, and restored if the same address is loaded again. Without storage, the page shows what
-//! the address says.
+//! Restores the view and the typed fields if a tab loads the same address again. The documents
+//! themselves are the workspace's concern.
 
 use std::cell::Cell;
 use std::rc::Rc;
 
 use dynamo_core::{ClientId, RequestId};
-use dynamo_sim::Saved;
 use gloo_timers::callback::Timeout;
 use wasm_bindgen::JsCast;
 use web_sys::{
     Document, Event, EventInit, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement,
 };
 
-use crate::adapters::files::opening;
 use crate::adapters::options::{options, with_options};
 use crate::kit::hooks::use_window_event;
 use crate::kit::prelude::*;
@@ -23,26 +19,18 @@ use crate::run::merge::Draft;
 use crate::run::session::{Action, Merge, Session};
 use crate::run::store::Dispatch;
 use crate::run::tool::Tool;
+use crate::run::workspace::{Arrival, Workspace};
 
-/// In storage: the hash of the address, then the text of the run.
-const RUN: &str = "run";
 /// In storage: the mode of the stage, then the other options of an address.
 const MODE: &str = "mode";
-/// In the storage of the tab, and of the browser for new tabs: the user's own run.
-const OWN: &str = "own-run";
-/// In the storage of the browser: the last run in which somebody did something.
-const LAST: &str = "last-run";
 /// In storage: the get of the open merge table, then the choices.
 const MERGE: &str = "merge";
 /// In storage: the typed fields, one `ID=TEXT` in each line.
 const TYPED: &str = "typed";
 /// In storage: set while the list of steps is open.
 const STEPS: &str = "steps";
-/// In storage: the text of a run that is being edited.
-const DRAFT: &str = "draft";
-
-/// In storage: set when the program has stopped, until the page is loaded again.
-const STOPPED: &str = "stopped";
+/// In storage, from a panic to the next load: whether it was a repeated one, then the hash of the address.
+const PANIC: &str = "panic";
 
 /// How the browser came to this page: 0 stands for links, typed addresses and bookmarks.
 const BY_ADDRESS: u16 = 0;
@@ -52,85 +40,47 @@ thread_local! {
     static IS_AFTER_STOP: Cell<bool> = const { Cell::new(false) };
     /// Whether it has stopped on this page. Its listeners still run when the page closes.
     static HAS_STOPPED: Cell<bool> = const { Cell::new(false) };
-    /// Whether the user's own run is open, or is being loaded.
-    static SHOWS_OWN: Cell<bool> = const { Cell::new(true) };
+    /// Whether this page continues the one that closed.
+    static IS_RESUMED: Cell<bool> = const { Cell::new(false) };
 }
 
-/// The run that was shown before the reload, if this is one.
-fn text() -> Option<String> {
-    let by = web_sys::window()?.performance()?.navigation().type_();
-    let is_again = by != BY_ADDRESS || IS_AFTER_STOP.get();
-    let kept = storage::read_here(RUN).filter(|_| is_again && !location::is_embedded())?;
-    let (hash, run) = kept.split_once('\n')?;
-    (hash == location::hash()).then(|| run.to_string())
-}
-
-/// Stores the run after the program has stopped, so that a reload restores it. If the program
-/// stopped after the last reload, too, the run is dropped.
-pub fn keep_after_stop(run: &str) {
+/// Notes a panic, so that a document which causes one each time is not reopened.
+pub fn note_panic() {
     HAS_STOPPED.set(true);
-    if IS_AFTER_STOP.get() {
-        storage::keep_here(RUN, "");
-        if SHOWS_OWN.get() {
-            keep_own("");
-        }
-    } else {
-        if SHOWS_OWN.get() {
-            storage::keep_here(OWN, run);
-        }
-        storage::keep_here(RUN, &format!("{}\n{run}", location::hash()));
-        storage::keep_here(STOPPED, "yes");
-    }
+    storage::keep_here(PANIC, &format!("{} {}", IS_AFTER_STOP.get(), location::hash()));
 }
 
 /// Whether this is a reload that restores the run.
 pub fn is_resumed() -> bool {
-    text().is_some()
+    IS_RESUMED.get()
 }
 
-fn keep_own(text: &str) {
-    storage::keep_here(OWN, text);
-    storage::keep(OWN, text);
-}
-
-fn own_text() -> String {
-    storage::read_here(OWN).or_else(|| storage::read(OWN)).unwrap_or_default()
+fn arrival(hash: &str) -> Arrival {
+    let panic = storage::read_here(PANIC).unwrap_or_default();
+    storage::keep_here(PANIC, "");
+    IS_AFTER_STOP.set(!panic.is_empty());
+    let by = gloo_utils::window().performance().map_or(BY_ADDRESS, |it| it.navigation().type_());
+    match panic.split_once(' ') {
+        Some(("true", _)) => Arrival::SecondPanic,
+        // The link on the card of a panic has no hash.
+        Some((_, at)) if at == hash || hash.is_empty() => Arrival::Panic,
+        _ if by == BY_ADDRESS => Arrival::Visit,
+        _ => Arrival::Reload,
+    }
 }
 
 /// The page with the user's own run, and as it was before a reload. `begun` is the page that the
 /// address asks for.
-pub fn resumed(begun: Session) -> Session {
-    IS_AFTER_STOP.set(storage::read_here(STOPPED).is_some_and(|it| !it.is_empty()));
-    storage::keep_here(STOPPED, "");
-    let was_own =
-        storage::read_here(OWN).zip(text()).is_none_or(|(own, it)| it.is_empty() || it == own);
-    // From now on this tab has its own copy, whatever other tabs do.
-    let own = own_text();
-    storage::keep_here(OWN, &own);
-    // A lesson in the URL starts again at its step.
-    let text = text().filter(|_| begun.document.study().is_none() || location::hash().is_empty());
-    let shown = text.and_then(|text| opening(&text).ok());
-    let is_own = begun.is_own() && was_own && location::parameter("print").is_none();
-    let tool = begun.selection.tool;
-    SHOWS_OWN.set(is_own);
-    let (begun, shown) = match own.parse::<Saved>() {
-        Ok(own) if is_own => (begun, shown.or(Some(Action::Open(Box::new(own))))),
-        Ok(own) => (begun.with_own(own), shown),
-        Err(_) => (begun, shown),
-    };
-    let resumed = match shown {
-        Some(Action::Open(saved)) => begun.resumed(*saved, is_own),
-        Some(lesson) => begun.begun_by(lesson),
-        None => begun,
-    };
+pub fn resumed(begun: Session, workspace: &mut Workspace) -> Session {
+    let (tool, hash) = (begun.selection.tool, location::hash());
+    let (resumed, is_same) = workspace.start(begun, &hash, arrival(&hash));
+    IS_RESUMED.set(is_same);
     let is_restored = is_resumed() && resumed.document.study().is_none();
     let options = storage::read_here(MODE)
         .filter(|it| is_restored && !it.is_empty())
         .map(|it| format!("run=&mode={it}"));
     let has_steps = is_restored && storage::read_here(STEPS).is_some_and(|it| !it.is_empty());
     let tool = tool.or(has_steps.then_some(Tool::Steps));
-    // After a panic nothing is stored, and these would then apply to another run.
-    storage::keep_here(MODE, "");
     let resumed = with_options(resumed, &options.unwrap_or_default()).reduce(Action::Tool(tool));
     let merge = stored_merge().filter(|_| is_restored).into_iter().flatten();
     merge.fold(resumed, |it, action| it.reduce(Action::Merge(action)))
@@ -145,54 +95,9 @@ fn stored_merge() -> Option<[Merge; 2]> {
     Some([Merge::Choose(Rc::new(Draft::parse(draft)?)), Merge::Open(read)])
 }
 
-/// What opens the last run in which somebody did something, in this tab or another.
-pub fn last_run() -> Option<Action> {
-    let text = storage::read(LAST)?;
-    let last = text.parse::<Saved>().ok()?;
-    let own = own_text().parse::<Saved>();
-    let is_own = own.is_ok_and(|own| own.tree == last.tree);
-    Some(if is_own { Action::FreePlay } else { Action::Open(Box::new(last)) })
-}
-
-/// Stores the user's work after each change of the run. A tab that is killed gets no `pagehide`.
-#[hook]
-fn use_autosave(session: &Rc<Session>) {
-    let (is_first, session) = (use_mut_ref(|| true), session.clone());
-    let document = &session.document;
-    use_effect_with((Rc::as_ptr(&document.tree), document.place, session.is_own()), move |_| {
-        let was_own = SHOWS_OWN.replace(session.is_own());
-        if is_first.replace(false) || location::is_embedded() {
-            return;
-        }
-        let text = session.autosave().to_string();
-        match session.is_own() {
-            true if was_own || session.has_work() => keep_own(&text),
-            // Merely returning to it must not overwrite newer work of another tab.
-            true => storage::keep_here(OWN, &text),
-            false => {}
-        }
-        if session.has_work() {
-            storage::keep(LAST, &text);
-        }
-    });
-}
-
-/// The text of a run that was being edited before the reload. Changes are stored from now on.
-#[hook]
-pub fn use_draft() -> UseStateHandle<Option<String>> {
-    let draft = use_state_eq(|| {
-        storage::read_here(DRAFT).filter(|draft| !draft.is_empty() && text().is_some())
-    });
-    use_effect_with((*draft).clone(), |now| {
-        storage::keep_here(DRAFT, now.as_deref().unwrap_or_default());
-    });
-    draft
-}
-
 /// Restores the typed fields, and stores run and fields when the page closes.
 #[hook]
 pub fn use_reload(session: &Rc<Session>, dispatch: &Dispatch) {
-    use_autosave(session);
     // The fields of a tool or of the merge form exist once it is open, which renews the selection.
     let waiting = use_mut_ref(|| {
         let typed = storage::read_here(TYPED).filter(|_| is_resumed()).unwrap_or_default();
@@ -213,15 +118,7 @@ pub fn use_reload(session: &Rc<Session>, dispatch: &Dispatch) {
             return;
         }
         let session = dispatch.session();
-        let text = session.text();
-        if session.is_own() {
-            storage::keep_here(OWN, &text);
-        }
-        // Without its lesson, a lesson's script is of no use behind a gallery.
-        let is_lesson = session.document.lesson().is_some_and(|it| it.text.is_none());
-        let is_covered = session.selection.tool.is_some_and(|it| it.is_full_width());
-        let run = if is_lesson && is_covered { "" } else { &text };
-        storage::keep_here(RUN, &format!("{}\n{run}", location::hash()));
+        dispatch.workspace().close(&session, &location::hash());
         let mode = session.mode();
         storage::keep_here(MODE, &format!("{}{}", mode.name(), options(&session, mode, None)));
         storage::keep_here(
@@ -248,8 +145,8 @@ fn is_there(line: &str) -> bool {
 
 /// The content of all fields on the page.
 fn typed() -> Option<String> {
-    // The script holds what is typed in the list of steps.
-    let selector = ".page :is(input, select, textarea)[id]:not(.steps *)";
+    // These fields edit a document, which may have changed by the time they are restored.
+    let selector = ".page :is(input, select, textarea)[id]:not(.steps *, dialog *)";
     let fields = document()?.query_selector_all(selector).ok()?;
     let field = |index| {
         let field = fields.item(index)?.dyn_into::<web_sys::Element>().ok()?;

@@ -1,5 +1,5 @@
 //! Shows a card if the program panics, because it cannot run on. The card works without the
-//! program. It contains the text of the run, so that nothing is lost and the fault can be reported.
+//! program. It contains the text of the run, so that the fault can be reported.
 
 use dynamo_words as say;
 use std::cell::RefCell;
@@ -30,7 +30,7 @@ pub fn set() {
         web_sys::console::error_1(&what.as_str().into());
         let text =
             RUN_TEXT.with(|kept| kept.try_borrow().map(|text| text.clone()).unwrap_or_default());
-        reload::keep_after_stop(&text);
+        reload::note_panic();
         // If the card cannot be shown, the console still has the message.
         let _ = paint(&what, &text);
     }));

@@ -40,7 +40,6 @@ pub fn show(what: Open, open: &UseStateSetter<Option<Open>>, dispatch: &Dispatch
 pub fn dialog(
     session: &Rc<Session>,
     open: &UseStateHandle<Option<Open>>,
-    draft: UseStateHandle<Option<String>>,
     dispatch: &Dispatch,
 ) -> Html {
     let on_close = {
@@ -79,10 +78,11 @@ pub fn dialog(
             };
             let script = match which {
                 Open::Markdown => session.markdown(),
-                _ => lesson.map_or_else(|| document.run.get().script().to_string(), String::from),
+                _ => lesson
+                    .map_or_else(|| document.own_run().get().script().to_string(), String::from),
             };
             let preview = Callback::from(|text: String| html! { <Preview {text} /> });
-            html! { <RunText {script} {draft} {preview} {on_close} /> }
+            html! { <RunText {script} {preview} {on_close} /> }
         }
         Some(Open::Help) => html! { <Help {on_close} /> },
     }

@@ -110,7 +110,6 @@ pub fn Embed(props: &EmbedProps) -> Html {
     use_stage_in_view(is_playing && study.is_none_or(|it| it.practice.is_none()));
     let credit = use_grading(session);
     let (has_fields, is_open) = use_more(session, shown);
-    let draft = use_state_eq(|| None);
     let on_open = use_callback(open.setter(), |what: Open, open| open.set(Some(what)));
 
     let report = shown.report.clone().filter(|_| is_timed && !is_text_only);
@@ -236,7 +235,7 @@ pub fn Embed(props: &EmbedProps) -> Html {
         time: html! {
             if is_timed && !is_text_only { <TimeBar session={session.clone()} chart_end={shown.report.as_ref().map(|it| it.end)} /> }
         },
-        overlays: dialog(session, open, draft, &dispatch),
+        overlays: dialog(session, open, &dispatch),
         ..Parts::default()
     };
     shell(&regions, parts, classes!("is-embed", (!is_all).then_some("is-read-only")), node)

@@ -14,7 +14,7 @@ use super::ring::{RingArea, merge_table};
 use super::shell::{Parts, shell};
 use super::tools::{self, Tools};
 use crate::adapters::back::use_back_button;
-use crate::adapters::{files, reload};
+use crate::adapters::files;
 use crate::kit::hooks::{WIDE, find, use_media, use_readable, use_window_event};
 use crate::kit::pane::pane;
 use crate::kit::prelude::*;
@@ -44,8 +44,6 @@ pub fn Page(props: &PageProps) -> Html {
     let PageProps { session, shown, open } = props;
     let theme = theme::use_theme();
     use_stored_results(session);
-    // What was typed and not applied stays while the dialog is closed.
-    let draft = reload::use_draft();
     let is_held_over = files::use_dropped_files();
     // A new callback would render its receivers again in every frame.
     let dispatch = use_dispatch();
@@ -116,7 +114,7 @@ pub fn Page(props: &PageProps) -> Html {
         overlays: html! {
             <>
                 if is_held_over { <p class="drop-here">{ say::file::DROP_HERE }</p> }
-                { dialog(session, open, draft, &dispatch) }
+                { dialog(session, open, &dispatch) }
             </>
         },
         ..Parts::default()

@@ -3,9 +3,12 @@
 use dynamo_words as say;
 use gloo_timers::callback::Timeout;
 
+use crate::adapters::files;
 use crate::kit::prelude::*;
+use crate::kit::tag;
 use crate::run::session::{Action, Notice};
 use crate::run::store::use_dispatch;
+use crate::run::workspace::UNSTORED;
 
 /// How long a notice stays if it reports no failure, in milliseconds.
 const FADES_AFTER: u32 = 5_000;
@@ -32,9 +35,15 @@ pub fn Notices(props: &NoticesProps) -> Html {
         }
     });
     let Some(Notice { number, is_error, text }) = props.notice.clone() else { return html! {} };
+    let save = (text == UNSTORED).then(|| {
+        let dispatch = dispatch.clone();
+        let onclick = Callback::from(move |_| dispatch.dispatch(files::save(&dispatch.session())));
+        tag::button("button is-small is-main", say::tool::SAVE, onclick)
+    });
     html! {
         <aside key={number} class={classes!("notice", is_error.then_some("is-error"))} aria-label={say::page::NOTICE}>
             <p role={is_error.then_some("alert")} data-say={(!is_error).then_some("notice")} data-say-id={number.to_string()}>{ text }</p>
+            { save }
             <button type="button" class="button is-small"
                 onclick={dispatch.callback::<MouseEvent>(Action::Quiet(number))}>{ say::room::DISMISS }</button>
         </aside>

@@ -4,7 +4,7 @@ use dynamo_sim::Moment;
 use dynamo_words as say;
 
 use super::dialogs::Open;
-use super::gallery::{Lessons, examples};
+use super::gallery::{Lessons, YourWork, examples};
 use super::tool_list::ToolList;
 use crate::kit::prelude::*;
 use crate::kit::tabs::tab_row;
@@ -14,6 +14,7 @@ use crate::lesson::practice::PracticeForm;
 use crate::panels::{compare, faults, findings, laboratory, load, log};
 use crate::panels::{risks, search, settings};
 use crate::parts::enlarge::size_button;
+use crate::platform::location::is_embedded;
 use crate::platform::theme::Theme;
 use crate::run::session::{Action, Session};
 use crate::run::shown::Shown;
@@ -71,7 +72,8 @@ pub fn Tools(props: &ToolsProps) -> Html {
     // Without an open tool the others still wait, out of sight.
     let (is_open, tool) = (tool.is_some(), tool.unwrap_or(Tool::All));
     let class = classes!("tool", tool.is_full_width().then_some("is-full"));
-    let tabs = tool.tabs();
+    // An embed stores no work.
+    let tabs = if tool == Tool::Runs && is_embedded() { &[] } else { tool.tabs() };
     let selected = tabs.iter().position(|it| *it == tool);
     let on_select = {
         let dispatch = dispatch.clone();
@@ -124,7 +126,6 @@ impl PartialEq for KeptProps {
 fn Kept(props: &KeptProps) -> Html {
     let (shown, dispatch) = (props.shown.clone(), use_dispatch());
     let body = match props.tool {
-        Tool::All => html! {},
         Tool::Faults => html! { <faults::Faults {shown} /> },
         Tool::Settings => html! { <settings::Settings {shown} /> },
         Tool::Load => html! { <load::Load {shown} /> },
@@ -137,11 +138,15 @@ fn Kept(props: &KeptProps) -> Html {
         }
         Tool::Glossary => html! { <Glossary /> },
         Tool::Runs => examples(&dispatch),
+        Tool::Work if props.is_open => {
+            html! { <YourWork on_draft={props.on_open.reform(|()| Open::Text)} /> }
+        }
         Tool::Steps => {
             let current = shown.run.index().steps.current(props.now.0);
             let on = |what| props.on_open.reform(move |_| what);
             html! { <StepList tree={shown.tree} run={shown.run} focus={shown.focus} {current} on_markdown={on(Open::Markdown)} on_share={on(Open::Share)} /> }
         }
+        Tool::All | Tool::Work => html! {},
         Tool::Branches => {
             html! { <>{ compare::compare(&shown, &dispatch) }{ branches(&shown, &dispatch) }</> }
         }

@@ -5,19 +5,22 @@ use crate::kit::dialog::Dialog;
 use crate::kit::fields::{on_submit, on_type};
 use crate::kit::prelude::*;
 use crate::kit::tag;
+use crate::platform::location::is_embedded;
+use crate::run::library::Entry;
 use crate::run::session::{Action, Session};
 use crate::run::store::{Dispatch, use_dispatch};
-use crate::run::tool::Tool;
+use crate::run::workspace::{UNSTORED, Workspace};
 use dynamo_words as say;
 use web_sys::HtmlTextAreaElement;
+
+const STALE: &str = "You typed this draft earlier, and the open run has changed since. \
+    Choose which to continue with.";
 
 /// The props of [`RunText`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct RunTextProps {
     /// The script of the shown run.
     pub script: String,
-    /// What was typed and not applied.
-    pub draft: UseStateHandle<Option<String>>,
     /// Renders the preview of a lesson.
     pub preview: Callback<String, Html>,
     /// Called when the dialog closes.
@@ -28,17 +31,20 @@ pub struct RunTextProps {
 #[component]
 pub fn RunText(props: &RunTextProps) -> Html {
     let error = use_state_eq(|| None::<Unreadable>);
-    let (draft, dispatch) = (&props.draft, use_dispatch());
-    let area = use_node_ref();
-    let text = (**draft).clone().unwrap_or_else(|| props.script.clone());
+    let (dispatch, update, area) = (use_dispatch(), use_force_update(), use_node_ref());
+    let draft = dispatch.workspace().draft().cloned();
+    let is_stale = draft.as_ref().is_some_and(|it| !it.is_of(&props.script));
+    let is_unstored =
+        draft.as_ref().is_some_and(|it| dispatch.workspace().library().is_unstored(&it.version.id));
+    let text = draft.as_ref().map_or(&props.script, |it| &it.text).clone();
     let apply = {
-        let (text, draft, area) = (text.clone(), draft.clone(), area.clone());
+        let (text, area) = (text.clone(), area.clone());
         let (dispatch, on_close, error) = (dispatch.clone(), props.on_close.clone(), error.clone());
         move || match checked(&text) {
             Ok(action) => {
                 error.set(None);
-                draft.set(None);
-                dispatch.replace(applied(&dispatch.session(), action, &text));
+                dispatch.replace(applied(&dispatch.session(), action, is_stale));
+                dispatch.workspace().discard_draft();
                 on_close.emit(());
             }
             Err(wrong) => {
@@ -53,16 +59,21 @@ pub fn RunText(props: &RunTextProps) -> Html {
             }
         }
     };
-    let again = {
-        let (draft, error) = (draft.clone(), error.clone());
-        Callback::from(move |_| {
-            draft.set(None);
+    let leave = |name: &'static str, how: fn(&mut Workspace)| {
+        let (dispatch, error, update) = (dispatch.clone(), error.clone(), update.clone());
+        let onclick = Callback::from(move |_| {
+            how(&mut dispatch.workspace());
             error.set(None);
-        })
+            update.force_update();
+        });
+        tag::button("button", name, onclick)
     };
     let oninput = on_type({
-        let draft = draft.clone();
-        move |text| draft.set(Some(text))
+        let (dispatch, source, update) = (dispatch.clone(), props.script.clone(), update.clone());
+        move |text| {
+            dispatch.workspace().type_draft(&source, text);
+            update.force_update();
+        }
     });
     // The dialog closes, because it would hide the notice with the result.
     let file_button = |name: &'static str, then: fn(&Dispatch)| {
@@ -80,7 +91,7 @@ pub fn RunText(props: &RunTextProps) -> Html {
     };
     html! {
         <Dialog id="run-text" {title} on_close={props.on_close.clone()}>
-            <p>{ about }</p>
+            if is_stale { <p class="work-warning" role="alert">{ STALE }</p> } else { <p>{ about }</p> }
             <form class="form" onsubmit={on_submit(apply)}>
                 <label for="run-text-area">{ label }</label>
                 <textarea id="run-text-area" ref={area} class="input mono" rows="14" spellcheck="false" autocapitalize="none"
@@ -88,17 +99,17 @@ pub fn RunText(props: &RunTextProps) -> Html {
                 <div id="run-text-error">
                     if let Some(wrong) = &*error { <p class="error" role="alert">{ told(wrong) }</p> }
                 </div>
+                if is_unstored && !is_embedded() { <p class="work-warning" role="alert">{ UNSTORED }</p> }
                 <div class="actions">
-                    <button type="submit" class="button is-main">{ say::run_text::APPLY }</button>
-                    if draft.is_some() {
-                        { tag::button("button", say::run_text::BACK_TO_THE_RUN_SHOWN, again) }
+                    <button type="submit" class="button is-main">{ if is_stale { "Apply as a new document" } else { say::run_text::APPLY } }</button>
+                    if is_stale {
+                        { leave("Show the current text", Workspace::close_draft) }
+                    } else if draft.is_some() {
+                        { leave(say::run_text::BACK_TO_THE_RUN_SHOWN, Workspace::discard_draft) }
                     }
                     <span class="actions file-actions">
                         { file_button(say::tool::OPEN, files::choose) }
-                        // Edits that were not applied would be missing from the file.
-                        if draft.is_none() && preview.is_none() {
-                            { file_button(say::tool::SAVE, |dispatch| dispatch.dispatch(files::save(&dispatch.session()))) }
-                        }
+                        if draft.is_some() || preview.is_none() { { file_button(say::tool::SAVE, save) } }
                     </span>
                 </div>
             </form>
@@ -113,17 +124,27 @@ fn checked(text: &str) -> Result<Action, Unreadable> {
     dynamo_lessons::unsolved(text).map_or(Ok(action), |it| Err(Unreadable::Lesson(it)))
 }
 
-/// A lesson that came from the list of steps returns there, unless the list cannot show it.
-fn applied(session: &Session, action: Action, text: &str) -> Session {
+/// A draft of another revision must not overwrite the open one.
+fn applied(session: &Session, action: Action, is_stale: bool) -> Session {
     match action {
-        Action::Open(saved) => session.reduce(Action::Edit(saved)),
-        lesson if session.selection.tool != Some(Tool::Steps) => session.reduce(lesson),
-        lesson => session.with_list(text).unwrap_or_else(|| {
-            let told = "The list of steps cannot show all of this file, so it stays Markdown. \
-                To change it, choose Lessons, Edit lesson.";
-            session.reduce(lesson).reduce(Action::Say(told.into()))
-        }),
+        Action::Open(saved) if !is_stale => session.reduce(Action::Edit(saved)),
+        Action::Study(study, _) if !is_stale => session.with_markdown(*study),
+        Action::Study(study, _)
+            if let Some(list) =
+                study.source().and_then(|it| session.reduce(Action::Tool(None)).with_list(it)) =>
+        {
+            list.into_work()
+        }
+        open => session.reduce(open).into_work(),
     }
+}
+
+/// Saves the draft, or else the run with its branches.
+fn save(dispatch: &Dispatch) {
+    let draft = dispatch.workspace().draft().map(|it| Entry::of_draft(&it.text));
+    dispatch.dispatch(
+        draft.map_or_else(|| files::save(&dispatch.session()), |it| files::save_entry(&it)),
+    );
 }
 
 /// The error and its position.

@@ -1,5 +1,4 @@
-//! The browser's storage. If it is blocked, nothing is stored and the page works the same. The
-//! whole site shares it, so names have a prefix. A frame in another page does not use it.
+//! The browser's storage. The whole site shares it, so names have a prefix. An embed does not use it.
 
 use web_sys::Storage;
 
@@ -7,41 +6,63 @@ use crate::platform::location;
 
 const PREFIX: &str = "dynamo.";
 
-fn store() -> Option<Storage> {
-    let window = web_sys::window().filter(|_| !location::is_embedded())?;
-    window.local_storage().ok().flatten()
-}
+/// Local or session storage. If it is blocked, it is empty and refuses every write.
+pub struct Area(Option<Storage>);
 
-/// The storage of this tab, which lasts as long as the tab.
-fn here() -> Option<Storage> {
-    let window = web_sys::window().filter(|_| !location::is_embedded())?;
-    window.session_storage().ok().flatten()
+impl Area {
+    /// The storage that all tabs share.
+    pub fn browser() -> Area {
+        let window = web_sys::window().filter(|_| !location::is_embedded());
+        Area(window.and_then(|it| it.local_storage().ok()?))
+    }
+
+    /// The storage that lasts as long as this tab.
+    pub fn tab() -> Area {
+        let window = web_sys::window().filter(|_| !location::is_embedded());
+        Area(window.and_then(|it| it.session_storage().ok()?))
+    }
+
+    /// The names of all texts.
+    pub fn names(&self) -> Vec<String> {
+        let keys = self.0.iter().flat_map(|it| js_sys::Object::keys(it));
+        keys.filter_map(|it| Some(it.as_string()?.strip_prefix(PREFIX)?.into())).collect()
+    }
+
+    /// The text that is stored under a name.
+    pub fn read(&self, name: &str) -> Option<String> {
+        self.0.as_ref()?.get_item(&(PREFIX.to_string() + name)).ok()?
+    }
+
+    /// Stores a text. If the browser refuses, it returns false and the old text stays.
+    pub fn write(&self, name: &str, text: &str) -> bool {
+        self.0.as_ref().is_some_and(|it| it.set_item(&(PREFIX.to_string() + name), text).is_ok())
+    }
+
+    /// Removes a text.
+    pub fn remove(&self, name: &str) {
+        self.0.iter().for_each(|it| _ = it.remove_item(&(PREFIX.to_string() + name)));
+    }
 }
 
 /// The text that is stored under a name.
 pub fn read(name: &str) -> Option<String> {
-    store()?.get_item(&(PREFIX.to_string() + name)).ok().flatten()
+    Area::browser().read(name)
 }
 
 /// Stores a text under a name, if the browser allows it.
 pub fn keep(name: &str, text: &str) {
-    keep_in(store(), name, text);
+    Area::browser().write(name, text);
 }
 
 /// The text that is stored under a name for this tab.
 pub fn read_here(name: &str) -> Option<String> {
-    here()?.get_item(&(PREFIX.to_string() + name)).ok().flatten()
+    Area::tab().read(name)
 }
 
-/// Stores a text under a name for this tab, if the browser allows it.
+/// Stores a text under a name for this tab, or else removes the one that is out of date.
 pub fn keep_here(name: &str, text: &str) {
-    keep_in(here(), name, text);
-}
-
-fn keep_in(store: Option<Storage>, name: &str, text: &str) {
-    if let Some(store) = store {
-        let name = PREFIX.to_string() + name;
-        // If the storage is full, the old text is removed, because it is out of date.
-        let _ = store.set_item(&name, text).or_else(|_| store.remove_item(&name));
+    let area = Area::tab();
+    if !area.write(name, text) {
+        area.remove(name);
     }
 }

@@ -1,9 +1,9 @@
 //! What is open. `session/activity.rs` moves through it, and `route.rs` gives it an address.
 
-use dynamo_sim::Saved;
+use dynamo_sim::{Saved, Script};
 
 use crate::run::chapter::Chapter;
-use crate::run::famous::{self, Famous, Staging};
+use crate::run::famous::{self, Famous, Staging, has_own_title};
 use crate::run::study::Study;
 
 /// What the open run is part of.
@@ -27,9 +27,21 @@ impl Activity {
     /// The activity of a run that comes from outside.
     pub fn of(saved: &Saved) -> Activity {
         let script = saved.tree.trunk();
-        match Chapter::of(script).filter(|_| saved.bookmark.is_some()) {
+        match Chapter::of(script).filter(|_| saved.bookmark.is_some() && !has_own_title(script)) {
             Some(chapter) => Activity::Chapter(chapter, None),
             None => famous::of(script).map_or(Activity::Opened, Activity::Example),
+        }
+    }
+
+    /// Released files name their chapter or example only by its title. If the user gives such a
+    /// title to another run, it is written with `##`, and then decides nothing.
+    pub fn mark_title(&self, script: &mut Script) {
+        let is_other =
+            |it: Famous| script.title() == Some(it.title()) && self.example() != Some(it);
+        let is_taken = famous::of(script).is_some_and(is_other)
+            || Chapter::of(script).is_some_and(|it| self.chapter() != Some(it));
+        if is_taken && !has_own_title(script) {
+            script.about[0].insert(0, '#');
         }
     }
 

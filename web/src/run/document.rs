@@ -40,6 +40,29 @@ pub struct Contents {
     pub opened: u32,
     /// Whether the user has changed the script.
     pub is_edited: bool,
+    /// Which document this is a state of.
+    pub identity: Identity,
+}
+
+/// Names a document for as long as the page is loaded. The workspace knows its stored ID and revision.
+pub type Handle = u32;
+
+/// Which document is open, and whose it is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Identity {
+    /// It stays the same through every edit.
+    pub handle: Handle,
+    /// Whether it is the user's work, which is stored.
+    pub is_work: bool,
+    /// The list of steps that this lesson was made from, if its author is trying it.
+    pub trial_of: Option<Handle>,
+}
+
+impl Identity {
+    /// A document that the user has only opened.
+    pub(super) fn new(handle: Handle) -> Self {
+        Identity { handle, is_work: false, trial_of: None }
+    }
 }
 
 impl Deref for Document {
@@ -68,6 +91,7 @@ impl Document {
             activity,
             opened,
             is_edited: false,
+            identity: Identity::new(opened),
         })
     }
 
@@ -92,6 +116,10 @@ impl Document {
     /// Makes the run part of something else, or records the progress in a lesson.
     pub(super) fn set_activity(&mut self, activity: Activity) {
         self.0.activity = activity;
+    }
+
+    pub(super) fn identity_mut(&mut self) -> &mut Identity {
+        &mut self.0.identity
     }
 
     /// The title of the run. On a branch of somebody else's run, it says that the run was changed.

@@ -152,8 +152,13 @@ pub fn of(script: &Script) -> Option<Famous> {
     let is_same = |it: Script| {
         it.setup == script.setup && it.without_comments().lines == script.without_comments().lines
     };
-    let titled = all().find(|it| script.title() == Some(it.title()));
+    let titled = all().find(|it| script.title() == Some(it.title()) && !has_own_title(script));
     titled.or_else(|| all().find(|it| it.staging.is_some() && it.script.parse().is_ok_and(is_same)))
+}
+
+/// Whether the title is marked as the user's; see `Activity::mark_title`.
+pub fn has_own_title(script: &Script) -> bool {
+    script.about.first().is_some_and(|it| it.starts_with("##"))
 }
 
 impl Famous {

@@ -13,11 +13,12 @@ use crate::run::chapter::Chapter;
 use crate::run::famous::{Famous, RUNS};
 use crate::run::tool::Tool;
 
-const PAGES: [(&str, Tool); 5] = [
+const PAGES: [(&str, Tool); 6] = [
     ("lessons", Tool::Lessons),
     ("practice", Tool::Practice),
     ("glossary", Tool::Glossary),
     ("examples", Tool::Runs),
+    ("work", Tool::Work),
     ("laboratory", Tool::Laboratory),
 ];
 

@@ -13,12 +13,13 @@ mod next;
 mod notes;
 mod open;
 mod order;
-mod own;
 mod plans;
 mod race;
+mod revise;
 mod routing;
 mod scaling;
 mod seek;
+mod shelf;
 mod steps;
 mod study;
 mod undo;
@@ -30,7 +31,7 @@ use std::rc::Rc;
 
 use dynamo_sim::{EventId, Moment, View};
 
-use crate::run::document::{Document, Edit};
+use crate::run::document::{Document, Edit, Handle};
 use crate::run::player::Player;
 use crate::run::problems;
 use crate::run::results::Results;
@@ -39,8 +40,7 @@ pub use crate::run::study::{Reader, Study};
 pub use action::{Action, Way};
 pub use merge::Merge;
 pub use open::{default_mode, first_key};
-use undo::History;
-pub use undo::Snapshot;
+use undo::{History, Snapshot};
 pub use what_if::is_changeable;
 
 /// The state of the page. Successive states share the parts that an action leaves unchanged, so a
@@ -57,12 +57,12 @@ pub struct Session {
     pub notice: Option<Notice>,
     notices: u32,
     history: Rc<History>,
-    /// The user's own run, while something else is open.
-    own: Option<Rc<Snapshot>>,
-    /// The tour, as it was left.
-    tour: Option<Rc<Snapshot>>,
-    /// The list of steps that a lesson was made from, while its author tries it.
-    author: Option<Rc<Snapshot>>,
+    /// The documents that were open, each as it was left.
+    shelf: Rc<Vec<Rc<Snapshot>>>,
+    /// The document of free play.
+    own: Handle,
+    /// The chapter of the tour that was left last.
+    tour: Option<Handle>,
     /// The question that the playing step of the tour answers.
     asked: Option<&'static str>,
     /// The number of runs that have been opened.
@@ -114,9 +114,7 @@ impl Session {
         if has_rewound && next.notice.is_none() {
             next.say(dynamo_words::exercise::REWOUND.into(), false);
         }
-        if self.chapter().is_some() && next.chapter().is_none() {
-            next.tour = Some(Rc::new(self.snapshot()));
-        }
+        next.separate_lesson(self);
         next.sync_comparison();
         next.follow_lesson();
         let was_at_limit = self.is_at_limit() && self.document.run == next.document.run;
@@ -165,6 +163,9 @@ impl Session {
 
     /// Applies an edit that is not expected to fail. Event IDs are valid in one run only.
     fn change(&mut self, edit: Edit) {
+        if matches!(edit, Edit::Annotate(_)) {
+            self.leave_text();
+        }
         let old = self.document.run.clone();
         if let Err(why) = self.document_mut().apply(edit) {
             self.say(why, true);
@@ -181,7 +182,7 @@ impl Session {
         Rc::make_mut(&mut self.selection)
     }
 
-    fn say(&mut self, text: String, is_error: bool) {
+    pub(super) fn say(&mut self, text: String, is_error: bool) {
         self.notices += 1;
         self.notice = Some(Notice { number: self.notices, is_error, text });
     }

@@ -1,6 +1,6 @@
 //! Holds the state of the page. `Dispatch` is the only way to change it.
 
-use std::cell::RefCell;
+use std::cell::{RefCell, RefMut};
 use std::rc::Rc;
 
 use wasm_bindgen::prelude::*;
@@ -8,12 +8,14 @@ use yew::functional::UseForceUpdateHandle;
 
 use crate::kit::prelude::*;
 use crate::run::session::{Action, Session};
+use crate::run::workspace::Workspace;
 
 /// Changes the session and renders the page again. The new session can be read at once: scripts
 /// that call `window.dynamo` rely on that.
 #[derive(Clone)]
 pub struct Dispatch {
     session: Rc<RefCell<Rc<Session>>>,
+    workspace: Rc<RefCell<Workspace>>,
     page: UseForceUpdateHandle,
 }
 
@@ -27,7 +29,19 @@ impl Dispatch {
     /// Applies an action to the session.
     pub fn dispatch(&self, action: Action) {
         // Not in place: after a panic in a reducer, the last state must still be readable.
-        let next = self.session().reduce(action);
+        let session = self.session();
+        let is_done = self.workspace().intercept(&session, &action);
+        self.replace(if is_done { Session::clone(&session) } else { session.reduce(action) });
+    }
+
+    /// The stored documents. Drop the borrow before dispatching.
+    pub fn workspace(&self) -> RefMut<'_, Workspace> {
+        self.workspace.borrow_mut()
+    }
+
+    /// Replaces the session with the result of something that is done to the stored documents.
+    pub fn change(&self, change: &dyn Fn(&mut Workspace, &Session) -> Session) {
+        let next = change(&mut self.workspace(), &self.session());
         self.replace(next);
     }
 
@@ -36,8 +50,9 @@ impl Dispatch {
         self.session.borrow().clone()
     }
 
-    /// Replaces the session.
+    /// Replaces the session, and stores what has changed.
     pub fn replace(&self, next: Session) {
+        let next = self.workspace().commit(next);
         *self.session.borrow_mut() = Rc::new(next);
         self.page.force_update();
     }
@@ -51,11 +66,17 @@ impl Dispatch {
 
 /// Holds the session of the page. `first` makes the initial one.
 #[hook]
-pub fn use_session(first: fn() -> Session) -> (Rc<Session>, Dispatch) {
-    let session = use_mut_ref(|| Rc::new(first()));
+pub fn use_session(first: fn() -> (Session, Workspace)) -> (Rc<Session>, Dispatch) {
     let page = use_force_update();
-    let now = session.borrow().clone();
-    (now, Dispatch { session, page })
+    let dispatch = use_memo((), |()| {
+        let (session, workspace) = first();
+        Dispatch {
+            session: Rc::new(Rc::new(session).into()),
+            workspace: Rc::new(workspace.into()),
+            page,
+        }
+    });
+    (dispatch.session(), Dispatch::clone(&dispatch))
 }
 
 /// The `Dispatch` of the page, for every component.

@@ -18,6 +18,7 @@ pub enum Tool {
     Practice,
     Glossary,
     Runs,
+    Work,
     Steps,
     Branches,
     Risks,
@@ -40,6 +41,7 @@ impl Tool {
             Tool::Practice => "Practice",
             Tool::Glossary => say::glossary::GLOSSARY,
             Tool::Runs => say::tool::RUNS,
+            Tool::Work => "Your work",
             Tool::Steps => "Edit steps",
             Tool::Branches => say::toolbox::BRANCHES,
             Tool::Risks => "What can go wrong?",
@@ -55,7 +57,7 @@ impl Tool {
 
     /// Whether it only offers things to open, and shows nothing of the current run.
     pub fn is_gallery(self) -> bool {
-        matches!(self, Tool::Lessons | Tool::Practice | Tool::Glossary | Tool::Runs)
+        matches!(self, Tool::Lessons | Tool::Practice | Tool::Glossary | Tool::Runs | Tool::Work)
     }
 
     /// Whether it can take the stage, as the live views can.
@@ -69,6 +71,7 @@ impl Tool {
             Tool::Lessons | Tool::Practice | Tool::Glossary => {
                 &[Tool::Lessons, Tool::Practice, Tool::Glossary]
             }
+            Tool::Runs | Tool::Work => &[Tool::Runs, Tool::Work],
             _ => &[],
         }
     }

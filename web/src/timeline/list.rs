@@ -155,6 +155,7 @@ pub fn StepList(props: &StepListProps) -> Html {
             <div class="pane-body steps-scroll">
                 <label class="hidden" for="step-title">{ "Title" }</label>
                 { title }
+                { super::missing::notes(run, &dispatch) }
                 if steps.is_empty() { { tag::hint("Each put, get or fault becomes a step here. You can then caption it, or make it a question for students.") } }
                 <ol class="plain">{ for rows }</ol>
                 { tag::button("link steps-add", open.filter(|it| it + 1 < steps.len()).map_or("Add steps".into(), |it| format!("Add steps after step {}", it + 1)), dispatch.callback::<MouseEvent>(Action::Tool(None))) }

@@ -141,31 +141,6 @@ impl Tree {
         }
     }
 
-    /// Replaces or removes a line of a run, in whichever branch has it. A branch that loses its last
-    /// line gives way to its parent. Returns where the run is now.
-    #[doc(hidden)]
-    pub fn replace(&mut self, shown: Place, old: &Line, new: Option<Line>) -> Place {
-        for place in self.ancestry(shown) {
-            let lines = match place {
-                Place::Trunk => &mut Shared::make_mut(&mut self.trunk).lines,
-                Place::Branch(index) => &mut self.branches[index].lines,
-            };
-            let Some(index) = lines.iter().position(|it| it == old) else { continue };
-            match new {
-                Some(new) => lines[index] = new,
-                None => drop(lines.remove(index)),
-            }
-            let (Place::Branch(index), true) = (place, lines.is_empty()) else { break };
-            let parent = self.branches[index].parent;
-            self.branches
-                .iter_mut()
-                .filter(|it| it.parent == place)
-                .for_each(|it| it.parent = parent);
-            return self.drop_branch(index, shown);
-        }
-        shown
-    }
-
     /// Delays the commands from a moment on, and `until`. This applies to all branches, so that each
     /// keeps the order of its commands.
     #[doc(hidden)]

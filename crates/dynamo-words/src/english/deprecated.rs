@@ -254,6 +254,8 @@ texts! {
     mod share;
 
     EMBED_ABOUT = "Shows only the cluster and its controls, in an iframe of any size.";
+    LAST_RUN = "Your last run";
+    LAST_RUN_ABOUT = "As you left it in this browser, with its branches.";
 }
 
 texts! {

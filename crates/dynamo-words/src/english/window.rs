@@ -143,8 +143,6 @@ texts! {
          truncate links after 2,000. If it does not open, send the file instead.";
     COPIED = "Copied.";
     NOT_COPIED = "The browser did not allow copying: select the text and copy it.";
-    LAST_RUN = "Your last run";
-    LAST_RUN_ABOUT = "As you left it in this browser, with its branches.";
     OPEN_ABOUT =
         "To load a saved run, open “Script and files” under Tools, or drop the file on this page.";
     LINK = "Link";
@@ -163,8 +161,9 @@ texts! {
 
     TITLE = "The playground has stopped";
     SENTENCE =
-        "An internal error occurred. To keep your run, copy the script below, reload, and paste \
-         it under “Script”. Please include the script and the error message in a bug report.";
+        "An internal error occurred. What is stored in “Your work” is safe. To keep any other run, \
+         copy the script below before you reload. Please include the script and the error message \
+         in a bug report.";
     RELOAD = "Reload";
 }
 

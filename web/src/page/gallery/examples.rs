@@ -5,24 +5,16 @@ use dynamo_words as say;
 use yew::prelude::*;
 
 use super::picture::{Picture, Subject};
-use crate::adapters::reload::last_run;
 use crate::kit::tag;
 use crate::run::famous::{Famous, RUNS};
 use crate::run::session::Action;
 use crate::run::store::Dispatch;
 
-/// The user's last run, and a card for each example.
+/// A card for each example.
 pub fn examples(dispatch: &Dispatch) -> Html {
     html! {
         <div class="gallery">
-            <div class="gallery-head">
-                { tag::hint(say::share::OPEN_ABOUT) }
-                if let Some(last) = last_run() {
-                    <button type="button" class="button famous" title={say::share::LAST_RUN_ABOUT} onclick={dispatch.callback::<MouseEvent>(last)}>
-                        { say::share::LAST_RUN }
-                    </button>
-                }
-            </div>
+            { tag::hint(say::share::OPEN_ABOUT) }
             <ul class="plain gallery-cards">{ for RUNS.iter().map(|run| card(dispatch, *run)) }</ul>
         </div>
     }

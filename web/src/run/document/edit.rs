@@ -34,7 +34,7 @@ pub enum Edit {
     Postpone(Moment, Duration),
     /// Replaces the tree, and shows this run of it.
     Replace(Tree, Place),
-    /// Makes the run the user's work: it gets this activity and a new identity.
+    /// Gives an edited run this activity, and a new number so that forms reset.
     Adopt(Activity, u32),
     /// Shows another branch.
     Show(Place),
@@ -69,6 +69,7 @@ impl Document {
                 | Edit::Replace(..)
                 | Edit::Adopt(..)
         );
+        let is_annotation = matches!(edit, Edit::Annotate(_));
         match edit {
             Edit::Add(commands) => next.add(&commands)?,
             Edit::Comment(line, comments) => {
@@ -76,7 +77,8 @@ impl Document {
                 script.lines[line].comments.extend(comments);
                 next.annotate(&script);
             }
-            Edit::Annotate(script) => {
+            Edit::Annotate(mut script) => {
+                self.activity.mark_title(&mut script);
                 next.0.run = self.run.copy();
                 next.annotate(&script);
             }
@@ -109,6 +111,9 @@ impl Document {
             Edit::Swap => next.swap(),
             Edit::Part => next.0.comparison = None,
         }
+        // Commands in the tour or in a lesson are part of taking it.
+        let is_guided = next.is_lesson() || next.activity.chapter().is_some() && !is_annotation;
+        next.0.identity.is_work |= !is_guided && next.tree != self.tree;
         *self = next;
         Ok(())
     }
@@ -147,21 +152,12 @@ impl Document {
     fn advance(&mut self, index: usize, to: Moment) -> Result<(), String> {
         let mut script = self.tree.script(self.place);
         let line = script.lines.remove(index);
-        if self.tree.branches().is_empty() {
-            let index = script.insert(to, line.command);
-            script.lines[index].comments = line.comments;
-            self.replace(Tree::begin(script), Place::Trunk);
-            return Ok(());
-        }
-        // As any edit of a step, this applies to every branch that has the line.
-        let mut tree = Tree::clone(&self.tree);
-        let place = tree.replace(self.place, &line, None);
-        let place = tree.act(place, to, line.command.clone()).map_err(words::unfit)?;
-        tree.comment(
-            place,
-            &Line { trigger: Trigger::At(to), comments: Vec::new(), ..line },
-            line.comments,
-        );
+        let index = script.insert(to, line.command);
+        script.lines[index].comments = line.comments;
+        let (tree, place) = match self.tree.branches() {
+            [] => (Tree::begin(script), Place::Trunk),
+            _ => self.tree.rewritten(self.place, script).ok_or("A “when” line cannot be moved.")?,
+        };
         self.replace(tree, place);
         Ok(())
     }

@@ -6,7 +6,7 @@ use dynamo_lab::health::variant::Variant;
 use dynamo_sim::{Place, Time, Tree};
 
 use super::comparison::Comparison;
-use super::{Contents, Document};
+use super::{Contents, Document, Identity};
 use crate::run::activity::Activity;
 use crate::run::shared::SharedRun;
 
@@ -20,13 +20,25 @@ pub struct Shelved {
     activity: Activity,
     opened: u32,
     is_edited: bool,
+    /// Which document it is.
+    pub identity: Identity,
 }
 
 impl Shelved {
     /// The user's own run as it was stored, which is not simulated until it is restored.
     pub fn own(tree: Tree, place: Place, known_until: Time, opened: u32) -> Self {
         let (tree, activity) = (Rc::new(tree), Activity::Own);
-        Shelved { tree, place, known_until, comparison: None, activity, opened, is_edited: false }
+        let identity = Identity { is_work: true, ..Identity::new(opened) };
+        Shelved {
+            tree,
+            place,
+            known_until,
+            comparison: None,
+            activity,
+            opened,
+            is_edited: false,
+            identity,
+        }
     }
 
     /// Whether its shown run has commands.
@@ -34,14 +46,9 @@ impl Shelved {
         !self.tree.script(self.place).lines.is_empty()
     }
 
-    /// The same for a visit. Looking at a run again does not make it the one that was edited last.
-    pub fn unedited(&self) -> Self {
-        Shelved { is_edited: false, ..self.clone() }
-    }
-
     /// Simulates its runs again.
     pub fn restore(&self) -> Document {
-        let Shelved { tree, place, known_until, comparison, activity, opened, is_edited } =
+        let Shelved { tree, place, known_until, comparison, activity, opened, is_edited, identity } =
             self.clone();
         let run = SharedRun::play_beyond(tree.script(place), known_until);
         let comparison = comparison.map(|(other, is_first, variant)| match variant {
@@ -49,16 +56,17 @@ impl Shelved {
             None => Comparison::of(&tree, other, is_first, None),
             Some(_) => Comparison::of(&tree, place, is_first, variant),
         });
-        Document(Contents { tree, place, run, comparison, activity, opened, is_edited })
+        Document(Contents { tree, place, run, comparison, activity, opened, is_edited, identity })
     }
 }
 
 impl Document {
     /// Puts it aside.
     pub fn shelve(&self) -> Shelved {
-        let Contents { tree, place, run, comparison, activity, opened, is_edited } = self.0.clone();
+        let Contents { tree, place, run, comparison, activity, opened, is_edited, identity } =
+            self.0.clone();
         let comparison = comparison.map(|it| (it.place, it.is_first, it.variant));
         let known_until = run.known_until();
-        Shelved { tree, place, known_until, comparison, activity, opened, is_edited }
+        Shelved { tree, place, known_until, comparison, activity, opened, is_edited, identity }
     }
 }

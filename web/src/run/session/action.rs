@@ -11,10 +11,10 @@ use dynamo_sim::script::OperationCommand;
 use dynamo_sim::until::Condition;
 use dynamo_sim::{Command, EventId, Moment, Place, Saved, Setup};
 
-use super::{Merge, Session, Snapshot};
+use super::{Merge, Session};
 use crate::run::activity::Activity;
 use crate::run::chapter::Chapter;
-use crate::run::document::Edit;
+use crate::run::document::{Edit, Handle};
 use crate::run::famous::Famous;
 use crate::run::plan::Plan;
 use crate::run::player::Speed;
@@ -70,12 +70,12 @@ pub enum Action {
     /// Returns to the user's own run.
     FreePlay,
     /// Returns to a run that was open earlier.
-    Revisit(Rc<Snapshot>),
+    Revisit(Handle),
     /// Opens an example and plays it.
     PlayExample(Famous),
     /// Opens the run of a link.
     OpenLink(Box<Link>),
-    /// Replaces the open run with one without commands.
+    /// Starts a new document with this setup.
     NewRun(Box<Setup>),
     /// Goes to a moment.
     Seek(Moment),
@@ -158,7 +158,7 @@ pub enum Action {
     Undo,
     /// Restores what was undone last.
     Redo,
-    /// Replaces the open run with the default cluster.
+    /// Starts a new document with the default cluster.
     Reset,
     /// Shows a live view in place of the open tool.
     View(Tab),
@@ -207,7 +207,7 @@ impl Session {
             Action::Open(saved) => self.show_run(*saved),
             Action::Edit(saved) => self.edit(*saved),
             Action::FreePlay => self.return_to_own(),
-            Action::Revisit(snapshot) => self.revisit(&snapshot),
+            Action::Revisit(handle) => self.revisit(handle),
             Action::PlayExample(example) => self.attempt(|it| it.play_example(example)),
             Action::OpenLink(link) => {
                 let Link { script, bookmark, recorded } = *link;

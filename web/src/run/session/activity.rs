@@ -48,6 +48,10 @@ impl Session {
 
     /// From the start of a run, returns to the part of the tour that led to it.
     fn back_to_earlier_run(&mut self) {
+        // The way there is Undo, which would take back what the user has written.
+        if self.document.identity.is_work {
+            return;
+        }
         let mut earlier = self.clone();
         while earlier.can_undo() && earlier.document.opened == self.document.opened {
             earlier.undo();
@@ -60,9 +64,9 @@ impl Session {
     }
 
     pub(super) fn return_to_tour(&mut self) {
-        match self.tour.clone() {
+        match self.tour {
             _ if self.chapter().is_some() => self.selection_mut().tool = None,
-            Some(tour) => self.revisit(&tour),
+            Some(tour) => self.revisit(tour),
             None => self.enter(Chapter::Handoff),
         }
     }
@@ -71,13 +75,14 @@ impl Session {
     pub(super) fn leave_tour(&mut self) {
         self.checkpoint();
         let example = self.document.activity.example().map(Activity::Example);
-        self.own.take_if(|it| !it.document.has_commands() && example.is_none());
-        let plain = if self.own.is_none() { Activity::Own } else { Activity::Opened };
-        self.opened += 1;
+        let plain = if self.has_run_aside() { Activity::Opened } else { Activity::Own };
+        self.detach();
         self.change(Edit::Adopt(example.unwrap_or(plain), self.opened));
         // With the chapter's title, a link to the run would open the tour again.
         if Chapter::of(self.document.tree.trunk()).is_some() {
             self.change(Edit::Replace(self.document.tree.titled(Vec::new()), self.document.place));
         }
+        self.document_mut().identity_mut().is_work = self.is_own();
+        self.note_own();
     }
 }

@@ -6,10 +6,34 @@ use dynamo_sim::{Saved, Tree};
 
 use super::{Action, Session, Study};
 use crate::run::activity::Activity;
-use crate::run::outline::Outline;
+use crate::run::outline::{Outline, Role};
 use crate::run::tool::Tool;
 
+/// Markdown omits the texts that a question's role does not use, so it cannot have changed them.
+fn keep_unused(new: &mut Outline, old: &Outline) {
+    for (new, old) in new.items.iter_mut().zip(&old.items) {
+        let (new, old) = (&mut new.question, old.question.clone());
+        let roles = [new.role, old.role];
+        if roles == [Role::Watch; 2] {
+            new.prompt = old.prompt;
+        }
+        if !roles.contains(&Role::Predict) {
+            new.options = old.options;
+        }
+        if !roles.contains(&Role::Exercise) {
+            new.hint = old.hint;
+        }
+    }
+}
+
 impl Session {
+    /// The state in which a new document is open as a list of steps.
+    pub fn with_new_lesson(&self) -> Session {
+        let mut next = self.clone();
+        next.reset_own();
+        next.reduce(Action::Tool(Some(Tool::Steps)))
+    }
+
     /// The lesson that the shown run makes, as Markdown.
     pub fn markdown(&self) -> String {
         self.outline().markdown(self.document.own_run())
@@ -27,33 +51,63 @@ impl Session {
         let mut next = self.clone();
         Rc::make_mut(&mut next.grades).remove(&study.id);
         next = next.reduce(Action::Study(Box::new(study), 0));
-        next.author = Some(Rc::new(self.snapshot()));
+        next.document_mut().identity_mut().trial_of = Some(self.handle());
         Ok(next)
     }
 
     /// Whether an author is trying their lesson. The results are then not stored.
     pub fn is_trial(&self) -> bool {
-        self.author.is_some() && self.document.study().is_some()
+        self.document.identity.trial_of.is_some() && self.document.study().is_some()
     }
 
     pub(super) fn end_trial(&mut self) {
-        if let Some(list) = self.author.take() {
-            self.revisit(&list);
+        if let Some(list) = self.document.identity.trial_of {
+            self.revisit(list);
             self.selection_mut().tool = Some(Tool::Steps);
         }
     }
 
     /// The state in which a lesson file is open as a list of steps, if the list can show all of it.
-    /// A list that is open is replaced.
+    /// A list that is open is edited.
     pub fn with_list(&self, text: &str) -> Option<Session> {
         if self.is_trial() && self.document.study()?.source() == Some(text) {
             return Some(self.reduce(Action::EndTrial));
         }
         let (mut next, script) = (self.clone(), Outline::script_of(text)?);
         let saved = Saved { tree: Tree::begin(script.clone()), ..script.into() };
-        let is_own = self.is_own() && self.selection.tool == Some(Tool::Steps);
-        next.open(saved, if is_own { Activity::Own } else { Activity::Opened });
-        (next.notice, next.selection_mut().tool) = (None, Some(Tool::Steps));
-        Some(next.reduce(Action::GoTo(self.current_step().filter(|_| is_own).unwrap_or(0))))
+        let is_edit = self.selection.tool == Some(Tool::Steps) && !self.document.is_lesson();
+        if is_edit {
+            next.edit(saved);
+            next = next.with_outline(&|new| keep_unused(new, &self.outline()), true);
+        } else {
+            next.open(saved, Activity::Opened);
+        }
+        next.notice.take_if(|it| it.is_error);
+        next.selection_mut().tool = Some(Tool::Steps);
+        Some(next.reduce(Action::GoTo(self.current_step().filter(|_| is_edit).unwrap_or(0))))
+    }
+
+    /// The state after the user has applied a lesson's Markdown. One that came from the list of steps
+    /// returns there, unless the list cannot show it.
+    pub fn with_markdown(&self, study: Study) -> Session {
+        let text = study.text.clone().unwrap_or_default();
+        let has_list = self.selection.tool == Some(Tool::Steps) && !self.document.is_lesson();
+        if has_list && *text == self.markdown() {
+            return self.clone();
+        } else if let Some(list) = has_list.then(|| self.with_list(&text)).flatten() {
+            return list;
+        }
+        let is_revision = self.document.custom_lesson().is_some_and(|old| {
+            old.lesson.title == study.lesson.title || old.lesson.script == study.lesson.script
+        });
+        let mut next = self.reduce(Action::Study(Box::new(study), 0)).into_work();
+        if is_revision && self.document.identity.is_work {
+            *next.document_mut().identity_mut() = self.document.identity;
+        } else if has_list {
+            let text = "The list of steps cannot show all of this file, so it stays Markdown. \
+                To change it, choose Lessons, Edit lesson.";
+            next.say(text.into(), false);
+        }
+        next
     }
 }

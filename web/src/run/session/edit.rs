@@ -1,16 +1,16 @@
 //! Changes, deletes and moves steps.
 
 use dynamo_core::Duration;
-use dynamo_scene::steps::notes::{Note, anchors};
-use dynamo_scene::steps::{Step, lines};
-use dynamo_sim::script::{Line, Trigger};
-use dynamo_sim::{Command, Moment, Tree};
+use dynamo_scene::steps::lines;
+use dynamo_sim::script::Trigger;
+use dynamo_sim::{Command, Moment, Place, Script, Tree};
 
 use super::order::{boundaries, next_millisecond, start};
+use super::revise::BRANCHES_STAY;
 use super::{Session, Way};
 use crate::run::document::Edit;
+use crate::run::loose_notes::{Lifted, LooseNote};
 use crate::run::problems::{no_longer_apply, refusals, refused};
-use crate::run::shared::SharedRun;
 
 impl Session {
     /// The commands of the step with this index.
@@ -36,14 +36,16 @@ impl Session {
         }
         let own: Vec<usize> = lines(old.get().trace(), step).collect();
         let mut next = self.rearranged(&mut |next| {
-            let (mut tree, mut place) = (Tree::clone(&next.document.tree), next.document.place);
-            let script = tree.script(place);
-            for (position, line) in own.iter().map(|it| &script.lines[*it]).enumerate() {
-                let command = commands.get(position).map(|it| numbered(&tree, it, &line.command));
-                let new = command.map(|command| Line { command, ..line.clone() });
-                place = tree.replace(place, line, new);
+            let mut script = next.document.tree.trunk().clone();
+            for (line, command) in own.iter().zip(commands) {
+                let old = &mut script.lines[*line].command;
+                *old = numbered(&self.document.tree, command, old);
             }
-            next.change(Edit::Replace(tree, place));
+            let mut indices = 0..;
+            script
+                .lines
+                .retain(|_| indices.next().is_some_and(|it| !own[commands.len()..].contains(&it)));
+            next.isolate(script);
             next.reflow(boundaries(old), step.start);
         });
         let is_own = |line| own[..commands.len()].contains(line);
@@ -106,6 +108,15 @@ impl Session {
         Some(next)
     }
 
+    /// The state after the user has deleted a note whose step is missing.
+    pub fn without_note(&self, note: &LooseNote) -> Session {
+        let (mut next, mut script) = (self.clone(), self.document.own_run().get().script().clone());
+        note.remove(&mut script);
+        next.checkpoint();
+        next.change(Edit::Annotate(Box::new(script)));
+        next
+    }
+
     fn show_step(&mut self, index: Option<usize>, before: &Session) {
         self.pause_at(Moment::default());
         index.into_iter().for_each(|it| self.go_to(it));
@@ -113,66 +124,50 @@ impl Session {
         self.sync_comparison();
     }
 
-    /// The state after a change of the lines, with a notice about what it has broken.
-    ///
-    /// A command carries its note. That of an automatic step only says which one it follows, and
-    /// could pass to a similar step. So it is replaced by a mark, and written anew afterwards.
+    /// Replaces the tree with a single run.
+    fn isolate(&mut self, script: Script) {
+        let tree = if self.document.tree.is_begun() { Tree::begin } else { Tree::new };
+        self.change(Edit::Replace(tree(script), Place::Trunk));
+    }
+
+    /// The state after a change of the lines, with a notice about what it has broken. `change` gets
+    /// the shown run without the other branches, and so cannot affect them.
     fn rearranged(&self, change: &mut dyn FnMut(&mut Session)) -> Session {
         let mut next = self.clone();
         next.checkpoint();
-        let old = next.document.run.clone();
-        let (mut script, mut notes) = (old.get().script().clone(), Vec::new());
-        let steps = old.index().steps.all();
-        for step in steps.iter().filter(|it| it.commands.is_empty()) {
-            let (run, note) = (old.get(), Note::of(&old.get(), steps, step));
-            let anchor = anchors(&run, steps, step).next().filter(|_| note != Note::default());
-            if let Some((line, target)) = anchor {
-                Note::default().write(&mut script, &run, steps, step);
-                let mark = format!("#{}", "@".repeat(notes.len() + 1));
-                script.lines[line].comments.push(mark.clone());
-                notes.push((step, note, mark, target));
-            }
-        }
-        next.change(Edit::Annotate(Box::new(script)));
+        next.leave_text();
+        let (whole, old) = (next.document.clone(), next.document.run.clone());
+        let (script, notes) = Lifted::off(&old);
+        next.isolate(script);
         change(&mut next);
-
         let new = next.document.run.clone();
-        let (mut script, mut lost) = (new.get().script().clone(), None);
-        for (step, note, mark, target) in notes {
-            let (run, all) = (new.get(), new.index().steps.all());
-            let line = script.lines.iter().position(|it| it.comments.contains(&mark));
-            line.into_iter().for_each(|it| script.lines[it].comments.retain(|it| *it != mark));
-            let (before, after) = (similar(&old, step), similar(&new, step));
-            let is_marked = |it: &&Step| anchors(&run, all, it).next() == line.zip(Some(target));
-            let same = match before.len() == after.len() {
-                true => before.iter().position(|it| *it == step).map(|it| after[it]),
-                false => after.into_iter().find(is_marked),
-            };
-            match same {
-                Some(same) => note.write(&mut script, &run, all, same),
-                None if note.text.is_empty() && note.question.is_empty() => {}
-                None => lost = Some(&step.label),
-            }
+        let (script, missing) = notes.put_back(&new);
+        next.change(Edit::Annotate(Box::new(script.clone())));
+        let mut told = Vec::new();
+        if !whole.tree.branches().is_empty() {
+            let (alone, until) = (next.document.tree.clone(), old.get().script().until);
+            let end = new.index().steps.all().last().map(|it| it.end.time);
+            // All branches share the end, so it moves only if it must.
+            let script = if until > end { Script { until, ..script } } else { script };
+            next.document = whole;
+            let (tree, place) = next.with_branches(script).unwrap_or_else(|| {
+                next.detach();
+                told.push(BRANCHES_STAY.into());
+                (Tree::clone(&alone), Place::Trunk)
+            });
+            next.change(Edit::Replace(tree, place));
+            next.note_own();
         }
-        next.change(Edit::Annotate(Box::new(script)));
 
         let (mut rejected, known) = (refusals(&new), refusals(&old));
         rejected.retain(|it| known.iter().all(|other| other.act != it.act));
-        let mut told = Vec::from_iter((!rejected.is_empty()).then(|| no_longer_apply(&rejected)));
-        told.extend(lost.map(|it| {
-            format!("“{it}” no longer happens, so its text is gone too. Undo restores it.")
-        }));
+        told.extend((!rejected.is_empty()).then(|| no_longer_apply(&rejected)));
+        told.extend(missing);
         if !told.is_empty() {
             next.say(told.join(" "), false);
         }
-        next
+        next.into_work()
     }
-}
-
-/// The automatic steps of a run that do what this one does.
-fn similar<'a>(run: &'a SharedRun, step: &Step) -> Vec<&'a Step> {
-    let is_similar = |it: &&Step| (it.kind, &it.nodes) == (step.kind, &step.nodes);
-    run.index().steps.all().iter().filter(|it| it.commands.is_empty()).filter(is_similar).collect()
 }
 
 /// A request keeps its number while it keeps its client, or else gets one that no branch uses.

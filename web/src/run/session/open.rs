@@ -6,7 +6,6 @@ use dynamo_core::Key;
 use dynamo_scene::Pick;
 use dynamo_sim::link::Link;
 use dynamo_sim::recorded::Recorded;
-use dynamo_sim::script::Trigger;
 use dynamo_sim::{Bookmark, Command, Moment, Saved, Script, Setup, Time, Tree};
 use dynamo_words as say;
 
@@ -26,17 +25,6 @@ const FRESH_RUN: Time = Time(10_000_000);
 
 /// The focused key of a new cluster.
 const FIRST_KEY: &str = "basket";
-
-const TIMES_DECIDE: &str = "Commands run in the order of their times, not of their lines. \
-    Change the times, or move a step with Edit steps.";
-
-fn is_in_order(script: &Script) -> bool {
-    let times = script.lines.iter().filter_map(|line| match line.trigger {
-        Trigger::At(moment) => Some(moment),
-        Trigger::When(_) => None,
-    });
-    times.is_sorted()
-}
 
 /// A run without commands. Later commands are added to it instead of making branches.
 fn fresh(setup: Setup) -> Saved {
@@ -72,15 +60,20 @@ impl Session {
             notice: None,
             notices: 0,
             history: Rc::default(),
-            own: None,
+            shelf: Rc::default(),
+            own: opened,
             tour: None,
             asked: None,
-            author: None,
             opened,
             grades: Rc::default(),
         };
         session.pause_at(moment);
         session
+    }
+
+    /// The script of a new document.
+    pub fn blank() -> Script {
+        fresh(free_play()).script()
     }
 
     /// The state after an initial action, which cannot be undone.
@@ -115,7 +108,7 @@ impl Session {
     /// Opens a cluster without commands. The key stays focused, so it is the next to be written.
     pub(super) fn begin(&mut self, setup: Setup) {
         let (focus, mode) = (self.selection.focus.clone(), self.mode());
-        self.edit(fresh(setup));
+        self.open_as_new(fresh(setup));
         self.selection_mut().focus = focus;
         self.selection_mut().show_mode(mode);
     }
@@ -125,45 +118,36 @@ impl Session {
         self.selection.focus.clone().or_else(|| Key::new(FIRST_WORKLOAD_KEY).ok())
     }
 
-    /// Opens a new cluster. It replaces the user's own run only if that is open, or empty.
+    /// Starts a new document. Free play turns to it only if free play is open, or empty.
     pub(super) fn reset(&mut self) {
-        let is_aside = self.own.as_ref().is_some_and(|it| it.document.has_commands());
-        self.open(fresh(free_play()), if is_aside { Activity::Opened } else { Activity::Own });
-        if is_aside {
-            self.say("This is a new cluster. Your own run is still in Free play.".into(), false);
+        if !self.has_run_aside() {
+            return self.reset_own();
         }
+        self.open(fresh(free_play()), Activity::Opened);
+        self.say("This is a new cluster. Your own run is still in Free play.".into(), false);
     }
 
-    /// Replaces the script. An example stays that while its commands or its cluster do.
-    pub(super) fn edit(&mut self, saved: Saved) {
-        let (old, new) = (self.document.tree.trunk(), saved.tree.trunk());
-        let is_revision =
-            !new.lines.is_empty() && (old.lines == new.lines || old.setup == new.setup);
-        let activity = match &self.document.activity {
-            same @ Activity::Own => same.clone(),
-            same @ (Activity::Chapter(..) | Activity::Example(_)) if is_revision => same.clone(),
-            _ => Activity::of(&saved),
-        };
-        let is_reordered = !is_in_order(new) && is_in_order(old);
-        self.open(saved, activity.clone());
-        self.change(Edit::Adopt(activity, self.opened));
-        if is_reordered && self.notice.is_none() {
-            self.say(TIMES_DECIDE.into(), false);
-        }
+    /// Starts a new document in free play.
+    pub(super) fn reset_own(&mut self) {
+        self.open(fresh(free_play()), Activity::Own);
     }
 
-    /// Replaces the document, and puts the user's own run aside. Shows a notice if the run differs from its recording.
+    /// Opens another document. Shows a notice if the run differs from its recording.
     pub(super) fn open(&mut self, saved: Saved, activity: Activity) {
         let (recorded, has_bookmark) = (saved.recorded.clone(), saved.bookmark.is_some());
         let mut next = Session::of(saved, activity, self.opened + 1);
         self.checkpoint();
-        next.own = (!next.is_own()).then(|| self.own_snapshot());
+        self.shelve();
+        next.shelf = self.shelf.clone();
+        if !next.is_own() {
+            next.own = self.own;
+        }
         next.player.keep_habits(&self.player);
         let selection = next.selection_mut();
         let view = self.selection.view.filter(|it| it.mode(selection.mode) == selection.mode);
         (selection.tool, selection.view) = (self.selection.tool, view);
         let (history, grades) = (self.history.clone(), self.grades.clone());
-        *self = Session { history, grades, tour: self.tour.take(), notices: self.notices, ..next };
+        *self = Session { history, grades, tour: self.tour, notices: self.notices, ..next };
         if let Some(staging) = self.document.activity.staging() {
             self.stage(staging, has_bookmark);
         }
@@ -198,7 +182,9 @@ impl Session {
 
     /// Continues the open run as a chapter.
     pub(super) fn guide(&mut self, chapter: Chapter) {
-        self.own = Some(self.own_snapshot());
+        if self.is_own() {
+            self.detach();
+        }
         let example = self.document.activity.example();
         self.document_mut().set_activity(Activity::Chapter(chapter, example));
     }

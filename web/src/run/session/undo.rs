@@ -8,7 +8,7 @@ use dynamo_words as say;
 
 use super::Session;
 use super::open::plain_mode;
-use crate::run::document::Shelved;
+use crate::run::document::{Handle, Shelved};
 use crate::run::index::FIRST_WORKLOAD_KEY;
 use crate::run::player::Player;
 use crate::run::selection::Selection;
@@ -24,11 +24,11 @@ pub(super) struct History {
 
 /// A state that can be returned to.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Snapshot {
+pub(super) struct Snapshot {
     pub(super) document: Shelved,
     pub(super) player: Player,
     pub(super) selection: Rc<Selection>,
-    pub(super) own: Option<Rc<Snapshot>>,
+    own: Handle,
 }
 
 impl Snapshot {
@@ -42,7 +42,7 @@ impl Snapshot {
             document: Shelved::own(saved.tree, saved.shown, moment.time, opened),
             player: Player::at(moment),
             selection: Rc::new(Selection { mode, focus, ..Selection::default() }),
-            own: None,
+            own: opened,
         }
     }
 }
@@ -94,26 +94,28 @@ impl Session {
         let Some(snapshot) = from.pop() else { return false };
         to.push(Rc::new(current));
         self.restore(&snapshot);
+        self.own = snapshot.own;
         true
     }
 
     /// The open run and what is shown of it.
-    pub fn snapshot(&self) -> Snapshot {
+    pub(super) fn snapshot(&self) -> Snapshot {
         Snapshot {
             document: self.document.shelve(),
             player: self.player.clone(),
             selection: self.selection.clone(),
-            own: self.own.clone(),
+            own: self.own,
         }
     }
 
     pub(super) fn restore(&mut self, snapshot: &Snapshot) {
+        self.shelve();
         let document = snapshot.document.restore();
         // The mode belongs to a document, and is not a change of it.
         if document.opened != self.document.opened {
             self.selection_mut().show_mode(snapshot.selection.mode);
         }
-        (self.document, self.own) = (Rc::new(document), snapshot.own.clone());
+        self.document = Rc::new(document);
         self.player.restore(&snapshot.player);
         let selection = self.selection_mut();
         selection.focus = snapshot.selection.focus.clone();

@@ -1,0 +1,15 @@
+// Helpers for the list of the user's documents.
+import { button, tool } from "./page.mjs";
+
+export const documents = (page) => page.locator(".work-row");
+
+export async function yourWork(page) {
+  await tool(page, "Examples");
+  await page.getByRole("tab", { name: "Your work" }).click();
+}
+
+// Opens the document that was changed last.
+export async function openLatest(page) {
+  await yourWork(page);
+  await button(documents(page).first(), "Open").click();
+}

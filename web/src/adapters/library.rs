@@ -1,0 +1,44 @@
+//! The library of documents in the browser's storage.
+
+use crate::platform::storage::Area;
+use crate::run::library::{Library, Scope, Storage};
+
+/// An event of the window when this tab changes the library. Only other tabs get `storage`.
+pub const CHANGED: &str = "dynamo:stored";
+
+fn announce() {
+    _ = web_sys::Event::new(CHANGED).map(|it| gloo_utils::window().dispatch_event(&it));
+}
+
+/// The areas in the order of [`Scope`].
+struct Browser([Area; 2]);
+
+impl Storage for Browser {
+    fn names(&self, scope: Scope) -> Vec<String> {
+        self.0[scope as usize].names()
+    }
+
+    fn read(&self, scope: Scope, name: &str) -> Option<String> {
+        self.0[scope as usize].read(name)
+    }
+
+    fn write(&self, scope: Scope, name: &str, text: &str) -> bool {
+        announce();
+        self.0[scope as usize].write(name, text)
+    }
+
+    fn remove(&self, scope: Scope, name: &str) {
+        announce();
+        self.0[scope as usize].remove(name);
+    }
+
+    fn now(&self) -> u64 {
+        js_sys::Date::now() as u64
+    }
+}
+
+/// Opens it.
+pub fn open() -> Library {
+    let nonce = (js_sys::Math::random() * f64::from(u32::MAX)) as u32;
+    Library::new(Box::new(Browser([Area::browser(), Area::tab()])), nonce)
+}

@@ -1,0 +1,149 @@
+//! "Your work": the list of the user's documents.
+
+use dynamo_words as say;
+use js_sys::Date;
+
+use crate::adapters::{files, library};
+use crate::kit::hooks::use_window_event;
+use crate::kit::prelude::*;
+use crate::kit::tag;
+use crate::platform::frame::object;
+use crate::run::library::{Kind, Listed, RECENT, Status};
+use crate::run::session::Action;
+use crate::run::store::{Dispatch, use_dispatch};
+use crate::run::tool::Tool;
+
+/// The props of [`YourWork`].
+#[derive(PartialEq, Properties)]
+pub struct YourWorkProps {
+    /// Opens the editor, which shows the draft.
+    pub on_draft: Callback<()>,
+}
+
+/// The documents with a text of the user's, and then the recent ones without.
+#[component]
+pub fn YourWork(YourWorkProps { on_draft }: &YourWorkProps) -> Html {
+    let (dispatch, update) = (use_dispatch(), use_force_update());
+    let update = move |_: &Event| update.force_update();
+    use_window_event(library::CHANGED, update.clone());
+    use_window_event("storage", update);
+    let all = dispatch.workspace().library().list();
+    let rows = |is_kept: bool| {
+        let rows = all.iter().filter(|it| it.entry.is_kept == is_kept);
+        let rows: Vec<_> = rows.map(|it| row(it, &dispatch, on_draft)).collect();
+        (!rows.is_empty()).then(|| html! { <ul class="plain work-list">{ for rows }</ul> })
+    };
+    let button = |class, name: &'static str, then: fn(&Dispatch)| {
+        let dispatch = dispatch.clone();
+        tag::button(class, name, Callback::from(move |_| then(&dispatch)))
+    };
+    html! {
+        <div class="gallery work">
+            <div class="work-head">
+                { tag::hint("Stored in this browser only, which may clear it. Save a file of anything that matters.") }
+                <div class="work-actions">
+                    { button("button", say::tool::OPEN, files::choose) }
+                    { button("button is-main", "Create a lesson", |it| it.replace(it.session().with_new_lesson())) }
+                </div>
+            </div>
+            if all.is_empty() {
+                <p class="work-empty">{ "Nothing here yet. Your runs and lessons appear here as you make them, and so does an example that you change." }</p>
+            }
+            { rows(true) }
+            if let Some(rows) = rows(false) {
+                <div class="work-recent">
+                    { tag::heading("Recent runs") }
+                    { tag::hint(format!("The last {RECENT} stay. To keep one, give it a title in Edit steps.")) }
+                </div>
+                { rows }
+            }
+        </div>
+    }
+}
+
+fn open(dispatch: &Dispatch, Listed { id, entry, .. }: &Listed) {
+    dispatch.change(&|workspace, session| {
+        let next = workspace.open(session, id);
+        let is_list = next.selection.tool.is_none()
+            && !next.document.is_lesson()
+            && entry.is_kept
+            && next.outline().has_questions();
+        if is_list { next.reduce(Action::Tool(Some(Tool::Steps))) } else { next }
+    });
+}
+
+fn save(dispatch: &Dispatch, Listed { entry, .. }: &Listed) {
+    dispatch.dispatch(files::save_entry(entry));
+}
+
+fn delete_or_restore(dispatch: &Dispatch, Listed { id, status, .. }: &Listed) {
+    dispatch.change(&|workspace, session| {
+        if *status != Status::Deleted {
+            return workspace.delete(session, id);
+        }
+        workspace.restore(id);
+        session.clone()
+    });
+}
+
+fn row(listed: &Listed, dispatch: &Dispatch, on_draft: &Callback<()>) -> Html {
+    let Listed { id, entry, status } = listed;
+    let title = match entry.remark.as_str() {
+        "" => entry.title.clone(),
+        remark => format!("{} ({remark})", entry.title),
+    };
+    let (label, shared) =
+        (format!("work-{id}"), std::rc::Rc::new((dispatch.clone(), listed.clone())));
+    let button = |name: &'static str, then: fn(&Dispatch, &Listed), after: Option<Callback<()>>| {
+        let shared = shared.clone();
+        let onclick = move |_| {
+            then(&shared.0, &shared.1);
+            after.iter().for_each(|it| it.emit(()));
+        };
+        html! { <button type="button" class="button" aria-describedby={label.clone()} {onclick}>{ name }</button> }
+    };
+    let is_deleted = *status == Status::Deleted;
+    html! {
+        <li key={id.as_str()} class={classes!("work-row", is_deleted.then_some("is-deleted"))}>
+            <div class="work-text">
+                <b id={label.clone()}>{ title }</b>
+                { tag::hint(if is_deleted { "Deleted".into() } else { entry.details.clone() + &date(entry.changed) }) }
+                if *status == Status::Unstored {
+                    <p class="error">{ "Not stored: this browser's storage is full or blocked. Save it as a file." }</p>
+                }
+            </div>
+            <div class="work-actions">
+                if !is_deleted {
+                    { match entry.kind {
+                        Kind::Draft => button("Open", |dispatch, it| dispatch.workspace().open_draft(&it.id), Some(on_draft.clone())),
+                        _ => button("Open", open, None),
+                    } }
+                    { button(say::tool::SAVE, save, None) }
+                }
+                // One button for both, so that the focus stays on it.
+                { button(if is_deleted { "Undo" } else { "Delete" }, delete_or_restore, None) }
+            </div>
+        </li>
+    }
+}
+
+thread_local! {
+    /// Making a format takes much longer than using it.
+    static DAY: js_sys::Function = {
+        let options = object(&[("dateStyle", "long".into())]);
+        js_sys::Intl::DateTimeFormat::new(&js_sys::Array::of1(&"en-GB".into()), &options.into()).format()
+    };
+}
+
+/// " · today, 14:05" or " · 3 December 2026".
+fn date(millis: u64) -> String {
+    let then = Date::new(&(millis as f64).into());
+    let day = |date: &Date| DAY.with(|it| it.call1(it, date).ok()?.as_string());
+    match day(&then).filter(|_| millis > 0) {
+        None => String::new(),
+        same if same == day(&Date::new_0()) => {
+            format!(" · today, {}:{:02}", then.get_hours(), then.get_minutes())
+        }
+        Some(day) => format!(" · {day}"),
+    }
+}

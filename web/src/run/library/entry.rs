@@ -1,0 +1,119 @@
+//! A stored document: one line that describes it, and then its file. The list needs only that line,
+//! so a file that cannot be read or simulated does not affect it.
+
+use dynamo_core::wire;
+use dynamo_lessons::Lesson;
+use dynamo_sim::Saved;
+
+/// A hash of a document's content. Unlike a counter, it cannot be equal for different edits in two tabs.
+pub type Revision = u64;
+
+/// The revision of a text.
+pub fn revision(text: &str) -> Revision {
+    wire::hash(text).0
+}
+
+/// How a document opens.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Kind {
+    /// In free play.
+    Own,
+    /// Like the example, link or file that it is a copy of.
+    Copy,
+    /// In the editor, because it was typed and not applied.
+    Draft,
+}
+
+const KINDS: [(Kind, &str); 3] = [(Kind::Own, "own"), (Kind::Copy, "copy"), (Kind::Draft, "draft")];
+
+/// A stored document.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Entry {
+    /// The revision of its runs or its text. The bookmark does not count.
+    pub revision: Revision,
+    /// When it was changed, in milliseconds since 1970, or 0 if that is unknown.
+    pub changed: u64,
+    /// How it opens.
+    pub kind: Kind,
+    /// Whether it has a text of the user's, and so is never evicted.
+    pub is_kept: bool,
+    /// Whether a further command extends its trunk, which a file does not say.
+    pub is_begun: bool,
+    /// Its title, or else its first steps.
+    pub title: String,
+    /// What tells it from another document with that title.
+    pub remark: String,
+    /// What it is, and how large.
+    pub details: String,
+    /// Its file.
+    pub text: String,
+}
+
+/// What a file contains.
+pub enum Content {
+    /// A run with its branches.
+    Run(Box<Saved>),
+    /// A lesson in Markdown.
+    Lesson(Box<Lesson>),
+}
+
+impl Entry {
+    /// A text of which nothing is known.
+    pub(super) fn unreadable(text: &str) -> Entry {
+        Entry {
+            revision: revision(text),
+            changed: 0,
+            kind: Kind::Copy,
+            is_kept: true,
+            is_begun: false,
+            title: "Unreadable document".into(),
+            remark: String::new(),
+            details: "Save it as a file to recover its text".into(),
+            text: text.into(),
+        }
+    }
+
+    pub(super) fn parse(stored: &str) -> Entry {
+        let read = || {
+            let (head, text) = stored.split_once('\n')?;
+            let mut fields = head.split('\t');
+            Some(Entry {
+                revision: fields.next()?.parse().ok()?,
+                changed: fields.next()?.parse().ok()?,
+                kind: fields.next().and_then(|name| KINDS.iter().find(|it| it.1 == name))?.0,
+                is_kept: fields.next()?.parse().ok()?,
+                is_begun: fields.next()?.parse().ok()?,
+                title: fields.next()?.into(),
+                remark: fields.next()?.into(),
+                details: fields.next()?.into(),
+                text: text.into(),
+            })
+        };
+        read().unwrap_or_else(|| Entry::unreadable(stored))
+    }
+
+    pub(super) fn print(&self) -> String {
+        let Entry { revision, changed, is_kept, is_begun, remark, details, text, .. } = self;
+        let (kind, title) = (KINDS[self.kind as usize].1, self.title.replace(['\t', '\n'], " "));
+        format!(
+            "{revision}\t{changed}\t{kind}\t{is_kept}\t{is_begun}\t{title}\t{remark}\t{details}\n{text}"
+        )
+    }
+
+    /// Reads its file.
+    ///
+    /// # Errors
+    ///
+    /// What is wrong with it, and where.
+    pub fn content(&self) -> Result<Content, String> {
+        if dynamo_lessons::is_lesson(&self.text) {
+            let lesson = self.text.parse::<Lesson>().map_err(|it| it.to_string())?;
+            return Ok(Content::Lesson(Box::new(lesson)));
+        }
+        let mut saved = self.text.parse::<Saved>().map_err(|it| it.to_string())?;
+        if self.is_begun {
+            saved.tree = saved.tree.titled(saved.tree.trunk().about.clone());
+        }
+        Ok(Content::Run(Box::new(saved)))
+    }
+}

@@ -1,0 +1,179 @@
+//! The documents that have been open in this tab, each in its latest state. Free play, the tour, a
+//! trial and the browser's history hold only a handle, so none of them can bring back an older one.
+
+use std::rc::Rc;
+
+use dynamo_sim::{Bookmark, Saved, Tree};
+
+use super::Session;
+use super::undo::Snapshot;
+use crate::run::activity::Activity;
+use crate::run::document::Handle;
+use crate::run::selection::Selection;
+
+/// Browsers keep about half as many history entries.
+const MOST_SHELVED: usize = 100;
+
+impl Session {
+    /// The open document.
+    pub fn handle(&self) -> Handle {
+        self.document.identity.handle
+    }
+
+    /// The document of free play.
+    pub fn own(&self) -> Handle {
+        self.own
+    }
+
+    /// Whether that one is open.
+    pub fn is_own(&self) -> bool {
+        matches!(self.document.activity, Activity::Own)
+    }
+
+    /// Whether a document can be returned to.
+    pub fn has(&self, handle: Handle) -> bool {
+        handle == self.handle() || self.shelved(handle).is_some()
+    }
+
+    /// The run at the result of the last action, with all of its stages. Unlike [`Session::saved`], it
+    /// does not hash the trace, so it is cheap enough for every change.
+    pub fn autosave(&self) -> Saved {
+        if self.player.has_stages() {
+            return self.at_result().autosave();
+        }
+        let (tree, place) = (&self.document.tree, self.document.place);
+        let moment = self.player.stop().map_or(self.playhead(), |it| it.end);
+        let bookmark = Some(Bookmark { moment, pick: None, ..self.bookmark() });
+        Saved { tree: Tree::clone(tree), shown: place, bookmark, recorded: None }
+    }
+
+    /// The same state, in which the open document is the user's work.
+    pub fn into_work(mut self) -> Session {
+        self.document_mut().identity_mut().is_work = true;
+        self
+    }
+
+    /// The same state, with a stored run waiting in free play.
+    pub fn with_own(mut self, saved: Saved) -> Session {
+        self.opened += 1;
+        self.own = self.opened;
+        Rc::make_mut(&mut self.shelf).push(Rc::new(Snapshot::of(saved, self.opened)));
+        self
+    }
+
+    /// The state in which a stored run is open.
+    pub fn with_stored(&self, saved: Saved, is_own: bool) -> Session {
+        let mut next = self.clone();
+        let activity = if is_own { Activity::Own } else { Activity::of(&saved) };
+        next.open(saved, activity);
+        next.follow_look(None);
+        next.sync_comparison();
+        next.into_work()
+    }
+
+    /// The same state as a correction of another one, which adds nothing to undo.
+    pub fn in_place_of(mut self, other: &Session) -> Session {
+        self.selection_mut().tool = other.selection.tool;
+        Session { history: other.history.clone(), ..self }
+    }
+
+    /// The state after a document was deleted. Only Undo leads back to it.
+    pub fn without(&self, handle: Handle) -> Session {
+        let mut next = self.clone();
+        if handle == self.own {
+            next.reset_own();
+        }
+        next.revisit(if handle == self.handle() { next.own } else { self.handle() });
+        Rc::make_mut(&mut next.shelf).retain(|it| it.document.identity.handle != handle);
+        next.tour.take_if(|it| *it == handle);
+        next.in_place_of(self)
+    }
+
+    /// Whether a run with commands waits in free play.
+    pub(super) fn has_run_aside(&self) -> bool {
+        !self.is_own() && self.shelved(self.own).is_some_and(|it| it.document.has_commands())
+    }
+
+    fn shelved(&self, handle: Handle) -> Option<Rc<Snapshot>> {
+        self.shelf.iter().find(|it| it.document.identity.handle == handle).cloned()
+    }
+
+    /// Records the state of the open document, before another one takes its place.
+    pub(super) fn shelve(&mut self) {
+        let (open, snapshot) = (self.handle(), Rc::new(self.snapshot()));
+        if self.chapter().is_some() {
+            self.tour = Some(open);
+        }
+        let shelf = Rc::make_mut(&mut self.shelf);
+        let mut ages = (0..shelf.len()).rev();
+        shelf.retain(|it| {
+            let (handle, is_recent) =
+                (it.document.identity.handle, ages.next() < Some(MOST_SHELVED));
+            handle != open && (is_recent || handle == self.own || Some(handle) == self.tour)
+        });
+        shelf.push(snapshot);
+    }
+
+    /// Continues the open run as a new document, and leaves the old one as it is.
+    pub(super) fn detach(&mut self) {
+        self.shelve();
+        self.renew_handle();
+    }
+
+    fn renew_handle(&mut self) {
+        self.opened += 1;
+        let handle = self.opened;
+        let identity = self.document_mut().identity_mut();
+        (identity.handle, identity.is_work) = (handle, false);
+    }
+
+    /// A lesson replaces its script from step to step, so its text and what the user has made of its
+    /// run are never the same document.
+    pub(super) fn separate_lesson(&mut self, before: &Session) {
+        let has_switched = self.document.is_lesson() != before.document.is_lesson();
+        if has_switched && self.handle() == before.handle() && before.document.identity.is_work {
+            let mut left = before.clone();
+            left.shelve();
+            left.checkpoint();
+            (self.shelf, self.history) = (left.shelf, left.history);
+            self.renew_handle();
+        }
+    }
+
+    /// Puts the text of a lesson aside, before its steps are edited.
+    pub(super) fn leave_text(&mut self) {
+        if let Activity::Lesson(study) = self.document.activity.clone() {
+            self.detach();
+            self.document_mut().set_activity(Activity::Sandbox(study));
+        }
+    }
+
+    pub(super) fn note_own(&mut self) {
+        if self.is_own() {
+            self.own = self.handle();
+        }
+    }
+
+    pub(super) fn return_to_own(&mut self) {
+        match self.has(self.own) {
+            true => self.revisit(self.own),
+            false => self.reset_own(),
+        }
+        self.selection_mut().tool = None;
+    }
+
+    /// Restores a document with its view. An action that was interrupted plays on to its result.
+    pub(super) fn revisit(&mut self, handle: Handle) {
+        self.selection_mut().tool = None;
+        let Some(snapshot) = self.shelved(handle).filter(|_| handle != self.handle()) else {
+            return;
+        };
+        self.checkpoint();
+        self.restore(&snapshot);
+        self.note_own();
+        self.player.set_playing(self.player.stop().is_some());
+        let selection = Selection::clone(&snapshot.selection);
+        *self.selection_mut() =
+            Selection { pick: None, lit: None, why: None, tool: None, cutting: false, ..selection };
+    }
+}

@@ -1,0 +1,28 @@
+//! Flags the captions and questions whose step no longer happens.
+
+use yew::prelude::*;
+
+use crate::kit::tag;
+use crate::run::loose_notes::LooseNote;
+use crate::run::shared::SharedRun;
+use crate::run::store::Dispatch;
+
+/// A warning for each of them, with a button that deletes it.
+pub fn notes(run: &SharedRun, dispatch: &Dispatch) -> Html {
+    let warning = |note: LooseNote| {
+        let text = format!(
+            " “{}” returns when its step happens again. Until then, students do not see it.",
+            note.text()
+        );
+        let dispatch = dispatch.clone();
+        let delete =
+            Callback::from(move |_| dispatch.replace(dispatch.session().without_note(&note)));
+        html! {
+            <div class="work-warning">
+                <p><b>{ "Step missing." }</b>{ text }</p>
+                { tag::button("link", "Delete this text", delete) }
+            </div>
+        }
+    };
+    LooseNote::all(run).into_iter().map(warning).collect()
+}
