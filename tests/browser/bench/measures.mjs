@@ -109,6 +109,25 @@ export const click = (build) => inTab(build, IDLE, async ({ page, throttle }) =>
   return { "click to first feedback, ms": feedback, "click to result, ms": result };
 });
 
+// A visit and a click with 200 titled documents in storage. A build without Your work keeps only the last.
+export const documents = (build) => inTab(build, IDLE, async ({ page, throttle }) => {
+  const count = await page.evaluate((idle) => {
+    const steps = Array.from({ length: 8 }, (_, step) => `# ${"A caption. ".repeat(15)}\nat ${step}ms c1 put k${step} v\n`);
+    for (let week = 1; week <= 200; week += 1) {
+      dynamo.open(`${idle.replace("\n", `\n# Week ${week}\n`)}${steps.join("")}until 10ms\n`);
+      dynamo.act("crash n1");
+    }
+    return Object.keys(localStorage).filter((it) => it.startsWith("dynamo.document.")).length;
+  }, IDLE);
+  assert.ok(build.isBaseline || count === 200, `${count} documents are stored.`);
+  await page.goto("about:blank");
+  await throttle();
+  const start = await untilItResponds(page, `${build.site.url}#free`);
+  await page.evaluate((idle) => dynamo.open(idle), IDLE);
+  const { feedback } = await puts(page);
+  return { "repeat visit, 200 documents, ms": start, "click to first feedback, 200 documents, ms": feedback };
+});
+
 // "What can go wrong?", as a multiple of the first feedback of a click in the same tab.
 export const risks = (build) => inTab(build, IDLE, async ({ page, throttle }) => {
   const opener = page.getByRole("button", { name: "What can go wrong?" });
