@@ -43,6 +43,8 @@ pub(super) struct Forwarded {
     /// When the latest got it. Nobody reports a success, so the entry expires.
     sent: LocalTime,
     stage: Stage,
+    /// The most acknowledgements that an earlier coordinator of a write has reported.
+    acks: u8,
 }
 
 #[derive(Clone, Debug)]
@@ -79,6 +81,12 @@ impl Forwarded {
     fn is_at(&self, node: Endpoint) -> bool {
         self.to.last().is_some_and(|last| node == (*last).into())
     }
+}
+
+/// The outcome of a write that has missed its quorum: that of its best attempt.
+pub(super) fn unknown((answers, needed): (u8, u8), earlier: u8) -> PutOutcome {
+    // An earlier attempt may have missed another condition, which needs more.
+    PutOutcome::Unknown { answers: answers.max(earlier.min(needed.saturating_sub(1))), needed }
 }
 
 impl Node {
@@ -182,7 +190,8 @@ impl Node {
         let (now, kept) = (self.now, DEADLINES_KEPT * self.config.deadline.as_micros());
         self.forwarded
             .retain(|_, it| it.stage != Stage::Taken || now.0.abs_diff(it.sent.0) <= kept);
-        self.forwarded.insert(id, Forwarded { request, to, sent: now, stage: Stage::Sent });
+        self.forwarded
+            .insert(id, Forwarded { request, to, sent: now, stage: Stage::Sent, acks: 0 });
         self.await_taken(id, effects);
     }
 
@@ -244,7 +253,7 @@ impl Node {
         effects: &mut Effects,
     ) {
         if let Some(forwarded) = self.take_back(request, from.into(), effects) {
-            self.try_next(forwarded.request, &forwarded.to, effects);
+            self.try_next(forwarded, effects);
         }
     }
 
@@ -266,14 +275,15 @@ impl Node {
         from: Endpoint,
         was_rejected: bool,
         effects: &mut Effects,
-    ) -> Option<Request> {
-        let Forwarded { request, to, .. } = self.take_back(request, from, effects)?;
+    ) -> Option<Forwarded> {
+        let forwarded = self.take_back(request, from, effects)?;
+        let Forwarded { request, to, .. } = &forwarded;
         // A missed quorum costs a deadline, and a write gets another version, so it is retried once.
-        if (was_rejected || to.len() == 1) && self.next_replica(&request, &to).is_ok() {
-            self.try_next(request, &to, effects);
+        if (was_rejected || to.len() == 1) && self.next_replica(request, to).is_ok() {
+            self.try_next(forwarded, effects);
             return None;
         }
-        Some(request)
+        Some(forwarded)
     }
 
     pub(super) fn on_get_failed(&mut self, from: Endpoint, reply: GetReply, effects: &mut Effects) {
@@ -286,12 +296,22 @@ impl Node {
     pub(super) fn on_put_failed(&mut self, from: Endpoint, reply: PutReply, effects: &mut Effects) {
         let request = reply.request;
         let stored_nothing = matches!(reply.outcome, PutOutcome::Failed(_));
-        let Some(Request::Put(put)) = self.fail_over(request, from, stored_nothing, effects) else {
+        if let (PutOutcome::Unknown { answers, .. }, Some(forwarded)) =
+            (&reply.outcome, self.forwarded.get_mut(&request))
+        {
+            forwarded.acks = forwarded.acks.max(*answers);
+        }
+        let Some(Forwarded { request: Request::Put(put), acks, .. }) =
+            self.fail_over(request, from, stored_nothing, effects)
+        else {
             return;
         };
-        // An earlier attempt may have stored it.
-        let unknown = PutOutcome::Unknown { answers: 0, needed: put.needed };
-        let outcome = if stored_nothing { unknown } else { reply.outcome };
+        let outcome = match reply.outcome {
+            // An earlier attempt may have stored it.
+            PutOutcome::Failed(_) => unknown((0, put.needed), acks),
+            PutOutcome::Unknown { answers, needed } => unknown((answers, needed), acks),
+            stored => stored,
+        };
         Self::reply_put(request, put.key, outcome, Hop::Direct, effects);
     }
 
@@ -309,17 +329,30 @@ impl Node {
             return self.await_taken(request, effects);
         }
         let Some(forwarded) = self.forwarded.remove(&request) else { return };
-        let to = forwarded.to;
-        if let Some(last) = to.last() {
+        if let Some(last) = forwarded.to.last() {
             self.suspect(*last, Subject::Request(request), effects);
         }
-        self.try_next(forwarded.request, &to, effects);
+        self.try_next(forwarded, effects);
     }
 
-    fn try_next(&mut self, request: Request, tried: &[NodeId], effects: &mut Effects) {
+    fn try_next(&mut self, Forwarded { request, to, acks, .. }: Forwarded, effects: &mut Effects) {
+        let id = request.id();
         match request {
-            Request::Put(put) => self.begin_put(put, Attempt::Again, tried, effects),
-            Request::Get(get) => self.begin_get(get, Attempt::Again, tried, effects),
+            Request::Get(get) => self.begin_get(get, Attempt::Again, &to, effects),
+            Request::Put(put)
+                if acks > 0
+                    && self.is_member()
+                    && let Err(why) = self.plan_put(&put, &to) =>
+            {
+                effects.note(Fact::Refuses { request: id, why });
+                Self::reply_put(id, put.key, unknown((0, put.needed), acks), Hop::Direct, effects);
+            }
+            Request::Put(put) => self.begin_put(put, Attempt::Again, &to, effects),
+        }
+        if let Some(forwarded) = self.forwarded.get_mut(&id) {
+            forwarded.acks = acks;
+        } else if let Some(writing) = self.writes.get_mut(&id) {
+            writing.earlier_acks = acks;
         }
     }
 }

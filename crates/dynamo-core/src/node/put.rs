@@ -39,6 +39,8 @@ pub struct Writing {
     rounds: Rounds,
     put: Put,
     attempt: Attempt,
+    /// The most acknowledgements of a coordinator to which this node had forwarded it.
+    pub(super) earlier_acks: u8,
     /// The nodes that failed to coordinate it before.
     tried: Vec<NodeId>,
     /// The context for the client's answer.
@@ -178,6 +180,7 @@ impl Node {
             rounds,
             put,
             attempt,
+            earlier_acks: 0,
             tried: tried.to_vec(),
             seen,
             fastest,
@@ -460,7 +463,8 @@ impl Node {
         if !matches!(writing.stage, Stage::Answered { .. }) {
             let (answers, needed) = writing.rounds.shortfall();
             effects.note(Fact::QuorumMissed { request, answers, needed });
-            self.end_put(request, PutOutcome::Unknown { answers, needed }, effects);
+            let outcome = super::forward::unknown((answers, needed), writing.earlier_acks);
+            self.end_put(request, outcome, effects);
         }
         self.forget_write(request, effects);
     }
