@@ -8,7 +8,7 @@
 //! |---|---|
 //! | what to show | `scene.rs`, `preference.rs`, `belief.rs`, `trail.rs` |
 //! | ranges, keys, the walk from the focused key | `ring.rs`, `keys.rs`, `walk.rs` |
-//! | what nodes and clients say | `nodes.rs`, `clients.rs` |
+//! | what nodes and clients say | `nodes.rs`, `clients.rs`, `context.rs` |
 //! | All keys and Gossip, and what they share | `all_keys.rs`, `spokes.rs`, `look.rs`, `outage.rs`, `legend.rs`, `gossip.rs`, `card.rs`, `arrows.rs` |
 //! | how that fits on a tile | `tile.rs`, `chip.rs`, `text.rs` |
 //! | what is placed around the tiles | `board.rs`, `room.rs`, `quorum.rs`, `conflict.rs`, `labels.rs` |
@@ -28,6 +28,7 @@ mod chip;
 mod clients;
 mod conflict;
 mod content;
+mod context;
 mod crowd;
 mod flight;
 mod gossip;
@@ -186,6 +187,8 @@ pub struct Drawing<'a> {
     pub is_typed: bool,
     /// Whether nodes have a button that crashes or restarts them.
     pub has_power: bool,
+    /// Whether clients and puts show their contexts.
+    pub has_contexts: bool,
 }
 
 impl<'a> Drawing<'a> {
@@ -206,6 +209,7 @@ impl<'a> Drawing<'a> {
             is_fast: false,
             is_typed: false,
             has_power: false,
+            has_contexts: true,
         }
     }
 
@@ -237,9 +241,18 @@ impl<'a> Drawing<'a> {
         let plan = Plan::of(view, self.size);
         let has_power = has_power && eyes.is_none();
         let plain = Scene::of(view, &plan, eyes, focus, pick);
-        let Drawing { quorums, discards, .. } = *self;
-        let scene =
-            Scene { differences, quorums, discards, flags, puts, has_power, is_fast, ..plain };
+        let Drawing { quorums, discards, has_contexts, .. } = *self;
+        let scene = Scene {
+            differences,
+            quorums,
+            discards,
+            flags,
+            puts,
+            has_power,
+            has_contexts,
+            is_fast,
+            ..plain
+        };
         // In a crowd requests change too often to follow, unless one is selected.
         let is_followed = matches!(pick, Some(Pick::Request(_))) || !(is_fast || is_crowd(view));
         let trail = match self.trail.filter(|_| eyes.is_none()) {
@@ -329,7 +342,7 @@ fn paint(which: Layer, scene: &Scene<'_>, trail: &Trail, board: &mut Option<Boar
             partition::paint_links(scene, &mut items);
             transfers::paint(scene, &mut items);
             selection::paint_suspicions(scene, &mut items);
-            paths::paint(scene, trail, &mut items);
+            paths::paint(scene, trail, &board.get_or_insert_with(new).plates, &mut items);
             board.get_or_insert_with(new).paint_nodes(scene, &mut items);
         }
         Layer::Holds => {

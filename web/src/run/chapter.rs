@@ -71,7 +71,7 @@ static ROWS: [Row; 6] = [
         name: "conflicts",
         titles: &["Chapter 3: Conflicts", "Chapter 2: Conflicts"],
         heading: "Writes conflict",
-        subjects: "vector clocks, siblings",
+        subjects: "contexts, vector clocks",
         lessons: &[
             "two-writers-two-values",
             "what-a-vector-clock-knows",
@@ -133,6 +133,11 @@ impl Chapter {
         self as usize + 1
     }
 
+    /// Whether its picture shows contexts, which the chapter on conflicts introduces.
+    pub fn has_contexts(self) -> bool {
+        self >= Chapter::Conflicts
+    }
+
     /// The one after it.
     pub fn next(self) -> Option<Chapter> {
         Chapter::all().find(|it| *it > self)
@@ -163,7 +168,13 @@ impl Chapter {
     pub fn of(script: &Script) -> Option<Chapter> {
         let title = script.title()?;
         let row = ROWS.iter().find(|it| it.titles.contains(&title))?;
-        (script.setup == (row.setup)()).then_some(row.chapter)
+        let (mut own, given) = ((row.setup)(), &script.setup);
+        // Released chapters have shorter timeouts.
+        (own.config.deadline, own.client_timeout) = (given.config.deadline, given.client_timeout);
+        if row.chapter == Chapter::Conflicts {
+            own.config.versions = given.config.versions;
+        }
+        (own == *given).then_some(row.chapter)
     }
 }
 
@@ -180,11 +191,13 @@ fn unreplicated() -> Setup {
 ///
 /// Anti-entropy is off. It runs on its own timer, and would often repair a replica before the hint
 /// or the read that the user is watching. The latency has a short tail: with the default one, about
-/// one response in a hundred misses the replica timeout, and a healthy cluster stores hints.
+/// one response in a hundred misses the replica timeout, and a healthy cluster stores hints. The
+/// timeouts let a request try all five nodes, so that counting those that are up predicts its result.
 pub fn free_play() -> Setup {
     let mut setup = Setup::default().evenly_spaced();
     setup.latency =
         Model::Lognormal { median: Duration::millis(4), p99: Duration::millis(7) }.into();
     setup.config.exchange_every = None;
+    (setup.config.deadline, setup.client_timeout) = (Duration::millis(120), Duration::millis(500));
     setup
 }

@@ -8,6 +8,7 @@ use dynamo_scene::stage::{Drawing, Quorums, Trail};
 use dynamo_scene::{Item, LAYERS, Layer, Pick, Touch};
 use dynamo_sim::{EventId, Moment, View};
 
+use crate::run::chapter::Chapter;
 use crate::run::flags;
 use crate::run::selection::{Mode, Selection};
 use crate::run::session::Session;
@@ -146,6 +147,7 @@ impl Sight {
             is_fast: self.is_fast,
             is_typed: self.is_typed,
             has_power: frame.has_power,
+            has_contexts: Chapter::of(self.run.get().script()).is_none_or(Chapter::has_contexts),
         };
         let mut layers = wanted.map(|_| Vec::new());
         self.run.with_overview(self.mode, view, pick, self.client, &mut |overview| {

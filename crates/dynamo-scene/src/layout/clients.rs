@@ -19,16 +19,18 @@ const GAP: f64 = 5.0;
 const NEAR: f64 = 0.3;
 
 pub(super) fn place(view: &View, plan: &Plan) -> Map<ClientId, Place> {
-    use Detail::{Large, Letters, Mini, Name, Number, Small};
+    use Detail::{Compact, Large, Letters, Mini, Name, Number, Small};
     let clients = network::clients(view);
     let most = match clients.len() {
-        ..=4 if plan.detail <= Large || plan.detail.is_wide() => plan.detail,
-        ..=4 if plan.size.width.min(plan.size.height) < 280.0 => Mini,
+        ..=4 if plan.detail.has_values() => plan.detail,
+        ..=4 if plan.size.width < 340.0 && plan.size.width.min(plan.size.height) < 280.0 => Mini,
+        ..=4 if plan.size.height < 340.0 => Compact,
         ..=4 => Small,
         5..=8 => Letters,
         _ => Name,
     };
-    let narrow = [Large, Small, Letters, Mini, Name, Number].into_iter().filter(|it| *it >= most);
+    let narrow =
+        [Large, Small, Compact, Letters, Mini, Name, Number].into_iter().filter(|it| *it >= most);
     let mut levels = most.is_wide().then_some(most).into_iter().chain(narrow);
     let mut free: Vec<Place> = Vec::new();
     let mut placed: Map<ClientId, Place> = Map::new();

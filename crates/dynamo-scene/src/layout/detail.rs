@@ -11,6 +11,8 @@ pub(crate) enum Detail {
     WideSmall,
     /// Values.
     Small,
+    /// Values, of at most two versions: what a phone has room for.
+    Compact,
     /// The role, and the names of the versions.
     Letters,
     /// The names of the versions.
@@ -29,6 +31,7 @@ impl Detail {
             Detail::WideSmall => (176.0, 88.0),
             Detail::Large => (156.0, 108.0),
             Detail::Small => (112.0, 88.0),
+            Detail::Compact => (114.0, 68.0),
             Detail::Letters => (82.0, 51.0),
             Detail::Mini => (54.0, 45.0),
             Detail::Name => (36.0, 20.0),
@@ -65,6 +68,7 @@ impl Detail {
         match self.narrow() {
             Detail::Large => 30.0,
             Detail::Small => 23.0,
+            Detail::Compact => 22.0,
             Detail::Letters => 25.0,
             _ => 20.0,
         }
@@ -91,7 +95,7 @@ impl Detail {
     }
 
     pub fn has_values(self) -> bool {
-        self <= Detail::Small
+        self <= Detail::Compact
     }
 
     /// Whether there is anything below the name.

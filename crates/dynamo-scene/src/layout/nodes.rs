@@ -70,7 +70,7 @@ pub(super) struct Seat {
 }
 
 pub(super) fn place(view: &View, size: Size) -> Nodes {
-    use Detail::{Large, Letters, Mini, Name, Number, Small};
+    use Detail::{Compact, Large, Letters, Mini, Name, Number, Small};
     let has_tokens = has_single_tokens(&view.ring);
     let mut wanted = if has_tokens { by_token(view) } else { evenly(view) };
     let inside = if has_tokens { Form::Pointing } else { Form::Virtual };
@@ -87,7 +87,7 @@ pub(super) fn place(view: &View, size: Size) -> Nodes {
         }
     }
     // Values matter more than a seat on the ring, and that matters more than large type.
-    let levels = [&[Large, Small][..], &[Letters], &[Mini], &[Name], &[Number]];
+    let levels = [&[Large, Small, Compact][..], &[Letters], &[Mini], &[Name], &[Number]];
     for details in levels.into_iter().skip(usize::from(size.mode != Mode::Key)) {
         for &form in forms {
             let mut attempts = details.iter().map(|detail| attempt(&wanted, size, *detail, form));
@@ -186,7 +186,8 @@ fn ring(size: Size, detail: Detail, angles: &[f64], rim: f64) -> (Point, f64) {
         |radius: f64, share: f64, tile: f64| (radius + rim).max(radius * share + tile / 2.0);
     // Clients show values even where the nodes cannot.
     let has_room = size.width.min(size.height) >= 340.0 && size.width.max(size.height) >= 400.0;
-    let client = if has_room { detail.min(Detail::Small).size() } else { (width, height) };
+    let client =
+        if has_room && !detail.has_values() { Detail::Small.size() } else { (width, height) };
     let client = if size.mode == Mode::Key { client } else { (0.0, 0.0) };
     let mut radius = (size.width.min(size.height) / 2.0 - rim).max(16.0);
     loop {

@@ -43,7 +43,11 @@ const fn badge(classes: &'static [&'static str], what: &'static str, origin: Ori
 /// Every kind; the first that fits counts.
 pub const BADGES: [Badge; 23] = [
     badge(&["vnode", "vnode-base"], say::badge::VIRTUAL_NODE, Origin::Paper("4.2, 6.2")),
-    badge(&["walk", "place", "key-mark", "key-name"], say::badge::KEY, Origin::Paper("4.2, 4.3")),
+    badge(
+        &["walk", "place", "key-mark", "key-name", "key-plate"],
+        say::badge::KEY,
+        Origin::Paper("4.2, 4.3"),
+    ),
     badge(
         &["node", "name", "standing", "tether", "tint", "slot", "role", "remark"],
         say::badge::NODES,
@@ -91,7 +95,11 @@ pub const BADGES: [Badge; 23] = [
     ),
     badge(&["lost"], say::badge::LOST, Origin::Drawn),
     badge(&["sign", "outcome", "outcome-sign"], say::badge::OUTCOME, Origin::Ours),
-    badge(&["client", "client-name", "client-icon"], say::badge::CLIENT, Origin::Paper("4.4")),
+    badge(
+        &["client", "client-name", "client-icon", "context-plate", "context-word"],
+        say::badge::CLIENT,
+        Origin::Paper("4.4"),
+    ),
     badge(
         &["tear", "broken", "broken-bar", "broken-head", "shut", "region", "region-name"],
         say::badge::CUT,

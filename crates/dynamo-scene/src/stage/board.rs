@@ -16,7 +16,8 @@ use super::text::{SMALLEST, text_width};
 use super::tile::Tile;
 use super::trail::Trail;
 use super::{
-    all_keys, clients, conflict, gossip, held, keys, labels, nodes, outage, overlap, paths,
+    all_keys, clients, conflict, context, gossip, held, keys, labels, nodes, outage, overlap,
+    partition, paths,
 };
 use crate::layout::area::Area;
 use crate::layout::detail::Detail;
@@ -40,6 +41,8 @@ pub(super) struct Board {
     pub key: Area,
     /// The labels of the other keys.
     pub other_keys: Vec<(Key, Area)>,
+    /// The areas of the labels that hide the lines behind them.
+    pub plates: Vec<Area>,
     arrows: Vec<Arrow>,
     labels: Vec<Item>,
 }
@@ -54,6 +57,7 @@ impl Board {
             heal: None,
             key: Area::default(),
             other_keys,
+            plates: Vec::new(),
             arrows,
             labels,
         }
@@ -99,6 +103,8 @@ impl Board {
         board.other_keys = keys::paint_labels(scene, marker.at, &mut room, &mut board.labels);
         let focused = board.other_keys.iter().position(|it| scene.focus == Some(&it.0));
         board.key = focused.map_or(marker, |it| board.other_keys.remove(it).1);
+        board.plates = context::paint(scene, trail, &board.tiles, &mut room, &mut board.labels);
+        board.plates.push(board.key);
         conflict::paint(scene, &mut room, &mut board.labels);
         labels::paint(scene, trail, &mut room, &mut board.labels);
         board
@@ -245,16 +251,17 @@ fn is_node(tile: &Tile) -> bool {
     matches!(tile.content.pick, Pick::Node(_))
 }
 
-/// The button lies on the lowest boundary of a partition. It is shown even if it covers something.
+/// The button lies on the lowest boundary of a partition, or on a blocked link. It is shown even
+/// if it covers something.
 fn heal(scene: &Scene<'_>, room: &mut Room<'_>) -> Option<(&'static str, Area)> {
     let plan = scene.plan;
     if scene.view.links.cuts.is_empty() {
         return None;
     }
-    let long = if plan.sides.is_split() { "Partition · Heal" } else { "× Blocked · Heal" };
+    let long = if plan.sides.is_split() { "Partition · Heal" } else { "Blocked · Heal" };
     let size = |text| (text_width(text, SMALLEST + 1.0) + 16.0, 28.0);
     let lowest = plan.regions.iter().max_by_key(|it| it.boundary[2].y.to_bits());
-    let texts = [long, say::cut::HEAL].into_iter().skip(usize::from(plan.band < 110.0));
+    let texts = [long, say::cut::HEAL].into_iter().skip(usize::from(plan.band < 140.0));
     for text in texts {
         let on_boundary = lowest.into_iter().chain(&plan.regions).flat_map(|region| {
             let [apex, inner, knee, edge] = region.boundary;
@@ -265,7 +272,10 @@ fn heal(scene: &Scene<'_>, room: &mut Room<'_>) -> Option<(&'static str, Area)> 
                 [mix(apex, inner, 0.62), mix(apex, inner, 0.35), mix(knee, edge, 0.6), apex];
             points.map(|at| Area::new(at, size(text)))
         });
-        if let Some(area) = room.take(on_boundary.chain(edges(plan, size(text)))) {
+        // At the edge, "Blocked" would seem to be about the nearest node.
+        let at_edge = edges(plan, size(text)).filter(|_| plan.sides.is_split() || text != long);
+        let on_link = partition::on_links(scene, size(text));
+        if let Some(area) = room.take(on_boundary.chain(on_link).chain(at_edge)) {
             return Some((text, area));
         }
     }

@@ -143,7 +143,7 @@ pub(super) fn paint_labels(
         if is_focus && plan.band > 190.0 {
             text = format!("key: {text}");
         }
-        let has_hash = is_focus && plan.band > 110.0 && !ring.is_key_placed(key);
+        let has_hash = is_focus && plan.band > 140.0 && !ring.is_key_placed(key);
         let hash = has_hash.then(|| format!("MD5 {}…", hash(key)));
         let below = if has_hash { 14.0 } else { 0.0 };
         let width = hash.as_ref().map_or(0.0, |it| text_width(it, SMALLEST * REGULAR));
@@ -170,6 +170,8 @@ pub(super) fn paint_labels(
             let line = Shape::Line { from, to: area.nearest(from) };
             items.insert(0, Item::new(format!("tether.{id}"), "tether", line));
         }
+        // The label keeps its place, and the lines of messages pass behind it.
+        items.push(Item::new(format!("plate.{id}"), "key-plate", area.shape(6.0)));
         items.push(Item::new(id, class, centred(area.at.shifted(0.0, -below / 2.0), text, font)));
         let second = area.at.shifted(0.0, font / 2.0 + 2.0);
         items.extend(

@@ -12,12 +12,13 @@ use dynamo_sim::{EventId, hold};
 use dynamo_words as say;
 
 use super::chip::{self, Chip};
+use super::context;
 use super::crowd::{Crowd, is_countless, is_crowd, paint_counts};
 use super::flight::{direction, part};
 use super::partition::barrier;
 use super::paths::lost_at;
 use super::scene::Scene;
-use super::text::{SMALLEST, centred};
+use super::text::{SMALLEST, centred, text_width};
 use crate::layout::Way;
 use crate::layout::area::Area;
 use crate::mark::{cross, drawn_hint, outline, sign};
@@ -159,17 +160,32 @@ fn paint_flight(
         let class = if hint.is_some() { "hint-chip flying".into() } else { class + " carrier" };
         items.push(body(class, area.grown(if hint.is_some() { 4.0 } else { 1.5 }).shape(8.0)));
         items.extend(chips);
+        if is_few {
+            context::paint_carried(scene, &item, message, area, items);
+        }
         below = area.height / 2.0 + 3.0;
         let owner = hint.map(|it| say::ring_label::hint_for(scene.view.name(it)));
         text = owner.or_else(|| scene.mechanism(name, message).map(String::from));
     }
-    if let Some(text) = text.filter(|_| is_few && scene.plan.band > 100.0) {
-        let [under, over] = [1.0, -1.0].map(|side| at.shifted(0.0, side * (below + 10.0)));
-        let is_free = |at| scene.plan.seats().all(|tile| tile.distance(at) > SMALLEST / 2.0);
-        let shape =
-            centred(if is_free(under) || !is_free(over) { under } else { over }, text, SMALLEST);
-        items.push(Item::new(format!("{item}.name"), "note message-name", shape));
+    if let Some(text) = text.filter(|_| is_few && scene.plan.band > 140.0) {
+        let size = (text_width(&text, SMALLEST), SMALLEST);
+        let places =
+            [1.0, -1.0].map(|side| Area::new(at.shifted(0.0, side * (below + 10.0)), size));
+        if let Some(place) = places.iter().find(|it| is_clear(scene, it)) {
+            items.push(Item::new(
+                format!("{item}.name"),
+                "note message-name",
+                centred(place.at, text, SMALLEST),
+            ));
+        }
     }
+}
+
+/// Whether a moving label stays off the tiles, and off the quorum bar or context that one may have.
+fn is_clear(scene: &Scene<'_>, label: &Area) -> bool {
+    let mut tiles = scene.plan.seats().chain(scene.plan.clients.values().map(|it| it.area));
+    let with_bars = (0.0, scene.plan.detail.usual().1 + 54.0);
+    tiles.all(|tile| !tile.at_least(with_bars).overlaps(label))
 }
 
 /// The chips of a message around a point, and their area. A single one shows its value.

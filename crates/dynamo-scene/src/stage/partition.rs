@@ -8,8 +8,10 @@ use dynamo_core::Endpoint;
 use dynamo_core::collections::map;
 use dynamo_words as say;
 
+use super::room::beside;
 use super::scene::Scene;
 use crate::layout::Way;
+use crate::layout::area::Area;
 use crate::layout::regions::side_of;
 use crate::mark::cross;
 use crate::phrases::{Names, listed};
@@ -88,6 +90,18 @@ pub(super) fn blocked<'a>(scene: &'a Scene<'_>) -> impl Iterator<Item = (Endpoin
         }
         (Endpoint::Client(_), Endpoint::Client(_)) => false,
     })
+}
+
+/// Places on the first blocked links, next to their crosses.
+pub(super) fn on_links(scene: &Scene<'_>, size: (f64, f64)) -> Vec<Area> {
+    let ways = blocked(scene).take(4).filter_map(|(from, to)| scene.plan.way(from, to));
+    let places = ways.flat_map(|way| {
+        let cross = Area::new(way.at(mark(scene, &way)), (16.0, 16.0));
+        let behind = [0.65, 0.75, 0.85].map(|part| Area::new(way.at(part), size));
+        let behind = behind.into_iter().filter(move |it| !it.overlaps(&cross));
+        behind.chain(beside(cross, size, 1.0))
+    });
+    places.collect()
 }
 
 /// Draws each blocked link as a line with a cross. One that is blocked in one direction is an arrow

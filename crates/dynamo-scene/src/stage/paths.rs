@@ -12,6 +12,7 @@ use super::partition::barrier;
 use super::scene::Scene;
 use super::trail::{Hop, Trail};
 use crate::layout::Way;
+use crate::layout::area::Area;
 use crate::mark::cross;
 use crate::phrases;
 use crate::pick::Pick;
@@ -57,8 +58,8 @@ pub(super) fn lost_at(scene: &Scene<'_>, ends: (Endpoint, Endpoint), way: &Way, 
     }
 }
 
-/// Draws the lines, which lie below the tiles.
-pub(super) fn paint(scene: &Scene<'_>, trail: &Trail, items: &mut Vec<Item>) {
+/// Draws the lines, which lie below the tiles. Their arrows avoid the `plates` of labels.
+pub(super) fn paint(scene: &Scene<'_>, trail: &Trail, plates: &[Area], items: &mut Vec<Item>) {
     for hop in drawn(scene, trail) {
         let (from, to) = (hop.name.from, hop.name.to);
         let Some(way) = scene.plan.way(from, to) else { continue };
@@ -97,7 +98,9 @@ pub(super) fn paint(scene: &Scene<'_>, trail: &Trail, items: &mut Vec<Item>) {
             let (class, d) = (format!("way done second {}{late}", first.hue), way.line(None));
             items.push(Item::new(format!("{id}.second"), class, Shape::Path { d }));
         }
-        let d = way.arrow(0.62, if scene.plan.detail.has_values() { 13.0 } else { 10.0 }) + "Z";
+        let is_clear = |part: &f64| plates.iter().all(|it| it.distance(way.at(*part)) > 12.0);
+        let part = [0.62, 0.75, 0.45, 0.88, 0.3].into_iter().find(is_clear).unwrap_or(1.0);
+        let d = way.arrow(part, if scene.plan.detail.has_values() { 13.0 } else { 10.0 }) + "Z";
         items.push(Item::new(id + ".head", format!("way head {hue}{late}"), Shape::Path { d }));
     }
 }

@@ -93,7 +93,11 @@ fn fallbacks(
             Role::Primary { .. } | Role::NotReplica => None,
         }
     });
-    let needed = list.replicas(view.settings.strictness, |node| is_down(view, node));
+    // A strict request on the screen must not seem to have a fallback.
+    let strict =
+        request.map(|it| it.started.strictness).filter(|it| *it == dynamo_core::Strictness::Strict);
+    let needed =
+        list.replicas(strict.unwrap_or(view.settings.strictness), |node| is_down(view, node));
     used.chain(needed.iter().filter_map(|it| Some((it.node, it.hint()?)))).collect()
 }
 

@@ -52,6 +52,8 @@ pub(super) struct Scene<'a> {
     pub puts: &'a [RequestId],
     /// Whether nodes have a button that crashes or restarts them.
     pub has_power: bool,
+    /// Whether clients and puts show their contexts.
+    pub has_contexts: bool,
     /// What All keys or Gossip is drawn from.
     pub overview: Option<Overview<'a>>,
     /// The quorums that an explanation outlines.
@@ -88,6 +90,7 @@ impl<'a> Scene<'a> {
             discards: &[],
             puts: &[],
             has_power: false,
+            has_contexts: false,
             overview: None,
             quorums: None,
             values: focus.map(|key| excerpt::values(view, key)).unwrap_or_default().into(),

@@ -10,6 +10,7 @@ use dynamo_sim::view::{NodeView, RequestView};
 use dynamo_words as say;
 
 use super::board::Board;
+use super::context;
 use super::preference::OTHERS;
 use super::room::FINGER;
 use super::scene::Scene;
@@ -72,7 +73,8 @@ pub(super) fn paint(scene: &Scene<'_>, board: &Board, items: &mut Vec<Item>) {
                 }
             }
             Pick::Client(id) => {
-                items.push(stop(format!("stop.{id}"), area, pick, client(scene, id)))
+                let title = client(scene, id) + &context::sentence(scene, id).unwrap_or_default();
+                items.push(stop(format!("stop.{id}"), area, pick, title))
             }
             _ => {}
         }

@@ -35,6 +35,7 @@ enum Rows {
 fn pad(detail: Detail) -> f64 {
     match detail.narrow() {
         Detail::Large => 8.0,
+        Detail::Compact => 4.0,
         Detail::Mini => 4.5,
         _ => 6.0,
     }

@@ -90,7 +90,7 @@ fn a_node_says_its_state_in_words() {
         n3: up; not a primary replica of cart, possible fallback
         n4: up; 1st in the preference list of cart; stores version A
         n5: up; 2nd in the preference list of cart; stores no version of cart; suspected by n1
-        c1: a client. c1.1 writes cart = "milk". Put succeeded: a write quorum acknowledged it."#]]
+        c1: a client. c1.1 writes cart = "milk". Put succeeded: a write quorum acknowledged it. It holds the context A."#]]
     .assert_eq(&told.join("\n"));
 }
 
@@ -125,7 +125,7 @@ fn the_story_of_a_hint_in_captions() {
         n2 sends its hinted replica of cart to n5 (hinted handoff). (4.6)
         Hinted handoff: n2 delivers cart to n5. (4.6)
         Hint delivered: n5 acknowledges cart to n2. (4.6)
-        Handoff complete: n5 has cart, and n2 deletes its hint. (4.6)"#]]
+        Handoff complete: n5 already has cart, and n2 deletes its hint. (4.6)"#]]
     .assert_eq(&told.join("\n"));
 }
 
@@ -139,7 +139,7 @@ fn a_redirected_hint_is_not_called_handed_off() {
     let texts = captions.map(|caption| caption.text);
     let deletions: Vec<String> = texts.filter(|text| text.contains("deletes its hint")).collect();
     expect![[r#"
-        Handoff complete: n2 has basket, and n4 deletes its hint.
+        Handoff complete: n2 already has basket, and n4 deletes its hint.
         n5 deletes its hint for n3, because it has passed the data on to other nodes."#]]
     .assert_eq(&deletions.join("\n"));
 }

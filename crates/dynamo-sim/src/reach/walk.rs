@@ -10,7 +10,7 @@ use super::is_running;
 use crate::view::View;
 
 /// The nodes that a request for a key can use before its deadline: the primaries, then one round of
-/// fallbacks.
+/// fallbacks after each timeout.
 pub struct Walk<'a> {
     view: &'a View,
     list: PreferenceList,
@@ -65,14 +65,21 @@ impl<'a> Walk<'a> {
         let mut round = Round::plan(self.list.clone(), demand, |_| false).ok()?;
         let responds = |node| is_on_side(node) && is_running(self.view, node);
         let mut responded = Vec::new();
-        for primary in round.replicas().collect::<Vec<_>>() {
-            let replica = match responds(primary.node) {
-                true => Some(primary),
-                false => round.substitute(primary, |node| node == primary.node),
-            };
-            if let Some(replica) = replica.filter(|it| responds(it.node)) {
-                round.answer(replica.node);
-                responded.push(replica);
+        let config = &self.view.settings.config;
+        let wait = config.answer_within.as_micros().max(1);
+        // The last round counts if half a timeout is left for its responses.
+        let rounds =
+            ((config.deadline.as_micros() + wait / 2) / wait).min(self.view.nodes.len() as u64);
+        let (mut asked, mut silent): (Vec<Replica>, _) = (round.replicas().collect(), Vec::new());
+        for _ in 0..rounds.max(2) {
+            for replica in core::mem::take(&mut asked) {
+                if responds(replica.node) {
+                    round.answer(replica.node);
+                    responded.push(replica);
+                } else {
+                    silent.push(replica.node);
+                    asked.extend(round.substitute(replica, |node| silent.contains(&node)));
+                }
             }
         }
         Some((round.standing(), responded))
