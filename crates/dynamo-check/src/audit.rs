@@ -17,7 +17,7 @@ use dynamo_sim::links::Links;
 use dynamo_sim::trace::{Access, Ended, Started};
 use dynamo_sim::{EventId, Record, Setup, Time, Trace, TraceEvent};
 
-use crate::oracle::{Ack, Oracle, writers};
+use crate::oracle::{Ack, Oracle, Witnessed, writers};
 use concurrency::Before;
 pub use concurrency::{Concurrent, Unseen};
 pub use discards::Discard;
@@ -37,6 +37,9 @@ pub enum Anomaly {
     StaleRead,
     /// A read returned the latest write, but not an acknowledged write that is concurrent with it.
     MissedSibling,
+    /// A read missed an unacknowledged write that an earlier read had returned.
+    #[doc(hidden)]
+    WentBack,
 }
 
 /// A result that was wrong.
@@ -51,7 +54,7 @@ pub struct Flag {
     pub write: RequestId,
     /// Their key.
     pub key: Key,
-    /// When that write was acknowledged.
+    /// When that write was acknowledged, or else the time of the read.
     pub acknowledged: Time,
     /// The response to the read, or the event that lost the write.
     pub event: EventId,
@@ -93,6 +96,8 @@ pub struct Audit {
     open: Map<RequestId, Before>,
     /// For each client's last read of a key, how many writes were acknowledged before it began.
     reads: Map<(ClientId, Key), usize>,
+    /// The puts that a get returned before they were acknowledged.
+    returned: Witnessed,
     flags: Vec<Flag>,
     /// The index in `flags` of each request's last flag.
     flagged: Map<RequestId, usize>,
@@ -113,6 +118,7 @@ impl Audit {
             links: Links::default(),
             open: Map::new(),
             reads: Map::new(),
+            returned: Witnessed::default(),
             flags: Vec::new(),
             flagged: Map::new(),
             lost: Map::new(),
@@ -209,6 +215,9 @@ impl Audit {
                 };
                 self.open.insert(*request, before);
             }
+            TraceEvent::OperationStarted(get) => {
+                self.returned.begin(get.request, &(None, get.key.clone()))
+            }
             TraceEvent::OperationEnded { request, ended } => self.end(id, now, *request, ended),
             _ => {}
         }
@@ -222,6 +231,11 @@ impl Audit {
             self.concurrent.insert(request, concurrent);
         }
         let key = started.key;
+        let forgotten = self.went_back(request, &key, ended).map(|write| Ack {
+            write,
+            time: now,
+            is_delete: false,
+        });
         match ended {
             Ended::Stored => {
                 self.discards.acknowledged(id, request, &key, &self.oracle);
@@ -236,7 +250,8 @@ impl Audit {
                     .map(|(value, delete)| (Anomaly::Resurrected(value), delete))
                     .or_else(|| Some((Anomaly::MissedOwnWrite, read.missed_own_write()?)))
                     .or(stale.map(|ack| (Anomaly::StaleRead, ack)))
-                    .or_else(|| self.missed_sibling(&key, read.acks, siblings));
+                    .or_else(|| self.missed_sibling(&key, read.acks, siblings))
+                    .or(forgotten.map(|it| (Anomaly::WentBack, it)));
                 let is_stale = stale.is_some();
                 if let Some((anomaly, ack)) = anomaly {
                     self.add(Flag { request, is_stale, ..ack.flag(anomaly, key, id, now) });
@@ -244,6 +259,24 @@ impl Audit {
             }
             Ended::Failed(_) | Ended::Unknown(_) => {}
         }
+    }
+
+    /// The latest unacknowledged put that an earlier get returned and this one lacks.
+    fn went_back(&mut self, get: RequestId, key: &Key, ended: &Ended) -> Option<RequestId> {
+        let (oracle, puts) = (&self.oracle, &self.oracle.puts);
+        let siblings =
+            if let Ended::Found { siblings } = ended { Some(&siblings[..]) } else { None };
+        let found = siblings.map(writers);
+        let missed = self.returned.end(get, key, found.as_ref(), puts);
+        for put in found?.iter().filter(|put| puts.acknowledged(**put).is_none()) {
+            self.returned.add(&(None, key.clone()), *put, puts);
+        }
+        let (siblings, acks) = (siblings?, oracle.read(siblings?)?.acks);
+        missed.into_iter().rfind(|put| {
+            // A put that is gone would otherwise flag every read of a later one.
+            (oracle.misses(siblings, *put) || self.keeps_siblings && oracle.live(key).contains(put))
+                && acks.iter().all(|it| it.write != *put)
+        })
     }
 
     fn missed_sibling(

@@ -3,6 +3,7 @@
 
 mod puts;
 mod reads;
+mod witnessed;
 
 use alloc::vec::Vec;
 
@@ -25,6 +26,7 @@ pub use puts::{Puts, puts_in};
 pub(crate) use reads::writers;
 #[doc(hidden)]
 pub use reads::{Ack, Read};
+pub(crate) use witnessed::Witnessed;
 
 /// A place that holds a key: one of the stores of a node.
 pub type Place = (NodeId, Store);

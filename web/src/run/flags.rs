@@ -24,6 +24,7 @@ pub fn title(anomaly: Anomaly) -> &'static str {
         Anomaly::Resurrected(_) => say::RESURRECTED,
         Anomaly::MissedOwnWrite => say::MISSED_OWN_WRITE,
         Anomaly::MissedSibling => say::MISSED_SIBLING,
+        Anomaly::WentBack => "Read went back",
         _ => say::STALE_READ,
     }
 }
@@ -42,6 +43,7 @@ pub fn label(run: &SharedRun, flag: &Flag) -> String {
         Anomaly::Resurrected(_) => say::short_resurrected(&version),
         Anomaly::MissedOwnWrite => say::short_own(&version),
         Anomaly::MissedSibling => say::short_sibling(&version),
+        Anomaly::WentBack => "went back".into(),
         _ => say::short_stale(&version),
     };
     if label.chars().count() <= LABEL { label } else { say::short_sibling(version) }

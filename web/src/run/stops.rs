@@ -8,6 +8,7 @@ use dynamo_core::{ClientId, Duration};
 use dynamo_lessons::{Act, Event, Lesson};
 use dynamo_scene::steps::{Step, explanation};
 use dynamo_sim::explain::Question;
+use dynamo_sim::trace::Access;
 use dynamo_sim::{EventId, Moment, Run, Time, View, hold};
 
 use crate::run::cluster;
@@ -53,7 +54,11 @@ impl Stop {
             !awaited.recovery && awaited.changes.is_none() && awaited.repair.is_none();
         let early = match awaited.release {
             true => written(run, from),
-            false => in_race(run, from, response),
+            false => in_race(run, from, response).or_else(|| {
+                is_needless_hint_left(run, end, &awaited)
+                    .then(|| behind(response))
+                    .filter(|_| response > from)
+            }),
         };
         if let Some(end) = early.filter(|_| only_requests) {
             return Stop { awaited, response, end, pace: 1.0 };
@@ -127,6 +132,25 @@ fn behind(moment: Moment) -> Moment {
 fn in_race(run: &SharedRun, from: Moment, response: Moment) -> Option<Moment> {
     hold::held(&run.get().view_at(response)).next()?;
     Some(if response > from { behind(response) } else { from })
+}
+
+/// Whether gets have left a hint for a slow replica that lacks nothing. Its handoff would replace
+/// their result, and seem to repair something.
+fn is_needless_hint_left(run: &SharedRun, end: Moment, awaited: &Awaited) -> bool {
+    let view = run.get().view_at(end);
+    let mut requests = awaited.requests.iter().filter_map(|it| view.requests.get(it));
+    let mut hints = view.nodes.values().flat_map(|it| it.hints());
+    requests.all(|it| matches!(it.started.access, Access::Get { .. }))
+        && hints.any(|(owner, key, hint)| {
+            let has_it = |node| {
+                view.nodes
+                    .get(&node)
+                    .and_then(|it| it.replica(key))
+                    .is_some_and(|it| it.includes(hint))
+            };
+            view.nodes.get(&owner).is_some_and(|it| it.machine.slow > 1)
+                && view.primaries(key).into_iter().all(has_it)
+        })
 }
 
 /// A released write ends on its disk. A read repair that follows would seem to have brought it.

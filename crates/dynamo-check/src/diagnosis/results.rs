@@ -26,6 +26,7 @@ impl<'a> Inquiry<'a> {
             match flag.anomaly {
                 Anomaly::LostWrite => self.lost_write(flag),
                 Anomaly::Resurrected(value) => self.resurrected(flag, value),
+                Anomaly::WentBack => self.went_back(flag),
                 _ => self.missed_write(flag),
             }
         }
@@ -98,6 +99,17 @@ impl<'a> Inquiry<'a> {
         } else if has_fallback {
             self.note(say::SLOPPY_QUORUM);
         }
+    }
+
+    fn went_back(&mut self, flag: &Flag) {
+        self.blame_request(flag.write, None);
+        self.blame_request(flag.request, None);
+        self.blame_disks(flag.write, None);
+        self.note(format!(
+            "{} had not been confirmed, so one get can find it and the next can miss it. Quorums \
+             overlap only for confirmed puts: even R + W > N is not linearizable.",
+            (self.version)(flag.write)
+        ));
     }
 
     fn resurrected(&mut self, flag: &Flag, value: RequestId) {

@@ -92,6 +92,9 @@ impl Observer for Symptom<'_> {
                     Anomaly::Resurrected(value) => {
                         read.resurrected().iter().any(|it| it.0 == *value)
                     }
+                    Anomaly::WentBack => {
+                        puts.was_stored(*write) && !puts.is_covered(*write, &found)
+                    }
                     _ if cause.is_some_and(|it| !it.is_true_of(original)) => false,
                     Anomaly::MissedSibling => {
                         read.acks.iter().any(|it| it.write == *write)

@@ -1,5 +1,7 @@
 //! An explanation as at most four steps: the faults, the writes that matter, and the result.
 
+mod unconfirmed;
+
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -79,7 +81,14 @@ impl Case<'_> {
         let moment = moment.max(start);
         let view = &self.run.view_at(moment);
         let (result, writes) = self.result(view);
-        let mut all: Vec<Reason> = writes.iter().filter_map(|it| self.write(view, *it)).collect();
+        let mut all: Vec<Reason> = writes
+            .iter()
+            .filter(|_| self.flag.is_none_or(|it| it.anomaly != Anomaly::WentBack))
+            .filter_map(|it| self.write(view, *it))
+            .collect();
+        all.extend(
+            self.flag.map(|flag| unconfirmed::steps(self.run, view, flag)).unwrap_or_default(),
+        );
         all.extend(self.faults(MOST_STEPS - 1 - all.len()));
         all.iter_mut().for_each(|it| it.moment = it.moment.max(start));
         let order = dynamo_core::collections::map(all.into_iter().map(|it| (it.moment, it)));
@@ -138,6 +147,14 @@ impl Case<'_> {
         let (trace, names) = (self.run.trace(), Names::of(view));
         let Some(read) = Counted::of(trace, view, get) else { return "The result".into() };
         let used = format!("The get used {}.", nodes(names, &read.nodes));
+        if let [put] = puts
+            && let Some((title, caption)) = unconfirmed::result(view, *put, self.flag)
+        {
+            reason.text.insert(0, used);
+            reason.text.extend(self.flag.is_none().then(|| caption.clone()));
+            (reason.caption, reason.quorums.read) = (Some(caption), Some(read));
+            return title.into();
+        }
         let write = match puts {
             [put] => Counted::of(trace, view, *put),
             _ => None,

@@ -5,7 +5,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use dynamo_core::message::Write;
-use dynamo_core::{Endpoint, Fact, Key, Message, NodeId, TaskKind};
+use dynamo_core::{Endpoint, Fact, Key, Message, NodeId, Operation, Outcome, TaskKind};
 use dynamo_sim::hold::held;
 use dynamo_sim::trace::Record;
 use dynamo_sim::{EventId, Trace, TraceEvent};
@@ -137,8 +137,18 @@ pub(super) fn complete(it: &Narrator<'_>, by: &str, owner: NodeId, key: &Key) ->
             "{by} deletes its hint for {owner}, because it has passed the data on to other nodes."
         ));
     }
+    let has_changed = it.earlier().find_map(|record| match &record.event {
+        TraceEvent::DiskCompleted { asked, node, outcome: Outcome::Merged { changed, .. } }
+            if *node == owner =>
+        {
+            matches!(it.trace.operation(*asked)?, Operation::Merge { slot, .. } if slot.key == *key)
+                .then_some(*changed)
+        }
+        _ => None,
+    });
+    let has = if has_changed == Some(false) { "already has" } else { "has" };
     let (stored, owner) = (it.replica(owner.into(), key)?, it.names.node(owner));
-    Some(format!("Handoff complete: {owner} has {stored}, and {by} deletes its hint."))
+    Some(format!("Handoff complete: {owner} {has} {stored}, and {by} deletes its hint."))
 }
 
 /// Whether the hint that a record deletes went to other nodes than its owner.

@@ -153,6 +153,9 @@ fn explained(it: &Narrator<'_>, request: RequestId, ended: &Ended) -> Option<Str
                     Anomaly::Resurrected(_) => {
                         format!("{client} gets {found}, which had been deleted.")
                     }
+                    Anomaly::WentBack => {
+                        format!("{client} gets {found} and misses {missed}, which was read before.")
+                    }
                     _ if flag.is_stale => {
                         format!("Stale read: {client} gets {found} and misses {missed}.")
                     }
@@ -161,6 +164,9 @@ fn explained(it: &Narrator<'_>, request: RequestId, ended: &Ended) -> Option<Str
             }
             match siblings.as_slice() {
                 [] => format!("{client} finds no value on the replicas that responded."),
+                [_] if let Some(slow) = awaited_slow(it, state) => {
+                    format!("{client} gets {found}, after waiting for slow {}.", view.name(slow))
+                }
                 [only] => {
                     let others = excerpt::values(view, key);
                     let value = match excerpt::Fields::of(view, only.request) {
@@ -221,6 +227,14 @@ fn explained(it: &Narrator<'_>, request: RequestId, ended: &Ended) -> Option<Str
         }
         _ => return None,
     })
+}
+
+/// The slow node whose response completed a quorum.
+fn awaited_slow(it: &Narrator<'_>, state: &RequestView) -> Option<NodeId> {
+    let view = it.view.filter(|view| view.nodes.values().any(|node| node.machine.slow > 1))?;
+    counted(it.trace, view, state.started.request)
+        .pop()
+        .filter(|node| view.nodes[node].machine.slow > 1)
 }
 
 /// The last node that a request was given to, and the one that forwarded it there.
