@@ -11,6 +11,9 @@ const IDENTIFIERS: [&str; 6] = ["id", "_id", "sku", "key", "item", "name"];
 /// The endings of other such fields.
 const ENDINGS: [&str; 4] = ["Id", "ID", "_id", "-id"];
 
+/// The last words of fields that say who made an entry of a log, when, or what it says.
+const OF_LOGS: &str = "from by author sender date time timestamp ts at message msg comment";
+
 /// What makes items of two arrays the same item.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reading {
@@ -37,12 +40,23 @@ impl Matching {
     pub fn of(arrays: &[Vec<&str>]) -> Matching {
         let has_one_length = arrays.iter().all(|it| it.len() == arrays[0].len());
         let (field, reading) = match identifier(arrays) {
+            found if is_log(arrays, found.as_ref().map(|it| it.0.as_str())) => {
+                (found.map(|it| it.0), Some(Reading::Item))
+            }
             // A number that two points share by chance does not identify them.
             Some((field, true)) if has_one_length => (Some(field), None),
             Some((field, _)) => (Some(field), Some(Reading::Field)),
             None => (None, is_list(arrays, has_one_length).then_some(Reading::Item)),
         };
         Matching { field, reading, has_one_length }
+    }
+
+    /// Whether the last word of a name such as `user.updatedAt` or `view_count` is one of these.
+    pub fn is_called(name: &str, words: &str) -> bool {
+        let last =
+            name.split(|c: char| !c.is_alphabetic()).rfind(|it| !it.is_empty()).unwrap_or("");
+        let stem = last.trim_end_matches(char::is_lowercase).trim_end_matches(char::is_uppercase);
+        words.split(' ').any(|word| word.eq_ignore_ascii_case(&last[stem.len()..]))
     }
 
     /// The likelier reading, for where nobody can be asked.
@@ -100,6 +114,36 @@ fn identifier(arrays: &[Vec<&str>]) -> Option<(String, bool)> {
     let candidates = versions.iter().flatten().next()?.iter().rev();
     let rated = candidates.filter_map(|it| Some((rated(&it.name)?, &it.name)));
     rated.max_by_key(|it| it.0.0).map(|((_, is_doubtful), name)| (name.clone(), is_doubtful))
+}
+
+/// Whether the versions have appended different entries to the same log. Two entries may then share
+/// a sender or a date without being the same entry.
+fn is_log(arrays: &[Vec<&str>], field: Option<&str>) -> bool {
+    let Some(first) = arrays.iter().flatten().next().and_then(|it| fields(it)) else {
+        return false;
+    };
+    let items: Vec<Vec<String>> =
+        arrays.iter().map(|array| array.iter().map(|it| canonical(it)).collect()).collect();
+    let is_common = |at: &usize| items.iter().all(|it| it.get(*at) == items[0].get(*at));
+    let common = (0..items[0].len()).take_while(is_common).count();
+    let added: Vec<String> = items.iter().flat_map(|it| &it[common..]).cloned().collect();
+    let is_id = field.is_some_and(|field| {
+        let is_person = ["user", "author", "sender"].iter().any(|it| field.starts_with(it));
+        IDENTIFIERS.contains(&field) || !is_person && ENDINGS.iter().any(|it| field.ends_with(it))
+    });
+    let is_free_text = |entry: &Entry<'_>| {
+        let all = items[0][..common].iter().chain(&added);
+        let texts: Option<Vec<String>> = all.map(|it| id(&fields(it)?, &entry.name)).collect();
+        entry.value.starts_with('"') && texts.is_some_and(|it| is_unique(&it))
+    };
+    let is_of_log = |name: &str| Matching::is_called(name, OF_LOGS);
+    let looks_like_one = match common {
+        0 => field.is_some_and(is_of_log),
+        _ => first.iter().any(|it| {
+            is_of_log(&it.name) || field.is_some_and(|field| field != it.name) && is_free_text(it)
+        }),
+    };
+    !is_id && looks_like_one && is_unique(&added)
 }
 
 fn is_number(json: &str) -> bool {

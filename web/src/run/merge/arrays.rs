@@ -70,7 +70,10 @@ impl<'a> Arrays<'a> {
     /// The choice that the table shows, unless the array is plainly a list.
     pub fn offer(&self, label: &str, row: usize, reading: Option<Reading>) -> Option<Array> {
         let Matching { field, reading: likely, has_one_length } = &self.matching;
-        let is_plain = *likely == Some(Reading::Item) && reading == *likely && !has_one_length;
+        let is_plain = *likely == Some(Reading::Item)
+            && reading == *likely
+            && !has_one_length
+            && field.is_none();
         let array = Array { label: label.into(), row, field: field.clone(), reading };
         (self.differs && !is_plain).then_some(array)
     }

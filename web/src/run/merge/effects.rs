@@ -1,6 +1,7 @@
 //! What each sibling changed since the common ancestor, and which of those changes a result lacks.
 
 use dynamo_core::ClientId;
+use dynamo_scene::json::Matching;
 
 use super::comparison::Comparison;
 use super::draft::Choice;
@@ -108,6 +109,10 @@ impl Comparison {
                 let version = *self.ancestry.bases[one][other].first()?;
                 let base = number(&row.cells[self.column(version)?])?;
                 if (mine - base) * (number(&row.cells[other])? - base) > 0.0 {
+                    let step = (mine - base).abs().max((number(&row.cells[other])? - base).abs());
+                    if !may_count(&row.label, base, step) {
+                        return None;
+                    }
                     rose = rose.max(Some(mine > base));
                 }
                 if version >= latest.0 {
@@ -159,6 +164,17 @@ impl Comparison {
         }
         effects
     }
+}
+
+/// Whether a number with this name, which a sibling moved by a step, is plausibly a counter.
+fn may_count(label: &str, value: f64, step: f64) -> bool {
+    const COUNTERS: &str = "count counter total sum qty quantity amount balance stock score points views likes votes hits";
+    const OTHERS: &str = "at on ts time timestamp date year month day hour updated modified expires id port zip code \
+        version status price rating lat lon lng latitude longitude x y";
+    // From here on, a number may well be a date such as 20260501, or a Unix time.
+    const DATES: f64 = 1e7;
+    Matching::is_called(label, COUNTERS)
+        || !Matching::is_called(label, OTHERS) && value.abs() < DATES && step <= 100.0
 }
 
 fn loss(row: &Row, change: &Change) -> Effect {

@@ -220,3 +220,43 @@ fn changes_to_different_leaves_are_both_kept_by_an_offered_reading() {
     }
     assert!(unasked > seeds / 20, "{unasked}");
 }
+
+#[test]
+fn a_sum_is_offered_only_where_a_counter_is_plausible() {
+    for (field, values, is_counter) in [
+        ("updatedAt", "1767000000 1767000050 1767000070", false),
+        ("x1", "1767000000 1767000001 1767000002", false),
+        ("last_login_time", "900 901 902", false),
+        ("port", "8080 8081 9090", false),
+        ("ownerId", "7 8 9", false),
+        ("year", "2024 2025 2026", false),
+        ("limit", "8080 8081 9090", false),
+        ("seats", "2 3 4", true),
+        ("viewCount", "8080 8081 9090", true),
+        ("balance", "1000.00 250.50 900.00", true),
+    ] {
+        let sides = values.split(' ').map(|it| format!("{{\"{field}\":{it}}}")).collect_vec();
+        let said = outcome(&sides[0], &[&sides[1], &sides[2]], Some(Choice::Sibling(0)));
+        assert_eq!(said.contains("counter"), is_counter, "{said}");
+    }
+}
+
+#[test]
+fn entries_that_both_sides_appended_are_all_proposed() {
+    for entries in [
+        "{'from':'ann','text':'Lunch?'} {'from':'bo','text':'Yes'} {'from':'bo','text':'Noon'}",
+        "{'from':'ann','text':'Lunch?'} {'from':'ann','text':'Yes'} {'from':'bo','text':'Yes'}",
+        "{'date':'05-01','amount':5} {'date':'05-02','amount':7} {'date':'05-02','amount':9}",
+        "{'userId':1,'comment':'a'} {'userId':2,'comment':'b'} {'userId':2,'comment':'c'}",
+        "{'wer':'ann','sagt':'Essen?'} {'wer':'bo','sagt':'Ja'} {'wer':'bo','sagt':'Gleich'}",
+    ] {
+        let entries = entries.replace('\'', "\"");
+        let (old, one, other) = entries.split(' ').collect_tuple().expect("three entries");
+        let sides = [one, other].map(|new| format!("[{old},{new}]"));
+        let merged = outcome(&format!("[{old}]"), &[&sides[0], &sides[1]], None);
+        assert!(
+            [format!("[{old},{one},{other}]"), format!("[{old},{other},{one}]")].contains(&merged),
+            "{merged}"
+        );
+    }
+}
