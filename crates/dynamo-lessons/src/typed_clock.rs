@@ -40,6 +40,11 @@ impl Word<'_> {
 
 /// A clock with colons for all links, and without a label as in `D3([Sx, 2])` or `VC(a) = [1, 0]`.
 fn normalized(typed: &str) -> String {
+    // Voldemort prints a time after the brackets, which has no part in the order.
+    let stamped = typed.rsplit_once("ts:").filter(|(clock, time)| {
+        clock.trim_end().ends_with(CLOSING) && time.trim().parse::<u64>().is_ok()
+    });
+    let typed = stamped.map_or(typed, |(clock, _)| clock);
     let typed = LINKS.iter().fold(typed.to_string(), |text, link| text.replace(link, ":"));
     let after_colon = typed.split_once(':').filter(|it| it.1.trim_start().starts_with(OPENING));
     let (label, rest) =
@@ -187,6 +192,7 @@ mod tests {
             "[(2, n1), (1, n2)]",
             "（2，1）",
             "2 | 1",
+            "version(1:2, 2:1) ts:1767000000",
         ] {
             assert_eq!(clock(typed), Ok(vec![("n1".into(), 2), ("n2".into(), 1)]), "{typed}");
         }
