@@ -1,6 +1,7 @@
 //! Nodes, keys, requests, versions and times as they look in every panel. A press selects them.
 
 pub mod enlarge;
+mod term;
 mod value;
 
 use std::fmt::Display;
@@ -21,6 +22,7 @@ use crate::kit::text::text;
 use crate::run::session::Action;
 use crate::run::shown::Shown;
 use crate::run::store::Dispatch;
+pub use term::Term;
 pub use value::{Chip, stored_value};
 
 /// A time in milliseconds.

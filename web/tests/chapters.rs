@@ -58,7 +58,7 @@ fn enter(chapter: Chapter) -> Session {
 
 /// `tour.txt` has every stop as a visitor reads it, and `UPDATE_STOPS=1` rewrites it.
 #[test]
-fn the_button_alone_tells_the_story_in_at_most_37_presses_and_six_minutes() {
+fn the_button_alone_tells_the_story_in_at_most_34_presses_and_six_minutes() {
     let (mut session, mut chapters, mut seconds) = (enter(Chapter::Handoff), Vec::new(), 0.0);
     let (mut told, mut words, mut watching) = (String::new(), 0, 0.0);
     loop {
@@ -75,14 +75,15 @@ fn the_button_alone_tells_the_story_in_at_most_37_presses_and_six_minutes() {
         let caption = Sight::of(&session, session.playhead()).caption(session.caption());
         let caption = caption.unwrap_or_default();
         assert!(!insight.text.is_empty() && !insight.text.contains(&caption), "{insight:?}");
-        let Insight { heading, text, .. } = insight;
+        let Insight { heading, mut text, terms, .. } = insight;
+        text.extend(terms.iter().map(|(term, meaning)| format!("\n{term}: {meaning}")));
         told +=
             &format!("({caption})\n# {heading}\n{text}\n{} [{}]\n\n", next.question, next.label);
         chapters.push(next.chapter);
         if next.step == Step::End {
             break;
         }
-        assert!(chapters.len() <= 37, "{told}");
+        assert!(chapters.len() < 34, "{told}");
         // Two seconds to read the button and press it.
         (session, seconds) = (session.reduce(Action::Next), seconds + 2.0);
     }
@@ -92,6 +93,7 @@ fn the_button_alone_tells_the_story_in_at_most_37_presses_and_six_minutes() {
     }
     let recorded = std::fs::read_to_string(path).expect("the recorded tour");
     assert_eq!(told.lines().collect_vec(), recorded.lines().collect_vec());
+    assert_terms_are_defined_where_they_first_appear(&told);
     assert!(chapters.into_iter().dedup().eq(Chapter::all()));
     assert!(words as f64 / watching * 60.0 <= 250.0, "{words} words in {watching} s");
     assert!(seconds <= 360.0, "{seconds} s");
@@ -100,7 +102,7 @@ fn the_button_alone_tells_the_story_in_at_most_37_presses_and_six_minutes() {
 #[test]
 fn the_same_race_is_stale_with_small_quorums_only() {
     let (mut session, mut stale) = (enter(Chapter::Quorums), Vec::new());
-    while !session.suggestion().expect("a step").step.ends_chapter() {
+    while session.suggestion().expect("a step").step != Step::TimeOut {
         session = after(&session, Action::Next);
         let view = view(&session);
         let Some((_, get)) = view.requests.last_of(ClientId(2)) else { continue };
@@ -155,4 +157,31 @@ fn a_weight_that_cannot_be_changed_now_is_refused_with_what_to_do() {
     let refused = down.reduce(Action::Preset(Preset::Weight(NodeId(1), 2)));
     assert!(refused.notice.is_some_and(|it| it.is_error && it.text.contains("restart")));
     assert_eq!(refused.document, down.document);
+}
+
+fn assert_terms_are_defined_where_they_first_appear(told: &str) {
+    let told = told.to_lowercase();
+    // The question and the button belong to the stop that answers them.
+    let stops =
+        told.trim().split("\n\n").filter_map(|it| Some(it.rsplit_once('\n')?.0)).collect_vec();
+    for (term, definition) in [
+        ("replica", "three nodes, its replicas"),
+        ("coordinator", "coordinator: "),
+        ("preference list", "preference list: "),
+        ("fallback", "stand in as fallbacks"),
+        ("hint", "hint: "),
+        ("primaries", "primaries, the key’s own replicas"),
+        ("suspect", "suspect: "),
+        ("stale", "this is a stale read: "),
+        ("context", "a context, a record"),
+        ("sibling", "keeps them as siblings"),
+        ("vector clock", "vector clock: "),
+        ("read repair", "read repair: "),
+        ("last write wins", "last write wins: "),
+        ("token", "called tokens"),
+        ("gossip", "called gossip"),
+    ] {
+        let first = stops.iter().find(|it| it.contains(term)).expect(term);
+        assert!(first.contains(definition), "{term} in {first}");
+    }
 }

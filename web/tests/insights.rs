@@ -40,7 +40,22 @@ pub fn assert_true(session: &Session) -> Insight {
         "Every node is down" => down.len() == view.nodes.len(),
         "The network has split" => !view.links.cuts.is_empty() && down.is_empty(),
         "The network is whole again" => view.links.cuts.is_empty() && down.is_empty(),
-        "A strict quorum refuses the put" => matches!(ended, Some(Ended::Failed(_))),
+        "A strict quorum refuses the put" => {
+            matches!(ended, Some(Ended::Failed(_))) && !insight.text.contains("respond")
+        }
+        "The put timed out, and is not rolled back" => {
+            let put = last.expect("a put").started.request;
+            matches!(ended, Some(Ended::Unknown(_)))
+                && named(&insight.text).iter().all(|it| has(it, put))
+        }
+        "A failed put can still be read" => confirmed.all(is_missed) && found.len() == 1,
+        _ if heading.starts_with("With timestamps") => {
+            confirmed.any(|put| !view.nodes.keys().any(|it| has(it, put)))
+        }
+        _ if heading.starts_with("The slow message") => {
+            let is_moving = view.flights.values().any(|it| it.message.as_write().is_some());
+            is_moving != heading.ends_with("has arrived")
+        }
         "Neither version is the newer one" => found.len() > 1,
         "The replicas agree" => {
             let put = last.expect("a put").started.request;
@@ -73,7 +88,11 @@ pub fn assert_true(session: &Session) -> Insight {
             let hints =
                 |holder: &NodeId| view.nodes[holder].hints().map(|it| it.0).collect::<Vec<_>>();
             let owners: Vec<NodeId> = named(&insight.text).iter().flat_map(hints).collect();
-            named(heading).iter().all(|it| owners.contains(it))
+            let put = last.expect("a put").started.request;
+            let mut skipped =
+                view.primaries(&key).into_iter().filter(|it| down.contains(it) && !has(it, put));
+            named(heading).iter().all(|it| owners.contains(it) || !has(it, put))
+                && skipped.all(|it| named(heading).contains(&it))
         }
         _ => true,
     };
@@ -89,6 +108,20 @@ fn the_text_follows_a_detour_and_waits_for_a_result() {
     assert_eq!(assert_true(&(1..=5).fold(start.clone(), crash)).heading, "Every node is down");
 
     let crashed = start.reduce(Action::Next);
+    let put = Action::Do("c1 put basket tea via n4".parse().expect("a put"));
+    let without = crash(crashed.clone(), 1).reduce(put).at_result();
+    assert_eq!(assert_true(&without).heading, "The put succeeded without n1, n2 and n3");
+
+    let race = start.reduce(Action::Chapter(Chapter::Quorums)).reduce(Action::Next).at_result();
+    let view = race.document.run.get().view_at(race.playhead());
+    let release =
+        dynamo_sim::hold::held(&view).find_map(|(id, _)| dynamo_web::run::hold::release(&view, id));
+    let mut released = race.reduce(Action::Do(release.expect("a held write"))).at_result();
+    if released.suggestion().is_some_and(|it| it.label == "let time pass") {
+        released = released.reduce(Action::Next).at_result();
+    }
+    assert_eq!(assert_true(&released).heading, "The slow message has arrived");
+
     let playing = crashed.reduce(Action::Next).insight().expect("an insight");
     assert_eq!(
         (&*playing.heading, &*playing.text),

@@ -66,6 +66,7 @@ fn press(session: &Session) -> Session {
         Some(Step::Enter(Chapter::Quorums)) => {
             return session.reduce(Action::Guide(Chapter::Conflicts));
         }
+        Some(Step::Timestamps) => return session.reduce(Action::Guide(Chapter::Repair)),
         Some(Step::Enter(chapter)) => return session.reduce(Action::Guide(chapter)),
         _ => {}
     }
@@ -180,9 +181,9 @@ fn detour(session: &Session, draw: &mut impl FnMut(u64) -> u64) -> Session {
         ),
         12 => command(&format!("pause n{node}")),
         // These steps would leave the run.
-        _ if session
-            .suggestion()
-            .is_some_and(|it| matches!(it.step, Step::Open(_) | Step::Enter(_))) =>
+        _ if session.suggestion().is_some_and(|it| {
+            matches!(it.step, Step::Open(_) | Step::Enter(_) | Step::Timestamps)
+        }) =>
         {
             return session.clone();
         }

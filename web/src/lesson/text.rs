@@ -13,11 +13,10 @@ use itertools::Itertools;
 use crate::kit::fields::is_within;
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::parts::Chip;
+use crate::parts::{Chip, Term};
 use crate::run::session::{Action, Session};
 use crate::run::shown::written;
 use crate::run::store::{Dispatch, use_dispatch};
-use crate::words;
 
 /// The props of [`Text`].
 #[derive(Clone, PartialEq, Properties)]
@@ -90,7 +89,9 @@ fn inline(dispatch: &Dispatch, inline: &Inline) -> Html {
         Inline::Emphasis(inner) => html! { <em>{ inlines(dispatch, inner) }</em> },
         Inline::Strong(inner) => {
             let name = dynamo_lessons::plain(inner);
-            html! { <Term {name} /> }
+            let dispatch = dispatch.clone();
+            let render = Callback::from(move |text: Vec<Inline>| inlines(&dispatch, &text));
+            html! { <Term {name} {render} /> }
         }
         Inline::Link { to, text } => html! {
             <a href={to.clone()} target="_blank" rel="noopener noreferrer">{ inlines(dispatch, text) }</a>
@@ -150,39 +151,5 @@ fn code(dispatch: &Dispatch, name: &str) -> Html {
             };
             html! { <code class="is-on-ring" onpointerenter={light(Some(pick))} onpointerleave={light(None)} {onclick}>{ name }</code> }
         }
-    }
-}
-
-#[derive(Clone, PartialEq, Properties)]
-struct TermProps {
-    name: String,
-}
-
-/// A term of the glossary. A press explains it, and a link opens a short run that shows it.
-#[component]
-fn Term(props: &TermProps) -> Html {
-    let (is_open, dispatch) = (use_state_eq(|| false), use_dispatch());
-    let term = use_memo(props.name.clone(), |name| dynamo_lessons::term(name));
-    let Some(term) = &*term else {
-        return html! { <strong>{ props.name.clone() }</strong> };
-    };
-    let onclick = {
-        let is_open = is_open.clone();
-        Callback::from(move |_: MouseEvent| is_open.set(!*is_open))
-    };
-    html! {
-        <span class="term">
-            <button type="button" class="term-name" aria-expanded={is_open.to_string()} {onclick}>{ props.name.clone() }</button>
-            if *is_open {
-                <span class="term-text" role="note">
-                    { for term.text.iter().map(|it| match it {
-                        Block::Paragraph(text) => inlines(&dispatch, text),
-                        other => block(&dispatch, other),
-                    }) }
-                    { " " }
-                    <a href={format!("./#term={}", words::slug(&term.name))} target="_blank" rel="noopener">{ say::lesson::SEE }</a>
-                </span>
-            }
-        </span>
     }
 }

@@ -4,10 +4,10 @@ use super::quorums;
 use crate::kit::pane::{pane, rewind};
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::parts::version;
+use crate::parts::{Term, chip, version};
 use crate::platform::{location, progress};
 use crate::run::chapter::Chapter;
-use crate::run::insight::{Insight, VERSION};
+use crate::run::insight::{Insight, Piece, pieces, unbroken};
 use crate::run::session::Action;
 use crate::run::shown::Shown;
 use crate::run::store::use_dispatch;
@@ -71,14 +71,16 @@ pub fn Tour(TourProps { shown, chapter, is_playing, after }: &TourProps) -> Html
             { tag::button("link tour-leave", "Show all controls", leave) }
         }
     };
+    let mut linked = Vec::new();
+    let mut prose = |text: &str| marked_up(shown, text, &mut linked);
     let body = html! {
         <>
             <div class="tour-text" data-say="text">
-                <h2 tabindex="-1" data-focus="tour">{ &insight.heading }</h2>
-                <p>{ with_chips(shown, &insight.text) }</p>
+                <h2 tabindex="-1" data-focus="tour">{ unbroken(&insight.heading) }</h2>
+                <p>{ prose(&insight.text) }</p>
                 if insight.has_quorums { { quorums::drawing(shown, false) } }
                 <div class="tour-notes">
-                    { for insight.terms.iter().map(|(term, meaning)| html! { <p><b>{ *term }{ ": " }</b>{ with_chips(shown, meaning) }</p> }) }
+                    { for insight.terms.iter().map(|(term, meaning)| html! { <p><b>{ *term }{ ": " }</b>{ prose(meaning) }</p> }) }
                 </div>
             </div>
             if it.step.ends_chapter() && !is_watching { { Html::clone(&lessons) } }
@@ -88,7 +90,7 @@ pub fn Tour(TourProps { shown, chapter, is_playing, after }: &TourProps) -> Html
     };
     let footer = html! {
         <div class="tour-next">
-            <p class="tour-question" data-say="text">{ if is_watching { "" } else { question } }</p>
+            <p class="tour-question" data-say="text">{ unbroken(if is_watching { "" } else { question }) }</p>
             <button type="button" class="button is-main next" data-next="" {onclick}>{ label }</button>
         </div>
     };
@@ -99,20 +101,23 @@ pub fn Tour(TourProps { shown, chapter, is_playing, after }: &TourProps) -> Html
     }
 }
 
-/// A text in which the names of versions are their chips.
-fn with_chips(shown: &Shown, text: &str) -> Html {
-    let chip = |name: &str| {
+/// A text with chips for its versions, and links for the terms that are not `linked` yet.
+fn marked_up(shown: &Shown, text: &str, linked: &mut Vec<&'static str>) -> Html {
+    let text = unbroken(text);
+    let drawn = |name: &str, has_value: bool| {
         let key = shown.focus.as_ref()?;
         let mut puts = shown.view.minted.get(key)?.iter().enumerate();
         let (_, put) = puts.find(|(number, _)| shown.names().version(*number) == name)?;
-        Some(version(shown, key, *put))
+        Some(if has_value { chip(shown, key, *put) } else { version(shown, key, *put) })
     };
-    let parts = text.split(VERSION).enumerate();
-    parts
-        .map(|(index, part)| {
-            (index % 2 == 1).then(|| chip(part)).flatten().unwrap_or_else(|| part.into())
-        })
-        .collect()
+    let piece = |piece| match piece {
+        Piece::Words(words) => words.into(),
+        Piece::Term(name) => html! { <Term name={name.to_string()} /> },
+        Piece::Version(name, has_value, attached) => html! {
+            <span class="unbroken">{ drawn(name, has_value).unwrap_or_else(|| name.into()) }{ attached }</span>
+        },
+    };
+    pieces(&text, linked).into_iter().map(piece).collect()
 }
 
 /// Links to the lessons of a chapter. An embed opens them in a new tab.

@@ -3,10 +3,11 @@
 
 mod cluster;
 mod faults;
+mod markup;
 mod reads;
 mod writes;
 
-use dynamo_core::{Key, NodeId, RequestId};
+use dynamo_core::{Key, NodeId, RequestId, Versioning};
 use dynamo_scene::steps::{Kind, Step, Subject, versions};
 use dynamo_sim::View;
 use dynamo_sim::view::RequestView;
@@ -15,8 +16,8 @@ use crate::run::chapter::Chapter;
 use crate::run::selection::Mode;
 use crate::run::shared::SharedRun;
 
-/// Encloses the name of a version in a text.
-pub const VERSION: char = '`';
+pub use markup::{Piece, pieces, unbroken};
+use markup::{VALUE, VERSION};
 
 /// A heading and at most two sentences.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -62,17 +63,18 @@ impl Insight {
                 "Put",
                 "a client’s write, here version A. A quorum of W\u{a0}=\u{a0}2 replicas must confirm it.",
             )
-            .term(
-                "Triangle",
-                "the place of the key “basket”. Its replicas are the next nodes clockwise.",
-            )
+            .term("Preference list", "the nodes clockwise from the key’s hash (▲). The first three are its replicas.")
+.term("Coordinator", "the node that handles a request, often the first.")
     }
 
     /// While the merge table is open.
     pub fn merging() -> Self {
-        let text = "Dynamo cannot know what a basket means, so the client must merge the siblings. Only this \
-            simulator knows what they started from, so Amazon took every item of both: their union.";
-        Insight::new("The client has to decide", text)
+        let text = "Dynamo cannot know what a basket means, so the client must merge the siblings. A real \
+            client gets no common ancestor with them, so it takes every item of both: their union.";
+        Insight::new("The client has to decide", text).term(
+            "Reconciliation",
+            "semantic if the client merges, and syntactic if vector clocks decide.",
+        )
     }
 
     /// The same, with what the whole tour has shown.
@@ -102,7 +104,7 @@ impl Insight {
                 .iter()
                 .rfind(|it| !it.commands.is_empty())
                 .and_then(|it| cluster::of(&scene, it)),
-            Some(step) => scene.of_key(step),
+            Some(step) => writes::discarded(&scene).or_else(|| scene.of_key(step)),
         };
         insight
             .or_else(|| faults::state(&scene))
@@ -148,9 +150,21 @@ impl Scene<'_> {
         listed(puts.iter().map(|it| format!("{VERSION}{}{VERSION}", name(it))).collect())
     }
 
+    /// A version with its value.
+    fn valued(&self, put: RequestId) -> String {
+        format!(
+            "{VERSION}{}{VALUE}{VERSION}",
+            versions(self.view, self.key, &mut [put].into_iter())
+        )
+    }
+
     /// Whether a node's own replica has a version.
     fn has(&self, node: NodeId, put: RequestId) -> bool {
         self.view.nodes[&node].replica(self.key).is_some_and(|it| it.dot_of(put).is_some())
+    }
+
+    fn has_contexts(&self) -> bool {
+        self.chapter.has_contexts() && self.view.settings.config.versions == Versioning::Dotted
     }
 
     fn down(&self) -> Vec<NodeId> {

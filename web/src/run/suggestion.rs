@@ -2,8 +2,8 @@
 //!
 //! ```text
 //! 1  put, crash replicas, put, put, restart   sloppy and strict quorum, hinted handoff
-//! 2  see `suggestion/quorums.rs`              N, R and W
-//! 3  see `suggestion/conflicts.rs`            a stale read, siblings and their merge
+//! 2  see `suggestion/quorums.rs`              N, R and W, a put that times out
+//! 3  see `suggestion/conflicts.rs`            a stale read, contexts, siblings, timestamps
 //! 4  put, wipe a replica, get                 read repair
 //!    open an example                          anti-entropy
 //! 5  see `suggestion/cluster.rs`              scaling
@@ -70,6 +70,10 @@ pub enum Step {
     Race,
     /// Begins again, and lets a get overtake that write with R = W = 2.
     Repeat,
+    /// Begins again, with a put that needs a replica which has just crashed.
+    TimeOut,
+    /// Plays the conflict again with last write wins.
+    Timestamps,
     /// Opens the merge table for the siblings of this get, and then puts its result.
     Merge(RequestId),
     /// Plays the next step, after the user has gone back.
@@ -190,6 +194,11 @@ fn step(facts: &Facts) -> Option<Suggestion> {
         let is_of_key = facts.chapter.row().mode == Mode::Key;
         let step = conflicts::while_partitioned(facts).filter(|_| is_of_key);
         return step.or_else(|| Some(heal(facts)));
+    }
+    if facts.chapter == Chapter::Quorums
+        && let Some(put) = facts.timed_out_put()
+    {
+        return quorums::after_timeout(facts, put);
     }
     let scene = match facts.chapter {
         Chapter::Handoff => crash,

@@ -30,7 +30,7 @@ fn scaling(scene: &Scene<'_>, step: &Step) -> Option<Insight> {
         .term("Dot", "a replica, in the colour of its node. Here each key has only one."),
         (Subject::Join, true) => Insight::new(
             "Only one neighbour gave up keys",
-            "A new node takes over just the stretch before its position. This is consistent hashing: with a hash modulo the number of nodes, most keys would move.",
+            "A new node takes over just the stretch before its position, which is called consistent hashing. With a hash modulo the number of nodes, most keys would move.",
         ),
         (Subject::Leave, true) => Insight::new(
             "One neighbour inherited everything",
@@ -67,7 +67,7 @@ fn gossip(scene: &Scene<'_>, step: &Step) -> Option<Insight> {
         ),
         (_, [_, ..], [node]) if step.kind == Kind::Request => Insight::new(
             format!("Only {} has noticed", view.name(*node)),
-            "It handled the request, and waited in vain for a reply. Each node decides for itself whom to avoid, from its own timeouts.",
+            "It coordinated the request, and waited in vain for a reply. Each node decides for itself whom to avoid, from its own timeouts.",
         ),
         (Subject::Restart, [], []) => Insight::new(
             format!("{} {} back in use", scene.names(&step.nodes), form(&step.nodes, "is", "are")),

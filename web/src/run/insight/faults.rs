@@ -28,8 +28,11 @@ pub(super) fn of(scene: &Scene<'_>, step: &Step) -> Option<Insight> {
                 ),
             })
         }
-        Subject::Message(Tampering::Release, _) => Some(Insight::new(
-            "The slow message is on the move again",
+        Subject::Message(Tampering::Release, _) if state(scene).is_none() => Some(Insight::new(
+            match view.flights.values().any(|it| it.message.as_write().is_some()) {
+                true => "The slow message is released",
+                false => "The slow message has arrived",
+            },
             "A message can take any time. Replicas agree once all have arrived, which is called eventual consistency.",
         )),
         Subject::Heal if scene.down().is_empty() => {
@@ -43,7 +46,7 @@ pub(super) fn of(scene: &Scene<'_>, step: &Step) -> Option<Insight> {
 pub(super) fn state(scene: &Scene<'_>) -> Option<Insight> {
     let (view, down) = (scene.view, scene.down());
     if down.is_empty() {
-        let text = "Every node still runs, but no message gets through the partition. To each side, the other seems to have crashed.";
+        let text = "In this network partition, every node still runs, but no message gets across. To each side, the other seems to have crashed.";
         return (!view.links.cuts.is_empty()).then(|| Insight::new("The network has split", text));
     }
     let (replicas, w) = (view.primaries(scene.key), usize::from(view.settings.quorum.w()));

@@ -1,5 +1,6 @@
 //! What a get has found, and how replicas are repaired.
 
+use dynamo_check::audit::Anomaly;
 use dynamo_core::RequestId;
 use dynamo_scene::replicas::{Notation, merged};
 use dynamo_scene::stage::counted;
@@ -19,6 +20,14 @@ pub(super) fn get(scene: &Scene<'_>, get: &RequestView) -> Option<Insight> {
         return Some(Insight::new(format!("{} got no result", id.client), text));
     };
     let found: Vec<RequestId> = siblings.iter().map(|it| it.request).collect();
+    let flag = scene.run.audit().flag(id, usize::MAX).cloned();
+    if let Some(flag) = flag.filter(|it| it.anomaly == Anomaly::WentBack) {
+        let text = format!(
+            "An earlier get returned {}, and this one missed it. Quorums overlap only for confirmed puts.",
+            scene.versions(&[flag.write])
+        );
+        return Some(Insight::new("The read went back", text));
+    }
     let missed = {
         let audit = scene.run.audit();
         audit
@@ -47,7 +56,7 @@ fn stale(scene: &Scene<'_>, get: &RequestView, put: &RequestView) -> Option<Insi
                 if is_intact { ", and nothing is broken" } else { "" }
             ),
             format!(
-                "This read is stale: it missed {version}, which was confirmed. With R + W ≤ N, the put and the get can wait for different replicas."
+                "This is a stale read: it missed {version}, which was confirmed. With R + W ≤ N, the put and the get can wait for different replicas."
             ),
         ),
         true if standing.is_empty() => return None,
@@ -67,11 +76,18 @@ fn fresh(scene: &Scene<'_>, get: &RequestView, put: &RequestView) -> Insight {
         (scene.view, get.started.request.client, put.started.request.client);
     let (n, r, w) = (view.settings.quorum.n(), get.started.needed, put.started.needed);
     let version = scene.versions(&[put.started.request]);
+    if matches!(put.ended, Some((_, Ended::Unknown(_), _))) {
+        let text = format!(
+            "{reader} got {}, although {writer} never had it confirmed. A timeout means “unknown”: later gets may or may not see the put.",
+            scene.valued(put.started.request)
+        );
+        return Insight::new("A failed put can still be read", text);
+    }
     let [read, written] =
         [get, put].map(|it| counted(scene.run.get().trace(), view, it.started.request));
     let hint = view.nodes.iter().find_map(|(holder, node)| Some((*holder, node.hints().next()?.0)));
     let hint = hint.map(|(holder, owner)| {
-        ("Hint", format!("{} stands in for slow {}.", view.name(holder), view.name(owner)))
+        ("Hint", format!("{} keeps one for slow {}.", view.name(holder), view.name(owner)))
     });
     let shared = read.iter().find(|it| written.contains(it));
     match shared.filter(|_| r + w > n && hold::held(view).next().is_some()) {
@@ -86,7 +102,12 @@ fn fresh(scene: &Scene<'_>, get: &RequestView, put: &RequestView) -> Insight {
                 ),
             )
         },
-        None if reader != writer => Insight::new(
+        None if reader != writer && scene.has_contexts() => Insight::new(
+"Two clients share one basket",
+format!("{writer} wrote {}, and {reader} has read it. Each got back a context, a record of the versions that it has seen.", scene.valued(put.started.request)),
+).term("Put(key, context, value)", "a put sends the context back unread, and replaces only those versions.")
+.term("Blind write", "a put without a context. It replaces nothing."),
+None if reader != writer => Insight::new(
             "Two clients share one basket",
             format!(
                 "{writer} wrote {version}, and {reader} has read it. Either may change it next."
@@ -101,7 +122,7 @@ fn fresh(scene: &Scene<'_>, get: &RequestView, put: &RequestView) -> Insight {
 
 fn concurrent(scene: &Scene<'_>, puts: &[RequestId]) -> Insight {
     let text = format!(
-        "One version replaces another only if its clock is at least as high in every entry. {} are each ahead somewhere, so they conflict, and Dynamo keeps them as siblings.",
+        "One version replaces another only if its vector clock is at least as high in every entry. {} are each ahead somewhere, so they conflict, and Dynamo keeps them as siblings.",
         scene.versions(puts),
     );
     let (latest, run) = (merged(scene.view, scene.key), scene.run.get());
@@ -114,17 +135,19 @@ fn concurrent(scene: &Scene<'_>, puts: &[RequestId]) -> Insight {
         ))
     });
     let meaning = format!(
-        "how many writes a version has seen from each node; 0 if missing. {}",
+        "how many writes a version has seen from each coordinator; 0 if missing. The coordinator takes it from the put’s context, and raises its own entry. {}",
         { clocks }.join(" ")
     );
-    Insight::new("Neither version is the newer one", text).term("Vector clock", meaning)
+    Insight::new("Neither version is the newer one", text)
+        .term("Vector clock", meaning)
+        .term("Read repair", "a get also updates a replica whose reply lacked a version.")
 }
 
 pub(super) fn repair(scene: &Scene<'_>, step: &Step) -> Option<Insight> {
     Some(match step.subject {
         Subject::ReadRepair => Insight::new(
             format!("A get repaired {}", scene.names(&step.nodes)),
-            "The node that handles a get compares all replies, and sends the latest version to any replica that lacks it. This read repair reaches only keys that somebody reads.",
+            "The coordinator of a get compares all replies, and sends the latest version to any replica that lacks it. This read repair reaches only keys that somebody reads.",
         ),
         Subject::TreesDiffer | Subject::AntiEntropy => Insight::new(
             "Replicas find differences by themselves",

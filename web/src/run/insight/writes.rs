@@ -1,6 +1,6 @@
 //! What a put, a merge and a handoff have done.
 
-use dynamo_core::{Endpoint, NodeId, RequestId, Strictness};
+use dynamo_core::{Endpoint, NodeId, Refusal, RequestId, Strictness};
 use dynamo_scene::replicas::merged;
 use dynamo_scene::stage::counted;
 use dynamo_scene::steps::Step;
@@ -47,18 +47,22 @@ fn latency(request: &RequestView) -> Option<String> {
 
 pub(super) fn put(scene: &Scene<'_>, put: &RequestView) -> Option<Insight> {
     let (id, w) = (put.started.request, put.started.needed);
+    let mut holders = scene.view.primaries(scene.key);
+    holders.retain(|it| scene.has(*it, id));
     match put.ended.as_ref()?.1 {
         Ended::Stored if parents(scene, id).len() > 1 => Some(merge(scene, id)),
         Ended::Stored => held(scene, put)
             .or_else(|| one_sided(scene, put))
             .or_else(|| hinted(scene, put))
             .or_else(|| replicated(scene, put)),
-        Ended::Failed(_) if put.started.strictness == Strictness::Strict => Some(Insight::new(
+        Ended::Failed(Refusal::TooFewReachable { .. }) if put.started.strictness == Strictness::Strict => Some(Insight::new(
             "A strict quorum refuses the put",
-            format!(
-                "It counts only the key’s own replicas, and fewer than W = {w} of them respond. The shop would have lost this sale."
-            ),
-        )),
+            "It counts only primaries, the key’s own replicas, and the coordinator already suspects too many of them. So it asks nobody and stores nothing.").term("Suspect", "to assume that a node is down, because it missed a reply.").term("Timeout", "a put that does ask may wait in vain. What it has stored by then is not rolled back.")),
+Ended::Unknown(_) if !holders.is_empty() => Some(Insight::new(
+"The put timed out, and is not rolled back",
+format!("{}’s {}put was tried, but it waited in vain for W = {w} confirmations. Yet {} already stored {}, and nothing undoes that.", id.client,
+ if put.started.strictness == Strictness::Strict { "strict " } else { "" }, scene.names(&holders), scene.valued(id)),
+)),
         _ => Some(Insight::new(
             format!("{} has no confirmation", id.client),
             format!("No response told it that W = {w} nodes have the write."),
@@ -127,22 +131,30 @@ fn one_sided(scene: &Scene<'_>, put: &RequestView) -> Option<Insight> {
         (None, Some(item)) => format!("added {item}"),
         (None, None) => "wrote".into(),
     };
-    let (standing, w) = (fallbacks(scene, put), put.started.needed);
-    let reason = match standing.len() {
-        0 if hinted(scene, put).is_some() => {
-            format!("That side has enough replicas for W = {w}, and a fallback keeps a hint.")
+    let (version, context) = (scene.valued(id), scene.versions(parents(scene, id)));
+    let unseen: Vec<RequestId> =
+        scene.run.audit().concurrent(id).iter().map(|it| it.with).collect();
+    let effect = match (&*context, &unseen[..]) {
+        _ if !scene.has_contexts() => format!("It wrote {version}"),
+        ("", _) => format!("Its put carried no context, so {version} replaces nothing"),
+        (_, []) => {
+            format!("Its put carried the context {context}, so {version} replaces {context}")
         }
-        0 => format!("That side has enough replicas for W = {w}."),
         _ => format!(
-            "That side has too few replicas for W = {w}, so {} stood in.",
-            scene.names(&standing)
+            "Its context was {context}, so {version} replaces {context} but not {}, which {} has never seen",
+            scene.versions(&unseen),
+            id.client
         ),
     };
+    let help = match &fallbacks(scene, put)[..] {
+        [] => String::new(),
+        all => {
+            format!(" thanks to {} {}", form(all, "fallback", "fallbacks"), scene.names(all))
+        }
+    };
     let (nodes, verb) = (scene.names(&unaware), form(&unaware, "knows", "know"));
-    let text = format!(
-        "{reason} {} is confirmed, although {nodes} {verb} nothing of it.",
-        scene.versions(&[id])
-    );
+    let text =
+        format!("{effect}. The put is confirmed{help}, although {nodes} {verb} nothing of it.");
     Some(Insight::new(format!("{} {change} on its side", id.client), text))
 }
 
@@ -156,13 +168,19 @@ fn hinted(scene: &Scene<'_>, put: &RequestView) -> Option<Insight> {
         }
     }
     holders.first()?;
+    // There may be fewer fallbacks than replicas that are down.
+    let mut absent = scene.view.primaries(scene.key);
+    absent.retain(|it| owners.contains(it) || scene.down().contains(it) && !scene.has(*it, id));
     let (nodes, verb) = (scene.names(&holders), form(&holders, "stands", "stand"));
     let text = format!(
-        "Further along the ring, {nodes} {verb} in as {}. In this sloppy quorum, a fallback counts toward W like a replica.",
+        "Further along the preference list, {nodes} {verb} in as {}. In this sloppy quorum, a fallback counts toward W like a replica.",
         form(&holders, "a fallback", "fallbacks"),
     );
-    let insight = Insight::new(format!("The put succeeded without {}", scene.names(&owners)), text);
-    Some(insight.term("Hint", "a write that a fallback keeps for a replica, to deliver it later."))
+    let insight = Insight::new(format!("The put succeeded without {}", scene.names(&absent)), text);
+    Some(insight.term(
+        "Hint",
+        "a write that a fallback keeps apart from its own data, to deliver it later.",
+    ))
 }
 
 fn merge(scene: &Scene<'_>, put: RequestId) -> Insight {
@@ -174,7 +192,7 @@ fn merge(scene: &Scene<'_>, put: RequestId) -> Insight {
         Some((item, client)) => Insight::new(
             format!("The {item} is back, although {client} removed it"),
             "A union cannot tell an item that one client removed from one that the other added. Amazon accepted that, because a union never loses an addition.",
-        ),
+).term("Context", format!("the merge carried {}, so {} replaces them.", scene.versions(siblings), scene.valued(put))),
         None => Insight::new(
             "The conflict is resolved",
             format!(
@@ -185,6 +203,30 @@ fn merge(scene: &Scene<'_>, put: RequestId) -> Insight {
             ),
         ),
     }
+}
+
+/// A confirmed write that last write wins has removed from every disk, in favour of the latest put.
+pub(super) fn discarded(scene: &Scene<'_>) -> Option<Insight> {
+    let (view, audit) = (scene.view, scene.run.audit());
+    let discard = audit.discards(scene.run.events_at(view.moment)).last()?;
+    let (lost, kept) = (discard.write, discard.winner);
+    let is_current =
+        view.minted.get(scene.key)?.last() == Some(&kept) && super::faults::state(scene).is_none();
+    if !is_current || view.nodes.keys().any(|it| scene.has(*it, lost)) {
+        return None;
+    }
+    let item = items(scene, lost).into_iter().rfind(|it| !items(scene, kept).contains(it));
+    let heading = format!("With timestamps, {}’s {} is lost", lost.client, item.unwrap_or("write"));
+    let text = format!(
+        "{} is later, so it overwrote the confirmed {}, and nobody is told. Even with exact times, a timestamp cannot say that {} had never seen it.",
+        scene.valued(kept),
+        scene.valued(lost),
+        kept.client
+    );
+    Some(Insight::new(heading, text).term(
+        "Last write wins",
+        "replicas ignore the context, and keep only the version with the latest timestamp.",
+    ))
 }
 
 pub(super) fn handoff(scene: &Scene<'_>, step: &Step) -> Option<Insight> {
@@ -202,7 +244,7 @@ pub(super) fn handoff(scene: &Scene<'_>, step: &Step) -> Option<Insight> {
         ),
         _ => Insight::new(
             "The two writes have met",
-            format!("Fallbacks delivered them as hints. Neither overwrites the other: {} now {} both.", scene.names(&owners), form(&owners, "keeps", "keep")),
+            format!("Fallbacks delivered them as hints. Neither put had the other in its context, so {} now {} both.", scene.names(&owners), form(&owners, "keeps", "keep")),
         ),
     })
     .filter(|_| latest.len() <= 2)

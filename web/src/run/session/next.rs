@@ -62,6 +62,8 @@ impl Session {
             Step::Do(stages) => return self.submit_all(stages),
             Step::Race => return self.race(1, false),
             Step::Repeat => return self.repeat_race(),
+            Step::TimeOut => return self.time_out(),
+            Step::Timestamps => return self.replay_with_timestamps(),
             Step::Merge(read) if self.is_merging(read) => return self.merge(Merge::Put),
             Step::Merge(read) => return self.merge(Merge::Open(read)),
             Step::Preset(preset) => return self.submit_preset(preset),
@@ -96,6 +98,7 @@ fn look_for(suggestion: &Suggestion, before: Look) -> Look {
         // Read repair is about the order of messages, which the ring does not show.
         Some(Mechanism::ReadRepair) => same.with(Tab::Messages).enlarged(),
         Some(Mechanism::Siblings) => same.with(Tab::Versions),
+        _ if suggestion.step == Step::Timestamps => Look::of(mode),
         _ if same.view == Some(Tab::Messages) || suggestion.step.ends_chapter() => Look::of(mode),
         _ => same,
     }

@@ -1,12 +1,15 @@
-//! Stages the race of the chapter on N, R and W: a put whose write to the last replica is held.
+//! Stages the steps of the tour that need a trial or a new run: a race with a held write, a put that
+//! times out, and the conflict under last write wins.
 
-use dynamo_core::{ClientId, Value};
+use dynamo_core::{ClientId, Strictness, Value, Versioning};
 use dynamo_sim::script::{Setting, Trigger};
-use dynamo_sim::{Command, EventId};
+use dynamo_sim::{Command, EventId, Saved, Tree};
 
 use super::Session;
+use crate::run::activity::Activity;
 use crate::run::chapter::Chapter;
 use crate::run::stops::Stop;
+use crate::run::suggestion::Step;
 use crate::run::{hold, merge, proposal};
 
 impl Session {
@@ -46,6 +49,60 @@ impl Session {
         let history = self.history.clone();
         self.race(2, true)?;
         self.history = history;
+        Ok(())
+    }
+
+    /// Begins the chapter again, so that the coordinator suspects nobody and tries the put.
+    pub(super) fn time_out(&mut self) -> Result<(), String> {
+        self.enter(Chapter::Quorums);
+        self.skip_to_result();
+        let Some(key) = self.preset_key() else { return Ok(()) };
+        let (view, client, history) = (self.view(), ClientId(1), self.history.clone());
+        let replicas = view.primaries(&key);
+        // With the value of the race, it would be taken for that confirmed put.
+        let mut put = merge::put(client, &key, Value::new("milk, eggs").ok());
+        if let Command::Operation(it) = &mut put {
+            (it.via, it.needed, it.strictness) = (
+                replicas.first().copied(),
+                Some(view.settings.quorum.n()),
+                Some(Strictness::Strict),
+            );
+        }
+        self.submit_all(vec![
+            replicas.last().copied().map(Command::Crash).into_iter().chain([put]).collect(),
+        ])?;
+        self.history = history;
+        Ok(())
+    }
+
+    /// Gives the chapter's commands up to its merge to a cluster with last write wins, and plays from
+    /// the end of the partition. Detours are left out, because they may have no conflict.
+    pub(super) fn replay_with_timestamps(&mut self) -> Result<(), String> {
+        let mut trial = self.clone();
+        trial.enter(Chapter::Conflicts);
+        let (mut start, mut last) = (trial.playhead(), Vec::new());
+        while let Some(Step::Do(stages)) = trial.suggestion().map(|it| it.step) {
+            trial.skip_to_result();
+            if stages == [[Command::Heal]] {
+                start = trial.playhead();
+            }
+            last.clone_from(&stages);
+            trial.submit_all(stages)?;
+        }
+        trial.skip_to_result();
+        // The last get also repairs a replica. Its repetition shows only what is left.
+        trial.submit_all(last)?;
+        trial.skip_to_result();
+        let mut script = trial.document.run.get().script().clone();
+        script.setup.config.versions = Versioning::Newest;
+        self.open(
+            Saved { tree: Tree::begin(script.clone()), ..script.into() },
+            Activity::Chapter(Chapter::Conflicts, None),
+        );
+        self.simulate_to(trial.playhead().time);
+        self.pause_at(start);
+        self.player.play_to(Stop::at(trial.playhead()));
+        self.present();
         Ok(())
     }
 

@@ -1,6 +1,7 @@
-//! The steps of the chapter on conflicts. One client removes an item while the other adds one.
+//! The steps of the chapter on conflicts. One client adds an item, and then the other removes one.
+//! In this order, a union brings back the second item and last write wins loses the first.
 
-use dynamo_core::{ClientId, Strictness};
+use dynamo_core::{ClientId, Strictness, Versioning};
 use dynamo_sim::Command;
 use dynamo_sim::script::{OperationKind, Setting};
 
@@ -26,7 +27,9 @@ pub(super) fn opening(facts: &Facts) -> Option<Suggestion> {
 /// Both clients have the same version, and the network splits between them.
 pub(super) fn split(facts: &Facts) -> Option<Suggestion> {
     if facts.has_seen_conflict() {
-        return None;
+        let question = "Why not simply keep the later write?";
+        let step = Suggestion::with("replay with timestamps", question, Step::Timestamps);
+        return (facts.view.settings.config.versions != Versioning::Newest).then_some(step);
     }
     let cut = partition::cut(facts.view, facts.key).ok()?;
     if !facts.could_serve_both(&cut) {
@@ -58,7 +61,11 @@ pub(super) fn while_partitioned(facts: &Facts) -> Option<Suggestion> {
         (Some(one), Some(other)) if one.event < other.event => (one, other),
         (Some(one), Some(other)) => (other, one),
         _ => {
-            let step = edit(facts, CLIENTS[usize::from(one.is_some())]);
+            let step = edit(
+                facts,
+                CLIENTS[usize::from(one.is_some())],
+                one.and_then(|it| proposal::written(facts.view, it.started.request)),
+            );
             return (facts.failures(since) < 2).then_some(step);
         }
     };
@@ -69,8 +76,8 @@ pub(super) fn while_partitioned(facts: &Facts) -> Option<Suggestion> {
         .then(|| get(facts, reader, question).showing(Mechanism::StaleRead))
 }
 
-/// c1 removes the last item of the basket, and c2 adds one.
-fn edit(facts: &Facts, client: ClientId) -> Suggestion {
+/// Adds an item, or removes one if the `other` side has written a longer basket.
+fn edit(facts: &Facts, client: ClientId, other: Option<&str>) -> Suggestion {
     let question = match client {
         C1 => "Can c1 still change the basket?",
         _ => "Can c2 change it too, on the other side?",
@@ -82,7 +89,7 @@ fn edit(facts: &Facts, client: ClientId) -> Suggestion {
     let longer = proposal::value(facts.view, facts.key, client);
     let own = longer.rsplit_once(", ").filter(|_| proposal::is_shopping_list(&longer));
     match (own, own.and_then(|(list, _)| list.rsplit_once(", "))) {
-        (_, Some((rest, item))) if client == C1 => {
+        (Some((list, _)), Some((rest, item))) if other.is_some_and(|it| it.len() > list.len()) => {
             let command = write(facts, client, Some(rest.into()));
             step = Suggestion::new(format!("remove {item} as {client}"), question, command);
         }

@@ -236,6 +236,14 @@ impl<'a> Facts<'a> {
         own.filter(|it| is_stored(it)).max_by_key(|it| it.event)
     }
 
+    /// The start of a put that needed every replica and has timed out.
+    pub fn timed_out_put(&self) -> Option<EventId> {
+        let mut all = self
+            .requests(EventId(0))
+            .filter(|it| usize::from(it.started.needed) == self.primaries.len());
+        all.find(|it| matches!(it.ended, Some((_, Ended::Unknown(_), _)))).map(|it| it.event)
+    }
+
     /// Whether a get has begun since an event.
     pub fn has_read_since(&self, since: EventId) -> bool {
         self.requests(since).any(|it| matches!(it.started.access, Access::Get { .. }))

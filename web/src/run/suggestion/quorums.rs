@@ -1,10 +1,12 @@
 //! The steps of the chapter on N, R and W: the same race, first with R = W = 1 and then with 2.
+//! Then a put with W = 3 times out, and is read all the same.
 
-use dynamo_sim::script::Setting;
-use dynamo_sim::{Command, hold};
+use dynamo_core::Strictness;
+use dynamo_sim::script::{OperationKind, Setting};
+use dynamo_sim::{Command, EventId, hold};
 
 use super::facts::Facts;
-use super::{Mechanism, Step, Suggestion};
+use super::{CLIENTS, Mechanism, Step, Suggestion, request};
 use crate::run::hold::overtaking_get;
 
 /// The next step, unless the chapter is over.
@@ -20,9 +22,25 @@ pub(super) fn scene(facts: &Facts) -> Option<Suggestion> {
         let question = "How much faster is a put that waits for only one?";
         return Some(Suggestion::with("put with R = 1 and W = 1", question, Step::Race));
     }
-    (r + w <= n).then(|| {
+    Some(if r + w <= n {
         let question = "What if the put and the get each wait for two of the three?";
         Suggestion::with("repeat with R = 2 and W = 2", question, Step::Repeat)
             .showing(Mechanism::Overlap)
+    } else {
+        Suggestion::with(
+            "start over with n3 down",
+            "What if a strict put needs W = 3, and gets two?",
+            Step::TimeOut,
+        )
     })
+}
+
+/// The other client looks for the put that has timed out.
+pub(super) fn after_timeout(facts: &Facts, put: EventId) -> Option<Suggestion> {
+    let mut get = request(facts, CLIENTS[1], OperationKind::Get { not_found: None }, None);
+    if let Command::Operation(it) = &mut get {
+        it.strictness = Some(Strictness::Strict);
+    }
+    (!facts.has_read_since(put))
+        .then(|| Suggestion::new("get as c2", "Can another client read a put that failed?", get))
 }
