@@ -11,7 +11,7 @@ const panel = (page) => page.getByRole("region", { name: NAME });
 const ring = (page) => page.getByRole("group", { name: /^The ring/ });
 
 async function choose(page, name, value) {
-  await page.getByRole("combobox", { name }).selectOption(value);
+  await panel(page).getByRole("combobox", { name }).selectOption(value);
   await rested(await rendered(page));
 }
 
@@ -43,8 +43,9 @@ const PHONE = { ...FREE, viewport: { width: 360, height: 740 }, hasTouch: true, 
 
 journey("on a phone the ring stays in view while a demonstration plays", PHONE, async ({ page }) => {
   await button(page, NAME).tap();
-  await button(page, "Show me: Can a put fail?").tap();
-  await button(page, "Undo: Can a put fail?").waitFor();
+  await panel(page).getByText("Sloppy quorum").tap();
+  await button(page, "Show me: Can a read go back?").tap();
+  await expect(ring(page)).toContainText("went back");
   await expect(ring(page)).toBeInViewport({ ratio: 0.95 });
   await fits(page);
 });

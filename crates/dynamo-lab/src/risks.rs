@@ -15,7 +15,7 @@ pub use crate::quorums::{Quorums, Staleness};
 pub use demonstration::{Demonstration, demonstrate};
 pub use outage::{Cause, Outage};
 
-/// One of the four questions.
+/// One of the four questions, or a part of its answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Risk {
     /// Can a read be stale?
@@ -26,11 +26,22 @@ pub enum Risk {
     FailedPut,
     /// Can two writes conflict?
     Conflict,
+    /// Where no read is stale: a get returns a failed put, and the next one does not.
+    ReadGoesBack,
+    /// Too few nodes are up for a get.
+    FailedGet,
+    /// A put fails on the small side of a partition.
+    Partition,
 }
 
 impl Risk {
-    /// All four, in the order of the panel.
-    pub const ALL: [Risk; 4] = [Risk::StaleRead, Risk::LostWrite, Risk::FailedPut, Risk::Conflict];
+    /// The four questions, each with the parts of its answer.
+    pub const QUESTIONS: [&[Risk]; 4] = [
+        &[Risk::StaleRead, Risk::ReadGoesBack],
+        &[Risk::LostWrite],
+        &[Risk::FailedPut, Risk::FailedGet, Risk::Partition],
+        &[Risk::Conflict],
+    ];
 }
 
 /// What becomes of two concurrent writes.
@@ -49,10 +60,13 @@ pub struct Answers {
     pub quorums: Quorums,
     /// Assumes that no disk is lost, and that neither the members nor the settings change.
     pub stale_read: Option<Staleness>,
-    /// The fewest lost disks that lose a confirmed write whose other copies never arrive.
+    /// The fewest lost disks that lose a confirmed write whose other copies never arrive. It is 0
+    /// if the versioning scheme can discard the write.
     pub lost_write: Option<u8>,
     /// Assumes that nodes go down before the put starts, and that no message is lost or late.
     pub failed_put: Option<Outage>,
+    /// The same for a get.
+    pub failed_get: Option<Outage>,
     /// No R or W prevents a conflict.
     pub conflict: Option<Conflict>,
 }
@@ -88,8 +102,12 @@ impl Answers {
         Some(Answers {
             quorums,
             stale_read: is_staleness_known.then_some(staleness),
-            lost_write: is_durable.then_some(quorums.disks_to_lose()),
+            lost_write: match config.versions {
+                Versioning::Dotted => is_durable.then_some(quorums.disks_to_lose()),
+                Versioning::Clocks | Versioning::Newest => Some(0),
+            },
             failed_put: Outage::of(quorums, spare, setup, settings),
+            failed_get: Outage::of_get(quorums, spare, setup, settings),
             conflict: match config.versions {
                 Versioning::Dotted => Some(Conflict::Siblings),
                 // A plain vector clock orders two writes through one coordinator.
@@ -105,6 +123,13 @@ impl Answers {
             Risk::StaleRead => self.stale_read.is_some_and(|it| it != Staleness::Never),
             Risk::LostWrite => self.lost_write.is_some(),
             Risk::FailedPut => self.failed_put.is_some(),
+            Risk::FailedGet => self.failed_get.is_some(),
+            Risk::Partition => self.failed_put.is_some(),
+            // A get that needs every node also hears from the one that has the failed put.
+            Risk::ReadGoesBack => {
+                self.stale_read == Some(Staleness::Never)
+                    && self.quorums.r < self.quorums.candidates()
+            }
             Risk::Conflict => self.conflict.is_some(),
         }
     }

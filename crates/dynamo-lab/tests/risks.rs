@@ -11,6 +11,7 @@ use dynamo_sim::{Command, Moment, Run, Script, Time};
 
 /// The cluster of free play.
 const FREE_PLAY: &str = "positions=even latency=lognormal-4ms-7ms exchange-every=never";
+const TIMEOUTS: &str = "deadline=120ms client-timeout=500ms";
 
 fn key() -> Key {
     Key::new("basket").unwrap()
@@ -22,7 +23,8 @@ fn effort() -> u64 {
 }
 
 fn script(setup: &str) -> Script {
-    let text = format!("dynamo 1\nsetup {FREE_PLAY} {setup}\n");
+    let timeouts = if setup.contains("deadline") { "" } else { TIMEOUTS };
+    let text = format!("dynamo 1\nsetup {FREE_PLAY} {timeouts} {setup}\n");
     text.parse().unwrap_or_else(|error| panic!("{text}{error}"))
 }
 
@@ -56,7 +58,7 @@ fn played(mut script: Script, commands: &[(Moment, Command)], until: Time) -> Ru
 fn check_demonstrations(script: &Script, start: Time) {
     let before = played(script.clone(), &[], start);
     let values = ["one", "two"].map(|it| Value::new(it).unwrap());
-    for risk in Risk::ALL {
+    for risk in Risk::QUESTIONS.concat() {
         let shown = demonstrate(&before, Moment::at(start), risk, &key(), &values);
         let Some(Demonstration { commands, end }) = shown else {
             let now = Answers::of(&script.setup, &before.view_at(Moment::end_of(start)));
@@ -81,6 +83,22 @@ fn check_demonstrations(script: &Script, start: Time) {
                 let needs_partition = answers.stale_read != Some(Staleness::SlowMessages);
                 assert_eq!((crashes, wipes, losses, cuts), (0, 0, 0, needs_partition.into()));
             }
+            Risk::ReadGoesBack => assert!(
+                history.has_read_that_goes_back() && !history.has_stale_read() && wipes == 0,
+                "{about}"
+            ),
+            Risk::FailedGet => {
+                assert!(history.has_failed_get(), "{about}");
+                assert_eq!(
+                    (crashes, wipes, losses, cuts),
+                    (answers.failed_get.unwrap().nodes, 0, 0, 0),
+                    "{about}"
+                );
+            }
+            Risk::Partition => {
+                assert!(history.has_failed_put(), "{about}");
+                assert_eq!((crashes, wipes, losses, cuts), (0, 0, 0, 1), "{about}");
+            }
             Risk::LostWrite => {
                 assert_eq!(Some(wipes), answers.lost_write, "{about}");
                 let later = Time(end.time.0 + 3_000_000);
@@ -95,6 +113,16 @@ fn check_demonstrations(script: &Script, start: Time) {
             Risk::Conflict => {
                 let kept = if answers.conflict == Some(Conflict::Siblings) { 2 } else { 1 };
                 assert_eq!(history.kept_of_concurrent_puts(), Some(kept), "{about}");
+                let stamps = view
+                    .requests
+                    .values()
+                    .filter_map(|it| Some(it.dot?.counter))
+                    .collect::<Vec<_>>()
+                    .into_iter();
+                assert!(
+                    kept == 2 || stamps.clone().max() > stamps.min().map(|it| it + 1_000),
+                    "{about}"
+                );
             }
         }
     }
@@ -116,6 +144,7 @@ fn each_demonstration_has_its_result_with_other_settings() {
         "nodes=12 n=3 r=3 w=3",
         "nodes=12 n=3 r=1 w=1",
         "nodes=8 n=7 r=1 w=1 mode=strict",
+        "deadline=60ms r=3 w=3",
         "hinted-handoff=off",
         "versions=lww",
         "versions=lww r=1 w=1",

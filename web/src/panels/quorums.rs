@@ -13,6 +13,7 @@ use yew::prelude::*;
 use crate::parts::version;
 use crate::run::index::FIRST_WORKLOAD_KEY;
 use crate::run::shown::Shown;
+pub use meeting::responders;
 use meeting::{Meeting, Side};
 
 /// A node shows this many of its siblings.
@@ -34,10 +35,7 @@ pub fn drawing(shown: &Shown, has_verdict: bool) -> Html {
     let (sum, verdict) = meeting.verdict(&run, view, &key);
     let Meeting { nodes, put, get } = &meeting;
     let (_, r, w) = view.settings.quorum.into();
-    let labels = [
-        label(put, 'W', w, "a put waits for", "confirmed the put"),
-        label(get, 'R', r, "a get waits for", "replied to the get"),
-    ];
+    let labels = [label(put, 'W', w, "put", "confirmed"), label(get, 'R', r, "get", "replied to")];
 
     // Nodes are grouped by their quorums, so that each bracket is one piece.
     let (only_put, both, only_get, neither) =
@@ -97,11 +95,16 @@ pub fn drawing(shown: &Shown, has_verdict: bool) -> Html {
     }
 }
 
-fn label(side: &Side, name: char, needed: u8, waits: &str, responded: &str) -> String {
+fn label(side: &Side, name: char, needed: u8, verb: &str, responded: &str) -> String {
     match (side.request, side.nodes.len()) {
-        (None, _) => format!("Worst case: {waits} {name} = {needed}"),
-        (_, count) if count == usize::from(needed) => format!("{name} = {needed} {responded}"),
-        (_, count) => format!("{count} {responded} ({name} = {needed})"),
+        (None, _) => format!("Worst case: a {verb} waits for {name} = {needed}"),
+        (_, count) if side.has_failed => {
+            format!("The {verb} failed: {count} of {name} = {needed} responded")
+        }
+        (_, count) if count == usize::from(needed) => {
+            format!("{name} = {needed} {responded} the {verb}")
+        }
+        (_, count) => format!("{count} {responded} the {verb} ({name} = {needed})"),
     }
 }
 

@@ -1,5 +1,6 @@
 //! "What can go wrong?": four questions about the present N, R and W, each with a demonstration.
 
+mod settings;
 mod values;
 mod wording;
 
@@ -14,6 +15,7 @@ use crate::kit::hooks::find;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::platform::location::is_embedded;
+use crate::run::insight::unbroken;
 use crate::run::plan::Plan;
 use crate::run::selection::Mode;
 use crate::run::session::Action;
@@ -21,7 +23,7 @@ use crate::run::shared::SharedRun;
 use crate::run::shown::{PanelProps, Shown};
 use crate::run::store::{Dispatch, use_dispatch};
 use crate::run::tool::Tool;
-use wording::{Wording, question, wording};
+use wording::{Wording, heading, question, wording};
 
 const NOT_SHOWN: &str = "This could not be shown in the present run, so nothing was added. \
     Try again with the default timeouts and latency, or after Reset.";
@@ -43,13 +45,15 @@ pub fn Risks(PanelProps { shown }: &PanelProps) -> Html {
     let Some(answers) = answers else {
         return html! {
             <div class="risks">
+                { settings::controls(&dispatch, shown) }
                 <p>{ "These answers cover sloppy and strict quorums without zones. This cluster is not covered." }</p>
                 <p>{ link(Tool::Laboratory, "Compare settings in the laboratory") }</p>
                 <p>{ link(Tool::Search, Tool::Search.name()) }</p>
             </div>
         };
     };
-    let card = |risk: Risk| {
+    let part = |risk: Risk| {
+        let Wording { tone, answer, assumption } = wording(risk, &answers, &shown.view)?;
         let is_shown = undoable == Some(risk);
         let name = if is_shown { "Undo" } else { "Show me" };
         let (dispatch, shown_now, last) = (dispatch.clone(), shown.clone(), last.clone());
@@ -57,15 +61,24 @@ pub fn Risks(PanelProps { shown }: &PanelProps) -> Html {
             true => dispatch.dispatch(Action::Undo),
             false => show(&dispatch, &shown_now, risk, &last),
         });
+        Some(html! {
+            <>
+                <p class={classes!("risk-answer", tone)}>{ unbroken(&answer) }</p>
+                if answers.is_possible(risk) {
+                    <button type="button" class="button" aria-label={format!("{name}: {}", question(risk))} {onclick}>{ name }</button>
+                }
+                if !assumption.is_empty() { <p class="risk-assumption">{ unbroken(assumption) }</p> }
+            </>
+        })
+    };
+    let card = |risks: &[Risk]| {
+        let parts: Vec<Html> = risks.iter().copied().filter_map(part).collect();
+        let is_shown = undoable.is_some_and(|it| risks.contains(&it));
         html! {
             <li class={classes!("risk", is_shown.then_some("is-shown"))}>
-                { tag::heading(question(risk)) }
-                if let Some(Wording { tone, answer, assumption }) = wording(risk, &answers, &shown.view) {
-                    <p class={classes!("risk-answer", tone)}>{ answer }</p>
-                    if answers.is_possible(risk) {
-                        <button type="button" class="button" aria-label={format!("{name}: {}", question(risk))} {onclick}>{ name }</button>
-                    }
-                    <p class="risk-assumption">{ assumption }</p>
+                { tag::heading(heading(risks[0])) }
+                if !parts.is_empty() {
+                    { for parts }
                 } else {
                     <p class="risk-assumption">{ "Not covered with these settings. " }{ link(Tool::Laboratory, "Measure it in the laboratory") }</p>
                 }
@@ -74,8 +87,9 @@ pub fn Risks(PanelProps { shown }: &PanelProps) -> Html {
     };
     html! {
         <div class="risks">
+            { settings::controls(&dispatch, shown) }
             { quorums::drawing(shown, true) }
-            <ul class="plain">{ for Risk::ALL.map(card) }</ul>
+            <ul class="plain">{ for Risk::QUESTIONS.map(card) }</ul>
             <p class="hint">{ "With other faults: " }{ link(Tool::Search, Tool::Search.name()) }</p>
         </div>
     }

@@ -2,6 +2,9 @@
 //!
 //! c1 writes, through the key's first replica. c2 is the client that reads or writes against it.
 
+mod failures;
+
+use alloc::format;
 use alloc::vec::Vec;
 
 use dynamo_core::{ClientId, Duration, Endpoint, Key, MessageKind, NodeId, RequestId, Value};
@@ -13,7 +16,7 @@ use dynamo_sim::{Command, Moment, Run, View};
 
 use super::mending::mend;
 use super::rehearsal::{Intercept, Rehearsal};
-use super::{Answers, Cause, Conflict, Outage, Quorums, Risk, Staleness};
+use super::{Answers, Conflict, Quorums, Risk, Staleness};
 
 const WRITER: ClientId = ClientId(1);
 const OTHER: ClientId = ClientId(2);
@@ -56,6 +59,10 @@ pub fn demonstrate(
         let mut scene = Scene { rehearsal, key, values, replicas, others, quorums };
         let shown = match risk {
             Risk::StaleRead => scene.stale_read(answers.stale_read?, attempt % 2 == 1),
+            Risk::ReadGoesBack => scene.read_goes_back(),
+            Risk::FailedGet => scene.failed_get(answers.failed_get?),
+            Risk::Partition => scene.small_side(),
+            Risk::LostWrite if answers.lost_write == Some(0) => scene.overwritten(answers.conflict),
             Risk::LostWrite => scene.lost_write(answers.lost_write?),
             Risk::FailedPut => scene.failed_put(answers.failed_put?),
             Risk::Conflict => scene.conflict(answers.conflict?),
@@ -80,8 +87,8 @@ struct Scene<'a> {
 }
 
 impl Scene<'_> {
-    fn stale_read(&mut self, staleness: Staleness, holds_reads: bool) -> Option<bool> {
-        // An old value says more than "not found".
+    /// Stores an old value, which says more than "not found". Returns the index of an unused one.
+    fn prepare(&mut self) -> Option<usize> {
         let is_new = merged(self.rehearsal.view(), self.key).is_empty();
         if is_new {
             let first = self.put(WRITER, 0, self.replicas[0]);
@@ -89,7 +96,11 @@ impl Scene<'_> {
             self.rehearsal.wait(PAUSE);
         }
         self.catch_up(&[WRITER])?;
-        let value = usize::from(is_new);
+        Some(is_new.into())
+    }
+
+    fn stale_read(&mut self, staleness: Staleness, holds_reads: bool) -> Option<bool> {
+        let value = self.prepare()?;
         let (put, ended) = match staleness {
             Staleness::SlowMessages => self.outrun_write(value, holds_reads)?,
             Staleness::Fallbacks => self.split_quorums(value)?,
@@ -178,29 +189,41 @@ impl Scene<'_> {
         Some(!is_on_its_way && merged(view, self.key).dot_of(put).is_none())
     }
 
-    /// Crashes the nodes that a put tries, in its order.
-    fn failed_put(&mut self, Outage { nodes, cause }: Outage) -> Option<bool> {
-        self.catch_up(&[WRITER])?;
-        let Quorums { w, fallbacks, .. } = self.quorums;
-        let replicas = match cause {
-            Cause::TooFewNodes | Cause::Deadline => &self.replicas[usize::from(w) - 1..],
-            Cause::Forwarding if fallbacks > 0 => &self.replicas[..1],
-            Cause::Forwarding => self.replicas,
-        };
-        for node in replicas.iter().chain(self.others).take(nodes.into()) {
-            self.rehearsal.give(Command::Crash(*node));
-        }
+    /// Loses a confirmed put to a clock that is behind, or to the plain vector clock of a later put
+    /// through the same coordinator.
+    fn overwritten(&mut self, conflict: Option<Conflict>) -> Option<bool> {
+        self.catch_up(&[WRITER, OTHER])?;
+        let node = self.replicas[0];
+        // The clock must not be set to before the start of the run.
+        self.rehearsal.wait(Duration::millis(500));
+        let first = self.put(WRITER, 0, node);
+        self.confirm(first, UNDISTURBED)?;
         self.rehearsal.wait(PAUSE);
-        let outsider = self.others.last().filter(|_| w == 1 || cause == Cause::Forwarding);
-        let put = self.put(WRITER, 0, *outsider.unwrap_or(&self.replicas[0]));
-        Some(self.rehearsal.result(put, UNDISTURBED)? != Ended::Stored)
+        let has_timestamps = conflict == Some(Conflict::OneDiscarded);
+        if has_timestamps {
+            self.rehearsal.give(format!("clock {node} -500ms").parse().ok()?);
+            self.rehearsal.wait(AT_ONCE);
+        }
+        let second = self.put(OTHER, 1, node);
+        self.confirm(second, UNDISTURBED)?;
+        self.rehearsal.wait(PAUSE);
+        let lost = if has_timestamps { second } else { first };
+        Some(merged(self.rehearsal.view(), self.key).dot_of(lost).is_none())
     }
 
     /// Two clients that have read the same version put at the same time.
     fn conflict(&mut self, conflict: Conflict) -> Option<bool> {
         self.catch_up(&[WRITER, OTHER])?;
         let (first, last) = (self.replicas[0], *self.replicas.last()?);
-        let puts = [self.put(WRITER, 0, first), self.put(OTHER, 1, last)];
+        let earlier = self.put(WRITER, 0, first);
+        if conflict == Conflict::OneDiscarded {
+            // The page shows timestamps in milliseconds, and the later one has to look later.
+            self.rehearsal.until(UNDISTURBED, &|view| {
+                view.requests.get(&earlier).is_some_and(|it| it.dot.is_some())
+            })?;
+            self.rehearsal.wait(AT_ONCE);
+        }
+        let puts = [earlier, self.put(OTHER, 1, last)];
         for put in puts {
             self.confirm(put, UNDISTURBED)?;
         }

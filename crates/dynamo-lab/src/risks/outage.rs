@@ -1,9 +1,9 @@
-//! How many nodes must be down for a put to fail.
+//! How many nodes must be down for a put or a get to fail.
 //!
 //! Quorum arithmetic alone promises too much. Failures appear only as timeouts, so a put tries nodes
 //! one after another, and can run out of time although enough of them are up.
 
-use dynamo_core::{CoordinatorChoice, Detector};
+use dynamo_core::{CoordinatorChoice, Detector, NotFound};
 use dynamo_sim::script::Driven;
 use dynamo_sim::view::Settings;
 use dynamo_sim::{Latency, Seed, Setup};
@@ -78,6 +78,26 @@ impl Outage {
             }
         }
         Some(least)
+    }
+
+    /// Any member coordinates a get, so none is forwarded.
+    pub(super) fn of_get(
+        quorums: Quorums,
+        spare: u8,
+        setup: &Setup,
+        settings: &Settings,
+    ) -> Option<Outage> {
+        Outage::of(quorums, spare, setup, settings)
+            .filter(|_| settings.not_found == NotFound::Counts)?;
+        let (config, trip) = (&settings.config, slow(setup.disk_read) + 2 * slow(settings.latency));
+        let tries =
+            1 + config.deadline.as_micros().checked_sub(trip)? / config.answer_within.as_micros();
+        let (late, nodes) =
+            (u64::from(quorums.n - quorums.r + 1) * tries, quorums.nodes_to_block(quorums.r));
+        Some(match late < nodes.into() {
+            true => Outage { nodes: late as u8, cause: Cause::Deadline },
+            false => Outage { nodes, cause: Cause::TooFewNodes },
+        })
     }
 }
 

@@ -57,18 +57,26 @@ impl History {
         self.reads().count()
     }
 
-    /// The nodes whose disks have the last confirmed put.
-    pub fn disks_with_last_write(&self, view: &View) -> Option<usize> {
-        let put = self.confirmed().last()?.0.started.request;
-        let holders = view.nodes.values().filter(|node| {
-            let mut stored = node.disk.values().flat_map(|it| it.siblings());
-            stored.any(|(_, sibling)| self.covers(sibling.request, put))
-        });
-        Some(holders.count())
+    /// Whether a confirmed put is on no disk, and nor is any version whose client had seen it.
+    pub fn has_lost_write(&self, view: &View) -> bool {
+        self.confirmed().any(|(put, _)| {
+            let disks = view.nodes.values().flat_map(|node| node.disk.values());
+            !disks
+                .flat_map(|it| it.siblings())
+                .any(|(_, it)| self.covers(it.request, put.started.request))
+        })
     }
 
-    pub fn has_lost_write(&self, view: &View) -> bool {
-        self.disks_with_last_write(view) == Some(0)
+    /// Whether a get lacks a version that the get before it returned.
+    pub fn has_read_that_goes_back(&self) -> bool {
+        self.reads().zip(self.reads().skip(1)).any(|((_, before), (_, after))| {
+            before.iter().any(|put| !after.iter().any(|it| self.covers(*it, *put)))
+        })
+    }
+
+    pub fn has_failed_get(&self) -> bool {
+        let mut gets = self.0.iter().filter(|it| matches!(it.started.access, Access::Get { .. }));
+        gets.any(|it| matches!(it.ended, Some((_, Ended::Failed(_), _))))
     }
 
     pub fn has_failed_put(&self) -> bool {

@@ -1,7 +1,7 @@
 //! Tries to do harm with fewer faults than an answer says it takes.
 
 use dynamo_core::{Duration, NodeId};
-use dynamo_lab::risks::{Answers, Staleness};
+use dynamo_lab::risks::{Answers, Outage, Risk, Staleness};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Command, Moment, Run, Script, Seed, Time};
 
@@ -23,23 +23,46 @@ fn choices(nodes: u16, count: u8) -> impl Iterator<Item = Vec<u16>> {
     sets.map(move |set| (1..=nodes).filter(|node| set >> (node - 1) & 1 == 1).collect())
 }
 
-/// A run in which a put fails with one node fewer down, whichever node its client asks.
-fn failed_put(script: &Script, answers: &Answers) -> Option<Run> {
+/// A run in which a request fails with one node fewer down, whichever node its client asks. With
+/// `is_cut`, those nodes are beyond a partition instead.
+fn failure(script: &Script, request: &str, outage: Outage, is_cut: bool) -> Option<Run> {
     let nodes = script.setup.nodes;
-    for down in choices(nodes, answers.failed_put?.nodes - 1) {
-        let mut crashed = Run::begin(script.clone());
+    for down in choices(nodes, outage.nodes - 1) {
+        let up: Vec<u16> = (1..=nodes).filter(|it| !down.contains(it)).collect();
+        let side: String = up.iter().map(|it| format!(" n{it}")).collect();
+        let mut broken = Run::begin(script.clone());
         for node in &down {
-            act(&mut crashed, &format!("crash n{node}"));
+            act(
+                &mut broken,
+                &if is_cut {
+                    format!("cut n{node} from c1{side}")
+                } else {
+                    format!("crash n{node}")
+                },
+            );
         }
-        for via in (1..=nodes).filter(|it| !down.contains(it)) {
-            let mut run = crashed.clone();
-            act(&mut run, &format!("c1 put basket milk via n{via}"));
-            if history(&run).has_failed_put() {
+        for via in up {
+            let mut run = broken.clone();
+            if let Some(Ended::Failed(_) | Ended::Unknown(_)) =
+                act(&mut run, &format!("c1 {request} via n{via}"))
+            {
                 return Some(run);
             }
         }
     }
     None
+}
+
+fn failed_put(script: &Script, answers: &Answers) -> Option<Run> {
+    [false, true]
+        .into_iter()
+        .find_map(|is_cut| failure(script, "put basket milk", answers.failed_put?, is_cut))
+}
+
+fn failed_get(script: &Script, answers: &Answers) -> Option<Run> {
+    [false, true]
+        .into_iter()
+        .find_map(|is_cut| failure(script, "get basket", answers.failed_get?, is_cut))
 }
 
 /// A run in which a confirmed put is on fewer disks than it should take to lose it. Every choice of
@@ -137,7 +160,8 @@ fn stale_read(script: &Script, answers: &Answers, seeds: u64) -> (Option<Run>, u
         let run = storm(script, seed, has_partitions);
         let history = history(&run);
         reads += history.successful_reads();
-        if history.has_stale_read() {
+        let is_monotonic = has_partitions && !answers.is_possible(Risk::ReadGoesBack);
+        if history.has_stale_read() || is_monotonic && history.has_read_that_goes_back() {
             return (Some(run), reads);
         }
     }
@@ -153,11 +177,13 @@ fn assert_none(refutation: Option<Run>, answers: &Answers) {
 #[test]
 fn one_fault_fewer_than_an_answer_needs_does_no_harm() {
     let sizes: &[u8] = if effort() > 1 { &[1, 2, 3, 4, 5, 6, 7, 8, 9] } else { &[5] };
-    // R has no part in a put.
-    for setup in sizes.iter().flat_map(|it| settings(*it)).filter(|it| it.contains("r=1")) {
+    // R has no part in a put, nor W in a get.
+    let is_even = |setup: &String| (1..=5).any(|it| setup.contains(&format!("r={it} w={it}")));
+    for setup in sizes.iter().flat_map(|it| settings(*it)).filter(is_even) {
         let script = script(&setup);
         let answers = answers(&script).unwrap();
         assert_none(failed_put(&script, &answers), &answers);
+        assert_none(failed_get(&script, &answers), &answers);
         assert_none(lost_write(&script, &answers), &answers);
     }
 }
@@ -194,5 +220,7 @@ fn planted_wrong_answers_are_refuted() {
     for setup in ["mode=strict", "mode=sloppy", "n=1 r=1 w=1"] {
         let (script, wrong) = planted(setup, |it| it.failed_put.as_mut().unwrap().nodes += 1);
         assert!(failed_put(&script, &wrong).is_some(), "{setup}");
+        let (script, wrong) = planted(setup, |it| it.failed_get.as_mut().unwrap().nodes += 1);
+        assert!(failed_get(&script, &wrong).is_some(), "{setup}");
     }
 }

@@ -1,16 +1,18 @@
 //! Which nodes a put and a get of one key waited for, or would wait for in the worst case.
 
 use dynamo_core::{
-    Change, Endpoint, Fact, Key, MessageKind, NodeId, Operation, Replica, RequestId, Role, Subject,
+    Change, Endpoint, Fact, Key, MessageKind, NodeId, Operation, Replica, RequestId, Role,
+    Strictness, Subject,
 };
 use dynamo_lab::risks::{Answers, Staleness};
+use dynamo_scene::replicas::{latest_request, rows};
 use dynamo_sim::script::{Setting, Trigger};
-use dynamo_sim::trace::Ended;
+use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{Command, Run, Time, Trace, TraceEvent, View};
 use itertools::Itertools;
 
-/// A search for the latest confirmed put ends after this many that were not.
+/// A search for the latest put ends after this many that are unfinished.
 const MOST_SEARCHED: usize = 20;
 
 /// The nodes that one request waits for.
@@ -20,6 +22,8 @@ pub struct Side {
     pub request: Option<RequestId>,
     /// Those whose responses had arrived when the quorum was met.
     pub nodes: Vec<NodeId>,
+    /// Whether its client got no result.
+    pub has_failed: bool,
 }
 
 /// A write quorum and a later read quorum.
@@ -32,26 +36,29 @@ pub struct Meeting {
 }
 
 impl Meeting {
-    /// The latest confirmed put and the latest get after it, as far as they used the present settings.
+    /// The latest put and the latest get after it, failed or not, unless the settings have changed.
     pub fn of(run: &Run, view: &View, key: &Key) -> Self {
         let (n, r, w) = view.settings.quorum.into();
         let replicas = view.ring.preference(key, n).primaries().to_vec();
         let changed = last_change(run, view.moment.time);
         let is_current = |request: &RequestView, needed: u8| {
-            request.at >= changed
-                && request.started.needed == needed
+            request.started.needed == needed
                 && request.replicas.iter().all(|it| replicas.contains(&it.place()))
         };
         let request = |id: &RequestId| view.requests.get(id).map(|it| &**it);
+        let is_get = |it: &&RequestView| matches!(it.started.access, Access::Get { .. });
+        // A failed request leaves neither a version nor a result by which to find it.
+        let failed = latest_request(view, key).filter(|it| has_failed(it));
         let puts = view.minted.get(key).into_iter().flat_map(|it| it.iter().rev());
-        let mut puts = puts.take(MOST_SEARCHED).filter_map(request);
-        let put = puts.find(|it| matches!(it.ended, Some((_, Ended::Stored, _))));
-        let put = put.filter(|it| is_current(it, w));
-        // A get that began before the confirmation says nothing about this put.
-        let confirmed = put.and_then(|it| it.ended.as_ref()).map(|it| it.2);
+        let stored = puts.take(MOST_SEARCHED).filter_map(request).find(|it| it.ended.is_some());
+        let put = failed.filter(|it| !is_get(it)).or(stored).filter(|it| is_current(it, w));
+        // A get that began before the response says nothing about this put.
+        let response = put.and_then(|it| it.ended.as_ref()).map(|it| it.2);
         let gets = view.clients.values().filter_map(|it| request(it.answers.get(key)?));
-        let get = gets.max_by_key(|it| it.event).filter(|get| is_current(get, r));
-        let get = get.filter(|get| confirmed.is_some_and(|it| it < get.event));
+        let get =
+            gets.max_by_key(|it| it.event).filter(|get| response.is_some_and(|it| it < get.event));
+        let get = failed.filter(is_get).or(get).filter(|it| it.at >= changed && is_current(it, r));
+        let put = put.filter(|it| it.at >= changed || get.is_some());
 
         let mut nodes = Vec::new();
         for node in &replicas {
@@ -59,21 +66,30 @@ impl Meeting {
         }
         let mut side = |request: &RequestView| {
             let mut counted = Vec::new();
-            for replica in responders(run.trace(), request) {
+            let mut all = responders(run.trace(), request);
+            all.retain(|it| {
+                it.hint().is_none() || request.started.strictness != Strictness::Strict
+            });
+            for replica in all {
                 counted.push(replica.node);
                 if nodes.iter().all(|it| it.node != replica.node) {
                     nodes.push(replica);
                 }
             }
-            Side { request: Some(request.started.request), nodes: counted }
+            Side {
+                request: Some(request.started.request),
+                nodes: counted,
+                has_failed: has_failed(request),
+            }
         };
         let first = || replicas.iter().copied().take(w.into()).collect();
-        let put = put.map_or_else(|| Side { request: None, nodes: first() }, &mut side);
+        let put = put
+            .map_or_else(|| Side { request: None, nodes: first(), has_failed: false }, &mut side);
         let get = get.map(side).unwrap_or_else(|| {
             let (shared, others): (Vec<NodeId>, _) =
                 replicas.iter().rev().partition(|it| put.has(**it));
             let nodes = others.into_iter().chain(shared).take(r.into()).collect();
-            Side { request: None, nodes }
+            Side { request: None, nodes, has_failed: false }
         });
         Meeting { nodes, put, get }
     }
@@ -89,13 +105,20 @@ impl Meeting {
         let answers = Answers::of(&run.script().setup, view);
         let is_certain = answers.is_some_and(|it| it.quorums.staleness() == Staleness::Never);
         let has_happened = self.get.request.is_some();
+        let is_stored = rows(view, key)
+            .iter()
+            .flat_map(|row| &row.versions)
+            .any(|it| Some(it.put) == self.put.request);
         let rest = match (r + w > n, shared.is_empty()) {
-            (_, false) if self.has_missed(view, key) => {
-                format!(
-                    " and the two met in {shared}, but the write was no longer there. The others \
-                     did not have it when they replied."
-                )
-            }
+            _ if self.get.has_failed => " but the get failed, so it returned nothing.".into(),
+_ if self.put.has_failed && is_stored => " but the put was not confirmed. It is not rolled back, so a get may or may not see it.".into(),
+_ if self.put.has_failed => " but the put failed, and no disk has it.".into(),
+(_, false) if self.has_missed(view, key) => {
+    let has_others = self.get.nodes.iter().any(|it| !self.put.has(*it));
+    let others = if has_others { " The others did not have it when they replied." } else { "" };
+    let fate = if is_stored { "was no longer there" } else { "is on no disk" };
+    format!(" and the two met in {shared}, but the write {fate}.{others}")
+}
             (false, false) => {
                 format!(" so the get can miss the put. This time the two met in {shared}.")
             }
@@ -127,6 +150,10 @@ impl Side {
     }
 }
 
+fn has_failed(request: &RequestView) -> bool {
+    matches!(request.ended, Some((_, Ended::Failed(_) | Ended::Unknown(_), _)))
+}
+
 /// When N, R, W or the kind of quorum last changed.
 fn last_change(run: &Run, now: Time) -> Time {
     let changes =
@@ -142,9 +169,10 @@ fn last_change(run: &Run, now: Time) -> Time {
 }
 
 /// The nodes that had responded when a request's quorum was met. A view also counts later ones.
-fn responders(trace: &Trace, request: &RequestView) -> Vec<Replica> {
+pub fn responders(trace: &Trace, request: &RequestView) -> Vec<Replica> {
     let (id, key) = (request.started.request, &request.started.key);
     let end = request.ended.as_ref().map_or(request.event, |it| it.2);
+    let is_get = matches!(request.started.access, Access::Get { .. });
     let (mut nodes, mut is_met) = (Vec::new(), false);
     trace.show(request.event.0 as usize, end.0 as usize, |_, record| match &record.event {
         _ if is_met => {}
@@ -158,15 +186,15 @@ fn responders(trace: &Trace, request: &RequestView) -> Vec<Replica> {
                 nodes.push(from);
             }
         }
-        TraceEvent::DiskCompleted { asked, node, .. } if Some(*node) == request.coordinator => {
-            match trace.operation(*asked) {
-                Some(Operation::Update { request, .. }) if *request == id => nodes.push(*node),
-                Some(Operation::Read { key: read }) if read == key && request.dot.is_none() => {
-                    nodes.push(*node);
-                }
-                _ => {}
+        TraceEvent::DiskCompleted { asked, node, .. } => match trace.operation(*asked) {
+            Some(Operation::Update { request, .. }) if *request == id => nodes.push(*node),
+            Some(Operation::Read { key: read })
+                if read == key && is_get && Some(*node) == request.coordinator =>
+            {
+                nodes.push(*node);
             }
-        }
+            _ => {}
+        },
         TraceEvent::Noted { fact, .. } | TraceEvent::ClientNoted { fact, .. } => {
             if let Fact::QuorumMet { request, .. } | Fact::NothingThere { request, .. } = fact {
                 is_met = *request == id;

@@ -1,0 +1,38 @@
+//! N, R, W and the kind of quorum, because the panel may cover the controls of free play.
+
+use dynamo_core::Strictness;
+use dynamo_sim::Command;
+use dynamo_sim::script::Setting;
+use dynamo_words::controls as say;
+use yew::prelude::*;
+
+use crate::kit::fields::{NumberChoice, switch};
+use crate::panels::quorums::key_of;
+use crate::run::offers::{obstacle, quorum_limits};
+use crate::run::presets::Preset;
+use crate::run::session::Action;
+use crate::run::shown::Shown;
+use crate::run::store::Dispatch;
+
+pub fn controls(dispatch: &Dispatch, shown: &Shown) -> Html {
+    let (dispatch, view) = (dispatch.clone(), &shown.view);
+    let send = Callback::from(move |action| dispatch.dispatch(action));
+    let set = send.reform(|setting| Action::Do(Command::Set(setting)));
+    let ((n, r, w), [most_n, most]) = (view.settings.quorum.into(), quorum_limits(view));
+    let other_n = Preset::Replicas(if n == 1 { 2 } else { 1 });
+    let obstacle = key_of(shown).and_then(|key| obstacle(view, &key, other_n));
+    let is_sloppy =
+        matches!(view.settings.strictness, Strictness::Sloppy | Strictness::Primaries(_));
+    let mode = |is_on| Setting::Mode(if is_on { Strictness::Sloppy } else { Strictness::Strict });
+    html! {
+        <>
+            <div class="quorum-numbers">
+                <NumberChoice label="N" about={say::N} now={n} most={most_n} is_costly=true {obstacle}
+                    on_choose={send.reform(|n| Action::Preset(Preset::Replicas(n)))} />
+                <NumberChoice label="R" about={say::R} now={r} {most} on_choose={set.reform(Setting::R)} />
+                <NumberChoice label="W" about={say::W} now={w} {most} on_choose={set.reform(Setting::W)} />
+            </div>
+            { switch(say::SLOPPY, is_sloppy, set.reform(mode)) }
+        </>
+    }
+}
