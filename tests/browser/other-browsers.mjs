@@ -107,7 +107,7 @@ function describeBrowser([name, [[program, ...args], capabilities]]) {
 
     async function mainJob(toConflict = []) {
       await click("Put");
-      await shows("Acknowledged by n1, n2, n3.");
+      await shows("Acknowledged by n1, n2. Later also by n3.");
       await click("Crash a replica");
       await (await find(By.id("put-value"))).sendKeys(Key.END, ", tea", Key.ENTER);
       await shows("n4 stores it as a hint for n3.");

@@ -59,7 +59,7 @@ journey("a concurrent put tells not having read from not being able to", async (
 journey("a put still names the nodes that acknowledged it after one has left", async ({ page }) => {
   await open(page, "nodes=5 positions=even; at 0s c1 put basket milk; at 1s leave n1", 0.5);
   const before = await said(page);
-  assert.match(before, /Acknowledged by n1, n2, n3\.$/);
+  assert.match(before, /Acknowledged by n1, n2\. Later also by n3\.$/);
   for (const seconds of [2, 3, 4, 6, 10, 29]) {
     await seek(page, seconds * 1_000_000);
     assert.equal(await said(page), before, `at ${seconds} s`);

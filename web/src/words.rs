@@ -133,17 +133,6 @@ pub fn replica_question(node: &str, key: &Key, moment: Moment) -> String {
     say::why::replica_question(node, key, time)
 }
 
-/// The sentences of the help.
-pub const HELP: [&str; 7] = [
-    say::help::WHAT,
-    say::help::PLAY,
-    say::help::RUN_UNTIL,
-    say::help::SHARE,
-    say::help::DARE,
-    say::help::HUES,
-    say::help::TIME,
-];
-
 /// Who a log row is about. Turns the mark of the transcript into words.
 pub fn who(who: &str) -> String {
     let is_client = |name: &str| name.strip_prefix('c').is_some_and(|it| it.parse::<u16>().is_ok());

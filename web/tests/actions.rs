@@ -169,8 +169,9 @@ fn one_click_creates_two_siblings_in_any_state() {
             assert!(are_two, "{fields}, state {index}: {found:?}");
         }
     }
-    let lww = cluster("nodes=5 versions=lww").reduce(Action::Preset(Preset::Conflict));
-    assert!(error(&lww).contains("last write wins"));
+    let lww = after(&cluster("nodes=5 versions=lww"), Action::Preset(Preset::Conflict));
+    assert!(matches!(result(&lww), Ended::Found { siblings } if siblings.len() == 1));
+    assert_eq!(lww.document.run.audit().discards(usize::MAX).len(), 1);
 }
 
 #[test]

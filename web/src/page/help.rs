@@ -1,4 +1,4 @@
-//! The help: what the page is, and all keys.
+//! The help: the legend, the keys and the manual.
 
 use dynamo_scene::badges::BADGES;
 use dynamo_scene::stage::{SYMBOL, symbol};
@@ -42,7 +42,6 @@ pub fn Help(props: &HelpProps) -> Html {
     html! {
         <Dialog id="help" title={say::header::HELP} on_close={props.on_close.clone()}>
             { manual::link("index.html", "Manual: tutorial, teacher’s guide and reference") }
-            { for words::HELP.iter().map(|sentence| html! { <p>{ *sentence }</p> }) }
             { tag::heading(say::badge::TITLE) }
             <ul class="plain badges">
                 { for BADGES.iter().map(|badge| html! {

@@ -3,10 +3,10 @@
 use dynamo_check::audit::{Anomaly, Flag, Unseen};
 use dynamo_core::{ClientId, NodeId, RequestId};
 use dynamo_scene::words::{Tone, ended_after_named, instant, tone};
+use dynamo_sim::EventId;
 use dynamo_sim::explain::Question;
-use dynamo_sim::trace::{Access, Ended};
+use dynamo_sim::trace::{Access, Doubt, Ended};
 use dynamo_sim::view::RequestView;
-use dynamo_sim::{EventId, View};
 use dynamo_words as say;
 use dynamo_words::decision::hint_kept;
 use dynamo_words::result_card;
@@ -14,6 +14,7 @@ use dynamo_words::result_card;
 use crate::kit::prelude::*;
 use crate::kit::sort::InOrder;
 use crate::kit::text::{length, list, text, woven};
+use crate::panels::quorums::responders;
 use crate::panels::timeout_hint::TimeoutHint;
 use crate::parts::{chip, node, version, why};
 use crate::run::flags;
@@ -192,10 +193,13 @@ fn answer(
             <p class={classes!("ending", class)}>
                 { for other_client }{ other_key }{ said }if !is_stored { { " " }{ why.clone() }{ edit } }
             </p>
-            if is_stored { <p>{ chip(shown, key, request) }{ " " }{ why }{ places(&shown.view, control, asked) }</p> }
+            if is_stored { <p>{ chip(shown, key, request) }{ " " }{ why }{ places(shown, control, asked) }</p> }
             else if !siblings.is_empty() { <p>{ got }</p> }
             { concurrent(shown, asked) }
             if matches!(ended, Ended::Failed(_) | Ended::Unknown(_)) {
+                if asked.coordinator.is_none() && matches!(ended, Ended::Unknown(Doubt::TooFewAcks { .. })) {
+                    <p class="stored-on">{ "No replica took the forwarded put. The rest were too few for W, so they were not asked." }</p>
+                }
                 <TimeoutHint shown={shown.clone()} started={asked.event} />
             }
         </>
@@ -208,6 +212,7 @@ fn missed(shown: &Shown, flag: &Flag) -> Html {
     let text = match flag.anomaly {
         Anomaly::Resurrected(_) => "after the delete ",
         Anomaly::MissedOwnWrite => "and missed its own ",
+        Anomaly::WentBack => "after an earlier get had returned ",
         _ => "and missed ",
     };
     html! { <>{ text }{ write }{ "." }</> }
@@ -252,9 +257,16 @@ fn losses(shown: &Shown, control: Controls<'_>, own: RequestId, lost: &[&Flag]) 
 
 /// The nodes that acknowledged a put, and the fallbacks that still have it as a hint. An
 /// acknowledgement does not say what a node stores: it may have kept another version.
-fn places(view: &View, control: Controls<'_>, put: &RequestView) -> Html {
+fn places(shown: &Shown, control: Controls<'_>, put: &RequestView) -> Html {
     let (id, key) = (put.started.request, &put.started.key);
-    let nodes: Vec<Html> = put.answered.iter().map(|node| control(Control::Node(*node))).collect();
+    let (view, in_time) = (&shown.view, responders(shown.run.get().trace(), put));
+    let [nodes, later] = [true, false].map(|is_in_time| {
+        let nodes = put
+            .answered
+            .iter()
+            .filter(|node| in_time.iter().any(|it| it.node == **node) == is_in_time);
+        nodes.map(|node| control(Control::Node(*node))).collect::<Vec<_>>()
+    });
     let hints =
         put.replicas.iter().filter(|it| put.answered.contains(&it.node)).filter_map(|fallback| {
             let (owner, mut hints) = (fallback.hint()?, view.nodes.get(&fallback.node)?.hints());
@@ -264,6 +276,7 @@ fn places(view: &View, control: Controls<'_>, put: &RequestView) -> Html {
     html! {
         <span class="stored-on">
             if !nodes.is_empty() { { " Acknowledged by " }{ list(nodes) }{ "." } }
+            if !later.is_empty() { { " Later also by " }{ list(later) }{ "." } }
             { hints.collect::<String>() }
         </span>
     }

@@ -131,9 +131,8 @@ pub(super) fn conflict(
         |it: &NodeId| *it != first && serves(clients[1], *it) && are_connected(view, first, *it);
     let second = primaries.into_iter().find(is_second);
     let second = match view.settings.config.versions {
-        Versioning::Dotted => second.unwrap_or(first),
+        Versioning::Dotted | Versioning::Newest => second.unwrap_or(first),
         Versioning::Clocks => second.ok_or(say::controls::NEEDS_TWO_COORDINATORS)?,
-        _ => return Err(say::controls::NO_SIBLINGS_WITH_LWW.into()),
     };
     let request = |client: usize, kind| {
         Command::Operation(OperationCommand {
@@ -151,5 +150,10 @@ pub(super) fn conflict(
     });
     // With the same context, both writes descend from the current version.
     let reads = view.minted.contains_key(key).then(|| vec![get(0), get(1)]);
-    Ok(reads.into_iter().chain([puts.collect(), vec![get(0)]]).collect())
+    // One after the other, their timestamps visibly differ.
+    let writes = match view.settings.config.versions {
+        Versioning::Newest => puts.map(|put| vec![put]).collect(),
+        _ => vec![puts.collect()],
+    };
+    Ok(reads.into_iter().chain(writes).chain([vec![get(0)]]).collect())
 }

@@ -12,6 +12,9 @@ texts! {
     #[deprecated = "The page no longer shows this text."]
     mod controls;
 
+    NO_SIBLINGS_WITH_LWW =
+        "This cluster uses last write wins, which never keeps siblings. Reset it, or choose \
+         another versioning scheme under Settings.";
     TRY_CRASH = "Next, crash a replica and put another value.";
     TRY_CONFLICT = "The hint was handed off. Next, create a conflict.";
     OVERLAP = "R + W > N: read and write quorums overlap.";
@@ -607,4 +610,32 @@ texts! {
 #[deprecated = "Examples take their title and story from their script."]
 pub fn famous(_title: &str) -> Option<(&'static str, &'static str)> {
     None
+}
+
+texts! {
+    /// What the page is and how it is used.
+    #[deprecated = "The page no longer shows this text."]
+    mod help;
+
+    WHAT =
+        "This page runs a cluster as described in the Dynamo paper (DeCandia et al., SOSP 2007): \
+         real protocol code on simulated machines. Everything you see comes from that simulation.";
+    PLAY =
+        "Press Play, or step through the events. An action, such as a put, a crash or a \
+         partition, happens at the current simulation time. If you rewind first, it creates a \
+         branch. “Branches and comparison” lists the branches and shows two runs side by side, so \
+         you can see the effect of one change.";
+    RUN_UNTIL = "“Step and run until” can run to a chosen event, such as a hint being stored.";
+    SHARE =
+        "Share copies a link that contains the whole run. “Save as a file” also saves its \
+         branches. To load a file, open “Script and files” under Tools, or drop it on the page. \
+         Reloading the page keeps the run.";
+    DARE =
+        "“Find a counterexample” simulates random runs with your settings until one shows the \
+         anomaly that you choose.";
+    HUES = "Each version of the selected key has its own colour and letter (A, B, C).";
+    TIME =
+        "Messages take milliseconds, while hinted handoff takes seconds. Automatic speed slows \
+         down near events and fast-forwards through idle periods and long workloads. The playback bar \
+         also offers fixed speeds.";
 }

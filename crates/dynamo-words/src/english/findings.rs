@@ -20,8 +20,8 @@ texts! {
     OVERLAP_ABOUT =
         "With R + W > N, a read sees every write acknowledged before it, unless either used \
          fallback nodes. This also holds during membership changes.";
-    ANSWERS = "Failed writes have no effect";
-    ANSWERS_ABOUT = "A write that is reported as failed never appears on any disk.";
+    ANSWERS = "Rejected writes have no effect";
+    ANSWERS_ABOUT = "A rejected write never appears on any disk. One that times out may still be read.";
     CONVERGENCE = "Replicas converge";
     CONVERGENCE_ABOUT =
         "Once faults and writes stop, all replicas of a key eventually become identical.";
@@ -48,8 +48,9 @@ texts! {
     HINTS_ABOUT = "A fallback node keeps a hint until the intended replica has stored it.";
     SESSIONS = "Read-your-writes and monotonic reads";
     SESSIONS_ABOUT =
-        "A client sees its own writes and what it has read before. Guaranteed only for strict \
-         quorums with R + W > N; otherwise anomalies are counted.";
+        "A client sees its own writes and what it has read before. Its own writes need strict \
+         quorums with R + W > N. Monotonic reads need a strict R = N, because a get can return a \
+         failed or unfinished put. Otherwise anomalies are counted.";
     REGISTER = "Linearizability";
     REGISTER_ABOUT =
         "A later read never returns an older value. Dynamo does not guarantee this, even with R + \

@@ -30,9 +30,6 @@ texts! {
     too_many_nodes(most) = "A cluster can have at most {most} nodes.";
     NO_REPLICA_UP = "All primary replicas of this key are down. Restart one first.";
     ONE_NODE = "A network partition needs at least two nodes. Add a node first.";
-    NO_SIBLINGS_WITH_LWW =
-        "This cluster uses last write wins, which never keeps siblings. Reset it, or choose \
-         another versioning scheme under Settings.";
     NEEDS_TWO_COORDINATORS =
         "With plain vector clocks, a conflict needs two connected primary replicas as \
          coordinators. Restart nodes, heal the network or raise N.";

@@ -176,7 +176,7 @@ texts! {
     MESSAGE = "A message and its path, in the colour of the version that it carries";
     LOST = "A lost message";
     OUTCOME = "The result of a request: succeeded, failed or timed out";
-    CLIENT = "A client, with its last request and the result";
+    CLIENT = "A client, with its last result and its context: the versions that its next put replaces";
     CUT = "The sides of a network partition; a blocked link";
     EYES = "A node's local view and where it differs from the actual state";
     PRESSED = "Selectable items, and a partition being drawn";
