@@ -19,6 +19,8 @@ use dynamo_web::run::session::{Action, Session};
 use shapes::{Bounds, Picture, has};
 
 mod conflicts;
+mod counting;
+mod labels;
 mod outage;
 mod overview;
 mod shapes;
@@ -272,7 +274,12 @@ fn check(session: &Session) -> Vec<Picture> {
         check_reach(&view, &picture);
         picture
     };
-    SIZES.map(check).into()
+    // The lowest phone takes the place of the highest in every other cluster.
+    let mut sizes = SIZES;
+    if view.founding.ring.members().len() % 2 == 1 {
+        sizes[2] = Size::new(390.0, 320.0);
+    }
+    sizes.map(check).into()
 }
 
 /// Prints the script if an assertion fails.

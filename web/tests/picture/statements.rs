@@ -18,6 +18,7 @@ use facts::Facts;
 mod captions;
 mod card;
 mod facts;
+mod quorums;
 pub mod runs;
 mod stage;
 mod versions;
@@ -106,6 +107,7 @@ fn judge_run(name: &str, script: Script, verdicts: &mut Verdicts) {
         stage::judge_one_key(&shown, &facts, verdicts);
         if ends.contains(&moment) {
             captions::judge(&shown, &facts, verdicts);
+            quorums::judge(&shown, &facts, verdicts);
             card::judge(&shown, &facts, verdicts);
             stage::judge_all_keys(&shown, &facts, verdicts);
             versions::judge(&shown, &facts, verdicts);
@@ -126,7 +128,8 @@ fn every_statement_is_true_of_the_run() {
         list.map(|(kind, (count, example))| format!("{kind}: {count} false, such as {example}\n"));
     assert!(verdicts.false_ones.is_empty(), "\n{}", list.collect::<String>());
     // A statement that is reworded is no longer recognized, and must not pass for that reason.
-    let all = [captions::KINDS, card::KINDS, stage::KINDS, versions::KINDS].concat();
+    let all =
+        [captions::KINDS, card::KINDS, quorums::KINDS, stage::KINDS, versions::KINDS].concat();
     let unseen: Vec<_> = all.iter().filter(|kind| !verdicts.seen.contains(*kind)).collect();
     assert!(unseen.is_empty(), "never stated: {unseen:?}");
 }

@@ -19,6 +19,10 @@ pub const KINDS: &[&str] = &[
     "card: succeeded",
     "card: failed",
     "card: timed out",
+    "card: best attempt",
+    "card: went back",
+    "card: did not go back",
+    "card: acknowledged later",
     "card: siblings",
     "card: not found",
     "card: missed",
@@ -63,6 +67,7 @@ pub fn judge(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts) {
 fn judge_line(line: &str, result: &str, id: RequestId, facts: &Facts<'_>, verdicts: &mut Verdicts) {
     let (request, ended, returned) = (facts.request(id), facts.ended(id), facts.returned(id));
     let mut judge = |kind, is_true| verdicts.judge(kind, &format!("{id}: {line}"), is_true);
+    let at_response = || facts.before(request.ended.as_ref().expect("a response").2);
     if line.contains(" succeeded in ") {
         let verb = match request.started.access {
             Access::Get { .. } => "Get",
@@ -72,10 +77,27 @@ fn judge_line(line: &str, result: &str, id: RequestId, facts: &Facts<'_>, verdic
         let has_succeeded = facts.acknowledged(id).is_some()
             || returned.as_ref().is_some_and(|it| facts.versions(result) == *it);
         judge("card: succeeded", line.starts_with(verb) && has_succeeded);
+        if let Some(got) = &returned {
+            let is_newer = |put: &RequestId| {
+                !facts.holders(*put).is_empty()
+                    && got.iter().all(|it| facts.descends(*put, *it) && !facts.outranks(*it, *put))
+            };
+            judge("card: did not go back", !facts.read_before(id).iter().any(is_newer));
+        }
+    } else if let Some([got, seen]) = parts(line, " got * after an earlier get had returned *") {
+        let (got, put) = (facts.versions(got), facts.version(seen));
+        let is_missed = got.iter().all(|it| *it != put && !facts.descends(*it, put));
+        judge(
+            "card: went back",
+            Some(got) == returned && is_missed && facts.read_before(id).contains(&put),
+        );
     } else if line.starts_with("Failed: ") {
         judge("card: failed", matches!(ended, Some(Ended::Failed(_))) && !facts.was_stored(id));
     } else if line.starts_with("Timed out: ") {
         judge("card: timed out", matches!(ended, Some(Ended::Failed(_) | Ended::Unknown(_))));
+        if line.contains("acknowledgements") && request.attempts == 1 {
+            judge("card: best attempt", number(line) == at_response().best_attempt(id));
+        }
     } else if let Some([count]) = parts(line, "Get returned * siblings") {
         let is_true =
             matches!(ended, Some(Ended::Found { siblings }) if siblings.len() == number(count));
@@ -107,8 +129,11 @@ fn judge_line(line: &str, result: &str, id: RequestId, facts: &Facts<'_>, verdic
         let is_quorum = nodes(list).len() >= request.started.needed.into();
         judge(
             "card: acknowledged",
-            is_quorum && nodes(list).is_subset(&facts.responders(id, None)),
+            is_quorum && nodes(list).is_subset(&at_response().responders(id, None)),
         );
+    }
+    if let Some([list]) = parts(line, "Later also by *.") {
+        judge("card: acknowledged later", nodes(list).is_subset(&facts.responders(id, None)));
     }
     for sentence in line.split('.') {
         if let Some([fallback, owner]) = parts(sentence, "* stores it as a hint for *") {

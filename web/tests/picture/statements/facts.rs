@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use dynamo_core::node::get::GetOutcome;
-use dynamo_core::node::put::PutOutcome;
+use dynamo_core::node::put::{PutOutcome, PutReply};
 use dynamo_core::{
     Endpoint, Key, Message, MessageName, NodeId, Operation, Outcome, RequestId, Versioning,
     Versions,
@@ -247,6 +247,30 @@ impl<'a> Facts<'a> {
             (is_own && at.is_none_or(|at| at == (*node).into())).then_some(*node)
         });
         arrived.chain(own).collect()
+    }
+
+    /// The same facts just before a record. The view stays.
+    pub fn before(&self, event: EventId) -> Facts<'a> {
+        Facts::new(self.trace, self.view, event.0 as usize)
+    }
+
+    /// The puts that any get had returned when a request began.
+    pub fn read_before(&self, id: RequestId) -> Puts {
+        let is_earlier =
+            |get: &RequestView| get.ended.as_ref().is_some_and(|it| it.2 < self.request(id).event);
+        let gets = self.view.requests.values().filter(|it| is_earlier(it));
+        gets.filter_map(|it| self.returned(it.started.request)).flatten().collect()
+    }
+
+    /// The most acknowledgements that any coordinator of a failed put has reported.
+    pub fn best_attempt(&self, put: RequestId) -> usize {
+        let counts = self.messages_of(put).filter_map(|(_, message, has_arrived)| match message {
+            Message::PutReply(PutReply {
+                outcome: PutOutcome::Unknown { answers, .. }, ..
+            }) if has_arrived => Some(*answers),
+            _ => None,
+        });
+        counts.max().unwrap_or(0).into()
     }
 
     /// The coordinators that have responded with success, and those that have with a failure.

@@ -10,7 +10,24 @@ use crate::integration::picture::Dice;
 const ACTIONS: usize = 12;
 
 /// Runs in which the page once stated something false.
-const CASES: [(&str, &str); 9] = [
+const CASES: [(&str, &str); 12] = [
+    (
+        "a forwarded put has one acknowledgement",
+        "nodes=5 mode=strict positions=even; at 2ms crash n2; at 3ms crash n3; \
+         at 4ms c1 put basket milk via n5",
+    ),
+    (
+        "a read goes back",
+        "nodes=5 r=1 w=3 mode=strict positions=even anti-entropy=off; at 0s c1 put basket old; \
+         at 100ms crash n2; at 100ms crash n3; at 200ms c1 put basket new via n1; \
+         at 400ms c1 get basket via n1; at 500ms crash n1; at 500ms restart n2; \
+         at 600ms c1 get basket via n2; at 800ms c2 get basket via n2",
+    ),
+    (
+        "a put fails after a confirmed one",
+        "nodes=5 positions=even; at 1ms c1 put basket a; at 45ms crash n2; at 45ms crash n3; \
+         at 45ms crash n4; at 45ms crash n5; at 65ms c1 put basket b via n1",
+    ),
     (
         "the response of a met quorum is dropped",
         "nodes=5 positions=even; at 0s drop put-reply c1.1 n1 c1; at 0s c1 put basket milk via n5",

@@ -20,6 +20,8 @@ pub const KINDS: &[&str] = &[
     "bar: met",
     "bar: failed",
     "bar: waiting",
+    "context: sent",
+    "context: held",
     "client: wrote",
     "client: failed",
     "client: unknown",
@@ -61,6 +63,26 @@ pub fn judge_one_key(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts) 
     }
     for (id, _) in (1..=3).filter_map(|it| shown.view.requests.last_of(ClientId(it))) {
         judge_client(&line(&items, &format!("client.{}.", id.client)), id, facts, verdicts);
+        let own = facts.acknowledged(id).map(|_| [id].into());
+        let held = facts.returned(id).or(own).unwrap_or_else(|| facts.bases(id));
+        // Of overlapping requests, the one that ends last leaves its context.
+        let mut others = shown
+            .view
+            .requests
+            .values()
+            .filter(|it| it.started.request.client == id.client && it.started.request != id);
+        let is_alone =
+            others.all(|it| it.ended.as_ref().is_none_or(|end| end.2 < facts.request(id).event));
+        for (kind, name, puts) in
+            [("context: sent", "sent", facts.bases(id)), ("context: held", "held", held)]
+        {
+            let text = line(&items, &format!("context.{}.{name}", id.client));
+            if !text.is_empty() && !text.contains('+') && (is_alone || name == "sent") {
+                let is_true =
+                    facts.versions(&text) == puts && text.contains("no context") == puts.is_empty();
+                verdicts.judge(kind, &text, is_true);
+            }
+        }
     }
     let text = line(&items, "conflict");
     if let Some([siblings]) = parts(&text, "Conflict * are concurrent") {
