@@ -22,6 +22,9 @@ use kinds::{KINDS, Kind};
 
 /// A `result` line as a phrase, such as "c2 gets a stale read".
 pub fn describe(line: &str, setup: &Setup) -> Option<String> {
+    if line.trim() == checklist::NO_CRASH {
+        return Some("no node crashes".into());
+    }
     if let Some(line) = line.trim().strip_prefix("not ") {
         let wanted = Wanted::parse(line.strip_prefix("result ")?, setup).ok()?;
         return Some(format!("it never happens that {}", wanted.phrase));
@@ -212,6 +215,13 @@ impl<'a> Span<'a> {
             {
                 format!("The goal is that {phrase}. {why}")
             }
+            _ if ["joined", "left"].contains(&kind.name)
+                && let Some(node) = self.awaited_member() =>
+            {
+                format!(
+                    "The goal is that {phrase}. A change of the ring waits for {node}, which is down."
+                )
+            }
             _ if (1..wanted.different).contains(&count) => {
                 format!("The goal is that {phrase}. So far, that is true of {count}.")
             }
@@ -245,6 +255,16 @@ impl<'a> Span<'a> {
             Some(view.primaries(&dynamo_core::Key::new(key).ok()?))
         };
         self.command(event).zip(replicas()).is_some_and(|(it, nodes)| commands::hits(it, &nodes))
+    }
+
+    /// A member that is down at the end, and has not heard of the latest change of the ring.
+    fn awaited_member(&self) -> Option<String> {
+        let view = self.run.view_at(self.until);
+        let awaited = view.nodes.iter().find(|(id, node)| {
+            let is_behind = view.membership(**id).history.len() < view.newest().history.len();
+            !node.is_up() && is_behind && view.ring.member(**id).is_some()
+        });
+        awaited.map(|it| view.name(*it.0))
     }
 
     fn audit(&self) -> &Audit {

@@ -150,6 +150,19 @@ fn trial_attempts_follow_the_checklist() {
 }
 
 #[test]
+fn a_teacher_can_rule_out_the_power_buttons() {
+    let (list, index) = teach("cut n1 to n3; c1 put basket tea via n1", "1 .. hint", "Block.");
+    let checklist = list.outline().checklist(index, &list.document.run);
+    let entry = checklist.entries.iter().position(|it| it.phrase == "no node crashes").unwrap();
+    let list = list.with_outline(
+        &|it| it.items[index].question.goal = checklist.goal_with(entry, Some(0)),
+        false,
+    );
+    assert_eq!(list.with_list(&list.markdown()).unwrap().outline(), list.outline());
+    assert!(!attempt(&begin(&list), "Power n3; Put").is_step_over());
+}
+
+#[test]
 fn a_question_survives_a_change_of_its_kind() {
     let (list, index) = teach(MERGE, "3 .. 4", "Merge.");
     let own = list

@@ -13,6 +13,7 @@ const MOST_NAMED: usize = 3;
 /// The results of a request that goes well, which say nothing about the faults before it.
 const ORDINARY: [&str; 4] = ["put", "delete", "fresh-read", "get"];
 const REPAIRS: [&str; 3] = ["hint-delivered", "read-repair", "key-repaired"];
+pub const NO_CRASH: &str = "not action crash";
 const NO_CONFLICT: &str = "not result conflict";
 
 /// The solution of an exercise in its author's run.
@@ -67,6 +68,17 @@ impl Clicks<'_> {
             let (phrase, event) = ("no write creates a sibling".into(), put.event);
             all.push(Condition { phrase, variants, rank: 0, kind: NO_CONFLICT, event });
         }
+        // The ring's power buttons are a shortcut to what most faults of the network do.
+        let given = || self.solution.iter().map(|it| &it.command);
+        if given().any(|it| matches!(it, Command::Cut(_) | Command::Link(_) | Command::Message(..)))
+            && !given().any(|it| matches!(it, Command::Crash(_) | Command::CrashZone(_)))
+        {
+            let variants = vec![(String::new(), vec![NO_CRASH.into()])];
+            let phrase = describe(NO_CRASH, &self.run.script().setup).unwrap_or_default();
+            let condition =
+                Condition { phrase, variants, rank: 0, kind: NO_CRASH, event: EventId(u32::MAX) };
+            all.insert(all.len().min(1), condition);
+        }
         let mut ordered: Vec<Condition> = Vec::new();
         for (rank, condition) in all.into_iter().enumerate() {
             let place = ordered.partition_point(|it| it.event <= condition.event);
@@ -84,7 +96,8 @@ impl Clicks<'_> {
         let is_own = |it: &Condition| it.event.0 as usize >= own;
         let outcomes = all.iter().filter(|it| {
             !ORDINARY.contains(&it.kind)
-                && ![commands::NAME, commands::LIKE, NO_CONFLICT, "up-to-date"].contains(&it.kind)
+                && ![commands::NAME, commands::LIKE, NO_CONFLICT, NO_CRASH, "up-to-date"]
+                    .contains(&it.kind)
         });
         let outcome = outcomes.min_by_key(|it| (!is_own(it), it.rank));
         let request = all.iter().rfind(|it| ORDINARY.contains(&it.kind));
