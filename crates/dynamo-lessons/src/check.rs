@@ -77,8 +77,7 @@ pub fn problems(lesson: &Lesson) -> Vec<Problem> {
 
 impl Lesson {
     /// Whether a step has a goal that is reached without any action.
-    #[doc(hidden)]
-    pub fn is_solved_by_waiting(&self, index: usize) -> bool {
+    fn is_solved_by_waiting(&self, index: usize) -> bool {
         let exercise = self.steps.get(index).filter(|it| matches!(it.act, Act::Goal(_)));
         exercise.is_some_and(|step| {
             let run = Run::new(self.script_at(index));

@@ -14,6 +14,7 @@ use dynamo_sim::{Moment, Script};
 use crate::run::look::Look;
 use crate::run::shared::SharedRun;
 use crate::run::stops;
+pub use check::Review;
 pub use goal::{Checklist, Entry};
 pub use question::{Question, Role};
 

@@ -3,8 +3,11 @@
 
 mod change;
 mod fields;
+mod goal;
 mod question;
+mod slices;
 
+use std::cell::RefCell;
 use std::rc::Rc;
 
 use dynamo_core::Key;
@@ -27,6 +30,7 @@ use crate::run::tool::Tool;
 use change::Change;
 use fields::Fields;
 use question::QuestionForm;
+use slices::use_slices;
 
 /// Automatic captions are listed for this many steps, because each needs the state at its time.
 const MOST_CAPTIONS: usize = 60;
@@ -75,9 +79,10 @@ pub fn StepList(props: &StepListProps) -> Html {
     });
     let script = run.get().script().without_comments();
     let facts = use_memo((script.setup, script.lines, roles.collect::<Vec<_>>()), |_| {
-        (automatic_captions(run), outline.defects(run))
+        (automatic_captions(run), RefCell::new(outline.review(run)))
     });
-    let (automatic, defects) = &*facts;
+    let (automatic, defects, shared) = (&facts.0, facts.1.borrow().defects.clone(), facts.clone());
+    use_slices(Box::new(move |records| shared.1.borrow_mut().advance(records)));
     let role = open.and_then(|it| outline.items.get(it)).map(|it| it.question.role);
     use_effect_with((open, role), |_| {
         let options = ScrollIntoViewOptions::new();
@@ -103,7 +108,8 @@ pub fn StepList(props: &StepListProps) -> Html {
             Role::Watch => outline.exercise_of(index).map(|it| format!("Part of {}", it + 1)),
         };
         let is_flawed = defect.or(outline.omission(index)).is_some();
-        let text = [&item.question.prompt, &item.caption].into_iter().find(|it| !it.is_empty());
+        let prompt = (item.question.role != Role::Watch).then_some(&item.question.prompt);
+        let text = prompt.into_iter().chain([&item.caption]).find(|it| !it.is_empty());
         let automatic = automatic.get(index).map_or("", String::as_str);
         let onclick = {
             let (dispatch, chosen) = (dispatch.clone(), chosen.setter());

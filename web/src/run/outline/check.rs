@@ -2,10 +2,36 @@
 
 use dynamo_lessons::trials::Trials;
 use dynamo_lessons::{Lesson, MAX_STEPS};
-use dynamo_sim::Time;
 
 use super::{Outline, Role};
 use crate::run::shared::SharedRun;
+
+/// The check that each exercise is solved by its author's clicks, and not by waiting.
+#[derive(Default)]
+pub struct Review {
+    /// The exercises that have failed so far, each with the reason.
+    pub defects: Vec<(usize, &'static str)>,
+    open: Vec<(usize, Trials)>,
+}
+
+impl Review {
+    /// Simulates about this many records. False if the check was complete already.
+    pub fn advance(&mut self, records: usize) -> bool {
+        let Some((step, trials)) = self.open.last_mut() else { return false };
+        trials.advance(records);
+        let defect = match [0, 1].map(|it| trials.all()[it].solves) {
+            [_, None] => return true,
+            [_, Some(true)] => Some(
+                "Waiting solves it too. Begin the solution earlier, or tick another condition.",
+            ),
+            [Some(true), _] => None,
+            _ => Some("Your clicks do not reach this goal. Change its conditions."),
+        };
+        self.defects.extend(defect.map(|it| (*step, it)));
+        self.open.pop();
+        true
+    }
+}
 
 impl Outline {
     /// What the author has yet to enter for a step.
@@ -27,35 +53,27 @@ impl Outline {
         })
     }
 
-    /// The exercises that do not work, each with the reason.
-    pub fn defects(&self, run: &SharedRun) -> Vec<(usize, &'static str)> {
-        let is_exercise = |it: &(usize, usize)| self.items[it.1].question.role == Role::Exercise;
-        let sections = self.sections();
-        if !sections.iter().any(is_exercise) {
-            return Vec::new();
-        }
-        let lesson = self.markdown(run).parse::<Lesson>();
-        let defect = |index: usize, (first, last): (usize, usize)| {
-            Some(match &lesson {
-                _ if self.start(first, last).is_none() => {
-                    "Students have nothing to click here. Choose a step that follows your clicks."
-                }
-                _ if self.items[last].question.goal.is_empty() => "Tick at least one condition.",
+    /// Begins to check the exercises.
+    pub fn review(&self, run: &SharedRun) -> Review {
+        let (mut review, mut lesson) = (Review::default(), None);
+        for (index, (first, last)) in self.sections().into_iter().enumerate() {
+            let question = &self.items[last].question;
+            let defect = if question.role != Role::Exercise {
+                continue;
+            } else if self.start(first, last).is_none() {
+                "Students have nothing to click here. Choose a step that follows your clicks."
+            } else if question.goal.is_empty() {
+                "Tick at least one condition."
+            } else if let Ok(lesson) = lesson.get_or_insert_with(|| self.markdown(run).parse()) {
+                review.open.extend(Trials::of(lesson, index).map(|it| (last, it)));
+                continue;
+            } else {
                 // `obstacle` reports what is wrong with the lesson as a whole.
-                Err(_) => "It cannot be checked yet. “Try as a student” says why.",
-                Ok(it) if it.is_solved_by_waiting(index) => {
-                    "Waiting solves it too. Begin the solution earlier, or tick another condition."
-                }
-                Ok(it) if it.steps[index].is_solvable_at(&it.script_at(index), Time::ZERO) => {
-                    return None;
-                }
-                Ok(_) => {
-                    "Your clicks do not reach this goal. Clear the conditions that they no longer meet."
-                }
-            })
-        };
-        let exercises = sections.iter().enumerate().filter(|it| is_exercise(it.1));
-        exercises.filter_map(|(index, it)| Some((it.1, defect(index, *it)?))).collect()
+                "It cannot be checked yet. “Try as a student” says why."
+            };
+            review.defects.push((last, defect));
+        }
+        review
     }
 
     /// The trial attempts of an exercise, none of which has run yet.
@@ -75,7 +93,11 @@ impl Outline {
             return Some((None, format!("In “Edit as Markdown”, {wrong}.")));
         }
         let omission = (0..self.items.len()).find_map(|it| Some((it, self.omission(it)?)));
-        let (step, text) = omission.or_else(|| self.defects(run).into_iter().next())?;
+        let (step, text) = omission.or_else(|| {
+            let mut review = self.review(run);
+            while review.advance(usize::MAX) {}
+            review.defects.into_iter().min()
+        })?;
         Some((Some(step), format!("Step {}: {text}", step + 1)))
     }
 }

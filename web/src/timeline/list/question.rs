@@ -1,17 +1,15 @@
 //! The form of the open step: whether students watch it, predict it or do it, and its texts.
 
-mod goal;
-
 use std::rc::Rc;
 
 use yew::prelude::*;
 
 use super::fields::Fields;
+use super::goal::Goal;
 use crate::kit::fields::{Field, use_select};
 use crate::kit::tag;
 use crate::run::outline::{Item, Outline, Role};
 use crate::run::shared::SharedRun;
-use goal::Goal;
 
 /// A prediction has at most so many options.
 const MOST_OPTIONS: usize = 8;

@@ -1,10 +1,11 @@
 //! The conditions of an exercise, and the trial attempts that show what they accept.
 
+use std::cell::RefCell;
 use std::rc::Rc;
 
-use dynamo_lessons::trials::{Trial, Trials};
-use gloo_timers::callback::Timeout;
+use dynamo_lessons::trials::Trial;
 
+use super::slices::use_slices;
 use crate::kit::fields::use_select;
 use crate::kit::prelude::*;
 use crate::kit::tag;
@@ -14,8 +15,6 @@ use crate::words::capital;
 
 /// The checklist begins with this many conditions, besides those that are ticked.
 const SHORT: usize = 3;
-/// The records that are simulated between two inputs.
-const SLICE: usize = 2_000;
 
 #[derive(PartialEq, Properties)]
 pub struct GoalProps {
@@ -33,23 +32,15 @@ pub fn Goal(GoalProps { outline, run, index, on_change }: &GoalProps) -> Html {
     let goal = outline.items[*index].question.goal.clone();
     let work =
         use_memo((script.setup, script.lines, outline.beginning(*index), *index, goal), |_| {
-            (outline.checklist(*index, run), std::cell::RefCell::new(outline.trials(*index, run)))
+            (outline.checklist(*index, run), RefCell::new(outline.trials(*index, run)))
         });
     let (checklist, trials) = &*work;
     let attempts = trials.borrow().as_ref().map_or(Vec::new(), |it| it.all().to_vec());
     let is_busy = attempts.iter().any(|it| it.solves.is_none());
-    let render = use_force_update();
-    use_effect({
-        let work = work.clone();
-        move || {
-            let advance = move || {
-                work.1.borrow_mut().iter_mut().for_each(|it: &mut Trials| _ = it.advance(SLICE));
-                render.force_update();
-            };
-            let timer = is_busy.then(|| Timeout::new(0, advance));
-            move || drop(timer)
-        }
-    });
+    let shared = work.clone();
+    use_slices(Box::new(move |records| {
+        shared.1.borrow_mut().as_mut().is_some_and(|it| it.advance(records))
+    }));
 
     // A condition stays in the list when it is cleared, and so keeps the focus.
     let (is_long, seen) = (use_state_eq(|| false), use_mut_ref(Vec::new));
