@@ -169,7 +169,10 @@ pub fn LessonStep(props: &StepProps) -> Html {
         false => tag::button("button", say::lesson::SHOW, reader(Reader::GivesUp)),
     });
     let next = on(&dispatch, step, study, is_passed, *is_playing);
-    framed(body, html! { <>{ back }{ help }{ next }{ exit }</> })
+    framed(
+        body,
+        html! { <>{ back.unwrap_or_default() }{ help.unwrap_or_default() }{ next }{ exit }</> },
+    )
 }
 
 /// Keeps in sight what is to be read: a new step from its heading on, and what has appeared in it down
@@ -238,7 +241,7 @@ fn goal(dispatch: &Dispatch, step: &Step, study: &Study, points: Html, controls:
             { skip::links(&[skip::RING]) }
             { controls }
             if has_blind_write(step) {
-                <p class="hint">{ "What is a " }{ inlines(dispatch, &[Inline::Strong(vec![Inline::Text("blind write".into())])]) }{ "?" }</p>
+                <p class="hint">{ "Glossary: " }{ inlines(dispatch, &[Inline::Strong(vec![Inline::Text("blind write".into())])]) }</p>
             }
             <ul class="plain lesson-hints" data-say="text">
                 { for step.hints.iter().take(study.hints).enumerate().map(|(index, hint)| html! {

@@ -83,7 +83,7 @@ fn Exercise(ExerciseProps { lesson, step, shown }: &ExerciseProps) -> Html {
                     }
                 };
                 html! {
-                    <label class="labelled is-text">
+                    <label class={classes!("labelled", "is-text", value.starts_with(['{', '[']).then_some("is-document"))}>
                         { &label }
                         <textarea class="input" aria-label={label.clone()} rows="1" wrap="off" autocomplete="off" spellcheck="false"
                             autocapitalize="none" {value} {onkeydown} oninput={on_type(move |text| remember.emit(text))} />
