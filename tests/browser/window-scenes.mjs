@@ -35,14 +35,14 @@ async function freePlay(page, look) {
   await rested(page);
   await page.evaluate(() => ["n2", "n4", "n5"].forEach((node) => dynamo.act(`crash ${node}`)));
   await perform(page, "Get");
-  await look("JSON with most nodes down");
+  await look("JSON with most nodes down", PUT);
   await onRing(page, "n1").press("Enter");
   await look("a card");
-  await page.keyboard.press("Escape");
+  await button(page, "Close").click();
   await more(page);
   await page.getByRole("switch", { name: "Traffic" }).click();
   await seek(page, 8_000_000);
-  await look("traffic");
+  await look("traffic", ".is-play");
 }
 
 async function merge(page, look) {

@@ -6,6 +6,7 @@
 use yew::prelude::*;
 
 use super::regions::{Desk, Part, Regions};
+use crate::kit::pane::pane;
 use crate::run::tool::Tool;
 
 /// The rendered parts, in the order of the document.
@@ -30,7 +31,7 @@ pub struct Parts {
 
 pub fn shell(regions: &Regions, parts: Parts, class: Classes, node: NodeRef) -> Html {
     let place = |matches, part| region(regions.find(matches), part);
-    // Below a tool or the merge table, the chart would leave too little room.
+    // Below a tool, the chart would leave too little room.
     let has_tool = matches!(regions.panel, Some(Part::Tool(tool)) if tool != Tool::Steps);
     let chart = parts.chart.filter(|_| regions.is_timed() && !has_tool);
     let is_modal = regions.stage == Part::Merge && !regions.is_timed();
@@ -46,7 +47,7 @@ pub fn shell(regions: &Regions, parts: Parts, class: Classes, node: NodeRef) -> 
                 { region(Some("notice"), parts.notice) }
                 { parts.actions }
                 { place(|it| it == Part::Views, parts.views) }
-                { region(chart.as_ref().map(|_| "chart"), chart.clone().unwrap_or_default()) }
+                { region(chart.as_ref().map(|_| "chart"), chart.clone().map(|it| pane("", it, Html::default())).unwrap_or_default()) }
                 { place(|it| matches!(it, Part::Tool(_)), parts.tools) }
                 { place(|it| it == Part::Card, parts.card) }
             </main>
