@@ -106,7 +106,7 @@ journey("shortcuts can be turned off, work on a Cyrillic layout, and leave an in
   await expect(page.locator("dialog, .twin-rings, [data-presenting]")).toHaveCount(0);
 });
 
-journey("when zoomed, PageDown shows the whole question before its answer", { ...lesson(3), viewport: { width: 683, height: 500 } }, async ({ page }) => {
+journey("when zoomed, PageDown shows the whole question before its answer", { ...lesson(3), viewport: { width: 683, height: 340 } }, async ({ page }) => {
   const [last, start] = [page.locator(".lesson-answer").last(), await moment(page)];
   await expect(last).not.toBeInViewport({ ratio: 1 });
   await keys(page, "PageDown");

@@ -13,18 +13,18 @@ const passes = (label, figures) => compare(...[[100, 9, 900], figures].map((side
 
 test("a median above the budget of its measure fails", () => {
   for (const [label, limit] of [
-    ["slow first visit, until it responds, ms", 108],
-    ["repeat visit, until it responds, ms", 108],
-    ["fast first visit, until it responds, ms", 108],
-    ["first press, until its result, ms", 115],
-    ["frame, usual load, p95, ms", 115],
-    ["frame, crowd, p95, ms", 115],
-    ["traffic frame, at 10 s, p95, ms", 115],
-    ["all keys frame, p95, ms", 115],
-    ["seek, p95, ms", 115],
-    ["first paint, ms", 115],
-    ["click to first feedback, ms", 115],
-    ["memory, MB", 115],
+    ["slow first visit, until it responds, ms", 105],
+    ["repeat visit, until it responds, ms", 110],
+    ["fast first visit, until it responds, ms", 110],
+    ["first press, until its result, ms", 110],
+    ["frame, usual load, p95, ms", 110],
+    ["frame, crowd, p95, ms", 110],
+    ["traffic frame, at 10 s, p95, ms", 110],
+    ["all keys frame, p95, ms", 110],
+    ["seek, p95, ms", 110],
+    ["first paint, ms", 110],
+    ["click to first feedback, ms", 110],
+    ["memory, MB", 110],
   ]) {
     assert.equal(passes(label, [5_000, limit, 90]), true, label);
     assert.equal(passes(label, [1, limit + 1, limit + 2]), false, label);

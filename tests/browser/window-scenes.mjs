@@ -1,7 +1,9 @@
 // The states of the page that are taken through many windows. A scene calls `look` in each state,
 // with the selector of its main action if that must be in view together with the ring.
 import { ask, button, END, more, onRing, rested, seek, tool } from "./page.mjs";
+import { teach } from "./step-list.mjs";
 import { mode, openAt, perform, view } from "./views.mjs";
+import { yourWork } from "./work.mjs";
 
 const [NEXT, PUT] = [".next", ".write [type=submit]"];
 const profile = (plan) => JSON.stringify({ name: "Ada Lovelace", email: "ada@example.org", plan, cart: ["milk", plan] });
@@ -109,6 +111,12 @@ export const SCENES = [
   ...SHARED,
   ...SHARED.map(([name, hash, scene]) => [`${name} in an embed`, `?embed${scene === panels ? "&controls=all" : ""}${hash}`, scene]),
   ["an example in an embed", "?embed#open=figure-3", (page, look) => seek(page, END).then(() => look("its end"))],
+  ["a teacher's work", "#free", async (page, look) => {
+    await teach(page);
+    await look("a goal");
+    await yourWork(page);
+    await look("the documents");
+  }],
   ["the views", EXAMPLE, views],
   ["each tool", EXAMPLE, async (page, look) => {
     await button(page, "Tools").click();

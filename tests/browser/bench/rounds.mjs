@@ -2,17 +2,17 @@
 
 // The highest allowed ratio of the candidate's median to the baseline's, by the start of a label.
 const BUDGETS = {
-  "slow first visit": 1.08,
-  "repeat visit": 1.08,
-  "fast first visit": 1.08,
-  "first press": 1.15,
-  "frame": 1.15,
-  "traffic frame": 1.15,
-  "all keys frame": 1.15,
-  "seek": 1.15,
-  "first paint": 1.15,
-  "click to first feedback": 1.15,
-  "memory": 1.15,
+  "slow first visit": 1.05,
+  "repeat visit": 1.1,
+  "fast first visit": 1.1,
+  "first press": 1.1,
+  "frame": 1.1,
+  "traffic frame": 1.1,
+  "all keys frame": 1.1,
+  "seek": 1.1,
+  "first paint": 1.1,
+  "click to first feedback": 1.1,
+  "memory": 1.1,
   // This is mostly the time that playback leaves for reading the captions.
   "click to result": Infinity,
 };

@@ -178,7 +178,7 @@ pub fn Embed(props: &EmbedProps) -> Html {
     let below_ring = notes.take_if(|_| regions.stage == regions::Part::Ring && !is_staged);
     // In a small frame, the chart gives way to the controls, or to a text with its view.
     let is_crowded = match (use_media(NARROW), use_media(LOW)) {
-        (_, true) => has_row || is_exercise(session),
+        (_, true) => has_row || is_exercise(session) || shown.step_view.takes_stage,
         (true, _) => wanted.desk.is_some() && (has_row || is_exercise(session) || is_staged),
         _ => false,
     };
