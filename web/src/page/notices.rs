@@ -41,7 +41,7 @@ pub fn Notices(props: &NoticesProps) -> Html {
         tag::button("button is-small is-main", say::tool::SAVE, onclick)
     });
     html! {
-        <aside key={number} class={classes!("notice", is_error.then_some("is-error"))} aria-label={say::page::NOTICE}>
+        <aside key={number} class={classes!("notice", is_error.then_some("is-error"), save.is_some().then_some("is-unstored"))} aria-label={say::page::NOTICE}>
             <p role={is_error.then_some("alert")} data-say={(!is_error).then_some("notice")} data-say-id={number.to_string()}>{ text }</p>
             { save }
             <button type="button" class="button is-small"
