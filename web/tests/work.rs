@@ -172,8 +172,11 @@ fn a_script_that_cannot_be_a_revision_starts_a_new_document() {
             "{list:?}"
         );
     }
-    let pasted = Box::new("dynamo 1\n# Other\nsetup nodes=3\n".parse().unwrap());
-    assert_eq!(titles(branched().title("Week").act(Action::Edit(pasted))), ["Other", "Week"]);
+    let pasted =
+        Box::new("dynamo 1\n# Other\nsetup nodes=3\nat 1s c1 put basket milk\n".parse().unwrap());
+    let mut tab = branched();
+    assert_eq!(titles(tab.act(Action::Edit(pasted))), ["Other", "put, crash n5, put, c1 get"]);
+    assert!(tab.notice().contains("new document"));
 }
 
 #[test]

@@ -270,7 +270,7 @@ fn walk(seed: u64) {
 
 #[test]
 fn no_sequence_loses_a_text_or_a_command() {
-    let seeds = std::env::var("WORK_SEEDS").unwrap_or("24..40".into());
+    let seeds = std::env::var("WORK_SEEDS").unwrap_or("0..40".into());
     let (from, to) = seeds.split_once("..").expect("WORK_SEEDS is FROM..TO");
     (from.parse().unwrap()..to.parse().unwrap()).for_each(walk);
 }

@@ -25,10 +25,9 @@ fn is_in_order(script: &Script) -> bool {
 fn descends(new: &Script, old: &Script) -> bool {
     let is_kept = |command: &Command| new.lines.iter().any(|it| it.command == *command);
     let kept = old.lines.iter().filter(|it| is_kept(&it.command)).count();
-    match old.title() {
-        Some(title) => new.title() == Some(title) || kept == old.lines.len(),
-        None => kept > 0 || old.lines.is_empty(),
-    }
+    old.lines.is_empty()
+        || 2 * kept > old.lines.len()
+        || old.title().is_some_and(|it| new.title() == Some(it))
 }
 
 impl Session {
@@ -79,7 +78,7 @@ impl Session {
             self.document_mut().identity_mut().handle = document.identity.handle;
             self.note_own();
         }
-        if self.notice.is_none() && is_revision && !has_all {
+        if self.notice.is_none() && !has_all {
             self.say(BRANCHES_STAY.into(), false);
         } else if self.notice.is_none() && is_reordered {
             self.say(TIMES_DECIDE.into(), false);
