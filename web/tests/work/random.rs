@@ -197,7 +197,13 @@ fn walk(seed: u64) {
         draw = draw.next();
         draw.below(most as u64) as usize
     };
-    let first = Tab::first();
+    let mut first = Tab::first();
+    // Random commands seldom cause automatic steps, whose texts are the hardest to keep.
+    if seed.is_multiple_of(2) {
+        first.command("crash n3").command("c1 put basket milk").command("restart n3");
+        first.change(|it| it.with_outline(&|it| it.items[4].caption = "Text".into(), false));
+    }
+    let mut deleted = BTreeMap::new();
     let (mut tabs, mut model, mut active) = ([first.another(), first], Model::default(), 0);
     let (mut history, fills) = ([vec![], vec![]], seed % 4 == 3);
     for time in 0..60 {
@@ -233,11 +239,11 @@ fn walk(seed: u64) {
             }
             (16..=18, Some(it)) if it.status == Status::Deleted => {
                 tab.workspace.restore(&it.id);
-                model.0.extend(it.entry.is_kept.then(|| (of_file(&it.entry.text), time)));
+                model.0.extend(deleted.remove_entry(&of_file(&it.entry.text)));
             }
             (18, Some(it)) => {
                 tab.delete(&it.id);
-                model.0.remove(&of_file(&it.entry.text));
+                deleted.extend(model.0.remove_entry(&of_file(&it.entry.text)));
             }
             (19..=21, _) => {
                 let new = &tab
