@@ -51,11 +51,17 @@ pub fn demonstrate(
     let answers = Answers::of(&run.script().setup, mended.view())?;
     let list = mended.view().newest().ring.preference(key, answers.quorums.n);
     let (replicas, others, quorums) = (list.primaries(), list.others(), answers.quorums);
-    for attempt in 0..if answers.is_possible(risk) { ATTEMPTS } else { 0 } {
+    let attempts = match risk {
+        _ if !answers.is_possible(risk) => 0,
+        // A get may miss its deadline only with an unusually slow round trip.
+        Risk::FailedGet => 4 * ATTEMPTS,
+        _ => ATTEMPTS,
+    };
+    for attempt in 0..attempts {
         let mut rehearsal = mended.clone();
-        rehearsal.skipped = attempt / 2;
+        rehearsal.skipped = if risk == Risk::FailedGet { attempt } else { attempt / 2 };
         // A node that lost its disk needs gossip before it serves, which no view shows.
-        rehearsal.wait(Duration::millis(u64::from(attempt / 4) * 1_000));
+        rehearsal.wait(Duration::millis(u64::from(attempt % ATTEMPTS / 4) * 1_000));
         let mut scene = Scene { rehearsal, key, values, replicas, others, quorums };
         let shown = match risk {
             Risk::StaleRead => scene.stale_read(answers.stale_read?, attempt % 2 == 1),

@@ -41,7 +41,7 @@ fn failure(script: &Script, request: &str, outage: Outage, is_cut: bool) -> Opti
                 },
             );
         }
-        for via in up {
+        for via in if up.is_empty() { down } else { up } {
             let mut run = broken.clone();
             if let Some(Ended::Failed(_) | Ended::Unknown(_)) =
                 act(&mut run, &format!("c1 {request} via n{via}"))
