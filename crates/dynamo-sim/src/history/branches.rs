@@ -494,7 +494,7 @@ mod tests {
     }
 
     #[test]
-    fn lines_are_postponed_and_removed_across_branches() {
+    fn lines_are_postponed_in_all_branches_and_removed_in_one() {
         let mut tree = tree();
         let first = tree.act(Place::Trunk, at(4), crash(2)).unwrap();
         let child = tree.act(first, at(2), crash(4)).unwrap();
@@ -504,9 +504,13 @@ mod tests {
             ["at 2s crash n4", "at 5s crash n1", "at 6s crash n2"]
         );
         assert_eq!(tree.trunk().until, Some(at(10).time));
-        let child = tree.replace(child, &tree.script(child).lines[3], None);
-        assert_eq!(tree.places(), [(Place::Trunk, 0), (child, 1)]);
-        assert_eq!(lines(&tree, child)[1..], ["at 2s crash n4", "at 5s crash n1"]);
+        let mut script = tree.script(child);
+        let removed = script.lines.remove(3);
+        let (mut tree, child) = tree.rewritten(child, script).unwrap();
+        assert!(tree.apart(first, child)[0].contains(&&removed));
+        tree.postpone(at(2), Duration::seconds(1));
+        assert_eq!(lines(&tree, child)[1..], ["at 3s crash n4", "at 6s crash n1"]);
+        assert_eq!(lines(&tree, first)[1..], ["at 6s crash n1", "at 7s crash n2"]);
     }
 
     #[test]
