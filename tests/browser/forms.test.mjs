@@ -94,7 +94,7 @@ journey("a replica is slowed, and the run is replayed with last write wins, from
 
   await page.getByRole("switch", { name: "Last write wins" }).click();
   await notice(page).getByText("the later timestamp wins").waitFor();
-  await expect(button(page, "Create a conflict")).toBeDisabled();
+  await expect(button(page, "Create a conflict")).toBeEnabled();
   await perform(page, "Get");
   await expect(answer(page).locator(".version")).toHaveCount(1);
   assert.deepEqual([(await commands(page)).slice(0, -1), await page.evaluate(() => dynamo.branches())], [before, []]);

@@ -3,9 +3,7 @@
 //! Asking the simulator would replay the run for every control at every event, so its rules are
 //! repeated here on a view. `web/tests/clicks.rs` compares the two.
 
-use dynamo_core::{
-    BadChange, Change, History, Key, NodeId, Operation, Strategy, Timer, Versioning, Zone,
-};
+use dynamo_core::{BadChange, Change, History, Key, NodeId, Operation, Strategy, Timer, Zone};
 use dynamo_sim::machine::MachineFault;
 use dynamo_sim::script::Setting;
 use dynamo_sim::trace::Refused;
@@ -127,9 +125,7 @@ pub fn obstacle(view: &View, key: &Key, preset: Preset) -> Option<String> {
     let stages = match preset {
         // Choosing the sides lays out the ring, which is too slow for every event.
         Preset::Partition => return (view.nodes.len() < 2).then(|| say::controls::ONE_NODE.into()),
-        Preset::Conflict if view.settings.config.versions == Versioning::Newest => {
-            return Some("Last write wins never keeps siblings. Switch it off first.".into());
-        }
+
         _ => match preset.stages(view, key) {
             Ok(stages) => stages,
             Err(why) => return Some(why),
