@@ -260,12 +260,9 @@ fn losses(shown: &Shown, control: Controls<'_>, own: RequestId, lost: &[&Flag]) 
 fn places(shown: &Shown, control: Controls<'_>, put: &RequestView) -> Html {
     let (id, key) = (put.started.request, &put.started.key);
     let (view, in_time) = (&shown.view, responders(shown.run.get().trace(), put));
-    let [nodes, later] = [true, false].map(|is_in_time| {
-        let nodes = put
-            .answered
-            .iter()
-            .filter(|node| in_time.iter().any(|it| it.node == **node) == is_in_time);
-        nodes.map(|node| control(Control::Node(*node))).collect::<Vec<_>>()
+    let later = put.answered.iter().copied().filter(|node| !in_time.contains(node)).collect();
+    let [nodes, later] = [in_time, later].map(|nodes| {
+        nodes.into_iter().map(|node| control(Control::Node(node))).collect::<Vec<_>>()
     });
     let hints =
         put.replicas.iter().filter(|it| put.answered.contains(&it.node)).filter_map(|fallback| {

@@ -66,7 +66,8 @@ impl Meeting {
         }
         let mut side = |request: &RequestView| {
             let mut counted = Vec::new();
-            let mut all = responders(run.trace(), request);
+            let (mut all, in_time) = (request.replicas.clone(), responders(run.trace(), request));
+            all.retain(|it| in_time.contains(&it.node));
             all.retain(|it| {
                 it.hint().is_none() || request.started.strictness != Strictness::Strict
             });
@@ -169,7 +170,7 @@ fn last_change(run: &Run, now: Time) -> Time {
 }
 
 /// The nodes that had responded when a request's quorum was met. A view also counts later ones.
-pub fn responders(trace: &Trace, request: &RequestView) -> Vec<Replica> {
+pub fn responders(trace: &Trace, request: &RequestView) -> Vec<NodeId> {
     let (id, key) = (request.started.request, &request.started.key);
     let end = request.ended.as_ref().map_or(request.event, |it| it.2);
     let is_get = matches!(request.started.access, Access::Get { .. });
@@ -202,7 +203,7 @@ pub fn responders(trace: &Trace, request: &RequestView) -> Vec<Replica> {
         }
         _ => {}
     });
-    request.replicas.iter().filter(|it| nodes.contains(&it.node)).copied().collect()
+    dynamo_core::collections::sorted(nodes).into_iter().dedup().collect()
 }
 
 #[cfg(test)]

@@ -10,7 +10,13 @@ use crate::integration::picture::Dice;
 const ACTIONS: usize = 12;
 
 /// Runs in which the page once stated something false.
-const CASES: [(&str, &str); 12] = [
+const CASES: [(&str, &str); 13] = [
+    (
+        "two nodes coordinate one put",
+        "nodes=5 seed=54 positions=even gossip-every=200ms; at 500ms crash n1; at 500ms remove n1; \
+         at 900ms c2.3 put basket v3; at 900ms delay taken c2.3 n4 n5 by 3600s; \
+         at 903ms cut c1 n1 n2 from c2 n3 n4 n5",
+    ),
     (
         "a forwarded put has one acknowledgement",
         "nodes=5 mode=strict positions=even; at 2ms crash n2; at 3ms crash n3; \
