@@ -64,7 +64,7 @@ impl Insight {
                 "a client’s write, here version A. A quorum of W\u{a0}=\u{a0}2 replicas must confirm it.",
             )
             .term("Preference list", "the nodes clockwise from the key’s hash (▲). The first three are its replicas.")
-.term("Coordinator", "the node that handles a request, often the first.")
+.term("Coordinator", "the node that handles a request.")
     }
 
     /// While the merge table is open.

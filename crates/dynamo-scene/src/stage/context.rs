@@ -11,7 +11,7 @@ use dynamo_sim::trace::Access;
 
 use super::chip::{Chip, row_items, row_width, shortened_row};
 use super::crowd::is_crowd;
-use super::room::{Room, beside, inward};
+use super::room::{Room, beside};
 use super::scene::Scene;
 use super::text::{SMALLEST, centred, text_width};
 use super::tile::Tile;
@@ -127,11 +127,7 @@ pub(super) fn paint(
                 .map(|gap| tag.around(scene, above.grown(gap))[0])
                 .into_iter()
                 .chain([tag.around(scene, above)[1]]);
-            let Some(area) = room.take(places.chain(tag.around(scene, tile.area)).chain(inward(
-                scene.plan,
-                tile.area.at,
-                tag.size(),
-            ))) else {
+            let Some(area) = room.take(places.chain(tag.around(scene, tile.area))) else {
                 continue;
             };
             if !area.overlaps(&above.grown(PAD)) {
