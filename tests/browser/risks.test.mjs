@@ -45,7 +45,7 @@ journey("on a phone the ring stays in view while a demonstration plays", PHONE, 
   await button(page, NAME).tap();
   await panel(page).getByText("Sloppy quorum").tap();
   await button(page, "Show me: Can a read go back?").tap();
-  await expect(ring(page)).toContainText("went back");
+  await ring(page).getByRole("button", { name: /went back/ }).waitFor();
   await expect(ring(page)).toBeInViewport({ ratio: 0.95 });
   await fits(page);
 });
