@@ -9,6 +9,7 @@ import { executable } from "./chrome.mjs";
 import { draw } from "./drawings.mjs";
 import { HEAD_SCRIPT } from "./head.mjs";
 import { buildManual } from "./manual.mjs";
+import { minifyScripts, numberImports } from "./minify.mjs";
 import { writePreview } from "./preview.mjs";
 import { release } from "./release.mjs";
 import { packLessons } from "./scorm.mjs";
@@ -41,10 +42,12 @@ for (const name of readdirSync(DIST).filter((name) => name.endsWith(".wasm"))) {
   // For the progress bar in start.js.
   insert("</title>", `$&<meta name="program-size" content="${statSync(join(DIST, name)).size}" />`);
 }
+numberImports(DIST);
 // The module takes seconds, so it is compressed while the pictures are drawn.
 const compressed = compress(DIST, /\.wasm$/);
 joinFiles(/<link[^>]*stylesheet[^>]*>/g, "style-*.css", (name) => `<link rel="stylesheet" href="./${name}" />`);
 joinFiles(/<script[^>]* defer[^>]*><\/script>/g, "page-*.js", (name) => `<script defer src="./${name}"></script>`);
+await minifyScripts(DIST);
 insert('<meta charset="?utf-8"?( /)?>', `$&<script id="policy">${HEAD_SCRIPT}</script>`);
 if (executable()) {
   const drawn = await draw();
