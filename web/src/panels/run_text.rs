@@ -14,7 +14,7 @@ use dynamo_words as say;
 use web_sys::HtmlTextAreaElement;
 
 const STALE: &str = "You typed this draft earlier, and the open run has changed since. \
-    Choose which to continue with.";
+    Apply it as a new document, or show the current text. Either way, both are kept.";
 
 /// The props of [`RunText`].
 #[derive(Clone, PartialEq, Properties)]

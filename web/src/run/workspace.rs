@@ -20,7 +20,7 @@ const OPEN: &str = "open";
 
 /// The warning that comes with a button to save a file.
 pub const UNSTORED: &str =
-    "Your changes are not stored, because this browser's storage is full or blocked.";
+    "This run is not saved, because this browser's storage is full or blocked.";
 const FORKED: &str =
     "Another tab has changed this document too. Both versions are in Examples, Your work.";
 

@@ -11,7 +11,8 @@ use crate::run::store::Dispatch;
 pub fn notes(run: &SharedRun, dispatch: &Dispatch) -> Html {
     let warning = |note: LooseNote| {
         let text = format!(
-            " “{}” returns when its step happens again. Until then, students do not see it.",
+            " After an edit, the step of “{}” no longer happens, so students do not see it. \
+             Undo or reverse that edit to bring it back.",
             note.text()
         );
         let dispatch = dispatch.clone();
@@ -20,7 +21,7 @@ pub fn notes(run: &SharedRun, dispatch: &Dispatch) -> Html {
         html! {
             <div class="work-warning">
                 <p><b>{ "Step missing." }</b>{ text }</p>
-                { tag::button("link", "Delete this text", delete) }
+                { tag::button("link", "Delete its text", delete) }
             </div>
         }
     };
