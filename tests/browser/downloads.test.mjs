@@ -53,14 +53,17 @@ journey("five embeds download the module once, and not at all on the next visit"
   const html = `<style>iframe { height: 560px !important; }</style><div style="display: flex">${DOCUMENTED}${shared}</div>${DOCUMENTED}${element}${block}`;
   await course(visit, html, async (page, site) => {
     for (const downloads of [1, 0]) {
-      for (let index = 0; index < 5; index += 1) {
-        const frame = await inside(page.locator("iframe").nth(index));
-        assert.equal(await frame.evaluate(() => localStorage.length + sessionStorage.length + document.cookie.length), 0);
-      }
+      for (let index = 0; index < 5; index += 1) await inside(page.locator("iframe").nth(index));
       assert.equal(site.requests.splice(0).filter((it) => it.includes(".wasm")).length, downloads);
       const url = page.url();
       await page.goto("about:blank");
       await page.goto(url);
+    }
+    // A browser may deny storage to the frames of another site, so this host is on the page's site.
+    await page.goto(page.url().replace("localhost", "127.0.0.1"));
+    for (let index = 0; index < 5; index += 1) {
+      const frame = await inside(page.locator("iframe").nth(index));
+      assert.equal(await frame.evaluate(() => localStorage.length + sessionStorage.length + document.cookie.length), 0);
     }
   });
 });
