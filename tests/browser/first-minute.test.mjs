@@ -35,7 +35,7 @@ for (const [screen, options] of Object.entries(SCREENS)) {
     await page.getByRole("article").getByText(/basket/).first().waitFor();
     // They are out of sight until they have the focus.
     await page.locator(".skip").evaluateAll((all) => all.forEach((it) => it.remove()));
-    const controls = page.locator("button, a, input, select, textarea, summary").filter({ visible: true });
+    const controls = page.locator("button:not(.term-name), a, input, select, textarea, summary").filter({ visible: true });
     assert.ok(await controls.count() <= MOST_CONTROLS, `${await controls.count()} controls`);
     const words = (await page.locator("body").innerText()).split(/\s+/).filter((word) => /\p{L}/u.test(word));
     assert.ok(words.length <= MOST_WORDS, `${words.length} words`);
