@@ -48,11 +48,20 @@ export async function serve({ folder = DIST, base = BASE, packed = false } = {})
   return { origin, url: origin + base, stop: () => server.close() };
 }
 
+// Chromium renders the popups of its address bar as two pages for each window, even when headless.
+// This list replaces Playwright's, so it repeats the entries that matter here.
+const DISABLED = [
+  "WebUIOmniboxPopup", "WebUIOmniboxAimPopup", "AimEnabled", "AvoidUnnecessaryBeforeUnloadCheckSync",
+  "AvoidCorsURLLoaderRestartOnRedirect", "DestroyProfileOnBrowserClose", "HttpsUpgrades", "HttpsFirstBalancedModeAutoEnable",
+  "LensOverlay", "MediaRouter", "NetworkTimeServiceQuerying", "OptimizationHints", "PaintHolding", "PreconnectToSearch",
+  "ThirdPartyStoragePartitioning",
+];
+
 // `more` are further flags of Chromium.
 export function launch(more = []) {
   const flags = JSON.parse(readFileSync(join(import.meta.dirname, "chromium-flags.json"), "utf8"));
   // Playwright's handler leaves the process running, and the test runner would wait for it forever.
-  return chromium.launch({ executablePath: executable(), args: [...flags, ...more], handleSIGTERM: false });
+  return chromium.launch({ executablePath: executable(), args: [...flags, `--disable-features=${DISABLED}`, ...more], handleSIGTERM: false });
 }
 
 // A new tab that writes down whatever goes wrong in it. Requests to anywhere but `origin` are
