@@ -39,8 +39,8 @@ journey("on a phone, the suggested button alone leads from a put to the merge", 
   for (const [label, caption] of STEPS) {
     await next.getByText(label).waitFor();
     const box = await next.boundingBox();
-    const bar = await page.locator(".timebar").boundingBox();
-    assert.ok(box.height >= 44 && box.y + box.height <= bar.y + 1 + (await page.locator(".timebar").isVisible() ? 0 : bar.height), `“${label}” is in view`);
+    const bottom = await page.evaluate(() => document.querySelector(".timebar")?.getBoundingClientRect().top ?? innerHeight);
+    assert.ok(box.height >= 44 && box.y + box.height <= bottom + 1, `“${label}” is in view`);
     await page.touchscreen.tap(box.x + box.width / 2, box.y + box.height / 2);
     if (!caption) continue;
     await rested(await rendered(page));
