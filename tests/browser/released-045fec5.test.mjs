@@ -50,7 +50,8 @@ journey("links and files of 045fec5 keep their captions, mode, view and chapter"
 
 journey("the #chapter and #page links of 045fec5 open what they name", FREE, async ({ page }) => {
   // A new chapter changes the numbers of later ones, but not their subjects.
-  const start = (script) => script.replace(/Chapter \d/, "").split("\n").slice(0, 3);
+  // A chapter starts a new run, which has today's timeouts.
+  const start = (script) => script.replace(/Chapter \d/, "").replace(" client-timeout=500ms deadline=120ms", "").split("\n").slice(0, 3);
   for (const { hash, script } of json("045fec5/chapters.json")) {
     await follow(page, hash);
     await eventually(async () => assert.deepEqual(start(await text(page)), start(script)));
