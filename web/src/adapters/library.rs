@@ -23,6 +23,10 @@ impl Storage for Browser {
     }
 
     fn write(&self, scope: Scope, name: &str, text: &str) -> bool {
+        // Each edit also notes which document is open, which seldom changes.
+        if self.read(scope, name).as_deref() == Some(text) {
+            return true;
+        }
         announce();
         self.0[scope as usize].write(name, text)
     }
