@@ -44,7 +44,7 @@ async function freePlay(page, look) {
   await more(page);
   await page.getByRole("switch", { name: "Traffic" }).click();
   await seek(page, 8_000_000);
-  await look("traffic", ".is-play");
+  await look("traffic", ".quick-faults button, .is-column [type=submit]");
 }
 
 async function merge(page, look) {

@@ -65,6 +65,9 @@ fn controls(
     let leading =
         story.take_if(|_| is_wide || shown.comparison.as_ref().is_some_and(|it| it.is_variant));
     let cluster = |part| html! { <ClusterControls shown={shown.clone()} can_reset=true {part} /> };
+    // Under traffic the faults are the main action, so they precede the totals.
+    let mut faults = (!is_wide).then(|| cluster(Part::Faults));
+    let totals = totals.map(|it| html! { <>{ faults.take() }{ it }</> });
     let body = html! {
         <>
             <Modes mode={shown.mode} />
@@ -72,7 +75,7 @@ fn controls(
             // Each keeps its slot, or Yew would mount the form again and lose what was typed.
             { leading.unwrap_or_default() }
             { totals.unwrap_or_default() }
-            <Write shown={shown.clone()} faults={(!is_wide).then(|| cluster(Part::Faults))} />
+            <Write shown={shown.clone()} {faults} />
             { story.unwrap_or_default() }
             { after }
             { cluster(if is_wide { Part::All } else { Part::Rest }) }

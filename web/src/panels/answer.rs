@@ -270,10 +270,16 @@ fn places(shown: &Shown, control: Controls<'_>, put: &RequestView) -> Html {
             hints.find(|hint| (hint.0, hint.1) == (owner, key))?.2.dot_of(id)?;
             Some(format!(" {} {}.", view.name(fallback.node), hint_kept("it", view.name(owner))))
         });
+    // A line may break after a button, which would leave the full stop on the next one.
+    let sentence = |mut nodes: Vec<Html>| {
+        let last = nodes.pop().map(|it| html! { <span class="sentence-end">{ it }{ "." }</span> });
+        nodes.extend(last);
+        list(nodes)
+    };
     html! {
         <span class="stored-on">
-            if !nodes.is_empty() { { " Acknowledged by " }{ list(nodes) }{ "." } }
-            if !later.is_empty() { { " Later also by " }{ list(later) }{ "." } }
+            if !nodes.is_empty() { { " Acknowledged by " }{ sentence(nodes) } }
+            if !later.is_empty() { { " Later also by " }{ sentence(later) } }
             { hints.collect::<String>() }
         </span>
     }

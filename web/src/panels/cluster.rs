@@ -215,8 +215,7 @@ fn Controls(props: &ControlsProps) -> Html {
     if props.part == Part::Faults {
         let process = match props.down.first() {
             Some((id, name)) => offer(
-                // A phone's free play has Delete in the same row.
-                &if props.can_reset { "Restart".into() } else { say::next::restart(name) },
+                &say::next::restart(name),
                 Some(say::next::restart(name)),
                 Action::Do(Command::Restart(*id)),
                 &None,

@@ -27,6 +27,8 @@ const PAD: f64 = 4.0;
 const LETTERS: f64 = 70.0;
 /// A narrower stage shows only the context of the acting client.
 const ROOMY: f64 = 520.0;
+/// On a lower stage, a context away from its client would seem to belong to a node.
+const LOW: f64 = 270.0;
 
 /// A context as it is drawn.
 #[derive(PartialEq)]
@@ -131,6 +133,9 @@ pub(super) fn paint(
                 continue;
             };
             if !area.overlaps(&above.grown(PAD)) {
+                if scene.plan.size.height < LOW {
+                    continue;
+                }
                 let line = Shape::Line {
                     from: tile.area.nearest(area.at),
                     to: area.nearest(tile.area.at),

@@ -130,7 +130,7 @@ _ if self.put.has_failed => " but the put failed, and no disk has it.".into(),
             }
             (true, false) if has_happened => format!(" and the two met in {shared}."),
             (true, false) if is_certain => " so the two always meet.".into(),
-            (true, false) => " so the two meet, unless fallbacks count.".into(),
+            (true, false) => " so put and get meet, unless fallbacks count.".into(),
         };
         (format!("{w} + {r} {} {n},", if r + w > n { '>' } else { '≤' }), rest)
     }

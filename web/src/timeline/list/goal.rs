@@ -66,7 +66,7 @@ pub fn Goal(GoalProps { outline, run, index, on_change }: &GoalProps) -> Html {
     html! {
         <>
             <fieldset class="goal">
-                <legend>{ "Solved when all of these hold" }</legend>
+                <legend>{ "Solved when all ticked ones hold" }</legend>
                 <>{ for rows }</>
                 if has_more { { tag::button("link", more, Callback::from(move |_: MouseEvent| is_long.set(!*is_long))) } }
             </fieldset>
