@@ -5,8 +5,7 @@ import { join } from "node:path";
 import { DIST, launch, opened, openTab, serve } from "./browser.mjs";
 import { FAST, fixFrames } from "./frame-clock.mjs";
 
-// The page as HTML whose controls start.js answers. Rooms side by side hold
-// everything; a small screen hides what it does without (main.css).
+// The page as HTML whose controls start.js answers. shell.css fits it to the window.
 function drawn({ films, opening }) {
   const page = document.querySelector(".page").cloneNode(true);
   page.classList.add("is-drawn");
@@ -65,7 +64,7 @@ async function press({ isOpening, stages }) {
  */
 async function firstChapter(page) {
   const [stages, steps] = [[], []];
-  for (const [screen, width, height] of [["for-phone", 360, 740], ["for-tall", 1100, 768], ["for-wide", 1366, 768]]) {
+  for (const [screen, width, height] of [["for-phone", 390, 664], ["for-tall", 1100, 768], ["for-wide", 1366, 641]]) {
     await page.setViewportSize({ width, height });
     await page.evaluate(() => new Promise((laidOut) => setTimeout(laidOut, 100)));
     stages.push([screen, ...await page.locator(".stage-field").evaluate((it) => [it.clientWidth, it.clientHeight])]);
