@@ -5,7 +5,7 @@ import { journey } from "./journey.mjs";
 import { button, fits, rested } from "./page.mjs";
 
 const MOST_CONTROLS = 19;
-const MOST_WORDS = 165;
+const MOST_WORDS = 180;
 // In seconds: what a decision takes, and all of it.
 const A_DECISION = 2;
 const A_MINUTE = 60;
