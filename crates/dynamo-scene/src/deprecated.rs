@@ -5,9 +5,9 @@
 pub mod descent;
 #[deprecated = "The page fits whole requests into the diagram instead."]
 pub mod ladder;
-#[deprecated = "Use `dynamo_lab::health::Timeline`, whose figures the page and the CLI show."]
+#[deprecated = "Compute percentiles from `View::requests`, or run `dynamo timeline`."]
 pub mod percentiles;
-#[deprecated = "The page lays out `History` in levels instead."]
+#[deprecated = "The page lays out the version history in levels instead."]
 pub mod rail;
 #[deprecated = "The page no longer uses this."]
 pub mod stage;

@@ -71,7 +71,7 @@ impl Run {
 impl Tallies {
     /// Reads the records that a trace has had since. Stale reads are judged by client contexts
     /// alone, so an overwrite under last write wins counts as a miss.
-    #[deprecated = "use `dynamo_check::audit::AuditedTallies`"]
+    #[deprecated = "it overcounts stale reads under last write wins; check reads with `dynamo_check::findings`"]
     pub fn read_on(&mut self, trace: &Trace) {
         let mut stale = Vec::new();
         trace.show(self.read, trace.len(), |id, record| match &record.event {
