@@ -82,7 +82,8 @@ use serde::{Deserialize, Serialize};
 pub use crate::rate::Rate;
 use crate::time::{Moment, Time};
 
-/// A run: all that is needed to replay it to the last byte.
+/// The setup, seed and commands that determine a run. Convert it from and to text with `parse` and
+/// `to_string`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Script {
     /// Comment lines before the setup; the first is the title.

@@ -13,7 +13,7 @@ use crate::world::{Limit, Progress, Truncation, World};
 /// keeps beside them, this stays under 512 MB.
 pub const MAX_BYTES: usize = 96 << 20;
 
-/// A script and what has happened so far.
+/// A simulated cluster: its script, and the trace of the events simulated so far.
 #[derive(Clone, Debug)]
 pub struct Run {
     script: Script,
@@ -26,7 +26,7 @@ pub struct Run {
 }
 
 impl Run {
-    /// Plays a script up to its horizon.
+    /// Simulates a whole script, up to [`Script::horizon`].
     pub fn new(script: Script) -> Run {
         let horizon = script.horizon();
         let mut run = Run::begin(script);
@@ -34,7 +34,7 @@ impl Run {
         run
     }
 
-    /// A run that is played up to its first instant.
+    /// Starts the cluster of a script and stops at time zero, ready for [`Run::act`].
     pub fn begin(script: Script) -> Run {
         Run::with_checkpoints(script, CHECKPOINT_EVERY)
     }
@@ -50,7 +50,7 @@ impl Run {
         run
     }
 
-    /// Plays on, at least up to this time.
+    /// Advances the simulation to `time`, unless it is already there or reaches a limit first.
     pub fn extend_to(&mut self, time: Time) {
         self.approach(time, usize::MAX);
     }
@@ -123,12 +123,16 @@ impl Run {
         run
     }
 
-    /// Gives a command now, a microsecond after what is known, and plays on until its client has the
-    /// answer. Returns none if no client waits for one, or if the run ends before.
+    /// Executes a command one microsecond after [`Run::known_until`]. For a client request, it
+    /// advances the simulation until the client has a result, and returns that. It returns `None`
+    /// for other commands, or if the run reaches a limit first.
     ///
-    /// An operation without a number, such as `c1 get cart`, gets the client's next one. The command
-    /// becomes a line of the script even if it is refused, so the same run can be played again. A
-    /// script can be read back from text up to [`MAX_COMMANDS`](crate::script::MAX_COMMANDS) lines.
+    /// A request without a number, such as `c1 get cart`, gets the client's next one. The command is
+    /// added to [`Run::script`] even if it is refused.
+    ///
+    /// # Errors
+    ///
+    /// The command is impossible in the current state, such as crashing a node that is down.
     pub fn act(&mut self, mut command: Command) -> Result<Option<Ended>, Refused> {
         if let Command::Operation(operation) = &mut command
             && operation.request.operation == 0
@@ -176,7 +180,9 @@ impl Run {
         }
     }
 
-    /// The script that was played.
+    /// The script that reproduces this run, including the commands added since it began. Its text
+    /// parses again within [`MAX_COMMANDS`](crate::script::MAX_COMMANDS) lines and
+    /// [`MAX_TEXT_BYTES`](crate::script::MAX_TEXT_BYTES).
     pub fn script(&self) -> &Script {
         &self.script
     }
@@ -186,7 +192,7 @@ impl Run {
         &self.trace
     }
 
-    /// The time up to which the run has been played.
+    /// The simulation time that the run has reached.
     pub fn known_until(&self) -> Time {
         self.known_until
     }
