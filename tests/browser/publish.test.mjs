@@ -43,7 +43,7 @@ function repository(context) {
   build("0.3.0", "release 0.3.0");
   const pack = (tag) => run("pack.mjs", [tag, `releases/${tag}`]);
   assert.equal(pack("v0.3.0").stderr, "");
-  const site = (env) => run("site.mjs", ["dist", "pinned", "site"], env);
+  const site = (env, pinned = ["pinned"]) => run("site.mjs", ["dist", "site", ...pinned], env);
   return { path, write, build, pack, site, read: (name) => readFileSync(path(name), "utf8") };
 }
 
@@ -71,6 +71,30 @@ test("this version can be released from its changelog, beside 0.2.0", POSIX, (co
   assert.equal(site().status, 0);
   const pages = ["", "0.2.0/", `${version}/`, `${version}/manual/`].map((directory) => read(`site/${directory}index.html`));
   assert.deepEqual(pages, ["main", "release 0.2.0", "this release", "its manual"]);
+});
+
+test("a new repository gets a site, and with the manual's tag the directory that the manual recommends", POSIX, (context) => {
+  const { path, write, build, pack, site, read } = repository(context);
+  const [manual, changelog, manifest] = ["docs/publishing.md", "CHANGELOG.md", "package.json"].map((name) => readFileSync(join(ROOT, name), "utf8"));
+  const [[, tag], [directory]] = [/git push origin (v[\d.]+)/, /\/\d[\d.]+\//].map((pattern) => manual.match(pattern));
+  rmSync(path("releases/v0.3.0"), { recursive: true });
+  write("CHANGELOG.md", changelog);
+  build(JSON.parse(manifest).version, "first");
+  assert.match(site({}, []).stderr, new RegExp(`^Skipping ${directory}.* push the tag ${tag}`));
+  assert.deepEqual(readdirSync(path("site")).sort(), ["index.html", "licenses.txt", "playground.html"]);
+  assert.equal(pack(tag).stderr, "");
+  assert.equal(site({}, []).stderr, "");
+  assert.equal(read(`site${directory}index.html`), "first");
+});
+
+test("a fresh clone packs an existing build, from elsewhere or from its own dist/", POSIX, (context) => {
+  const { path } = repository(context);
+  for (const name of ["package.json", ".npmrc", "web/publish"]) cpSync(join(ROOT, name), path(`clone/${name}`), { recursive: true });
+  for (const page of ["dist", "clone/dist"]) {
+    const { status, stderr } = spawnSync("npm", ["pack", "--loglevel=notice"], { cwd: path("clone"), encoding: "utf8", env: { ...process.env, DYNAMO_PAGE: path(page) } });
+    assert.equal(status, 0, stderr);
+    assert.match(stderr, /dist\/playground\.html/);
+  }
 });
 
 test("there is no site to deploy if a release cannot be listed, downloaded or unpacked", POSIX, (context) => {

@@ -1,6 +1,6 @@
 // Assembles the hosted site: the current build at the root, and each release in its own directory.
 // A deployment replaces the whole site, so this fails rather than leave a release out.
-// Usage, through `cargo xtask site`: node site.mjs DIST BUILD_OF_0.2.0 OUTPUT
+// Usage, through `cargo xtask site`: node site.mjs DIST OUTPUT [BUILD_OF_0.2.0]
 import { execFileSync } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, readdirSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
@@ -15,7 +15,7 @@ function gh(...args) {
   try {
     return execFileSync("gh", args, { encoding: "utf8", stdio: ["ignore", "pipe", "inherit"] });
   } catch {
-    throw new Error(`\`gh ${args.join(" ")}\` failed. Check that the GitHub CLI is installed and logged in.`);
+    throw new Error(`\`gh ${args.join(" ")}\` failed. Check that the GitHub CLI is logged in, and that this repository has a remote on GitHub.`);
   }
 }
 
@@ -30,10 +30,10 @@ function releasedVersions() {
 
 /**
  * @param {string} dist
- * @param {string} pinnedBuild
  * @param {string} output
+ * @param {string} [pinnedBuild] A repository that was made from a source archive has none.
  */
-function assemble(dist, pinnedBuild, output) {
+function assemble(dist, output, pinnedBuild) {
   const staging = `${output}.partial`;
   for (const directory of [output, staging]) rmSync(directory, { recursive: true, force: true });
   mkdirSync(staging, { recursive: true });
@@ -41,7 +41,7 @@ function assemble(dist, pinnedBuild, output) {
   for (const name of readdirSync(dist).filter((name) => !VERSION.test(name))) {
     cpSync(join(dist, name), join(staging, name), { recursive: true });
   }
-  cpSync(join(pinnedBuild, PINNED), join(staging, PINNED), { recursive: true });
+  if (pinnedBuild) cpSync(join(pinnedBuild, PINNED), join(staging, PINNED), { recursive: true });
   const versions = releasedVersions();
   for (const version of versions) {
     const archive = join(staging, "site.tar.gz");
@@ -49,15 +49,18 @@ function assemble(dist, pinnedBuild, output) {
     execFileSync("tar", ["-xzf", archive, "-C", staging, version]);
     rmSync(archive);
   }
-  const missing = [PINNED, ...versions].find((version) => !existsSync(join(staging, version, "index.html")));
+  const published = pinnedBuild ? [PINNED, ...versions] : versions;
+  const missing = published.find((version) => !existsSync(join(staging, version, "index.html")));
   if (missing) throw new Error(`Release ${missing} has no index.html.`);
   renameSync(staging, output);
+  const untagged = readdirSync(dist).find((name) => VERSION.test(name) && !published.includes(name));
+  if (untagged) console.error(`Skipping /${untagged}/, which has no release yet. To publish it, push the tag v${untagged}.`);
 }
 
 try {
-  const [dist, pinnedBuild, output] = process.argv.slice(2);
+  const [dist, output, pinnedBuild] = process.argv.slice(2);
   if (!output) throw new Error("Run this script through `cargo xtask site`.");
-  assemble(dist, pinnedBuild, output);
+  assemble(dist, output, pinnedBuild);
 } catch (error) {
   console.error(`The site was not assembled: ${error instanceof Error ? error.message : error}`);
   process.exitCode = 1;

@@ -11,6 +11,36 @@ pub const BASELINE: &str = "2c5835c";
 /// Release 0.2.0. It has no archive, so the site builds it from git.
 pub const RELEASE_0_2_0: &str = "44066c9";
 
+/// False in an unpacked source archive, even inside another repository.
+pub fn is_repository() -> bool {
+    root().join(".git").exists()
+}
+
+/// Fails in an unpacked source archive.
+pub fn require_repository() -> Outcome {
+    let advice = "This needs a Git repository. Run `git init`, and commit all files.";
+    if is_repository() { Ok(()) } else { Err(advice.into()) }
+}
+
+/// Whether a commit is here. It is not in a source archive, or a repository made from one.
+/// A clone that should have it fails instead, so that nothing is skipped by accident.
+pub fn has(commit: &str) -> Outcome<bool> {
+    if !is_repository() {
+        return Ok(false);
+    }
+    let git = |args: &[&str]| capture(command("git").args(args));
+    let exists = |id| git(&["cat-file", "-e", &format!("{id}^{{commit}}")]).map(|it| it.success);
+    if exists(commit)? {
+        Ok(true)
+    } else if git(&["rev-parse", "--is-shallow-repository"])?.ok()?.stdout.trim() == "true" {
+        Err(format!("This shallow clone lacks commit {commit}. Run `git fetch --unshallow`."))
+    } else if exists(BASELINE)? || exists(RELEASE_0_2_0)? {
+        Err(format!("There is no commit {commit}. Correct it in crates/xtask/src/baseline.rs."))
+    } else {
+        Ok(false)
+    }
+}
+
 /// Where the builds of a commit are kept.
 pub fn folder(commit: &str) -> PathBuf {
     root().join("target").join(format!("baseline-{commit}"))
@@ -36,17 +66,16 @@ pub fn build_page(commit: &str) -> Outcome<PathBuf> {
 
 /// Writes the source files of a commit into a folder.
 pub fn export(commit: &str, source: &Path) -> Outcome {
+    if !has(commit)? {
+        return Err(format!(
+            "This copy of the project lacks commit {commit}. Use a clone with its history. \
+             `bench page` also accepts a build with --baseline DIST."
+        ));
+    }
     eprintln!("Building commit {commit} (several minutes, once)");
     fs::create_dir_all(source)
         .map_err(|error| format!("Cannot write to {}: {error}.", source.display()))?;
     let archive = source.join("source.tar");
-    let exported = capture(command("git").args(["archive", commit, "--output"]).arg(&archive));
-    exported.and_then(shell::Finished::ok).map_err(|error| {
-        format!(
-            "Cannot export commit {commit}: {}\nRun `git fetch --unshallow`. `bench page` also \
-             accepts a build of it with --baseline DIST.",
-            error.trim()
-        )
-    })?;
+    shell::run(command("git").args(["archive", commit, "--output"]).arg(&archive))?;
     shell::run(command("tar").arg("-xf").arg(archive).current_dir(source))
 }

@@ -76,6 +76,7 @@ fn summary(group: &str, results: &[Vec<Option<String>>], count: u64) -> String {
 /// Copies the workspace, plants the bugs and builds `dynamo`. Unchanged files are not rewritten, so
 /// that a second build is incremental.
 fn build(catalog: &Catalog, folder: &Path) -> Outcome<PathBuf> {
+    crate::baseline::require_repository()?;
     let mut list = command("git");
     list.args(["ls-files", "-z", "--cached", "--others", "--exclude-standard"]);
     let listed = shell::capture(&mut list)?.ok()?.stdout;

@@ -20,6 +20,7 @@ const STAGES: [(&str, &str, u32); 3] = [
 pub fn sample(args: &[String]) -> Outcome {
     let numbers: Vec<_> = args.iter().map(|it| it.parse::<u64>()).collect();
     let [Ok(count), Ok(seed)] = numbers[..] else { return Err(USAGE.into()) };
+    crate::baseline::require_repository()?;
     // Mutating one copy in place keeps the builds incremental.
     let copy = shell::root().join("target/mutants");
     if !copy.exists() {

@@ -59,10 +59,16 @@ pub fn site(_: &[String]) -> Outcome {
     if shell::find("gh").is_none() {
         return Err("Install the GitHub CLI (`gh`), which downloads the earlier releases.".into());
     }
-    let (release, site) =
-        (baseline::build_page(RELEASE_0_2_0)?, root().join("target").join("site"));
+    let site = root().join("target").join("site");
+    let mut assemble = browser::publish("site.mjs");
+    assemble.arg(root().join("dist")).arg(&site);
+    if baseline::has(RELEASE_0_2_0)? {
+        assemble.arg(baseline::build_page(RELEASE_0_2_0)?);
+    } else {
+        eprintln!("Skipping /0.2.0/, because this copy lacks its commit {RELEASE_0_2_0}.");
+    }
     build()?;
-    shell::run(browser::publish("site.mjs").arg(root().join("dist")).arg(release).arg(&site))?;
+    shell::run(&mut assemble)?;
     println!("{}", site.display());
     Ok(())
 }

@@ -41,7 +41,7 @@ pub const TEST: &[Step] = &[
     Step { name: "native", needs: None, run: native },
     Step { name: "slow", needs: None, run: slow },
     Step { name: "model", needs: None, run: model },
-    Step { name: "semver", needs: None, run: |_| semver::check().into() },
+    Step { name: "semver", needs: None, run: |_| semver::check() },
     Step { name: "dask", needs: None, run: |_| dask::check().into() },
     Step {
         name: "dist",

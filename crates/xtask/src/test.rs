@@ -178,9 +178,13 @@ fn perform(
         None => progress::watch(step.name, || (step.run)(effort)),
     };
     let seconds = begin.elapsed().as_secs_f64();
-    let verdict = if report.failed == 0 { "ok" } else { "FAILED" };
+    let verdict = match (report.passed, report.failed) {
+        (0, 0) => "skipped",
+        (_, 0) => "ok",
+        _ => "FAILED",
+    };
     let tests = match report.passed + report.failed {
-        1 => String::new(),
+        0 | 1 => String::new(),
         _ => format!("{} of {}", report.passed, report.passed + report.failed),
     };
     let mut text = format!("{:<10} {verdict:<7}{tests:>16} {seconds:>6.1} s", step.name);

@@ -7,11 +7,11 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 /// A repository and a Cargo home on a machine that has only the given scripts as programs.
-struct Machine(PathBuf);
+pub struct Machine(pub PathBuf);
 
 impl Machine {
     /// Rust and wasm-bindgen are installed, and Trunk is not.
-    fn new(name: &str, scripts: &[(&str, &str)]) -> Self {
+    pub fn new(name: &str, scripts: &[(&str, &str)]) -> Self {
         let home = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
         let _ = fs::remove_dir_all(&home);
         for folder in ["bin", "crates/xtask", "web/publish", "node_modules"] {
@@ -32,9 +32,10 @@ impl Machine {
     }
 
     /// Whether a subcommand succeeds, and what it prints.
-    fn run(&self, subcommand: &str) -> (bool, String) {
+    pub fn run(&self, subcommand: &str) -> (bool, String) {
         let mut xtask = Command::new(env!("CARGO_BIN_EXE_xtask"));
-        xtask.arg(subcommand).env_clear().env("PATH", self.0.join("bin")).env("CFLAGS", "-pipe");
+        xtask.args(subcommand.split(' '));
+        xtask.env_clear().env("PATH", self.0.join("bin")).env("CFLAGS", "-pipe");
         xtask.env("CARGO_HOME", &self.0).env("CARGO_MANIFEST_DIR", self.0.join("crates/xtask"));
         let output = xtask.env("NO_COLOR", "1").output().expect("it starts");
         let text = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();

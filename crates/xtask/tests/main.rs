@@ -1,5 +1,6 @@
 //! The integration tests, in one binary because each binary is linked with every dependency.
 
+mod git_history;
 mod install;
 mod layout;
 mod released;

@@ -1,7 +1,7 @@
 //! No committed file may contain a machine-specific path or host.
 
-use crate::Outcome;
-use crate::shell::{capture, command};
+use crate::shell::{capture, command, root};
+use crate::{Outcome, baseline};
 
 /// Homes, and hosts from which a machine fetches packages. The brackets keep this file from finding
 /// itself.
@@ -22,5 +22,17 @@ pub fn check() -> Outcome {
 
 /// The lines of committed text files that match, each with its file and number.
 fn find(pattern: &str, files: &str) -> Outcome<String> {
-    Ok(capture(command("git").args(["grep", "-nIE", pattern, "--", files]))?.all)
+    let mut git = command("git");
+    git.arg("grep");
+    if !baseline::is_repository() {
+        // The ceiling keeps the ignore rules of an enclosing repository out.
+        git.envs(root().parent().map(|parent| ("GIT_CEILING_DIRECTORIES", parent)));
+        git.args(["--no-index", "--exclude-standard"]);
+    }
+    let found = capture(git.args(["-nIE", pattern, "--", files]))?;
+    // Without a match, Git fails silently.
+    match found.success || found.all.is_empty() {
+        true => Ok(found.stdout),
+        false => Err(format!("Git cannot search the files: {}", found.all)),
+    }
 }

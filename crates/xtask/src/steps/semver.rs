@@ -1,17 +1,26 @@
 //! Compares the public API of the library crates with the baseline commit.
 
 use crate::Outcome;
-use crate::baseline::BASELINE;
+use crate::baseline::{self, BASELINE};
+use crate::report::Report;
 use crate::shell::{capture, command, root};
 use crate::tools::{self, Tool};
 
 const LIBRARIES: [&str; 7] = ["core", "words", "sim", "check", "scene", "lab", "lessons"];
 
 /// Fails with the breaking changes.
-pub fn check() -> Outcome {
-    if !capture(command("git").args(["cat-file", "-e", BASELINE]))?.success {
-        return Err(format!("This clone lacks commit {BASELINE}. Run `git fetch --unshallow`."));
+pub fn check() -> Report {
+    match baseline::has(BASELINE) {
+        Ok(true) => compare().into(),
+        Ok(false) => {
+            let reason = format!("semver, because this copy lacks the baseline commit {BASELINE}");
+            Report { skipped: vec![reason], ..Report::default() }
+        }
+        Err(error) => Err(error).into(),
     }
+}
+
+fn compare() -> Outcome {
     tools::ensure(&[Tool::CargoSemverChecks])?;
     let mut cargo = command("cargo");
     cargo.args(["semver-checks", "--release-type=minor", "--baseline-rev", BASELINE]);

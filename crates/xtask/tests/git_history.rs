@@ -1,0 +1,81 @@
+//! The subcommands that use Git, in copies of the project without its history. Git is real.
+#![cfg(unix)]
+
+use std::fs;
+use std::process::Command;
+
+use crate::install::Machine;
+
+/// An unpacked source archive. It lies inside this project's own clone, whose history is not its own.
+fn archive(name: &str) -> Machine {
+    let git = format!("PATH='{}' exec git \"$@\"", env!("PATH"));
+    let tools = [("trunk", "echo 0.21.14"), ("mdbook", "echo 0.5.2"), ("cargo", ""), ("gh", "")];
+    let scripts = [&tools[..], &[("git", &git), ("node", "echo \"$1 with $# arguments\"")]];
+    let machine = Machine::new(name, &scripts.concat());
+    shell(&machine, "echo bin > .gitignore; mkdir dist; : > dist/page.wasm");
+    machine
+}
+
+fn repository(name: &str) -> Machine {
+    let machine = archive(name);
+    shell(&machine, "git init; git add .; git -c user.name=a -c user.email=a@b commit -m Import");
+    machine
+}
+
+fn shell(machine: &Machine, script: &str) {
+    let mut shell = Command::new("sh");
+    shell.args(["-ec", script]).current_dir(&machine.0).env_clear().env("PATH", env!("PATH"));
+    let output = shell.output().expect("it starts");
+    assert!(output.status.success(), "{output:?}");
+}
+
+#[test]
+fn without_the_history_the_api_check_and_the_site_say_what_they_skip() {
+    for machine in [archive("archive"), repository("imported")] {
+        let (success, output) = machine.run("test semver");
+        assert!(success && output.contains("skipped: semver"), "{output}");
+        assert!(output.ends_with("0 passed, 0 failed\n"), "{output}");
+        let (success, output) = machine.run("site");
+        assert!(success && output.contains("Skipping /0.2.0/"), "{output}");
+        assert!(output.contains("site.mjs with 3 arguments"), "{output}");
+    }
+}
+
+#[test]
+fn a_shallow_or_damaged_clone_is_an_error() {
+    let machine = repository("shallow");
+    for (damage, advice) in [
+        ("git rev-parse HEAD > head; mv head .git/shallow", "git fetch --unshallow"),
+        ("echo [ > .git/config", "bad config"),
+    ] {
+        shell(&machine, damage);
+        for subcommand in ["test semver", "site"] {
+            let (success, output) = machine.run(subcommand);
+            assert!(!success && output.contains(advice), "{output}");
+        }
+    }
+    let (success, output) = machine.run("lint foreign");
+    assert!(!success && !output.contains("machine-specific"), "{output}");
+}
+
+#[test]
+fn a_mistyped_baseline_does_not_turn_the_api_check_off() {
+    let machine = repository("mistyped");
+    // The tag stands in for the commit of 0.2.0.
+    shell(&machine, "git tag 44066c9");
+    let (success, output) = machine.run("test semver");
+    assert!(!success && output.contains("baseline.rs"), "{output}");
+}
+
+#[test]
+fn a_machines_path_is_found_with_and_without_a_repository() {
+    let path = ["", "home", "me"].join("/");
+    for machine in [archive("paths-archive"), repository("paths-imported")] {
+        fs::write(machine.0.join("bin/ignored"), &path).expect("a file");
+        let (success, output) = machine.run("lint foreign");
+        assert!(success, "{output}");
+        fs::write(machine.0.join("Cargo.lock"), &path).expect("a file");
+        let (success, output) = machine.run("lint foreign");
+        assert!(!success && output.contains("Cargo.lock:1:"), "{output}");
+    }
+}
