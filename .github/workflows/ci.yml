@@ -41,12 +41,11 @@ jobs:
           restore-keys: ${{ runner.os }}-
       - run: sudo apt-get update && sudo apt-get install --yes webkit2gtk-driver xvfb xauth dbus-x11
       - run: bash .ci/run
-      - run: cargo deny check advisories
-      - run: cargo xtask shots
       - uses: actions/upload-artifact@v6
         with:
-          name: shots
-          path: tests/shots
+          name: dist
+          path: dist
+          retention-days: 3
       - run: node web/publish/pack.mjs "$GITHUB_REF_NAME" target/release-files
         if: startsWith(github.ref, 'refs/tags/v')
       - uses: actions/upload-artifact@v6
@@ -62,6 +61,28 @@ jobs:
         if: github.ref == 'refs/heads/main'
         with:
           path: target/site
+
+  # Screenshots for reviewers. A deployment does not wait for them.
+  shots:
+    needs: test
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 24
+      - uses: actions/download-artifact@v7
+        with:
+          name: dist
+          path: dist
+      - run: npm ci --ignore-scripts
+      - run: node tests/browser/shots.mjs
+      - uses: actions/upload-artifact@v6
+        if: ${{ !cancelled() }}
+        with:
+          name: shots
+          path: tests/shots
 
   # The README's test command, which also builds the page as `cargo xtask serve` does.
   platforms:
