@@ -13,6 +13,7 @@
 
 mod apply;
 mod buffered;
+mod builtin;
 mod faults;
 mod log;
 mod memory;
@@ -28,6 +29,7 @@ use core::ops::Bound;
 
 use serde::{Deserialize, Serialize};
 
+pub(crate) use apply::Rules;
 pub use buffered::Buffered;
 pub use log::{Log, Recovery};
 pub use memory::Memory;
@@ -35,8 +37,7 @@ pub use operation::{Operation, Outcome, Removal};
 
 pub use crate::id::{Slot, Store};
 
-use crate::collections::Map;
-use crate::id::{Boot, Key};
+use crate::id::Boot;
 use crate::membership::History;
 use crate::shared::Shared;
 use crate::versions::{Versioning, Versions};
@@ -76,17 +77,11 @@ pub struct Broken(pub Slot);
 /// A slot and its versions; none if it is empty.
 pub type Content = (Slot, Option<Versions>);
 
-/// The disk of one process.
+/// A simulated disk: executes the [`Operation`]s of one node in memory, with a built-in engine.
 #[derive(Clone, Debug)]
 pub struct Engine {
     backend: Backend,
-    boot: Boot,
-    /// For every key that this process wrote: the creation, and the last counter that it issued.
-    issued: Map<Key, (u32, u64)>,
-    creations: u32,
-    versioning: Versioning,
-    clock_pairs: u16,
-    history: Option<Shared<History>>,
+    rules: Rules,
 }
 
 #[derive(Clone, Debug)]
@@ -136,8 +131,7 @@ impl Engine {
             EngineKind::Buffered => Backend::Buffered(Buffered::default()),
             EngineKind::Log => Backend::Log(Log::default()),
         };
-        let (issued, creations, history) = (Map::new(), 0, None);
-        Engine { backend, boot, issued, creations, versioning, clock_pairs, history }
+        Engine { backend, rules: Rules::new(versioning, clock_pairs, boot) }
     }
 
     /// The same disk with this log, and what reading the log found.
@@ -148,7 +142,7 @@ impl Engine {
 
     /// The same disk for the next process of the node, and what reading its log found.
     pub fn reopen(self, boot: Boot) -> (Self, Option<Recovery>) {
-        let mut engine = Engine { boot, issued: Map::new(), creations: 0, ..self };
+        let mut engine = Engine { rules: self.rules.restarted(boot), ..self };
         let found = match &mut engine.backend {
             Backend::Memory(_) | Backend::Buffered(_) => None,
             Backend::Log(log) => Some(log.recover()),
@@ -158,7 +152,7 @@ impl Engine {
 
     /// The membership history that was stored last.
     pub fn history(&self) -> Option<&Shared<History>> {
-        self.history.as_ref()
+        self.rules.history.as_ref()
     }
 
     /// The kind of engine.
@@ -186,8 +180,9 @@ impl Engine {
     }
 
     /// The same slots, with the membership history of the other disk.
-    pub fn with_history_of(self, other: &Engine) -> Engine {
-        Engine { history: other.history.clone(), ..self }
+    pub fn with_history_of(mut self, other: &Engine) -> Engine {
+        self.rules.history.clone_from(&other.rules.history);
+        self
     }
 
     /// Every slot that has versions, in order.

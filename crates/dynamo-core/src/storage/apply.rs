@@ -1,108 +1,110 @@
-//! The disk operations, for all engines. Each is atomic.
+//! The disk operations, with the rules for dots, retries and contexts. Every engine uses them.
+//!
+//! An operation writes at most once, after all its reads, so it is atomic if that write is.
 
-use alloc::boxed::Box;
 use alloc::vec::Vec;
 use core::ops::Bound;
 
-use super::{Backend, Broken, Engine, Operation, Outcome, Removal, Slot, Store};
+use super::{Operation, Outcome, Removal, Slot, Store};
 use crate::clock::{Actor, CausalContext};
-use crate::id::{Key, NodeId};
+use crate::collections::Map;
+use crate::id::{Boot, Key, NodeId};
+use crate::membership::History;
+use crate::shared::Shared;
 use crate::time::LocalTime;
 use crate::versions::{Sibling, Versioning, Versions};
 use crate::wire::{BadContext, Hash};
 
-/// A context may name up to this many writes more than the disk knows of. Real nodes never make so
-/// many, and counters never run out by it.
-const MAX_LEAD: u64 = u32::MAX as u64;
+/// What the rules need from an engine. It is typed, so that simulated disks need not serialize.
+pub(crate) trait Slots {
+    type Error;
 
-/// Whether a client forged the context: it names far more writes than any node can have made.
-fn is_beyond(context: &CausalContext, known: &CausalContext) -> bool {
-    let loose = context.loose().map(|dot| (&dot.actor, dot.counter));
-    let mut large = context.vector().iter().chain(loose).filter(|(_, it)| *it > MAX_LEAD);
-    large.any(|(actor, counter)| counter.saturating_sub(known.highest(actor)) > MAX_LEAD)
+    fn load(&self, slot: &Slot) -> Result<Option<Versions>, Self::Error>;
+
+    /// Replaces the versions of a slot, or empties it.
+    fn save(&mut self, slot: &Slot, content: Option<&Versions>) -> Result<(), Self::Error>;
+
+    /// The occupied slots from this bound on, in order.
+    fn range(&self, from: Bound<&Slot>) -> impl Iterator<Item = Result<Slot, Self::Error>>;
+
+    /// The slots that hold a hint of this key, in order.
+    fn hints_of(&self, key: &Key) -> impl Iterator<Item = Result<Slot, Self::Error>>;
+
+    fn save_history(&mut self, history: &History) -> Result<(), Self::Error>;
+
+    /// Empties the write buffer, and returns the number of slots that it held.
+    fn flush(&mut self) -> u32;
 }
 
-impl Engine {
-    /// Carries out one operation. `now` is the node's own clock. If a slot cannot be read, the disk
-    /// gives it up, reports it and does nothing else.
-    pub fn apply(&mut self, now: LocalTime, operation: Operation) -> Outcome {
-        match self.try_apply(now, &operation) {
-            Ok(outcome) => outcome,
-            Err(Broken(slot)) => {
-                if let Backend::Log(log) = &mut self.backend {
-                    log.give_up(&slot);
-                }
-                Outcome::Damaged { slot, operation: Box::new(operation) }
-            }
-        }
+/// The state that one process keeps above its slots.
+#[derive(Clone, Debug)]
+pub(crate) struct Rules {
+    boot: Boot,
+    /// For every key that this process wrote: the creation, and the last counter that it issued.
+    issued: Map<Key, (u32, u64)>,
+    creations: u32,
+    versioning: Versioning,
+    clock_pairs: u16,
+    /// The membership history that was saved last.
+    pub(crate) history: Option<Shared<History>>,
+}
+
+impl Rules {
+    pub(crate) fn new(versioning: Versioning, clock_pairs: u16, boot: Boot) -> Self {
+        Rules { boot, issued: Map::new(), creations: 0, versioning, clock_pairs, history: None }
     }
 
-    /// Whether the write buffer alone can do this operation, so that it need not wait for the disk
-    /// (6.1).
-    pub fn is_for_buffer(&self, operation: &Operation) -> bool {
-        let Backend::Buffered(buffered) = &self.backend else { return false };
-        match operation {
-            Operation::Update { .. } | Operation::Merge { .. } | Operation::Remove { .. } => true,
-            Operation::ReadSlot { slot } => buffered.has(slot),
-            Operation::Read { key } | Operation::Examine { key } => {
-                let own = Slot { store: Store::Main, key: key.clone() };
-                let mut hints = self.hints_after(None).filter(|slot| slot.key == *key).peekable();
-                let is_there = self.is_whole(&own);
-                (buffered.has(&own) || !is_there && hints.peek().is_some())
-                    && hints.all(|slot| buffered.has(&slot))
-            }
-            Operation::ScanHints { .. }
-            | Operation::ScanKeys { .. }
-            | Operation::ScanAll { .. }
-            | Operation::Keep { .. }
-            | Operation::Sync => false,
-        }
+    /// The rules for the next process of the node.
+    pub(super) fn restarted(self, boot: Boot) -> Self {
+        Rules { boot, issued: Map::new(), creations: 0, ..self }
     }
 
-    fn try_apply(&mut self, now: LocalTime, operation: &Operation) -> Result<Outcome, Broken> {
+    pub(crate) fn apply<S: Slots>(
+        &mut self,
+        slots: &mut S,
+        now: LocalTime,
+        operation: &Operation,
+    ) -> Result<Outcome, S::Error> {
         match operation {
             Operation::Update { slot, context, value, request } => {
                 let sibling = Sibling { value: value.clone(), request: *request };
-                self.update(now, slot, context, sibling)
+                self.update(slots, now, slot, context, sibling)
             }
-            Operation::Merge { slot, versions } => self.merge(slot, versions),
-            Operation::Read { key } => self.read(key).map(Outcome::Read),
-            Operation::Examine { key } => self.examine(key),
+            Operation::Merge { slot, versions } => merge(slots, slot, versions),
+            Operation::Read { key } => read(slots, key).map(Outcome::Read),
+            Operation::Examine { key } => examine(slots, key),
             Operation::ScanHints { after, limit } => {
-                self.scan(self.hints_after(after.as_ref()), *limit)
+                let first = first_hint();
+                scan(slots, after.as_ref().map_or(Bound::Included(&first), Bound::Excluded), *limit)
             }
             Operation::ScanAll { after, limit } => {
-                let first = after.as_ref().map_or(Bound::Unbounded, Bound::Excluded);
-                self.scan(self.backend.from(first), *limit)
+                scan(slots, after.as_ref().map_or(Bound::Unbounded, Bound::Excluded), *limit)
             }
             Operation::Keep { history } => {
+                slots.save_history(history)?;
                 self.history = Some(history.clone());
                 Ok(Outcome::Kept)
             }
             Operation::Remove { slot, expected, .. } => {
-                self.remove(slot, *expected).map(Outcome::Removal)
+                remove(slots, slot, *expected).map(Outcome::Removal)
             }
             Operation::ReadSlot { slot } => {
-                Ok(Outcome::Read(self.backend.get(slot)?.unwrap_or_default()))
+                Ok(Outcome::Read(slots.load(slot)?.unwrap_or_default()))
             }
-            Operation::ScanKeys { after, limit } => self.scan_keys(after.as_ref(), *limit),
-            Operation::Sync => Ok(Outcome::Synced {
-                entries: match &mut self.backend {
-                    Backend::Buffered(buffered) => buffered.flush(),
-                    Backend::Memory(_) | Backend::Log(_) => 0,
-                },
-            }),
+            Operation::ScanKeys { after, limit } => scan_keys(slots, after.as_ref(), *limit),
+            Operation::Sync => Ok(Outcome::Synced { entries: slots.flush() }),
         }
     }
 
-    fn update(
+    fn update<S: Slots>(
         &mut self,
+        slots: &mut S,
         now: LocalTime,
         slot: &Slot,
         context: &CausalContext,
         sibling: Sibling,
-    ) -> Result<Outcome, Broken> {
-        let mut versions = self.backend.get(slot)?.unwrap_or_default();
+    ) -> Result<Outcome, S::Error> {
+        let mut versions = slots.load(slot)?.unwrap_or_default();
         if let Some(dot) = versions.dot_of(sibling.request) {
             return Ok(Outcome::Updated { dot, versions });
         }
@@ -124,7 +126,7 @@ impl Engine {
             Versioning::Newest => versions.write_stamped(named, sibling, now),
         };
         if versions != before {
-            self.backend.set(slot.clone(), Some(versions.clone()));
+            slots.save(slot, Some(&versions))?;
         }
         Ok(Outcome::Updated { dot, versions })
     }
@@ -150,82 +152,92 @@ impl Engine {
         self.creations += 1;
         Actor { boot: self.boot, creation: self.creations }
     }
+}
 
-    fn merge(&mut self, slot: &Slot, incoming: &Versions) -> Result<Outcome, Broken> {
-        let mut versions = self.backend.get(slot)?.unwrap_or_default();
-        let changed = !versions.includes(incoming);
-        if changed {
-            versions.merge(incoming);
-            self.backend.set(slot.clone(), Some(versions.clone()));
+/// A context may name up to this many writes more than the disk knows of. Real nodes never make so
+/// many, and counters never run out by it.
+const MAX_LEAD: u64 = u32::MAX as u64;
+
+/// Whether a client forged the context: it names far more writes than any node can have made.
+fn is_beyond(context: &CausalContext, known: &CausalContext) -> bool {
+    let loose = context.loose().map(|dot| (&dot.actor, dot.counter));
+    let mut large = context.vector().iter().chain(loose).filter(|(_, it)| *it > MAX_LEAD);
+    large.any(|(actor, counter)| counter.saturating_sub(known.highest(actor)) > MAX_LEAD)
+}
+
+fn main_slot(key: &Key) -> Slot {
+    Slot { store: Store::Main, key: key.clone() }
+}
+
+/// The lowest slot that can hold a hint. Hints are sorted after the main store.
+pub(super) fn first_hint() -> Slot {
+    Slot { store: Store::Hints(NodeId(0)), key: Key::default() }
+}
+
+fn merge<S: Slots>(slots: &mut S, slot: &Slot, incoming: &Versions) -> Result<Outcome, S::Error> {
+    let mut versions = slots.load(slot)?.unwrap_or_default();
+    let changed = !versions.includes(incoming);
+    if changed {
+        versions.merge(incoming);
+        slots.save(slot, Some(&versions))?;
+    }
+    Ok(Outcome::Merged { versions, changed })
+}
+
+fn read<S: Slots>(slots: &S, key: &Key) -> Result<Versions, S::Error> {
+    let mut all = slots.load(&main_slot(key))?.unwrap_or_default();
+    for slot in slots.hints_of(key) {
+        if let Some(versions) = slots.load(&slot?)? {
+            all.merge(&versions);
         }
-        Ok(Outcome::Merged { versions, changed })
     }
+    Ok(all)
+}
 
-    fn read(&self, key: &Key) -> Result<Versions, Broken> {
-        let mut all = self.own(key)?.unwrap_or_default();
-        for slot in self.hints_after(None).filter(|slot| slot.key == *key) {
-            if let Some(versions) = self.backend.get(&slot)? {
-                all.merge(&versions);
-            }
+fn examine<S: Slots>(slots: &S, key: &Key) -> Result<Outcome, S::Error> {
+    let own = slots.load(&main_slot(key))?.map(|versions| versions.fingerprint());
+    let hinted = slots.hints_of(key).next().transpose()?.is_some();
+    Ok(Outcome::Examined { own, hinted })
+}
+
+fn scan<S: Slots>(slots: &S, from: Bound<&Slot>, limit: u16) -> Result<Outcome, S::Error> {
+    let mut found = Vec::new();
+    let mut range = slots.range(from);
+    for slot in range.by_ref().take(limit.into()) {
+        let slot = slot?;
+        if let Some(versions) = slots.load(&slot)? {
+            found.push((slot, versions));
         }
-        Ok(all)
     }
+    Ok(Outcome::Hints { found, more: range.next().transpose()?.is_some() })
+}
 
-    fn own(&self, key: &Key) -> Result<Option<Versions>, Broken> {
-        self.backend.get(&Slot { store: Store::Main, key: key.clone() })
-    }
-
-    fn examine(&self, key: &Key) -> Result<Outcome, Broken> {
-        let own = self.own(key)?.map(|versions| versions.fingerprint());
-        let hinted = self.hints_after(None).any(|slot| slot.key == *key);
-        Ok(Outcome::Examined { own, hinted })
-    }
-
-    /// All hints, or those after this slot. Hints are sorted after the main store.
-    fn hints_after<'a>(&'a self, after: Option<&Slot>) -> Box<dyn Iterator<Item = Slot> + 'a> {
-        let first = Slot { store: Store::Hints(NodeId(0)), key: Key::default() };
-        self.backend.from(after.map_or(Bound::Included(&first), Bound::Excluded))
-    }
-
-    fn scan(
-        &self,
-        mut slots: Box<dyn Iterator<Item = Slot> + '_>,
-        limit: u16,
-    ) -> Result<Outcome, Broken> {
-        let mut found = Vec::new();
-        for slot in slots.by_ref().take(limit.into()) {
-            if let Some(versions) = self.backend.get(&slot)? {
-                found.push((slot, versions));
+fn scan_keys<S: Slots>(slots: &S, after: Option<&Key>, limit: u16) -> Result<Outcome, S::Error> {
+    let (mut found, mut tombstones) = (Vec::new(), Vec::new());
+    let after = after.map(main_slot);
+    let mut range = slots
+        .range(after.as_ref().map_or(Bound::Unbounded, Bound::Excluded))
+        .take_while(|slot| !matches!(slot, Ok(Slot { store: Store::Hints(_), .. })));
+    for slot in range.by_ref().take(limit.into()) {
+        let slot = slot?;
+        if let Some(versions) = slots.load(&slot)? {
+            let hash = versions.fingerprint();
+            if versions.is_deleted() {
+                tombstones.push((slot.key.clone(), hash));
             }
+            found.push((slot.key, hash));
         }
-        Ok(Outcome::Hints { found, more: slots.next().is_some() })
     }
+    Ok(Outcome::Keys { found, tombstones, more: range.next().transpose()?.is_some() })
+}
 
-    fn scan_keys(&self, after: Option<&Key>, limit: u16) -> Result<Outcome, Broken> {
-        let (mut found, mut tombstones) = (Vec::new(), Vec::new());
-        let after = after.map(|key| Slot { store: Store::Main, key: key.clone() });
-        let slots = self.backend.from(after.as_ref().map_or(Bound::Unbounded, Bound::Excluded));
-        let mut slots = slots.take_while(|slot| slot.store == Store::Main);
-        for slot in slots.by_ref().take(limit.into()) {
-            if let Some(versions) = self.backend.get(&slot)? {
-                let hash = versions.fingerprint();
-                if versions.is_deleted() {
-                    tombstones.push((slot.key.clone(), hash));
-                }
-                found.push((slot.key, hash));
-            }
+fn remove<S: Slots>(slots: &mut S, slot: &Slot, expected: Hash) -> Result<Removal, S::Error> {
+    Ok(match slots.load(slot)? {
+        None => Removal::Absent,
+        Some(versions) if versions.fingerprint() == expected => {
+            slots.save(slot, None)?;
+            Removal::Removed
         }
-        Ok(Outcome::Keys { found, tombstones, more: slots.next().is_some() })
-    }
-
-    fn remove(&mut self, slot: &Slot, expected: Hash) -> Result<Removal, Broken> {
-        Ok(match self.backend.get(slot)? {
-            None => Removal::Absent,
-            Some(versions) if versions.fingerprint() == expected => {
-                self.backend.set(slot.clone(), None);
-                Removal::Removed
-            }
-            Some(_) => Removal::Changed,
-        })
-    }
+        Some(_) => Removal::Changed,
+    })
 }

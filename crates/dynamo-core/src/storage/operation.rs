@@ -12,7 +12,7 @@ use crate::shared::Shared;
 use crate::versions::Versions;
 use crate::wire::{BadContext, Hash};
 
-/// An operation of a disk.
+/// A read or write that a node asks its storage engine to execute.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Operation {
     /// A new write. The disk gives it a dot, and nothing else makes new dots.

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::clock::{Actor, CausalContext, Dot};
-use crate::id::{ClientId, NodeId, RequestId, Value};
+use crate::id::{ClientId, Key, NodeId, RequestId, Value};
 use crate::time::LocalTime;
 use crate::wire::BadContext;
 use alloc::collections::BTreeMap;
