@@ -66,14 +66,19 @@
 //! `examples/hinted_handoff.rs` is a complete host for three nodes, with timers, a crash and a hinted
 //! handoff. Run it with `cargo run -p dynamo-core --example hinted_handoff`.
 //!
+//! [`Engine`] is a simulated disk. To store data in a real database, see [`byte_store`].
+//!
 //! Give every request a new [`RequestId`]. A process that has seen the ID ignores the request, even
 //! if its key or value differs: it emits [`Fact::KnowsAlready`] and sends no response. To retry a
-//! request, send [`Message::PutAgain`] or [`Message::GetAgain`] with the same ID.
+//! request, send [`Message::PutAgain`] or [`Message::GetAgain`] with the same ID. A stored
+//! version remembers the ID of its put, so IDs must not repeat after a restart either.
 //!
 //! R and W are the `needed` of each request, from 1 to N. A node from [`Node::try_new`] refuses 0.
 //!
 //! By default [`Shared`] is `Rc`, so a [`Node`] stays on one thread. The feature `threads` makes it
 //! `Arc`, and `Node` is then `Send`.
+//!
+//! Items marked `#[doc(hidden)]` are not public API, and can change in any release.
 //!
 //! The modules, in dependency order. Each uses only those listed before it.
 //!
@@ -90,6 +95,7 @@
 //! | 4.8.1, 4.9 | the membership history and the rings derived from it | `membership.rs`, `membership/` |
 //! | 4, 5, 6.1 | disk operations, three storage engines, disk faults | `storage.rs`, `storage/` |
 //! | | configuration and runtime settings | `config.rs`, `knob.rs` |
+//! | 5 | pluggable storage | `byte_store.rs`, `byte_store/` |
 //! | | messages and their payloads | `message.rs`, `message/` |
 //! | | the protocol events that a node emits | `fact.rs` |
 //! | | inputs and effects | `effect.rs` |
@@ -126,6 +132,7 @@
 
 extern crate alloc;
 
+pub mod byte_store;
 pub mod clock;
 pub mod collections;
 pub mod config;

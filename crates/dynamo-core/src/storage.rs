@@ -10,6 +10,8 @@
 //! | [`Memory`] | each write at once | all writes |
 //! | [`Buffered`] | writes together, from a write buffer (6.1) | flushed writes |
 //! | [`Log`] | each write as a record with checksums | all writes, and a part of a torn record |
+//!
+//! All three are simulated in memory. For a real database, see [`crate::byte_store`].
 
 mod apply;
 mod buffered;
@@ -29,7 +31,7 @@ use core::ops::Bound;
 
 use serde::{Deserialize, Serialize};
 
-pub(crate) use apply::Rules;
+pub(crate) use apply::{Rules, Slots};
 pub use buffered::Buffered;
 pub use log::{Log, Recovery};
 pub use memory::Memory;
