@@ -34,30 +34,28 @@
 //! # Ok::<(), dynamo_sim::ParseError>(())
 //! ```
 //!
-//! Or drive the cluster interactively: [`Run::act`] runs a command and returns its result.
+//! Or drive the cluster from Rust. [`Run::put`], [`Run::get`] and [`Run::delete`] take any text and
+//! wait for the result, and [`Run::act`] executes any other command.
 //!
 //! ```
-//! use dynamo_sim::trace::Ended;
-//! use dynamo_sim::{Run, Script};
+//! use dynamo_sim::{ClientId, Run, Script};
 //!
 //! let mut run = Run::begin("dynamo 1\nsetup nodes=5 seed=7\n".parse()?);
-//! run.act("c1 put basket milk".parse()?)?;
-//! run.act("c2 put basket bread".parse()?)?;
+//! run.put(ClientId(1), "basket", "milk")?;
+//! run.put(ClientId(2), "basket", r#"a 12" pizza"#)?;
 //!
 //! // The writes are concurrent, so a read returns both as siblings.
-//! let Some(Ended::Found { siblings }) = run.act("c3 get basket".parse()?)? else {
-//!     panic!("the read failed");
-//! };
-//! let found: Vec<&str> = siblings.iter().filter_map(|sibling| sibling.text()).collect();
-//! assert_eq!(found.len(), 2);
-//! let both = format!("c3 put basket \"{}\"", found.join(" and "));
-//! assert_eq!(run.act(both.parse()?)?, Some(Ended::Stored));
+//! let siblings = run.get(ClientId(3), "basket")?;
+//! assert_eq!(siblings.len(), 2);
+//! run.put(ClientId(3), "basket", &siblings.join(" and "))?;
 //!
 //! // The commands are recorded as a script that reproduces the run.
 //! let script: Script = run.script().to_string().parse()?;
 //! assert_eq!(script.lines.len(), 4);
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
+//!
+//! Items marked `#[doc(hidden)]` are not public API, and can change in any release.
 #![no_std]
 
 extern crate alloc;
@@ -69,6 +67,7 @@ pub mod machine;
 pub mod rate;
 pub mod time;
 
+mod client;
 mod deprecated;
 pub mod explain;
 pub mod history;
@@ -83,6 +82,8 @@ pub mod view;
 pub mod world;
 
 pub use chance::Seed;
+pub use client::RequestError;
+pub use dynamo_core::ClientId;
 pub use history::{
     Bookmark, Branch, BranchError, Cursor, PickName, Place, Run, Saved, Tree, link, recorded,
     run as timeline,
