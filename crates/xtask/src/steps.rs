@@ -16,6 +16,7 @@ mod browsers;
 mod chromium;
 mod dask;
 mod foreign;
+mod guide;
 mod javascript;
 mod layers;
 mod semver;
@@ -41,6 +42,7 @@ pub const TEST: &[Step] = &[
     Step { name: "native", needs: None, run: native },
     Step { name: "slow", needs: None, run: slow },
     Step { name: "model", needs: None, run: model },
+    Step { name: "guide", needs: None, run: guide::check },
     Step { name: "semver", needs: None, run: |_| semver::check() },
     Step { name: "dask", needs: None, run: |_| dask::check().into() },
     Step {

@@ -8,16 +8,24 @@ use std::error::Error;
 use dynamo_core::Key;
 use dynamo_scene::{STYLE, stage, svg};
 use dynamo_sim::trace::Ended;
-use dynamo_sim::{Moment, Run, Status};
+use dynamo_sim::{ClientId, Moment, Run, Status};
 
 mod put_and_get;
 
-/// Runs the manual's example, and checks that the manual has the same code and dependency.
+/// Runs the manual's program, and checks that each of its Rust blocks is part of tested code.
 fn follow_the_manual() -> Result<(), Box<dyn Error>> {
+    let unindent = |code: &str| code.trim().lines().map(str::trim).collect::<Vec<_>>().join("\n");
     let manual = include_str!("../../../docs/rust.md");
-    assert!(manual.contains(&include_str!("put_and_get.rs").replace("pub fn", "fn")));
-    let dependency = manual.lines().find(|it| it.starts_with("dynamo-sim =")).ok_or("no line")?;
-    assert!(include_str!("../Cargo.toml").contains(&dependency.replace("PATH/TO/CLONE", "../..")));
+    let mut blocks = manual.split("```").filter_map(|it| it.strip_prefix("rust")).map(unindent);
+    let program = include_str!("put_and_get.rs").replace("pub fn", "fn");
+    assert_eq!(blocks.next(), Some(unindent(&program)));
+    let example = unindent(concat!(
+        include_str!("../../../examples/redb/src/store.rs"),
+        include_str!("../../../examples/redb/src/server.rs"),
+    ));
+    for block in blocks {
+        assert!(example.contains(&block), "not in examples/redb:\n{block}");
+    }
     put_and_get::main()
 }
 
@@ -29,7 +37,7 @@ fn main() -> Result<(), Box<dyn Error>> {
             run.act("crash n1".parse()?)?;
         }
         let seen = visits(&mut run)?;
-        run.act(format!("c1 put visits \"{}\"", seen + 1).parse()?)?;
+        run.put(ClientId(1), "visits", &(seen + 1).to_string())?;
     }
     let seen = visits(&mut run)?;
     assert_eq!(seen, 10);

@@ -1,16 +1,21 @@
-use dynamo_sim::Run;
-use dynamo_sim::trace::Ended;
+use std::collections::BTreeSet;
+
+use dynamo_sim::{ClientId, Run};
 
 pub fn main() -> Result<(), Box<dyn std::error::Error>> {
     let mut run = Run::begin("dynamo 1\nsetup nodes=5 n=3 r=2 w=2".parse()?);
     run.act("crash n3".parse()?)?;
 
-    let put = run.act("c1 put basket milk".parse()?)?;
-    assert_eq!(put, Some(Ended::Stored));
+    // Neither client has read the other's cart, so both survive as siblings.
+    let (phone, laptop) = (ClientId(1), ClientId(2));
+    run.put(phone, "cart", "eggs\nmilk")?;
+    run.put(laptop, "cart", "12\" pizza\nmilk")?;
+    let carts = run.get(phone, "cart")?;
+    assert_eq!(carts.len(), 2);
 
-    let Some(Ended::Found { siblings }) = run.act("c2 get basket".parse()?)? else {
-        return Err("the get failed".into());
-    };
-    assert_eq!(siblings[0].text(), Some("milk"));
+    // A put replaces the siblings that its client has read.
+    let items: BTreeSet<&str> = carts.iter().flat_map(|cart| cart.lines()).collect();
+    run.put(phone, "cart", &Vec::from_iter(items).join("\n"))?;
+    assert_eq!(run.get(laptop, "cart")?, ["12\" pizza\neggs\nmilk"]);
     Ok(())
 }
