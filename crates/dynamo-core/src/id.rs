@@ -75,13 +75,13 @@ impl fmt::Display for RequestId {
     }
 }
 
-/// One process of a node. The nonce is new at every start, so a restarted node never repeats a
-/// name that its last process gave out.
+/// Identifies one start of a node. It is part of each dot (version ID) that the process issues, so
+/// a restarted node never repeats one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Boot {
     /// The node that started.
     pub node: NodeId,
-    /// Differs from the nonce of every other start of this node.
+    /// A random number that differs at every start of this node.
     pub nonce: u64,
 }
 
