@@ -105,5 +105,7 @@
     }, { capture: true });
   };
 
-  Object.assign(globalThis, { DynamoSlides: { id: "dynamo", init } });
+  // reveal.js accepts a plugin or a function that returns one, but its types accept only the function.
+  const plugin = { id: "dynamo", init };
+  Object.assign(globalThis, { DynamoSlides: Object.assign(() => plugin, plugin) });
 }
