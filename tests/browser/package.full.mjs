@@ -2,11 +2,12 @@
 import assert from "node:assert/strict";
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
+import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
 import { playFrames } from "./hosts.mjs";
 import { DIST, launch, openTab, serve } from "./support.mjs";
@@ -14,6 +15,7 @@ import { DIST, launch, openTab, serve } from "./support.mjs";
 const ROOT = join(import.meta.dirname, "..", "..");
 const LIMIT = { timeout: 10 * 60_000 };
 const run = promisify(execFile);
+const documented = (page, pattern) => readFileSync(join(ROOT, "docs", page), "utf8").match(pattern)[0];
 
 // Outside of the repository, whose own packages would be found otherwise.
 const folders = [];
@@ -55,8 +57,8 @@ let folder;
 
 before(async () => {
   folder = emptyFolder();
-  const { stdout } = await run("npm", ["pack", "--ignore-scripts", "--json", "--pack-destination", folder], { cwd: ROOT, maxBuffer: 1e8 });
-  await install(folder, `./${JSON.parse(stdout)[0].filename}`, "typescript", "vite@6.4.1");
+  await run("npm", ["pack", "--ignore-scripts", "--pack-destination", folder], { cwd: ROOT, maxBuffer: 1e8 });
+  await install(folder, `./${readdirSync(folder)[0]}`, "typescript", "vite@6.4.1", "@types/reveal.js@5");
 }, LIMIT);
 
 after(() => folders.forEach((folder) => rmSync(folder, { recursive: true, force: true })));
@@ -65,7 +67,7 @@ test("the package plays a run on one's own machine", LIMIT, () => plays(folder))
 
 test("the package installs from a repository", LIMIT, async () => {
   const folder = emptyFolder();
-  await install(folder, `git+file://${ROOT}`);
+  await install(folder, documented("publishing.md", /--allow-git=\w+/), `git+file://${ROOT}`);
   await plays(folder);
 });
 
@@ -83,6 +85,11 @@ test("embed.js and slides.js can be imported, and the types hold", LIMIT, async 
   assert.match(stdout, /dynamo-playground\/dist\/embed\.js$/m);
   writeFileSync(join(folder, "page.ts"), `
     import "dynamo-playground/embed.js";
+    import "dynamo-playground/slides.js";
+    import Reveal from "reveal.js";
+    Reveal.initialize({ plugins: [DynamoSlides] });
+    // @ts-expect-error: the plugin has no options.
+    DynamoSlides.options;
     import type { DynamoPlaygroundAttributes } from "dynamo-playground/embed.js";
     export const right: DynamoPlaygroundAttributes = { open: "the-write-that-survives", theme: "dark", step: 2 };
     // @ts-expect-error: there is no such theme.
@@ -94,8 +101,30 @@ test("embed.js and slides.js can be imported, and the types hold", LIMIT, async 
     .catch((error) => assert.fail(error.stdout));
 });
 
+const IMPORT = `<script type="module">${documented("embedding.md", /import ".*?"/)}</script>`;
+
+test("the playground starts from Vite's public folder, however its address is written", LIMIT, async () => {
+  const root = join(folder, "dev");
+  cpSync(join(folder, "node_modules", "dynamo-playground", "dist"), join(root, "public", "dynamo"), { recursive: true });
+  const homes = ["/dynamo/index.html", "/dynamo/", "/dynamo", "/dynamo/embed.js"];
+  const elements = homes.map((home) => `<dynamo-playground home="${home}" open="the-write-that-survives"></dynamo-playground>`);
+  writeFileSync(join(root, "index.html"), `<!doctype html><link rel="icon" href="data:,">${IMPORT}${elements.join("")}`);
+  const vite = await import(pathToFileURL(join(folder, "node_modules", "vite", "dist", "node", "index.js")));
+  const [server, browser] = await Promise.all([vite.createServer({ root, logLevel: "error", server: { host: "127.0.0.1" } }), launch()]);
+  try {
+    const [url] = (await server.listen()).resolvedUrls.local;
+    const { page, problems } = await openTab(browser, new URL(url).origin);
+    await page.goto(url);
+    await playFrames(page, homes.length, "[src*='index.html']");
+    assert.deepEqual([page.frames().length, problems], [1 + homes.length, []]);
+  } finally {
+    await browser.close();
+    await server.close();
+  }
+});
+
 test("the documented page plays its code block when Vite has built it", LIMIT, async () => {
-  const [html] = readFileSync(join(ROOT, "docs", "embedding.md"), "utf8").match(/<body data-dynamo-home[^`]+/);
+  const html = `<body ${documented("embedding.md", /data-dynamo-home=".*?"/)}>${IMPORT}<pre class="dynamo">dynamo 1\nat 1s crash n3\n</pre>`;
   const [home, site, browser] = await Promise.all([serve(), serve({ folder }), launch()]);
   try {
     writeFileSync(join(folder, "index.html"), `<!doctype html><link rel="icon" href="data:,">${html.replace("https://HOST/", home.url)}`);

@@ -9,6 +9,7 @@ if (globalThis.customElements && !customElements.get("dynamo-playground")) {
   // A running embed changes these without a reload, which would discard what the reader has done.
   const LIVE = ["theme", "step", "t", "mode", "view"];
   const SANDBOX = "allow-scripts allow-same-origin allow-popups allow-popups-to-escape-sandbox allow-downloads";
+  const INDEX = "index.html";
   const running = new WeakSet();
 
   const base64url = (bytes) => btoa(String.fromCharCode(...bytes)).replace(/\+/g, "-").replace(/\//g, "_").replace(/=/g, "");
@@ -43,13 +44,18 @@ if (globalThis.customElements && !customElements.get("dynamo-playground")) {
     }
 
     // A new iframe, because a new `src` would add an entry to the host's history.
-    #load() {
+    #load(file = "") {
+      // The host's page was sent in place of the playground (see `onload`), and must not nest further.
+      if (location.search.startsWith("?embed") && frameElement?.slot === "frame") return;
       const option = (name) => this[name] ?? this.closest(`[data-dynamo-${name}]`)?.getAttribute(`data-dynamo-${name}`);
       const parts = (names) => names.filter(option).map((name) => `${name}=${encode(name, option(name))}`);
       const base = option("home") || home;
       if (!base) throw new Error('Dynamo Playground: add data-dynamo-home="URL of the playground" to <body>.');
       const query = [option("clicker") == null ? "embed" : "embed&clicker", ...parts(QUERY)];
-      const src = new URL(`./?${query.join("&")}#${parts(FRAGMENT).join("&")}`, new URL(base, document.baseURI));
+      const page = new URL(base, document.baseURI);
+      if (!/\/$|\.[a-z]+$/.test(page.pathname)) page.pathname += "/";
+      if (page.pathname.endsWith(`/${INDEX}`)) file = INDEX;
+      const src = new URL(`./${file}?${query.join("&")}#${parts(FRAGMENT).join("&")}`, page);
       // The fallback for readers without scripts has no slot, so it is not shown.
       if (!this.shadowRoot) this.attachShadow({ mode: "open" }).innerHTML = "<slot name=frame>";
       const old = this.querySelector(":scope > iframe[slot=frame]");
@@ -57,6 +63,9 @@ if (globalThis.customElements && !customElements.get("dynamo-playground")) {
         src,
         allow: "fullscreen",
         slot: "frame",
+        // For a folder, a dev server such as Vite's sends the host's own page. The file is not the
+        // default, because other servers redirect it and drop the query.
+        onload: ({ target }) => !file && target.contentDocument?.querySelector("meta[name=program]") === null && this.#load(INDEX),
         style: `border:0;display:block;height:${old?.style.height || "560px"};width:100%`,
       });
       // An iframe of the host's own origin could remove this sandbox, and browsers warn of that.

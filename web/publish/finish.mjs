@@ -56,9 +56,6 @@ if (executable()) {
 } else {
   console.log("Chromium was not found, so the page and its embeds have no static preview while the Wasm module loads.");
 }
-// Pages of others download this one: it goes without comments and indentation.
-const embed = join(DIST, "embed.js");
-writeFileSync(embed, readFileSync(embed, "utf8").replace(/^ *(\/\/.*\n)?/gm, ""));
 bundle();
 // After the single file, which has no manual beside it. web/src/platform/manual.rs reads the link.
 buildManual(join(DIST, "manual"));

@@ -8,7 +8,7 @@ import { minify } from "terser";
  * @param {string} folder
  */
 export async function minifyScripts(folder) {
-  for (const name of readdirSync(folder).filter((it) => /^(start|page|playground)-[0-9a-f]+\.js$/.test(it))) {
+  for (const name of readdirSync(folder).filter((it) => /^((start|page|playground)-[0-9a-f]+|embed)\.js$/.test(it))) {
     const { code } = await minify(readFileSync(join(folder, name), "utf8"));
     if (!code) throw new Error(`Minifying ${name} left nothing.`);
     writeFileSync(join(folder, name), code);
