@@ -71,14 +71,14 @@ hostJourney("every link of the manual leads somewhere, every example runs, and e
       const frame = await (await example.locator("iframe").elementHandle()).contentFrame();
       await begun(frame);
       const shown = await example.evaluate((it) => it.previousElementSibling.textContent);
-      assert.ok((await frame.evaluate(() => dynamo.text())).includes(shown.match(/^setup nodes=\d+/m)[0]), shown);
+      assert.ok((await frame.evaluate(() => dynamo.text())).includes(shown.match(/^setup nodes=\d+|(?<= title=")[^"]+/m)[0]), shown);
       await expect(frame.locator(".notice.is-error")).toHaveCount(0);
       examples += 1;
     }
   }
   const pages = readdirSync(new URL("../../docs", import.meta.url)).filter((it) => it.endsWith(".md"));
   const sources = pages.map((it) => read(`docs/${it}`).replace(/^````.*?^````/gms, "")).join("\n");
-  assert.equal(examples, sources.match(/^```dynamo\r?$/gm).length);
+  assert.equal(examples, sources.match(/^```dynamo\r?$|^<iframe /gm).length);
 
   // Links to other sites are sources, which the test does not visit.
   const own = [...new Set(links)].filter((link) => !link.startsWith("https://"));
@@ -106,6 +106,9 @@ hostJourney("the manual has search and contents, and takes the theme of the page
     await page.getByRole("heading", { name: "Grades and practice" }).waitFor();
     await clean(page, `the ${theme} manual`);
     await button(page, "Search").click();
+    await page.getByRole("searchbox").pressSequentially("quiz");
+    await page.getByRole("search").getByRole("link", { name: /Teacher's guide/ }).first().waitFor();
+    await page.getByRole("searchbox").clear();
     await page.getByRole("searchbox").pressSequentially("write buffer");
     const result = page.getByRole("search").getByRole("link", { name: /6\.1 Write buffer/ });
     await result.click();

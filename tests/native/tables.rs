@@ -155,9 +155,9 @@ fn manual() -> Vec<PathBuf> {
 }
 
 #[test]
-fn the_manual_has_at_most_30_000_words() {
+fn the_manual_has_at_most_28_000_words() {
     let words: usize = manual().iter().map(|page| read(page).split_whitespace().count()).sum();
-    assert!(words <= 30_000, "the manual has {words} words, as `wc -w` counts them");
+    assert!(words <= 28_000, "the manual has {words} words, as `wc -w` counts them");
 }
 
 #[test]

@@ -30,6 +30,15 @@ function example(script) {
 }
 
 /**
+ * An iframe of a built-in example is followed by what it shows.
+ * @param {string} block
+ */
+function withResult(block) {
+  const [, name, title] = block.match(/^<iframe src="[^"]*#open=([\w-]+)" title="([^"]+)"/m) ?? [];
+  return name ? `${block}\n\n<div class="example"><dynamo-playground open="${name}" title="${title}"></dynamo-playground></div>` : block;
+}
+
+/**
  * Copies the pages that SUMMARY.md lists, and the files that they link to.
  * @param {string} folder
  */
@@ -54,7 +63,7 @@ function stage(folder) {
   for (const page of [SUMMARY, ...pages]) {
     const text = readFileSync(page, "utf8").replace(outsideOfCode, (match, fence, language, script) => {
       if (!fence) return relink(page, match);
-      return language === "dynamo" ? example(script) : match;
+      return language === "dynamo" ? example(script) : withResult(match);
     });
     writeFileSync(join(folder, page === SUMMARY ? basename(page) : stagedName(page)), text);
   }
