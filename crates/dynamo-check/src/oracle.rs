@@ -85,18 +85,18 @@ pub(crate) enum Scheme {
 }
 
 /// What an operation offers to a place.
-#[derive(Debug, Default)]
-struct Offered {
-    puts: Set<RequestId>,
-    dots: Vec<(Dot, RequestId)>,
+#[derive(Clone, Copy, Debug)]
+enum Offered<'a> {
+    Put(RequestId),
+    Versions(Option<&'a Versions>),
 }
 
-impl Offered {
-    fn of(versions: Option<&Versions>) -> Self {
-        let siblings = versions.into_iter().flat_map(Versions::siblings);
-        let dots: Vec<_> = siblings.map(|(dot, sibling)| (*dot, sibling.request)).collect();
-        Offered { puts: dots.iter().map(|(_, put)| *put).collect(), dots }
-    }
+/// What a place holds of a key.
+#[derive(Clone, Debug)]
+struct Held {
+    versions: Versions,
+    /// The puts among them. Checks ask for these far more often than they change.
+    puts: Shared<Set<RequestId>>,
 }
 
 /// What really happened so far.
@@ -108,7 +108,7 @@ pub struct Oracle {
     operations: ByRequest<Shared<Started>>,
     /// What disks were asked and have not completed.
     asked: Map<EventId, (NodeId, Operation, Time)>,
-    contents: Map<Key, Map<Place, Versions>>,
+    contents: Map<Key, Map<Place, Held>>,
     ignored: Option<Change>,
     /// The versions without dots that the last event created.
     pub(crate) written: Vec<Written>,
@@ -181,7 +181,7 @@ impl Oracle {
                         | DiskFault::Restored
                         | DiskFault::Outdated => Cause::Fault(*fault),
                     };
-                    let (place, offered) = ((*node, slot.store), Offered::of(now.as_ref()));
+                    let (place, offered) = ((*node, slot.store), Offered::Versions(now.as_ref()));
                     self.change(place, slot.key.clone(), offered, now.as_ref(), cause)
                 });
                 return changes.collect();
@@ -198,25 +198,24 @@ impl Oracle {
         since: Time,
         outcome: &Outcome,
     ) -> Option<Change> {
-        let (slot, offered, now, cause) = match (operation, outcome) {
+        let (slot, offered, now, cause) = match (&operation, outcome) {
             (
                 Operation::Update { slot, request, context, .. },
                 Outcome::Updated { dot, versions },
             ) => {
-                self.store((node, &slot), since, request, *dot, context, versions);
-                let offered = Offered { puts: Set::from([request]), dots: Vec::new() };
-                (slot, offered, Some(versions), Cause::Write)
+                self.store((node, slot), since, *request, *dot, context.clone(), versions);
+                (slot, Offered::Put(*request), Some(versions), Cause::Write)
             }
             (Operation::Merge { slot, versions }, Outcome::Merged { versions: now, .. }) => {
-                (slot, Offered::of(Some(&versions)), Some(now), Cause::Write)
+                (slot, Offered::Versions(Some(versions)), Some(now), Cause::Write)
             }
             (Operation::Remove { slot, for_good, .. }, Outcome::Removal(Removal::Removed)) => {
-                let cause = self.remove(node, &slot.key, for_good);
-                (slot, Offered::default(), None, cause)
+                let cause = self.remove(node, &slot.key, *for_good);
+                (slot, Offered::Versions(None), None, cause)
             }
             _ => return None,
         };
-        self.change((node, slot.store), slot.key, offered, now, cause)
+        self.change((node, slot.store), slot.key.clone(), offered, now, cause)
     }
 
     /// A coordinator gives a put a dot, and holds these versions afterwards. It asked its disk at
@@ -246,7 +245,7 @@ impl Oracle {
             let places = self.contents.get(key);
             let hidden = |other| {
                 let holders =
-                    places.into_iter().flatten().filter(|(_, it)| it.dot_of(other).is_some());
+                    places.into_iter().flatten().filter(|(_, it)| it.puts.contains(&other));
                 let mut holders = holders.map(|((node, _), _)| *node);
                 let is_cut = |it: NodeId| {
                     cuts.holds_back(here, it.into()) || cuts.holds_back(it.into(), here)
@@ -306,22 +305,39 @@ impl Oracle {
         // An exchange may offer an empty set: to hold that is to hold nothing.
         let now = now.filter(|versions| !versions.is_empty());
         let places = self.contents.entry(key.clone()).or_default();
-        let before = match now {
-            Some(versions) => places.insert(place, versions.clone()),
-            None => places.remove(&place),
+        let before = places.get(&place).cloned();
+        let is_same = before.as_ref().map(|it| &it.versions) == now;
+        let (put, versions) = match offered {
+            Offered::Put(put) => (Some(put), None),
+            Offered::Versions(versions) => (None, versions),
         };
-        let is_held = |dot: &Dot| now.is_some_and(|it| it.siblings().any(|(held, _)| held == dot));
-        let is_same = before.as_ref() == now;
-        if is_same && offered.dots.iter().all(|(dot, _)| is_held(dot)) {
+        let (mut dropped, mut others) = (Vec::new(), Vec::from_iter(put));
+        missing(versions, now, &mut dropped, &mut others);
+        if is_same && dropped.is_empty() {
             return None;
         }
-        let before = Offered::of(before.as_ref());
-        let mut dropped = offered.dots;
-        dropped.extend(before.dots);
-        dropped.retain(|(dot, put)| self.puts.has_two_dots(*put) && !is_held(dot));
-        let mut offered = offered.puts;
-        offered.extend(before.puts);
-        let held = now.map(puts_in).unwrap_or_default();
+        let (old, mut gone, mut added) =
+            (before.as_ref().map(|it| &it.versions), Vec::new(), Vec::new());
+        missing(old, now, &mut dropped, &mut gone);
+        dropped.retain(|(_, put)| self.puts.has_two_dots(*put));
+        let mut offered = before.as_ref().map(|it| Set::clone(&it.puts)).unwrap_or_default();
+        // Most writes to a key with many siblings only add one.
+        let held = if gone.is_empty() {
+            missing(now, old, &mut Vec::new(), &mut added);
+            let mut held = offered.clone();
+            held.extend(added);
+            held
+        } else {
+            now.map(puts_in).unwrap_or_default()
+        };
+        missing(versions, old, &mut Vec::new(), &mut others);
+        offered.extend(others);
+        match now {
+            Some(now) => {
+                places.insert(place, Held { versions: now.clone(), puts: held.clone().into() })
+            }
+            None => places.remove(&place),
+        };
         let change = Change { place, key, offered, held, cause, dropped };
         if is_same {
             self.ignored = Some(change);
@@ -359,22 +375,34 @@ impl Oracle {
 
     /// Every place that holds a key, and what it holds.
     pub fn places(&self, key: &Key) -> impl Iterator<Item = (&Place, &Versions)> {
-        self.contents.get(key).into_iter().flatten()
+        self.contents.get(key).into_iter().flatten().map(|(place, held)| (place, &held.versions))
+    }
+
+    /// Every place that holds a key, and the puts that it holds.
+    #[doc(hidden)]
+    pub fn holdings(&self, key: &Key) -> impl Iterator<Item = (&Place, &Set<RequestId>)> {
+        self.contents.get(key).into_iter().flatten().map(|(place, held)| (place, &*held.puts))
     }
 
     /// What a place holds of a key.
     pub fn at(&self, key: &Key, place: &Place) -> Option<&Versions> {
-        self.contents.get(key)?.get(place)
+        Some(&self.contents.get(key)?.get(place)?.versions)
     }
 
     /// The puts that a place holds of a key.
     pub fn puts_at(&self, key: &Key, place: &Place) -> Set<RequestId> {
-        self.at(key, place).map(puts_in).unwrap_or_default()
+        let held = self.contents.get(key).and_then(|places| places.get(place));
+        held.map(|it| Set::clone(&it.puts)).unwrap_or_default()
     }
 
     /// The puts that any disk holds of a key.
     pub fn live(&self, key: &Key) -> Set<RequestId> {
-        self.places(key).flat_map(|(_, versions)| puts_in(versions)).collect()
+        let mut live = Set::new();
+        for (_, held) in self.holdings(key) {
+            let new: Vec<RequestId> = held.difference(&live).copied().collect();
+            live.extend(new);
+        }
+        live
     }
 
     /// The acknowledged puts of a key that are *lost*, oldest first: no disk holds them or a put that
@@ -396,8 +424,32 @@ impl Oracle {
 
     /// The nodes whose disks cover a put.
     pub fn nodes_with(&self, put: RequestId, key: &Key) -> Set<NodeId> {
-        let covers = |versions| self.puts.is_covered(put, &puts_in(versions));
-        let places = self.places(key).filter(|(_, versions)| covers(versions));
+        let places = self.holdings(key).filter(|(_, held)| self.puts.is_covered(put, held));
         places.map(|((node, _), _)| *node).collect()
+    }
+}
+
+/// Lists the versions whose dot `other` lacks, and the puts that it does not hold under their dot.
+/// Both sets are in the order of their dots, so one pass is enough.
+fn missing(
+    versions: Option<&Versions>,
+    other: Option<&Versions>,
+    dots: &mut Vec<(Dot, RequestId)>,
+    puts: &mut Vec<RequestId>,
+) {
+    let Some(versions) = versions.filter(|it| Some(*it) != other) else { return };
+    let mut others = other.into_iter().flat_map(Versions::siblings);
+    let mut next = others.next();
+    for (dot, sibling) in versions.siblings() {
+        while next.is_some_and(|(it, _)| it < dot) {
+            next = others.next();
+        }
+        let same = next.filter(|(it, _)| *it == dot);
+        if same.is_none() {
+            dots.push((*dot, sibling.request));
+        }
+        if same.is_none_or(|(_, it)| it.request != sibling.request) {
+            puts.push(sibling.request);
+        }
     }
 }

@@ -86,7 +86,8 @@ impl<T: Ord> Set<T> {
 
     /// Adds an item; false if the set had it.
     pub fn insert(&mut self, item: T) -> bool {
-        self.0.insert(item, ()).is_none()
+        // Items often come in order.
+        self.0.try_append(item, ()).is_none_or(|(item, ())| self.0.insert(item, ()).is_none())
     }
 
     /// Removes an item; false if the set did not have it.
@@ -101,7 +102,11 @@ impl<T: Ord> Set<T> {
 
     /// The items that `other` does not have, in order.
     pub fn difference<'a>(&'a self, other: &'a Set<T>) -> impl Iterator<Item = &'a T> {
-        self.iter().filter(|item| !other.contains(item))
+        let mut others = other.iter().peekable();
+        self.iter().filter(move |item| {
+            while others.next_if(|it| it < item).is_some() {}
+            others.peek() != Some(item)
+        })
     }
 }
 

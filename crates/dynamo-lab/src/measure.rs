@@ -7,7 +7,7 @@ mod scope;
 use alloc::vec::Vec;
 
 use dynamo_check::cluster::Cluster;
-use dynamo_check::oracle::{Oracle, puts_in};
+use dynamo_check::oracle::Oracle;
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{Change, Fact, Key, NodeId, RequestId, Sibling, Store};
 use dynamo_sim::trace::{Access, Ended, Started};
@@ -224,11 +224,11 @@ impl Meter {
     /// A disk holds something else of a key, or a write of it has succeeded.
     fn changed(&mut self, id: EventId, now: Time, key: &Key) {
         let (puts, n) = (&self.oracle.puts, self.n);
-        let replicas: Vec<Set<RequestId>> = self
+        let replicas: Vec<&Set<RequestId>> = self
             .oracle
-            .places(key)
+            .holdings(key)
             .filter(|((_, store), _)| *store == Store::Main)
-            .map(|(_, versions)| puts_in(versions))
+            .map(|(_, held)| held)
             .collect();
         let mut spread = Vec::new();
         for (put, (_, since, _)) in self.spreading.iter().filter(|(_, (of, ..))| of == key) {

@@ -12,7 +12,7 @@ use dynamo_sim::trace::Ended;
 
 use crate::causes::Evidence;
 use crate::check::property::{Property, Step};
-use crate::oracle::{Change, Oracle};
+use crate::oracle::{Change, Oracle, writers};
 
 /// The name in run texts and links.
 pub const NAME: &str = "concurrency";
@@ -23,12 +23,7 @@ pub struct Concurrency;
 
 /// A sibling that another one had seen.
 fn outdated(siblings: &Set<RequestId>, oracle: &Oracle) -> Option<RequestId> {
-    let mut with_one_dot = siblings.iter().filter(|put| !oracle.puts.has_two_dots(**put));
-    let outdated = with_one_dot.find(|put| {
-        let others = siblings.iter().filter(|other| other != put).copied().collect();
-        oracle.puts.is_covered(**put, &others)
-    });
-    outdated.copied()
+    oracle.puts.outdated(siblings).find(|put| !oracle.puts.has_two_dots(*put))
 }
 
 /// A put with two dots, held with one that a sibling had seen.
@@ -63,7 +58,7 @@ impl Property for Concurrency {
         if let TraceEvent::OperationEnded { ended: Ended::Found { siblings }, .. } =
             &step.record.event
         {
-            let siblings = siblings.iter().map(|sibling| sibling.request).collect();
+            let siblings = writers(siblings);
             report(step, outdated(&siblings, oracle));
             if let Some(put) = oracle.superseded_duplicate(&siblings) {
                 step.report(Evidence::repeated(put, known), step.breach_of(put));

@@ -72,9 +72,8 @@ impl Losses {
             Shared::make_mut(changes).push((change.clone(), id, loss));
         }
         if let Some(loss) = loss {
-            let is_lost = |put: &RequestId| {
-                puts.is_covered(*put, &change.offered) && !puts.is_covered(*put, &change.held)
-            };
+            let [had, has] = [&change.offered, &change.held].map(|it| puts.cover(&change.key, it));
+            let is_lost = |put: &RequestId| had(*put) && !has(*put);
             for put in puts.of_key(&change.key).filter(is_lost) {
                 self.open.insert(put, Some(loss));
             }
@@ -100,12 +99,15 @@ impl Losses {
         oracle: &Oracle,
         transitions: &Transitions,
     ) {
+        let (mut last_key, mut owners) = (None, Vec::new());
         for put in open.into_iter().filter(|_| transitions.is_settled()) {
             let Some(key) = oracle.puts.key_of(put) else { continue };
-            let owners = transitions.membership().owners(key);
-            let has_it =
-                |node| oracle.puts.is_covered(put, &oracle.puts_at(key, &(node, Store::Main)));
-            if owners.iter().copied().all(has_it) {
+            if last_key.replace(key) != Some(key) {
+                let cover =
+                    |node| oracle.puts.cover(key, &oracle.puts_at(key, &(node, Store::Main)));
+                owners = transitions.membership().owners(key).into_iter().map(cover).collect();
+            }
+            if owners.iter().all(|has| has(put)) {
                 let fault = self.open.remove(&put).flatten();
                 self.recovered.insert(put, Recovery { at, replicas: owners.len(), fault });
             }

@@ -12,7 +12,7 @@ mod timestamps;
 
 use alloc::vec::Vec;
 
-use dynamo_core::collections::{Map, Set};
+use dynamo_core::collections::{Map, Set, sorted};
 use dynamo_core::{CausalContext, Dot, Key, NodeId, RequestId, Shared, Versions};
 use dynamo_sim::EventId;
 
@@ -236,11 +236,40 @@ impl Puts {
     /// Whether a put is one of these siblings, or one of them supersedes it.
     pub fn is_covered(&self, request: RequestId, siblings: &Set<RequestId>) -> bool {
         let Some(put) = self.puts.get(&request) else { return false };
-        siblings.iter().any(|sibling| {
-            *sibling == request
-                || self.puts.get(sibling).is_some_and(|other| {
-                    other.key == put.key && other.superseded().contains(put.index)
-                })
+        let supersedes =
+            |other: &Put| other.superseded().contains(put.index) && other.key == put.key;
+        siblings.contains(&request)
+            || siblings.iter().any(|sibling| self.puts.get(sibling).is_some_and(supersedes))
+    }
+
+    /// [`Puts::is_covered`] for many puts of a key. It reads the siblings only once.
+    #[doc(hidden)]
+    pub fn cover<'a>(
+        &'a self,
+        key: &'a Key,
+        siblings: &Set<RequestId>,
+    ) -> impl Fn(RequestId) -> bool + use<'a> {
+        let covered = self.closure(key, siblings.iter(), Put::superseded);
+        move |put| {
+            self.puts.get(&put).is_some_and(|it| covered.contains(it.index) && it.key == *key)
+        }
+    }
+
+    /// Those of these siblings that another of them supersedes, in order.
+    pub(crate) fn outdated<'a>(
+        &'a self,
+        siblings: &'a Set<RequestId>,
+    ) -> impl Iterator<Item = RequestId> {
+        let known =
+            || siblings.iter().filter_map(|request| Some((*request, self.puts.get(request)?)));
+        let mut superseded = PutSet::default();
+        known().for_each(|(_, put)| superseded.extend(put.superseded()));
+        // The union only selects candidates, because a faulty store may mix the puts of two keys.
+        let candidates = known().filter(move |(_, put)| superseded.contains(put.index));
+        candidates.map(|(request, _)| request).filter(|request| {
+            let mut others = siblings.clone();
+            others.remove(request);
+            self.is_covered(*request, &others)
         })
     }
 
@@ -327,5 +356,10 @@ impl Puts {
 
 /// The puts whose values are among these versions.
 pub fn puts_in(versions: &Versions) -> Set<RequestId> {
-    versions.siblings().map(|(_, sibling)| sibling.request).collect()
+    set_of(versions.siblings().map(|(_, sibling)| sibling.request).collect())
+}
+
+/// Inserting thousands of siblings out of order would take quadratic time.
+pub(super) fn set_of(puts: Vec<RequestId>) -> Set<RequestId> {
+    sorted(puts).into()
 }

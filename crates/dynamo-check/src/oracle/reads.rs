@@ -8,6 +8,7 @@ use dynamo_core::{Key, RequestId, Sibling};
 use dynamo_sim::Time;
 
 use super::Oracle;
+use super::puts::set_of;
 
 /// An acknowledged write.
 #[doc(hidden)]
@@ -64,7 +65,7 @@ impl Read<'_> {
 
 /// The puts that wrote the versions that a read returned.
 pub(crate) fn writers(siblings: &[Sibling]) -> Set<RequestId> {
-    siblings.iter().map(|sibling| sibling.request).collect()
+    set_of(siblings.iter().map(|sibling| sibling.request).collect())
 }
 
 impl Oracle {
@@ -96,11 +97,10 @@ impl Oracle {
     /// A put with two dots among these siblings that another of them or a collected tombstone has
     /// replaced.
     pub(crate) fn superseded_duplicate(&self, siblings: &Set<RequestId>) -> Option<RequestId> {
-        let mut duplicates = siblings.iter().copied().filter(|put| self.puts.has_two_dots(*put));
-        duplicates.find(|put| {
-            let others = siblings.iter().copied().filter(|other| other != put).collect();
-            self.puts.is_erased(*put) || self.puts.is_covered(*put, &others)
-        })
+        let is_duplicate = |put: &RequestId| self.puts.has_two_dots(*put);
+        let erased =
+            siblings.iter().copied().filter(is_duplicate).find(|put| self.puts.is_erased(*put));
+        erased.into_iter().chain(self.puts.outdated(siblings).find(is_duplicate)).min()
     }
 
     /// Whether a returned value is *resurrected*: this delete covered it and was acknowledged
