@@ -18,11 +18,13 @@ mod copy;
 mod layout;
 mod position;
 mod preference;
+mod primaries;
 mod scale;
 mod shares;
 mod strategy;
 #[cfg(test)]
 mod tests;
+mod tokens;
 mod walk;
 
 use alloc::vec::Vec;
@@ -33,20 +35,15 @@ use layout::Pinned;
 pub use position::{Partition, Position, Range};
 pub use preference::{PreferenceList, Replica, Role};
 #[doc(hidden)]
+pub use primaries::Primaries;
+#[doc(hidden)]
 pub use scale::Scale;
 pub use strategy::{BadRing, MAX_RANGES, Member, Strategy};
+use tokens::Token;
 
 use crate::id::{Key, NodeId};
 use crate::shared::Shared;
 use crate::wire::{self, Hash};
-
-/// A position of a node on the ring.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-struct Token {
-    at: Position,
-    /// The index of the node among the members.
-    member: u16,
-}
 
 /// The nodes and what each owns. A ring never changes; a membership change makes the next one.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -58,7 +55,10 @@ pub struct Ring {
     /// The zone of each member, numbered in the order in which members first name them.
     zones: Vec<u16>,
     // Invariant: ascending and distinct, so the partitions between them cover the ring (INV-P1).
+    // Empty if every token ends one partition.
     ends: Vec<Position>,
+    /// The positions of each member's tokens, unless the strategy is 3. Successive rings share them.
+    positions: Vec<Shared<[Position]>>,
     // Invariant: ascending. Of two tokens at one position, the one of the smaller name comes first.
     tokens: Vec<Token>,
     /// N, if a membership change has set it. Otherwise the configuration of the nodes has it.
@@ -96,10 +96,11 @@ impl Ring {
     #[doc(hidden)]
     pub fn chosen_tokens(&self) -> impl Iterator<Item = (Position, NodeId)> {
         let has_tokens = !matches!(self.strategy, Strategy::EqualShares { .. });
-        let is_chosen =
-            move |token: &&Token| has_tokens && self.pinned.iter().any(|(_, at)| *at == token.at);
+        let is_chosen = move |token: &&Token| {
+            has_tokens && self.pinned.iter().any(|(_, at)| *at == self.at(**token))
+        };
         let tokens = self.tokens.iter().filter(is_chosen);
-        tokens.map(|token| (token.at, self.members[usize::from(token.member)].node))
+        tokens.map(|token| (self.at(*token), self.members[usize::from(token.member)].node))
     }
 
     /// The scale for [`Position::on_scale`], if the layout uses one: 100 means 0 to 99.
@@ -149,7 +150,7 @@ impl Ring {
 
     /// Every partition with its owner, the first node of its walk, clockwise.
     pub fn partitions(&self) -> impl ExactSizeIterator<Item = (Partition, NodeId)> {
-        (0..self.ends.len()).map(|index| {
+        (0..self.partition_count()).map(|index| {
             let partition = Partition(index as u16);
             let owner = self.tokens[self.first_token(partition)].member;
             (partition, self.members[usize::from(owner)].node)
@@ -158,7 +159,8 @@ impl Ring {
 
     /// Every partition that a node replicates. `usual` is as for [`Ring::preference`].
     pub fn held_by(&self, node: NodeId, usual: u8) -> Vec<Partition> {
-        let holds = |it: &Partition| self.preference_of(*it, usual).primaries().contains(&node);
+        let mut primaries = self.primaries(usual);
+        let holds = |it: &Partition| primaries.of(*it).contains(&node);
         self.partitions().map(|(partition, _)| partition).filter(holds).collect()
     }
 
@@ -166,7 +168,7 @@ impl Ring {
     pub fn marks_of(&self, node: NodeId) -> impl Iterator<Item = Position> {
         let index = self.index(node);
         let own = move |token: &&Token| index == Some(token.member.into());
-        self.tokens.iter().filter(own).map(|token| token.at)
+        self.tokens.iter().filter(own).map(|token| self.at(*token))
     }
 
     /// The part of the ring that a node owns, in millionths.
@@ -178,25 +180,35 @@ impl Ring {
 
     /// The position at which a partition ends. It belongs to the partition.
     pub fn token(&self, partition: Partition) -> Position {
-        self.ends[usize::from(partition.0)]
+        let index = usize::from(partition.0);
+        if self.ends.is_empty() { self.at(self.tokens[index]) } else { self.ends[index] }
+    }
+
+    fn partition_count(&self) -> usize {
+        if self.ends.is_empty() { self.tokens.len() } else { self.ends.len() }
     }
 
     /// The positions of a partition.
     pub fn range(&self, partition: Partition) -> Range {
-        let index = usize::from(partition.0);
-        let before = index.checked_sub(1).unwrap_or(self.ends.len() - 1);
-        Range { start: self.ends[before], end: self.ends[index] }
+        let before = partition.0.checked_sub(1).unwrap_or((self.partition_count() - 1) as u16);
+        Range { start: self.token(Partition(before)), end: self.token(partition) }
     }
 
     /// The partition of a position.
     pub fn partition_of(&self, position: Position) -> Partition {
-        let index = self.ends.partition_point(|end| *end < position);
-        Partition((index % self.ends.len()) as u16)
+        let index = match self.ends.is_empty() {
+            true => self.tokens.partition_point(|token| self.at(*token) < position),
+            false => self.ends.partition_point(|end| *end < position),
+        };
+        Partition((index % self.partition_count()) as u16)
     }
 
     /// The index of the first token on the walk for this partition.
     fn first_token(&self, partition: Partition) -> usize {
+        if self.ends.is_empty() || self.positions.is_empty() {
+            return partition.0.into();
+        }
         let end = self.token(partition);
-        self.tokens.partition_point(|token| token.at < end) % self.tokens.len()
+        self.tokens.partition_point(|token| self.at(*token) < end) % self.tokens.len()
     }
 }

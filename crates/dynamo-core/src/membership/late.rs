@@ -25,9 +25,16 @@ impl Membership {
         let stamps: Vec<Stamp> = turns.into_iter().map(|(_, stamp)| stamp).collect();
         let done = history.valid().filter(|(_, entry)| entry.stage == Stage::InEffect).count();
         self.before = self.ring_with(history, &stamps[..done.saturating_sub(1)]);
-        self.upcoming = (done..stamps.len())
-            .map(|index| (stamps[index], self.ring_with(history, &stamps[..=index])))
-            .collect();
+        let (mut ring, mut latest) = (self.ring.clone(), self.applied.last().copied());
+        self.upcoming.clear();
+        for (index, stamp) in stamps.iter().copied().enumerate().skip(done) {
+            ring = match history.get(&stamp).filter(|_| Some(stamp) > latest) {
+                Some(entry) => self.ring_after(&ring, &entry.change),
+                None => self.ring_with(history, &stamps[..=index]),
+            };
+            latest = latest.max(Some(stamp));
+            self.upcoming.push((stamp, ring.clone()));
+        }
     }
 
     /// If the next change may be late, the ring of each announced change that may precede it. Only
@@ -41,7 +48,11 @@ impl Membership {
         if !is_announced || is_awaited() {
             return Vec::new();
         }
-        let ring = |stamp| self.ring_with(history, &[&self.applied[..], &[stamp]].concat());
+        let ring = |stamp| match history.get(&stamp).filter(|_| Some(&stamp) > self.applied.last())
+        {
+            Some(entry) => self.ring_after(&self.ring, &entry.change),
+            None => self.ring_with(history, &[&self.applied[..], &[stamp]].concat()),
+        };
         others.iter().map(|(stamp, _)| ring(*stamp)).collect()
     }
 

@@ -4,7 +4,7 @@ use alloc::vec::Vec;
 
 use crate::collections::{Map, Set};
 use crate::id::NodeId;
-use crate::ring::{Position, Ring};
+use crate::ring::{Partition, Position, Ring};
 
 /// The number of ranges that each old owner copies to each new one. A piece ends where either ring
 /// ends a range, so all keys of a piece have the same old and new owners.
@@ -14,14 +14,23 @@ pub(super) fn moves(
     removed: &Set<NodeId>,
     n: u8,
 ) -> Map<(NodeId, NodeId), u32> {
-    let ends = |ring: &Ring| ring.partitions().map(|(it, _)| ring.token(it)).collect::<Vec<_>>();
-    let mut pieces: Set<Position> = ends(old).into();
-    pieces.extend(ends(next));
+    let (mut before, mut after) = (old.primaries(n), next.primaries(n));
+    let (old_count, next_count) = (old.partitions().len(), next.partitions().len());
     let mut moves: Map<(NodeId, NodeId), u32> = Map::new();
-    for at in &pieces {
-        for pair in moves_at(old, next, removed, n, *at) {
-            *moves.entry(pair).or_default() += 1;
+    let (mut i, mut j) = (0, 0);
+    while i < old_count || j < next_count {
+        // What follows the last end of a ring belongs to its first partition.
+        let partition = |index, count| Partition(if index < count { index as u16 } else { 0 });
+        let (from, to) = (partition(i, old_count), partition(j, next_count));
+        let owners = [before.of(from), after.of(to)];
+        if owners[0] != owners[1] {
+            for pair in pairs(old, next, removed, owners) {
+                *moves.entry(pair).or_default() += 1;
+            }
         }
+        let order = (i == old_count, old.token(from)).cmp(&(j == next_count, next.token(to)));
+        i += usize::from(order.is_le());
+        j += usize::from(order.is_ge());
     }
     moves
 }
@@ -37,8 +46,16 @@ pub(super) fn moves_at(
     n: u8,
     at: Position,
 ) -> Vec<(NodeId, NodeId)> {
-    let list = |ring: &Ring| ring.preference_of(ring.partition_of(at), n).primaries().to_vec();
-    let (before, after) = (list(old), list(next));
+    let list = |ring: &Ring| ring.preference_of(ring.partition_of(at), n);
+    pairs(old, next, removed, [list(old).primaries(), list(next).primaries()])
+}
+
+fn pairs(
+    old: &Ring,
+    next: &Ring,
+    removed: &Set<NodeId>,
+    [before, after]: [&[NodeId]; 2],
+) -> Vec<(NodeId, NodeId)> {
     let mut leaving: Vec<&NodeId> = before.iter().filter(|node| !after.contains(node)).collect();
     let mut pairs = Vec::new();
     for taker in after.iter().filter(|node| !before.contains(node)) {

@@ -307,7 +307,8 @@ impl Library {
         chance: u64,
         effects: &mut Effects,
     ) {
-        let Ok(ring) = Ring::try_from(*reply.ring) else { return };
+        let last = &self.coordinator.membership.ring;
+        let Ok(ring) = Ring::from_copy(*reply.ring, Some(last)) else { return };
         let mut wanted = Effects::default();
         self.coordinator.believe_up(from, &mut wanted);
         let open = self.asked.take_if(|_| reply.poll.number > self.closed_polls);

@@ -3,8 +3,8 @@
 use alloc::vec;
 use alloc::vec::Vec;
 
-use super::{BadRing, Layout, Member, Pinned, Position, Ring, Strategy, Token, shares};
-use crate::collections::{Map, sorted};
+use super::{BadRing, Layout, Member, Pinned, Ring, Strategy, Token, shares};
+use crate::collections::Map;
 use crate::id::{NodeId, Zone};
 use crate::shared::Shared;
 
@@ -40,7 +40,7 @@ impl Ring {
             }
             _ => Vec::new(),
         };
-        ring.set_tokens(&owners);
+        ring.set_tokens(&owners, previous);
         Ok(ring)
     }
 
@@ -90,12 +90,12 @@ impl Ring {
         let mut ring = Ring { epoch, members, zones, ..self.clone() };
         // A swap leaves the dead node other tokens, in case it joins again.
         ring.swaps.push((dead, new));
-        ring.set_tokens(&owners);
+        ring.set_tokens(&owners, Some(self));
         Ok(ring)
     }
 
     /// The name from which the tokens of a node derive: its own, unless it replaced another.
-    fn token_name(&self, node: NodeId) -> NodeId {
+    pub(super) fn token_name(&self, node: NodeId) -> NodeId {
         self.swaps.iter().rev().fold(node, |node, &(a, b)| match node {
             _ if node == a => b,
             _ if node == b => a,
@@ -140,7 +140,7 @@ impl Ring {
             }
             _ => Vec::new(),
         };
-        ring.set_tokens(&owners);
+        ring.set_tokens(&owners, Some(self));
         Ok(ring)
     }
 
@@ -178,57 +178,13 @@ impl Ring {
             members,
             zones,
             ends: Vec::new(),
+            positions: Vec::new(),
             tokens: Vec::new(),
             replicas: None,
             layout: Shared::default(),
             pinned: Pinned::new(),
             swaps: Vec::new(),
         })
-    }
-
-    /// Sets the partitions and tokens. `owners` are the owners of the partitions in strategy 3.
-    pub(super) fn set_tokens(&mut self, owners: &[u16]) {
-        if let Strategy::RandomOwners { partitions, .. } | Strategy::EqualShares { partitions } =
-            self.strategy
-        {
-            // The ring has 2^128 positions, which is too large a number. Q is a power of two, so
-            // both can be halved.
-            let step = (1u128 << 127) / (u128::from(partitions) / 2);
-            let end = |index: u16| Position(step.wrapping_mul(index.into()));
-            self.ends = (0..partitions).map(end).collect();
-        }
-        match self.strategy {
-            Strategy::RandomRanges { tokens } => {
-                self.tokens = self.random_tokens(tokens);
-                self.ends = self.tokens.iter().map(|token| token.at).collect();
-                // Two tokens at one position end one partition.
-                self.ends.dedup();
-            }
-            Strategy::RandomOwners { tokens, .. } => self.tokens = self.random_tokens(tokens),
-            Strategy::EqualShares { .. } => {
-                let owned = self.ends.iter().zip(owners);
-                self.tokens =
-                    owned.map(|(at, member)| Token { at: *at, member: *member }).collect();
-            }
-        }
-    }
-
-    /// The tokens of all members, as many as T and their weights say: first the pinned ones, then
-    /// MD5 of the node's ID and a number. A node that lists fewer positions than others has that
-    /// many fewer.
-    fn random_tokens(&self, each: u16) -> Vec<Token> {
-        let mut tokens = Vec::new();
-        for (index, member) in self.members.iter().enumerate() {
-            let name = self.token_name(member.node);
-            let mut pinned = self.pinned.iter().filter(|(node, _)| *node == name);
-            let count = u32::from(each) * u32::from(member.weight);
-            for number in 0..count.saturating_sub(self.layout.fewer_tokens(name).into()).max(1) {
-                let at =
-                    pinned.next().map_or_else(|| Position::of_token(name, number), |(_, at)| *at);
-                tokens.push(Token { at, member: index as u16 });
-            }
-        }
-        sorted(tokens)
     }
 
     fn weights(&self) -> Vec<u8> {

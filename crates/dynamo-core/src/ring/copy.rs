@@ -60,6 +60,13 @@ impl TryFrom<RingCopy> for Ring {
     type Error = BadRing;
 
     fn try_from(copy: RingCopy) -> Result<Ring, BadRing> {
+        Ring::from_copy(copy, None)
+    }
+}
+
+impl Ring {
+    /// The ring of a copy. A similar ring saves work.
+    pub(crate) fn from_copy(copy: RingCopy, similar: Option<&Ring>) -> Result<Ring, BadRing> {
         let RingCopy { epoch, strategy, members, owners, replicas } = copy;
         let mut ring = Ring::without_tokens(&members, strategy, epoch)?;
         ring.replicas = replicas;
@@ -81,7 +88,7 @@ impl TryFrom<RingCopy> for Ring {
             let layout = Layout { even, scale, tokens, keys, names, wide };
             (ring.layout, ring.pinned, ring.swaps) = (Shared::new(layout), pinned, swaps);
         }
-        ring.set_tokens(owners);
+        ring.set_tokens(owners, similar);
         Ok(ring)
     }
 }

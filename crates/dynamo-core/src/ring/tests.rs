@@ -6,6 +6,44 @@ fn ring(count: u16, strategy: Strategy) -> Ring {
     Ring::new(&members, strategy).unwrap()
 }
 
+/// Replaces the tokens with these positions and members.
+fn place(ring: &mut Ring, tokens: &[(u128, u16)]) {
+    ring.positions.fill(tokens.iter().map(|(at, _)| Position(*at)).collect());
+    ring.tokens =
+        tokens.iter().zip(0..).map(|(it, number)| Token { member: it.1, number }).collect();
+}
+
+proptest::proptest! {
+    #[test]
+    fn shortcuts_agree_with_a_new_ring_and_its_preference_lists(
+        changes in proptest::collection::vec((0..6u8, 1..9u16, 1..4u8, 0..3usize), 1..12),
+        n in 1..8u8,
+    ) {
+        let mut ring = ring(3, Strategy::RandomRanges { tokens: 2 });
+        for (kind, node, weight, choice) in changes {
+            let (node, tokens) = (NodeId(node), weight.into());
+            let zone = crate::id::Zone::new(["a", "b", "c"][choice]).unwrap();
+            let strategies = [
+                Strategy::RandomRanges { tokens },
+                Strategy::RandomOwners { tokens, partitions: 8 },
+                Strategy::EqualShares { partitions: 32 },
+            ];
+            let next = match kind {
+                0 => ring.without_member(node),
+                1 => ring.with_replacement(ring.members[0].node, node),
+                2 => ring.with_strategy(strategies[choice]),
+                _ => ring.with_member(Member { node, weight, zone }),
+            };
+            ring = next.unwrap_or(ring);
+            assert_eq!(Ring::try_from(RingCopy::of(&ring)).as_ref(), Ok(&ring));
+            let mut primaries = ring.primaries(n);
+            for (partition, _) in ring.partitions() {
+                assert_eq!(primaries.of(partition), ring.preference_of(partition, n).primaries());
+            }
+        }
+    }
+}
+
 #[test]
 fn a_key_lies_at_the_md5_of_its_bytes() {
     let key = Key::new("").unwrap();
@@ -26,8 +64,7 @@ fn a_position_on_a_token_belongs_to_it_and_the_top_wraps_to_partition_0() {
 #[test]
 fn two_tokens_on_one_place_end_one_range_and_the_walk_meets_both_nodes() {
     let mut ring = ring(3, Strategy::RandomRanges { tokens: 1 });
-    let token = |at, member| Token { at: Position(at), member };
-    ring.tokens = Vec::from([token(10, 0), token(20, 1), token(20, 2), token(30, 0)]);
+    place(&mut ring, &[(10, 0), (20, 1), (20, 2), (30, 0)]);
     ring.ends = Vec::from([10, 20, 30].map(Position));
     let met = |at| {
         let list = ring.preference_of(ring.partition_of(Position(at)), 3);
@@ -58,8 +95,7 @@ fn strategy_2_walks_from_the_end_of_the_range_not_from_the_key() {
     let mut ring = ring(2, Strategy::RandomOwners { tokens: 1, partitions: 2 });
     let half = 1 << 127;
     // n1 is within the first half, n2 directly after its end.
-    let token = |at, member| Token { at: Position(at), member };
-    ring.tokens = Vec::from([token(half - 5, 0), token(half + 5, 1)]);
+    place(&mut ring, &[(half - 5, 0), (half + 5, 1)]);
     let key = ring.partition_of(Position(half - 9));
     assert_eq!(ring.preference_of(key, 1).primaries(), [NodeId(2)]);
     assert_eq!(

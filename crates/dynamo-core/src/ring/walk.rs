@@ -39,7 +39,7 @@ impl Ring {
     /// The first token of each node on the walk from a key, in order.
     pub fn met_from(&self, key: &Key) -> impl Iterator<Item = (Position, NodeId)> {
         let walk = self.walk(self.partition_of(self.position(key)));
-        walk.map(|token| (token.at, self.node_of(token)))
+        walk.map(|token| (self.at(token), self.node_of(token)))
     }
 
     /// The preference list of a key: the distinct nodes on the walk clockwise from it (4.3). Its
@@ -105,7 +105,7 @@ impl Ring {
         let rounds: Vec<usize> = walk.iter().map(round_of).collect();
         let mut is_primary = vec![false; walk.len()];
         let mut left = wanted;
-        for round in 1..=walk.len() {
+        for round in 1..=walk.len().min(wanted) {
             for (own_round, is_primary) in rounds.iter().zip(&mut is_primary) {
                 if left > 0 && *own_round == round {
                     *is_primary = true;

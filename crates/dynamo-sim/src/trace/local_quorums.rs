@@ -4,7 +4,7 @@
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use dynamo_core::{Membership, Operation, Ring, Strictness, Zone};
+use dynamo_core::{Membership, Operation, Ring, Shared, Strictness, Zone};
 use dynamo_words::local_quorum as say;
 
 use super::{Access, Trace, TraceEvent};
@@ -16,30 +16,44 @@ use crate::time::{Moment, Time};
 type Replicas = (u8, Zone);
 
 /// The fewest and the most replicas of a key in one zone, in any ring that is in use.
-fn extremes(membership: &Membership, setup: &Setup) -> Option<[Replicas; 2]> {
+/// `known` has the counts of the rings that were in use at the last call.
+fn extremes(
+    membership: &Membership,
+    setup: &Setup,
+    known: &mut Vec<(Shared<Ring>, Replicas)>,
+) -> Option<[Replicas; 2]> {
     // Unlike a load balancer, a library stays in its zone when the last node there has left.
     let libraries = setup.client_zones.values().filter(|_| setup.driven == Driven::Client);
-    let mut counts: Vec<(u8, &Zone)> = Vec::new();
+    let before = core::mem::take(known);
     for ring in membership.rings() {
+        let is_listed = known.iter().any(|it| it.0 == *ring);
+        known.extend(before.iter().filter(|it| it.0 == *ring && !is_listed).cloned());
+        if known.iter().any(|it| it.0 == *ring) {
+            continue;
+        }
         let mut zones = Vec::new();
         for zone in ring.members().iter().map(|it| &it.zone).chain(libraries.clone()) {
             if !zones.contains(&zone) {
                 zones.push(zone);
-                counts.extend(replicas_in(zone, ring, membership.n()).map(|it| (it, zone)));
+                let counts = replicas_in(zone, ring, membership.n());
+                known.extend(counts.map(|count| (ring.clone(), (count, zone.clone()))));
             }
         }
     }
-    let fewest = counts.iter().min_by_key(|(count, _)| count)?;
-    let most = counts.iter().rev().max_by_key(|(count, _)| count)?;
-    Some([fewest, most].map(|(count, zone)| (*count, (*zone).clone())))
+    let fewest = known.iter().min_by_key(|(_, (count, _))| count)?;
+    let most = known.iter().rev().max_by_key(|(_, (count, _))| count)?;
+    Some([fewest, most].map(|(_, replicas)| replicas.clone()))
 }
 
 fn replicas_in<'a>(zone: &'a Zone, ring: &'a Ring, n: u8) -> impl Iterator<Item = u8> + 'a {
-    ring.partitions().map(move |(partition, _)| {
-        let list = ring.preference_of(partition, n);
-        let members = list.primaries().iter().filter_map(|node| ring.member(*node));
+    let mut primaries = ring.primaries(n);
+    // Only the last, incomplete round of the walk varies, so a zone has one of two counts.
+    let mut counts = ring.partitions().map(move |(partition, _)| {
+        let members = primaries.of(partition).iter().filter_map(|node| ring.member(*node));
         members.filter(|it| it.zone == *zone).count() as u8
-    })
+    });
+    let first = counts.next();
+    first.into_iter().chain(counts.find(|it| Some(*it) != first))
 }
 
 #[derive(Default)]
@@ -87,7 +101,8 @@ pub(super) fn warnings(setup: &Setup, trace: &Trace, until: Time) -> Vec<String>
     }
     let mut settings = Settings::of(setup);
     let mut membership = Membership::founding(setup.ring().into(), setup.quorum.n());
-    let mut replicas = extremes(&membership, setup);
+    let mut known = Vec::new();
+    let mut replicas = extremes(&membership, setup, &mut known);
     let (mut found, mut cause) = (Warnings::default(), String::from(say::AT_START));
     let (mut last_change, mut last_command) = (String::new(), None);
     // Commands of one instant are judged together, since R, W and the mode are set one by one.
@@ -123,7 +138,7 @@ pub(super) fn warnings(setup: &Setup, trace: &Trace, until: Time) -> Vec<String>
                 }
                 let next = membership.with(all);
                 if !next.has_rings_of(&membership) {
-                    replicas = extremes(&next, setup);
+                    replicas = extremes(&next, setup, &mut known);
                     (cause, unchecked) = (last_change.clone(), Some(now));
                 }
                 membership = next;

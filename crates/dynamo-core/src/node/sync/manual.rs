@@ -35,9 +35,12 @@ impl Node {
 
     fn start_manual_repair(&mut self, queued: u32, effects: &mut Effects) {
         let (me, ring, n) = (self.id(), &self.membership.ring, self.config.replicas);
-        let mut peers = Set::new();
-        for partition in ring.held_by(me, n) {
-            peers.extend(ring.preference_of(partition, n).primaries().iter().copied());
+        let (mut peers, mut primaries) = (Set::new(), ring.primaries(n));
+        for (partition, _) in ring.partitions() {
+            let owners = primaries.of(partition);
+            if owners.contains(&me) {
+                peers.extend(owners.iter().copied());
+            }
         }
         peers.remove(&me);
         effects.note(Fact::RepairBegun { peers: peers.len() as u32 });
