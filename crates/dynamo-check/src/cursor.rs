@@ -6,6 +6,7 @@ use alloc::vec::Vec;
 
 use dynamo_core::Node;
 use dynamo_sim::script::MAX_TIME;
+use dynamo_sim::trace::EVENT_WORK;
 use dynamo_sim::{Finding, Moment, Run, Script};
 
 use crate::checks::Checks;
@@ -73,12 +74,18 @@ impl CheckCursor {
             self.now = nearest.clone();
         }
         let end = target.min(self.now.seen.saturating_add(most));
+        // Records with much data make a slice shorter.
+        let mut work = (most as u64).saturating_mul(2 * EVENT_WORK);
         run.trace().show(self.now.seen, end, |id, record| {
+            if work == 0 {
+                return;
+            }
+            work = work.saturating_sub(record.work());
             self.now.checks.see(id, record);
             self.now.seen += 1;
             self.keep_checkpoint();
         });
-        end == target
+        self.now.seen == target
     }
 
     /// Keeps a checkpoint if it is time for one.

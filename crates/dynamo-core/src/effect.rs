@@ -133,42 +133,58 @@ pub enum Effect {
 }
 
 /// The effects of one step, in order.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Effects(Vec<Effect>);
+#[derive(Clone, Debug, Default, Eq)]
+pub struct Effects {
+    list: Vec<Effect>,
+    /// What it took to compute them; see `work.rs`.
+    pub(crate) work: u64,
+}
+
+impl PartialEq for Effects {
+    fn eq(&self, other: &Self) -> bool {
+        self.list == other.list
+    }
+}
 
 impl Effects {
     /// Sends a message.
     pub fn send(&mut self, to: impl Into<Endpoint>, message: Message) {
-        self.0.push(Effect::Send { to: to.into(), message });
+        self.list.push(Effect::Send { to: to.into(), message });
     }
 
     /// Asks the disk.
     pub fn disk(&mut self, ticket: Ticket, operation: Operation) {
-        self.0.push(Effect::Disk { ticket, operation });
+        self.list.push(Effect::Disk { ticket, operation });
     }
 
     /// Sets a timer.
     pub fn arm(&mut self, timer: Timer, after: Duration) {
-        self.0.push(Effect::Arm { timer, after });
+        self.list.push(Effect::Arm { timer, after });
     }
 
     /// Cancels a timer.
     pub fn disarm(&mut self, timer: Timer) {
-        self.0.push(Effect::Disarm { timer });
+        self.list.push(Effect::Disarm { timer });
     }
 
     /// Records a decision.
     pub fn note(&mut self, fact: Fact) {
-        self.0.push(Effect::Note(fact));
+        self.list.push(Effect::Note(fact));
     }
 
     /// Adds any effect; for wrappers around a node.
     pub fn push(&mut self, effect: Effect) {
-        self.0.push(effect);
+        self.list.push(effect);
+    }
+
+    /// The work of the steps since the last call, in units of roughly a nanosecond.
+    #[doc(hidden)]
+    pub fn take_work(&mut self) -> u64 {
+        core::mem::take(&mut self.work)
     }
 
     /// Removes and returns all effects, in order.
     pub fn drain(&mut self) -> impl Iterator<Item = Effect> {
-        self.0.drain(..)
+        self.list.drain(..)
     }
 }

@@ -152,6 +152,7 @@ pub mod storage;
 pub mod time;
 pub mod versions;
 pub mod wire;
+mod work;
 
 pub use clock::{Actor, CausalContext, Causality, Dot, VectorClock};
 pub use config::{BadConfig, Config, CoordinatorChoice, Detector};

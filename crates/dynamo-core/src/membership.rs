@@ -37,6 +37,7 @@ use crate::collections::{Map, Set};
 use crate::id::{Key, NodeId, Zone};
 use crate::ring::{BadRing, PreferenceList, Ring};
 use crate::shared::Shared;
+use crate::work;
 
 /// A membership history, and the rings that follow from it.
 ///
@@ -126,11 +127,18 @@ impl Membership {
     }
 
     /// The membership with this history. Changes advance to the next stage if they can.
-    pub fn with(&self, mut history: History) -> Self {
+    pub fn with(&self, history: History) -> Self {
+        self.with_work(history, &mut 0)
+    }
+
+    /// The same, and adds what that costs to `work`.
+    pub(crate) fn with_work(&self, mut history: History, work: &mut u64) -> Self {
         let mut known = self.clone();
         let removals = history.removals();
         loop {
-            known.update_rings(&history);
+            known.update_rings(&history, work);
+            *work +=
+                history.len() as u64 * (work::CHANGE + known.upcoming.len() as u64 * work::ENTRY);
             // A node whose removal was rejected is an ordinary member again.
             let mut removed = history.removed();
             removed.retain(|node, stage| {
@@ -138,7 +146,8 @@ impl Membership {
             });
             known.removed = removed.keys().copied().collect();
             let open = history.first_open();
-            let pending = open.map(|(stamp, entry)| known.pending_change(stamp, entry, removals));
+            let pending =
+                open.map(|(stamp, entry)| known.pending_change(stamp, entry, removals, work));
             let due = pending.as_ref().and_then(|it| Some((it.stamp, it.due(&history)?)));
             known.pending = pending.map(Shared::new);
             match due {
@@ -152,9 +161,9 @@ impl Membership {
     }
 
     /// The membership with this history, in which a node has seen every change.
-    pub(crate) fn seen_by(&self, node: NodeId, mut history: History) -> Self {
+    pub(crate) fn seen_by(&self, node: NodeId, mut history: History, work: &mut u64) -> Self {
         history.see(node);
-        let mut next = self.with(history);
+        let mut next = self.with_work(history, work);
         // Seeing the changes may have advanced one of them, which must be seen again.
         loop {
             let mut history = (*next.history).clone();
@@ -162,12 +171,19 @@ impl Membership {
             if history == *next.history {
                 return next;
             }
-            next = next.with(history);
+            next = next.with_work(history, work);
         }
     }
 
+    /// What any input may cost, because it searches the history and every ring in use.
+    pub(crate) fn lookup_work(&self) -> u64 {
+        let rings = (self.upcoming.len() + self.overtaking.len()) as u64;
+        let (members, changes) = (self.ring.members().len() as u64, self.history.len() as u64);
+        rings * (work::MEMBER + members * work::ENTRY + changes / 8) + changes * work::ENTRY
+    }
+
     /// Updates the rings to the stages of a history. Known rings are reused.
-    fn update_rings(&mut self, history: &History) {
+    fn update_rings(&mut self, history: &History, work: &mut u64) {
         let (now, open): (Vec<_>, Vec<_>) =
             history.valid().partition(|(_, entry)| entry.stage == Stage::InEffect);
         let mut known = core::mem::take(&mut self.upcoming).into_iter();
@@ -185,7 +201,7 @@ impl Membership {
                 Some((it, ring)) if it == *stamp => ring,
                 _ => {
                     known = Vec::new().into_iter();
-                    self.ring_after(last, &entry.change)
+                    self.ring_after(last, &entry.change, work)
                 }
             };
             if entry.stage == Stage::InEffect {
@@ -200,12 +216,12 @@ impl Membership {
             }
         }
         self.applied = now.iter().map(|(stamp, _)| *stamp).collect();
-        self.place_late_changes(history);
-        self.overtaking = self.overtaking_rings(history);
+        self.place_late_changes(history, work);
+        self.overtaking = self.overtaking_rings(history, work);
     }
 
     /// The ring that a change makes; the same ring if the change is no longer possible.
-    fn ring_after(&self, ring: &Shared<Ring>, change: &Change) -> Shared<Ring> {
+    fn ring_after(&self, ring: &Shared<Ring>, change: &Change, work: &mut u64) -> Shared<Ring> {
         let next = match change {
             Change::Join(member) => ring.with_member(member.clone()),
             Change::Leave(_) | Change::Remove(_) if self.has_no_more_than_n(ring) => {
@@ -217,7 +233,9 @@ impl Membership {
             Change::Strategy(strategy) => ring.with_strategy(*strategy),
             Change::Replace { dead, new } => ring.with_replacement(*dead, *new),
         };
-        next.map_or_else(|_| ring.clone(), Shared::new)
+        let Ok(next) = next else { return ring.clone() };
+        *work += next.work_since(ring);
+        Shared::new(next)
     }
 
     /// Why a change left the ring in effect as it was; none if the ring already was as ordered.
@@ -254,7 +272,13 @@ impl Membership {
         self.n
     }
 
-    fn pending_change(&self, stamp: Stamp, entry: &Entry, removals: u16) -> Pending {
+    fn pending_change(
+        &self,
+        stamp: Stamp,
+        entry: &Entry,
+        removals: u16,
+        work: &mut u64,
+    ) -> Pending {
         let removed = &self.removed;
         let (before, next) = match self.upcoming.iter().find(|(it, _)| *it == stamp) {
             Some((_, next)) => (self.ring.clone(), next.clone()),
@@ -270,7 +294,7 @@ impl Membership {
         let known = self.agreed().filter(|it| it.stamp == stamp && it.removed == *removed);
         let moves = match known.filter(|it| it.before == before) {
             Some(known) if is_agreed => known.moves.clone(),
-            _ if is_agreed => moves(&before, &next, removed, self.n),
+            _ if is_agreed => moves(&before, &next, removed, self.n, work),
             _ => Map::new(),
         };
         let is_switching = entry.stage == Stage::InEffect;

@@ -41,6 +41,7 @@ use crate::message::Message;
 use crate::ring::{PreferenceList, Ring};
 use crate::shared::Shared;
 use crate::time::LocalTime;
+use crate::work;
 use buffer::Durability;
 use disk::Continuation;
 use retry::Attempt;
@@ -149,6 +150,8 @@ impl Node {
     pub fn step(&mut self, now: LocalTime, input: Input, effects: &mut Effects) {
         self.detector.count_input();
         self.now = now;
+        let open = self.disk.len() + self.writes.len() + self.reads.len() + self.forwarded.len();
+        effects.work += self.membership.lookup_work() + open as u64 * work::OPEN;
         if self.validates_requests && validation::refuse_empty_quorum(&input, effects) {
             return;
         }

@@ -44,6 +44,7 @@ use tokens::Token;
 use crate::id::{Key, NodeId};
 use crate::shared::Shared;
 use crate::wire::{self, Hash};
+use crate::work::Spent;
 
 /// The nodes and what each owns. A ring never changes; a membership change makes the next one.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -68,6 +69,8 @@ pub struct Ring {
     pinned: Pinned,
     /// Pairs of nodes that have swapped their tokens by a replacement, oldest first.
     swaps: Vec<(NodeId, NodeId)>,
+    /// The work of choosing the owners in strategy 3.
+    search: Spent,
 }
 
 impl Ring {

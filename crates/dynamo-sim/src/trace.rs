@@ -11,6 +11,7 @@ pub mod timeouts;
 pub mod transcript;
 pub mod until;
 mod weight;
+mod work;
 
 use alloc::vec::Vec;
 
@@ -27,6 +28,9 @@ pub use event::{
 pub use finding::{Finding, Settled, Status, Wait};
 use segment::{SEGMENT, Segment};
 pub use until::Condition;
+#[doc(hidden)]
+pub use work::EVENT_WORK;
+pub(crate) use work::log_work;
 
 /// Takes the records of a world as they happen: a trace, or checks that keep none.
 pub trait Recorder {

@@ -32,7 +32,7 @@ use dynamo_core::{
 use crate::script::{Command, Line, MAX_TIME, Script, Setup, Trigger};
 use crate::settings::Settings;
 use crate::time::{Moment, Time};
-use crate::trace::{EventId, Loss, Record, Recorder, Refused, TraceEvent};
+use crate::trace::{EVENT_WORK, EventId, Loss, Record, Recorder, Refused, TraceEvent};
 use clients::Clients;
 use event_queue::EventQueue;
 use flights::{FlightId, Flights};
@@ -45,6 +45,10 @@ use workloads::{RunningWorkload, Stopped};
 
 /// The most records that a run may have, unless nobody keeps them.
 pub const MAX_RECORDS: u32 = 1_000_000;
+/// The most work of a run. Events alone do not bound it: one may build a ring of thousands of
+/// tokens, or merge thousands of siblings.
+#[doc(hidden)]
+pub const MAX_WORK: u64 = 6_000_000 * EVENT_WORK;
 
 /// The process of a node: the node itself, or a wrapper that tampers with it.
 pub trait Actor {
@@ -111,6 +115,8 @@ pub struct World<A = Node> {
     waiting: Vec<(u32, Line)>,
     records: u32,
     most_records: u32,
+    work: u64,
+    most_work: u64,
     first_dropped_put: Option<Time>,
 }
 
@@ -144,7 +150,7 @@ pub enum Progress {
     Stepped,
     /// Nothing happens until the given time.
     Reached,
-    /// The run has as many records as it may have.
+    /// The run has reached its limit on records or on work.
     Full,
 }
 
@@ -201,6 +207,8 @@ impl<A: Actor> World<A> {
             waiting,
             records: 0,
             most_records: MAX_RECORDS,
+            work: 0,
+            most_work: MAX_WORK,
             first_dropped_put: None,
         };
         for number in 1..=world.setup.nodes {
@@ -217,9 +225,15 @@ impl<A: Actor> World<A> {
         &self.ring
     }
 
-    /// Lifts [`MAX_RECORDS`], for a recorder that keeps no trace.
+    /// Lifts [`MAX_RECORDS`] and the limit on work, for a recorder that keeps no trace.
     pub fn lift_limits(&mut self) {
-        self.most_records = u32::MAX;
+        (self.most_records, self.most_work) = (u32::MAX, u64::MAX);
+    }
+
+    /// The work so far: that of every record, and what the processes have counted.
+    #[doc(hidden)]
+    pub fn work(&self) -> u64 {
+        self.work
     }
 
     /// Where the world stands.
@@ -264,7 +278,7 @@ impl<A: Actor> World<A> {
 
     /// Carries out the next event, if there is one up to and including `limit`.
     pub fn step(&mut self, limit: Time, recorder: &mut dyn Recorder) -> Progress {
-        if self.records >= self.most_records {
+        if self.records >= self.most_records || self.is_overworked() {
             return Progress::Full;
         }
         let is_busy = !self.outbox.is_empty();
@@ -355,7 +369,9 @@ impl<A: Actor> World<A> {
         }
         let id = EventId(self.records);
         self.records += 1;
-        recorder.record(id, Record { moment: self.moment, cause, event });
+        let record = Record { moment: self.moment, cause, event };
+        self.work += record.work();
+        recorder.record(id, record);
         id
     }
 }

@@ -6,3 +6,4 @@ mod messages;
 mod models;
 mod reach;
 mod typed;
+mod work;

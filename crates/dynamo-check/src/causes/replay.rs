@@ -15,6 +15,7 @@ use dynamo_core::{Detector, Duration};
 use dynamo_sim::machine::MachineFault::{Clock, Free, Resume, Slow, Snapshot};
 use dynamo_sim::script::{LinkCommand, MessageFault, Rate, Setting};
 use dynamo_sim::settings::Settings;
+use dynamo_sim::trace::EVENT_WORK;
 use dynamo_sim::{Command, EventId, Moment, Progress, Record, Recorder, Run, Script, Setup, World};
 
 use super::faults::Fault;
@@ -24,6 +25,8 @@ use crate::conditions::is_wrong_on_purpose;
 
 /// The most events that are replayed for the causes of one result, and for its remedy.
 pub(crate) const BUDGET: usize = 250_000;
+/// A replay whose events take more work than this on average counts as a longer one.
+const WORK_PER_EVENT: u64 = 4 * EVENT_WORK;
 /// Starting a replay takes about as long as this many events.
 const START: usize = 200;
 /// A result that comes this much later in a replay has not gone away.
@@ -171,10 +174,14 @@ pub(crate) fn occurs(
     budget: &mut usize,
 ) -> Option<bool> {
     observer.begin(script);
+    let before = *budget;
     let mut replay =
         Replay { known: Known::new(&script.setup), observer, until, budget, occurs: None };
     let mut world = World::new(script, &mut replay);
     while replay.occurs.is_none() && *replay.budget > 0 {
+        let unpaid =
+            (world.work() / WORK_PER_EVENT).saturating_sub((before - *replay.budget) as u64);
+        *replay.budget = replay.budget.saturating_sub(unpaid as usize);
         if world.step(until.time, &mut replay) != Progress::Stepped {
             return Some(replay.observer.end(&replay.known));
         }

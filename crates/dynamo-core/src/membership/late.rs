@@ -16,7 +16,7 @@ use crate::shared::Shared;
 
 impl Membership {
     /// Corrects the previous ring and the upcoming ones if a change is late.
-    pub(super) fn place_late_changes(&mut self, history: &History) {
+    pub(super) fn place_late_changes(&mut self, history: &History, work: &mut u64) {
         let turn = |(stamp, entry): (Stamp, _)| (history.steps_left(&stamp, entry), stamp);
         if history.valid().map(turn).is_sorted() {
             return;
@@ -24,13 +24,13 @@ impl Membership {
         let turns: Vec<(u8, Stamp)> = sorted(history.valid().map(turn).collect());
         let stamps: Vec<Stamp> = turns.into_iter().map(|(_, stamp)| stamp).collect();
         let done = history.valid().filter(|(_, entry)| entry.stage == Stage::InEffect).count();
-        self.before = self.ring_with(history, &stamps[..done.saturating_sub(1)]);
+        self.before = self.ring_with(history, &stamps[..done.saturating_sub(1)], work);
         let (mut ring, mut latest) = (self.ring.clone(), self.applied.last().copied());
         self.upcoming.clear();
         for (index, stamp) in stamps.iter().copied().enumerate().skip(done) {
             ring = match history.get(&stamp).filter(|_| Some(stamp) > latest) {
-                Some(entry) => self.ring_after(&ring, &entry.change),
-                None => self.ring_with(history, &stamps[..=index]),
+                Some(entry) => self.ring_after(&ring, &entry.change, work),
+                None => self.ring_with(history, &stamps[..=index], work),
             };
             latest = latest.max(Some(stamp));
             self.upcoming.push((stamp, ring.clone()));
@@ -39,7 +39,7 @@ impl Membership {
 
     /// If the next change may be late, the ring of each announced change that may precede it. Only
     /// one can, because a change is not over until this node follows it.
-    pub(super) fn overtaking_rings(&self, history: &History) -> Vec<Shared<Ring>> {
+    pub(super) fn overtaking_rings(&self, history: &History, work: &mut u64) -> Vec<Shared<Ring>> {
         let [(next, _), others @ ..] = &self.upcoming[..] else { return Vec::new() };
         let is_announced =
             history.get(next).is_some_and(|it| matches!(it.stage, Stage::Announced(_)));
@@ -48,17 +48,19 @@ impl Membership {
         if !is_announced || is_awaited() {
             return Vec::new();
         }
-        let ring = |stamp| match history.get(&stamp).filter(|_| Some(&stamp) > self.applied.last())
-        {
-            Some(entry) => self.ring_after(&self.ring, &entry.change),
-            None => self.ring_with(history, &[&self.applied[..], &[stamp]].concat()),
-        };
+        let mut ring =
+            |stamp| match history.get(&stamp).filter(|_| Some(&stamp) > self.applied.last()) {
+                Some(entry) => self.ring_after(&self.ring, &entry.change, work),
+                None => self.ring_with(history, &[&self.applied[..], &[stamp]].concat(), work),
+            };
         others.iter().map(|(stamp, _)| ring(*stamp)).collect()
     }
 
     /// The ring in which exactly these changes are in effect.
-    fn ring_with(&self, history: &History, stamps: &[Stamp]) -> Shared<Ring> {
+    fn ring_with(&self, history: &History, stamps: &[Stamp], work: &mut u64) -> Shared<Ring> {
         let changes = history.valid().filter(|(stamp, _)| stamps.contains(stamp));
-        changes.fold(self.initial.clone(), |ring, (_, entry)| self.ring_after(&ring, &entry.change))
+        changes.fold(self.initial.clone(), |ring, (_, entry)| {
+            self.ring_after(&ring, &entry.change, work)
+        })
     }
 }

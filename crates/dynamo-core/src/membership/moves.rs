@@ -13,6 +13,7 @@ pub(super) fn moves(
     next: &Ring,
     removed: &Set<NodeId>,
     n: u8,
+    work: &mut u64,
 ) -> Map<(NodeId, NodeId), u32> {
     let (mut before, mut after) = (old.primaries(n), next.primaries(n));
     let (old_count, next_count) = (old.partitions().len(), next.partitions().len());
@@ -32,6 +33,7 @@ pub(super) fn moves(
         i += usize::from(order.is_le());
         j += usize::from(order.is_ge());
     }
+    *work += before.work + after.work;
     moves
 }
 

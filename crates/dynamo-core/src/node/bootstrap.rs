@@ -134,7 +134,7 @@ impl Node {
         let could_skip = bootstrap.may_skip_silent_members();
         let mut history = (*bootstrap.known.history).clone();
         history.merge(&news.history);
-        bootstrap.known = bootstrap.known.with(history);
+        bootstrap.known = bootstrap.known.with_work(history, &mut effects.work);
         // A reply to an earlier process may be arbitrarily old.
         if news.task.boot == self.boot {
             bootstrap.replied.insert(from);
@@ -153,7 +153,8 @@ impl Node {
             return;
         }
         bootstrap.is_storing = true;
-        let known = bootstrap.known.seen_by(me, (*bootstrap.known.history).clone());
+        let known =
+            bootstrap.known.seen_by(me, (*bootstrap.known.history).clone(), &mut effects.work);
         let history = known.history.clone();
         effects.disarm(Timer::Gossip);
         self.ask_disk(

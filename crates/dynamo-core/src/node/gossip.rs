@@ -54,7 +54,7 @@ impl Node {
     /// Loads the history that the last process stored.
     pub(super) fn load_history(&mut self, kept: Option<Shared<History>>, effects: &mut Effects) {
         let Some(kept) = kept.filter(|kept| !kept.is_blank()) else { return };
-        self.membership = self.membership.with((*kept).clone());
+        self.membership = self.membership.with_work((*kept).clone(), &mut effects.work);
         self.schedule_gossip(effects);
         self.ring_changed(effects);
     }
@@ -96,7 +96,7 @@ impl Node {
     /// takes back what other nodes have heard.
     pub(super) fn store_history(&mut self, history: History, effects: &mut Effects) {
         let latest = self.latest_membership();
-        let next = latest.seen_by(self.id(), history);
+        let next = latest.seen_by(self.id(), history, &mut effects.work);
         if next.history != latest.history {
             self.gossip.next = Some(next);
             if !self.gossip.is_storing {

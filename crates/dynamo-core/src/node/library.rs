@@ -309,6 +309,8 @@ impl Library {
     ) {
         let last = &self.coordinator.membership.ring;
         let Ok(ring) = Ring::from_copy(*reply.ring, Some(last)) else { return };
+        // Only one ring is kept, so it need not pay for memory.
+        effects.work += ring.work_since(last) / 7;
         let mut wanted = Effects::default();
         self.coordinator.believe_up(from, &mut wanted);
         let open = self.asked.take_if(|_| reply.poll.number > self.closed_polls);

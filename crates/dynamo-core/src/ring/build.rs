@@ -7,6 +7,7 @@ use super::{BadRing, Layout, Member, Pinned, Ring, Strategy, Token, shares};
 use crate::collections::Map;
 use crate::id::{NodeId, Zone};
 use crate::shared::Shared;
+use crate::work::Spent;
 
 impl Ring {
     /// The first ring of these members, with epoch 0. Their order does not matter (INV-P2). If a
@@ -36,7 +37,7 @@ impl Ring {
         let owners = match strategy {
             Strategy::EqualShares { partitions } => {
                 let (weights, order) = (ring.weights(), ring.alternating_zones());
-                shares::assign(&weights, &order, partitions.into())
+                shares::assign(&weights, &order, partitions.into(), &mut ring.search.0)
             }
             _ => Vec::new(),
         };
@@ -87,7 +88,7 @@ impl Ring {
         let index = |token: &Token| next.index(members[usize::from(token.member)].node);
         let owners: Vec<u16> = self.tokens.iter().filter_map(index).map(|it| it as u16).collect();
         let Ring { epoch, members, zones, .. } = next;
-        let mut ring = Ring { epoch, members, zones, ..self.clone() };
+        let mut ring = Ring { epoch, members, zones, search: Spent(0), ..self.clone() };
         // A swap leaves the dead node other tokens, in case it joins again.
         ring.swaps.push((dead, new));
         ring.set_tokens(&owners, Some(self));
@@ -122,7 +123,7 @@ impl Ring {
     /// The next ring: the same members and partitions with another N.
     pub fn with_replicas(&self, n: u8) -> Self {
         let epoch = self.epoch.saturating_add(1);
-        Ring { epoch, replicas: Some(n), ..self.clone() }
+        Ring { epoch, replicas: Some(n), search: Spent(0), ..self.clone() }
     }
 
     fn next(&self, members: &[Member]) -> Result<Self, BadRing> {
@@ -136,7 +137,11 @@ impl Ring {
                 let still = |token: &Token| {
                     ring.index(self.members[usize::from(token.member)].node).map(|it| it as u16)
                 };
-                shares::rebalance(self.tokens.iter().map(still).collect(), &ring.weights())
+                shares::rebalance(
+                    self.tokens.iter().map(still).collect(),
+                    &ring.weights(),
+                    &mut ring.search.0,
+                )
             }
             _ => Vec::new(),
         };
@@ -184,6 +189,7 @@ impl Ring {
             layout: Shared::default(),
             pinned: Pinned::new(),
             swaps: Vec::new(),
+            search: Spent(0),
         })
     }
 

@@ -6,6 +6,7 @@ use alloc::vec::Vec;
 
 use super::{Partition, Ring};
 use crate::id::NodeId;
+use crate::work;
 
 /// Finds the same primaries as [`Ring::preference_of`], without allocating.
 #[derive(Debug)]
@@ -19,6 +20,8 @@ pub struct Primaries<'a> {
     of_zone: Vec<usize>,
     is_met: Vec<bool>,
     found: Vec<NodeId>,
+    /// The work of all walks so far.
+    pub(crate) work: u64,
 }
 
 impl Ring {
@@ -35,7 +38,7 @@ impl Ring {
         let wanted = after(usize::MAX).min(self.replicas(usual).into());
         let rounds = (1..=wanted).take_while(|rounds| after(*rounds) <= wanted).count();
         let extra = wanted - after(rounds);
-        Primaries { ring: self, wanted, rounds, extra, of_zone, is_met, found: Vec::new() }
+        Primaries { ring: self, wanted, rounds, extra, of_zone, is_met, found: Vec::new(), work: 0 }
     }
 }
 
@@ -48,6 +51,7 @@ impl Primaries<'_> {
         self.found.clear();
         let mut next = ring.first_token(partition);
         while self.found.len() < self.wanted {
+            self.work += work::PASSED_TOKEN;
             let member = usize::from(ring.tokens[next].member);
             next = if next + 1 < ring.tokens.len() { next + 1 } else { 0 };
             if core::mem::replace(&mut self.is_met[member], true) {

@@ -7,6 +7,8 @@
 use alloc::vec;
 use alloc::vec::Vec;
 
+use crate::work;
+
 /// This many neighbouring partitions have distinct owners where possible: the usual N and one
 /// fallback. Longer preference lists simply walk on.
 pub(super) const MIN_SPACING: usize = 4;
@@ -17,7 +19,7 @@ const MAX_SPACING: usize = 64;
 /// each round every unit of weight has one turn, and the turns of a heavy node are spread over the
 /// round. Surplus turns are left out, each in another round, so that neighbouring owners stay
 /// distinct, also across position 0.
-pub(super) fn assign(weights: &[u8], order: &[usize], q: usize) -> Vec<u16> {
+pub(super) fn assign(weights: &[u8], order: &[usize], q: usize, work: &mut u64) -> Vec<u16> {
     let turns = turns(weights, order);
     let rounds = q.div_ceil(turns.len());
     let fair = fair_counts(weights, order, q);
@@ -37,7 +39,7 @@ pub(super) fn assign(weights: &[u8], order: &[usize], q: usize) -> Vec<u16> {
         .filter(|(round, index)| left_out[*index] != Some(*round))
         .map(|(_, index)| turns[index] as u16)
         .collect();
-    space_out(&mut owners, MIN_SPACING.min(weights.len()));
+    space_out(&mut owners, MIN_SPACING.min(weights.len()), work);
     owners
 }
 
@@ -86,22 +88,27 @@ fn load(partitions: usize, weight: u8) -> u64 {
 /// The owners after a membership change. Nodes that have too few partitions take some from those
 /// that have the most, but partitions without an owner first. Of these a node takes the one that is
 /// farthest from its own.
-pub(super) fn rebalance(mut owners: Vec<Option<u16>>, weights: &[u8]) -> Vec<u16> {
+pub(super) fn rebalance(mut owners: Vec<Option<u16>>, weights: &[u8], work: &mut u64) -> Vec<u16> {
     let mut counts = vec![0; weights.len()];
     owners.iter().flatten().for_each(|owner| counts[usize::from(*owner)] += 1);
-    while let Some((partition, taker)) = next_move(&owners, &counts, weights) {
+    while let Some((partition, taker)) = next_move(&owners, &counts, weights, work) {
         if let Some(donor) = owners[partition].replace(taker) {
             counts[usize::from(donor)] -= 1;
         }
         counts[usize::from(taker)] += 1;
     }
     let mut owners: Vec<u16> = owners.into_iter().flatten().collect();
-    space_out(&mut owners, MIN_SPACING.min(weights.len()));
+    space_out(&mut owners, MIN_SPACING.min(weights.len()), work);
     owners
 }
 
 /// The next partition to move and its new owner, if the shares are not fair yet.
-fn next_move(owners: &[Option<u16>], counts: &[usize], weights: &[u8]) -> Option<(usize, u16)> {
+fn next_move(
+    owners: &[Option<u16>],
+    counts: &[usize],
+    weights: &[u8],
+    work: &mut u64,
+) -> Option<(usize, u16)> {
     let with_one_more = |member: usize| load(counts[member] + 1, weights[member]);
     let least = (0..weights.len()).map(with_one_more).min()?;
     let orphans = owners.contains(&None);
@@ -109,6 +116,7 @@ fn next_move(owners: &[Option<u16>], counts: &[usize], weights: &[u8]) -> Option
     let mut best: Option<((usize, u64, usize), usize, u16)> = None;
     for taker in (0..weights.len()).filter(|taker| with_one_more(*taker) == least) {
         let ideal = (sum / usize::from(weights[taker].max(1))).clamp(MIN_SPACING, MAX_SPACING);
+        *work += owners.len() as u64 * work::ENTRY;
         for (partition, owner) in owners.iter().enumerate() {
             let held = owner.map_or(u64::MAX, |owner| {
                 load(counts[usize::from(owner)], weights[usize::from(owner)])
@@ -117,6 +125,7 @@ fn next_move(owners: &[Option<u16>], counts: &[usize], weights: &[u8]) -> Option
                 continue;
             }
             let distance = distance(owners, partition, taker as u16, ideal);
+            *work += distance as u64 * work::ENTRY;
             let score = (distance.min(MIN_SPACING), held, distance);
             if best.is_none_or(|(other, ..)| score > other) {
                 best = Some((score, partition, taker as u16));
@@ -136,7 +145,7 @@ fn distance(owners: &[Option<u16>], partition: usize, member: u16, far: usize) -
 }
 
 /// Swaps owners as long as that moves partitions of one owner farther apart.
-fn space_out(owners: &mut [u16], spacing: usize) {
+fn space_out(owners: &mut [u16], spacing: usize, work: &mut u64) {
     let mut swapped = true;
     while core::mem::take(&mut swapped) {
         for partition in 0..owners.len() {
@@ -144,6 +153,7 @@ fn space_out(owners: &mut [u16], spacing: usize) {
             if crowded == 0 {
                 continue;
             }
+            *work += (owners.len() * spacing) as u64 * work::PASSED_TOKEN;
             let mut best = (0, partition);
             for other in 0..owners.len() {
                 let before = crowded + crowding(owners, other, spacing);

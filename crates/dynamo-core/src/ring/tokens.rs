@@ -9,6 +9,7 @@ use alloc::vec::Vec;
 use super::{Member, Position, Ring, Strategy};
 use crate::collections::sorted;
 use crate::shared::Shared;
+use crate::work;
 
 /// A position of a node on the ring.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -54,6 +55,24 @@ impl Ring {
             self.ends = self.tokens.iter().map(|token| self.at(*token)).collect();
             self.ends.dedup();
         }
+    }
+
+    /// The work of making this ring from the previous one.
+    pub(crate) fn work_since(&self, previous: &Ring) -> u64 {
+        let mut new = 0;
+        for (member, positions) in self.members.iter().zip(&self.positions) {
+            let old = previous.index(member.node).and_then(|it| previous.positions.get(it));
+            new += if old.is_some_and(|old| Shared::ptr_eq(old, positions)) {
+                0
+            } else {
+                positions.len()
+            };
+        }
+        let searched = (self.pinned.len() + self.swaps.len()) as u64 * work::ENTRY;
+        self.search.0
+            + new as u64 * work::NEW_TOKEN
+            + self.tokens.len().max(self.ends.len()) as u64 * work::KEPT_TOKEN
+            + self.members.len() as u64 * (work::MEMBER + searched)
     }
 
     fn set_random_tokens(&mut self, each: u16, previous: Option<&Ring>) {

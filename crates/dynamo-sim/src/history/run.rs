@@ -61,14 +61,36 @@ impl Run {
         time <= self.known_until || self.play_to(time, most)
     }
 
+    /// Like [`Run::approach`], but until [`Run::work`] has reached a total.
+    #[doc(hidden)]
+    pub fn approach_within(&mut self, time: Time, most: usize, work: u64) -> bool {
+        time <= self.known_until || self.play_within(time, most, work)
+    }
+
+    /// The work so far; see [`World::work`].
+    #[doc(hidden)]
+    pub fn work(&self) -> u64 {
+        self.world.work()
+    }
+
     /// Frees the memory of older records that were read (see [`Trace::tidy`]).
     pub fn tidy(&mut self) {
         self.trace.tidy();
     }
 
     fn play_to(&mut self, time: Time, most: usize) -> bool {
+        self.play_within(time, most, u64::MAX)
+    }
+
+    fn play_within(&mut self, time: Time, most: usize, work: u64) -> bool {
         let end = self.trace.len().saturating_add(most);
         while self.trace.len() < end {
+            if self.work() >= work {
+                // The present instant may be incomplete.
+                let complete = Time(self.world.moment().time.0.saturating_sub(1));
+                self.known_until = self.known_until.max(complete);
+                break;
+            }
             let has_room = self.trace.weight() < MAX_BYTES;
             let progress =
                 if has_room { self.world.step(time, &mut self.trace) } else { Progress::Full };
@@ -97,13 +119,22 @@ impl Run {
     /// The same run with one more command. Later commands stay. Only what follows the last checkpoint
     /// before it is played again.
     pub fn with_act(&self, at: Moment, command: Command) -> Run {
+        let mut run = self.until_act(at, command);
+        run.extend_to(self.known_until.max(run.script.horizon()));
+        run
+    }
+
+    /// The same, played only up to the command's instant.
+    #[doc(hidden)]
+    pub fn until_act(&self, at: Moment, command: Command) -> Run {
         let mut script = self.script.clone();
         let index = script.insert(at, command.clone()) as u32;
+        let end = at.time.min(self.known_until.max(script.horizon()));
         // For a command at the moment of a checkpoint, that checkpoint is too late.
         let passed = self.trace.count_before(at);
         let Some(from) = self.checkpoints.before(passed) else {
             let mut run = Run::with_checkpoints(script, CHECKPOINT_EVERY_AFTER_COMMAND);
-            run.extend_to(self.known_until.max(run.script.horizon()));
+            run.extend_to(end);
             return run;
         };
         let mut checkpoints = self.checkpoints.up_to(from.records);
@@ -119,7 +150,7 @@ impl Run {
             full: false,
             checkpoints,
         };
-        run.play_to(self.known_until.max(run.script.horizon()), usize::MAX);
+        run.play_to(end, usize::MAX);
         run
     }
 
@@ -197,7 +228,8 @@ impl Run {
         self.known_until
     }
 
-    /// Whether the run has ended because it has [`MAX_RECORDS`] records, or [`MAX_BYTES`] of them.
+    /// Whether the run has ended because it has [`MAX_RECORDS`] records or [`MAX_BYTES`] of them, or
+    /// has reached the limit on work.
     ///
     /// [`MAX_RECORDS`]: crate::world::MAX_RECORDS
     pub fn is_full(&self) -> bool {

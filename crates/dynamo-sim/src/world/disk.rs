@@ -84,6 +84,11 @@ impl Disk {
         engine + self.queue.len() * 128
     }
 
+    /// The size of its log, or 0 with another engine.
+    pub(super) fn log_size(&self) -> u64 {
+        self.engine.as_ref().map_or(0, |it| it.log_bytes().len() as u64)
+    }
+
     /// The process dies. Unfinished operations are lost, except for what has reached a log, and so is
     /// the write buffer. Returns what has changed.
     pub fn crash(

@@ -47,6 +47,7 @@ impl<A: Actor> World<A> {
         let chance = self.setup.seed.draw("library", &(client, host.calls)).bits();
         let mut effects = Effects::default();
         host.library.step(now, call, chance, &mut effects);
+        self.work += effects.take_work();
         for effect in effects.drain() {
             if let Effect::Send { to: Endpoint::Node(node), message } = &effect
                 && let Message::Put(put) | Message::PutAgain(put) = message

@@ -4,7 +4,7 @@ use dynamo_core::{Boot, Effect, Endpoint, Input, NodeId, Timer};
 
 use super::disk::Asked;
 use super::{Actor, PendingEffect, QueuedEvent, World};
-use crate::trace::{EventId, Recorder, TraceEvent};
+use crate::trace::{EventId, Recorder, TraceEvent, log_work};
 
 impl<A: Actor> World<A> {
     /// Starts a process with what is on its disk.
@@ -23,6 +23,8 @@ impl<A: Actor> World<A> {
         let nonce = self.setup.seed.draw("boot", &(node, host.identity)).bits();
         let boot = Boot { node, nonce };
         let found = host.disk.open(&self.config, boot);
+        // Recovery reads the whole log.
+        self.work += host.disk.log_size();
         host.process = Some(A::boot(boot, self.config.clone(), self.ring.clone()));
         let started = self.record(cause, TraceEvent::NodeStarted { boot }, recorder);
         if let Some(found) = found {
@@ -42,6 +44,7 @@ impl<A: Actor> World<A> {
         let now = host.machine.clock.local(self.moment.time);
         let Some(process) = host.process.as_mut() else { return };
         process.step(now, input, &mut self.effects);
+        self.work += self.effects.take_work();
         let from = node.into();
         for effect in self.effects.drain() {
             self.outbox.push_back(PendingEffect { from, cause, effect });
@@ -129,9 +132,13 @@ impl<A: Actor> World<A> {
             return;
         }
         let Some(host) = self.nodes.get_mut(node) else { return };
+        let before = host.disk.log_size();
         let Some((asked, outcome)) = host.disk.complete(self.moment.time, &host.machine) else {
             return;
         };
+        if host.disk.log_size() > 0 {
+            self.work += log_work(host.disk.log_size().saturating_sub(before), &outcome);
+        }
         let input = Input::Done { ticket: asked.ticket, outcome: outcome.clone() };
         let event = TraceEvent::DiskCompleted { asked: asked.event, node, outcome };
         let completed = self.record(Some(asked.event), event, recorder);

@@ -1,5 +1,6 @@
 //! Runs that reach a limit of the simulator before their script ends.
 
+use alloc::format;
 use core::fmt;
 
 use dynamo_words::truncation as say;
@@ -22,6 +23,9 @@ pub enum Limit {
     Time,
     /// [`MAX_PUTS_PER_KEY`]. The run continues without the further puts.
     Puts,
+    /// The limit on work, whose [name](Limit::name) is `work`.
+    #[doc(hidden)]
+    Work,
 }
 
 /// Where and why a run stopped following its script.
@@ -43,6 +47,7 @@ impl Limit {
             Limit::Bytes(_) => "bytes",
             Limit::Time => "time",
             Limit::Puts => "puts",
+            Limit::Work => "work",
         }
     }
 }
@@ -65,17 +70,26 @@ impl fmt::Display for Truncation {
             Limit::Bytes(most) => say::bytes(at, horizon, most >> 20),
             Limit::Time => say::time(at, horizon),
             Limit::Puts => say::puts(at, MAX_PUTS_PER_KEY),
+            Limit::Work => format!(
+                "The run stopped at {at} of {horizon}: it reached the limit on work. Use fewer tokens, \
+                 membership changes, siblings or requests, or smaller values."
+            ),
         })
     }
 }
 
 impl<A: Actor> World<A> {
+    pub(crate) fn is_overworked(&self) -> bool {
+        self.work >= self.most_work
+    }
+
     /// The first limit that this world has reached on its way to `horizon`.
     pub fn truncation(&self, horizon: Time) -> Option<Truncation> {
         let now = self.moment.time;
         let (at, limit) = match self.first_dropped_put {
             Some(at) => (at, Limit::Puts),
             None if self.records >= self.most_records => (now, Limit::Events(self.most_records)),
+            None if self.is_overworked() => (now, Limit::Work),
             None if now >= MAX_TIME && horizon > MAX_TIME => (now, Limit::Time),
             None => return None,
         };

@@ -8,7 +8,7 @@ texts! {
     time(at, horizon) = "The run stopped at {at} of {horizon}: simulated time is limited to one hour. Set `until` or give the commands earlier.";
     puts(at, most) = "The run is incomplete from {at} on: a key reached the limit of {most} puts, and further puts were dropped. Use more keys or fewer puts.";
     checked_until(at) = "there was no violation up to {at}, where the run reached a limit; shorten the run to check all of it";
-    runs(count, all, seed, at) = "These results include {count} incomplete runs of {all}, which reached the limit on events, simulated time or puts per key (seed {seed} at about {at}).";
+    runs(count, all, seed, at) = "These results include {count} incomplete runs of {all}, which reached the limit on events, work, simulated time or puts per key (seed {seed} at about {at}).";
 }
 
 texts! {

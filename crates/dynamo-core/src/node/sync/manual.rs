@@ -42,6 +42,7 @@ impl Node {
                 peers.extend(owners.iter().copied());
             }
         }
+        effects.work += primaries.work;
         peers.remove(&me);
         effects.note(Fact::RepairBegun { peers: peers.len() as u32 });
         let peers = peers.iter().chain(peers.iter()).rev().copied().collect();

@@ -1,0 +1,49 @@
+//! The limit on work counts what events do not, and counts the same however a run is played.
+
+use dynamo_sim::trace::EVENT_WORK;
+use dynamo_sim::{EventId, Moment, Record, Recorder, Run, Script, Time, World};
+
+fn join(tokens: u16) -> Script {
+    let setup = format!("setup nodes=8 strategy=1 tokens={tokens}");
+    format!("dynamo 1\n{setup}\nat 1s join n9\nuntil 8s").parse().unwrap()
+}
+
+#[test]
+fn a_join_costs_more_in_a_larger_ring() {
+    let [small, large] = [4, 256].map(|tokens| {
+        let run = Run::new(join(tokens));
+        run.work() - run.trace().len() as u64 * EVENT_WORK
+    });
+    assert!(large > 5 * small, "{large} against {small}");
+}
+
+#[test]
+fn slices_and_checkpoints_change_neither_the_trace_nor_the_work() {
+    let leave = "leave n3".parse().unwrap();
+    let edited = Run::new(join(16)).with_act(Moment::at(Time(5_000_000)), leave);
+    let (mut sliced, mut slices) = (Run::begin(edited.script().clone()), 0);
+    while !sliced.approach_within(edited.known_until(), usize::MAX, sliced.work() + EVENT_WORK) {
+        let known = Moment::end_of(sliced.known_until());
+        assert_eq!(sliced.trace().count_until(known), edited.trace().count_until(known));
+        slices += 1;
+    }
+    assert!(slices > 100, "{slices}");
+    assert_eq!((sliced.work(), sliced.trace().hash()), (edited.work(), edited.trace().hash()));
+}
+
+#[test]
+fn reads_of_large_siblings_reach_the_limit_on_work() {
+    struct Discard;
+    impl Recorder for Discard {
+        fn record(&mut self, _: EventId, _: Record) {}
+    }
+    let puts = format!("at 0s c1 put k1 {} context none\n", "x".repeat(4_000)).repeat(240);
+    let reads = "at 1s workload rate=500 reads=1 keys=1 length=unlimited";
+    let text = format!("dynamo 1\nsetup nodes=3 anti-entropy=off\n{puts}{reads}\nuntil 60s");
+    let script: Script = text.parse().unwrap();
+    let mut world = World::new(&script, &mut Discard);
+    world.run_until(script.horizon(), &mut Discard);
+    let truncation = world.truncation(script.horizon()).unwrap();
+    assert_eq!(truncation.limit.name(), "work");
+    assert!(truncation.to_string().contains("the limit on work"), "{truncation}");
+}
