@@ -101,7 +101,7 @@ use dynamo_core::Node;
 use dynamo_sim::script::{Expectation, MAX_TIME, nearest};
 use dynamo_sim::settings::Settings;
 use dynamo_sim::trace::timeouts::RoundTrips;
-use dynamo_sim::transcript::transcript;
+use dynamo_sim::transcript::write_transcript;
 use dynamo_sim::{Finding, Moment, Run, Script};
 
 pub use check::{Check, Step};
@@ -197,20 +197,26 @@ pub fn report(run: &Run) -> String {
 /// The same with findings that are already known.
 #[doc(hidden)]
 pub fn report_with(run: &Run, findings: &[Finding]) -> String {
-    let until = run.script().horizon();
-    let mut text = transcript(run.script(), run.trace(), until);
+    let mut text = String::new();
+    let _ = write_report(run, findings, &mut text);
+    text
+}
+
+/// Writes it row by row.
+#[doc(hidden)]
+pub fn write_report(run: &Run, findings: &[Finding], text: &mut dyn Write) -> core::fmt::Result {
+    write_transcript(run.script(), run.trace(), run.script().horizon(), text)?;
     if let Some(truncation) = run.truncation() {
-        let _ = writeln!(text, "{truncation}");
+        writeln!(text, "{truncation}")?;
     }
     for finding in findings {
-        let _ = writeln!(text, "{finding}");
+        writeln!(text, "{finding}")?;
     }
     let tally = summary::Tally::of(run);
     for discard in tally.discards() {
-        let _ = writeln!(text, "{discard}");
+        writeln!(text, "{discard}")?;
     }
-    let _ = writeln!(text, "{}", tally.summary());
-    text
+    writeln!(text, "{}", tally.summary())
 }
 
 /// An expectation of a script that was not met.

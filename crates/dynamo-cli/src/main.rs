@@ -197,8 +197,9 @@ fn choose(text: &str, branch: Option<&str>) -> Outcome<Saved> {
 }
 
 /// Prints a text that may be long. A reader that has seen enough, like `head`, is no error.
-fn print(text: &str) -> Outcome<()> {
-    match io::stdout().write_all(text.as_bytes()) {
+fn print(text: &(impl std::fmt::Display + ?Sized)) -> Outcome<()> {
+    let mut output = io::BufWriter::new(io::stdout().lock());
+    match write!(output, "{text}").and_then(|()| output.flush()) {
         Err(error) if error.kind() != io::ErrorKind::BrokenPipe => {
             Err(format!("Cannot write the output: {error}."))
         }

@@ -1,8 +1,10 @@
 //! `dynamo run` and `dynamo check`.
 
-use dynamo_check::{Review, Summary, report_with, unmet};
+use std::fmt;
+
+use dynamo_check::{Review, Summary, unmet, write_report};
 use dynamo_lab::{CellResult, Measure};
-use dynamo_sim::transcript::rows;
+use dynamo_sim::transcript::each_row;
 use dynamo_sim::{Finding, Run, Status};
 use serde_json::{Value, json};
 
@@ -12,19 +14,23 @@ use crate::{Outcome, RunArguments, Verdict, print};
 pub fn run(arguments: &RunArguments) -> Outcome<Verdict> {
     let (run, review) = Review::play(arguments.source.read()?);
     if !arguments.json {
-        print(&report_with(&run, &review.findings))?;
+        print(&fmt::from_fn(|text| write_report(&run, &review.findings, text)))?;
         return Ok(judge(arguments, &run, &review.findings));
     }
-    let events = rows(run.trace(), run.script().horizon()).into_iter().map(|row| {
-        json!({
-            "micros": row.moment.time.as_micros(),
-            "who": row.who,
-            "what": row.what,
-            "note": row.note,
+    // The events are printed one by one, because together they can be larger than the memory.
+    let events = fmt::from_fn(|text| {
+        each_row(run.trace(), run.script().horizon()).enumerate().try_for_each(|(index, row)| {
+            let event = json!({
+                "micros": row.moment.time.as_micros(),
+                "who": row.who,
+                "what": row.what,
+                "note": row.note,
+            });
+            write!(text, "{}{event}", if index > 0 { "," } else { "" })
         })
     });
-    let events: Vec<Value> = events.collect();
-    print_json(&run, &review, json!({ "run": run.script().to_string(), "events": events }))?;
+    let others = with_review(&run, &review, json!({ "run": run.script().to_string() }));
+    print(&format_args!("{{\"events\":[{events}],{}", &others[1..]))?;
     Ok(judge(arguments, &run, &review.findings))
 }
 
@@ -33,7 +39,7 @@ pub fn check(arguments: &RunArguments) -> Outcome<Verdict> {
     if arguments.json {
         let measured = CellResult::of_run(run.script()).measures;
         let measured = serde_json::to_value(measured).map_err(|error| error.to_string())?;
-        print_json(&run, &review, json!({ "measures": measured }))?;
+        print(&with_review(&run, &review, json!({ "measures": measured })))?;
     } else {
         print(&review.findings.iter().map(|finding| format!("{finding}\n")).collect::<String>())?;
         let (measured, summary) = (CellResult::of_run(run.script()), review.summary);
@@ -56,7 +62,7 @@ fn in_flight(measured: &CellResult, summary: &Summary) -> String {
 }
 
 /// Adds whether the run holds, every finding and the summary.
-fn print_json(run: &Run, review: &Review, mut object: Value) -> Outcome<()> {
+fn with_review(run: &Run, review: &Review, mut object: Value) -> String {
     let Review { findings: found, summary, warnings, .. } = review;
     let each = found.iter().map(|finding| {
         json!({
@@ -84,7 +90,7 @@ fn print_json(run: &Run, review: &Review, mut object: Value) -> Outcome<()> {
             "text": truncation.to_string(),
         });
     }
-    print(&format!("{object}\n"))
+    format!("{object}\n")
 }
 
 fn judge(arguments: &RunArguments, run: &Run, found: &[Finding]) -> Verdict {

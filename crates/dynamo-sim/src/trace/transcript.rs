@@ -53,27 +53,41 @@ impl fmt::Display for Row {
 
 /// The whole transcript of a run up to a time.
 pub fn transcript(script: &Script, trace: &Trace, until: Time) -> String {
-    let mut text = format!("{script}{RULE}\n");
-    for row in rows(trace, until) {
-        let _ = writeln!(text, "{row}");
-    }
-    for sentence in idle(script, trace, until).into_iter().chain(warnings(script, trace, until)) {
-        let _ = writeln!(text, "{sentence}");
-    }
+    let mut text = String::new();
+    let _ = write_transcript(script, trace, until, &mut text);
     text
+}
+
+/// Writes it row by row. With many large siblings, the text is far larger than the trace.
+#[doc(hidden)]
+pub fn write_transcript(
+    script: &Script,
+    trace: &Trace,
+    until: Time,
+    text: &mut dyn Write,
+) -> fmt::Result {
+    writeln!(text, "{script}{RULE}")?;
+    each_row(trace, until).try_for_each(|row| writeln!(text, "{row}"))?;
+    for sentence in idle(script, trace, until).into_iter().chain(warnings(script, trace, until)) {
+        writeln!(text, "{sentence}")?;
+    }
+    Ok(())
 }
 
 /// The rows of a transcript up to a time.
 pub fn rows(trace: &Trace, until: Time) -> Vec<Row> {
+    each_row(trace, until).collect()
+}
+
+/// The same, one at a time.
+#[doc(hidden)]
+pub fn each_row(trace: &Trace, until: Time) -> impl Iterator<Item = Row> {
     let (mut filter, mut names) = (RowFilter::default(), DotNames::default());
-    let mut rows = Vec::new();
-    for (id, record) in trace.iter().take_while(|(_, record)| record.moment.time <= until) {
+    let records = trace.iter().take_while(move |(_, record)| record.moment.time <= until);
+    records.filter_map(move |(id, record)| {
         names.see(trace, record);
-        if filter.has(trace, record) {
-            rows.extend(row(trace, &names, id));
-        }
-    }
-    rows
+        filter.has(trace, record).then(|| row(trace, &names, id))?
+    })
 }
 
 /// The row of one record. The names must cover the trace up to the record; later dots change no name.
