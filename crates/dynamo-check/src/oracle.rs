@@ -398,7 +398,12 @@ impl Oracle {
     /// The puts that any disk holds of a key.
     pub fn live(&self, key: &Key) -> Set<RequestId> {
         let mut live = Set::new();
-        for (_, held) in self.holdings(key) {
+        let mut last = None;
+        // Replicas that agree usually share their versions, which makes them quick to compare.
+        let places = self.contents.get(key).into_iter().flatten().map(|(_, held)| held);
+        for Held { puts: held, .. } in
+            places.filter(|it| last.replace(&it.versions) != Some(&it.versions))
+        {
             let new: Vec<RequestId> = held.difference(&live).copied().collect();
             live.extend(new);
         }

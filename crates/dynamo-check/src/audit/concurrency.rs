@@ -10,7 +10,7 @@ use dynamo_sim::script::ContextChoice;
 use dynamo_sim::trace::{Access, Started};
 use dynamo_words::result_card as say;
 
-use crate::oracle::{Oracle, puts_in};
+use crate::oracle::Oracle;
 
 /// Only this many of the newest versions are compared, since a key can have hundreds of siblings.
 const MOST: usize = 4;
@@ -89,7 +89,7 @@ pub(super) fn of(
     let newest = &others[others.len().saturating_sub(MOST)..];
     // A superseded version matters only where it has become a sibling of this put.
     let is_relevant = |other: RequestId| {
-        let mut held = oracle.places(key).map(|(_, versions)| puts_in(versions));
+        let mut held = oracle.holdings(key).map(|(_, held)| held);
         !newest.iter().any(|(_, it)| *it != other && covers(*it, other))
             || held.any(|it| it.contains(&put) && it.contains(&other))
     };

@@ -136,7 +136,7 @@ impl Revivals {
             if !self.erased.insert(put) {
                 continue;
             }
-            let mut holders = oracle.places(key).filter(|(_, it)| puts_in(it).contains(&put));
+            let mut holders = oracle.holdings(key).filter(|(_, held)| held.contains(&put));
             let holder = holders.next().map(|((node, _), _)| *node);
             if expired.is_some_and(|deleted| holder.is_some() || was_disturbed(deleted)) {
                 let mut missed = change.offered.iter().flat_map(|it| known.trails.missed(*it));

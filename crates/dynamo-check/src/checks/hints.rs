@@ -23,7 +23,7 @@ use dynamo_sim::{Finding, Status, Time, TraceEvent};
 use crate::causes::Evidence;
 use crate::check::property::{Property, Step, Verdict};
 use crate::known::Known;
-use crate::oracle::{Cause, Change, Place, puts_in};
+use crate::oracle::{Cause, Change, Place};
 
 /// The name in run texts and links.
 pub const NAME: &str = "hints";
@@ -73,10 +73,12 @@ impl Hints {
             has(&owner)
                 || membership.ring.member(keeper).is_none() && places.iter().any(is_passed_on)
         };
+        let covers =
+            oracle.holdings(key).map(|(place, held)| (*place, oracle.puts.cover(key, held)));
+        let covers: Vec<_> = covers.collect();
         let mut dropped = Map::new();
         for put in change.offered.iter().filter(|put| !oracle.puts.is_erased(**put)) {
-            let holding =
-                oracle.places(key).filter(|(_, it)| oracle.puts.is_covered(*put, &puts_in(it)));
+            let holding = covers.iter().filter(|(_, has)| has(*put));
             let mut places: Vec<Place> = holding.map(|(place, _)| *place).collect();
             places.retain(|place| self.flushed.has(*put, key, *place, step.known));
             // The owner may have passed it on while its acknowledgement was in flight.

@@ -50,8 +50,8 @@ impl Property for Provenance {
         let oracle = &step.known.oracle;
         for change in &step.known.changes {
             let held = oracle.at(&change.key, &change.place);
+            let names = Shared::make_mut(self.puts.entry(change.key.clone()).or_default());
             for (dot, sibling) in held.into_iter().flat_map(|versions| versions.siblings()) {
-                let names = Shared::make_mut(self.puts.entry(change.key.clone()).or_default());
                 let named = *names.entry(*dot).or_insert(sibling.request);
                 let put = sibling.request;
                 if !is_genuine(oracle, &change.key, sibling) {
