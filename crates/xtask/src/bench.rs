@@ -7,6 +7,7 @@
 mod check;
 mod engines;
 mod lab;
+mod limits;
 mod page;
 mod player;
 mod scale;
@@ -25,6 +26,8 @@ const BENCHES: &[Bench] = &[
     Bench { name: "scale", rows: scale::rows },
     Bench { name: "native", rows: native },
     Bench { name: "check", rows: check::rows },
+    Bench { name: "large", rows: limits::large },
+    Bench { name: "limits", rows: limits::corners },
 ];
 
 /// One line of the table: what, how fast, and how fast it has to be.

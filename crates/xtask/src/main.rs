@@ -76,7 +76,7 @@ const VERBS: &[Verb] = &[
     },
     Verb {
         name: "bench",
-        args: "[engines] [scale] [native] [check] [page] [lab] [--baseline DIST] [--rounds N] [--measure NAME]",
+        args: "[engines] [scale] [native] [check] [large] [limits] [page] [lab] [--baseline DIST] [--rounds N] [--measure NAME]",
         help: "Benchmark the engine, a long run, the page and the laboratory; fails if one is over \
                budget.\n      The page is compared with commit 2c5835c, built from git unless --baseline \
                names a build.",

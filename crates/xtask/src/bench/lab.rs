@@ -14,25 +14,25 @@ use crate::{Outcome, browser, page};
 pub fn run(old_page: Option<PathBuf>, options: &[&str]) -> Outcome {
     tools::ensure(&[Tool::Browser])?;
     let old_page = old_page.map_or_else(|| baseline::build_page(BASELINE), Ok)?;
-    let baseline = build_baseline()?;
+    let baseline = build_baseline(RELEASE_0_2_0)?;
     let cli = build_cli(root())?;
     page::build()?;
     shell::run(browser::node(&["bench/lab.mjs"]).args([cli, baseline, old_page]).args(options))
 }
 
-fn build_cli(source: &Path) -> Outcome<PathBuf> {
+pub fn build_cli(source: &Path) -> Outcome<PathBuf> {
     let mut build = command("cargo");
     build.args(["build", "--release", "--locked", "--quiet", "--package", "dynamo-cli"]);
     shell::run(build.current_dir(source).env("CARGO_TARGET_DIR", source.join("target")))?;
     Ok(source.join(format!("target/release/dynamo{EXE_SUFFIX}")))
 }
 
-/// Builds the baseline's CLI, unless an earlier call has.
-fn build_baseline() -> Outcome<PathBuf> {
-    let folder = baseline::folder(RELEASE_0_2_0);
+/// Builds the CLI of a commit, unless an earlier call has.
+pub fn build_baseline(commit: &str) -> Outcome<PathBuf> {
+    let folder = baseline::folder(commit);
     let (source, cli) = (folder.join("cli-source"), folder.join(format!("dynamo{EXE_SUFFIX}")));
     if !cli.is_file() {
-        baseline::export(RELEASE_0_2_0, &source)?;
+        baseline::export(commit, &source)?;
         let failed = |error| format!("Cannot write to {}: {error}.", folder.display());
         fs::rename(build_cli(&source)?, &cli).map_err(failed)?;
         fs::remove_dir_all(source).map_err(failed)?;
