@@ -1,5 +1,6 @@
 // The page names the cause when timeouts are too short or a run is cut short.
 import assert from "node:assert/strict";
+import { deflateRawSync } from "node:zlib";
 import { journey } from "./journey.mjs";
 import { allSettings, answer, ask, notice, rested, seek, tool } from "./page.mjs";
 
@@ -43,4 +44,17 @@ journey("a run that is cut short says where and why as soon as it is opened", as
   await notice(page).getByRole("button").click();
   await tool(page, "Checks");
   await page.getByText(said).waitFor();
+});
+
+const joins = Array.from({ length: 24 }, (_, index) => `at ${index + 1}s join n${index + 41}`);
+const large = ["dynamo 1", "setup nodes=40 strategy=1 tokens=256", ...joins, "until 3000s"].join("\n");
+
+journey("a link to a large run shows its progress and can be stopped", { hash: `#run=1.${deflateRawSync(large).toString("base64url")}` }, async ({ page }) => {
+  const first = await notice(page).getByRole("progressbar").evaluate((bar) => bar.value);
+  await page.waitForFunction((value) => document.querySelector(".notice progress").value > value, first);
+  await notice(page).getByRole("button", { name: "Stop" }).press("Enter");
+  await notice(page).waitFor({ state: "detached" });
+  const file = await page.evaluate(() => dynamo.file());
+  assert.match(file, /join n64/);
+  assert.doesNotMatch(file, /recorded/, "a partial run has no fingerprint");
 });

@@ -23,7 +23,7 @@ mod tool_list;
 mod tools;
 
 use crate::adapters::address::{self, Form};
-use crate::adapters::clock::{use_playback, use_search};
+use crate::adapters::clock::{use_playback, use_repeated};
 use crate::adapters::{api, history, reload, trap};
 use crate::kit::fields::submit_on_click;
 use crate::kit::hooks::{find, focus_first, use_intersection, use_window_event};
@@ -47,7 +47,8 @@ pub fn App() -> Html {
     let open = use_state_eq(|| None::<Open>);
     let is_seen = use_intersection(None);
     use_playback(session.player.is_playing() && is_seen, &dispatch);
-    use_search(session.player.search().is_some(), &dispatch);
+    use_repeated(session.player.search().is_some(), Action::SearchOn, &dispatch);
+    use_repeated(session.is_loading(), Action::LoadOn, &dispatch);
     keyboard::use_keys(&dispatch, open.setter(), form);
     use_window_event("click", |click| _ = submit_on_click(click));
     history::use_history(&session, &dispatch);

@@ -60,6 +60,10 @@ impl Dynamo {
     pub fn open(&self, text: &str) -> Result<(), JsValue> {
         let saved: Saved = parse(text)?;
         self.page.dispatch(Action::Open(Box::new(saved)));
+        // A program expects the whole run when this returns.
+        while self.page.session().is_loading() {
+            self.page.dispatch(Action::LoadOn);
+        }
         Ok(())
     }
 
@@ -147,6 +151,8 @@ impl Dynamo {
     /// The script and its recorded events, up to its horizon.
     pub fn transcript(&self) -> String {
         let session = self.page.session();
+        // This extends a partial run in place.
+        session.document.run.clone().known_to(session.document.run.horizon());
         let run = session.document.run.get();
         transcript::transcript(run.script(), run.trace(), run.script().horizon())
     }

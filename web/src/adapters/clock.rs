@@ -1,4 +1,4 @@
-//! Turns real time into actions: animation frames for playback, slices for a search.
+//! Turns real time into actions: animation frames for playback, slices for long work.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -29,13 +29,12 @@ pub fn use_playback(playing: bool, dispatch: &Dispatch) {
     });
 }
 
-/// Continues a search, one slice in each turn of the browser's event loop.
+/// Repeats an action while it is due, once in each turn of the browser's event loop.
 #[hook]
-pub fn use_search(searching: bool, dispatch: &Dispatch) {
+pub fn use_repeated(is_due: bool, action: Action, dispatch: &Dispatch) {
     let dispatch = dispatch.clone();
-    use_effect_with(searching, move |searching| {
-        let slices =
-            searching.then(|| Interval::new(0, move || dispatch.dispatch(Action::SearchOn)));
+    use_effect_with(is_due, move |is_due| {
+        let slices = is_due.then(|| Interval::new(0, move || dispatch.dispatch(action.clone())));
         move || drop(slices)
     });
 }

@@ -24,7 +24,8 @@ pub struct NoticesProps {
 #[component]
 pub fn Notices(props: &NoticesProps) -> Html {
     let dispatch = use_dispatch();
-    let passing = props.notice.as_ref().filter(|notice| !notice.is_error);
+    let passing =
+        props.notice.as_ref().filter(|notice| !notice.is_error && notice.percent.is_none());
     use_effect_with(passing.map(|notice| notice.number), {
         let dispatch = dispatch.clone();
         move |number| {
@@ -34,7 +35,9 @@ pub fn Notices(props: &NoticesProps) -> Html {
             move || drop(fades)
         }
     });
-    let Some(Notice { number, is_error, text }) = props.notice.clone() else { return html! {} };
+    let Some(Notice { number, is_error, text, percent }) = props.notice.clone() else {
+        return html! {};
+    };
     let save = (text == UNSTORED).then(|| {
         let dispatch = dispatch.clone();
         let onclick = Callback::from(move |_| dispatch.dispatch(files::save(&dispatch.session())));
@@ -43,9 +46,10 @@ pub fn Notices(props: &NoticesProps) -> Html {
     html! {
         <aside key={number} class={classes!("notice", is_error.then_some("is-error"), save.is_some().then_some("is-unstored"))} aria-label={say::page::NOTICE}>
             <p role={is_error.then_some("alert")} data-say={(!is_error).then_some("notice")} data-say-id={number.to_string()}>{ text }</p>
+            if let Some(percent) = percent { <progress max="100" value={percent.to_string()} aria-label="Simulated" /> }
             { save }
             <button type="button" class="button is-small"
-                onclick={dispatch.callback::<MouseEvent>(Action::Quiet(number))}>{ say::room::DISMISS }</button>
+                onclick={dispatch.callback::<MouseEvent>(Action::Quiet(number))}>{ if percent.is_some() { "Stop" } else { say::room::DISMISS } }</button>
         </aside>
     }
 }

@@ -74,15 +74,12 @@ impl Deref for Document {
 }
 
 impl Document {
-    /// Opens a run of a tree, and simulates it at least up to a time.
-    pub(super) fn open(
-        tree: Tree,
-        place: Place,
-        time: Time,
-        activity: Activity,
-        opened: u32,
-    ) -> Self {
-        let (run, tree) = (SharedRun::play(tree.script(place)).known_to(time), Rc::new(tree));
+    /// Opens a run of a tree. A large one is simulated only in part.
+    pub(super) fn open(tree: Tree, place: Place, activity: Activity, opened: u32) -> Self {
+        let script = tree.script(place);
+        let is_prepared = !matches!(activity, Activity::Opened | Activity::Own);
+        let needed = if is_prepared { script.horizon() } else { Time::ZERO };
+        let (run, tree) = (SharedRun::begin(script, needed), Rc::new(tree));
         Document(Contents {
             tree,
             place,

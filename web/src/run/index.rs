@@ -111,8 +111,10 @@ impl RunIndex {
     }
 
     /// Plays a run on to a time, and reads its records before they are packed.
-    pub fn follow(&mut self, run: &mut Run, time: Time) {
-        while !run.approach(time, PART) {
+    /// It stops early after this much work.
+    pub fn follow(&mut self, run: &mut Run, time: Time, work: u64) {
+        let total = run.work().saturating_add(work);
+        while !run.approach_within(time, PART, total) && run.work() < total {
             self.read_on(run);
         }
         self.read_on(run);

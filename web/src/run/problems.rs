@@ -3,7 +3,7 @@
 use dynamo_sim::script::MAX_TIME;
 use dynamo_sim::timeline::MAX_BYTES;
 use dynamo_sim::trace::Refused;
-use dynamo_sim::world::MAX_RECORDS;
+use dynamo_sim::world::{Limit, MAX_RECORDS, MAX_WORK, Truncation};
 use dynamo_sim::{Time, TraceEvent, idle, transcript};
 use dynamo_words as say;
 
@@ -83,14 +83,25 @@ pub fn did_nothing(run: &SharedRun) -> Option<String> {
 /// Says where and why a run stopped, if it did not reach the end of its script.
 pub fn cut_short(run: &SharedRun) -> Option<String> {
     let (stopped, end) = (run.known_until(), run.horizon());
-    (run.index().full && stopped < end).then(|| {
-        say::page::run_cut_short(stopped, end, search::thousands(MAX_RECORDS), MAX_BYTES >> 20)
+    (run.index().full && stopped < end).then(|| match is_overworked(run) {
+        true => Truncation { at: stopped, horizon: end, limit: Limit::Work }.to_string(),
+        false => {
+            say::page::run_cut_short(stopped, end, search::thousands(MAX_RECORDS), MAX_BYTES >> 20)
+        }
     })
 }
 
 /// Says why a run goes no further, and what to do.
 pub fn run_ends(run: &SharedRun) -> String {
+    if is_overworked(run) {
+        let end = run.known_until();
+        return format!("The run reached the limit on work at {end}. Start a new run, or rewind.");
+    }
     if run.index().full { run_is_full(run.known_until()) } else { run_is_long() }
+}
+
+fn is_overworked(run: &SharedRun) -> bool {
+    run.get().work() >= MAX_WORK
 }
 
 fn run_is_long() -> String {

@@ -8,6 +8,7 @@ mod branches;
 mod commands;
 mod edit;
 mod grades;
+mod loading;
 mod merge;
 mod next;
 mod notes;
@@ -56,6 +57,7 @@ pub struct Session {
     /// The last notice.
     pub notice: Option<Notice>,
     notices: u32,
+    loading: Option<Rc<loading::Loading>>,
     history: Rc<History>,
     /// The documents that were open, each as it was left.
     shelf: Rc<Vec<Rc<Snapshot>>>,
@@ -80,13 +82,15 @@ pub struct Notice {
     pub is_error: bool,
     /// The text.
     pub text: String,
+    /// The progress, if the notice is about work that dismissing it stops.
+    pub percent: Option<u64>,
 }
 
 impl Session {
     /// The state after an action.
     pub fn reduce(&self, action: Action) -> Session {
         let mut next = self.clone();
-        if !matches!(action, Action::SearchOn | Action::Quiet(_)) {
+        if !matches!(action, Action::SearchOn | Action::LoadOn | Action::Quiet(_)) {
             next.player.set_search(None);
         }
         if !matches!(action, Action::Tick(_) | Action::Still | Action::Quiet(_) | Action::Pick(_)) {
@@ -117,6 +121,7 @@ impl Session {
         next.separate_lesson(self);
         next.sync_comparison();
         next.follow_lesson();
+        next.follow_loading(self);
         let was_at_limit = self.is_at_limit() && self.document.run == next.document.run;
         if next.is_at_limit() && !was_at_limit {
             next.say(problems::run_ends(&next.document.run), true);
@@ -184,6 +189,6 @@ impl Session {
 
     pub(super) fn say(&mut self, text: String, is_error: bool) {
         self.notices += 1;
-        self.notice = Some(Notice { number: self.notices, is_error, text });
+        self.notice = Some(Notice { number: self.notices, is_error, text, percent: None });
     }
 }

@@ -9,12 +9,15 @@ use dynamo_core::{ClientId, Duration};
 use dynamo_scene::Pick;
 use dynamo_scene::overview::{Mode, Overview, Placement, Rumour};
 use dynamo_scene::steps::{self, Caption, Kind};
+use dynamo_sim::trace::EVENT_WORK;
 use dynamo_sim::{Command, EventId, Moment, Run, Script, Time, View, script::MAX_TIME};
 
 use crate::run::index::{LogRow, RunIndex};
 
 /// How far ahead a run with live traffic is simulated. More at once would stall playback.
 const LIVE_SLICE: Duration = Duration::seconds(1);
+/// The work that an action does at once. The rest of a larger run is simulated in slices.
+const AT_ONCE: u64 = 200_000 * EVENT_WORK;
 /// The records between two saved readings.
 const SAVE_EVERY: usize = 10_000;
 
@@ -56,7 +59,9 @@ impl SharedRun {
     /// The same run with one more command.
     pub fn with_command(&self, at: Moment, command: Command) -> Self {
         let common = self.get().trace().count_before(at);
-        let mut run = self.get().with_act(at, command);
+        let mut run = self.get().until_act(at, command);
+        let end = self.get().known_until().max(run.script().horizon());
+        run.approach_within(end, usize::MAX, run.work() + AT_ONCE);
         if common < SAVE_EVERY {
             return SharedRun::new(run);
         }
@@ -105,8 +110,29 @@ impl SharedRun {
     pub fn play_beyond(script: Script, time: Time) -> Self {
         let time = time.max(script.horizon());
         let (mut run, mut index) = (Run::begin(script), RunIndex::default());
-        index.follow(&mut run, time);
+        index.follow(&mut run, time, u64::MAX);
         SharedRun::of(run, index)
+    }
+
+    /// Plays a script up to a time, and on to its horizon unless that is too much work.
+    pub fn begin(script: Script, time: Time) -> Self {
+        let horizon = script.horizon();
+        let (mut run, mut index) = (Run::begin(script), RunIndex::default());
+        index.follow(&mut run, time, u64::MAX);
+        index.follow(&mut run, horizon, AT_ONCE);
+        SharedRun::of(run, index)
+    }
+
+    /// Whether it has yet to be played up to its horizon.
+    pub fn is_partial(&self) -> bool {
+        self.known_until() < self.horizon().min(self.limit())
+    }
+
+    /// Plays on towards a time, by about this much work at most.
+    pub fn towards(self, time: Time, work: u64) -> Self {
+        let mut index = RunIndex::clone(&self.index);
+        index.follow(&mut self.run.borrow_mut(), time, work);
+        SharedRun { index: Rc::new(index), ..self }
     }
 
     /// The run itself. Drop the borrow soon: playing on needs the run alone.
@@ -245,7 +271,8 @@ impl SharedRun {
         self.save_reading();
         let target = (time + slice).min(MAX_TIME);
         let mut index = RunIndex::clone(&self.index);
-        index.follow(&mut run, target);
+        index.follow(&mut run, time.min(MAX_TIME), u64::MAX);
+        index.follow(&mut run, target, AT_ONCE);
         drop(run);
         SharedRun { index: Rc::new(index), ..self }
     }

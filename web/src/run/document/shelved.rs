@@ -50,7 +50,7 @@ impl Shelved {
     pub fn restore(&self) -> Document {
         let Shelved { tree, place, known_until, comparison, activity, opened, is_edited, identity } =
             self.clone();
-        let run = SharedRun::play_beyond(tree.script(place), known_until);
+        let run = SharedRun::begin(tree.script(place), known_until);
         let comparison = comparison.map(|(other, is_first, variant)| match variant {
             None if other == place => Comparison { place, run: run.clone(), is_first, variant },
             None => Comparison::of(&tree, other, is_first, None),

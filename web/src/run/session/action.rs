@@ -145,6 +145,8 @@ pub enum Action {
     RunUntil(Condition),
     /// Continues that search by one slice.
     SearchOn,
+    /// Simulates one more slice of a large run.
+    LoadOn,
     /// Delays the message of this record, or else drops it. Unless it is in flight, the run is
     /// replayed from where it is sent.
     WhatIf(EventId, Option<Duration>),
@@ -240,6 +242,7 @@ impl Session {
 
             Action::RunUntil(condition) => self.run_until(condition),
             Action::SearchOn => self.search_on(),
+            Action::LoadOn => self.load_on(),
             Action::Seek(moment) => self.pause_at(moment),
             Action::Show(id, pick) => self.show(id, pick),
             Action::Step(way) => self.step(way),
@@ -288,7 +291,7 @@ impl Session {
 
             Action::Say(text) => self.say(text, false),
             Action::Fail(text) => self.say(text, true),
-            Action::Quiet(number) => drop(self.notice.take_if(|it| it.number == number)),
+            Action::Quiet(number) => self.dismiss(number),
             Action::Study(study, step) => self.open_lesson(*study, step),
             Action::EndTrial => self.end_trial(),
             Action::Read(reader) => self.read(reader),

@@ -23,6 +23,7 @@ impl Session {
         let mut next = self.clone();
         next.act(command)?;
         next.follow_lesson();
+        next.follow_loading(self);
         Ok(next)
     }
 

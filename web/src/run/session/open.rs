@@ -18,6 +18,7 @@ use crate::run::index::{FIRST_WORKLOAD_KEY, has_workload};
 use crate::run::player::Player;
 use crate::run::problems;
 use crate::run::selection::{Mode, Selection};
+use crate::run::shared::SharedRun;
 use crate::words;
 
 /// The horizon of a new run.
@@ -43,7 +44,7 @@ impl Session {
     fn of(saved: Saved, activity: Activity, opened: u32) -> Self {
         let Saved { tree, shown: place, bookmark, .. } = saved;
         let Bookmark { moment, key, pick, eyes } = bookmark.unwrap_or_default();
-        let document = Document::open(tree, place, moment.time, activity, opened);
+        let document = Document::open(tree, place, activity, opened);
         let (run, activity) = (&document.run, &document.activity);
         let (first, is_loaded) =
             (key.or_else(|| first_key(run.get().script())), has_workload(run.get().script()));
@@ -59,6 +60,7 @@ impl Session {
             selection: Rc::new(Selection { mode, focus, pick, eyes, ..Selection::default() }),
             notice: None,
             notices: 0,
+            loading: None,
             history: Rc::default(),
             shelf: Rc::default(),
             own: opened,
@@ -67,7 +69,9 @@ impl Session {
             opened,
             grades: Rc::default(),
         };
-        session.pause_at(moment);
+        let run = &session.document.run;
+        let is_ahead = run.is_partial() && moment.time > run.known_until();
+        session.pause_at(if is_ahead { Moment::default() } else { moment });
         session
     }
 
@@ -135,6 +139,7 @@ impl Session {
     /// Opens another document. Shows a notice if the run differs from its recording.
     pub(super) fn open(&mut self, saved: Saved, activity: Activity) {
         let (recorded, has_bookmark) = (saved.recorded.clone(), saved.bookmark.is_some());
+        let moment = saved.bookmark.as_ref().map(|it| it.moment);
         let mut next = Session::of(saved, activity, self.opened + 1);
         self.checkpoint();
         self.shelve();
@@ -151,6 +156,14 @@ impl Session {
         if let Some(staging) = self.document.activity.staging() {
             self.stage(staging, has_bookmark);
         }
+        match self.document.run.is_partial() {
+            true => self.begin_loading(moment, recorded),
+            false => self.report_problems(recorded.as_ref()),
+        }
+    }
+
+    /// Says if a run was cut short, differs from its recording, or has lines that do nothing.
+    pub(super) fn report_problems(&mut self, recorded: Option<&Recorded>) {
         let run = &self.document.run;
         // The author of a recorded run has seen which lines do nothing.
         let notice = match recorded {
@@ -216,7 +229,7 @@ impl Session {
     /// What a saved file contains.
     pub fn saved(&self) -> Saved {
         let (tree, place) = (&self.document.tree, self.document.place);
-        let recorded = Some(Recorded::of(&self.document.own_run().get()));
+        let recorded = recording(self.document.own_run());
         Saved { tree: Tree::clone(tree), shown: place, bookmark: Some(self.bookmark()), recorded }
     }
 
@@ -233,7 +246,7 @@ impl Session {
         if let Some(title) = self.document.title().filter(|_| !self.document.is_as_described()) {
             script.about = vec![format!("# {title}")];
         }
-        Link { script, bookmark: Some(self.bookmark()), recorded: Some(Recorded::of(&run)) }
+        Link { script, bookmark: Some(self.bookmark()), recorded: recording(&self.document.run) }
     }
 
     pub(super) fn bookmark(&self) -> Bookmark {
@@ -248,6 +261,11 @@ impl Session {
             eyes: *eyes,
         }
     }
+}
+
+/// The recording of a partial run would differ from its replay.
+fn recording(run: &SharedRun) -> Option<Recorded> {
+    (!run.is_partial()).then(|| Recorded::of(&run.get()))
 }
 
 /// The mode in which a script opens.

@@ -1,0 +1,80 @@
+//! Simulates a large run up to its horizon in slices, so that the page responds meanwhile.
+
+use std::rc::Rc;
+
+use dynamo_sim::Moment;
+use dynamo_sim::recorded::Recorded;
+use dynamo_sim::trace::EVENT_WORK;
+use dynamo_sim::world::{MAX_RECORDS, MAX_WORK};
+
+use super::{Notice, Session};
+use crate::run::shared::SharedRun;
+
+/// The work between two chances to handle input.
+const SLICE: u64 = 20_000 * EVENT_WORK;
+
+/// A run that is being simulated, and what is left to do afterwards.
+#[derive(Debug, PartialEq)]
+pub(super) struct Loading {
+    run: SharedRun,
+    /// The number of the notice that shows the progress.
+    notice: u32,
+    /// Where the playhead waits. It goes to the bookmark unless the user has moved it.
+    from: Moment,
+    bookmark: Option<Moment>,
+    recorded: Option<Recorded>,
+}
+
+/// How near a run is to its horizon or to a limit, whichever is nearer.
+fn percent(run: &SharedRun) -> u64 {
+    let time = 100 * run.known_until().as_micros() / run.horizon().as_micros().max(1);
+    let records = 100 * run.index().records() as u64 / u64::from(MAX_RECORDS);
+    time.max(records).max(100 * run.get().work() / MAX_WORK)
+}
+
+impl Session {
+    /// Whether [`Action::LoadOn`](super::Action::LoadOn) has work to do.
+    pub fn is_loading(&self) -> bool {
+        self.loading.is_some()
+    }
+
+    pub(super) fn begin_loading(&mut self, bookmark: Option<Moment>, recorded: Option<Recorded>) {
+        self.notices += 1;
+        let (run, notice, from) = (self.document.run.clone(), self.notices, self.playhead());
+        self.loading = Some(Rc::new(Loading { run, notice, from, bookmark, recorded }));
+    }
+
+    /// After an action, loads the run that is shown now. Other notices go before its progress.
+    pub(super) fn follow_loading(&mut self, before: &Session) {
+        let run = self.document.run.clone();
+        self.loading.take_if(|it| !it.run.is_same_run(&run));
+        if !self.is_loading() && !run.is_same_run(&before.document.run) && run.is_partial() {
+            self.begin_loading(None, None);
+        }
+        self.notice.take_if(|it| it.percent.is_some());
+        if let (Some(loading), None) = (&self.loading, &self.notice) {
+            let (text, percent) = ("Simulating a large run…".into(), Some(percent(&run)));
+            self.notice = Some(Notice { number: loading.notice, is_error: false, text, percent });
+        }
+    }
+
+    pub(super) fn load_on(&mut self) {
+        let Some(loading) = self.loading.clone() else { return };
+        let run = &self.document.run;
+        self.extend(run.clone().towards(run.horizon(), SLICE));
+        if self.document.run.is_partial() {
+            return;
+        }
+        self.loading = None;
+        if let Some(moment) = loading.bookmark.filter(|_| self.playhead() == loading.from) {
+            self.pause_at(moment);
+        }
+        self.report_problems(loading.recorded.as_ref());
+    }
+
+    /// Dismisses a notice. That of the progress also stops loading; playback still simulates on.
+    pub(super) fn dismiss(&mut self, number: u32) {
+        self.notice.take_if(|it| it.number == number);
+        self.loading.take_if(|it| it.notice == number);
+    }
+}
