@@ -12,9 +12,9 @@ pub const PASSED_TOKEN: u64 = 8;
 /// A member of a new ring.
 pub const MEMBER: u64 = 100;
 /// A change in a history that is merged.
-pub const CHANGE: u64 = 100;
+pub const CHANGE: u64 = 40;
 /// A request or disk operation that is under way, in the sorted lists of a node and its host.
-pub const OPEN: u64 = 12;
+pub const OPEN: u64 = 6;
 /// An entry of a list that is searched.
 pub const ENTRY: u64 = 4;
 

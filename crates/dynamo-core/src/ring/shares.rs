@@ -113,14 +113,14 @@ fn next_move(
     let least = (0..weights.len()).map(with_one_more).min()?;
     let orphans = owners.contains(&None);
     let sum: usize = weights.iter().map(|weight| usize::from(*weight)).sum();
+    let loads: Vec<u64> =
+        counts.iter().zip(weights).map(|(count, weight)| load(*count, *weight)).collect();
     let mut best: Option<((usize, u64, usize), usize, u16)> = None;
     for taker in (0..weights.len()).filter(|taker| with_one_more(*taker) == least) {
         let ideal = (sum / usize::from(weights[taker].max(1))).clamp(MIN_SPACING, MAX_SPACING);
         *work += owners.len() as u64 * work::ENTRY;
         for (partition, owner) in owners.iter().enumerate() {
-            let held = owner.map_or(u64::MAX, |owner| {
-                load(counts[usize::from(owner)], weights[usize::from(owner)])
-            });
+            let held = owner.map_or(u64::MAX, |owner| loads[usize::from(owner)]);
             if held <= least || (orphans && owner.is_some()) {
                 continue;
             }
@@ -139,7 +139,8 @@ fn next_move(
 fn distance(owners: &[Option<u16>], partition: usize, member: u16, far: usize) -> usize {
     let q = owners.len();
     let far = far.min(q);
-    let there = |at: usize| owners[at % q] == Some(member);
+    // Q is a power of two, and a division would take most of the time.
+    let there = |at: usize| owners[at & (q - 1)] == Some(member);
     let near = |step: &usize| there(partition + step) || there(partition + q - step);
     (1..far).find(near).unwrap_or(far)
 }

@@ -119,6 +119,11 @@ impl Log {
         let (length, checksum) = (body.len() as u32, wire::checksum(&body));
         let label = Label { at: at as u32, slot: slot.clone(), length, checksum }.to_bytes();
         let bytes = Shared::make_mut(&mut self.bytes);
+        let added = body.len() + 2 * label.len();
+        if bytes.capacity() < at + added {
+            // Doubling would waste hundreds of megabytes on the largest logs.
+            bytes.reserve_exact(added + at / 8);
+        }
         for part in [&label, &body, &label] {
             bytes.extend_from_slice(part);
         }

@@ -40,10 +40,10 @@ impl Record {
 /// The further work of an operation on a log. It pays for memory: a log only grows, and a value that
 /// is read from it is a new copy, which the trace keeps.
 pub(crate) fn log_work(appended: u64, outcome: &Outcome) -> u64 {
-    const APPENDED_BYTE: u64 = 24;
+    const APPENDED_BYTE: u64 = 10;
     const COPIED_BYTE: u64 = 6;
     let copied = total(outcome, |versions| versions.siblings().map(|(_, it)| size(it)).sum());
-    appended * APPENDED_BYTE + copied * COPIED_BYTE
+    (appended * APPENDED_BYTE).max(copied * COPIED_BYTE)
 }
 
 /// The sum of a measure over the version sets of an outcome.
