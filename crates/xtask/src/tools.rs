@@ -45,6 +45,8 @@ const TRUNK_SERIES: &str = "0.21.0";
 /// Exactly this one, because our template uses its scripts.
 const MDBOOK: &str = "0.5.2";
 const CARGO_DENY: &str = "0.20.2";
+/// The oldest that reads `deny.toml`, as far as tested.
+const CARGO_DENY_OLDEST: &str = "0.19.0";
 const CARGO_ABOUT: &str = "0.9.3";
 const CARGO_FUZZ: &str = "0.13.2";
 const CARGO_MUTANTS: &str = "27.1.0";
@@ -87,7 +89,9 @@ impl Tool {
             Tool::Trunk => version("trunk").is_some_and(|found| at_least(&found, TRUNK_SERIES)),
             Tool::WasmBindgen => version("wasm-bindgen") == Some(wasm_bindgen()?),
             Tool::MdBook => version("mdbook").is_some_and(|found| found == MDBOOK),
-            Tool::CargoDeny => version("cargo-deny").is_some_and(|v| at_least(&v, CARGO_DENY)),
+            Tool::CargoDeny => {
+                version("cargo-deny").is_some_and(|v| at_least(&v, CARGO_DENY_OLDEST))
+            }
             Tool::CargoAbout => version("cargo-about").is_some_and(|v| at_least(&v, CARGO_ABOUT)),
             Tool::CargoFuzz => version("cargo-fuzz").is_some_and(|v| at_least(&v, CARGO_FUZZ)),
             Tool::CargoMutants => {
@@ -135,6 +139,7 @@ impl Tool {
             }
             Tool::MdBook if from_conda("mdbook", MDBOOK) => Ok(()),
             Tool::MdBook => cargo("mdbook", MDBOOK, "--no-default-features --features=search"),
+            Tool::CargoDeny if from_conda("cargo-deny", CARGO_DENY_OLDEST) => Ok(()),
             Tool::CargoDeny => cargo("cargo-deny", CARGO_DENY, ""),
             Tool::CargoAbout => cargo("cargo-about", CARGO_ABOUT, "--features=cli"),
             Tool::CargoFuzz => cargo("cargo-fuzz", CARGO_FUZZ, ""),
