@@ -1,5 +1,6 @@
 // What a screen reader is told, and where the keyboard focus is.
 import { expect } from "./expect.mjs";
+import { randomNumbers } from "./seeds.mjs";
 import { begun } from "./support.mjs";
 
 /** Reloads the page and records its announcements. Returns a function that waits for the new ones. */
@@ -41,12 +42,6 @@ function focusProblem(mayBeScrolledAway) {
 /** The focus is on a control of which some part can be seen (WCAG 2.4.11). */
 export const focusIsVisible = (page, after, mayBeScrolledAway = false) =>
   expect.poll(() => page.evaluate(focusProblem, mayBeScrolledAway), { message: `after ${after}`, intervals: [20, 100] }).toBe("");
-
-/** Numbers from 0 up to 1 that follow from a seed (Lehmer's generator). */
-export function randomNumbers(seed) {
-  let state = seed;
-  return () => (state = (state * 48271) % 2147483647) / 2147483647;
-}
 
 const KEYS = ["Tab", "Tab", "Tab", "Shift+Tab", "Enter", "Enter", "Space", "Escape", "ArrowRight", "Shift+ArrowLeft",
   "PageDown", "Control+z", "k", "x", "c", "f"];

@@ -5,6 +5,7 @@ import { expect } from "./expect.mjs";
 import { journey } from "./journey.mjs";
 import { reach } from "./keys.mjs";
 import { button, moment, onRing, rested, text } from "./page.mjs";
+import { eachSeed } from "./seeds.mjs";
 import { begun } from "./support.mjs";
 
 const FREE = { hash: "#free" };
@@ -85,7 +86,7 @@ journey("a lesson announces the verdict, and a new step focuses its heading", le
   await expect(button(page, "Next")).toBeFocused();
 });
 
-journey("after each of a few random keys the focus is visible", FREE, ({ page }) => walkWithKeys(page, 4242, 25));
+eachSeed(import.meta, 1, (seed) => journey("after each of a few random keys the focus is visible", FREE, ({ page }) => walkWithKeys(page, seed, 25)));
 
 journey("shortcuts can be turned off, work on a Cyrillic layout, and leave an input method alone", FREE, async ({ page }) => {
   await onRing(page, "n2").press("Enter");

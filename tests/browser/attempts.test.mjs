@@ -1,5 +1,5 @@
 // Random sequences of answering, leaving, resuming, second tabs, previews and new attempts against
-// `scorm-again`. `SEQUENCES=20` tries that many seeds for each activity.
+// `scorm-again`.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -7,6 +7,7 @@ import { hostJourney } from "./journey.mjs";
 import { button, settled, step, useSecondFallback } from "./page.mjs";
 import { solveClocks, statement } from "./problems.mjs";
 import { platform, responded } from "./scorm.mjs";
+import { eachSeed, randomIntegers } from "./seeds.mjs";
 import { DIST, openTab, serveText } from "./support.mjs";
 
 /**
@@ -78,7 +79,7 @@ async function next(frame) {
  * @param {string[]} log
  */
 async function attend(page, activity, seed, log) {
-  const below = (/** @type {number} */ count) => (seed = (seed * 48_271) % 2_147_483_647) % count;
+  const below = randomIntegers(seed);
   /** @type {Frame[]} */
   const tabs = [];
   /** @type {Answer[]} The answers of this attempt. */
@@ -160,8 +161,8 @@ async function attend(page, activity, seed, log) {
 }
 
 for (const [name, activity] of Object.entries(ACTIVITIES)) {
-  for (let seed = 1; seed <= Number(process.env.SEQUENCES ?? 1); seed += 1) {
-    hostJourney(`SCORM records every answer to ${name} once, seed ${seed}`, async ({ browser }) => {
+  eachSeed(import.meta, 1, (seed) => {
+    hostJourney(`SCORM records every answer to ${name} once`, async ({ browser }) => {
       const launcher = Buffer.from(files["index.html"]).toString().replace(`#lesson=${LESSON}`, activity.fragment);
       const host = await serveText(`<!doctype html><title>Host</title><body>${HOST}`, { ...files, "index.html": launcher, "tab.html": TAB });
       const { context, page, problems } = await openTab(browser, host.origin, { viewport: { width: 1100, height: 1200 }, reducedMotion: "reduce" });
@@ -169,15 +170,15 @@ for (const [name, activity] of Object.entries(ACTIVITIES)) {
       const log = [];
       try {
         await page.goto(host.origin);
-        await attend(page, activity, seed * 7_919, log);
+        await attend(page, activity, seed, log);
         assert.deepEqual(problems, []);
       } catch (cause) {
-        throw new Error(`After ${log.join(", ")}`, { cause });
+        throw new Error(`After ${log.join(", ")}: ${cause.stack}`, { cause });
       } finally {
         if (process.env.LOG) console.log(log.join(" "));
         await context.close();
         host.stop();
       }
     });
-  }
+  });
 }

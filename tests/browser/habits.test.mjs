@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { journey } from "./journey.mjs";
 import { answer, ask, button, card, fits, menu, onRing, rested, settled, text, tool } from "./page.mjs";
+import { eachSeed, randomIntegers } from "./seeds.mjs";
 import { begun } from "./support.mjs";
 import { openLatest } from "./work.mjs";
 
@@ -152,16 +153,14 @@ const brokenText = (page) => page.evaluate(() => {
 
 // Everything that opens or closes something, and nothing that changes a run.
 const MENUS = ".nav-item, .tool-list button, .tool-head button, [role=tab], .gallery-card, summary, .menu, .why, .is-close, .dialog-head button";
-const STEPS = Number(process.env.WALK_STEPS ?? 30);
+const STEPS = 30;
 
-for (const [index, [name, screen]] of Object.entries(SCREENS).entries()) {
-  const seed = Number(process.env.WALK_SEED ?? 1) + index;
-  journey(`a random walk on a ${name} finds no broken text, and leads back to the user's run`, { ...FREE, ...screen }, async ({ page }) => {
-    let state = seed * 7919;
-    const random = (count) => (state = (state * 48271) % 2147483647) % count;
+for (const [name, screen] of Object.entries(SCREENS)) {
+  eachSeed(import.meta, 1, (seed) => journey(`a random walk on a ${name} finds no broken text, and leads back to the user's run`, { ...FREE, ...screen }, async ({ page }) => {
+    const random = randomIntegers(seed, name);
     await ask(page, "Put", { value: "Alice" });
     const own = await text(page);
-    const path = [`seed ${seed}`];
+    const path = [];
     const moves = {
       back: () => page.evaluate(() => navigation.canGoBack && navigation.back().finished.then(() => {})),
       forward: () => page.evaluate(() => navigation.canGoForward && navigation.forward().finished.then(() => {})),
@@ -188,5 +187,5 @@ for (const [index, [name, screen]] of Object.entries(SCREENS).entries()) {
     await page.keyboard.press("Escape");
     await freePlay(page);
     assert.equal(await text(page), own, path.join(" > "));
-  });
+  }));
 }

@@ -7,6 +7,7 @@ import { hostJourney } from "./journey.mjs";
 import { moodle } from "./moodle.mjs";
 import { button, until } from "./page.mjs";
 import { responded } from "./scorm.mjs";
+import { eachSeed, randomIntegers } from "./seeds.mjs";
 import { DIST, openTab } from "./support.mjs";
 
 const FILES = unzipSync(readFileSync(join(DIST, "scorm", "the-hint-that-comes-home.zip")));
@@ -86,10 +87,9 @@ const hide = (page, isHidden) => page.evaluate((hidden) => {
   }
 }, isHidden);
 
-hostJourney("in any order of answers and outages, the warning goes only when Moodle has everything", async (visit) => {
-  for (const start of [1, 2]) {
-    let seed = start * 7_919;
-    const below = (count) => (seed = (seed * 48_271) % 2_147_483_647) % count;
+eachSeed(import.meta, 2, (seed) => {
+  hostJourney("in any order of answers and outages, the warning goes only when Moodle has everything", async (visit) => {
+    const below = randomIntegers(seed);
     // Even the commit that begins the attempt fails.
     await attend(visit, { files, outage: "errors" }, async ({ site, launcher, lesson, fail, warning }) => {
       await warning.waitFor();
@@ -105,7 +105,7 @@ hostJourney("in any order of answers and outages, the warning goes only when Moo
         if (step < 10 && below(2) === 0) continue;
         await fail();
         await warning.waitFor({ state: "detached" });
-        assert.deepEqual(grade(site), expected(step), `seed ${start}, step ${step}`);
+        assert.deepEqual(grade(site), expected(step), `step ${step}`);
         for (let at = 0; at < step; at += 1) {
           const task = ["id", "type", "result"].map((name) => site.record[`cmi.interactions.${at}.${name}`]);
           assert.deepEqual(task, [`problem-${at + 1}`, "fill-in", "correct"]);
@@ -113,7 +113,7 @@ hostJourney("in any order of answers and outages, the warning goes only when Moo
         assert.equal(site.record["cmi.core.lesson_location"], await launcher.evaluate(() => parent.API.LMSGetValue("cmi.core.lesson_location")));
       }
     });
-  }
+  });
 });
 
 hostJourney("a student who leaves before the next retry is asked first, and the grade is sent on leaving", async (visit) => {

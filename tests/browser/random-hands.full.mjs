@@ -1,10 +1,10 @@
 // Hands that know nothing of the page press, type, choose and seek at random. Whatever they do, nothing
 // goes wrong in the page, and the run that they leave behind is one that opens again.
 import assert from "node:assert/strict";
-import { randomNumbers, walkWithKeys } from "./access.mjs";
+import { walkWithKeys } from "./access.mjs";
 import { journey } from "./journey.mjs";
+import { eachSeed, randomNumbers } from "./seeds.mjs";
 
-const ROUNDS = 5;
 const ACTS = 150;
 
 const CONTROLS = "button, summary, select, textarea, [role=button], input:not([type=file])";
@@ -42,23 +42,23 @@ const SCREENS = {
   "wide": { viewport: { width: 1440, height: 900 } },
   "phone": { viewport: { width: 360, height: 740 }, hash: "" },
 };
-for (const [screen, options] of Object.entries(SCREENS)) {
-  for (let seed = 1; seed <= ROUNDS; seed += 1) {
-    journey(`random hands find nothing that breaks the page, ${screen}, seed ${seed}`, options, async ({ page, problems }) => {
-      const random = randomNumbers(seed);
-      for (let acts = 0; acts < ACTS && problems.length === 0; acts += 1) await act(page, random).catch(missed);
-      const text = await page.evaluate(() => dynamo.text());
-      assert.deepEqual(problems, [], text);
-      await page.evaluate((text) => dynamo.open(text), text);
-      assert.equal(await page.evaluate(() => dynamo.text()), text);
-    });
-  }
-}
+eachSeed(import.meta, 1, (seed) => {
+  const [screen, options] = Object.entries(SCREENS)[seed % 2];
+  journey(`random hands find nothing that breaks the page, ${screen}`, options, async ({ page, problems }) => {
+    const random = randomNumbers(seed);
+    for (let acts = 0; acts < ACTS && problems.length === 0; acts += 1) await act(page, random).catch(missed);
+    const text = await page.evaluate(() => dynamo.text());
+    assert.deepEqual(problems, [], text);
+    await page.evaluate((text) => dynamo.open(text), text);
+    assert.equal(await page.evaluate(() => dynamo.text()), text);
+  });
+});
 
 const STARTS = ["#free", "#chapter=handoff", "#lesson=a-write-while-a-node-is-dead&step=5", "#practice=preference-list:2&seed=7"];
-for (const [row, [width, height]] of [[1366, 768], [360, 740], [320, 256]].entries()) {
-  for (const [column, hash] of STARTS.entries()) {
-    journey(`after each random key the focus is visible, ${hash} at ${width} px`, { hash, viewport: { width, height } },
-      ({ page }) => walkWithKeys(page, 7919 * (1 + row * STARTS.length + column), 80));
-  }
-}
+const WINDOWS = [[1366, 768], [360, 740], [320, 256]];
+// Any twelve seeds in a row have every combination.
+eachSeed(import.meta, 2, (seed) => {
+  const [hash, [width, height]] = [STARTS[seed % 4], WINDOWS[seed % 3]];
+  journey(`after each random key the focus is visible, ${hash} at ${width} px`, { hash, viewport: { width, height } },
+    ({ page }) => walkWithKeys(page, seed, 80));
+});

@@ -8,6 +8,14 @@ import { test as register } from "node:test";
 let declare = register;
 export const test = (...args) => declare(...args);
 
+// Passes the arguments of the tests that `declareTests` declares through `change`.
+export function decorated(change, declareTests) {
+  const plain = declare;
+  declare = (...args) => plain(...change(...args));
+  declareTests();
+  declare = plain;
+}
+
 // Imports test files, and returns the arguments of the tests of a suite, or of "all".
 export async function collect(suite, files) {
   const unmatched = readFileSync(new URL("smoke.txt", import.meta.url), "utf8")

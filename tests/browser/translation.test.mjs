@@ -4,6 +4,7 @@ import { expect } from "./expect.mjs";
 import { FAST, fixFrames } from "./frame-clock.mjs";
 import { journey } from "./journey.mjs";
 import { ask, button, rested, settled } from "./page.mjs";
+import { eachSeed, randomIntegers } from "./seeds.mjs";
 import { opened, openTab } from "./support.mjs";
 import { translate, translated } from "./translator.mjs";
 
@@ -25,8 +26,8 @@ const WALKS = [
   ["a practice set", "#practice=preference-list:2&seed=7", 7, [".problem fieldset:not(:has(:checked)) input", ".lesson .is-main"]],
 ];
 for (const [index, [name, hash, presses, wanted]] of WALKS.entries()) {
-  const reorders = (index + Number(process.env.SEED ?? 0)) % 2 === 1;
-  journey(`in translation, ${name} has the text of an untranslated page`, { hash }, async ({ page, browser, origin, url }) => {
+  eachSeed(import.meta, 1, (seed) => journey(`in translation, ${name} has the text of an untranslated page`, { hash }, async ({ page, browser, origin, url }) => {
+    const [reorders, random] = [(index + seed) % 2 === 1, randomIntegers(seed, name)];
     const plain = await openTab(browser, origin);
     await fixFrames(plain.context, FAST);
     await opened(plain.page, url);
@@ -36,8 +37,8 @@ for (const [index, [name, hash, presses, wanted]] of WALKS.entries()) {
       return reorders ? [...text].sort().join("") : text;
     };
     const seen = new Set();
-    for (let count = 0, number = 7 + Number(process.env.SEED ?? 0); count < presses; count += 1) {
-      number = (number * 48271) % 2147483647;
+    for (let count = 0; count < presses; count += 1) {
+      const number = random(2 ** 31);
       await Promise.all([page, plain.page].map(async (it) => {
         await it.evaluate(press, [number, wanted]);
         await settled(it);
@@ -49,7 +50,7 @@ for (const [index, [name, hash, presses, wanted]] of WALKS.entries()) {
     assert.ok(seen.size >= presses / 2, `Only ${seen.size} presses changed the page.`);
     assert.ok(await page.locator("font").count() > 10);
     await plain.context.close();
-  });
+  }));
 }
 
 journey("keys, values, node names and clocks stay untranslated", { hash: "#free" }, async ({ page }) => {

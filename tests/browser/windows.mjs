@@ -1,14 +1,13 @@
 // The windows in which the layout is tested: seeded random ones, and Playwright's phones and tablets.
 import { devices } from "playwright-core";
+import { randomNumbers } from "./seeds.mjs";
 
-export const SEED = Number(process.env.SEED ?? 1);
 const FONTS = { narrow: '"Liberation Sans", Arial', wide: '"DejaVu Sans", Verdana' };
 const DEVICES = [...new Map(Object.values(devices).filter((it) => it.isMobile).map(({ viewport }) => [JSON.stringify(viewport), viewport])).values()];
 
 // `count` random windows, and as many devices or all of them. Each scene has its own.
-export function windows(scene, count, hasAllDevices) {
-  let state = [...scene].reduce((sum, letter) => Math.imul(sum, 31) + letter.charCodeAt(0), SEED);
-  const random = () => ((state = Math.imul(state, 1664525) + 1013904223) >>> 0) / 2 ** 32;
+export function windows(seed, scene, count, hasAllDevices) {
+  const random = randomNumbers(seed, scene);
   const pick = (list) => list[Math.floor(random() * list.length)];
   // Uniform in the logarithm, because layouts break in small windows.
   const between = (least, most) => Math.round(least * (most / least) ** random());

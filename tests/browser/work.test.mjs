@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { expect } from "./expect.mjs";
 import { journey } from "./journey.mjs";
 import { ask, branches, button, clean, notice, settled, text } from "./page.mjs";
+import { eachSeed, randomIntegers } from "./seeds.mjs";
 import { field, list, row } from "./step-list.mjs";
 import { begun, opened } from "./support.mjs";
 import { perform } from "./views.mjs";
@@ -101,11 +102,10 @@ journey("after Reset, a put is not sent to a node that is gone", FREE, async ({ 
   assert.match(await text(page), /put basket/);
 });
 
-const SEED = Number(process.env.WORK_SEED ?? 1);
-for (const seed of [SEED, SEED + 1]) {
-  journey(`random edits and detours in two tabs lose no text: seed ${seed}`, FREE, async ({ page, context, url, problems }) => {
-    let [state, other] = [seed * 7919];
-    const random = (count) => (state = (state * 48271) % 2147483647) % count;
+eachSeed(import.meta, 2, (seed) => {
+  journey("random edits and detours in two tabs lose no text", FREE, async ({ page, context, url, problems }) => {
+    const random = randomIntegers(seed);
+    let other;
     const detours = {
       reset: () => button(page, "Reset").click(),
       free: () => button(page, "Free play").click(),
@@ -146,4 +146,4 @@ for (const seed of [SEED, SEED + 1]) {
     assert.deepEqual(lost, [], path.join(" > "));
     assert.deepEqual(problems.splice(0).filter((it) => !/trapped on purpose|unreachable/.test(it)), []);
   });
-}
+});

@@ -127,7 +127,7 @@ fn promised(run: &Run) -> (usize, Vec<RequestId>) {
 fn while_members_change_no_read_misses_an_acknowledged_write() {
     for quorum in [(3, 2, 2), (3, 1, 3), (1, 1, 1)] {
         let mut reads = 0;
-        for seed in 0..60 {
+        for seed in dynamo_seeds::seeds(60) {
             let text = changing(seed, quorum);
             let run = play(&text);
             let (all, missed) = promised(&run);
@@ -144,7 +144,7 @@ fn while_members_change_no_read_misses_an_acknowledged_write() {
 /// Whoever coordinates and stands in as well has its copy at hand.
 #[test]
 fn no_node_sends_itself_a_message() {
-    for seed in 0..100 {
+    for seed in dynamo_seeds::seeds(100) {
         let run = Run::new(swarm::script(seed));
         for (_, record) in run.trace().iter() {
             if let TraceEvent::MessageSent { name, .. } = &record.event {

@@ -3,7 +3,7 @@
 use dynamo_core::{Fact, NodeId};
 use dynamo_sim::{Run, Status, TraceEvent};
 
-use crate::execution::{USUAL, play, rows, status, worlds};
+use crate::execution::{USUAL, play, rows, status};
 
 #[test]
 fn p43_a_detector_that_flaps_makes_hints_and_never_another_ring() {
@@ -34,7 +34,7 @@ const SAFETY: [&str; 7] =
 #[test]
 fn inv_f3_no_promise_rests_on_a_detector() {
     let mut stored = 0;
-    for seed in 0..worlds(150) {
+    for seed in dynamo_seeds::seeds(150) {
         for detector in ["contrary", "erratic"] {
             let mut script = dynamo_sim::swarm::script(seed);
             let all = dynamo_core::Detector::ALL;

@@ -36,11 +36,6 @@ fn assert_safe(run: &Run) {
     }
 }
 
-/// How many random worlds are tried; a hundred times as many with `cargo xtask test --full`.
-pub fn worlds(usual: u64) -> u64 {
-    if std::env::var_os("DYNAMO_FULL").is_some() { usual * 100 } else { usual }
-}
-
 pub const USUAL: &str = "nodes=5 n=3 r=2 w=2 seed=7";
 
 #[test]
@@ -436,7 +431,7 @@ fn what_a_write_buffer_takes_in_or_answers_waits_for_no_disk() {
 
 #[test]
 fn retries_over_a_lossy_network_and_write_buffers_lose_nothing_but_what_a_crash_may_take() {
-    for seed in 0..worlds(150) {
+    for seed in dynamo_seeds::seeds(150) {
         let mut script = dynamo_sim::swarm::script(seed);
         let text = "nodes=7 n=4 r=2 w=1 loss=0.25 engine=buffered retries=3 coordinator=fastest";
         let drawn: Script =

@@ -29,7 +29,7 @@ fn for_each_decoder<T: std::fmt::Debug>(
     bytes: impl Fn(&Decoder, T) -> Vec<u8>,
 ) {
     let _alone = ALONE.lock().unwrap_or_else(PoisonError::into_inner);
-    let cases = if env::var_os("DYNAMO_FULL").is_some() { 20_000 } else { 500 };
+    let cases = 500 * dynamo_seeds::sample().scale as u32;
     for decoder in DECODERS {
         let config = Config { cases, failure_persistence: None, ..Config::default() };
         let property = |input| {
@@ -99,7 +99,7 @@ fn changed(mut bytes: Vec<u8>, changes: &[Change]) -> Vec<u8> {
 fn good_bytes_are_read() {
     let _alone = ALONE.lock().unwrap_or_else(PoisonError::into_inner);
     for decoder in DECODERS {
-        for seed in 0..100 {
+        for seed in dynamo_seeds::seeds(100) {
             let bytes = (decoder.good)(seed);
             assert!(put_to_the_test(decoder, &bytes), "{} of seed {seed}", decoder.name);
         }

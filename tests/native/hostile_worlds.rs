@@ -38,8 +38,8 @@ fn no_check_is_broken_in_random_worlds() {
     }
     let (mut converged, mut counted) = (0, 0);
     let mut coverage = Coverage::default();
-    let worlds = if std::env::var_os("DYNAMO_FULL").is_some() { 100_000 } else { 1_600 };
-    for seed in 0..worlds {
+    let worlds = dynamo_seeds::seeds(1_600).count();
+    for seed in dynamo_seeds::seeds(1_600) {
         let script = swarm::script(seed);
         let config = &script.setup.config;
         let verdict = judge(&script);
@@ -136,7 +136,7 @@ fn a_seed_that_breaks_nothing_has_no_failure() {
 #[test]
 fn the_search_draws_every_setting() {
     let (mut drawn, mut all) = (BTreeSet::new(), String::new());
-    for script in (0..2_000).map(swarm::script) {
+    for script in dynamo_seeds::seeds(2_000).map(swarm::script) {
         let text = script.to_string();
         drawn.extend(
             text.split_whitespace().filter_map(|it| Some(it.split_once('=')?.0.to_owned())),

@@ -281,9 +281,9 @@ fn latency_between_zones_changes_for_what_is_sent_from_then_on() {
 /// Random worlds in which somebody plays with the knobs all the time.
 #[test]
 fn knobs_that_are_turned_all_the_time_break_no_promise() {
-    let worlds = if std::env::var_os("DYNAMO_FULL").is_some() { 20_000 } else { 200 };
+    let worlds = dynamo_seeds::seeds(200).count() as u64;
     let mut turned = 0;
-    for seed in 0..worlds {
+    for seed in dynamo_seeds::seeds(200) {
         let mut script = dynamo_sim::swarm::script(seed);
         let until = script.until.expect("an end").as_micros();
         let mut bits = seed;
@@ -427,9 +427,8 @@ fn an_n_that_cannot_be_is_refused_with_its_reason() {
 /// Random worlds in which the strategy and N change while nodes crash, join and leave.
 #[test]
 fn a_strategy_and_an_n_that_change_in_a_random_world_break_no_promise() {
-    let worlds = if std::env::var_os("DYNAMO_FULL").is_some() { 20_000 } else { 200 };
     let mut reached = 0;
-    for seed in 0..worlds {
+    for seed in dynamo_seeds::seeds(200) {
         let mut script = dynamo_sim::swarm::script(seed);
         let until = script.until.expect("an end").as_micros();
         let (n, ..) = <(u8, u8, u8)>::from(script.setup.quorum);

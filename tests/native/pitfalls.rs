@@ -117,7 +117,7 @@ fn inv_r2_r3_r4_a_repair_carries_the_frontier_to_all_and_is_done_once() {
 #[test]
 fn inv_q3_every_operation_of_random_worlds_ends_exactly_once() {
     let mut operations = 0;
-    for seed in 0..200 {
+    for seed in dynamo_seeds::seeds(200) {
         let run = Run::new(swarm::script(seed));
         let mut ends: BTreeMap<RequestId, u32> = BTreeMap::new();
         for (_, record) in run.trace().iter() {
@@ -142,7 +142,7 @@ fn inv_q3_every_operation_of_random_worlds_ends_exactly_once() {
 #[test]
 fn inv_c2_a_dot_is_minted_only_under_the_name_of_the_process_that_mints_it() {
     let mut minted = 0;
-    for seed in 0..200 {
+    for seed in dynamo_seeds::seeds(200) {
         let run = Run::new(swarm::script(seed));
         let is_dotted = run.script().setup.config.versions == Versioning::Dotted;
         let (mut running, mut known) = (BTreeMap::new(), BTreeSet::new());
@@ -200,7 +200,7 @@ fn inv_g4_the_time_until_everybody_has_heard_grows_with_the_logarithm_of_the_nod
 #[test]
 fn inv_t3_a_node_that_left_holds_no_hint_and_owns_no_range() {
     let mut left = 0;
-    for seed in 0..200 {
+    for seed in dynamo_seeds::seeds(200) {
         let run = Run::new(swarm::script(seed));
         let holds =
             |it: &dynamo_sim::Finding| it.check != "convergence" || it.status == Status::Holds;

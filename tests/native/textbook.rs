@@ -152,7 +152,7 @@ fn bad_input_is_explained() {
 
 #[test]
 fn random_runs_on_textbook_rings_violate_no_check() {
-    for seed in 0..60 {
+    for seed in dynamo_seeds::seeds(60) {
         let mut script = swarm::script(seed);
         let keys = script.lines.iter().filter_map(|line| match &line.command {
             dynamo_sim::Command::Operation(it) => Some(it.key.clone()),

@@ -14,7 +14,8 @@ export const fixFrames = (context, step) => context.addInitScript((step) => {
   const parts = Math.ceil(step / 100);
   const [request, waiting] = [requestAnimationFrame, new Map()];
   let [lastId, isRequested] = [0, false];
-  const page = Object.assign(globalThis, { frameClock: 0 });
+  // A test that sets `heldFrames` to an array plays the frames in it by itself.
+  const page = Object.assign(globalThis, { frameClock: 0, heldFrames: /** @type {(() => void)[] | null} */ (null) });
   const frame = () => {
     isRequested = false;
     for (let part = 0; part < parts && waiting.size > 0; part += 1) {
@@ -24,7 +25,8 @@ export const fixFrames = (context, step) => context.addInitScript((step) => {
   };
   globalThis.cancelAnimationFrame = (id) => waiting.delete(id);
   globalThis.requestAnimationFrame = (callback) => {
-    if (!isRequested) request(frame);
+    if (!isRequested && page.heldFrames) page.heldFrames.push(frame);
+    else if (!isRequested) request(frame);
     isRequested = true;
     waiting.set(lastId += 1, callback);
     return lastId;

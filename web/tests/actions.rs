@@ -61,7 +61,7 @@ fn error(session: &Session) -> &str {
 
 #[test]
 fn a_put_pauses_only_after_every_replica_is_written() {
-    for seed in 1..=30 {
+    for seed in dynamo_seeds::seeds(30) {
         let put =
             cluster(&format!("nodes=5 w=1 seed={seed}")).reduce(command("c1 put basket milk"));
         for step in [FRAME, Action::Still] {

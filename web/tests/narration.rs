@@ -123,7 +123,7 @@ fn a_plain_put_plays_within_four_seconds() {
     let first = watch(start(&Session::default(), "c1 put basket milk"));
     assert!(first.seconds <= 4.0, "{} s, including its last caption", first.seconds);
     let mut plain = 0;
-    for seed in 1..=100 {
+    for seed in dynamo_seeds::seeds(100) {
         let put = watch(start(&cluster(&format!("nodes=5 seed={seed}")), "c1 put basket milk"));
         // Otherwise a slow message has caused a timeout.
         if put.captions.len() == 3 {
@@ -131,7 +131,7 @@ fn a_plain_put_plays_within_four_seconds() {
             assert!((2.0..=4.0).contains(&put.playing), "{seed}: {} s", put.playing);
         }
     }
-    assert!(plain > 90, "{plain}");
+    assert!(plain * 10 > dynamo_seeds::seeds(100).count() * 9, "{plain}");
 }
 
 #[test]
@@ -269,7 +269,7 @@ fn a_fault_is_the_main_caption_right_after_any_result() {
 
 #[test]
 fn after_a_wipe_and_restart_a_get_comes_before_anti_entropy() {
-    for seed in 1..=12 {
+    for seed in dynamo_seeds::seeds(12) {
         // A get while the node is down makes its coordinator suspect it.
         for between in [&[][..], &["c1 get basket via n1", "c1 get basket via n1"]] {
             let wiped =

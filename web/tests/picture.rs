@@ -296,7 +296,6 @@ impl Drop for Case {
 #[test]
 fn every_state_of_free_play_is_drawn_truthfully() {
     let mut seen: BTreeMap<&str, usize> = BTreeMap::new();
-    let seeds = std::env::var("PICTURE_SEEDS").map_or(SEEDS, |it| it.parse().expect("a number"));
     let mut play = |seed: u64| {
         let mut dice = Dice(seed);
         let mut session = cluster(seed, &mut dice);
@@ -337,7 +336,11 @@ fn every_state_of_free_play_is_drawn_truthfully() {
         }
     };
     let fails = |seed: &u64| catch_unwind(AssertUnwindSafe(|| play(*seed))).is_err();
-    assert_eq!((0..seeds).filter(fails).collect::<Vec<_>>(), [0; 0], "failing seeds");
+    assert_eq!(
+        dynamo_seeds::seeds(SEEDS).filter(fails).collect::<Vec<_>>(),
+        [0; 0],
+        "failing seeds"
+    );
     assert!(seen.values().all(|states| *states >= 20), "failures are too rare: {seen:?}");
 }
 

@@ -1,5 +1,4 @@
 //! No exercise is solved by pressing buttons at random, with the form as the page fills it in.
-//! `PRESSES=500` tries that many sequences on each exercise.
 
 use dynamo_core::{ClientId, Key, RequestId, Strictness};
 use dynamo_lessons::Act;
@@ -62,7 +61,7 @@ fn solving(start: &Session, mut chance: Chance) -> Option<Vec<String>> {
 
 #[test]
 fn no_exercise_is_solved_by_random_presses() {
-    let count = std::env::var("PRESSES").map_or(SEQUENCES, |it| it.parse().expect("a number"));
+    let count = dynamo_seeds::seeds(SEQUENCES).count();
     let only = std::env::var("LESSON").ok();
     let mut failures = Vec::new();
     let entries = dynamo_lessons::syllabus().into_iter().flat_map(|it| it.lessons);
@@ -75,7 +74,8 @@ fn no_exercise_is_solved_by_random_presses() {
         let steps = study.lesson.steps.iter().enumerate();
         for (step, _) in steps.filter(|(_, it)| matches!(it.act, Act::Goal(_))) {
             let start = Session::default().reduce(Action::Study(Box::new(study.clone()), step));
-            let chances = (0..count).map(|seed| Seed(seed).draw("presses", &(&name, step as u32)));
+            let chances = dynamo_seeds::seeds(SEQUENCES)
+                .map(|seed| Seed(seed).draw("presses", &(&name, step as u32)));
             let solved: Vec<_> = chances.filter_map(|it| solving(&start, it)).collect();
             if let Some(shortest) = solved.iter().min_by_key(|it| it.len()) {
                 let (number, times) = (step + 1, solved.len());

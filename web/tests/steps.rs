@@ -357,5 +357,5 @@ fn the_frame_rate_changes_neither_a_run_nor_its_pauses() {
     };
     let expected = play(0);
     assert!(expected[5].1.contains("E replaces C and D"), "{expected:?}");
-    (1..12).for_each(|seed| assert_eq!(play(seed), expected, "seed {seed}"));
+    dynamo_seeds::seeds(12).for_each(|seed| assert_eq!(play(seed), expected, "seed {seed}"));
 }

@@ -253,12 +253,13 @@ fn follow(mut session: Session, seed: u64, mut detours: u32) -> BTreeSet<Mechani
 #[test]
 fn every_promised_mechanism_acts_after_random_pauses_and_detours() {
     let mut counts = [0; 8];
-    for seed in 1..=200 {
+    for seed in dynamo_seeds::seeds(200) {
         let seen = follow(free_play(seed, &[]), seed, seed as u32 % 8);
         seen.into_iter().for_each(|it| counts[it as usize] += 1);
     }
     // A detour can take the place of a scene, and a slow message can spoil one.
-    assert!(counts.iter().all(|it| *it >= 160), "{counts:?}");
+    let least = dynamo_seeds::seeds(200).count() * 4 / 5;
+    assert!(counts.iter().all(|it| *it >= least), "{counts:?}");
 }
 
 #[test]
@@ -305,11 +306,11 @@ fn the_story_ends_in_other_clusters() {
 
 #[test]
 fn the_hint_repairs_a_restarted_node_after_any_pause() {
-    for seed in 1..=40 {
+    for seed in dynamo_seeds::seeds(40) {
         let node = 1 + seed % 3;
         let mut session = free_play(seed, &[]);
         for line in ["c1 put basket milk", &format!("crash n{node}"), "c1 put basket tea"] {
-            session = wait(&after(&session, command(line)), seed * seed * 5);
+            session = wait(&after(&session, command(line)), (1 + seed % 40).pow(2) * 5);
         }
         let read = after(&session, command(&format!("restart n{node}")));
         let first = changes(&session, &read).into_iter().find(|it| it.node == NodeId(node as u16));

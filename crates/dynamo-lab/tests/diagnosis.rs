@@ -181,7 +181,7 @@ fn a_healthy_request_has_no_root_cause() {
 #[test]
 fn in_random_runs_every_wrong_or_failed_result_has_a_root_cause() {
     let mut asked = 0;
-    for seed in 0..300 {
+    for seed in dynamo_seeds::seeds(300) {
         let mut setup = Setup::default();
         setup.config.versions = Versioning::ALL[seed as usize % 3];
         let mix = PutMix { without_context: 10, deletes: 10 };

@@ -134,7 +134,7 @@ fn an_example_is_the_event_that_it_stands_for() {
 
 #[test]
 fn a_coordinator_outside_the_list_violates_nothing() {
-    for seed in 0..300 {
+    for seed in dynamo_seeds::seeds(300) {
         let mut script = swarm::script(seed);
         script.setup.config.coordinator = CoordinatorChoice::Asked;
         assert_eq!(judge_until_violation(&script).violation(), None, "seed {seed}");

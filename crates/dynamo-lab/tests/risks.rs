@@ -17,9 +17,9 @@ fn key() -> Key {
     Key::new("basket").unwrap()
 }
 
-/// How many times more cases to try.
-fn effort() -> u64 {
-    if std::env::var_os("DYNAMO_FULL").is_some() { 10 } else { 1 }
+/// Whether every cluster size is tried.
+fn is_full() -> bool {
+    std::env::var_os("DYNAMO_FULL").is_some()
 }
 
 fn script(setup: &str) -> Script {
@@ -130,7 +130,7 @@ fn check_demonstrations(script: &Script, start: Time) {
 
 #[test]
 fn each_demonstration_has_its_result_for_every_n_r_and_w() {
-    let sizes: &[u8] = if effort() > 1 { &[1, 2, 3, 4, 5, 6, 7, 8, 10, 12] } else { &[5] };
+    let sizes: &[u8] = if is_full() { &[1, 2, 3, 4, 5, 6, 7, 8, 10, 12] } else { &[5] };
     for setup in sizes.iter().flat_map(|nodes| settings(*nodes)) {
         check_demonstrations(&script(&setup), Time::ZERO);
     }

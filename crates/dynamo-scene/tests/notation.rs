@@ -95,7 +95,7 @@ fn model(view: &View) -> Option<Vec<String>> {
 #[test]
 fn random_runs_get_plain_clocks_exactly_if_those_are_right() {
     let (mut plain, mut dotted, mut restarted) = (0, 0, 0);
-    for seed in 0..300_u64 {
+    for seed in dynamo_seeds::seeds(300) {
         let line = |step: u64| {
             let draw = |what: &str, count: u64| wire::hash(&(seed, step, what)).0 % count + 1;
             let (client, node) = (draw("client", 2), draw("node", 3));

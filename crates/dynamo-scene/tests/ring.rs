@@ -89,7 +89,6 @@ fn tokens(items: &[Item]) -> Vec<(Point, NodeId)> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(200))]
 
     #[test]
     fn the_preference_list_can_be_read_off_the_geometry(

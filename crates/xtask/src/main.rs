@@ -51,9 +51,10 @@ const VERBS: &[Verb] = &[
         name: "test",
         args: "[--rest] [--full] [--lint] [--browsers] [--from STEP] [STEP ...]",
         help: "Run the native tests and one browser test per feature, or only the named steps.\n      \
-               --rest: everything else that CI runs, with the release page. --full: many more random \
+               --rest: everything else that CI runs, with the release page. --full: ten times the random \
                runs and all browser tests.\n      \
-               --lint: also lint. --browsers: also Firefox and WebKit. --from: resume at a step.",
+               --lint: also lint. --browsers: also Firefox and WebKit. --from: resume at a step.\n      \
+               DYNAMO_SEED sets the first seed of the random tests, and DYNAMO_SCALE multiplies their number.",
         run: test::test,
     },
     Verb {

@@ -152,11 +152,11 @@ fn model(effort: Effort) -> Report {
 
 fn cargo_test(effort: Effort) -> Command {
     let mut test = command("cargo");
-    test.args(["test", "--locked", "--workspace", "--no-fail-fast"]);
-    match effort {
-        Effort::Usual => rustc_wrapper::enable(test.arg("--profile=suite")),
-        // Run time dominates here, so it pays to optimise the tests too.
-        Effort::Full => _ = test.env("DYNAMO_FULL", "1"),
+    test.args(["test", "--locked", "--workspace", "--no-fail-fast"]).envs(effort.variables());
+    rustc_wrapper::enable(test.arg("--profile=suite"));
+    if effort == Effort::Full {
+        // The exhaustive tests then try larger clusters.
+        test.env("DYNAMO_FULL", "1");
     }
     test
 }

@@ -7,6 +7,8 @@ use std::path::PathBuf;
 use std::thread::{self, ScopedJoinHandle};
 use std::time::Instant;
 
+use dynamo_seeds::Sample;
+
 use crate::report::Report;
 use crate::steps::{DEFAULT, GONE, LINT, TEST};
 use crate::{Outcome, progress, shell};
@@ -26,8 +28,27 @@ pub struct Step {
 pub enum Effort {
     /// What fits into every change.
     Usual,
-    /// Many more, asked for with `--full`.
+    /// Ten times as many, asked for with `--full`.
     Full,
+}
+
+impl Effort {
+    fn sample(self) -> Outcome<Sample> {
+        Sample::from_env(if self == Effort::Full { 10 } else { 1 })
+    }
+
+    /// The environment that passes the seed and the scale on to the tests, and to proptest.
+    pub fn variables(self) -> [(&'static str, String); 5] {
+        let Sample { seed, scale } = self.sample().expect("it is checked before the first step");
+        let numbers = [
+            ("DYNAMO_SEED", seed),
+            ("DYNAMO_SCALE", scale),
+            ("PROPTEST_RNG_SEED", seed),
+            ("PROPTEST_CASES", 256 * scale),
+            ("PROPTEST_MAX_GLOBAL_REJECTS", 1_024 * scale),
+        ];
+        numbers.map(|(name, number)| (name, number.to_string()))
+    }
 }
 
 /// The subcommand `test`.
@@ -124,6 +145,7 @@ fn phases(steps: &[&'static Step]) -> [[Lane; 2]; 3] {
 }
 
 fn run(Chosen { steps, effort }: Chosen) -> Outcome {
+    let sample = effort.sample()?;
     let begin = Instant::now();
     let mut total = Report::default();
     let mut broken = BTreeSet::new();
@@ -156,7 +178,10 @@ fn run(Chosen { steps, effort }: Chosen) -> Outcome {
         println!("skipped: {name}");
     }
     if !broken.is_empty() {
-        println!("failed: {}", broken.into_iter().collect::<Vec<_>>().join(", "));
+        let names: Vec<_> = broken.into_iter().collect();
+        let full = if effort == Effort::Full { " --full" } else { "" };
+        println!("To repeat: {sample} cargo xtask test{full} {}", names.join(" "));
+        println!("failed: {}", names.join(", "));
     }
     println!("{} passed, {} failed", total.passed, total.failed);
     // The count must be the last line, so the error has no message.

@@ -118,7 +118,7 @@ fn an_irrelevant_fault_changes_no_citation() {
 fn an_irrelevant_fault_changes_no_citation_in_random_runs() {
     let others = script("nodes=1 n=1; at 0s cut n1 from c60; at 0s heal n1 from c60").lines;
     let mut compared = 0;
-    for seed in 0..30 {
+    for seed in dynamo_seeds::seeds(30) {
         let mut script = swarm::calm_script(seed);
         script.until = Some(Time(2_000_000));
         let before = findings(&Run::new(script.clone()));

@@ -112,7 +112,7 @@ fn one_cause_is_found_among_random_decoys() {
         let (good, bad) = (last(&with("")), last(&with(&format!("at {time} {cause}"))));
         assert_ne!(good, bad, "{cause}");
         let mut tested = 0;
-        for seed in 0..10 {
+        for seed in dynamo_seeds::seeds(10) {
             let decoy = |index: u32| {
                 let draw = |what, limit| Seed(seed).draw(what, &(cause, index)).below(limit);
                 let start = 150 + 100 * draw("time", 13);

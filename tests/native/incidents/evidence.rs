@@ -235,8 +235,8 @@ fn a_joining_node_that_no_member_knows_stores_no_write() {
 fn calm_runs_violate_nothing_and_most_of_their_requests_succeed() {
     const RUNS: usize = 40;
     let (mut requests, mut failed) = (0, 0);
-    for seed in 0..RUNS {
-        let mut script = swarm::calm_script(seed as u64);
+    for seed in dynamo_seeds::seeds(RUNS as u64) {
+        let mut script = swarm::calm_script(seed);
         assert_eq!(script.to_string().parse().as_ref(), Ok(&script));
         // Three of four runs skip the long quiet end.
         if seed % 4 != 0 {

@@ -4,7 +4,7 @@ use super::{play, results};
 
 fn assert_both(text: &str, expected: &[&str]) {
     for driven in ["server", "client"] {
-        for seed in 0..5 {
+        for seed in dynamo_seeds::seeds(5) {
             let run = play(&format!("driven={driven} seed={seed} {text}"));
             assert_eq!(results(&run), expected, "{}", run.script());
         }
@@ -38,7 +38,7 @@ fn old_and_new_libraries_connect_after_all_founders_are_replaced() {
     let text = "nodes=2 n=1 ring-poll-every=60s; at 0s c1 put k v; at 1s join n3; at 5s leave n1; \
                 at 5s leave n2; at 20s crash n1; at 20s crash n2; at 30s c2 get k; \
                 at 31s c1 get other; at 32s c1 get k; until 33s";
-    for seed in 0..5 {
+    for seed in dynamo_seeds::seeds(5) {
         let found = results(&play(&format!("driven=client seed={seed} {text}")));
         assert_eq!([&found[1], &found[3]], ["v", "v"]);
     }

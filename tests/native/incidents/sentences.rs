@@ -101,7 +101,7 @@ fn one_pause_does_not_inflate_the_timeout_advice() {
 
 #[test]
 fn a_review_while_playing_agrees_with_one_of_the_finished_trace() {
-    for seed in 0..5 {
+    for seed in dynamo_seeds::seeds(5) {
         let (run, review) = Review::play(swarm::script(seed));
         let whole = Run::new(swarm::script(seed));
         assert_eq!(run.trace().len(), whole.trace().len());
@@ -116,7 +116,7 @@ fn a_review_while_playing_agrees_with_one_of_the_finished_trace() {
 #[test]
 fn every_result_of_a_random_run_is_a_sentence() {
     let mut kinds = BTreeSet::new();
-    for seed in 0..150 {
+    for seed in dynamo_seeds::seeds(150) {
         let mut script = swarm::script(seed);
         // Half of the runs end while faults are active.
         if seed % 2 == 1 {

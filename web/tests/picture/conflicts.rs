@@ -82,8 +82,7 @@ fn the_chip_of_a_merge_shows_both_changes_and_a_large_stage_the_other_fields() {
 
 #[test]
 fn wide_tiles_cover_nothing() {
-    let seeds = if std::env::var_os("DYNAMO_FULL").is_some() { 80 } else { 4 };
-    for seed in 0..seeds {
+    for seed in dynamo_seeds::seeds(4) {
         let mut dice = Dice(seed);
         let mut session = cluster(seed, &mut dice);
         for _ in 0..10 {

@@ -14,16 +14,19 @@ fn act(run: &mut Run, line: &str) -> Option<Ended> {
 }
 
 /// R has no part in a put, nor W in a get, so one size stands for both. The replicas of `basket` are
-/// n1, n2 and so on. `COUNTING_SEED` draws other latencies.
+/// n1, n2 and so on. `DYNAMO_SEED` draws other latencies.
 #[test]
 fn a_request_succeeds_exactly_if_enough_nodes_are_up() {
+    dynamo_seeds::seeds(1).for_each(count_nodes);
+}
+
+fn count_nodes(seed: u64) {
     let (mut wrong, modes) = (Vec::new(), [Strictness::Sloppy, Strictness::Strict]);
     for (n, size, strictness) in iproduct!(1..=5, 1..=5, modes).filter(|it| it.1 <= it.0) {
         let mut setup = free_play();
         (setup.quorum, setup.config.replicas) = (Quorum::new(n, size, size).expect("a quorum"), n);
         setup.strictness = strictness;
-        setup.seed = std::env::var("COUNTING_SEED")
-            .map_or(setup.seed, |it| Seed(it.parse().expect("a number")));
+        setup.seed = Seed(setup.seed.0 + seed);
         let empty = Run::begin(Script { setup, .."dynamo 1\n".parse().expect("a script") });
         let mut written = empty.clone();
         act(&mut written, &format!("c1 put basket milk w={n}"));

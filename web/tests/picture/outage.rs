@@ -92,7 +92,7 @@ fn random_outage(seed: u64) -> Cluster {
 #[test]
 fn requests_on_a_copy_of_the_run_end_as_predicted() {
     let (mut seen, mut wrong) = (BTreeMap::<Prediction, usize>::new(), Vec::new());
-    for seed in 0..std::env::var("OUTAGE_SEEDS").map_or(60, |it| it.parse().expect("a number")) {
+    for seed in dynamo_seeds::seeds(60) {
         let (cluster, client) =
             (random_outage(seed), [ClientId(1), ClientId(2)][seed as usize % 2]);
         let Placement { inventory, outage, .. } = cluster.placement(client);

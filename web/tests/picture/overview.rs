@@ -273,7 +273,7 @@ fn action(view: &View, dice: &mut Dice) -> Action {
 #[test]
 fn every_dot_count_and_arrow_is_what_the_nodes_store_or_did() {
     let mut seen: BTreeMap<&str, usize> = BTreeMap::new();
-    for seed in 0..std::env::var("PICTURE_SEEDS").map_or(24, |it| it.parse().expect("a number")) {
+    for seed in dynamo_seeds::seeds(24) {
         let mut dice = Dice(seed);
         let ring = dice.pick(&["positions=even", "strategy=1 tokens=1", "partitions=16"]);
         let fields = format!(

@@ -2,7 +2,7 @@
 //! headlines on the stage, and the relations in Versions.
 //!
 //! The test reads the texts as a visitor does. It judges them by [`Facts`], which knows only the
-//! disks, the clients' histories and the messages. `PICTURE_SEEDS=1000` tries more runs.
+//! disks, the clients' histories and the messages.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -118,9 +118,8 @@ fn judge_run(name: &str, script: Script, verdicts: &mut Verdicts) {
 
 #[test]
 fn every_statement_is_true_of_the_run() {
-    let seeds = std::env::var("PICTURE_SEEDS").map_or(SEEDS, |it| it.parse().expect("a number"));
     let mut verdicts = Verdicts::default();
-    for (name, script) in runs::all(seeds) {
+    for (name, script) in runs::all(SEEDS) {
         judge_run(&name, script, &mut verdicts);
     }
     let list = verdicts.false_ones.iter();

@@ -194,15 +194,14 @@ fn check_steps(session: &Session, name: &str) -> BTreeSet<&'static str> {
 
 #[test]
 fn the_caption_of_every_step_is_true_and_drawn() {
-    let seeds = std::env::var("PICTURE_SEEDS").map_or(SEEDS, |it| it.parse().expect("a number"));
     let mut kinds = BTreeSet::new();
-    for (name, script) in super::statements::runs::all(seeds / 2) {
+    for (name, script) in super::statements::runs::all(SEEDS / 2) {
         kinds.extend(check_steps(
             &Session::default().reduce(Action::Open(Box::new(script.into()))),
             &name,
         ));
     }
-    for seed in 0..seeds {
+    for seed in dynamo_seeds::seeds(SEEDS) {
         let mut dice = Dice(seed);
         let mut session = cluster(seed, &mut dice);
         for _ in 0..ACTIONS {

@@ -172,10 +172,9 @@ fn any_step_of_random_clicks_can_be_a_question() {
     ];
     const PRESETS: [Preset; 4] =
         [Preset::Partition, Preset::Conflict, Preset::AddNode, Preset::CrashReplica];
-    let seeds = std::env::var("CLICKS").map_or(6, |it| it.parse().unwrap());
     let (mut ready, mut refused) = (0, 0);
     // In run 28, two steps end together.
-    for seed in (0..seeds).chain([28]) {
+    for seed in dynamo_seeds::seeds(6).chain([28]) {
         let (mut list, mut draw) = (Session::default(), Seed(seed).draw("questions", &0));
         for _ in 0..7 {
             draw = draw.next();

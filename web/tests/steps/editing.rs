@@ -167,7 +167,7 @@ fn random_clicks_rewinds_moves_and_edits_keep_steps_in_order() {
         "cut n1 n2 from n3 n4 n5",
         "heal",
     ];
-    for seed in 0..24 {
+    for seed in dynamo_seeds::seeds(24) {
         let (mut session, mut expected) = (Session::default(), Vec::new());
         let (mut draw, mut position) = (Seed(seed).draw("edits", &0), 0);
         let mut below = |most: usize| {

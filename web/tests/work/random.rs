@@ -1,6 +1,5 @@
 //! Random edits and detours in two tabs. The model knows nothing of IDs and revisions: an edit replaces
 //! the version that its author saw, only Delete removes one, and all others must be in the storage.
-//! `WORK_SEEDS=100..900` runs other seeds.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -276,7 +275,5 @@ fn walk(seed: u64) {
 
 #[test]
 fn no_sequence_loses_a_text_or_a_command() {
-    let seeds = std::env::var("WORK_SEEDS").unwrap_or("0..40".into());
-    let (from, to) = seeds.split_once("..").expect("WORK_SEEDS is FROM..TO");
-    (from.parse().unwrap()..to.parse().unwrap()).for_each(walk);
+    dynamo_seeds::seeds(40).for_each(walk);
 }

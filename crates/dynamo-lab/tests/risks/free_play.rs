@@ -4,7 +4,7 @@ use dynamo_core::Duration;
 use dynamo_sim::hold::{HOLD, reference};
 use dynamo_sim::{Command, Moment, Run, Seed};
 
-use super::{check_demonstrations, effort, script};
+use super::{check_demonstrations, script};
 
 fn random_state(seed: u64) -> Run {
     let mut run = Run::begin(script(&format!("seed={seed}")));
@@ -47,7 +47,7 @@ fn random_state(seed: u64) -> Run {
 
 #[test]
 fn each_demonstration_has_its_result_from_random_states() {
-    for seed in 0..40 * effort() {
+    for seed in dynamo_seeds::seeds(40) {
         let run = random_state(seed);
         check_demonstrations(run.script(), run.known_until());
     }

@@ -6,7 +6,7 @@ use dynamo_sim::trace::Ended;
 use dynamo_sim::{Command, Moment, Run, Script, Seed, Time};
 
 use super::judge::History;
-use super::{answers, effort, key, script, settings};
+use super::{answers, is_full, key, script, settings};
 
 fn act(run: &mut Run, command: &str) -> Option<Ended> {
     let command: Command = command.parse().unwrap_or_else(|error| panic!("{command}: {error}"));
@@ -156,7 +156,7 @@ fn stale_read(script: &Script, answers: &Answers, seeds: u64) -> (Option<Run>, u
         return (Some(run), 1);
     }
     let mut reads = 0;
-    for seed in 0..seeds {
+    for seed in dynamo_seeds::seeds(seeds) {
         let run = storm(script, seed, has_partitions);
         let history = history(&run);
         reads += history.successful_reads();
@@ -176,7 +176,7 @@ fn assert_none(refutation: Option<Run>, answers: &Answers) {
 
 #[test]
 fn one_fault_fewer_than_an_answer_needs_does_no_harm() {
-    let sizes: &[u8] = if effort() > 1 { &[1, 2, 3, 4, 5, 6, 7, 8, 9] } else { &[5] };
+    let sizes: &[u8] = if is_full() { &[1, 2, 3, 4, 5, 6, 7, 8, 9] } else { &[5] };
     // R has no part in a put, nor W in a get.
     let is_even = |setup: &String| (1..=5).any(|it| setup.contains(&format!("r={it} w={it}")));
     for setup in sizes.iter().flat_map(|it| settings(*it)).filter(is_even) {
@@ -194,7 +194,7 @@ fn random_delays_and_partitions_refute_no_answer_about_stale_reads() {
     for setup in settings(5) {
         let script = script(&setup);
         let answers = answers(&script).unwrap();
-        let (refutation, judged) = stale_read(&script, &answers, 4 * effort());
+        let (refutation, judged) = stale_read(&script, &answers, 4);
         assert_none(refutation, &answers);
         reads += judged;
     }

@@ -43,8 +43,11 @@ fn run(suite: &str, effort: Effort) -> Outcome<Finished> {
     tools::ensure(&[Tool::NodePackages, Tool::Browser])?;
     let (shared, separate) = files(effort)?;
     let mut node = browser::node(&["--test", "--test-reporter=tap", "--test-concurrency=2"]);
-    // The limit applies to a process, and so to all journeys together.
-    node.args(["--test-timeout=2400000", "journeys.mjs"]);
+    // The limit applies to a process, and so to all journeys together. Each also has its own.
+    if dynamo_seeds::sample().scale == 1 && effort == Effort::Usual {
+        node.arg("--test-timeout=2400000");
+    }
+    node.arg("journeys.mjs").envs(effort.variables());
     match suite {
         "smoke" => node.env("PAGE", page::dev_folder()),
         _ => node.args(separate),

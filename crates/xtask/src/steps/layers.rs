@@ -5,6 +5,7 @@ use crate::shell::{capture, command};
 
 /// The layers from the bottom up. Crates on one line do not see each other.
 const LAYERS: &[&[&str]] = &[
+    &["dynamo-seeds"],
     &["dynamo-core", "dynamo-words"],
     &["dynamo-sim"],
     &["dynamo-check"],
@@ -17,8 +18,8 @@ const LAYERS: &[&[&str]] = &[
     &["xtask"],
 ];
 
-/// The layers below this one do without the standard library.
-const FIRST_WITH_STD: usize = 5;
+/// The layers that do without the standard library. Only tests use the one below them.
+const NO_STD: std::ops::Range<usize> = 1..6;
 
 /// A crate of this workspace, and what it depends on, for any target and for tests too.
 struct Member {
@@ -35,7 +36,7 @@ pub fn check() -> Outcome {
 /// The crates that have to build where there is no standard library.
 pub fn no_std_packages() -> Outcome<Vec<String>> {
     let names = members()?.into_iter().map(|member| member.name);
-    Ok(names.filter(|name| layer(name).is_some_and(|layer| layer < FIRST_WITH_STD)).collect())
+    Ok(names.filter(|name| layer(name).is_some_and(|layer| NO_STD.contains(&layer))).collect())
 }
 
 /// All crates of the workspace, with what they depend on.

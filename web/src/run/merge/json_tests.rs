@@ -179,9 +179,9 @@ fn reachable(merging: &Merging, skipped: usize) -> Vec<Json> {
 
 #[test]
 fn changes_to_different_leaves_are_both_kept_by_an_offered_reading() {
-    let seeds = if std::env::var_os("DYNAMO_FULL").is_some() { 1500 } else { 100 };
+    let seeds = dynamo_seeds::seeds(100).count();
     let mut unasked = 0;
-    for seed in 0..seeds {
+    for seed in dynamo_seeds::seeds(100) {
         let mut chance = Seed(seed).draw("documents", &0);
         let draw: Draw<'_> = &mut |below| {
             chance = chance.next();

@@ -146,7 +146,7 @@ fn render(slots: &Slots, format: u64) -> String {
 
 #[test]
 fn properties_hold_on_random_histories() {
-    for seed in 0..400_u64 {
+    for seed in dynamo_seeds::seeds(400) {
         let mut chance = Seed(seed).draw("merge", &0);
         let mut draw = |below: usize| {
             chance = chance.next();

@@ -90,7 +90,7 @@ pub fn all(seeds: u64) -> impl Iterator<Item = (String, Script)> {
     let cases = CASES.into_iter().map(|(name, lines)| {
         (name.into(), parse(&format!("dynamo 1\nsetup {}\nuntil 9s\n", lines.replace("; ", "\n"))))
     });
-    cases.chain((0..seeds).map(|seed| (format!("script {seed}"), random(seed))))
+    cases.chain(dynamo_seeds::seeds(seeds).map(|seed| (format!("script {seed}"), random(seed))))
 }
 
 /// A script that is being written.
