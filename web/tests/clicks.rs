@@ -1,18 +1,20 @@
 //! In random states, the simulator accepts whatever `run/offers.rs` lets the page offer.
-//! `CLICKS=500` tries that many runs. `tests/browser/clicks.test.mjs` presses the real controls.
+//! `tests/browser/clicks.test.mjs` presses the real controls.
 
 use dynamo_core::{Duration, Key};
 use dynamo_sim::script::COMMANDS;
-use dynamo_sim::{Command, Moment, Run, Script, Seed, Time, View};
+use dynamo_sim::trace::{Refused, TraceEvent};
+use dynamo_sim::{Command, Moment, Run, Seed, Time, View};
 use dynamo_web::run::offers::{is_offered, obstacle, quorum_limits, removable, slow_replica};
 use dynamo_web::run::presets::Preset;
+use dynamo_web::run::shared::SharedRun;
 
 const RUNS: u64 = 4;
 const LENGTH: u32 = 30;
 
 /// The commands of the menus, of the Faults tool and of the cluster's buttons that are offered now,
 /// in groups of which each is equally likely.
-fn offered(view: &View) -> Vec<Vec<Command>> {
+fn offered(run: &SharedRun, view: &View) -> Vec<Vec<Command>> {
     let key = Key::new("basket").expect("a key");
     let next = view.nodes.len() + 1;
     let (mut menus, mut members, mut processes) = (vec![], vec![format!("join n{next}")], vec![]);
@@ -26,14 +28,14 @@ fn offered(view: &View) -> Vec<Vec<Command>> {
     }
     let parsed = |lines: Vec<String>| {
         let commands = lines.into_iter().map(|line| line.parse().expect(&line));
-        commands.filter(|command| is_offered(view, command)).collect()
+        commands.filter(|command| is_offered(run, view, command)).collect()
     };
     let [most_n, most] = quorum_limits(view);
     let sizes = (1..=most).flat_map(|size| [format!("set r={size}"), format!("set w={size}")]);
     let presets = [Preset::CrashReplica, Preset::AddNode, Preset::Partition].into_iter();
     let presets = presets.chain(removable(view, None).map(Preset::RemoveNode));
     let presets = presets.chain((1..=most_n).map(Preset::Replicas));
-    let presets = presets.filter(|preset| obstacle(view, &key, *preset).is_none());
+    let presets = presets.filter(|preset| obstacle(run, view, &key, *preset).is_none());
     let first =
         |preset: Preset| preset.stages(view, &key).expect("stages").concat().into_iter().next();
     let buttons = presets.filter_map(first).chain(slow_replica(view, &key)).chain([Command::Heal]);
@@ -56,31 +58,49 @@ fn a_removed_node_is_no_contact_until_it_has_heard_that_it_joins_again() {
         at 2913ms crash n2\nat 2963ms restart n3\nuntil 2968ms\n";
     let mut run = Run::new(text.parse().expect("a script"));
     let leave: Command = "leave n1".parse().expect("a command");
-    assert!(!is_offered(&run.view_at(Moment::end_of(run.known_until())), &leave));
+    assert!(!is_offered(
+        &SharedRun::new(run.clone()),
+        &run.view_at(Moment::end_of(run.known_until())),
+        &leave
+    ));
     assert!(run.act(leave).is_err());
+}
+
+/// Why a command is refused when it is really given. It is the last one of its run.
+fn refusal(given: &Run) -> Option<Refused> {
+    let mut outcomes = given.trace().iter().filter_map(|(_, record)| match &record.event {
+        TraceEvent::CommandRefused { why, .. } => Some(Some(why.clone())),
+        TraceEvent::CommandApplied { .. } => Some(None),
+        _ => None,
+    });
+    outcomes.next_back().expect("the command's record")
 }
 
 #[test]
 fn the_simulator_accepts_every_command_that_is_offered() {
-    let runs = std::env::var("CLICKS").map_or(RUNS, |it| it.parse().expect("a number"));
-    let mut failures = Vec::new();
-    for seed in 0..runs {
+    for seed in dynamo_seeds::seeds(RUNS) {
         let text =
             format!("dynamo 1\nsetup nodes={} exchange-every=never\nuntil 0s\n", 3 + seed % 3);
-        let (mut run, mut now) = (Run::new(text.parse::<Script>().expect("a script")), Time::ZERO);
+        let (mut run, mut now) = (SharedRun::play(text.parse().expect("a script")), Time::ZERO);
+        let mut earlier = Vec::new();
         for press in 0..LENGTH {
             let chance = Seed(seed).draw("click", &press);
             now = now + Duration::millis([1, 5, 50, 700][chance.below(4) as usize]);
-            run.extend_to(now);
-            let mut groups = offered(&run.view_at(Moment::end_of(now)));
+            run = run.known_to(now);
+            let (at, view) = (Moment::at(now), run.get().view_at(Moment::at(now)));
+            // What was possible before is a good source of commands that no longer are.
+            if let Some(old) = earlier.get(chance.next().next().below(20) as usize) {
+                let real = refusal(&run.get().with_act(at, Command::clone(old)));
+                let told = run.refusal(at, std::slice::from_ref(old));
+                assert_eq!(told, real, "{old} at {at:?}\n{}", run.get().script());
+            }
+            let mut groups = offered(&run, &view);
             groups.retain(|group| !group.is_empty());
             let group = &groups[chance.next().below(groups.len() as u64) as usize];
             let command = group[chance.aside().below(group.len() as u64) as usize].clone();
-            if let Err(why) = run.act(command.clone()) {
-                failures.push(format!("{command}: {why:?}\n{}", run.script()));
-                break;
-            }
+            run = run.with_command(at, command.clone());
+            assert_eq!(refusal(&run.get()), None, "{command}\n{}", run.get().script());
+            earlier.push(command);
         }
     }
-    assert!(failures.is_empty(), "{} of {runs}:\n{}", failures.len(), failures.join("\n"));
 }

@@ -1,5 +1,7 @@
 //! A run as people work with it: played on, seeked, branched, saved as a file, shared as a link.
 
+#[doc(hidden)]
+pub mod admission;
 mod bookmark;
 mod branches;
 mod checkpoints;

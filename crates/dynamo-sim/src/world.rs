@@ -241,6 +241,11 @@ impl<A: Actor> World<A> {
         self.moment
     }
 
+    /// How many records it has made.
+    pub(crate) fn records(&self) -> usize {
+        self.records as usize
+    }
+
     /// Adds a line as if the script had always had it. Its moment must not have passed.
     pub fn insert_line(&mut self, index: u32, at: Moment, command: Command) {
         let shift = |line: &mut u32| *line += u32::from(*line >= index);

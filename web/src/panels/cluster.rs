@@ -3,7 +3,7 @@
 mod ailing;
 mod versioning;
 
-use dynamo_core::{Key, NodeId, Quorum, Strictness, Versioning};
+use dynamo_core::{Key, NodeId, Quorum, Strategy, Strictness, Versioning};
 use dynamo_scene::Pick;
 use dynamo_scene::members::change_named;
 use dynamo_scene::words::Names;
@@ -87,7 +87,7 @@ pub fn ClusterControls(ClusterProps { shown, can_reset, part }: &ClusterProps) -
         strictness: view.settings.strictness,
         is_lww: view.settings.config.versions == Versioning::Newest,
         limits: offers::quorum_limits(view),
-        obstacles: presets.map(|preset| obstacle(view, &key, preset)),
+        obstacles: presets.map(|preset| obstacle(&shown.run, view, &key, preset)),
         slow_replica: offers::slow_replica(view, &key),
         removable: removable.map(|id| (id, view.name(id))),
         mode: shown.mode,
@@ -115,13 +115,16 @@ fn ring_settings(shown: &Shown, key: &Key, is_playing: bool) -> Option<RingProps
     let (view, members) = (&shown.view, shown.view.ring.members());
     let selected = members.iter().find(|it| shown.pick == Some(Pick::Node(it.node)));
     let member = selected.or(members.last()).filter(|_| shown.mode == Mode::Keys)?;
-    let others = [Preset::Tokens(0), Preset::Weight(member.node, 0)];
+    let strategy = offers::requested_strategy(view);
+    let in_use = [strategy, view.ring.strategy()];
+    let tokens = (1..=3).find(|&tokens| !in_use.contains(&Strategy::RandomRanges { tokens }))?;
+    let others = [Preset::Tokens(tokens), Preset::Weight(member.node, 0)];
     Some(RingProps {
-        strategy: offers::requested_strategy(view),
+        strategy,
         is_even: view.ring.layout().even,
         node: (member.node, view.name(member.node), member.weight),
         is_busy: is_playing || is_changing(view),
-        obstacles: others.map(|preset| obstacle(view, key, preset)),
+        obstacles: others.map(|preset| obstacle(&shown.run, view, key, preset)),
     })
 }
 

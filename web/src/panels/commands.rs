@@ -57,7 +57,7 @@ fn acts(
     let doses = COMMANDS.iter().flat_map(|spec| spec.menu.iter().map(move |dose| (spec, *dose)));
     let acts = doses.filter_map(|(spec, dose)| {
         let command: Command = format!("{} {id} {dose}", spec.name).parse().ok()?;
-        is_offered(&shown.view, &command).then_some((spec, dose, command))
+        is_offered(&shown.run, &shown.view, &command).then_some((spec, dose, command))
     });
     html! {
         <div class="menu-list" role="group" aria-label={say::menu::about(id)} {onkeydown}>

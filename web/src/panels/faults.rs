@@ -73,7 +73,7 @@ fn members(shown: &Shown, dispatch: &Dispatch) -> Html {
     let next = shown.view.nodes.keys().map(|node| node.0).max().unwrap_or(0) + 1;
     let offer = |name: &str, label: String, change: Change| {
         let command = Command::Membership { change, via: None };
-        html! { if is_offered(&shown.view, &command) { { act_button(dispatch, name, label, command) } } }
+        html! { if is_offered(&shown.run, &shown.view, &command) { { act_button(dispatch, name, label, command) } } }
     };
     let change = |name: &str, change: Change| {
         let label =

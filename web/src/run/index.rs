@@ -12,6 +12,7 @@ use dynamo_scene::overview::Chronicle;
 use dynamo_scene::steps::Steps;
 use dynamo_scene::words::Names;
 use dynamo_scene::{Letters, Pick};
+use dynamo_sim::history::admission::Admission;
 use dynamo_sim::trace::{DiskFault, Ended, Record, TraceEvent};
 use dynamo_sim::transcript::{self, DotNames, Row, RowFilter};
 use dynamo_sim::{Command, EventId, Moment, Run, Time, Trace};
@@ -47,6 +48,8 @@ pub struct RunIndex {
     pub keys: Vec<Key>,
     /// The records in which two nodes began to compare their trees, in order.
     pub exchanges: Vec<EventId>,
+    /// The records after which other commands may be possible, in order.
+    pub cluster_changes: Vec<EventId>,
     /// The records of script lines, applied or refused, in order.
     pub acts: Vec<EventId>,
     /// For each of these, how many moments had been told before it.
@@ -164,6 +167,9 @@ impl RunIndex {
             {
                 self.acts.push(id);
                 self.told_before_acts.push(self.told.len());
+            }
+            if Admission::depends_on(&record.event) {
+                self.cluster_changes.push(id);
             }
             self.names.see(trace, record);
             self.chronicle.see(trace, id, record);

@@ -9,7 +9,8 @@ use dynamo_core::{ClientId, Duration};
 use dynamo_scene::Pick;
 use dynamo_scene::overview::{Mode, Overview, Placement, Rumour};
 use dynamo_scene::steps::{self, Caption, Kind};
-use dynamo_sim::trace::EVENT_WORK;
+use dynamo_sim::history::admission::Admission;
+use dynamo_sim::trace::{EVENT_WORK, Refused};
 use dynamo_sim::{Command, EventId, Moment, Run, Script, Time, View, script::MAX_TIME};
 
 use crate::run::index::{LogRow, RunIndex};
@@ -33,6 +34,7 @@ pub struct SharedRun {
     health: Rc<RefCell<Health>>,
     /// Where the keys were when that was last asked.
     placement: Rc<RefCell<Placement>>,
+    admission: Rc<RefCell<Admission>>,
     /// The last two readings. The later one can be ahead of the playhead.
     saved: Rc<RefCell<Vec<Reading>>>,
 }
@@ -53,7 +55,8 @@ impl SharedRun {
     fn of(run: Run, index: RunIndex) -> Self {
         let health = Rc::new(RefCell::new(Health::new(&run.script().setup)));
         let (run, saved) = (Rc::new(RefCell::new(run)), Rc::default());
-        SharedRun { run, index: Rc::new(index), health, placement: Rc::default(), saved }
+        let (placement, admission) = Default::default();
+        SharedRun { run, index: Rc::new(index), health, placement, admission, saved }
     }
 
     /// The same run with one more command.
@@ -62,8 +65,9 @@ impl SharedRun {
         let mut run = self.get().until_act(at, command);
         let end = self.get().known_until().max(run.script().horizon());
         run.approach_within(end, usize::MAX, run.work() + AT_ONCE);
+        let admission = Rc::new(RefCell::new(self.admission.borrow().up_to(common)));
         if common < SAVE_EVERY {
-            return SharedRun::new(run);
+            return SharedRun { admission, ..SharedRun::new(run) };
         }
         let is_common = |it: &&Reading| it.0.records().max(it.1.audit().records()) <= common;
         let (mut index, mut health) = match self.saved.borrow().iter().rfind(is_common) {
@@ -74,7 +78,7 @@ impl SharedRun {
         health.follow(run.trace(), common);
         let saved = vec![(Rc::new(index.clone()), Rc::new(health.clone()))];
         index.read_on(&mut run);
-        let next = SharedRun::of(run, index);
+        let next = SharedRun { admission, ..SharedRun::of(run, index) };
         next.health.replace(health);
         next.saved.replace(saved);
         next
@@ -163,6 +167,14 @@ impl SharedRun {
     pub fn placement(&self, view: &View, client: Option<ClientId>) -> Ref<'_, Placement> {
         self.placement.borrow_mut().follow(self.get().trace(), &self.index.chronicle, view, client);
         self.placement.borrow()
+    }
+
+    /// Why the simulator would refuse one of these commands for the cluster at a moment.
+    pub fn refusal(&self, at: Moment, commands: &[Command]) -> Option<Refused> {
+        let (changes, now) = (&self.index.cluster_changes, self.events_at(at));
+        let past = &changes[..changes.partition_point(|id| (id.0 as usize) < now)];
+        let records = past.last().map_or(0, |id| id.0 as usize + 1);
+        self.admission.borrow_mut().refusal(&self.get(), records, commands)
     }
 
     /// The subject of Gossip in a view of this run, given the selection.

@@ -22,7 +22,7 @@ pub struct Run {
     ring: Shared<Ring>,
     known_until: Time,
     full: bool,
-    checkpoints: Checkpoints,
+    pub(super) checkpoints: Checkpoints,
 }
 
 impl Run {

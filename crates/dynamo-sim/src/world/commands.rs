@@ -60,7 +60,50 @@ impl<A: Actor> World<A> {
         }
     }
 
-    /// One rule for each command: the checks, the record, then the effect, caused by that record.
+    /// Whether a completed command is possible now. An operation is checked when its client takes it.
+    fn check(&self, command: &Command) -> Result<(), Refused> {
+        match command {
+            Command::Operation(_) | Command::Workload(_) | Command::Heal => Ok(()),
+            Command::Set(setting) => self.check_setting(*setting),
+            Command::Membership { change, via } => self.check_change(change, *via),
+            Command::Gossip(node, peer) => {
+                self.check_known(*node).and(self.check_known(*peer)).and(self.check_up(*node))
+            }
+            Command::Repair(node) => self.check_member(*node),
+            Command::Crash(node) => self.check_up(*node),
+            Command::Restart(node) => self.check_down(*node),
+            Command::CrashZone(zone) => self.nodes_of(zone, Self::check_up).map(drop),
+            Command::RestartZone(zone) => self.nodes_of(zone, Self::check_down).map(drop),
+            Command::Machine(node, fault) => self.check_machine_fault(*node, *fault),
+            Command::Wipe(node) => self.check_known(*node),
+            Command::Rot(node, key) => self.check_stored(*node, key),
+            Command::Misplace(node, key, over) => {
+                core::iter::once(key).chain(over).try_for_each(|it| self.check_stored(*node, it))
+            }
+            Command::Tear(node, _) => self.check_appending(*node),
+            Command::Cut(links) | Command::Clog(links) | Command::HealLinks(links) => {
+                self.check_links(links)
+            }
+            Command::Link(link) => self.check_ends(&[link.from, link.to]),
+            Command::Message(message, _) => self.check_ends(&[message.from, message.to]),
+        }
+    }
+
+    /// Checks commands, each with the settings of those before it, and leaves the world as it was.
+    pub(crate) fn check_all(&mut self, commands: &[Command]) -> Result<(), Refused> {
+        let settings = self.settings.clone();
+        let verdict = commands.iter().try_for_each(|command| {
+            self.check(&self.completed(command)?)?;
+            if let Command::Set(setting) = command {
+                self.settings.change(*setting);
+            }
+            Ok(())
+        });
+        self.settings = settings;
+        verdict
+    }
+
+    /// The check, the record, then the effect, caused by that record.
     fn try_command(
         &mut self,
         line: u32,
@@ -69,110 +112,50 @@ impl<A: Actor> World<A> {
         recorder: &mut dyn Recorder,
     ) -> Result<(), Refused> {
         let command = self.completed(command)?;
+        let admitted = match &command {
+            Command::Operation(operation) => Some(self.check_operation(operation)?),
+            other => self.check(other).map(|()| None)?,
+        };
         let applied = TraceEvent::CommandApplied { line, command: command.clone() };
+        let cause = self.record(cause, applied, recorder);
         match command {
             Command::Operation(operation) => {
-                let (held, via) = self.check_operation(&operation)?;
-                let cause = self.record(cause, applied, recorder);
-                self.start_operation(operation, held, via, cause, recorder);
+                if let Some((held, via)) = admitted {
+                    self.start_operation(operation, held, via, cause, recorder);
+                }
             }
-            Command::Workload(workload) => {
-                let cause = self.record(cause, applied, recorder);
-                self.start_workload(line, workload, cause);
-            }
-            Command::Set(setting) => {
-                self.check_setting(setting)?;
-                let cause = self.record(cause, applied, recorder);
-                self.set(setting, cause);
-            }
+            Command::Workload(workload) => self.start_workload(line, workload, cause),
+            Command::Set(setting) => self.set(setting, cause),
             Command::Membership { change, via } => {
-                let via = self.check_change(&change, via)?;
-                let cause = self.record(cause, applied, recorder);
-                self.change_members(change, via, cause, recorder);
+                self.change_members(change, via.ok_or(Refused::NoMemberUp)?, cause, recorder);
             }
-            Command::Gossip(node, peer) => {
-                self.check_known(node)?;
-                self.check_known(peer)?;
-                self.check_up(node)?;
-                let cause = self.record(cause, applied, recorder);
-                self.input(node, cause, Input::GossipWith(peer));
-            }
-            Command::Repair(node) => {
-                self.check_member(node)?;
-                let cause = self.record(cause, applied, recorder);
-                self.input(node, cause, Input::Repair);
-            }
-
-            Command::Crash(node) => {
-                self.check_up(node)?;
-                let cause = self.record(cause, applied, recorder);
-                self.crash_with_random_tear(node, cause, recorder);
-            }
-            Command::Restart(node) => {
-                self.check_down(node)?;
-                let cause = self.record(cause, applied, recorder);
-                self.start(node, Some(cause), recorder);
-            }
+            Command::Gossip(node, peer) => self.input(node, cause, Input::GossipWith(peer)),
+            Command::Repair(node) => self.input(node, cause, Input::Repair),
+            Command::Crash(node) => self.crash_with_random_tear(node, cause, recorder),
+            Command::Restart(node) => self.start(node, Some(cause), recorder),
             Command::CrashZone(zone) => {
-                let nodes = self.nodes_of(&zone, |node| self.check_up(node))?;
-                let cause = self.record(cause, applied, recorder);
-                for node in nodes {
+                for node in self.nodes_of(&zone, Self::check_up)? {
                     self.crash_with_random_tear(node, cause, recorder);
                 }
             }
             Command::RestartZone(zone) => {
-                let nodes = self.nodes_of(&zone, |node| self.check_down(node))?;
-                let cause = self.record(cause, applied, recorder);
-                for node in nodes {
+                for node in self.nodes_of(&zone, Self::check_down)? {
                     self.start(node, Some(cause), recorder);
                 }
             }
-            Command::Machine(node, fault) => {
-                self.check_machine_fault(node, fault)?;
-                let cause = self.record(cause, applied, recorder);
-                self.apply_machine_fault(node, fault, cause, recorder);
-            }
-
-            Command::Wipe(node) => {
-                self.check_known(node)?;
-                let cause = self.record(cause, applied, recorder);
-                self.wipe(node, cause, recorder);
-            }
-            Command::Rot(node, key) => {
-                self.check_stored(node, &key)?;
-                let cause = self.record(cause, applied, recorder);
-                self.rot(node, &key, cause, recorder);
-            }
+            Command::Machine(node, fault) => self.apply_machine_fault(node, fault, cause, recorder),
+            Command::Wipe(node) => self.wipe(node, cause, recorder),
+            Command::Rot(node, key) => self.rot(node, &key, cause, recorder),
             Command::Misplace(node, key, over) => {
-                core::iter::once(&key)
-                    .chain(&over)
-                    .try_for_each(|it| self.check_stored(node, it))?;
-                let cause = self.record(cause, applied, recorder);
                 self.misplace(node, &key, over.as_ref(), cause, recorder);
             }
-            Command::Tear(node, bytes) => {
-                self.check_appending(node)?;
-                let cause = self.record(cause, applied, recorder);
-                self.crash(node, Tear::Bytes(bytes), cause, recorder);
-            }
-
-            Command::Cut(ref links) | Command::Clog(ref links) | Command::HealLinks(ref links) => {
-                self.check_links(links)?;
-                self.record(cause, applied, recorder);
-                self.change_links(&command);
-            }
-            Command::Link(ref link) => {
-                self.check_ends(&[link.from, link.to])?;
-                self.record(cause, applied, recorder);
-                self.change_links(&command);
-            }
-            Command::Heal => {
-                self.record(cause, applied, recorder);
-                self.change_links(&command);
-            }
+            Command::Tear(node, bytes) => self.crash(node, Tear::Bytes(bytes), cause, recorder),
+            Command::Cut(_)
+            | Command::Clog(_)
+            | Command::HealLinks(_)
+            | Command::Link(_)
+            | Command::Heal => self.change_links(&command),
             Command::Message(message, fault) => {
-                self.check_ends(&[message.from, message.to])?;
-                let cause = self.record(cause, applied, recorder);
                 self.apply_message_fault(message, fault, cause, recorder);
             }
         }
@@ -203,7 +186,7 @@ impl<A: Actor> World<A> {
 
     /// The nodes and clients of a zone.
     fn endpoints_of(&self, zone: &Zone) -> Result<Vec<Endpoint>, Refused> {
-        let nodes = self.nodes_of(zone, |_| Ok(()))?.into_iter().map(Endpoint::Node);
+        let nodes = self.nodes_of(zone, |_, _| Ok(()))?.into_iter().map(Endpoint::Node);
         let clients = self.setup.client_zones.iter().filter(|(_, it)| *it == zone);
         Ok(nodes.chain(clients.map(|(client, _)| Endpoint::Client(*client))).collect())
     }
@@ -212,13 +195,13 @@ impl<A: Actor> World<A> {
     fn nodes_of(
         &self,
         zone: &Zone,
-        check: impl Fn(NodeId) -> Result<(), Refused>,
+        check: fn(&Self, NodeId) -> Result<(), Refused>,
     ) -> Result<Vec<NodeId>, Refused> {
         let zone_of = |node: &NodeId| self.setup.zone(*node).cloned().unwrap_or_default();
         let here: Vec<NodeId> = self.nodes.names().filter(|node| zone_of(node) == *zone).collect();
         let first = *here.first().ok_or_else(|| Refused::NoSuchZone(zone.clone()))?;
-        let fit: Vec<NodeId> = here.into_iter().filter(|node| check(*node).is_ok()).collect();
-        if fit.is_empty() { check(first).map(|()| fit) } else { Ok(fit) }
+        let fit: Vec<NodeId> = here.into_iter().filter(|node| check(self, *node).is_ok()).collect();
+        if fit.is_empty() { check(self, first).map(|()| fit) } else { Ok(fit) }
     }
 
     pub(super) fn check_known(&self, node: NodeId) -> Result<(), Refused> {

@@ -22,7 +22,9 @@ impl<A: Actor> World<A> {
                 || host.is_some_and(|host| host.machine.paused || host.disk.has_lost_ring())
         };
         let all = self.config.seeds.iter().copied().chain(self.nodes.names());
-        all.filter(is_able).min_by_key(is_unfit)
+        let mut able = all.filter(is_able);
+        let first = able.next()?;
+        core::iter::once(first).chain(able).find(|node| !is_unfit(node)).or(Some(first))
     }
 
     /// The nodes that a wiped node can ask for the ring: all but removed nodes, which may not know
@@ -84,12 +86,8 @@ impl<A: Actor> World<A> {
         member.ok_or(Refused::Membership(BadChange::NoMember(node)))
     }
 
-    /// Whether a change is possible; if so, the node that is told.
-    pub(super) fn check_change(
-        &self,
-        change: &Change,
-        via: Option<NodeId>,
-    ) -> Result<NodeId, Refused> {
+    /// Whether a change is possible if this node is told.
+    pub(super) fn check_change(&self, change: &Change, via: Option<NodeId>) -> Result<(), Refused> {
         let via = via.ok_or(Refused::NoMemberUp)?;
         if let Change::Replace { dead, .. } = change {
             self.check_known(*dead)?;
@@ -125,7 +123,7 @@ impl<A: Actor> World<A> {
         let latest = host.and_then(|host| host.process.as_ref()?.membership());
         let verdict =
             known.judge(change).or_else(|why| latest.map_or(Err(why), |it| it.judge(change)));
-        verdict.map(|()| via).map_err(Refused::Membership)
+        verdict.map_err(Refused::Membership)
     }
 
     /// Tells a node of a change. A joining node gets a machine and starts.

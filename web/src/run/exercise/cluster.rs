@@ -112,7 +112,8 @@ impl Row<'_> {
             _ => labels::command(name).into(),
         };
         let rest = if rest.starts_with("via") { "" } else { rest };
-        let command = format!("{name} {id} {rest}").parse().ok().filter(|it| is_offered(view, it));
+        let command =
+            format!("{name} {id} {rest}").parse().ok().filter(|it| is_offered(self.run, view, it));
         let why = || format!("“{label}” does not apply to {} now.", view.name(*id));
         self.add(&label, Control::Button(command.map(Action::Do).ok_or_else(why)));
     }
@@ -223,6 +224,7 @@ impl Row<'_> {
             if member.weight == 1 { 1 } else { self.count("Weight", member.weight.max(4), 1) };
         let is_free = |node: &NodeId| {
             is_offered(
+                self.run,
                 view,
                 &Command::Membership { change: Change::Join((*node).into()), via: None },
             )
