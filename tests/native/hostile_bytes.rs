@@ -2,9 +2,9 @@
 //! written of what was read is read back.
 
 use std::alloc::System;
+use std::fs;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::{Mutex, PoisonError};
-use std::{env, fs};
 
 use dynamo_tests::decoders::{DECODERS, Decoder};
 use proptest::collection::vec;
