@@ -125,7 +125,11 @@ fn what_no_longer_applies_behind_an_act_is_told_with_its_reason() {
 fn a_run_that_is_full_says_so_where_it_stops() {
     let busy = "dynamo 1\nsetup nodes=64 n=3 r=2 w=2 hint-scan-every=1ms\nuntil 1s\n";
     let saved: Saved = busy.parse().expect("a script");
-    let page = page().reduce(Action::Open(Box::new(saved)));
+    let mut page = page().reduce(Action::Open(Box::new(saved)));
+    assert!(page.notice.as_ref().is_some_and(|it| it.percent.is_some()));
+    while page.is_loading() {
+        page = page.reduce(Action::LoadOn);
+    }
     assert!(page.notice.is_none());
     let page = page.reduce(at(60_000_000));
     assert!(page.document.run.index().full && page.playhead().time < Time(60_000_000));
