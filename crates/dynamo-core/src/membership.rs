@@ -137,8 +137,7 @@ impl Membership {
         let removals = history.removals();
         loop {
             known.update_rings(&history, work);
-            *work += history.len() as u64
-                * (work::CHANGE + known.upcoming.len() as u64 / 4 * work::ENTRY);
+            *work += history.len() as u64 * work::CHANGE;
             // A node whose removal was rejected is an ordinary member again.
             let mut removed = history.removed();
             removed.retain(|node, stage| {
@@ -179,7 +178,7 @@ impl Membership {
     pub(crate) fn lookup_work(&self) -> u64 {
         let rings = (self.upcoming.len() + self.overtaking.len()) as u64;
         let (members, changes) = (self.ring.members().len() as u64, self.history.len() as u64);
-        rings * (work::MEMBER + members * work::ENTRY + changes / 16) + changes * work::ENTRY
+        rings * (work::RING + members * work::ENTRY) + changes * work::ENTRY
     }
 
     /// Updates the rings to the stages of a history. Known rings are reused.

@@ -11,6 +11,8 @@ pub const NEW_TOKEN: u64 = 400;
 pub const PASSED_TOKEN: u64 = 8;
 /// A member of a new ring.
 pub const MEMBER: u64 = 100;
+/// A ring in use, which an input may consult.
+pub const RING: u64 = 50;
 /// A change in a history that is merged.
 pub const CHANGE: u64 = 40;
 /// A request or disk operation that is under way, in the sorted lists of a node and its host.

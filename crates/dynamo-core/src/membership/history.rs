@@ -292,11 +292,15 @@ impl History {
     /// Every change that is or will be in the ring. A join is void if its node was removed before
     /// the join was complete.
     pub(super) fn valid(&self) -> impl Iterator<Item = (Stamp, &Entry)> {
-        let is_void = |stamp: &Stamp, entry: &Entry| {
+        let removals =
+            self.changes.iter().filter_map(|(at, it)| Some((it.change.dead_node()?, *at)));
+        let mut last_removal = Map::new();
+        for (node, stamp) in removals {
+            last_removal.insert(node, stamp);
+        }
+        let is_void = move |stamp: &Stamp, entry: &Entry| {
             let Some(node) = entry.change.joiner() else { return false };
-            let mut later = self.changes.iter().filter(|(it, _)| *it > stamp);
-            entry.stage != Stage::InEffect
-                && later.any(|(_, entry)| entry.change.dead_node() == Some(node))
+            entry.stage != Stage::InEffect && last_removal.get(&node) > Some(stamp)
         };
         let all = self.changes.iter().filter(move |(stamp, entry)| !is_void(stamp, entry));
         all.map(|(stamp, entry)| (*stamp, entry))
