@@ -214,6 +214,25 @@ impl Engine {
         }
     }
 
+    /// For the simulator: the same engine with a log that takes less memory, but that
+    /// [`Engine::log_bytes`] cannot return.
+    #[doc(hidden)]
+    pub fn with_sparse_log(mut self) -> Self {
+        if let Backend::Log(log) = &mut self.backend {
+            log.make_sparse();
+        }
+        self
+    }
+
+    /// The length of the log and the memory that it has taken, in bytes; 0 for other engines.
+    #[doc(hidden)]
+    pub fn log_size(&self) -> (u64, u64) {
+        match &self.backend {
+            Backend::Log(log) => (log.size() as u64, log.allocated()),
+            Backend::Memory(_) | Backend::Buffered(_) => (0, 0),
+        }
+    }
+
     /// The bytes of the log; none for other engines.
     pub fn log_bytes(&self) -> &[u8] {
         match &self.backend {

@@ -30,7 +30,7 @@ use segment::{SEGMENT, Segment};
 pub use until::Condition;
 #[doc(hidden)]
 pub use work::EVENT_WORK;
-pub(crate) use work::log_work;
+pub(crate) use work::{decoding_work, log_work};
 
 /// Takes the records of a world as they happen: a trace, or checks that keep none.
 pub trait Recorder {

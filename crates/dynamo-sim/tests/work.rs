@@ -1,6 +1,7 @@
 //! The limit on work counts what events do not, and counts the same however a run is played.
 
 use dynamo_sim::trace::EVENT_WORK;
+use dynamo_sim::world::MAX_WORK;
 use dynamo_sim::{EventId, Moment, Record, Recorder, Run, Script, Time, World};
 
 fn join(tokens: u16) -> Script {
@@ -46,4 +47,14 @@ fn reads_of_large_siblings_reach_the_limit_on_work() {
     let truncation = world.truncation(script.horizon()).unwrap();
     assert_eq!(truncation.limit.name(), "work");
     assert!(truncation.to_string().contains("the limit on work"), "{truncation}");
+}
+
+#[test]
+fn a_log_is_not_charged_for_the_memory_of_values_that_its_records_share() {
+    let puts = format!("at 0s c1 put k1 {} context none\n", "x".repeat(4_000)).repeat(40);
+    let text = format!("dynamo 1\nsetup nodes=1 n=1 r=1 w=1 engine=log\n{puts}until 1s");
+    let length = (1..=40).sum::<u64>() * 4_000;
+    let work = Run::new(text.parse().unwrap()).work();
+    // At this rate, the limit admits 2 GB of logs.
+    assert!((length..length * MAX_WORK / (2 << 30)).contains(&work), "{work} for {length} bytes");
 }

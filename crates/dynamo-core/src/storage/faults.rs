@@ -21,7 +21,7 @@ impl Engine {
         let mut after = self.clone();
         after.apply(now, operation.clone());
         let Backend::Log(longer) = &after.backend else { return 0 };
-        longer.bytes().len() - log.bytes().len()
+        longer.size() - log.size()
     }
 
     /// The process dies after `keep` bytes of this operation have reached the log. Returns the slot
@@ -32,7 +32,7 @@ impl Engine {
         let (Backend::Log(log), Backend::Log(longer)) = (&mut self.backend, &after.backend) else {
             return Vec::new();
         };
-        if longer.bytes().len() - log.bytes().len() > keep {
+        if longer.size() - log.size() > keep {
             log.append_prefix(longer, keep);
             return Vec::new();
         }

@@ -10,6 +10,10 @@
 //! of the two labels. The slot is then known to be broken, and no older record is served in its
 //! place. A torn record has no readable end and is dropped.
 
+mod bytes;
+#[cfg(test)]
+mod tests;
+
 use alloc::vec::Vec;
 use core::ops::{Bound, Range};
 
@@ -18,9 +22,10 @@ use serde::{Deserialize, Serialize};
 use super::tree::{Cell, Tree};
 use super::{Broken, Slot};
 use crate::collections::Set;
-use crate::shared::Shared;
+use crate::id::MAX_KEY_BYTES;
 use crate::versions::Versions;
 use crate::wire;
+use bytes::Bytes;
 
 /// What a node finds when it reads its log from the beginning.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -39,7 +44,7 @@ pub struct Recovery {
 /// the two changes.
 #[derive(Clone, Debug, Default)]
 pub struct Log {
-    bytes: Shared<Vec<u8>>,
+    bytes: Bytes,
     index: Tree,
 }
 
@@ -74,6 +79,16 @@ enum Found {
 
 const LENGTH_BYTES: usize = 2;
 const CHECKSUM_BYTES: usize = 8;
+/// Without this limit, a search for a label would hash up to 64 KB at every place.
+const MAX_LABEL_BYTES: usize = MAX_KEY_BYTES + 64;
+
+/// The bytes of a record that begins at a place.
+fn encode(at: usize, slot: &Slot, content: Option<&Versions>) -> Vec<u8> {
+    let body = wire::bytes(&content);
+    let (length, checksum) = (body.len() as u32, wire::checksum(&body));
+    let label = Label { at: at as u32, slot: slot.clone(), length, checksum }.to_bytes();
+    [&label[..], &body, &label].concat()
+}
 
 impl Label {
     fn to_bytes(&self) -> Vec<u8> {
@@ -85,12 +100,12 @@ impl Label {
     }
 
     /// Reads the label at this place; also returns the place after it.
-    fn read(bytes: &[u8], at: usize) -> Option<(Label, usize)> {
-        let (length, rest) = bytes.get(at..)?.split_at_checked(LENGTH_BYTES)?;
+    fn read(bytes: &Bytes, at: usize) -> Option<(Label, usize)> {
+        let (length, rest) = bytes.from(at).split_at_checked(LENGTH_BYTES)?;
         let length = usize::from(u16::from_le_bytes(length.try_into().ok()?));
         let (body, rest) = rest.split_at_checked(length)?;
         let checksum = rest.get(..CHECKSUM_BYTES)?;
-        if checksum != wire::checksum(body).0.to_le_bytes() {
+        if length > MAX_LABEL_BYTES || checksum != wire::checksum(body).0.to_le_bytes() {
             return None;
         }
         Some((wire::read(body)?, at + LENGTH_BYTES + length + CHECKSUM_BYTES))
@@ -100,7 +115,8 @@ impl Label {
 impl Log {
     /// Reads a log that another process wrote.
     pub(super) fn open(bytes: Vec<u8>) -> (Self, Recovery) {
-        let mut log = Log { bytes: Shared::new(bytes), index: Tree::default() };
+        let mut log = Log::default();
+        log.bytes.append(&bytes);
         let found = log.recover();
         (log, found)
     }
@@ -114,23 +130,11 @@ impl Log {
     }
 
     pub(super) fn set(&mut self, slot: Slot, content: Option<Versions>) {
-        let at = self.bytes.len();
-        let body = wire::bytes(&content);
-        let (length, checksum) = (body.len() as u32, wire::checksum(&body));
-        let label = Label { at: at as u32, slot: slot.clone(), length, checksum }.to_bytes();
-        let bytes = Shared::make_mut(&mut self.bytes);
-        let added = body.len() + 2 * label.len();
-        if bytes.capacity() < at + added {
-            // Doubling would waste hundreds of megabytes on the largest logs.
-            bytes.reserve_exact(added + at / 8);
-        }
-        for part in [&label, &body, &label] {
-            bytes.extend_from_slice(part);
-        }
         match content {
-            Some(_) => self.index.put(slot, Cell::At(at)),
+            Some(_) => self.index.put(slot.clone(), Cell::At(self.bytes.len())),
             None => self.index.remove(&slot),
         }
+        self.bytes.append_record(&slot, content);
     }
 
     /// The place of a slot's newest record.
@@ -153,7 +157,21 @@ impl Log {
     }
 
     pub(super) fn bytes(&self) -> &[u8] {
-        &self.bytes
+        assert!(!self.bytes.is_sparse, "a sparse log is not contiguous");
+        self.bytes.from(0)
+    }
+
+    pub(super) fn make_sparse(&mut self) {
+        self.bytes.is_sparse = true;
+    }
+
+    /// Its length in bytes.
+    pub(super) fn size(&self) -> usize {
+        self.bytes.len()
+    }
+
+    pub(super) fn allocated(&self) -> u64 {
+        self.bytes.allocated()
     }
 
     /// Gives up a broken slot, which is empty from now on.
@@ -163,9 +181,9 @@ impl Log {
 
     /// Appends the first `keep` bytes that a longer copy of this log has beyond it.
     pub(super) fn append_prefix(&mut self, longer: &Log, keep: usize) {
-        let from = self.bytes.len();
-        let prefix = longer.bytes.get(from..from + keep).unwrap_or_default();
-        Shared::make_mut(&mut self.bytes).extend_from_slice(prefix);
+        let end = self.bytes.len() + keep;
+        self.bytes = longer.bytes.clone();
+        self.bytes.truncate(end);
     }
 
     /// Damages one byte of a slot's newest record.
@@ -174,12 +192,14 @@ impl Log {
         if self.get(slot).is_err() {
             return false;
         }
+        // Only an encoded record has a label.
+        self.bytes.edit(at);
         let Some(content) = Label::read(&self.bytes, at).map(|(label, end)| content(&label, end))
         else {
             return false;
         };
         let sector = at + (chance % (content.end - at) as u64) as usize;
-        Shared::make_mut(&mut self.bytes)[sector] ^= 1 << ((chance >> 32) % 8);
+        self.bytes.edit(sector)[0] ^= 1 << ((chance >> 32) % 8);
         true
     }
 
@@ -187,13 +207,12 @@ impl Log {
     /// another slot instead, if one is named, as far as it fits there.
     pub(super) fn misplace(&mut self, slot: &Slot, over: Option<&Slot>) {
         let Some(hole) = self.readable_record(slot) else { return };
-        let bytes = Shared::make_mut(&mut self.bytes);
-        let record = bytes[hole.clone()].to_vec();
-        bytes[hole].fill(0);
+        let bytes = &mut self.bytes.edit(hole.start)[..hole.len()];
+        let record = bytes.to_vec();
+        bytes.fill(0);
         if let Some(there) = over.and_then(|slot| self.readable_record(slot)) {
             let length = record.len().min(there.len());
-            let place = &mut Shared::make_mut(&mut self.bytes)[there.start..there.start + length];
-            place.copy_from_slice(&record[..length]);
+            self.bytes.edit(there.start)[..length].copy_from_slice(&record[..length]);
         }
     }
 
@@ -236,7 +255,7 @@ impl Log {
                 }
                 Found::Unfinished => {
                     found.torn_bytes = (self.bytes.len() - here) as u32;
-                    Shared::make_mut(&mut self.bytes).truncate(here);
+                    self.bytes.truncate(here);
                     here
                 }
             };
@@ -248,6 +267,9 @@ impl Log {
 
     fn find(&self, at: usize) -> Found {
         let bytes = &self.bytes;
+        if let Some((slot, versions, end)) = bytes.record(at) {
+            return Found::Record { slot: slot.clone(), content: Some(versions.clone()), end };
+        }
         let Some((label, end)) = Label::read(bytes, at).filter(|(label, _)| label.begins(at))
         else {
             return self.find_next_label(at);
@@ -259,8 +281,8 @@ impl Log {
             return Found::Unfinished;
         }
         let slot = label.slot;
-        let Some(body) = bytes.get(content).filter(|it| wire::checksum(it) == label.checksum)
-        else {
+        let body = bytes.from(content.start).get(..content.len());
+        let Some(body) = body.filter(|it| wire::checksum(it) == label.checksum) else {
             return Found::Broken { slot, end };
         };
         match wire::read(body) {
@@ -289,6 +311,9 @@ impl Log {
                     if is_first && label.closes(place..end) {
                         return Found::Unidentified { end: label.at as usize };
                     }
+                }
+                None if self.bytes.record(place).is_some() => {
+                    return Found::Unidentified { end: place };
                 }
                 _ => {}
             }

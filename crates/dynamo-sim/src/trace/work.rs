@@ -37,13 +37,15 @@ impl Record {
     }
 }
 
-/// The further work of an operation on a log. It pays for memory: a log only grows, and a value that
-/// is read from it is a new copy, which the trace keeps.
-pub(crate) fn log_work(appended: u64, outcome: &Outcome) -> u64 {
-    const APPENDED_BYTE: u64 = 10;
-    const COPIED_BYTE: u64 = 6;
-    let copied = total(outcome, |versions| versions.siblings().map(|(_, it)| size(it)).sum());
-    (appended * APPENDED_BYTE).max(copied * COPIED_BYTE)
+/// The work of a log that grows by a length and by some memory. The limit on work thereby keeps a log
+/// under 4 GB, and leaves room for the copies that the checks replay.
+pub(crate) fn log_work(length: u64, memory: u64) -> u64 {
+    (2 * length).max(10 * memory)
+}
+
+/// The further work of an outcome that was read from a log, which copies short values.
+pub(crate) fn decoding_work(outcome: &Outcome) -> u64 {
+    total(outcome, |versions| versions.siblings().len() as u64 * SIBLING)
 }
 
 /// The sum of a measure over the version sets of an outcome.

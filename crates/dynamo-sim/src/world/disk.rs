@@ -18,6 +18,7 @@ use crate::script::Setup;
 use crate::time::Time;
 pub use crate::trace::DiskFault;
 use crate::trace::EventId;
+use crate::trace::log_work;
 
 /// How many bytes of an unfinished append reach a log.
 #[derive(Clone, Copy, Debug)]
@@ -53,6 +54,8 @@ pub struct Disk {
     buffer_busy_until: Time,
     backup: Option<Engine>,
     was_wiped: bool,
+    /// The size of the log when its growth was last counted.
+    counted: (u64, u64),
 }
 
 impl Disk {
@@ -61,7 +64,7 @@ impl Disk {
         self.queue.clear();
         (self.busy_until, self.buffer_busy_until) = (Time::ZERO, Time::ZERO);
         let (engine, found) = match self.engine.take() {
-            None => (Engine::new(config, boot), None),
+            None => (Engine::new(config, boot).with_sparse_log(), None),
             Some(engine) => engine.reopen(boot),
         };
         self.engine = Some(engine);
@@ -80,13 +83,20 @@ impl Disk {
 
     /// About how many bytes a copy of it takes. Versions are shared with the trace.
     pub fn weight(&self) -> usize {
-        let engine = self.engine.as_ref().map_or(0, |it| it.len() * 64 + it.log_bytes().len());
+        let engine = self.engine.as_ref().map_or(0, |it| it.len() * 64 + it.log_size().1 as usize);
         engine + self.queue.len() * 128
     }
 
-    /// The size of its log, or 0 with another engine.
-    pub(super) fn log_size(&self) -> u64 {
-        self.engine.as_ref().map_or(0, |it| it.log_bytes().len() as u64)
+    /// The memory that its log has taken, or 0 with another engine. Recovery reads this much.
+    pub(super) fn log_memory(&self) -> u64 {
+        self.engine.as_ref().map_or(0, |it| it.log_size().1)
+    }
+
+    /// The work of what its log has gained since the last call.
+    pub(super) fn take_work(&mut self) -> u64 {
+        let now = self.engine.as_ref().map_or((0, 0), Engine::log_size);
+        let before = core::mem::replace(&mut self.counted, now);
+        log_work(now.0.saturating_sub(before.0), now.1.saturating_sub(before.1))
     }
 
     /// The process dies. Unfinished operations are lost, except for what has reached a log, and so is

@@ -84,6 +84,7 @@ impl<A: Actor> World<A> {
                 self.crash_if_up(node, cause, recorder);
                 let Some(host) = self.nodes.get_mut(node) else { return };
                 let changed = host.disk.restore();
+                self.work += host.disk.log_memory();
                 self.record_disk_changes(node, changed, cause, recorder);
             }
             MachineFault::Pause
@@ -170,6 +171,7 @@ impl<A: Actor> World<A> {
         cause: EventId,
         recorder: &mut dyn Recorder,
     ) {
+        self.work += self.nodes.get_mut(node).map_or(0, |host| host.disk.take_work());
         for (fault, slots) in changes {
             // These are told even where the disk was empty.
             let is_always_told = matches!(fault, DiskFault::Wiped | DiskFault::Restored);
@@ -211,6 +213,7 @@ impl<A: Actor> World<A> {
         self.crash_if_up(node, cause, recorder);
         let Some(host) = self.nodes.get_mut(node) else { return };
         let changed = host.disk.misplace(key, over);
+        self.work += host.disk.log_memory();
         self.record_disk_changes(node, changed, cause, recorder);
     }
 

@@ -4,7 +4,7 @@ use dynamo_core::{Boot, Effect, Endpoint, Input, NodeId, Timer};
 
 use super::disk::Asked;
 use super::{Actor, PendingEffect, QueuedEvent, World};
-use crate::trace::{EventId, Recorder, TraceEvent, log_work};
+use crate::trace::{EventId, Recorder, TraceEvent, decoding_work};
 
 impl<A: Actor> World<A> {
     /// Starts a process with what is on its disk.
@@ -23,8 +23,7 @@ impl<A: Actor> World<A> {
         let nonce = self.setup.seed.draw("boot", &(node, host.identity)).bits();
         let boot = Boot { node, nonce };
         let found = host.disk.open(&self.config, boot);
-        // Recovery reads the whole log.
-        self.work += host.disk.log_size();
+        self.work += host.disk.log_memory();
         host.process = Some(A::boot(boot, self.config.clone(), self.ring.clone()));
         let started = self.record(cause, TraceEvent::NodeStarted { boot }, recorder);
         if let Some(found) = found {
@@ -132,12 +131,11 @@ impl<A: Actor> World<A> {
             return;
         }
         let Some(host) = self.nodes.get_mut(node) else { return };
-        let before = host.disk.log_size();
         let Some((asked, outcome)) = host.disk.complete(self.moment.time, &host.machine) else {
             return;
         };
-        if host.disk.log_size() > 0 {
-            self.work += log_work(host.disk.log_size().saturating_sub(before), &outcome);
+        if host.disk.log_memory() > 0 {
+            self.work += host.disk.take_work() + decoding_work(&outcome);
         }
         let input = Input::Done { ticket: asked.ticket, outcome: outcome.clone() };
         let event = TraceEvent::DiskCompleted { asked: asked.event, node, outcome };

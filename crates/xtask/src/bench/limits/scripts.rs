@@ -51,6 +51,12 @@ pub fn corners() -> Vec<(&'static str, String)> {
     let tokens = alternating(5_000, 1, 1, ["strategy 1 tokens=255", "strategy 1 tokens=256"]);
     let restarts = alternating(9_000, 30_000, 10, ["crash n3", "restart n3"]);
     let large = [blind_puts(240, 4_000), traffic(5, 16, 1_000, 1.0, 1)].concat();
+    let backups = repeated(800, 0, 6, |index| format!("snapshot n{}", index % 16 + 1));
+    let damage = alternating(2_000, 6_000, 100, ["corrupt n1 k1", "crash n1"])
+        + &repeated(1_000, 6_110, 200, |_| "restart n1".into());
+    let small =
+        alternating(9_000, 1, 300, ["join n5", "leave n5"]) + &traffic(0, 16, 10, 0.5, 1_000);
+    let logs = "nodes=16 n=9 engine=log";
     vec![
         (
             "24 joins and traffic",
@@ -63,6 +69,17 @@ pub fn corners() -> Vec<(&'static str, String)> {
         ("2,000 siblings, N = 64", script("nodes=64 n=64", &[&blind_puts(2_000, 0)], 60)),
         ("traffic, N = 64", script(&(ring(64) + " n=64"), &[&traffic(0, 64, 1_000, 0.5, 20)], 600)),
         ("reads of large siblings", script("nodes=5", &[&large], 600)),
-        ("large siblings in logs", script("nodes=16 n=9 engine=log", &[&large], 600)),
+        ("large siblings in logs", script(logs, &[&large], 600)),
+        ("backups of large logs", script(logs, &[&large, &backups], 600)),
+        (
+            "damage to large logs",
+            script(
+                "nodes=3 engine=log",
+                &[&blind_puts(220, 4_000), &damage, &traffic(5, 4, 20, 1.0, 1)],
+                600,
+            ),
+        ),
+        ("2,000 siblings in logs", script(logs, &[&blind_puts(2_000, 30)], 60)),
+        ("9,000 changes of a small ring", script("nodes=4", &[&small], 3_000)),
     ]
 }
