@@ -93,6 +93,25 @@ journey("while the module loads, the first chapter answers, and the module conti
   assert.equal(await page.evaluate(() => document.activeElement.textContent), "Put with a strict quorum");
 });
 
+journey("the ring takes clicks while the static picture dissolves", FIRST_VISIT, async ({ context, page, url }) => {
+  await forget(page);
+  await page.addInitScript(() => {
+    const start = document.startViewTransition.bind(document);
+    document.startViewTransition = (update) => {
+      const transition = start(update);
+      window.held = transition.ready.then(() => document.getAnimations().map((it) => it.pause()).length);
+      return transition;
+    };
+  });
+  const comes = await visitBefore(context, page, url);
+  await button(page, "Crash n2 and n3").click();
+  comes();
+  await begun(page);
+  assert.ok(await page.evaluate(() => window.held) > 0);
+  await page.locator(".stage-field [role=button][aria-label^=n1]").first().click();
+  await expect(button(page, "Close")).toBeVisible();
+});
+
 const status = (page) => page.locator(".loading").getByRole("status");
 
 journey("while the module loads, each control answers, and the last link is followed", FIRST_VISIT, async ({ context, page, url }) => {
