@@ -35,7 +35,7 @@ async function walk([fragments, end]) {
     const fault = (what) => faults.add(`${where}: ${what}`);
     // The ring is drawn again once its new size has been reported.
     await until(where, () => !one(".stage-field") || isDrawn(one(".stage-field")));
-    const [embed, caption, field] = [".is-embed", ".caption", ".stage-field"].map(one);
+    const [embed, caption, field] = [".is-embed", one(".invitation") ? ".invitation" : ".caption", ".stage-field"].map(one);
     if (!one(".timebar") || one(".merge")) return;
     if (embed.scrollHeight > embed.clientHeight || embed.scrollWidth > embed.clientWidth) fault("it scrolls");
     if (!caption || !isInView(caption) || caption.scrollHeight > caption.clientHeight + 1) fault("the caption is cut");
@@ -47,7 +47,7 @@ async function walk([fragments, end]) {
     if (!field && (!view || one(".lesson-goal"))) fault("there is no ring");
     for (const ring of field ? document.querySelectorAll(".stage-field") : []) {
       const box = ring.getBoundingClientRect();
-      if (!isInView(ring) && !one(".invitation") || Math.min(box.width, box.height) < 150) fault(`the ring has ${box.width} by ${box.height}`);
+      if (!isInView(ring) || Math.min(box.width, box.height) < 150) fault(`the ring has ${box.width} by ${box.height}`);
       if (![...ring.querySelectorAll(".node")].every((it) => isWithin(it.getBoundingClientRect(), box))) fault("a node is cut");
     }
     for (const part of document.querySelectorAll(".next, .lesson-actions > .is-main:enabled, .action-row button, .tour .quorums, .is-play")) {

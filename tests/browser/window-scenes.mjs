@@ -110,7 +110,11 @@ const SHARED = [["the tour", "#chapter=handoff", tour], ["free play", "#free", f
 export const SCENES = [
   ...SHARED,
   ...SHARED.map(([name, hash, scene]) => [`${name} in an embed`, `?embed${scene === panels ? "&controls=all" : ""}${hash}`, scene]),
-  ["an example in an embed", "?embed#open=figure-3", (page, look) => seek(page, END).then(() => look("its end"))],
+  ["an example in an embed", "?embed#open=figure-3", async (page, look) => {
+    await look("its start");
+    await seek(page, END);
+    await look("its end");
+  }],
   ["a teacher's work", "#free", async (page, look) => {
     await teach(page);
     await look("a goal");

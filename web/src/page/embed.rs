@@ -176,6 +176,14 @@ pub fn Embed(props: &EmbedProps) -> Html {
         html! { <>if !is_playing || session.is_live() { { feedback(session, &dispatch) } }<Notices notice={session.notice.clone()} /></> },
     );
     let below_ring = notes.take_if(|_| regions.stage == regions::Part::Ring && !is_staged);
+    let below_ring = html! {
+        <>
+            { below_ring }
+            if is_unplayed && is_timed && room != Room::Presenting && !clicker::is_on() {
+                { tag::button("button is-main invitation", "Watch this run", dispatch.callback::<MouseEvent>(Action::Toggle)) }
+            }
+        </>
+    };
     // In a small frame, the chart gives way to the controls, or to a text with its view.
     let is_crowded = match (use_media(NARROW), use_media(LOW)) {
         (_, true) => has_row || is_exercise(session) || shown.step_view.takes_stage,
@@ -207,11 +215,8 @@ pub fn Embed(props: &EmbedProps) -> Html {
         },
         ring: html! {
             <div class={classes!("embed-stage", fit.class())} ref={stage}>
-                if is_unplayed && is_timed && !clicker::is_on() {
-                    { tag::button("button is-main invitation", "Watch this run", dispatch.callback::<MouseEvent>(Action::Toggle)) }
-                }
                 if !is_text_only {
-                    <div class="embed-ring"><RingArea session={session.clone()} shown={shown.clone()} is_drawn_on={false} is_editable={is_all} notes={below_ring.unwrap_or_default()} /></div>
+                    <div class="embed-ring"><RingArea session={session.clone()} shown={shown.clone()} is_drawn_on={false} is_editable={is_all} notes={below_ring} /></div>
                 }
                 if let Some(view) = view.filter(|_| fit != Fit::Ring) { <Views shown={shown.clone()} {view} {is_staged} totals={totals_in_view} /> }
             </div>
