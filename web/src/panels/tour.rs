@@ -91,7 +91,7 @@ pub fn Tour(TourProps { shown, chapter, is_playing, after }: &TourProps) -> Html
     let footer = html! {
         <div class="tour-next">
             <p class="tour-question" data-say="text">{ unbroken(if is_watching { "" } else { question }) }</p>
-            <button type="button" class="button is-main next" data-next="" {onclick}>{ label }</button>
+            <button type="button" class="button is-main next" data-next="" {onclick}>{ unbroken(&label) }</button>
         </div>
     };
     html! {
