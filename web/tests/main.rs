@@ -9,6 +9,7 @@ mod habits;
 mod index;
 mod insights;
 mod layers;
+mod loading;
 mod mechanisms;
 mod merge;
 mod narration;

@@ -9,7 +9,7 @@ use std::ops::Deref;
 use std::rc::Rc;
 
 use dynamo_lab::health::variant::Variant;
-use dynamo_sim::{Place, Time, Tree};
+use dynamo_sim::{Place, Script, Time, Tree};
 use dynamo_words as say;
 
 use crate::run::activity::Activity;
@@ -73,13 +73,20 @@ impl Deref for Document {
     }
 }
 
+/// Simulates a script up to its horizon, and on to a time if that is later. A large run stays
+/// partial, for the session to load in slices, unless a lesson or an example needs all of it.
+fn simulate(script: Script, time: Time, activity: &Activity) -> SharedRun {
+    if !matches!(activity, Activity::Opened | Activity::Own) {
+        return SharedRun::play_beyond(script, time);
+    }
+    let run = SharedRun::begin(script);
+    if run.is_partial() || time <= run.known_until() { run } else { run.towards(time, u64::MAX) }
+}
+
 impl Document {
     /// Opens a run of a tree. A large one is simulated only in part.
     pub(super) fn open(tree: Tree, place: Place, activity: Activity, opened: u32) -> Self {
-        let script = tree.script(place);
-        let is_prepared = !matches!(activity, Activity::Opened | Activity::Own);
-        let needed = if is_prepared { script.horizon() } else { Time::ZERO };
-        let (run, tree) = (SharedRun::begin(script, needed), Rc::new(tree));
+        let (run, tree) = (simulate(tree.script(place), Time::ZERO, &activity), Rc::new(tree));
         Document(Contents {
             tree,
             place,

@@ -118,11 +118,10 @@ impl SharedRun {
         SharedRun::of(run, index)
     }
 
-    /// Plays a script up to a time, and on to its horizon unless that is too much work.
-    pub fn begin(script: Script, time: Time) -> Self {
+    /// Plays a script up to its horizon, unless that is too much work.
+    pub fn begin(script: Script) -> Self {
         let horizon = script.horizon();
         let (mut run, mut index) = (Run::begin(script), RunIndex::default());
-        index.follow(&mut run, time, u64::MAX);
         index.follow(&mut run, horizon, AT_ONCE);
         SharedRun::of(run, index)
     }

@@ -92,7 +92,7 @@ pub fn TimeBar(props: &TimeBarProps) -> Html {
         let (dispatch, axis, run) = (dispatch.clone(), axis.clone(), run.clone());
         on_type(move |text| {
             let value = js_sys::parse_float(&text).max(0.0);
-            dispatch.dispatch(Action::Seek(match *axis {
+            dispatch.dispatch(Action::Aim(match *axis {
                 Axis::Linear(..) => Moment::at(Time(value as u64)),
                 Axis::Steps(..) => axis.moment(&run.index().steps, value),
             }));

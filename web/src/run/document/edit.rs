@@ -6,11 +6,11 @@ use std::rc::Rc;
 use dynamo_core::Duration;
 use dynamo_lab::health::variant::Variant;
 use dynamo_sim::script::{Line, Trigger};
-use dynamo_sim::{BranchError, Command, Moment, Place, Script, Tree};
+use dynamo_sim::{BranchError, Command, Moment, Place, Script, Time, Tree};
 use dynamo_words as say;
 
 use super::comparison::Comparison;
-use super::{Contents, Document};
+use super::{Contents, Document, simulate};
 use crate::run::activity::Activity;
 use crate::run::problems::{refusals, refused};
 use crate::run::shared::SharedRun;
@@ -188,8 +188,8 @@ impl Document {
     }
 
     fn show(&mut self, shown: Place) {
-        let Contents { tree, place, run, comparison, .. } = &mut self.0;
-        (*place, *run) = (shown, SharedRun::play(tree.script(shown)));
+        let Contents { tree, place, run, comparison, activity, .. } = &mut self.0;
+        (*place, *run) = (shown, simulate(tree.script(shown), Time::ZERO, activity));
         if let Some(variant) = comparison.as_ref().and_then(|it| it.variant) {
             *comparison = Some(Comparison::of(tree, shown, false, Some(variant)));
         }

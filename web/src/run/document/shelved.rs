@@ -6,9 +6,8 @@ use dynamo_lab::health::variant::Variant;
 use dynamo_sim::{Place, Time, Tree};
 
 use super::comparison::Comparison;
-use super::{Contents, Document, Identity};
+use super::{Contents, Document, Identity, simulate};
 use crate::run::activity::Activity;
-use crate::run::shared::SharedRun;
 
 /// A document that is put aside.
 #[derive(Clone, Debug, PartialEq)]
@@ -50,7 +49,7 @@ impl Shelved {
     pub fn restore(&self) -> Document {
         let Shelved { tree, place, known_until, comparison, activity, opened, is_edited, identity } =
             self.clone();
-        let run = SharedRun::begin(tree.script(place), known_until);
+        let run = simulate(tree.script(place), known_until, &activity);
         let comparison = comparison.map(|(other, is_first, variant)| match variant {
             None if other == place => Comparison { place, run: run.clone(), is_first, variant },
             None => Comparison::of(&tree, other, is_first, None),

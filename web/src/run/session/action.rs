@@ -147,6 +147,8 @@ pub enum Action {
     SearchOn,
     /// Simulates one more slice of a large run.
     LoadOn,
+    /// Like `Seek`, but does not wait for a large run to be simulated that far.
+    Aim(Moment),
     /// Delays the message of this record, or else drops it. Unless it is in flight, the run is
     /// replayed from where it is sent.
     WhatIf(EventId, Option<Duration>),
@@ -242,6 +244,7 @@ impl Session {
 
             Action::RunUntil(condition) => self.run_until(condition),
             Action::SearchOn => self.search_on(),
+            Action::Aim(moment) => self.aim_at(moment),
             Action::LoadOn => self.load_on(),
             Action::Seek(moment) => self.pause_at(moment),
             Action::Show(id, pick) => self.show(id, pick),

@@ -19,7 +19,9 @@ impl Session {
             Some(comparison) if comparison.place == place => self.change(Edit::Swap),
             _ => {
                 self.change(Edit::Show(place));
-                self.seek(self.playhead().max(self.document.run.start()));
+                if !self.is_unloaded(self.playhead()) {
+                    self.seek(self.playhead().max(self.document.run.start()));
+                }
             }
         }
     }

@@ -14,7 +14,7 @@ use crate::run::shared::SharedRun;
 const SLICE: u64 = 20_000 * EVENT_WORK;
 
 /// A run that is being simulated, and what is left to do afterwards.
-#[derive(Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq)]
 pub(super) struct Loading {
     run: SharedRun,
     /// The number of the notice that shows the progress.
@@ -44,10 +44,31 @@ impl Session {
         self.loading = Some(Rc::new(Loading { run, notice, from, bookmark, recorded }));
     }
 
+    /// Whether a moment is in the part of a large run that has yet to be simulated.
+    pub(super) fn is_unloaded(&self, moment: Moment) -> bool {
+        self.document.run.is_partial() && moment.time > self.document.run.known_until()
+    }
+
+    /// Pauses at a moment, at once or when it has been simulated.
+    pub(super) fn aim_at(&mut self, moment: Moment) {
+        if !self.is_unloaded(moment) {
+            return self.pause_at(moment);
+        }
+        self.player.set_playing(false);
+        let recorded = self.loading.as_ref().and_then(|it| it.recorded.clone());
+        self.begin_loading(Some(moment), recorded);
+    }
+
     /// After an action, loads the run that is shown now. Other notices go before its progress.
     pub(super) fn follow_loading(&mut self, before: &Session) {
         let run = self.document.run.clone();
         self.loading.take_if(|it| !it.run.is_same_run(&run));
+        if self.is_unloaded(self.playhead()) {
+            // Undo, Back and a change of branch return to a moment that has to be simulated again.
+            let moment = self.playhead();
+            self.pause_at(Moment::default());
+            self.aim_at(moment);
+        }
         if !self.is_loading() && !run.is_same_run(&before.document.run) && run.is_partial() {
             self.begin_loading(None, None);
         }
@@ -62,14 +83,15 @@ impl Session {
         let Some(loading) = self.loading.clone() else { return };
         let run = &self.document.run;
         self.extend(run.clone().towards(run.horizon(), SLICE));
-        if self.document.run.is_partial() {
-            return;
-        }
-        self.loading = None;
-        if let Some(moment) = loading.bookmark.filter(|_| self.playhead() == loading.from) {
+        let is_due = |it: &Moment| self.playhead() == loading.from && !self.is_unloaded(*it);
+        if let Some(moment) = loading.bookmark.filter(is_due) {
             self.pause_at(moment);
+            self.loading = Some(Rc::new(Loading { bookmark: None, ..Loading::clone(&loading) }));
         }
-        self.report_problems(loading.recorded.as_ref());
+        if !self.document.run.is_partial() {
+            self.loading = None;
+            self.report_problems(loading.recorded.as_ref());
+        }
     }
 
     /// Dismisses a notice. That of the progress also stops loading; playback still simulates on.

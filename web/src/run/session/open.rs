@@ -69,9 +69,7 @@ impl Session {
             opened,
             grades: Rc::default(),
         };
-        let run = &session.document.run;
-        let is_ahead = run.is_partial() && moment.time > run.known_until();
-        session.pause_at(if is_ahead { Moment::default() } else { moment });
+        session.pause_at(if session.is_unloaded(moment) { Moment::default() } else { moment });
         session
     }
 

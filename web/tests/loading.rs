@@ -1,0 +1,31 @@
+//! A large run is simulated in slices, however the user comes to it.
+
+use dynamo_sim::{Moment, Time};
+use dynamo_web::run::session::{Action, Session};
+
+const LATE: Time = Time(900_000);
+
+fn opened() -> Session {
+    let busy = "dynamo 1\nsetup nodes=64 hint-scan-every=1ms\nuntil 1s\n";
+    Session::default().reduce(Action::Open(Box::new(busy.parse().unwrap())))
+}
+
+/// The late moment was not simulated at once, and the playhead arrives there in the end.
+fn arrives(mut page: Session) -> Session {
+    assert!(page.document.run.known_until() < LATE);
+    while page.is_loading() {
+        assert!(page.playhead().time <= page.document.run.known_until());
+        page = page.reduce(Action::LoadOn);
+    }
+    assert_eq!(page.playhead(), Moment::at(LATE));
+    page
+}
+
+#[test]
+fn the_playhead_waits_for_a_far_click_after_stop_and_for_undo() {
+    let page = opened();
+    let stopped = page.reduce(Action::Quiet(page.notice.as_ref().unwrap().number));
+    assert!(!stopped.is_loading());
+    let page = arrives(stopped.reduce(Action::Aim(Moment::at(LATE))));
+    arrives(page.reduce(Action::Reset).reduce(Action::Undo));
+}
