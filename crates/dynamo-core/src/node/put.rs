@@ -237,8 +237,15 @@ impl Node {
         let key = writing.put.key.clone();
         writing.seen = versions.seen_by_writer(&writing.seen, dot);
         writing.stage = Stage::Others { versions: versions.clone() };
-        let others: Vec<Replica> =
-            writing.rounds.replicas().filter(|replica| replica.node != me).collect();
+        // A ring that became known meanwhile may have given this node another role. Its hint will be
+        // handed off, so only a copy in the new role counts.
+        let has_new_role =
+            writing.rounds.replica(me).is_some_and(|it| it.hint() != writing.hint_for);
+        let others: Vec<Replica> = writing
+            .rounds
+            .replicas()
+            .filter(|replica| replica.node != me || has_new_role)
+            .collect();
         if let Some(missing) = writing.hint_for {
             effects.note(Fact::HintKept { owner: missing, key: key.clone() });
         }
@@ -249,7 +256,9 @@ impl Node {
             effects.arm(Timer::Silence(request), self.config.answer_within);
         }
         self.note_tombstone(&key, &versions, effects);
-        self.count_write(request, me, effects);
+        if !has_new_role {
+            self.count_write(request, me, effects);
+        }
     }
 
     fn send_write(&mut self, request: RequestId, replica: Replica, effects: &mut Effects) {
