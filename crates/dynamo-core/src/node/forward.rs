@@ -204,7 +204,9 @@ impl Node {
         key: &Key,
         effects: &mut Effects,
     ) -> bool {
-        let accepts = self.membership.waits_for(self.id()) && !self.is_fenced();
+        // If it declined a put that it has coordinated, a second coordinator could undo a delete.
+        let is_its_own = self.writes.contains_key(&request) || self.recent.has_coordinated(request);
+        let accepts = (is_its_own || self.membership.waits_for(self.id())) && !self.is_fenced();
         if accepts {
             effects.send(by, Message::Taken(request));
         } else {

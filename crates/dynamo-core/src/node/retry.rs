@@ -82,6 +82,10 @@ impl RecentRequests {
         outcomes.push_back((request.operation, outcome.clone()));
     }
 
+    pub(super) fn has_coordinated(&self, request: RequestId) -> bool {
+        self.coordinated.contains(request)
+    }
+
     fn outcome(&self, request: RequestId) -> Option<PutOutcome> {
         let mut outcomes = self.outcomes.get(&request.client)?.iter();
         outcomes.rfind(|(it, _)| *it == request.operation).map(|(_, outcome)| outcome.clone())
