@@ -51,10 +51,16 @@ thread_local! {
 /// The usual seeds follow the chosen ones, so that a test's assertion that its generator reaches
 /// every rare case does not depend on luck.
 pub fn seeds(count: u64) -> impl Iterator<Item = u64> {
+    seeds_with(count, &[])
+}
+
+/// The same, followed by seeds that have found a bug.
+pub fn seeds_with(count: u64, regressions: &'static [u64]) -> impl Iterator<Item = u64> {
     static HOOK: Once = Once::new();
     HOOK.call_once(print_command_on_failure);
     let all = sample();
-    let mut seeds = (all.seed..all.seed + count * all.scale).chain(0..count.min(all.seed));
+    let chosen = all.seed..all.seed + count * all.scale;
+    let mut seeds = chosen.chain(0..count.min(all.seed)).chain(regressions.iter().copied());
     iter::from_fn(move || {
         let next = seeds.next();
         REPEAT.set(Some(next.map_or(all, |seed| Sample { seed, scale: 1 })));
