@@ -2,7 +2,7 @@
 
 use alloc::vec::Vec;
 
-use dynamo_core::{Duration, Versioning};
+use dynamo_core::{Duration, NodeId, Versioning};
 use dynamo_sim::hold::{held, reference};
 use dynamo_sim::machine::{Drift, MachineFault};
 use dynamo_sim::script::{LinkCommand, MessageFault, Rate, Setting, Trigger, Workload};
@@ -59,7 +59,10 @@ fn repairs(script: &Script, view: &View, now: Time) -> Vec<Command> {
     add(settings.capacity != 0, Command::Set(Setting::Capacity(0)));
     let (newest, uses_clocks) = (view.newest(), settings.config.versions == Versioning::Newest);
     for (id, node) in &view.nodes {
-        if newest.is_removed(*id) || newest.has_left(*id) {
+        // A node may be the only one to know that it has left.
+        let mut members = newest.ring.members().iter();
+        let is_awaited = members.any(|it| view.membership(it.node).participants().contains(id));
+        if newest.is_removed(*id) || newest.has_left(*id) && !is_awaited {
             continue;
         }
         let machine = &node.machine;
@@ -86,12 +89,16 @@ fn has_recovered(view: &View) -> bool {
         let (known, node) = (view.membership(id), view.nodes.get(&id));
         known.pending.is_none()
             && known.history.len() == newest.history.len()
-            && node.is_some_and(|node| {
-                node.hints().next().is_none()
-                    && node.suspects.keys().all(|it| newest.ring.member(*it).is_none())
-            })
+            && node.is_some_and(|node| node.hints().next().is_none())
+            && !suspects_a_member(view, id)
     };
     view.under_way.is_empty()
         && view.flights.values().all(|it| reference(&it.name).is_none())
         && newest.ring.members().iter().all(|it| is_ready(it.node))
+}
+
+/// A former member may stay down, and so stay suspected.
+pub(super) fn suspects_a_member(view: &View, node: NodeId) -> bool {
+    let mut suspects = view.nodes.get(&node).into_iter().flat_map(|it| it.suspects.keys());
+    suspects.any(|it| view.newest().ring.member(*it).is_some())
 }

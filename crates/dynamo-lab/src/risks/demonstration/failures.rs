@@ -7,6 +7,7 @@ use dynamo_sim::script::{MessageFault, MessageRef};
 use dynamo_sim::trace::Ended;
 
 use super::{AT_ONCE, PAUSE, Scene, UNDISTURBED, WRITER, endpoints, is_write, returned};
+use crate::risks::mending::suspects_a_member;
 use crate::risks::{Cause, Outage, Quorums};
 
 impl Scene<'_> {
@@ -59,7 +60,7 @@ impl Scene<'_> {
         // This includes read repair, for which a get does not wait.
         let lose = &|it: &MessageRef| is_write(it, it.request).then_some(MessageFault::Lose);
         self.rehearsal.result(put, lose)?;
-        self.rehearsal.until(lose, &|view| view.nodes[&holder].suspects.is_empty())?;
+        self.rehearsal.until(lose, &|view| !suspects_a_member(view, holder))?;
         self.rehearsal.wait(AT_ONCE);
         let first = self.get(WRITER, holder);
         let before = returned(&self.rehearsal.result(first, lose)?)?;
