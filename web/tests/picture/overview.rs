@@ -273,7 +273,7 @@ fn action(view: &View, dice: &mut Dice) -> Action {
 #[test]
 fn every_dot_count_and_arrow_is_what_the_nodes_store_or_did() {
     let mut seen: BTreeMap<&str, usize> = BTreeMap::new();
-    for seed in dynamo_seeds::seeds(24) {
+    for seed in dynamo_seeds::seeds_with(24, &[912_361]) {
         let mut dice = Dice(seed);
         let ring = dice.pick(&["positions=even", "strategy=1 tokens=1", "partitions=16"]);
         let fields = format!(
@@ -294,7 +294,10 @@ fn every_dot_count_and_arrow_is_what_the_nodes_store_or_did() {
             if changes(&now) == changes(&before) {
                 assert!(
                     now.nodes.keys().all(|it| old.node(*it) == new.node(*it)),
-                    "a node has moved"
+                    "a node has moved between {} and {} in\n{}",
+                    before.moment,
+                    now.moment,
+                    session.document.run.get().script()
                 );
             }
             let is_healthy = before.links.cuts.is_empty()

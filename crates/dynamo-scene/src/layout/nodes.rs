@@ -224,7 +224,9 @@ fn by_token(view: &View) -> Vec<(f64, NodeId)> {
     let token = |node: NodeId| {
         let on = |ring: &Ring| ring.marks_of(node).next();
         let joining = || on(&view.newest().pending.as_ref()?.next);
-        let former = || on(view.membership(node).previous_ring());
+        // Not by what the node knows, or it would move when it restarts and hears of later changes.
+        let founding = || on(Some(&view.founding.ring).filter(|it| has_single_tokens(it))?);
+        let former = || on(view.newest().previous_ring()).or_else(founding);
         let expected = || on(&view.ring.with_member(node.into()).ok()?);
         on(&view.ring).or_else(joining).or_else(former).or_else(expected).map_or(0.0, angle_of)
     };
