@@ -7,12 +7,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-use dynamo_core::{ClientId, Endpoint, Key, NodeId};
+use dynamo_core::{ClientId, Endpoint, Fact, Key, NodeId};
 use dynamo_scene::Item;
 use dynamo_scene::layout::Size;
 use dynamo_scene::replicas::{latest_request, rows};
 use dynamo_scene::words::Names;
-use dynamo_sim::{Script, View};
+use dynamo_sim::{Script, TraceEvent, View};
 use dynamo_web::run::presets::Preset;
 use dynamo_web::run::session::{Action, Session};
 
@@ -152,7 +152,7 @@ fn check_tiles(view: &View, picture: &Picture) {
 }
 
 /// A quorum bar belongs to the latest request, and names only nodes that have responded to it.
-fn check_quorum(view: &View, picture: &Picture) {
+fn check_quorum(session: &Session, view: &View, picture: &Picture) {
     let Some(bar) = picture.find("quorum.plate") else { return };
     let request = latest_request(view, &Key::new("basket").expect("a key")).expect("a request");
     let node = request.coordinator.or(request.started.via).expect("a node counts");
@@ -166,6 +166,15 @@ fn check_quorum(view: &View, picture: &Picture) {
         view.nodes.keys().filter(|it| names.contains(&&*view.name(**it))).collect();
     assert!(voters.iter().all(|it| request.answered.contains(it) || **it == node), "{names:?}");
     let is_stored = matches!(request.ended, Some((_, dynamo_sim::trace::Ended::Stored, _)));
+    // A forwarder that hears nothing tries further coordinators, and the bar is that of the last.
+    let (id, run) = (request.started.request, session.document.run.get());
+    let mut past = run.trace().iter().take(run.trace().count_until(view.moment));
+    let is_met_here = past.any(|(_, it)| {
+        matches!(it.event, TraceEvent::Noted { node: by, fact: Fact::QuorumMet { request, .. } } if (by, request) == (node, id))
+    });
+    if is_stored && !is_met_here {
+        return assert!(!has(bar, "met"), "{node} has no quorum");
+    }
     // During a membership change, a put waits for W of the old replicas and W of the new ones.
     let needed = usize::from(request.started.needed);
     let label = picture.find("quorum").and_then(|it| it.shape.text()).expect("a label");
@@ -269,7 +278,7 @@ fn check(session: &Session) -> Vec<Picture> {
         let _case = Case(format!("{script}# at {} in {size:?}", view.moment.time.as_micros()));
         let picture = Picture::of(session, size);
         check_tiles(&view, &picture);
-        check_quorum(&view, &picture);
+        check_quorum(session, &view, &picture);
         check_room(&picture);
         check_reach(&view, &picture);
         picture
@@ -337,7 +346,7 @@ fn every_state_of_free_play_is_drawn_truthfully() {
     };
     let fails = |seed: &u64| catch_unwind(AssertUnwindSafe(|| play(*seed))).is_err();
     assert_eq!(
-        dynamo_seeds::seeds(SEEDS).filter(fails).collect::<Vec<_>>(),
+        dynamo_seeds::seeds_with(SEEDS, &[912_508, 912_599]).filter(fails).collect::<Vec<_>>(),
         [0; 0],
         "failing seeds"
     );

@@ -92,7 +92,7 @@ fn wide_tiles_cover_nothing() {
                 let _case = Case(format!("{}# {size:?}", session.document.run.get().script()));
                 let picture = Picture::of(&session, size);
                 check_tiles(&view, &picture);
-                check_quorum(&view, &picture);
+                check_quorum(&session, &view, &picture);
                 check_room(&picture);
                 check_reach(&view, &picture);
             }

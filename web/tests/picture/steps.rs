@@ -201,7 +201,7 @@ fn the_caption_of_every_step_is_true_and_drawn() {
             &name,
         ));
     }
-    for seed in dynamo_seeds::seeds(SEEDS) {
+    for seed in dynamo_seeds::seeds_with(SEEDS, &[912_334]) {
         let mut dice = Dice(seed);
         let mut session = cluster(seed, &mut dice);
         for _ in 0..ACTIONS {

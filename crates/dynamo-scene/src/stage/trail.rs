@@ -9,7 +9,7 @@ use dynamo_core::{
     Endpoint, Fact, Key, Message, MessageName, NodeId, Operation, Outcome, RequestId, Shared,
     Subject,
 };
-use dynamo_sim::trace::{DiskFault, Loss, TraceEvent};
+use dynamo_sim::trace::{Access, DiskFault, Loss, TraceEvent};
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{Command, EventId, Trace, View};
 
@@ -24,6 +24,9 @@ const MOST_READ: usize = 400;
 pub struct Trail {
     /// The key, the request at which the fold starts, and whether the user has selected that.
     start: Option<(Key, RequestId, bool)>,
+    /// The record at which that request starts.
+    first: u32,
+    is_put: bool,
     /// How many records it includes.
     events: usize,
     /// The request, for as long as it is shown.
@@ -37,7 +40,7 @@ pub struct Trail {
     pub(super) is_cleared: bool,
     in_flight: Vec<Hop>,
     coordinator: Option<NodeId>,
-    is_met: bool,
+    is_decided: bool,
     has_ended: bool,
 }
 
@@ -74,7 +77,17 @@ impl Trail {
         if self.start != start || events < self.events {
             let shown = (request.started.key == *key).then_some(id);
             let (events, has_ended) = (request.event.0 as usize, shown.is_none());
-            *self = Trail { start, events, request: shown, has_ended, ..Trail::default() };
+            let (first, is_put) =
+                (request.event.0, matches!(request.started.access, Access::Put { .. }));
+            *self = Trail {
+                start,
+                first,
+                is_put,
+                events,
+                request: shown,
+                has_ended,
+                ..Trail::default()
+            };
         }
         // A selected request stays, so nothing that happens long after it matters.
         let last = dynamo_sim::Moment::end_of(
@@ -135,6 +148,9 @@ impl Trail {
         if let TraceEvent::DiskChanged { node, fault: DiskFault::Wiped, .. } = event {
             self.wiped.push(*node);
         }
+        if let TraceEvent::NodeCrashed { node } = event {
+            self.is_decided |= self.coordinator == Some(*node);
+        }
         match event {
             TraceEvent::MessageSent { name, message, .. } => {
                 let is_repair = matches!(name.subject, Subject::Task(_))
@@ -182,8 +198,20 @@ impl Trail {
             TraceEvent::Noted { node, fact: Fact::Coordinates { request, .. } }
                 if Some(*request) == own =>
             {
-                (self.coordinator, self.is_met) = (Some(*node), false);
-                self.responses.clear();
+                // A put keeps its acknowledgements when its coordinator learns of another ring.
+                if !self.is_put || self.is_decided || self.coordinator != Some(*node) {
+                    self.responses.clear();
+                }
+                (self.coordinator, self.is_decided) = (Some(*node), false);
+            }
+            TraceEvent::Noted { fact: Fact::ReadRepair { request, key: read, .. }, .. }
+            | TraceEvent::ClientNoted {
+                fact: Fact::ReadRepair { request, key: read, .. }, ..
+            } if self.is_cleared
+                && read == key
+                && self.start.as_ref().is_some_and(|it| it.1 == *request) =>
+            {
+                self.bring_back(trace, id, *request, key);
             }
             TraceEvent::Noted { fact: Fact::TombstoneReaped { key: collected }, .. }
                 if collected == key && self.has_ended && !stays =>
@@ -195,9 +223,11 @@ impl Trail {
             {
                 self.add_handoff(trace, id, ((*node).into(), (*owner).into()), key);
             }
+            // An earlier coordinator may still be counting.
+            TraceEvent::Noted { node, .. } if self.coordinator != Some(*node) => {}
             TraceEvent::Noted { fact, .. } | TraceEvent::ClientNoted { fact, .. } => {
                 if let Fact::QuorumMet { request, .. } | Fact::QuorumMissed { request, .. } = fact {
-                    self.is_met |= Some(*request) == own;
+                    self.is_decided |= Some(*request) == own;
                 }
             }
             TraceEvent::OperationEnded { request, .. } => self.has_ended |= Some(*request) == own,
@@ -210,6 +240,15 @@ impl Trail {
                 ..
             } if self.has_ended && !stays => self.clear(),
             _ => {}
+        }
+    }
+
+    /// A late reply has led to a read repair, so the get is the latest event again.
+    fn bring_back(&mut self, trace: &Trace, now: EventId, get: RequestId, key: &Key) {
+        let (start, first) = (self.start.take(), self.first);
+        *self = Trail { start, first, request: Some(get), ..Trail::default() };
+        for (id, record) in trace.iter_from(first as usize).take_while(|it| it.0 < now) {
+            self.apply(trace, id, &record.event, key, true);
         }
     }
 
@@ -245,7 +284,7 @@ impl Trail {
     }
 
     fn respond(&mut self, node: NodeId, has_version: bool) {
-        if !self.is_met && self.responses.iter().all(|(it, _)| *it != node) {
+        if !self.is_decided && self.responses.iter().all(|(it, _)| *it != node) {
             self.responses.push((node, has_version));
         }
     }

@@ -272,7 +272,9 @@ impl View {
                 }
             }
             Fact::StandsIn { request, fallback, missing } => {
-                if let Some(request) = self.requests.get_mut(request).map(Shared::make_mut) {
+                if let Some(request) = self.requests.get_mut(request).map(Shared::make_mut)
+                    && request.coordinator.is_none_or(|it| it == by)
+                {
                     let role = Role::Fallback { missing: *missing };
                     request.replicas.push(Replica { node: *fallback, role });
                 }
