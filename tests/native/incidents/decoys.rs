@@ -119,10 +119,18 @@ fn one_cause_is_found_among_random_decoys() {
                 let text = DECOYS[draw("decoy", DECOYS.len() as u64) as usize];
                 text.replace('T', &format!("{start}ms")).replace('U', &format!("{}ms", start + 5))
             };
-            let decoys = [0, 1, 2, 3].map(decoy).join("; ");
-            let run = with(&format!("at {time} {cause}; {decoys}"));
-            // Decoys are harmless if they neither cause the result nor prevent it.
-            if last(&with(&decoys)) == good && last(&run) == bad {
+            let decoys = |subset: u32| {
+                let chosen = (0..4).filter(|index| subset >> index & 1 == 1);
+                chosen.map(decoy).collect::<Vec<_>>().join("; ")
+            };
+            let with_cause = |subset| with(&format!("at {time} {cause}; {}", decoys(subset)));
+            // Decoys are harmless if they neither cause the result nor prevent it. One that prevents
+            // it may be undone by another, which then is a cause.
+            let is_harmless =
+                |subset| last(&with(&decoys(subset))) == good && last(&with_cause(subset)) == bad;
+            let run = with_cause(0b1111);
+            let names_one = || ask(&run, &last_response(&run)).faults.len() == 1;
+            if is_harmless(0b1111) && (names_one() || (1..0b1111).all(is_harmless)) {
                 assert_causes(&run, &[cause], &format!("`{cause}` at {time}"));
                 let mut guesses = findings(&run).into_iter().map(|it| it.to_string());
                 misled +=
