@@ -7,8 +7,9 @@ use dynamo_check::{Review, Summary, confirmed_findings, findings, report};
 use dynamo_lab::health::{Timeline, interval_for};
 use dynamo_lab::measure::{Measure, Sample, measure};
 use dynamo_sim::tally::Counter;
+use dynamo_sim::trace::Ended;
 use dynamo_sim::trace::timeouts::warnings;
-use dynamo_sim::{Finding, Moment, Run, Script, Status, Time, swarm};
+use dynamo_sim::{Finding, Moment, Run, Script, Status, Time, TraceEvent, swarm};
 
 use super::citations::assert_cause_is_in_script;
 use super::{finding, play};
@@ -42,6 +43,28 @@ fn assert_is_sentence(found: &Finding, script: &Script) {
     );
 }
 
+/// Whether the missed put was its client's last acknowledged one of the key when the get began.
+fn is_last_write(run: &Run, found: &Finding) -> bool {
+    let (get, mut own, mut last) = (found.missed_by.unwrap(), BTreeSet::new(), None);
+    for (_, record) in run.trace().iter() {
+        match &record.event {
+            TraceEvent::OperationStarted(it) if it.request == get => break,
+            TraceEvent::OperationStarted(it)
+                if it.request.client == get.client && Some(&it.key) == found.key.as_ref() =>
+            {
+                own.insert(it.request);
+            }
+            TraceEvent::OperationEnded { request, ended: Ended::Stored }
+                if own.contains(request) =>
+            {
+                last = Some(*request)
+            }
+            _ => {}
+        }
+    }
+    last == found.request
+}
+
 /// The checks, the summary, the comparison table, the chart and the laboratory agree.
 fn assert_one_verdict(run: &Run, found: &[Finding], summary: &Summary) {
     let (script, end) = (run.script(), run.script().horizon());
@@ -61,12 +84,18 @@ fn assert_one_verdict(run: &Run, found: &[Finding], summary: &Summary) {
         |it: &&Sample| it.measure == Measure::StaleRead && (it.event.0 as usize) < records;
     assert_eq!(measure(script).iter().filter(is_stale).count(), summary.stale_reads, "{script}");
 
-    for it in found.iter().filter(|it| matches!(it.status, Status::Counted(_) | Status::Excused)) {
-        let is_own = it.check == "sessions" && it.to_string().contains("own write");
-        assert!(!is_own || summary.stale_reads > 0, "{it}\n{summary}\n{script}");
-    }
     let mut audit = Audit::new(&script.setup);
     audit.follow(run.trace());
+    for it in found.iter().filter(|it| matches!(it.status, Status::Counted(_) | Status::Excused)) {
+        let is_own = it.check == "sessions" && it.to_string().contains("own write");
+        // Only the client's last write makes a read stale. An earlier one is lost, or a missed sibling.
+        let is_flagged = audit.flags().iter().any(|flag| match flag.anomaly {
+            Anomaly::LostWrite => Some(flag.write) == it.request,
+            _ => Some(flag.request) == it.missed_by,
+        });
+        let is_earlier = || is_flagged && !is_last_write(run, it);
+        assert!(!is_own || summary.stale_reads > 0 || is_earlier(), "{it}\n{summary}\n{script}");
+    }
     let was_lost = |it: &Flag| it.anomaly == Anomaly::LostWrite && (it.event.0 as usize) < records;
     let has_loss = summary.lost_writes > 0 || audit.flags().iter().any(was_lost);
     let is_ok = found.iter().any(|it| it.check == "durability" && it.status == Status::Holds);
