@@ -1,10 +1,10 @@
 //! Captions are few and short, can be read, agree with the drawn state, and contain no script syntax.
 #![cfg(not(target_arch = "wasm32"))]
 
-use dynamo_core::{Key, NodeId};
+use dynamo_core::{Fact, Key, NodeId};
 use dynamo_scene::steps::{Caption, Cue};
 use dynamo_sim::script::SETTINGS;
-use dynamo_sim::{EventId, Script, Time, View};
+use dynamo_sim::{EventId, Script, Time, TraceEvent, View};
 use dynamo_web::run::famous::RUNS;
 use dynamo_web::run::player::Speed;
 use dynamo_web::run::presets::Preset;
@@ -125,8 +125,11 @@ fn a_plain_put_plays_within_four_seconds() {
     let mut plain = 0;
     for seed in dynamo_seeds::seeds(100) {
         let put = watch(start(&cluster(&format!("nodes=5 seed={seed}")), "c1 put basket milk"));
-        // Otherwise a slow message has caused a timeout.
-        if put.captions.len() == 3 {
+        // A slow message can cause a timeout. That of a forwarder has no caption.
+        let is_repeated = put.session.document.run.get().trace().iter().any(|(_, it)| {
+            matches!(it.event, TraceEvent::Noted { fact: Fact::AnswersAgain { .. }, .. })
+        });
+        if put.captions.len() == 3 && !is_repeated {
             plain += 1;
             assert!((2.0..=4.0).contains(&put.playing), "{seed}: {} s", put.playing);
         }
