@@ -28,7 +28,12 @@ pub fn assert_true(session: &Session) -> Insight {
         view.nodes[node].replica(&key).is_some_and(|it| it.dot_of(put).is_some())
     };
     let last = view.requests.values().max_by_key(|it| it.event);
-    let ended = last.and_then(|it| it.ended.as_ref()).map(|it| &it.1);
+    // Of two requests that start together, the second may still be under way.
+    let finished = view
+        .requests
+        .values()
+        .filter(|it| it.ended.is_some() && Some(it.at) == last.map(|it| it.at));
+    let ended = finished.max_by_key(|it| it.event).and_then(|it| it.ended.as_ref()).map(|it| &it.1);
     let found = if let Some(Ended::Found { siblings }) = ended { &siblings[..] } else { &[] };
     let puts = view.requests.values().filter(|it| matches!(it.started.access, Access::Put { .. }));
     let mut confirmed = puts
