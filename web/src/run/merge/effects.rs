@@ -96,9 +96,9 @@ impl Comparison {
 
     /// If two siblings moved a number the same way: its value with every step, and whether it rose.
     fn count(&self, row: &Row) -> Option<(String, bool)> {
-        // Larger numbers would lose digits.
+        // Larger numbers would lose digits. `str::parse` would add a second parser to the page.
         let number =
-            |it: &Cell| it.as_ref()?.trim().parse().ok().filter(|it: &f64| it.abs() < 1e15);
+            |it: &Cell| serde_json::from_str(it.as_ref()?).ok().filter(|it: &f64| it.abs() < 1e15);
         let heirs = &self.ancestry.common.as_ref().filter(|_| row.is_editable())?.1;
         let mut columns = self.options(row);
         columns.retain(|it| row.has(*it) && heirs.contains(&self.ancestry.siblings[*it]));
