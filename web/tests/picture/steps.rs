@@ -136,6 +136,12 @@ impl Still<'_> {
         } else if has("succeeded: ") {
             assert_eq!(*self.ended(), Ended::Stored);
             "put"
+        } else if has(" gets succeeded") || has(" gets did not succeed") {
+            let ended = self.step.requests.iter().map(|it| &view.requests.get(it).unwrap().ended);
+            let found = ended.filter(|it| matches!(it, Some((_, Ended::Found { .. }, _)))).count();
+            let count = if has("did not") { self.step.requests.len() - found } else { found };
+            assert!(text.starts_with(&format!("{count} ")));
+            "get"
         } else if has(" gets ") {
             let Ended::Found { siblings } = self.ended() else { panic!("no result") };
             let all = view.minted.get(self.key()).map(|it| it.to_vec()).unwrap_or_default();
@@ -201,7 +207,7 @@ fn the_caption_of_every_step_is_true_and_drawn() {
             &name,
         ));
     }
-    for seed in dynamo_seeds::seeds_with(SEEDS, &[912_334]) {
+    for seed in dynamo_seeds::seeds(SEEDS) {
         let mut dice = Dice(seed);
         let mut session = cluster(seed, &mut dice);
         for _ in 0..ACTIONS {

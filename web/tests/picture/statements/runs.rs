@@ -90,7 +90,10 @@ pub fn all(seeds: u64) -> impl Iterator<Item = (String, Script)> {
     let cases = CASES.into_iter().map(|(name, lines)| {
         (name.into(), parse(&format!("dynamo 1\nsetup {}\nuntil 9s\n", lines.replace("; ", "\n"))))
     });
-    cases.chain(dynamo_seeds::seeds(seeds).map(|seed| (format!("script {seed}"), random(seed))))
+    cases.chain(
+        dynamo_seeds::seeds_with(seeds, &[912_334])
+            .map(|seed| (format!("script {seed}"), random(seed))),
+    )
 }
 
 /// A script that is being written.
