@@ -37,7 +37,8 @@ for (const [index, [name, hash, presses, wanted]] of WALKS.entries()) {
       return reorders ? [...text].sort().join("") : text;
     };
     const seen = new Set();
-    for (let count = 0; count < presses; count += 1) {
+    // Random presses may go back and forth for a while.
+    for (let count = 0; count < presses * (seen.size < presses / 2 ? 5 : 1); count += 1) {
       const number = random(2 ** 31);
       await Promise.all([page, plain.page].map(async (it) => {
         await it.evaluate(press, [number, wanted]);

@@ -138,6 +138,8 @@ eachSeed(import.meta, 2, (seed) => {
       await detours[path.at(-1)]();
       await settled(page);
       if (await button(page, "Back to the steps").isVisible()) await button(page, "Back to the steps").click();
+      // After a reload, the history's entry for a trial is an ordinary link to a lesson.
+      else if (page.url().includes("#md=")) await detours.free();
       await showSteps(page, false);
     }
     // Only local storage is left next week.
