@@ -1,5 +1,6 @@
 // The layout holds in any window.
 import assert from "node:assert/strict";
+import { expect } from "./expect.mjs";
 import { layoutFaults } from "./geometry.mjs";
 import { journey } from "./journey.mjs";
 import { settled } from "./page.mjs";
@@ -27,3 +28,11 @@ for (const [name, hash, scene] of SCENES) {
     assert.ok(faults.length === 0, faults.join("\n"));
   }));
 }
+
+journey("the layout follows a new default font size in the same window", { hash: "#free" }, async ({ page }) => {
+  const resize = await resizer(page);
+  for (const [width, size] of [[1100, 16], [1100, 20], [1400, 20], [1100, 20], [1100, 16], [900, 16]]) {
+    await resize({ width, height: 600, size });
+    await expect(page.locator("[data-region=side]")).toHaveCount(width / size >= 64 ? 1 : 0);
+  }
+});

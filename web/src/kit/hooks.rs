@@ -46,15 +46,16 @@ fn use_listener(kind: &'static str, then: Rc<dyn Fn(&Event)>) {
 /// Whether a media query holds.
 #[hook]
 pub fn use_media(query: &'static str) -> bool {
-    let list = use_memo(query, |query| window().match_media(query).ok().flatten());
-    let holds = use_state_eq(|| (*list).as_ref().is_some_and(|list| list.matches()));
+    let ask = move || window().match_media(query).ok().flatten();
+    let holds = use_state_eq(|| ask().is_some_and(|list| list.matches()));
     let set = holds.setter();
-    use_effect_with(list, move |list| {
-        let listener = (**list).clone().map(|list| {
-            let target = list.clone();
-            EventListener::new(&target, "change", move |_| set.set(list.matches()))
-        });
-        move || drop(listener)
+    // Renewed with each result, because a list that has missed a change also misses its reversal.
+    use_effect_with((query, *holds), move |_| {
+        let update = move |_: &Event| set.set(ask().is_some_and(|list| list.matches()));
+        let change = ask().map(|list| EventListener::new(&list, "change", update.clone()));
+        // See web/assets/font-size.js.
+        let font = EventListener::new(&window(), "fontsizechange", update);
+        move || drop((change, font))
     });
     *holds
 }
