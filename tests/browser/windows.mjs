@@ -15,7 +15,7 @@ export function windows(seed, scene, count, hasAllDevices) {
   return [
     ...(hasAllDevices ? DEVICES : some(() => pick(DEVICES))).map((it) => ({ ...it, touch: true })),
     ...some(() => ({ width: between(320, 2560), height: between(256, 1300), touch: random() < 0.25 })),
-    { width: 320, height: 256, font: "wide" },
+    ...[16, 20].map((size) => ({ width: 320, height: 256, font: "wide", size })),
     ...[[360, 550], [640, 330], [1280, 585]].map(([width, height]) => ({ width, height, touch: width < 1000, size: 16 })),
   ].map((it) => ({ font: pick(Object.keys(FONTS)), size: pick([16, 16, 20]), touch: false, ...it }));
 }
