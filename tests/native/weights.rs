@@ -8,6 +8,8 @@ use std::ops::Range;
 use dynamo_check::Checks;
 use dynamo_core::Node;
 use dynamo_sim::timeline::MAX_BYTES;
+use dynamo_sim::trace::KEPT_BYTES;
+use dynamo_sim::transcript::transcript;
 use dynamo_sim::world::MAX_RECORDS;
 use dynamo_sim::{EventId, Run, Script, Status, Trace, View, World};
 use dynamo_tests::long_run;
@@ -86,6 +88,13 @@ fn what_a_run_says_that_it_weighs_is_true_within_a_factor_of_two() {
         assert!(before != view);
         assert_honest("a view", name, view.weight(Some(&before)), view_bytes);
     }
+    // Writing a transcript leaves no packed record unpacked.
+    let run = Run::new(
+        "dynamo 1\nsetup nodes=64 hint-scan-every=1ms\nat 9s heal\nuntil 4s".parse().unwrap(),
+    );
+    assert!(run.trace().weight() > KEPT_BYTES);
+    let (_, left) = kept(|| transcript(run.script(), run.trace(), run.known_until()).len());
+    assert!(left < 1 << 20, "{left} bytes");
     // A run of a thousand siblings stops at the bytes, long before it has all its records.
     let run = Run::new(puts(2_000, 1, "a value", " context none"));
     assert_eq!(run.truncation().map(|it| it.limit.name()), Some("bytes"));

@@ -20,7 +20,7 @@ use serde::ser::SerializeSeq;
 use serde::{Serialize, Serializer};
 
 use crate::script::Setup;
-use crate::time::Moment;
+use crate::time::{Moment, Time};
 pub use event::{
     Access, DiskFault, Doubt, Ended, EventId, Loss, QuorumKind, Record, Refused, Started,
     TraceEvent,
@@ -104,6 +104,23 @@ impl Trace {
                 None => part(&self.open),
             }
         }
+    }
+
+    /// Maps the records up to a time. The function may look up others in the copy that it gets, which
+    /// keeps few of them unpacked: all together can take gigabytes.
+    fn scan<T>(
+        &self,
+        until: Time,
+        mut map: impl FnMut(&Trace, EventId, &Record) -> Option<T>,
+    ) -> impl Iterator<Item = T> {
+        let mut copy = self.clone();
+        (0..copy.count_until(Moment::end_of(until))).filter_map(move |index| {
+            if index % SEGMENT == 0 {
+                copy.tidy();
+            }
+            let id = EventId(index as u32);
+            map(&copy, id, copy.get(id)?)
+        })
     }
 
     /// One record.

@@ -10,7 +10,7 @@ use dynamo_words as say;
 
 use crate::script::{Command, Line, MessageRef, Script, Trigger};
 use crate::time::Time;
-use crate::trace::{EventId, Trace, TraceEvent};
+use crate::trace::{EventId, Record, Trace, TraceEvent};
 
 /// One sentence for each line that did nothing up to a time.
 pub fn idle(script: &Script, trace: &Trace, until: Time) -> Vec<String> {
@@ -27,18 +27,19 @@ pub fn idle(script: &Script, trace: &Trace, until: Time) -> Vec<String> {
             faults.push(MessageLine { index, message, in_flight: Vec::new(), is_found: false });
         }
     }
-    for (id, record) in trace.iter().take_while(|(_, record)| record.moment.time <= until) {
+    let read = |trace: &Trace, id, record: &Record| {
         match &record.event {
             TraceEvent::CommandApplied { line, .. } | TraceEvent::CommandRefused { line, .. } => {
                 given.insert(*line as usize);
             }
-            _ if faults.is_empty() => continue,
             _ => {}
         }
         for line in &mut faults {
             line.read(trace, id, &record.event, given.contains(&line.index));
         }
-    }
+        Some(())
+    };
+    trace.scan(until, read).count();
     let idle = script.lines.iter().enumerate().filter_map(|(index, line)| {
         let is_missed = || faults.iter().any(|line| line.index == index && !line.is_found);
         match &line.trigger {

@@ -1,5 +1,6 @@
 //! A run as text: the script, a rule line, then a row for each event that is news.
 
+mod arrivals;
 mod dot_names;
 mod events;
 mod facts;
@@ -19,6 +20,7 @@ use super::{EventId, Trace};
 use crate::script::Script;
 pub use crate::time::millis;
 use crate::time::{Moment, Time};
+use arrivals::Arrival;
 pub use dot_names::DotNames;
 use events::RowWriter;
 pub use filter::RowFilter;
@@ -83,16 +85,22 @@ pub fn rows(trace: &Trace, until: Time) -> Vec<Row> {
 #[doc(hidden)]
 pub fn each_row(trace: &Trace, until: Time) -> impl Iterator<Item = Row> {
     let (mut filter, mut names) = (RowFilter::default(), DotNames::default());
-    let records = trace.iter().take_while(move |(_, record)| record.moment.time <= until);
-    records.filter_map(move |(id, record)| {
+    let arrivals = Arrival::all(trace);
+    trace.scan(until, move |trace, id, record| {
         names.see(trace, record);
-        filter.has(trace, record).then(|| row(trace, &names, id))?
+        filter
+            .has(trace, record)
+            .then(|| written(&RowWriter { trace, names: &names, arrivals: &arrivals }, id))?
     })
 }
 
 /// The row of one record. The names must cover the trace up to the record; later dots change no name.
 pub fn row(trace: &Trace, names: &DotNames, id: EventId) -> Option<Row> {
-    let record = trace.get(id)?;
-    let (who, what, note) = RowWriter { trace, names }.cells(id, record)?;
+    written(&RowWriter { trace, names, arrivals: &[] }, id)
+}
+
+fn written(writer: &RowWriter<'_>, id: EventId) -> Option<Row> {
+    let record = writer.trace.get(id)?;
+    let (who, what, note) = writer.cells(id, record)?;
     Some(Row { id, moment: record.moment, who, what, note })
 }

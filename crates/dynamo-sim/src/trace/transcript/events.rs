@@ -8,9 +8,10 @@ use dynamo_core::storage::Content;
 use dynamo_core::{Endpoint, NodeId, Operation, Outcome, Recovery, Removal};
 use dynamo_words as say;
 
+use super::arrivals::Arrival;
 use super::dot_names::DotNames;
 use super::facts::{fact_words, place, section};
-use super::reasons::{bad_context, ended, loss, refused};
+use super::reasons::{bad_context, ended, refused};
 use super::unfinished::Remark;
 use crate::time::{Time, millis};
 use crate::trace::{Access, DiskFault, EventId, Record, Trace, TraceEvent};
@@ -22,6 +23,8 @@ const MOST_SLOTS: usize = 4;
 pub(super) struct RowWriter<'a> {
     pub trace: &'a Trace,
     pub names: &'a DotNames,
+    /// Those that are known in advance.
+    pub arrivals: &'a [Arrival],
 }
 
 type Cells = (String, String, String);
@@ -127,26 +130,8 @@ impl RowWriter<'_> {
         })
     }
 
-    /// When a message arrives or is lost. Looks no further than its latest arrival.
     fn arrival(&self, sent: EventId, due: Time) -> String {
-        let mut latest = due;
-        for (_, record) in self.trace.iter_from(sent.0 as usize) {
-            let time = record.moment.time;
-            if time > latest {
-                break;
-            }
-            match &record.event {
-                TraceEvent::MessageArrived { sent: id } if *id == sent => {
-                    return say::row::arrives(millis(time));
-                }
-                TraceEvent::MessageLost { sent: id, why } if *id == sent => {
-                    return say::row::lost(millis(time), loss(*why));
-                }
-                TraceEvent::MessageDelayed { sent: id, due } if *id == sent => latest = *due,
-                _ => {}
-            }
-        }
-        say::row::due(millis(due))
+        Arrival::of(sent, due, self.arrivals, self.trace).note()
     }
 
     fn completed(&self, asked: EventId, node: NodeId, outcome: &Outcome) -> Option<Cells> {
