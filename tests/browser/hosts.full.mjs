@@ -123,8 +123,10 @@ host("reveal.js", { build: [NODE], page: "index.html", noise: /can escape its sa
   await speaker.close();
 
   await page.goto(`${deck}?print-pdf`);
-  // reveal.js prints a page for each of the block's two highlights.
-  for (const index of [0, 1]) await isDrawnUnseen(page.locator(".pdf-page iframe[src*='#run=']").nth(index));
+  // reveal.js prints a page for each of the block's two highlights, unless embed.js has replaced it first.
+  const pages = page.locator(".pdf-page:has(pre)");
+  await pages.first().waitFor();
+  for (const it of await pages.all()) await isDrawnUnseen(it.locator("iframe[src*='#run=']"));
   const isOnItsPage = (all) => all.map((it) => Boolean(it.src) && it.getBoundingClientRect().bottom <= it.closest(".pdf-page").getBoundingClientRect().bottom);
-  assert.deepEqual(await page.locator("iframe").evaluateAll(isOnItsPage), Array(6).fill(true));
+  assert.deepEqual(await page.locator("iframe").evaluateAll(isOnItsPage), Array(4 + await pages.count()).fill(true));
 });
