@@ -375,7 +375,8 @@ impl<A: Actor> World<A> {
         let id = EventId(self.records);
         self.records += 1;
         let record = Record { moment: self.moment, cause, event };
-        self.work += record.work();
+        // Views and checks keep open requests and messages in sorted lists.
+        self.work += record.work() + self.queue.pending() as u64 / 14;
         recorder.record(id, record);
         id
     }

@@ -58,3 +58,15 @@ fn a_log_is_not_charged_for_the_memory_of_values_that_its_records_share() {
     // At this rate, the limit admits 2 GB of logs.
     assert!((length..length * MAX_WORK / (2 << 30)).contains(&work), "{work} for {length} bytes");
 }
+
+#[test]
+fn a_request_costs_more_while_many_others_are_under_way() {
+    let [few, many] = [100, 1_000].map(|rate| {
+        let load = format!("at 0s workload rate={rate} reads=1 length=4s");
+        let text =
+            format!("dynamo 1\nsetup latency=constant-20s client-timeout=60s\n{load}\nuntil 4s");
+        let run = Run::new(text.parse().unwrap());
+        run.work() / run.trace().len() as u64
+    });
+    assert!(many > few + EVENT_WORK / 10, "{many} against {few}");
+}

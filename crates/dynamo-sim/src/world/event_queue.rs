@@ -139,6 +139,11 @@ impl<T> EventQueue<T> {
         Some((time, event))
     }
 
+    /// About how many events are pending.
+    pub(crate) fn pending(&self) -> usize {
+        self.places.len() - self.free.len()
+    }
+
     /// The time of the next event.
     pub fn next_time(&mut self) -> Option<Time> {
         self.next().map(Due::time)

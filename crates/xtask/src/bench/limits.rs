@@ -74,6 +74,8 @@ pub fn corners() -> Outcome<Vec<Row>> {
         for (name, script) in scripts::corners() {
             let Cost { seconds, megabytes, end } = cost(&dynamo, verb, &script)?;
             let figure = format!("{:5.1} times, {megabytes:4.0} MB, {end}", seconds / ordinary);
+            // The table takes minutes.
+            eprintln!("{verb}, {name}: {figure}");
             rows.push(Row::new(format!("{verb}, {name}"), figure).with_bar("<= 10"));
         }
     }

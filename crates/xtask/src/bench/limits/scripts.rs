@@ -68,6 +68,14 @@ pub fn corners() -> Vec<(&'static str, String)> {
         ("4,500 restarts after joins", script(LARGE_RING, &[&joins(8), &restarts], 200)),
         ("2,000 siblings, N = 64", script("nodes=64 n=64", &[&blind_puts(2_000, 0)], 60)),
         ("traffic, N = 64", script(&(ring(64) + " n=64"), &[&traffic(0, 64, 1_000, 0.5, 20)], 600)),
+        (
+            "traffic with a latency of 20 s",
+            script(
+                "nodes=5 latency=constant-20s client-timeout=600s",
+                &[&traffic(0, 16, 1_000, 0.5, 1_000)],
+                600,
+            ),
+        ),
         ("reads of large siblings", script("nodes=5", &[&large], 600)),
         ("large siblings in logs", script(logs, &[&large], 600)),
         ("backups of large logs", script(logs, &[&large, &backups], 600)),
