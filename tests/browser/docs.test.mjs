@@ -20,7 +20,7 @@ journey("each step of the tutorial has the result that it describes", { ...FREE,
   await rested(await rendered(page));
   for (const step of steps) {
     for (const name of matches(step, /\*\*(.+?)\*\*/g)) {
-      const button = page.getByRole("button").filter({ hasText: new RegExp(`^${name}$`) }).first();
+      const button = page.getByRole("button").filter({ hasText: new RegExp(`^${name.replaceAll(" ", "\\s")}$`) }).first();
       await button.or(page.getByRole("radio", { name })).or(page.getByRole("tab", { name })).click();
       await rested(await rendered(page));
     }
