@@ -95,6 +95,18 @@ fn what_a_run_says_that_it_weighs_is_true_within_a_factor_of_two() {
     assert!(run.trace().weight() > KEPT_BYTES);
     let (_, left) = kept(|| transcript(run.script(), run.trace(), run.known_until()).len());
     assert!(left < 1 << 20, "{left} bytes");
+    // The checks do not copy each suspicion to each open request.
+    let run = Run::new(
+        "dynamo 1\nsetup latency=constant-2s client-timeout=60s\nat 0s workload rate=300 keys=1000 length=unlimited\nuntil 9s"
+            .parse()
+            .unwrap(),
+    );
+    let (_, bytes) = kept(|| {
+        let mut checks = Checks::one::<Node>(run.script(), "liveness").expect("a check");
+        run.trace().iter().for_each(|(id, record)| checks.see(id, record));
+        checks
+    });
+    assert!(bytes < 2 * run.trace().weight(), "{bytes} against {}", run.trace().weight());
     // A run of a thousand siblings stops at the bytes, long before it has all its records.
     let run = Run::new(puts(2_000, 1, "a value", " context none"));
     assert_eq!(run.truncation().map(|it| it.limit.name()), Some("bytes"));

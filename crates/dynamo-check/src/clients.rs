@@ -19,6 +19,7 @@ mod tests;
 
 use alloc::vec::Vec;
 
+use dynamo_core::collections::long_map::LongMap;
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{Key, RequestId, Shared, Sibling, Versioning};
 use dynamo_sim::trace::{Access, Ended, Started};
@@ -144,7 +145,7 @@ struct Open {
 pub(crate) struct ClientHistory {
     faults: Faults,
     keys: Map<Key, Shared<OfKey>>,
-    open: Map<RequestId, Open>,
+    open: LongMap<RequestId, Open>,
     /// What the last event broke.
     pub(crate) breach: Option<Breach>,
 }
@@ -154,7 +155,7 @@ impl ClientHistory {
         ClientHistory {
             faults: Faults::new(setup),
             keys: Map::new(),
-            open: Map::new(),
+            open: LongMap::default(),
             breach: None,
         }
     }

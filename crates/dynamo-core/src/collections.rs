@@ -4,6 +4,9 @@
 //! tree, and it adds far less code to the page for each type. Large collections, such as a disk,
 //! use a search tree.
 
+#[doc(hidden)]
+pub mod long_map;
+
 use alloc::collections::BinaryHeap;
 use alloc::vec::Vec;
 

@@ -6,7 +6,7 @@
 /// A token that a new ring takes over. This also pays for its memory.
 pub const KEPT_TOKEN: u64 = 96;
 /// A token that is hashed and sorted.
-pub const NEW_TOKEN: u64 = 400;
+pub const NEW_TOKEN: u64 = 600;
 /// A token that a walk passes.
 pub const PASSED_TOKEN: u64 = 8;
 /// A member of a new ring.
@@ -16,7 +16,7 @@ pub const RING: u64 = 50;
 /// A change in a history that is merged.
 pub const CHANGE: u64 = 40;
 /// A request or disk operation that is under way, in the sorted lists of a node and its host.
-pub const OPEN: u64 = 6;
+pub const OPEN: u64 = 3;
 /// An entry of a list that is searched.
 pub const ENTRY: u64 = 4;
 

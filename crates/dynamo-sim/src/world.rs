@@ -376,7 +376,7 @@ impl<A: Actor> World<A> {
         self.records += 1;
         let record = Record { moment: self.moment, cause, event };
         // Views and checks keep open requests and messages in sorted lists.
-        self.work += record.work() + self.queue.pending() as u64 / 14;
+        self.work += record.work() + self.queue.pending() as u64 / 32;
         recorder.record(id, record);
         id
     }

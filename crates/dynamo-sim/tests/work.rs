@@ -62,9 +62,9 @@ fn a_log_is_not_charged_for_the_memory_of_values_that_its_records_share() {
 #[test]
 fn a_request_costs_more_while_many_others_are_under_way() {
     let [few, many] = [100, 1_000].map(|rate| {
-        let load = format!("at 0s workload rate={rate} reads=1 length=4s");
+        let load = format!("at 0s workload rate={rate} reads=1 length=unlimited");
         let text =
-            format!("dynamo 1\nsetup latency=constant-20s client-timeout=60s\n{load}\nuntil 4s");
+            format!("dynamo 1\nsetup latency=constant-20s client-timeout=60s\n{load}\nuntil 10s");
         let run = Run::new(text.parse().unwrap());
         run.work() / run.trace().len() as u64
     });

@@ -3,6 +3,7 @@
 
 mod availability;
 mod route;
+mod setbacks;
 
 use alloc::vec;
 

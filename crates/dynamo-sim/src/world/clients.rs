@@ -3,7 +3,8 @@
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 
-use dynamo_core::collections::{Map, Set};
+use dynamo_core::collections::Set;
+use dynamo_core::collections::long_map::LongMap;
 
 use dynamo_core::node::get::GetOutcome;
 use dynamo_core::node::put::PutOutcome;
@@ -88,7 +89,7 @@ struct Client {
     held: Vec<Option<Shared<Held>>>,
     /// Every operation that has begun, in the order of their numbers.
     begun: Vec<Begun>,
-    open: Map<u32, OpenOperation>,
+    open: LongMap<u32, OpenOperation>,
 }
 
 impl Client {
@@ -169,7 +170,7 @@ impl Clients {
     /// hold is shared between copies.
     pub fn weight(&self) -> usize {
         let each = self.each.values().map(|client| {
-            client.held.len() * 8 + client.begun.len() * 64 + client.open.len() * 128
+            client.held.len() * 8 + client.begun.len() * 64 + client.open.values().count() * 128
         });
         each.sum::<usize>() + self.keys.len() * 40
     }

@@ -8,6 +8,7 @@
 use alloc::vec::Vec;
 
 use dynamo_core::collections::Map;
+use dynamo_core::collections::long_map::LongMap;
 use dynamo_core::node::get::{GetOutcome, GetReply};
 use dynamo_core::node::put::{PutOutcome, PutReply};
 use dynamo_core::{
@@ -20,6 +21,7 @@ use dynamo_sim::{Command, EventId, Finding, Setup, Time, TraceEvent};
 use dynamo_words::reason;
 
 use super::route::{Route, Standby};
+use super::setbacks::{Common, Incident, Setback};
 use crate::causes::{Evidence, NOW};
 use crate::check::property::Step;
 use crate::known::Known;
@@ -29,7 +31,10 @@ use crate::severity::is_wrong_on_purpose;
 #[derive(Clone, Debug, Default)]
 pub(super) struct Availability {
     /// The open requests that no fault or repair has interrupted. Only those that fail are judged.
-    open: Map<RequestId, Open>,
+    open: LongMap<RequestId, Open>,
+    common: Common,
+    /// The start of the latest request.
+    latest: Option<EventId>,
     standby: Standby,
     epochs: Map<ClientId, u32>,
     /// When the last slow poll ends.
@@ -40,18 +45,9 @@ pub(super) struct Availability {
 struct Open {
     /// The nodes that handled the request, and when.
     views: Vec<(NodeId, EventId)>,
-    setbacks: Vec<([Endpoint; 2], Setback)>,
+    setbacks: Vec<Incident>,
     /// Whether `not-mine` cost it a round trip.
     was_declined: bool,
-}
-
-/// What went wrong between two endpoints. It explains a failure only if the request needed both.
-#[derive(Clone, Copy, Debug)]
-enum Setback {
-    Handicap(Evidence),
-    /// A suspicion that began after the replicas were chosen. It can only cost a fallback.
-    LateSuspicion(Evidence),
-    Delay(Duration),
 }
 
 /// The longest disk operation that cannot make a request fail.
@@ -121,13 +117,13 @@ impl Availability {
             },
             TraceEvent::OperationStarted(started) => self.begin(step.id, now, started),
             TraceEvent::MessageSent { name, due, message } => {
-                self.sent(now, name, message, *due, known);
+                self.sent(step.id, now, name, message, *due, known);
             }
             TraceEvent::DiskAsked { node, due, .. }
                 if let Some(why) =
                     Evidence::slow(due.since(now), disk_limit(known.cluster.setup())) =>
             {
-                self.hinder_all([(*node).into(); 2], Setback::Handicap(why));
+                self.hinder_all(step.id, [(*node).into(); 2], Setback::Handicap(why));
             }
             event if let Some((by, fact)) = noted(event) => {
                 self.noted(step.id, now, by, fact, known)
@@ -138,27 +134,42 @@ impl Availability {
     }
 
     fn begin(&mut self, id: EventId, now: Time, started: &Started) {
+        if self.open.is_empty() {
+            self.common = Common::default();
+        }
+        self.latest = Some(id);
         let mut open = Open::default();
         match (started.via, self.slow_until) {
             (Some(node), _) => {
                 open.views.push((node, id));
             }
             (None, Some((until, why))) if until >= now => {
-                open.setbacks.push(([started.request.client.into(); 2], Setback::Handicap(why)));
+                open.setbacks.push((
+                    id,
+                    [started.request.client.into(); 2],
+                    Setback::Handicap(why),
+                ));
             }
             _ => {}
         }
         self.open.insert(started.request, open);
     }
 
-    fn hinder_all(&mut self, ends: [Endpoint; 2], setback: Setback) {
-        let is_known = |it: &(_, Setback)| it.0 == ends && matches!(it.1, Setback::Handicap(_));
-        for (_, open) in self.open.iter_mut().filter(|it| !it.1.setbacks.iter().any(is_known)) {
-            open.setbacks.push((ends, setback));
+    fn hinder_all(&mut self, id: EventId, ends: [Endpoint; 2], setback: Setback) {
+        if let Some(latest) = self.latest {
+            self.common.add((id, ends, setback), latest);
         }
     }
 
-    fn sent(&mut self, now: Time, name: &MessageName, message: &Message, due: Time, known: &Known) {
+    fn sent(
+        &mut self,
+        id: EventId,
+        now: Time,
+        name: &MessageName,
+        message: &Message,
+        due: Time,
+        known: &Known,
+    ) {
         let (setup, delay) = (known.cluster.setup(), due.since(now));
         match name.subject {
             // No old primary is left, so no transfer has told the new one that its turn has come.
@@ -179,7 +190,7 @@ impl Availability {
                 ) && matches!(name.from, Endpoint::Node(it) if !known.cluster.works(it));
                 if delay.as_micros() > message_limit(setup, true) {
                     let from = if is_final { name.to } else { name.from };
-                    open.setbacks.push(([from, name.to], Setback::Delay(delay)));
+                    open.setbacks.push((id, [from, name.to], Setback::Delay(delay)));
                 }
             }
             Subject::Poll(_)
@@ -188,7 +199,7 @@ impl Availability {
                 if self.slow_until.is_none_or(|(earlier, _)| earlier < due) {
                     self.slow_until = Some((due, why));
                 }
-                self.hinder_all([name.from, name.to], Setback::Handicap(why));
+                self.hinder_all(id, [name.from, name.to], Setback::Handicap(why));
             }
             _ => {}
         }
@@ -199,7 +210,7 @@ impl Availability {
             Fact::SeemsDown { node, .. }
                 if let Some(why) = Evidence::suspicion(by, node, known) =>
             {
-                self.hinder_all([by, node.into()], Setback::LateSuspicion(why));
+                self.hinder_all(id, [by, node.into()], Setback::LateSuspicion(why));
             }
             Fact::LearnsRing { epoch, .. } if let Endpoint::Client(client) = by => {
                 self.epochs.insert(client, epoch);
@@ -230,7 +241,7 @@ impl Availability {
                     && let Some(started) = known.oracle.operation(request)
                     && let Some(why) = Evidence::outdated_ring(&started.key, known)
                 {
-                    open.setbacks.push(([by; 2], Setback::Handicap(why)));
+                    open.setbacks.push((id, [by; 2], Setback::Handicap(why)));
                 }
             }
         }
@@ -243,7 +254,7 @@ impl Availability {
                 && now.since(known.cluster.stable_since().max(suspicion.since)) <= probe
                 && let Some(why) = Evidence::suspicion(by, *node, known)
             {
-                open.setbacks.push(([by, (*node).into()], Setback::Handicap(why)));
+                open.setbacks.push((id, [by, (*node).into()], Setback::Handicap(why)));
             }
         }
     }
@@ -261,13 +272,16 @@ impl Availability {
         };
         let has_detour = route.faulty.is_some() || open.was_declined;
         let limit = message_limit(known.cluster.setup(), has_detour);
-        let mut setbacks =
-            open.setbacks.iter().filter(|it| it.0.iter().all(|it| route.includes(*it)));
-        let excuse = setbacks.find_map(|(_, setback)| match *setback {
-            Setback::Handicap(why) => Some(why),
-            Setback::LateSuspicion(why) => route.faulty.and(Some(why)),
-            Setback::Delay(delay) => Evidence::slow(delay, limit),
-        });
+        let excuse = |&(id, ends, setback): &Incident| {
+            let why = match setback {
+                Setback::Handicap(why) => Some(why),
+                Setback::LateSuspicion(why) => route.faulty.and(Some(why)),
+                Setback::Delay(delay) => Evidence::slow(delay, limit),
+            };
+            Some((id, why?)).filter(|_| ends.iter().all(|it| route.includes(*it)))
+        };
+        let setbacks = open.setbacks.iter().chain(self.common.since(known.requests.began(request)));
+        let excuse = setbacks.filter_map(excuse).min_by_key(|it| it.0).map(|it| it.1);
         // The sentences of the exemptions speak of a healthy cluster.
         if excuse.is_none() || route.faulty.is_none() && is_faultless(known) {
             let breach = Finding { request: Some(request), ..step.broken(reason::UNAVAILABLE) };
