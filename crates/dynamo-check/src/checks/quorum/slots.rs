@@ -64,6 +64,8 @@ pub(super) fn see(step: &mut Step) {
 fn wrong_fallback(started: &Started, round: &Round, id: EventId, known: &Known) -> Broken {
     let may_skip = |node| known.trails.may_skip(started.request, round, node, known);
     let is_put = matches!(started.access, Access::Put { .. });
+    // Its disk has a ring that the coordinator is about to learn of. It then chooses again.
+    let is_switching = || matches!(round.by, Endpoint::Node(by) if known.io.is_switching(by));
     let mut chosen = round.asked.iter().filter(|(_, at)| *at == id);
     chosen.find_map(|(Replica { node, role }, _)| {
         let Role::Fallback { missing } = *role else { return None };
@@ -81,7 +83,7 @@ fn wrong_fallback(started: &Started, round: &Round, id: EventId, known: &Known) 
             "a fallback replaced a primary that had neither timed out nor declined"
         } else if round.decided.is_some() && !is_put {
             "a read asked a fallback after R was met"
-        } else if is_put && id == round.began && round.owners.contains(node) {
+        } else if is_put && id == round.began && round.owners.contains(node) && !is_switching() {
             "a future primary got a hint instead of a replica"
         } else {
             skips_a_node().then_some("a fallback was not the next healthy node of the ring")?
