@@ -18,7 +18,7 @@ use dynamo_sim::trace::{Access, Ended, Started};
 use dynamo_sim::{EventId, Record, Setup, Time, Trace, TraceEvent};
 
 use crate::oracle::{Ack, Oracle, Witnessed, writers};
-use concurrency::Before;
+use concurrency::{Before, LastRead};
 pub use concurrency::{Concurrent, Unseen};
 pub use discards::Discard;
 pub use tallies::AuditedTallies;
@@ -94,8 +94,7 @@ pub struct Audit {
     links: Links,
     /// For each open put, how things stood when it began.
     open: Map<RequestId, Before>,
-    /// For each client's last read of a key, how many writes were acknowledged before it began.
-    reads: Map<(ClientId, Key), usize>,
+    reads: Map<(ClientId, Key), LastRead>,
     /// The puts that a get returned before they were acknowledged.
     returned: Witnessed,
     flags: Vec<Flag>,
@@ -210,7 +209,7 @@ impl Audit {
             }) => {
                 let before = Before {
                     live: self.oracle.live(key),
-                    read: self.reads.get(&(request.client, key.clone())).copied(),
+                    read: self.reads.get(&(request.client, key.clone())).cloned(),
                     is_split: !self.links.cuts.is_empty(),
                 };
                 self.open.insert(*request, before);
@@ -243,7 +242,9 @@ impl Audit {
             }
             Ended::Found { siblings } => {
                 let Some(read) = self.oracle.read(siblings) else { return };
-                self.reads.insert((request.client, key.clone()), read.acks.len());
+                let returned = siblings.iter().map(|it| it.request).collect();
+                let last = LastRead { due: read.acks.len(), returned };
+                self.reads.insert((request.client, key.clone()), last);
                 let stale = read.stale();
                 let resurrected = read.resurrected().into_iter().next();
                 let anomaly = resurrected

@@ -57,13 +57,20 @@ pub struct Concurrent {
     pub reason: Unseen,
 }
 
+/// A client's last read of a key.
+#[derive(Clone, Debug)]
+pub(super) struct LastRead {
+    /// How many writes were acknowledged before it began.
+    pub due: usize,
+    pub returned: Vec<RequestId>,
+}
+
 /// How things stood when a put began.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Before {
     /// The versions on disks, which last write wins may have dropped since.
     pub live: Set<RequestId>,
-    /// How many writes were acknowledged before its client's last read of the key began, if it had one.
-    pub read: Option<usize>,
+    pub read: Option<LastRead>,
     /// Whether a link was cut.
     pub is_split: bool,
 }
@@ -105,12 +112,18 @@ pub(super) fn of(
         Some(acknowledged) => acknowledged > puts.began(put),
         None => !before.live.contains(&other),
     };
-    let due = &oracle.acks(key)[..before.read.unwrap_or(0)];
+    // The response to an overlapping put can replace the context of a read that missed nothing.
+    let was_missed = |other| {
+        before.read.as_ref().is_some_and(|read| {
+            oracle.acks(key)[..read.due].iter().any(|it| it.write == other)
+                && !read.returned.iter().any(|it| covers(*it, other))
+        })
+    };
     let reason = |other| match context {
         ContextChoice::None => Unseen::BlindWrite,
         _ if before.is_split && !cuts.is_empty() && is_partitioned(other) => Unseen::Partitioned,
         _ if is_overlapping(other) => Unseen::Overlapping,
-        ContextChoice::Held if due.iter().any(|it| it.write == other) => Unseen::MissedByRead,
+        ContextChoice::Held if was_missed(other) => Unseen::MissedByRead,
         _ if replaces.is_empty() && before.read.is_none() => Unseen::NeverRead,
         _ => Unseen::OlderContext,
     };
