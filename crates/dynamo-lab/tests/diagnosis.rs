@@ -181,7 +181,7 @@ fn a_healthy_request_has_no_root_cause() {
 #[test]
 fn in_random_runs_every_wrong_or_failed_result_has_a_root_cause() {
     let mut asked = 0;
-    for seed in dynamo_seeds::seeds(300) {
+    for seed in dynamo_seeds::seeds_with(300, &[5_522_502]) {
         let mut setup = Setup::default();
         setup.config.versions = Versioning::ALL[seed as usize % 3];
         let mix = PutMix { without_context: 10, deletes: 10 };
@@ -198,7 +198,7 @@ fn in_random_runs_every_wrong_or_failed_result_has_a_root_cause() {
             let found = diagnose(&run, &audit, &Question::Event(id), &|put| put.to_string());
             // Only a versioning scheme without dots goes wrong without any fault.
             let needs_fault = seed % 3 == 0 || audit.flags().iter().all(|it| it.event != id);
-            assert!(!found.notes.is_empty(), "seed {seed}, {id:?}");
+            assert!(!found.notes.is_empty(), "{:?}\n{}", run.trace().get(id), run.script());
             assert!(!needs_fault || !found.faults.is_empty(), "seed {seed}, {id:?}");
             // These runs have no membership changes.
             assert!(found.notes.iter().all(|it| !it.contains("preference lists")), "seed {seed}");

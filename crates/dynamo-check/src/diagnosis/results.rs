@@ -264,7 +264,10 @@ impl<'a> Inquiry<'a> {
         let is_put = self.audit.oracle().puts.key_of(request).is_some();
         let quorum = if is_put { "W" } else { "R" };
         let note: String = match (ended, strictness) {
-            (Ended::Failed(Refusal::BadContext(_) | Refusal::NoRoom), _) => return,
+            (Ended::Failed(Refusal::BadContext(_)), _) => return,
+            (Ended::Failed(Refusal::NoRoom), _) => {
+                "The coordinator's disk was full, and no other node could take over the put.".into()
+            }
             (Ended::Failed(Refusal::NoAnswer) | Ended::Unknown(Doubt::NoAnswer), _) => {
                 say::client_timeout(request.client, settings.client_timeout)
             }
