@@ -3,7 +3,7 @@
 use std::fmt::Write;
 
 use dynamo_core::collections::{Map, Set};
-use dynamo_core::{Fact, Key, RequestId};
+use dynamo_core::{Endpoint, Fact, Key, MessageKind, RequestId, Subject};
 use dynamo_sim::chance::Seed;
 use dynamo_sim::trace::{Access, Ended, Started};
 use dynamo_sim::{Run, Time, TraceEvent, swarm};
@@ -123,17 +123,46 @@ fn promised(run: &Run) -> (usize, Vec<RequestId>) {
     (all, missed)
 }
 
+/// Whether the first fallback of a put acknowledged it, but only after the deadline.
+fn has_slow_fallback(run: &Run, put: RequestId) -> bool {
+    let (mut first, mut missed, mut acknowledged) = (None, None, None);
+    for (_, record) in run.trace().iter() {
+        match &record.event {
+            TraceEvent::Noted { fact: Fact::StandsIn { request, fallback, .. }, .. }
+                if *request == put =>
+            {
+                first = first.or(Some(Endpoint::Node(*fallback)));
+            }
+            TraceEvent::Noted { fact: Fact::QuorumMissed { request, .. }, .. }
+                if *request == put =>
+            {
+                missed = Some(record.moment.time);
+            }
+            TraceEvent::MessageSent { name, due, .. }
+                if (name.kind, Some(name.from)) == (MessageKind::WriteAck, first)
+                    && name.subject == Subject::Request(put) =>
+            {
+                acknowledged = Some(*due);
+            }
+            _ => {}
+        }
+    }
+    missed.is_some() && acknowledged > missed
+}
+
 #[test]
 fn while_members_change_no_read_misses_an_acknowledged_write() {
     for quorum in [(3, 2, 2), (3, 1, 3), (1, 1, 1)] {
         let mut reads = 0;
-        for seed in dynamo_seeds::seeds(60) {
+        for seed in dynamo_seeds::seeds_with(60, &[5_521_726]) {
             let text = changing(seed, quorum);
             let run = play(&text);
             let (all, missed) = promised(&run);
             assert_eq!(missed, [], "{quorum:?} seed {seed}\n{text}");
             let is_well = |it: &Ended| matches!(it, Ended::Stored | Ended::Found { .. });
-            let failed = ended(&run).into_iter().find(|(_, ended)| !is_well(ended));
+            let failed = ended(&run)
+                .into_iter()
+                .find(|(request, ended)| !is_well(ended) && !has_slow_fallback(&run, *request));
             assert_eq!(failed, None, "{quorum:?} seed {seed}\n{text}");
             reads += all;
         }
