@@ -25,7 +25,7 @@ use super::setbacks::{Common, Incident, Setback};
 use crate::causes::{Evidence, NOW};
 use crate::check::property::Step;
 use crate::known::Known;
-use crate::model::noted;
+use crate::model::{Flight, noted};
 use crate::severity::is_wrong_on_purpose;
 
 #[derive(Clone, Debug, Default)]
@@ -37,6 +37,8 @@ pub(super) struct Availability {
     latest: Option<EventId>,
     standby: Standby,
     epochs: Map<ClientId, u32>,
+    /// When each library repeats a poll that was lost.
+    next_polls: Map<ClientId, Time>,
     /// When the last slow poll ends.
     slow_until: Option<(Time, Evidence)>,
 }
@@ -119,6 +121,14 @@ impl Availability {
             TraceEvent::MessageSent { name, due, message } => {
                 self.sent(step.id, now, name, message, *due, known);
             }
+            TraceEvent::MessageLost { .. }
+                if let Some(Flight { name, .. }) = &known.io.landed
+                    && let (Subject::Poll(_), Endpoint::Client(client), _)
+                    | (Subject::Poll(_), _, Endpoint::Client(client)) =
+                        (&name.subject, name.from, name.to) =>
+            {
+                self.next_polls.insert(client, now + known.cluster.setup().config.answer_within);
+            }
             TraceEvent::DiskAsked { node, due, .. }
                 if let Some(why) =
                     Evidence::slow(due.since(now), disk_limit(known.cluster.setup())) =>
@@ -134,6 +144,13 @@ impl Availability {
     }
 
     fn begin(&mut self, id: EventId, now: Time, started: &Started) {
+        // A fault has left the library without a ring for most of the client's timeout.
+        let (client, half) = (started.request.client, started.patience.as_micros() / 2);
+        let waits =
+            self.next_polls.get(&client).is_some_and(|it| *it > now + Duration::micros(half));
+        if waits && started.via.is_none() && !self.epochs.contains_key(&client) {
+            return;
+        }
         if self.open.is_empty() {
             self.common = Common::default();
         }
