@@ -112,7 +112,7 @@ fn one_cause_is_found_among_random_decoys() {
         let (good, bad) = (last(&with("")), last(&with(&format!("at {time} {cause}"))));
         assert_ne!(good, bad, "{cause}");
         let mut tested = 0;
-        for seed in dynamo_seeds::seeds(10) {
+        for seed in dynamo_seeds::seeds_with(10, &[5_521_708, 7_340_124]) {
             let decoy = |index: u32| {
                 let draw = |what, limit| Seed(seed).draw(what, &(cause, index)).below(limit);
                 let start = 150 + 100 * draw("time", 13);
@@ -129,7 +129,11 @@ fn one_cause_is_found_among_random_decoys() {
             let is_harmless =
                 |subset| last(&with(&decoys(subset))) == good && last(&with_cause(subset)) == bad;
             let run = with_cause(0b1111);
-            let names_one = || ask(&run, &last_response(&run)).faults.len() == 1;
+            let names_one = || {
+                let mut cited = confirmed_findings(&run).into_iter().filter_map(|it| citation(&it));
+                ask(&run, &last_response(&run)).faults.len() == 1
+                    && cited.all(|it| !it.contains(" and `"))
+            };
             if is_harmless(0b1111) && (names_one() || (1..0b1111).all(is_harmless)) {
                 assert_causes(&run, &[cause], &format!("`{cause}` at {time}"));
                 let mut guesses = findings(&run).into_iter().map(|it| it.to_string());

@@ -62,6 +62,15 @@ impl<'a> Inquiry<'a> {
             return;
         };
         if let Some(loss) = self.audit.flag(flag.write, self.end.0 as usize) {
+            // A fault can destroy the last copy of a write that had been overruled already.
+            let taken = self.known.losses.taken(flag.write, &self.known.oracle);
+            let last = taken.iter().find(|(_, it)| it.at == loss.event);
+            if self.view.settings.config.versions != Versioning::Dotted
+                && last.is_some_and(|(_, it)| self.is_harmless(super::source_of(*it, self.known)))
+                && Evidence::discarded(flag.write, self.known).is_some()
+            {
+                return self.overwritten(flag.write);
+            }
             self.events.push(loss.event);
             return self.lost_write(loss);
         }
