@@ -49,7 +49,14 @@ impl Fault {
                     is_it(*earlier)
                 })?;
                 is_held |= matches!(trace.get(sent)?.event, TraceEvent::MessageSent { due, .. } if hold::is_held(due));
+                let has_landed = || {
+                    (sent.0..id.0).filter_map(|it| trace.get(EventId(it))).any(|it| {
+                    use TraceEvent::{MessageArrived, MessageLost};
+                    matches!(it.event, MessageArrived { sent: it, .. } | MessageLost { sent: it, .. } if it == sent)
+                })
+                };
                 let tampering = match fault {
+                    MessageFault::Delay(_) if has_landed() => return None,
                     MessageFault::Lose => Tampering::Drop,
                     _ if *fault == hold::HOLD => Tampering::Hold,
                     MessageFault::Deliver if is_held => Tampering::Release,

@@ -91,7 +91,7 @@ pub fn all(seeds: u64) -> impl Iterator<Item = (String, Script)> {
         (name.into(), parse(&format!("dynamo 1\nsetup {}\nuntil 9s\n", lines.replace("; ", "\n"))))
     });
     cases.chain(
-        dynamo_seeds::seeds_with(seeds, &[912_334, 5_521_767])
+        dynamo_seeds::seeds_with(seeds, &[912_334, 5_521_767, 8_800_017])
             .map(|seed| (format!("script {seed}"), random(seed))),
     )
 }
