@@ -312,10 +312,16 @@ impl Membership {
         }
     }
 
+    /// The ring after all announced changes.
+    #[doc(hidden)]
+    pub fn final_ring(&self) -> &Shared<Ring> {
+        self.upcoming.last().map_or(&self.ring, |(_, ring)| ring)
+    }
+
     /// Checks whether a change is possible, as far as this node knows.
     pub fn judge(&self, change: &Change) -> Result<(), BadChange> {
         // Earlier announced changes count as done.
-        let ring = self.upcoming.last().map_or(&self.ring, |(_, ring)| ring);
+        let ring = self.final_ring();
         let is_member = |node: NodeId| ring.member(node).is_some();
         let no_ring = |_: BadRing| BadChange::NoRing;
         match change {

@@ -77,7 +77,8 @@ impl Answers {
     pub fn of(setup: &Setup, view: &View) -> Option<Answers> {
         let (settings, config) = (&view.settings, &view.settings.config);
         let (n, r, w) = settings.quorum.into();
-        let members = view.newest().ring.members();
+        // A demonstration begins once membership changes are complete.
+        let members = view.newest().final_ring().members();
         let spare = u8::try_from(members.len()).ok()?.checked_sub(n)?;
         let fallbacks = match settings.strictness {
             _ if members.iter().any(|it| it.zone != members[0].zone) => return None,

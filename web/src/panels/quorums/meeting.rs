@@ -103,7 +103,10 @@ impl Meeting {
         };
         let shared = names(&|it| self.put.has(it.node) && self.get.has(it.node));
         let fallbacks = names(&|it| it.hint().is_some());
-        let answers = Answers::of(&run.script().setup, view);
+        // The answers do not count a leaving node, which can still be a fallback.
+        let answers = Answers::of(&run.script().setup, view).filter(|_| {
+            view.newest().final_ring().members().len() >= view.newest().ring.members().len()
+        });
         let is_certain = answers.is_some_and(|it| it.quorums.staleness() == Staleness::Never);
         let has_happened = self.get.request.is_some();
         let is_stored = rows(view, key)

@@ -88,7 +88,9 @@ fn stale_read(staleness: Staleness, Quorums { n, r, .. }: Quorums, view: &View) 
         Staleness::SlowMessages => (0, "Yes, with no failure: slow messages are enough."),
         Staleness::Fallbacks => (2, "Only when fallbacks count, as in a partition."),
         Staleness::Handoff => (2, "Only when fallbacks count, and a handoff races the get."),
-        Staleness::Never if is_sloppy && view.newest().ring.members().len() == usize::from(n) => {
+        Staleness::Never
+            if is_sloppy && view.newest().final_ring().members().len() == usize::from(n) =>
+        {
             return (
                 u8::MAX,
                 format!(
