@@ -242,8 +242,7 @@ impl Audit {
             }
             Ended::Found { siblings } => {
                 let Some(read) = self.oracle.read(siblings) else { return };
-                let returned = siblings.iter().map(|it| it.request).collect();
-                let last = LastRead { due: read.acks.len(), returned };
+                let last = LastRead { due: read.acks.len(), returned: writers(siblings) };
                 self.reads.insert((request.client, key.clone()), last);
                 let stale = read.stale();
                 let resurrected = read.resurrected().into_iter().next();

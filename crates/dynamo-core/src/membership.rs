@@ -195,7 +195,7 @@ impl Membership {
             known = Vec::new().into_iter();
         }
         for (stamp, entry) in now.iter().skip(self.applied.len()).chain(&open) {
-            let last = self.upcoming.last().map_or(&self.ring, |(_, ring)| ring);
+            let last = self.final_ring();
             let next = match known.next() {
                 Some((it, ring)) if it == *stamp => ring,
                 _ => {

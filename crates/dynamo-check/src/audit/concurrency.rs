@@ -62,7 +62,7 @@ pub struct Concurrent {
 pub(super) struct LastRead {
     /// How many writes were acknowledged before it began.
     pub due: usize,
-    pub returned: Vec<RequestId>,
+    pub returned: Set<RequestId>,
 }
 
 /// How things stood when a put began.

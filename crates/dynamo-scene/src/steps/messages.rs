@@ -25,6 +25,16 @@ pub(super) struct Fault {
     tampering: Tampering,
 }
 
+/// Whether a message arrived or was lost before an event.
+fn has_left_network(trace: &Trace, message: EventId, before: EventId) -> bool {
+    (message.0..before.0).filter_map(|it| trace.get(EventId(it))).any(|it| match it.event {
+        TraceEvent::MessageArrived { sent } | TraceEvent::MessageLost { sent, .. } => {
+            sent == message
+        }
+        _ => false,
+    })
+}
+
 impl Fault {
     /// The fault that the command in a record injects, or is one half of.
     pub fn of(trace: &Trace, id: EventId) -> Option<Self> {
@@ -49,14 +59,8 @@ impl Fault {
                     is_it(*earlier)
                 })?;
                 is_held |= matches!(trace.get(sent)?.event, TraceEvent::MessageSent { due, .. } if hold::is_held(due));
-                let has_landed = || {
-                    (sent.0..id.0).filter_map(|it| trace.get(EventId(it))).any(|it| {
-                    use TraceEvent::{MessageArrived, MessageLost};
-                    matches!(it.event, MessageArrived { sent: it, .. } | MessageLost { sent: it, .. } if it == sent)
-                })
-                };
                 let tampering = match fault {
-                    MessageFault::Delay(_) if has_landed() => return None,
+                    MessageFault::Delay(_) if has_left_network(trace, sent, id) => return None,
                     MessageFault::Lose => Tampering::Drop,
                     _ if *fault == hold::HOLD => Tampering::Hold,
                     MessageFault::Deliver if is_held => Tampering::Release,
