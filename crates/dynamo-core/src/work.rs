@@ -6,7 +6,7 @@
 /// A token that a new ring takes over. This also pays for its memory.
 pub const KEPT_TOKEN: u64 = 96;
 /// A token that is hashed and sorted.
-pub const NEW_TOKEN: u64 = 600;
+pub const NEW_TOKEN: u64 = 400;
 /// A token that a walk passes.
 pub const PASSED_TOKEN: u64 = 8;
 /// A member of a new ring.
