@@ -36,7 +36,8 @@ journey("each action of free play is announced once, in whole sentences", FREE, 
   await button(page, "Create a conflict").press("Enter");
   await says("Put both", /2 siblings.*Next: Merge siblings\.$/);
   await expect(button(page, "Create a conflict")).toBeFocused();
-  await says("Merge siblings", /^c1 merges 2 siblings of “basket”\. Merged version D milk.*put the merged value\.$/);
+  await says("Merge siblings", /^c1 merges 2 siblings of “basket”\. 2 rows are open.*apply a rule.*\.$/);
+  await says(/^Union/, /^Merged version D milk.*put the merged value\.$/);
   await says("Put merged value", /^Put succeeded/);
   await expect(page).toHaveTitle("Free play · Dynamo Playground");
   await says("Tour", /Next: Crash n2 and n3\.$/);

@@ -164,6 +164,7 @@ journey("Put works by click and by Enter inside the sandboxed line that Share pr
     await button(frame, "Create a conflict").click();
     await perform(frame, "Put both");
     await button(frame, "Merge siblings").click();
+    await button(frame, /^Union/).click();
     await button(frame, "Put merged value").click();
     await answer(frame).getByText(/^Put succeeded/).waitFor();
   });

@@ -30,6 +30,7 @@ journey("the main job: put, crash a replica, put, hand off the hint, create sibl
   assert.deepEqual(await statuses(page), ["sibling", "sibling", "sibling"]);
   await button(page, "Merge siblings").click();
   await page.getByRole("tabpanel", { name: "Versions" }).getByRole("button", { name: /^D .*concurrent with C/ }).waitFor();
+  await button(page, /^Union/).click();
   await perform(page, "Put merged value");
   await view(page, "Replicas");
   assert.deepEqual(await statuses(page), CURRENT);

@@ -23,6 +23,7 @@ async function submit(page, siblings = 2) {
 }
 
 const row = (page, name) => page.locator(".merge").getByRole("group", { name, exact: true });
+const checked = (page) => page.locator(".merge").getByRole("radio", { checked: true });
 const warnings = (page) => page.locator(".merge-warnings");
 const PHONE = { viewport: { width: 360, height: 740 }, hasTouch: true };
 const user = (changes) => JSON.stringify({ name: "Ada", email: "ada@old.example", plan: "free", visits: 10, cart: ["lamp", "rug"], ...changes });
@@ -36,18 +37,28 @@ journey("JSON objects are merged row by row, and the table says what each choice
   await page.getByLabel("The other puts").fill(user({ plan: "pro", visits: 11, cart: ["lamp", "rug", "mug"] }));
   await perform(page, "Put both");
   await button(page, "Merge siblings").click();
+  await expect(checked(page)).toHaveCount(0);
   await button(page, "Put merged value").click();
-  await page.getByRole("alert").getByText("The siblings disagree on email.").waitFor();
+  await page.getByRole("alert").getByText("Choose what to keep for email.").waitFor();
+  await button(page, /^Union/).click();
   await row(page, "email").getByRole("radio", { name: "ada@new" }).check();
   await row(page, "plan").getByRole("radio", { name: "free" }).check();
-  await expect(warnings(page)).toHaveText(/c2’s change of plan to “pro” is lost.*loses an increment.*lamp comes back, although c1 removed it/);
+  await expect(warnings(page)).toHaveText(/c2’s change of plan to “pro” is lost.*lamp comes back, although c1 removed it/);
   await clean(page);
   await page.reload();
   const ancestor = page.getByRole("switch", { name: "Show the common ancestor" });
   await ancestor.click();
-  await expect(page.locator(".merge")).not.toContainText(/started from|removed|counter/);
+  await expect(page.locator(".merge")).not.toContainText(/Ancestor|removed|Three-way|Add up/);
   await ancestor.click();
-  for (const remedy of ["Use c2’s", "Use 12", "Leave it out"]) await button(page, remedy).click();
+  for (const remedy of ["Use c2’s", "Leave it out"]) await button(page, remedy).click();
+  await expect(warnings(page)).toBeEmpty();
+  await button(page, /^Three-way/).click();
+  await expect(page.locator(".merge-status")).toHaveText("One row is open: both sides changed visits.");
+  await expect(page.locator(".merge")).not.toContainText("12");
+  await row(page, "visits").getByRole("textbox").fill("13");
+  await expect(page.locator(".merge .pane-foot")).toHaveText(/^“13” is your own value: no sibling has it.Edit/);
+  await button(page, "Add up the changes").press("Enter");
+  await expect(row(page, "visits").getByRole("textbox")).toBeFocused();
   await expect(warnings(page)).toBeEmpty();
   const merged = user({ email: "ada@new.example", plan: "pro", visits: 12, cart: ["rug", "mug"] });
   assert.equal(await submit(page), merged);
@@ -59,8 +70,9 @@ journey("JSON objects are merged row by row, and the table says what each choice
 
 journey("on a phone, single items are united into the version that the table showed", PHONE, async ({ page }) => {
   await merge(page, ["tea", "coffee"]);
-  await expect(page.locator(".merge").getByRole("radio", { checked: true })).toHaveCount(0);
-  await button(page, "Union").tap();
+  await button(page, /^Union/).tap();
+  await expect(checked(page)).toHaveCount(0);
+  await page.getByLabel("Compare as").selectOption("items");
   const text = `D coffee, tea ${await page.locator(".is-clocks .merge-text").textContent()}`;
   await clean(page, "the merge table", { part: ".merge" });
   assert.equal(await submit(page), "coffee, tea");
@@ -70,18 +82,39 @@ journey("on a phone, single items are united into the version that the table sho
   assert.deepEqual(await page.locator(".replicas .stored").allTextContents(), [text, text, text]);
 });
 
-journey("an array of numbers has no proposal until the user says how to compare it", async ({ page }) => {
-  await merge(page, ['{"at":[8.55,47.37]}', '{"at":[8.54,47.38]}'], '{"at":[8.54,47.37]}');
-  await button(page, "Put merged value").click();
-  await page.getByRole("alert").getByText("Choose how to compare them").waitFor();
-  await expect(page.getByRole("radio", { name: "by item" })).toBeFocused();
-  await page.keyboard.press("ArrowRight");
-  await expect(page.getByRole("radio", { name: "by position", checked: true })).toBeFocused();
-  await row(page, "at[0]").getByRole("radio", { name: "8.55" }).check();
-  await row(page, "at[1]").getByRole("radio", { name: "47.38" }).check();
-  await expect(warnings(page)).toBeEmpty();
-  await clean(page, "the readings of an array", { part: ".merge" });
-  assert.equal(await submit(page), '{"at":[8.55,47.38]}');
+journey("records are matched as the user says, and a low window shows three rows", { viewport: { width: 750, height: 342 }, hasTouch: true }, async ({ page }) => {
+  const entries = [["open", 100], ["withdraw", 20], ["withdraw", 30]].map(([type, amount]) => ({ type, amount }));
+  const account = (balance, ...more) => JSON.stringify({ balance, log: [entries[0], ...more] });
+  await merge(page, [account(80, entries[1]), account(70, entries[2])], account(100));
+  await button(page, /^Three-way/).tap();
+  const matching = page.getByLabel("Match records by");
+  await expect(matching.getByRole("option")).toHaveText(["“type”", "“amount”", "the whole record", "position"]);
+  await expect(page.locator(".merge-status")).toHaveText("2 rows are open: both sides changed balance, log: withdraw.amount.");
+  await matching.selectOption("the whole record");
+  await expect(page.locator(".merge [role=group] > .merge-row")).toHaveCount(3);
+  for (const it of await page.locator(".merge [role=group] > .merge-row").all()) await expect(it).toBeInViewport({ ratio: 0.99 });
+  await clean(page, "the matching of records", { part: ".merge" });
+  await button(page, "Edit as text").tap();
+  await expect(page.getByLabel("Merged value")).toHaveValue("");
+  await button(page, "Show the table").tap();
+  await button(page, "Add up the changes").tap();
+  const { balance, log } = JSON.parse(await submit(page));
+  assert.deepEqual([balance, log.toSorted((a, b) => a.amount - b.amount)], [50, [entries[1], entries[2], entries[0]]]);
+});
+
+journey("a long result is whole without field-sizing, and dots are explained", async ({ page }) => {
+  const address = (number) => JSON.stringify(JSON.stringify({ to: `${number} Long Meadow Lane, Apartment 12, Springfield, Illinois 62704, United States` }));
+  const puts = [1, 2].map((client) => `at ${client}00ms c${client} put home ${address(client)} via n1`);
+  await openAt(page, ["setup nodes=3", ...puts, "at 300ms c3 get home"].join("\n"), 500_000);
+  await button(page, "Merge siblings").click();
+  await button(page, /^Keep A/).click();
+  const field = row(page, "to").getByRole("textbox");
+  await expect(field).toHaveValue(/^1 Long/);
+  assert.ok(await field.evaluate((it) => {
+    it.style.fieldSizing = "fixed";
+    return it.clientHeight > 40 && it.scrollHeight <= it.clientHeight + 1;
+  }));
+  await expect(page.locator(".merge")).toContainText("A dot names one write");
 });
 
 journey("six siblings of 4,096 bytes with a tombstone leave Put on a phone's screen", PHONE, async ({ page }) => {
@@ -89,7 +122,7 @@ journey("six siblings of 4,096 bytes with a tombstone leave Put on a phone's scr
   const puts = [1, 2, 3, 4, 5].map((client) => `at ${client}00ms c${client} put cart "${value(client)}"`);
   await openAt(page, ["setup nodes=3", "at 0s c6 put cart old", ...puts, "at 600ms c6 delete cart", "at 700ms c1 get cart"].join("\n"), 900_000);
   await button(page, "Merge siblings").tap();
-  await button(page, "Keep B").tap();
+  await button(page, /^Keep B/).tap();
   await expect(page.locator(".merge-value")).toContainText(value(1));
   await expect(button(page, "Put merged value")).toBeInViewport({ ratio: 1 });
   await fits(page);
@@ -97,7 +130,7 @@ journey("six siblings of 4,096 bytes with a tombstone leave Put on a phone's scr
   await page.getByLabel("Merged value").fill("x".repeat(4097));
   await button(page, "Put merged value").tap();
   await page.getByRole("alert").getByText(/4,?096/).waitFor();
-  await button(page, "Keep G").tap();
+  await button(page, /^Keep G/).tap();
   assert.equal(await submit(page, 6), undefined);
 });
 
@@ -110,7 +143,7 @@ journey("in an exercise, the table does not give the answer away", { hash: "#les
   await button(page, "Merge siblings").click();
   await expect(page.locator(".merge .is-open")).toHaveCount(2);
   await page.getByRole("button", { name: /^Keep/ }).first().click();
-  await expect(page.locator(".merge")).not.toContainText(/Union|started from|added|lost|dropped/);
+  await expect(page.locator(".merge")).not.toContainText(/Union|Three-way|Ancestor|added|lost|dropped/);
 });
 
 journey("a value of the maximum size can be read and copied", { permissions: ["clipboard-read", "clipboard-write"] }, async ({ page }) => {

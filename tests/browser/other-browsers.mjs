@@ -115,7 +115,9 @@ function describeBrowser([name, [[program, ...args], capabilities]]) {
       await shows("Handoff complete");
       for (const label of [...toConflict, "Create a conflict", "Put both"]) await click(label);
       await shows("Get returned 2 siblings");
-      for (const label of ["Merge siblings", "Put merged value"]) await click(label);
+      await click("Merge siblings");
+      await (await find(By.xpath("//button[span = 'Union']"))).click();
+      await click("Put merged value");
       await shows("E replaces C and D");
     }
 

@@ -91,7 +91,7 @@ journey("with the keyboard alone: the same, from the dead node to the merge", as
 
   await push(page, "button", "Merge siblings");
   await page.getByRole("heading", { name: "c1 merges 3 siblings" }).waitFor();
-  await push(page, "button", "Keep B");
+  await push(page, "button", /^Keep B/);
   await push(page, "button", "Edit as text");
   assert.match(await page.getByLabel("Merged value").inputValue(), /eggs/);
   await type(page, "Merged value", "milk, eggs, bread");

@@ -43,6 +43,7 @@ journey("the main job works on several keys: put, crash, handoff, partition, mer
   await ask(page, "Get", { client: "c1" });
   await later(page, 1);
   await button(page, "Merge siblings").click();
+  await button(page, /^Union/).click();
   await page.locator(".merge").getByRole("button", { name: /^Put/ }).click();
   await later(page, 1);
 

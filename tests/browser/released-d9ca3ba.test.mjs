@@ -18,3 +18,15 @@ journey("the documents of d9ca3ba open with their questions and branches", { has
     assert.equal(file.split("show at")[0], entry.slice(entry.indexOf("\n") + 1).split("show at")[0]);
   }
 });
+
+journey("a merge of d9ca3ba keeps the choices whose rows are the same, and all typed text", { hash: "#free" }, async ({ page, origin }) => {
+  await reloadInto(page, origin, "d9ca3ba/browser/merge.json");
+  const row = (name) => page.locator(".merge").getByRole("group", { name, exact: true });
+  await expect(row("plan").getByRole("radio", { name: "team" })).toBeChecked();
+  await expect(row("note").getByRole("textbox")).toHaveValue("called and wrote");
+  await expect(row("tags: old").getByRole("radio", { name: "absent" })).toBeChecked();
+  await expect(row("cart: lamp.qty").getByRole("textbox")).toHaveValue("4");
+  // That release had a row for each version of this record.
+  await expect(row("team: b@example.org.role").getByRole("radio", { checked: true })).toHaveCount(0);
+  await expect(page.locator(".merge-warnings")).toContainText("“Zürich”");
+});

@@ -37,7 +37,7 @@ const PICTURES = [
     await page.locator(".cluster").getByRole("button", { name: "Heal" }).click();
     await request("Get", "c1");
     await page.getByRole("button", { name: "Merge siblings" }).click();
-    for (const name of ["ada@new", "pro"]) await page.getByRole("radio", { name }).check();
+    await page.getByRole("button", { name: /^Three-way/ }).click();
   }],
   ...["light", "dark"].map((theme) => [`join-${theme}`, theme, "#free&mode=keys", async (page) => {
     for (const name of ["Add keys", "Add node"]) await perform(page, name);

@@ -2,7 +2,7 @@
 
 use dynamo_core::{ClientId, RequestId};
 use dynamo_sim::{Moment, Time};
-use dynamo_web::run::merge::Choice;
+use dynamo_web::run::merge::{Choice, Rule, Start};
 use dynamo_web::run::session::{Action, Merge, Session};
 
 const READ: RequestId = RequestId { client: ClientId(3), operation: 1 };
@@ -24,8 +24,9 @@ fn a_removal_is_flagged_although_a_later_version_followed_it() {
     let session = table(["tea, jam", "tea", "tea, rice", "tea, jam, oil"]);
     let merging = session.selection.merging.as_ref().expect("a table");
     let table = merging.comparison();
-    let rows = table.rows().iter().zip(table.results(&merging.draft));
-    let effects = rows.flat_map(|(row, it)| table.effects(row, &it.expect("a proposal"), true));
+    let rows =
+        table.rows().iter().zip(table.results(&merging.draft.starting(Start::Rule(Rule::Union))));
+    let effects = rows.flat_map(|(row, it)| table.verdict(row, &it.expect("a result")).losses);
     let warnings: Vec<_> = effects.map(|it| it.sentence).collect();
     assert_eq!(warnings, ["jam comes back, although c1 removed it."]);
 }
@@ -36,7 +37,8 @@ fn nothing_is_put_before_the_user_chooses_and_the_choice_survives_undo() {
     let refused = session.reduce(Action::Merge(Merge::Put));
     assert!(refused.is_merging(READ) && refused.text() == session.text());
     let draft = |it: &Session| it.selection.merging.as_ref().expect("a table").draft.clone();
-    let chosen = draft(&session).with(Some(0), Choice::Typed("6".into()));
+    let row = session.selection.merging.as_ref().expect("a table").comparison().rows()[0].id;
+    let chosen = draft(&session).with(row, Choice::Typed("6".into()));
     let session = session.reduce(Action::Merge(Merge::Choose(chosen.clone().into())));
     assert!(!session.reduce(Action::Rewind).is_merging(READ));
     let put = session.reduce(Action::Merge(Merge::Put));

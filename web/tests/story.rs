@@ -9,10 +9,9 @@ use dynamo_sim::view::RequestView;
 use dynamo_sim::{Moment, Seed, Setup, Time, TraceEvent, View};
 use dynamo_web::run::chapter::Chapter;
 use dynamo_web::run::cluster::are_connected;
-use dynamo_web::run::merge::Choice;
 use dynamo_web::run::presets::Preset;
 use dynamo_web::run::proposal;
-use dynamo_web::run::session::{Action, Merge, Session};
+use dynamo_web::run::session::{Action, Session};
 use dynamo_web::run::suggestion::{Mechanism, Step};
 use itertools::Itertools;
 
@@ -71,14 +70,7 @@ fn press(session: &Session) -> Session {
         _ => {}
     }
     let pressed = session.reduce(Action::Next);
-    let Some(merging) = &pressed.selection.merging else { return pressed };
-    // Unrelated lists have no proposal, so the user presses Union.
-    let table = merging.comparison();
-    let union = table.union().filter(|_| table.text(&merging.draft).is_err());
-    let draft = union.map(|it| merging.draft.with(None, Choice::Typed(it.into())).into());
-    pressed
-        .reduce(Action::Merge(Merge::Choose(draft.unwrap_or(merging.draft.clone()))))
-        .reduce(Action::Next)
+    if pressed.selection.merging.is_some() { pressed.reduce(Action::Next) } else { pressed }
 }
 
 fn wait(session: &Session, millis: u64) -> Session {

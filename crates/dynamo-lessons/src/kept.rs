@@ -1,7 +1,11 @@
 //! Whether a merged value keeps what the author's merge kept. Values are split into fields and items
 //! as in the merge table, so their order and spacing do not matter.
 
-use dynamo_scene::json::{self, Matching, Notation, canonical, syntax_error, unquoted};
+use std::ops::Range;
+
+use dynamo_scene::json::{
+    self, Entry, Matched, Matching, Notation, canonical, syntax_error, unquoted,
+};
 
 /// Values that are nested deeper are compared as a whole.
 const DEEPEST: usize = 8;
@@ -25,6 +29,16 @@ struct Row {
     cells: Vec<Option<String>>,
 }
 
+/// The rows of a JSON value.
+struct Splitter {
+    siblings: Range<usize>,
+    /// The versions in the author's run follow the siblings, and end at this column.
+    known: usize,
+    rows: Vec<Row>,
+    /// A record of which the answer keeps two versions, and the author one.
+    doubled: Option<String>,
+}
+
 impl Conflict<'_> {
     /// The first thing that is wrong with a merged value, as a sentence.
     pub fn flaw(&self, answer: &str) -> Option<String> {
@@ -39,24 +53,33 @@ impl Conflict<'_> {
             texts.extend(earlier.iter().copied().map(Some));
         }
 
-        let (mut rows, mut advice) = (Vec::new(), "");
+        let (mut doubled, mut advice) = (None, "");
+        let rows;
         if syntax_error(self.model).is_none() {
             if let Some(error) = syntax_error(answer) {
                 return Some(format!("The merged value is not valid JSON: {error}."));
             }
-            json_rows(String::new(), &texts, siblings.end, DEEPEST, &mut rows);
+            let mut splitter = Splitter {
+                siblings: siblings.clone(),
+                known: known.end,
+                rows: Vec::new(),
+                doubled,
+            };
+            splitter.split(String::new(), &texts, DEEPEST);
+            (rows, doubled) = (splitter.rows, splitter.doubled);
         } else {
             let mut deciding = texts[MODEL..siblings.end].iter().flatten();
-            let is_list = deciding.all(|it| Notation::Commas.entries(it).is_some());
+            let is_list = deciding.all(|it| Notation::is_plain_list(it));
             rows = plain_rows(&texts, is_list);
             advice = if is_list { " Separate the items with commas only." } else { "" };
         }
 
         let is_same_conflict = self.siblings.iter().all(|it| self.known.contains(&it.0));
+        if let Some(label) = doubled.filter(|_| is_same_conflict) {
+            return Some(format!("The merged value has “{label}” twice."));
+        }
         rows.iter().find_map(|Row { label, cells }| {
-            let has = |columns: &std::ops::Range<usize>| {
-                cells[columns.clone()].iter().any(Option::is_some)
-            };
+            let has = |columns: &Range<usize>| cells[columns.clone()].iter().any(Option::is_some);
             let mut histories = siblings.clone().zip(&ancestors);
             let was_removed = histories.any(|(at, earlier)| cells[at].is_none() && has(earlier));
             let is_decided = is_same_conflict || cells[siblings.clone()].contains(&cells[MODEL]);
@@ -84,76 +107,89 @@ impl Conflict<'_> {
 fn plain_rows(texts: &[Option<&str>], is_list: bool) -> Vec<Row> {
     let entries = texts.iter().flatten().map(|text| {
         let names: Vec<&str> = match is_list {
+            true if !Notation::is_plain_list(text) => Vec::new(),
             true => Notation::Commas.entries(text).iter().flatten().map(|it| it.value).collect(),
             false => text.split(|it: char| !it.is_alphanumeric()).collect(),
         };
-        names.iter().filter(|it| !it.is_empty()).map(|it| (it.to_lowercase(), "")).collect()
+        let entry = |it: &&str| Entry { name: it.to_lowercase(), prefix: "", value: "" };
+        names.iter().filter(|it| !it.is_empty()).map(entry).collect()
     });
-    let rows = matched(entries.collect()).into_iter();
-    rows.map(|(label, texts)| Row { label, cells: cells(&texts, canonical) }).collect()
+    let row = |it: Matched<'_>| Row { label: it.0.name.clone(), cells: cells(&it.1, canonical) };
+    matched(&entries.collect::<Vec<_>>()).into_iter().map(row).collect()
 }
 
-/// Adds a JSON value and its parts. The model and the siblings, which end at column `deciding`,
-/// determine how it is split.
-fn json_rows(
-    label: String,
-    texts: &[Option<&str>],
-    deciding: usize,
-    depth: usize,
-    rows: &mut Vec<Row>,
-) {
-    let first = texts[MODEL..deciding].iter().flatten().next().filter(|_| depth > 0);
-    let is_object = first.is_some_and(|it| json::fields(it).is_some());
-    if !is_object && first.is_none_or(|it| json::items(it).is_none()) {
-        return rows.push(Row { label, cells: cells(texts, canonical) });
-    }
-    let matching = |first: usize| {
-        let arrays = texts[first..deciding].iter().filter_map(|it| json::items((*it)?));
-        Matching::of(&arrays.collect::<Vec<_>>())
-    };
-    // Where the table asks how to read an array, the author's result shows the choice.
-    let matching = Some(matching(FIRST_SIBLING))
-        .filter(|it| it.reading.is_some())
-        .unwrap_or_else(|| matching(MODEL));
-    let entries = texts.iter().map(|text| {
-        let entries = text.and_then(|text| match is_object {
-            true => json::fields(text),
-            false => Some(matching.entries(matching.guess(), &json::items(text)?)),
+impl Splitter {
+    /// Adds a JSON value and its parts.
+    fn split(&mut self, label: String, texts: &[Option<&str>], depth: usize) {
+        let first = texts[MODEL..self.siblings.end].iter().flatten().next().filter(|_| depth > 0);
+        let is_object = first.is_some_and(|it| json::fields(it).is_some());
+        if !is_object && first.is_none_or(|it| json::items(it).is_none()) {
+            return self.rows.push(Row { label, cells: cells(texts, canonical) });
+        }
+        let matching = (!is_object).then(|| self.authors_matching(texts));
+        let entries = texts.iter().map(|text| match &matching {
+            Some(matching) => Some(matching.entries(&json::items((*text)?)?)),
+            None => json::fields((*text)?),
         });
-        entries.into_iter().flatten().map(|it| (it.name, it.value)).collect()
-    });
-    let own = Row { label: label.clone(), cells: cells(texts, |_| String::new()) };
-    // A lost item says more than the name of its array, and an object more than its first field.
-    let place = rows.len();
-    for (name, texts) in matched(entries.collect()) {
-        let joint = if label.is_empty() {
-            ""
-        } else if is_object {
-            "."
-        } else {
-            ": "
+        let mut entries: Vec<Vec<Entry<'_>>> = entries.map(Option::unwrap_or_default).collect();
+        let joint = if is_object { "." } else { ": " };
+        let within = |name: &str| match label.as_str() {
+            "" => unquoted(name),
+            _ => format!("{label}{joint}{}", unquoted(name)),
         };
-        json_rows(format!("{label}{joint}{}", unquoted(&name)), &texts, deciding, depth - 1, rows);
+        if let Some(Matching::Field(_)) = matching {
+            let versions = entries[MODEL..self.siblings.end].iter().flatten();
+            let versions: Vec<String> = versions.map(|it| canonical(it.value)).collect();
+            // Records that the student has added come last, so that they match no other.
+            let (mut answer, added): (Vec<_>, Vec<_>) =
+                entries[ANSWER].drain(..).partition(|it| versions.contains(&canonical(it.value)));
+            let count = |name: &String| answer.iter().filter(|it| it.name == *name).count();
+            let doubled = entries[MODEL].iter().find(|it| count(&it.name) > 1);
+            self.doubled = self.doubled.take().or(doubled.map(|it| within(&it.name)));
+            answer.extend(added);
+            entries[ANSWER] = answer;
+        }
+        // A lost item says more than the name of its array, and an object more than its first field.
+        let place = self.rows.len();
+        for (entry, texts) in matched(&entries) {
+            self.split(within(&entry.name), &texts, depth - 1);
+        }
+        let own = Row { label, cells: cells(texts, |_| String::new()) };
+        self.rows.insert(if is_object { place } else { self.rows.len() }, own);
     }
-    rows.insert(if is_object { place } else { rows.len() }, own);
+
+    /// The first matching under which the author took the most items from the siblings' cells.
+    fn authors_matching(&self, texts: &[Option<&str>]) -> Matching {
+        let arrays = |columns: Range<usize>| -> Vec<Vec<&str>> {
+            texts[columns].iter().filter_map(|it| json::items((*it)?)).collect()
+        };
+        let parts = |value: &str| match json::fields(value) {
+            Some(fields) => {
+                fields.iter().map(|it| it.name.clone() + &canonical(it.value)).collect()
+            }
+            None => vec![canonical(value)],
+        };
+        let unexplained = |matching: &Matching| {
+            let entries = |columns| -> Vec<Entry<'_>> {
+                arrays(columns).iter().flat_map(|it| matching.entries(it)).collect()
+            };
+            let sources = entries(self.siblings.clone());
+            let is_explained = |entry: &Entry<'_>| {
+                let same = sources.iter().filter(|it| it.name == entry.name);
+                let available: Vec<String> = same.flat_map(|it| parts(it.value)).collect();
+                parts(entry.value).iter().all(|it| available.contains(it))
+            };
+            entries(MODEL..MODEL + 1).iter().filter(|it| !is_explained(it)).count()
+        };
+        let offered = Matching::offered(&arrays(MODEL..self.known), &[]);
+        offered.into_iter().min_by_key(unexplained).unwrap_or(Matching::Whole)
+    }
 }
 
 fn cells(texts: &[Option<&str>], cell: fn(&str) -> String) -> Vec<Option<String>> {
     texts.iter().map(|it| it.map(cell)).collect()
 }
 
-/// Each name with its value in every column. A repeated item counts each time.
-fn matched(columns: Vec<Vec<(String, &str)>>) -> Vec<(String, Vec<Option<&str>>)> {
-    let (count, mut all) = (columns.len(), Vec::<(String, Vec<_>)>::new());
-    for (column, entries) in columns.into_iter().enumerate() {
-        for (name, value) in entries {
-            let free = all.iter().position(|it| it.0 == name && Option::is_none(&it.1[column]));
-            let row = free.unwrap_or(all.len());
-            if free.is_none() {
-                all.push((name, vec![None; count]));
-            }
-            all[row].1[column] = Some(value);
-        }
-    }
-    all
+fn matched<'a>(columns: &'a [Vec<Entry<'a>>]) -> Vec<Matched<'a>> {
+    json::matched(columns, &Vec::from_iter(0..columns.len())).0
 }

@@ -1,7 +1,7 @@
 //! Reads JSON values for chips and for the merge table. Parts are slices of the text as written, so
 //! numbers keep their digits and documents their indentation.
 
-mod arrays;
+mod matching;
 mod notation;
 
 use alloc::format;
@@ -14,7 +14,7 @@ use serde::Deserializer;
 use serde::de::{MapAccess, Visitor};
 use serde_json::value::RawValue;
 
-pub use arrays::{Matching, Reading};
+pub use matching::{Matched, Matching, matched};
 pub use notation::Notation;
 
 /// Values that are nested deeper are compared as written, which bounds the recursion.
@@ -115,6 +115,11 @@ fn respelled(json: &str, depth: usize) -> String {
     } else {
         json.into()
     }
+}
+
+/// Whether a text is a JSON number.
+pub fn is_number(text: &str) -> bool {
+    text.starts_with(|c: char| c == '-' || c.is_ascii_digit()) && syntax_error(text).is_none()
 }
 
 /// Why a text is not JSON.

@@ -1,10 +1,12 @@
 //! Offers to merge the siblings that a client has read (4.4).
 
+mod body;
 mod conflict;
 mod form;
+mod matching;
 mod outlook;
-mod readings;
 mod rows;
+mod rules;
 
 pub use conflict::CreateConflict;
 use dynamo_core::{ClientId, Key, Sibling};

@@ -2,28 +2,29 @@
 //! value from the user's choices, and says what those lose. Nothing here needs a browser.
 
 mod ancestry;
-mod arrays;
 mod comparison;
 mod draft;
 mod effects;
+mod lists;
+mod numbers;
 mod order;
 mod prose;
 mod row;
+mod rules;
 mod table;
 
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::rc::Rc;
 
 pub use ancestry::{Ancestry, Version};
-pub use arrays::Array;
 pub use comparison::Comparison;
-pub use draft::{Choice, Draft};
+pub use draft::{Choice, Draft, Rule, Start};
 use dynamo_core::{ClientId, Key, RequestId, Sibling, Value};
-use dynamo_scene::json::Reading;
 use dynamo_sim::script::{ContextChoice, OperationCommand, OperationKind};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Command, View};
-pub use effects::{Change, Edit, Effect};
+pub use effects::{Change, Edit, Loss, Verdict};
+pub use lists::{Content, List};
 pub use row::{Cell, Kind, Row};
 
 /// A merge that the user has begun.
@@ -51,8 +52,9 @@ impl Merging {
         let mut hasher = DefaultHasher::new();
         ancestry.siblings.hash(&mut hasher);
         ancestry.versions.iter().for_each(|it| (&it.value, &it.parents).hash(&mut hasher));
-        let draft = Rc::new(match hasher.finish() {
-            conflict if conflict == draft.conflict => draft.clone(),
+        // An author's choices from free play must not reappear in the exercise.
+        let draft = Rc::new(match hasher.finish() ^ u64::from(is_exercise) {
+            conflict if conflict == draft.conflict => migrated(draft, &ancestry),
             conflict => {
                 Draft { conflict, hides_ancestor: draft.hides_ancestor, ..Draft::default() }
             }
@@ -72,22 +74,21 @@ impl Merging {
 
     /// The siblings side by side.
     pub fn comparison(&self) -> Comparison {
-        Comparison::of(self.ancestry.clone(), &self.draft, !self.is_exercise)
+        Comparison::of(&self.ancestry, &self.draft, self.is_exercise)
     }
+}
 
-    /// The draft after the user has said how to compare an array. That changes its rows, and only
-    /// the choices for the other rows remain.
-    pub fn with_reading(&self, array: &str, reading: Reading) -> Draft {
-        let mut draft = Draft::clone(&self.draft);
-        draft.readings.retain(|it| it.0 != array);
-        draft.readings.push((array.into(), reading));
-        let (old, new) = (self.comparison(), Comparison::of(self.ancestry.clone(), &draft, false));
-        draft.rows.retain_mut(|(at, _)| {
-            let is_same = |row: &Row| old.rows().get(*at).is_some_and(|it| it.is_same(row));
-            new.rows().iter().position(is_same).map(|moved| *at = moved).is_some()
-        });
-        draft
+/// Earlier releases stored row numbers in place of IDs. A number that may now mean another row gets
+/// an ID that no row has, so its typed text is still shown.
+fn migrated(draft: &Draft, ancestry: &Rc<Ancestry>) -> Draft {
+    let mut draft = draft.clone();
+    let numbered = Draft { hides_ancestor: false, ..draft.clone() };
+    let table = Comparison::of(ancestry, &numbered, false).table;
+    for (id, _) in draft.rows.iter_mut().filter(|it| it.0 <= u64::from(u16::MAX)) {
+        let row = table.rows.get(*id as usize).filter(|_| (*id as usize) < table.lists.unchanged);
+        *id = row.map_or(u64::MAX - *id, |it| it.id);
     }
+    draft
 }
 
 /// A client's last read of a key, if it returned siblings and the client has not written since.
@@ -119,6 +120,6 @@ pub fn put(client: ClientId, key: &Key, value: Option<Value>) -> Command {
 }
 
 #[cfg(test)]
-mod json_tests;
+mod laws;
 #[cfg(test)]
 mod tests;

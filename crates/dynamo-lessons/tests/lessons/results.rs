@@ -178,6 +178,12 @@ fn a_merge_has_to_keep_what_the_solution_kept() {
     const USER: &str = "{'n':1,'cart':['a']} | {'n':2,'cart':['a','b']} | {'n':2,'cart':['a','c']}";
     const MERGED: &str = "{'n':3,'cart':['a','b','c']}";
     const ROWS: &str = "[{'id':1,'n':1}] | [{'id':1,'n':2}] | [{'id':1,'n':1},{'id':2}]";
+    const TEAM: &str = "[{'mail':'a','is':'x'},{'mail':'b','is':'y'}] \
+        | [{'mail':'a','is':'x'},{'mail':'b','is':'guest'}] \
+        | [{'mail':'a','is':'x'},{'mail':'b','is':'admin'}]";
+    const ADMIN: &str = "[{'mail':'a','is':'x'},{'mail':'b','is':'admin'}]";
+    const LEDGER: &str = "[] | [{'is':'out','sum':20}] | [{'is':'out','sum':30}]";
+    const BOTH: &str = "[{'is':'out','sum':20},{'is':'out','sum':30}]";
     for (conflict, model, answer, flaw) in [
         (LIST, "milk, tea, jam, ham", "Jam,tea , milk, figs", ""),
         (LIST, "milk, tea, jam", "milk, tea", "loses “jam”"),
@@ -193,6 +199,13 @@ fn a_merge_has_to_keep_what_the_solution_kept() {
         (USER, MERGED, "{'n':3", "not valid JSON"),
         (ROWS, "[{'id':1,'n':2},{'id':2}]", "[{'id':2},{'n':2,'id':1}]", ""),
         (ROWS, "[{'id':1,'n':2},{'id':2}]", "[{'id':1,'n':1},{'id':2}]", "an update of “1.n”"),
+        (TEAM, ADMIN, "[{'is':'admin','mail':'b'},{'mail':'a','is':'x'}]", ""),
+        (TEAM, ADMIN, "[{'mail':'a','is':'x'},{'mail':'b','is':'guest'}]", "an update of “b.is”"),
+        (TEAM, ADMIN, &ADMIN.replace(']', ",{'mail':'b','is':'guest'}]"), "“b” twice"),
+        (LEDGER, BOTH, "[{'is':'out','sum':30},{'is':'out','sum':20}]", ""),
+        (LEDGER, BOTH, "[{'is':'out','sum':20}]", "loses “30”"),
+        ("[1] | [1,2] | [1,3]", "[1,2,3]", "[3,1,2]", ""),
+        ("[5,5] | [6,5] | [7,5]", "[8,5]", "[7,5]", "an update"),
         ("[0,0] | [8,0] | [0,47]", "[8,47]", "[47,8]", "an update"),
         ("Call. | Call Bo. | Call now.", "Call Bo now.", "Call Bo!", "loses “now”"),
     ] {

@@ -4,7 +4,7 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use crate::json::{self, Matching, Reading};
+use crate::json::{self, Matching};
 
 /// Values that are nested deeper are compared as a whole.
 const DEEPEST: usize = 4;
@@ -72,14 +72,14 @@ fn compare(
         entries = Some((own, json::fields(old).unwrap_or_default()));
     } else if let Some((own, before)) = json::items(new).zip(json::items(old)) {
         let arrays = [own, before];
-        let matching = Matching::of(&arrays);
-        let named = |at: usize| matching.entries(matching.guess(), &arrays[at]);
-        (reading, entries) = (Some(matching.guess()), Some((named(0), named(1))));
+        let matching = Matching::offered(&arrays, &[]).swap_remove(0);
+        entries = Some((matching.entries(&arrays[0]), matching.entries(&arrays[1])));
+        reading = Some(matching);
     }
     if let Some((own, mut before)) = entries.filter(|_| depth < DEEPEST) {
         let mut entry = |name: &str, new: &str, old: &str| {
             let inner = match reading {
-                Some(Reading::Position) => format!("{path}[{name}]"),
+                Some(Matching::Position) => format!("{path}[{name}]"),
                 Some(_) if new.is_empty() || old.is_empty() => {
                     let kind = if old.is_empty() { Kind::Added } else { Kind::Removed };
                     let item = || (path.into(), kind, plain(name), String::new());

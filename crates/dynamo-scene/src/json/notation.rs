@@ -16,7 +16,7 @@ pub enum Notation {
     Object,
     /// A JSON array.
     Array,
-    /// Short names with commas between them: `milk, brown eggs`.
+    /// Any text, split at its commas: `milk, brown eggs`.
     Commas,
 }
 
@@ -32,14 +32,18 @@ impl Notation {
             }
             Notation::Commas => {
                 let items = text.split(COMMAS).map(str::trim).filter(|it| !it.is_empty());
-                let is_syntax = |c: char| c.is_control() || "{}[]()<>\"=:;.!?。！？".contains(c);
-                let is_grouped = |it: &[u8]| matches!(it, [b'0'..=b'9', b',', b'0'..=b'9']);
-                let is_list = !text.contains(is_syntax)
-                    && !text.as_bytes().windows(3).any(is_grouped)
-                    && items.clone().all(|it| it.split_whitespace().count() <= MOST_WORDS);
-                is_list.then(|| items.map(|it| item(it.into(), it)).collect())
+                Some(items.map(|it| item(it.into(), it)).collect())
             }
         }
+    }
+
+    /// Whether a text looks like a list of short names, and not like prose or a grouped number.
+    pub fn is_plain_list(text: &str) -> bool {
+        let is_syntax = |c: char| c.is_control() || "{}[]()<>\"=:;.!?。！？".contains(c);
+        let is_grouped = |it: &[u8]| matches!(it, [b'0'..=b'9', b',', b'0'..=b'9']);
+        !text.contains(is_syntax)
+            && !text.as_bytes().windows(3).any(is_grouped)
+            && text.split(COMMAS).all(|it| it.split_whitespace().count() <= MOST_WORDS)
     }
 
     /// What a text has before, between and after its entries.

@@ -8,23 +8,25 @@ use dynamo_scene::letters::hue;
 use dynamo_words as say;
 use itertools::Itertools;
 
+use super::body::{Body, body};
 use super::outlook::Outlook;
-use super::readings::readings;
 use super::rows::{Rows, plain, span, wrapped};
+use super::rules::rules;
 use crate::kit::fields::{on_submit, on_type, switch};
 use crate::kit::hooks::{focus_first, use_size};
 use crate::kit::prelude::*;
+use crate::kit::tag::button;
 use crate::kit::text::text;
-use crate::parts::Chip;
-use crate::run::merge::{Cell, Choice, Draft, Merging};
+use crate::parts::{Chip, Term};
+use crate::run::merge::{Cell, Draft, Merging, Start};
 use crate::run::session::{Action, Merge};
 use crate::run::shown::Shown;
 use crate::run::store::use_dispatch;
 
-/// The narrowest column, in pixels.
+/// The narrowest column, in pixels. Stacked rows are twice as high, so a low window accepts less.
 const COLUMN: f64 = 150.0;
-/// The fold names this many of its rows.
-const MOST_NAMED: usize = 5;
+const LOW_COLUMN: f64 = 120.0;
+const LOW_WINDOW: f64 = 416.0;
 
 /// The props of [`MergeTable`].
 #[derive(PartialEq, Properties)]
@@ -41,7 +43,8 @@ pub fn MergeTable(MergeTableProps { shown, merging }: &MergeTableProps) -> Html 
     let Merging { read, key, ancestry, draft, is_exercise } = merging;
     let (dispatch, node) = (use_dispatch(), use_node_ref());
     let (is_unfolded, was_submitted) = (use_state_eq(|| false), use_state_eq(|| false));
-    let compared = (draft.conflict, draft.typed().map(String::from), draft.readings.clone());
+    let typed = draft.typed().map(String::from);
+    let compared = (draft.conflict, typed, draft.matchings.clone(), draft.hides_ancestor);
     let comparison = use_memo(compared, |_| merging.comparison());
     let puts = (0..ancestry.siblings.len()).map(|it| ancestry.sibling(it).put).collect_vec();
     let knows_past = !draft.hides_ancestor && !is_exercise;
@@ -53,7 +56,8 @@ pub fn MergeTable(MergeTableProps { shown, merging }: &MergeTableProps) -> Html 
         paused_at.and_then(|_| Outlook::of(&session, read.client, key, &puts))
     });
     let outlook = (*outlook).as_ref();
-    let (width, _) = use_size(&node);
+    let (width, height) = use_size(&node);
+    let column = if height < LOW_WINDOW { LOW_COLUMN } else { COLUMN };
 
     let chip = |it| Chip { name: shown.names().version(it), hue: Some(hue(it)), is_hollow: false };
     let chip_of = |put: &RequestId| chip(shown.version(key, *put).unwrap_or(0));
@@ -67,43 +71,42 @@ pub fn MergeTable(MergeTableProps { shown, merging }: &MergeTableProps) -> Html 
         draft,
         chips: &chips,
         ancestor: common.filter(|_| knows_past).and_then(|it| comparison.column(it.0)),
-        is_stacked: width > 0.0 && width < COLUMN * (puts.len() + 3) as f64,
+        is_stacked: width > 0.0 && width < column * (puts.len() + 3) as f64,
         choose: send.reform(|it| Merge::Choose(Rc::new(it))),
     };
-    let Body { shown: body, folded, warnings } = body(&rows, merging, *is_unfolded);
-    let (merged, error) = (comparison.text(draft), comparison.value(draft).err());
+    let Body { shown: body, fold, warnings, status } = body(&rows, *is_unfolded, *is_exercise);
+    let (merged, error) = (comparison.text(draft).ok(), comparison.value(draft).err());
     let onsubmit = {
         let (send, was_submitted, is_ready) =
             (send.clone(), was_submitted.setter(), error.is_none());
         on_submit(move || match is_ready {
             true => send.emit(Merge::Put),
             false => {
-                focus_first(".merge .is-open input");
+                focus_first(".merge .is-open input, #merge-text");
                 was_submitted.set(true);
             }
         })
     };
 
     let authors = chips.iter().zip(&puts).map(|(chip, put)| {
-        span("merge-cell", both(chip.with(Html::default()), format!(" written by {}", put.client)))
+        span("merge-cell", both(chip.with(Html::default()), format!(" by {}", put.client)))
     });
     let origin = common.filter(|_| knows_past).map(|(version, heirs)| {
-        let who = match heirs.len() {
-            count if count < puts.len() => heirs.iter().map(name).join(", "),
-            2 => "Both".into(),
-            _ => "All".into(),
-        };
-        format!("{who} started from {}", name(version)).into()
+        let of = (heirs.len() < puts.len())
+            .then(|| format!(" of {}", heirs.iter().map(name).join(", ")));
+        format!("Ancestor {}{}", name(version), of.unwrap_or_default()).into()
     });
     let yours = both(new.clone(), " your merge".into());
     let head = plain("merge-row is-head", Html::default(), origin, authors.collect(), yours);
-    let note = match common.map(|it| name(&it.0)) {
+    let ancestor = common.map(|it| name(&it.0));
+    let rules = rules(&rows, ancestor.as_deref().unwrap_or_default());
+    let note = match ancestor {
         _ if *is_exercise => {
-            "In an exercise, the table proposes nothing and gives no warnings.".into()
+            "In an exercise, you see only what a client receives, and get no warnings.".into()
         }
         Some(ancestor) if knows_past => format!(
             "Dynamo returns the siblings and a context, never {ancestor}. A real client cannot tell \
-             who changed what, or a removal from an addition."
+             a removal from an addition."
         ),
         Some(_) => "This is all that a client receives: the siblings and a context.".into(),
         None => "These siblings have no common ancestor: they began with blind writes.".into(),
@@ -115,25 +118,26 @@ pub fn MergeTable(MergeTableProps { shown, merging }: &MergeTableProps) -> Html 
     let not_json = draft.typed().filter(|_| (0..puts.len()).all(is_json)).and_then(syntax_error);
     let remain = outlook.filter(|it| !it.replaces_all);
     let remain = remain.map(|_| "The new clock will not cover all siblings, so some will remain.");
+    let strays = comparison.strays(draft).into_iter();
+    let strays =
+        strays.map(|it| format!("You typed “{it}” in a row that this table does not have."));
     let cautions = not_json.map(say::merge::not_json).into_iter().chain(remain.map(String::from));
-    let warnings = cautions.map(Html::from).chain(warnings).collect_vec();
-    let fold = (!folded.is_empty()).then(|| {
-        let more = if folded.len() > MOST_NAMED { ", …" } else { "" };
-        let label = format!("No difference: {}{more}", folded.iter().take(MOST_NAMED).join(", "));
+    let warnings = cautions.chain(strays).map(Html::from).chain(warnings).collect_vec();
+    let fold = fold.map(|label| {
         let expanded = is_unfolded.to_string();
         html! { <button type="button" class="merge-fold" aria-expanded={expanded} onclick={move |_| is_unfolded.set(!*is_unfolded)}>{ label }</button> }
     });
     let content: Html = match draft.is_text {
-        true => as_text(&rows, merged.ok().flatten()),
+        true => as_text(&rows, merged),
         false => {
             let value = match merged {
-                Ok(Some(value)) => wrapped(&value),
-                Ok(None) => say::merge::DELETES.into(),
-                Err(_) => "The merged value appears once every row has a choice.".into(),
+                Some(Some(value)) => wrapped(&value),
+                Some(None) => say::merge::DELETES.into(),
+                None => "The merged value appears once no row is open.".into(),
             };
             let value = html! { <span class="merge-value" data-say={error.is_none().then_some("text")} data-say-as="Merged version">{ new }{ " " }{ value }</span> };
             let clocks = outlook.map(|it| clocks(&rows, it));
-            [head, body, fold.unwrap_or_default(), clocks.unwrap_or_default(), value]
+            [head, body, fold.unwrap_or_default(), value, clocks.unwrap_or_default()]
                 .into_iter()
                 .collect()
         }
@@ -142,6 +146,8 @@ pub fn MergeTable(MergeTableProps { shown, merging }: &MergeTableProps) -> Html 
     let ancestor = common.filter(|_| !is_exercise).map(|_| {
         switch("Show the common ancestor", knows_past, rows.choose.reform(move |_| hide.clone()))
     });
+    let other = Draft { is_text: !draft.is_text, ..Draft::clone(draft) };
+    let edit = if draft.is_text { "Show the table" } else { "Edit as text" };
     let close = send.clone();
     let onkeydown = move |key: KeyboardEvent| {
         if key.key() == "Escape" {
@@ -150,90 +156,41 @@ pub fn MergeTable(MergeTableProps { shown, merging }: &MergeTableProps) -> Html 
         }
     };
     let next = match error {
-        Some(_) => "choose a value in each row that differs",
+        Some(_) => "apply a rule, or choose a value in each open row",
         None => "change a choice, or put the merged value",
     };
+    let put_class = if error.is_none() { "button is-main" } else { "button" };
     let class = classes!("merge", "pane", rows.is_stacked.then_some("is-stacked"));
     html! {
         <form id="merge-form" ref={node} {class} tabindex="-1" data-next={next} aria-label={say::merge::NAME} {onsubmit} {onkeydown}>
             <div class="pane-body merge-scroll">
                 <div class="merge-head">
                     <h2 tabindex="-1" data-focus="merge" data-say="text">{ format!("{} merges {} siblings of “{}”", read.client, puts.len(), text(key.as_str())) }</h2>
-                    { span("merge-tools", tools(&rows)) }
+                    <p class="merge-lead">{ "Only the application knows what a value means. Start from a rule, or choose cells." }</p>
+                    { rules }
                 </div>
                 { content }
                 <p class="merge-note">{ span("", note.into()) }{ ancestor }</p>
             </div>
-            <div class="pane-foot"><div class="merge-warnings" data-say="text">{ for warnings.into_iter().map(|it| span("", it)) }</div>
-            <div class="merge-foot">
-                if let Some(error) = error.filter(|_| *was_submitted) { <p class="error" role="alert">{ error }</p> }
-                { button("button", say::merge::CANCEL.into(), send.reform(|_| Merge::Cancel)) }
-                <button type="submit" id="merge-put" class="button is-main">{ say::siblings::PUT_BACK }</button>
-            </div></div>
+            <div class="pane-foot">
+                <div class="merge-warnings" data-say="text">{ for warnings.into_iter().map(|it| span("", it)) }</div>
+                if let Some(error) = error.filter(|_| *was_submitted) {
+                    <p class="merge-status error" role="alert">{ error }</p>
+                } else {
+                    <p class="merge-status" data-say="text">{ status }</p>
+                }
+                <div class="merge-foot">
+                    { button("button", edit, rows.choose.reform(move |_| other.clone())) }
+                    { button("button", say::merge::CANCEL, send.reform(|_| Merge::Cancel)) }
+                    <button type="submit" id="merge-put" class={put_class}>{ say::siblings::PUT_BACK }</button>
+                </div>
+            </div>
         </form>
     }
 }
 
 fn both(first: Html, text: String) -> Html {
     [first, text.into()].into_iter().collect()
-}
-
-fn button(class: &'static str, label: Html, onclick: Callback<MouseEvent>) -> Html {
-    html! { <button type="button" {class} {onclick}>{ label }</button> }
-}
-
-/// The buttons that apply to the whole value.
-fn tools(rows: &Rows<'_>) -> Html {
-    let tool =
-        |label, next: Draft| button("button", label, rows.choose.reform(move |_| next.clone()));
-    let keep = rows.chips.iter().enumerate().map(|(column, chip)| {
-        let label = ["Keep ".into(), chip.with(Html::default())].into_iter().collect();
-        tool(label, rows.draft.with(None, Choice::Sibling(column)))
-    });
-    let union = rows.comparison.union().map(|it| rows.draft.with(None, Choice::Typed(it.into())));
-    let label = if rows.draft.is_text { "Show the table" } else { "Edit as text" };
-    let edit = tool(label.into(), Draft { is_text: !rows.draft.is_text, ..rows.draft.clone() });
-    keep.chain([union.map(|it| tool("Union".into(), it)).unwrap_or_default(), edit]).collect()
-}
-
-struct Body<'a> {
-    shown: Html,
-    /// The labels of the rows on which everybody agrees.
-    folded: Vec<&'a str>,
-    warnings: Vec<Html>,
-}
-
-fn body<'a>(rows: &Rows<'a>, merging: &Merging, is_unfolded: bool) -> Body<'a> {
-    let (comparison, has_ancestor) = (rows.comparison, rows.ancestor.is_some());
-    let (mut shown, mut folded, mut warnings) = (Vec::new(), Vec::new(), Vec::new());
-    for (at, result) in comparison.results(rows.draft).iter().enumerate() {
-        let row = &comparison.rows()[at];
-        for (index, array) in comparison.arrays().iter().enumerate().filter(|it| it.1.row == at) {
-            shown.push(readings(index, array, merging, &rows.choose));
-        }
-        let judged = result.as_ref().filter(|_| !merging.is_exercise);
-        let effects =
-            judged.map(|it| comparison.effects(row, it, has_ancestor)).unwrap_or_default();
-        let agreed = comparison.options(row).first().map(|it| &row.cells[*it]);
-        let is_equal = !comparison.differs(row)
-            && result.as_ref() == agreed.or(Some(&None))
-            && rows.ancestor.is_none_or(|it| Some(&row.cells[it]) == result.as_ref());
-        // Only a hidden version has this row.
-        if is_equal && *result == Some(None) {
-            continue;
-        }
-        folded.extend(is_equal.then(|| row.label()));
-        if !is_equal || is_unfolded || rows.draft.choice(at).is_some() {
-            shown.push(rows.row(at, result.as_ref(), &effects));
-        }
-        for effect in effects {
-            let next = rows.draft.with(Some(at), effect.remedy.1);
-            let onclick = rows.choose.reform(move |_| next.clone());
-            let remedy = button("link", effect.remedy.0.into(), onclick);
-            warnings.push([(effect.sentence + " ").into(), remedy].into_iter().collect());
-        }
-    }
-    Body { shown: shown.into_iter().collect(), folded, warnings }
 }
 
 fn clocks(rows: &Rows<'_>, outlook: &Outlook) -> Html {
@@ -248,22 +205,31 @@ fn clocks(rows: &Rows<'_>, outlook: &Outlook) -> Html {
     let result =
         [span("merge-text", outlook.clock.clone().into()), span("merge-tag", covers.into())];
     let was = rows.ancestor.map(|_| Html::default());
-    plain("merge-row is-clocks", "clock".into(), was, cells.collect(), result.into_iter().collect())
+    let row =
+        plain("merge-row is-clocks", "clock".into(), was, cells.collect(), Html::from_iter(result));
+    let legend = outlook.is_dotted.then(|| html! {
+        <p class="hint">{ "A " }<Term name="dot" />{ " names one write, and its context those that it replaces: [n1:2] means the first two of node n1." }</p>
+    });
+    [row, legend.unwrap_or_default()].into_iter().collect()
 }
 
-/// The result as one text, above the siblings in full.
-fn as_text(rows: &Rows<'_>, merged: Cell) -> Html {
+/// The result as one text, above the siblings in full. It is empty while a row is open.
+fn as_text(rows: &Rows<'_>, merged: Option<Cell>) -> Html {
     let (draft, choose) = (rows.draft.clone(), rows.choose.clone());
-    let oninput = on_type(move |text| choose.emit(draft.with(None, Choice::Typed(text))));
+    let oninput = on_type(move |text| choose.emit(draft.starting(Start::Typed(text))));
     let siblings = rows.chips.iter().enumerate().map(|(column, chip)| {
         let value = rows.comparison.ancestry.sibling(column).value.as_deref();
         let value = wrapped(value.unwrap_or(say::common::DELETED));
         span("merge-value", [chip.with(Html::default()), value].into_iter().collect())
     });
-    let placeholder = merged.is_none().then_some(say::merge::DELETES);
+    let placeholder = match &merged {
+        Some(Some(_)) => None,
+        Some(None) => Some(say::merge::DELETES),
+        None => Some("Type the merged value, or start from a sibling with Keep."),
+    };
     html! {
         <>
-            <textarea id="merge-text" class="input mono" rows="6" spellcheck="false" aria-label={say::siblings::THE_MERGED_VALUE} {placeholder} value={merged.unwrap_or_default()} {oninput} />
+            <textarea id="merge-text" class="input mono" rows="6" spellcheck="false" aria-label={say::siblings::THE_MERGED_VALUE} {placeholder} value={merged.flatten().unwrap_or_default()} {oninput} />
             { for siblings }
         </>
     }

@@ -16,6 +16,8 @@ pub struct Outlook {
     pub clock: String,
     /// The clocks of the siblings, in the same notation.
     pub siblings: Vec<String>,
+    /// Whether those have dots.
+    pub is_dotted: bool,
     /// False if its clock is truncated so that it misses a sibling.
     pub replaces_all: bool,
 }
@@ -42,16 +44,20 @@ impl Outlook {
         let mut clocks = Outlook::clocks(run.trace(), &view, key, &[siblings, &[merge]].concat());
         Some(Outlook {
             number: new.number,
-            clock: clocks.pop()?,
-            siblings: clocks,
+            is_dotted: clocks.iter().any(|it| it.1),
+            clock: clocks.pop()?.0,
+            siblings: clocks.into_iter().map(|it| it.0).collect(),
             replaces_all: !concurrent.any(|it| siblings.contains(&it)),
         })
     }
 
-    /// The clocks with which these puts were stored.
-    fn clocks(trace: &Trace, view: &View, key: &Key, puts: &[RequestId]) -> Vec<String> {
+    /// The clocks with which these puts were stored, and whether each has a dot.
+    fn clocks(trace: &Trace, view: &View, key: &Key, puts: &[RequestId]) -> Vec<(String, bool)> {
         let (history, notation) = (since(trace, view, key, puts), Notation::of(trace, view, key));
-        let text = |it: &Version| it.births.first().map(|it| notation.text(&it.versions, &it.dot));
+        let text = |version: &Version| {
+            let (versions, dot) = version.births.first().map(|it| (&it.versions, &it.dot))?;
+            Some((notation.text(versions, dot), notation.dotted(versions, dot).is_some()))
+        };
         let find = |put: &RequestId| history.versions.iter().find(|it| it.put == *put);
         puts.iter().map(|put| find(put).and_then(text).unwrap_or_default()).collect()
     }

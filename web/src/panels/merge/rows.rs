@@ -3,8 +3,10 @@
 use yew::prelude::*;
 
 use crate::kit::fields::on_type;
+use crate::kit::hooks::focus_first;
+use crate::kit::tag;
 use crate::parts::Chip;
-use crate::run::merge::{Cell, Choice, Comparison, Draft, Edit, Effect, Row};
+use crate::run::merge::{Cell, Choice, Comparison, Draft, Edit, Row, Rule, Verdict};
 
 /// What all rows are drawn from.
 pub struct Rows<'a> {
@@ -48,16 +50,18 @@ fn content(row: &Row, cell: &Cell) -> Html {
 }
 
 impl Rows<'_> {
-    pub fn row(&self, at: usize, result: Option<&Cell>, effects: &[Effect]) -> Html {
-        let row = &self.comparison.rows()[at];
-        let options = self.comparison.options(row);
-        let changes = self.comparison.changes(row, self.ancestor.is_some());
-        let picked = match self.draft.choice(at).or(self.draft.whole.as_ref()) {
-            Some(Choice::Sibling(column)) => Some(column),
+    pub fn row(&self, row: &Row, result: Option<&Cell>, verdict: &Verdict) -> Html {
+        let (id, options) = (row.id, self.comparison.options(row));
+        let (changes, total) = (self.comparison.changes(row), self.comparison.total(row));
+        let picked = match (self.draft.choice(row), self.comparison.rule(self.draft)) {
+            (Some(&Choice::Sibling(column)), _) | (None, Some(Rule::Keep(column))) => Some(column),
             _ => None,
         };
-        let gives_result = |it: &&usize| options.contains(it) && Some(&row.cells[**it]) == result;
-        let chosen = picked.into_iter().chain(&options).find(gives_result);
+        // Where the siblings agree, nothing has been chosen.
+        let others = changes.iter().map(|it| it.column).chain(options.clone());
+        let others = self.comparison.differs(row).then_some(others).into_iter().flatten();
+        let gives_result = |it: &usize| options.contains(it) && Some(&row.cells[*it]) == result;
+        let chosen = picked.into_iter().chain(others).find(gives_result);
         let cell = |column: usize| {
             let is_same = |it: &&usize| {
                 **it == column || self.is_stacked && row.cells[**it] == row.cells[column]
@@ -66,42 +70,64 @@ impl Rows<'_> {
             if group.first() != Some(&&column) {
                 return span("merge-cell is-void", Html::default());
             }
-            let edit = changes.iter().find(|it| group.contains(&&it.column));
-            let edit = match edit.filter(|_| self.ancestor.is_some()).map(|it| it.edit) {
-                Some(Edit::Added) => "added",
-                Some(Edit::Removed) => "removed",
-                Some(Edit::Changed) => "changed",
-                Some(Edit::Written) | None => "",
-            };
-            let chosen = chosen.filter(|it| group.contains(it));
-            let (checked, hue) = (chosen.is_some(), self.chips[*chosen.unwrap_or(&column)].hue);
+            let change = changes.iter().find(|it| group.contains(&&it.column));
+            let edit = change.map(|change| match change.edit {
+                _ if self.ancestor.is_none() => String::new(),
+                Edit::Added => "added".into(),
+                Edit::Removed if !row.is_key() => "removed".into(),
+                Edit::Changed => total.as_ref().and(change.step(row)).unwrap_or("changed".into()),
+                Edit::Removed | Edit::Written => String::new(),
+            });
+            let chosen = chosen.filter(|it| group.contains(&it));
+            let (checked, hue) = (chosen.is_some(), self.chips[chosen.unwrap_or(column)].hue);
             let (draft, choose) = (self.draft.clone(), self.choose.clone());
-            let onchange = move |_| choose.emit(draft.with(Some(at), Choice::Sibling(column)));
+            let onchange = move |_| choose.emit(draft.with(id, Choice::Sibling(column)));
             let names = group.iter().map(|it| self.chips[**it].with(Html::default())).collect();
+            let parts = [
+                content(row, &row.cells[column]),
+                span("merge-tag", edit.unwrap_or_default().into()),
+            ];
             html! {
                 <label class={classes!("merge-cell", hue)}>
-                    <input type="radio" name={format!("merge-{at}")} {checked} {onchange} />
-                    { span("merge-names", names) }{ content(row, &row.cells[column]) }{ span("merge-tag", edit.into()) }
+                    <input type="radio" name={format!("merge-{id}")} {checked} {onchange} />
+                    { span("merge-names", names) }{ span("merge-content", Html::from_iter(parts)) }
                 </label>
             }
         };
         let cells = (0..self.chips.len()).map(cell).collect();
-        let class = match (result, effects) {
+        let class = match (result, &verdict.losses[..]) {
             (None, _) => "merge-row is-open",
             (_, []) => "merge-row",
             _ => "merge-row is-warned",
         };
         let was = self.ancestor.map(|it| content(row, &row.cells[it]));
-        let tag = span("merge-tag", effects.first().map_or("", |it| &it.tag).into());
-        let result = [self.result(at, result), tag].into_iter().collect();
+        let note = match verdict.losses.first() {
+            Some(loss) => &loss.tag,
+            None if verdict.is_total => "all changes added",
+            None => "",
+        };
+        let add_up = total.filter(|_| !verdict.is_total).map(|total| {
+            let next = self.draft.with(id, Choice::Typed(total));
+            let onclick = self.choose.reform(move |click: MouseEvent| {
+                // The button is about to go. After a tap, the field would open the keyboard.
+                if click.detail() == 0 {
+                    focus_first(&format!("[data-row='{id}'] textarea"));
+                }
+                next.clone()
+            });
+            tag::button("link", "Add up the changes", onclick)
+        });
+        let result =
+            [self.result(row, result), span("merge-tag", note.into()), add_up.unwrap_or_default()];
+        let content =
+            plain(class, row.label()[row.indent..].into(), was, cells, Html::from_iter(result));
         html! {
-            <div key={at} role="group" aria-label={row.label().to_string()}>{ plain(class, row.label().into(), was, cells, result) }</div>
+            <div key={id} data-row={id.to_string()} role="group" class={(row.indent > 0).then_some("is-nested")} aria-label={row.label().to_string()}>{ content }</div>
         }
     }
 
-    fn result(&self, at: usize, result: Option<&Cell>) -> Html {
-        let row = &self.comparison.rows()[at];
-        let (value, placeholder) = match (self.draft.choice(at), result.map(|it| row.show(it))) {
+    fn result(&self, row: &Row, result: Option<&Cell>) -> Html {
+        let (value, placeholder) = match (self.draft.choice(row), result.map(|it| row.show(it))) {
             _ if !row.is_editable() => {
                 let open = || span("merge-text is-description", "choose one".into());
                 return result.map_or_else(open, |it| content(row, it));
@@ -111,10 +137,14 @@ impl Rows<'_> {
             (_, Some(Ok(text))) => (text, ""),
             (_, None) => (String::new(), "choose or type"),
         };
-        let (draft, choose) = (self.draft.clone(), self.choose.clone());
-        let oninput = on_type(move |text| choose.emit(draft.with(Some(at), Choice::Typed(text))));
+        let (draft, choose, id) = (self.draft.clone(), self.choose.clone(), row.id);
+        let oninput = on_type(move |text| choose.emit(draft.with(id, Choice::Typed(text))));
+        // An invisible copy gives the field its size, in every browser.
+        let copy = if value.is_empty() { placeholder.into() } else { value.clone() };
         html! {
-            <textarea rows="1" dir="auto" spellcheck="false" aria-label={format!("Result for {}", row.subject())} {placeholder} {value} {oninput} />
+            <span class="merge-field" data-copy={copy}>
+                <textarea rows="1" dir="auto" spellcheck="false" aria-label={format!("Result for {}", row.subject())} {placeholder} {value} {oninput} />
+            </span>
         }
     }
 }

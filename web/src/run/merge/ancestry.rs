@@ -26,6 +26,8 @@ pub struct Ancestry {
     pub versions: Vec<Version>,
     /// The versions that the get returned.
     pub siblings: Vec<usize>,
+    /// For each sibling and version, whether the sibling is that version or descends from it.
+    pasts: Vec<Vec<bool>>,
     /// For each pair of siblings, their latest common ancestors, newest first. There are several
     /// if both merged the same conflict.
     pub(super) bases: Vec<Vec<Vec<usize>>>,
@@ -70,15 +72,9 @@ impl Ancestry {
         let mut bases = vec![vec![Vec::new(); siblings.len()]; siblings.len()];
         for one in 0..siblings.len() {
             for other in 0..one {
-                let mut is_older = vec![false; versions.len()];
-                for at in newest_first().filter(|it| pasts[one][*it] && pasts[other][*it]) {
-                    versions[at].parents.iter().for_each(|it| is_older[*it] = true);
-                    if !is_older[at] {
-                        is_base[at] = true;
-                        bases[one][other].push(at);
-                        bases[other][one].push(at);
-                    }
-                }
+                let latest = latest(&versions, &|it| pasts[one][it] && pasts[other][it]);
+                latest.iter().for_each(|it| is_base[*it] = true);
+                (bases[one][other], bases[other][one]) = (latest.clone(), latest);
             }
         }
         let heirs = |at: usize| -> Vec<usize> {
@@ -93,11 +89,33 @@ impl Ancestry {
                 earlier.push(at);
             }
         }
-        Ancestry { versions, siblings, bases, earlier, common }
+        Ancestry { versions, siblings, pasts, bases, earlier, common }
+    }
+
+    /// The same siblings as a client knows them.
+    pub(super) fn without_past(&self) -> Ancestry {
+        let alone = |it: &usize| Version { parents: Vec::new(), ..self.versions[*it].clone() };
+        Ancestry::new(self.siblings.iter().map(alone).collect(), (0..self.siblings.len()).collect())
+    }
+
+    /// The latest ancestors that one sibling shares with any of the others.
+    pub(super) fn shared(&self, one: usize, others: &[usize]) -> Vec<usize> {
+        let has = |column: &usize, version: usize| self.pasts[*column][version];
+        latest(&self.versions, &|at| has(&one, at) && others.iter().any(|it| has(it, at)))
     }
 
     /// The sibling in a column of the table.
     pub fn sibling(&self, column: usize) -> &Version {
         &self.versions[self.siblings[column]]
     }
+}
+
+/// The shared versions from which no other shared one descends, newest first.
+fn latest(versions: &[Version], is_shared: &dyn Fn(usize) -> bool) -> Vec<usize> {
+    let (mut is_older, mut latest) = (vec![false; versions.len()], Vec::new());
+    for at in (0..versions.len()).rev().filter(|it| is_shared(*it)) {
+        versions[at].parents.iter().for_each(|it| is_older[*it] = true);
+        latest.extend((!is_older[at]).then_some(at));
+    }
+    latest
 }

@@ -1,36 +1,40 @@
-//! The value that results from the user's choices. No ancestor has a say in it.
+//! The value that results from the user's rule and choices.
 
 use std::rc::Rc;
 
 use dynamo_core::Value;
 
 use super::ancestry::Ancestry;
-use super::arrays::Array;
-use super::draft::{Choice, Draft};
-use super::row::{Cell, Kind, Row};
+use super::draft::{Choice, Draft, Rule, Start};
+use super::lists::List;
+use super::row::{Cell, Row};
 use super::table::Table;
 
 /// Siblings side by side. Their columns are followed by a typed value and by earlier versions.
 pub struct Comparison {
-    /// What is compared.
+    /// What is compared. It has no ancestors if those must not be shown.
     pub ancestry: Rc<Ancestry>,
-    table: Table,
+    pub(super) table: Table,
+    pub(super) is_exercise: bool,
     /// The first column of an earlier version.
     earlier: usize,
-    proposes: bool,
 }
 
 impl Comparison {
-    /// Compares siblings and the value that a draft has typed. If it `proposes`, lists are united.
-    pub fn of(ancestry: Rc<Ancestry>, draft: &Draft, proposes: bool) -> Comparison {
+    /// Compares siblings and the value that a draft has typed.
+    pub fn of(ancestry: &Rc<Ancestry>, draft: &Draft, is_exercise: bool) -> Comparison {
+        let ancestry = match is_exercise || draft.hides_ancestor {
+            true => Rc::new(ancestry.without_past()),
+            false => ancestry.clone(),
+        };
         let text = |at: &usize| ancestry.versions[*at].value.as_deref();
         let mut texts: Vec<_> = ancestry.siblings.iter().map(text).collect();
         // A text that is too long to put is not worth comparing.
         texts.extend(draft.typed().map(|it| Value::new(it).is_ok().then_some(it)));
         let earlier = texts.len();
         texts.extend(ancestry.earlier.iter().map(text));
-        let table = Table::of(&texts, ancestry.siblings.len(), earlier, &draft.readings);
-        Comparison { table, ancestry, earlier, proposes }
+        let table = Table::of(&texts, ancestry.siblings.len(), earlier, &draft.matchings);
+        Comparison { table, ancestry, earlier, is_exercise }
     }
 
     /// All parts of the value, including those on which the siblings agree.
@@ -38,14 +42,9 @@ impl Comparison {
         &self.table.rows
     }
 
-    /// The arrays that can be compared in several ways, in the order of their rows.
-    pub fn arrays(&self) -> &[Array] {
-        &self.table.arrays
-    }
-
-    /// The union of plain lists.
-    pub fn union(&self) -> Option<&str> {
-        self.table.union.as_deref().filter(|_| self.proposes)
+    /// The parts that can be compared in several ways, in the order of their rows.
+    pub fn lists(&self) -> &[List] {
+        &self.table.lists.all
     }
 
     /// The column of a version, if it has one.
@@ -59,7 +58,7 @@ impl Comparison {
         (0..self.ancestry.siblings.len()).filter(|it| self.applies(row, *it)).collect()
     }
 
-    fn applies(&self, row: &Row, column: usize) -> bool {
+    pub(super) fn applies(&self, row: &Row, column: usize) -> bool {
         column < self.earlier && row.within.is_none_or(|it| self.rows()[it].has(column))
     }
 
@@ -68,51 +67,55 @@ impl Comparison {
         self.options(row).windows(2).any(|it| row.cells[it[0]] != row.cells[it[1]])
     }
 
-    fn start(&self, draft: &Draft) -> Option<usize> {
-        draft.whole.as_ref().map(|it| match it {
-            Choice::Sibling(column) => *column,
-            Choice::Typed(_) => self.ancestry.siblings.len(),
-        })
+    /// The rule that a draft applies, if it is offered.
+    pub fn rule(&self, draft: &Draft) -> Option<Rule> {
+        self.rules().into_iter().find(|it| draft.start == Some(Start::Rule(*it)))
     }
 
-    /// The result of each row; `None` while it is undecided.
+    /// The result of each row; `None` while it is open.
     pub fn results(&self, draft: &Draft) -> Vec<Option<Cell>> {
-        let mut results: Vec<Option<Cell>> = Vec::new();
+        let typed = draft.typed().map(|_| Rule::Keep(self.ancestry.siblings.len()));
+        let (rule, mut results) = (self.rule(draft).or(typed), Vec::new());
         for (at, row) in self.rows().iter().enumerate() {
-            let of = |column| self.applies(row, column).then(|| row.cells[column].clone());
-            let options = self.options(row);
-            let first = || options.iter().find_map(|it| row.cells[*it].clone());
-            let is_proposed = || !self.differs(row) || row.unites && self.proposes;
-            let result = match draft.choice(at) {
+            results.push(match draft.choice(row) {
                 _ if row.within.is_some_and(|it| results[it] == Some(None)) => Some(None),
-                Some(Choice::Sibling(column)) => of(*column),
+                Some(Choice::Sibling(it)) => self.applies(row, *it).then(|| row.cells[*it].clone()),
                 Some(Choice::Typed(text)) => row.parse(text).map(Some),
-                None => self.start(draft).and_then(of).or_else(|| is_proposed().then(first)),
-            };
-            // A text cannot leave anything open. The table reports what this choice loses.
-            results.push(result.or_else(|| of(*options.first()?).filter(|_| draft.is_text)));
+                None => self.by_rule(rule, at),
+            });
         }
         results
+    }
+
+    /// What was typed for rows that the table no longer has.
+    pub fn strays<'a>(&self, draft: &'a Draft) -> Vec<&'a str> {
+        let gone = draft.rows.iter().filter(|it| self.rows().iter().all(|row| row.id != it.0));
+        gone.filter_map(|it| if let Choice::Typed(text) = &it.1 { Some(&**text) } else { None })
+            .collect()
     }
 
     /// The merged value; `None` deletes the key.
     ///
     /// # Errors
     ///
-    /// The first row that is undecided.
-    pub fn text(&self, draft: &Draft) -> Result<Cell, usize> {
+    /// The first row that is open.
+    pub fn text(&self, draft: &Draft) -> Result<Cell, &Row> {
         if let Some(typed) = draft.typed().filter(|_| draft.rows.is_empty()) {
             return Ok(Some(typed.into()));
         }
         let mut cells = Vec::new();
-        for result in self.results(draft) {
-            cells.push(result.ok_or(cells.len())?);
+        for (result, row) in self.results(draft).into_iter().zip(self.rows()) {
+            cells.push(result.ok_or(row)?);
         }
         let is_only = |column: &usize| {
             !draft.rows.is_empty() && draft.rows.iter().all(|it| it.1 == Choice::Sibling(*column))
         };
-        let model = self.start(draft).or_else(|| (0..self.earlier).find(is_only));
-        Ok(self.table.write(&cells, model.filter(|it| *it < self.earlier)))
+        let model = match self.rule(draft) {
+            Some(Rule::Keep(column)) => Some(column),
+            _ if draft.typed().is_some() => Some(self.ancestry.siblings.len()),
+            _ => (0..self.earlier).find(is_only),
+        };
+        Ok(self.table.write(&cells, model))
     }
 
     /// The value to put.
@@ -121,15 +124,11 @@ impl Comparison {
     ///
     /// What the user has to do first.
     pub fn value(&self, draft: &Draft) -> Result<Option<Value>, String> {
-        let text = self.text(draft).map_err(|row| {
-            let subject = self.rows()[row].subject();
-            match draft.choice(row) {
-                Some(_) => format!("Enter JSON for {subject}, such as 12, true or \"text\"."),
-                None if self.rows()[row].kind == Kind::Array => {
-                    format!("The siblings disagree on {subject}. Choose how to compare them.")
-                }
-                None => format!("The siblings disagree on {subject}. Choose what to keep."),
+        let text = self.text(draft).map_err(|row| match (draft.choice(row), row.subject()) {
+            (Some(_), subject) => {
+                format!("Enter JSON for {subject}, such as 12, true or \"text\".")
             }
+            (None, subject) => format!("Choose what to keep for {subject}."),
         })?;
         text.map(Value::new).transpose().map_err(dynamo_words::siblings::too_long)
     }

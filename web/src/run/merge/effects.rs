@@ -1,11 +1,9 @@
 //! What each sibling changed since the common ancestor, and which of those changes a result lacks.
 
 use dynamo_core::ClientId;
-use dynamo_scene::json::Matching;
 
 use super::comparison::Comparison;
-use super::draft::Choice;
-use super::prose::has_edit;
+use super::numbers::{are_equal, number, sum};
 use super::row::{Cell, Kind, Row, shortened};
 
 /// How a sibling came to its cell.
@@ -33,42 +31,59 @@ pub struct Change {
     before: Cell,
 }
 
-/// A consequence of a row's result.
+impl Change {
+    /// By how much it changed a number, with the sign.
+    pub fn step(&self, row: &Row) -> Option<String> {
+        let step = sum(&[(1, number(&row.cells[self.column])?), (-1, number(&self.before)?)])?;
+        Some(step.strip_prefix('-').map_or_else(|| format!("+{step}"), |it| format!("−{it}")))
+    }
+}
+
+/// A change that a row's result lacks.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Effect {
+pub struct Loss {
     /// A few words for the row.
     pub tag: String,
     /// The same in full.
     pub sentence: String,
-    /// The choice that avoids it, with a label.
-    pub remedy: (String, Choice),
+    /// The sibling that has the change.
+    pub column: usize,
+    /// The label for choosing it.
+    pub remedy: String,
+}
+
+/// What there is to say about a row's result.
+#[derive(Debug, Default)]
+pub struct Verdict {
+    /// What it loses or brings back.
+    pub losses: Vec<Loss>,
+    /// Whether it is the sum of the changes.
+    pub is_total: bool,
+    /// The result, if it is another value that no sibling has.
+    pub own: Option<String>,
 }
 
 impl Comparison {
     /// The cells of the latest common ancestors of two siblings.
-    fn bases<'a>(&self, row: &'a Row, one: usize, other: usize) -> Vec<&'a Cell> {
+    pub(super) fn bases<'a>(&self, row: &'a Row, one: usize, other: usize) -> Vec<&'a Cell> {
         let bases = self.ancestry.bases[one][other].iter();
         bases.filter_map(|it| Some(&row.cells[self.column(*it)?])).collect()
     }
 
     /// The changes in a row. Without the ancestor, whatever a sibling has may be a change.
-    pub fn changes(&self, row: &Row, has_ancestor: bool) -> Vec<Change> {
-        self.options(row).into_iter().filter_map(|it| self.change(row, it, has_ancestor)).collect()
+    pub fn changes(&self, row: &Row) -> Vec<Change> {
+        self.options(row).into_iter().filter_map(|it| self.change(row, it)).collect()
     }
 
-    fn change(&self, row: &Row, column: usize, has_ancestor: bool) -> Option<Change> {
+    fn change(&self, row: &Row, column: usize) -> Option<Change> {
         let (cell, mut before, mut is_blind) = (&row.cells[column], None, false);
         let siblings = &row.cells[..self.ancestry.siblings.len()];
         let is_agreed = siblings.iter().all(|it| it == cell);
-        let is_edit = |base: &&&Cell| match (row.kind, base, cell) {
-            // Other rows report added and removed items.
-            (Kind::Order, Some(base), Some(cell)) => base != cell && base.len() == cell.len(),
-            _ => **base != cell,
-        };
-        let is_rival = |it: &usize| *it != column && (is_agreed || siblings[*it] != *cell);
+        let is_rival =
+            |it: &usize| *it != column && (is_agreed || !row.agree(&siblings[*it], cell));
         for other in (0..siblings.len()).filter(is_rival) {
-            let bases = if has_ancestor { self.bases(row, column, other) } else { Vec::new() };
-            match bases.iter().find(is_edit) {
+            let bases = self.bases(row, column, other);
+            match bases.iter().find(|it| !row.agree(it, cell)) {
                 Some(base) => before = before.max(Some(*base)),
                 None if bases.is_empty() => is_blind = true,
                 None if is_agreed => {}
@@ -94,99 +109,42 @@ impl Comparison {
         Some(Change { column, edit, author: origin.put.client, before: before.cloned().flatten() })
     }
 
-    /// If two siblings moved a number the same way: its value with every step, and whether it rose.
-    fn count(&self, row: &Row) -> Option<(String, bool)> {
-        // Larger numbers would lose digits. `str::parse` would add a second parser to the page.
-        let number =
-            |it: &Cell| serde_json::from_str(it.as_ref()?).ok().filter(|it: &f64| it.abs() < 1e15);
-        let heirs = &self.ancestry.common.as_ref().filter(|_| row.is_editable())?.1;
-        let mut columns = self.options(row);
-        columns.retain(|it| row.has(*it) && heirs.contains(&self.ancestry.siblings[*it]));
-        let (mut total, mut rose) = (0.0, None);
-        for (at, &one) in columns.iter().enumerate() {
-            let (mine, mut latest) = (number(&row.cells[one])?, (0, 0.0));
-            for &other in &columns[..at] {
-                let version = *self.ancestry.bases[one][other].first()?;
-                let base = number(&row.cells[self.column(version)?])?;
-                if (mine - base) * (number(&row.cells[other])? - base) > 0.0 {
-                    let step = (mine - base).abs().max((number(&row.cells[other])? - base).abs());
-                    if !may_count(&row.label, base, step) {
-                        return None;
-                    }
-                    rose = rose.max(Some(mine > base));
-                }
-                if version >= latest.0 {
-                    latest = (version, base);
-                }
-            }
-            total += mine - latest.1;
+    /// Judges the result of a row.
+    pub fn verdict(&self, row: &Row, result: &Cell) -> Verdict {
+        let total = number(result).and_then(|it| Some(are_equal(it, &self.total(row)?)));
+        let mut verdict = Verdict { is_total: total == Some(true), ..Verdict::default() };
+        let is_result = |column: usize| row.agree(&row.cells[column], result);
+        if result.is_some() && !verdict.is_total && !self.options(row).into_iter().any(is_result) {
+            let value = quote(row, result).filter(|_| row.is_editable());
+            verdict.own = Some(value.unwrap_or_else(|| row.subject()));
+            return verdict;
         }
-        let decimals =
-            row.cells.iter().filter_map(|it| Some(it.as_ref()?.split_once('.')?.1.len()));
-        Some((format!("{total:.*}", decimals.max().unwrap_or(0)), rose?))
-    }
-
-    /// What a row loses or brings back with this result.
-    pub fn effects(&self, row: &Row, result: &Cell, has_ancestor: bool) -> Vec<Effect> {
-        let mut effects: Vec<Effect> = Vec::new();
-        let mut changes = self.changes(row, has_ancestor);
-        if let Some(((total, rose), result)) = self.count(row).zip(result.as_ref()) {
-            let [moved, step] =
-                if rose { ["raised", "an increment"] } else { ["lowered", "a decrement"] };
-            let sides = if changes.len() > 2 { "Several sides" } else { "Both sides" };
-            if has_ancestor && result.trim() == total {
-                changes.retain(|it| it.edit != Edit::Changed);
-            } else if has_ancestor {
-                effects.push(Effect {
-                    tag: format!("{total} if a counter"),
-                    sentence: format!(
-                        "{sides} {moved} {}. If it is a counter, keeping one side loses {step}.",
-                        row.subject()
-                    ),
-                    remedy: (format!("Use {total}"), Choice::Typed(total)),
-                });
-            }
+        for change in self.changes(row).iter().filter(|it| !is_result(it.column)) {
+            let loss = loss(row, change);
+            let is_said = verdict.losses.iter().any(|it| it.sentence == loss.sentence);
+            let is_added = verdict.is_total && change.step(row).is_some();
+            // Words that were removed stay removed if the key is deleted.
+            let is_gone = change.edit == Edit::Removed && result.is_none();
+            verdict.losses.extend((!is_said && !is_added && !is_gone).then_some(loss));
         }
-        // A typed text can combine the edits of both sides.
-        let is_typed = !row.cells[..self.ancestry.siblings.len()].contains(result);
-        let is_prose = row.kind == Kind::Words || row.kind == Kind::String && is_typed;
-        for change in changes {
-            let cell = &row.cells[change.column];
-            let [now, before, after] =
-                [result, &change.before, cell].map(|it| it.as_deref().unwrap_or(""));
-            if cell != result && !(is_prose && result.is_some() && has_edit(now, before, after)) {
-                let effect = loss(row, &change);
-                let is_said = effects.iter().any(|it| it.sentence == effect.sentence);
-                // Words that were removed stay removed if the key is deleted.
-                let is_gone = change.edit == Edit::Removed && result.is_none();
-                effects.extend((!is_said && !is_gone).then_some(effect));
-            }
-        }
-        effects
+        verdict
     }
 }
 
-/// Whether a number with this name, which a sibling moved by a step, is plausibly a counter.
-fn may_count(label: &str, value: f64, step: f64) -> bool {
-    const COUNTERS: &str = "count counter total sum qty quantity amount balance stock score points views likes votes hits";
-    const OTHERS: &str = "at on ts time timestamp date year month day hour updated modified expires id port zip code \
-        version status price rating lat lon lng latitude longitude x y";
-    // From here on, a number may well be a date such as 20260501, or a Unix time.
-    const DATES: f64 = 1e7;
-    Matching::is_called(label, COUNTERS)
-        || !Matching::is_called(label, OTHERS) && value.abs() < DATES && step <= 100.0
+fn quote(row: &Row, cell: &Cell) -> Option<String> {
+    let text = row.show(cell).ok().filter(|_| row.kind != Kind::Item)?;
+    Some(format!("“{}”", shortened(&text)))
 }
 
-fn loss(row: &Row, change: &Change) -> Effect {
+fn loss(row: &Row, change: &Change) -> Loss {
     let (who, subject) = (change.author, row.subject());
-    let quote = |cell| row.show(cell).ok().map(|it| format!("“{}”", shortened(&it)));
-    let new = quote(&row.cells[change.column]);
+    let new = quote(row, &row.cells[change.column]);
     let sentence = match (change.edit, new) {
         (Edit::Removed, _) if row.is_key() => {
             format!("The key comes back, although {who} deleted it.")
         }
         (Edit::Removed, _) => {
-            let words = quote(&change.before).filter(|_| row.kind == Kind::Words);
+            let words = quote(row, &change.before).filter(|_| row.kind == Kind::Words);
             format!("{} comes back, although {who} removed it.", words.unwrap_or(subject))
         }
         _ if row.is_key() => format!("{who}’s value is lost."),
@@ -209,5 +167,5 @@ fn loss(row: &Row, change: &Change) -> Effect {
         Edit::Written => (format!("drops {who}’s"), format!("Use {who}’s")),
         Edit::Added | Edit::Changed => (format!("loses {who}’s change"), format!("Use {who}’s")),
     };
-    Effect { tag, sentence, remedy: (remedy, Choice::Sibling(change.column)) }
+    Loss { tag, sentence, column: change.column, remedy }
 }

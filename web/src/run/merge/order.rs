@@ -1,34 +1,8 @@
-//! Matches the entries of several lists, and puts them in one order.
+//! Puts the entries of several lists in one order.
 
-use dynamo_core::collections::Map;
-use dynamo_scene::json::Entry;
+use dynamo_scene::json::Matched;
 
 use crate::kit::sort::InOrder;
-
-/// An entry, and its value in each column.
-pub type Matched<'a> = (&'a Entry<'a>, Vec<Option<&'a str>>);
-
-/// The distinct entries of all lists, and their order in each. A repeated item counts each time.
-pub fn matched<'a>(
-    lists: &'a [Vec<Entry<'a>>],
-    columns: &[usize],
-) -> (Vec<Matched<'a>>, Vec<Vec<usize>>) {
-    let (mut all, mut orders) = (Vec::<Matched<'a>>::new(), vec![Vec::new(); lists.len()]);
-    let mut by_name: Map<&str, Vec<usize>> = Map::new();
-    for &column in columns {
-        for entry in &lists[column] {
-            let same = by_name.entry(&entry.name).or_default();
-            let repeats = same.partition_point(|it| all[*it].1[column].is_some());
-            if repeats == same.len() {
-                same.push(all.len());
-                all.push((entry, vec![None; lists.len()]));
-            }
-            all[same[repeats]].1[column] = Some(entry.value);
-            orders[column].push(same[repeats]);
-        }
-    }
-    (all, orders)
-}
 
 /// For each item, whether two lists disagree on its place among the items that both have.
 pub fn moved(all: &[Matched<'_>], orders: &[Vec<usize>]) -> Vec<bool> {

@@ -81,16 +81,3 @@ pub fn runs(reference: &str, texts: &[Option<&str>]) -> Vec<Vec<Option<String>>>
     }
     runs
 }
-
-/// Whether `result` has the words that an edit added, and lacks those that it removed.
-pub fn has_edit(result: &str, before: &str, after: &str) -> bool {
-    let [result, before, after] = [result, before, after].map(words);
-    let mut is_edited = false;
-    let is_kept = before.iter().chain(&after).all(|word| {
-        let count = |text: &[&str]| text.iter().filter(|it| it.trim() == word.trim()).count();
-        let (result, before, after) = (count(&result), count(&before), count(&after));
-        is_edited |= before != after;
-        after == before || if after > before { result >= after } else { result <= after }
-    });
-    is_kept && is_edited
-}

@@ -10,12 +10,10 @@ pub type Cell = Option<String>;
 pub enum Kind {
     /// Whether the key, an object or an array exists. Its content has rows of its own.
     Presence,
-    /// Whether a list has an item.
+    /// Whether a list has an item. Its cells summarize a record.
     Item,
-    /// The order of a list's items.
+    /// The order of a list's items, one on each line.
     Order,
-    /// A whole array, until the user has said how to compare it.
-    Array,
     /// A JSON string.
     String,
     /// Any JSON value.
@@ -27,16 +25,18 @@ pub enum Kind {
 /// A part of the value.
 #[derive(Debug)]
 pub struct Row {
+    /// A hash of its label and of the siblings' cells, so that a choice never moves to another row.
+    pub id: u64,
     /// Empty for the whole value.
     pub(super) label: String,
+    /// How much of the label names a list, which the table prints above its rows.
+    pub indent: usize,
     /// What it compares.
     pub kind: Kind,
     /// One for each column. The siblings come first.
     pub cells: Vec<Cell>,
     /// The `Presence` row of what contains it.
     pub(super) within: Option<usize>,
-    /// Whether it is an item that a union keeps.
-    pub(super) unites: bool,
 }
 
 impl Row {
@@ -44,9 +44,15 @@ impl Row {
         self.cells[column].is_some()
     }
 
-    /// Whether a row of another table compares the same part.
-    pub(super) fn is_same(&self, other: &Row) -> bool {
-        self.label == other.label && self.cells == other.cells
+    /// Whether two cells say the same. Two orders do if the items that both have are in one order.
+    pub(super) fn agree(&self, one: &Cell, other: &Cell) -> bool {
+        let shared = |own: &str, with: &str| -> String {
+            own.lines().filter(|item| with.lines().any(|it| it == *item)).collect()
+        };
+        match (self.kind, one, other) {
+            (Kind::Order, Some(one), Some(other)) => shared(one, other) == shared(other, one),
+            _ => one == other,
+        }
     }
 
     /// Whether it chooses between a tombstone and a value.
@@ -68,7 +74,7 @@ impl Row {
         match self.kind {
             Kind::Words if self.label.starts_with("after") => format!("the text {}", self.label),
             Kind::Words => self.label().into(),
-            Kind::Item => shortened(self.label.split_once(": ").map_or(&self.label, |it| it.1)),
+            Kind::Item => shortened(&self.label[self.indent..]),
             _ => shortened(self.label()),
         }
     }
@@ -84,13 +90,14 @@ impl Row {
         let looks_equal = |it: &String| it != text && it.trim() == text.trim();
         let text = match self.kind {
             Kind::Presence => return Err("present"),
-            Kind::Item => return Err("in the list"),
+            Kind::Item if text.is_empty() => return Err("in the list"),
+            Kind::Order => text.replace('\n', ", "),
             Kind::String => unquoted(text),
             Kind::Words if self.cells.iter().flatten().any(looks_equal) => {
                 text.replace(' ', "␣").replace('\n', "↵")
             }
             Kind::Words => text.trim_start().into(),
-            Kind::Json | Kind::Array | Kind::Order => text.clone(),
+            Kind::Json | Kind::Item => text.clone(),
         };
         if text.is_empty() { Err("nothing") } else { Ok(text) }
     }

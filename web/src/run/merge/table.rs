@@ -1,11 +1,14 @@
 //! Compares versions of a value as a table, and writes a value from one cell of each row.
 
+use std::hash::{DefaultHasher, Hash, Hasher};
 use std::ops::Range;
 
-use dynamo_scene::json::{Entry, Notation, Reading, canonical, syntax_error, unquoted};
+use dynamo_core::collections::Set;
+use dynamo_scene::json::{self, Entry, Matching, Notation, canonical, syntax_error, unquoted};
+use itertools::Itertools;
 
-use super::arrays::{Array, Arrays};
-use super::order::{Matched, arranged, arranged_in_place, matched, moved};
+use super::lists::Lists;
+use super::order::{arranged, arranged_in_place, moved};
 use super::prose;
 use super::row::{Cell, Kind, Row, shortened};
 use crate::kit::sort::InOrder;
@@ -16,12 +19,8 @@ const DEEPEST: usize = 8;
 /// A row for each part of a value, and a column for each version.
 pub struct Table {
     pub rows: Vec<Row>,
-    /// The union, if the values are lists.
-    pub union: Option<String>,
-    /// The arrays that can be compared in several ways.
-    pub arrays: Vec<Array>,
-    /// How the user wants them compared.
-    readings: Vec<(String, Reading)>,
+    pub lists: Lists,
+    ids: Set<u64>,
     /// How many of the sources are siblings. A typed value follows them.
     siblings: usize,
     /// The columns from which a result can be made. They are ordered by their texts, so that the
@@ -58,10 +57,10 @@ enum Shape {
 struct Path {
     label: String,
     depth: usize,
-    /// How the array is read of which it is an item. The items of a plain list are read by value.
-    reading: Option<Reading>,
+    indent: usize,
+    /// How the list is matched of which it is an item.
+    matching: Option<Matching>,
     within: Option<usize>,
-    unites: bool,
 }
 
 impl Table {
@@ -71,13 +70,12 @@ impl Table {
         texts: &[Option<&str>],
         siblings: usize,
         sources: usize,
-        readings: &[(String, Reading)],
+        matchings: &[(String, Matching)],
     ) -> Table {
         let mut table = Table {
             rows: Vec::new(),
-            union: None,
-            arrays: Vec::new(),
-            readings: readings.into(),
+            lists: Lists::new(matchings),
+            ids: Set::new(),
             siblings,
             sources: (0..sources).in_order(|it| texts[*it]).collect(),
             root: None,
@@ -87,14 +85,23 @@ impl Table {
     }
 
     fn row(&mut self, kind: Kind, path: &Path, cells: Vec<Cell>) -> usize {
-        let Path { label, within, unites, .. } = path.clone();
-        self.rows.push(Row { label, kind, cells, within, unites });
+        let Path { label, indent, within, .. } = path.clone();
+        let mut hasher = DefaultHasher::new();
+        (&label, &cells[..self.siblings]).hash(&mut hasher);
+        // A list may repeat an item.
+        while !self.ids.insert(hasher.finish()) {
+            hasher.write_u8(0);
+        }
+        self.rows.push(Row { id: hasher.finish(), label, indent, kind, cells, within });
         self.rows.len() - 1
     }
 
     fn part(&mut self, texts: &[Option<&str>], path: &Path, may_be_absent: bool) -> Part {
-        let first = self.rows.len();
+        let (first, list) = (self.rows.len(), self.lists.all.len());
         let shape = self.shape(texts, path, may_be_absent);
+        let own =
+            self.lists.all.get_mut(list).filter(|it| it.rows.is_empty() && it.label == path.label);
+        own.into_iter().for_each(|it| it.rows.end = self.rows.len());
         let texts = cells(&texts[..self.sources.len()], |it| it.into());
         Part { texts, rows: first..self.rows.len(), shape }
     }
@@ -110,19 +117,26 @@ impl Table {
                 texts[*it].is_none() && path.within.is_none_or(|at| self.rows[at].has(*it))
             });
         let is_root = path.depth == 0;
-        let is_item = matches!(path.reading, Some(Reading::Field | Reading::Item));
+        let is_item = path.matching.as_ref().is_some_and(|it| *it != Matching::Position);
         let are_equal = |all: &[&str]| {
             all.windows(2).all(|it| it[0] == it[1] || canonical(it[0]) == canonical(it[1]))
         };
         if is_missing && (is_root || nested.is_some() && !are_equal(&values)) {
             let within = Some(self.row(Kind::Presence, path, cells(texts, |_| String::new())));
-            let inner = Path { within, unites: false, ..path.clone() };
+            let inner = Path { within, ..path.clone() };
             return Shape::Optional(Box::new(self.part(texts, &inner, false)));
         }
-        if is_item && are_equal(&texts.iter().flatten().copied().collect::<Vec<_>>()) {
-            self.row(Kind::Item, path, cells(texts, canonical));
+        let all = texts.iter().flatten().copied().collect_vec();
+        if is_item && are_equal(&all) {
+            let rest = match (&path.matching, all.first()) {
+                (Some(Matching::Field(name)), Some(record)) => summary(record, Some(name)),
+                _ => None,
+            };
+            let cells = texts.iter().map(|it| it.map(|_| rest.clone().unwrap_or_default()));
+            self.row(Kind::Item, path, cells.collect());
         } else if let Some(notation) = nested.filter(|_| !is_missing) {
-            return self.entries(notation, texts, path);
+            let matching = (notation == Notation::Array).then(|| self.array(texts, path));
+            return self.entries(notation, matching, texts, path);
         } else if !is_root || values.iter().all(|it| syntax_error(it).is_none()) {
             let is_string = texts.iter().flatten().all(|it| it.starts_with('"'));
             self.row(
@@ -131,22 +145,22 @@ impl Table {
                 cells(texts, canonical),
             );
         } else {
-            if fits(&Notation::Commas) {
-                let has_many =
-                    |it: &&str| Notation::Commas.entries(it).is_some_and(|it| it.len() > 1);
-                if values.iter().any(has_many) {
-                    return self.entries(Notation::Commas, texts, path);
-                }
-                // Single words may be lists, but amounts are not.
-                let mut names = values.clone();
-                names.dedup();
-                let are_names = names.iter().all(|it| it.starts_with(char::is_alphabetic));
-                self.union = (are_names && names.len() > 1).then(|| names.join(", "));
+            if self.lists.text(self.rows.len(), &values) == Matching::Whole {
+                return self.entries(Notation::Commas, Some(Matching::Whole), texts, path);
             }
             let oldest = texts[self.sources.len()..].iter().flatten().next_back();
             self.words(oldest.unwrap_or(&values[0]), texts, path);
         }
         Shape::Cells
+    }
+
+    fn array(&mut self, texts: &[Option<&str>], path: &Path) -> Matching {
+        let items = |column: usize| json::items(texts[column]?);
+        // A typed value has no say, so that the table does not change with every letter.
+        let siblings = self.sources.iter().filter(|it| **it < self.siblings);
+        let earlier = (self.sources.len()..texts.len()).filter_map(items).collect();
+        let versions = [siblings.filter_map(|it| items(*it)).collect(), earlier];
+        self.lists.array(self.rows.len(), &path.label, versions)
     }
 
     fn words(&mut self, reference: &str, texts: &[Option<&str>], path: &Path) {
@@ -167,70 +181,61 @@ impl Table {
         }
     }
 
-    fn entries(&mut self, notation: Notation, texts: &[Option<&str>], path: &Path) -> Shape {
-        let lists = texts.iter().map(|it| it.and_then(|it| notation.entries(it)));
-        let mut lists: Vec<Vec<Entry<'_>>> = lists.map(Option::unwrap_or_default).collect();
-        let mut reading = (notation == Notation::Commas).then_some(Reading::Item);
-        if notation == Notation::Array {
-            let arrays = Arrays::of(texts, &self.sources, self.siblings);
-            let chosen = self.readings.iter().find(|it| it.0 == path.label).map(|it| it.1);
-            reading = arrays.reading(chosen, path.reading);
-            self.arrays.extend(arrays.offer(&path.label, self.rows.len(), reading));
-            let Some(reading) = reading else {
-                self.row(
-                    Kind::Array,
-                    &Path { unites: false, ..path.clone() },
-                    cells(texts, canonical),
-                );
-                return Shape::Cells;
-            };
-            lists = arrays.entries(reading);
-        }
-        let is_tuple = reading == Some(Reading::Position);
+    fn entries(
+        &mut self,
+        notation: Notation,
+        matching: Option<Matching>,
+        texts: &[Option<&str>],
+        path: &Path,
+    ) -> Shape {
+        let lists = texts.iter().map(|text| match &matching {
+            Some(it) if notation == Notation::Array => Some(it.entries(&json::items((*text)?)?)),
+            _ => notation.entries((*text)?),
+        });
+        let lists: Vec<Vec<Entry<'_>>> = lists.map(Option::unwrap_or_default).collect();
         let columns: Vec<usize> =
             self.sources.iter().copied().chain(self.sources.len()..texts.len()).collect();
-        let (all, orders) = matched(&lists, &columns);
-        let holders = |it: &Matched<'_>| self.sources.iter().filter_map(|at| it.1[*at]).count();
-        // "Smith, Anna" and "Jones, Ben" did not grow from one list.
-        let unites = notation == Notation::Array && !is_tuple
-            || notation == Notation::Commas && all.iter().any(|it| holders(it) > 1);
+        let (all, orders) = json::matched(&lists, &columns);
         let longest = self.sources.iter().copied().max_by_key(|it| lists[*it].len()).unwrap_or(0);
         let punctuation = notation.punctuation(texts[longest].unwrap_or(""), &lists[longest]);
         let name = |at: usize| match unquoted(&all[at].0.name) {
             name if name.is_empty() => "\"\"".into(),
+            name if matching == Some(Matching::Whole) => {
+                summary(all[at].0.value, None).unwrap_or(name)
+            }
             name => name,
         };
-        let joint = if notation == Notation::Object { "." } else { ": " };
-        let child = |name: String, unites| Path {
-            label: match path.depth {
-                _ if is_tuple => format!("{}[{name}]", path.label),
-                0 => name,
-                _ => format!("{}{joint}{name}", path.label),
-            },
-            depth: path.depth + 1,
-            reading,
-            within: path.within,
-            unites,
+        let child = |name: String| {
+            let (joint, name) = match &matching {
+                Some(Matching::Position) => ("", format!("[{name}]")),
+                _ if path.depth == 0 => ("", name),
+                Some(_) => (": ", name),
+                None => (".", name),
+            };
+            let begins_list = matching.is_some() && path.indent == 0;
+            Path {
+                label: format!("{}{joint}{name}", path.label),
+                depth: path.depth + 1,
+                indent: if begins_list { path.label.len() + joint.len() } else { path.indent },
+                matching: matching.clone(),
+                within: path.within,
+            }
         };
         let mut parts = Vec::new();
         for (at, (entry, texts)) in all.iter().enumerate() {
-            parts.push((entry.prefix.into(), self.part(texts, &child(name(at), unites), true)));
+            parts.push((entry.prefix.into(), self.part(texts, &child(name(at)), true)));
         }
         let mut order_row = None;
         if notation != Notation::Object {
             let moved = moved(&all, &orders[..self.sources.len()]);
             let cell = |(order, text): (&Vec<usize>, &Option<&str>)| {
                 let names = order.iter().filter(|it| moved[**it]).map(|it| name(*it));
-                text.map(|_| names.collect::<Vec<_>>().join(", "))
+                text.map(|_| names.collect_vec().join("\n"))
             };
             if moved.contains(&true) {
                 let cells = orders.iter().zip(texts).map(cell).collect();
-                order_row = Some(self.row(Kind::Order, &child("order".into(), false), cells));
+                order_row = Some(self.row(Kind::Order, &child("order".into()), cells));
             }
-        }
-        if notation == Notation::Commas {
-            let items = arranged(&orders, &self.sources).into_iter().map(name);
-            self.union = Some(items.collect::<Vec<_>>().join(&punctuation[1]));
         }
         Shape::Entries { punctuation, parts, orders, order_row, notation }
     }
@@ -270,6 +275,14 @@ impl Table {
             }
         }
     }
+}
+
+/// The fields of a record, except one, without the punctuation of JSON.
+fn summary(record: &str, omitted: Option<&String>) -> Option<String> {
+    let fields = json::fields(record)?.into_iter().filter(|it| Some(&it.name) != omitted);
+    let text =
+        fields.map(|it| format!("{} {}", it.name, unquoted(&canonical(it.value)))).join(", ");
+    Some(text).filter(|it| !it.is_empty())
 }
 
 fn cells(texts: &[Option<&str>], cell: fn(&str) -> String) -> Vec<Cell> {

@@ -1,9 +1,11 @@
-use std::collections::BTreeSet;
+//! Examples that fix the wording and the edge cases. `laws.rs` has what holds for every document.
 
-use dynamo_scene::json::syntax_error;
+use dynamo_scene::json::Matching::{self, Field, Position, Whole};
 use dynamo_sim::Seed;
 use itertools::Itertools;
 
+use super::Rule::{Keep, ThreeWay, Union};
+use super::numbers::sum;
 use super::*;
 
 pub(super) fn version(client: usize, value: Option<&str>, parents: &[usize]) -> Version {
@@ -11,212 +13,283 @@ pub(super) fn version(client: usize, value: Option<&str>, parents: &[usize]) -> 
     Version { put, value: value.map(String::from), parents: parents.into() }
 }
 
-fn compare(versions: &[Version], siblings: &[usize], draft: &Draft) -> Comparison {
-    Comparison::of(Rc::new(Ancestry::new(versions.into(), siblings.into())), draft, true)
+pub(super) fn compare(versions: &[Version], siblings: &[usize], draft: &Draft) -> Comparison {
+    Comparison::of(&Rc::new(Ancestry::new(versions.into(), siblings.into())), draft, false)
 }
 
-/// Siblings by c1, c2 and so on. An empty text is a tombstone, or no ancestor.
-pub(super) fn fork(ancestor: &str, sides: &[&str], draft: &Draft) -> Comparison {
-    let parents: &[usize] = if ancestor.is_empty() { &[] } else { &[0] };
-    let mut all = vec![version(9, Some(ancestor), &[])];
-    for side in sides {
-        all.push(version(all.len(), Some(*side).filter(|it| !it.is_empty()), parents));
-    }
-    compare(&all, &(1..all.len()).collect_vec(), draft)
+/// An ancestor and siblings by c1, c2 and so on, between bars, with apostrophes for quotation marks.
+/// An empty text is a tombstone, or no ancestor.
+fn ancestry(values: &str) -> Rc<Ancestry> {
+    let values = values.replace('\'', "\"");
+    let parents: &[usize] = if values.starts_with('|') { &[] } else { &[0] };
+    let all = values.split('|').map(str::trim).enumerate().map(|(at, it)| {
+        version(at, Some(it).filter(|it| !it.is_empty()), if at == 0 { &[] } else { parents })
+    });
+    let all = all.collect_vec();
+    Rc::new(Ancestry::new(all.clone(), (1..all.len()).collect()))
+}
+
+fn fork(values: &str, draft: &Draft) -> Comparison {
+    Comparison::of(&ancestry(values), draft, false)
+}
+
+pub(super) fn by(rule: Rule) -> Draft {
+    Draft::default().starting(Start::Rule(rule))
+}
+
+fn typed(text: &str) -> Draft {
+    Draft::default().starting(Start::Typed(text.replace('\'', "\"")))
 }
 
 pub(super) fn warnings(it: &Comparison, draft: &Draft) -> Vec<String> {
     let rows = it.rows().iter().zip(it.results(draft));
-    let effects = rows.filter_map(|(row, result)| Some(it.effects(row, &result?, true)));
-    effects.flatten().map(|it| it.sentence).collect()
+    let verdicts = rows.filter_map(|(row, result)| Some(it.verdict(row, &result?)));
+    let own = |it: &Verdict| it.own.as_ref().map(|it| format!("own: {it}"));
+    verdicts
+        .flat_map(|it| own(&it).into_iter().chain(it.losses.into_iter().map(|it| it.sentence)))
+        .collect()
 }
 
-/// The result or the undecided row, then the warnings.
-pub(super) fn outcome(ancestor: &str, sides: &[&str], whole: Option<Choice>) -> String {
-    let draft = Draft { whole, ..Draft::default() };
-    let it = fork(ancestor, sides, &draft);
-    let open = |row: usize| format!("open: {}", it.rows()[row].label());
-    let result = it.text(&draft).map_or_else(open, |it| it.unwrap_or("deleted".into()));
-    [result].into_iter().chain(warnings(&it, &draft)).join(" | ")
+/// The result or the open rows, then the warnings.
+fn outcome(values: &str, draft: &Draft) -> String {
+    let it = fork(values, draft);
+    let mut open = it.rows().iter().zip(it.results(draft)).filter(|it| it.1.is_none());
+    let result = match it.text(draft) {
+        Ok(text) => text.unwrap_or("deleted".into()),
+        Err(_) => format!("open: {}", open.by_ref().map(|it| it.0.label()).join("; ")),
+    };
+    [result].into_iter().chain(warnings(&it, draft)).join(" | ").replace('"', "'")
 }
+
+const TEAM: &str = "[{'email':'a','role':'owner'},{'email':'b','role':'editor'}] \
+    | [{'email':'a','role':'owner'},{'email':'b','role':'viewer'}] \
+    | [{'email':'a','role':'owner'},{'email':'b','role':'admin'}]";
+const LEDGER: &str = "[{'is':'in','sum':99}] | [{'is':'in','sum':99},{'is':'out','sum':20}] \
+    | [{'is':'in','sum':99},{'is':'out','sum':30}]";
+const ADDRESS: &str = "12 Oak St, Salem, IL | 48 Elm St, Salem, IL | 7 Pine Rd, Chicago, IL";
 
 #[test]
-fn only_lists_have_a_proposal() {
-    for (ancestor, sides, expected) in [
+fn each_rule_does_what_it_says() {
+    for (values, union, three_way) in [
         (
-            "tea, jam",
-            ["tea", "tea, jam, oil"],
+            "tea, jam | tea | tea, jam, oil",
             "tea, jam, oil | jam comes back, although c1 removed it.",
+            "tea, oil",
+        ),
+        ("茶 | 茶、卵 | 茶、米", "茶、卵、米", "茶、卵、米"),
+        (
+            "{'a':1,'b':1} | {'a':2,'b':1} | {'a':1,'c':3}",
+            "open: a | b comes back, although c2 removed it.",
+            "{'a':2,'c':3}",
+        ),
+        ("['a','b'] | ['b','a'] | ['a','b','c']", "open: order", "['b','a','c']"),
+        (
+            "['a','b','c'] | ['b','a','c'] | ['c','b'] | ['a','b','c']",
+            "open: order | a comes back, although c2 removed it.",
+            "open: order",
         ),
         (
-            r#"{"c":["p","q"]}"#,
-            [r#"{"c":["p"]}"#, r#"{"c":["p","q","r"]}"#],
-            r#"{"c":["p","q","r"]} | q comes back, although c1 removed it."#,
+            "[1,2,3] | [2,3] | [1,2]",
+            "[1,2,3] | 1 comes back, although c1 removed it. | 3 comes back, although c2 removed it.",
+            "[2]",
         ),
-        ("茶", ["茶、卵", "茶、米"], "茶、卵、米"),
-        ("", ["[1, 2, 50]", "[1, 12345678901234567890123]"], "[1, 12345678901234567890123, 2, 50]"),
-        (r#"{"a":1}"#, [r#"{"a":1}"#, r#"{"a":2}"#], "open: a"),
-        ("{}", ["{}", r#"{"a":2}"#], "open: a"),
-        ("", [r#"[{"id":7,"n":1}]"#, r#"[{"id":7,"n":2}]"#], "open: 7.n"),
-        ("", [r#"["a","b"]"#, r#"["b","a"]"#], "open: order"),
-        ("100", ["105", "103"], "open: the value"),
-        ("", ["Smith, Anna", "Jones, Ben"], "open: Jones"),
-        ("tea", ["", "tea, jam"], "open: the key"),
-        ("", [r#"{"a":1,"b":2"#, r#"{"a":1,"b":3}"#], "open: after “b\":”"),
-    ] {
-        assert_eq!(outcome(ancestor, &sides, None), expected);
-    }
-    let union = |sides: [&str; 2]| fork("", &sides, &Draft::default()).union().map(String::from);
-    assert_eq!(union(["tea", "coffee"]).as_deref(), Some("coffee, tea"));
-    assert_eq!([["105", "103"], ["1,000", "2,000"], ["$5", "$6"]].map(union), [None, None, None]);
-}
-
-#[test]
-fn a_choice_says_what_it_loses() {
-    let (keep, typed) = (Choice::Sibling, |it: &str| Choice::Typed(it.into()));
-    for (ancestor, sides, choice, expected) in [
+        ("[8.54,47.37] | [8.55,47.37] | [8.54,47.38]", "open: [0]; [1]", "[8.55,47.38]"),
+        ("[[0,0],[0,0]] | [[1,0],[0,0]] | [[0,0],[0,2]]", "open: [0][0]; [1][1]", "[[1,0],[0,2]]"),
+        ("Call me. | Call me now. | Text me.", "open: the start; after “me”", "Text me now."),
+        (TEAM, "open: b.role", "open: b.role"),
+        ("tea | | tea", "tea | The key comes back, although c1 deleted it.", "deleted"),
+        // A removal contradicts a change inside what it removes.
         (
-            "10",
-            ["11", "11"],
-            keep(0),
-            "11 | Both sides raised the value. If it is a counter, keeping one side loses an increment.",
-        ),
-        ("1.00", ["1.10", "1.20"], typed("1.30"), "1.30"),
-        ("tea", ["", "tea, jam"], keep(0), "deleted | jam is lost, although c2 added it."),
-        (
-            "tea",
-            ["", "tea, jam"],
-            keep(1),
+            "tea | | tea, jam",
             "tea, jam | The key comes back, although c1 deleted it.",
-        ),
-        ("", ["red", "blue"], keep(0), "red | c2’s “blue” for the value is dropped."),
-        (
-            "Call me.",
-            ["Call me now.", "Call me back."],
-            typed("Call me back now."),
-            "Call me back now.",
+            "open: the key",
         ),
         (
-            "Call me.",
-            ["Call me now.", "Text me."],
-            keep(0),
-            "Call me now. | c2’s change of the start to “Text” is lost.",
+            "{'a':{'n':1}} | {} | {'a':{'n':2}} | {'a':{'n':1}}",
+            "open: a.n | a comes back, although c1 removed it.",
+            "open: a",
         ),
+        // A number that both sides changed alike may still be two changes.
+        ("{'n':1,'s':'a'} | {'n':2,'s':'b'} | {'n':2,'s':'b'}", "{'n':2,'s':'b'}", "open: n"),
     ] {
-        assert_eq!(outcome(ancestor, &sides, Some(choice)), expected);
+        assert!(outcome(values, &Draft::default()).starts_with("open"), "{values}");
+        assert_eq!([by(Union), by(ThreeWay)].map(|it| outcome(values, &it)), [union, three_way]);
     }
 }
 
 #[test]
-fn a_removal_is_traced_to_its_author_and_to_the_ancestor_of_each_pair() {
-    let history = [("tea", None), ("tea, jam", Some(0)), ("tea", Some(1))];
-    let siblings = [("tea, rice", Some(2)), ("tea, jam, oil", Some(1)), ("ham", None)];
-    let all = history.iter().chain(&siblings).enumerate();
-    let all = all.map(|(at, it)| version(at, Some(it.0), it.1.as_slice())).collect_vec();
-    let found = warnings(&compare(&all, &[3, 4, 5], &Draft::default()), &Draft::default());
-    assert_eq!(found, ["jam comes back, although c2 removed it."]);
-}
-
-#[test]
-fn deep_nesting_is_chosen_as_a_whole_and_a_draft_can_be_stored() {
-    let deep = |leaf| format!("{}{leaf}{}", r#"{"":"#.repeat(800), "}".repeat(800));
-    let draft = Draft::default().with(Some(0), Choice::Sibling(1));
-    assert_eq!(fork("", &[&deep(1), &deep(2)], &draft).text(&draft), Ok(Some(deep(2))));
-    let draft =
-        draft.with(None, Choice::Typed("1\n \"".into())).with(Some(3), Choice::Typed("7".into()));
-    let draft = Draft { readings: vec![("a \n".into(), Reading::Position)], ..draft };
-    assert_eq!(Draft::parse(&draft.print()), Some(draft));
-}
-
-/// A document as a few slots, where 0 is empty. The tests reason about slots, not about texts.
-type Slots = [u64; 5];
-
-fn render(slots: &Slots, format: u64) -> String {
-    let filled = || slots.iter().enumerate().filter(|it| *it.1 > 0);
-    match format {
-        0 => format!(
-            "{{\"in\": {{{}}}}}",
-            filled().map(|(at, it)| format!("\"s{at}\": \"v{it}\"")).join(", ")
+fn the_matching_is_a_choice_that_fills_nothing() {
+    let field = |name: &str| Field(name.into());
+    let cart = "[{'p':'a','qty':1,'addedAt':5},{'p':'b','qty':1,'addedAt':6}] \
+        | [{'p':'a','qty':1,'addedAt':5},{'p':'b','qty':2,'addedAt':6}] \
+        | [{'p':'a','qty':1,'addedAt':5},{'p':'b','qty':1,'addedAt':6}]";
+    for (values, offered) in [
+        (TEAM, vec![field("email"), field("role"), Position, Whole]),
+        (cart, vec![field("p"), field("addedAt"), Position, Whole]),
+        (
+            "| [{'q':1,'productId':7}] | [{'q':1,'productId':8}]",
+            vec![field("productId"), field("q"), Position, Whole],
         ),
-        1 => format!("{{\"list\":[{}]}}", filled().map(|it| format!("\"s{}\"", it.0)).join(",")),
-        2 => format!("tea, jam{}", filled().map(|it| format!(", s{}", it.0)).join("")),
-        _ => (0..5).map(|at| format!("Part{at} is{at} s{at}v{}.", slots[at])).join(" "),
+        ("| [{'x':2,'y':1}] | [{'x':1,'y':2}]", vec![Position, Whole, field("x"), field("y")]),
+        ("| ['tea','jam'] | ['tea','oil']", vec![Whole, Position]),
+        ("| ['Bob','Rome'] | ['Ann','Oslo']", vec![Position, Whole]),
+        (ADDRESS, vec![Whole, Position]),
+        ("| Hi, call me. | Hi, text me.", vec![Position, Whole]),
+    ] {
+        assert_eq!(fork(values, &Draft::default()).lists()[0].offered, offered, "{values}");
+        for matching in offered {
+            let draft = Draft::default().matching("", matching);
+            assert!(outcome(values, &draft).starts_with("open"), "{values}");
+        }
+    }
+    assert_eq!(outcome(cart, &by(ThreeWay)).matches("'b'").count(), 1);
+    assert_eq!(outcome(LEDGER, &by(Union)), "open: out.sum");
+    for rule in [Union, ThreeWay] {
+        let merged = outcome(LEDGER, &by(rule).matching("", Whole));
+        assert_eq!(merged, "[{'is':'in','sum':99},{'is':'out','sum':20},{'is':'out','sum':30}]");
+    }
+    assert!(outcome(ADDRESS, &by(Keep(0))).starts_with("48 Elm St, Salem, IL |"));
+    assert_eq!(outcome("| tea | coffee", &by(Union).matching("", Whole)), "coffee, tea");
+}
+
+#[test]
+fn a_result_says_what_it_loses_or_that_it_is_the_users_own() {
+    for (values, draft, expected) in [
+        ("1000 | 800 | 700", by(Keep(0)), "800 | c2’s change of the value to “700” is lost."),
+        ("1000 | 800 | 700", typed("500"), "500"),
+        ("1000 | 800 | 700", typed("5.00e2"), "5.00e2"),
+        ("1000 | 800 | 700", typed("650"), "650 | own: “650”"),
+        ("5 | 6 | 7 | 'n/a'", typed("8"), "8 | c3’s change of the value to “'n/a'” is lost."),
+        ("tea | | tea, jam", by(Keep(0)), "deleted | jam is lost, although c2 added it."),
+        ("| red | blue", by(Keep(0)), "red | c2’s “blue” for the value is dropped."),
+        (
+            "Call me. | Call me now. | Call me back.",
+            typed("Call me back now."),
+            "Call me back now. | own: “back now”",
+        ),
+        ("a, b | a, b, c | a", typed("a, c, d"), "a, c, d | own: d"),
+    ] {
+        assert_eq!(outcome(values, &draft), expected);
     }
 }
 
 #[test]
-fn properties_hold_on_random_histories() {
-    for seed in dynamo_seeds::seeds(400) {
-        let mut chance = Seed(seed).draw("merge", &0);
-        let mut draw = |below: usize| {
-            chance = chance.next();
-            chance.below(below as u64) as usize
-        };
-        let (format, states) = (seed % 4, [4, 2, 2, 4][seed as usize % 4]);
-        let base: Slots = [0; 5].map(|_| draw(states) as u64);
-        let mut all = vec![version(0, Some(&render(&base, format)), &[])];
-        let (mut siblings, mut sides) = (Vec::new(), Vec::new());
-        for client in 1..=2 + draw(5) {
-            let (mut slots, mut parent) = (base, 0);
-            for _ in 0..=draw(3) {
-                slots[draw(5)] = draw(states) as u64;
-                all.push(version(client, Some(&render(&slots, format)), &[parent]));
-                parent = all.len() - 1;
-            }
-            siblings.push(parent);
-            sides.push(slots);
-        }
-
-        // A loss is reported exactly when a change is missing from the result.
-        let result: Slots = [0, 1, 2, 3, 4].map(|at| sides[draw(sides.len())][at]);
-        let by_item = Draft { readings: vec![("list".into(), Reading::Item)], ..Draft::default() };
-        let typed = by_item.with(None, Choice::Typed(render(&result, format)));
-        let found = warnings(&compare(&all, &siblings, &typed), &typed);
-        let mut missing = 0;
-        for ((side, slots), at) in sides.iter().enumerate().cartesian_product(0..5) {
-            let is_missing = slots[at] != base[at] && slots[at] != result[at];
-            let names = [format!("c{}", side + 1), format!("s{at}")];
-            let is_reported = found.iter().any(|it| names.iter().all(|name| it.contains(name)));
-            assert_eq!(is_reported, is_missing, "seed {seed}, {names:?}: {found:?}");
-            missing += usize::from(is_missing);
-        }
-        assert_eq!(found.len(), missing, "seed {seed}: {found:?}");
-
-        let odd = [None, Some("{\"in\": 1"), Some("{}"), Some("s1, jam, tea"), Some("")];
-        if let Some(value) = odd.get(draw(10)) {
-            siblings.push(all.len());
-            all.push(version(8, *value, &[0][..draw(2)]));
-        }
-        let it = compare(&all, &siblings, &by_item);
-        let choose = |it: &Comparison, picks: &[usize]| {
-            let rows = it.rows().iter().enumerate().filter_map(|(at, row)| {
-                let mut columns =
-                    picks.iter().cycle().skip(at).take(picks.len()).map(|pick| it.column(*pick));
-                let column =
-                    columns.find(|column| it.options(row).contains(&column.unwrap()))??;
-                Some((at, Choice::Sibling(column)))
-            });
-            Draft { rows: rows.collect(), ..Draft::default() }
-        };
-        // Choosing every cell of one sibling gives that sibling.
-        for sibling in &siblings {
-            assert_eq!(
-                it.text(&choose(&it, &[*sibling])),
-                Ok(all[*sibling].value.clone()),
-                "seed {seed}"
-            );
-        }
-        // The order of the siblings does not matter, and a mixture of documents is a document.
-        let mixed = |it: &Comparison| {
-            [Draft::default(), choose(it, &siblings)]
-                .map(|draft| (it.text(&draft), BTreeSet::from_iter(warnings(it, &draft))))
-        };
-        let mut shuffled = siblings.clone();
-        shuffled.swap(0, 1 + draw(siblings.len() - 1));
-        assert_eq!(mixed(&it), mixed(&compare(&all, &shuffled, &by_item)), "seed {seed}");
-        if format < 2 && siblings.len() == sides.len() {
-            let text = it.text(&choose(&it, &siblings)).unwrap().unwrap();
-            assert_eq!(syntax_error(&text), None, "{text}");
-        }
+fn every_number_that_several_sides_changed_has_an_exact_sum() {
+    for (values, total) in [
+        ("30 | 31 | 31", Some("32")),
+        ("20 | 8 | 9", Some("-3")),
+        ("10 | 15 | 5", Some("10")),
+        ("0 | 0.1 | 0.2", Some("0.3")),
+        ("1.00 | 1.10 | -1.2 | 1.00", Some("-1.10")),
+        ("1e3 | 2E+3 | 25e-1", Some("1002.5")),
+        (
+            "{'at':9007199254740992} | {'at':9007199254740993} | {'at':9007199254740993}",
+            Some("9007199254740994"),
+        ),
+        ("1 | 1e9999 | 2", None),
+        ("1 | 2 | 1", None),
+        ("| 2 | 3", None),
+        ("'1' | '2' | '3'", None),
+    ] {
+        let table = fork(values, &Draft::default());
+        assert_eq!(table.total(&table.rows()[0]).as_deref(), total, "{values}");
     }
+    for seed in dynamo_seeds::seeds(200) {
+        let draw = |at: u8| Seed(seed).draw("sum", &at).below(1 << (seed % 60)) as i64;
+        let [a, b, c] = [draw(0), -draw(1), draw(2)];
+        let texts = [a, b, c].map(|it| it.to_string());
+        assert_eq!(
+            sum(&[(1, &texts[0]), (1, &texts[1]), (-1, &texts[2])]),
+            Some((a + b - c).to_string())
+        );
+    }
+}
+
+#[test]
+fn a_change_is_traced_to_its_author_and_counts_once() {
+    let history = |values: [(&str, Option<usize>); 6]| {
+        let all =
+            values.iter().enumerate().map(|(at, it)| version(at, Some(it.0), it.1.as_slice()));
+        compare(&all.collect_vec(), &[3, 4, 5], &Draft::default())
+    };
+    let lists = history([
+        ("tea", None),
+        ("tea, jam", Some(0)),
+        ("tea", Some(1)),
+        ("tea, rice", Some(2)),
+        ("tea, jam, oil", Some(1)),
+        ("ham", None),
+    ]);
+    assert_eq!(warnings(&lists, &by(Union)), ["jam comes back, although c2 removed it."]);
+    for (last, total) in [("10", None), ("20", Some("21"))] {
+        let numbers = history([
+            ("10", None),
+            ("11", Some(0)),
+            ("11", Some(1)),
+            ("11", Some(2)),
+            ("11", Some(1)),
+            (last, Some(0)),
+        ]);
+        assert_eq!(numbers.total(&numbers.rows()[0]).as_deref(), total);
+    }
+}
+
+#[test]
+fn an_exercise_shows_nothing_that_depends_on_the_ancestor() {
+    for siblings in ["{'n':2,'l':[1,2]} | {'n':2,'l':[2,3]}", "Call me now. | Text me.", "3 | 4"] {
+        let seen = ["", "{'n':1,'l':[2],'x':0}", "Call me.", "1"].map(|ancestor| {
+            let table =
+                Comparison::of(&ancestry(&format!("{ancestor}| {siblings}")), &by(Union), true);
+            assert_eq!(table.rules(), [Keep(0), Keep(1)]);
+            assert!(table.text(&by(Union)).is_err() && table.text(&by(ThreeWay)).is_err());
+            let rows = table.rows().iter().map(|it| (it, table.total(it), table.changes(it)));
+            format!("{:?} {:?}", rows.collect_vec(), table.lists())
+        });
+        assert!(seen.iter().all_equal(), "{seen:#?}");
+    }
+}
+
+#[test]
+fn spelling_is_no_change_and_deep_nesting_is_chosen_as_a_whole() {
+    let values =
+        r"{'c':'Zü','t':['é']} | {'t':['\u00e9'],'c':'Z\u00fc'} | {'c':'Zü','t':['é','jam']}";
+    assert_eq!(outcome(values, &by(ThreeWay)), "{'c':'Zü','t':['é','jam']}");
+    let deep = |leaf| format!("{}{leaf}{}", "{'':".repeat(800), "}".repeat(800));
+    let values = format!("{} | {} | {}", deep(1), deep(1), deep(2));
+    assert_eq!(outcome(&values, &by(ThreeWay)), deep(2));
+}
+
+#[test]
+fn a_choice_stays_with_its_row_when_the_matching_changes() {
+    let values = "| {'at':[1,2,3],'z':1} | {'at':[1,2,4],'z':2}";
+    let table = fork(values, &Draft::default());
+    let id = |label| table.rows().iter().find(|it| it.label() == label).expect(label).id;
+    let draft = Draft::default().with(id("z"), Choice::Sibling(1));
+    let draft = draft.with(id("at[2]"), Choice::Typed("9".into()));
+    assert!(outcome(values, &draft).starts_with("{'at':[1,2,9],'z':2}"));
+    let other = draft.matching("at", Whole);
+    assert!(outcome(values, &other).starts_with("open: at: 3; at: 4 |"));
+    assert_eq!(fork(values, &other).strays(&other), ["9"]);
+}
+
+#[test]
+fn a_draft_can_be_stored_and_old_row_numbers_count_only_where_the_rows_are_the_same() {
+    for start in [by(Keep(2)), by(Union), by(ThreeWay), typed("union"), typed("1\n '")] {
+        let draft =
+            start.with(u64::MAX, Choice::Typed("7".into())).with(1 << 40, Choice::Sibling(1));
+        let matchings: [Matching; 3] = [Field("\" ]".into()), Whole, Position];
+        let draft = matchings
+            .into_iter()
+            .zip(["", "a \n", "[0]"])
+            .fold(draft, |all, it| all.matching(it.1, it.0));
+        assert_eq!(Draft::parse(&draft.print()), Some(draft));
+    }
+    let values =
+        TEAM.split('|').zip(1..).map(|(team, at)| format!("{{'a':{at},'team':{team}}}")).join("|");
+    // Rows 2 and 3 were the two versions of b, and are now its email and its role.
+    let old = Draft::parse("0\nfalse\nfalse\n0 1\n2 \"x\"\n3 0\nfield \"team\"").expect("a draft");
+    let draft = migrated(&old, &ancestry(&values));
+    assert_eq!(outcome(&values, &draft), "open: team: b.role | c1’s change of a to “2” is lost.");
+    assert_eq!(fork(&values, &draft).strays(&draft), ["x"]);
+    assert_eq!(migrated(&draft, &ancestry(&values)), draft);
 }

@@ -4,11 +4,12 @@ use std::rc::Rc;
 
 use dynamo_core::{Key, RequestId, Value};
 use dynamo_lessons::Act;
+use dynamo_scene::json::Matching;
 use dynamo_sim::View;
 
 use super::Session;
 use crate::run::activity::Activity;
-use crate::run::merge::{Draft, Merging, put};
+use crate::run::merge::{Content, Draft, Merging, Rule, Start, put};
 use crate::run::presets;
 use crate::run::tab::Tab;
 
@@ -65,6 +66,22 @@ impl Session {
     pub fn is_merging(&self, read: RequestId) -> bool {
         let view = || self.view();
         self.selection.merging.as_ref().is_some_and(|it| it.read == read && it.is_due(&view()))
+    }
+
+    /// Opens the table as the paper's cart would fill it, unless the user has begun to.
+    pub(super) fn open_union(&mut self, read: RequestId) -> Result<(), String> {
+        self.open_merge(read);
+        let open = self.selection.merging.as_ref();
+        let Some(it) = open.filter(|it| it.draft.start.is_none() && it.draft.rows.is_empty())
+        else {
+            return Ok(());
+        };
+        let is_text = it.comparison().lists().iter().any(|it| it.content == Content::Text);
+        let mut draft = it.draft.starting(Start::Rule(Rule::Union));
+        if is_text {
+            draft = draft.matching("", Matching::Whole);
+        }
+        self.merge(Merge::Choose(Rc::new(draft)))
     }
 
     fn open_merge(&mut self, read: RequestId) {

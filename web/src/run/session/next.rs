@@ -65,7 +65,7 @@ impl Session {
             Step::TimeOut => return self.time_out(),
             Step::Timestamps => return self.replay_with_timestamps(),
             Step::Merge(read) if self.is_merging(read) => return self.merge(Merge::Put),
-            Step::Merge(read) => return self.merge(Merge::Open(read)),
+            Step::Merge(read) => return self.open_union(read),
             Step::Preset(preset) => return self.submit_preset(preset),
             Step::AddKeys(count) => return self.add_keys(count),
             Step::Resume => self.resume(),

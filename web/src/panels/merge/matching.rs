@@ -1,0 +1,50 @@
+//! The line above the rows of a list, which says and chooses how its items are matched.
+
+use dynamo_scene::json::Matching;
+
+use super::rows::span;
+use crate::kit::fields::use_select;
+use crate::kit::prelude::*;
+use crate::kit::text::text;
+use crate::run::merge::{Content, List};
+
+/// The props of [`ListHead`].
+#[derive(PartialEq, Properties)]
+pub struct ListHeadProps {
+    pub list: List,
+    pub on_choose: Callback<Matching>,
+}
+
+/// The name of a list, and the choice of its matching.
+#[component]
+pub fn ListHead(ListHeadProps { list, on_choose }: &ListHeadProps) -> Html {
+    let now = list.offered.iter().position(|it| *it == list.matching).unwrap_or(0);
+    let (offered, fallback) = (list.offered.clone(), list.matching.clone());
+    let chosen = on_choose.reform(move |at: String| {
+        at.parse().ok().and_then(|at: usize| offered.get(at)).unwrap_or(&fallback).clone()
+    });
+    let (node, onchange) = use_select(now.to_string(), chosen);
+    let option = |(at, matching): (usize, &Matching)| {
+        let name = match (matching, list.content) {
+            (Matching::Field(name), _) => format!("“{}”", text(name)),
+            (Matching::Whole, Content::Records) => "the whole record".into(),
+            (Matching::Whole, Content::Values) => "value".into(),
+            (Matching::Whole, Content::Text) => "items".into(),
+            (Matching::Position, Content::Records | Content::Values) => "position".into(),
+            (Matching::Position, Content::Text) => "words".into(),
+        };
+        html! { <option value={at.to_string()} selected={at == now}>{ name }</option> }
+    };
+    let options: Html = list.offered.iter().enumerate().map(option).collect();
+    let verb = match list.content {
+        Content::Records => "Match records by",
+        Content::Values => "Match items by",
+        Content::Text => "Compare as",
+    };
+    html! {
+        <label class="merge-list">
+            { span("merge-label", list.label.as_str().into()) }{ " " }{ span("", verb.into()) }
+            <select ref={node} class="input" {onchange}>{ options }</select>
+        </label>
+    }
+}
