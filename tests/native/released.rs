@@ -11,6 +11,7 @@ mod dynamo_core_0_1_0;
 mod commit_43bc9ec;
 mod commit_678c2f7;
 mod commit_c7d3a3f;
+mod commit_d9ca3ba;
 mod deprecated;
 mod v0_2_0;
 
