@@ -107,7 +107,11 @@ pub enum EngineError<E> {
     #[error("the store was created with `Versioning::{0:?}`; set `Config::versions` to that")]
     OtherVersioning(Versioning),
     /// The record with this key is corrupt, or was written by another program or a newer release.
-    #[error("the record {0:02x?} is corrupt or in another format; use a backup or an empty store")]
+    /// It stays in the store, so a restart does not help.
+    #[error(
+        "the record {0:02x?} is corrupt or in another format; use the release that wrote it, or a \
+         backup"
+    )]
     Unreadable(Vec<u8>),
     /// [`ByteStore::seek`] returned a key below its argument.
     #[error("`ByteStore::seek` went backwards; it must order keys as byte strings")]
@@ -147,7 +151,8 @@ impl<S: ByteStore> ByteEngine<S> {
     /// outcome to the node in [`Input::Done`](crate::Input::Done).
     ///
     /// A replica with a wrong checksum is deleted and reported as [`Outcome::Damaged`], so that it
-    /// can be repaired from other nodes.
+    /// can be repaired from other nodes. An intact one that does not decode may be in a later format,
+    /// so it is kept and reported as [`EngineError::Unreadable`].
     ///
     /// # Errors
     ///

@@ -81,17 +81,13 @@ impl<S: ByteStore> Records<S> {
     }
 
     fn get<T: DeserializeOwned>(&self, key: &[u8]) -> Result<Option<T>, Error<S>> {
-        let Some(record) = self.store.get(key).map_err(EngineError::Store)? else {
-            return Ok(None);
-        };
-        let intact = record.split_last_chunk().filter(|(body, sum)| checksum(key, body) == **sum);
-        let value = intact.and_then(|(body, _)| wire::read(body));
-        value.map(Some).ok_or_else(|| EngineError::Unreadable(key.to_vec()))
+        let record = self.store.get(key).map_err(EngineError::Store)?;
+        let value = record.map(|record| unseal(key, &record)).transpose();
+        value.map_err(|_| EngineError::Unreadable(key.to_vec()))
     }
 
     fn put(&mut self, key: &[u8], value: &impl Serialize) -> Result<(), Error<S>> {
-        let mut record = wire::bytes(value);
-        record.extend(checksum(key, &record));
+        let record = seal(key, value);
         self.write(|store| store.put(key, &record))
     }
 
@@ -138,9 +134,12 @@ impl<S: ByteStore> Slots for Records<S> {
     type Error = Failure<S::Error>;
 
     fn load(&self, slot: &Slot) -> Result<Option<Versions>, Self::Error> {
-        self.get(&encode(slot)).map_err(|error| match error {
-            EngineError::Unreadable(_) => Failure::Corrupt(slot.clone()),
-            error => Failure::Engine(error),
+        let key = encode(slot);
+        let record = self.store.get(&key).map_err(EngineError::Store).map_err(Failure::Engine)?;
+        record.map(|record| unseal(&key, &record)).transpose().map_err(|defect| match defect {
+            Defect::Checksum => Failure::Corrupt(slot.clone()),
+            // It may be data, so it stays. `Outcome::Damaged` would make the node retry forever.
+            Defect::Format => Failure::Engine(EngineError::Unreadable(key)),
         })
     }
 
@@ -206,6 +205,31 @@ fn successor(slot: &Slot) -> Vec<u8> {
     let mut key = encode(slot);
     key.push(0);
     key
+}
+
+/// Why a record could not be read.
+pub(crate) enum Defect {
+    /// It is not what was written.
+    Checksum,
+    /// It is intact, but not in this release's format.
+    Format,
+}
+
+/// The record that stores a value under a key.
+pub(crate) fn seal(key: &[u8], value: &impl Serialize) -> Vec<u8> {
+    let mut record = wire::bytes(value);
+    record.extend(checksum(key, &record));
+    record
+}
+
+pub(crate) fn unseal<T: DeserializeOwned>(key: &[u8], record: &[u8]) -> Result<T, Defect> {
+    let intact = record.split_last_chunk().filter(|(body, sum)| checksum(key, body) == **sum);
+    let (body, _) = intact.ok_or(Defect::Checksum)?;
+    match postcard::take_from_bytes(body) {
+        Ok((value, [])) => Ok(value),
+        // Further bytes may be fields of a later format, which the next write would drop.
+        _ => Err(Defect::Format),
+    }
 }
 
 /// Covers the key too, to detect a value in the wrong place.

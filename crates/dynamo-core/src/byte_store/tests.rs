@@ -6,10 +6,12 @@ use alloc::{format, vec};
 use core::cell::{Cell, RefCell};
 
 use super::*;
+use crate::wire::{self, Hash};
 use crate::{CausalContext, Change, ClientId, Key, RequestId, Slot, Store, Value, Versions};
 
 const NOW: LocalTime = LocalTime(0);
 const CART: &[u8] = b"\x03cart";
+const HINT: &[u8] = b"\x04\0\x02cart";
 
 /// A store whose failed writes stay visible, as in a page cache after a failed `fsync`.
 #[derive(Default)]
@@ -158,7 +160,7 @@ fn a_corrupt_or_misplaced_replica_is_reported_and_deleted() {
     let store = Fake::default();
     let mut engine = store.filled();
     let intact = store.map.borrow()[CART].clone();
-    let mut records = vec![store.map.borrow()[&b"\x04\0\x02cart"[..]].clone()];
+    let mut records = vec![store.map.borrow()[HINT].clone()];
     for at in 0..intact.len() {
         let mut flipped = intact.clone();
         flipped[at] ^= 1;
@@ -170,6 +172,38 @@ fn a_corrupt_or_misplaced_replica_is_reported_and_deleted() {
         let damaged = Outcome::Damaged { slot: cart(), operation: Box::new(read.clone()) };
         assert_eq!(engine.apply(NOW, read.clone()), Ok(damaged));
         assert_eq!(engine.apply(NOW, read), Ok(Outcome::Read(Versions::default())));
+    }
+}
+
+#[test]
+fn an_intact_record_in_another_format_is_an_error_and_stays() {
+    let intact = Fake::default();
+    intact.filled();
+    let body = intact.map.borrow()[CART].split_last_chunk::<8>().unwrap().0.to_vec();
+    // A later format may also add fields, which a rewrite would drop.
+    for body in
+        [vec![], vec![0xff; 12], body[..body.len() - 1].to_vec(), [&body, &[1][..]].concat()]
+    {
+        for (slot, key) in [(cart(), CART), (Slot { store: hints(2), ..cart() }, HINT)] {
+            let store = Fake::default();
+            let mut engine = store.filled();
+            let checksum = wire::checksum(&[key, &body].concat()).0.to_be_bytes();
+            (&store).put(key, &[&body, &checksum[..]].concat()).unwrap();
+            let before = store.map.clone();
+            for operation in [
+                put(slot.store, "cart"),
+                Operation::Merge { slot: slot.clone(), versions: Versions::default() },
+                Operation::Remove { slot: slot.clone(), expected: Hash(0), for_good: false },
+                Operation::Read { key: cart().key },
+                Operation::ScanAll { after: None, limit: 9 },
+            ] {
+                assert_eq!(
+                    engine.apply(NOW, operation),
+                    Err(EngineError::Unreadable(key.to_vec()))
+                );
+                assert_eq!(store.map, before);
+            }
+        }
     }
 }
 
