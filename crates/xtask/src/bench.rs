@@ -24,7 +24,8 @@ struct Bench {
 const BENCHES: &[Bench] = &[
     Bench { name: "engines", rows: engines::rows },
     Bench { name: "scale", rows: scale::rows },
-    Bench { name: "native", rows: native },
+    Bench { name: "native", rows: || printed_by("dynamo-long-run") },
+    Bench { name: "host", rows: || printed_by("dynamo-host") },
     Bench { name: "check", rows: check::rows },
     Bench { name: "large", rows: limits::large },
     Bench { name: "limits", rows: limits::corners },
@@ -55,9 +56,9 @@ fn spread(mut ratios: Vec<f64>) -> String {
     format!("{median:7.3} ({least:.3} to {most:.3})")
 }
 
-/// Playing, seeking, judging and acting in a run of 100,000 records, without a page.
-fn native() -> Outcome<Vec<Row>> {
-    let said = capture(&mut command(&engines::built("dynamo-long-run")?.display().to_string()))?;
+/// Runs a program of `tests/speed` that prints a name and a figure on each line.
+fn printed_by(program: &str) -> Outcome<Vec<Row>> {
+    let said = capture(&mut command(&engines::built(program)?.display().to_string()))?;
     let rows = said.ok()?.stdout;
     Ok(rows.lines().filter_map(|row| row.split_once(": ")).map(|(a, b)| Row::new(a, b)).collect())
 }

@@ -1,4 +1,4 @@
-//! An ordered map for what is under way, which a slow network can grow to 100,000 entries.
+//! An ordered map that can grow past 100,000 entries: requests on a slow network, or a disk's keys.
 
 use alloc::vec::Vec;
 
