@@ -23,4 +23,5 @@ mod text_form;
 mod textbook;
 mod transcripts;
 mod truncation;
+mod wire_format;
 mod workload;

@@ -4,6 +4,8 @@
 //! It issues dots, recognizes retries and rejects forged contexts with the same code as the built-in
 //! [`Engine`](crate::Engine), so the store needs no knowledge of the protocol.
 //!
+//! The [`host`](crate::host) module has the other rules for a real node.
+//!
 //! `examples/redb` in the repository has a durable store. This one only shows the interface:
 //!
 //! ```
@@ -43,7 +45,7 @@
 
 mod records;
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;
 
 use alloc::boxed::Box;
 use alloc::vec::Vec;
@@ -56,6 +58,7 @@ use crate::storage::{Operation, Outcome, Rules};
 use crate::time::LocalTime;
 use crate::versions::Versioning;
 use records::{Failure, Records};
+pub(crate) use records::{seal, unseal};
 
 /// A durable map from bytes to bytes, ordered like `[u8]`.
 ///

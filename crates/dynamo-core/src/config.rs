@@ -32,6 +32,7 @@ pub struct Config {
     /// 19 of them.
     pub probe_every: Duration,
     /// The time between two scans of the hints (4.6: "scanned periodically" is our reading).
+    /// Each scan rereads all hints; see the [cost](crate::host#settings-for-real-hardware).
     pub hint_scan_every: Duration,
     /// The most slots that one step of a scan reads.
     pub hint_batch: u16,
@@ -53,8 +54,10 @@ pub struct Config {
     pub ring_poll_every: Duration,
     /// How a node detects failures (4.8.3).
     pub detector: Detector,
-    /// A tombstone is this old before its first primary asks whether it may be erased, and so much
-    /// time is between two such questions. Ours; it is longer than any message travels.
+    /// The interval between two votes on garbage-collecting a tombstone, not its lifetime: it is
+    /// collected after all nodes have agreed twice in a row, so it outlives any outage. This must
+    /// exceed the longest delay of a message or retry, or a deleted value can come back. The paper
+    /// has no deletes.
     pub tombstone_life: Duration,
     /// Background work slows down while more than one in a hundred disk operations for clients takes
     /// longer than this (6.5: "say 50ms").

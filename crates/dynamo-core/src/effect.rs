@@ -89,8 +89,8 @@ pub enum Input {
     GossipWith(NodeId),
     /// An administrator changes a setting.
     Turned(Knob),
-    /// In place of `Started`: the process has started on a disk that was wiped. It serves nothing
-    /// until it has fetched the membership history.
+    /// In place of `Started`: the process has started on a disk that may have been wiped. It serves
+    /// nothing until it has fetched the membership history.
     StartedEmpty {
         /// The nodes that service discovery lists.
         contacts: Vec<NodeId>,

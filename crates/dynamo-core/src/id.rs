@@ -65,7 +65,8 @@ impl From<ClientId> for Endpoint {
 pub struct RequestId {
     /// The client.
     pub client: ClientId,
-    /// The client's own number for the operation, from 1.
+    /// A number that this client never uses for another request, even after a restart; not the
+    /// kind of operation. [`RequestIds`](crate::host::RequestIds) issues them.
     pub operation: u32,
 }
 

@@ -68,12 +68,8 @@
 //!
 //! [`Engine`] is a simulated disk. To store data in a real database, see [`byte_store`].
 //!
-//! Give every request a new [`RequestId`]. A process that has seen the ID ignores the request, even
-//! if its key or value differs: it emits [`Fact::KnowsAlready`] and sends no response. To retry a
-//! request, send [`Message::PutAgain`] or [`Message::GetAgain`] with the same ID. A stored
-//! version remembers the ID of its put, so IDs must not repeat after a restart either.
-//!
-//! R and W are the `needed` of each request, from 1 to N. A node from [`Node::try_new`] refuses 0.
+//! **Before you run real nodes, read the contract in [`host`].** It covers the initial ring, request
+//! IDs, the clock, the disk and the network.
 //!
 //! By default [`Shared`] is `Rc`, so a [`Node`] stays on one thread. The feature `threads` makes it
 //! `Arc`, and `Node` is then `Send`.
@@ -100,6 +96,7 @@
 //! | | the protocol events that a node emits | `fact.rs` |
 //! | | inputs and effects | `effect.rs` |
 //! | | node state, the step function, pending disk operations | `node.rs`, `node/disk.rs` |
+//! | | the contract with a host, request IDs, the settings that nodes share | `host.rs`, `host/` |
 //!
 //! A node's subprotocols:
 //!
@@ -139,6 +136,7 @@ pub mod config;
 mod deprecated;
 pub mod effect;
 pub mod fact;
+pub mod host;
 pub mod id;
 pub mod knob;
 pub mod membership;

@@ -368,6 +368,10 @@ impl Membership {
         self.ring.member(node).is_none() && self.history.iter().any(|(_, entry)| removed(entry))
     }
 
+    pub(crate) fn initial(&self) -> &Ring {
+        &self.initial
+    }
+
     /// The ring before the last change that took effect.
     pub fn previous_ring(&self) -> &Shared<Ring> {
         &self.before

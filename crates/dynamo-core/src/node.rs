@@ -115,7 +115,11 @@ impl Node {
         Ok(Node { validates_requests: true, ..Node::new(boot, config, ring) })
     }
 
-    /// A new process of a node, with the initial ring. Its first input is [`Input::Started`].
+    /// A new process of a node. Its first input is [`Input::Started`] or [`Input::StartedEmpty`].
+    ///
+    /// `ring` is the cluster's *initial* ring, not the current one: the same on every node and at
+    /// every start, even on a node that is not in it. See the [contract](crate::host).
+    ///
     /// The configuration must be valid, and R and W at least 1; [`Node::try_new`] checks both.
     pub fn new(boot: Boot, config: Shared<Config>, ring: Shared<Ring>) -> Self {
         Node {
@@ -259,6 +263,11 @@ impl Node {
             // Only a client's library polls.
             Timer::RingPoll => {}
         }
+    }
+
+    /// The configuration and the initial ring.
+    pub(crate) fn founding(&self) -> (&Config, &Ring) {
+        (&self.config, self.membership.initial())
     }
 
     fn id(&self) -> NodeId {

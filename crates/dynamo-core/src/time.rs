@@ -59,7 +59,10 @@ impl fmt::Display for Duration {
     }
 }
 
-/// A moment on a node's own clock, in microseconds. The clock may be wrong.
+/// A node's wall clock, in microseconds since an origin that all nodes share, such as the Unix epoch.
+///
+/// It is not the time since the process started. The clock may drift or jump, but under
+/// [`Versioning::Newest`](crate::Versioning::Newest) it decides which write survives.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct LocalTime(pub u64);
 

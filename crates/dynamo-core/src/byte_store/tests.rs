@@ -15,10 +15,10 @@ const HINT: &[u8] = b"\x04\0\x02cart";
 
 /// A store whose failed writes stay visible, as in a page cache after a failed `fsync`.
 #[derive(Default)]
-struct Fake {
-    map: RefCell<BTreeMap<Vec<u8>, Vec<u8>>>,
-    calls: Cell<u32>,
-    failing_call: Cell<u32>,
+pub(crate) struct Fake {
+    pub(crate) map: RefCell<BTreeMap<Vec<u8>, Vec<u8>>>,
+    pub(crate) calls: Cell<u32>,
+    pub(crate) failing_call: Cell<u32>,
     seeks_from_start: Cell<bool>,
 }
 
@@ -28,7 +28,16 @@ impl Fake {
         if self.calls == self.failing_call { Err(()) } else { Ok(value) }
     }
 
-    fn open(&self, nonce: u64) -> Result<ByteEngine<&Fake>, EngineError<()>> {
+    pub(crate) fn hex(&self) -> Vec<String> {
+        let hex = |bytes: &[u8]| bytes.iter().map(|byte| format!("{byte:02x}")).collect::<String>();
+        self.map
+            .borrow()
+            .iter()
+            .map(|(key, value)| format!("{} {}", hex(key), hex(value)))
+            .collect()
+    }
+
+    pub(crate) fn open(&self, nonce: u64) -> Result<ByteEngine<&Fake>, EngineError<()>> {
         ByteEngine::open(&Config::default(), Boot { node: NodeId(1), nonce }, self)
     }
 
@@ -228,16 +237,26 @@ fn a_read_skips_the_hints_of_other_keys() {
     assert_eq!(store.calls.get(), 5, "two gets and three seeks");
 }
 
+/// The documentation of `host` states this cost.
+#[test]
+fn a_scan_makes_two_calls_for_each_hint() {
+    let store = Fake::default();
+    let mut engine = store.open(1).unwrap();
+    for key in 'a'..='z' {
+        engine.apply(NOW, put(hints(2), &String::from(key))).unwrap();
+    }
+    store.calls.set(0);
+    engine.apply(NOW, Operation::ScanHints { after: None, limit: 64 }).unwrap();
+    assert_eq!(store.calls.get(), 2 * 26 + 1);
+}
+
 /// Users' databases hold these bytes. A change needs a new format number, and a reader for this one.
 #[test]
 fn the_stored_format_is_stable() {
     let store = Fake::default();
     store.filled();
-    let hex = |bytes: Vec<u8>| bytes.iter().map(|byte| format!("{byte:02x}")).collect::<String>();
-    let line = |(key, value)| format!("{} {}", hex(key), hex(value));
-    let records: Vec<_> = store.map.take().into_iter().map(line).collect();
     assert_eq!(
-        records,
+        store.hex(),
         [
             "00 010100f6fe6e7a67f2dfbb",
             "01 010101010200010100003feb9b87a14f3c3d",

@@ -27,14 +27,15 @@ pub struct Put {
     pub hop: Hop,
 }
 
-/// How a request came to a node. A forwarded request is not forwarded again (INV-C1).
+/// Whether a put comes from its client or was forwarded. Clients always send [`Hop::Direct`], and
+/// hosts pass it on unchanged. A forwarded request is not forwarded again (INV-C1).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Hop {
     /// From the client.
     Direct,
-    /// From a node that does not coordinate it.
+    /// Forwarded by a node that does not coordinate it.
     HandedOn {
-        /// That node.
+        /// The node that forwarded it.
         by: NodeId,
     },
 }
