@@ -9,8 +9,7 @@ use std::env;
 use std::process::ExitCode;
 
 use dynamo_core::Key;
-use dynamo_redb::{Result, Server};
-use redb::Database;
+use dynamo_redb::{Result, Server, open_database};
 
 fn main() -> ExitCode {
     let mut args = env::args().skip(1);
@@ -26,7 +25,7 @@ fn main() -> ExitCode {
 }
 
 fn add(file: &str, new_items: Vec<String>) -> Result<()> {
-    let mut server = Server::start(Database::create(file)?)?;
+    let mut server = Server::start(open_database(file.as_ref())?)?;
     let key = Key::new("cart")?;
     let (carts, context) = server.get(&key)?;
     let items: BTreeSet<&str> = carts.iter().chain(&new_items).flat_map(|it| it.lines()).collect();

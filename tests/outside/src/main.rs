@@ -19,10 +19,7 @@ fn follow_the_manual() -> Result<(), Box<dyn Error>> {
     let mut blocks = manual.split("```").filter_map(|it| it.strip_prefix("rust")).map(unindent);
     let program = include_str!("put_and_get.rs").replace("pub fn", "fn");
     assert_eq!(blocks.next(), Some(unindent(&program)));
-    let example = unindent(concat!(
-        include_str!("../../../examples/redb/src/store.rs"),
-        include_str!("../../../examples/redb/src/server.rs"),
-    ));
+    let example = unindent(include_str!("../../../examples/redb/src/network.rs"));
     for block in blocks {
         assert!(example.contains(&block), "not in examples/redb:\n{block}");
     }

@@ -1,5 +1,6 @@
 //! `DYNAMO_SEED` is the first seed of the random tests, and `DYNAMO_SCALE` multiplies their count.
 
+mod cluster;
 mod differential;
 mod failed_write;
 mod kill;
