@@ -17,6 +17,7 @@ pub mod network;
 mod operations;
 mod processes;
 mod table;
+mod triggers;
 mod truncation;
 mod workloads;
 
@@ -29,7 +30,7 @@ use dynamo_core::{
     Node, NodeId, RequestId, Ring, Shared, Timer,
 };
 
-use crate::script::{Command, Line, MAX_TIME, Script, Setup, Trigger};
+use crate::script::{Command, MAX_TIME, Script, Setup, Trigger};
 use crate::settings::Settings;
 use crate::time::{Moment, Time};
 use crate::trace::{EVENT_WORK, EventId, Loss, Record, Recorder, Refused, TraceEvent};
@@ -40,6 +41,7 @@ use hosts::Host;
 use libraries::LibraryHost;
 use network::Network;
 use table::Table;
+use triggers::Triggers;
 pub use truncation::{Limit, Truncation};
 use workloads::{RunningWorkload, Stopped};
 
@@ -112,7 +114,7 @@ pub struct World<A = Node> {
     flights: Flights,
     scheduled: VecDeque<ScheduledLine>,
     /// Lines that wait for a fact.
-    waiting: Vec<(u32, Line)>,
+    waiting: Triggers,
     records: u32,
     most_records: u32,
     work: u64,
@@ -176,13 +178,15 @@ impl<A: Actor> World<A> {
         let setup = script.setup.clone();
         let ring = setup.ring();
         let mut scheduled = VecDeque::new();
-        let mut waiting = Vec::new();
+        let mut waiting = Triggers::default();
         for (index, line) in script.lines.iter().enumerate() {
             match &line.trigger {
                 Trigger::At(moment) => {
                     schedule(&mut scheduled, (index as u32, *moment, line.command.clone()));
                 }
-                Trigger::When(_) => waiting.push((index as u32, line.clone())),
+                Trigger::When(pattern) => {
+                    waiting.add(index as u32, pattern.clone(), line.command.clone())
+                }
             }
         }
         let mut world = World {
@@ -250,7 +254,7 @@ impl<A: Actor> World<A> {
     pub fn insert_line(&mut self, index: u32, at: Moment, command: Command) {
         let shift = |line: &mut u32| *line += u32::from(*line >= index);
         self.scheduled.iter_mut().for_each(|(line, ..)| shift(line));
-        self.waiting.iter_mut().for_each(|(line, _)| shift(line));
+        self.waiting.indexes_mut().for_each(shift);
         schedule(&mut self.scheduled, (index, at, command));
     }
 

@@ -4,45 +4,30 @@
 use alloc::vec::Vec;
 
 use dynamo_core::{
-    Call, ClientId, CoordinatorChoice, Duration, Endpoint, Fact, Input, Knob, NodeId, Strictness,
-    Zone,
+    Call, ClientId, CoordinatorChoice, Duration, Endpoint, Input, Knob, NodeId, Strictness, Zone,
 };
 
 use super::disk::Tear;
+use super::triggers::Conditional;
 use super::{Actor, World, schedule};
-use crate::script::{Command, Cut, Line, Setting, Trigger};
+use crate::script::{Command, Cut, Setting};
 use crate::time::Moment;
 use crate::trace::{EventId, QuorumKind, Recorder, Refused, TraceEvent};
 
 impl<A: Actor> World<A> {
-    /// Takes out the lines that wait for this fact: a line is given once.
-    pub(super) fn triggered_by(&mut self, by: Endpoint, fact: &Fact) -> Vec<(u32, Line)> {
-        if self.waiting.is_empty() {
-            return Vec::new();
-        }
-        let matches = |line: &Line| match &line.trigger {
-            Trigger::At(_) => false,
-            Trigger::When(pattern) => pattern.matches(by, fact),
-        };
-        let (triggered, waiting) =
-            core::mem::take(&mut self.waiting).into_iter().partition(|(_, line)| matches(line));
-        self.waiting = waiting;
-        triggered
-    }
-
     pub(super) fn give_commands(
         &mut self,
-        lines: Vec<(u32, Line)>,
+        lines: Vec<Conditional>,
         cause: EventId,
         recorder: &mut dyn Recorder,
     ) {
         for (index, line) in lines {
-            match &line.trigger {
-                Trigger::When(pattern) if pattern.after > Duration::ZERO => {
-                    let at = Moment::at(self.moment.time + pattern.after);
-                    schedule(&mut self.scheduled, (index, at, line.command));
-                }
-                _ => self.command(index, line.command, Some(cause), recorder),
+            let (after, command) = (line.0.after, line.1.clone());
+            if after > Duration::ZERO {
+                let at = Moment::at(self.moment.time + after);
+                schedule(&mut self.scheduled, (index, at, command));
+            } else {
+                self.command(index, command, Some(cause), recorder);
             }
         }
     }

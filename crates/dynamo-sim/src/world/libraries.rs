@@ -128,7 +128,7 @@ impl<A: Actor> World<A> {
             }
             Effect::Disarm { timer } => self.disarm_for_library(client, timer),
             Effect::Note(fact) => {
-                let triggered = self.triggered_by(client.into(), &fact);
+                let triggered = self.waiting.take(client.into(), &fact);
                 let event = TraceEvent::ClientNoted { client, fact };
                 let noted = self.record(Some(cause), event, recorder);
                 self.give_commands(triggered, noted, recorder);

@@ -112,7 +112,7 @@ impl<A: Actor> World<A> {
             }
             Effect::Note(fact) => {
                 self.follow_membership(node, &fact);
-                let triggered = self.triggered_by(node.into(), &fact);
+                let triggered = self.waiting.take(node.into(), &fact);
                 let noted = self.record(cause, TraceEvent::Noted { node, fact }, recorder);
                 self.give_commands(triggered, noted, recorder);
             }
