@@ -109,6 +109,28 @@ fn what_can_mean_one_thing_only_is_read_and_printed_clean() {
 }
 
 #[test]
+fn a_separator_inside_a_word_needs_no_quotes_but_is_printed_with_them() {
+    for key in ["order:77", "User:1042:cart", "a::b", "img/1.png", "ada@example.org", "s3://b/k"] {
+        for (typed, printed) in [
+            ("at 1s c1.1 put KEY rope", "at 1s c1.1 put \"KEY\" \"rope\""),
+            ("at 1s c1.1: put KEY=KEY via n1", "at 1s c1.1 put \"KEY\" \"KEY\" via n1"),
+            ("at 1s c1.1 put KEY: rope", "at 1s c1.1 put \"KEY\" \"rope\""),
+            ("at 1s c1.1 get KEY # why", "# why\nat 1s c1.1 get \"KEY\""),
+            ("at 1s rot n1 KEY", "at 1s rot n1 \"KEY\""),
+            ("when hint-kept key=KEY heal", "when hint-kept key=\"KEY\" heal"),
+        ] {
+            assert_eq!(line(&typed.replace("KEY", key)), printed.replace("KEY", key));
+        }
+    }
+    // At the edge of a word, it could also be punctuation or a comment.
+    for typed in ["put cart :milk", "put cart:\"milk\"", "put a:: b", "get cart/", "get a // why"] {
+        let said = line(&format!("at 1s c1 {typed}"));
+        assert!(said.contains("or text in quotes"), "{typed}: {said}");
+    }
+    assert!(line("at 1s c1 put cart:milk").contains("expected a value"));
+}
+
+#[test]
 fn what_is_wrong_gets_the_nearest_right_form() {
     for (typed, said) in [
         ("at 1s crahs n3", "line 3, column 7: crahs is not recognized, did you mean `crash`?"),

@@ -94,6 +94,14 @@ fn plain(c: char) -> Option<char> {
     }
 }
 
+/// Whether the rest of a word begins with separators and goes on, as in `order:77` or `s3://logs`.
+/// At the edge of a word they could be punctuation. Allowing at most three in a row keeps parsing
+/// linear.
+fn is_inner_separator(rest: &[char]) -> bool {
+    let next = rest.iter().take(4).find(|c| !":/@".contains(**c));
+    next.is_some_and(|c| plain(*c).is_some())
+}
+
 /// A character in an error message; an invisible one by its code.
 fn shown(c: char) -> String {
     if is_control(c) { c.escape_unicode().to_string() } else { c.to_string() }
@@ -121,6 +129,10 @@ pub(super) fn read_token(
                 written.push(*c);
             }
             None if is_invisible(*c) => {}
+            None if !text.is_empty() && is_inner_separator(&characters[at..]) => {
+                text.push(*c);
+                written.push(*c);
+            }
             None => break,
         }
         at += 1;
