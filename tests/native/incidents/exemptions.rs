@@ -2,12 +2,13 @@
 
 use dynamo_sim::Status;
 use dynamo_tests::planted::Later;
+use dynamo_tests::planted::availability::RejectsForwardedPuts;
 use dynamo_tests::planted::members::AcceptsEveryChange;
 use dynamo_tests::planted::reads::AnswersNothing;
 use dynamo_tests::planted::replicas::AgreesToAll;
 use dynamo_tests::planted::writes::{ForgetsSiblings, NamesClients, StoresNothing};
 
-use super::{assert_caught, finding, play};
+use super::{assert_caught, finding, noted, play};
 
 /// `basket` is on n1, n2 and n3 at first, so n5 gets all its responses from other nodes.
 const SETUP: &str = "nodes=5 mode=strict positions=even key-positions=\"basket: 10\" seed=7";
@@ -112,4 +113,34 @@ fn changes_that_crossed_once_exempt_no_later_ones() {
         "nodes=6 gossip-every=200ms; at 1s leave n5 via n1; at 1s leave n6 via n2; \
          at 61s remove n3 via n1; at 61s remove n4 via n1; until 100s",
     );
+}
+
+/// n2 forwards its put to n1, and goes on without n1 if that rejects it. Nothing repairs n1 later.
+#[test]
+fn a_primary_that_rejected_a_put_may_lack_it_only_if_it_suspected_another() {
+    let setup = format!("{SETUP} coordinator=first hinted-handoff=off anti-entropy=off");
+    for (fault, end) in [
+        ("at 0s crash n2; at 0s crash n3", "at 200ms restart n2; at 200ms restart n3"),
+        ("at 0s cut n1 from n2 n3", "at 200ms heal"),
+        ("at 0s lose write c1.1 n1 n2; at 0s lose write c1.1 n1 n3", ""),
+    ] {
+        let text = |time| {
+            format!(
+                "{setup}; {fault}; at 10ms c1.1 put basket a via n1; {end}; \
+                 at {time} c2 put basket b via n2; until 120s"
+            )
+        };
+        let run = play(&text("210ms"));
+        assert_eq!(noted(&run, "refuses"), [1], "{fault}");
+        assert_eq!(finding(&run, "convergence").status, Status::Counted(1), "{fault}");
+        assert_caught::<Later<RejectsForwardedPuts>>("convergence", &text("61s"));
+    }
+    // n1 suspects only n5, which is not a replica of `basket`.
+    let text = format!(
+        "{}; at 60s crash n5; at 60s c1 put other a via n1; at 60.2s restart n5; \
+         at 60.3s c2 put basket b via n2; until 120s",
+        setup.replace("basket: 10", "basket: 10, other: 90")
+    );
+    assert_eq!(noted(&play(&text), "seems-down"), [1]);
+    assert_caught::<Later<RejectsForwardedPuts>>("convergence", &text);
 }

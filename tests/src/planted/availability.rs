@@ -1,6 +1,7 @@
 //! Bugs that fail requests without corrupting any data.
 
-use dynamo_core::{Effect, Endpoint, Input, Message};
+use dynamo_core::message::{PutOutcome, PutReply};
+use dynamo_core::{Effect, Effects, Endpoint, Fact, Input, Message, Refusal};
 
 use super::Tamper;
 
@@ -27,5 +28,24 @@ impl Tamper for WithholdsTheRing {
             Effect::Send { message: Message::RingReply(_), .. } => vec![],
             other => vec![other],
         }
+    }
+}
+
+/// Rejects every forwarded put, as if it suspected the other replicas.
+#[derive(Clone, Default)]
+pub struct RejectsForwardedPuts;
+
+impl Tamper for RejectsForwardedPuts {
+    fn input(&mut self, input: Input, effects: &mut Effects) -> Vec<Input> {
+        let Input::Received { from: from @ Endpoint::Node(_), message: Message::Put(put) } = input
+        else {
+            return vec![input];
+        };
+        let why = Refusal::TooFewReachable { reachable: 1, needed: put.needed };
+        let (request, key, outcome) = (put.request, put.key, PutOutcome::Failed(why));
+        effects.send(from, Message::Taken(request));
+        effects.note(Fact::Refuses { request, why });
+        effects.send(from, Message::PutReply(PutReply { request, key, outcome }));
+        vec![]
     }
 }

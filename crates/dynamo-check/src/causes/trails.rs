@@ -4,7 +4,9 @@
 use alloc::vec::Vec;
 
 use dynamo_core::collections::{Map, Set};
-use dynamo_core::{Duration, Endpoint, Fact, Message, NodeId, RequestId, Subject, TaskKind, Timer};
+use dynamo_core::{
+    Duration, Endpoint, Fact, Message, NodeId, Refusal, RequestId, Subject, TaskKind, Timer,
+};
 use dynamo_sim::script::MessageFault;
 use dynamo_sim::{EventId, Record, Time, TraceEvent};
 
@@ -36,6 +38,8 @@ pub(crate) struct Trail {
     pub(crate) lost: Vec<(Link, Source)>,
     /// The replicas that each coordinator skipped or gave up on.
     pub(crate) missed: Vec<(Endpoint, NodeId, Source)>,
+    /// The nodes that rejected it because they suspected replicas, and why they did.
+    rejected: Vec<(NodeId, Source)>,
     /// The first reason for another coordinator.
     repeat: Option<(Repeat, Source)>,
     /// A node has kept the put waiting for longer than a deadline, and no fault explains that.
@@ -159,6 +163,25 @@ impl Trails {
         lost.or(self.missed(request).first().map(|it| it.2))
             .or_else(|| forwards.find_map(|(by, to)| silence(*by, *to).or(silence(client, *to))))
             .or_else(|| self.delay(known.requests.get(request)?.began.1, &|_| true))
+    }
+
+    /// Why an endpoint treats a node as down, if it does.
+    fn why_suspected(
+        &self,
+        by: Endpoint,
+        node: NodeId,
+        now: EventId,
+        known: &Known,
+    ) -> Option<Source> {
+        known.faults.wrong_detector(now).or_else(|| {
+            let suspicion = self.suspicions.get(&(by, node)).filter(|it| it.ended == NOW)?;
+            // A later fault may have prolonged the suspicion.
+            known.faults.obstacle(by, node.into(), (now, now)).or(suspicion.cause)
+        })
+    }
+
+    fn why_rejected(&self, put: RequestId, by: NodeId) -> Option<Source> {
+        self.of(put)?.rejected.iter().find(|it| it.0 == by).map(|it| it.1)
     }
 
     fn trail(&mut self, request: RequestId) -> &mut Trail {
@@ -315,16 +338,25 @@ impl Trails {
                 let round = known.requests.round(request, by)?;
                 let owners = round.owners.iter().copied().filter(|it| !round.has_asked(*it));
                 for node in replicas.iter().filter_map(|it| it.hint()).chain(owners) {
-                    let suspicion = self.suspicions.get(&(by, node)).filter(|it| it.ended == NOW);
-                    // A later fault may have prolonged the suspicion.
-                    let obstacle = known.faults.obstacle(by, node.into(), (now.0, now.0));
-                    let why = (known.faults.wrong_detector(now.0))
-                        .or(suspicion.and_then(|it| obstacle.or(it.cause)))
+                    let why = (self.why_suspected(by, node, now.0, known))
                         // Otherwise it has failed as a coordinator of this put.
                         .or_else(|| self.silence(by, node, &request.into(), known))
-                        .or_else(|| self.setback(request, known));
+                        .or_else(|| self.setback(request, known))
+                        .or_else(|| self.why_rejected(request, node));
                     self.miss(request, by, node, why);
                 }
+            }
+            Fact::Refuses {
+                request,
+                why: Refusal::TooFewReachable { .. } | Refusal::TooFewPrimaries { .. },
+            } => {
+                let (Endpoint::Node(node), key) = (by, known.oracle.puts.key_of(request)?) else {
+                    return None;
+                };
+                let lists = known.cluster.memberships.of(node).write_lists(key);
+                let mut primaries = lists.iter().flat_map(|list| list.primaries());
+                let why = primaries.find_map(|it| self.why_suspected(by, *it, now.0, known))?;
+                self.trail(request).rejected.push((node, why));
             }
             _ => {}
         }
