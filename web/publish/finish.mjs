@@ -12,6 +12,7 @@ import { buildManual } from "./manual.mjs";
 import { minifyScripts, numberImports } from "./minify.mjs";
 import { writePreview } from "./preview.mjs";
 import { release } from "./release.mjs";
+import { reorderFunctions } from "./reorder.mjs";
 import { packLessons } from "./scorm.mjs";
 
 const index = join(DIST, "index.html");
@@ -39,6 +40,7 @@ function joinFiles(pattern, file, tag) {
 }
 
 for (const name of readdirSync(DIST).filter((name) => name.endsWith(".wasm"))) {
+  reorderFunctions(join(DIST, name));
   // For the progress bar in start.js.
   insert("</title>", `$&<meta name="program-size" content="${statSync(join(DIST, name)).size}" />`);
 }

@@ -1,0 +1,103 @@
+// Puts similar functions of the Wasm module next to each other. gzip finds repetitions only within
+// 32 KB, so the order changes the download by about 3%.
+import { execFileSync } from "node:child_process";
+import { readFileSync, writeFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
+
+/** Functions are similar if they share sequences of this many bytes. */
+const SEQUENCE = 6;
+/** A sequence in more functions than this is in every window anyway. */
+const MOST_USERS = 200;
+/** The next function is compared with this many bytes before it. */
+const WINDOW = 24_000;
+const CODE_SECTION = 10;
+
+/**
+ * @param {Buffer} module
+ * @returns {Buffer[]} The bodies of its functions.
+ */
+function bodies(module) {
+  let at = 8;
+  const number = () => {
+    let value = 0;
+    for (let shift = 0; ; shift += 7) {
+      value |= (module[at] & 127) << shift;
+      if (module[at++] < 128) return value;
+    }
+  };
+  const skip = () => {
+    const length = number();
+    return module.subarray(at, at += length);
+  };
+  while (module[at++] !== CODE_SECTION) skip();
+  number();
+  return Array.from({ length: number() }, skip);
+}
+
+/**
+ * Repeatedly takes the function of which the window already has the largest share.
+ * @param {Buffer[]} functions
+ * @returns {number[]} Their indices in the new order.
+ */
+function bySimilarity(functions) {
+  /** @type {Map<number, { users: number[], inWindow: number }>} */
+  const sequences = new Map();
+  const contents = functions.map((body, index) => {
+    const own = [];
+    for (let start = 0; start + SEQUENCE <= body.length; start += 1) {
+      let hash = 0;
+      for (let at = start; at < start + SEQUENCE; at += 1) hash = Math.imul(hash ^ body[at], 16_777_619);
+      const sequence = sequences.get(hash >> 1) ?? { users: [], inWindow: 0 };
+      sequences.set(hash >> 1, sequence);
+      if (sequence.users.at(-1) === index) continue;
+      sequence.users.push(index);
+      own.push(sequence);
+    }
+    return own;
+  });
+  const scores = new Float64Array(functions.length);
+  /** @type {(index: number, change: number) => number} Adds or removes a function, and returns its bytes. */
+  const move = (index, change) => {
+    for (const sequence of contents[index]) {
+      const { users, inWindow } = sequence;
+      sequence.inWindow += change;
+      if (users.length > MOST_USERS || (inWindow > 0 && sequence.inWindow > 0)) continue;
+      for (const user of users) scores[user] += change / Math.sqrt(users.length) / functions[user].length;
+    }
+    return change * functions[index].length;
+  };
+  /** @type {number[]} */
+  const order = [];
+  for (let [oldest, bytes] = [0, 0]; order.length < functions.length;) {
+    let best = 0;
+    for (let index = 1; index < scores.length; index += 1) if (scores[index] > scores[best]) best = index;
+    scores[best] = -Infinity;
+    bytes += move(best, 1);
+    order.push(best);
+    while (bytes > WINDOW && oldest < order.length - 1) bytes += move(order[oldest++], -1);
+  }
+  return order;
+}
+
+/** @type {(number: number) => number[]} */
+const encoded = (number) => (number < 128 ? [number] : [number % 128 + 128, ...encoded(number >> 7)]);
+/** @type {(bytes: number[] | Buffer) => number[]} */
+const sized = (bytes) => [...encoded(bytes.length), ...bytes];
+
+/**
+ * Names each function after its new place, and has wasm-opt sort them by name.
+ * @param {string} path
+ */
+export function reorderFunctions(path) {
+  const module = readFileSync(path);
+  const imported = WebAssembly.Module.imports(new WebAssembly.Module(module)).filter((it) => it.kind === "function").length;
+  /** @type {number[][]} */
+  const names = [];
+  bySimilarity(bodies(module)).forEach((index, place) => {
+    names[index] = [...encoded(imported + index), ...sized(Buffer.from(`z${String(place).padStart(6, "0")}`))];
+  });
+  const section = [0, ...sized([...sized(Buffer.from("name")), 1, ...sized([...encoded(names.length), ...names.flat()])])];
+  writeFileSync(path, Buffer.concat([module, Buffer.from(section)]));
+  const wasmOpt = fileURLToPath(import.meta.resolve("binaryen/bin/wasm-opt"));
+  execFileSync(process.execPath, [wasmOpt, path, "--reorder-functions-by-name", "--output", path]);
+}
