@@ -3,6 +3,7 @@
 
 mod authoring;
 mod editing;
+mod released;
 
 use dynamo_lessons::Act;
 use dynamo_scene::steps::explanation::Reason;
