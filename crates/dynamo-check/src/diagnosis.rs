@@ -5,6 +5,7 @@
 //! an [`Audit`]. The trace proposes faults, and the same replays as for the checks confirm them.
 
 mod faults;
+mod grounds;
 mod results;
 mod symptom;
 
@@ -13,6 +14,7 @@ use alloc::vec::Vec;
 
 use dynamo_core::collections::sorted;
 use dynamo_core::{Endpoint, NodeId, Replica, RequestId, Subject};
+use dynamo_sim::account::Account;
 use dynamo_sim::explain::{Question, Step, explain};
 use dynamo_sim::{EventId, Run, View};
 use dynamo_words::root_cause as say;
@@ -20,7 +22,8 @@ use dynamo_words::root_cause as say;
 use crate::audit::Audit;
 use crate::causes::{Causes, Source, source_of};
 use crate::known::Known;
-use crate::model::Round;
+#[doc(hidden)]
+pub use grounds::Ground;
 use symptom::Symptom;
 
 /// The most fallbacks that are explained for one request.
@@ -57,19 +60,8 @@ pub fn diagnose(
     };
     let mut known = Known::new(&run.script().setup);
     trace.show(0, records, |id, record| known.see(id, record));
-    let mut inquiry = Inquiry {
-        run,
-        audit,
-        view: &run.view_at(moment),
-        known: &known,
-        version,
-        end: EventId(records as u32),
-        symptom: None,
-        causes: None,
-        proposed: Vec::new(),
-        notes: Vec::new(),
-        events: Vec::new(),
-    };
+    let view = &run.view_at(moment);
+    let mut inquiry = Inquiry::new(run, audit, (view, &known), version, EventId(records as u32));
     let steps = explain(trace, question);
     steps.iter().for_each(|it| inquiry.blame(inquiry.source(it.id)));
     inquiry.examine(question);
@@ -78,6 +70,14 @@ pub fn diagnose(
     (inquiry.notes, inquiry.events) = (Vec::new(), Vec::new());
     inquiry.examine(question);
     inquiry.conclude(steps)
+}
+
+/// The reasons for a flagged event, given the state after it. This needs no replays.
+#[doc(hidden)]
+pub fn grounds(run: &Run, audit: &Audit, state: (&View, &Known), id: EventId) -> Vec<Ground> {
+    let mut inquiry = Inquiry::new(run, audit, state, &|_| String::new(), EventId(id.0 + 1));
+    inquiry.event(id);
+    inquiry.grounds
 }
 
 /// A diagnosis in progress.
@@ -95,11 +95,37 @@ struct Inquiry<'a> {
     /// `None` until the replays.
     causes: Option<Causes>,
     notes: Vec<String>,
+    /// Those of the notes that explain a wrong result, as values.
+    grounds: Vec<Ground>,
     /// Further events for the chain.
     events: Vec<EventId>,
 }
 
 impl<'a> Inquiry<'a> {
+    fn new(
+        run: &'a Run,
+        audit: &'a Audit,
+        (view, known): (&'a View, &'a Known),
+        version: &'a dyn Fn(RequestId) -> String,
+        end: EventId,
+    ) -> Self {
+        let (symptom, causes, proposed, notes, grounds, events) = Default::default();
+        Inquiry {
+            run,
+            audit,
+            view,
+            known,
+            version,
+            end,
+            symptom,
+            causes,
+            proposed,
+            notes,
+            grounds,
+            events,
+        }
+    }
+
     fn examine(&mut self, question: &'a Question) {
         match question {
             Question::Event(id) => self.event(*id),
@@ -119,10 +145,22 @@ impl<'a> Inquiry<'a> {
         self.proposed.extend(source);
     }
 
-    /// The round that a request's response came from.
-    fn round(&self, request: RequestId) -> Option<&'a Round> {
-        let rounds = self.known.requests.rounds(request);
-        rounds.iter().find(|it| it.decided.is_some()).or(rounds.last())
+    fn account(&self, request: RequestId) -> Option<Account> {
+        Account::of(self.run.trace(), self.view, request)
+    }
+
+    /// The nodes whose responses had arrived when a request got its result.
+    fn responders(&self, request: RequestId) -> Vec<Replica> {
+        let account = self.account(request);
+        let attempt = account.as_ref().and_then(Account::decisive);
+        attempt.iter().flat_map(|it| it.responders()).map(|contact| contact.replica).collect()
+    }
+
+    /// The nodes that were asked in the attempt behind a request's result.
+    fn contacts(&self, request: RequestId) -> Vec<Replica> {
+        let account = self.account(request);
+        let attempt = account.as_ref().and_then(Account::decisive);
+        attempt.iter().flat_map(|it| &it.contacts).map(|contact| contact.replica).collect()
     }
 
     /// Adds what kept a request from its replicas, or from one of them: lost and late messages, and
@@ -166,12 +204,12 @@ impl<'a> Inquiry<'a> {
     }
 
     /// Replicas by name, each fallback with its primary.
-    fn nodes(&self, replicas: &mut dyn Iterator<Item = Replica>) -> String {
+    fn nodes(&self, replicas: &[Replica]) -> String {
         let name = |it: Replica| match it.hint() {
             Some(primary) => say::fallback_for(self.view.name(it.node), self.view.name(primary)),
             None => self.view.name(it.node),
         };
-        let mut names: Vec<String> = sorted(replicas.collect()).into_iter().map(name).collect();
+        let mut names: Vec<String> = sorted(replicas.to_vec()).into_iter().map(name).collect();
         match names.pop() {
             Some(last) if !names.is_empty() => dynamo_words::common::and(names.join(", "), last),
             last => last.unwrap_or_default(),

@@ -259,7 +259,7 @@ impl<'a> Drawing<'a> {
             _ if !is_followed || scene.compares_quorums() => &Trail::default(),
             Some(trail) if trail.is_overtaken(view) => &Trail::default(),
             Some(trail) => trail,
-            None => &Trail::of_view(view, focus, pick),
+            None => &Trail::of_view(view, focus, pick, self.trail),
         };
         let mut board = None;
         wanted.iter().map(|which| paint(*which, &scene, trail, &mut board)).collect()

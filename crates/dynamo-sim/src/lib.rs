@@ -67,6 +67,8 @@ pub mod machine;
 pub mod rate;
 pub mod time;
 
+#[doc(hidden)]
+pub mod account;
 mod client;
 mod deprecated;
 pub mod explain;

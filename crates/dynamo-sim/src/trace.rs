@@ -3,6 +3,7 @@
 mod event;
 mod finding;
 pub mod idle;
+mod landmarks;
 mod local_quorums;
 mod segment;
 pub mod shiviz;
@@ -26,6 +27,7 @@ pub use event::{
     TraceEvent,
 };
 pub use finding::{Finding, Settled, Status, Wait};
+pub(crate) use landmarks::Topic;
 use segment::{SEGMENT, Segment};
 pub use until::Condition;
 #[doc(hidden)]

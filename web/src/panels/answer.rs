@@ -1,11 +1,13 @@
 //! The result of the latest request, and whether it was right.
 
 use dynamo_check::audit::{Anomaly, Flag, Unseen};
+use dynamo_core::collections::sorted;
 use dynamo_core::{ClientId, NodeId, RequestId};
 use dynamo_scene::words::{Tone, ended_after_named, instant, tone};
 use dynamo_sim::EventId;
+use dynamo_sim::account::{Account, Words};
 use dynamo_sim::explain::Question;
-use dynamo_sim::trace::{Access, Doubt, Ended};
+use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::view::RequestView;
 use dynamo_words as say;
 use dynamo_words::decision::hint_kept;
@@ -14,7 +16,6 @@ use dynamo_words::result_card;
 use crate::kit::prelude::*;
 use crate::kit::sort::InOrder;
 use crate::kit::text::{length, list, text, woven};
-use crate::panels::quorums::responders;
 use crate::panels::timeout_hint::TimeoutHint;
 use crate::parts::{chip, node, version, why};
 use crate::run::flags;
@@ -26,6 +27,9 @@ const MOST_LOST: usize = 2;
 
 /// With more siblings than this, a result shows only their names.
 const MOST_VALUES: usize = 3;
+
+/// The most causes that a result names. "Why?" has all of them.
+const MOST_CAUSES: usize = 3;
 
 /// A result is dated once it is this old.
 const OLD: dynamo_core::Duration = dynamo_core::Duration::millis(250);
@@ -187,23 +191,35 @@ fn answer(
         };
     }
     let is_stored = matches!(ended, Ended::Stored);
+    let Some(account) = &Account::of(shown.run.get().trace(), &shown.view, request) else {
+        return html! {};
+    };
     let other_client = (request.client != selected).then(|| format!("{}: ", request.client));
     html! {
         <>
             <p class={classes!("ending", class)}>
                 { for other_client }{ other_key }{ said }if !is_stored { { " " }{ why.clone() }{ edit } }
             </p>
-            if is_stored { <p>{ chip(shown, key, request) }{ " " }{ why }{ places(shown, control, asked) }</p> }
+            if is_stored { <p>{ chip(shown, key, request) }{ " " }{ why }{ places(shown, control, account) }</p> }
             else if !siblings.is_empty() { <p>{ got }</p> }
             { concurrent(shown, asked) }
+            if let Some(reason) = reason(shown, account) { <p class="stored-on">{ reason }</p> }
             if matches!(ended, Ended::Failed(_) | Ended::Unknown(_)) {
-                if asked.coordinator.is_none() && matches!(ended, Ended::Unknown(Doubt::TooFewAcks { .. })) {
-                    <p class="stored-on">{ "No replica took the forwarded put. The rest were too few for W, so they were not asked." }</p>
-                }
                 <TimeoutHint shown={shown.clone()} started={asked.event} />
             }
         </>
     }
+}
+
+/// Why a request failed, or did without a node for a reason that the picture does not show.
+fn reason(shown: &Shown, account: &Account) -> Option<String> {
+    let (run, view) = (shown.run.get(), &shown.view);
+    let words = account.words(view);
+    if let Some(failure) = account.failure(run.trace(), view) {
+        return Some(Words::capitalized(words.summary(&failure, MOST_CAUSES)?) + ".");
+    }
+    let detours = account.detours(run.trace(), view, account.success()?);
+    words.detour(detours.iter().find(|detour| !detour.reason.claim.is_obvious())?)
 }
 
 /// The rest of the sentence about a read: the write that it missed.
@@ -257,19 +273,19 @@ fn losses(shown: &Shown, control: Controls<'_>, own: RequestId, lost: &[&Flag]) 
 
 /// The nodes that acknowledged a put, and the fallbacks that still have it as a hint. An
 /// acknowledgement does not say what a node stores: it may have kept another version.
-fn places(shown: &Shown, control: Controls<'_>, put: &RequestView) -> Html {
-    let (id, key) = (put.started.request, &put.started.key);
-    let (view, in_time) = (&shown.view, responders(shown.run.get().trace(), put));
-    let later = put.answered.iter().copied().filter(|node| !in_time.contains(node)).collect();
-    let [nodes, later] = [in_time, later].map(|nodes| {
-        nodes.into_iter().map(|node| control(Control::Node(node))).collect::<Vec<_>>()
+fn places(shown: &Shown, control: Controls<'_>, put: &Account) -> Html {
+    let Some(attempt) = put.success() else { return html! {} };
+    let (view, id, key) = (&shown.view, put.started.request, &put.started.key);
+    let in_time = attempt.responders().iter().map(|contact| contact.replica.node).collect();
+    let [nodes, later] = [in_time, attempt.latecomers().collect()].map(|nodes| {
+        sorted(nodes).into_iter().map(|node| control(Control::Node(node))).collect::<Vec<_>>()
     });
-    let hints =
-        put.replicas.iter().filter(|it| put.answered.contains(&it.node)).filter_map(|fallback| {
-            let (owner, mut hints) = (fallback.hint()?, view.nodes.get(&fallback.node)?.hints());
-            hints.find(|hint| (hint.0, hint.1) == (owner, key))?.2.dot_of(id)?;
-            Some(format!(" {} {}.", view.name(fallback.node), hint_kept("it", view.name(owner))))
-        });
+    let responded = attempt.contacts.iter().filter(|contact| contact.response.is_some());
+    let hints = responded.map(|contact| contact.replica).filter_map(|fallback| {
+        let (owner, mut hints) = (fallback.hint()?, view.nodes.get(&fallback.node)?.hints());
+        hints.find(|hint| (hint.0, hint.1) == (owner, key))?.2.dot_of(id)?;
+        Some(format!(" {} {}.", view.name(fallback.node), hint_kept("it", view.name(owner))))
+    });
     // A line may break after a button, which would leave the full stop on the next one.
     let sentence = |mut nodes: Vec<Html>| {
         let last = nodes.pop().map(|it| html! { <span class="sentence-end">{ it }{ "." }</span> });

@@ -13,7 +13,6 @@ use yew::prelude::*;
 use crate::parts::version;
 use crate::run::index::FIRST_WORKLOAD_KEY;
 use crate::run::shown::Shown;
-pub use meeting::responders;
 use meeting::{Meeting, Side};
 
 /// A node shows this many of its siblings.
@@ -99,7 +98,7 @@ fn label(side: &Side, name: char, needed: u8, verb: &str, responded: &str) -> St
     match (side.request, side.nodes.len()) {
         (None, _) => format!("Worst case: a {verb} waits for {name} = {needed}"),
         (_, count) if side.has_failed => {
-            format!("The {verb} failed: {count} of {name} = {needed} responded")
+            format!("The {verb} failed: {count} of {name} = {needed} counted")
         }
         (_, count) if count == usize::from(needed) => {
             format!("{name} = {needed} {responded} the {verb}")

@@ -10,6 +10,7 @@ mod writes;
 use dynamo_core::{Key, NodeId, RequestId, Versioning};
 use dynamo_scene::steps::{Kind, Step, Subject, versions};
 use dynamo_sim::View;
+use dynamo_sim::account::{Account, Statement, Words};
 use dynamo_sim::view::RequestView;
 
 use crate::run::chapter::Chapter;
@@ -137,6 +138,23 @@ impl Scene<'_> {
 
     fn request(&self, step: &Step) -> Option<&RequestView> {
         self.view.requests.get(step.requests.first()?).map(|it| &**it)
+    }
+
+    fn account(&self, request: &RequestView) -> Option<Account> {
+        Account::of(self.run.get().trace(), self.view, request.started.request)
+    }
+
+    /// The sentence on why a request failed, unless `is_wanted` rejects its causes.
+    fn failure(
+        &self,
+        request: &RequestView,
+        is_wanted: fn(&[Statement]) -> bool,
+    ) -> Option<String> {
+        let account = self.account(request)?;
+        let failure = account.failure(self.run.get().trace(), self.view);
+        let summary =
+            account.words(self.view).summary(&failure.filter(|it| is_wanted(&it.decisive))?, 2)?;
+        Some(Words::capitalized(summary) + ".")
     }
 
     /// Nodes as part of a sentence.

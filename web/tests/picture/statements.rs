@@ -15,10 +15,15 @@ use yew::Html;
 
 use facts::Facts;
 
+mod accounts;
 mod captions;
 mod card;
+mod cases;
 mod facts;
+mod grounds;
+mod proofs;
 mod quorums;
+mod raw;
 pub mod runs;
 mod stage;
 mod versions;
@@ -30,18 +35,26 @@ const SEEDS: u64 = 24;
 struct Verdicts {
     /// The run and the time that are being judged.
     place: String,
-    seen: BTreeSet<&'static str>,
+    seen: BTreeSet<String>,
     /// How many were false, and the first of them.
-    false_ones: BTreeMap<&'static str, (usize, String)>,
+    false_ones: BTreeMap<String, (usize, String)>,
 }
 
 impl Verdicts {
-    fn judge(&mut self, kind: &'static str, text: &str, is_true: bool) {
-        self.seen.insert(kind);
+    fn judge(&mut self, kind: impl Into<String>, text: &str, is_true: bool) {
+        let kind = kind.into();
+        self.seen.insert(kind.clone());
         if !is_true {
             let example = || (0, format!("“{text}” in {}", self.place));
             self.false_ones.entry(kind).or_insert_with(example).0 += 1;
         }
+    }
+
+    fn assert_none_is_false(&self) {
+        let list = self.false_ones.iter();
+        let list = list
+            .map(|(kind, (count, example))| format!("{kind}: {count} false, such as {example}\n"));
+        assert!(self.false_ones.is_empty(), "\n{}", list.collect::<String>());
     }
 }
 
@@ -122,13 +135,10 @@ fn every_statement_is_true_of_the_run() {
     for (name, script) in runs::all(SEEDS) {
         judge_run(&name, script, &mut verdicts);
     }
-    let list = verdicts.false_ones.iter();
-    let list =
-        list.map(|(kind, (count, example))| format!("{kind}: {count} false, such as {example}\n"));
-    assert!(verdicts.false_ones.is_empty(), "\n{}", list.collect::<String>());
+    verdicts.assert_none_is_false();
     // A statement that is reworded is no longer recognized, and must not pass for that reason.
     let all =
         [captions::KINDS, card::KINDS, quorums::KINDS, stage::KINDS, versions::KINDS].concat();
-    let unseen: Vec<_> = all.iter().filter(|kind| !verdicts.seen.contains(*kind)).collect();
+    let unseen: Vec<_> = all.iter().filter(|kind| !verdicts.seen.contains(**kind)).collect();
     assert!(unseen.is_empty(), "never stated: {unseen:?}");
 }

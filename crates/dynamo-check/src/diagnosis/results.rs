@@ -1,25 +1,22 @@
 //! The root causes of each kind of result.
 
 use alloc::format;
-use alloc::string::String;
 use alloc::vec::Vec;
 
 use dynamo_core::{
-    Key, NodeId, Refusal, RequestId, Sibling, Store, Strictness, Subject, Versioning,
+    Fact, Key, NodeId, Operation, Outcome, RequestId, Sibling, Store, Subject, Versioning,
 };
-use dynamo_sim::trace::{Doubt, Ended, Started, timeouts};
+use dynamo_sim::trace::{Ended, timeouts};
 use dynamo_sim::{EventId, Moment, TraceEvent};
 use dynamo_words::root_cause as say;
 
-use super::{Inquiry, Symptom};
+use super::{Ground, Inquiry, Symptom};
 use crate::audit::{Anomaly, Discard, Flag, Unseen};
-use crate::causes::{Evidence, NOW, ring_change};
+use crate::causes::{Evidence, Gap, NOW, Reason, Revival, ring_change};
 use crate::oracle::{Cause, puts_in};
 
 /// The most puts whose concurrency or loss is explained.
 const MOST_PUTS: usize = 3;
-const ALL_DOWN: &str = "Every node is down, so none could take the request.";
-
 impl<'a> Inquiry<'a> {
     pub(super) fn event(&mut self, id: EventId) {
         for flag in self.audit.flags().iter().filter(|it| it.event == id).take(MOST_PUTS) {
@@ -33,19 +30,16 @@ impl<'a> Inquiry<'a> {
         let Some(record) = self.run.trace().get(id) else { return };
         self.symptom = Symptom::of(id, record, self.audit, self.known);
         match &record.event {
-            TraceEvent::OperationEnded { request, ended } => {
-                let Some(started) = self.audit.oracle().operation(*request) else { return };
-                match ended {
-                    Ended::Stored => {
-                        self.fallbacks(*request, None);
-                        self.concurrent(*request, &|_| true);
-                        self.discarded(&|it| it.winner == *request || it.write == *request);
-                    }
-                    Ended::Found { .. } if self.audit.flag(*request, usize::MAX).is_some() => {}
-                    Ended::Found { siblings } => self.siblings(siblings),
-                    Ended::Failed(_) | Ended::Unknown(_) => self.failure(started, ended),
+            TraceEvent::OperationEnded { request, ended } => match ended {
+                Ended::Stored => {
+                    self.fallbacks(*request, None);
+                    self.concurrent(*request, &|_| true);
+                    self.discarded(&|it| it.winner == *request || it.write == *request);
                 }
-            }
+                Ended::Found { .. } if self.audit.flag(*request, usize::MAX).is_some() => {}
+                Ended::Found { siblings } => self.siblings(siblings),
+                Ended::Failed(_) | Ended::Unknown(_) => self.failure(*request),
+            },
             TraceEvent::DiskChanged { node, .. } => self.lost_hints(*node),
             _ => {}
         }
@@ -53,14 +47,7 @@ impl<'a> Inquiry<'a> {
 
     /// Why a read did not return an acknowledged write.
     fn missed_write(&mut self, flag: &Flag) {
-        let oracle = self.audit.oracle();
-        let (Some(write), Some(read)) = (self.round(flag.write), self.round(flag.request)) else {
-            return;
-        };
-        let (Some(put), Some(get)) = (oracle.operation(flag.write), oracle.operation(flag.request))
-        else {
-            return;
-        };
+        let Some(get) = self.audit.oracle().operation(flag.request) else { return };
         if let Some(loss) = self.audit.flag(flag.write, self.end.0 as usize) {
             // A fault can destroy the last copy of a write that had been overruled already.
             let taken = self.known.losses.taken(flag.write, &self.known.oracle);
@@ -77,36 +64,47 @@ impl<'a> Inquiry<'a> {
         self.blame_request(flag.write, None);
         self.blame_request(flag.request, None);
         self.blame_disks(flag.write, None);
-        let version = (self.version)(flag.write);
-        let writers = self.nodes(&mut write.quorum());
-        let readers = self.nodes(&mut read.quorum());
-        self.note(say::quorums(&version, writers, readers));
-        let (known, since) = (self.known, self.known.requests.began(flag.write));
-        self.blame(Evidence::missed(flag.write, get, known).map(|it| it.source));
-        let (n, r, w) = (known.transitions.largest_n_since(since), get.needed, put.needed);
-        let has_fallback = write.quorum().chain(read.quorum()).any(|it| it.hint().is_some());
-        let shared = write.quorum().find(|it| read.quorum().any(|other| other.node == it.node));
+        let (put, known) = (flag.write, self.known);
+        let (writers, readers) = (self.responders(put), self.responders(flag.request));
+        let shared =
+            writers.iter().find(|it| readers.iter().any(|other| other.node == it.node)).copied();
+        let since = known.requests.began(put);
+        if known.oracle.puts.acknowledged(put).is_some() {
+            self.state(Ground::Quorums { put, writers, readers });
+        }
         if self.run.view_at(Moment::at(flag.acknowledged)).primaries(&flag.key)
             != self.view.primaries(&flag.key)
         {
             self.blame(ring_change(&flag.key, since, known));
-            self.note(say::REPLICAS_CHANGED);
+            self.state(Ground::RingChanged);
         }
-        if let Some(replica) = shared {
-            let name = self.view.name(replica.node);
-            if self.blame_disks(flag.write, Some(replica.node)) {
-                self.note(say::disk_lost(name, version));
-            } else if replica.hint().is_some() {
-                self.note(say::handed_off(name, version));
-            } else {
-                self.overwritten(flag.write);
-            }
-        } else if [get, put].iter().any(|it| it.strictness == Strictness::Local) {
-            self.note(say::LOCAL_QUORUM);
-        } else if r + w <= n {
-            self.note(say::small_quorums(r, w, n));
-        } else if has_fallback {
-            self.note(say::SLOPPY_QUORUM);
+        let evidence = Evidence::missed(put, get, known);
+        self.blame(evidence.map(|it| it.source));
+        let Some(shared) = shared else {
+            return match evidence.map(|it| it.reason()) {
+                Some(Reason::Overruled(_) | Reason::Replaced(_)) => self.overwritten(put),
+                _ => _ = self.cite(put, evidence),
+            };
+        };
+        // The quorums did overlap, so what matters is why this node no longer had the put.
+        let is_handoff = |event: &TraceEvent| {
+            matches!(event, TraceEvent::Noted { node, fact: Fact::HintForgotten { key, .. } }
+                if *node == shared.node && *key == flag.key)
+        };
+        let mut between =
+            self.run.trace().iter_from(since.0 as usize).take_while(|it| it.0 < flag.event);
+        if self.lost_on_disks(put, Some(shared.node)) {
+        } else if shared.hint().is_some()
+            && let Some((at, _)) = between.find(|(_, record)| is_handoff(&record.event))
+        {
+            self.state(Ground::HandedOff { put, node: shared.node, at });
+        } else if Evidence::discarded(put, known).is_some() {
+            self.overwritten(put);
+        } else {
+            let is_about_overlap = |it: &Evidence| {
+                matches!(it.reason(), Reason::Missed { gap: Gap::Small(_) | Gap::Zones, .. })
+            };
+            self.cite(put, evidence.filter(|it| !is_about_overlap(it)));
         }
     }
 
@@ -114,68 +112,102 @@ impl<'a> Inquiry<'a> {
         self.blame_request(flag.write, None);
         self.blame_request(flag.request, None);
         self.blame_disks(flag.write, None);
-        self.note(format!(
-            "{} had not been confirmed, so one get can find it and the next can miss it. Quorums \
-             overlap only for confirmed puts: even R + W > N is not linearizable.",
-            (self.version)(flag.write)
-        ));
+        self.state(Ground::Unconfirmed(flag.write));
     }
 
     fn resurrected(&mut self, flag: &Flag, value: RequestId) {
-        if let Some((first, second)) = self.audit.oracle().puts.coordinators(value) {
-            self.blame(Evidence::repeated(value, self.known).map(|it| it.source));
-            let (first, second) = (self.view.name(first), self.view.name(second));
-            return self.note(format!(
-                "{} was coordinated twice, by {first} and by {second}. The delete replaced only one \
-                 of the two versions.",
-                (self.version)(value)
-            ));
-        }
         let (known, delete) = (self.known, flag.write);
+        if self.has_spared_a_version(delete, value, &flag.key)
+            && let Some((first, second)) = known.oracle.puts.coordinators(value)
+        {
+            self.blame(Evidence::repeated(value, known).map(|it| it.source));
+            return self.state(Ground::Twice { put: value, first, second });
+        }
         if !known.oracle.puts.is_erased(delete) {
+            self.cite(value, Evidence::truncated(value, known));
             return self.missed_write(flag);
         }
         self.blame_request(delete, None);
-        self.blame(Evidence::undeleted(value, delete, known).map(|it| it.source));
         let removed = known.losses.removed(&flag.key, known.requests.began(delete));
         self.events.extend(removed.filter(|it| it.0.cause == Cause::Erasure).last().map(|it| it.1));
-        let (value, delete) = ((self.version)(value), (self.version)(delete));
-        self.note(match self.view.settings.config.gc_grace {
-            Some(grace) => say::grace_expired(delete, grace, value),
-            None => say::collected(delete, value),
-        });
+        let revived = Evidence::revived(value, known);
+        let has_expired =
+            revived.is_some_and(|it| matches!(it.reason(), Reason::Revived(Revival::Grace(_))));
+        let grace = self.view.settings.config.gc_grace.filter(|_| has_expired);
+        self.blame(Evidence::undeleted(value, delete, known).map(|it| it.source));
+        _ = self.cite(value, revived)
+            || self.cite(value, Evidence::truncated(value, known))
+            || self.cite(delete, Evidence::discarded(delete, known))
+            || self.cite(delete, Evidence::unrecovered(delete, EventId(0), known));
+        self.state(Ground::Collected { put: value, delete, grace });
+    }
+
+    /// Whether a coordinator has given a put a version that a delete does not replace.
+    fn has_spared_a_version(&self, delete: RequestId, put: RequestId, key: &Key) -> bool {
+        let (trace, writes) = (self.run.trace(), self.view.dot_events.get(key));
+        let versions = |of: RequestId| {
+            writes.into_iter().flat_map(|it| it.iter()).filter_map(move |id| {
+                match &trace.get(*id)?.event {
+                    TraceEvent::DiskCompleted {
+                        asked,
+                        outcome: Outcome::Updated { dot, .. },
+                        ..
+                    } => match trace.operation(*asked)? {
+                        Operation::Update { request, context, .. } if *request == of => {
+                            Some((dot, context))
+                        }
+                        _ => None,
+                    },
+                    _ => None,
+                }
+            })
+        };
+        let is_newest = self.view.settings.config.versions == Versioning::Newest;
+        versions(put).any(|(dot, _)| {
+            !versions(delete).any(|(own, seen)| {
+                if is_newest { own.counter > dot.counter } else { seen.covers(dot) }
+            })
+        })
     }
 
     fn lost_write(&mut self, flag: &Flag) {
-        let puts = &self.audit.oracle().puts;
-        self.events
-            .extend([puts.began(flag.write)].into_iter().chain(puts.acknowledged(flag.write)));
-        let taken = self.known.losses.taken(flag.write, &self.known.oracle);
-        let by_fault = taken.iter().any(|(_, it)| it.at == flag.event);
-        let is_dotted = self.view.settings.config.versions == Versioning::Dotted;
-        if !by_fault && !is_dotted {
-            return self.overwritten(flag.write);
+        let (puts, put, known) = (&self.audit.oracle().puts, flag.write, self.known);
+        self.events.extend([puts.began(put)].into_iter().chain(puts.acknowledged(put)));
+        let taken = known.losses.taken(put, &known.oracle);
+        let last = taken.iter().find(|(_, it)| it.at == flag.event);
+        if last.is_none() && Evidence::model_loss(put, known).is_some() {
+            return self.overwritten(put);
         }
-        self.blame_request(flag.write, None);
-        if let (true, Some(round)) = (self.blame_disks(flag.write, None), self.round(flag.write)) {
-            let nodes = self.nodes(&mut round.quorum());
-            self.note(say::copies_destroyed((self.version)(flag.write), nodes));
-        } else if puts.is_victim_of_forgery(flag.write) {
-            self.note(say::forged_context((self.version)(flag.write)));
+        self.blame_request(put, None);
+        self.blame_disks(put, None);
+        if let Some((_, loss)) = last {
+            self.cite(put, Evidence::destroyed(*loss, known));
+        } else if !self.cite(put, Evidence::forgery(put, known)) && !self.lost_on_disks(put, None) {
+            self.overwritten(put);
         }
+    }
+
+    /// States the last fault that took a put from a disk, or from one disk, if there is one.
+    fn lost_on_disks(&mut self, put: RequestId, only: Option<NodeId>) -> bool {
+        let taken = self.known.losses.taken(put, &self.known.oracle);
+        let own =
+            taken.iter().map(|(_, loss)| loss).filter(|it| only.is_none_or(|node| node == it.node));
+        if let Some(loss) = own.max_by_key(|loss| loss.at) {
+            let (node, at, is_fence) = (loss.node, loss.at, loss.is_fence);
+            self.state(Ground::DiskLost { put, node, at, is_fence, is_last: false });
+        }
+        self.blame_disks(put, only)
     }
 
     /// A write was dropped in favour of one that does not descend from it.
     fn overwritten(&mut self, write: RequestId) {
-        let version = (self.version)(write);
-        let is_discarded = self.discarded(&|it| it.write == write);
-        match self.view.settings.config.versions {
-            Versioning::Dotted => return,
-            Versioning::Clocks => self.note(say::plain_clocks(version)),
-            Versioning::Newest if is_discarded => {}
-            Versioning::Newest => self.note(say::last_write_wins(version)),
+        let evidence = Evidence::discarded(write, self.known);
+        if self.discarded(&|it| it.write == write) {
+            self.blame(evidence.map(|it| it.source));
+            self.grounds.push(Ground::LastWriteWins(write));
+        } else if !self.cite(write, evidence) {
+            return;
         }
-        self.blame(Evidence::model_loss(write, self.known).map(|it| it.source));
         let (puts, audit) = (&self.known.oracle.puts, self.audit);
         let is_rival = |put: &RequestId| audit.concurrent(*put).iter().any(|it| it.with == write);
         if let Some(rival) = puts.key_of(write).and_then(|key| puts.of_key(key).find(is_rival)) {
@@ -202,7 +234,7 @@ impl<'a> Inquiry<'a> {
 
     /// Why a put is concurrent with those of the other versions that pass a test.
     fn concurrent(&mut self, put: RequestId, test: &dyn Fn(RequestId) -> bool) {
-        let puts = &self.audit.oracle().puts;
+        let (puts, rounds) = (&self.audit.oracle().puts, self.known.requests.rounds(put));
         for other in self.audit.concurrent(put).iter().filter(|it| test(it.with)) {
             // Overlapping puts name each other.
             let is_mutual = self.audit.concurrent(other.with).iter().any(|it| it.with == put);
@@ -211,7 +243,8 @@ impl<'a> Inquiry<'a> {
             }
             let mut reason = other.reason.describe(put);
             if other.reason == Unseen::Partitioned
-                && let (Some(round), Some(there)) = (self.round(put), puts.coordinator(other.with))
+                && let Some(round) = rounds.iter().find(|it| it.decided.is_some()).or(rounds.last())
+                && let Some(there) = puts.coordinator(other.with)
             {
                 let cut =
                     self.known.faults.partition(round.by, there.into(), (round.began, round.began));
@@ -232,22 +265,28 @@ impl<'a> Inquiry<'a> {
 
     /// Names the fallbacks of a put, or those that concern one node.
     fn fallbacks(&mut self, put: RequestId, only: Option<NodeId>) {
-        let Some(round) = self.round(put) else { return };
+        let asked = self.contacts(put);
         // A fallback that did not respond was followed by another for the same primary.
-        let mut used = round.replicas().filter(|it| {
+        let used = asked.iter().filter(|it| {
             it.hint().is_some()
-                && round.replicas().filter(|other| other.place() == it.place()).last() == Some(*it)
+                && asked.iter().rfind(|other| other.place() == it.place()) == Some(*it)
                 && only.is_none_or(|node| node == it.place() || node == it.node)
         });
-        let nodes = self.nodes(&mut used);
+        let nodes = self.nodes(&used.copied().collect::<Vec<_>>());
         if !nodes.is_empty() {
             self.blame_request(put, only);
             self.note(say::sent_to_fallbacks((self.version)(put), nodes));
         }
     }
 
-    fn failure(&mut self, started: &Started, ended: &Ended) {
-        let Started { request, needed, strictness, .. } = *started;
+    fn failure(&mut self, request: RequestId) {
+        if let Some(account) = self.account(request)
+            && let Some(failure) = account.failure(self.run.trace(), self.view)
+        {
+            for statement in &failure.all {
+                self.note(account.words(self.view).sentence(&statement.claim));
+            }
+        }
         self.blame_request(request, None);
         let (known, since) = (self.known, self.known.requests.began(request));
         let members = known.cluster.members();
@@ -255,38 +294,17 @@ impl<'a> Inquiry<'a> {
         let crashes: Option<Vec<_>> = members.iter().map(outage).collect();
         let is_down = |it: &NodeId| known.cluster.is_down(*it);
         if known.requests.rounds(request).is_empty() && members.iter().all(is_down) {
-            crashes.into_iter().flatten().for_each(|it| self.blame(Some(it)));
-            return self.note(ALL_DOWN);
+            return crashes.into_iter().flatten().for_each(|it| self.blame(Some(it)));
         }
         self.blame(known.trails.setback(request, known));
         // A message that did arrive may have been late, or its receiver crashed before responding.
         for (by, node) in known.requests.forwards(request).iter().copied() {
             self.blame(known.trails.silence(by, node, &Subject::Request(request), known));
-            if known.cluster.memberships.has_lost_ring(node) && !known.cluster.is_down(node) {
-                self.note(say::without_ring(self.view.name(node)));
-            }
         }
         let settings = &self.view.settings;
         for warning in timeouts::request_warnings(settings, self.run.trace(), since) {
             self.note(warning);
         }
-        let is_put = self.audit.oracle().puts.key_of(request).is_some();
-        let quorum = if is_put { "W" } else { "R" };
-        let note: String = match (ended, strictness) {
-            (Ended::Failed(Refusal::BadContext(_)), _) => return,
-            (Ended::Failed(Refusal::NoRoom), _) => {
-                "The coordinator's disk was full, and no other node could take over the put.".into()
-            }
-            (Ended::Failed(Refusal::NoAnswer) | Ended::Unknown(Doubt::NoAnswer), _) => {
-                say::client_timeout(request.client, settings.client_timeout)
-            }
-            (_, Strictness::Strict) => say::strict_quorum(quorum, needed),
-            (_, Strictness::Local) => say::local_quorum_missed(quorum, needed),
-            (_, Strictness::Primaries(count)) => say::primaries_needed(quorum, needed, count),
-            _ if !settings.config.hinted_handoff => say::no_handoff(quorum, needed),
-            _ => say::too_few_nodes(quorum, needed),
-        };
-        self.note(note);
     }
 
     /// Why the hints that a fault destroyed were on that disk.
@@ -321,7 +339,6 @@ impl<'a> Inquiry<'a> {
             return;
         };
         self.symptom = Some(Symptom::Lacks(node, key, put));
-        let Some(round) = self.round(put) else { return };
         self.blame_request(put, Some(node));
         self.fallbacks(put, Some(node));
         let (name, version) = (self.view.name(node), (self.version)(put));
@@ -330,7 +347,7 @@ impl<'a> Inquiry<'a> {
             self.note(say::disk_lost(name, version));
         } else if flights.any(|it| it.subject == Subject::Request(put) && it.to == node.into()) {
             self.note(say::in_flight(version, name));
-        } else if round.replicas().all(|it| it.hint() != Some(node)) {
+        } else if self.contacts(put).iter().all(|it| it.hint() != Some(node)) {
             self.note(say::no_hint(name, version));
         }
     }

@@ -5,12 +5,9 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-use dynamo_core::node::get::GetOutcome;
-use dynamo_core::node::put::PutOutcome;
-use dynamo_core::{
-    Endpoint, Message, NodeId, NotFound, Refusal, Replica, RequestId, Strictness, Timer,
-};
-use dynamo_sim::trace::{Access, Doubt, Ended};
+use dynamo_core::{Endpoint, NodeId, Refusal, RequestId, Strictness};
+use dynamo_sim::account::{Account, End};
+use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{Trace, View};
 use dynamo_words::ring_label as say;
@@ -50,47 +47,16 @@ impl Quorum {
     /// None until the request has reached a coordinator.
     pub fn of(view: &View, trail: &Trail) -> Option<Self> {
         let request = view.requests.get(&trail.request?)?;
-        let (started, verdict) = (&request.started, verdict(view, request, trail));
-        let mut voters = voters(view, request, trail);
-        let needed = usize::from(started.needed);
-        let (state, reason) = match verdict {
-            None if request.replicas.is_empty() => return None,
-            None => ("waiting", None),
-            Some(Ended::Found { siblings }) if siblings.is_empty() && voters.len() < needed => {
-                ("met", Some(say::NOT_FOUND.into()))
-            }
-            Some(Ended::Stored | Ended::Found { .. }) if voters.len() < needed => {
-                ("met", Some("reached".into()))
-            }
-            Some(Ended::Stored | Ended::Found { .. }) => ("met", None),
-            Some(
-                Ended::Unknown(Doubt::TooFewAcks { answers, .. })
-                | Ended::Failed(Refusal::TooFewAnswers { answers, .. }),
-            ) => {
-                voters.truncate(usize::from(answers));
-                ("failed", None)
-            }
-            Some(Ended::Failed(Refusal::TooFewReachable { reachable, .. })) => {
-                ("failed", Some(format!("{reachable} reachable")))
-            }
-            Some(Ended::Failed(Refusal::TooFewPrimaries { reachable, needed })) => {
-                ("failed", Some(say::primaries(reachable, needed)))
-            }
-            Some(Ended::Failed(Refusal::BadContext(_) | Refusal::NoRoom)) => {
-                ("failed", Some(say::REJECTED.into()))
-            }
-            Some(Ended::Failed(Refusal::NoAnswer) | Ended::Unknown(Doubt::NoAnswer)) => {
-                // No node has counted anything, so the client's tile says it all.
-                if request.replicas.is_empty() {
-                    return None;
-                }
-                ("failed", Some(say::TIMED_OUT.into()))
-            }
-        };
+        let started = &request.started;
         let node = request.coordinator.or(started.via);
+        let at = node.map_or(started.request.client.into(), Endpoint::Node);
+        let (state, voters, reason) = match &trail.account {
+            Some(account) => standing(view, account, at)?,
+            None => result(request)?,
+        };
         Some(Quorum {
             request: started.request,
-            at: node.map_or(started.request.client.into(), Endpoint::Node),
+            at,
             letter: if matches!(started.access, Access::Get { .. }) { 'R' } else { 'W' },
             needed: started.needed,
             is_strict: started.strictness == Strictness::Strict
@@ -204,107 +170,68 @@ pub struct Quorums {
 
 /// The nodes whose responses gave a request its result, in a view that includes that.
 pub fn counted(trace: &Trace, view: &View, request: RequestId) -> Vec<NodeId> {
-    let Some(state) = view.requests.get(&request) else { return Vec::new() };
-    let mut trail = Trail::default();
-    trail.follow(trace, view, None, Some(&Pick::Request(request)));
-    let voters = voters(view, state, &trail);
-    // A get that finds nothing also ends on responses that do not count by themselves.
-    let is_short = voters.len() < state.started.needed.into();
-    if is_short { trail.responses.iter().map(|it| it.0).collect() } else { voters }
+    let account = Account::of(trace, view, request);
+    let quorum = account.as_ref().and_then(|account| Some(account.quorum(account.decisive()?)));
+    quorum.iter().flatten().map(|replica| replica.node).collect()
 }
 
-/// The nodes that count toward R or W, in the order of their responses. A primary and its fallback
-/// fill the same slot of the preference list.
-fn voters(view: &View, request: &RequestView, trail: &Trail) -> Vec<NodeId> {
-    let started = &request.started;
+/// The state of the bar, the nodes that count, and the text that replaces them.
+type Standing = (&'static str, Vec<NodeId>, Option<String>);
+
+/// What a coordinator has counted and decided, even if its client never learns it.
+fn standing(view: &View, account: &Account, at: Endpoint) -> Option<Standing> {
+    let attempt = account.latest().filter(|attempt| attempt.coordinator == at)?;
+    let (started, needed) = (&account.started, usize::from(account.started.needed));
+    let mut voters: Vec<NodeId> = account.quorum(attempt).iter().map(|it| it.node).collect();
+    // Only a quorum on several rings has more slots than R or W.
+    voters.truncate(if attempt.rings() > 1 { usize::MAX } else { needed });
+    let rings = account.rings(attempt).filter(|rings| rings.iter().any(|ring| ring.is_met));
+    let short = rings.into_iter().flatten().find(|ring| !ring.is_met).map(|ring| {
+        format!("{} ring: {}", if ring.is_new { "new" } else { "old" }, ring.counted.len())
+    });
     let required = started.strictness.primaries(started.needed);
-    let (mut counting, mut fallbacks) = (Vec::<&Replica>::new(), 0);
-    for (node, has_version) in &trail.responses {
-        let Some(replica) = request.replicas.iter().find(|it| it.node == *node) else { continue };
-        let is_primary = replica.hint().is_none();
-        let counts_if_empty = started.access == Access::Get { not_found: NotFound::Counts };
-        if (*has_version || counts_if_empty && is_primary)
-            && (is_primary || fallbacks < started.needed.saturating_sub(required))
-            && counting.iter().all(|it| it.place() != replica.place())
+    let lacks_primaries = (voters.len() == needed || attempt.responders().len() >= needed)
+        && matches!(started.strictness, Strictness::Primaries(_))
+        && voters.len() < required.into();
+    let primaries = lacks_primaries.then(|| say::primaries(voters.len(), required));
+    let has_timer = |node: NodeId| {
+        let deadline = dynamo_core::Timer::Deadline(started.request);
+        view.nodes.get(&node).is_some_and(|it| it.timers.contains_key(&deadline))
+    };
+    let is_waiting =
+        account.ended.is_none() || matches!(at, Endpoint::Node(node) if has_timer(node));
+    let (state, reason) = match attempt.end.map(|(_, end)| end) {
+        None | Some(End::Crashed) if is_waiting => ("waiting", None),
+        None | Some(End::Crashed) => ("failed", Some(say::TIMED_OUT.into())),
+        Some(End::Met) => ("met", (voters.len() < needed).then(|| "reached".into())),
+        Some(End::NotFound) => ("met", Some(say::NOT_FOUND.into())),
+        Some(End::Missed) => ("failed", short.or(primaries)),
+        Some(End::Rejected(why)) => ("failed", Some(rejection(why))),
+    };
+    Some((state, voters, reason))
+}
+
+fn rejection(why: Refusal) -> String {
+    match why {
+        Refusal::TooFewReachable { reachable, .. } => format!("{reachable} reachable"),
+        Refusal::TooFewPrimaries { reachable, needed } => say::primaries(reachable, needed),
+        Refusal::TooFewAnswers { .. } | Refusal::NoAnswer => say::TIMED_OUT.into(),
+        Refusal::BadContext(_) | Refusal::NoRoom => say::REJECTED.into(),
+    }
+}
+
+/// Without a trace, only the client's result is known.
+fn result(request: &RequestView) -> Option<Standing> {
+    let (state, reason) = match request.ended.as_ref().map(|(_, ended, _)| ended) {
+        None | Some(Ended::Unknown(_) | Ended::Failed(Refusal::NoAnswer))
+            if request.replicas.is_empty() =>
         {
-            fallbacks += u8::from(!is_primary);
-            counting.push(replica);
+            return None;
         }
-    }
-    let mut count = usize::from(started.needed);
-    // During a membership change, a write needs a quorum in both the old and the new ring.
-    if let (Access::Put { .. }, Some(known), None) =
-        (&started.access, request.coordinator.map(|it| view.membership(it)), &request.ended)
-        && known.pending.is_some()
-    {
-        for list in known.write_lists(&started.key) {
-            let own = counting.iter().filter(|it| list.primaries().contains(&it.place()));
-            count = count.min(own.count());
-        }
-    }
-    // It may therefore have waited for more than W nodes.
-    let places = request.replicas.iter().filter(|it| it.hint().is_none()).count();
-    if places > view.ring.replicas(view.founding.n()).into()
-        && verdict(view, request, trail) == Some(Ended::Stored)
-    {
-        count = counting.len();
-    }
-    counting.iter().take(count).map(|it| it.node).collect()
-}
-
-fn is_success(ended: &Ended) -> bool {
-    matches!(ended, Ended::Stored | Ended::Found { .. })
-}
-
-/// What the coordinator has decided, even if its client never learns it. None while it waits.
-fn verdict(view: &View, request: &RequestView, trail: &Trail) -> Option<Ended> {
-    let (id, coordinator) = (request.started.request, request.coordinator);
-    let ended = request.ended.as_ref().map(|(_, ended, _)| ended);
-    let node = coordinator.and_then(|it| view.nodes.get(&it));
-    let is_waiting = node.is_some_and(|it| it.timers.contains_key(&Timer::Deadline(id)));
-    // After a retry, a response that is no longer in flight belongs to an earlier attempt.
-    let past = trail.hops.iter().filter(|_| request.attempts == 1 || ended.is_some());
-    let flights = view.flights.values().map(|it| (&it.name, &it.message));
-    let (mut sent, mut is_answered_elsewhere) = (None, false);
-    for (name, message) in past.map(|it| (&it.name, &it.message)).chain(flights) {
-        // A failure reported to a forwarder is not final.
-        let Some(result) = result(message, id).filter(|_| name.to == id.client.into()) else {
-            continue;
-        };
-        let is_other = coordinator.is_some_and(|it| name.from != it.into());
-        if is_other && (is_waiting || is_success(&result)) {
-            is_answered_elsewhere = true;
-        } else if !sent.as_ref().is_some_and(is_success) {
-            sent = Some(result);
-        }
-    }
-    let timeout = (!is_waiting).then_some(Ended::Unknown(Doubt::NoAnswer));
-    match ended {
-        _ if sent.as_ref().is_some_and(is_success) => sent,
-        None => sent,
-        // The client's result says nothing about this coordinator.
-        Some(Ended::Failed(Refusal::NoAnswer) | Ended::Unknown(Doubt::NoAnswer)) => {
-            sent.or(timeout)
-        }
-        Some(_) if is_answered_elsewhere => sent.or(timeout),
-        Some(ended) => Some(ended.clone()),
-    }
-}
-
-/// The result of a request that a message carries.
-fn result(message: &Message, id: RequestId) -> Option<Ended> {
-    match message {
-        Message::PutReply(reply) if reply.request == id => Some(match reply.outcome {
-            PutOutcome::Stored(_) => Ended::Stored,
-            PutOutcome::Failed(why) => Ended::Failed(why),
-            PutOutcome::Unknown { answers, needed } => {
-                Ended::Unknown(Doubt::TooFewAcks { answers, needed })
-            }
-        }),
-        Message::GetReply(reply) if reply.request == id => Some(match &reply.outcome {
-            GetOutcome::Found { siblings, .. } => Ended::Found { siblings: siblings.clone() },
-            GetOutcome::Failed(why) => Ended::Failed(*why),
-        }),
-        _ => None,
-    }
+        None => ("waiting", "waiting".into()),
+        Some(Ended::Stored | Ended::Found { .. }) => ("met", "reached".into()),
+        Some(Ended::Failed(why)) => ("failed", rejection(*why)),
+        Some(Ended::Unknown(_)) => ("failed", say::TIMED_OUT.into()),
+    };
+    Some((state, Vec::new(), Some(reason)))
 }

@@ -207,13 +207,9 @@ fn sentence(scene: &Scene<'_>, view: &RequestView) -> String {
         }
     };
     match &view.ended {
-        None => {
-            let answered: Vec<NodeId> = view.answered.iter().copied().collect();
-            say::ring::answers_so_far(what, scene.names(&answered))
-        }
+        None => format!("{what}. {}", say::play::WAITING),
         Some((_, ended, _)) => {
-            let asked = view.started.via.filter(|_| view.attempts == 1);
-            format!("{what}. {}", phrases::ended_after_named(ended, asked, Names::of(scene.view)))
+            format!("{what}. {}", phrases::ended_after_named(ended, None, Names::of(scene.view)))
         }
     }
 }

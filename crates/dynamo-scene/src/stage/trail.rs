@@ -6,10 +6,10 @@
 use alloc::vec::Vec;
 
 use dynamo_core::{
-    Endpoint, Fact, Key, Message, MessageName, NodeId, Operation, Outcome, RequestId, Shared,
-    Subject,
+    Endpoint, Fact, Key, Message, MessageName, NodeId, Outcome, RequestId, Shared, Subject,
 };
-use dynamo_sim::trace::{Access, DiskFault, Loss, TraceEvent};
+use dynamo_sim::account::Account;
+use dynamo_sim::trace::{DiskFault, Loss, TraceEvent};
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{Command, EventId, Trace, View};
 
@@ -26,21 +26,20 @@ pub struct Trail {
     start: Option<(Key, RequestId, bool)>,
     /// The record at which that request starts.
     first: u32,
-    is_put: bool,
     /// How many records it includes.
     events: usize,
     /// The request, for as long as it is shown.
     pub(super) request: Option<RequestId>,
     pub(super) hops: Vec<Hop>,
-    /// The nodes that responded before the quorum was met, and whether each had a version.
+    /// What happened to the request.
+    pub(super) account: Option<Account>,
+    /// The nodes that responded to its last coordinator in time, and whether each counted.
     pub(super) responses: Vec<(NodeId, bool)>,
     /// The nodes whose disks were wiped since it began.
     pub(super) wiped: Vec<NodeId>,
     /// Whether something later has taken the place of the request.
     pub(super) is_cleared: bool,
     in_flight: Vec<Hop>,
-    coordinator: Option<NodeId>,
-    is_decided: bool,
     has_ended: bool,
 }
 
@@ -63,6 +62,13 @@ fn latest<'a>(view: &'a View, pick: Option<&Pick>) -> Option<(&'a RequestView, b
     last.max_by_key(|it| it.event).map(|it| (&**it, false))
 }
 
+fn responses(account: &Account) -> Option<Vec<(NodeId, bool)>> {
+    let attempt = account.latest()?;
+    let quorum = account.quorum(attempt);
+    let nodes = attempt.responders().into_iter().map(|contact| contact.replica.node);
+    Some(nodes.map(|node| (node, quorum.iter().any(|it| it.node == node))).collect())
+}
+
 impl Trail {
     /// Brings it up to a view of the same run as before, reading only the records that are new.
     pub fn follow(&mut self, trace: &Trace, view: &View, focus: Option<&Key>, pick: Option<&Pick>) {
@@ -77,17 +83,8 @@ impl Trail {
         if self.start != start || events < self.events {
             let shown = (request.started.key == *key).then_some(id);
             let (events, has_ended) = (request.event.0 as usize, shown.is_none());
-            let (first, is_put) =
-                (request.event.0, matches!(request.started.access, Access::Put { .. }));
-            *self = Trail {
-                start,
-                first,
-                is_put,
-                events,
-                request: shown,
-                has_ended,
-                ..Trail::default()
-            };
+            let first = request.event.0;
+            *self = Trail { start, first, events, request: shown, has_ended, ..Trail::default() };
         }
         // A selected request stays, so nothing that happens long after it matters.
         let last = dynamo_sim::Moment::end_of(
@@ -97,22 +94,23 @@ impl Trail {
         trace.show(self.events, events, |event, record| {
             self.apply(trace, event, &record.event, key, is_picked);
         });
-        self.events = events;
+        if core::mem::replace(&mut self.events, events) != events {
+            self.account = self.request.and_then(|id| Account::of(trace, view, id));
+            self.responses = self.account.as_ref().and_then(responses).unwrap_or_default();
+        }
     }
 
-    /// What a view alone tells: who has responded, but not in which order or by which way.
-    pub(super) fn of_view(view: &View, focus: Option<&Key>, pick: Option<&Pick>) -> Self {
+    /// What a view alone tells: the lost messages. Who has responded is known only from a `full` one.
+    pub(super) fn of_view(
+        view: &View,
+        focus: Option<&Key>,
+        pick: Option<&Pick>,
+        full: Option<&Trail>,
+    ) -> Self {
         let shown = latest(view, pick)
             .filter(|(it, is_picked)| *is_picked || Some(&it.started.key) == focus);
         let Some((request, _)) = shown else { return Trail::default() };
-        let (id, key) = (request.started.request, &request.started.key);
-        let own = request.coordinator.filter(|_| !request.answered.is_empty());
-        let others = request.answered.iter().copied().filter(|it| Some(*it) != own);
-        let stores = |node: NodeId| {
-            view.nodes
-                .get(&node)
-                .is_some_and(|it| crate::replicas::stored(it, key).next().is_some())
-        };
+        let id = request.started.request;
         let lost = view.losses.iter().filter(|it| it.flight.name.subject == id.into());
         let hop = |it: &dynamo_sim::view::LostFlight| Hop {
             id: it.id,
@@ -120,16 +118,8 @@ impl Trail {
             message: it.flight.message.clone(),
             loss: Some(it.why),
         };
-        let responses: Vec<_> = own.into_iter().chain(others).map(|it| (it, stores(it))).collect();
-        // With more responses than it needed, a view cannot tell which ones counted.
-        let is_known =
-            request.ended.is_none() || responses.len() <= usize::from(request.started.needed);
-        Trail {
-            request: Some(id),
-            hops: lost.map(hop).collect(),
-            responses: if is_known { responses } else { Vec::new() },
-            ..Trail::default()
-        }
+        let account = full.filter(|it| it.request == Some(id)).and_then(|it| it.account.clone());
+        Trail { request: Some(id), hops: lost.map(hop).collect(), account, ..Trail::default() }
     }
 
     /// Whether a repair that can arrive is in flight, and so has already taken the request's place.
@@ -147,9 +137,6 @@ impl Trail {
         let own = self.request;
         if let TraceEvent::DiskChanged { node, fault: DiskFault::Wiped, .. } = event {
             self.wiped.push(*node);
-        }
-        if let TraceEvent::NodeCrashed { node } = event {
-            self.is_decided |= self.coordinator == Some(*node);
         }
         match event {
             TraceEvent::MessageSent { name, message, .. } => {
@@ -179,31 +166,6 @@ impl Trail {
                 transfer_behind(trace, *asked).into_iter().for_each(|sent| self.land(sent, None));
             }
             TraceEvent::MessageLost { sent, why } => self.land(*sent, Some(*why)),
-            // A coordinator reads and writes its own replica without a message.
-            TraceEvent::DiskCompleted { asked, node, outcome }
-                if self.coordinator == Some(*node) =>
-            {
-                match (trace.operation(*asked), outcome) {
-                    (Some(Operation::Update { request, .. }), Outcome::Updated { .. })
-                        if Some(*request) == own =>
-                    {
-                        self.respond(*node, true);
-                    }
-                    (Some(Operation::Read { key: read }), Outcome::Read(found)) if read == key => {
-                        self.respond(*node, !found.is_empty());
-                    }
-                    _ => {}
-                }
-            }
-            TraceEvent::Noted { node, fact: Fact::Coordinates { request, .. } }
-                if Some(*request) == own =>
-            {
-                // A put keeps its acknowledgements when its coordinator learns of another ring.
-                if !self.is_put || self.is_decided || self.coordinator != Some(*node) {
-                    self.responses.clear();
-                }
-                (self.coordinator, self.is_decided) = (Some(*node), false);
-            }
             TraceEvent::Noted { fact: Fact::ReadRepair { request, key: read, .. }, .. }
             | TraceEvent::ClientNoted {
                 fact: Fact::ReadRepair { request, key: read, .. }, ..
@@ -222,13 +184,6 @@ impl Trail {
                 if hinted == key && !stays =>
             {
                 self.add_handoff(trace, id, ((*node).into(), (*owner).into()), key);
-            }
-            // An earlier coordinator may still be counting.
-            TraceEvent::Noted { node, .. } if self.coordinator != Some(*node) => {}
-            TraceEvent::Noted { fact, .. } | TraceEvent::ClientNoted { fact, .. } => {
-                if let Fact::QuorumMet { request, .. } | Fact::QuorumMissed { request, .. } = fact {
-                    self.is_decided |= Some(*request) == own;
-                }
             }
             TraceEvent::OperationEnded { request, .. } => self.has_ended |= Some(*request) == own,
             TraceEvent::NodeCrashed { .. }
@@ -277,16 +232,10 @@ impl Trail {
     }
 
     fn clear(&mut self) {
-        (self.request, self.coordinator, self.is_cleared) = (None, None, true);
+        (self.request, self.account, self.is_cleared) = (None, None, true);
         self.hops.clear();
         self.in_flight.clear();
         self.responses.clear();
-    }
-
-    fn respond(&mut self, node: NodeId, has_version: bool) {
-        if !self.is_decided && self.responses.iter().all(|(it, _)| *it != node) {
-            self.responses.push((node, has_version));
-        }
     }
 
     fn land(&mut self, sent: EventId, loss: Option<Loss>) {
@@ -304,19 +253,6 @@ impl Trail {
                 .collect();
             self.clear();
             self.in_flight = repairs;
-        }
-        let is_counted =
-            loss.is_none() && self.coordinator.is_none_or(|it| hop.name.to == it.into());
-        match (hop.name.from, &*hop.message) {
-            (Endpoint::Node(from), Message::WriteAck(_) | Message::BufferedAck(_))
-                if is_counted =>
-            {
-                self.respond(from, true);
-            }
-            (Endpoint::Node(from), Message::ReadReply(reply)) if is_counted => {
-                self.respond(from, !reply.versions.is_empty());
-            }
-            _ => {}
         }
         // A retry replaces the attempt before it.
         let link = |it: &Hop| (it.name.kind, it.name.from, it.name.to);

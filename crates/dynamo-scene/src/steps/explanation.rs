@@ -9,6 +9,7 @@ use alloc::vec::Vec;
 use dynamo_check::audit::{Anomaly, Flag};
 use dynamo_check::diagnosis::Diagnosis;
 use dynamo_core::{Key, NodeId, RequestId};
+use dynamo_sim::account::{Account, Claim};
 use dynamo_sim::explain::Question;
 use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::{Command, EventId, Moment, Run, Time, TraceEvent, View};
@@ -120,15 +121,19 @@ impl Case<'_> {
                     Ended::Stored => {
                         let own = self.write(view, *request).unwrap_or_default();
                         let hints = hints(self.run, view, *request);
-                        let text =
-                            own.text.iter().cloned().chain(hints).chain(reason.text).collect();
+                        let text = own.text.iter().cloned().chain(hints).chain(reason.text);
+                        let text = text.chain(detours(self.run, view, *request)).collect();
                         return (Reason { text, ..own }, writes);
                     }
                     Ended::Found { siblings } => {
                         writes.extend(self.flag.map(|it| it.write));
                         let found = siblings.iter().rev().take(2).map(|it| it.request);
                         writes.extend(found.filter(|_| self.flag.is_none()));
-                        self.read(view, *request, &writes, &mut reason)
+                        let title = self.read(view, *request, &writes, &mut reason);
+                        if self.flag.is_none() {
+                            reason.text.append(&mut detours(self.run, view, *request));
+                        }
+                        title
                     }
                     Ended::Failed(_) => "The request failed".into(),
                     Ended::Unknown(_) => format!("{} cannot know the outcome", request.client),
@@ -174,10 +179,10 @@ impl Case<'_> {
                         format!("No node is in both quorums, but {version} had spread.")
                     }
                     (false, true) => {
-                        format!("{shared} {verb} in both quorums, but no longer had {version}.")
+                        format!("{shared} {verb} in both quorums, but did not return {version}.")
                     }
                     (false, false) => {
-                        format!("{shared} {verb} in both quorums, so the read sees {version}.")
+                        format!("{shared} {verb} in both quorums, and the read sees {version}.")
                     }
                 });
                 // The picture says what the earlier notes do.
@@ -200,7 +205,8 @@ impl Case<'_> {
         let (names, key): (_, &Key) = (Names::of(view), &state.started.key);
         let (version, w) = (version(view, key, put), counted.needed);
         let is_delete = matches!(state.started.access, Access::Put { value: None, .. });
-        let used = state.replicas.iter().filter(|it| counted.nodes.contains(&it.node));
+        let account = Account::of(self.run.trace(), view, put)?;
+        let used = account.quorum(account.success()?).into_iter();
         let (fallbacks, primaries): (Vec<_>, Vec<_>) =
             used.filter_map(|it| Some((it.node, it.hint()?))).unzip();
         let (title, text) = match fallbacks.len() {
@@ -299,6 +305,16 @@ impl Fault {
             Fault::Several => "Several faults",
         }
     }
+}
+
+/// Why a successful request used fallbacks, or waited for more than W nodes.
+fn detours(run: &Run, view: &View, request: RequestId) -> Vec<String> {
+    let Some(account) = Account::of(run.trace(), view, request) else { return Vec::new() };
+    let Some(attempt) = account.success() else { return Vec::new() };
+    let by = attempt.coordinator;
+    let rings = account.rings(attempt).map(|rings| Claim::Rings { by, rings, is_rejected: false });
+    let detours = account.detours(run.trace(), view, attempt).into_iter().map(|it| it.reason.claim);
+    rings.into_iter().chain(detours).map(|claim| account.words(view).sentence(&claim)).collect()
 }
 
 /// A sentence for each hint that holds a put.

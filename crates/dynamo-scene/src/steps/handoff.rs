@@ -6,7 +6,7 @@ use alloc::vec::Vec;
 
 use dynamo_core::message::Write;
 use dynamo_core::{Endpoint, Fact, Key, Message, NodeId, Operation, Outcome, TaskKind};
-use dynamo_sim::hold::held;
+use dynamo_sim::account::{Account, Words};
 use dynamo_sim::trace::Record;
 use dynamo_sim::{EventId, Trace, TraceEvent};
 
@@ -100,12 +100,13 @@ impl Handoff {
 }
 
 pub(super) fn fallback(it: &Narrator<'_>, by: Endpoint, to: NodeId, missing: NodeId) -> String {
-    let state = if is_slow(it, missing) { "is up but too slow" } else { "does not respond" };
+    let silent = || format!("{} does not respond", it.names.node(missing));
+    let reason = reason(it, missing).unwrap_or_else(silent);
     let is_cut = it.view.is_some_and(|it| it.links.cuts.holds_back(by, to.into()));
-    let (by, to, missing) = (it.names.endpoint(by), it.names.node(to), it.names.node(missing));
+    let (by, to) = (it.names.endpoint(by), it.names.node(to));
     match is_cut {
-        true => format!("{missing} {state}, and {by} cannot reach fallback {to}."),
-        false => format!("{missing} {state}, so {to} is its fallback."),
+        true => format!("{reason}, and {by} cannot reach fallback {to}."),
+        false => format!("{reason}, so {to} is its fallback."),
     }
 }
 
@@ -119,10 +120,7 @@ pub(super) fn hinted(it: &Narrator<'_>, by: Endpoint, owner: NodeId, key: &Key) 
 pub(super) fn kept(it: &Narrator<'_>, by: Endpoint, what: &str, owner: NodeId) -> String {
     let (by, name) = (it.names.endpoint(by), it.names.node(owner));
     let stores = dynamo_words::decision::hint_kept(what, &name);
-    match is_slow(it, owner) {
-        true => format!("{name} is too slow: {by} {stores}."),
-        false => format!("Sloppy quorum: {by} {stores}."),
-    }
+    format!("{}: {by} {stores}.", reason(it, owner).unwrap_or_else(|| "Sloppy quorum".into()))
 }
 
 pub(super) fn delivery(it: &Narrator<'_>, [from, to]: &[String; 2], write: &Write) -> String {
@@ -169,13 +167,11 @@ fn is_redirected(trace: &Trace, deletion: EventId) -> bool {
     cause.unwrap_or(false)
 }
 
-/// Whether only a delay explains that a node missed a timeout: it is up, no link is blocked, and no
-/// message is held or was lost recently.
-fn is_slow(it: &Narrator<'_>, node: NodeId) -> bool {
-    let is_lost = |it: &Record| matches!(it.event, TraceEvent::MessageLost { .. });
-    it.is_up(node)
-        && it.view.is_some_and(|view| {
-            view.links.cuts.is_empty() && view.links.clogs.is_empty() && held(view).next().is_none()
-        })
-        && !it.earlier().any(is_lost)
+/// Why the request behind a record did without a node, unless the picture shows that by itself.
+fn reason(it: &Narrator<'_>, node: NodeId) -> Option<String> {
+    let (view, account) = (it.view?, Account::behind(it.trace, it.view?, it.id)?);
+    let mut detours =
+        account.attempts.iter().rev().flat_map(|attempt| account.detours(it.trace, view, attempt));
+    let claim = detours.find(|detour| detour.node == node)?.reason.claim;
+    account.words(view).clause(&claim).filter(|_| !claim.is_obvious()).map(Words::capitalized)
 }

@@ -2,58 +2,57 @@
 
 use alloc::vec::Vec;
 
-use dynamo_core::{Endpoint, Message, Operation, Outcome, RequestId, Subject};
+use dynamo_core::{Endpoint, NodeId, RequestId};
 
 use super::chain::{Chain, Role};
+use crate::account::{Account, Attempt};
 use crate::trace::{EventId, TraceEvent};
 
 impl Chain<'_> {
     /// Adds what had reached the coordinator when it decided: the answers to a read, or the replicas
     /// that had stored a write.
     pub(super) fn answers(&mut self, id: EventId, by: Endpoint, request: RequestId) {
-        let Some(since) = self.coordinates(id, by, request) else { return };
-        let begun = self.record(since).and_then(|record| record.cause);
-        let mut answers: Vec<(EventId, Role, Vec<EventId>)> = Vec::new();
-        for (event, record) in self.from(since).take_while(|(event, _)| *event < id) {
-            match &record.event {
-                TraceEvent::MessageArrived { sent } => {
-                    let Some((name, message)) = self.trace.message(*sent) else { continue };
-                    if name.to != by || name.subject != Subject::Request(request) {
-                        continue;
-                    }
-                    match message {
-                        Message::ReadReply(_) => {
-                            answers.push((*sent, Role::Answered, self.messages_of_answer(*sent)));
-                        }
-                        Message::WriteAck(_) | Message::BufferedAck(_) => {
-                            let messages = self.messages_of_answer(*sent);
-                            let stored = self.stored_for(*sent).unwrap_or(*sent);
-                            answers.push((stored, Role::Cause, messages));
-                        }
-                        _ => {}
-                    }
-                }
-                // The coordinator's own copy.
-                TraceEvent::DiskCompleted { node, outcome, asked }
-                    if by == Endpoint::Node(*node) =>
-                {
-                    let own = match (self.trace.operation(*asked), outcome) {
-                        (Some(Operation::Update { request: of, .. }), Outcome::Updated { .. }) => {
-                            (*of == request).then_some(Role::Cause)
-                        }
-                        (Some(Operation::Read { .. }), Outcome::Read(_)) => {
-                            let asked = self.record(*asked).and_then(|record| record.cause);
-                            (asked == begun).then_some(Role::Answered)
-                        }
-                        _ => None,
-                    };
-                    answers.extend(own.map(|role| (event, role, Vec::new())));
-                }
-                _ => {}
-            }
+        let Some(account) = self.account(request, id) else { return };
+        let Some(attempt) = account.attempts.iter().rfind(|it| it.coordinator == by) else {
+            return;
+        };
+        let role = if account.is_get() { Role::Answered } else { Role::Cause };
+        for (node, answer) in self.responses(attempt) {
+            let is_own = by == node.into();
+            let messages = if is_own { Vec::new() } else { self.messages_of_answer(answer) };
+            let stored = self.stored_for(answer).filter(|_| !is_own && !account.is_get());
+            self.add(stored.unwrap_or(answer), role.clone(), &messages);
         }
-        for (id, role, messages) in answers {
-            self.add(id, role, &messages);
+    }
+
+    /// The account of a request before an event.
+    pub(super) fn account(&self, request: RequestId, before: EventId) -> Option<Account> {
+        let (began, _) = self.before(before).find(|(_, record)| {
+            matches!(&record.event, TraceEvent::OperationStarted(it) if it.request == request)
+        })?;
+        Account::without_rings(self.trace, began, before)
+    }
+
+    /// The nodes that responded in time, each with its message or with the coordinator's own disk
+    /// operation.
+    pub(super) fn responses(&self, attempt: &Attempt) -> Vec<(NodeId, EventId)> {
+        let responses = attempt.responders().into_iter().filter_map(|contact| {
+            match self.record(contact.response?)?.event {
+                TraceEvent::MessageArrived { sent: answer }
+                | TraceEvent::DiskAnswered { completed: answer, .. } => {
+                    Some((contact.replica.node, self.original(answer)))
+                }
+                _ => None,
+            }
+        });
+        responses.collect()
+    }
+
+    /// The message that an event duplicates, or else the event.
+    fn original(&self, id: EventId) -> EventId {
+        match self.record(id).map(|record| &record.event) {
+            Some(TraceEvent::MessageCopied { original, .. }) => self.original(*original),
+            _ => id,
         }
     }
 

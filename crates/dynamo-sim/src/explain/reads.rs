@@ -3,7 +3,7 @@
 use alloc::vec::Vec;
 
 use dynamo_core::{
-    Endpoint, Fact, Message, MessageKind, NodeId, Operation, Outcome, RequestId, Store, Subject,
+    Endpoint, Fact, MessageKind, NodeId, Operation, Outcome, RequestId, Store, Subject,
 };
 
 use super::chain::{Chain, Role};
@@ -107,7 +107,9 @@ impl Chain<'_> {
         let newer: Vec<Vec<RequestId>> =
             missed.iter().map(|put| covered(puts, &put.replaces)).collect();
         missed.retain(|put| !newer.iter().any(|older| older.contains(&put.request)));
-        let answered = self.answered(started, id, read);
+        let account = self.account(read, EventId(id.0 + 1));
+        let attempt = account.as_ref().and_then(|account| account.success());
+        let answered = attempt.map(|attempt| self.responses(attempt)).unwrap_or_default();
         for put in missed.iter().rev().take(MOST_MISSING) {
             let Some(stored) = put.stored else { continue };
             self.add(stored, Role::Missed { by: read }, &[]);
@@ -116,31 +118,6 @@ impl Chain<'_> {
             }
             self.holders(put.request, &answered, id);
         }
-    }
-
-    /// The nodes that answered a read, each with the event of its answer.
-    pub(super) fn answered(
-        &self,
-        started: EventId,
-        end: EventId,
-        read: RequestId,
-    ) -> Vec<(NodeId, EventId)> {
-        let own = self.steps.iter().filter_map(|step| match &self.record(step.id)?.event {
-            TraceEvent::DiskCompleted { node, .. } if step.role == Role::Answered => {
-                Some((*node, step.id))
-            }
-            _ => None,
-        });
-        let mut all: Vec<(NodeId, EventId)> = own.collect();
-        for (_, record) in self.from(started).take_while(|(id, _)| *id < end) {
-            let TraceEvent::MessageArrived { sent } = &record.event else { continue };
-            if let Some((name, Message::ReadReply(reply))) = self.trace.message(*sent)
-                && let (true, Endpoint::Node(node)) = (reply.request == read, name.from)
-            {
-                all.push((node, *sent));
-            }
-        }
-        all
     }
 
     /// Adds why a node did not have a put at an event.

@@ -157,29 +157,14 @@ impl Chain<'_> {
 
     /// Adds why a request got too few answers: the replicas that gave none.
     pub(super) fn silences(&mut self, id: EventId, by: Endpoint, request: RequestId) {
-        let Some(since) = self.coordinates(id, by, request) else { return };
-        let mut asked: Vec<(NodeId, EventId)> = Vec::new();
-        for (event, record) in self.from(since).take_while(|(event, _)| *event < id) {
-            match &record.event {
-                TraceEvent::MessageSent { name, .. }
-                    if name.subject == Subject::Request(request) =>
-                {
-                    if let (true, Endpoint::Node(node)) = (name.from == by, name.to) {
-                        asked.push((node, event));
-                    }
-                }
-                TraceEvent::MessageArrived { sent } => {
-                    let Some((name, _)) = self.trace.message(*sent) else { continue };
-                    if let (true, Endpoint::Node(node)) = (name.to == by, name.from)
-                        && name.subject == Subject::Request(request)
-                    {
-                        asked.retain(|(other, _)| *other != node);
-                    }
-                }
-                _ => {}
-            }
-        }
-        for (node, sent) in asked.into_iter().take(MOST_SILENT) {
+        let Some(account) = self.account(request, id) else { return };
+        let Some(attempt) = account.attempts.iter().rfind(|it| it.coordinator == by) else {
+            return;
+        };
+        let silent = attempt.contacts.iter().filter(|contact| contact.is_silent());
+        let others = silent.map(|contact| contact.replica.node).filter(|node| by != (*node).into());
+        let asked = others.filter_map(|node| Some((account.message_to(by, node)?, node)));
+        for (sent, node) in asked.take(MOST_SILENT) {
             self.unanswered(sent, node);
         }
     }

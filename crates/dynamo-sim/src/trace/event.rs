@@ -402,6 +402,15 @@ impl QuorumKind {
 }
 
 impl TraceEvent {
+    /// The protocol event that it notes, and the node or client library that decided it.
+    pub(crate) fn fact(&self) -> Option<(Endpoint, &Fact)> {
+        match self {
+            TraceEvent::Noted { node, fact } => Some(((*node).into(), fact)),
+            TraceEvent::ClientNoted { client, fact } => Some(((*client).into(), fact)),
+            _ => None,
+        }
+    }
+
     /// Whether it counts for a [`Moment`].
     pub fn counts(&self) -> bool {
         match self {

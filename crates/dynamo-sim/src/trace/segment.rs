@@ -9,6 +9,7 @@ use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::decompress_to_vec;
 
 use super::Record;
+use super::landmarks::{self, Topic};
 use crate::time::Moment;
 
 /// The records of a full segment: few enough to unpack them at once.
@@ -27,6 +28,8 @@ pub(super) struct Segment {
     pub last: Moment,
     /// The highest line of the script that it carries out or refuses.
     pub last_line: Option<u32>,
+    /// Its records that change a lasting state.
+    pub landmarks: Shared<[(u16, Topic)]>,
     /// The weight of its unpacked records.
     pub weight: usize,
     /// The weight of it and all before it, once it is closed.
@@ -48,6 +51,7 @@ impl Segment {
         Segment {
             last: records.last().map(|record| record.moment).unwrap_or_default(),
             last_line: records.iter().filter_map(Record::line).max(),
+            landmarks: landmarks::of(&records).into(),
             records: OnceCell::from(Shared::from(records)),
             packed: Packed::NotYet,
             weight,

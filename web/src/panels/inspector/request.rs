@@ -4,9 +4,9 @@ use crate::kit::tag;
 use crate::kit::text::{fact, text};
 use crate::parts::{chip, key, link, node, time};
 use crate::run::store::Dispatch;
-use dynamo_core::{NodeId, Operation, RequestId};
+use dynamo_core::{Replica, RequestId};
 use dynamo_scene::Pick;
-use dynamo_sim::TraceEvent;
+use dynamo_sim::account::{Account, Contact};
 use dynamo_sim::trace::Access;
 use dynamo_sim::view::RequestView;
 use dynamo_words as say;
@@ -17,31 +17,16 @@ use crate::panels::operations::outcome;
 use crate::run::shown::Shown;
 use crate::words;
 
-/// How many records after its beginning are searched for the events of a request.
-const MOST_READ: usize = 2_000;
-
-/// Whether a replica has responded to a request, in words.
-pub fn response(shown: &Shown, request: &RequestView, node: NodeId) -> &'static str {
-    match request.answered.contains(&node) || has_read_locally(shown, request, node) {
-        true => say::operation_card::ANSWERED,
-        false if request.ended.is_some() => "no response",
-        false => say::operation_card::NO_ANSWER,
-    }
-}
-
-/// The coordinator of a get reads its own replica without a message.
-fn has_read_locally(shown: &Shown, request: &RequestView, node: NodeId) -> bool {
-    let (run, started) = (shown.run.get(), &request.started);
-    let is_own = |event: &TraceEvent| {
-        matches!(event, TraceEvent::DiskCompleted { node: by, asked, .. } if *by == node
-            && matches!(run.trace().operation(*asked), Some(Operation::Read { key }) if *key == started.key))
+/// Whether each replica of the last coordinator has responded, in words.
+pub fn responses(shown: &Shown, request: &RequestView) -> Vec<(Replica, &'static str)> {
+    let account = Account::of(shown.run.get().trace(), &shown.view, request.started.request);
+    let contacts = account.iter().filter_map(Account::latest).flat_map(|it| &it.contacts);
+    let word = |contact: &Contact| match contact.response {
+        Some(_) => say::operation_card::ANSWERED,
+        None if request.ended.is_some() => "no response",
+        None => say::operation_card::NO_ANSWER,
     };
-    let first = request.event.0 as usize;
-    let mut records =
-        run.trace().iter_from(first).take(shown.events.saturating_sub(first).min(MOST_READ));
-    request.coordinator == Some(node)
-        && matches!(started.access, Access::Get { .. })
-        && records.any(|(_, record)| is_own(&record.event))
+    contacts.map(|contact| (contact.replica, word(contact))).collect()
 }
 
 pub fn inspect(shown: &Shown, dispatch: &Dispatch, id: RequestId) -> Html {
@@ -96,8 +81,7 @@ pub fn inspect(shown: &Shown, dispatch: &Dispatch, id: RequestId) -> Html {
                 { tag::heading(say::operation_card::REPLICAS) }
                 if view.replicas.is_empty() { { tag::hint(say::operation_card::NOBODY_ASKED) } }
                 <ul class="plain">
-                    { for view.replicas.iter().map(|replica| {
-                        let response = response(shown, view, replica.node);
+                    { for responses(shown, view).into_iter().map(|(replica, response)| {
                         let answered = response == say::operation_card::ANSWERED;
                         html! {
                             <li key={replica.node.0}>

@@ -1,15 +1,13 @@
 //! Which nodes a put and a get of one key waited for, or would wait for in the worst case.
 
-use dynamo_core::{
-    Change, Endpoint, Fact, Key, MessageKind, NodeId, Operation, Replica, RequestId, Role,
-    Strictness, Subject,
-};
+use dynamo_core::{Change, Key, NodeId, Replica, RequestId, Role};
 use dynamo_lab::risks::{Answers, Staleness};
 use dynamo_scene::replicas::{latest_request, rows};
+use dynamo_sim::account::Account;
 use dynamo_sim::script::{Setting, Trigger};
 use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::view::RequestView;
-use dynamo_sim::{Command, Run, Time, Trace, TraceEvent, View};
+use dynamo_sim::{Command, Run, Time, View};
 use itertools::Itertools;
 
 /// A search for the latest put ends after this many that are unfinished.
@@ -20,7 +18,7 @@ const MOST_SEARCHED: usize = 20;
 pub struct Side {
     /// The request. Without one, this is the worst case.
     pub request: Option<RequestId>,
-    /// Those whose responses had arrived when the quorum was met.
+    /// Those that counted toward its quorum.
     pub nodes: Vec<NodeId>,
     /// Whether its client got no result.
     pub has_failed: bool,
@@ -66,12 +64,9 @@ impl Meeting {
         }
         let mut side = |request: &RequestView| {
             let mut counted = Vec::new();
-            let (mut all, in_time) = (request.replicas.clone(), responders(run.trace(), request));
-            all.retain(|it| in_time.contains(&it.node));
-            all.retain(|it| {
-                it.hint().is_none() || request.started.strictness != Strictness::Strict
-            });
-            for replica in all {
+            let account = Account::of(run.trace(), view, request.started.request);
+            let all = account.as_ref().and_then(|it| Some(it.quorum(it.decisive()?)));
+            for replica in dynamo_core::collections::sorted(all.unwrap_or_default()) {
                 counted.push(replica.node);
                 if nodes.iter().all(|it| it.node != replica.node) {
                     nodes.push(replica);
@@ -170,43 +165,6 @@ fn last_change(run: &Run, now: Time) -> Time {
             _ => None,
         });
     changes.filter(|at| *at <= now).max().unwrap_or_default()
-}
-
-/// The nodes that had responded when a request's quorum was met. A view also counts later ones.
-pub fn responders(trace: &Trace, request: &RequestView) -> Vec<NodeId> {
-    let (id, key) = (request.started.request, &request.started.key);
-    let end = request.ended.as_ref().map_or(request.event, |it| it.2);
-    let is_get = matches!(request.started.access, Access::Get { .. });
-    let (mut nodes, mut is_met) = (Vec::new(), false);
-    trace.show(request.event.0 as usize, end.0 as usize, |_, record| match &record.event {
-        _ if is_met => {}
-        TraceEvent::MessageArrived { sent } => {
-            if let Some((name, _)) = trace.message(*sent)
-                && let Endpoint::Node(from) = name.from
-                && name.subject == Subject::Request(id)
-                && let MessageKind::WriteAck | MessageKind::BufferedAck | MessageKind::ReadReply =
-                    name.kind
-            {
-                nodes.push(from);
-            }
-        }
-        TraceEvent::DiskCompleted { asked, node, .. } => match trace.operation(*asked) {
-            Some(Operation::Update { request, .. }) if *request == id => nodes.push(*node),
-            Some(Operation::Read { key: read })
-                if read == key && is_get && Some(*node) == request.coordinator =>
-            {
-                nodes.push(*node);
-            }
-            _ => {}
-        },
-        TraceEvent::Noted { fact, .. } | TraceEvent::ClientNoted { fact, .. } => {
-            if let Fact::QuorumMet { request, .. } | Fact::NothingThere { request, .. } = fact {
-                is_met = *request == id;
-            }
-        }
-        _ => {}
-    });
-    dynamo_core::collections::sorted(nodes).into_iter().dedup().collect()
 }
 
 #[cfg(test)]

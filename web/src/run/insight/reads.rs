@@ -16,7 +16,8 @@ use super::{Insight, Scene};
 pub(super) fn get(scene: &Scene<'_>, get: &RequestView) -> Option<Insight> {
     let (id, r) = (get.started.request, get.started.needed);
     let Ended::Found { siblings } = &get.ended.as_ref()?.1 else {
-        let text = format!("No response with the replies of R = {r} nodes reached it.");
+        let unknown = || format!("No response with the replies of R = {r} nodes reached it.");
+        let text = scene.failure(get, |_| true).unwrap_or_else(unknown);
         return Some(Insight::new(format!("{} got no result", id.client), text));
     };
     let found: Vec<RequestId> = siblings.iter().map(|it| it.request).collect();
@@ -87,7 +88,7 @@ fn fresh(scene: &Scene<'_>, get: &RequestView, put: &RequestView) -> Insight {
         [get, put].map(|it| counted(scene.run.get().trace(), view, it.started.request));
     let hint = view.nodes.iter().find_map(|(holder, node)| Some((*holder, node.hints().next()?.0)));
     let hint = hint.map(|(holder, owner)| {
-        ("Hint", format!("{} keeps one for slow {}.", view.name(holder), view.name(owner)))
+        ("Hint", format!("{} keeps one for {}.", view.name(holder), view.name(owner)))
     });
     let shared = read.iter().find(|it| written.contains(it));
     match shared.filter(|_| r + w > n && hold::held(view).next().is_some()) {

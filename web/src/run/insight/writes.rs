@@ -2,9 +2,9 @@
 
 use dynamo_core::{Endpoint, NodeId, Refusal, RequestId, Strictness};
 use dynamo_scene::replicas::merged;
-use dynamo_scene::stage::counted;
 use dynamo_scene::steps::Step;
 use dynamo_scene::words::length;
+use dynamo_sim::account::{Claim, Statement};
 use dynamo_sim::hold;
 use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::view::RequestView;
@@ -35,9 +35,18 @@ fn removed<'a>(scene: &Scene<'a>, put: RequestId) -> Option<&'a str> {
 
 /// The fallbacks that counted toward a request's quorum.
 pub(super) fn fallbacks(scene: &Scene<'_>, request: &RequestView) -> Vec<NodeId> {
-    let mut nodes = counted(scene.run.get().trace(), scene.view, request.started.request);
-    nodes.retain(|node| request.replicas.iter().any(|it| it.node == *node && it.hint().is_some()));
-    nodes
+    let account = scene.account(request);
+    let quorum = account.as_ref().and_then(|account| Some(account.quorum(account.success()?)));
+    quorum.iter().flatten().filter(|it| it.hint().is_some()).map(|it| it.node).collect()
+}
+
+/// Whether more than a missing replica made a request fail. The tour's own texts cover only that.
+fn is_unusual(causes: &[Statement]) -> bool {
+    let is_usual = |claim: &Claim| match claim {
+        Claim::Rings { .. } | Claim::Met { .. } | Claim::Stored { .. } => false,
+        _ => claim.is_obvious() || !claim.is_cause(),
+    };
+    !causes.iter().all(|statement| is_usual(&statement.claim))
 }
 
 /// How long a request took.
@@ -55,6 +64,9 @@ pub(super) fn put(scene: &Scene<'_>, put: &RequestView) -> Option<Insight> {
             .or_else(|| one_sided(scene, put))
             .or_else(|| hinted(scene, put))
             .or_else(|| replicated(scene, put)),
+        _ if let Some(text) = scene.failure(put, is_unusual) => {
+            Some(Insight::new(format!("{} has no confirmation", id.client), text))
+        }
         Ended::Failed(Refusal::TooFewReachable { .. }) if put.started.strictness == Strictness::Strict => Some(Insight::new(
             "A strict quorum refuses the put",
             "It counts only primaries, the key’s own replicas, and the coordinator already suspects too many of them. So it asks nobody and stores nothing.").term("Suspect", "to assume that a node is down, because it missed a reply.").term("Timeout", "a put that does ask may wait in vain. What it has stored by then is not rolled back.")),
@@ -65,7 +77,7 @@ format!("{}’s {}put was tried, but it waited in vain for W = {w} confirmations
 )),
         _ => Some(Insight::new(
             format!("{} has no confirmation", id.client),
-            format!("No response told it that W = {w} nodes have the write."),
+            scene.failure(put, |_| true).unwrap_or_else(|| format!("No response told it that W = {w} nodes have the write.")),
         )),
     }
 }

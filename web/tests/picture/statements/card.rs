@@ -6,7 +6,7 @@ use dynamo_sim::explain::Question;
 use dynamo_sim::links::Links;
 use dynamo_sim::trace::{Access, Ended};
 use dynamo_web::panels::answer::{Control, card};
-use dynamo_web::panels::inspector::request::response;
+use dynamo_web::panels::inspector::request::responses;
 use dynamo_web::run::selection::Selection;
 use dynamo_web::run::shown::Shown;
 use dynamo_web::run::why;
@@ -52,9 +52,10 @@ pub fn judge(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts) {
         for line in text.lines() {
             judge_line(line, result, id, facts, verdicts);
         }
-        for replica in &request.replicas {
-            let (node, word) = (replica.node, response(shown, request, replica.node));
-            let has_responded = facts.responders(id, None).contains(&node);
+        let by = request.coordinator.map_or(id.client.into(), Into::into);
+        for (replica, word) in responses(shown, request) {
+            let node = replica.node;
+            let has_responded = facts.responders(id, Some(by)).contains(&node);
             let text = format!("{id}, {node}: {word}");
             match word {
                 "responded" => verdicts.judge("request: responded", &text, has_responded),

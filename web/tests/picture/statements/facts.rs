@@ -9,6 +9,7 @@ use dynamo_core::{
     Endpoint, Key, Message, MessageName, NodeId, Operation, Outcome, RequestId, Versioning,
     Versions,
 };
+use dynamo_sim::script::ContextChoice;
 use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{EventId, Trace, TraceEvent, View};
@@ -57,7 +58,13 @@ impl<'a> Facts<'a> {
                     facts.messages.push((id, name, message, false));
                 }
                 TraceEvent::MessageArrived { sent } => {
-                    if let Ok(at) = facts.messages.binary_search_by_key(sent, |it| it.0) {
+                    let mut sent = *sent;
+                    while let TraceEvent::MessageCopied { original, .. } =
+                        trace.get(sent).expect("sent").event
+                    {
+                        sent = original;
+                    }
+                    if let Ok(at) = facts.messages.binary_search_by_key(&sent, |it| it.0) {
                         facts.messages[at].3 = true;
                     }
                 }
@@ -137,7 +144,11 @@ impl<'a> Facts<'a> {
 
     /// What the client of a put had last read or written.
     pub fn bases(&self, put: RequestId) -> Puts {
-        let last = self.history(put).pop();
+        let last = match self.request(put).started.access {
+            Access::Put { context: ContextChoice::None, .. } => None,
+            Access::Put { context: ContextChoice::Of(request), .. } => Some(request),
+            _ => self.history(put).pop(),
+        };
         last.map(|last| self.returned(last).unwrap_or([last].into())).unwrap_or_default()
     }
 
@@ -229,15 +240,23 @@ impl<'a> Facts<'a> {
     /// coordinator responds to itself with its disk.
     pub fn responders(&self, id: RequestId, at: Option<Endpoint>) -> BTreeSet<NodeId> {
         let arrived = self.messages_of(id).filter_map(|(name, message, has_arrived)| {
-            let is_response = matches!(message, Message::WriteAck(_) | Message::ReadReply(_));
+            let is_response = match self.request(id).started.access {
+                Access::Get { .. } => matches!(message, Message::ReadReply(_)),
+                Access::Put { .. } => {
+                    matches!(message, Message::WriteAck(_) | Message::BufferedAck(_))
+                }
+            };
             let Endpoint::Node(from) = name.from else { return None };
             (is_response && has_arrived && at.is_none_or(|at| at == name.to)).then_some(from)
         });
         let request = self.request(id);
         let since = self.trace.iter().take(self.events).skip(request.event.0 as usize);
         let own = since.filter_map(|(_, record)| {
-            let TraceEvent::DiskCompleted { asked, node, .. } = &record.event else { return None };
+            let TraceEvent::DiskCompleted { asked, node, outcome } = &record.event else {
+                return None;
+            };
             let is_own = match (self.trace.operation(*asked)?, &request.started.access) {
+                _ if *outcome == Outcome::NoRoom => false,
                 (Operation::Update { request, .. }, _) => *request == id,
                 (Operation::Read { key }, Access::Get { .. }) => {
                     *key == request.started.key && request.coordinator == Some(*node)

@@ -1,13 +1,18 @@
-//! The runs whose statements are judged: known cases, and random scripts.
+//! The runs whose statements are judged: known cases, and the scripts of `dynamo sweep` with what
+//! its generator lacks.
 
-use dynamo_core::Duration;
+use std::collections::BTreeSet;
+
+use dynamo_core::{Duration, NodeId};
 use dynamo_sim::hold::{HOLD, reference};
-use dynamo_sim::script::MessageFault;
-use dynamo_sim::{Command, Run, Script, Time, TraceEvent};
+use dynamo_sim::script::{COMMANDS, MessageFault, SETTINGS, Trigger};
+use dynamo_sim::{Command, Moment, Run, Script, Time, TraceEvent, swarm};
 
+use super::facts::key;
 use crate::integration::picture::Dice;
 
-const ACTIONS: usize = 12;
+/// How many requests a script keeps if the page is drawn for it.
+const MOST_DRAWN: usize = 10;
 
 /// Runs in which the page once stated something false.
 const CASES: [(&str, &str); 13] = [
@@ -85,114 +90,131 @@ fn parse(text: &str) -> Script {
     text.parse().unwrap_or_else(|error| panic!("{error}\n{text}"))
 }
 
-/// The known cases and this many random runs, each with a name.
-pub fn all(seeds: u64) -> impl Iterator<Item = (String, Script)> {
+/// The known cases, each with a name.
+pub fn cases() -> impl Iterator<Item = (String, Script)> {
     let cases = CASES.into_iter().map(|(name, lines)| {
         (name.into(), parse(&format!("dynamo 1\nsetup {}\nuntil 9s\n", lines.replace("; ", "\n"))))
     });
-    cases.chain(
-        dynamo_seeds::seeds_with(seeds, &[912_334, 5_521_767, 8_800_017])
-            .map(|seed| (format!("script {seed}"), random(seed))),
-    )
+    cases.chain(super::cases::CASES.into_iter().map(|(name, text, _)| (name.into(), parse(text))))
 }
 
-/// A script that is being written.
-struct Draft {
-    dice: Dice,
-    text: String,
-    now: Time,
-    nodes: usize,
-    /// The commands that end a fault.
-    remedies: Vec<String>,
+/// The known cases and this many short random runs about one key.
+pub fn all(seeds: u64) -> impl Iterator<Item = (String, Script)> {
+    cases().chain(dynamo_seeds::seeds(seeds).map(|seed| (format!("script {seed}"), drawn(seed))))
 }
 
-fn random(seed: u64) -> Script {
-    let mut dice = Dice(seed);
-    let (nodes, n) = (3 + dice.below(4), dice.pick(&[1, 2, 3, 3, 3]));
-    let (r, w) = (1 + dice.below(n), 1 + dice.below(n));
-    let versions = ["dotted", "lww", "dotted", "lww", "clocks"][seed as usize % 5];
-    let option = dice.pick(&["", "", "", "retries=1", "mode=strict", "driven=client"]);
-    let text = format!(
-        "dynamo 1\nsetup nodes={nodes} n={n} r={r} w={w} seed={seed} versions={versions} \
-         positions=even gossip-every=200ms {option}\nat 0s c4 put k1 x\nat 1ms c5 put k2 y\n"
+/// The script of a seed with some additions, and without most of its quiet end.
+pub fn random(seed: u64) -> Script {
+    extended(swarm::script(seed), seed)
+}
+
+/// The beginning of the same, in which a text can be read back: nodes have IDs and versions letters.
+fn drawn(seed: u64) -> Script {
+    let (mut script, mut requests) = (swarm::script(seed), 0);
+    script.setup.layout.names.clear();
+    script.lines.retain_mut(|line| {
+        match &mut line.command {
+            Command::Workload(_) => return false,
+            Command::Operation(operation) => (operation.key, requests) = (key(), requests + 1),
+            Command::Rot(_, of) | Command::Misplace(_, of, _) => *of = key(),
+            _ => {}
+        }
+        requests <= MOST_DRAWN
+    });
+    script.insert(Moment::default(), "c8.1 put k1 x".parse().expect("a put"));
+    script.insert(Moment::default(), "c9.1 put k2 y".parse().expect("a put"));
+    extended(script, seed)
+}
+
+fn extended(mut script: Script, seed: u64) -> Script {
+    let dice = &mut Dice(seed);
+    let requests = script.lines.iter().filter_map(|line| match (&line.trigger, &line.command) {
+        (Trigger::At(at), Command::Operation(operation)) => Some((at.time, operation.clone())),
+        _ => None,
+    });
+    let requests: Vec<_> = requests.collect();
+    let last = requests.iter().map(|(time, _)| *time).max().unwrap_or_default();
+    script.until = Some(
+        last + Duration::seconds(1) + Duration::micros(script.setup.client_timeout.as_micros()),
     );
-    let mut draft = Draft { dice, text, now: Time(100_000), nodes, remedies: Vec::new() };
-    for number in 1..=ACTIONS {
-        draft.act(number);
-        draft.now = draft.now + Duration::millis(draft.dice.pick(&[3, 400, 400, 400, 400, 1_500]));
+    let setting = &SETTINGS[seed as usize % SETTINGS.len()];
+    let mut changed = script.clone();
+    if setting.field.as_ref().is_some_and(|field| {
+        field.name != "names" && field.enter(&mut changed.setup, setting.example).is_ok()
+    }) {
+        script = changed.to_string().parse().unwrap_or(script);
     }
-    parse(&format!("{}until {}us\n", draft.text, draft.now.as_micros() + 1_000_000))
+    let mut text = String::new();
+    for number in 900..900 + dice.below(4).min(requests.len()) {
+        let (time, operation) = &requests[dice.below(requests.len())];
+        let (id, key) = (operation.request, format!("{:?}", operation.key.as_str()));
+        let [node, other] =
+            [(); 2].map(|()| NodeId(1 + dice.below(script.setup.nodes.into()) as u16));
+        let [before, during, after] =
+            [0, 2 + dice.below(14) as u64, 300].map(|ms| *time + Duration::millis(ms));
+        let [before, during, after] =
+            [before, during, after].map(|time| format!("at {}us", time.as_micros()));
+        let setting = &SETTINGS[dice.below(SETTINGS.len())];
+        text += &match dice.below(12) {
+            0 => format!("{during} tear {node} {}\n{after} restart {node}", dice.below(40)),
+            1 => format!("{before} reuse {node}\n{during} crash {node}\n{during} restart {node}"),
+            2 => format!(
+                "{before} wipe {node}\n{before} restart {node}\n{before} gossip {other} with {node}\n{during} c3.{number} get {key} via {node}"
+            ),
+            3 => format!("{after} c2.{number} put {key} late context of {id} via {node} w=all"),
+            4 => format!(
+                "{during} c3.{number} get {key} r=all not-found={}",
+                dice.pick(&["waits", "majority"])
+            ),
+            5 => format!(
+                "{before} fill {node}\n{during} c2.{number} put {key} full via {node}\n{after} free {node}"
+            ),
+            6 => format!(
+                "when {} request={id} crash {node}\n{after} restart {node}",
+                dice.pick(&["coordinates", "quorum-met"])
+            ),
+            7 => format!(
+                "{before} set corruption=0.2\n{before} set checksums=off\n{after} set corruption=0"
+            ),
+            8 | 9 if setting.is_live() => {
+                format!("{before} set {}={}", setting.name, setting.example)
+            }
+            _ => held(&script, *time, &after, dice),
+        };
+        text.push('\n');
+    }
+    // An addition can be impossible in this setup.
+    let extended = script.to_string().replace("\nuntil ", &format!("\n{text}until "));
+    extended.parse().unwrap_or(script)
 }
 
-impl Draft {
-    fn add(&mut self, at: Time, command: &str) {
-        self.text += &format!("at {}us {command}\n", at.as_micros());
-    }
+/// Holds one message of the request at a time, and releases it later.
+fn held(script: &Script, time: Time, release: &str, dice: &mut Dice) -> String {
+    let run = Run::new(Script { until: Some(time + Duration::millis(30)), ..script.clone() });
+    let records = run.trace().iter_from(run.trace().count_before(Moment::at(time))).take(100);
+    let sent = records.filter_map(|(_, record)| match &record.event {
+        TraceEvent::MessageSent { name, .. } => Some((record.moment, reference(name)?)),
+        _ => None,
+    });
+    let sent: Vec<_> = sent.collect();
+    let Some(&(moment, message)) = sent.get(dice.below(sent.len().max(1))) else {
+        return String::new();
+    };
+    let [hold, deliver] =
+        [HOLD, MessageFault::Deliver].map(|fault| Command::Message(message, fault));
+    format!("at {moment} {hold}\n{release} {deliver}")
+}
 
-    fn act(&mut self, number: usize) {
-        let (now, client) = (self.now, self.dice.pick(&["c1", "c1", "c2", "c2", "c3"]));
-        match self.dice.below(12) {
-            0..=4 => self.request(&format!("{client}.{number} put basket v{number}")),
-            5..=7 => self.request(&format!("{client}.{number} get basket")),
-            8 if number > 6 => self.request(&format!("{client}.{number} delete basket")),
-            8 | 9 if !self.remedies.is_empty() => {
-                let remedy = self.remedies.remove(self.dice.below(self.remedies.len()));
-                self.add(now, &remedy);
-            }
-            _ => self.fault(now),
-        }
+#[test]
+fn the_scripts_have_every_command_option_and_setting() {
+    let mut words = BTreeSet::new();
+    for seed in 0..400 {
+        let text = random(seed).to_string();
+        words.extend(text.split([' ', '=', '\n']).map(String::from));
     }
-
-    /// A request, of which half meet a fault on their way.
-    fn request(&mut self, command: &str) {
-        let now = self.now;
-        self.add(now, command);
-        let fault = match self.dice.below(8) {
-            0 => MessageFault::Lose,
-            1 | 2 => HOLD,
-            3 => {
-                let during = now + Duration::millis(2 + self.dice.below(14) as u64);
-                return self.fault(during);
-            }
-            _ => return,
-        };
-        let run = Run::new(parse(&format!("{}until {}us\n", self.text, now.as_micros() + 60_000)));
-        let records = run.trace().iter().filter(|(_, record)| record.moment.time >= now);
-        let sent = records.filter_map(|(_, record)| match &record.event {
-            TraceEvent::MessageSent { name, .. } => Some((record.moment, reference(name)?)),
-            _ => None,
-        });
-        let sent: Vec<_> = sent.collect();
-        if sent.is_empty() {
-            return;
-        }
-        let (moment, message) = self.dice.pick(&sent);
-        self.text += &format!("at {moment} {}\n", Command::Message(message, fault));
-        if fault == HOLD {
-            self.remedies.push(Command::Message(message, MessageFault::Deliver).to_string());
-        }
-    }
-
-    fn fault(&mut self, at: Time) {
-        // The first nodes are the key's replicas.
-        let among = self.dice.pick(&[2, 3, self.nodes]);
-        let node = 1 + self.dice.below(among);
-        let list = |from, to| (from..=to).map(|it| format!(" n{it}")).collect::<String>();
-        let (fault, remedy) = match self.dice.below(8) {
-            0 | 1 => (format!("crash n{node}"), format!("restart n{node}")),
-            2 => (format!("wipe n{node}"), format!("restart n{node}")),
-            3 => {
-                self.add(at, &format!("crash n{node}"));
-                (format!("remove n{node}"), format!("restart n{node}"))
-            }
-            4 | 5 if node < self.nodes => {
-                let (left, right) = (list(1, node), list(node + 1, self.nodes));
-                (format!("partition c1{left} from c2{right}"), "heal".into())
-            }
-            6 => (format!("pause n{node}"), format!("resume n{node}")),
-            _ => (format!("clock n{node} +5s"), format!("clock n{node} +0s")),
-        };
-        self.add(at, &fault);
-        self.remedies.push(remedy);
-    }
+    let options = ["via", "not-found", "mode", "context", "none", "forged", "of", "when"];
+    let all =
+        COMMANDS.iter().map(|it| it.name).chain(SETTINGS.iter().map(|it| it.name)).chain(options);
+    let missing: Vec<_> = all.filter(|word| !words.contains(*word)).collect();
+    assert!(missing.is_empty(), "{missing:?}");
 }

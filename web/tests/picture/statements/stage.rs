@@ -41,7 +41,7 @@ pub const KINDS: &[&str] = &[
     "caption: stored on",
 ];
 
-fn draw(shown: &Shown, mode: Mode) -> (Sight, Vec<Item>) {
+pub fn draw(shown: &Shown, mode: Mode) -> (Sight, Vec<Item>) {
     let selection = Selection::of(mode, shown.focus.clone());
     let sight = Sight::new(&shown.run, shown.view.clone(), shown.events, &selection);
     let frame = Frame { size: Size::new(794.0, 594.0), has_power: false };

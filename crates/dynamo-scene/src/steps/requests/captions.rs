@@ -9,16 +9,16 @@ use dynamo_core::{
     Endpoint, EngineKind, Fact, Key, NodeId, Operation, Outcome, Refusal, Replica, RequestId,
     Store, Strictness,
 };
+use dynamo_sim::account::{Account, Claim};
 use dynamo_sim::trace::{Access, Doubt, Ended, Record, Started};
 use dynamo_sim::view::RequestView;
-use dynamo_sim::{EventId, TraceEvent, View};
+use dynamo_sim::{EventId, Trace, TraceEvent, View};
 use dynamo_words as say;
 
 use crate::excerpt::{self, within_characters};
 use crate::overview::{Placement, State};
 use crate::phrases::{Names, ended_after_named, isolated, key_words, listed, shortened};
-use crate::stage::counted;
-use crate::steps::narrator::{MOST_READ, Narrator, few, nodes, noted, version, versions};
+use crate::steps::narrator::{MOST_READ, Narrator, few, nodes, version, versions};
 use crate::steps::{Step, handoff};
 
 fn batch<'a>(it: &Narrator<'a>) -> Option<&'a Step> {
@@ -105,14 +105,13 @@ pub fn response(it: &Narrator<'_>, request: RequestId, ended: &Ended) -> String 
 
 /// A response as its client sees it.
 fn received(it: &Narrator<'_>, id: RequestId, ended: &Ended) -> String {
-    let (mut started, mut acks, mut is_retried) = (None, None, false);
+    let (mut started, mut acks) = (None, None);
     for record in it.earlier() {
         match &record.event {
             TraceEvent::OperationStarted(it) if it.request == id => {
                 started = Some(it);
                 break;
             }
-            TraceEvent::OperationRetried { request, .. } => is_retried |= *request == id,
             TraceEvent::Noted { fact: Fact::QuorumMet { request, answers }, .. }
                 if *request == id =>
             {
@@ -126,24 +125,16 @@ fn received(it: &Narrator<'_>, id: RequestId, ended: &Ended) -> String {
             say::ended::delete_succeeded(acks, needed)
         }
         Some((put, acks)) => say::ended::put_succeeded(acks, put.needed),
-        None => ended_after_named(
-            ended,
-            started.and_then(|it| it.via).filter(|_| !is_retried),
-            it.names,
-        ),
+        None => ended_after_named(ended, None, it.names),
     }
 }
 
 /// A response with what the state adds to it, if anything.
 fn explained(it: &Narrator<'_>, request: RequestId, ended: &Ended) -> Option<String> {
     let state = it.view?.requests.get(&request)?;
-    let Started { request, key, access, strictness, .. } = &state.started;
+    let Started { request, key, access, .. } = &state.started;
     let (view, client) = (it.view?, request.client);
-    let verb = match access {
-        Access::Get { .. } => "get",
-        Access::Put { value: None, .. } => "delete",
-        Access::Put { .. } => "put",
-    };
+    let account = &Account::of(it.trace, view, *request)?;
     Some(match (ended, access) {
         (Ended::Found { siblings }, _) => {
             let found = versions(view, key, &mut siblings.iter().map(|it| it.request));
@@ -164,8 +155,8 @@ fn explained(it: &Narrator<'_>, request: RequestId, ended: &Ended) -> Option<Str
             }
             match siblings.as_slice() {
                 [] => format!("{client} finds no value on the replicas that responded."),
-                [_] if let Some(slow) = awaited_slow(it, state) => {
-                    format!("{client} gets {found}, after waiting for slow {}.", view.name(slow))
+                [_] if let Some(delay) = delay(it.trace, view, account) => {
+                    format!("{client} gets {found}{delay}")
                 }
                 [only] => {
                     let others = excerpt::values(view, key);
@@ -188,8 +179,9 @@ fn explained(it: &Narrator<'_>, request: RequestId, ended: &Ended) -> Option<Str
                 let loser = version(view, key, discard.write);
                 return Some(format!("{verb} succeeded, but last write wins discarded {loser}."));
             }
-            let mut fallbacks = counted(it.trace, view, *request);
-            fallbacks.retain(|node| is_fallback(state, (*node).into()));
+            let quorum = account.success().map(|attempt| account.quorum(attempt));
+            let fallbacks = quorum.iter().flatten().filter(|replica| replica.hint().is_some());
+            let fallbacks: Vec<NodeId> = fallbacks.map(|replica| replica.node).collect();
             let named = nodes(it.names, &fallbacks);
             merge(view, state, replaces).unwrap_or_else(|| match fallbacks.len() {
                 0 => format!("{verb} succeeded: write quorum reached."),
@@ -198,56 +190,54 @@ fn explained(it: &Narrator<'_>, request: RequestId, ended: &Ended) -> Option<Str
                 count => format!("{verb} succeeded: {count} fallbacks counted toward W."),
             })
         }
-        (Ended::Failed(Refusal::TooFewReachable { reachable, needed }), _)
-            if *strictness == Strictness::Strict =>
-        {
-            format!(
-                "{client}’s strict {verb} fails: it needs {needed} primaries and reaches {reachable}."
-            )
-        }
-        (Ended::Failed(Refusal::NoAnswer) | Ended::Unknown(Doubt::NoAnswer), _) => {
-            let met = it.earlier().find_map(|record| match noted(record)? {
-                (by, Fact::QuorumMet { request: met, .. }) if met == request => Some(by),
-                _ => None,
-            });
-            if let Some(by) = met.map(|by| it.names.endpoint(by)) {
-                return Some(format!(
-                    "{client}’s {verb} times out: {by} reached its quorum, but no response arrives."
-                ));
-            }
-            let (silent, from) = silent(it, state)?;
-            // A running node may have sent a reply that was lost.
-            let state = match (it.is_up(silent), view.name(silent)) {
-                (true, name) => format!("no reply from {name} arrives"),
-                _ if view.nodes.values().all(|it| !it.is_up()) => "every node is down".into(),
-                (false, name) => format!("{name} is down"),
-            };
-            let forwarded = from.map(|node| format!("{} forwarded it, but ", view.name(node)));
-            format!("{client}’s {verb} times out: {}{state}.", forwarded.unwrap_or_default())
-        }
-        _ => return None,
+        (Ended::Failed(_) | Ended::Unknown(_), _) => failure(it.trace, view, account, ended)?,
+        (Ended::Stored, Access::Get { .. }) => return None,
     })
 }
 
-/// The slow node whose response completed a quorum.
-fn awaited_slow(it: &Narrator<'_>, state: &RequestView) -> Option<NodeId> {
-    let view = it.view.filter(|view| view.nodes.values().any(|node| node.machine.slow > 1))?;
-    counted(it.trace, view, state.started.request)
-        .pop()
-        .filter(|node| view.nodes[node].machine.slow > 1)
+/// A request that has not succeeded, with its first cause.
+fn failure(trace: &Trace, view: &View, account: &Account, ended: &Ended) -> Option<String> {
+    let (failure, words) = (account.failure(trace, view)?, account.words(view));
+    let (client, verb) = (account.started.request.client, words.verb());
+    let cause = words.summary(&failure, 1)?;
+    let is_obvious =
+        failure.decisive.iter().all(|it| it.claim.is_obvious() || !it.claim.is_cause());
+    Some(match (ended, &failure.decisive.first()?.claim) {
+        (_, Claim::Met { by }) => {
+            let by = Names::of(view).endpoint(*by);
+            format!(
+                "{client}’s {verb} times out: {by} reached its quorum, but no response arrives."
+            )
+        }
+        (Ended::Failed(Refusal::TooFewReachable { needed, .. }), _)
+            if account.started.strictness == Strictness::Strict
+                && is_obvious
+                && failure.decisive.iter().all(|it| !matches!(it.claim, Claim::Rings { .. })) =>
+        {
+            let primaries = if *needed == 1 { "primary" } else { "primaries" };
+            format!("{client}’s strict {verb} fails: it needs {needed} {primaries}, but {cause}.")
+        }
+        (
+            Ended::Failed(Refusal::NoAnswer)
+            | Ended::Unknown(Doubt::NoAnswer | Doubt::TooFewAcks { .. }),
+            _,
+        ) => {
+            format!("{client}’s {verb} times out: {cause}.")
+        }
+        _ => format!("{client}’s {verb} fails: {cause}."),
+    })
 }
 
-/// The last node that a request was given to, and the one that forwarded it there.
-fn silent(it: &Narrator<'_>, state: &RequestView) -> Option<(NodeId, Option<NodeId>)> {
-    let forwarded = it.earlier().find_map(|record| match noted(record)? {
-        (Endpoint::Node(by), Fact::HandsOn { request, to } | Fact::Chooses { request, to, .. })
-            if *request == state.started.request && by != *to =>
-        {
-            Some((*to, Some(by)))
-        }
-        _ => None,
-    });
-    forwarded.or(state.started.via.map(|it| (it, None))).filter(|_| state.attempts == 1)
+/// The rest of a sentence about a get that a slow node has delayed.
+fn delay(trace: &Trace, view: &View, account: &Account) -> Option<String> {
+    let attempt = account.success()?;
+    let detours = account.detours(trace, view, attempt);
+    if let Some(detour) = detours.iter().find(|detour| !detour.reason.claim.is_obvious()) {
+        return Some(format!(". {}", account.words(view).detour(detour)?));
+    }
+    let last = account.quorum(attempt).pop()?.node;
+    let slow = view.nodes.get(&last).filter(|node| node.machine.slow > 1);
+    slow.map(|_| format!(", after waiting for slow {}.", view.name(last)))
 }
 
 /// Says where a put has replaced the siblings that its client had read.

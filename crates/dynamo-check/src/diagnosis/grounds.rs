@@ -1,0 +1,234 @@
+//! The reasons for a wrong result, as values. Each comes from the [`Evidence`] that the checks accept
+//! for it, or from a record of the trace.
+
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+use dynamo_core::{Change, Duration, NodeId, Replica, RequestId, Strictness};
+use dynamo_sim::{Command, EventId};
+use dynamo_words::root_cause as say;
+
+use super::Inquiry;
+use crate::causes::{Evidence, Gap, Reason, Revival, Source};
+
+/// Something that led to a wrong result. `put` is the write that was missed, lost or resurrected.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[expect(missing_docs, reason = "the fields are explained with their variant")]
+pub enum Ground {
+    /// These nodes acknowledged the put, and those responded to the get.
+    Quorums { put: RequestId, writers: Vec<Replica>, readers: Vec<Replica> },
+    /// The key's primaries changed between the two.
+    RingChanged,
+    /// R + W did not exceed this many replicas, of one zone if both quorums were local.
+    Small { r: u8, w: u8, n: u8, is_local: bool },
+    /// A quorum was local, and the other was not local to the same zone.
+    Zones,
+    /// One of the two requests depended on a fallback.
+    Sloppy,
+    /// This fallback deleted its hint in this record.
+    HandedOff { put: RequestId, node: NodeId, at: EventId },
+    /// This node was removed without transferring its data.
+    Removed(NodeId),
+    /// N changed to this.
+    Resized(u8),
+    /// This node took part in one of the requests although it was no member.
+    FormerMember(NodeId),
+    /// The put had not been confirmed when the get began.
+    Unconfirmed(RequestId),
+    /// A fault, or the fence of a former member, took the put from a disk in this record.
+    DiskLost { put: RequestId, node: NodeId, at: EventId, is_fence: bool, is_last: bool },
+    /// A forged context claimed it.
+    Forged(RequestId),
+    /// The plain vector clock of another put covers it.
+    PlainClocks(RequestId),
+    /// It lost to a higher timestamp.
+    LastWriteWins(RequestId),
+    /// A vector clock that descended from it was truncated.
+    Truncated(RequestId),
+    /// It has two versions from these coordinators, and a delete replaced only one.
+    Twice { put: RequestId, first: NodeId, second: NodeId },
+    /// The tombstone of a delete was collected, after this `gc-grace` if that was the reason.
+    Collected { put: RequestId, delete: RequestId, grace: Option<Duration> },
+    /// A backup or an old log record brought it back.
+    OldCopy(RequestId),
+    /// A message with it outlived the tombstone.
+    OldMessage(RequestId),
+    /// A node that the cluster had forgotten or fenced still had it.
+    Outsider(RequestId),
+}
+
+impl Ground {
+    /// Whether it explains the result, and does not only describe it.
+    pub fn is_cause(&self) -> bool {
+        !matches!(self, Ground::Quorums { .. } | Ground::RingChanged)
+    }
+}
+
+impl Inquiry<'_> {
+    pub(super) fn state(&mut self, ground: Ground) {
+        self.note(self.sentence(&ground));
+        self.grounds.push(ground);
+    }
+
+    /// Blames the source of some evidence about a put, and states its reason. Returns whether it has
+    /// one.
+    pub(super) fn cite(&mut self, put: RequestId, evidence: Option<Evidence>) -> bool {
+        self.blame(evidence.map(|it| it.source));
+        evidence.and_then(|it| self.ground(put, it)).map(|ground| self.state(ground)).is_some()
+    }
+
+    fn ground(&self, put: RequestId, evidence: Evidence) -> Option<Ground> {
+        Some(match evidence.reason() {
+            Reason::Destroyed(loss) | Reason::Unrecovered(loss) => {
+                let is_last = matches!(evidence.reason(), Reason::Destroyed(_));
+                Ground::DiskLost {
+                    put,
+                    node: loss.node,
+                    at: loss.at,
+                    is_fence: loss.is_fence,
+                    is_last,
+                }
+            }
+            Reason::Forged => Ground::Forged(put),
+            Reason::Overruled(_) => Ground::LastWriteWins(put),
+            Reason::Replaced(_) => Ground::PlainClocks(put),
+            Reason::Truncated(_) => Ground::Truncated(put),
+            Reason::Repeated(put, _) => {
+                let (first, second) = self.known.oracle.puts.coordinators(put)?;
+                Ground::Twice { put, first, second }
+            }
+            Reason::Revived(Revival::OldCopy) => Ground::OldCopy(put),
+            Reason::Revived(Revival::OldWrite | Revival::ShortLife) => Ground::OldMessage(put),
+            Reason::Revived(Revival::Forgotten | Revival::FormerMember) => Ground::Outsider(put),
+            Reason::Missed { put, get, gap } => self.gap(put, get, gap, evidence.source)?,
+            // The caller knows the delete whose tombstone was collected.
+            Reason::Revived(Revival::Grace(_)) => return None,
+            // These explain findings of the checks that are no result of a request.
+            Reason::Stranded
+            | Reason::Reused(_)
+            | Reason::ForgottenRejection
+            | Reason::Consequence(_)
+            | Reason::WrongDetector
+            | Reason::Collected
+            | Reason::Concurrent
+            | Reason::LeftBehind
+            | Reason::LostChange(_)
+            | Reason::ImpossibleChange(_)
+            | Reason::Slow
+            | Reason::Suspected
+            | Reason::OutdatedRing
+            | Reason::SmallZone { .. } => return None,
+        })
+    }
+
+    fn gap(&self, put: RequestId, get: RequestId, gap: Gap, source: Source) -> Option<Ground> {
+        let (oracle, requests) = (&self.known.oracle, &self.known.requests);
+        let (write, read) = (oracle.operation(put)?, oracle.operation(get)?);
+        let is_confirmed = oracle.puts.acknowledged(put).is_some_and(|at| at < requests.began(get));
+        let outsider = |request| requests.get(request)?.outsider.map(Ground::FormerMember);
+        let command = self.known.faults.origin(source).map(|it| &self.known.faults.all[it].command);
+        Some(match (gap, command) {
+            (Gap::FormerMember, _) => outsider(get)?,
+            (Gap::Unacknowledged, _) => Ground::Unconfirmed(put),
+            _ if !is_confirmed => Ground::Unconfirmed(put),
+            (Gap::Sloppy, _) => Ground::Sloppy,
+            (Gap::Zones, _) => Ground::Zones,
+            (Gap::Small(n), _) if read.needed + write.needed <= n => {
+                let is_local = read.strictness == Strictness::Local;
+                Ground::Small { r: read.needed, w: write.needed, n, is_local }
+            }
+            (Gap::Removal, Some(Command::Membership { change: Change::Replicas(n), .. })) => {
+                Ground::Resized(*n)
+            }
+            (Gap::Removal, Some(Command::Membership { change, .. }))
+                if let Some(node) = change.dead_node() =>
+            {
+                Ground::Removed(node)
+            }
+            (Gap::Removal, _) => outsider(put)?,
+            (Gap::Small(_) | Gap::DiskFault, _) => return None,
+        })
+    }
+
+    fn sentence(&self, ground: &Ground) -> String {
+        let (version, name) = (self.version, |node: &NodeId| self.view.name(*node));
+        const APART: &str = "so the two quorums need not overlap.";
+        match ground {
+            Ground::Quorums { put, writers, readers } => {
+                say::quorums(version(*put), self.nodes(writers), self.nodes(readers))
+            }
+            Ground::RingChanged => say::REPLICAS_CHANGED.into(),
+            Ground::Small { r, w, n, is_local: false } => say::small_quorums(r, w, n),
+            Ground::Small { r, w, n, is_local: true } => {
+                format!(
+                    "R = {r} and W = {w} do not exceed the zone’s {n} replicas together, {APART}"
+                )
+            }
+            Ground::Zones => say::LOCAL_QUORUM.into(),
+            Ground::Sloppy => say::SLOPPY_QUORUM.into(),
+            Ground::HandedOff { put, node, .. } => say::handed_off(name(node), version(*put)),
+            Ground::Removed(node) => {
+                format!("{} was removed without transferring its data, {APART}", name(node))
+            }
+            Ground::Resized(n) => format!("N changed to {n}, {APART}"),
+            Ground::FormerMember(node) => {
+                format!("{} took part although it was not a member, {APART}", name(node))
+            }
+            Ground::Unconfirmed(put) => format!(
+                "{} had not been confirmed, so one get can find it and the next can miss it. Quorums \
+                 overlap only for confirmed puts: even R + W > N is not linearizable.",
+                version(*put)
+            ),
+            Ground::DiskLost { put, node, is_fence: true, .. } => {
+                format!(
+                    "{} was fenced as a former member, and discarded version {}.",
+                    name(node),
+                    version(*put)
+                )
+            }
+            Ground::DiskLost { put, node, is_last: true, .. } => {
+                format!(
+                    "A disk fault destroyed the last copy of version {}, on {}.",
+                    version(*put),
+                    name(node)
+                )
+            }
+            Ground::DiskLost { put, node, .. } => say::disk_lost(name(node), version(*put)),
+            Ground::Forged(put) => say::forged_context(version(*put)),
+            Ground::PlainClocks(put) => say::plain_clocks(version(*put)),
+            Ground::LastWriteWins(put) => say::last_write_wins(version(*put)),
+            Ground::Truncated(put) => {
+                format!(
+                    "A vector clock was truncated, and no longer showed that it replaces version {}.",
+                    version(*put)
+                )
+            }
+            Ground::Twice { put, first, second } => format!(
+                "{} was coordinated twice, by {} and by {}. The delete replaced only one of the two \
+                 versions.",
+                version(*put),
+                name(first),
+                name(second)
+            ),
+            Ground::Collected { put, delete, grace: Some(grace) } => {
+                say::grace_expired(version(*delete), grace, version(*put))
+            }
+            Ground::Collected { put, delete, grace: None } => {
+                say::collected(version(*delete), version(*put))
+            }
+            Ground::OldCopy(put) => {
+                format!("A backup or an old log record brought version {} back.", version(*put))
+            }
+            Ground::OldMessage(put) => {
+                format!(
+                    "tombstone-life was too short for a message with version {}.",
+                    version(*put)
+                )
+            }
+            Ground::Outsider(put) => {
+                format!("A node that was no longer a member still had version {}.", version(*put))
+            }
+        }
+    }
+}

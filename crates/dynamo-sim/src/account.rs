@@ -1,0 +1,232 @@
+//! What happened to one request. Every text about a request is written from its [`Account`].
+//!
+//! ```text
+//! Account   its attempts, and how it ended for the client
+//! Attempt   a coordinator, the nodes that it contacted, a tally for each ring, and its verdict
+//! Claim     one thing that can be said about it, such as the fate of a message
+//! ```
+//!
+//! An account is read from the trace when a text needs it. A [`Statement`] is a claim with the
+//! record that proves it, and describes the time of that record, not the present.
+
+mod claims;
+mod fates;
+mod fold;
+mod past;
+mod reasons;
+mod tally;
+mod words;
+
+use alloc::vec::Vec;
+
+use dynamo_core::{Endpoint, MessageName, NodeId, Operation, Refusal, Replica, RequestId, Subject};
+
+use crate::time::Time;
+use crate::trace::{Access, Ended, EventId, Loss, Started, Trace, TraceEvent};
+use crate::view::View;
+pub use claims::{Claim, Discount, Halt, Obstacle, RingCount, Skip, Statement};
+pub use reasons::{Detour, Failure};
+use tally::Tally;
+pub use words::Words;
+
+/// How many records after the client's result are searched for late responses.
+const AFTERMATH: usize = 5_000;
+
+/// The history of a request up to some record.
+#[derive(Clone, Debug)]
+pub struct Account {
+    /// The request as its client began it.
+    pub started: Started,
+    /// Each time that a node or a client library coordinated or rejected it.
+    pub attempts: Vec<Attempt>,
+    /// Its result for the client.
+    pub ended: Option<(EventId, Ended)>,
+    began: EventId,
+    /// The first record that it does not include.
+    horizon: EventId,
+    messages: Vec<Transit>,
+    jobs: Vec<Job>,
+}
+
+/// What one coordinator did.
+#[derive(Clone, Debug)]
+pub struct Attempt {
+    /// A node, or a client's library.
+    pub coordinator: Endpoint,
+    /// The replicas that it chose. There are none if it rejected the request at once.
+    pub contacts: Vec<Contact>,
+    /// Its verdict and the record of it.
+    pub end: Option<(EventId, End)>,
+    began: EventId,
+    /// One for each ring. During a membership change, a put needs its quorum on all of them.
+    tallies: Vec<Tally>,
+    /// False if the tallies contradict the coordinator's own count, which a corrupted message can
+    /// cause. Then nothing is said about what counted.
+    is_exact: bool,
+    /// The input on which the coordinator last chose replicas.
+    step: Option<EventId>,
+}
+
+/// How an attempt ended.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum End {
+    /// It reached its quorum.
+    Met,
+    /// Enough replicas had nothing for the key to count as not found.
+    NotFound,
+    /// It timed out, or could no longer reach its quorum.
+    Missed,
+    /// It asked no other node.
+    Rejected(Refusal),
+    /// Its coordinator crashed.
+    Crashed,
+}
+
+/// A node that a coordinator chose.
+#[derive(Clone, Debug)]
+pub struct Contact {
+    /// The node and its role.
+    pub replica: Replica,
+    /// The record in which its response reached the coordinator, in time or not.
+    pub response: Option<EventId>,
+    /// The decision to ask it.
+    asked: EventId,
+    /// From this record on its response can count. An empty one may count later, or never.
+    counts_from: Option<EventId>,
+    is_empty: bool,
+    has_declined: bool,
+}
+
+/// A message of the request, or a duplicate of one.
+#[derive(Clone, Debug)]
+struct Transit {
+    sent: EventId,
+    original: EventId,
+    name: MessageName,
+    /// When it is due, and the record that says so.
+    due: (Time, EventId),
+    /// The record of its arrival or loss.
+    end: Option<(EventId, Option<Loss>)>,
+}
+
+/// The disk operations of one node for one coordinator, which may be that node.
+#[derive(Clone, Debug)]
+struct Job {
+    node: NodeId,
+    coordinator: Endpoint,
+    first: EventId,
+    last: EventId,
+    /// The record in which the node learned the result.
+    done: Option<EventId>,
+    /// The record in which the disk stored the put.
+    stored: Option<EventId>,
+    /// The record in which the disk was full.
+    refused: Option<EventId>,
+}
+
+impl Account {
+    /// The account of a request at the moment of a view.
+    pub fn of(trace: &Trace, view: &View, request: RequestId) -> Option<Self> {
+        let state = view.requests.get(&request)?;
+        let last = state.ended.as_ref().map_or(usize::MAX, |end| end.2.0 as usize + AFTERMATH);
+        fold::read(trace, Some(view), state.event, trace.count_until(view.moment).min(last))
+    }
+
+    /// The account of the request for which a record chose a fallback or stored a hint.
+    pub fn behind(trace: &Trace, view: &View, id: EventId) -> Option<Self> {
+        let mut record = trace.get(id)?;
+        let request = loop {
+            match &record.event {
+                TraceEvent::DiskAsked { operation: Operation::Update { request, .. }, .. } => {
+                    break *request;
+                }
+                TraceEvent::MessageSent { name, .. } => match name.subject {
+                    Subject::Request(request) => break request,
+                    Subject::Task(_) | Subject::Poll(_) => return None,
+                },
+                event => match event.fact().and_then(|(_, fact)| fold::request_of(fact)) {
+                    Some(request) => break request,
+                    None => record = trace.get(record.cause?)?,
+                },
+            }
+        };
+        fold::read(trace, Some(view), view.requests.get(&request)?.event, id.0 as usize + 1)
+    }
+
+    /// The contacts and responses before a record. The rings are unknown without a view.
+    pub(crate) fn without_rings(trace: &Trace, began: EventId, before: EventId) -> Option<Self> {
+        fold::read(trace, None, began, before.0 as usize)
+    }
+
+    /// The last message from a coordinator to a node.
+    pub(crate) fn message_to(&self, by: Endpoint, node: NodeId) -> Option<EventId> {
+        let is_it = |it: &&Transit| (it.name.from, it.name.to) == (by, node.into());
+        self.messages.iter().rfind(is_it).map(|transit| transit.original)
+    }
+
+    /// Whether the request is a read.
+    pub fn is_get(&self) -> bool {
+        matches!(self.started.access, Access::Get { .. })
+    }
+
+    /// The attempt that gave the client its successful result.
+    pub fn success(&self) -> Option<&Attempt> {
+        let (at, Ended::Stored | Ended::Found { .. }) = self.ended.as_ref()? else { return None };
+        let is_last = |transit: &&Transit| transit.end == Some((EventId(at.0 - 1), None));
+        let response = self.messages.iter().find(is_last).filter(|it| fates::is_response(&it.name));
+        // A client library needs no message for the result of a get.
+        let (by, before) = response
+            .map_or((self.started.request.client.into(), *at), |it| (it.name.from, it.original));
+        self.attempts.iter().rfind(|attempt| {
+            attempt.coordinator == by
+                && matches!(attempt.end, Some((end, End::Met | End::NotFound)) if end < before)
+        })
+    }
+
+    /// The last attempt that chose replicas, or else the last one.
+    pub fn latest(&self) -> Option<&Attempt> {
+        self.attempts.iter().rfind(|attempt| !attempt.contacts.is_empty()).or(self.attempts.last())
+    }
+
+    /// The attempt behind the client's result.
+    pub fn decisive(&self) -> Option<&Attempt> {
+        let missed = self.attempts.iter().filter(|attempt| {
+            let ends = attempt.end.zip(self.ended.as_ref());
+            matches!(ends, Some(((end, End::Missed), (result, _))) if end < *result)
+        });
+        // A put that times out reports the acknowledgements of its best attempt.
+        let best = || missed.max_by_key(|it| if self.is_get() { 0 } else { self.quorum(it).len() });
+        self.success().or_else(best).or(self.latest())
+    }
+}
+
+impl Attempt {
+    /// The contacts whose responses arrived before the verdict, in the order of their arrival.
+    pub fn responders(&self) -> Vec<&Contact> {
+        let in_time = self.contacts.iter().enumerate().filter_map(|(index, contact)| {
+            Some((contact.response.filter(|at| self.is_open_at(*at))?, index))
+        });
+        let order = dynamo_core::collections::sorted(in_time.collect());
+        order.into_iter().map(|(_, index)| &self.contacts[index]).collect()
+    }
+
+    /// The nodes whose responses arrived after the verdict.
+    pub fn latecomers(&self) -> impl Iterator<Item = NodeId> {
+        let is_late = |contact: &&Contact| contact.response.is_some_and(|at| !self.is_open_at(at));
+        self.contacts.iter().filter(is_late).map(|contact| contact.replica.node)
+    }
+
+    /// On how many rings it needs a quorum.
+    pub fn rings(&self) -> usize {
+        self.tallies.len()
+    }
+
+    /// The contact with a node.
+    pub fn contact(&self, node: NodeId) -> Option<&Contact> {
+        self.contacts.iter().find(|contact| contact.replica.node == node)
+    }
+
+    fn is_open_at(&self, at: EventId) -> bool {
+        self.end.is_none_or(|(end, _)| at < end)
+    }
+}

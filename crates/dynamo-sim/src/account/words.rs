@@ -1,0 +1,432 @@
+//! The wording of claims: a sentence for "Why?", and a clause for captions and the result card.
+//! Both are in the past tense, because they stay on the page while the run goes on.
+
+use alloc::format;
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+
+use dynamo_core::{BadContext, Change, Endpoint, MessageKind, NodeId, Refusal, Strictness};
+use dynamo_words::{refusal, root_cause};
+
+use super::{Account, Claim, Detour, Discount, Failure, Halt, Obstacle, RingCount, Skip};
+use crate::trace::{Access, Loss};
+use crate::view::View;
+
+/// More nodes than this are counted instead of named.
+const MOST_NAMED: usize = 5;
+
+/// Words the claims about one request.
+#[derive(Clone, Copy)]
+pub struct Words<'a> {
+    account: &'a Account,
+    view: &'a View,
+}
+
+/// A short form of a claim.
+enum Clause {
+    /// A node and its state, which other nodes may share: `n2 was down`, `n2 and n3 were down`.
+    State(NodeId, &'static str),
+    Text(String),
+}
+
+fn listed(mut parts: Vec<String>) -> String {
+    let last = parts.pop().unwrap_or_default();
+    if parts.is_empty() { last } else { format!("{} and {last}", parts.join(", ")) }
+}
+
+impl Account {
+    /// Its wording, with the display names of a view.
+    pub fn words<'a>(&'a self, view: &'a View) -> Words<'a> {
+        Words { account: self, view }
+    }
+}
+
+impl Words<'_> {
+    /// `get`, `put` or `delete`.
+    pub fn verb(self) -> &'static str {
+        match self.account.started.access {
+            Access::Get { .. } => "get",
+            Access::Put { value: None, .. } => "delete",
+            Access::Put { .. } => "put",
+        }
+    }
+
+    fn letter(self) -> &'static str {
+        if self.account.is_get() { "R" } else { "W" }
+    }
+
+    fn name(self, end: impl Into<Endpoint>) -> String {
+        match end.into() {
+            Endpoint::Node(node) => self.view.name(node),
+            Endpoint::Client(client) => client.to_string(),
+        }
+    }
+
+    fn nodes(self, nodes: &[NodeId]) -> String {
+        match nodes.len() {
+            0 => "no node".into(),
+            count if count > MOST_NAMED => format!("{count} nodes"),
+            _ => listed(nodes.iter().map(|node| self.name(*node)).collect()),
+        }
+    }
+
+    fn message(self, kind: MessageKind) -> &'static str {
+        match kind {
+            MessageKind::Write | MessageKind::DurableWrite => "write",
+            MessageKind::WriteAck | MessageKind::BufferedAck => "acknowledgement",
+            MessageKind::Read => "read",
+            MessageKind::ReadReply => "reply",
+            MessageKind::Taken => "confirmation",
+            MessageKind::GetReply | MessageKind::PutReply => "response",
+            _ => self.verb(),
+        }
+    }
+
+    fn ring(self, ring: &RingCount) -> String {
+        match (ring.is_new, ring.without) {
+            (true, Some(node)) => format!("the ring without {}", self.name(node)),
+            (true, None) => "the new ring".into(),
+            (false, _) => "the old ring".into(),
+        }
+    }
+
+    fn fetching(self, node: &str, awaited: &[NodeId], change: Option<&Change>) -> String {
+        let change = match change {
+            _ if awaited.is_empty() => return format!("{node} was wiped and had no ring yet"),
+            None => {
+                return format!(
+                    "{node} was wiped and waited for the ring from {}",
+                    self.nodes(awaited)
+                );
+            }
+            Some(Change::Join(_)) => "a join",
+            Some(Change::Leave(_)) => "a leave",
+            Some(_) => "a ring change",
+        };
+        format!(
+            "{node} was wiped and waited for {}, because {change} was in progress",
+            self.nodes(awaited)
+        )
+    }
+
+    fn refusal(self, why: Refusal) -> String {
+        match why {
+            Refusal::TooFewReachable { reachable, needed } => {
+                refusal::too_few_reachable(reachable, needed)
+            }
+            Refusal::TooFewPrimaries { reachable, needed } => {
+                refusal::too_few_primaries(reachable, needed)
+            }
+            Refusal::TooFewAnswers { answers, needed } => refusal::too_few_answers(answers, needed),
+            Refusal::BadContext(BadContext::Damaged) => refusal::BAD_CONTEXT_DAMAGED.into(),
+            Refusal::BadContext(BadContext::OtherKey) => refusal::BAD_CONTEXT_OTHER_KEY.into(),
+            Refusal::BadContext(BadContext::Ahead) => refusal::BAD_CONTEXT_AHEAD.into(),
+            Refusal::NoAnswer => dynamo_words::ended::NO_ANSWER.into(),
+            Refusal::NoRoom => refusal::NO_ROOM.into(),
+        }
+    }
+
+    /// Why a request failed, as part of a sentence with at most so many causes.
+    pub fn summary(self, failure: &Failure, most: usize) -> Option<String> {
+        let mut parts: Vec<(Vec<NodeId>, Clause)> = Vec::new();
+        for clause in failure.decisive.iter().filter_map(|it| self.short(&it.claim)) {
+            let same = parts.iter_mut().find(|(_, other)| match (other, &clause) {
+                (Clause::State(_, one), Clause::State(_, other)) => one == other,
+                (Clause::Text(one), Clause::Text(other)) => one == other,
+                _ => false,
+            });
+            match (same, &clause) {
+                (Some((nodes, _)), Clause::State(node, _)) if !nodes.contains(node) => {
+                    nodes.push(*node)
+                }
+                (Some(_), _) => {}
+                (None, Clause::State(node, _)) => parts.push((Vec::from([*node]), clause)),
+                (None, Clause::Text(_)) => parts.push((Vec::new(), clause)),
+            }
+        }
+        let parts = parts.into_iter().take(most).map(|(nodes, clause)| self.join(&nodes, clause));
+        let mut text = Some(parts.collect::<Vec<_>>().join("; ")).filter(|it| !it.is_empty())?;
+        if let Claim::Stored { nodes } = &failure.decisive.last()?.claim {
+            text += &format!(", but {} stored it", self.nodes(nodes));
+        }
+        Some(text)
+    }
+
+    fn join(self, nodes: &[NodeId], clause: Clause) -> String {
+        match clause {
+            Clause::State(_, state) if nodes.len() > 1 => {
+                format!("{} were {state}", self.nodes(nodes))
+            }
+            Clause::State(node, state) => format!("{} was {state}", self.name(node)),
+            Clause::Text(text) => text,
+        }
+    }
+
+    /// A cause as part of a sentence.
+    pub fn clause(self, claim: &Claim) -> Option<String> {
+        Some(self.join(&[], self.short(claim)?))
+    }
+
+    /// Why a request did without a node.
+    pub fn detour(self, detour: &Detour) -> Option<String> {
+        let clause = self.clause(&detour.reason.claim)?;
+        let text = match detour.fallback.map(|node| self.name(node)) {
+            Some(fallback) => {
+                format!("{clause}, so {fallback} became {}’s fallback.", self.name(detour.node))
+            }
+            None => format!("{clause}, so it could not store the {}.", self.verb()),
+        };
+        Some(Self::capitalized(text))
+    }
+
+    /// A clause as the beginning of a sentence. The name of a node keeps its case.
+    pub fn capitalized(text: String) -> String {
+        let word = ["the ", "every ", "only "].into_iter().find(|word| text.starts_with(word));
+        word.map_or_else(|| text.clone(), |_| text[..1].to_ascii_uppercase() + &text[1..])
+    }
+
+    fn short(self, claim: &Claim) -> Option<Clause> {
+        let (needed, letter) = (self.account.started.needed, self.letter());
+        Some(Clause::Text(match claim {
+            Claim::Undelivered { kind, from, to, why } => {
+                use MessageKind::{BufferedAck, DurableWrite, Read, ReadReply, Write, WriteAck};
+                let (what, sender, receiver) =
+                    (self.message(*kind), self.name(*from), self.name(*to));
+                let is_to_replica = matches!(kind, Read | Write | DurableWrite);
+                let message = match is_to_replica || super::fates::is_request(*kind) {
+                    true => format!("the {what} to {receiver}"),
+                    false => format!("{sender}’s {what}"),
+                };
+                match (why, *to) {
+                    (Obstacle::Lost(Loss::ReceiverDown) | Obstacle::Down, Endpoint::Node(node)) => {
+                        return Some(Clause::State(node, "down"));
+                    }
+                    (Obstacle::Paused, Endpoint::Node(node)) => {
+                        return Some(Clause::State(node, "paused"));
+                    }
+                    (Obstacle::Lost(Loss::Cut) | Obstacle::Cut, Endpoint::Node(node))
+                        if is_to_replica =>
+                    {
+                        return Some(Clause::State(node, "beyond the partition"));
+                    }
+                    (Obstacle::Lost(Loss::Cut) | Obstacle::Cut, _) => {
+                        format!("the partition blocked {message}")
+                    }
+                    (Obstacle::Lost(Loss::Corrupt), _) => format!("{message} was corrupted"),
+                    (Obstacle::Lost(_) | Obstacle::Down, _) => format!("{message} was lost"),
+                    (Obstacle::Held | Obstacle::Stalled | Obstacle::Paused, _) => {
+                        format!("{message} was held")
+                    }
+                    (Obstacle::Fetching { awaited, change }, _) => {
+                        self.fetching(&receiver, awaited, change.as_ref())
+                    }
+                    (Obstacle::Fenced(node), _) => return Some(Clause::State(*node, "fenced")),
+                    (Obstacle::Late { .. }, _) if is_to_replica => {
+                        format!("{receiver}’s reply was late")
+                    }
+                    (Obstacle::Late { .. }, _)
+                        if matches!(kind, ReadReply | WriteAck | BufferedAck) =>
+                    {
+                        format!("{sender}’s reply was late")
+                    }
+                    (Obstacle::Late { .. }, _) => format!("{message} was late"),
+                }
+            }
+            Claim::Halted { node, why } => match (why, self.name(*node)) {
+                (Halt::Crashed, name) => format!("{name} crashed"),
+                (Halt::Paused, _) => return Some(Clause::State(*node, "paused")),
+                (Halt::DiskBusy, name) => format!("{name}’s disk was too slow"),
+                (Halt::DiskFull, name) => format!("{name}’s disk was full"),
+                (Halt::Declined, name) => format!("{name} did not own the key"),
+                (Halt::Fenced, _) => return Some(Clause::State(*node, "fenced")),
+            },
+            Claim::Uncounted { node, why } => {
+                let state = match why {
+                    Discount::Empty | Discount::NoHint => "empty, which did not count",
+                    Discount::OtherZone => "in another zone",
+                    Discount::Fallback => "not among the primaries",
+                    Discount::SameSlot(_) => return None,
+                };
+                return Some(Clause::State(*node, state));
+            }
+            Claim::Skipped { node, why, .. } => {
+                let state = match why {
+                    Skip::Suspected => "suspected",
+                    Skip::StillSuspected => "still suspected after restarting",
+                    Skip::Tried => "already tried as coordinator",
+                };
+                return Some(Clause::State(*node, state));
+            }
+            Claim::WrongDetector { by } => {
+                format!("{}’s failure detector was wrong on purpose", self.name(*by))
+            }
+            Claim::Rings { rings, .. } => {
+                let short = rings.iter().find(|ring| !ring.is_met)?;
+                // The rings explain nothing if none had its quorum.
+                rings.iter().find(|ring| ring.is_met)?;
+                let lacking = match &short.missing[..] {
+                    [] => String::new(),
+                    nodes => format!(", which lacked {}", self.nodes(nodes)),
+                };
+                format!("{letter} = {needed} was also needed on {}{lacking}", self.ring(short))
+            }
+            Claim::Rejected { why: why @ Refusal::BadContext(_), .. } => self.refusal(*why),
+            Claim::TooFewReplicas { count, .. } => match self.account.started.strictness {
+                Strictness::Local => format!("the zone had only {count} of the replicas"),
+                _ => format!("the ring had only {}", dynamo_words::number::replicas(*count)),
+            },
+            Claim::NoRing => "the client library had no ring yet".into(),
+            Claim::AllDown => "every node was down".into(),
+            Claim::Rejected { .. }
+            | Claim::Shortfall { .. }
+            | Claim::Met { .. }
+            | Claim::Waiting { .. }
+            | Claim::Stored { .. }
+            | Claim::Mode
+            | Claim::NoHandoff
+            | Claim::GaveUp(_) => return None,
+        }))
+    }
+
+    /// A claim in full.
+    pub fn sentence(self, claim: &Claim) -> String {
+        let started = &self.account.started;
+        let (verb, letter, needed, client) =
+            (self.verb(), self.letter(), started.needed, started.request.client);
+        match claim {
+            Claim::Undelivered { kind, from, to, why } => {
+                let (what, from, to) = (self.message(*kind), self.name(*from), self.name(*to));
+                let fate = match why {
+                    Obstacle::Lost(Loss::ReceiverDown) | Obstacle::Down => {
+                        format!("did not arrive: {to} was down")
+                    }
+                    Obstacle::Lost(Loss::Cut) | Obstacle::Cut => {
+                        "was blocked by a partition".into()
+                    }
+                    Obstacle::Lost(Loss::Dropped | Loss::Taken) => "was dropped".into(),
+                    Obstacle::Lost(Loss::Corrupt) => "was corrupted and discarded".into(),
+                    Obstacle::Lost(Loss::Overflow) => {
+                        "was dropped, because the link was full".into()
+                    }
+                    Obstacle::Held => "was held".into(),
+                    Obstacle::Stalled => "waited on a held link".into(),
+                    Obstacle::Paused => format!("had to wait: {to} was paused"),
+                    Obstacle::Fetching { awaited, change } => {
+                        let rule = if change.is_some() {
+                            ", and during a change it needs every member’s reply"
+                        } else {
+                            ""
+                        };
+                        format!(
+                            "was not served: {}. A wiped node holds requests until it has the ring{rule}",
+                            self.fetching(&to, awaited, change.as_ref())
+                        )
+                    }
+                    Obstacle::Fenced(node) => {
+                        format!("was ignored: {} was fenced as a former member", self.name(*node))
+                    }
+                    Obstacle::Late { slow: None } => "was still in flight".into(),
+                    Obstacle::Late { slow: Some(node) } => {
+                        format!("was still in flight: {} was slow", self.name(*node))
+                    }
+                };
+                format!("The {what} from {from} to {to} {fate}.")
+            }
+            Claim::Halted { node, why } => {
+                let rest = match why {
+                    Halt::Crashed => " crashed before it responded",
+                    Halt::Paused => " was paused before it responded",
+                    Halt::DiskBusy => "’s disk had not finished",
+                    Halt::DiskFull => "’s disk was full, so it could not store the write",
+                    Halt::Declined => " replied that it does not own the key",
+                    Halt::Fenced => " was fenced as a former member, and abandoned the request",
+                };
+                format!("{}{rest}.", self.name(*node))
+            }
+            Claim::Uncounted { node, why } => {
+                let rest = match (why, &started.access) {
+                    (Discount::Empty, Access::Get { not_found }) => {
+                        format!("an empty reply does not count under not-found={not_found}")
+                    }
+                    (Discount::Empty | Discount::NoHint, _) => {
+                        "it was a fallback without a hint".into()
+                    }
+                    (Discount::OtherZone, _) => "it is in another zone".into(),
+                    (Discount::Fallback, _) => "it was only a fallback".into(),
+                    (Discount::SameSlot(other), _) => format!(
+                        "it counts only once with {}, as primary and fallback",
+                        self.name(*other)
+                    ),
+                };
+                format!("{} responded, but {rest}.", self.name(*node))
+            }
+            Claim::Skipped { by, node, why } => {
+                let rest = match why {
+                    Skip::Suspected => "which it suspected to be down",
+                    Skip::StillSuspected => {
+                        "which had restarted: a suspicion lasts until the node replies"
+                    }
+                    Skip::Tried => "which it had already tried as the coordinator",
+                };
+                format!("{} did not ask {}, {rest}.", self.name(*by), self.name(*node))
+            }
+            Claim::WrongDetector { by } => {
+                format!(
+                    "{} chose its replicas with a failure detector that is wrong on purpose.",
+                    self.name(*by)
+                )
+            }
+            Claim::Shortfall { by, counted, needed } => {
+                let only = if counted.is_empty() { "" } else { "only " };
+                format!(
+                    "{} needed {needed} and counted {only}{}.",
+                    self.name(*by),
+                    self.nodes(counted)
+                )
+            }
+            Claim::Rings { by, rings, is_rejected } => {
+                let count = |ring: &RingCount| {
+                    let only = if ring.is_met || ring.counted.is_empty() { "" } else { "only " };
+                    let primaries: Vec<String> =
+                        ring.primaries.iter().map(|node| self.name(*node)).collect();
+                    format!(
+                        "{only}{} on {} ({})",
+                        self.nodes(&ring.counted),
+                        self.ring(ring),
+                        primaries.join(", ")
+                    )
+                };
+                format!(
+                    "During a membership change, a {verb} needs {letter} = {needed} on each ring. {} {} {}.",
+                    self.name(*by),
+                    if *is_rejected { "could ask" } else { "counted" },
+                    rings.iter().map(count).collect::<Vec<_>>().join(", and "),
+                )
+            }
+            Claim::Rejected { by, why } => {
+                format!("{} rejected the {verb}: {}.", self.name(*by), self.refusal(*why))
+            }
+            Claim::TooFewReplicas { count, needed } => {
+                format!("The {verb} needed {needed} replicas, and only {count} could count.")
+            }
+            Claim::Met { by } => format!("{} had reached its quorum.", self.name(*by)),
+            Claim::Waiting { by, nodes } => {
+                format!("{} was still waiting for {}.", self.name(*by), self.nodes(nodes))
+            }
+            Claim::Stored { nodes } => {
+                format!("{} stored the {verb}, but {client} cannot know that.", self.nodes(nodes))
+            }
+            Claim::NoRing => format!("{client}’s library had not received a ring from any node."),
+            Claim::AllDown => "Every node was down, so none could take the request.".into(),
+            Claim::Mode => match started.strictness {
+                Strictness::Sloppy | Strictness::Strict => {
+                    root_cause::strict_quorum(letter, needed)
+                }
+                Strictness::Local => root_cause::local_quorum_missed(letter, needed),
+                Strictness::Primaries(count) => root_cause::primaries_needed(letter, needed, count),
+            },
+            Claim::NoHandoff => root_cause::no_handoff(letter, needed),
+            Claim::GaveUp(after) => root_cause::client_timeout(client, after),
+        }
+    }
+}

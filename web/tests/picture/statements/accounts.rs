@@ -1,0 +1,162 @@
+//! Every claim about every request of random runs is checked as a value, before it becomes text.
+
+use dynamo_check::Known;
+use dynamo_check::audit::Audit;
+use dynamo_check::diagnosis::{Ground, grounds};
+use dynamo_core::Fact;
+use dynamo_sim::account::{Account, Claim, End, Statement};
+use dynamo_sim::{EventId, Run, TraceEvent, View};
+
+use super::proofs::Proof;
+use super::raw::Raw;
+use super::{Verdicts, runs};
+
+const SEEDS: u64 = 50;
+
+#[derive(Default)]
+struct Audited {
+    verdicts: Verdicts,
+    /// The failed and flagged requests.
+    asked: usize,
+    /// Those of them without a cause.
+    unexplained: Vec<String>,
+}
+
+impl Audited {
+    fn check(&mut self, raw: &Raw<'_>, account: &Account, view: &View, statement: &Statement) {
+        let request = account.started.request;
+        let is_true = Proof { raw, request, statement }.holds();
+        let text =
+            format!("{request}: {} {statement:?}", account.words(view).sentence(&statement.claim));
+        self.verdicts.judge(kind(&statement.claim), &text, is_true);
+    }
+
+    fn explained(&mut self, is_explained: bool, what: String) {
+        self.asked += 1;
+        self.unexplained
+            .extend((!is_explained).then(|| format!("{}: {what}", self.verdicts.place)));
+    }
+
+    /// Checks all that the page can say about a request in a view. Returns the reasons of a failure.
+    fn request(&mut self, raw: &Raw<'_>, account: &Account, view: &View) -> Option<Vec<Statement>> {
+        let (trace, request) = (raw.run.trace(), account.started.request);
+        let now = EventId(trace.count_until(view.moment) as u32);
+        for attempt in &account.attempts {
+            let (by, at) = (attempt.coordinator, attempt.end.map_or(now, |(end, _)| end));
+            let has_responded = |node, at| !raw.responses(request, (node, by), at).is_empty();
+            let (quorum, responders) = (account.quorum(attempt), attempt.responders());
+            let is_met = matches!(attempt.end, Some((_, End::Met)));
+            let is_true = responders.iter().all(|contact| has_responded(contact.replica.node, at))
+                && attempt.latecomers().all(|node| has_responded(node, now))
+                && quorum
+                    .iter()
+                    .all(|slot| responders.iter().any(|it| it.replica.node == slot.node))
+                && (!is_met || quorum.is_empty() || quorum.len() >= account.started.needed.into());
+            self.verdicts.judge("quorum", &format!("{request} at {by}: {quorum:?}"), is_true);
+            if is_met {
+                self.verdicts.judge(
+                    "quorum: known",
+                    &format!("{request} at {by}"),
+                    !quorum.is_empty(),
+                );
+            }
+            for detour in account.detours(trace, view, attempt) {
+                self.check(raw, account, view, &detour.reason);
+                let is_chosen = |node| raw.fallbacks(request, now).contains(&(node, detour.node));
+                self.verdicts.judge(
+                    "fallback",
+                    &format!("{request}: {detour:?}"),
+                    detour.fallback.is_none_or(is_chosen),
+                );
+            }
+            if let Some(rings) = account.rings(attempt).filter(|_| is_met) {
+                let claim = Claim::Rings { by, rings, is_rejected: false };
+                self.check(raw, account, view, &Statement { claim, proof: at, at });
+            }
+        }
+        let failure = account.failure(trace, view)?;
+        failure.all.iter().for_each(|statement| self.check(raw, account, view, statement));
+        let is_part = |it: &Statement| failure.all.iter().any(|other| other.claim == it.claim);
+        self.verdicts.judge(
+            "decisive",
+            &format!("{request}"),
+            failure.decisive.iter().all(is_part),
+        );
+        Some(failure.decisive)
+    }
+
+    fn run(&mut self, run: &Run) {
+        let (raw, trace, setup) = (&Raw::new(run), run.trace(), &run.script().setup);
+        let mut audit = Audit::new(setup);
+        audit.follow(trace);
+        let last_flag = audit.flags().last().map(|flag| flag.event);
+        let (mut view, mut known) = (View::new(setup, setup.ring().into()), Known::new(setup));
+        let mut failed = Vec::new();
+        for (id, record) in trace.iter() {
+            view.apply(id, record);
+            if Some(id) <= last_flag {
+                known.see(id, record);
+            }
+            let account = match &record.event {
+                TraceEvent::OperationEnded { request, .. } => Account::of(trace, &view, *request),
+                TraceEvent::Noted { fact: Fact::HintKept { .. }, .. } => {
+                    Account::behind(trace, &view, id)
+                }
+                _ => None,
+            };
+            if let Some(account) = account
+                && let Some(reasons) = self.request(raw, &account, &view)
+                && matches!(record.event, TraceEvent::OperationEnded { .. })
+            {
+                let request = account.started.request;
+                self.explained(
+                    reasons.iter().any(|it| it.claim.is_cause()),
+                    format!("{request} {reasons:?}"),
+                );
+                failed.push(request);
+            }
+            let flags: Vec<_> = audit.flags().iter().filter(|flag| flag.event == id).collect();
+            if let Some(first) = flags.first() {
+                let all = grounds(run, &audit, (&view, &known), id);
+                for ground in &all {
+                    let is_true = flags.iter().any(|flag| super::grounds::holds(raw, flag, ground));
+                    self.verdicts.judge(kind(ground), &format!("{ground:?} of {first:?}"), is_true);
+                }
+                self.explained(all.iter().any(Ground::is_cause), format!("{first:?}"));
+            }
+        }
+        // The result card stays while the run goes on.
+        for request in failed.into_iter().take(5) {
+            self.request(raw, &Account::of(trace, &view, request).expect("an account"), &view);
+        }
+    }
+}
+
+/// The name of a value's variant, and that of its `why`.
+fn kind(value: &dyn std::fmt::Debug) -> String {
+    let text = format!("{value:?}");
+    let word = |text: &str| {
+        text.split(|letter: char| !letter.is_alphabetic()).next().unwrap_or_default().to_string()
+    };
+    word(&text)
+        + &text.split_once("why: ").map(|(_, why)| format!(": {}", word(why))).unwrap_or_default()
+}
+
+#[test]
+fn every_claim_is_proved_by_the_trace_and_nearly_every_failure_has_a_cause() {
+    let mut audited = Audited::default();
+    let random =
+        dynamo_seeds::seeds(SEEDS).map(|seed| (format!("script {seed}"), runs::random(seed)));
+    for (name, script) in runs::cases().chain(random) {
+        audited.verdicts.place = name;
+        audited.run(&Run::new(script));
+    }
+    let Audited { verdicts, asked, unexplained } = audited;
+    println!(
+        "{} of {asked} without a cause: {unexplained:#?}\nstated: {:#?}",
+        unexplained.len(),
+        verdicts.seen
+    );
+    verdicts.assert_none_is_false();
+    assert!(asked > 200 && unexplained.len() * 100 < asked);
+}
