@@ -73,7 +73,7 @@ journey("a write is flagged from the time it is lost", async ({ page }) => {
   await seek(page, 3_100_000);
   assert.equal(await said(page), `Write lost A was acknowledged, but since 3 s no node has it. Why? ${before}`);
   await answer(page).getByRole("button", { name: "Why? loss of c1.1" }).click();
-  await card(page).locator(".reasons").getByText("Disk faults destroyed every copy").waitFor();
+  await card(page).locator(".reasons").getByText("A disk fault destroyed the last copy").waitFor();
 });
 
 journey("with last write wins, a put that loses to a clock that is ahead says so", async ({ page }) => {

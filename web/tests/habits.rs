@@ -151,8 +151,8 @@ fn a_hint_for_a_running_node_says_that_it_is_slow() {
     assert_eq!(
         captions("link n1 to n3 latency=constant-80ms"),
         [
-            "n3 is up but too slow, so n4 is its fallback.",
-            "n3 is too slow: n4 stores A as a hint for n3."
+            "n3’s reply was late, so n4 is its fallback.",
+            "n3’s reply was late: n4 stores A as a hint for n3."
         ]
     );
     for fault in ["crash n3", "partition n3 from n1"] {

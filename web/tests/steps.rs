@@ -281,7 +281,7 @@ fn a_cluster_that_is_down_is_explained_once_and_blames_no_single_node() {
     let crashes: String = (1..=5).map(|it| format!("\nat 5ms crash n{it}")).collect();
     let (session, reasons, _) = explained(&format!("{crashes}\nat 1s c1 put basket milk"));
     assert_eq!(reasons[0].text.concat().matches("only by timeout").count(), 1);
-    assert_eq!(caption(&session), "c1’s put times out: every node is down.");
+    assert_eq!(caption(&session), "c1’s put times out: every node was down.");
 }
 
 const NARRATED: &str = "dynamo 1\nsetup nodes=5\n# <b>n3</b> dies,\n#   of all nodes.\n# ------\n# at 1s crash n2\nat 1s crash n3\n\

@@ -5,6 +5,7 @@
 //! an [`Audit`]. The trace proposes faults, and the same replays as for the checks confirm them.
 
 mod faults;
+mod flags;
 mod grounds;
 mod results;
 mod symptom;
@@ -67,7 +68,7 @@ pub fn diagnose(
     inquiry.examine(question);
     inquiry.causes = Some(inquiry.test(moment));
     // The notes are written again, without the faults that turned out to be harmless.
-    (inquiry.notes, inquiry.events) = (Vec::new(), Vec::new());
+    (inquiry.notes, inquiry.grounds, inquiry.events) = Default::default();
     inquiry.examine(question);
     inquiry.conclude(steps)
 }

@@ -70,7 +70,7 @@ fn every_counterexample_starts_with_its_root_cause() {
                 Goal::StaleRead => "(fallback for",
                 Goal::ResurrectedValue => "was coordinated twice",
                 Goal::ThreeSiblings => "is concurrent with",
-                Goal::LostWrite => "destroyed every copy",
+                Goal::LostWrite => "destroyed the last copy",
                 Goal::LostHint => "no longer be handed off",
             };
             assert!(text.contains(expected), "{}{text}", found.script);
@@ -124,7 +124,7 @@ fn a_failure_says_when_every_node_is_down() {
     let crashes: String = (1..=5).map(|it| format!("at 0s crash n{it}; ")).collect();
     let text = last_response(
         &format!("nodes=5; {crashes}at 1s c1 put basket milk"),
-        &["crash n1", "crash n5", "Every node is down"],
+        &["crash n1", "crash n5", "Every node was down"],
     );
     assert!(!text.contains("waits only"), "{text}");
 }

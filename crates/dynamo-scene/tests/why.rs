@@ -218,7 +218,7 @@ fn an_unknown_end_goes_back_to_the_coordinator_that_died() {
             103.614 n1 coordinates c1's request for basket: 2 of n1, n2 and n3 must respond.
             104.614 n1 stores version A of basket on disk: “milk”.
             104.614 n1 crashes.
-            350.000 c1: Timed out: n1 did not respond. The write may or may not be stored.
+            350.000 c1: Timed out: no response. The write may or may not be stored.
         "#]],
     );
 }

@@ -12,6 +12,7 @@
 mod claims;
 mod fates;
 mod fold;
+mod gaps;
 mod past;
 mod reasons;
 mod tally;
@@ -107,6 +108,8 @@ struct Transit {
     due: (Time, EventId),
     /// The record of its arrival or loss.
     end: Option<(EventId, Option<Loss>)>,
+    /// The record in which a flipped bit changed it, without a checksum to reveal that.
+    altered: Option<EventId>,
 }
 
 /// The disk operations of one node for one coordinator, which may be that node.
@@ -164,6 +167,11 @@ impl Account {
         self.messages.iter().rfind(is_it).map(|transit| transit.original)
     }
 
+    /// Whether one of its messages has arrived with a flipped bit.
+    pub fn is_corrupted(&self) -> bool {
+        self.altered(self.horizon).next().is_some()
+    }
+
     /// Whether the request is a read.
     pub fn is_get(&self) -> bool {
         matches!(self.started.access, Access::Get { .. })
@@ -190,13 +198,15 @@ impl Account {
 
     /// The attempt behind the client's result.
     pub fn decisive(&self) -> Option<&Attempt> {
-        let missed = self.attempts.iter().filter(|attempt| {
-            let ends = attempt.end.zip(self.ended.as_ref());
-            matches!(ends, Some(((end, End::Missed), (result, _))) if end < *result)
-        });
+        let result = self.ended.as_ref().map(|(at, _)| *at);
+        let end =
+            |attempt: &Attempt| attempt.end.filter(|(at, _)| Some(*at) < result).map(|it| it.1);
+        let missed = self.attempts.iter().filter(|attempt| end(attempt) == Some(End::Missed));
         // A put that times out reports the acknowledgements of its best attempt.
         let best = || missed.max_by_key(|it| if self.is_get() { 0 } else { self.quorum(it).len() });
-        self.success().or_else(best).or(self.latest())
+        let rejected =
+            || self.attempts.iter().rfind(|it| matches!(end(it), Some(End::Rejected(_))));
+        self.success().or_else(best).or_else(rejected).or(self.latest())
     }
 }
 

@@ -118,6 +118,7 @@ fn judge_run(name: &str, script: Script, verdicts: &mut Verdicts) {
         let (shown, played) = (shown(&run, &tree, moment), run.get());
         let facts = Facts::new(played.trace(), &shown.view, shown.events);
         stage::judge_one_key(&shown, &facts, verdicts);
+        captions::judge_reasons(&shown, &facts, verdicts);
         if ends.contains(&moment) {
             captions::judge(&shown, &facts, verdicts);
             quorums::judge(&shown, &facts, verdicts);

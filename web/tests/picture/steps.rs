@@ -8,7 +8,7 @@ use dynamo_scene::steps::Step;
 use dynamo_scene::words::Names;
 use dynamo_scene::{Item, Pick};
 use dynamo_sim::View;
-use dynamo_sim::hold::held;
+use dynamo_sim::hold::is_held;
 use dynamo_sim::trace::Ended;
 use dynamo_web::run::famous::RUNS;
 use dynamo_web::run::selection::Mode;
@@ -74,6 +74,15 @@ impl Still<'_> {
         })
     }
 
+    /// Whether the step's request has only held messages in flight to or from a node.
+    fn is_held(&self, node: NodeId) -> bool {
+        let own = self.view.flights.values().filter(|it| {
+            [it.name.from, it.name.to].contains(&node.into())
+                && self.step.requests.iter().any(|request| it.name.subject == (*request).into())
+        });
+        own.map(|it| is_held(it.due)).min() == Some(true)
+    }
+
     fn ended(&self) -> &Ended {
         &self
             .view
@@ -97,17 +106,19 @@ impl Still<'_> {
         }
         let is_up = |node: &NodeId| view.nodes[node].is_up();
         let has = |part: &str| text.contains(part);
-        let is_held = |end| held(view).any(|(_, it)| [it.name.from, it.name.to].contains(&end));
-        assert!(!has("too slow") || !is_held(nodes[0].into()), "its message is held");
-        Some(if has(" crashes.") || has(" crash.") || has(" crashes during") {
+        assert!(!has("reply was late") || !self.is_held(nodes[0]), "its message is held");
+        Some(if has(" times out: ") || has(" fails: ") {
+            // `statements.rs` judges the reason.
+            assert!(matches!(self.ended(), Ended::Failed(_) | Ended::Unknown(_)));
+            "failure"
+        } else if has(" crashes.") || has(" crash.") || has(" crashes during") {
             assert!(!nodes.iter().any(is_up));
             "crash"
         } else if has(" starts.") || has(" start.") {
             assert!(nodes.iter().all(is_up));
             "start"
         } else if has("as a hint for") {
-            let (fallback, owner) =
-                if has("too slow") { (nodes[1], nodes[0]) } else { (nodes[0], nodes[1]) };
+            let [.., fallback, owner] = nodes[..] else { panic!("no fallback") };
             let mut hints = view.nodes[&fallback].hints();
             let (.., hint) = hints.find(|it| (it.0, it.1) == (owner, self.key())).expect("a hint");
             assert!(has("versions as") || self.names(hint) == self.versions());
@@ -221,5 +232,5 @@ fn the_caption_of_every_step_is_true_and_drawn() {
             Session::default().reduce(Action::Open(Box::new(example.script().parse().unwrap())));
         kinds.extend(check_steps(&opened, example.name));
     }
-    assert_eq!(kinds.len(), 11, "{kinds:?}");
+    assert_eq!(kinds.len(), 12, "{kinds:?}");
 }

@@ -5,12 +5,13 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use dynamo_core::{Change, Duration, NodeId, Replica, RequestId, Strictness};
-use dynamo_sim::{Command, EventId};
+use dynamo_core::{Change, Duration, NodeId, Outcome, Replica, RequestId, Strictness};
+use dynamo_sim::{Command, EventId, TraceEvent};
 use dynamo_words::root_cause as say;
 
 use super::Inquiry;
 use crate::causes::{Evidence, Gap, Reason, Revival, Source};
+use crate::model::Loss;
 
 /// Something that led to a wrong result. `put` is the write that was missed, lost or resurrected.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -38,6 +39,10 @@ pub enum Ground {
     Unconfirmed(RequestId),
     /// A fault, or the fence of a former member, took the put from a disk in this record.
     DiskLost { put: RequestId, node: NodeId, at: EventId, is_fence: bool, is_last: bool },
+    /// The same for a version that had replaced the put on that disk.
+    SuccessorLost { put: RequestId, node: NodeId, at: EventId },
+    /// A message of this request arrived with a flipped bit.
+    Corrupted(RequestId),
     /// A forged context claimed it.
     Forged(RequestId),
     /// The plain vector clock of another put covers it.
@@ -81,14 +86,7 @@ impl Inquiry<'_> {
     fn ground(&self, put: RequestId, evidence: Evidence) -> Option<Ground> {
         Some(match evidence.reason() {
             Reason::Destroyed(loss) | Reason::Unrecovered(loss) => {
-                let is_last = matches!(evidence.reason(), Reason::Destroyed(_));
-                Ground::DiskLost {
-                    put,
-                    node: loss.node,
-                    at: loss.at,
-                    is_fence: loss.is_fence,
-                    is_last,
-                }
+                self.disk_lost(put, loss, matches!(evidence.reason(), Reason::Destroyed(_)))
             }
             Reason::Forged => Ground::Forged(put),
             Reason::Overruled(_) => Ground::LastWriteWins(put),
@@ -120,6 +118,23 @@ impl Inquiry<'_> {
             | Reason::OutdatedRing
             | Reason::SmallZone { .. } => return None,
         })
+    }
+
+    pub(super) fn disk_lost(&self, put: RequestId, loss: Loss, is_last: bool) -> Ground {
+        let (Loss { node, at, is_fence, .. }, mut has_stored) = (loss, false);
+        let began = self.known.requests.began(put);
+        self.run.trace().show(began.0 as usize, at.0 as usize, |_, record| {
+            if let TraceEvent::DiskCompleted { node: by, outcome, .. } = &record.event
+                && let Outcome::Updated { versions, .. } | Outcome::Merged { versions, .. } =
+                    outcome
+            {
+                has_stored |= *by == node && versions.dot_of(put).is_some();
+            }
+        });
+        match has_stored {
+            true => Ground::DiskLost { put, node, at, is_fence, is_last },
+            false => Ground::SuccessorLost { put, node, at },
+        }
     }
 
     fn gap(&self, put: RequestId, get: RequestId, gap: Gap, source: Source) -> Option<Ground> {
@@ -195,6 +210,15 @@ impl Inquiry<'_> {
                 )
             }
             Ground::DiskLost { put, node, .. } => say::disk_lost(name(node), version(*put)),
+            Ground::SuccessorLost { put, node, .. } => {
+                format!("{} lost the version that had replaced {}.", name(node), version(*put))
+            }
+            Ground::Corrupted(request) => {
+                format!(
+                    "A message of {}’s request arrived corrupted, because checksums were off.",
+                    request.client
+                )
+            }
             Ground::Forged(put) => say::forged_context(version(*put)),
             Ground::PlainClocks(put) => say::plain_clocks(version(*put)),
             Ground::LastWriteWins(put) => say::last_write_wins(version(*put)),

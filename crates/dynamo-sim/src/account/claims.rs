@@ -24,6 +24,8 @@ pub struct Statement {
 pub enum Claim {
     /// A message had not been processed by its receiver.
     Undelivered { kind: MessageKind, from: Endpoint, to: Endpoint, why: Obstacle },
+    /// A message arrived with a flipped bit.
+    Altered { kind: MessageKind, from: Endpoint, to: Endpoint },
     /// A node had the request, and did not complete it.
     Halted { node: NodeId, why: Halt },
     /// A response arrived in time, and did not count.
@@ -149,6 +151,7 @@ impl Claim {
     pub fn is_cause(&self) -> bool {
         match self {
             Claim::Undelivered { .. }
+            | Claim::Altered { .. }
             | Claim::Halted { .. }
             | Claim::Uncounted { .. }
             | Claim::Skipped { .. }

@@ -93,6 +93,16 @@ impl Account {
             .map(|it| it.0)
     }
 
+    /// The messages that had arrived corrupted.
+    pub(super) fn altered(&self, at: EventId) -> impl Iterator<Item = Statement> {
+        self.messages.iter().filter_map(move |transit| {
+            let MessageName { kind, from, to, .. } = transit.name;
+            let has_arrived = matches!(transit.end, Some((end, None)) if end < at);
+            let proof = transit.altered.filter(|_| has_arrived)?;
+            Some(Statement { claim: Claim::Altered { kind, from, to }, proof, at })
+        })
+    }
+
     /// Why the receiver of a message had not processed it.
     pub(super) fn undelivered(
         &self,
@@ -200,7 +210,7 @@ impl Account {
                     self.jobs.iter().filter(|job| job.node == node).find_map(|job| job.refused);
                 return Some(halted(node, Halt::DiskFull, refused.filter(|it| *it < at)?, at));
             }
-            None => (Skip::Tried, tried?.sent),
+            None => (Skip::Tried, tried?.original),
         };
         Some(Statement { claim: Claim::Skipped { by, node, why }, proof, at })
     }

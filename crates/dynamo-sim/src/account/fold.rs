@@ -64,11 +64,24 @@ impl Fold<'_> {
                 if name.subject == Subject::Request(request) =>
             {
                 let (name, due) = (name.clone(), (*due, id));
-                messages.push(Transit { sent: id, original: id, name, due, end: None });
+                messages.push(Transit {
+                    sent: id,
+                    original: id,
+                    name,
+                    due,
+                    end: None,
+                    altered: None,
+                });
             }
             TraceEvent::MessageCopied { original, due } => {
                 let original = messages[find(original)?].clone();
-                messages.push(Transit { sent: id, due: (*due, id), end: None, ..original });
+                messages.push(Transit {
+                    sent: id,
+                    due: (*due, id),
+                    end: None,
+                    altered: None,
+                    ..original
+                });
             }
             TraceEvent::MessageDelayed { sent, due } => {
                 let index = find(sent)?;
@@ -81,7 +94,12 @@ impl Fold<'_> {
             TraceEvent::MessageArrived { sent } => {
                 let index = find(sent)?;
                 messages[index].end = Some((id, None));
-                self.arrive(id, *sent);
+                let altered = messages[index].altered;
+                self.arrive(id, *sent, altered);
+            }
+            TraceEvent::MessageAltered { sent, .. } => {
+                let index = find(sent)?;
+                messages[index].altered = Some(id);
             }
             TraceEvent::DiskAsked { node, operation, .. } => {
                 self.ask_disk(id, record.cause?, *node, operation);
@@ -208,8 +226,13 @@ impl Fold<'_> {
         None
     }
 
-    fn arrive(&mut self, id: EventId, sent: EventId) -> Option<()> {
-        let (name, message) = self.trace.message(sent)?;
+    fn arrive(&mut self, id: EventId, sent: EventId, altered: Option<EventId>) -> Option<()> {
+        let (name, mut message) = self.trace.message(sent)?;
+        if let Some(altered) = altered
+            && let TraceEvent::MessageAltered { message: new, .. } = &self.trace.get(altered)?.event
+        {
+            message = Some(&**new).filter(|new| new.subject() == name.subject)?;
+        }
         let Endpoint::Node(from) = name.from else { return None };
         if self.past.is_some_and(|past| past.fence(name, id).is_some()) {
             return None;

@@ -2,13 +2,12 @@
 
 use alloc::vec::Vec;
 
-use dynamo_core::{Endpoint, MessageKind, NodeId, NotFound, Refusal, Replica, Role, Strictness};
+use dynamo_core::{Endpoint, MessageKind, NodeId, Refusal, Strictness};
 
 use super::fates::{halted, is_request, is_response};
 use super::past::Past;
-use super::tally::{Tally, ring_counts, shortfall};
-use super::{Account, Attempt, Claim, Discount, End, Halt, Obstacle, Statement, Transit};
-use crate::trace::{Access, Doubt, Ended, EventId, Loss, Trace};
+use super::{Account, Attempt, Claim, End, Halt, Obstacle, Statement, Transit};
+use crate::trace::{Doubt, Ended, EventId, Loss, Trace};
 use crate::view::View;
 
 /// Why a request failed, or has an unknown outcome.
@@ -41,6 +40,12 @@ impl Account {
         let has_given_up = trace.get(at)?.cause.is_none();
         let known = |claim| Statement { claim, proof: at, at };
 
+        // Nodes may have acted on another request than the client's, so nothing else is certain.
+        let altered: Vec<Statement> = self.altered(at).collect();
+        if !altered.is_empty() {
+            return Some(Failure { all: altered.clone(), decisive: altered });
+        }
+
         // Each path begins with a record: a message that carries the request or its result, or an
         // attempt.
         let mut paths = dynamo_core::collections::Map::new();
@@ -58,7 +63,9 @@ impl Account {
         let answered = self.decisive().filter(|attempt| attempt.began < at && !has_given_up);
         let decisive = answered.and_then(|attempt| paths.get(&attempt.began));
         let mut failure = Failure::default();
-        failure.decisive.extend(decisive.or(paths.values().last()).into_iter().flatten().cloned());
+        let has_cause = |path: &&Vec<Statement>| path.iter().any(|it| it.claim.is_cause());
+        let decisive = decisive.or(paths.values().rfind(has_cause)).or(paths.values().last());
+        failure.decisive.extend(decisive.into_iter().flatten().cloned());
         for statement in paths.values().flatten() {
             if failure.all.iter().all(|other| other.claim != statement.claim) {
                 failure.all.push(statement.clone());
@@ -188,134 +195,6 @@ impl Account {
                 all.append(&mut self.gaps(past, attempt, at));
             }
         }
-        all
-    }
-
-    /// Why the slots of a ring that lacks its quorum were empty.
-    fn gaps(&self, past: Past<'_>, attempt: &Attempt, at: EventId) -> Vec<Statement> {
-        let (started, by) = (&self.started, attempt.coordinator);
-        // A coordinator sends a put only after it has stored it.
-        let own = self.jobs.iter().find(|job| job.first > attempt.began && by == job.node.into());
-        let own = own
-            .filter(|job| !self.is_get() && job.first < at && job.stored.is_none_or(|it| it >= at));
-        if let Some(busy) = own.and_then(|job| Self::unfinished(past, job, at)) {
-            return Vec::from([busy]);
-        }
-        let mut all: Vec<Statement> = Vec::new();
-        for tally in &attempt.tallies {
-            let counted = attempt.counted(started, tally, at);
-            let Some((counted, needed)) = shortfall(started, &counted) else { continue };
-            let count = tally.eligible.len();
-            if count < needed.into() {
-                all.push(Statement {
-                    claim: Claim::TooFewReplicas { count, needed },
-                    proof: attempt.began,
-                    at,
-                });
-            }
-            for primary in tally.eligible.iter().filter(|it| tally.slot(**it).is_none()) {
-                let is_filled = counted.iter().any(|slot| slot.place() == *primary);
-                let chosen = attempt.began.max(tally.since);
-                all.extend(self.avoided(past, by, *primary, chosen).filter(|_| !is_filled));
-            }
-            for slot in tally.slots.iter().filter(|slot| !counted.contains(slot)) {
-                let Some(contact) = attempt.contact(slot.node).filter(|it| it.asked < at) else {
-                    continue;
-                };
-                let rival = counted.iter().find(|other| other.place() == slot.place());
-                let may_count = tally.may_count(*slot, started.strictness);
-                let Some(proof) = contact.response.filter(|response| *response < at) else {
-                    let matters = rival.is_none() && may_count;
-                    all.extend(
-                        matters.then(|| self.silence(past, attempt, slot.node, at)).flatten(),
-                    );
-                    continue;
-                };
-                let counts_empty = started.access == Access::Get { not_found: NotFound::Counts };
-                let why = match (slot.role, rival) {
-                    _ if !attempt.is_exact => continue,
-                    _ if contact.is_empty && !counts_empty => Discount::Empty,
-                    (_, Some(rival)) => Discount::SameSlot(rival.node),
-                    (Role::Primary, _) if !may_count => Discount::OtherZone,
-                    (Role::Primary, _) => continue,
-                    (Role::Fallback { .. }, _) if contact.counts_from.is_none_or(|it| it >= at) => {
-                        Discount::NoHint
-                    }
-                    (Role::Fallback { .. }, _) => Discount::Fallback,
-                };
-                all.push(Statement { claim: Claim::Uncounted { node: slot.node, why }, proof, at });
-            }
-        }
-        all
-    }
-
-    /// Why a coordinator asked nobody.
-    fn rejection(
-        &self,
-        past: Past<'_>,
-        attempt: &Attempt,
-        why: Refusal,
-        at: EventId,
-    ) -> Vec<Statement> {
-        let (started, by) = (&self.started, attempt.coordinator);
-        let known = |claim| Statement { claim, proof: at, at };
-        let reported = match (why, by) {
-            (Refusal::NoRoom, Endpoint::Node(node)) if !attempt.contacts.is_empty() => {
-                return self.skip(past, by, node, at).into_iter().collect();
-            }
-            (
-                Refusal::TooFewReachable { reachable, needed }
-                | Refusal::TooFewPrimaries { reachable, needed },
-                _,
-            ) => Some((reachable, needed)),
-            (Refusal::NoRoom, _) => None,
-            (Refusal::BadContext(_) | Refusal::TooFewAnswers { .. } | Refusal::NoAnswer, _) => {
-                return Vec::from([known(Claim::Rejected { by, why })]);
-            }
-        };
-        let mut all = Vec::from([known(Claim::Rejected { by, why })]);
-        let mut tallies = Tally::all(past, by, started, at);
-        for tally in &mut tallies {
-            tally.plan(past, started.strictness, &|node| self.skip(past, by, node, at).is_some());
-        }
-        let usable = |tally: &Tally| -> Vec<Replica> {
-            tally
-                .slots
-                .iter()
-                .filter(|slot| tally.may_count(**slot, started.strictness))
-                .copied()
-                .collect()
-        };
-        let short =
-            tallies.iter().find_map(|tally| Some((tally, shortfall(started, &usable(tally))?)));
-        let agrees = short.as_ref().is_some_and(|(_, (had, needed))| {
-            reported.is_none_or(|reported| reported == (had.len() as u8, *needed))
-        });
-        if agrees && tallies.len() > 1 {
-            all.push(known(Claim::Rings {
-                by,
-                rings: ring_counts(started, &tallies, &usable),
-                is_rejected: true,
-            }));
-        }
-        // A client library drops its suspicions without a record, and a wrong detector has none.
-        let is_known = agrees || matches!(by, Endpoint::Node(_));
-        let Some(tally) = short.map(|(tally, _)| tally).or(tallies.first()).filter(|_| is_known)
-        else {
-            return all;
-        };
-        let (count, needed) = (tally.eligible.len(), reported.map_or(started.needed, |it| it.1));
-        if count < needed.into() {
-            all.push(known(Claim::TooFewReplicas { count, needed }));
-        } else if past.has_wrong_detector(by, at) == Some(true) {
-            all.push(known(Claim::WrongDetector { by }));
-        }
-        let has_fallbacks = started.strictness.primaries(started.needed) < needed
-            && past.view.settings.config.hinted_handoff;
-        let others = tally.list.others().iter().filter(|_| has_fallbacks);
-        all.extend(
-            tally.eligible.iter().chain(others).filter_map(|node| self.skip(past, by, *node, at)),
-        );
         all
     }
 

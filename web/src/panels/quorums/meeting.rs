@@ -122,6 +122,7 @@ _ if self.put.has_failed => " but the put failed, and no disk has it.".into(),
                 format!(" so the get can miss the put. This time the two met in {shared}.")
             }
             (false, true) => " so the get can miss the put.".into(),
+            (true, true) if fallbacks.is_empty() => " but these two have no node in common.".into(),
             (true, true) => {
                 let verb = if has_happened { "did not" } else { "need not" };
                 format!(" but only on paper: with {fallbacks} standing in, the two {verb} meet.")

@@ -49,6 +49,12 @@ fn stale(scene: &Scene<'_>, get: &RequestView, put: &RequestView) -> Option<Insi
     let (n, r, w) = (view.settings.quorum.n(), get.started.needed, put.started.needed);
     let version = scene.versions(&[put.started.request]);
     let standing = [fallbacks(scene, put), fallbacks(scene, get)].concat();
+    // If the quorums did overlap, neither their sizes nor a fallback is the reason.
+    let [read, written] =
+        [get, put].map(|it| counted(scene.run.get().trace(), view, it.started.request));
+    if read.iter().any(|node| written.contains(node)) {
+        return None;
+    }
     let is_intact = scene.down().is_empty() && view.links.cuts.is_empty();
     let insight = match r + w > n {
         false => Insight::new(

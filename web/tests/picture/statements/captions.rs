@@ -1,8 +1,11 @@
 //! The captions about held messages, timeouts and faults during a request. Those about the
 //! mechanisms are judged in `steps.rs`.
 
-use dynamo_core::{Endpoint, RequestId, Versions};
+use dynamo_core::{Endpoint, Fact, RequestId, Versions};
+use dynamo_scene::steps::noted;
+use dynamo_scene::words::ended_after_named;
 use dynamo_sim::TraceEvent;
+use dynamo_sim::account::{Account, Words};
 use dynamo_sim::hold::held;
 use dynamo_sim::trace::Access;
 use dynamo_web::run::shown::Shown;
@@ -10,8 +13,66 @@ use dynamo_web::run::shown::Shown;
 use super::facts::{Facts, key, nodes, puts_in};
 use super::{Verdicts, parts};
 
-pub const KINDS: &[&str] =
-    &["caption: held", "caption: released", "caption: during", "caption: quorum, but timeout"];
+pub const KINDS: &[&str] = &[
+    "caption: held",
+    "caption: released",
+    "caption: during",
+    "caption: quorum, but timeout",
+    "caption: failure",
+    "caption: success",
+    "caption: fallback",
+];
+
+/// How a caption may report a success. `steps.rs` judges each of these.
+const SUCCESSES: [&str; 5] =
+    [" succeeded", " gets ", " finds no value", "Merged: ", " did not succeed"];
+
+/// A caption about a result or a fallback gives the account's reason, whose claims `accounts.rs`
+/// proves, or none at all. Any other wording is false.
+pub fn judge_reasons(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts) {
+    let (trace, view) = (facts.trace, facts.view);
+    let Some(caption) = shown.run.caption(view, None).filter(|it| !it.is_narrated) else { return };
+    let (text, record) = (&caption.text, trace.get(caption.id).expect("a record"));
+    match (&record.event, noted(record)) {
+        (TraceEvent::OperationEnded { request, ended }, _) => {
+            let account = Account::of(trace, view, *request).expect("an account");
+            let Some(failure) =
+                account.failure(trace, view).filter(|_| !text.contains(" did not succeed"))
+            else {
+                return verdicts.judge(
+                    "caption: success",
+                    text,
+                    SUCCESSES.iter().any(|it| text.contains(it)),
+                );
+            };
+            let is_true = match account.words(view).summary(&failure, 1) {
+                Some(reason) => {
+                    text.ends_with(&format!(" {reason}.")) || text.contains("reached its quorum")
+                }
+                None => text.ends_with(&ended_after_named(ended, None, shown.names())),
+            };
+            verdicts.judge("caption: failure", text, is_true);
+        }
+        (
+            _,
+            Some((_, Fact::StandsIn { missing: node, .. } | Fact::HintKept { owner: node, .. })),
+        ) => {
+            let account = Account::behind(trace, view, caption.id);
+            let reasons = account.iter().flat_map(|account| {
+                let detours =
+                    account.attempts.iter().flat_map(|it| account.detours(trace, view, it));
+                detours
+                    .filter(|it| it.node == *node)
+                    .filter_map(|it| account.words(view).clause(&it.reason.claim))
+            });
+            let plain = ["Sloppy quorum: ".into(), format!("{node} does not respond, ")];
+            let is_true =
+                reasons.map(Words::capitalized).chain(plain).any(|it| text.starts_with(&it));
+            verdicts.judge("caption: fallback", text, is_true);
+        }
+        _ => {}
+    }
+}
 
 /// Judges the caption at the end of a step.
 pub fn judge(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts) {
@@ -44,8 +105,8 @@ pub fn judge(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts) {
         else {
             panic!("{text}")
         };
-        let [successes, _] = facts.verdicts(request);
-        judge("caption: quorum, but timeout", successes.iter().any(|it| it.to_string() == node));
+        let is_true = nodes(node).iter().all(|node| facts.has_met(request, (*node).into()));
+        judge("caption: quorum, but timeout", is_true);
     }
     if let Some([client, verb]) = parts(text, "during *’s *.") {
         let is_open = |id: RequestId| {

@@ -2,6 +2,7 @@
 
 use dynamo_core::{ClientId, RequestId};
 use dynamo_sim::TraceEvent;
+use dynamo_sim::account::{Account, Words};
 use dynamo_sim::explain::Question;
 use dynamo_sim::links::Links;
 use dynamo_sim::trace::{Access, Ended};
@@ -32,6 +33,8 @@ pub const KINDS: &[&str] = &[
     "card: hint",
     "card: lost",
     "card: concurrent",
+    "card: cause",
+    "card: blind",
     "card: had not read",
     "card: outdated context",
     "card: partition",
@@ -49,7 +52,18 @@ pub fn judge(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts) {
     for (id, request) in (1..=3).filter_map(|it| shown.view.requests.last_of(ClientId(it))) {
         let text = read(&card(shown, request, id.client, &control));
         let result = text.split("Write lost").next().unwrap_or_default();
-        for line in text.lines() {
+        let account = Account::of(facts.trace, facts.view, id).expect("an account");
+        let (words, failure) =
+            (account.words(facts.view), account.failure(facts.trace, facts.view));
+        let cause =
+            failure.and_then(|it| words.summary(&it, 3)).map(|it| Words::capitalized(it) + ".");
+        if let Some(cause) = &cause {
+            verdicts.judge("card: cause", &text, text.lines().any(|line| line == cause));
+        }
+        let detours = account.success().map(|it| account.detours(facts.trace, facts.view, it));
+        let reasons: Vec<String> =
+            detours.iter().flatten().filter_map(|it| words.detour(it)).chain(cause).collect();
+        for line in text.lines().filter(|line| reasons.iter().all(|reason| reason != line)) {
             judge_line(line, result, id, facts, verdicts);
         }
         let by = request.coordinator.map_or(id.client.into(), Into::into);
@@ -59,6 +73,8 @@ pub fn judge(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts) {
             let text = format!("{id}, {node}: {word}");
             match word {
                 "responded" => verdicts.judge("request: responded", &text, has_responded),
+                // A coordinator that is its own fallback has stored the put once before.
+                _ if by == node.into() && replica.hint().is_some() => {}
                 _ => verdicts.judge("request: no response", &text, !has_responded),
             }
         }
@@ -125,6 +141,9 @@ fn judge_line(line: &str, result: &str, id: RequestId, facts: &Facts<'_>, verdic
             let (kind, is_true) = judge_reason(reason, id, other, facts);
             judge(kind, is_true);
         }
+    } else if line.contains(['.', ':']) && !line.contains("Acknowledged by") {
+        let is_known = [" got ", "Waiting", "at ", " more "].iter().any(|part| line.contains(part));
+        judge("card: unknown sentence", is_known);
     }
     if let Some([list]) = parts(line, "Acknowledged by *.") {
         let is_quorum = nodes(list).len() >= request.started.needed.into();
@@ -164,8 +183,10 @@ fn judge_reason(
                 && !returned.contains(&other)
         });
         ("card: read missed", is_true)
+    } else if reason.contains("without a context") {
+        ("card: blind", facts.bases(put).is_empty())
     } else if reason.contains("outdated context") {
-        ("card: outdated context", !history.is_empty())
+        ("card: outdated context", !history.is_empty() || !facts.bases(put).is_empty())
     } else if reason.contains("across the partition") {
         // A client reads before it writes, so a partition that begins later is no reason.
         let mut links = Links::default();

@@ -78,9 +78,8 @@ type Case = (&'static str, &'static str, &'static [(&'static str, &'static str)]
 pub const CASES: [Case; 8] = [
     case!("a-full-disk",
         "caption": "n1’s disk was full: n4 stores A as a hint for n1.",
-        "card": "Acknowledged by n2, n3. Later also by n4.",
+        "card": "Acknowledged by n2, n3. n1’s disk was full, so n4 became n1’s fallback.",
         "bar": "W = 2: n2 and n3 ✓",
-        "card": "n1’s disk was full",
         "why": "n1’s disk was full",
         "!": "slow",
     ),
@@ -95,7 +94,6 @@ pub const CASES: [Case; 8] = [
     case!("empty-replies",
         "caption": "n2 and n3 were empty, which did not count",
         "card": "n2 and n3 were empty, which did not count",
-        "tour": "n2 and n3 were empty, which did not count",
         "why": "n2 responded, but an empty reply does not count under not-found=waits.",
         "!": "too few did",
     ),

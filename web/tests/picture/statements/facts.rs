@@ -6,9 +6,10 @@ use std::collections::BTreeSet;
 use dynamo_core::node::get::GetOutcome;
 use dynamo_core::node::put::{PutOutcome, PutReply};
 use dynamo_core::{
-    Endpoint, Key, Message, MessageName, NodeId, Operation, Outcome, RequestId, Versioning,
+    Endpoint, Fact, Key, Message, MessageName, NodeId, Operation, Outcome, RequestId, Versioning,
     Versions,
 };
+use dynamo_scene::steps::noted;
 use dynamo_sim::script::ContextChoice;
 use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::view::RequestView;
@@ -142,14 +143,22 @@ impl<'a> Facts<'a> {
         earlier.collect::<BTreeSet<_>>().into_iter().map(|it| it.1).collect()
     }
 
-    /// What the client of a put had last read or written.
+    /// What the client had last read or written when a request began.
+    pub fn held(&self, id: RequestId) -> Puts {
+        self.history(id).pop().map(|last| self.context(last)).unwrap_or_default()
+    }
+
+    fn context(&self, of: RequestId) -> Puts {
+        self.returned(of).unwrap_or([of].into())
+    }
+
+    /// What the context of a put covers.
     pub fn bases(&self, put: RequestId) -> Puts {
-        let last = match self.request(put).started.access {
-            Access::Put { context: ContextChoice::None, .. } => None,
-            Access::Put { context: ContextChoice::Of(request), .. } => Some(request),
-            _ => self.history(put).pop(),
-        };
-        last.map(|last| self.returned(last).unwrap_or([last].into())).unwrap_or_default()
+        match self.request(put).started.access {
+            Access::Put { context: ContextChoice::None, .. } => Puts::new(),
+            Access::Put { context: ContextChoice::Of(request), .. } => self.context(request),
+            _ => self.held(put),
+        }
     }
 
     /// Whether the client of a put had seen another one, directly or through others.
@@ -290,6 +299,22 @@ impl<'a> Facts<'a> {
             _ => None,
         });
         counts.max().unwrap_or(0).into()
+    }
+
+    /// Whether the last verdict of a coordinator is that it has its result.
+    pub fn has_met(&self, id: RequestId, by: Endpoint) -> bool {
+        let since = self.trace.iter_from(self.request(id).event.0 as usize);
+        let facts =
+            since.take_while(|it| (it.0.0 as usize) < self.events).filter_map(|it| noted(it.1));
+        facts.filter(|it| it.0 == by).fold(false, |has_met, (_, fact)| match fact {
+            Fact::QuorumMet { request, .. } | Fact::NothingThere { request, .. }
+                if *request == id =>
+            {
+                true
+            }
+            Fact::Coordinates { request, .. } if *request == id => false,
+            _ => has_met,
+        })
     }
 
     /// The coordinators that have responded with success, and those that have with a failure.

@@ -98,13 +98,38 @@ pub fn holds(raw: &Raw<'_>, flag: &Flag, ground: &Ground) -> bool {
                 }
                 _ => false,
             };
+            // A view includes what a backup brings back in the same moment.
+            let is_back =
+                flag.recovered.is_some_and(|id| raw.record(id).moment == raw.record(*lost).moment);
             let is_gone = || {
                 let view = raw.run.view_at(raw.record(*lost).moment);
                 view.nodes
                     .values()
                     .all(|it| it.disk.values().all(|versions| versions.dot_of(*put).is_none()))
             };
-            is_loss && raw.stores(*put, *node, *lost).next().is_some() && (!is_last || is_gone())
+            is_loss
+                && raw.stores(*put, *node, *lost).next().is_some()
+                && (!is_last || is_back || is_gone())
+        }
+        Ground::SuccessorLost { put, node, at: lost } => {
+            let is_loss = match &raw.record(*lost).event {
+                TraceEvent::DiskChanged { node: of, .. }
+                | TraceEvent::DiskCompleted { node: of, outcome: Outcome::Removal(_), .. } => {
+                    of == node
+                }
+                _ => false,
+            };
+            let has_stored = |other: &RequestId| raw.stores(*other, *node, *lost).next().is_some();
+            let mut others = raw.requests.iter().filter(|(_, (_, other))| other.key == flag.key);
+            is_loss && !has_stored(put) && others.any(|(other, _)| has_stored(other))
+        }
+        Ground::Corrupted(request) => {
+            raw.sent(*request, at).flat_map(|sent| &sent.arrivals).any(|arrival| {
+                matches!(
+                    raw.record(EventId(arrival.0 - 1)).event,
+                    TraceEvent::MessageAltered { .. }
+                )
+            })
         }
         Ground::Forged(_) => raw.requests.values().any(|(id, other)| {
             *id < at

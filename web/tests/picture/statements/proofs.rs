@@ -76,6 +76,12 @@ impl Proof<'_> {
                     (sent.name.kind, sent.name.from, sent.name.to) == (*kind, *from, *to)
                         && self.hinders(why, sent)
                 }),
+                Claim::Altered { kind, from, to } => {
+                    matches!(self.event(), TraceEvent::MessageAltered { sent, .. }
+                    if raw.run.trace().message(*sent).is_some_and(|(name, _)| {
+                        (name.kind, name.from, name.to) == (*kind, *from, *to) && name.subject == request.into()
+                    }))
+                }
                 Claim::Halted { node, why } => self.halts(*node, *why),
                 Claim::Uncounted { node, why } => self.discounts(*node, *why),
                 Claim::Skipped { by, node, why } => self.skips(*by, *node, *why),

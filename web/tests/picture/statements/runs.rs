@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use dynamo_core::{Duration, NodeId};
 use dynamo_sim::hold::{HOLD, reference};
-use dynamo_sim::script::{COMMANDS, MessageFault, SETTINGS, Trigger};
+use dynamo_sim::script::{COMMANDS, MessageFault, SETTINGS, Setting, Trigger};
 use dynamo_sim::{Command, Moment, Run, Script, Time, TraceEvent, swarm};
 
 use super::facts::key;
@@ -13,6 +13,9 @@ use crate::integration::picture::Dice;
 
 /// How many requests a script keeps if the page is drawn for it.
 const MOST_DRAWN: usize = 10;
+
+/// The clients that put other keys, for All keys.
+const BYSTANDERS: [u16; 2] = [60, 61];
 
 /// Runs in which the page once stated something false.
 const CASES: [(&str, &str); 13] = [
@@ -112,6 +115,8 @@ pub fn random(seed: u64) -> Script {
 fn drawn(seed: u64) -> Script {
     let (mut script, mut requests) = (swarm::script(seed), 0);
     script.setup.layout.names.clear();
+    // Truncated clocks are concurrent where the clients' histories are not.
+    script.setup.config.clock_pairs = dynamo_core::Config::default().clock_pairs;
     script.lines.retain_mut(|line| {
         match &mut line.command {
             Command::Workload(_) => return false,
@@ -121,15 +126,24 @@ fn drawn(seed: u64) -> Script {
         }
         requests <= MOST_DRAWN
     });
-    script.insert(Moment::default(), "c8.1 put k1 x".parse().expect("a put"));
-    script.insert(Moment::default(), "c9.1 put k2 y".parse().expect("a put"));
-    extended(script, seed)
+    for client in BYSTANDERS {
+        let put = format!("c{client}.1 put k{client} x");
+        script.insert(Moment::default(), put.parse().expect("a put"));
+    }
+    script = extended(script, seed);
+    // A flipped bit can turn a version into one that nobody wrote.
+    script.lines.retain(|line| line.command != Command::Set(Setting::Checksums(false)));
+    script
 }
 
 fn extended(mut script: Script, seed: u64) -> Script {
     let dice = &mut Dice(seed);
     let requests = script.lines.iter().filter_map(|line| match (&line.trigger, &line.command) {
-        (Trigger::At(at), Command::Operation(operation)) => Some((at.time, operation.clone())),
+        (Trigger::At(at), Command::Operation(operation))
+            if !BYSTANDERS.contains(&operation.request.client.0) =>
+        {
+            Some((at.time, operation.clone()))
+        }
         _ => None,
     });
     let requests: Vec<_> = requests.collect();

@@ -64,7 +64,7 @@ pub fn judge_one_key(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts) 
     for (id, _) in (1..=3).filter_map(|it| shown.view.requests.last_of(ClientId(it))) {
         judge_client(&line(&items, &format!("client.{}.", id.client)), id, facts, verdicts);
         let own = facts.acknowledged(id).map(|_| [id].into());
-        let held = facts.returned(id).or(own).unwrap_or_else(|| facts.bases(id));
+        let held = facts.returned(id).or(own).unwrap_or_else(|| facts.held(id));
         // Of overlapping requests, the one that ends last leaves its context.
         let mut others = shown
             .view
@@ -78,8 +78,8 @@ pub fn judge_one_key(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts) 
         {
             let text = line(&items, &format!("context.{}.{name}", id.client));
             if !text.is_empty() && !text.contains('+') && (is_alone || name == "sent") {
-                let is_true =
-                    facts.versions(&text) == puts && text.contains("no context") == puts.is_empty();
+                let is_true = facts.versions(&text) == puts
+                    && (text.contains("no context") == puts.is_empty() || text.contains("forged"));
                 verdicts.judge(kind, &text, is_true);
             }
         }
@@ -117,8 +117,8 @@ fn judge_bar(text: &str, id: RequestId, facts: &Facts<'_>, verdicts: &mut Verdic
     let mut judge = |kind, is_true| verdicts.judge(kind, &format!("{id} at {at}: {text}"), is_true);
     let voters = nodes(text);
     judge("bar: voters", voters.is_subset(&facts.responders(id, Some(at))));
-    // A client's library sends no response.
-    let has_met = successes.contains(&at) || node.is_none() && facts.returned(id).is_some();
+    // A client's library sends no response, and a node can crash before it does.
+    let has_met = successes.contains(&at) || facts.has_met(id, at);
     let is_waiting =
         node.is_some_and(|it| facts.view.nodes[&it].timers.contains_key(&Timer::Deadline(id)));
     if text.ends_with('✓') {
