@@ -120,10 +120,7 @@ fn a_command_in_a_pause_is_not_part_of_the_step_before_it() {
 fn a_timeout_names_the_coordinator_and_not_the_forwarder() {
     let script = "dynamo 1\nsetup positions=even latency=constant-4ms\nat 0s c1 put basket milk via n5\nat 8500us crash n1\n";
     let captions = presented(opened(script));
-    assert!(
-        captions.iter().any(|it| it.ends_with("n5 forwarded it, but n1 is down.")),
-        "{captions:?}"
-    );
+    assert!(captions.iter().any(|it| it == "c1’s put times out: n1 crashed."), "{captions:?}");
 }
 
 #[test]

@@ -172,6 +172,12 @@ fn the_quorum_bar_follows_the_coordinator_until_the_next_fault() {
             TraceEvent::Noted { fact: Fact::QuorumMet { .. }, .. } => is_met = true,
             _ => {}
         }
+        // The verdict shares its moment with the response that completes the quorum.
+        let last = run.trace().count_until(record.moment) as u32 - 1;
+        let moment = (0..=last).rev().map_while(|id| run.trace().get(dynamo_sim::EventId(id)));
+        is_met |= moment
+            .take_while(|it| it.moment == record.moment)
+            .any(|it| matches!(it.event, TraceEvent::Noted { fact: Fact::QuorumMet { .. }, .. }));
         let (view, focus) = (cursor.view(), Some(&key));
         trail.follow(run.trace(), view, focus, None);
         let items =
@@ -189,12 +195,10 @@ fn the_quorum_bar_follows_the_coordinator_until_the_next_fault() {
         none
         W = 2: nobody so far
         W = 2: n1 so far
-        W = 2: n1 and n4 so far
         W = 2: n1 and n4 ✓
         none
         R = 2: nobody so far
         R = 2: n1 so far
-        R = 2: n1 and n4 so far
         R = 2: n1 and n4 ✓
         none
         W = 2: nobody so far

@@ -84,10 +84,10 @@ fn a_stale_read_goes_back_to_the_cut_and_to_those_who_keep_the_write() {
         expect![[r#"
             0.000 A network partition separates n1, n2, n3 and c2 from n4, n5 and c1.
             100.000 c1 reads cart.
+            105.803 The read from n4 never reaches n1. A network partition blocked it.
             109.423 The read from n4 never reaches n2. A network partition blocked it.
-            111.387 The read from n4 never reaches n3. A network partition blocked it.
+            128.942 n4 suspects that n1 is down: no response to c1's request.
             128.942 n4 suspects that n2 is down: no response to c1's request.
-            128.942 n4 suspects that n3 is down: no response to c1's request.
             504.921 Sloppy quorum: n4 stores version A of cart as a hint for n1.
             511.446 Sloppy quorum: n5 stores version A of cart as a hint for n2.
             517.659 Put c1.2 (version A) was acknowledged before get c2.1 began, but the get did not return it.

@@ -199,7 +199,8 @@ fn beyond_the_budget_a_cause_is_only_possible() {
     let found = finding(&run, "register").to_string();
     assert!(found.contains("(possible cause: `cut n1 n4 from n3` at 500ms); "), "{found}");
     let why = ask(&run, &last_response(&run));
-    assert_eq!((why.faults.len(), &why.faults), (1, &why.possible));
+    // The checks propose the first of the partitions, and the chain of events the last.
+    assert_eq!((why.faults.len(), &why.faults), (2, &why.possible));
 }
 
 #[test]

@@ -2,10 +2,10 @@
 
 use dynamo_check::audit::{Anomaly, Flag, Unseen};
 use dynamo_core::collections::sorted;
-use dynamo_core::{ClientId, NodeId, RequestId};
+use dynamo_core::{ClientId, NodeId, Refusal, RequestId};
 use dynamo_scene::words::{Tone, ended_after_named, instant, tone};
 use dynamo_sim::EventId;
-use dynamo_sim::account::{Account, Words};
+use dynamo_sim::account::{Account, Failure, Words};
 use dynamo_sim::explain::Question;
 use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::view::RequestView;
@@ -148,6 +148,10 @@ fn answer(
     let Some((at, ended, event)) = &asked.ended else {
         return html! { <p class="ending is-open">{ say::play::WAITING }</p> };
     };
+    let Some(account) = &Account::of(shown.run.get().trace(), &shown.view, request) else {
+        return html! {};
+    };
+    let failure = account.failure(shown.run.get().trace(), &shown.view);
     let took = length(at.since(asked.at));
     let is_deletion = matches!(asked.started.access, Access::Put { value: None, .. });
     let said = match ended {
@@ -159,6 +163,9 @@ fn answer(
             [_] => say::play::found(took),
             more => say::play::in_conflict(more.len(), took),
         },
+        Ended::Unknown(_) if failure.as_ref().is_some_and(|it| !it.has_timed_out()) => {
+            "Not confirmed. The write may or may not be stored.".into()
+        }
         Ended::Failed(_) | Ended::Unknown(_) => ended_after_named(ended, None, shown.names()),
     };
     let class = match tone(ended) {
@@ -191,9 +198,6 @@ fn answer(
         };
     }
     let is_stored = matches!(ended, Ended::Stored);
-    let Some(account) = &Account::of(shown.run.get().trace(), &shown.view, request) else {
-        return html! {};
-    };
     let other_client = (request.client != selected).then(|| format!("{}: ", request.client));
     html! {
         <>
@@ -203,7 +207,7 @@ fn answer(
             if is_stored { <p>{ chip(shown, key, request) }{ " " }{ why }{ places(shown, control, account) }</p> }
             else if !siblings.is_empty() { <p>{ got }</p> }
             { concurrent(shown, asked) }
-            if let Some(reason) = reason(shown, account) { <p class="stored-on">{ reason }</p> }
+            if let Some(reason) = reason(shown, account, failure.as_ref()) { <p class="stored-on">{ reason }</p> }
             if matches!(ended, Ended::Failed(_) | Ended::Unknown(_)) {
                 <TimeoutHint shown={shown.clone()} started={asked.event} />
             }
@@ -212,11 +216,15 @@ fn answer(
 }
 
 /// Why a request failed, or did without a node for a reason that the picture does not show.
-fn reason(shown: &Shown, account: &Account) -> Option<String> {
+fn reason(shown: &Shown, account: &Account, failure: Option<&Failure>) -> Option<String> {
     let (run, view) = (shown.run.get(), &shown.view);
     let words = account.words(view);
-    if let Some(failure) = account.failure(run.trace(), view) {
-        return Some(Words::capitalized(words.summary(&failure, MOST_CAUSES)?) + ".");
+    if let Some(failure) = failure {
+        // The result itself says what is wrong with a context.
+        let is_said = matches!(account.ended, Some((_, Ended::Failed(Refusal::BadContext(_)))));
+        return Some(
+            Words::capitalized(words.summary(failure, MOST_CAUSES).filter(|_| !is_said)?) + ".",
+        );
     }
     let detours = account.detours(run.trace(), view, account.success()?);
     words.detour(detours.iter().find(|detour| !detour.reason.claim.is_obvious())?)

@@ -1,9 +1,10 @@
 //! The root causes of wrong results: missed, lost and resurrected writes.
 
-use dynamo_core::{Fact, Key, NodeId, Operation, Outcome, RequestId, Versioning};
+use dynamo_core::{Fact, Key, NodeId, Operation, Outcome, Replica, RequestId, Versioning};
 use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::{EventId, Moment, TraceEvent};
 
+use super::grounds::stores;
 use super::{Ground, Inquiry};
 use crate::audit::{Anomaly, Flag};
 use crate::causes::{Evidence, Gap, Reason, Revival, ring_change};
@@ -71,18 +72,10 @@ impl Inquiry<'_> {
             };
         };
         // The quorums did overlap, so what matters is why this node no longer had the put.
-        let is_handoff = |event: &TraceEvent| {
-            matches!(event, TraceEvent::Noted { node, fact: Fact::HintForgotten { key, .. } }
-                if *node == shared.node && *key == flag.key)
-        };
-        let mut between =
-            self.run.trace().iter_from(since.0 as usize).take_while(|it| it.0 < flag.event);
         if self.lost_on_disks(put, Some(shared.node)) {
             return;
         }
-        if shared.hint().is_some()
-            && let Some((at, _)) = between.find(|(_, record)| is_handoff(&record.event))
-        {
+        if let Some(at) = self.handoff(flag, shared) {
             self.state(Ground::HandedOff { put, node: shared.node, at });
         } else if Evidence::discarded(put, known).is_some() {
             self.overwritten(put);
@@ -92,6 +85,18 @@ impl Inquiry<'_> {
             };
             self.cite(put, evidence.filter(|it| !is_about_overlap(it)));
         }
+    }
+
+    /// The record in which a fallback deleted the hint that held a missed write.
+    fn handoff(&self, flag: &Flag, fallback: Replica) -> Option<EventId> {
+        let (since, primary) = (self.known.requests.began(flag.write), fallback.hint()?);
+        let records =
+            self.run.trace().iter_from(since.0 as usize).take_while(|(id, _)| *id < flag.event);
+        let mut stored =
+            records.skip_while(|(_, record)| !stores(record, fallback.node, flag.write));
+        let handoff = Fact::HintForgotten { owner: primary, key: flag.key.clone() };
+        let handoff = TraceEvent::Noted { node: fallback.node, fact: handoff };
+        stored.find(|(_, record)| record.event == handoff).map(|(id, _)| id)
     }
 
     /// What a read returned in place of a delete whose tombstone has been collected.

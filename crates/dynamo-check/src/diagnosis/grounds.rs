@@ -6,7 +6,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use dynamo_core::{Change, Duration, NodeId, Outcome, Replica, RequestId, Strictness};
-use dynamo_sim::{Command, EventId, TraceEvent};
+use dynamo_sim::{Command, EventId, Record, TraceEvent};
 use dynamo_words::root_cause as say;
 
 use super::Inquiry;
@@ -70,6 +70,15 @@ impl Ground {
     }
 }
 
+/// Whether a node's disk has a put after the write that a record completes.
+pub(super) fn stores(record: &Record, node: NodeId, put: RequestId) -> bool {
+    matches!(&record.event, TraceEvent::DiskCompleted {
+        node: by,
+        outcome: Outcome::Updated { versions, .. } | Outcome::Merged { versions, .. },
+        ..
+    } if *by == node && versions.dot_of(put).is_some())
+}
+
 impl Inquiry<'_> {
     pub(super) fn state(&mut self, ground: Ground) {
         self.note(self.sentence(&ground));
@@ -124,12 +133,7 @@ impl Inquiry<'_> {
         let (Loss { node, at, is_fence, .. }, mut has_stored) = (loss, false);
         let began = self.known.requests.began(put);
         self.run.trace().show(began.0 as usize, at.0 as usize, |_, record| {
-            if let TraceEvent::DiskCompleted { node: by, outcome, .. } = &record.event
-                && let Outcome::Updated { versions, .. } | Outcome::Merged { versions, .. } =
-                    outcome
-            {
-                has_stored |= *by == node && versions.dot_of(put).is_some();
-            }
+            has_stored |= stores(record, node, put);
         });
         match has_stored {
             true => Ground::DiskLost { put, node, at, is_fence, is_last },

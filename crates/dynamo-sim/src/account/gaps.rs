@@ -40,8 +40,14 @@ impl Account {
             }
             for primary in tally.eligible.iter().filter(|it| tally.slot(**it).is_none()) {
                 let is_filled = counted.iter().any(|slot| slot.place() == *primary);
-                let chosen = attempt.began.max(tally.since);
-                all.extend(self.avoided(past, by, *primary, chosen).filter(|_| !is_filled));
+                // A ring that was added later can leave out a node that was asked for another.
+                let reason = match attempt.contact(*primary) {
+                    _ if is_filled => None,
+                    Some(asked) if asked.response.is_some_and(|id| id < at) => None,
+                    Some(_) => self.silence(past, attempt, *primary, at),
+                    None => self.avoided(past, by, *primary, attempt.began.max(tally.since)),
+                };
+                all.extend(reason);
             }
             for slot in tally.slots.iter().filter(|slot| !counted.contains(slot)) {
                 let Some(contact) = attempt.contact(slot.node).filter(|it| it.asked < at) else {

@@ -5,7 +5,6 @@ use alloc::vec::Vec;
 
 use dynamo_core::{
     Change, Detector, Endpoint, Fact, History, Knob, Membership, Message, NodeId, Operation,
-    Subject,
 };
 
 use crate::links::Links;
@@ -108,31 +107,29 @@ impl<'a> Past<'a> {
     ) -> (Vec<NodeId>, Option<Change>) {
         let (mut asked, mut replied, mut empty) = (Vec::new(), Vec::new(), Vec::from([node]));
         let (mut history, mut is_over) = (History::default(), at.0 - since.0 > LONGEST_FETCH);
-        let (mut inbound, mut boot) = (Vec::new(), None);
-        let end = if is_over { since } else { at };
-        self.trace.show(since.0 as usize, end.0 as usize, |id, record| match &record.event {
-            TraceEvent::MessageSent { name, message, .. } => match (name.from, name.to, &**message)
+        let (mut boot, end) = (None, if is_over { since } else { at });
+        self.trace.show(since.0 as usize, end.0 as usize, |_, record| match &record.event {
+            TraceEvent::MessageSent { name, message, .. }
+                if let Message::Gossip(digest) = &**message =>
             {
-                (Endpoint::Node(from), Endpoint::Node(to), Message::Gossip(digest)) => {
-                    if from == node && !asked.contains(&to) {
+                match (name.from, name.to) {
+                    (from, Endpoint::Node(to)) if from == node.into() && !asked.contains(&to) => {
                         asked.push(to);
                         boot = Some(digest.task.boot);
-                    } else if to == node && digest.history.0 == 0 {
-                        // That node was wiped too, and has nothing to tell.
-                        empty.push(from);
                     }
+                    // That node was wiped too, and has nothing to tell.
+                    (Endpoint::Node(from), to) if to == node.into() && digest.history.0 == 0 => {
+                        empty.push(from)
+                    }
+                    _ => {}
                 }
-                (Endpoint::Node(from), to, Message::History(news)) if to == node.into() => {
-                    let is_reply =
-                        matches!(&name.subject, Subject::Task(it) if Some(it.boot) == boot);
-                    inbound.push((id, is_reply.then_some(from), news.history.clone()));
-                }
-                _ => {}
-            },
+            }
             TraceEvent::MessageArrived { sent } => {
-                if let Some((_, from, news)) = inbound.iter().find(|(id, ..)| id == sent) {
-                    history.merge(news);
-                    replied.extend(*from);
+                if let Some((name, Message::History(news))) = self.trace.message(*sent)
+                    && let (Endpoint::Node(from), true) = (name.from, name.to == node.into())
+                {
+                    history.merge(&news.history);
+                    replied.extend((Some(news.task.boot) == boot).then_some(from));
                 }
             }
             TraceEvent::DiskAsked { node: by, operation: Operation::Keep { .. }, .. } => {

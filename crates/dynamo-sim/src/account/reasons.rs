@@ -30,6 +30,24 @@ pub struct Detour {
     pub reason: Statement,
 }
 
+impl Failure {
+    /// Whether somebody waited in vain. Otherwise nodes have only rejected the request.
+    pub fn has_timed_out(&self) -> bool {
+        let has =
+            |test: fn(&Claim) -> bool| self.all.iter().any(|statement| test(&statement.claim));
+        !has(|claim| matches!(claim, Claim::Rejected { .. }))
+            || has(|claim| {
+                matches!(
+                    claim,
+                    Claim::GaveUp(_)
+                        | Claim::Undelivered { .. }
+                        | Claim::Shortfall { .. }
+                        | Claim::Rings { is_rejected: false, .. }
+                )
+            })
+    }
+}
+
 impl Account {
     /// The reasons for a request that has not succeeded.
     pub fn failure(&self, trace: &Trace, view: &View) -> Option<Failure> {

@@ -240,7 +240,9 @@ impl Words<'_> {
             Claim::Halted { node, why } => match (why, self.name(*node)) {
                 (Halt::Crashed, name) => format!("{name} crashed"),
                 (Halt::Paused, _) => return Some(Clause::State(*node, "paused")),
-                (Halt::DiskBusy, name) => format!("{name}’s disk was too slow"),
+                (Halt::DiskBusy, _) => {
+                    return Some(Clause::State(*node, "still busy with the disk"));
+                }
                 (Halt::DiskFull, name) => format!("{name}’s disk was full"),
                 (Halt::Declined, name) => format!("{name} did not own the key"),
                 (Halt::Fenced, _) => return Some(Clause::State(*node, "fenced")),
@@ -280,12 +282,14 @@ impl Words<'_> {
                 Strictness::Local => format!("the zone had only {count} of the replicas"),
                 _ => format!("the ring had only {}", dynamo_words::number::replicas(*count)),
             },
+            Claim::Waiting { by, nodes } => {
+                format!("{} was still waiting for {}", self.name(*by), self.nodes(nodes))
+            }
             Claim::NoRing => "the client library had no ring yet".into(),
             Claim::AllDown => "every node was down".into(),
             Claim::Rejected { .. }
             | Claim::Shortfall { .. }
             | Claim::Met { .. }
-            | Claim::Waiting { .. }
             | Claim::Stored { .. }
             | Claim::Mode
             | Claim::NoHandoff

@@ -94,6 +94,7 @@ texts! {
     #[deprecated = "The page no longer shows this text."]
     mod ring;
 
+    answers_so_far(what, answered) = "{what}; responses so far: {answered}";
     suspicions(nodes, other) = "{nodes} suspect that {other} is down";
     is_answered_by(id, request) = "Responses to {id}: {request}";
     coordinates(node, id, places, needed) =
@@ -638,4 +639,15 @@ texts! {
         "Messages take milliseconds, while hinted handoff takes seconds. Automatic speed slows \
          down near events and fast-forwards through idle periods and long workloads. The playback bar \
          also offers fixed speeds.";
+}
+
+texts! {
+    #[deprecated = "The page no longer shows this text."]
+    mod root_cause;
+
+    copies_destroyed(version, nodes) =
+        "Version {version} was acknowledged by {nodes}. Disk faults destroyed every copy of it.";
+    too_few_nodes(quorum, needed) =
+        "{quorum} = {needed} nodes must respond in time. Even with fallbacks, too few did.";
+    without_ring(node) = "{node} was wiped and serves no requests until it has fetched the ring.";
 }

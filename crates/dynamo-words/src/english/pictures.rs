@@ -34,7 +34,6 @@ texts! {
     suspects(suspects) = "suspects {suspects}";
     suspected_by(believers) = "suspected by {believers}";
     key(key, names) = "Position of the key {key}. Clockwise from it: {names}";
-    answers_so_far(what, answered) = "{what}; responses so far: {answered}";
     client(client) = "{client}: a client";
     client_with_request(client, request) = "{client}: a client. {request}";
     deadline(node, id) = "{id} times out on {node} when this timer expires";

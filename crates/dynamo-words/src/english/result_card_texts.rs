@@ -37,7 +37,7 @@ texts! {
 texts! {
     /// The beginning of an explanation.
     #[doc(hidden)]
-    mod root_cause;
+    mod root_cause + deprecated;
 
     why_missed(client, version) = "Why did {client}'s get miss {version}?";
     why_resurrected(client, version) = "Why did {client}'s get return the deleted value {version}?";
@@ -65,8 +65,6 @@ texts! {
     collected(delete, value) =
         "The tombstone {delete} was garbage-collected, so nothing supersedes an old copy of version \
          {value}.";
-    copies_destroyed(version, nodes) =
-        "Version {version} was acknowledged by {nodes}. Disk faults destroyed every copy of it.";
     forged_context(version) = "A forged context claimed to have seen version {version}.";
     last_write_wins(version) =
         "Last write wins keeps only the version with the highest timestamp, so version {version} \
@@ -95,8 +93,5 @@ texts! {
     no_handoff(quorum, needed) =
         "{quorum} = {needed} replicas must respond, and hinted handoff is off, so there are no \
          fallbacks.";
-    too_few_nodes(quorum, needed) =
-        "{quorum} = {needed} nodes must respond in time. Even with fallbacks, too few did.";
-    without_ring(node) = "{node} was wiped and serves no requests until it has fetched the ring.";
     client_timeout(client, timeout) = "{client} waits only {timeout} for a response.";
 }

@@ -146,11 +146,6 @@ fn every_claim_is_proved_by_the_trace_and_nearly_every_failure_has_a_cause() {
     let random =
         dynamo_seeds::seeds(SEEDS).map(|seed| (format!("script {seed}"), runs::random(seed)));
     for (name, script) in runs::cases().chain(random) {
-        std::fs::write(
-            format!("/tmp/h96/s/{}.txt", name.replace("script ", "")),
-            script.to_string(),
-        )
-        .unwrap(); //TMP
         audited.verdicts.place = name;
         audited.run(&Run::new(script));
     }

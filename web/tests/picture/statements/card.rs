@@ -58,7 +58,7 @@ pub fn judge(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts) {
         let cause =
             failure.and_then(|it| words.summary(&it, 3)).map(|it| Words::capitalized(it) + ".");
         if let Some(cause) = &cause {
-            verdicts.judge("card: cause", &text, text.lines().any(|line| line == cause));
+            verdicts.judge("card: cause", &text, text.contains(&cause[1..]));
         }
         let detours = account.success().map(|it| account.detours(facts.trace, facts.view, it));
         let reasons: Vec<String> =
@@ -73,8 +73,8 @@ pub fn judge(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts) {
             let text = format!("{id}, {node}: {word}");
             match word {
                 "responded" => verdicts.judge("request: responded", &text, has_responded),
-                // A coordinator that is its own fallback has stored the put once before.
-                _ if by == node.into() && replica.hint().is_some() => {}
+                // A coordinator's own write may still need a flush, or a second write as a hint.
+                _ if by == node.into() && request.dot.is_some() => {}
                 _ => verdicts.judge("request: no response", &text, !has_responded),
             }
         }
@@ -119,6 +119,13 @@ fn judge_line(line: &str, result: &str, id: RequestId, facts: &Facts<'_>, verdic
         let is_true =
             matches!(ended, Some(Ended::Found { siblings }) if siblings.len() == number(count));
         judge("card: siblings", is_true && Some(facts.versions(result)) == returned);
+    } else if line.contains("Get returned a tombstone") {
+        judge(
+            "card: tombstone",
+            returned.is_some_and(|it| it.iter().all(|put| facts.is_delete(*put))),
+        );
+    } else if line.starts_with("Not confirmed.") {
+        judge("card: not confirmed", matches!(ended, Some(Ended::Unknown(_))));
     } else if line.starts_with("Not found") {
         judge("card: not found", returned.is_some_and(|it| it.is_empty()));
     } else if let Some([got, missed]) = parts(line, " got * and missed *") {

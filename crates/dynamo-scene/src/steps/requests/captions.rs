@@ -10,7 +10,7 @@ use dynamo_core::{
     Store, Strictness,
 };
 use dynamo_sim::account::{Account, Claim};
-use dynamo_sim::trace::{Access, Doubt, Ended, Record, Started};
+use dynamo_sim::trace::{Access, Ended, Record, Started};
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{EventId, Trace, TraceEvent, View};
 use dynamo_words as say;
@@ -202,8 +202,9 @@ fn failure(trace: &Trace, view: &View, account: &Account, ended: &Ended) -> Opti
     let cause = words.summary(&failure, 1)?;
     let is_obvious =
         failure.decisive.iter().all(|it| it.claim.is_obvious() || !it.claim.is_cause());
+    let is_lost = failure.decisive.iter().any(|it| matches!(it.claim, Claim::Undelivered { .. }));
     Some(match (ended, &failure.decisive.first()?.claim) {
-        (_, Claim::Met { by }) => {
+        (_, Claim::Met { by }) if is_lost => {
             let by = Names::of(view).endpoint(*by);
             format!(
                 "{client}’s {verb} times out: {by} reached its quorum, but no response arrives."
@@ -217,11 +218,10 @@ fn failure(trace: &Trace, view: &View, account: &Account, ended: &Ended) -> Opti
             let primaries = if *needed == 1 { "primary" } else { "primaries" };
             format!("{client}’s strict {verb} fails: it needs {needed} {primaries}, but {cause}.")
         }
-        (
-            Ended::Failed(Refusal::NoAnswer)
-            | Ended::Unknown(Doubt::NoAnswer | Doubt::TooFewAcks { .. }),
-            _,
-        ) => {
+        (Ended::Unknown(_), _) if !failure.has_timed_out() => {
+            format!("{client}’s {verb} is not confirmed: {cause}.")
+        }
+        (Ended::Failed(Refusal::NoAnswer) | Ended::Unknown(_), _) => {
             format!("{client}’s {verb} times out: {cause}.")
         }
         _ => format!("{client}’s {verb} fails: {cause}."),
