@@ -116,6 +116,11 @@ impl Inquiry<'_> {
     }
 
     fn went_back(&mut self, flag: &Flag) {
+        let (oracle, began) = (&self.known.oracle, self.known.requests.began(flag.request));
+        // It was confirmed between the two gets.
+        if oracle.puts.acknowledged(flag.write).is_some_and(|at| at < began) {
+            return self.missed_write(flag);
+        }
         self.blame_request(flag.write, None);
         self.blame_request(flag.request, None);
         self.blame_disks(flag.write, None);

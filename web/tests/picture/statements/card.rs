@@ -113,7 +113,12 @@ fn judge_line(line: &str, result: &str, id: RequestId, facts: &Facts<'_>, verdic
     } else if line.starts_with("Timed out: ") {
         judge("card: timed out", matches!(ended, Some(Ended::Failed(_) | Ended::Unknown(_))));
         if line.contains("acknowledgements") && request.attempts == 1 {
-            judge("card: best attempt", number(line) == at_response().best_attempt(id));
+            // An earlier attempt may have missed another condition, which needs more.
+            let needed = number(parts::<1>(line, " of * acknowledgements").expect("a count")[0]);
+            judge(
+                "card: best attempt",
+                number(line) == at_response().best_attempt(id).min(needed - 1),
+            );
         }
     } else if let Some([count]) = parts(line, "Get returned * siblings") {
         let is_true =

@@ -18,7 +18,13 @@ const MOST_DRAWN: usize = 10;
 const BYSTANDERS: [u16; 2] = [60, 61];
 
 /// Runs in which the page once stated something false.
-const CASES: [(&str, &str); 13] = [
+const CASES: [(&str, &str); 14] = [
+    (
+        "clients write on both sides of a partition",
+        "nodes=5 positions=even; at 0s c1 put basket milk; at 100ms c2 get basket; \
+         at 200ms partition c1 n1 n2 from c2 n3 n4 n5; at 300ms c1 put basket tea; \
+         at 600ms c2 get basket; at 900ms c2 put basket jam",
+    ),
     (
         "two nodes coordinate one put",
         "nodes=5 seed=54 positions=even gossip-every=200ms; at 500ms crash n1; at 500ms remove n1; \
