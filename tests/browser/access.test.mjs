@@ -82,7 +82,7 @@ journey("a lesson announces the verdict, and a new step focuses its heading", le
   await reach(page, page.locator(".stage-room").getByRole("link", { name: "Skip to the controls" }));
   await keys(page, "Enter");
   await expect(page.getByLabel("Node", { exact: true })).toBeFocused();
-  await says("Put", /Timed out.* Goal reached\. Four of five/);
+  await says("Put", /put times out: .* were down.* Goal reached\. Four of five/);
   await expect(button(page, "Next")).toBeFocused();
 });
 

@@ -45,10 +45,10 @@ pub fn judge_reasons(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts) 
                     SUCCESSES.iter().any(|it| text.contains(it)),
                 );
             };
-            let is_true = match account.words(view).summary(&failure, 1) {
-                Some(reason) => {
-                    text.ends_with(&format!(" {reason}.")) || text.contains("reached its quorum")
-                }
+            let reasons = [1, 2].map(|most| account.words(view).summary(&failure, most));
+            let is_true = match reasons[0] {
+                Some(_) if text.contains("reached its quorum") => true,
+                Some(_) => reasons.iter().flatten().any(|it| text.ends_with(&format!(" {it}."))),
                 None => text.ends_with(&ended_after_named(ended, None, shown.names())),
             };
             verdicts.judge("caption: failure", text, is_true);

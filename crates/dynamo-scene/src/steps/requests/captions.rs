@@ -21,6 +21,9 @@ use crate::phrases::{Names, ended_after_named, isolated, key_words, listed, shor
 use crate::steps::narrator::{MOST_READ, Narrator, few, nodes, version, versions};
 use crate::steps::{Step, handoff};
 
+/// A caption has room for a second cause within this many bytes.
+const LONGEST_CAUSES: usize = 48;
+
 fn batch<'a>(it: &Narrator<'a>) -> Option<&'a Step> {
     it.step.filter(|step| step.requests.len() > 1)
 }
@@ -195,11 +198,12 @@ fn explained(it: &Narrator<'_>, request: RequestId, ended: &Ended) -> Option<Str
     })
 }
 
-/// A request that has not succeeded, with its first cause.
+/// A request that has not succeeded, with its first causes.
 fn failure(trace: &Trace, view: &View, account: &Account, ended: &Ended) -> Option<String> {
     let (failure, words) = (account.failure(trace, view)?, account.words(view));
     let (client, verb) = (account.started.request.client, words.verb());
-    let cause = words.summary(&failure, 1)?;
+    let both = words.summary(&failure, 2).filter(|text| text.len() <= LONGEST_CAUSES);
+    let cause = both.or_else(|| words.summary(&failure, 1))?;
     let is_obvious =
         failure.decisive.iter().all(|it| it.claim.is_obvious() || !it.claim.is_cause());
     let is_lost = failure.decisive.iter().any(|it| matches!(it.claim, Claim::Undelivered { .. }));
