@@ -82,7 +82,7 @@ impl Account {
         let decisive = answered.and_then(|attempt| paths.get(&attempt.began));
         let mut failure = Failure::default();
         let has_cause = |path: &&Vec<Statement>| path.iter().any(|it| it.claim.is_cause());
-        let decisive = decisive.or(paths.values().rfind(has_cause)).or(paths.values().last());
+        let decisive = decisive.or(paths.values().rfind(has_cause)).or(paths.values().next_back());
         failure.decisive.extend(decisive.into_iter().flatten().cloned());
         for statement in paths.values().flatten() {
             if failure.all.iter().all(|other| other.claim != statement.claim) {

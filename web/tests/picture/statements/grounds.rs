@@ -40,11 +40,16 @@ pub fn holds(raw: &Raw<'_>, flag: &Flag, ground: &Ground) -> bool {
     let is_collected =
         || has_fact(&|fact| matches!(fact, Fact::TombstoneReaped { key } if *key == flag.key));
     let has_rival = |put: &RequestId| {
-        raw.requests.values().any(|(id, other)| {
-            *id < at
-                && other.request != *put
-                && other.key == flag.key
-                && matches!(other.access, Access::Put { .. })
+        raw.disks.iter().any(|(id, _, operation, outcome)| match (operation, outcome) {
+            (
+                Operation::Update { slot, .. } | Operation::Merge { slot, .. },
+                Outcome::Updated { versions, .. } | Outcome::Merged { versions, .. },
+            ) => {
+                *id < at
+                    && slot.key == flag.key
+                    && versions.siblings().any(|(_, it)| it.request != *put)
+            }
+            _ => false,
         })
     };
     let is_local = [get, put].map(|request| request.strictness == Strictness::Local);

@@ -87,7 +87,7 @@ impl Proof<'_> {
                 Claim::Skipped { by, node, why } => self.skips(*by, *node, *why),
                 Claim::WrongDetector { by } => {
                     let mut settings = Settings::of(setup);
-                    raw.commands(at).for_each(|command| _ = settings.apply(command));
+                    raw.commands(at).for_each(|command| settings.apply(command));
                     matches!(
                         (by, settings.config.detector),
                         (Endpoint::Node(_), Detector::Contrary | Detector::Erratic)
