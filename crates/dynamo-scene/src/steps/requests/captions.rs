@@ -10,7 +10,7 @@ use dynamo_core::{
     Store, Strictness,
 };
 use dynamo_sim::account::{Account, Claim};
-use dynamo_sim::trace::{Access, Ended, Record, Started};
+use dynamo_sim::trace::{Access, Doubt, Ended, Record, Started};
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{EventId, Trace, TraceEvent, View};
 use dynamo_words as say;
@@ -224,6 +224,11 @@ fn failure(trace: &Trace, view: &View, account: &Account, ended: &Ended) -> Opti
         }
         (Ended::Unknown(_), _) if !failure.has_timed_out() => {
             format!("{client}’s {verb} is not confirmed: {cause}.")
+        }
+        (Ended::Unknown(Doubt::TooFewAcks { answers, needed }), Claim::Shortfall { .. })
+            if cause.len() <= LONGEST_CAUSES =>
+        {
+            format!("{client}’s {verb} times out: {answers} of {needed} counted; {cause}.")
         }
         (Ended::Failed(Refusal::NoAnswer) | Ended::Unknown(_), _) => {
             format!("{client}’s {verb} times out: {cause}.")
