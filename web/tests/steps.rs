@@ -3,6 +3,7 @@
 
 mod authoring;
 mod editing;
+mod released;
 
 use dynamo_lessons::Act;
 use dynamo_scene::steps::explanation::Reason;
@@ -119,10 +120,7 @@ fn a_command_in_a_pause_is_not_part_of_the_step_before_it() {
 fn a_timeout_names_the_coordinator_and_not_the_forwarder() {
     let script = "dynamo 1\nsetup positions=even latency=constant-4ms\nat 0s c1 put basket milk via n5\nat 8500us crash n1\n";
     let captions = presented(opened(script));
-    assert!(
-        captions.iter().any(|it| it.ends_with("n5 forwarded it, but n1 is down.")),
-        "{captions:?}"
-    );
+    assert!(captions.iter().any(|it| it == "c1’s put times out: n1 crashed."), "{captions:?}");
 }
 
 #[test]
@@ -280,7 +278,7 @@ fn a_cluster_that_is_down_is_explained_once_and_blames_no_single_node() {
     let crashes: String = (1..=5).map(|it| format!("\nat 5ms crash n{it}")).collect();
     let (session, reasons, _) = explained(&format!("{crashes}\nat 1s c1 put basket milk"));
     assert_eq!(reasons[0].text.concat().matches("only by timeout").count(), 1);
-    assert_eq!(caption(&session), "c1’s put times out: every node is down.");
+    assert_eq!(caption(&session), "c1’s put times out: every node was down.");
 }
 
 const NARRATED: &str = "dynamo 1\nsetup nodes=5\n# <b>n3</b> dies,\n#   of all nodes.\n# ------\n# at 1s crash n2\nat 1s crash n3\n\

@@ -84,10 +84,10 @@ fn a_stale_read_goes_back_to_the_cut_and_to_those_who_keep_the_write() {
         expect![[r#"
             0.000 A network partition separates n1, n2, n3 and c2 from n4, n5 and c1.
             100.000 c1 reads cart.
+            105.803 The read from n4 never reaches n1. A network partition blocked it.
             109.423 The read from n4 never reaches n2. A network partition blocked it.
-            111.387 The read from n4 never reaches n3. A network partition blocked it.
+            128.942 n4 suspects that n1 is down: no response to c1's request.
             128.942 n4 suspects that n2 is down: no response to c1's request.
-            128.942 n4 suspects that n3 is down: no response to c1's request.
             504.921 Sloppy quorum: n4 stores version A of cart as a hint for n1.
             511.446 Sloppy quorum: n5 stores version A of cart as a hint for n2.
             517.659 Put c1.2 (version A) was acknowledged before get c2.1 began, but the get did not return it.
@@ -218,7 +218,7 @@ fn an_unknown_end_goes_back_to_the_coordinator_that_died() {
             103.614 n1 coordinates c1's request for basket: 2 of n1, n2 and n3 must respond.
             104.614 n1 stores version A of basket on disk: “milk”.
             104.614 n1 crashes.
-            350.000 c1: Timed out: n1 did not respond. The write may or may not be stored.
+            350.000 c1: Timed out: no response. The write may or may not be stored.
         "#]],
     );
 }

@@ -16,7 +16,8 @@ use super::{Insight, Scene};
 pub(super) fn get(scene: &Scene<'_>, get: &RequestView) -> Option<Insight> {
     let (id, r) = (get.started.request, get.started.needed);
     let Ended::Found { siblings } = &get.ended.as_ref()?.1 else {
-        let text = format!("No response with the replies of R = {r} nodes reached it.");
+        let unknown = || format!("No response with the replies of R = {r} nodes reached it.");
+        let text = scene.failure(get, |_| true).unwrap_or_else(unknown);
         return Some(Insight::new(format!("{} got no result", id.client), text));
     };
     let found: Vec<RequestId> = siblings.iter().map(|it| it.request).collect();
@@ -48,6 +49,12 @@ fn stale(scene: &Scene<'_>, get: &RequestView, put: &RequestView) -> Option<Insi
     let (n, r, w) = (view.settings.quorum.n(), get.started.needed, put.started.needed);
     let version = scene.versions(&[put.started.request]);
     let standing = [fallbacks(scene, put), fallbacks(scene, get)].concat();
+    // If the quorums did overlap, neither their sizes nor a fallback is the reason.
+    let [read, written] =
+        [get, put].map(|it| counted(scene.run.get().trace(), view, it.started.request));
+    if read.iter().any(|node| written.contains(node)) {
+        return None;
+    }
     let is_intact = scene.down().is_empty() && view.links.cuts.is_empty();
     let insight = match r + w > n {
         false => Insight::new(
@@ -87,7 +94,7 @@ fn fresh(scene: &Scene<'_>, get: &RequestView, put: &RequestView) -> Insight {
         [get, put].map(|it| counted(scene.run.get().trace(), view, it.started.request));
     let hint = view.nodes.iter().find_map(|(holder, node)| Some((*holder, node.hints().next()?.0)));
     let hint = hint.map(|(holder, owner)| {
-        ("Hint", format!("{} keeps one for slow {}.", view.name(holder), view.name(owner)))
+        ("Hint", format!("{} keeps one for {}.", view.name(holder), view.name(owner)))
     });
     let shared = read.iter().find(|it| written.contains(it));
     match shared.filter(|_| r + w > n && hold::held(view).next().is_some()) {

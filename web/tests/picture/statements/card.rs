@@ -2,11 +2,12 @@
 
 use dynamo_core::{ClientId, RequestId};
 use dynamo_sim::TraceEvent;
+use dynamo_sim::account::{Account, Words};
 use dynamo_sim::explain::Question;
 use dynamo_sim::links::Links;
 use dynamo_sim::trace::{Access, Ended};
 use dynamo_web::panels::answer::{Control, card};
-use dynamo_web::panels::inspector::request::response;
+use dynamo_web::panels::inspector::request::responses;
 use dynamo_web::run::selection::Selection;
 use dynamo_web::run::shown::Shown;
 use dynamo_web::run::why;
@@ -32,6 +33,8 @@ pub const KINDS: &[&str] = &[
     "card: hint",
     "card: lost",
     "card: concurrent",
+    "card: cause",
+    "card: blind",
     "card: had not read",
     "card: outdated context",
     "card: partition",
@@ -49,15 +52,29 @@ pub fn judge(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts) {
     for (id, request) in (1..=3).filter_map(|it| shown.view.requests.last_of(ClientId(it))) {
         let text = read(&card(shown, request, id.client, &control));
         let result = text.split("Write lost").next().unwrap_or_default();
-        for line in text.lines() {
+        let account = Account::of(facts.trace, facts.view, id).expect("an account");
+        let (words, failure) =
+            (account.words(facts.view), account.failure(facts.trace, facts.view));
+        let cause =
+            failure.and_then(|it| words.summary(&it, 3)).map(|it| Words::capitalized(it) + ".");
+        if let Some(cause) = &cause {
+            verdicts.judge("card: cause", &text, text.contains(&cause[1..]));
+        }
+        let detours = account.success().map(|it| account.detours(facts.trace, facts.view, it));
+        let reasons: Vec<String> =
+            detours.iter().flatten().filter_map(|it| words.detour(it)).chain(cause).collect();
+        for line in text.lines().filter(|line| reasons.iter().all(|reason| reason != line)) {
             judge_line(line, result, id, facts, verdicts);
         }
-        for replica in &request.replicas {
-            let (node, word) = (replica.node, response(shown, request, replica.node));
-            let has_responded = facts.responders(id, None).contains(&node);
+        let by = request.coordinator.map_or(id.client.into(), Into::into);
+        for (replica, word) in responses(shown, request) {
+            let node = replica.node;
+            let has_responded = facts.responders(id, Some(by)).contains(&node);
             let text = format!("{id}, {node}: {word}");
             match word {
                 "responded" => verdicts.judge("request: responded", &text, has_responded),
+                // A coordinator's own write may still need a flush, or a second write as a hint.
+                _ if by == node.into() && request.dot.is_some() => {}
                 _ => verdicts.judge("request: no response", &text, !has_responded),
             }
         }
@@ -96,12 +113,24 @@ fn judge_line(line: &str, result: &str, id: RequestId, facts: &Facts<'_>, verdic
     } else if line.starts_with("Timed out: ") {
         judge("card: timed out", matches!(ended, Some(Ended::Failed(_) | Ended::Unknown(_))));
         if line.contains("acknowledgements") && request.attempts == 1 {
-            judge("card: best attempt", number(line) == at_response().best_attempt(id));
+            // An earlier attempt may have missed another condition, which needs more.
+            let needed = number(parts::<1>(line, " of * acknowledgements").expect("a count")[0]);
+            judge(
+                "card: best attempt",
+                number(line) == at_response().best_attempt(id).min(needed - 1),
+            );
         }
     } else if let Some([count]) = parts(line, "Get returned * siblings") {
         let is_true =
             matches!(ended, Some(Ended::Found { siblings }) if siblings.len() == number(count));
         judge("card: siblings", is_true && Some(facts.versions(result)) == returned);
+    } else if line.contains("Get returned a tombstone") {
+        judge(
+            "card: tombstone",
+            returned.is_some_and(|it| it.iter().all(|put| facts.is_delete(*put))),
+        );
+    } else if line.starts_with("Not confirmed.") {
+        judge("card: not confirmed", matches!(ended, Some(Ended::Unknown(_))));
     } else if line.starts_with("Not found") {
         judge("card: not found", returned.is_some_and(|it| it.is_empty()));
     } else if let Some([got, missed]) = parts(line, " got * and missed *") {
@@ -124,6 +153,9 @@ fn judge_line(line: &str, result: &str, id: RequestId, facts: &Facts<'_>, verdic
             let (kind, is_true) = judge_reason(reason, id, other, facts);
             judge(kind, is_true);
         }
+    } else if line.contains(['.', ':']) && !line.contains("Acknowledged by") {
+        let is_known = [" got ", "Waiting", "at ", " more "].iter().any(|part| line.contains(part));
+        judge("card: unknown sentence", is_known);
     }
     if let Some([list]) = parts(line, "Acknowledged by *.") {
         let is_quorum = nodes(list).len() >= request.started.needed.into();
@@ -163,8 +195,10 @@ fn judge_reason(
                 && !returned.contains(&other)
         });
         ("card: read missed", is_true)
+    } else if reason.contains("without a context") {
+        ("card: blind", facts.bases(put).is_empty())
     } else if reason.contains("outdated context") {
-        ("card: outdated context", !history.is_empty())
+        ("card: outdated context", !history.is_empty() || !facts.bases(put).is_empty())
     } else if reason.contains("across the partition") {
         // A client reads before it writes, so a partition that begins later is no reason.
         let mut links = Links::default();

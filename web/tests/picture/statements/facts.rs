@@ -6,9 +6,11 @@ use std::collections::BTreeSet;
 use dynamo_core::node::get::GetOutcome;
 use dynamo_core::node::put::{PutOutcome, PutReply};
 use dynamo_core::{
-    Endpoint, Key, Message, MessageName, NodeId, Operation, Outcome, RequestId, Versioning,
+    Endpoint, Fact, Key, Message, MessageName, NodeId, Operation, Outcome, RequestId, Versioning,
     Versions,
 };
+use dynamo_scene::steps::noted;
+use dynamo_sim::script::ContextChoice;
 use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{EventId, Trace, TraceEvent, View};
@@ -57,7 +59,13 @@ impl<'a> Facts<'a> {
                     facts.messages.push((id, name, message, false));
                 }
                 TraceEvent::MessageArrived { sent } => {
-                    if let Ok(at) = facts.messages.binary_search_by_key(sent, |it| it.0) {
+                    let mut sent = *sent;
+                    while let TraceEvent::MessageCopied { original, .. } =
+                        trace.get(sent).expect("sent").event
+                    {
+                        sent = original;
+                    }
+                    if let Ok(at) = facts.messages.binary_search_by_key(&sent, |it| it.0) {
                         facts.messages[at].3 = true;
                     }
                 }
@@ -135,10 +143,22 @@ impl<'a> Facts<'a> {
         earlier.collect::<BTreeSet<_>>().into_iter().map(|it| it.1).collect()
     }
 
-    /// What the client of a put had last read or written.
+    /// What the client had last read or written when a request began.
+    pub fn held(&self, id: RequestId) -> Puts {
+        self.history(id).pop().map(|last| self.context(last)).unwrap_or_default()
+    }
+
+    fn context(&self, of: RequestId) -> Puts {
+        self.returned(of).unwrap_or([of].into())
+    }
+
+    /// What the context of a put covers.
     pub fn bases(&self, put: RequestId) -> Puts {
-        let last = self.history(put).pop();
-        last.map(|last| self.returned(last).unwrap_or([last].into())).unwrap_or_default()
+        match self.request(put).started.access {
+            Access::Put { context: ContextChoice::None, .. } => Puts::new(),
+            Access::Put { context: ContextChoice::Of(request), .. } => self.context(request),
+            _ => self.held(put),
+        }
     }
 
     /// Whether the client of a put had seen another one, directly or through others.
@@ -229,15 +249,23 @@ impl<'a> Facts<'a> {
     /// coordinator responds to itself with its disk.
     pub fn responders(&self, id: RequestId, at: Option<Endpoint>) -> BTreeSet<NodeId> {
         let arrived = self.messages_of(id).filter_map(|(name, message, has_arrived)| {
-            let is_response = matches!(message, Message::WriteAck(_) | Message::ReadReply(_));
+            let is_response = match self.request(id).started.access {
+                Access::Get { .. } => matches!(message, Message::ReadReply(_)),
+                Access::Put { .. } => {
+                    matches!(message, Message::WriteAck(_) | Message::BufferedAck(_))
+                }
+            };
             let Endpoint::Node(from) = name.from else { return None };
             (is_response && has_arrived && at.is_none_or(|at| at == name.to)).then_some(from)
         });
         let request = self.request(id);
         let since = self.trace.iter().take(self.events).skip(request.event.0 as usize);
         let own = since.filter_map(|(_, record)| {
-            let TraceEvent::DiskCompleted { asked, node, .. } = &record.event else { return None };
+            let TraceEvent::DiskCompleted { asked, node, outcome } = &record.event else {
+                return None;
+            };
             let is_own = match (self.trace.operation(*asked)?, &request.started.access) {
+                _ if *outcome == Outcome::NoRoom => false,
                 (Operation::Update { request, .. }, _) => *request == id,
                 (Operation::Read { key }, Access::Get { .. }) => {
                     *key == request.started.key && request.coordinator == Some(*node)
@@ -271,6 +299,22 @@ impl<'a> Facts<'a> {
             _ => None,
         });
         counts.max().unwrap_or(0).into()
+    }
+
+    /// Whether the last verdict of a coordinator is that it has its result.
+    pub fn has_met(&self, id: RequestId, by: Endpoint) -> bool {
+        let since = self.trace.iter_from(self.request(id).event.0 as usize);
+        let facts =
+            since.take_while(|it| (it.0.0 as usize) < self.events).filter_map(|it| noted(it.1));
+        facts.filter(|it| it.0 == by).fold(false, |has_met, (_, fact)| match fact {
+            Fact::QuorumMet { request, .. } | Fact::NothingThere { request, .. }
+                if *request == id =>
+            {
+                true
+            }
+            Fact::Coordinates { request, .. } if *request == id => false,
+            _ => has_met,
+        })
     }
 
     /// The coordinators that have responded with success, and those that have with a failure.
