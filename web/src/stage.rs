@@ -245,9 +245,6 @@ pub fn Stage(props: &StageProps) -> Html {
                 <g key="twins" class="twins-differ">{ for marks.iter().map(element) }</g>
                 { hand.preview(&sight.view) }
             </svg>
-            if is_drawn_on && !is_drawn && sight.view.links.cuts.is_empty() {
-                <p class="drag-hint" aria-hidden="true">{ "Drag across the ring to partition it" }</p>
-            }
         </div>
         </div>
     }

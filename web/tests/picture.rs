@@ -20,6 +20,7 @@ use shapes::{Bounds, Picture, has};
 
 mod conflicts;
 mod counting;
+mod geometry;
 mod labels;
 mod outage;
 mod overview;
@@ -151,19 +152,21 @@ fn check_tiles(view: &View, picture: &Picture) {
     }
 }
 
-/// A quorum bar belongs to the latest request, and names only nodes that have responded to it.
+/// The quorum is in the tile of the latest request's coordinator, and names only nodes that have responded to it.
 fn check_quorum(session: &Session, view: &View, picture: &Picture) {
     let Some(bar) = picture.find("quorum.plate") else { return };
     let request = latest_request(view, &Key::new("basket").expect("a key")).expect("a request");
     let node = request.coordinator.or(request.started.via).expect("a node counts");
-    let tile = picture.find(&format!("enlarged.{node}")).or(picture.find(&format!("node.{node}")));
-    let (tile, bounds) = (Bounds::of(tile.expect("a tile")), Bounds::of(bar));
-    assert!(tile.shrunk(-4.0).overlaps(bounds) || picture.find("quorum.tether").is_some());
-    let slots = picture.items.iter().filter(|it| has(it, "ack") && !has(it, "open"));
-    let names: Vec<&str> =
-        slots.filter_map(|it| it.shape.text()?.split([' ', '✓']).next()).collect();
+    assert!(picture.bounds(&format!("node.{node}")).shrunk(-0.1).contains(Bounds::of(bar)));
+    // A small tile shows less than the title says.
+    let (label, names) = bar.title.as_deref().and_then(|it| it.split_once(": ")).expect("a title");
+    let names: Vec<&str> = names.split([' ', ',']).collect();
     let voters: Vec<_> =
         view.nodes.keys().filter(|it| names.contains(&&*view.name(**it))).collect();
+    let shown = picture.find("quorum.count").and_then(|it| it.shape.text()).unwrap_or_default();
+    let mut shown =
+        shown.split_whitespace().filter(|it| view.nodes.keys().any(|node| view.name(*node) == *it));
+    assert!(shown.all(|it| names.contains(&it)), "{names:?}");
     assert!(voters.iter().all(|it| request.answered.contains(it) || **it == node), "{names:?}");
     let is_stored = matches!(request.ended, Some((_, dynamo_sim::trace::Ended::Stored, _)));
     // A forwarder that hears nothing tries further coordinators, and the bar is that of the last.
@@ -177,12 +180,13 @@ fn check_quorum(session: &Session, view: &View, picture: &Picture) {
     }
     // During a membership change, a put waits for W of the old replicas and W of the new ones.
     let needed = usize::from(request.started.needed);
-    let label = picture.find("quorum").and_then(|it| it.shape.text()).expect("a label");
-    let is_joint = label.ends_with("old+new")
+    assert!(label.ends_with(&format!("= {needed}")), "{label}");
+    let written = picture.find("quorum").and_then(|it| it.shape.text()).unwrap_or_default();
+    let is_joint = (written.ends_with("old+new") || Bounds::of(bar).width() < 150.0)
+        && voters.len() > needed
         && request.replicas.len() > view.primaries(&request.started.key).len();
     let counts = if is_joint { needed + 1..=view.nodes.len() } else { needed..=needed };
-    let count = names.first().and_then(|it| it.parse().ok()).unwrap_or(voters.len());
-    assert!(!is_stored || has(bar, "met") && counts.contains(&count), "{names:?}");
+    assert!(!is_stored || has(bar, "met") && counts.contains(&voters.len()), "{names:?}");
 }
 
 /// No text is small, and nothing covers another part, a boundary or the edge.
@@ -193,9 +197,7 @@ fn check_room(picture: &Picture) {
         assert!(size >= 12.0, "{} has {size} px", item.id);
     }
     let classes = ["node", "client", "region-name", "key-name", "heal", "arrow-plate", "headline"];
-    let is_solid = |it: &&Item| {
-        matches!(&*it.id, "quorum.plate" | "conflict") || classes.iter().any(|class| has(it, class))
-    };
+    let is_solid = |it: &&Item| it.id == "conflict" || classes.iter().any(|class| has(it, class));
     let (solid, boundary): (Vec<&Item>, _) =
         (picture.items.iter().filter(is_solid).collect(), picture.boundary());
     for (index, item) in solid.iter().enumerate() {
@@ -206,7 +208,8 @@ fn check_room(picture: &Picture) {
         let inside = |it: &Item| Bounds::of(it).shrunk(if has(it, "node") { 3.5 } else { 0.0 });
         let inner = inside(item);
         let is_clear = boundary.iter().all(|at| inner.distance(*at) > 0.0);
-        let may_cover = has(item, "heal") || has(item, "quorum") || has(item, "client");
+        let is_in_line = matches!(&*item.id, "key.name" | "conflict");
+        let may_cover = has(item, "heal") || is_in_line || has(item, "client");
         assert!(is_clear || may_cover, "{} covers a boundary", item.id);
         for other in &solid[..index] {
             let is_forced = has(item, "heal") && picture.size.width < 300.0;

@@ -2,7 +2,7 @@
 //! top.
 //!
 //! ```text
-//! level of detail, ring and nodes -> clients -> regions of a partition
+//! level of detail, ring and nodes -> clients -> regions of a partition -> (tiles) -> ways
 //! ```
 //!
 //! The ring and the nodes depend only on the size and the membership. A smaller picture shows less
@@ -15,6 +15,7 @@ pub(crate) mod detail;
 mod nodes;
 pub(crate) mod plan;
 pub(crate) mod regions;
+mod route;
 pub(crate) mod way;
 
 use alloc::format;

@@ -1,17 +1,17 @@
 //! The picture of the cluster at one simulation time, as a list of shapes from back to front.
 //!
 //! ```text
-//! view -> fixed places (crate::layout) -> what to show (scene.rs) -> tiles and labels (board.rs)
+//! view -> fixed places (crate::layout) -> what to show (scene.rs) -> tiles, arrows, labels (board.rs)
 //! ```
 //!
 //! | What | Files |
 //! |---|---|
 //! | what to show | `scene.rs`, `preference.rs`, `belief.rs`, `trail.rs` |
 //! | ranges, keys, the walk from the focused key | `ring.rs`, `keys.rs`, `walk.rs` |
-//! | what nodes and clients say | `nodes.rs`, `clients.rs`, `context.rs` |
+//! | what nodes and clients say | `nodes.rs`, `clients.rs`, `context.rs`, `quorum.rs` |
 //! | All keys and Gossip, and what they share | `all_keys.rs`, `spokes.rs`, `look.rs`, `outage.rs`, `legend.rs`, `gossip.rs`, `card.rs`, `arrows.rs` |
-//! | how that fits on a tile | `tile.rs`, `chip.rs`, `text.rs` |
-//! | what is placed around the tiles | `board.rs`, `room.rs`, `quorum.rs`, `conflict.rs`, `labels.rs` |
+//! | how that fits on a tile | `tiles.rs`, `tile.rs`, `footer.rs`, `chip.rs`, `text.rs` |
+//! | what is placed around the tiles | `board.rs`, `headline.rs`, `room.rs`, `labels.rs` |
 //! | messages; hundreds of them; the lines that they leave | `messages.rs`, `held.rs`, `crowd.rs`, `flight.rs`, `paths.rs` |
 //! | sides, blocked links and zones; a partition being drawn | `partition.rs`, `zones.rs`, `knife.rs`, `lasso.rs` |
 //! | membership changes and their transfers | `changes.rs`, `transfers.rs` |
@@ -26,12 +26,13 @@ mod card;
 mod changes;
 mod chip;
 mod clients;
-mod conflict;
 mod content;
 mod context;
 mod crowd;
 mod flight;
+mod footer;
 mod gossip;
+mod headline;
 mod held;
 mod keys;
 mod knife;
@@ -56,6 +57,7 @@ mod stops;
 mod symbols;
 mod text;
 mod tile;
+mod tiles;
 mod trail;
 mod transfers;
 mod walk;
@@ -74,6 +76,7 @@ use crate::pick::Pick;
 use crate::shape::Item;
 use board::Board;
 use preference::Walk;
+use room::{Room, Taken};
 use scene::Scene;
 use spokes::Spokes;
 
@@ -183,6 +186,9 @@ pub struct Drawing<'a> {
     pub quorums: Option<&'a Quorums>,
     /// Whether messages pass too quickly to be followed.
     pub is_fast: bool,
+    /// Whether it is a frame of an animation. In a still picture, a message moves along its way
+    /// until it covers nothing.
+    pub is_animated: bool,
     /// Whether the focused key has been typed since the last command.
     pub is_typed: bool,
     /// Whether nodes have a button that crashes or restarts them.
@@ -190,6 +196,11 @@ pub struct Drawing<'a> {
     /// Whether clients and puts show their contexts.
     pub has_contexts: bool,
 }
+
+/// Where the tiles, ways and labels of One key were last drawn.
+#[doc(hidden)]
+#[derive(Default)]
+pub struct Geometry(Option<(Plan, Taken)>);
 
 impl<'a> Drawing<'a> {
     /// A view at the default size, with nothing in focus.
@@ -207,6 +218,7 @@ impl<'a> Drawing<'a> {
             overview: None,
             quorums: None,
             is_fast: false,
+            is_animated: false,
             is_typed: false,
             has_power: false,
             has_contexts: true,
@@ -215,11 +227,21 @@ impl<'a> Drawing<'a> {
 
     /// Some of its layers.
     pub fn layers<const N: usize>(&self, wanted: [Layer; N]) -> [Vec<Item>; N] {
-        let mut layers = self.paint(&wanted).into_iter();
+        self.next_layers(wanted, &mut Geometry::default())
+    }
+
+    /// The same for a frame of an animation. If only messages are wanted, they move between the
+    /// tiles of the frame before, so that those need not be fitted again.
+    pub fn next_layers<const N: usize>(
+        &self,
+        wanted: [Layer; N],
+        last: &mut Geometry,
+    ) -> [Vec<Item>; N] {
+        let mut layers = self.paint(&wanted, last).into_iter();
         wanted.map(|_| layers.next().unwrap_or_default())
     }
 
-    fn paint(&self, wanted: &[Layer]) -> Vec<Vec<Item>> {
+    fn paint(&self, wanted: &[Layer], last: &mut Geometry) -> Vec<Vec<Item>> {
         let Drawing { view, focus, pick, puts, flags, overview, is_fast, has_power, .. } = *self;
         if let Some(overview) = overview {
             let plan = Plan::of(view, self.size);
@@ -238,10 +260,14 @@ impl<'a> Drawing<'a> {
         let differences = eyes.map(|it| belief::differences(view, it, focus)).unwrap_or_default();
         let believed = eyes.map(|it| belief::believed(view, it));
         let view = believed.as_ref().unwrap_or(view);
-        let plan = Plan::of(view, self.size);
+        let kept = last.0.take().filter(|_| wanted == [Layer::Messages]);
+        let (plan, taken) = match kept {
+            Some((plan, taken)) => (plan, Some(taken)),
+            None => (Plan::of(view, self.size), None),
+        };
         let has_power = has_power && eyes.is_none();
         let plain = Scene::of(view, &plan, eyes, focus, pick);
-        let Drawing { quorums, discards, has_contexts, .. } = *self;
+        let Drawing { quorums, discards, has_contexts, is_animated, .. } = *self;
         let scene = Scene {
             differences,
             quorums,
@@ -251,6 +277,7 @@ impl<'a> Drawing<'a> {
             has_power,
             has_contexts,
             is_fast,
+            is_animated,
             ..plain
         };
         // In a crowd requests change too often to follow, unless one is selected.
@@ -261,8 +288,14 @@ impl<'a> Drawing<'a> {
             Some(trail) => trail,
             None => &Trail::of_view(view, focus, pick),
         };
-        let mut board = None;
-        wanted.iter().map(|which| paint(*which, &scene, trail, &mut board)).collect()
+        let is_fitted = taken.is_none() && wanted != [Layer::Ring];
+        let mut board = if is_fitted { Board::of(&scene, trail) } else { Board::default() };
+        let taken = taken.unwrap_or_else(|| core::mem::take(&mut board.taken));
+        let room = Room::with(&plan, taken);
+        let layers = wanted.iter().map(|which| paint(*which, &scene, &mut board, &room)).collect();
+        let taken = room.into_taken();
+        last.0 = Some((plan, taken));
+        layers
     }
 }
 
@@ -283,7 +316,7 @@ fn paint_overview(
     board: &mut Option<Board>,
 ) -> Vec<Item> {
     let mut items = Vec::new();
-    let new = || Board::of(scene, &Trail::default());
+    let new = || Board::of_overview(scene, overview);
     match (which, overview) {
         (Layer::Ring, _) => {
             partition::paint_regions(scene, &mut items);
@@ -309,7 +342,7 @@ fn paint_overview(
             partition::paint_links(scene, &mut items);
             board.get_or_insert_with(new).paint_nodes(scene, &mut items);
         }
-        (Layer::Holds, _) => board.get_or_insert_with(new).paint_rest(scene, &mut items),
+        (Layer::Holds, _) => board.get_or_insert_with(new).paint_rest(&mut items),
         (Layer::Stops, _) => stops::paint(scene, board.get_or_insert_with(new), &mut items),
         (Layer::Messages, Overview::Keys(it)) => all_keys::paint_writes(scene, it, &mut items),
         (Layer::Messages, Overview::Gossip(rumour)) => {
@@ -319,9 +352,8 @@ fn paint_overview(
     items
 }
 
-fn paint(which: Layer, scene: &Scene<'_>, trail: &Trail, board: &mut Option<Board>) -> Vec<Item> {
+fn paint(which: Layer, scene: &Scene<'_>, board: &mut Board, room: &Room<'_>) -> Vec<Item> {
     let mut items = Vec::new();
-    let new = || Board::of(scene, trail);
     match which {
         Layer::Ring => {
             partition::paint_regions(scene, &mut items);
@@ -332,29 +364,25 @@ fn paint(which: Layer, scene: &Scene<'_>, trail: &Trail, board: &mut Option<Boar
             items.extend(boundaries);
             keys::paint_dots(scene, &mut items);
         }
-        Layer::Waits | Layer::Messages if scene.compares_quorums() => {}
-        Layer::Waits if scene.is_fast => {}
-        Layer::Waits => messages::paint_ways(scene, &mut items),
+        Layer::Waits => items.append(&mut board.waits),
         Layer::Nodes => {
-            overlap::paint(scene, &board.get_or_insert_with(new).tiles, &mut items);
+            overlap::paint(scene, &board.tiles, &mut items);
             walk::paint_steps(scene, &mut items);
             ring::paint_pointers(scene, &mut items);
-            partition::paint_links(scene, &mut items);
-            transfers::paint(scene, &mut items);
-            selection::paint_suspicions(scene, &mut items);
-            paths::paint(scene, trail, &board.get_or_insert_with(new).plates, &mut items);
-            board.get_or_insert_with(new).paint_nodes(scene, &mut items);
+            items.append(&mut board.lines);
+            board.paint_nodes(scene, &mut items);
         }
         Layer::Holds => {
-            let board = board.get_or_insert_with(new);
-            board.paint_rest(scene, &mut items);
+            board.paint_rest(&mut items);
             changes::paint_marks(scene, &board.tiles, &mut items);
-            selection::paint_local_view(scene, board, &mut items);
+            selection::paint_local_view(scene, &board.tiles, &mut items);
         }
-        Layer::Stops => stops::paint(scene, board.get_or_insert_with(new), &mut items),
+        Layer::Stops => stops::paint(scene, board, &mut items),
+        Layer::Messages if scene.compares_quorums() => {}
         Layer::Messages => {
-            selection::paint_timers(scene, &mut items);
-            messages::paint(scene, &mut items);
+            let mut room = room.clone();
+            selection::paint_timers(scene, &mut room, &mut items);
+            messages::paint(scene, &mut room, &mut items);
         }
     }
     items

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use dynamo_core::{Key, NodeId, RequestId};
 use dynamo_scene::layout::Size;
-use dynamo_scene::stage::{Drawing, Quorums, Trail};
+use dynamo_scene::stage::{Drawing, Geometry, Quorums, Trail};
 use dynamo_scene::{Item, LAYERS, Layer, Pick, Touch};
 use dynamo_sim::{EventId, Moment, View};
 
@@ -123,6 +123,17 @@ impl Sight {
         trail: &mut Trail,
         wanted: [Layer; N],
     ) -> [Vec<Item>; N] {
+        self.next_layers(frame, trail, &mut Geometry::default(), wanted)
+    }
+
+    /// The same for a frame of an animation, given the geometry of the frame before.
+    pub fn next_layers<const N: usize>(
+        &self,
+        frame: Frame,
+        trail: &mut Trail,
+        last: &mut Geometry,
+        wanted: [Layer; N],
+    ) -> [Vec<Item>; N] {
         let (view, focus, pick) = (&*self.view, self.focus.as_ref(), self.pick.as_ref());
         let has_tiles = self.mode == Mode::Key
             && wanted.iter().any(|it| matches!(it, Layer::Nodes | Layer::Holds | Layer::Stops));
@@ -145,13 +156,14 @@ impl Sight {
             overview: None,
             quorums: self.quorums.as_ref(),
             is_fast: self.is_fast,
+            is_animated: self.is_animated,
             is_typed: self.is_typed,
             has_power: frame.has_power,
             has_contexts: Chapter::of(self.run.get().script()).is_none_or(Chapter::has_contexts),
         };
         let mut layers = wanted.map(|_| Vec::new());
         self.run.with_overview(self.mode, view, pick, self.client, &mut |overview| {
-            layers = Drawing { overview, ..drawing }.layers(wanted);
+            layers = Drawing { overview, ..drawing }.next_layers(wanted, last);
         });
         layers
     }

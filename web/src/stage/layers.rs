@@ -1,10 +1,11 @@
 //! The shapes of the stage, in layers. Each layer is an SVG element of its own, so that a browser
 //! repaints only what has changed.
 
+use std::mem::take;
 use std::rc::Rc;
 
 use dynamo_scene::layout::Size;
-use dynamo_scene::stage::Trail;
+use dynamo_scene::stage::{Geometry, Trail};
 use dynamo_scene::{Item, Layer, is_crowd, is_same_ring};
 use dynamo_sim::View;
 
@@ -37,6 +38,7 @@ struct Kept {
     sight: Sight,
     frame: Frame,
     trail: Trail,
+    geometry: Geometry,
     /// The ways, the nodes, what they hold and the tab stops.
     layers: [Html; 4],
     /// The frames since the tab stops were described.
@@ -51,7 +53,8 @@ pub fn Layers(LayersProps { sight, frame }: &LayersProps) -> Html {
     use Layer::{Holds, Messages, Nodes, Stops, Waits};
     let (kept, frame) = (use_mut_ref(|| None::<Kept>), *frame);
     let mut last = kept.take().filter(|last| last.sight.run.is_same_run(&sight.run));
-    let mut trail = last.as_mut().map(|it| std::mem::take(&mut it.trail)).unwrap_or_default();
+    let taken = last.as_mut().map(|it| (take(&mut it.trail), take(&mut it.geometry)));
+    let (mut trail, mut geometry) = taken.unwrap_or_default();
     let last = last.filter(|last| {
         sight.is_animated
             && last.frame == frame
@@ -71,14 +74,18 @@ pub fn Layers(LayersProps { sight, frame }: &LayersProps) -> Html {
     let drawn = |which, items| layer(which, frame.size, items);
     let (layers, messages, age) = match last {
         Some(last) if unchanged > 0 || is_current(&last) => {
-            let [messages] = sight.layers(frame, &mut trail, [Messages]);
+            let [messages] = sight.next_layers(frame, &mut trail, &mut geometry, [Messages]);
             (last.layers, messages, last.age + 1)
         }
         Some(Kept { layers: [.., stops], age, .. })
             if age < STOPS_LAST && (sight.is_fast || is_crowd(&sight.view)) =>
         {
-            let [waits, nodes, holds, messages] =
-                sight.layers(frame, &mut trail, [Waits, Nodes, Holds, Messages]);
+            let [waits, nodes, holds, messages] = sight.next_layers(
+                frame,
+                &mut trail,
+                &mut geometry,
+                [Waits, Nodes, Holds, Messages],
+            );
             (
                 [drawn(Waits, waits), drawn(Nodes, nodes), drawn(Holds, holds), stops],
                 messages,
@@ -86,8 +93,12 @@ pub fn Layers(LayersProps { sight, frame }: &LayersProps) -> Html {
             )
         }
         _ => {
-            let [waits, nodes, holds, stops, messages] =
-                sight.layers(frame, &mut trail, [Waits, Nodes, Holds, Stops, Messages]);
+            let [waits, nodes, holds, stops, messages] = sight.next_layers(
+                frame,
+                &mut trail,
+                &mut geometry,
+                [Waits, Nodes, Holds, Stops, Messages],
+            );
             (
                 [
                     drawn(Waits, waits),
@@ -104,6 +115,7 @@ pub fn Layers(LayersProps { sight, frame }: &LayersProps) -> Html {
         sight: sight.clone(),
         frame,
         trail,
+        geometry,
         layers: layers.clone(),
         age,
         unchanged,

@@ -1,4 +1,5 @@
-//! Labels a JSON document by the fields that its put changed: `plan: pro`, `cart: +mug`.
+//! Labels a JSON document that is too long to be shown by the fields that its put changed:
+//! `{plan: pro, …}`, or `…cart: +mug` in less room. The ellipsis marks it as an excerpt.
 //!
 //! For each earlier version, a label states something that is false of that version, so two labels
 //! are equal only if their values are. A merge names something from each of its siblings.
@@ -21,6 +22,8 @@ const MOST_EARLIER: usize = 11;
 const MOST_PARENTS: usize = 6;
 /// No chip has room for more fields.
 const MOST: usize = 16;
+/// Nor for a document of more bytes.
+const LONGEST: usize = 200;
 
 /// The fields that tell a document from the other versions of its key.
 #[derive(Clone, Debug, PartialEq)]
@@ -200,13 +203,23 @@ impl Fields {
         (name, shortest(&field.text, &before, &within_characters(text)))
     }
 
-    /// As many fields as fit. The needed ones lose their paths, then their names where the values
-    /// speak for themselves, then characters. A merge finally names only its siblings: `C + D`.
+    /// The whole document if it fits, or else a marked excerpt with as many fields as fit.
     pub fn fitted(&self, fits: &dyn Fn(&str) -> bool) -> String {
-        let whole = |count| self.listed(count, &|it| (it.path.clone(), it.text.clone()));
-        if let Some(text) = (self.needed..=self.fields.len()).rev().map(whole).find(|it| fits(it)) {
-            return text;
-        }
+        let document = self.document.as_ref().map(Value::as_str).filter(|it| it.len() <= LONGEST);
+        let lines = document
+            .map(|it| it.split(char::is_control).map(str::trim).filter(|it| !it.is_empty()));
+        let whole = lines.map(|it| it.collect::<Vec<_>>().join(" "));
+        let first = |count| self.listed(count, &|it| (it.path.clone(), it.text.clone()));
+        let counts = (self.needed..=self.fields.len()).rev();
+        let braced = counts.map(|count| format!("{{{}, …}}", first(count).trim_end_matches('…')));
+        let marked = |text: &str| format!("…{}", text.trim_start_matches('…'));
+        let mut texts = whole.into_iter().chain(braced);
+        texts.find(|it| fits(it)).unwrap_or_else(|| marked(&self.needed(&|it| fits(&marked(it)))))
+    }
+
+    /// The needed fields. They lose their paths, then their names where the values speak for
+    /// themselves, then characters. A merge finally names only its siblings: `C + D`.
+    fn needed(&self, fits: &dyn Fn(&str) -> bool) -> String {
         const ALL: usize = 200;
         let is_merge = self.sources.len() > 1;
         // The most characters of a name before a word, of a name before a number, and of a text.
@@ -228,19 +241,6 @@ impl Fields {
             let before: Vec<&str> = self.fields[0].before.iter().map(String::as_str).collect();
             shortest(&self.fields[0].text, &before, fits)
         })
-    }
-
-    /// In parentheses, as many of the document's other fields as fit, if any do.
-    pub(crate) fn rest(&self, fits: &dyn Fn(&str) -> bool) -> Option<String> {
-        let is_named = |path: &str| self.fields.iter().any(|it| !it.is_item && it.path == path);
-        let all = changes::between(self.document.as_ref()?.as_str(), &[""]);
-        let (mut shown, mut is_cut) = (String::new(), false);
-        for field in all.iter().filter(|it| !is_named(&it.path)) {
-            let comma = if shown.is_empty() { "" } else { ", " };
-            let longer = format!("{shown}{comma}{}: {}", field.path, field.text);
-            if fits(&format!("({longer}…)")) { shown = longer } else { is_cut = true }
-        }
-        (!shown.is_empty()).then(|| format!("({shown}{})", if is_cut { "…" } else { "" }))
     }
 }
 

@@ -74,6 +74,19 @@ impl Area {
         x < 0.0 && y < 0.0
     }
 
+    /// The distance to another area if both have round corners, as tiles do; negative if they overlap.
+    pub fn gap(&self, other: &Area) -> f64 {
+        let corner = |it: &Area| (it.width.min(it.height) / 2.0).min(9.0);
+        let (corners, (x, y)) = (corner(self) + corner(other), self.gaps(other));
+        let (x, y) = (x + corners, y + corners);
+        (if x > 0.0 && y > 0.0 { libm::sqrt(x * x + y * y) } else { x.max(y) }) - corners
+    }
+
+    /// The same for a point.
+    pub fn clearance(&self, at: Point) -> f64 {
+        self.gap(&Area::new(at, (0.0, 0.0)))
+    }
+
     /// Its point that is nearest to another.
     pub fn nearest(&self, to: Point) -> Point {
         let within = |offset: f64, size: f64| offset.min(size / 2.0).max(-size / 2.0);

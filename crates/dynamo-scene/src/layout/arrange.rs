@@ -10,12 +10,13 @@ use super::{Size, Spot, around, clients, nodes, regions};
 use crate::network::Sides;
 use crate::overview::Mode;
 
-/// With more messages in flight than this, their ways do not go around nodes.
+/// With more messages in flight or more nodes than this, ways do not go around tiles.
 const MOST_ROUTED: usize = 40;
+const MOST_NODES: usize = 24;
 
 impl Plan {
     pub fn of(view: &View, size: Size) -> Self {
-        let nodes::Nodes { form, detail, centre, band, half, rim, orbit, seats } =
+        let nodes::Nodes { form, detail, centre, band, half, rim, orbit, seats, line } =
             nodes::place(view, size);
         let spot =
             |it: &nodes::Seat| Spot { at: around(centre, it.angle, it.orbit), angle: it.token };
@@ -33,14 +34,20 @@ impl Plan {
             clients: Map::new(),
             sides: Sides::of(view),
             regions: Vec::new(),
+            line,
             // The arrows of the other modes must not bend with the number of messages.
-            is_routed: detail.has_body()
-                && (size.mode != Mode::Key || view.flights.len() <= MOST_ROUTED),
+            is_routed: match size.mode {
+                Mode::Key => seats.len() <= MOST_NODES && view.flights.len() <= MOST_ROUTED,
+                Mode::Keys | Mode::Gossip => detail.has_body(),
+            },
+            drawn: Default::default(),
+            ways: Default::default(),
         };
         if size.mode == Mode::Key {
-            plan.clients = clients::place(view, &plan);
+            clients::place(view, &mut plan);
         }
         plan.regions = regions::place(view, &plan);
+        clients::move_to_own_sides(view, &mut plan);
         plan
     }
 }

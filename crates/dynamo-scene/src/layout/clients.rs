@@ -1,15 +1,18 @@
 //! The places of the clients: outside the ring, near the nodes that they can reach.
+//!
+//! Each has a lane: a free line to a gap between two nodes, through which its arrows enter the ring.
 
 use alloc::vec::Vec;
 
-use dynamo_core::collections::Map;
 use dynamo_core::{ClientId, NodeId};
 use dynamo_sim::View;
 
 use super::area::Area;
-use super::detail::Detail;
-use super::nodes::OVERLAP;
-use super::plan::{Place, Plan};
+use super::detail::Detail::{self, Compact, Large, Letters, Mini, Name, Number, Small, Tiny};
+use super::nodes::{OVERLAP, inset};
+use super::plan::{Lane, Place, Plan};
+use super::regions::side_of;
+use super::way::mix;
 use super::{MARGIN, turn};
 use crate::network;
 
@@ -17,44 +20,70 @@ use crate::network;
 const GAP: f64 = 5.0;
 /// A client is near a node within this angle of the node's sector, which then bends to include it.
 const NEAR: f64 = 0.3;
+/// With more clients than this, they show no values and have no lanes.
+const FEW: usize = 4;
+const LEVELS: [Detail; 8] = [Large, Small, Compact, Letters, Mini, Tiny, Name, Number];
 
-pub(super) fn place(view: &View, plan: &Plan) -> Map<ClientId, Place> {
-    use Detail::{Compact, Large, Letters, Mini, Name, Number, Small};
+pub(super) fn place(view: &View, plan: &mut Plan) {
     let clients = network::clients(view);
     let most = match clients.len() {
-        ..=4 if plan.detail.has_values() => plan.detail,
-        ..=4 if plan.size.width < 340.0 && plan.size.width.min(plan.size.height) < 280.0 => Mini,
-        ..=4 if plan.size.height < 340.0 => Compact,
-        ..=4 => Small,
+        ..=FEW if plan.detail.has_values() => plan.detail,
+        ..=FEW if plan.size.width < 340.0 && plan.size.width.min(plan.size.height) < 280.0 => Mini,
+        ..=FEW if plan.size.height < 340.0 || plan.size.width < 460.0 => Compact,
+        ..=FEW => Small,
         5..=8 => Letters,
         _ => Name,
     };
-    let narrow =
-        [Large, Small, Compact, Letters, Mini, Name, Number].into_iter().filter(|it| *it >= most);
-    let mut levels = most.is_wide().then_some(most).into_iter().chain(narrow);
+    let has_lanes = clients.len() <= FEW && plan.detail.has_body();
+    let least_near = if plan.sides.is_split() { Mini } else { Letters };
+    let mut levels = LEVELS.into_iter().filter(|it| *it >= most);
     let mut free: Vec<Place> = Vec::new();
-    let mut placed: Map<ClientId, Place> = Map::new();
     for client in clients {
         let wanted = neighbours(view, plan, client);
         let is_far = |place: &Place| !is_near(plan, &wanted, &place.area);
+        let is_shut = |place: &Place| has_lanes && lane(plan, place).is_none();
         // Smaller places are looked for if none is free, or if none is near and letters still fit.
-        while free.last().is_none_or(|last| last.detail < Letters && free.iter().all(is_far)) {
+        while free.last().is_none_or(|last| {
+            free.iter().all(|it| last.detail < least_near && is_far(it) || is_shut(it))
+        }) {
             let Some(detail) = levels.next() else { break };
-            let is_free = |it: &Area| placed.values().all(|other| !other.area.overlaps(it));
-            let areas = grid(plan, detail).filter(is_free);
-            free.extend(areas.map(|area| Place { area, detail, is_hidden: false }));
+            free.extend(grid(plan, detail).filter(|it| is_free(plan, &it.area)));
         }
         // Odd clients prefer the right and even ones the left, whichever others there are.
         let is_opposite = |it: &Place| (it.area.at.x < plan.centre.x) == (client.0 % 2 == 1);
-        let best = free.iter().min_by_key(|it| (is_far(it), it.detail, is_opposite(it))).copied();
-        let place = best.unwrap_or_else(|| {
-            let corner = Area::from_corner(MARGIN, MARGIN, Number.size());
-            Place { area: corner, detail: Number, is_hidden: true }
-        });
-        free.retain(|it| !it.area.overlaps(&place.area));
-        placed.insert(client, place);
+        let rank = |it: &&Place| (is_shut(it), is_far(it), it.detail, is_opposite(it));
+        let corner = Place::new(Area::from_corner(MARGIN, MARGIN, Number.size()), Number);
+        let place = match free.iter().min_by_key(rank) {
+            Some(best) => Place { lane: has_lanes.then(|| lane(plan, best)).flatten(), ..*best },
+            None => Place { is_hidden: true, ..corner },
+        };
+        free.retain(|it| !place.is_blocked_by(&it.area));
+        plan.clients.insert(client, place);
     }
-    placed
+}
+
+/// Moves each client that the boundaries leave on a wrong side to the largest place on its own.
+pub(super) fn move_to_own_sides(view: &View, plan: &mut Plan) {
+    let few = plan.clients.keys().filter(|_| plan.clients.len() <= FEW && !plan.regions.is_empty());
+    for client in few.copied().collect::<Vec<_>>() {
+        let (sides, old) = (plan.sides.reached_by(view, client), plan.clients[&client]);
+        let is_home = |plan: &Plan, place: &Place| {
+            side_of(&plan.regions, &place.area)
+                .is_some_and(|it| sides.is_empty() || sides.contains(&it))
+        };
+        if is_home(plan, &old) {
+            continue;
+        }
+        plan.clients.remove(&client);
+        let levels = LEVELS.into_iter().filter(|it| *it >= old.detail.min(Compact));
+        let places = levels.flat_map(|detail| along_edges(plan, detail));
+        let places = places.filter(|it| is_free(plan, &it.area) && is_home(plan, it));
+        let mut places = places.map(|it| Place { lane: lane(plan, &it), ..it }).peekable();
+        let first = places.peek().copied();
+        let place = places.find(|it| it.lane.is_some() || old.lane.is_none()).or(first);
+        drop(places);
+        plan.clients.insert(client, place.unwrap_or(old));
+    }
 }
 
 /// The nodes beside which a client belongs: those that it reaches, in its zone if possible. Empty
@@ -85,29 +114,61 @@ fn is_near(plan: &Plan, nodes: &[NodeId], area: &Area) -> bool {
     least(true) <= least(false) + NEAR
 }
 
-/// The cells outside the ring that cover no node: the upper corners first, then the lower ones.
-fn grid(plan: &Plan, detail: Detail) -> impl Iterator<Item = Area> {
-    let (width, height) = detail.size();
-    let spare = plan.size.width / 2.0 - MARGIN - (plan.band + plan.detail.size().0 / 2.0 + width);
-    let half = plan.size.width / 2.0 - MARGIN - spare.max(0.0);
-    let inset = if plan.size.width < 460.0 { 0.0 } else { 6.0 };
-    let (half, tall) = (half - inset, plan.size.height - 2.0 * (MARGIN + inset));
+/// The line from a place to one of the nearest gaps between nodes, if no tile is in the way.
+fn lane(plan: &Plan, place: &Place) -> Option<Lane> {
+    let from = place.usual().at;
+    let gates = plan.gates_near(from).into_iter().take(2);
+    gates.map(|(one, other)| Lane(from, mix(one.at, other.at, 0.5))).find(|lane| {
+        let nodes = plan.nodes.values().map(|it| Area::new(it.at, plan.detail.size()));
+        let mut tiles = nodes.chain(plan.clients.values().map(|it| it.area)).chain(plan.line);
+        tiles.all(|tile| !lane.touches(&tile))
+    })
+}
+
+/// Whether an area is outside the ring, and covers nothing that has its place.
+fn is_free(plan: &Plan, area: &Area) -> bool {
+    let distance = area.distance(plan.centre);
+    let is_beyond = distance > plan.orbit + plan.detail.reach() + plan.detail.footer();
+    distance >= plan.band + plan.rim - OVERLAP
+        && plan.size.shows(area)
+        && plan.line.is_none_or(|line| !line.overlaps(area))
+        && (is_beyond || plan.seats().all(|seat| !seat.grown(GAP).overlaps(area)))
+        && plan.clients.values().all(|other| other.is_hidden || !other.is_blocked_by(area))
+}
+
+/// A place at an upper left corner, or below the line of the key if that is there.
+fn cell(plan: &Plan, left: f64, top: f64, detail: Detail) -> Place {
+    let size = if detail <= Letters { detail.with_footer() } else { detail.size() };
+    let line = plan.line.filter(|line| left < line.right());
+    let top = line.map_or(top, |line| top.max(line.bottom() + 2.0));
+    Place::new(Area::from_corner(left, top, size), detail)
+}
+
+/// Places in rows and columns: the upper corners first, then the lower ones.
+fn grid(plan: &Plan, detail: Detail) -> impl Iterator<Item = Place> {
+    let Area { width, height, .. } = cell(plan, 0.0, 0.0, detail).area;
+    // On a wide stage, they stay near the ring.
+    let near = plan.band + plan.detail.size().0 / 2.0 + width + 40.0;
+    let edge = MARGIN + inset(plan.size);
+    let (half, tall) = (near.min(plan.size.width / 2.0 - edge), plan.size.height - 2.0 * edge);
     let (columns, rows) = (half / (width + GAP), ((tall + GAP) / (height + GAP)) as usize);
     let step = (tall - height) / (rows.max(2) - 1) as f64;
-    let cells = (0..columns as usize).flat_map(move |column| {
+    (0..columns as usize).flat_map(move |column| {
         let x = half - width / 2.0 - column as f64 * (width + GAP);
         (0..rows).flat_map(move |index| {
             let row = if index % 2 == 0 { index / 2 } else { rows - 1 - index / 2 };
-            let top = MARGIN + inset + step * row as f64;
-            [x, -x]
-                .map(|x| Area::from_corner(plan.centre.x + x - width / 2.0, top, (width, height)))
+            let top = edge + step * row as f64;
+            [x, -x].map(|x| cell(plan, plan.centre.x + x - width / 2.0, top, detail))
         })
-    });
-    cells.filter(|cell| {
-        let distance = cell.distance(plan.centre);
-        let is_beyond = distance > plan.orbit + plan.detail.reach() + GAP;
-        distance >= plan.band + plan.rim - OVERLAP
-            && plan.size.shows(cell)
-            && (is_beyond || plan.seats().all(|seat| !seat.grown(2.0).overlaps(cell)))
     })
+}
+
+/// Places all along the edges of the picture, where a sector is widest.
+fn along_edges(plan: &Plan, detail: Detail) -> impl Iterator<Item = Place> {
+    const STEPS: u8 = 30;
+    let Area { width, height, .. } = cell(plan, 0.0, 0.0, detail).area;
+    let room = (plan.size.width - width - 2.0 * MARGIN, plan.size.height - height - 2.0 * MARGIN);
+    let parts = (0..=STEPS).map(|step| f64::from(step) / f64::from(STEPS));
+    let points = parts.flat_map(|it| [(it, 0.0), (it, 1.0), (0.0, it), (1.0, it)]);
+    points.map(move |(x, y)| cell(plan, MARGIN + x * room.0, MARGIN + y * room.1, detail))
 }

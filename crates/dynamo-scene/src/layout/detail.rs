@@ -3,12 +3,8 @@
 /// A level of detail, from the most to the least.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Detail {
-    /// Like `Large`, but a tile with a long value grows wider and shows more of it.
-    WideLarge,
     /// Values in large type.
     Large,
-    /// Like `Small`, and grows in the same way.
-    WideSmall,
     /// Values.
     Small,
     /// Values, of at most two versions: what a phone has room for.
@@ -17,6 +13,8 @@ pub(crate) enum Detail {
     Letters,
     /// The names of the versions.
     Mini,
+    /// The same for twelve nodes on a phone.
+    Tiny,
     Name,
     /// The name without its `n`.
     Number,
@@ -24,33 +22,26 @@ pub(crate) enum Detail {
 }
 
 impl Detail {
-    /// The greatest width and height.
+    /// The width and height that every tile can have.
     pub fn size(self) -> (f64, f64) {
         match self {
-            Detail::WideLarge => (208.0, 108.0),
-            Detail::WideSmall => (176.0, 88.0),
-            Detail::Large => (156.0, 108.0),
-            Detail::Small => (112.0, 88.0),
-            Detail::Compact => (114.0, 68.0),
+            Detail::Large => (156.0, 116.0),
+            Detail::Small => (128.0, 96.0),
+            Detail::Compact => (106.0, 64.0),
             Detail::Letters => (82.0, 51.0),
             Detail::Mini => (54.0, 45.0),
+            Detail::Tiny => (40.0, 36.0),
             Detail::Name => (36.0, 20.0),
             Detail::Number => (21.0, 21.0),
             Detail::Dot => (6.0, 6.0),
         }
     }
 
-    /// The same level without the room to grow.
-    pub fn narrow(self) -> Detail {
-        match self {
-            Detail::WideLarge => Detail::Large,
-            Detail::WideSmall => Detail::Small,
-            other => other,
-        }
-    }
-
-    pub fn is_wide(self) -> bool {
-        self != self.narrow()
+    /// The same for a tile with a footer, which always has room for one row above that.
+    pub fn with_footer(self) -> (f64, f64) {
+        let (width, height) = self.size();
+        let least = self.frame() + self.row() + self.spacing() + self.footer();
+        (width, if self.has_body() { height.max(least) } else { height })
     }
 
     /// The radius of a circle that contains the tile with its round corners.
@@ -59,39 +50,69 @@ impl Detail {
         libm::hypot(width / 2.0 - corner, height / 2.0 - corner) + corner
     }
 
+    /// The least distance between two tiles of One key. A client's arrow passes through it.
+    pub fn gate(self) -> f64 {
+        match self {
+            Detail::Large => 26.0,
+            Detail::Small => 18.0,
+            Detail::Compact | Detail::Letters => 8.0,
+            Detail::Mini => 6.0,
+            _ => 2.0,
+        }
+    }
+
     pub fn corner(self) -> f64 {
-        if self.has_body() { 11.0 } else { self.size().1 / 2.0 }
+        match self {
+            Detail::Tiny => 9.0,
+            _ if self.has_body() => 11.0,
+            _ => self.size().1 / 2.0,
+        }
     }
 
     /// The height of the line with the name.
     pub fn head(self) -> f64 {
-        match self.narrow() {
-            Detail::Large => 30.0,
-            Detail::Small => 23.0,
-            Detail::Compact => 22.0,
-            Detail::Letters => 25.0,
-            _ => 20.0,
-        }
+        self.heights()[0]
     }
 
     /// The height of a chip.
     pub fn row(self) -> f64 {
-        match self.narrow() {
-            Detail::Large => 24.0,
-            Detail::Small => 20.0,
-            _ => 18.0,
+        self.heights()[1]
+    }
+
+    /// The space below a chip.
+    pub fn spacing(self) -> f64 {
+        self.heights()[2]
+    }
+
+    /// The height of the last row, which shows a quorum or a context.
+    pub fn footer(self) -> f64 {
+        self.heights()[3]
+    }
+
+    /// The height of a tile without its rows and its footer.
+    pub fn frame(self) -> f64 {
+        self.head() + self.heights()[4]
+    }
+
+    fn heights(self) -> [f64; 5] {
+        match self {
+            Detail::Large => [30.0, 24.0, 3.0, 26.0, 5.0],
+            Detail::Small => [23.0, 20.0, 3.0, 22.0, 4.0],
+            Detail::Compact | Detail::Letters => [21.0, 18.0, 2.0, 19.0, 3.0],
+            Detail::Mini => [19.0, 18.0, 2.0, 16.0, 3.0],
+            _ => [16.0, 16.0, 2.0, 14.0, 2.0],
         }
     }
 
     /// The font size of a chip.
     pub fn font(self) -> f64 {
-        if self <= Detail::Large { 14.0 } else { 12.0 }
+        if self == Detail::Large { 14.0 } else { 12.0 }
     }
 
     /// The size with one chip.
     pub fn usual(self) -> (f64, f64) {
-        let (width, height) = self.narrow().size();
-        (width, height.min(self.head() + self.row() + 10.0))
+        let (width, height) = self.size();
+        if self.has_values() { (width, self.head() + self.row() + 10.0) } else { (width, height) }
     }
 
     pub fn has_values(self) -> bool {
@@ -100,6 +121,6 @@ impl Detail {
 
     /// Whether there is anything below the name.
     pub fn has_body(self) -> bool {
-        self <= Detail::Mini
+        self <= Detail::Tiny
     }
 }

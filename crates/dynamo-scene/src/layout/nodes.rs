@@ -16,21 +16,22 @@ use dynamo_core::collections::map;
 use dynamo_core::{NodeId, Ring, Strategy};
 use dynamo_sim::View;
 
+use super::area::Area;
 use super::detail::Detail;
-use super::{BAND, CENTRE, MARGIN, Size, angle_of, spread_around};
+use super::{BAND, CENTRE, MARGIN, Size, angle_of, around, spread_around};
 use crate::network;
 use crate::overview::Mode;
 use crate::shape::Point;
 
-/// The least distance between two nodes that show more than a name.
+/// The least distance between two cards that show more than a name.
 const GAP: f64 = 6.0;
 /// How far a node on the ring may be from its token, which it then still covers.
 const SHIFT: f64 = 12.0;
 /// The room outside a ring of single tokens, for the key's marker.
 const RIM: f64 = 12.0;
 
-/// From this width on, tiles on the ring may grow wider without making the ring smaller.
-const WIDE_STAGE: f64 = 890.0;
+/// The width that is kept for the line with the key, and the most that it takes.
+const LINE: (f64, f64) = (290.0, 560.0);
 
 /// How far the round corner of a client may reach into that room.
 pub(super) const OVERLAP: f64 = 10.0;
@@ -57,6 +58,7 @@ pub(super) struct Nodes {
     pub orbit: f64,
     /// The nodes clockwise.
     pub seats: Vec<Seat>,
+    pub line: Option<Area>,
 }
 
 #[derive(Clone, Copy)]
@@ -70,7 +72,7 @@ pub(super) struct Seat {
 }
 
 pub(super) fn place(view: &View, size: Size) -> Nodes {
-    use Detail::{Compact, Large, Letters, Mini, Name, Number, Small};
+    use Detail::{Compact, Large, Letters, Mini, Name, Number, Small, Tiny};
     let has_tokens = has_single_tokens(&view.ring);
     let mut wanted = if has_tokens { by_token(view) } else { evenly(view) };
     let inside = if has_tokens { Form::Pointing } else { Form::Virtual };
@@ -87,12 +89,13 @@ pub(super) fn place(view: &View, size: Size) -> Nodes {
         }
     }
     // Values matter more than a seat on the ring, and that matters more than large type.
-    let levels = [&[Large, Small, Compact][..], &[Letters], &[Mini], &[Name], &[Number]];
-    for details in levels.into_iter().skip(usize::from(size.mode != Mode::Key)) {
+    let levels = [&[Large, Small, Compact][..], &[Letters], &[Mini], &[Tiny], &[Name], &[Number]];
+    let is_offered = |it: &&[Detail]| size.mode == Mode::Key || !matches!(it[0], Large | Tiny);
+    for details in levels.into_iter().filter(is_offered) {
         for &form in forms {
             let mut attempts = details.iter().map(|detail| attempt(&wanted, size, *detail, form));
             if let Some((nodes, _)) = attempts.find(|(_, fits)| *fits) {
-                return widened(nodes, &wanted, size);
+                return nodes;
             }
         }
     }
@@ -106,20 +109,6 @@ pub(super) fn place(view: &View, size: Size) -> Nodes {
     attempt(&wanted, size, Detail::Dot, inside).0
 }
 
-/// The same layout with tiles that can grow, if a large stage has room for them.
-fn widened(nodes: Nodes, wanted: &[(f64, NodeId)], size: Size) -> Nodes {
-    if size.width < WIDE_STAGE || nodes.form != Form::OnRing || size == Size::default() {
-        return nodes;
-    }
-    let detail = match nodes.detail {
-        Detail::Large => Detail::WideLarge,
-        Detail::Small => Detail::WideSmall,
-        _ => return nodes,
-    };
-    let (wide, fits) = attempt(wanted, size, detail, nodes.form);
-    if fits { wide } else { nodes }
-}
-
 /// The layout in one level of detail, and whether it fits.
 fn attempt(wanted: &[(f64, NodeId)], size: Size, detail: Detail, form: Form) -> (Nodes, bool) {
     let is_small = size.width.min(size.height) < 460.0;
@@ -129,26 +118,37 @@ fn attempt(wanted: &[(f64, NodeId)], size: Size, detail: Detail, form: Form) -> 
         }
         (Form::Virtual, true) => (9.0, 29.0),
         (Form::Virtual, false) => (12.0, 36.0),
-        (_, true) => (3.0, RIM),
+        (_, true) => (3.0, RIM - 2.0),
         (_, false) => (4.0, RIM),
     };
     let tokens: Vec<f64> = wanted.iter().map(|it| it.0).collect();
     let on_ring = if form == Form::OnRing { &tokens[..] } else { &[] };
-    let (centre, band) = ring(size, detail, on_ring, rim);
+    let (centre, band, line) = ring(size, detail, on_ring, rim);
+    let overhang = ((detail.with_footer().1 - detail.size().1) / 2.0).max(2.0);
     let orbit = match form {
         Form::OnRing => band,
         _ if size.mode == Mode::Keys => {
             band - half - if is_small { 1.0 } else { 10.0 } - detail.reach()
         }
-        Form::Pointing => band - 16.0 - detail.reach(),
-        Form::Virtual => band - half - 3.0 - detail.reach(),
+        Form::Pointing => band - 12.0 - overhang - detail.reach(),
+        Form::Virtual => band - half - 1.0 - overhang - detail.reach(),
     }
     .max(1.0);
-    let reach = detail.reach() + if detail.has_body() { GAP / 2.0 } else { 0.5 };
+    let has_gates = size.mode == Mode::Key && detail.has_body();
+    let gap = match detail.has_body() {
+        _ if has_gates => detail.gate() + overhang,
+        true => GAP,
+        false => 1.0,
+    };
+    let reach = detail.reach() + gap / 2.0;
     let sector = 2.0 * libm::asin((reach / orbit).min(1.0));
     // An arrow between two neighbours needs room, too.
     let roomy = (1.35 * sector).min(TAU / tokens.len() as f64).max(sector);
-    let angles = spread_around(&tokens, if size.mode == Mode::Keys { roomy } else { sector });
+    let angles = match size.mode {
+        Mode::Key if has_gates && leave_gates(&tokens, orbit, detail) => tokens.clone(),
+        Mode::Keys => spread_around(&tokens, roomy),
+        _ => spread_around(&tokens, sector),
+    };
     let is_near = |(angle, token): (&f64, &f64)| {
         (angle - token).abs() * band <= SHIFT.min(detail.reach() / 3.0)
     };
@@ -156,39 +156,84 @@ fn attempt(wanted: &[(f64, NodeId)], size: Size, detail: Detail, form: Form) -> 
     let seats: Vec<Seat> = wanted.iter().zip(&angles).map(seat).collect();
     // The inside of the ring has to stay free for messages.
     let least = match size.mode {
-        Mode::Key if detail <= Detail::Large && form == Form::OnRing => 2.25,
         Mode::Key => 1.7,
         Mode::Keys | Mode::Gossip => 2.2,
     };
     let is_shown = |angle: &f64| {
-        let at = super::around(centre, *angle, orbit);
-        size.area().holds(&super::Area::new(at, detail.size()))
+        let seat = Area::new(around(centre, *angle, orbit), tile(size, detail));
+        size.area().holds(&seat) && line.is_none_or(|line| !line.overlaps(&seat))
     };
     // Gossip prefers smaller cards to arrows that are too short to be seen.
     let spacing = if size.mode == Mode::Gossip && detail == Detail::Letters { 1.2 } else { 1.0 };
     let fits = orbit >= least * detail.reach()
-        && sector * spacing * seats.len() as f64 <= TAU
+        && (sector * spacing * seats.len() as f64 <= TAU
+            || has_gates && leave_gates(&angles, orbit, detail))
         && (form != Form::OnRing
             || angles.iter().zip(&tokens).all(is_near) && angles.iter().all(is_shown));
-    (Nodes { form, detail, centre, band, half, rim, orbit, seats }, fits)
+    (Nodes { form, detail, centre, band, half, rim, orbit, seats, line }, fits)
 }
 
-/// The largest ring that has room for nodes at these angles, and for a client in each upper corner.
-fn ring(size: Size, detail: Detail, angles: &[f64], rim: f64) -> (Point, f64) {
-    if size == Size::default() {
-        return (CENTRE, BAND);
-    }
-    let (width, height) = detail.size();
-    let most = |of: &dyn Fn(f64) -> f64| angles.iter().map(|it| of(*it)).fold(0.0, f64::max);
-    let (side, up, down) =
-        (most(&|it| libm::sin(it).abs()), most(&libm::cos), most(&|it| -libm::cos(it)));
+/// Whether tiles at these ascending angles leave a gate on the line from the centre between each two,
+/// even if one of them has a footer.
+fn leave_gates(angles: &[f64], orbit: f64, detail: Detail) -> bool {
+    let (corner, (width, height)) = (detail.corner(), detail.size());
+    let height = (height + detail.with_footer().1) / 2.0;
+    angles.iter().enumerate().all(|(index, angle)| {
+        let next = angles.get(index + 1).map_or(angles[0] + TAU, |it| *it);
+        let (half, middle) = (((next - angle) / 2.0).min(TAU / 4.0), (next + angle) / 2.0);
+        let across = (width - 2.0 * corner) * libm::cos(middle).abs()
+            + (height - 2.0 * corner) * libm::sin(middle).abs();
+        2.0 * (orbit * libm::sin(half) - corner) - across >= detail.gate()
+    })
+}
+
+fn tile(size: Size, detail: Detail) -> (f64, f64) {
+    if size.mode == Mode::Key { detail.with_footer() } else { detail.size() }
+}
+
+/// The additional distance that clients and the line of the key keep from the edge of a wide picture.
+pub(super) fn inset(size: Size) -> f64 {
+    if size.width < 460.0 || size.height < 340.0 { 0.0 } else { 6.0 }
+}
+
+/// The largest ring that has room for nodes at these angles. In One key it also leaves room for the
+/// line of the key, a client below that and a client in the upper right corner.
+fn ring(size: Size, detail: Detail, angles: &[f64], rim: f64) -> (Point, f64, Option<Area>) {
+    let ((width, height), edge) = (tile(size, detail), MARGIN + inset(size));
+    let directions: Vec<Point> =
+        angles.iter().map(|it| around(Point::default(), *it, 1.0)).collect();
+    let most = |of: &dyn Fn(&Point) -> f64| directions.iter().map(of).fold(0.0, f64::max);
+    let (side, up, down) = (most(&|it| it.x.abs()), most(&|it| -it.y), most(&|it| it.y));
     let extent =
         |radius: f64, share: f64, tile: f64| (radius + rim).max(radius * share + tile / 2.0);
     // Clients show values even where the nodes cannot.
-    let has_room = size.width.min(size.height) >= 340.0 && size.width.max(size.height) >= 400.0;
-    let client =
-        if has_room && !detail.has_values() { Detail::Small.size() } else { (width, height) };
-    let client = if size.mode == Mode::Key { client } else { (0.0, 0.0) };
+    let client = match size.width.min(size.height) {
+        _ if detail.has_values() => (width, height),
+        460.0.. => Detail::Small.size(),
+        _ if size.width >= 340.0 => Detail::Compact.size(),
+        _ => Detail::Mini.size(),
+    };
+    let right = Area::from_corner(size.width - edge - client.0, edge, client);
+    let line = |width: f64| {
+        let (top, height) = if inset(size) > 0.0 { (3.0, 26.0) } else { (1.0, 22.0) };
+        Area::from_corner(edge, top, (width.min(right.left() - edge - 4.0).max(1.0), height))
+    };
+    let second = if size.width < 380.0 { Detail::Mini.size() } else { client };
+    let left = Area::from_corner(edge, line(0.0).bottom() + 2.0, second);
+    let is_clear = |line: &Area, centre: Point, radius: f64| {
+        let seat =
+            |it: &Point| Area::new(centre.shifted(it.x * radius, it.y * radius), (width, height));
+        line.distance(centre) >= radius + rim
+            && directions.iter().all(|it| !seat(it).overlaps(line))
+    };
+    let found = |centre: Point, radius: f64| {
+        let mut lines = (0..12).map(|step| line(LINE.1 - 22.5 * f64::from(step)));
+        let longest = || lines.find(|it| is_clear(it, centre, radius)).unwrap_or(line(LINE.0));
+        (centre, radius, (size.mode == Mode::Key).then(longest))
+    };
+    if size == Size::default() {
+        return found(CENTRE, BAND);
+    }
     let mut radius = (size.width.min(size.height) / 2.0 - rim).max(16.0);
     loop {
         let (above, below) = (extent(radius, up, height), extent(radius, down, height));
@@ -198,10 +243,12 @@ fn ring(size: Size, detail: Detail, angles: &[f64], rim: f64) -> (Point, f64) {
         // The ring moves down where the clients need the room.
         for share in [0.5, 0.75, 1.0] {
             let centre = Point::new(size.width / 2.0, MARGIN + above + spare.max(0.0) * share);
-            let corner =
-                Point::new((MARGIN + client.0).min(centre.x), (MARGIN + client.1).min(centre.y));
-            if is_inside && corner.distance(centre) >= radius + rim - OVERLAP || radius <= 16.0 {
-                return (centre, radius);
+            let has_room = || {
+                [left, right].iter().all(|it| it.distance(centre) >= radius + rim - OVERLAP)
+                    && is_clear(&line(LINE.0), centre, radius)
+            };
+            if is_inside && (size.mode != Mode::Key || has_room()) || radius <= 16.0 {
+                return found(centre, radius);
             }
         }
         radius -= 2.0;

@@ -2,6 +2,7 @@
 
 use alloc::string::String;
 use alloc::vec::Vec;
+use core::cell::{OnceCell, RefCell};
 
 use dynamo_core::collections::Map;
 use dynamo_core::{ClientId, Endpoint, NodeId};
@@ -9,7 +10,8 @@ use dynamo_core::{ClientId, Endpoint, NodeId};
 use super::area::{Area, contains};
 use super::detail::Detail;
 pub(crate) use super::nodes::Form;
-use super::{Size, Spot, Way, arc, around, bearing, way};
+use super::way::mix;
+use super::{Size, Spot, Way, arc, around, bearing};
 use crate::network::Sides;
 use crate::overview::Mode;
 use crate::shape::Point;
@@ -31,7 +33,18 @@ pub(crate) struct Plan {
     pub clients: Map<ClientId, Place>,
     pub sides: Sides,
     pub regions: Vec<Region>,
+    /// In One key, the room of the line that names the key.
+    pub line: Option<Area>,
     pub(super) is_routed: bool,
+    pub(super) drawn: OnceCell<Drawn>,
+    pub(super) ways: RefCell<Vec<([Endpoint; 2], Way)>>,
+}
+
+/// What ways have to go around.
+pub(crate) struct Drawn {
+    pub tiles: Vec<(Endpoint, Area)>,
+    /// The marker of the focused key.
+    pub marker: Area,
 }
 
 /// The room of a client. It fills it from the top.
@@ -39,14 +52,35 @@ pub(crate) struct Plan {
 pub(crate) struct Place {
     pub area: Area,
     pub detail: Detail,
+    pub lane: Option<Lane>,
     /// Whether there was no room left, so that only its messages are drawn.
     pub is_hidden: bool,
 }
 
 impl Place {
-    /// The area of a client with one chip and one note.
+    pub(super) fn new(area: Area, detail: Detail) -> Self {
+        Place { area, detail, lane: None, is_hidden: false }
+    }
+
+    /// The area of a client with one chip.
     pub fn usual(&self) -> Area {
-        self.area.upper(self.detail.usual().1 + 14.0)
+        self.area.upper(self.detail.usual().1)
+    }
+
+    /// Whether an area covers it or its lane.
+    pub(super) fn is_blocked_by(&self, area: &Area) -> bool {
+        self.area.grown(2.0).overlaps(area) || self.lane.is_some_and(|lane| lane.touches(area))
+    }
+}
+
+/// The line from a client to a gap between two nodes, which no tile may cover.
+#[derive(Clone, Copy)]
+pub(crate) struct Lane(pub Point, pub Point);
+
+impl Lane {
+    pub fn touches(&self, tile: &Area) -> bool {
+        let is_near = |step: u8| tile.clearance(mix(self.0, self.1, f64::from(step) / 32.0)) < 2.0;
+        tile.grown(2.0).is_crossed_by(&[self.0, self.1]) && (0..=32).any(is_near)
     }
 }
 
@@ -85,9 +119,11 @@ impl Plan {
         if is_outside { self.band + self.rim - 9.0 } else { self.band }
     }
 
-    /// The most room that each node can take.
+    /// The room that each node is sure to have.
     pub fn seats(&self) -> impl Iterator<Item = Area> {
-        self.nodes.values().map(|spot| Area::new(spot.at, self.detail.size()))
+        let is_key = self.size.mode == Mode::Key;
+        let size = if is_key { self.detail.with_footer() } else { self.detail.size() };
+        self.nodes.values().map(move |spot| Area::new(spot.at, size))
     }
 
     /// The side of the partition at a point.
@@ -95,48 +131,22 @@ impl Plan {
         self.regions.iter().find(|region| region.contains(at)).map_or(0, |region| region.side)
     }
 
-    /// The usual area of a node or client, at which its messages start and end.
+    /// Tells it the sizes that tiles are drawn in, before any way is chosen.
+    pub fn fit(&self, drawn: Drawn) {
+        self.drawn.get_or_init(|| drawn);
+    }
+
+    /// The area of a node or client, at which its messages start and end: as drawn, or else as usual.
     pub fn port(&self, endpoint: Endpoint) -> Option<Area> {
-        Some(match endpoint {
-            Endpoint::Node(node) => Area::new(self.nodes.get(&node)?.at, self.detail.usual()),
-            Endpoint::Client(client) => {
-                let Place { area, detail, .. } = self.clients.get(&client)?;
-                area.upper(detail.usual().1)
-            }
+        let drawn = self.drawn.get().and_then(|it| it.tiles.iter().find(|it| it.0 == endpoint));
+        drawn.map(|it| it.1).or_else(|| match endpoint {
+            Endpoint::Node(node) => Some(Area::new(self.nodes.get(&node)?.at, self.detail.usual())),
+            Endpoint::Client(client) => Some(self.clients.get(&client)?.usual()),
         })
     }
 
-    /// The way of a message. It goes around other nodes, which it would otherwise seem to visit.
-    pub fn way(&self, from: Endpoint, to: Endpoint) -> Option<Way> {
-        let (start, end) = (self.port(from)?, self.port(to)?);
-        let straight = (self.size.mode != Mode::Key).then_some(way::STRAIGHT);
-        let bends = straight.into_iter().chain(way::bends(from, to));
-        let mut ways = bends.filter_map(|it| Way::between(start, end, self.centre, it));
-        if !self.is_routed {
-            return ways.next();
-        }
-        let (width, height) = self.detail.usual();
-        let nodes = self.nodes.values().map(|it| Area::new(it.at, (width, height)));
-        let clients = self.clients.keys().filter_map(|it| self.port((*it).into()));
-        let others: Vec<Area> =
-            nodes.chain(clients).filter(|it| it.at != start.at && it.at != end.at).collect();
-        let mut best: Option<(usize, Way)> = None;
-        for way in ways {
-            // Passing close to a tile is much better than passing behind it.
-            let cost = |step: u8| {
-                let at = way.at(f64::from(step) / 20.0);
-                let nearest = others.iter().map(|it| it.distance(at)).fold(f64::MAX, f64::min);
-                let is_outside = !self.size.area().holds(&Area::new(at, (20.0, 20.0)));
-                if is_outside || nearest < 3.0 { 20 } else { usize::from(nearest < 14.0) }
-            };
-            let covered = (0..=20).map(cost).sum();
-            if covered == 0 {
-                return Some(way);
-            }
-            if best.as_ref().is_none_or(|it| covered < it.0) {
-                best = Some((covered, way));
-            }
-        }
-        best.map(|it| it.1)
+    /// The ways that have been asked for, with their senders and receivers.
+    pub fn ways(&self) -> Vec<([Endpoint; 2], Way)> {
+        self.ways.borrow().clone()
     }
 }

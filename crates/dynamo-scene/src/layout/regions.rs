@@ -25,11 +25,13 @@ const ARC_STEPS: u8 = 32;
 type Bend = (f64, f64);
 const STRAIGHT: Bend = (1.0, 0.0);
 
-/// The bends of a boundary at an angle. The last ones lead straight up or down from inside the ring,
-/// where only a narrow gap is left between a client and a node.
+/// The bends of a boundary at an angle. The last ones lead straight up, down or sideways from
+/// inside the ring, where only a narrow gap is left between a client and a node.
 fn bends(angle: f64) -> impl Iterator<Item = Bend> {
     let upright = turn(angle, if libm::cos(angle) > 0.0 { 0.0 } else { TAU / 2.0 });
-    let inside = (0..12).map(move |step| (1.0 - 0.035 * f64::from(step), upright));
+    let level = turn(angle, if libm::sin(angle) > 0.0 { TAU / 4.0 } else { -TAU / 4.0 });
+    let from_inside = |turn| (0..14).map(move |step| (1.0 - 0.03 * f64::from(step), turn));
+    let inside = [upright, level].into_iter().flat_map(from_inside);
     TURNS.into_iter().map(|it| (1.0, it)).chain(inside)
 }
 
@@ -49,11 +51,11 @@ pub(super) fn place(view: &View, plan: &Plan) -> Vec<Region> {
         let reached: Vec<_> =
             plan.clients.keys().map(|it| plan.sides.reached_by(view, *it)).collect();
         for index in 0..starts.len() {
-            let astray = |bend: &Bend| {
+            let mut astray = |bend: &Bend| {
                 chosen[index] = *bend;
                 let regions = regions(plan, &starts, &chosen);
                 let is_astray = |(place, sides): &(&Place, &Vec<usize>)| {
-                    let side = side_of(&regions, &place.usual());
+                    let side = side_of(&regions, &place.area);
                     side.is_none_or(|it| !sides.is_empty() && !sides.contains(&it))
                 };
                 let clients = plan.clients.values().zip(&reached).filter(is_astray).count();
@@ -63,6 +65,9 @@ pub(super) fn place(view: &View, plan: &Plan) -> Vec<Region> {
                     usize::MAX
                 }
             };
+            if astray(&STRAIGHT) == 0 {
+                break;
+            }
             chosen[index] = bends(starts[index].0).min_by_key(astray).unwrap_or(STRAIGHT);
         }
     }

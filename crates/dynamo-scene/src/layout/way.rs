@@ -1,4 +1,4 @@
-//! The curve along which a message travels.
+//! The curve along which a message travels, from the edge of one tile to the edge of another.
 
 use alloc::format;
 use alloc::string::String;
@@ -8,33 +8,43 @@ use dynamo_core::Endpoint;
 use super::area::Area;
 use crate::shape::{Point, place};
 
-/// How far a way is shifted to its right, so that a response does not meet its request.
+/// How far a way bends to its right, and how far its ends are shifted there, so that a response
+/// does not meet its request.
 const SIDE: f64 = 14.0;
-/// How far from a node a message appears.
-const CLEAR: f64 = 12.0;
+const LANE: f64 = 5.0;
+/// The distance between a way and the tiles that it connects.
+const CLEAR: f64 = 3.0;
 
 /// How strongly a way bends toward the centre of the ring, and how far to its right.
 pub(crate) type Bend = (f64, f64);
 
 pub(super) const STRAIGHT: Bend = (0.0, 0.0);
 
-/// The bends of a way, in order of preference. The wide ones pass a node on the line to the centre.
+/// The usual bends of a way, in order of preference.
 pub(crate) fn bends(from: Endpoint, to: Endpoint) -> impl Iterator<Item = Bend> {
     let pulls = match (from, to) {
-        (Endpoint::Node(_), Endpoint::Node(_)) => [0.6, 1.0, 1.3, 0.3],
-        _ => [0.0, 0.5, 1.0, 1.5],
+        (Endpoint::Node(_), Endpoint::Node(_)) => &[0.45, 0.7, 1.0, 1.3, 0.15][..],
+        _ => &[0.0, 0.5, 1.0],
     };
-    let wide = (2..=7).map(|it| f64::from(it) * 40.0).flat_map(|side| [side, -side]);
-    let wide = wide.flat_map(|side| [0.0, 0.5].map(|pull| (pull, side)));
-    pulls.into_iter().map(|pull| (pull, SIDE)).chain(wide)
+    pulls.iter().map(|pull| (*pull, SIDE))
+}
+
+/// The bends that pass a tile on the direct line, or lengthen the way between close neighbours.
+pub(super) fn wide_bends() -> impl Iterator<Item = Bend> {
+    let sides = (1..=7).map(|it| f64::from(it) * 40.0).flat_map(|side| [side, -side]);
+    sides.flat_map(|side| [0.0, 0.5].map(|pull| (pull, side)))
 }
 
 /// The way of a message: a curve that bends to the right, so that an answer does not meet its
 /// question.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Way {
-    /// A quadratic Bézier curve from centre to centre.
-    points: [Point; 3],
+    /// Two quadratic Bézier curves that share the middle point, from inside one tile to inside the
+    /// other.
+    points: [Point; 5],
+    /// The parameter of that middle point. At 1, there is only the first curve.
+    joint: f64,
+    ends: [Area; 2],
     /// The parameters at which it leaves the sender and reaches the receiver.
     span: (f64, f64),
 }
@@ -50,63 +60,132 @@ impl Way {
         let middle = mix(from.at, to.at, 0.5);
         let pull = pull.min((length + 20.0) / middle.distance(centre).max(1.0));
         let control = mix(middle, centre, pull).shifted(-y * side, x * side);
-        let clear = if side == 0.0 { 3.0 } else { CLEAR };
-        let hidden = |end: Area| {
-            let reach = end.reach(control.x - end.at.x, control.y - end.at.y) + clear;
-            (reach / (2.0 * end.at.distance(control)).max(1.0)).min(if side == 0.0 {
-                0.49
-            } else {
-                0.42
-            })
+        let [start, end] = [from, to].map(|tile| {
+            let lane = side.abs().min(LANE).min(tile.height / 5.0);
+            tile.at.shifted(-y * lane, x * lane)
+        });
+        Some(Way::new([start, control, end, end, end], 1.0, [from, to]))
+    }
+
+    /// A way through a point, with the control points before and after it.
+    pub(super) fn through(from: Area, [before, gate, after]: [Point; 3], to: Area) -> Way {
+        let first = from.at.distance(gate).max(1.0);
+        let joint = first / (first + gate.distance(to.at).max(1.0));
+        Way::new([from.at, before, gate, after, to.at], joint, [from, to])
+    }
+
+    fn new(points: [Point; 5], joint: f64, ends: [Area; 2]) -> Way {
+        let way = Way { points, joint, ends, span: (0.0, 1.0) };
+        let (start, end) = way.outside(|tile, at| tile.clearance(at) > CLEAR);
+        // Between tiles that touch, it still has a direction.
+        let middle = (start + end) / 2.0;
+        Way { span: (start.min(middle - 0.005), end.max(middle + 0.005)), ..way }
+    }
+
+    /// The first parameter outside the sender, and the last one outside the receiver.
+    fn outside(&self, is_outside: impl Fn(&Area, Point) -> bool) -> (f64, f64) {
+        let edge = |tile: &Area, mut inside: f64, mut outside: f64| {
+            for _ in 0..9 {
+                let middle = (inside + outside) / 2.0;
+                *if is_outside(tile, self.point(middle)) { &mut outside } else { &mut inside } =
+                    middle;
+            }
+            outside
         };
-        Some(Way { points: [from.at, control, to.at], span: (hidden(from), 1.0 - hidden(to)) })
+        (edge(&self.ends[0], 0.0, 1.0), edge(&self.ends[1], 1.0, 0.0))
     }
 
     fn parameter(&self, part: f64) -> f64 {
         self.span.0 + (self.span.1 - self.span.0) * part.clamp(0.0, 1.0)
     }
 
-    /// The curve's blossom: a point on it if both parameters are equal, or else the control point
-    /// of the piece between them.
+    /// The blossom of the curve that has both parameters: a point on it if they are equal, or else
+    /// the control point of the piece between them.
     fn blossom(&self, one: f64, other: f64) -> Point {
-        let [from, control, to] = self.points;
+        let is_first = one.max(other) <= self.joint || self.joint == 1.0;
+        let (index, start, length) =
+            if is_first { (0, 0.0, self.joint) } else { (2, self.joint, 1.0 - self.joint) };
+        let [one, other] = [one, other].map(|it| (it - start) / length);
+        let [from, control, to] = [0, 1, 2].map(|it| self.points[index + it]);
         mix(mix(from, control, one), mix(control, to, one), other)
     }
 
-    fn piece(&self, from: f64, to: f64) -> String {
-        let [a, b, c] =
-            [(from, from), (from, to), (to, to)].map(|(a, b)| place(self.blossom(a, b)));
-        format!("M{a}Q{b} {c}")
+    fn point(&self, parameter: f64) -> Point {
+        self.blossom(parameter, parameter)
     }
 
     /// The place at this part of the way: 0 is the start, 1 the end.
     pub fn at(&self, part: f64) -> Point {
-        self.blossom(self.parameter(part), self.parameter(part))
+        self.point(self.parameter(part))
+    }
+
+    /// Points that divide it into so many steps, including both ends.
+    pub(crate) fn points(&self, steps: u16) -> impl Iterator<Item = Point> + '_ {
+        (0..=steps).map(move |step| self.at(f64::from(step) / f64::from(steps)))
+    }
+
+    /// Its approximate length.
+    pub(crate) fn length(&self) -> f64 {
+        let [start, middle, end] = [0.0, 0.5, 1.0].map(|part| self.at(part));
+        start.distance(middle) + middle.distance(end)
+    }
+
+    /// The direction at a part, with a length of 1.
+    fn direction(&self, part: f64) -> (f64, f64) {
+        let [before, after] = [-0.002, 0.002].map(|it| self.point(self.parameter(part) + it));
+        let length = before.distance(after).max(1e-9);
+        ((after.x - before.x) / length, (after.y - before.y) / length)
+    }
+
+    /// The part that lies some distance before another.
+    pub(crate) fn before(&self, part: f64, distance: f64) -> f64 {
+        let earlier = (part - 0.05).max(0.0);
+        let speed = self.at(earlier).distance(self.at(part)) / (part - earlier).max(1e-9);
+        (part - distance / speed.max(1.0)).max(part / 3.0)
+    }
+
+    /// The area of a message of some size that has covered a part of its journey to the part `end`.
+    /// It starts and ends outside both tiles; none if it does not fit between them.
+    pub(crate) fn carry(&self, size: (f64, f64), part: f64, end: f64) -> Option<Area> {
+        let (start, last) =
+            self.outside(|tile, at| !tile.overlaps(&Area::new(at, size).grown(1.0)));
+        let last = last.min(self.parameter(end));
+        (start < last).then(|| Area::new(self.point(start + (last - start) * part), size))
+    }
+
+    /// The places of a label to the right and to the left of a part, at a distance from the line.
+    pub(crate) fn beside(&self, part: f64, size: (f64, f64), gap: f64) -> [Area; 2] {
+        let (at, (x, y)) = (self.at(part), self.direction(part));
+        let offset = ((size.0 + 2.0 * gap) * y.abs() + (size.1 + 2.0 * gap) * x.abs()) / 2.0;
+        [offset, -offset].map(|it| Area::new(at.shifted(-y * it, x * it), size))
     }
 
     /// The way as path commands.
     pub fn path(&self) -> String {
-        self.piece(self.span.0, self.span.1)
+        self.line(1.0)
     }
 
-    /// The way from the sender's centre up to a part of it, or else to the receiver's centre. It is
-    /// meant to be drawn below both.
-    pub(crate) fn line(&self, end: Option<f64>) -> String {
-        self.piece(0.0, end.map_or(1.0, |part| self.parameter(part)))
+    /// The same, up to a part of it.
+    pub(crate) fn line(&self, end: f64) -> String {
+        let (start, end) = (self.span.0, self.parameter(end));
+        let piece =
+            |from, to| format!("Q{} {}", place(self.blossom(from, to)), place(self.point(to)));
+        let pieces = match start < self.joint && self.joint < end {
+            true => piece(start, self.joint) + &piece(self.joint, end),
+            false => piece(start, end),
+        };
+        format!("M{}{pieces}", place(self.point(start)))
     }
 
     /// A small arrow head at this part of the way, as path commands.
     pub fn arrow(&self, part: f64, size: f64) -> String {
-        let (tip, parameter) = (self.at(part), self.parameter(part));
-        let (before, after) = (self.blossom(parameter, 0.0), self.blossom(parameter, 1.0));
-        let scale = size / before.distance(after).max(1e-9);
-        let (x, y) = ((after.x - before.x) * scale, (after.y - before.y) * scale);
-        let wing = |side: f64| place(tip.shifted(-x - y * side, -y + x * side));
+        let (tip, (x, y)) = (self.at(part), self.direction(self.before(part, size / 2.0)));
+        let wing = |side: f64| place(tip.shifted((-x - y * side) * size, (-y + x * side) * size));
         format!("M{}L{}L{}", wing(0.48), place(tip), wing(-0.48))
     }
 }
 
-fn mix(from: Point, to: Point, part: f64) -> Point {
+pub(crate) fn mix(from: Point, to: Point, part: f64) -> Point {
     from.shifted((to.x - from.x) * part, (to.y - from.y) * part)
 }
 
@@ -115,13 +194,16 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_way_runs_between_two_tiles_and_its_response_beside_it() {
+    fn a_way_runs_from_edge_to_edge_and_its_response_beside_it() {
         let [one, other] = [100.0, 400.0].map(|x| Area::new(Point::new(x, 100.0), (100.0, 40.0)));
         let way =
             |from, to| Way::between(from, to, Point::default(), (0.0, SIDE)).expect("two places");
         let (there, back) = (way(one, other), way(other, one));
-        assert!((1.0..20.0).contains(&one.distance(there.at(0.0))));
-        assert!((1.0..20.0).contains(&other.distance(there.at(1.0))));
+        assert!((2.0..5.0).contains(&one.distance(there.at(0.0))));
+        assert!((2.0..5.0).contains(&other.distance(there.at(1.0))));
         assert!(there.at(0.5).y > 105.0 && back.at(0.5).y < 95.0);
+        let message = |part| there.carry((80.0, 20.0), part, 1.0).expect("it fits");
+        assert!(!message(0.0).overlaps(&one) && !message(1.0).overlaps(&other));
+        assert_eq!(there.carry((210.0, 20.0), 0.5, 1.0), None);
     }
 }

@@ -44,7 +44,7 @@ const fn badge(classes: &'static [&'static str], what: &'static str, origin: Ori
 pub const BADGES: [Badge; 23] = [
     badge(&["vnode", "vnode-base"], say::badge::VIRTUAL_NODE, Origin::Paper("4.2, 6.2")),
     badge(
-        &["walk", "place", "key-mark", "key-name", "key-plate"],
+        &["walk", "place", "key-mark", "key-name", "key-word", "key-plate"],
         say::badge::KEY,
         Origin::Paper("4.2, 4.3"),
     ),
@@ -74,7 +74,6 @@ pub const BADGES: [Badge; 23] = [
             "current",
             "stale",
             "conflict-plate",
-            "conflict-title",
             "conflict-text",
         ],
         say::badge::VERSION,
@@ -96,7 +95,7 @@ pub const BADGES: [Badge; 23] = [
     badge(&["lost"], say::badge::LOST, Origin::Drawn),
     badge(&["sign", "outcome", "outcome-sign"], say::badge::OUTCOME, Origin::Ours),
     badge(
-        &["client", "client-name", "client-icon", "context-plate", "context-word"],
+        &["client", "client-name", "client-icon", "context-word"],
         say::badge::CLIENT,
         Origin::Paper("4.4"),
     ),

@@ -47,17 +47,13 @@ impl Arrow {
         let end = if self.is_lost { LOST } else { 1.0 };
         let size = if plan.detail.has_body() { 11.0 } else { 7.0 };
         // The line ends inside its head, which would otherwise be blunt.
-        let inside = size / 2.0 / way.at(0.0).distance(way.at(1.0)).max(size);
-        let line = Shape::Path { d: way.line(Some(end - inside)) };
+        let line = Shape::Path { d: way.line(way.before(end, size / 2.0)) };
         items.push(Item::new(&id, &class, line).titled(&self.title));
         let d = if self.is_lost { cross(way.at(end), 6.0) } else { way.arrow(end, size) + "Z" };
         items.push(Item::new(id + ".head", class + " head", Shape::Path { d }));
         if let Some(id) = self.message {
-            let target = Item::new(
-                self.id() + ".target",
-                "way-target",
-                Shape::Path { d: way.line(Some(end)) },
-            );
+            let target =
+                Item::new(self.id() + ".target", "way-target", Shape::Path { d: way.line(end) });
             items.push(target.titled(&self.title).picking(Pick::Message(id)));
         }
     }

@@ -1,127 +1,105 @@
-//! The tiles and everything that is placed around them, the most important first. Whatever finds no
-//! room is left out.
+//! What is placed in the picture, in this order: the tiles, the arrows between them, and the labels
+//! from the most important. A label that finds no room is left out.
 
-use alloc::format;
 use alloc::vec::Vec;
 
 use dynamo_core::{Endpoint, Key};
 use dynamo_words as say;
 
 use super::arrows::Arrow;
+use super::crowd::is_crowd;
 use super::quorum::Quorum;
-use super::room::{Room, beside, edges, inward};
+use super::room::{Room, Taken, edges};
 use super::scene::Scene;
 use super::spokes::Spokes;
 use super::text::{SMALLEST, text_width};
 use super::tile::Tile;
 use super::trail::Trail;
 use super::{
-    all_keys, clients, conflict, context, gossip, held, keys, labels, nodes, outage, overlap,
-    partition, paths,
+    all_keys, gossip, headline, held, keys, labels, messages, outage, overlap, partition, paths,
+    selection, tiles, transfers,
 };
 use crate::layout::area::Area;
-use crate::layout::detail::Detail;
-use crate::layout::spread_around;
+use crate::layout::plan::Drawn;
+use crate::layout::way::mix;
 use crate::overview::Overview;
 use crate::pick::Pick;
-use crate::shape::{Item, Point, Shape};
+use crate::shape::Item;
 
-/// The most nodes that are shown enlarged in a cluster whose nodes have room only for a name.
-const MOST_ENLARGED: usize = 8;
-
+#[derive(Default)]
 pub(super) struct Board {
     /// The nodes, then the clients.
     pub tiles: Vec<Tile>,
-    /// The focused key's nodes once more, where their own tiles cannot show versions.
-    enlarged: Vec<(Point, Tile)>,
-    pub quorum: Option<(Quorum, Area)>,
+    pub quorum: Option<Quorum>,
     /// The button that heals the network.
     pub heal: Option<(&'static str, Area)>,
-    /// The area of the focused key's label, or else of its marker.
+    /// The area of the focused key's name.
     pub key: Area,
     /// The labels of the other keys.
     pub other_keys: Vec<(Key, Area)>,
-    /// The areas of the labels that hide the lines behind them.
-    pub plates: Vec<Area>,
+    /// The ways of the messages in flight, and all other lines of One key.
+    pub waits: Vec<Item>,
+    pub lines: Vec<Item>,
+    /// What messages must not cover.
+    pub taken: Taken,
     arrows: Vec<Arrow>,
     labels: Vec<Item>,
 }
 
 impl Board {
-    fn new(tiles: Vec<Tile>) -> Self {
-        let (enlarged, other_keys, arrows, labels) = Default::default();
-        Board {
-            tiles,
-            enlarged,
-            quorum: None,
-            heal: None,
-            key: Area::default(),
-            other_keys,
-            plates: Vec::new(),
-            arrows,
-            labels,
-        }
-    }
-
     pub fn of(scene: &Scene<'_>, trail: &Trail) -> Self {
-        if let Some(overview) = scene.overview {
-            return Board::of_overview(scene, overview);
-        }
         let (plan, quorum) = (scene.plan, Quorum::of(scene.view, trail));
-        let coordinator = match quorum.as_ref().map(|it| it.at) {
-            Some(Endpoint::Node(node)) => Some(node),
-            _ => None,
-        };
-        let mut tiles: Vec<Tile> = Vec::new();
-        for (node, mut content) in nodes::contents(scene, coordinator) {
-            nodes::add_history(scene, trail, node, &mut content);
-            tiles.push(Tile::new(content, plan.detail, plan.nodes[&node].at));
+        let mut board =
+            Board { tiles: tiles::of(scene, trail, quorum.as_ref()), ..Board::default() };
+        let Board { tiles, labels, lines, waits, heal: button, key, other_keys, .. } = &mut board;
+        let mut room = Room::new(plan, tiles.iter().map(|it| it.area).chain(plan.line).collect());
+        let marker = keys::paint_marker(scene, &mut room, labels);
+        // A press finds a message of a crowd by the usual sizes.
+        if !is_crowd(scene.view) {
+            let drawn = tiles.iter().filter_map(|it| Some((endpoint(it)?, it.area)));
+            plan.fit(Drawn { tiles: drawn.collect(), marker });
         }
-        for (client, place) in plan.clients.iter().filter(|(_, it)| !it.is_hidden) {
-            let mut tile =
-                Tile::new(clients::content(scene, trail, *client), place.detail, place.area.at);
-            // A short tile still covers the point at which its messages end.
-            let above = (place.detail.usual().1 - tile.area.height).max(0.0) / 2.0;
-            tile.area.at.y = place.area.top() + above + tile.area.height / 2.0;
-            tiles.push(tile);
+
+        partition::paint_links(scene, lines);
+        transfers::paint(scene, lines);
+        selection::paint_suspicions(scene, lines);
+        paths::paint(scene, trail, lines);
+        if !scene.is_fast && !scene.compares_quorums() {
+            messages::paint_ways(scene, waits);
         }
-        let mut room = Room::new(plan, tiles.iter().map(|it| it.area).collect());
-        let mut board = Board::new(tiles);
-        let marker = keys::paint_marker(scene, &mut room, &mut board.labels);
-        for at in paths::losses(scene, trail).into_iter().filter(|_| plan.detail.has_body()) {
-            room.reserve(Area::new(at, (12.0, 12.0)));
-        }
-        overlap::paint_labels(scene, &board.tiles, &mut room, &mut board.labels);
-        board.heal = heal(scene, &mut room);
-        held::paint(scene, &mut room, &mut board.labels);
-        if !plan.detail.has_body() && !scene.is_fast {
-            board.enlarge(scene, coordinator, &mut room);
-        }
-        board.quorum = quorum
-            .filter(|_| scene.quorums.is_none())
-            .and_then(|it| board.place_quorum(scene, it, &mut room));
-        board.other_keys = keys::paint_labels(scene, marker.at, &mut room, &mut board.labels);
-        let focused = board.other_keys.iter().position(|it| scene.focus == Some(&it.0));
-        board.key = focused.map_or(marker, |it| board.other_keys.remove(it).1);
-        board.plates = context::paint(scene, trail, &board.tiles, &mut room, &mut board.labels);
-        board.plates.push(board.key);
-        conflict::paint(scene, &mut room, &mut board.labels);
-        labels::paint(scene, trail, &mut room, &mut board.labels);
-        board
+        room.reserve_ways();
+
+        held::paint(scene, &mut room, labels);
+        overlap::paint_labels(scene, tiles, &mut room, labels);
+        let mut line = plan.line.unwrap_or_default();
+        *button = heal(scene, &mut room, &mut line);
+        *key = headline::paint(scene, line, labels);
+        let coordinator = tiles.iter().find(|it| endpoint(it) == quorum.as_ref().map(|it| it.at));
+        coordinator
+            .into_iter()
+            .for_each(|it| labels::paint_coordinator(scene, it, &mut room, labels));
+        paths::paint_names(scene, trail, &mut room, labels);
+        *other_keys = keys::paint_labels(scene, marker.at, &mut room, labels);
+        labels::paint(scene, &mut room, labels);
+        Board { quorum, taken: room.into_taken(), ..board }
     }
 
-    fn of_overview(scene: &Scene<'_>, overview: Overview<'_>) -> Self {
+    pub fn of_overview(scene: &Scene<'_>, overview: Overview<'_>) -> Self {
         let (plan, mut tiles) = (scene.plan, Vec::new());
         for (node, state) in &scene.view.nodes {
             let content = match overview {
                 Overview::Keys(placement) => all_keys::content(scene, placement, *node, state),
                 Overview::Gossip(rumour) => gossip::content(scene, rumour, *node, state),
             };
-            tiles.push(Tile::new(content, plan.detail, plan.nodes[node].at));
+            tiles.push(Tile::new(
+                content,
+                plan.detail,
+                Area::new(plan.nodes[node].at, plan.detail.size()),
+            ));
         }
         let mut room = Room::new(plan, tiles.iter().map(|it| it.area).collect());
-        let mut board = Board::new(tiles);
-        board.heal = heal(scene, &mut room);
+        let mut board = Board { tiles, ..Board::default() };
+        board.heal = heal(scene, &mut room, &mut Area::default());
         let labels = &mut board.labels;
         match overview {
             Overview::Keys(placement) => {
@@ -144,89 +122,29 @@ impl Board {
             }
         }
         board.arrows.iter().for_each(|it| it.paint_label(plan, &mut room, labels));
-        labels::paint(scene, &Trail::default(), &mut room, labels);
+        labels::paint(scene, &mut room, labels);
         board
     }
 
     /// The tile of a node or client.
     pub fn tile(&self, of: Endpoint) -> Option<&Tile> {
-        self.tiles.iter().find(|it| it.content.pick == pick(of))
-    }
-
-    fn enlarge(
-        &mut self,
-        scene: &Scene<'_>,
-        coordinator: Option<dynamo_core::NodeId>,
-        room: &mut Room<'_>,
-    ) {
-        let matter = nodes::contents(scene, coordinator).into_iter().filter(|(node, it)| {
-            !it.groups.is_empty() || scene.rank(*node).is_some() || Some(*node) == coordinator
-        });
-        let (plan, mut matter): (_, Vec<_>) = (scene.plan, matter.take(MOST_ENLARGED).collect());
-        // They keep the order of their nodes, on a circle that leaves room for the messages.
-        let radius = (plan.orbit * 0.56).max(1.0);
-        let seats = plan.order.iter().filter(|(_, node)| matter.iter().any(|it| it.0 == *node));
-        let (angles, order): (Vec<f64>, Vec<_>) = seats.copied().unzip();
-        let gap = 2.0 * libm::asin(((Detail::Letters.reach() + 5.0) / radius).min(1.0));
-        for (angle, node) in spread_around(&angles, gap).into_iter().zip(order) {
-            let Some(index) = matter.iter().position(|it| it.0 == node) else { continue };
-            let (mut content, at, size) =
-                (matter.swap_remove(index).1, plan.nodes[&node].at, Detail::Letters.size());
-            let places = [Area::new(plan.polar(angle, radius), size)]
-                .into_iter()
-                .chain(inward(plan, at, size));
-            let Some(area) = room.take_clear(places) else { continue };
-            content.id = format!("enlarged.{node}");
-            self.enlarged.push((at, Tile::new(content, Detail::Letters, area.at)));
-        }
-    }
-
-    fn place_quorum(
-        &mut self,
-        scene: &Scene<'_>,
-        quorum: Quorum,
-        room: &mut Room<'_>,
-    ) -> Option<(Quorum, Area)> {
-        let enlarged =
-            self.enlarged.iter().map(|(_, it)| it).find(|it| it.content.pick == pick(quorum.at));
-        let tile = enlarged.or_else(|| self.tile(quorum.at))?.area;
-        let size = quorum.size(scene.plan.detail);
-        let within = |area: Area| {
-            let x =
-                area.at.x.min(scene.plan.size.width - size.0 / 2.0 - 2.0).max(size.0 / 2.0 + 2.0);
-            Area::new(Point::new(x, area.at.y), size)
-        };
-        let [below, above, ..] = beside(tile, size, 2.5).map(within);
-        let area = room.take([below, above]).or_else(|| {
-            let area = room.take(inward(scene.plan, tile.at, size))?;
-            let line = Shape::Line { from: tile.nearest(area.at), to: area.nearest(tile.at) };
-            self.labels.push(Item::new("quorum.tether", "tether strong", line));
-            Some(area)
-        })?;
-        Some((quorum, area))
+        self.tiles.iter().find(|it| endpoint(it) == Some(of))
     }
 
     /// Draws the arrows, and the frames and the names of the nodes.
     pub fn paint_nodes(&self, scene: &Scene<'_>, items: &mut Vec<Item>) {
         self.arrows.iter().for_each(|it| it.paint(scene, items));
-        for (from, tile) in &self.enlarged {
-            let line = Shape::Line { from: *from, to: tile.area.at };
-            items.push(Item::new(format!("{}.tether", tile.content.id), "tether strong", line));
-        }
-        self.all().filter(|it| is_node(it)).for_each(|it| it.paint_frame(items));
+        self.tiles.iter().filter(|it| !it.content.is_client()).for_each(|it| it.paint_frame(items));
     }
 
     /// Draws what nodes hold, the clients and the labels.
-    pub fn paint_rest(&self, scene: &Scene<'_>, items: &mut Vec<Item>) {
+    pub fn paint_rest(&self, items: &mut Vec<Item>) {
         items.extend(self.labels.iter().filter(|it| !it.is_stop).cloned());
-        for tile in self.all() {
-            if !is_node(tile) {
+        for tile in &self.tiles {
+            if tile.content.is_client() {
                 tile.paint_frame(items);
             }
             tile.paint_body(items);
-        }
-        if let Some((quorum, area)) = &self.quorum {
-            quorum.paint(*area, scene.plan.detail, items);
         }
     }
 
@@ -234,26 +152,19 @@ impl Board {
     pub fn stops(&self) -> impl Iterator<Item = Item> {
         self.labels.iter().filter(|it| it.is_stop).cloned()
     }
+}
 
-    fn all(&self) -> impl Iterator<Item = &Tile> {
-        self.tiles.iter().chain(self.enlarged.iter().map(|(_, it)| it))
+fn endpoint(tile: &Tile) -> Option<Endpoint> {
+    match tile.content.pick {
+        Pick::Node(node) => Some(node.into()),
+        Pick::Client(client) => Some(client.into()),
+        _ => None,
     }
 }
 
-fn pick(endpoint: Endpoint) -> Pick {
-    match endpoint {
-        Endpoint::Node(node) => Pick::Node(node),
-        Endpoint::Client(client) => Pick::Client(client),
-    }
-}
-
-fn is_node(tile: &Tile) -> bool {
-    matches!(tile.content.pick, Pick::Node(_))
-}
-
-/// The button lies on the lowest boundary of a partition, or on a blocked link. It is shown even
-/// if it covers something.
-fn heal(scene: &Scene<'_>, room: &mut Room<'_>) -> Option<(&'static str, Area)> {
+/// The button lies on the lowest boundary of a partition, or beside a blocked link. Without room
+/// there, it takes the end of the line of the key.
+fn heal(scene: &Scene<'_>, room: &mut Room<'_>, line: &mut Area) -> Option<(&'static str, Area)> {
     let plan = scene.plan;
     if scene.view.links.cuts.is_empty() {
         return None;
@@ -265,11 +176,11 @@ fn heal(scene: &Scene<'_>, room: &mut Room<'_>) -> Option<(&'static str, Area)> 
     for text in texts {
         let on_boundary = lowest.into_iter().chain(&plan.regions).flat_map(|region| {
             let [apex, inner, knee, edge] = region.boundary;
-            let mix = |from: Point, to: Point, part: f64| {
-                from.shifted((to.x - from.x) * part, (to.y - from.y) * part)
-            };
-            let points =
-                [mix(apex, inner, 0.62), mix(apex, inner, 0.35), mix(knee, edge, 0.6), apex];
+            // Outside the ring, no later arrow makes it move.
+            let outside = [0.6, 0.45, 0.75, 0.3].map(|part| mix(knee, edge, part));
+            let inside = [0.62, 0.35, 0.0].map(|part| mix(apex, inner, part));
+            let is_key = scene.overview.is_none();
+            let points = outside.into_iter().filter(move |_| is_key).chain(inside);
             points.map(|at| Area::new(at, size(text)))
         });
         // At the edge, "Blocked" would seem to be about the nearest node.
@@ -279,5 +190,11 @@ fn heal(scene: &Scene<'_>, room: &mut Room<'_>) -> Option<(&'static str, Area)> 
             return Some((text, area));
         }
     }
-    Some((say::cut::HEAL, Area::new(plan.centre, size(say::cut::HEAL))))
+    let (width, height) = size(say::cut::HEAL);
+    if plan.line.is_none() {
+        return Some((say::cut::HEAL, Area::new(plan.centre, (width, height))));
+    }
+    let area = Area::from_corner(line.right() - width, line.top(), (width, line.height));
+    *line = Area::from_corner(line.left(), line.top(), (line.width - width - 4.0, line.height));
+    Some((say::cut::HEAL, area))
 }

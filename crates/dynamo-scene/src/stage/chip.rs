@@ -7,11 +7,11 @@ use alloc::vec::Vec;
 use dynamo_core::{Shared, Value};
 use dynamo_words as say;
 
-use super::text::{REGULAR, SMALLEST, centred, starting, text_width, wrapped};
+use super::text::{REGULAR, SMALLEST, centred, ending, starting, text_width, wrapped};
 use crate::excerpt;
 use crate::layout::area::Area;
 use crate::phrases::isolated;
-use crate::shape::{Anchor, Item, Point, Shape};
+use crate::shape::{Item, Point};
 
 /// The space before a chip's name, and between two chips without values.
 const PAD: f64 = 6.0;
@@ -50,6 +50,8 @@ pub(super) struct Chip {
     pub fields: Option<excerpt::Fields>,
     pub is_superseded: bool,
     pub is_unflushed: bool,
+    /// Whether its name has no space around it, so that more chips fit in a row.
+    pub is_narrow: bool,
     /// Whether no later version was written. If it is superseded anyway, it is lost and not old.
     pub is_newest: bool,
 }
@@ -66,6 +68,7 @@ impl Chip {
             fields: None,
             is_superseded: false,
             is_unflushed: false,
+            is_narrow: false,
             is_newest: false,
         }
     }
@@ -97,43 +100,34 @@ impl Chip {
 
     /// The width without its value.
     pub fn short_width(&self) -> f64 {
-        (text_width(&self.name, SMALLEST) + 4.0).max(20.0)
+        let width = text_width(&self.name, SMALLEST) + 4.0;
+        if self.is_narrow { width } else { width.max(20.0) }
     }
 
     fn plate(&self, id: &str, area: Area) -> Item {
         // A tombstone has round ends.
-        let corner = if self.value.is_none() { area.height / 2.0 } else { 6.0 };
+        let corner =
+            if self.value.is_none() { area.height / 2.0 } else { (area.width / 3.3).min(6.0) };
         Item::new(id, self.class("chip"), area.shape(corner))
     }
 
-    /// As much of the value as fits. With `has_rest`, spare lines show a document's other fields.
-    fn lines(&self, width: f64, font: f64, most: usize, has_rest: bool) -> Vec<String> {
+    /// As much of the value as fits.
+    fn lines(&self, width: f64, font: f64, most: usize) -> Vec<String> {
         let (size, room) = (font * REGULAR, width - self.indent(font) - 2.0);
-        let split = |text: &str, most| {
-            broken(text, size, room, most)
-                .map(|it| it.into_iter().map(String::from).collect::<Vec<_>>())
-        };
         let fits = |text: &str| broken(text, size, room, most).is_some();
         let text = match &self.fields {
             Some(fields) => fields.fitted(&fits),
             None => excerpt::of(self.text(), &self.others, &fits),
         };
-        let mut lines = split(&text, most).unwrap_or_else(|| Vec::from([text]));
-        let spare = most - lines.len();
-        if let Some(fields) = self.fields.as_ref().filter(|_| has_rest && spare > 0) {
-            let rest = fields.rest(&|text| broken(text, size, room, spare).is_some());
-            lines.extend(rest.and_then(|it| split(&it, spare)).unwrap_or_default());
-        }
-        lines
+        let lines = broken(&text, size, room, most).unwrap_or_else(|| Vec::from([&*text]));
+        lines.into_iter().map(String::from).collect()
     }
 
-    /// How many of `most` lines it uses at a width.
-    pub fn line_count(&self, width: f64, most: usize, is_wide: bool) -> usize {
-        match is_wide {
-            true => self.lines(width, SMALLEST, most, true).len(),
-            false if self.width(SMALLEST) > width + 4.0 => most,
-            false => 1,
-        }
+    /// How many of `most` lines it uses at a width. An excerpt needs no more than two.
+    pub fn line_count(&self, width: f64, most: usize) -> usize {
+        let room = width - self.indent(SMALLEST) - 2.0;
+        let whole = broken(self.text(), SMALLEST * REGULAR, room, most);
+        whole.map_or(most.min(2), |lines| lines.len())
     }
 
     /// The plate, then the name and as much of the value as fits: in smaller type before it is shortened.
@@ -146,7 +140,7 @@ impl Chip {
             let name = starting(at(PAD), self.name.clone(), font);
             items.push(Item::new(format!("{id}.letter"), self.class("chip-letter"), name));
         }
-        let lines = self.lines(area.width, font, most, true);
+        let lines = self.lines(area.width, font, most);
         for (index, line) in lines.iter().enumerate() {
             let y = LINE * (index as f64 - (lines.len() - 1) as f64 / 2.0);
             let line = starting(at(self.indent(font)).shifted(0.0, y), isolated(line), font);
@@ -156,8 +150,7 @@ impl Chip {
         let tag = if self.is_newest { "lost" } else { "old" };
         let has_room = self.width(font) + text_width(tag, SMALLEST) + 3.0 <= area.width;
         if self.is_superseded && has_room && lines.len() == 1 {
-            let (at, anchor) = (at(area.width - PAD), Anchor::End);
-            let word = Shape::Text { at, text: tag.into(), size: SMALLEST, anchor };
+            let word = ending(at(area.width - PAD), tag.into(), SMALLEST);
             items.push(Item::new(format!("{id}.old"), "stale", word));
         }
         items
@@ -177,13 +170,16 @@ pub(super) fn row_width(chips: &[Chip]) -> f64 {
 
 /// The chips that fit side by side. If some do not, the last one says how many.
 pub(super) fn shortened_row(chips: &[Chip], width: f64) -> Vec<Chip> {
-    let first = |count: usize| {
+    let first = |(count, is_narrow): (usize, bool)| {
         let mut row = chips[..count].to_vec();
         row.extend((count < chips.len()).then(|| Chip::plain(format!("+{}", chips.len() - count))));
+        row.iter_mut().for_each(|it| it.is_narrow = is_narrow);
         row
     };
-    let mut rows = (1..=chips.len().min(8)).rev().map(first);
-    rows.find(|row| row_width(row) <= width).unwrap_or_else(|| first(0))
+    let counts = (1..=chips.len().min(8)).rev();
+    let mut rows = counts.flat_map(|count| [(count, false), (count, true)]).map(first);
+    rows.find(|row| row_width(row) <= width)
+        .unwrap_or_else(|| first((usize::from(chips.len() == 1), true)))
 }
 
 /// Chips without values from a point at their left, each with its two items.

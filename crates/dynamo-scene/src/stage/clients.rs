@@ -13,7 +13,6 @@ use super::content::{Content, Group, Note};
 use super::crowd::is_crowd;
 use super::scene::Scene;
 use super::trail::Trail;
-use crate::layout::Detail;
 use crate::network;
 use crate::phrases::{self, Tone, shortened};
 use crate::pick::Pick;
@@ -98,18 +97,7 @@ fn describe(scene: &Scene<'_>, request: &RequestView, tile: &mut Content) {
     });
     if let Some((at, ..)) = &request.ended {
         let latency = phrases::length(at.since(request.at));
-        // The first line of a small tile has no room for it.
-        match scene
-            .plan
-            .clients
-            .get(&id.client)
-            .is_some_and(|it| it.detail.narrow() == Detail::Small)
-        {
-            true if scene.focus == Some(key) => {
-                tile.notes.push(Note::new("latency", "remark", format!("in {latency}")).optional());
-            }
-            _ => tile.roles.push(Note::new("latency", "role", latency).optional()),
-        }
+        tile.roles.push(Note::new("latency", "role", latency).optional());
     }
     if scene.focus != Some(key) {
         let key = shortened(key.as_str(), 32);

@@ -5,6 +5,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use super::chip::Chip;
+use super::footer::Footer;
 use super::text::{REGULAR, SMALLEST, fitted, starting, text_width};
 use crate::pick::Pick;
 use crate::shape::{Item, Point};
@@ -88,6 +89,7 @@ pub(super) struct Content {
     /// All that a card would say, for screen readers.
     pub summary: String,
     pub notes: Vec<Note>,
+    pub footer: Option<Footer>,
     pub has_power: bool,
 }
 
@@ -106,6 +108,7 @@ impl Content {
             is_card: false,
             summary: String::new(),
             notes: Vec::new(),
+            footer: None,
             has_power: false,
         }
     }

@@ -8,14 +8,14 @@ use dynamo_core::{Endpoint, NodeId, Store};
 use dynamo_sim::view::Flight;
 use dynamo_sim::{EventId, View, hold};
 
-use super::messages::chips;
-use super::room::{FINGER, Room, inward};
+use super::messages::{chips, size_of};
+use super::room::{FINGER, Room};
 use super::scene::Scene;
 use super::text::{SMALLEST, centred, fitted, text_width};
 use crate::layout::area::Area;
 use crate::phrases::label;
 use crate::pick::Pick;
-use crate::shape::{Item, Point, Shape};
+use crate::shape::{Item, Point};
 
 /// The beginning of the ID of the button that releases a message.
 pub const RELEASE: &str = "release.";
@@ -46,22 +46,24 @@ pub(super) fn paint(scene: &Scene<'_>, room: &mut Room<'_>, items: &mut Vec<Item
             .map(|it| format!("Get through {}", fitted(&scene.view.name(it), SMALLEST, NAME)));
         let release = if scene.has_power { "held · Release" } else { "held" };
         let (size, _) = body(scene, id, flight, Point::default());
-        let places = [0.5, 0.6, 0.4, 0.7, 0.3, 0.8, 0.2].map(|part| way.at(part));
+        let (ends, parts) =
+            ([flight.name.from, flight.name.to], [0.5, 0.6, 0.4, 0.7, 0.3, 0.8, 0.2, 0.9, 0.1]);
+        let places = parts.map(|part| way.at(part));
         // From the most complete form to the bare message.
         let forms = [(Some(release), get.as_deref()), (Some(release), None), (None, None)];
         let placed = forms.into_iter().find_map(|(above, below)| {
             let width = above.into_iter().chain(below).map(pill_width).fold(size.width, f64::max);
             let [up, down] = [above, below].map(|it| if it.is_some() { PITCH } else { 0.0 });
             let (whole, shift) = ((width, PILL + up + down), (down - up) / 2.0);
-            let on_way = places.map(|at| Area::new(at.shifted(0.0, shift), whole));
-            let area = room.take(on_way.into_iter().chain(inward(scene.plan, places[0], whole)))?;
+            // Beside its way, it still touches that.
+            let sideways = [0.0, 0.5, -0.5, 1.0, -1.0].map(|it| it * size.width / 2.0);
+            let near = sideways.into_iter().flat_map(|x| places.map(|at| at.shifted(x, shift)));
+            let area =
+                near.map(|at| Area::new(at, whole)).find(|it| room.is_free_between(it, ends))?;
+            room.reserve(area);
             Some((area.at.shifted(0.0, -shift), above, below))
         });
         let (at, above, below) = placed.unwrap_or((places[0], None, None));
-        if !places.iter().any(|it| it.distance(at) < 1.0) {
-            let tether = Shape::Line { from: places[0], to: at };
-            items.push(Item::new(format!("held.{}.tether", id.0), "tether strong", tether));
-        }
         let stop = |prefix: &str, area: Area, title: String| {
             let item = Item::new(format!("{prefix}{}", id.0), "stop", area.shape(13.0));
             item.titled(title).picking(Pick::Message(id)).stopping()
@@ -103,7 +105,9 @@ fn body(scene: &Scene<'_>, id: EventId, flight: &Flight, at: Point) -> (Area, Ve
             Item::new(format!("{id}.word"), "overtake-word", centred(at, text.into(), SMALLEST));
         (Area::new(at, (pill_width(text), PILL - 4.0)), Vec::from([word]))
     } else {
-        chips(&id, &carried, at, scene.plan.detail.has_values(), scene)
+        let has_value = scene.plan.detail.has_values();
+        let area = Area::new(at, size_of(scene, &carried, has_value));
+        (area, chips(scene, &id, &carried, area, has_value))
     };
     let frame = Item::new(id, "held-message", area.grown(1.5).shape(8.0));
     (area, [frame].into_iter().chain(inside).collect())

@@ -10,7 +10,7 @@ use dynamo_sim::View;
 use dynamo_words as say;
 
 use super::ring::tokens;
-use super::room::{Room, inward, touching};
+use super::room::{Room, touching};
 use super::scene::Scene;
 use super::text::{REGULAR, SMALLEST, centred, fitted, text_width};
 use crate::layout::area::Area;
@@ -25,8 +25,8 @@ use crate::shape::{Item, Point, Shape, place};
 const MOST: usize = 100;
 /// The most unfocused keys that get a label.
 const LABELLED: usize = 12;
-/// The greatest width of a key's name.
-const WIDEST: f64 = 100.0;
+/// The greatest width of an unfocused key's name, if the whole name has no room.
+const SHORT: f64 = 70.0;
 /// The room of the focused key's marker.
 const MARKER: (f64, f64) = (14.0, 14.0);
 
@@ -55,7 +55,7 @@ pub(super) fn paint_dots(scene: &Scene<'_>, items: &mut Vec<Item>) {
     }
 }
 
-fn with_position(view: &View, key: &Key, name: String) -> String {
+pub(super) fn with_position(view: &View, key: &Key, name: String) -> String {
     match view.ring.number(view.ring.position(key)) {
         Some(number) => say::ring_label::at(name, tokens::short(number)),
         None => name,
@@ -95,16 +95,17 @@ pub(super) fn paint_marker(scene: &Scene<'_>, room: &mut Room<'_>, items: &mut V
             .map(|it| step * f64::from(it))
             .take_while(|it| it.abs() < ahead)
             .map(|it| (exact + it, radius));
-        let inward = (1..28).map(|it| (exact, radius - 4.0 * f64::from(it)));
+        let across =
+            (1..28).flat_map(|it| [4.0, -4.0].map(|step| (exact, radius + step * f64::from(it))));
         let is_free = |(angle, radius): &(f64, f64)| {
             room.is_free(&Area::new(plan.polar(*angle, *radius), (10.0, 10.0)))
         };
-        (angle, radius) = along.chain(inward).find(is_free).unwrap_or((angle, radius));
+        (angle, radius) = along.chain(across).find(is_free).unwrap_or((angle, radius));
     }
     let area = Area::new(plan.polar(angle, radius), MARKER);
     room.reserve(area.grown(2.0));
     let corner = |turn: f64, length: f64| place(around(area.at, angle + turn, length));
-    let size = if plan.detail <= Detail::Large && plan.form != Form::Virtual { 12.0 } else { 9.5 };
+    let size = if plan.detail == Detail::Large && plan.form != Form::Virtual { 12.0 } else { 9.5 };
     let quarter = core::f64::consts::FRAC_PI_2;
     let d = format!(
         "M{}L{}L{}Z",
@@ -112,72 +113,62 @@ pub(super) fn paint_marker(scene: &Scene<'_>, room: &mut Room<'_>, items: &mut V
         corner(quarter + 2.1, size),
         corner(quarter - 2.1, size)
     );
-    items.push(Item::new(
-        "key.mark",
-        format!("key-mark{}", scene.mark(&Pick::Key(key.clone()))),
-        Shape::Path { d },
-    ));
+    let pick = Pick::Key(key.clone());
+    let mark = Item::new("key.mark", format!("key-mark{}", scene.mark(&pick)), Shape::Path { d });
+    items.push(mark.picking(pick));
     area
 }
 
-/// Labels the focused key with its hash, and the other keys while they are few. Returns the area of
-/// each label.
+/// Says what the marker is, and names the other keys while they are few. Returns the areas of
+/// those names.
 pub(super) fn paint_labels(
     scene: &Scene<'_>,
     marker: Point,
     room: &mut Room<'_>,
     items: &mut Vec<Item>,
 ) -> Vec<(Key, Area)> {
-    let (ring, plan) = (&scene.view.ring, scene.plan);
-    let is_named = |key: &&Key| scene.view.minted.len() <= LABELLED || ring.is_key_placed(key);
-    let others =
-        drawn(scene.view).filter(|key| scene.focus != Some(key)).filter(is_named).take(LABELLED);
+    let (view, plan) = (scene.view, scene.plan);
+    let mut place = |at: Point, texts: &[String], font: f64| {
+        let (angle, radius) = (plan.bearing(at), at.distance(plan.centre));
+        let sides = [
+            (radius.max(plan.walk()) + 11.0, 1.0),
+            (radius.min(plan.band - plan.half) - 9.0, -1.0),
+        ];
+        sides.into_iter().find_map(|(radius, side)| {
+            texts.iter().find_map(|text| {
+                let size = (text_width(text, font), 14.0);
+                let shifts = [0.0, -8.0, 8.0, -16.0, 16.0, -26.0, 26.0];
+                let places =
+                    shifts.map(|it| touching(plan, angle + it / plan.band, radius, side, size));
+                let area =
+                    room.take_clear(places.into_iter().filter(|it| it.distance(at) < 42.0))?;
+                Some((area, centred(area.at, text.clone(), SMALLEST)))
+            })
+        })
+    };
+    if let Some(key) = scene.focus {
+        let name = isolated(key.as_str());
+        let texts = match view.ring.is_key_placed(key) {
+            true => [with_position(view, key, name.clone()), name, "key".into()],
+            false => {
+                [format!("MD5({name}) = {}…", hash(key)), format!("MD5({name})"), "key".into()]
+            }
+        };
+        let is_roomy = plan.band > 140.0 && key.as_str().len() <= 24;
+        let label = place(marker, &texts[if is_roomy { 0 } else { 2 }..], SMALLEST * REGULAR);
+        items.extend(label.map(|(_, text)| Item::new("key.hash", "note plain", text)));
+    }
+    let is_named = |key: &&Key| view.minted.len() <= LABELLED || view.ring.is_key_placed(key);
+    let others = drawn(view).filter(|key| scene.focus != Some(key)).filter(is_named).take(LABELLED);
     let mut areas = Vec::new();
-    for key in scene.focus.into_iter().chain(others) {
-        let is_focus = scene.focus == Some(key);
-        let at = if is_focus { marker } else { dot(plan, angle_of(ring.position(key))) };
-        let angle = plan.bearing(at);
-        let font = if is_focus { plan.detail.font() + 1.0 } else { SMALLEST };
-        let mut text =
-            with_position(scene.view, key, isolated(&fitted(key.as_str(), font, WIDEST)));
-        if is_focus && plan.band > 190.0 {
-            text = format!("key: {text}");
+    for key in others {
+        let name =
+            |width| with_position(view, key, isolated(&fitted(key.as_str(), SMALLEST, width)));
+        let at = dot(plan, angle_of(view.ring.position(key)));
+        if let Some((area, text)) = place(at, &[3.0 * SHORT, SHORT].map(name), SMALLEST * 0.95) {
+            items.push(Item::new(format!("key.label.{key}"), "key-name other", text));
+            areas.push((key.clone(), area));
         }
-        let has_hash = is_focus && plan.band > 140.0 && !ring.is_key_placed(key);
-        let hash = has_hash.then(|| format!("MD5 {}…", hash(key)));
-        let below = if has_hash { 14.0 } else { 0.0 };
-        let width = hash.as_ref().map_or(0.0, |it| text_width(it, SMALLEST * REGULAR));
-        let size = (text_width(&text, font).max(width), font + 3.0 + below);
-        let near = |radius: f64, side: f64| {
-            [0.0, -0.06, 0.06, -0.14, 0.14, -0.24, 0.24]
-                .map(|it| touching(plan, angle + it, radius, side, size))
-        };
-        let (inside, outside) =
-            (near(plan.band - plan.half - 12.0, -1.0), near(plan.walk() + 13.0, 1.0));
-        let (first, second) =
-            if plan.form == Form::OnRing { (inside, outside) } else { (outside, inside) };
-        let places =
-            first[..3].iter().chain(&second[..3]).chain(&first[3..]).chain(&second[3..]).copied();
-        let Some(area) = room.take_clear(places.chain(inward(plan, at, size).take(35))) else {
-            continue;
-        };
-        let (id, class) = match is_focus {
-            true => ("key.name".into(), format!("key-name{}", scene.mark(&Pick::Key(key.clone())))),
-            false => (format!("key.label.{key}"), String::from("key-name other")),
-        };
-        if area.distance(at) > if is_focus { 40.0 } else { 22.0 } {
-            let from = if is_focus { at } else { room.exit(at, &area) };
-            let line = Shape::Line { from, to: area.nearest(from) };
-            items.insert(0, Item::new(format!("tether.{id}"), "tether", line));
-        }
-        // The label keeps its place, and the lines of messages pass behind it.
-        items.push(Item::new(format!("plate.{id}"), "key-plate", area.shape(6.0)));
-        items.push(Item::new(id, class, centred(area.at.shifted(0.0, -below / 2.0), text, font)));
-        let second = area.at.shifted(0.0, font / 2.0 + 2.0);
-        items.extend(
-            hash.map(|it| Item::new("key.hash", "note plain", centred(second, it, SMALLEST))),
-        );
-        areas.push((key.clone(), area));
     }
     areas
 }

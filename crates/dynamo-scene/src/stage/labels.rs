@@ -11,8 +11,8 @@ use super::belief::Difference;
 use super::room::{Room, beside, edges, inward, touching};
 use super::scene::Scene;
 use super::text::{REGULAR, SMALLEST, centred, text_width};
-use super::trail::Trail;
-use super::{paths, walk, zones};
+use super::tile::Tile;
+use super::{walk, zones};
 use crate::layout::area::Area;
 use crate::layout::detail::Detail;
 use crate::layout::plan::Form;
@@ -22,7 +22,38 @@ fn size(text: &str, class: &str) -> (f64, f64) {
     (text_width(text, SMALLEST * if class == "note plain" { REGULAR } else { 1.0 }), 15.0)
 }
 
-pub(super) fn paint(scene: &Scene<'_>, trail: &Trail, room: &mut Room<'_>, items: &mut Vec<Item>) {
+/// Names a coordinator beside its tile, if that is too small for the word.
+pub(super) fn paint_coordinator(
+    scene: &Scene<'_>,
+    tile: &Tile,
+    room: &mut Room<'_>,
+    items: &mut Vec<Item>,
+) {
+    if tile.detail <= Detail::Letters || tile.content.is_client() {
+        return;
+    }
+    let (x, y) = (tile.area.at.x - scene.plan.centre.x, tile.area.at.y - scene.plan.centre.y);
+    let label = [say::card::COORDINATOR, "coord."].into_iter().find_map(|text| {
+        let size = (text_width(text, SMALLEST * 0.95) + 8.0, 17.0);
+        let [below, above, right, left] = beside(tile.area, size, 2.5);
+        let [outer, inner] = if x > 0.0 { [right, left] } else { [left, right] };
+        let [far, near] = if y > 0.0 { [below, above] } else { [above, below] };
+        // Flush with one side of the tile, it may pass a neighbour.
+        let flush = (size.0 - tile.area.width).copysign(x) / 2.0;
+        let shifted = |it: Area, by: f64| Area::new(it.at.shifted(by, 0.0), size);
+        let places = [outer, far, shifted(far, flush), shifted(near, flush), near, inner];
+        Some((
+            text,
+            room.take(places.into_iter().chain([far, near].map(|it| shifted(it, -flush))))?,
+        ))
+    });
+    if let Some((text, area)) = label {
+        items.push(Item::new("coordinator", "gather tag", area.shape(6.0)));
+        items.push(Item::new("coordinator.word", "ack", centred(area.at, text.into(), SMALLEST)));
+    }
+}
+
+pub(super) fn paint(scene: &Scene<'_>, room: &mut Room<'_>, items: &mut Vec<Item>) {
     let plan = scene.plan;
     let mut put = |id: String, class: &str, text: String, area: Option<Area>| {
         items.extend(area.map(|it| Item::new(id, class, centred(it.at, text, SMALLEST))));
@@ -48,15 +79,6 @@ pub(super) fn paint(scene: &Scene<'_>, trail: &Trail, room: &mut Room<'_>, items
         let area = room.take_clear(between.into_iter().chain(inside).chain(outside));
         put(format!("zone.{index}.name"), "region-name", text, area);
     }
-    for (id, text, points) in paths::names(scene, trail) {
-        let on_line = points.map(|at| Area::new(at, size(text, "")));
-        let sideways = on_line.into_iter().chain(beside(
-            Area::new(points[0], (16.0, 12.0)),
-            size(text, ""),
-            2.0,
-        ));
-        put(format!("path.{id}.name"), "note message-name", text.into(), room.take(sideways));
-    }
     for (id, class, text) in notes(scene) {
         let size = size(&text, class);
         let centre = [0.0, 18.0, -18.0, 36.0].map(|y| Area::new(plan.centre.shifted(0.0, y), size));
@@ -71,7 +93,7 @@ pub(super) fn paint(scene: &Scene<'_>, trail: &Trail, room: &mut Room<'_>, items
         let text = "% = share of the ring";
         let area = room.take_clear(edges(plan, size(text, "note plain")));
         put("shares.note".into(), "note plain", text.into(), area);
-    } else if plan.detail <= Detail::Large {
+    } else if plan.detail == Detail::Large {
         for (id, text, from, to) in walk::parts(scene) {
             let angles = [0.5, 0.42, 0.58, 0.3, 0.7].map(|it| from + (to - from) * it);
             let places = angles

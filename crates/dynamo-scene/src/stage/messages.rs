@@ -12,11 +12,11 @@ use dynamo_sim::{EventId, hold};
 use dynamo_words as say;
 
 use super::chip::{self, Chip};
-use super::context;
 use super::crowd::{Crowd, is_countless, is_crowd, paint_counts};
 use super::flight::{direction, part};
 use super::partition::barrier;
 use super::paths::lost_at;
+use super::room::{Room, beside};
 use super::scene::Scene;
 use super::text::{SMALLEST, centred, text_width};
 use crate::layout::Way;
@@ -31,6 +31,8 @@ use crate::shape::{Item, Point, Shape};
 const MOST_NAMED: usize = 8;
 /// Half the size of a message without versions.
 const SMALL: f64 = 8.5;
+/// The room for the letters of the versions that a message carries.
+const LETTERS: f64 = 48.0;
 /// How long the loss of a background message stays visible.
 const LOSS_FADES: Duration = Duration::millis(400);
 
@@ -86,20 +88,22 @@ pub(super) fn paint_ways(scene: &Scene<'_>, items: &mut Vec<Item>) {
         let carried = scene.carried(&flight.message);
         // Background messages are dots, and an acknowledgement returns along its write's line.
         let is_quiet = flight.message.is_background() || !flight.message.is_request();
-        if carried.is_empty() && is_quiet && !is_picked_or_held {
-            continue;
-        }
-        let Some((way, end)) = route(scene, flight) else { continue };
+        let has_line = !carried.is_empty() || !is_quiet || is_picked_or_held;
+        // Labels keep off every way that is asked for here, with or without a line.
+        let is_kept = has_line || !flight.message.is_background();
+        let route = is_kept.then(|| route(scene, flight)).flatten();
+        let Some((way, end)) = route.filter(|_| has_line) else { continue };
+        let end = end.unwrap_or(1.0);
         let hue = carried.last().map_or("plain", |it| it.hue);
         let class = format!("way {hue}{}", if is_picked { " picked" } else { "" });
         items.push(Item::new(format!("way.{}", id.0), class, Shape::Path { d: way.line(end) }));
-        let head = Shape::Path { d: way.arrow(end.unwrap_or(1.0), 10.0) + "Z" };
+        let head = Shape::Path { d: way.arrow(end, 10.0) + "Z" };
         items.push(Item::new(format!("way.{}.head", id.0), format!("way head {hue}"), head));
     }
 }
 
 /// Draws the messages, over everything else.
-pub(super) fn paint(scene: &Scene<'_>, items: &mut Vec<Item>) {
+pub(super) fn paint(scene: &Scene<'_>, room: &mut Room<'_>, items: &mut Vec<Item>) {
     if is_countless(scene.view) {
         return paint_counts(scene, items);
     }
@@ -108,12 +112,13 @@ pub(super) fn paint(scene: &Scene<'_>, items: &mut Vec<Item>) {
     // The board places a held message, which does not move.
     for (id, flight) in drawn(scene).filter(|(_, it)| !hold::is_held(it.due)) {
         let Some((way, end)) = route(scene, flight) else { continue };
-        let at = way.at(part(flight, scene.view.moment.time) * end.unwrap_or(1.0));
+        let end = end.unwrap_or(1.0);
         // These last a frame or two or cannot be told apart, so words and signs would only flicker.
         if scene.is_fast || is_crowd(scene.view) && !is_picked(scene, *id, flight) {
+            let at = way.at(part(flight, scene.view.moment.time) * end);
             crowd.add(&flight.message, at, scene.letters.carried(&flight.message).last().copied());
         } else {
-            paint_flight(scene, *id, flight, at, is_few, items);
+            paint_flight(scene, (*id, flight), (way, end), is_few, room, items);
         }
     }
     crowd.paint(items);
@@ -122,12 +127,36 @@ pub(super) fn paint(scene: &Scene<'_>, items: &mut Vec<Item>) {
     }
 }
 
+/// The area of a message in the first of some sizes that fits between its tiles, and the index of
+/// that size. In a still picture, it takes the nearest place on its way that covers nothing.
+fn place(
+    scene: &Scene<'_>,
+    flight: &Flight,
+    (way, end): (Way, f64),
+    sizes: &[(f64, f64)],
+    room: &Room<'_>,
+) -> (usize, Area) {
+    let (part, ends) = (part(flight, scene.view.moment.time), [flight.name.from, flight.name.to]);
+    let first = |steps: u8, is_good: &dyn Fn(&Area) -> bool| {
+        sizes.iter().enumerate().find_map(|(index, size)| {
+            let shifts = (1..=2 * steps + 1)
+                .map(|it| f64::from(it / 2) * [0.04, -0.04][usize::from(it % 2)]);
+            let parts = shifts.map(|it| part + it).filter(|it| (0.0..=1.0).contains(it));
+            Some((index, parts.map_while(|it| way.carry(*size, it, end)).find(is_good)?))
+        })
+    };
+    let clear = || first(25, &|it| room.is_free_between(it, ends));
+    let last = sizes.len() - 1;
+    let placed = (!scene.is_animated).then(clear).flatten().or_else(|| first(0, &|_| true));
+    placed.unwrap_or((last, Area::new(way.at((0.4 + 0.2 * part) * end), sizes[last])))
+}
+
 fn paint_flight(
     scene: &Scene<'_>,
-    id: EventId,
-    flight: &Flight,
-    at: Point,
+    (id, flight): (EventId, &Flight),
+    route: (Way, f64),
     is_few: bool,
+    room: &mut Room<'_>,
     items: &mut Vec<Item>,
 ) {
     let (name, message, detail) = (&flight.name, &*flight.message, scene.plan.detail);
@@ -141,70 +170,65 @@ fn paint_flight(
             .titled(title.clone())
             .picking(Pick::Message(id))
     };
-    let (mut below, mut text) = (SMALL, None);
-    if carried.is_empty() {
+    let (area, text) = if carried.is_empty() {
         // Gossip has its own mode, and would cover the key's transfer here.
         let is_gossip = matches!(message, Message::History(_)) && picked.is_empty();
-        let size = if is_gossip { SMALL / 2.0 } else { SMALL };
-        items.push(body(class + " plain", outline(message.kind(), at, size)));
-        if let Some((tone, d)) = sign(message, at, size) {
+        let radii = [SMALL, SMALL / 2.0];
+        let radii = &radii[usize::from(is_gossip)..];
+        let sizes: Vec<_> = radii.iter().map(|it| (2.0 * it, 2.0 * it)).collect();
+        let (index, area) = place(scene, flight, route, &sizes, room);
+        items.push(body(class + " plain", outline(message.kind(), area.at, radii[index])));
+        if let Some((tone, d)) = sign(message, area.at, radii[index]) {
             let class = format!("sign {tone} {}", direction(message));
             items.push(Item::new(format!("{item}.sign"), class, Shape::Path { d }));
         }
         let is_relevant = message.key().zip(scene.focus).is_none_or(|(key, it)| key == it);
-        if is_relevant && !message.is_background() && !is_gossip {
-            text = Some(label(message, scene.is_of_get(name)).into());
-        }
+        let is_named = is_relevant && !message.is_background() && !is_gossip;
+        (area, is_named.then(|| label(message, scene.is_of_get(name)).into()))
     } else {
-        let (area, chips) = chips(&item, &carried, at, is_few && detail.has_values(), scene);
+        let (has_value, rim) =
+            (is_few && detail.has_values(), if hint.is_some() { 4.0 } else { 1.5 });
+        let sizes = [has_value, false].map(|it| size_of(scene, &carried, it));
+        let sizes = sizes.map(|(width, height)| (width + 2.0 * rim, height + 2.0 * rim));
+        let (index, area) = place(scene, flight, route, &sizes, room);
         let class = if hint.is_some() { "hint-chip flying".into() } else { class + " carrier" };
-        items.push(body(class, area.grown(if hint.is_some() { 4.0 } else { 1.5 }).shape(8.0)));
-        items.extend(chips);
-        if is_few {
-            context::paint_carried(scene, &item, message, area, items);
-        }
-        below = area.height / 2.0 + 3.0;
+        items.push(body(class, area.shape(8.0)));
+        items.extend(chips(scene, &item, &carried, area.grown(-rim), has_value && index == 0));
         let owner = hint.map(|it| say::ring_label::hint_for(scene.view.name(it)));
-        text = owner.or_else(|| scene.mechanism(name, message).map(String::from));
-    }
+        (area, owner.or_else(|| scene.mechanism(name, message).map(String::from)))
+    };
+    room.reserve(area);
     if let Some(text) = text.filter(|_| is_few && scene.plan.band > 140.0) {
         let size = (text_width(&text, SMALLEST), SMALLEST);
-        let places =
-            [1.0, -1.0].map(|side| Area::new(at.shifted(0.0, side * (below + 10.0)), size));
-        if let Some(place) = places.iter().find(|it| is_clear(scene, it)) {
-            items.push(Item::new(
-                format!("{item}.name"),
-                "note message-name",
-                centred(place.at, text, SMALLEST),
-            ));
+        if let Some(place) = room.take(beside(area, size, 4.0)) {
+            let text = centred(place.at, text, SMALLEST);
+            items.push(Item::new(format!("{item}.name"), "note message-name", text));
         }
     }
 }
 
-/// Whether a moving label stays off the tiles, and off the quorum bar or context that one may have.
-fn is_clear(scene: &Scene<'_>, label: &Area) -> bool {
-    let mut tiles = scene.plan.seats().chain(scene.plan.clients.values().map(|it| it.area));
-    let with_bars = (0.0, scene.plan.detail.usual().1 + 54.0);
-    tiles.all(|tile| !tile.at_least(with_bars).overlaps(label))
+/// The size of the chips of a message. A single one may show its value.
+pub(super) fn size_of(scene: &Scene<'_>, carried: &[Chip], has_value: bool) -> (f64, f64) {
+    let detail = scene.plan.detail;
+    match (carried, has_value) {
+        ([only], true) => (only.width(detail.font()).min(detail.size().0 - 12.0), detail.row()),
+        _ => (chip::row_width(&chip::shortened_row(carried, LETTERS)), detail.row().min(20.0)),
+    }
 }
 
-/// The chips of a message around a point, and their area. A single one shows its value.
+/// Those chips in an area of that size.
 pub(super) fn chips(
+    scene: &Scene<'_>,
     id: &str,
     carried: &[Chip],
-    at: Point,
-    has_room: bool,
-    scene: &Scene<'_>,
-) -> (Area, Vec<Item>) {
-    let (detail, id) = (scene.plan.detail, format!("{id}.chip"));
-    if let ([only], true) = (carried, has_room) {
-        let area =
-            Area::new(at, (only.width(detail.font()).min(detail.size().0 - 12.0), detail.row()));
-        return (area, only.items(&id, area, detail.font()));
+    area: Area,
+    has_value: bool,
+) -> Vec<Item> {
+    let (id, left) = (format!("{id}.chip"), Point::new(area.left(), area.at.y));
+    match (carried, has_value) {
+        ([only], true) => only.items(&id, area, scene.plan.detail.font()),
+        _ => chip::row_items(&id, &chip::shortened_row(carried, LETTERS), left, area.height),
     }
-    let row = chip::shortened_row(carried, 70.0);
-    let area = Area::new(at, (chip::row_width(&row), 20.0));
-    (area, chip::row_items(&id, &row, Point::new(area.left(), at.y), area.height))
 }
 
 /// Draws a loss that nothing else explains. A request's own losses are part of its path, and a dead

@@ -6,7 +6,7 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
 use dynamo_core::collections::{Map, Set, map};
-use dynamo_core::{EngineKind, Key, Message, NodeId, Slot, Store, Versioning};
+use dynamo_core::{Endpoint, EngineKind, Key, Message, NodeId, Slot, Store, Versioning};
 use dynamo_sim::view::NodeView;
 use dynamo_words as say;
 
@@ -23,10 +23,10 @@ use crate::pick::Pick;
 use crate::replicas;
 
 /// The contents of all nodes, given the one that coordinates the shown request.
-pub(super) fn contents(scene: &Scene<'_>, coordinator: Option<NodeId>) -> Vec<(NodeId, Content)> {
+pub(super) fn contents(scene: &Scene<'_>, coordinator: Option<Endpoint>) -> Vec<(NodeId, Content)> {
     let mut shares = shares(scene);
     let content = |(node, state): (&NodeId, &NodeView)| {
-        let mut content = content(scene, *node, state, coordinator == Some(*node));
+        let mut content = content(scene, *node, state, coordinator == Some((*node).into()));
         content.roles.extend(shares.remove(node).map(|it| Note::new("subtitle", "role", it)));
         (*node, content)
     };
@@ -142,6 +142,9 @@ fn role(
     if !state.is_up() {
         return Some(Note::new("role", "down-word", say::common::DOWN));
     }
+    if is_coordinator {
+        return Some(note(say::card::COORDINATOR).or("coord."));
+    }
     let step = scene.walk.as_ref().and_then(|walk| walk.step(node));
     let is_next_owner = || {
         scene.focus.is_some_and(|key| {
@@ -150,7 +153,7 @@ fn role(
             })
         })
     };
-    let mut role = match step.map(|it| (it.choice, say::ring::place(it.rank))) {
+    Some(match step.map(|it| (it.choice, say::ring::place(it.rank))) {
         Some((Choice::Primary, rank)) => note(&say::ring_label::primary(&rank)).or(rank),
         Some((Choice::Fallback(owner), _)) => {
             let short = say::ring::for_owner(scene.view.name(owner));
@@ -168,13 +171,8 @@ fn role(
         Some((Choice::Unused, rank)) => note(&say::card::listed(&rank)).or(rank),
         None if is_next_owner() => note("new replica").or("new"),
         None if !groups.is_empty() => note(say::ring_label::NOT_REPLICA).or("extra"),
-        None if is_coordinator => return Some(note(say::card::COORDINATOR)),
         None => return None,
-    };
-    if is_coordinator {
-        role.texts.insert(0, say::card::COORDINATOR.into());
-    }
-    Some(role)
+    })
 }
 
 /// The node's replica of the key, then all its hints for the key in one holder.

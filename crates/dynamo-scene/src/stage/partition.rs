@@ -8,7 +8,6 @@ use dynamo_core::Endpoint;
 use dynamo_core::collections::map;
 use dynamo_words as say;
 
-use super::room::beside;
 use super::scene::Scene;
 use crate::layout::Way;
 use crate::layout::area::Area;
@@ -43,7 +42,7 @@ pub(super) fn paint_regions(scene: &Scene<'_>, items: &mut Vec<Item>) {
     items.push(Item::new("cut.tear", "tear", Shape::Path { d: tears }));
     for (client, place) in plan.clients.iter().filter(|(_, it)| !it.is_hidden) {
         let (reached, here) =
-            (plan.sides.reached_by(scene.view, *client), side_of(&plan.regions, &place.usual()));
+            (plan.sides.reached_by(scene.view, *client), side_of(&plan.regions, &place.area));
         if let Some(side) = reached.first().filter(|_| here.is_none_or(|it| !reached.contains(&it)))
         {
             let class = format!("region side island s{}", side % FILLS);
@@ -96,10 +95,9 @@ pub(super) fn blocked<'a>(scene: &'a Scene<'_>) -> impl Iterator<Item = (Endpoin
 pub(super) fn on_links(scene: &Scene<'_>, size: (f64, f64)) -> Vec<Area> {
     let ways = blocked(scene).take(4).filter_map(|(from, to)| scene.plan.way(from, to));
     let places = ways.flat_map(|way| {
-        let cross = Area::new(way.at(mark(scene, &way)), (16.0, 16.0));
-        let behind = [0.65, 0.75, 0.85].map(|part| Area::new(way.at(part), size));
-        let behind = behind.into_iter().filter(move |it| !it.overlaps(&cross));
-        behind.chain(beside(cross, size, 1.0))
+        let cross = mark(scene, &way);
+        let parts = [0.0, 0.12, -0.12, 0.25, -0.25].into_iter();
+        parts.flat_map(move |it| [8.0, 16.0].map(|gap| way.beside(cross + it, size, gap))).flatten()
     });
     places.collect()
 }
@@ -117,15 +115,11 @@ pub(super) fn paint_links(scene: &Scene<'_>, items: &mut Vec<Item>) {
         let link = say::cut::from_to(names.endpoint(from), names.endpoint(to));
         let title =
             if kind == "cut" { say::cut::nothing_passes(link) } else { say::region::held(link) };
-        items.push(Item::new(
-            id.clone(),
-            format!("broken {kind}"),
-            Shape::Path { d: way.line(None) },
-        ));
+        items.push(Item::new(id.clone(), format!("broken {kind}"), Shape::Path { d: way.path() }));
         let part = mark(scene, &way);
         if !is_both {
-            let before = part - 12.0 / way.at(0.0).distance(way.at(1.0)).max(30.0);
-            let d = way.line(Some(before)) + &way.arrow(before, 11.0);
+            let before = way.before(part, 12.0);
+            let d = way.line(before) + &way.arrow(before, 11.0);
             items.push(Item::new(
                 format!("{id}.head"),
                 format!("broken-head {kind}"),

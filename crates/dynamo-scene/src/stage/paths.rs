@@ -9,14 +9,15 @@ use dynamo_sim::trace::Loss;
 use dynamo_words as say;
 
 use super::partition::barrier;
+use super::room::Room;
 use super::scene::Scene;
+use super::text::{SMALLEST, centred, text_width};
 use super::trail::{Hop, Trail};
 use crate::layout::Way;
-use crate::layout::area::Area;
 use crate::mark::cross;
 use crate::phrases;
 use crate::pick::Pick;
-use crate::shape::{Item, Point, Shape};
+use crate::shape::{Item, Shape};
 
 /// With more lines than this, none is named.
 const MOST_NAMED: usize = 4;
@@ -53,13 +54,13 @@ fn is_repaired(trail: &Trail, reply: &Hop) -> bool {
 pub(super) fn lost_at(scene: &Scene<'_>, ends: (Endpoint, Endpoint), way: &Way, why: Loss) -> f64 {
     match why {
         Loss::Cut => barrier(scene, ends.0, ends.1, way).unwrap_or(0.5),
-        Loss::ReceiverDown | Loss::Overflow => 1.0,
+        Loss::ReceiverDown | Loss::Overflow => way.before(1.0, 9.0),
         _ => 0.5,
     }
 }
 
-/// Draws the lines, which lie below the tiles. Their arrows avoid the `plates` of labels.
-pub(super) fn paint(scene: &Scene<'_>, trail: &Trail, plates: &[Area], items: &mut Vec<Item>) {
+/// Draws the lines.
+pub(super) fn paint(scene: &Scene<'_>, trail: &Trail, items: &mut Vec<Item>) {
     for hop in drawn(scene, trail) {
         let (from, to) = (hop.name.from, hop.name.to);
         let Some(way) = scene.plan.way(from, to) else { continue };
@@ -70,11 +71,11 @@ pub(super) fn paint(scene: &Scene<'_>, trail: &Trail, plates: &[Area], items: &m
         let target = Item::new(
             format!("target.{}", hop.id.0),
             "way-target",
-            Shape::Path { d: way.line(end) },
+            Shape::Path { d: way.line(end.unwrap_or(1.0)) },
         );
         items.push(target.titled(&title).picking(pick.clone()));
         if let Some((why, end)) = hop.loss.zip(end) {
-            items.push(Item::new(id, "way lost", Shape::Path { d: way.line(Some(end)) }));
+            items.push(Item::new(id, "way lost", Shape::Path { d: way.line(end) }));
             let title = say::ladder::lost(title, phrases::loss(why));
             let shape = Shape::Path { d: cross(way.at(end), 6.5) };
             items.push(
@@ -92,42 +93,45 @@ pub(super) fn paint(scene: &Scene<'_>, trail: &Trail, plates: &[Area], items: &m
         } else {
             ""
         };
-        let (class, d) = (format!("way done {hue}{late}{}", scene.mark(&pick)), way.line(None));
+        // The line ends inside its head, which would otherwise be blunt.
+        let size = if scene.plan.detail.has_values() { 12.0 } else { 9.0 };
+        let line = way.line(way.before(1.0, 0.8 * size));
+        let (class, d) = (format!("way done {hue}{late}{}", scene.mark(&pick)), line.clone());
         items.push(Item::new(id.clone(), class, Shape::Path { d }));
         if let [first, _, ..] = &carried[..] {
-            let (class, d) = (format!("way done second {}{late}", first.hue), way.line(None));
+            let (class, d) = (format!("way done second {}{late}", first.hue), line);
             items.push(Item::new(format!("{id}.second"), class, Shape::Path { d }));
         }
-        let is_clear = |part: &f64| plates.iter().all(|it| it.distance(way.at(*part)) > 12.0);
-        let part = [0.62, 0.75, 0.45, 0.88, 0.3].into_iter().find(is_clear).unwrap_or(1.0);
-        let d = way.arrow(part, if scene.plan.detail.has_values() { 13.0 } else { 10.0 }) + "Z";
+        let d = way.arrow(1.0, size) + "Z";
         items.push(Item::new(id + ".head", format!("way head {hue}{late}"), Shape::Path { d }));
     }
 }
 
-/// The places at which messages were lost.
-pub(super) fn losses(scene: &Scene<'_>, trail: &Trail) -> Vec<Point> {
-    let place = |hop: &Hop| {
-        let (why, ends) = (hop.loss?, (hop.name.from, hop.name.to));
-        let way = scene.plan.way(ends.0, ends.1)?;
-        Some(way.at(lost_at(scene, ends, &way, why)))
-    };
-    trail.hops.iter().filter_map(place).collect()
-}
-
-/// The names of the lines that are repairs, each with points on its line.
-pub(super) fn names(scene: &Scene<'_>, trail: &Trail) -> Vec<(u32, &'static str, [Point; 3])> {
+/// Names the lines that are repairs, if they are few.
+pub(super) fn paint_names(
+    scene: &Scene<'_>,
+    trail: &Trail,
+    room: &mut Room<'_>,
+    items: &mut Vec<Item>,
+) {
     let name = |hop: &Hop| {
-        let way = scene.plan.way(hop.name.from, hop.name.to).filter(|_| hop.loss.is_none())?;
         let reply =
             if scene.carried(&hop.message).is_empty() { "empty reply" } else { "stale reply" };
         let reply = is_repaired(trail, hop).then_some(reply);
         let refusal =
             matches!(*hop.message, Message::NotMine(_)).then_some("refused: not a replica");
-        let text = refusal.or(scene.mechanism(&hop.name, &hop.message)).or(reply)?;
-        // Behind its own arrow head, because a line in the other direction may run beside it.
-        Some((hop.id.0, text, [0.77, 0.86, 0.3].map(|part| way.at(part))))
+        let text = refusal.or(scene.mechanism(&hop.name, &hop.message)).or(reply);
+        text.filter(|_| hop.loss.is_none())
     };
-    let names: Vec<_> = drawn(scene, trail).into_iter().filter_map(name).collect();
-    if names.len() <= MOST_NAMED { names } else { Vec::new() }
+    let hops = drawn(scene, trail).into_iter();
+    let names: Vec<_> = hops.filter_map(|hop| Some((hop, name(hop)?))).collect();
+    for (hop, text) in names.iter().filter(|_| names.len() <= MOST_NAMED) {
+        let (ends, size) =
+            ([hop.name.from, hop.name.to], (text_width(text, SMALLEST * 0.95), 13.0));
+        if let Some(area) = room.beside_way(ends, &[0.55, 0.7, 0.4, 0.85, 0.25], size) {
+            room.reserve(area);
+            let text = centred(area.at, (*text).into(), SMALLEST);
+            items.push(Item::new(format!("path.{}.name", hop.id.0), "note message-name", text));
+        }
+    }
 }

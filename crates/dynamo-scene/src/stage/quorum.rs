@@ -1,8 +1,10 @@
-//! The bar at a coordinator: R or W, and the nodes that count toward it, itself included (4.5).
+//! The state of a request at its coordinator: R or W, and the nodes that count toward it, itself included (4.5).
 //! Success and failure are the coordinator's own verdicts.
 
+mod row;
+
 use alloc::format;
-use alloc::string::{String, ToString};
+use alloc::string::String;
 use alloc::vec::Vec;
 
 use dynamo_core::node::get::GetOutcome;
@@ -15,19 +17,9 @@ use dynamo_sim::view::RequestView;
 use dynamo_sim::{Trace, View};
 use dynamo_words::ring_label as say;
 
-use super::text::{SMALLEST, centred, starting, text_width};
 use super::trail::Trail;
-use crate::layout::area::Area;
-use crate::layout::detail::Detail;
 use crate::phrases::listed;
 use crate::pick::Pick;
-use crate::shape::{Item, Point};
-
-const HEIGHT: f64 = 23.0;
-/// The space around a slot.
-const GAP: f64 = 3.0;
-/// A larger quorum is shown as a count.
-const MOST_SLOTS: u8 = 4;
 
 /// The state of one request at its coordinator.
 pub(super) struct Quorum {
@@ -116,61 +108,6 @@ impl Quorum {
             self.reason.clone().unwrap_or_else(voters)
         )
     }
-
-    /// The label, and the texts of the slots. An empty one waits for a response.
-    fn texts(&self, detail: Detail) -> (String, Vec<String>) {
-        let is_wide = detail <= Detail::Large;
-        let strict = if self.is_strict { "strict " } else { "" };
-        let count = self.needed.max(self.voters.len() as u8);
-        let (equals, both) =
-            (if is_wide { " = " } else { "=" }, if count > self.needed { " old+new" } else { "" });
-        let label = format!("{strict}{}{equals}{}{both}", self.letter, self.needed);
-        let slot = |index: u8| match self.voters.get(usize::from(index)) {
-            Some(name) if is_wide && count <= 2 => format!("{name} ✓"),
-            Some(name) if count <= 2 => format!("{name}✓"),
-            Some(name) => name.clone(),
-            None if self.state == "failed" => "✗".to_string(),
-            None => String::new(),
-        };
-        let slots = match &self.reason {
-            Some(reason) => Vec::from([reason.clone()]),
-            None if count <= MOST_SLOTS => (0..count).map(slot).collect(),
-            None => Vec::from([format!("{} of {count}", self.voters.len())]),
-        };
-        (label, slots)
-    }
-
-    pub fn size(&self, detail: Detail) -> (f64, f64) {
-        let (label, slots) = self.texts(detail);
-        let widest = slots.iter().map(|it| text_width(it, SMALLEST) + 4.0).fold(28.0, f64::max);
-        let width = indent(&label) + (widest + GAP) * slots.len() as f64;
-        (if detail.has_values() { width.max(detail.narrow().size().0) } else { width }, HEIGHT)
-    }
-
-    pub fn paint(&self, area: Area, detail: Detail, items: &mut Vec<Item>) {
-        let ((label, slots), state) = (self.texts(detail), self.state);
-        let plate = Item::new("quorum.plate", format!("gather quorum {state}"), area.shape(8.0));
-        items.push(plate.titled(self.words()).picking(Pick::Request(self.request)));
-        let left = area.left() + indent(&label);
-        let label = starting(Point::new(area.left() + 7.0, area.at.y), label, SMALLEST);
-        items.push(Item::new("quorum", format!("gather quorum {state}"), label));
-        let step = (area.right() - left) / slots.len() as f64;
-        for (index, text) in slots.into_iter().enumerate() {
-            let at = Point::new(left + step * (index as f64 + 0.5) - GAP / 2.0, area.at.y);
-            let is_open = text.is_empty() || text == "✗";
-            let class = format!("ack {state}{}", if is_open { " open" } else { "" });
-            let slot = Area::new(at, (step - GAP, HEIGHT - 2.0 * GAP)).shape(5.0);
-            items.push(Item::new(format!("quorum.{index}"), class.clone(), slot));
-            if !text.is_empty() {
-                let id = format!("quorum.{index}.name");
-                items.push(Item::new(id, class, centred(at, text, SMALLEST)));
-            }
-        }
-    }
-}
-
-fn indent(label: &str) -> f64 {
-    text_width(label, SMALLEST) + 12.0
 }
 
 /// The nodes that counted toward a request's R or W.

@@ -1,7 +1,11 @@
-//! The room that is left for labels. Each takes the first of its places that covers nothing.
+//! The room that tiles and arrows leave for labels. Each takes the first of its places that covers
+//! nothing.
 
 use alloc::vec::Vec;
 
+use dynamo_core::Endpoint;
+
+use crate::layout::Way;
 use crate::layout::area::Area;
 use crate::layout::plan::{Plan, Region};
 use crate::shape::Point;
@@ -11,19 +15,71 @@ pub(super) const FINGER: (f64, f64) = (44.0, 44.0);
 /// The least distance between a label and anything else.
 const CLEAR: f64 = 2.0;
 
+/// That between a label and a line, which leaves room for arrow heads and crosses.
+const OFF_LINE: f64 = 6.5;
+
+/// What is in the picture already.
+#[derive(Clone, Default)]
+pub(super) struct Taken {
+    areas: Vec<Area>,
+    /// Each way, as its ends and points on it.
+    lines: Vec<([Endpoint; 2], [Point; 13])>,
+}
+
+#[derive(Clone)]
 pub(super) struct Room<'a> {
     plan: &'a Plan,
-    taken: Vec<Area>,
+    taken: Taken,
 }
 
 impl<'a> Room<'a> {
-    pub fn new(plan: &'a Plan, taken: Vec<Area>) -> Self {
+    pub fn new(plan: &'a Plan, areas: Vec<Area>) -> Self {
+        Room::with(plan, Taken { areas, lines: Vec::new() })
+    }
+
+    pub fn with(plan: &'a Plan, taken: Taken) -> Self {
         Room { plan, taken }
     }
 
+    pub fn into_taken(self) -> Taken {
+        self.taken
+    }
+
+    /// Reserves every way that has been drawn.
+    pub fn reserve_ways(&mut self) {
+        let points = |way: Way| core::array::from_fn(|step| way.at(step as f64 / 12.0));
+        self.taken.lines =
+            self.plan.ways().into_iter().map(|(ends, it)| (ends, points(it))).collect();
+    }
+
     pub fn is_free(&self, area: &Area) -> bool {
-        let grown = area.grown(CLEAR);
-        self.plan.size.shows(area) && !self.taken.iter().any(|it| it.overlaps(&grown))
+        self.is_apart(area, CLEAR, OFF_LINE, &[])
+    }
+
+    /// The same for a message, which may cover the ways between its sender and its receiver.
+    pub fn is_free_between(&self, area: &Area, ends: [Endpoint; 2]) -> bool {
+        self.is_apart(area, 0.5, 1.5, &ends)
+    }
+
+    fn is_apart(&self, area: &Area, gap: f64, off_line: f64, own: &[Endpoint]) -> bool {
+        let mut others =
+            self.taken.lines.iter().filter(|it| !it.0.iter().all(|it| own.contains(it)));
+        self.plan.size.shows(area)
+            && !self.taken.areas.iter().any(|it| it.overlaps(&area.grown(gap)))
+            && !others.any(|(_, line)| area.grown(off_line).is_crossed_by(line))
+    }
+
+    /// The first free place for the name of a way: beside one of these parts of it, and farther
+    /// from the ways of other nodes.
+    pub fn beside_way(&self, ends: [Endpoint; 2], parts: &[f64], size: (f64, f64)) -> Option<Area> {
+        let way = self.plan.way(ends[0], ends[1])?;
+        let sides = [0, 1].into_iter().flat_map(|side| parts.iter().map(move |it| (side, *it)));
+        let places = sides.flat_map(|(side, part)| {
+            [1.0, 7.0].map(|it| way.beside(part, size, OFF_LINE + it)[side])
+        });
+        places
+            .into_iter()
+            .find(|it| self.is_open(it) && self.is_apart(it, CLEAR, 1.8 * OFF_LINE, &ends))
     }
 
     /// Whether an area is free, and leaves the boundaries of a partition visible.
@@ -32,14 +88,8 @@ impl<'a> Room<'a> {
         self.is_free(area) && !self.plan.regions.iter().any(is_crossed)
     }
 
-    /// Where a line to a label leaves the tile that covers its start.
-    pub fn exit(&self, from: Point, label: &Area) -> Point {
-        let tile = self.taken.iter().find(|it| it.distance(from) == 0.0);
-        tile.map_or(from, |it| it.nearest(label.at))
-    }
-
     pub fn reserve(&mut self, area: Area) {
-        self.taken.push(area);
+        self.taken.areas.push(area);
     }
 
     /// Takes the first place that is free.

@@ -2,6 +2,7 @@
 
 use alloc::string::String;
 use alloc::vec::Vec;
+use core::cell::RefCell;
 
 use dynamo_check::audit::Discard;
 use dynamo_core::node::get::GetOutcome;
@@ -62,6 +63,10 @@ pub(super) struct Scene<'a> {
     pub values: Shared<[Value]>,
     /// Whether messages pass too quickly to be followed.
     pub is_fast: bool,
+    /// Whether it is a frame of an animation.
+    pub is_animated: bool,
+    /// The chips so far. Comparing documents is slow, and many tiles show the same ones.
+    pub chips: RefCell<Vec<(RequestId, Chip)>>,
 }
 
 impl<'a> Scene<'a> {
@@ -95,6 +100,8 @@ impl<'a> Scene<'a> {
             quorums: None,
             values: focus.map(|key| excerpt::values(view, key)).unwrap_or_default().into(),
             is_fast: false,
+            is_animated: false,
+            chips: RefCell::default(),
         }
     }
 
@@ -105,6 +112,17 @@ impl<'a> Scene<'a> {
 
     /// The chip of a put of the focused key. It has its name and colour before a disk stores it.
     pub fn chip(&self, put: RequestId, value: Option<&Value>) -> Chip {
+        let mut chips = self.chips.borrow_mut();
+        let is_same =
+            |it: &(RequestId, Chip)| it.0 == put && it.1.value.is_some() == value.is_some();
+        let index = chips.iter().position(is_same).unwrap_or_else(|| {
+            chips.push((put, self.new_chip(put, value)));
+            chips.len() - 1
+        });
+        chips[index].1.clone()
+    }
+
+    fn new_chip(&self, put: RequestId, value: Option<&Value>) -> Chip {
         let stored = self.letters.index(put);
         let number = stored.or_else(|| self.puts.iter().position(|it| *it == put));
         let (fields, fits) = (excerpt::Fields::of(self.view, put), excerpt::within_characters(200));
@@ -124,6 +142,7 @@ impl<'a> Scene<'a> {
                 // A tombstone that was garbage-collected is gone, but nothing has replaced it.
                 && (value.is_some() || self.letters.versions(&self.latest).last() > stored.as_ref()),
             is_unflushed: false,
+            is_narrow: false,
             is_newest: self.focus.and_then(|key| self.view.minted.get(key)?.last()) == Some(&put),
         }
     }

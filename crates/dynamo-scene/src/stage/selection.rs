@@ -8,12 +8,13 @@ use core::f64::consts::TAU;
 use dynamo_core::{NodeId, Timer};
 use dynamo_words as say;
 
-use super::board::Board;
+use super::room::{Room, beside, inward};
 use super::scene::Scene;
-use super::text::SMALLEST;
+use super::text::{SMALLEST, starting, text_width};
+use super::tile::Tile;
 use crate::layout::arc;
 use crate::pick::Pick;
-use crate::shape::{Anchor, Item, Shape};
+use crate::shape::{Item, Point, Shape};
 
 /// The radius of a timer, and the steps in which it runs down.
 const DIAL: f64 = 6.0;
@@ -21,8 +22,8 @@ const STEPS: f64 = 40.0;
 /// The least distance of the tiles from the centre at which the names of timers fit between them.
 const NAMED: f64 = 130.0;
 
-/// Draws the timers of the selected node in a column, on its side toward the centre.
-pub(super) fn paint_timers(scene: &Scene<'_>, items: &mut Vec<Item>) {
+/// Draws the timers of the selected node in a column beside it.
+pub(super) fn paint_timers(scene: &Scene<'_>, room: &mut Room<'_>, items: &mut Vec<Item>) {
     let node = match scene.pick {
         Some(Pick::Node(node)) => Some(*node),
         Some(Pick::Request(id)) => scene.view.requests.get(id).and_then(|it| it.coordinator),
@@ -36,18 +37,17 @@ pub(super) fn paint_timers(scene: &Scene<'_>, items: &mut Vec<Item>) {
         .timers
         .iter()
         .filter_map(|(timer, span)| Some((timer_look(scene, node, *timer)?, *span)));
-    let (side, anchor) =
-        if port.at.x > scene.plan.centre.x { (-1.0, Anchor::End) } else { (1.0, Anchor::Start) };
     // Without room for their names they would mean nothing.
     let most = if scene.plan.detail.has_body() && scene.plan.orbit >= NAMED { 4 } else { 0 };
-    for (index, ((class, name, title), (armed, due))) in timers.take(most).enumerate() {
-        let at = port.at.shifted(side * (port.width / 2.0 + 16.0), 18.0 * index as f64 - 12.0);
-        let word = Shape::Text {
-            at: at.shifted(side * 12.0, 0.0),
-            text: name.into(),
-            size: SMALLEST,
-            anchor,
-        };
+    let timers: Vec<_> = timers.take(most).collect();
+    let widest = timers.iter().map(|it| text_width(it.0.1, SMALLEST)).fold(0.0, f64::max);
+    let size = (widest + 20.0, 18.0 * timers.len() as f64);
+    let places = [8.0, 20.0].into_iter().flat_map(|gap| beside(port, size, gap).into_iter().rev());
+    let near = inward(scene.plan, port.at, size).filter(|it| it.gap(&port) < 40.0);
+    let Some(area) = room.take(places.chain(near).filter(|_| widest > 0.0)) else { return };
+    for (index, ((class, name, title), (armed, due))) in timers.into_iter().enumerate() {
+        let at = Point::new(area.left() + 8.0, area.top() + 18.0 * index as f64 + 9.0);
+        let word = starting(at.shifted(12.0, 0.0), name.into(), SMALLEST);
         items.push(Item::new(format!("timer.{index}.name"), "note message-name timed", word));
         let left = due.since(scene.view.moment.time).as_micros() as f64;
         let part = libm::ceil(STEPS * left / due.since(armed).as_micros().max(1) as f64) / STEPS;
@@ -94,7 +94,7 @@ pub(super) fn paint_suspicions(scene: &Scene<'_>, items: &mut Vec<Item>) {
     for suspect in view.suspects.keys() {
         let Some(way) = scene.plan.way((*node).into(), (*suspect).into()) else { continue };
         let title = say::ring::suspicion(scene.view.name(*node), scene.view.name(*suspect));
-        let shape = Shape::Path { d: way.line(None) };
+        let shape = Shape::Path { d: way.path() };
         items.push(
             Item::new(format!("belief.{node}.{suspect}"), "belief-line", shape).titled(title),
         );
@@ -102,10 +102,12 @@ pub(super) fn paint_suspicions(scene: &Scene<'_>, items: &mut Vec<Item>) {
 }
 
 /// In a node's local view, marks that node and those about which it is wrong.
-pub(super) fn paint_local_view(scene: &Scene<'_>, board: &Board, items: &mut Vec<Item>) {
+pub(super) fn paint_local_view(scene: &Scene<'_>, tiles: &[Tile], items: &mut Vec<Item>) {
     let Some(eyes) = scene.eyes else { return };
     for node in scene.view.nodes.keys() {
-        let Some(tile) = board.tile((*node).into()) else { continue };
+        let Some(tile) = tiles.iter().find(|it| it.content.pick == Pick::Node(*node)) else {
+            continue;
+        };
         let shape = tile.area.grown(4.0).shape(14.0);
         if *node == eyes {
             let title = say::eyes::belief(scene.view.name(eyes));

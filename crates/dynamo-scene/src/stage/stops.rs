@@ -50,7 +50,7 @@ pub(super) fn paint(scene: &Scene<'_>, board: &Board, items: &mut Vec<Item>) {
         let title = say::ring::key(key, scene.names(walk.list.primaries()));
         items.push(stop(
             "stop.key".into(),
-            board.key.at_least(FINGER),
+            board.key.at_least((FINGER.0, 24.0)),
             Pick::Key(key.clone()),
             title,
         ));
@@ -81,6 +81,7 @@ pub(super) fn paint(scene: &Scene<'_>, board: &Board, items: &mut Vec<Item>) {
     }
     if scene.overview.is_none() {
         items.extend(board.stops());
+        items.extend(quorum_target(board));
     }
     if let Some((text, area)) = &board.heal {
         let title = say::cut::press_to_heal(partition::sentence(scene), "");
@@ -90,6 +91,15 @@ pub(super) fn paint(scene: &Scene<'_>, board: &Board, items: &mut Vec<Item>) {
         let stop = Item::new("stop.cut", "stop", area.at_least(FINGER).shape(20.0)).titled(title);
         items.push(Item { touch: Some(Touch::Heal), ..stop.stopping() });
     }
+}
+
+/// A click on the quorum selects its request, unless that leaves too little of the tile for its node.
+fn quorum_target(board: &Board) -> Option<Item> {
+    let quorum = board.quorum.as_ref()?;
+    let tile = board.tile(quorum.at)?;
+    let row = tile.footer().filter(|row| tile.area.height - row.height >= FINGER.1)?;
+    let target = Item::new("quorum.target", "gather target", row.shape(tile.detail.corner()));
+    Some(target.titled(quorum.words()).picking(Pick::Request(quorum.request)))
 }
 
 /// Draws the button that crashes or restarts a node. The keyboard has its own way to do that. On a
@@ -168,8 +178,8 @@ fn state(scene: &Scene<'_>, board: &Board, node: NodeId, view: &NodeView) -> Str
     if scene.status(node) == Some(Status::Stale) {
         parts.push(Status::Stale.word().into());
     }
-    let quorum = board.quorum.as_ref().filter(|(it, _)| it.at == node.into());
-    parts.extend(quorum.map(|(it, _)| it.words()));
+    let quorum = board.quorum.as_ref().filter(|it| it.at == node.into());
+    parts.extend(quorum.map(|it| it.words()));
     if let Some(knows) = changes::knows(scene, node) {
         parts.push(
             if knows { say::ring_label::INFORMED } else { say::ring_label::UNINFORMED }.into(),

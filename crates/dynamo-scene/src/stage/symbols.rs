@@ -67,9 +67,7 @@ pub fn symbol(badge: &Badge) -> Vec<Item> {
         "gather" => [
             ("gather quorum", plate(0.0, 110.0, 28.0, 8.0)),
             ("gather quorum", text(-32.0, "W=2")),
-            ("ack", plate(6.0, 28.0, 20.0, 5.0)),
-            ("ack", text(6.0, "n1")),
-            ("ack open", plate(37.0, 28.0, 20.0, 5.0)),
+            ("ack", text(22.0, "n1 n2")),
         ]
         .into(),
         "transfer" => [("transfer", line("M10 22H100l-10 -6m10 6l-10 6"))].into(),

@@ -15,8 +15,9 @@ fn advance(c: char) -> f64 {
     match c {
         ' ' | ',' | '.' | '\'' | 'i' | 'j' | 'l' | 'I' => 0.34,
         ':' | ';' | '[' | ']' | '(' | ')' | '-' | '·' | 'f' | 'r' | 't' => 0.47,
+        '"' | '\u{2002}' => 0.53,
         'm' | 'w' | 'M' | 'W' | '%' | '@' | '…' => 1.04,
-        'a'..='z' | '0'..='9' | 'à'..='ÿ' | '{' | '}' | '"' | '–' => 0.7,
+        'a'..='z' | '0'..='9' | 'à'..='ÿ' | '{' | '}' | '–' => 0.7,
         '\u{300}'..='\u{36f}' | '\u{200b}'..='\u{200f}' | '\u{2066}'..='\u{2069}' => 0.0,
         '\0'..='\u{7ff}' | '✓' | '✗' | '−' => 0.82,
         // Symbols and emoji.
@@ -57,7 +58,7 @@ pub(super) fn wrapped(text: &str, size: f64, width: f64) -> (&str, &str) {
             let (first, rest) = text.split_at(if word > 0 { word } else { at });
             return (first.trim_end(), rest.trim_start());
         }
-        if matches!(c, ' ' | ',') {
+        if matches!(c, ' ' | ',') || c == ':' && text[..at].ends_with('"') {
             word = at + 1;
         }
     }
@@ -77,6 +78,10 @@ pub(super) fn fitted_name(name: &str, size: f64, width: f64) -> String {
 
 pub(super) fn starting(at: Point, text: String, size: f64) -> Shape {
     Shape::Text { at, text, size, anchor: Anchor::Start }
+}
+
+pub(super) fn ending(at: Point, text: String, size: f64) -> Shape {
+    Shape::Text { at, text, size, anchor: Anchor::End }
 }
 
 pub(super) fn centred(at: Point, text: String, size: f64) -> Shape {

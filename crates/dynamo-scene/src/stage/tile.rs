@@ -6,15 +6,15 @@ use alloc::vec::Vec;
 
 use super::chip::Chip;
 use super::content::{Content, Group, Note};
+use super::footer::Footer;
 use super::text::{SMALLEST, centred, fitted_name, starting, text_width};
 use super::{card, chip};
 use crate::layout::area::Area;
 use crate::layout::detail::Detail;
 use crate::shape::{Item, Point, Shape, number, place};
 
-/// The height of a line of text, and the space below a chip.
+/// The height of a line of text.
 const LINE: f64 = 16.0;
-const GAP: f64 = 3.0;
 /// The width of the icon before a client's name, and of the power button after a node's role.
 const ICON: f64 = 17.0;
 const POWER: f64 = 19.0;
@@ -33,10 +33,10 @@ enum Rows {
 
 /// The space at the left and right of a tile's content.
 fn pad(detail: Detail) -> f64 {
-    match detail.narrow() {
+    match detail {
         Detail::Large => 8.0,
-        Detail::Compact => 4.0,
-        Detail::Mini => 4.5,
+        Detail::Compact | Detail::Mini => 4.0,
+        Detail::Tiny => 3.0,
         _ => 6.0,
     }
 }
@@ -49,53 +49,112 @@ pub(super) struct Tile {
     /// Its width with a body. Only a long value makes a tile wider than usual.
     width: f64,
     rows: Rows,
-    /// How many notes are shown.
-    notes: usize,
+    /// The indices of the notes that are shown.
+    notes: Vec<usize>,
+    has_footer: bool,
 }
 
 impl Tile {
-    pub fn new(content: Content, detail: Detail, at: Point) -> Self {
-        let mut chips = content.groups.iter().flat_map(|it| &it.chips);
-        let is_long = |chip: &Chip| {
-            chip.fields.is_some()
-                || chip.width(detail.font()) > detail.usual().0 - 2.0 * pad(detail) + 4.0
-        };
-        let size =
-            if detail.is_wide() && chips.any(is_long) { detail } else { detail.narrow() }.size();
-        let area = Area::new(at, size);
-        let mut tile = Tile { content, detail, area, width: size.0, rows: Rows::One, notes: 0 };
-        if !detail.has_body() || tile.content.is_card {
-            tile.notes = tile.content.notes.len().min(detail.has_body().into());
-            return tile;
-        }
-        let room = area.height - detail.head() - GAP;
-        let essential = tile.content.notes.iter().filter(|it| it.is_essential).count().min(2);
-        let fits = |rows: &Rows| tile.height(*rows) + LINE * essential as f64 <= room;
-        let all = [Rows::Four, Rows::Three, Rows::Two, Rows::EachVersion, Rows::EachGroup];
-        let roomy = all.into_iter().skip(if detail.is_wide() { 0 } else { 2 }).find(fits);
-        tile.rows = roomy.filter(|_| detail.has_values()).unwrap_or(Rows::One);
-        let held = tile.height(tile.rows);
-        let lines = if detail == Detail::Mini { 0 } else { ((room - held) / LINE) as usize };
-        // An optional note must not take the line of an essential one.
-        if essential >= lines {
-            tile.content.notes.retain(|it| it.is_essential);
-        }
-        tile.notes = lines.min(tile.content.notes.len());
-        let body = held + LINE * tile.notes as f64;
-        tile.area.height = (detail.head() + GAP + body + 2.0).min(area.height);
-        if body == 0.0 {
-            let power = if tile.power_inside() { POWER } else { 0.0 };
-            let after = tile.roles().last().map_or(tile.after_name(), |it| it.2);
-            tile.area.width = (after + power + tile.pad() - 4.0).min(area.width);
-        }
+    pub fn new(content: Content, detail: Detail, room: Area) -> Self {
+        let (rows, notes) = (Rows::One, Vec::new());
+        let mut tile =
+            Tile { content, detail, area: room, width: 0.0, rows, notes, has_footer: false };
+        tile.fit(room);
         tile
+    }
+
+    /// Shows as much as fits in some room, and takes no more of it than that needs.
+    pub fn fit(&mut self, room: Area) {
+        let detail = self.detail;
+        self.width = self.widest().min(room.width).max(detail.size().0);
+        self.area = Area::new(room.at, (self.width, room.height));
+        if !detail.has_body() || self.content.is_card {
+            self.notes = (0..self.content.notes.len().min(detail.has_body().into())).collect();
+            return;
+        }
+        let (whole, essential) = (room.height - detail.frame(), LINE * self.essential() as f64);
+        let rows = |height: f64| {
+            let all = [Rows::Four, Rows::Three, Rows::Two, Rows::EachVersion, Rows::EachGroup];
+            let fits =
+                |rows: &Rows| detail.has_values() && self.height(*rows) + essential <= height;
+            all.into_iter().find(fits).unwrap_or(Rows::One)
+        };
+        let above = whole - detail.footer();
+        let has_footer = match self.content.footer {
+            None => false,
+            Some(Footer::Quorum(_)) => self.height(Rows::One) <= above,
+            // Values and warnings matter more than a context.
+            Some(Footer::Context(..)) => {
+                detail <= Detail::Letters
+                    && self.height(Rows::One) + essential <= above
+                    && (rows(above) <= Rows::EachVersion || rows(whole) > Rows::EachVersion)
+            }
+        };
+        let body = if has_footer { above } else { whole };
+        (self.rows, self.has_footer) = (rows(body), has_footer);
+        let (held, notes) = (self.height(self.rows), &self.content.notes);
+        let lines = if detail >= Detail::Mini { 0 } else { ((body - held) / LINE) as usize };
+        // An optional note must not take the line of an essential one.
+        let is_shown = |it: &usize| notes[*it].is_essential || self.essential() < lines;
+        self.notes = (0..notes.len()).filter(is_shown).take(lines).collect();
+        self.area.height = room.height - body + held + LINE * self.notes.len() as f64;
+        if self.is_bare() {
+            let power = if self.power_inside() { POWER } else { 0.0 };
+            let after = self.roles().last().map_or(self.after_name(), |it| it.2);
+            self.area.width = (after + power + self.pad() - 4.0).min(self.width);
+            self.area.height += 2.0;
+        }
+        if self.content.is_client() {
+            // A short tile still covers the start of its lane.
+            let above = (detail.usual().1 - self.area.height).max(0.0) / 2.0;
+            self.area.at.y = room.top() + above + self.area.height / 2.0;
+        }
+    }
+
+    /// Whether it has nothing below its name.
+    fn is_bare(&self) -> bool {
+        self.content.groups.is_empty()
+            && self.content.slot.is_none()
+            && self.notes.is_empty()
+            && !self.has_footer
+    }
+
+    fn essential(&self) -> usize {
+        self.content.notes.iter().filter(|it| it.is_essential).count().min(2)
+    }
+
+    /// The width at which each value has one line.
+    fn widest(&self) -> f64 {
+        let chips = self.content.groups.iter().flat_map(|it| &it.chips);
+        chips.map(|it| it.width(self.detail.font())).fold(0.0, f64::max) + 2.0 * self.pad()
+    }
+
+    pub fn has_long_value(&self) -> bool {
+        self.widest() > self.detail.size().0 + 4.0
+    }
+
+    /// Whether more room would let it show more.
+    pub fn is_cramped(&self) -> bool {
+        self.detail.has_values()
+            && (self.has_long_value()
+                || self.rows > Rows::EachVersion
+                || self.notes.len() < self.essential()
+                || self.content.footer.is_some() && !self.has_footer)
+    }
+
+    /// The area of its footer, if that is shown.
+    pub fn footer(&self) -> Option<Area> {
+        let size = (self.area.width, self.detail.footer());
+        self.has_footer
+            .then(|| Area::from_corner(self.area.left(), self.area.bottom() - size.1, size))
     }
 
     /// The height of everything between the name and the notes.
     fn height(&self, rows: Rows) -> f64 {
-        let (Content { groups, slot, .. }, row) = (&self.content, self.detail.row() + GAP);
+        let (Content { groups, slot, .. }, gap) = (&self.content, self.detail.spacing());
+        let row = self.detail.row() + gap;
         let group = |it: &Group| {
-            let chips = it.chips.iter().map(|chip| self.chip_height(rows, chip) + GAP);
+            let chips = it.chips.iter().map(|chip| self.chip_height(rows, chip) + gap);
             (if rows <= Rows::EachVersion { chips.sum() } else { row })
                 + if it.holder.is_some() { LINE } else { 0.0 }
         };
@@ -113,16 +172,20 @@ impl Tile {
             Rows::Two => 2,
             _ => return self.detail.row(),
         };
-        let lines = chip.line_count(self.width - 2.0 * self.pad(), most, self.detail.is_wide());
-        chip::height(lines).max(self.detail.row())
+        match chip.line_count(self.width - 2.0 * self.pad(), most) {
+            1 => self.detail.row(),
+            lines => chip::height(lines),
+        }
     }
 
     fn pad(&self) -> f64 {
         pad(self.detail)
     }
 
+    /// A narrow coordinator needs that room for its role.
     fn power_inside(&self) -> bool {
-        self.content.has_power && self.detail.has_values()
+        let is_full = self.detail == Detail::Compact && self.content.footer.is_some();
+        self.content.has_power && self.detail.has_values() && !is_full
     }
 
     /// The centre of the power button, and whether the tile has room for it.
@@ -135,13 +198,20 @@ impl Tile {
     }
 
     fn head_y(&self) -> f64 {
-        let is_alone = self.area.height <= self.detail.head() + GAP + 2.0;
-        if is_alone { self.area.at.y } else { self.area.top() + self.detail.head() / 2.0 + 1.5 }
+        if self.is_bare() {
+            self.area.at.y
+        } else {
+            self.area.top() + self.detail.head() / 2.0 + 1.0
+        }
     }
 
     /// The name, its font size and its distance from the left edge.
     fn name(&self) -> (String, f64, f64) {
-        let font = self.detail.font() + if self.detail == Detail::Mini { 1.0 } else { 2.0 };
+        let font = match self.detail {
+            Detail::Tiny => SMALLEST,
+            Detail::Mini | Detail::Compact => SMALLEST + 1.0,
+            _ => self.detail.font() + 2.0,
+        };
         let has_icon = self.content.is_client() && self.detail.has_values();
         let x = self.pad() + 2.0 + if has_icon { ICON } else { 0.0 };
         let room = self.width - x - 4.0 - if self.power_inside() { POWER } else { 0.0 };
@@ -158,7 +228,9 @@ impl Tile {
         let power = if self.power_inside() { POWER } else { 0.0 };
         let (mut x, end) = (self.after_name(), self.width - 3.0 - power);
         let mut shown = Vec::new();
-        for (index, role) in self.content.roles.iter().enumerate() {
+        for (index, role) in
+            self.content.roles.iter().enumerate().filter(|_| self.detail < Detail::Tiny)
+        {
             let shortest = |it: &Note| text_width(it.texts.last().map_or("", |it| it), it.font());
             let later = self.content.roles[index + 1..].iter().filter(|it| it.is_essential);
             let later: f64 = later.map(shortest).sum();
@@ -208,6 +280,7 @@ impl Tile {
                 fitted_name(&self.content.name, SMALLEST, area.width - 3.0),
                 SMALLEST,
             ),
+            Detail::Tiny => centred(Point::new(area.at.x, self.head_y()), self.name().0, SMALLEST),
             _ => {
                 let (name, font, x) = self.name();
                 starting(Point::new(area.left() + x, self.head_y()), name, font)
@@ -224,7 +297,7 @@ impl Tile {
     /// The line with the name, inside the frame.
     fn head_shape(&self) -> Shape {
         let (area, corner) = (self.area.grown(-1.0), self.detail.corner() - 1.0);
-        if self.head_y() == self.area.at.y || !self.detail.has_body() {
+        if self.is_bare() || !self.detail.has_body() {
             return area.shape(corner);
         }
         let at = place(Point::new(area.left(), area.top() + self.detail.head() - 2.0));
@@ -253,16 +326,25 @@ impl Tile {
             let size = (area.width - 2.0 * self.pad(), self.height(self.rows));
             let body = Area::from_corner(area.left() + self.pad(), top, size);
             self.paint_held(body, items);
-            for (index, note) in notes[..self.notes].iter().enumerate() {
+            for (index, note) in self.notes.iter().map(|it| &notes[*it]).enumerate() {
                 let at =
                     Point::new(body.left() + 2.0, body.bottom() + LINE * (index as f64 + 0.45));
                 items.push(note.line(id, at, body.width + 1.0));
             }
         }
-        let hidden =
-            notes[self.notes..].iter().find(|it| it.is_essential && it.class == "condition");
+        match (&self.content.footer, self.footer()) {
+            (Some(footer), Some(row)) => footer.paint(row, self.pad() + 2.0, self.detail, items),
+            (Some(Footer::Quorum(tally)), None) => {
+                items.push(tally.outline(area, self.detail.corner()))
+            }
+            _ => {}
+        }
+        let mut unshown =
+            (0..notes.len()).filter(|it| !self.notes.contains(it)).map(|it| &notes[it]);
+        let hidden = unshown.find(|it| it.is_essential && it.class == "condition");
         if let Some(note) = hidden.filter(|_| self.detail != Detail::Dot) {
-            let at = Point::new(area.right() - 3.0, area.bottom() - 3.0);
+            let y = if self.has_footer { area.at.y } else { area.bottom() - 3.0 };
+            let at = Point::new(area.right() - 3.0, y);
             let disc =
                 Item::new(format!("{id}.sign"), "condition", Shape::Circle { at, radius: 7.5 });
             items.push(Item { title: note.title.clone(), ..disc.picking(pick.clone()) });
@@ -281,7 +363,7 @@ impl Tile {
                 items.push(Note::new("empty", "remark", word).item(id, at, word.into()));
             }
         }
-        let (mut left, mut top) = (body.left(), body.top());
+        let (mut left, mut top, gap) = (body.left(), body.top(), self.detail.spacing());
         for (index, Group { chips, holder, title }) in groups.iter().enumerate() {
             let name = format!("{id}.{}", if holder.is_some() { "hint" } else { "value" });
             let (start, first) = (top, items.len());
@@ -295,28 +377,31 @@ impl Tile {
                     let row = self.chip_height(self.rows, chip);
                     let area = Area::from_corner(left, top, (body.width, row));
                     items.extend(chip.items(&format!("{name}{index}"), area, self.detail.font()));
-                    top += row + GAP;
+                    top += row + gap;
                 }
             } else {
                 let later = if self.rows == Rows::One { groups.len() - index - 1 } else { 0 };
-                let chips = chip::shortened_row(chips, body.right() - left - 24.0 * later as f64);
+                let chips = chip::shortened_row(chips, body.right() - left - 18.0 * later as f64);
+                if self.detail == Detail::Tiny && groups.len() == 1 {
+                    left = body.at.x - chip::row_width(&chips) / 2.0;
+                }
                 items.extend(chip::row_items(
                     &name,
                     &chips,
                     Point::new(left, top + row / 2.0),
                     row,
                 ));
-                top += row + GAP;
+                top += row + gap;
                 if self.rows == Rows::One {
                     frame.width = chip::row_width(&chips);
                 }
             }
-            frame = Area::from_corner(left, start, (frame.width, top - start - GAP));
+            frame = Area::from_corner(left, start, (frame.width, top - start - gap));
             for plate in items[first..].iter_mut().filter(|it| it.shape.text().is_none()) {
                 *plate = Item { title: title.clone(), ..plate.clone().picking(pick.clone()) };
             }
             if holder.is_some() {
-                let shape = frame.grown(if self.rows == Rows::One { 2.0 } else { 2.5 }).shape(8.0);
+                let shape = frame.grown(gap - 0.5).shape(8.0);
                 items.insert(first, Item::new(format!("{id}.holder"), "hint-chip", shape));
             }
             if self.rows == Rows::One {

@@ -19,7 +19,7 @@ pub(super) fn paint(scene: &Scene<'_>, items: &mut Vec<Item>) {
             let Some(way) = scene.plan.way((*from).into(), to.into()) else { continue };
             let title =
                 say::ring::transfer(view.name(*from), shortened(key.as_str(), 40), view.name(to));
-            let shape = Shape::Path { d: way.line(Some(1.0)) + &way.arrow(1.0, 11.0) };
+            let shape = Shape::Path { d: way.line(1.0) + &way.arrow(1.0, 11.0) };
             items.push(Item::new(format!("transfer.{from}.{to}"), "transfer", shape).titled(title));
         }
     }

@@ -1,0 +1,129 @@
+//! Chooses the way between two tiles from a fixed list of curves: the first that touches no other
+//! tile, which its message would otherwise seem to visit.
+
+use alloc::vec::Vec;
+
+use dynamo_core::Endpoint;
+use dynamo_core::collections::sorted;
+
+use super::area::Area;
+use super::plan::Plan;
+use super::way::{self, Way, mix};
+use crate::overview::Mode;
+use crate::shape::Point;
+
+/// A way touches a tile within the first distance, and is too close for comfort within the second.
+const TOUCH: f64 = 1.5;
+const NEAR: f64 = 10.0;
+/// The distance between the points of a way that are examined.
+const STEP: f64 = 5.0;
+/// A shorter arrow has no room for its message.
+const SHORTEST: f64 = 30.0;
+/// The cost of a point on a tile. That of a point near one is 1.
+const BLOCKED: f64 = 1000.0;
+/// In a crowd, a way is computed sooner than it is found in a longer list.
+const MOST_KEPT: usize = 32;
+
+impl Plan {
+    /// The way of a message. Each is chosen once, and [`Plan::ways`] lists it from then on.
+    pub fn way(&self, from: Endpoint, to: Endpoint) -> Option<Way> {
+        let mut ways = self.ways.borrow_mut();
+        if let Some((_, way)) = ways.iter().find(|it| it.0 == [from, to]) {
+            return Some(*way);
+        }
+        let way = self.choose(from, to)?;
+        if ways.len() < if self.is_routed { usize::MAX } else { MOST_KEPT } {
+            ways.push(([from, to], way));
+        }
+        Some(way)
+    }
+
+    fn choose(&self, from: Endpoint, to: Endpoint) -> Option<Way> {
+        let (start, end) = (self.port(from)?, self.port(to)?);
+        let is_key = self.size.mode == Mode::Key;
+        let bent = |bend| Way::between(start, end, self.centre, bend);
+        let straight = (!is_key).then_some(way::STRAIGHT);
+        let mut usual = straight.into_iter().chain(way::bends(from, to)).filter_map(bent);
+        if !self.is_routed {
+            return usual.next();
+        }
+        let nodes = self.nodes.keys().map(|node| Endpoint::from(*node));
+        let clients = self.clients.iter().filter(|it| !it.1.is_hidden).map(|it| (*it.0).into());
+        let others = nodes.chain(clients).filter(|it| *it != from && *it != to);
+        let others: Vec<Area> = others.filter_map(|it| self.port(it)).chain(self.line).collect();
+        let gated = core::iter::once_with(|| match (from, to) {
+            (Endpoint::Client(_), _) => self.through_gates(start, end, false),
+            (_, Endpoint::Client(_)) => self.through_gates(end, start, true),
+            _ => Vec::new(),
+        });
+        let ways = usual.chain(gated.flatten()).chain(way::wide_bends().filter_map(bent));
+        let mut best: Option<(f64, Way)> = None;
+        for (rank, way) in ways.enumerate() {
+            // A detour must be clearly better than a simpler curve.
+            let (least, handicap) = (best.map_or(f64::MAX, |it| it.0), rank as f64 / 3.0);
+            if handicap >= least {
+                break;
+            }
+            let shortness = if is_key { (SHORTEST - way.length()).max(0.0) * 4.0 } else { 0.0 };
+            let cost = self.cost(&way, &others, handicap + shortness, least);
+            if cost < least {
+                best = Some((cost, way));
+            }
+        }
+        best.map(|it| it.1)
+    }
+
+    /// Adds what a way touches to a cost, until that reaches a limit.
+    fn cost(&self, way: &Way, others: &[Area], mut cost: f64, limit: f64) -> f64 {
+        let (stage, marker) = (self.size.area().grown(-3.0), self.drawn.get().map(|it| it.marker));
+        for at in way.points((way.length() / STEP) as u16 + 2) {
+            let nearest = others.iter().map(|it| it.clearance(at)).fold(f64::MAX, f64::min);
+            cost += match nearest.min(TOUCH - stage.clearance(at)) {
+                ..TOUCH => BLOCKED,
+                ..NEAR => 1.0,
+                _ => 0.0,
+            };
+            cost += if marker.is_some_and(|it| it.clearance(at) < 4.0) { 3.0 } else { 0.0 };
+            if cost >= limit {
+                return cost;
+            }
+        }
+        // A message that stays on its side of a partition must not seem to cross the other.
+        let side = self.side_at(way.at(0.0));
+        if !self.regions.is_empty() && side == self.side_at(way.at(1.0)) {
+            cost += 6.0 * way.points(8).filter(|at| self.side_at(*at) != side).count() as f64;
+        }
+        cost
+    }
+
+    /// The ways between a client and a node that enter the ring between two other nodes.
+    fn through_gates(&self, client: Area, node: Area, is_response: bool) -> Vec<Way> {
+        let mut ways = Vec::new();
+        for (one, other) in self.gates_near(client.at).into_iter().take(3) {
+            let (x, y) = (other.at.x - one.at.x, other.at.y - one.at.y);
+            let shift = (one.reach(x, y) - other.reach(x, y)) / one.at.distance(other.at).max(1.0);
+            for gate in [0.5 + shift / 2.0, 0.5].map(|part| mix(one.at, other.at, part)) {
+                let (outside, inside) = (client.at.distance(gate), gate.distance(self.centre));
+                let ahead = mix(client.at, gate, 1.0 + inside / outside.max(1.0));
+                for (aim, depth) in [(ahead, 0.7), (self.centre, 0.8), (ahead, 0.3)] {
+                    let before = mix(gate, aim, -0.4 * outside / inside.max(1.0));
+                    let after = mix(gate, aim, depth);
+                    ways.push(match is_response {
+                        true => Way::through(node, [after, gate, before], client),
+                        false => Way::through(client, [before, gate, after], node),
+                    });
+                }
+            }
+        }
+        ways
+    }
+
+    /// The tiles of each two neighbouring nodes, those nearest to a point first.
+    pub(super) fn gates_near(&self, at: Point) -> Vec<(Area, Area)> {
+        let tiles: Vec<Area> = self.order.iter().filter_map(|it| self.port(it.1.into())).collect();
+        let pair = |index: usize| (tiles[index], tiles[(index + 1) % tiles.len()]);
+        let distance = |(one, other): (Area, Area)| mix(one.at, other.at, 0.5).distance(at);
+        let ranked = (0..tiles.len()).map(|index| (distance(pair(index)) as usize, index));
+        sorted(ranked.collect()).into_iter().map(|it| pair(it.1)).collect()
+    }
+}

@@ -1,0 +1,99 @@
+//! The tiles of One key. Each fits its seat, and grows beyond it where there is room.
+
+use alloc::vec::Vec;
+
+use dynamo_core::Endpoint;
+
+use super::footer::Footer;
+use super::quorum::Quorum;
+use super::scene::Scene;
+use super::tile::Tile;
+use super::trail::Trail;
+use super::{clients, context, nodes};
+use crate::layout::area::Area;
+use crate::layout::plan::{Form, Plan};
+use crate::pick::Pick;
+
+/// By how much a tile with a long value may become wider, from the most.
+const WIDER: [f64; 3] = [52.0, 24.0, 0.0];
+/// The least distance between a client and another tile after one of them has grown.
+const ARROW: f64 = 22.0;
+
+/// The nodes, then the clients.
+pub(super) fn of(scene: &Scene<'_>, trail: &Trail, quorum: Option<&Quorum>) -> Vec<Tile> {
+    let (plan, mut tiles, mut seats) = (scene.plan, Vec::new(), Vec::new());
+    let coordinator = quorum.map(|it| it.at);
+    // An explanation outlines the quorums instead.
+    let tally = |at: Endpoint| {
+        let own = quorum.filter(|it| it.at == at && scene.quorums.is_none());
+        own.map(|it| Footer::Quorum(it.tally()))
+    };
+    for (node, mut content) in nodes::contents(scene, coordinator) {
+        nodes::add_history(scene, trail, node, &mut content);
+        content.footer = tally(node.into());
+        let is_tall = content.footer.is_some() || plan.detail.has_values();
+        let size = if is_tall { plan.detail.with_footer() } else { plan.detail.size() };
+        seats.push(Area::new(plan.nodes[&node].at, size));
+        tiles.push(Tile::new(content, plan.detail, seats[tiles.len()]));
+    }
+    for (client, place) in plan.clients.iter().filter(|(_, it)| !it.is_hidden) {
+        let mut content = clients::content(scene, trail, *client);
+        content.footer = tally((*client).into()).or_else(|| context::footer(scene, trail, *client));
+        seats.push(place.area);
+        tiles.push(Tile::new(content, place.detail, place.area));
+    }
+    // Under fast traffic, tiles would twitch.
+    for (index, seat) in seats.into_iter().enumerate().filter(|_| !scene.is_fast) {
+        if tiles[index].is_cramped()
+            && let Some(room) =
+                larger(plan, &tiles[index], seat).find(|it| is_free(plan, &tiles, index, seat, it))
+        {
+            tiles[index].fit(room);
+        }
+    }
+    tiles
+}
+
+/// The areas that a tile would like to have, from the largest. A node keeps its centre, and a client
+/// its edge of the picture.
+fn larger(plan: &Plan, tile: &Tile, seat: Area) -> impl Iterator<Item = Area> + use<> {
+    let (row, is_client) = (tile.detail.row() + tile.detail.spacing(), tile.content.is_client());
+    let widths = if tile.has_long_value() { &WIDER[..] } else { &[0.0] };
+    let inward = |at: f64, centre: f64| if is_client { 0.5_f64.copysign(centre - at) } else { 0.0 };
+    let (x, y) = (inward(seat.at.x, plan.centre.x), inward(seat.at.y, plan.centre.y));
+    let extras = [2.0, 1.0, 0.0]
+        .into_iter()
+        .flat_map(move |it| widths.iter().map(move |wider| (*wider, it * row)));
+    extras.filter(|it| *it != (0.0, 0.0)).map(move |(wider, higher)| {
+        Area::new(
+            seat.at.shifted(x * wider, y * higher),
+            (seat.width + wider, seat.height + higher),
+        )
+    })
+}
+
+/// Whether a tile can take an area, and still leave room for every arrow.
+fn is_free(plan: &Plan, tiles: &[Tile], index: usize, seat: Area, area: &Area) -> bool {
+    let own = &tiles[index].content;
+    let keeps_distance = |other: &Tile| {
+        let is_client = own.is_client() || other.content.is_client();
+        let least = if is_client { ARROW } else { plan.detail.gate() + 2.0 };
+        other.content.pick == own.pick || other.area.gap(area) >= other.area.gap(&seat).min(least)
+    };
+    let mut lanes = plan.clients.iter().filter(|it| Pick::Client(*it.0) != own.pick);
+    let outermost =
+        area.corners().map(|it| it.distance(plan.centre)).into_iter().fold(0.0, f64::max);
+    let is_placed = match own.is_client() {
+        true => area.distance(plan.centre) >= seat.distance(plan.centre).min(plan.band + plan.rim),
+        false => {
+            area.distance(plan.centre) >= 0.42 * plan.orbit
+                && (plan.form == Form::OnRing || outermost <= plan.band - plan.half)
+        }
+    };
+    is_placed
+        && plan.size.shows(&area.grown(2.0))
+        && plan.line.is_none_or(|line| !line.overlaps(area))
+        && tiles.iter().all(keeps_distance)
+        && lanes.all(|(_, place)| place.lane.is_none_or(|lane| !lane.touches(area)))
+        && plan.regions.iter().all(|it| !area.grown(3.0).is_crossed_by(&it.boundary))
+}
