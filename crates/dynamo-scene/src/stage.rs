@@ -367,8 +367,6 @@ fn paint(which: Layer, scene: &Scene<'_>, board: &mut Board, room: &Room<'_>) ->
         Layer::Waits => items.append(&mut board.waits),
         Layer::Nodes => {
             overlap::paint(scene, &board.tiles, &mut items);
-            walk::paint_steps(scene, &mut items);
-            ring::paint_pointers(scene, &mut items);
             items.append(&mut board.lines);
             board.paint_nodes(scene, &mut items);
         }

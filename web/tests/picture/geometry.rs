@@ -120,7 +120,7 @@ fn name(tile: &Item) -> String {
     tile.id.split('.').nth(1).expect("a name").into()
 }
 
-pub fn faults(sight: &Sight, picture: &Picture) -> Vec<String> {
+fn faults(sight: &Sight, picture: &Picture) -> Vec<String> {
     let of = |classes: &[&str]| -> Vec<&Item> {
         picture.items.iter().filter(|it| classes.iter().any(|class| has(it, class))).collect()
     };
@@ -176,6 +176,14 @@ pub fn faults(sight: &Sight, picture: &Picture) -> Vec<String> {
             }
         }
     }
+    for rank in of(&["place"]).into_iter().filter(|it| it.shape.text().is_some()) {
+        for item in solids[..tiles.len() + labels.len()]
+            .iter()
+            .filter(|it| bounds(it).overlaps(bounds(rank)))
+        {
+            fault(item, "covers", &rank.id);
+        }
+    }
     for island in of(&["island"]) {
         fault(island, "is on", "another side");
     }
@@ -183,7 +191,7 @@ pub fn faults(sight: &Sight, picture: &Picture) -> Vec<String> {
 }
 
 /// Each node is drawn once, and the coordinator of the shown request is marked inside its tile.
-fn check_tiles(view: &View, picture: &Picture) {
+fn check_tiles(view: &View, picture: &Picture, faults: &mut Vec<String>) {
     assert_eq!(picture.items.iter().filter(|it| has(it, "node")).count(), view.nodes.len());
     let owner = |id: &str| {
         let mut tiles = picture.items.iter().filter(|it| has(it, "node") || has(it, "client"));
@@ -193,7 +201,9 @@ fn check_tiles(view: &View, picture: &Picture) {
         let tile = owner("quorum.plate");
         let role = picture.find(&format!("{}.role", tile.id)).and_then(|it| it.shape.text());
         let is_named = role.is_some_and(|it| it.starts_with("coord"));
-        assert!(is_named || has(tile, "down") || Bounds::of(tile).width() < 80.0, "{role:?}");
+        if !is_named && !has(tile, "down") && picture.find("coordinator").is_none() {
+            faults.push(format!("{} is not called the coordinator", tile.id));
+        }
     }
     for context in picture.items.iter().filter(|it| it.id.starts_with("context.")) {
         assert_eq!(name(owner(&context.id)), name(context));
@@ -234,8 +244,8 @@ fn nothing_covers_anything_at_the_end_of_a_step() {
                 size.width, size.height
             );
             let _case = super::Case(case.clone());
-            check_tiles(&sight.view, &picture);
-            let faults = faults(&sight, &picture);
+            let mut faults = faults(&sight, &picture);
+            check_tiles(&sight.view, &picture, &mut faults);
             save(
                 &session,
                 &sight,

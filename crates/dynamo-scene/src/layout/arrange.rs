@@ -46,8 +46,14 @@ impl Plan {
         if size.mode == Mode::Key {
             clients::place(view, &mut plan);
         }
-        plan.regions = regions::place(view, &plan);
-        clients::move_to_own_sides(view, &mut plan);
+        plan.regions = regions::place(view, &plan, None);
+        if let Some(narrow) = clients::move_to_own_sides(view, &mut plan) {
+            let wide = regions::place(view, &plan, Some(narrow));
+            let before = (core::mem::replace(&mut plan.regions, wide), plan.clients.clone());
+            if clients::move_to_own_sides(view, &mut plan).is_some() {
+                (plan.regions, plan.clients) = before;
+            }
+        }
         plan
     }
 }

@@ -9,7 +9,7 @@ use dynamo_sim::View;
 
 use super::area::Area;
 use super::detail::Detail::{self, Compact, Large, Letters, Mini, Name, Number, Small, Tiny};
-use super::nodes::{OVERLAP, inset};
+use super::nodes::{inset, margin};
 use super::plan::{Lane, Place, Plan};
 use super::regions::side_of;
 use super::way::mix;
@@ -63,7 +63,9 @@ pub(super) fn place(view: &View, plan: &mut Plan) {
 }
 
 /// Moves each client that the boundaries leave on a wrong side to the largest place on its own.
-pub(super) fn move_to_own_sides(view: &View, plan: &mut Plan) {
+/// Returns a side that has no room for one.
+pub(super) fn move_to_own_sides(view: &View, plan: &mut Plan) -> Option<usize> {
+    let mut narrow = None;
     let few = plan.clients.keys().filter(|_| plan.clients.len() <= FEW && !plan.regions.is_empty());
     for client in few.copied().collect::<Vec<_>>() {
         let (sides, old) = (plan.sides.reached_by(view, client), plan.clients[&client]);
@@ -82,8 +84,10 @@ pub(super) fn move_to_own_sides(view: &View, plan: &mut Plan) {
         let first = places.peek().copied();
         let place = places.find(|it| it.lane.is_some() || old.lane.is_none()).or(first);
         drop(places);
+        narrow = narrow.or(sides.first().copied().filter(|_| place.is_none()));
         plan.clients.insert(client, place.unwrap_or(old));
     }
+    narrow
 }
 
 /// The nodes beside which a client belongs: those that it reaches, in its zone if possible. Empty
@@ -129,7 +133,7 @@ fn lane(plan: &Plan, place: &Place) -> Option<Lane> {
 fn is_free(plan: &Plan, area: &Area) -> bool {
     let distance = area.distance(plan.centre);
     let is_beyond = distance > plan.orbit + plan.detail.reach() + plan.detail.footer();
-    distance >= plan.band + plan.rim - OVERLAP
+    distance >= plan.band + margin(plan.rim)
         && plan.size.shows(area)
         && plan.line.is_none_or(|line| !line.overlaps(area))
         && (is_beyond || plan.seats().all(|seat| !seat.grown(GAP).overlaps(area)))

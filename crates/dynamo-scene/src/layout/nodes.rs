@@ -33,8 +33,10 @@ const RIM: f64 = 12.0;
 /// The width that is kept for the line with the key, and the most that it takes.
 const LINE: (f64, f64) = (290.0, 560.0);
 
-/// How far the round corner of a client may reach into that room.
-pub(super) const OVERLAP: f64 = 10.0;
+/// How near to a ring the round corner of a client may come. A wide rim is for the ranks of a walk.
+pub(super) fn margin(rim: f64) -> f64 {
+    if rim > RIM { rim } else { 2.0 }
+}
 
 /// How the ring is drawn.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -244,7 +246,7 @@ fn ring(size: Size, detail: Detail, angles: &[f64], rim: f64) -> (Point, f64, Op
         for share in [0.5, 0.75, 1.0] {
             let centre = Point::new(size.width / 2.0, MARGIN + above + spare.max(0.0) * share);
             let has_room = || {
-                [left, right].iter().all(|it| it.distance(centre) >= radius + rim - OVERLAP)
+                [left, right].iter().all(|it| it.distance(centre) >= radius + margin(rim))
                     && is_clear(&line(LINE.0), centre, radius)
             };
             if is_inside && (size.mode != Mode::Key || has_room()) || radius <= 16.0 {

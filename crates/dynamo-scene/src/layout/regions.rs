@@ -35,8 +35,9 @@ fn bends(angle: f64) -> impl Iterator<Item = Bend> {
     TURNS.into_iter().map(|it| (1.0, it)).chain(inside)
 }
 
-/// The regions clockwise; none if all nodes are on one side.
-pub(super) fn place(view: &View, plan: &Plan) -> Vec<Region> {
+/// The regions clockwise; none if all nodes are on one side. Their boundaries bend around the
+/// clients, or else as far away from one side as they can.
+pub(super) fn place(view: &View, plan: &Plan, widest: Option<usize>) -> Vec<Region> {
     let (order, count) = (&plan.order, plan.order.len());
     let side = |index: usize| plan.sides.side(order[index % count].1);
     let starts: Vec<(f64, usize)> = (0..count)
@@ -51,24 +52,25 @@ pub(super) fn place(view: &View, plan: &Plan) -> Vec<Region> {
         let reached: Vec<_> =
             plan.clients.keys().map(|it| plan.sides.reached_by(view, *it)).collect();
         for index in 0..starts.len() {
-            let mut astray = |bend: &Bend| {
+            let (angle, side) = starts[index];
+            let mut cost = |bend: &Bend| {
                 chosen[index] = *bend;
                 let regions = regions(plan, &starts, &chosen);
                 let is_astray = |(place, sides): &(&Place, &Vec<usize>)| {
                     let side = side_of(&regions, &place.area);
                     side.is_none_or(|it| !sides.is_empty() && !sides.contains(&it))
                 };
-                let clients = plan.clients.values().zip(&reached).filter(is_astray).count();
-                if *bend == STRAIGHT || is_clear(plan, &regions, index) {
-                    clients
-                } else {
-                    usize::MAX
+                let shift = 100.0 * turn(angle, plan.bearing(regions[index].boundary[3]));
+                match widest {
+                    _ if *bend != STRAIGHT && !is_clear(plan, &regions, index) => i32::MAX,
+                    Some(widest) => (if side == widest { shift } else { -shift }) as i32,
+                    None => plan.clients.values().zip(&reached).filter(is_astray).count() as i32,
                 }
             };
-            if astray(&STRAIGHT) == 0 {
+            if widest.is_none() && cost(&STRAIGHT) == 0 {
                 break;
             }
-            chosen[index] = bends(starts[index].0).min_by_key(astray).unwrap_or(STRAIGHT);
+            chosen[index] = bends(angle).min_by_key(cost).unwrap_or(STRAIGHT);
         }
     }
     regions(plan, &starts, &chosen)

@@ -18,7 +18,7 @@ const NEAR: f64 = 10.0;
 /// The distance between the points of a way that are examined.
 const STEP: f64 = 5.0;
 /// A shorter arrow has no room for its message.
-const SHORTEST: f64 = 30.0;
+const SHORTEST: f64 = 24.0;
 /// The cost of a point on a tile. That of a point near one is 1.
 const BLOCKED: f64 = 1000.0;
 /// In a crowd, a way is computed sooner than it is found in a longer list.
@@ -64,8 +64,10 @@ impl Plan {
             if handicap >= least {
                 break;
             }
-            let shortness = if is_key { (SHORTEST - way.length()).max(0.0) * 4.0 } else { 0.0 };
-            let cost = self.cost(&way, &others, handicap + shortness, least);
+            let length = way.length();
+            let shortness = if is_key { (SHORTEST - length).max(0.0) * 2.0 } else { 0.0 };
+            let detour = (length - start.gap(&end) - SHORTEST).max(0.0) / 20.0;
+            let cost = self.cost(&way, [start, end], &others, handicap + shortness + detour, least);
             if cost < least {
                 best = Some((cost, way));
             }
@@ -74,11 +76,12 @@ impl Plan {
     }
 
     /// Adds what a way touches to a cost, until that reaches a limit.
-    fn cost(&self, way: &Way, others: &[Area], mut cost: f64, limit: f64) -> f64 {
+    fn cost(&self, way: &Way, ends: [Area; 2], others: &[Area], mut cost: f64, limit: f64) -> f64 {
         let (stage, marker) = (self.size.area().grown(-3.0), self.drawn.get().map(|it| it.marker));
         for at in way.points((way.length() / STEP) as u16 + 2) {
             let nearest = others.iter().map(|it| it.clearance(at)).fold(f64::MAX, f64::min);
             cost += match nearest.min(TOUCH - stage.clearance(at)) {
+                _ if ends.iter().any(|it| it.clearance(at) < TOUCH) => BLOCKED,
                 ..TOUCH => BLOCKED,
                 ..NEAR => 1.0,
                 _ => 0.0,
@@ -99,7 +102,8 @@ impl Plan {
     /// The ways between a client and a node that enter the ring between two other nodes.
     fn through_gates(&self, client: Area, node: Area, is_response: bool) -> Vec<Way> {
         let mut ways = Vec::new();
-        for (one, other) in self.gates_near(client.at).into_iter().take(3) {
+        let gates = self.gates_near(client.at).into_iter().take(3);
+        for (one, other) in gates.filter(|(one, other)| one.at != node.at && other.at != node.at) {
             let (x, y) = (other.at.x - one.at.x, other.at.y - one.at.y);
             let shift = (one.reach(x, y) - other.reach(x, y)) / one.at.distance(other.at).max(1.0);
             for gate in [0.5 + shift / 2.0, 0.5].map(|part| mix(one.at, other.at, part)) {

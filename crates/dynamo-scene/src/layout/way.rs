@@ -126,8 +126,8 @@ impl Way {
 
     /// Its approximate length.
     pub(crate) fn length(&self) -> f64 {
-        let [start, middle, end] = [0.0, 0.5, 1.0].map(|part| self.at(part));
-        start.distance(middle) + middle.distance(end)
+        let points = [0.0, 0.35, 0.65, 1.0].map(|part| self.at(part));
+        points.windows(2).map(|it| it[0].distance(it[1])).sum()
     }
 
     /// The direction at a part, with a length of 1.

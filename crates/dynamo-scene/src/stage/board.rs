@@ -17,7 +17,7 @@ use super::tile::Tile;
 use super::trail::Trail;
 use super::{
     all_keys, gossip, headline, held, keys, labels, messages, outage, overlap, partition, paths,
-    selection, tiles, transfers,
+    ring, selection, tiles, transfers, walk,
 };
 use crate::layout::area::Area;
 use crate::layout::plan::Drawn;
@@ -60,6 +60,9 @@ impl Board {
             plan.fit(Drawn { tiles: drawn.collect(), marker });
         }
 
+        walk::paint_steps(scene, lines);
+        ring::paint_pointers(scene, lines);
+        lines.iter().for_each(|it| room.reserve_mark(it));
         partition::paint_links(scene, lines);
         transfers::paint(scene, lines);
         selection::paint_suspicions(scene, lines);

@@ -120,7 +120,11 @@ impl Chip {
             None => excerpt::of(self.text(), &self.others, &fits),
         };
         let lines = broken(&text, size, room, most).unwrap_or_else(|| Vec::from([&*text]));
-        lines.into_iter().map(String::from).collect()
+        match lines[..] {
+            // The mark of an excerpt is not worth a line.
+            [_, "…}"] => self.lines(width, font, 1),
+            _ => lines.into_iter().map(String::from).collect(),
+        }
     }
 
     /// How many of `most` lines it uses at a width. An excerpt needs no more than two.

@@ -44,10 +44,10 @@ pub(super) fn footer(scene: &Scene<'_>, trail: &Trail, client: ClientId) -> Opti
             match context {
                 ContextChoice::Forged => ("sent", &["forged context", "forged"], chips),
                 _ if chips.is_empty() => ("sent", &["with no context", "no context"], chips),
-                _ => ("sent", &["with context", "context"], chips),
+                _ => ("sent", &["with context", "context", "ctx"], chips),
             }
         }
-        _ => ("held", &["context"], held(scene, client).filter(|it| !it.is_empty())?),
+        _ => ("held", &["context", "ctx"], held(scene, client).filter(|it| !it.is_empty())?),
     };
     Some(Footer::Context(format!("context.{client}.{name}"), wordings, chips))
 }

@@ -84,14 +84,20 @@ pub(super) fn paint(scene: &Scene<'_>, line: Area, items: &mut Vec<Item>) -> Are
         Some((class, all.swap_remove(index)))
     });
     let room = line.width - label.as_ref().map_or(0.0, |it| width(&it.1) + PAD);
-    let font = if whole > room { small } else { font };
+    // The word and the large type go before any of the key does.
+    let (font, has_word) = match whole <= room {
+        true => (font, true),
+        false => (small, indent + text_width(&name, small) + GAP <= room),
+    };
+    let indent = if has_word { indent } else { GAP };
     let name = fitted(&name, font, room - indent - GAP);
     let size = (indent + text_width(&name, font) + GAP, line.height);
     let area = Area::from_corner(line.left(), line.top(), size);
     let at = |x: f64| Point::new(area.left() + x, line.at.y);
     // The boundary of a partition passes behind it.
     items.push(Item::new("key.plate", "key-plate", area.shape(6.0)));
-    items.push(Item::new("key.word", "key-word", starting(at(GAP), "key".into(), font)));
+    let word = starting(at(GAP), "key".into(), font);
+    items.extend(has_word.then(|| Item::new("key.word", "key-word", word)));
     let class = format!("key-name{}", scene.mark(&Pick::Key(key.clone())));
     items.push(Item::new("key.name", class, starting(at(indent), isolated(&name), font)));
     if let Some((class, wording)) = label {

@@ -22,34 +22,35 @@ fn size(text: &str, class: &str) -> (f64, f64) {
     (text_width(text, SMALLEST * if class == "note plain" { REGULAR } else { 1.0 }), 15.0)
 }
 
-/// Names a coordinator beside its tile, if that is too small for the word.
+/// Names a coordinator that is too small for the word: beside its tile, or else at the edge.
 pub(super) fn paint_coordinator(
     scene: &Scene<'_>,
     tile: &Tile,
     room: &mut Room<'_>,
     items: &mut Vec<Item>,
 ) {
-    if tile.detail <= Detail::Letters || tile.content.is_client() {
+    if tile.shows_role() || tile.content.is_client() {
         return;
     }
+    let size = |text: &str| (text_width(text, SMALLEST * 0.95) + 8.0, 17.0);
     let (x, y) = (tile.area.at.x - scene.plan.centre.x, tile.area.at.y - scene.plan.centre.y);
-    let label = [say::card::COORDINATOR, "coord."].into_iter().find_map(|text| {
-        let size = (text_width(text, SMALLEST * 0.95) + 8.0, 17.0);
-        let [below, above, right, left] = beside(tile.area, size, 2.5);
+    let near = [say::card::COORDINATOR, "coord."].into_iter().find_map(|text| {
+        let [below, above, right, left] = beside(tile.area, size(text), 2.5);
         let [outer, inner] = if x > 0.0 { [right, left] } else { [left, right] };
         let [far, near] = if y > 0.0 { [below, above] } else { [above, below] };
         // Flush with one side of the tile, it may pass a neighbour.
-        let flush = (size.0 - tile.area.width).copysign(x) / 2.0;
-        let shifted = |it: Area, by: f64| Area::new(it.at.shifted(by, 0.0), size);
-        let places = [outer, far, shifted(far, flush), shifted(near, flush), near, inner];
-        Some((
-            text,
-            room.take(places.into_iter().chain([far, near].map(|it| shifted(it, -flush))))?,
-        ))
+        let flush = (far.width - tile.area.width).copysign(x) / 2.0;
+        let shifted = [(far, flush), (near, flush), (near, 0.0), (far, -flush), (near, -flush)]
+            .map(|(it, by)| Area::new(it.at.shifted(by, 0.0), size(text)));
+        Some((text.into(), room.take([outer, far].into_iter().chain(shifted).chain([inner]))?))
+    });
+    let label = near.or_else(|| {
+        let text = format!("{} {}", say::card::COORDINATOR, tile.content.name);
+        room.take(edges(scene.plan, size(&text))).map(|area| (text, area))
     });
     if let Some((text, area)) = label {
         items.push(Item::new("coordinator", "gather tag", area.shape(6.0)));
-        items.push(Item::new("coordinator.word", "ack", centred(area.at, text.into(), SMALLEST)));
+        items.push(Item::new("coordinator.word", "ack", centred(area.at, text, SMALLEST)));
     }
 }
 

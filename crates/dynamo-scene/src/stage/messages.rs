@@ -189,11 +189,15 @@ fn paint_flight(
         let (has_value, rim) =
             (is_few && detail.has_values(), if hint.is_some() { 4.0 } else { 1.5 });
         let sizes = [has_value, false].map(|it| size_of(scene, &carried, it));
-        let sizes = sizes.map(|(width, height)| (width + 2.0 * rim, height + 2.0 * rim));
-        let (index, area) = place(scene, flight, route, &sizes, room);
-        let class = if hint.is_some() { "hint-chip flying".into() } else { class + " carrier" };
-        items.push(body(class, area.shape(8.0)));
-        items.extend(chips(scene, &item, &carried, area.grown(-rim), has_value && index == 0));
+        let [value, letters] = sizes.map(|(width, height)| (width + 2.0 * rim, height + 2.0 * rim));
+        let (index, area) = place(scene, flight, route, &[value, letters, (SMALL, SMALL)], room);
+        if let (Some(newest), 2) = (carried.last(), index) {
+            items.push(body(format!("{class} {}", newest.hue), area.shape(2.0)));
+        } else {
+            let class = if hint.is_some() { "hint-chip flying".into() } else { class + " carrier" };
+            items.push(body(class, area.shape(8.0)));
+            items.extend(chips(scene, &item, &carried, area.grown(-rim), has_value && index == 0));
+        }
         let owner = hint.map(|it| say::ring_label::hint_for(scene.view.name(it)));
         (area, owner.or_else(|| scene.mechanism(name, message).map(String::from)))
     };

@@ -5,10 +5,11 @@ use alloc::vec::Vec;
 
 use dynamo_core::Endpoint;
 
+use super::text::text_width;
 use crate::layout::Way;
 use crate::layout::area::Area;
 use crate::layout::plan::{Plan, Region};
-use crate::shape::Point;
+use crate::shape::{Item, Point, Shape};
 
 /// The size of a finger.
 pub(super) const FINGER: (f64, f64) = (44.0, 44.0);
@@ -86,6 +87,19 @@ impl<'a> Room<'a> {
     pub fn is_open(&self, area: &Area) -> bool {
         let is_crossed = |it: &Region| area.grown(3.0).is_crossed_by(&it.boundary);
         self.is_free(area) && !self.plan.regions.iter().any(is_crossed)
+    }
+
+    /// Reserves a rank, a token or the number of a token.
+    pub fn reserve_mark(&mut self, item: &Item) {
+        match &item.shape {
+            Shape::Circle { at, radius } => {
+                self.reserve(Area::new(*at, (1.7 * radius, 1.7 * radius)))
+            }
+            Shape::Text { at, text, size, .. } => {
+                self.reserve(Area::new(*at, (text_width(text, *size), *size)))
+            }
+            _ => {}
+        }
     }
 
     pub fn reserve(&mut self, area: Area) {

@@ -58,7 +58,7 @@ pub(super) fn wrapped(text: &str, size: f64, width: f64) -> (&str, &str) {
             let (first, rest) = text.split_at(if word > 0 { word } else { at });
             return (first.trim_end(), rest.trim_start());
         }
-        if matches!(c, ' ' | ',') || c == ':' && text[..at].ends_with('"') {
+        if matches!(c, ' ' | ',') || word == 0 && c == ':' && text[..at].ends_with('"') {
             word = at + 1;
         }
     }

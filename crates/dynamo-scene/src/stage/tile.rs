@@ -35,7 +35,7 @@ enum Rows {
 fn pad(detail: Detail) -> f64 {
     match detail {
         Detail::Large => 8.0,
-        Detail::Compact | Detail::Mini => 4.0,
+        Detail::Compact | Detail::Letters | Detail::Mini => 4.0,
         Detail::Tiny => 3.0,
         _ => 6.0,
     }
@@ -209,7 +209,7 @@ impl Tile {
     fn name(&self) -> (String, f64, f64) {
         let font = match self.detail {
             Detail::Tiny => SMALLEST,
-            Detail::Mini | Detail::Compact => SMALLEST + 1.0,
+            Detail::Mini | Detail::Letters | Detail::Compact => SMALLEST + 1.0,
             _ => self.detail.font() + 2.0,
         };
         let has_icon = self.content.is_client() && self.detail.has_values();
@@ -241,6 +241,10 @@ impl Tile {
             }
         }
         shown
+    }
+
+    pub fn shows_role(&self) -> bool {
+        self.roles().iter().any(|it| it.0.name == "role")
     }
 
     /// Draws the frame and the name.
