@@ -91,7 +91,7 @@ journey("an outage counts the keys at risk for the selected client, and leads to
 
 journey("the ring follows the Key field while one types, in both modes", FREE, async ({ page }) => {
   await page.getByLabel("Key", { exact: true }).fill("bob");
-  await stage(page).getByText("MD5 9f9d…").waitFor();
+  await stage(page).getByText("MD5(bob)").waitFor();
   assert.match(await onRing(page, "Position of the key").getAttribute("aria-label"), /bob.*n4, n5 and n1/);
   await mode(page, "All keys");
   await page.getByLabel("Key", { exact: true }).fill("alice");

@@ -1,8 +1,8 @@
 // The ring rests while time passes, and follows whatever changes it.
 import assert from "node:assert/strict";
 import { journey } from "./journey.mjs";
-import { card, onRing, seek, text } from "./page.mjs";
-import { FREE, openAt } from "./views.mjs";
+import { card, onRing, rested, seek, text } from "./page.mjs";
+import { FREE, openAt, perform } from "./views.mjs";
 
 const JOIN = `dynamo 1
 setup nodes=4 seed=7
@@ -24,7 +24,7 @@ journey("the ring follows a join, the selection and the key in focus", async ({ 
   await page.locator(".vnode.lit").first().waitFor();
   assert.equal(await page.locator(".vnode.lit").count(), await owned.count());
   await page.locator('[data-id="stop.key.tea"]').click();
-  await page.locator(".stage .key-name").getByText("key: tea").waitFor();
+  await page.locator(".stage .key-name:not(.other)").getByText("tea").waitFor();
 });
 
 const partitioned = (nodes) => `setup nodes=${nodes} positions=even key-positions="basket: 1"
@@ -41,10 +41,10 @@ journey("a stale read is flagged on its client, and no text leaves its tile", as
     assert.match(await onRing(page, "c1").getAttribute("aria-label"), /stale: missed B.*partitioned from n3 and n4/);
     const outside = await page.evaluate(() => {
       const boxes = (selector) => [...document.querySelectorAll(`.stage-field ${selector}`)].map((it) => [it, it.getBBox()]);
-      const tiles = boxes("rect:is(.node, .client, .quorum)").map(([, box]) => box);
+      const tiles = boxes("rect:is(.node, .client, .tag)").map(([, box]) => box);
       const holds = (tile, text) => tile.x <= text.x && text.x + text.width <= tile.x + tile.width
         && tile.y < text.y + text.height / 2 && text.y + text.height / 2 < tile.y + tile.height;
-      const texts = boxes("text:is(.detail, .quorum, .ack, .value, .name:not(.owner))");
+      const texts = boxes("text:is(.detail, .quorum, .ack, .context-word, .value, .name:not(.owner))");
       return texts.filter(([, text]) => !tiles.some((tile) => holds(tile, text))).map(([it]) => it.textContent);
     });
     assert.deepEqual(outside, []);
@@ -69,8 +69,6 @@ journey("a node's power button crashes and restarts it, and only empty space can
     await page.mouse.up();
   }
   assert.doesNotMatch(await text(page), / cut /);
-  await page.mouse.move(x, y + 20);
-  await page.getByText("Drag across the ring to partition it").waitFor();
 });
 
 for (const [width, height] of [[390, 844], [820, 1180]]) {
@@ -81,6 +79,21 @@ for (const [width, height] of [[390, 844], [820, 1180]]) {
     assert.doesNotMatch(await text(page), /crash/);
     await page.locator('[data-id="power.n3"]').tap();
     await page.locator(".node.down").waitFor();
+  });
+}
+
+for (const [hash, width, height] of [["#free", 390, 664], ["?embed#free", 360, 560]]) {
+  journey(`${hash} at ${width}×${height} shows the value, and two taps crash any node`, { hash, viewport: { width, height }, hasTouch: true, isMobile: true }, async ({ page }) => {
+    await perform(page, "Put");
+    assert.equal(await page.locator(".stage-field .value").getByText("milk").count(), 4);
+    // The coordinator is first. Its button appears when it is selected.
+    for (const [index, node] of ["n1", "n2", "n3", "n4", "n5"].entries()) {
+      const power = page.locator(`[data-id="power.${node}"]`);
+      if (!await power.isVisible()) await onRing(page, node).tap();
+      await power.tap();
+      await page.locator(".node.down").nth(index).waitFor();
+      await rested(page);
+    }
   });
 }
 

@@ -14,7 +14,7 @@ journey("a lesson's step chooses the mode, and a released hashing chart compares
   const [ring, modulo] = (await lines(page.locator(".moves td:last-child"))).map(Number);
   assert.ok(ring > 0 && modulo > 2 * ring, `${modulo} ${ring}`);
   await button(page, "Back").click();
-  await page.locator(".stage .key-name").getByText("key: basket").waitFor();
+  await page.locator(".stage .key-name").getByText("basket").waitFor();
   const buffer = readFileSync(new URL("../released/c7d3a3f/lessons/the-ring-and-its-walk.md", import.meta.url));
   const chooser = page.waitForEvent("filechooser");
   await tool(page, "Open a file");

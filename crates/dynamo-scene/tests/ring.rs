@@ -303,7 +303,7 @@ fn a_textbook_ring_shows_names_and_positions() {
     let ids =
         ["key.name", "node.n4.name", "node.n4.subtitle", "node.n4.clock", "node.n4.value0.letter"];
     let texts = ids.map(|id| find(&items, id).and_then(|it| it.shape.text()));
-    assert_eq!(texts, ["key: k at 50", "D", "60", "[C:1]", "1"].map(Some));
+    assert_eq!(texts, ["k at 50", "D", "60", "[C:1]", "1"].map(Some));
     assert_eq!(find(&items, "node.n4.role").unwrap().shape.text(), Some("1st replica"));
 }
 

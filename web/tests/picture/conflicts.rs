@@ -23,8 +23,11 @@ fn ended(script: &str) -> Session {
     session.reduce(Action::Seek(Moment::at(Time(8_000_000))))
 }
 
-fn texts(session: &Session, size: usize, id: &str) -> String {
-    let items = Picture::of(session, SIZES[size]).items;
+/// A stage with room for the longest wordings.
+const WIDE: Size = Size::new(1400.0, 600.0);
+
+fn texts(session: &Session, size: Size, id: &str) -> String {
+    let items = Picture::of(session, size).items;
     let own = items.iter().filter(|it| it.id.starts_with(id));
     own.filter_map(|it| it.shape.text()).collect::<Vec<_>>().join(" ")
 }
@@ -39,24 +42,27 @@ fn why_of_last_result(session: &Session) -> why::Why {
 #[test]
 fn the_ring_labels_a_conflict_until_a_write_follows_its_merge() {
     for (more, wide, phone) in [
-        ("", "Conflict B C are concurrent", "Conflict B C"),
-        ("at 4s c3 put basket m", "Conflict resolved D merges B C", "D merges B C"),
-        ("at 4s c3 delete basket", "Conflict resolved D deletes B C", "D deletes B C"),
+        ("", "Conflict B C", "Conflict B C"),
+        ("at 4s c3 put basket m", "Conflict resolved: D merges B C", "D merges B C"),
+        ("at 4s c3 delete basket", "Conflict resolved: D deletes B C", "D deletes B C"),
         ("at 4s c3 put basket m; at 5s c3 put basket n", "", ""),
     ] {
         let session = ended(&format!("nodes=5 positions=even; {FORK}; {more}"));
-        assert_eq!([0, 3].map(|size| texts(&session, size, "conflict")), [wide, phone]);
+        assert_eq!([WIDE, SIZES[3]].map(|size| texts(&session, size, "conflict")), [wide, phone]);
     }
 }
 
 #[test]
-fn the_chips_of_documents_name_their_changes() {
-    let tile = texts(&ended(&format!("nodes=5 positions=even; {FORK}")), 0, "node.n1.");
-    assert!(tile.contains("B plan: pro C seats: 2"), "{tile}");
+fn a_document_is_whole_where_it_fits_and_otherwise_a_marked_excerpt() {
+    let session = ended(&format!("nodes=5 positions=even; {FORK}"));
+    let tile = texts(&session, LARGE[0], "node.n1.value");
+    assert_eq!(tile, r#"B {"plan":"pro","seats":1} C {"plan":"free","seats":2}"#);
+    let tile = texts(&session, Size::new(390.0, 287.0), "node.n2.value");
+    assert_eq!(tile, "B …plan: pro C …seats: 2");
 }
 
 #[test]
-fn the_chip_of_a_merge_shows_both_changes_and_a_large_stage_the_other_fields() {
+fn the_chip_of_a_merge_shows_both_changes() {
     let put = |client, courses: &str| {
         format!("{client} put basket {:?}", format!(r#"{{"name":"Ada","courses":[{courses}]}}"#))
     };
@@ -75,8 +81,16 @@ fn the_chip_of_a_merge_shows_both_changes_and_a_large_stage_the_other_fields() {
             own.filter_map(|it| it.shape.text()).collect::<Vec<_>>().join(" ")
         };
         let (merge, sibling) = (chip("client.c1"), chip("client.c2"));
-        assert!(merge.contains("+OS +DB") && sibling.contains("+DB"), "{merge}, {sibling}");
-        assert_eq!(chip("node.n1").contains("(name: Ada"), LARGE.contains(size), "{size:?}");
+        assert!(
+            merge.contains("OS") && merge.contains("DB") && sibling.contains("DB"),
+            "{merge}, {sibling}"
+        );
+        for text in [merge, sibling] {
+            assert!(
+                text.contains('…') || text.contains(r#""Ada""#) && text.ends_with("]}"),
+                "{text}"
+            );
+        }
     }
 }
 
@@ -111,7 +125,7 @@ fn the_ring_why_and_the_cli_name_the_same_discarded_write() {
     {
         let session = ended(&format!("nodes=3 versions=lww; {script}"));
         let label = format!("Last write wins kept {winner} and discarded {loser}");
-        assert_eq!(texts(&session, 0, "conflict"), label);
+        assert_eq!(texts(&session, WIDE, "conflict"), label);
         let why = why_of_last_result(&session).reasons.pop().unwrap().text.join(" ");
         let sentence = |name| format!("Last write wins discarded the acknowledged write {name}:");
         assert!(why.contains(&sentence(loser)), "{why}");

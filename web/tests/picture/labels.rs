@@ -1,8 +1,11 @@
 //! What the stage must not leave out: values on a phone, contexts, and labels where they belong.
 
+use dynamo_core::Key;
 use dynamo_scene::layout::Size;
+use dynamo_sim::{Moment, Time};
 use dynamo_web::run::chapter::Chapter;
 use dynamo_web::run::session::{Action, Session};
+use dynamo_web::run::sight::{Frame, Sight};
 
 use super::shapes::{Bounds, Picture, has};
 use super::{SIZES, check_room, command, played};
@@ -25,7 +28,7 @@ fn the_tour_has_values_on_a_phone_and_contexts_from_its_third_chapter() {
     while session.chapter() < Some(Chapter::Repair) {
         for picture in PHONES.map(|size| Picture::of(&session, size)) {
             check_room(&picture);
-            let has_context = picture.items.iter().any(|it| has(it, "context-plate"));
+            let has_context = picture.items.iter().any(|it| has(it, "context-word"));
             let text = session.insight().expect("an insight").text;
             assert!(
                 has_context || !text.contains("context") || text.starts_with("Fallbacks"),
@@ -34,7 +37,7 @@ fn the_tour_has_values_on_a_phone_and_contexts_from_its_third_chapter() {
             let ids = picture.items.iter().filter_map(|it| it.id.strip_suffix(".letter"));
             for chip in ids.filter(|id| id.starts_with("node.") || id.starts_with("client.")) {
                 let value = picture.find(&format!("{chip}.value"));
-                assert!(value.is_some(), "{chip} at {:?}", session.insight());
+                assert!(value.is_some(), "{chip} in {:?} at {:?}", picture.size, session.insight());
             }
             assert!(!picture.items.iter().any(|it| has(it, "island")));
         }
@@ -50,21 +53,67 @@ fn the_tour_has_values_on_a_phone_and_contexts_from_its_third_chapter() {
 #[test]
 fn a_blind_write_has_no_context_and_a_merge_has_both_siblings() {
     let blind = after("c1 put basket milk; c2 get basket; c2 put basket tea context none");
-    assert_eq!(contexts(&blind, SIZES[0], ""), "context A sent no context holds context B");
+    assert_eq!(contexts(&blind, SIZES[0], ""), "context A with no context");
     let merging = played(&blind, command("c1 get basket")).reduce(command("c1 put basket both"));
     for size in PHONES {
-        assert_eq!(contexts(&blind, size, ""), "no context");
-        assert_eq!(contexts(&merging, size, "message."), "context A B");
-        assert_eq!(contexts(&merging.at_result(), size, ""), "context A B");
+        assert_eq!(contexts(&blind, size, "context.c2"), "no context");
+        assert_eq!(contexts(&merging, size, "context.c1"), "context A B");
+        assert_eq!(contexts(&merging.at_result(), size, "context.c1"), "context A B");
     }
 }
 
 #[test]
-fn lines_pass_behind_the_name_of_the_key() {
-    let picture = Picture::of(&after("c1 put basket milk; c1 get basket via n4"), SIZES[0]);
-    let plate = picture.items.iter().position(|it| has(it, "key-plate")).expect("a plate");
-    assert!(Bounds::of(&picture.items[plate]).contains(picture.bounds("key.name")));
-    assert!(!picture.items[plate..].iter().any(|it| has(it, "way")));
+fn the_key_is_whole_and_a_conflict_has_one_place() {
+    let focus = Key::new("user:1042:cart").ok();
+    let session = after(
+        r#"c1 put "user:1042:cart" milk; c2 put "user:1042:cart" tea; c3 get "user:1042:cart"; crash n1; c1 get "user:1042:cart""#,
+    );
+    for size in [SIZES[0], PHONES[0]] {
+        let mut places = Vec::new();
+        for step in &session.document.run.index().steps.all()[1..] {
+            let sight = Sight { focus: focus.clone(), ..Sight::of(&session, step.end) };
+            let picture = Picture { items: sight.items(Frame { size, has_power: true }), size };
+            assert_eq!(
+                picture.find("key.name").and_then(|it| it.shape.text()),
+                Some("user:1042:cart")
+            );
+            places.push(picture.bounds("conflict"));
+        }
+        assert!(places.len() > 3 && places.iter().all(|it| *it == places[0]), "{places:?}");
+    }
+}
+
+#[test]
+fn a_phone_shows_the_value_and_names_a_coordinator_that_is_no_replica() {
+    let session = after("c1 put basket milk; c1 get basket via n4");
+    // Free play in windows of 390 by 664 and 393 by 659, and an embed of 360 by 560.
+    for size in [(390.0, 287.0), (393.0, 282.0), (360.0, 366.0)] {
+        let picture = Picture::of(&session, Size::new(size.0, size.1));
+        let text = |id: &str| picture.find(id).and_then(|it| it.shape.text());
+        for tile in ["node.n1", "node.n2", "node.n3", "client.c1"] {
+            assert_eq!(text(&format!("{tile}.value0.value")), Some("milk"), "{size:?}");
+        }
+        assert_eq!(text("node.n4.role"), Some("coordinator"));
+        assert!(picture.bounds("node.n4").shrunk(-0.1).contains(picture.bounds("quorum.plate")));
+    }
+}
+
+#[test]
+fn messages_travel_outside_the_tiles_of_their_sender_and_receiver() {
+    let session = after("c1 put basket milk via n1");
+    let mut seen = 0;
+    for micros in (0..session.playhead().time.as_micros()).step_by(700) {
+        let sight = Sight { is_animated: true, ..Sight::of(&session, Moment::at(Time(micros))) };
+        for size in [SIZES[0], PHONES[0]] {
+            let picture = Picture { items: sight.items(Frame { size, has_power: true }), size };
+            for message in picture.items.iter().filter(|it| has(it, "carrier")) {
+                let is_off = |id| !picture.bounds(id).overlaps(Bounds::of(message));
+                assert!(["node.n1", "client.c1"].into_iter().all(is_off), "{micros} {size:?}");
+                seen += 1;
+            }
+        }
+    }
+    assert!(seen > 20, "{seen}");
 }
 
 #[test]

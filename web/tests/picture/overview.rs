@@ -455,7 +455,7 @@ fn one_key_names_the_other_keys_and_counts_them_on_their_nodes() {
             Some(others)
         );
     }
-    assert_eq!(text(&picture, "key.hash"), Some("MD5 0f6c…"));
+    assert_eq!(text(&picture, "key.hash"), Some("MD5(basket)"));
 }
 
 #[test]

@@ -12,7 +12,6 @@ use super::detail::Detail::{self, Compact, Large, Letters, Mini, Name, Number, S
 use super::nodes::{inset, margin};
 use super::plan::{Lane, Place, Plan};
 use super::regions::side_of;
-use super::way::mix;
 use super::{MARGIN, turn};
 use crate::network;
 
@@ -122,7 +121,7 @@ fn is_near(plan: &Plan, nodes: &[NodeId], area: &Area) -> bool {
 fn lane(plan: &Plan, place: &Place) -> Option<Lane> {
     let from = place.usual().at;
     let gates = plan.gates_near(from).into_iter().take(2);
-    gates.map(|(one, other)| Lane(from, mix(one.at, other.at, 0.5))).find(|lane| {
+    gates.map(|(one, other)| Lane { from, nodes: [one.at, other.at] }).find(|lane| {
         let nodes = plan.nodes.values().map(|it| Area::new(it.at, plan.detail.size()));
         let mut tiles = nodes.chain(plan.clients.values().map(|it| it.area)).chain(plan.line);
         tiles.all(|tile| !lane.touches(&tile))

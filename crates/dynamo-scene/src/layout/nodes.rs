@@ -132,6 +132,7 @@ fn attempt(wanted: &[(f64, NodeId)], size: Size, detail: Detail, form: Form) -> 
         _ if size.mode == Mode::Keys => {
             band - half - if is_small { 1.0 } else { 10.0 } - detail.reach()
         }
+        Form::Pointing if !detail.has_body() => band - 10.0 - detail.reach(),
         Form::Pointing => band - 12.0 - overhang - detail.reach(),
         Form::Virtual => band - half - 1.0 - overhang - detail.reach(),
     }
@@ -211,6 +212,7 @@ fn ring(size: Size, detail: Detail, angles: &[f64], rim: f64) -> (Point, f64, Op
     // Clients show values even where the nodes cannot.
     let client = match size.width.min(size.height) {
         _ if detail.has_values() => (width, height),
+        ..460.0 if detail >= Detail::Number => (width, height),
         460.0.. => Detail::Small.size(),
         _ if size.width >= 340.0 => Detail::Compact.size(),
         _ => Detail::Mini.size(),

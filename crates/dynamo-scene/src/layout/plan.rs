@@ -73,14 +73,27 @@ impl Place {
     }
 }
 
-/// The line from a client to a gap between two nodes, which no tile may cover.
+/// The line from a client to the middle between two nodes, which no seat may cover.
 #[derive(Clone, Copy)]
-pub(crate) struct Lane(pub Point, pub Point);
+pub(crate) struct Lane {
+    pub from: Point,
+    pub nodes: [Point; 2],
+}
 
 impl Lane {
-    pub fn touches(&self, tile: &Area) -> bool {
-        let is_near = |step: u8| tile.clearance(mix(self.0, self.1, f64::from(step) / 32.0)) < 2.0;
-        tile.grown(2.0).is_crossed_by(&[self.0, self.1]) && (0..=32).any(is_near)
+    pub(super) fn touches(&self, tile: &Area) -> bool {
+        self.touches_at(0.5, tile)
+    }
+
+    /// Whether it passes these tiles, if need be nearer to one of its nodes.
+    pub fn passes(&self, tiles: &[Area]) -> bool {
+        [0.5, 0.4, 0.6].into_iter().any(|part| !tiles.iter().any(|it| self.touches_at(part, it)))
+    }
+
+    fn touches_at(&self, part: f64, tile: &Area) -> bool {
+        let gate = mix(self.nodes[0], self.nodes[1], part);
+        let is_near = |step: u8| tile.clearance(mix(self.from, gate, f64::from(step) / 32.0)) < 2.0;
+        tile.grown(2.0).is_crossed_by(&[self.from, gate]) && (0..=32).any(is_near)
     }
 }
 

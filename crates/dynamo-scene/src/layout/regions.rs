@@ -53,24 +53,27 @@ pub(super) fn place(view: &View, plan: &Plan, widest: Option<usize>) -> Vec<Regi
             plan.clients.keys().map(|it| plan.sides.reached_by(view, *it)).collect();
         for index in 0..starts.len() {
             let (angle, side) = starts[index];
-            let mut cost = |bend: &Bend| {
-                chosen[index] = *bend;
+            let mut best = (i32::MAX, STRAIGHT);
+            for bend in bends(angle) {
+                chosen[index] = bend;
                 let regions = regions(plan, &starts, &chosen);
                 let is_astray = |(place, sides): &(&Place, &Vec<usize>)| {
                     let side = side_of(&regions, &place.area);
                     side.is_none_or(|it| !sides.is_empty() && !sides.contains(&it))
                 };
-                let shift = 100.0 * turn(angle, plan.bearing(regions[index].boundary[3]));
-                match widest {
-                    _ if *bend != STRAIGHT && !is_clear(plan, &regions, index) => i32::MAX,
-                    Some(widest) => (if side == widest { shift } else { -shift }) as i32,
+                let shift = || 100.0 * turn(angle, plan.bearing(regions[index].boundary[3]));
+                let cost = match widest {
+                    Some(widest) => (if side == widest { shift() } else { -shift() }) as i32,
                     None => plan.clients.values().zip(&reached).filter(is_astray).count() as i32,
+                };
+                if cost < best.0 && (bend == STRAIGHT || is_clear(plan, &regions, index)) {
+                    best = (cost, bend);
                 }
-            };
-            if widest.is_none() && cost(&STRAIGHT) == 0 {
-                break;
+                if widest.is_none() && best.0 == 0 {
+                    break;
+                }
             }
-            chosen[index] = bends(angle).min_by_key(cost).unwrap_or(STRAIGHT);
+            chosen[index] = best.1;
         }
     }
     regions(plan, &starts, &chosen)

@@ -181,9 +181,9 @@ pub(super) fn shortened_row(chips: &[Chip], width: f64) -> Vec<Chip> {
         row
     };
     let counts = (1..=chips.len().min(8)).rev();
-    let mut rows = counts.flat_map(|count| [(count, false), (count, true)]).map(first);
-    rows.find(|row| row_width(row) <= width)
-        .unwrap_or_else(|| first((usize::from(chips.len() == 1), true)))
+    let rows = counts.flat_map(|count| [(count, false), (count, true)]).chain([(0, true)]);
+    let more = || Vec::from([Chip { is_narrow: true, ..Chip::plain("+".into()) }]);
+    rows.map(first).find(|row| row_width(row) <= width).unwrap_or_else(more)
 }
 
 /// Chips without values from a point at their left, each with its two items.

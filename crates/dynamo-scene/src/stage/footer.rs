@@ -51,7 +51,7 @@ impl Tally {
         items.push(Item::new("quorum.row", &class, Shape::Path { d }));
         items.push(self.plate("", row.shape(corner)));
         let fits = |(label, count): &&(String, String)| {
-            text_width(label, SMALLEST) + text_width(count, SMALLEST) + 3.0 <= inner.width
+            text_width(label, SMALLEST) + text_width(count, SMALLEST) + 7.0 <= inner.width
         };
         let Some((label, count)) = self.wordings.iter().find(fits).or(self.wordings.last()) else {
             return;

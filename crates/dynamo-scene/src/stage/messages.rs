@@ -137,6 +137,10 @@ fn place(
     room: &Room<'_>,
 ) -> (usize, Area) {
     let (part, ends) = (part(flight, scene.view.moment.time), [flight.name.from, flight.name.to]);
+    // A press finds a message of a crowd at this point.
+    if is_crowd(scene.view) {
+        return (0, Area::new(way.at(part), sizes[0]));
+    }
     let first = |steps: u8, is_good: &dyn Fn(&Area) -> bool| {
         sizes.iter().enumerate().find_map(|(index, size)| {
             let shifts = (1..=2 * steps + 1)

@@ -92,6 +92,9 @@ impl Tile {
         };
         let body = if has_footer { above } else { whole };
         (self.rows, self.has_footer) = (rows(body), has_footer);
+        if self.rows > Rows::EachVersion {
+            (self.width, self.area.width) = (detail.size().0, detail.size().0);
+        }
         let (held, notes) = (self.height(self.rows), &self.content.notes);
         let lines = if detail >= Detail::Mini { 0 } else { ((body - held) / LINE) as usize };
         // An optional note must not take the line of an essential one.
@@ -233,9 +236,11 @@ impl Tile {
         {
             let shortest = |it: &Note| text_width(it.texts.last().map_or("", |it| it), it.font());
             let later = self.content.roles[index + 1..].iter().filter(|it| it.is_essential);
-            let later: f64 = later.map(shortest).sum();
-            if let Some(text) = role.within(end - x - later - 5.0).or_else(|| role.within(end - x))
-            {
+            let later: f64 = later.map(|it| shortest(it) + 5.0).sum();
+            // That it coordinates matters more than its share of the ring.
+            let later =
+                if matches!(self.content.footer, Some(Footer::Quorum(_))) { 0.0 } else { later };
+            if let Some(text) = role.within(end - x - later).or_else(|| role.within(end - x)) {
                 x += text_width(text, role.font()) + 5.0;
                 shown.push((role, text, x));
             }

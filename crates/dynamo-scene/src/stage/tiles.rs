@@ -2,7 +2,7 @@
 
 use alloc::vec::Vec;
 
-use dynamo_core::Endpoint;
+use dynamo_core::{ClientId, Endpoint};
 
 use super::footer::Footer;
 use super::quorum::Quorum;
@@ -11,7 +11,7 @@ use super::tile::Tile;
 use super::trail::Trail;
 use super::{clients, context, nodes};
 use crate::layout::area::Area;
-use crate::layout::plan::{Form, Plan};
+use crate::layout::plan::{Form, Place, Plan};
 use crate::pick::Pick;
 
 /// By how much a tile with a long value may become wider, from the most.
@@ -80,7 +80,13 @@ fn is_free(plan: &Plan, tiles: &[Tile], index: usize, seat: Area, area: &Area) -
         let least = if is_client { ARROW } else { plan.detail.gate() + 2.0 };
         other.content.pick == own.pick || other.area.gap(area) >= other.area.gap(&seat).min(least)
     };
-    let mut lanes = plan.clients.iter().filter(|it| Pick::Client(*it.0) != own.pick);
+    let keeps_lane = |(client, place): (&ClientId, &Place)| {
+        let others =
+            tiles.iter().enumerate().filter(|it| it.1.content.pick != Pick::Client(*client));
+        let others: Vec<Area> =
+            others.map(|it| if it.0 == index { *area } else { it.1.area }).collect();
+        place.lane.is_none_or(|lane| lane.passes(&others))
+    };
     let outermost =
         area.corners().map(|it| it.distance(plan.centre)).into_iter().fold(0.0, f64::max);
     let is_placed = match own.is_client() {
@@ -94,6 +100,6 @@ fn is_free(plan: &Plan, tiles: &[Tile], index: usize, seat: Area, area: &Area) -
         && plan.size.shows(&area.grown(2.0))
         && plan.line.is_none_or(|line| !line.overlaps(area))
         && tiles.iter().all(keeps_distance)
-        && lanes.all(|(_, place)| place.lane.is_none_or(|lane| !lane.touches(area)))
+        && plan.clients.iter().all(keeps_lane)
         && plan.regions.iter().all(|it| !area.grown(3.0).is_crossed_by(&it.boundary))
 }

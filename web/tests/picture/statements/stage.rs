@@ -44,7 +44,7 @@ pub const KINDS: &[&str] = &[
 fn draw(shown: &Shown, mode: Mode) -> (Sight, Vec<Item>) {
     let selection = Selection::of(mode, shown.focus.clone());
     let sight = Sight::new(&shown.run, shown.view.clone(), shown.events, &selection);
-    let frame = Frame { size: Size::new(794.0, 594.0), has_power: false };
+    let frame = Frame { size: Size::new(1400.0, 594.0), has_power: false };
     let layers = sight.layers(frame, &mut Trail::default(), [Layer::Nodes, Layer::Holds]);
     (sight, layers.concat())
 }
@@ -85,7 +85,7 @@ pub fn judge_one_key(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts) 
         }
     }
     let text = line(&items, "conflict");
-    if let Some([siblings]) = parts(&text, "Conflict * are concurrent") {
+    if let Some([siblings]) = parts(&text, "Conflict *").filter(|_| !text.contains("resolved")) {
         let all = facts.versions(siblings);
         let is_sibling = |put: &RequestId| {
             !facts.holders(*put).is_empty()
@@ -93,7 +93,7 @@ pub fn judge_one_key(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts) 
         };
         verdicts.judge("label: conflict", &text, all.len() > 1 && all.iter().all(is_sibling));
     } else if let Some([put, siblings]) =
-        parts(&text, "resolved * merges *").or(parts(&text, "resolved * deletes *"))
+        parts(&text, "resolved: * merges *").or(parts(&text, "resolved: * deletes *"))
     {
         let put = facts.version(put);
         let is_true = facts.versions(siblings).is_subset(&facts.bases(put))

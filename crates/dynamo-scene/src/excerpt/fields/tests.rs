@@ -5,13 +5,26 @@ use proptest::prelude::*;
 
 use super::*;
 
-/// The label of a document that replaced the first `parents` of the others. `'` stands for `"`.
+/// The label of a document that replaced the first `parents` of the others, without its mark as an
+/// excerpt. `'` stands for `"`.
 fn label(own: &str, others: &[&str], parents: usize, room: usize) -> String {
     let others: Vec<String> = others.iter().map(|it| it.replace('\'', "\"")).collect();
     let others: Vec<&str> = others.iter().map(String::as_str).collect();
     let names = ["C", "D"].map(String::from);
     let fields = Fields::between(&own.replace('\'', "\""), &others, &names[..parents]).expect(own);
-    fields.fitted(&within_characters(room))
+    let label = fields.fitted(&within_characters(room + 1));
+    let braced = label.strip_prefix('{').and_then(|it| it.strip_suffix(", …}"));
+    braced.or(label.strip_prefix('…')).expect("the mark of an excerpt").into()
+}
+
+#[test]
+fn a_document_is_whole_if_it_fits_and_otherwise_marked_as_an_excerpt() {
+    let (old, own) =
+        (r#"{"token":"abc123","ttl":3600}"#, "{\"token\":\"abc123\",\n  \"ttl\":7200}");
+    let fields = Fields::between(own, &[old], &["A".into()]).expect("fields");
+    let fields = Fields { document: Value::new(own).ok(), ..fields };
+    let labels = [30, 20, 10].map(|room| fields.fitted(&within_characters(room)));
+    assert_eq!(labels, [r#"{"token":"abc123", "ttl":7200}"#, "{ttl: 7200, …}", "…ttl: 7200"]);
 }
 
 #[test]
@@ -55,7 +68,7 @@ fn the_first_version_shows_the_fields_that_change_next() {
     let own = r#"{"c":1,"cart":["rug"]}"#;
     let mut fields = Fields::between(own, &[], &[]).expect("fields");
     fields.keep_changing(own, &[r#"{"c":1,"cart":["rug","mug"]}"#]);
-    assert_eq!(fields.fitted(&within_characters(40)), "cart: [rug]");
+    assert_eq!(fields.fitted(&within_characters(40)), "{cart: [rug], …}");
 }
 
 #[test]
