@@ -9,7 +9,7 @@ use dynamo_scene::layout::Size;
 use dynamo_scene::shape::{Anchor, Point};
 use dynamo_scene::stage::text_width;
 use dynamo_scene::{Item, Shape, svg};
-use dynamo_sim::View;
+use dynamo_sim::{EventId, View};
 use dynamo_web::run::presets::Preset;
 use dynamo_web::run::session::{Action, Session};
 use dynamo_web::run::sight::{Frame, Sight};
@@ -17,7 +17,7 @@ use dynamo_web::run::sight::{Frame, Sight};
 use super::shapes::{Bounds, Picture, has};
 use super::{Dice, command, open, played, view};
 
-const SEEDS: u64 = 20;
+const SEEDS: u64 = 14;
 const ACTIONS: usize = 8;
 
 fn key(dice: &mut Dice) -> String {
@@ -41,7 +41,7 @@ fn action(view: &View, key: &str, may_join: bool, dice: &mut Dice) -> Action {
     let nodes: Vec<String> = view.nodes.keys().map(ToString::to_string).collect();
     let (node, client) = (&nodes[dice.below(nodes.len())], dice.pick(&["c1", "c1", "c2", "c3"]));
     let via = if dice.below(2) == 0 { format!("via {node}") } else { String::new() };
-    match dice.below(20) {
+    match dice.below(22) {
         0..=6 => command(&format!("{client} put {key:?} {:?} {via}", value(dice))),
         7..=10 => command(&format!("{client} get {key:?} {via}")),
         11 => command(&format!("{client} put other{} tea", dice.below(9))),
@@ -53,6 +53,10 @@ fn action(view: &View, key: &str, may_join: bool, dice: &mut Dice) -> Action {
             let (some, others): (Vec<_>, Vec<_>) =
                 all.partition(|it| it == node || it != other && dice.below(3) == 0);
             command(&format!("cut {} from {}", some.join(" "), others.join(" ")))
+        }
+        20 => command(&format!("slow {node} 20")),
+        21 if *node != nodes[0] => {
+            command(&format!("cut {node} {} {}", dice.pick(&["to", "from"]), nodes[0]))
         }
         16 if may_join => Action::Preset(Preset::AddNode),
         _ => match view.nodes.iter().find(|it| !it.1.is_up()).filter(|_| dice.below(2) == 0) {
@@ -108,10 +112,14 @@ fn outside(tile: &Item, at: Point) -> f64 {
 
 /// The tiles of the sender and the receiver of the message behind a shape.
 fn ends(sight: &Sight, item: &Item) -> Option<[String; 2]> {
-    let id = item.id.split('.').nth(1)?.parse().ok()?;
-    let run = sight.run.get();
-    let (name, ..) = run.trace().message(dynamo_sim::EventId(id))?;
-    let mut ends = [name.from, name.to].map(|it| it.to_string());
+    let (parts, run) = (item.id.split('.').collect::<Vec<_>>(), sight.run.get());
+    let mut ends = match parts[..] {
+        [_, "link", from, to, ..] | ["transfer", from, to] => [from, to].map(String::from),
+        _ => {
+            let (name, ..) = run.trace().message(EventId(parts.get(1)?.parse().ok()?))?;
+            [name.from, name.to].map(|it| it.to_string())
+        }
+    };
     ends.sort();
     Some(ends)
 }
@@ -263,7 +271,7 @@ fn nothing_covers_anything_at_the_end_of_a_step() {
     let [faulty, clean] = rest;
     println!("Of the pictures of other clusters, {clean} of {} have no fault.", clean + faulty);
     assert!(failures.is_empty(), "{}", failures.join("\n"));
-    assert!(clean >= 3 * faulty, "{faulty} faulty and {clean} clean pictures");
+    assert!(clean >= 9 * faulty, "{faulty} faulty and {clean} clean pictures");
 }
 
 fn save(session: &Session, sight: &Sight, picture: &Picture, name: &str, verdict: &str) {

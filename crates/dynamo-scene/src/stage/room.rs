@@ -16,8 +16,10 @@ pub(super) const FINGER: (f64, f64) = (44.0, 44.0);
 /// The least distance between a label and anything else.
 const CLEAR: f64 = 2.0;
 
-/// That between a label and a line, which leaves room for arrow heads and crosses.
+/// That between a label and a line, which leaves room for a cross.
 const OFF_LINE: f64 = 6.5;
+/// How far an arrow head reaches from its tip.
+const HEAD: f64 = 13.5;
 
 /// What is in the picture already.
 #[derive(Clone, Default)]
@@ -59,7 +61,7 @@ impl<'a> Room<'a> {
 
     /// The same for a message, which may cover the ways between its sender and its receiver.
     pub fn is_free_between(&self, area: &Area, ends: [Endpoint; 2]) -> bool {
-        self.is_apart(area, 0.5, 1.5, &ends)
+        self.is_apart(area, 0.5, 3.0, &ends)
     }
 
     fn is_apart(&self, area: &Area, gap: f64, off_line: f64, own: &[Endpoint]) -> bool {
@@ -67,7 +69,9 @@ impl<'a> Room<'a> {
             self.taken.lines.iter().filter(|it| !it.0.iter().all(|it| own.contains(it)));
         self.plan.size.shows(area)
             && !self.taken.areas.iter().any(|it| it.overlaps(&area.grown(gap)))
-            && !others.any(|(_, line)| area.grown(off_line).is_crossed_by(line))
+            && !others.any(|(_, line)| {
+                area.distance(line[12]) < HEAD || area.grown(off_line).is_crossed_by(line)
+            })
     }
 
     /// The first free place for the name of a way: beside one of these parts of it, and farther
