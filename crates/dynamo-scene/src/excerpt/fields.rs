@@ -217,6 +217,11 @@ impl Fields {
         texts.find(|it| fits(it)).unwrap_or_else(|| marked(&self.needed(&|it| fits(&marked(it)))))
     }
 
+    /// The shortest excerpt in which nothing is abbreviated.
+    pub(crate) fn brief(&self) -> String {
+        format!("…{}", self.listed(self.needed, &|it| (it.path.clone(), it.text.clone())))
+    }
+
     /// The needed fields. They lose their paths, then their names where the values speak for
     /// themselves, then characters. A merge finally names only its siblings: `C + D`.
     fn needed(&self, fits: &dyn Fn(&str) -> bool) -> String {

@@ -220,7 +220,10 @@ fn ring(size: Size, detail: Detail, angles: &[f64], rim: f64) -> (Point, f64, Op
     let right = Area::from_corner(size.width - edge - client.0, edge, client);
     let line = |width: f64| {
         let (top, height) = if inset(size) > 0.0 { (3.0, 26.0) } else { (1.0, 22.0) };
-        Area::from_corner(edge, top, (width.min(right.left() - edge - 4.0).max(1.0), height))
+        // Where it can, it leaves the client room to grow.
+        let room = right.left() - edge - 4.0;
+        let room = if room > 440.0 { room - 56.0 } else { room };
+        Area::from_corner(edge, top, (width.min(room).max(1.0), height))
     };
     let second = if size.width < 380.0 { Detail::Mini.size() } else { client };
     let left = Area::from_corner(edge, line(0.0).bottom() + 2.0, second);

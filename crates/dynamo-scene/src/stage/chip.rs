@@ -131,7 +131,9 @@ impl Chip {
     pub fn line_count(&self, width: f64, most: usize) -> usize {
         let room = width - self.indent(SMALLEST) - 2.0;
         let whole = broken(self.text(), SMALLEST * REGULAR, room, most);
-        whole.map_or(most.min(2), |lines| lines.len())
+        let is_brief = |it: &excerpt::Fields| text_width(&it.brief(), SMALLEST * REGULAR) <= room;
+        let excerpt = || if self.fields.as_ref().is_some_and(is_brief) { 1 } else { most.min(2) };
+        whole.map_or_else(excerpt, |lines| lines.len())
     }
 
     /// The plate, then the name and as much of the value as fits: in smaller type before it is shortened.
