@@ -4,12 +4,12 @@
 //! That always holds for up to six evenly spaced nodes. `--nocapture` prints the share for the rest,
 //! and `STATES=FOLDER` saves each picture with its faults and its script.
 
-use dynamo_core::Key;
+use dynamo_core::{Key, Subject};
 use dynamo_scene::layout::Size;
 use dynamo_scene::shape::{Anchor, Point};
 use dynamo_scene::stage::text_width;
 use dynamo_scene::{Item, Shape, svg};
-use dynamo_sim::{EventId, View};
+use dynamo_sim::{EventId, TraceEvent, View};
 use dynamo_web::run::presets::Preset;
 use dynamo_web::run::session::{Action, Session};
 use dynamo_web::run::sight::{Frame, Sight};
@@ -64,6 +64,18 @@ fn action(view: &View, key: &str, may_join: bool, dice: &mut Dice) -> Action {
             None => Action::Preset(Preset::CrashReplica),
         },
     }
+}
+
+/// The last write that a coordinator has sent to a replica.
+fn last_write(session: &Session) -> Option<EventId> {
+    let run = session.document.run.get();
+    let mut past =
+        run.trace().iter().take(run.trace().count_until(session.playhead())).collect::<Vec<_>>();
+    past.retain(|(_, it)| {
+        matches!(&it.event, TraceEvent::MessageSent { name, message, .. }
+            if matches!(name.subject, Subject::Request(_)) && message.as_write().is_some())
+    });
+    past.last().map(|it| it.0)
 }
 
 /// Half of the stages are those of phones.
@@ -177,7 +189,10 @@ fn faults(sight: &Sight, picture: &Picture) -> Vec<String> {
             fault(arrow, "does not start at", "its tile");
         }
         let others = messages.iter().filter(|it| ends(sight, it) != own);
-        for label in labels.iter().chain(others) {
+        // The buttons of a held message are part of it.
+        let apart =
+            labels.iter().filter(|it| !it.id.starts_with("held.") || ends(sight, it) != own);
+        for label in apart.chain(others) {
             let area = bounds(label);
             if points.iter().any(|at| area.distance(*at) == 0.0) {
                 fault(label, "covers", &arrow.id);
@@ -241,6 +256,9 @@ fn nothing_covers_anything_at_the_end_of_a_step() {
                 &session,
                 action(&view(&session), &key, !is_promised && nodes < 12, &mut dice),
             );
+        }
+        if let Some(write) = last_write(&session).filter(|_| dice.below(4) == 0) {
+            session = played(&session, Action::Hold(write));
         }
         for (index, step) in session.document.run.index().steps.all().iter().enumerate() {
             let sight =

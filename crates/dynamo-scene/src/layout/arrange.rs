@@ -6,7 +6,7 @@ use dynamo_core::collections::{Map, map};
 use dynamo_sim::View;
 
 use super::plan::Plan;
-use super::{Size, Spot, around, clients, nodes, regions};
+use super::{Detail, Size, Spot, around, clients, nodes, regions};
 use crate::network::Sides;
 use crate::overview::Mode;
 
@@ -43,17 +43,23 @@ impl Plan {
             drawn: Default::default(),
             ways: Default::default(),
         };
-        if size.mode == Mode::Key {
-            clients::place(view, &mut plan);
-        }
-        plan.regions = regions::place(view, &plan, None);
-        if let Some(narrow) = clients::move_to_own_sides(view, &mut plan) {
-            let wide = regions::place(view, &plan, Some(narrow));
-            let before = (core::mem::replace(&mut plan.regions, wide), plan.clients.clone());
-            if clients::move_to_own_sides(view, &mut plan).is_some() {
-                (plan.regions, plan.clients) = before;
+        // Clients show only their names rather than stand on a wrong side.
+        for most in [Detail::Large, Detail::Name] {
+            if size.mode == Mode::Key {
+                clients::place(view, &mut plan, most);
+            }
+            if plan.divide(view) {
+                break;
             }
         }
         plan
+    }
+
+    /// Places the regions, and tells whether each client has room on its own side.
+    fn divide(&mut self, view: &View) -> bool {
+        self.regions = regions::place(view, self, None);
+        let Some(narrow) = clients::move_to_own_sides(view, self) else { return true };
+        self.regions = regions::place(view, self, Some(narrow));
+        clients::move_to_own_sides(view, self).is_none()
     }
 }

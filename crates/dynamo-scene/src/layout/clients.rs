@@ -4,6 +4,7 @@
 
 use alloc::vec::Vec;
 
+use dynamo_core::collections::Map;
 use dynamo_core::{ClientId, NodeId};
 use dynamo_sim::View;
 
@@ -23,7 +24,9 @@ const NEAR: f64 = 0.3;
 const FEW: usize = 4;
 const LEVELS: [Detail; 8] = [Large, Small, Compact, Letters, Mini, Tiny, Name, Number];
 
-pub(super) fn place(view: &View, plan: &mut Plan) {
+/// Places all clients anew, in at most some detail.
+pub(super) fn place(view: &View, plan: &mut Plan, limit: Detail) {
+    plan.clients = Map::new();
     let clients = network::clients(view);
     let most = match clients.len() {
         ..=FEW if plan.detail.has_values() => plan.detail,
@@ -35,7 +38,7 @@ pub(super) fn place(view: &View, plan: &mut Plan) {
     };
     let has_lanes = clients.len() <= FEW && plan.detail.has_body();
     let least_near = if plan.sides.is_split() { Mini } else { Letters };
-    let mut levels = LEVELS.into_iter().filter(|it| *it >= most);
+    let mut levels = LEVELS.into_iter().filter(|it| *it >= most.max(limit));
     let mut free: Vec<Place> = Vec::new();
     for client in clients {
         let wanted = neighbours(view, plan, client);
@@ -76,7 +79,7 @@ pub(super) fn move_to_own_sides(view: &View, plan: &mut Plan) -> Option<usize> {
             continue;
         }
         plan.clients.remove(&client);
-        let levels = LEVELS.into_iter().filter(|it| *it >= old.detail.min(Compact));
+        let levels = LEVELS.into_iter().filter(|it| *it >= old.detail);
         let places = levels.flat_map(|detail| along_edges(plan, detail));
         let places = places.filter(|it| is_free(plan, &it.area) && is_home(plan, it));
         let mut places = places.map(|it| Place { lane: lane(plan, &it), ..it }).peekable();

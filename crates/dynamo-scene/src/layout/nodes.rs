@@ -214,7 +214,8 @@ fn ring(size: Size, detail: Detail, angles: &[f64], rim: f64) -> (Point, f64, Op
         _ if detail.has_values() => (width, height),
         ..460.0 if detail >= Detail::Number => (width, height),
         460.0.. => Detail::Small.size(),
-        _ if size.width >= 340.0 => Detail::Compact.size(),
+        // Nodes inside a ring of ranges have little room as it is.
+        _ if size.width >= 340.0 && rim <= RIM => Detail::Compact.size(),
         _ => Detail::Mini.size(),
     };
     let right = Area::from_corner(size.width - edge - client.0, edge, client);

@@ -8,14 +8,14 @@ use dynamo_core::{Endpoint, NodeId, Store};
 use dynamo_sim::view::Flight;
 use dynamo_sim::{EventId, View, hold};
 
-use super::messages::{chips, size_of};
+use super::messages::{chips, place, size_of};
 use super::room::{FINGER, Room};
 use super::scene::Scene;
 use super::text::{SMALLEST, centred, fitted, text_width};
 use crate::layout::area::Area;
 use crate::phrases::label;
 use crate::pick::Pick;
-use crate::shape::{Item, Point};
+use crate::shape::{Item, Shape};
 
 /// The beginning of the ID of the button that releases a message.
 pub const RELEASE: &str = "release.";
@@ -25,6 +25,8 @@ pub const GET_THROUGH: &str = "get-through.";
 /// The height of a button, and the distance of its centre from that of the message.
 const PILL: f64 = 24.0;
 const PITCH: f64 = 27.0;
+/// The size of a message that has no room for anything else.
+const DOT: f64 = 11.0;
 /// The longest name of a node on a button.
 const NAME: f64 = 70.0;
 
@@ -45,31 +47,37 @@ pub(super) fn paint(scene: &Scene<'_>, room: &mut Room<'_>, items: &mut Vec<Item
         let get = receiver
             .map(|it| format!("Get through {}", fitted(&scene.view.name(it), SMALLEST, NAME)));
         let release = if scene.has_power { "held · Release" } else { "held" };
-        let (size, _) = body(scene, id, flight, Point::default());
+        let size = body_size(scene, flight);
         let (ends, parts) =
             ([flight.name.from, flight.name.to], [0.5, 0.6, 0.4, 0.7, 0.3, 0.8, 0.2, 0.9, 0.1]);
         let places = parts.map(|part| way.at(part));
         // From the most complete form to the bare message.
         let forms = [(Some(release), get.as_deref()), (Some(release), None), (None, None)];
         let placed = forms.into_iter().find_map(|(above, below)| {
-            let width = above.into_iter().chain(below).map(pill_width).fold(size.width, f64::max);
+            let width = above.into_iter().chain(below).map(pill_width).fold(size.0, f64::max);
             let [up, down] = [above, below].map(|it| if it.is_some() { PITCH } else { 0.0 });
-            let (whole, shift) = ((width, PILL + up + down), (down - up) / 2.0);
-            // Beside its way, it still touches that.
-            let sideways = [0.0, 0.5, -0.5, 1.0, -1.0].map(|it| it * size.width / 2.0);
-            let near = sideways.into_iter().flat_map(|x| places.map(|at| at.shifted(x, shift)));
-            let area =
-                near.map(|at| Area::new(at, whole)).find(|it| room.is_free_between(it, ends))?;
+            let (whole, shift) = ((width, PILL.max(size.1) + up + down), (down - up) / 2.0);
+            let mut on_way = places.into_iter().map(|at| Area::new(at.shifted(0.0, shift), whole));
+            let area = on_way.find(|it| room.is_free_between(it, ends));
+            let area = area.or_else(|| room.near(places[0], whole, ends))?;
             room.reserve(area);
-            Some((area.at.shifted(0.0, -shift), above, below))
+            Some((Area::new(area.at.shifted(0.0, -shift), size), above, below))
         });
-        let (at, above, below) = placed.unwrap_or((places[0], None, None));
+        let (area, above, below) = placed.unwrap_or_else(|| {
+            let (_, dot) = place(scene, flight, (way, 1.0), &[(DOT, DOT)], room);
+            room.reserve(dot);
+            (dot, None, None)
+        });
+        let at = area.at;
+        if way.points(20).all(|it| area.distance(it) > 4.0) {
+            let tether = Shape::Line { from: places[0], to: at };
+            items.push(Item::new(format!("held.{}.tether", id.0), "tether", tether));
+        }
         let stop = |prefix: &str, area: Area, title: String| {
             let item = Item::new(format!("{prefix}{}", id.0), "stop", area.shape(13.0));
             item.titled(title).picking(Pick::Message(id)).stopping()
         };
-        let (area, drawn) = body(scene, id, flight, at);
-        items.extend(drawn);
+        paint_body(scene, id, flight, area, items);
         items.push(stop("stop.held.", area.at_least((FINGER.0, PILL)), format!("Held: {title}")));
         for (prefix, text, side) in [(RELEASE, above, -1.0), (GET_THROUGH, below, 1.0)] {
             let Some(text) = text else { continue };
@@ -96,19 +104,33 @@ fn pill_width(text: &str) -> f64 {
     text_width(text, SMALLEST) + 14.0
 }
 
-/// The versions that a message carries, or else its purpose.
-fn body(scene: &Scene<'_>, id: EventId, flight: &Flight, at: Point) -> (Area, Vec<Item>) {
-    let (id, carried) = (format!("held.{}", id.0), scene.carried(&flight.message));
-    let (area, inside) = if carried.is_empty() {
-        let text = label(&flight.message, scene.is_of_get(&flight.name));
-        let word =
-            Item::new(format!("{id}.word"), "overtake-word", centred(at, text.into(), SMALLEST));
-        (Area::new(at, (pill_width(text), PILL - 4.0)), Vec::from([word]))
-    } else {
-        let has_value = scene.plan.detail.has_values();
-        let area = Area::new(at, size_of(scene, &carried, has_value));
-        (area, chips(scene, &id, &carried, area, has_value))
+fn body_size(scene: &Scene<'_>, flight: &Flight) -> (f64, f64) {
+    let (width, height) = match &scene.carried(&flight.message)[..] {
+        [] => (pill_width(label(&flight.message, scene.is_of_get(&flight.name))), PILL - 4.0),
+        carried => size_of(scene, carried, scene.plan.detail.has_values()),
     };
-    let frame = Item::new(id, "held-message", area.grown(1.5).shape(8.0));
-    (area, [frame].into_iter().chain(inside).collect())
+    (width + 3.0, height + 3.0)
+}
+
+/// Draws the versions that a message carries, or else its purpose.
+fn paint_body(scene: &Scene<'_>, id: EventId, flight: &Flight, area: Area, items: &mut Vec<Item>) {
+    let id = format!("held.{}", id.0);
+    items.push(Item::new(&id, "held-message", area.shape(8.0)));
+    match &scene.carried(&flight.message)[..] {
+        _ if area.width == DOT => {}
+        [] => {
+            let text = label(&flight.message, scene.is_of_get(&flight.name));
+            let word = centred(area.at, text.into(), SMALLEST);
+            items.push(Item::new(format!("{id}.word"), "overtake-word", word));
+        }
+        carried => {
+            items.extend(chips(
+                scene,
+                &id,
+                carried,
+                area.grown(-1.5),
+                scene.plan.detail.has_values(),
+            ));
+        }
+    }
 }

@@ -129,7 +129,7 @@ pub(super) fn paint(scene: &Scene<'_>, room: &mut Room<'_>, items: &mut Vec<Item
 
 /// The area of a message in the first of some sizes that fits between its tiles, and the index of
 /// that size. In a still picture, it takes the nearest place on its way that covers nothing.
-fn place(
+pub(super) fn place(
     scene: &Scene<'_>,
     flight: &Flight,
     (way, end): (Way, f64),
@@ -151,12 +151,7 @@ fn place(
     };
     let last = sizes.len() - 1;
     // Where other arrows cover all of a short way, it stands next to that.
-    let aside = || {
-        let gaps = [-2.0, 4.0, 10.0, 16.0].into_iter();
-        let parts = gaps.flat_map(|gap| [0.5, 0.3, 0.7, 0.1, 0.9].map(|it| (it * end, gap)));
-        let mut places = parts.flat_map(|(part, gap)| way.beside(part, sizes[last], gap));
-        Some((last, places.find(|it| room.is_free_between(it, ends))?))
-    };
+    let aside = || Some((last, room.near(way.at(0.5 * end), sizes[last], ends)?));
     let clear = || first(25, &|it| room.is_free_between(it, ends)).or_else(aside);
     let placed = (!scene.is_animated).then(clear).flatten().or_else(|| first(0, &|_| true));
     placed.unwrap_or((last, Area::new(way.at((0.4 + 0.2 * part) * end), sizes[last])))

@@ -2,13 +2,14 @@
 //! nothing.
 
 use alloc::vec::Vec;
+use core::f64::consts::TAU;
 
 use dynamo_core::Endpoint;
 
 use super::text::text_width;
-use crate::layout::Way;
 use crate::layout::area::Area;
 use crate::layout::plan::{Plan, Region};
+use crate::layout::{Way, around};
 use crate::shape::{Item, Point, Shape};
 
 /// The size of a finger.
@@ -16,10 +17,8 @@ pub(super) const FINGER: (f64, f64) = (44.0, 44.0);
 /// The least distance between a label and anything else.
 const CLEAR: f64 = 2.0;
 
-/// That between a label and a line, which leaves room for a cross.
+/// That between a label and a line, which leaves room for arrow heads and crosses.
 const OFF_LINE: f64 = 6.5;
-/// How far an arrow head reaches from its tip.
-const HEAD: f64 = 13.5;
 
 /// What is in the picture already.
 #[derive(Clone, Default)]
@@ -61,7 +60,7 @@ impl<'a> Room<'a> {
 
     /// The same for a message, which may cover the ways between its sender and its receiver.
     pub fn is_free_between(&self, area: &Area, ends: [Endpoint; 2]) -> bool {
-        self.is_apart(area, 0.5, 3.0, &ends)
+        self.is_apart(area, 0.5, OFF_LINE, &ends)
     }
 
     fn is_apart(&self, area: &Area, gap: f64, off_line: f64, own: &[Endpoint]) -> bool {
@@ -69,9 +68,22 @@ impl<'a> Room<'a> {
             self.taken.lines.iter().filter(|it| !it.0.iter().all(|it| own.contains(it)));
         self.plan.size.shows(area)
             && !self.taken.areas.iter().any(|it| it.overlaps(&area.grown(gap)))
-            && !others.any(|(_, line)| {
-                area.distance(line[12]) < HEAD || area.grown(off_line).is_crossed_by(line)
-            })
+            && !others.any(|(_, line)| area.grown(off_line).is_crossed_by(line))
+    }
+
+    /// The nearest free place for a message that has no room on its way, in sight of a point on it.
+    pub fn near(&self, at: Point, size: (f64, f64), ends: [Endpoint; 2]) -> Option<Area> {
+        let radii = (1..=16).map(|step| 9.0 * f64::from(step));
+        let points = radii.flat_map(|radius| {
+            (0..16).map(move |it| around(at, TAU * f64::from(it) / 16.0, radius))
+        });
+        let is_seen = |area: &Area| {
+            let mut tiles = self.taken.areas.iter().filter(|it| it.distance(at) > 0.0);
+            !tiles.any(|it| it.is_crossed_by(&[at, area.at]))
+        };
+        points
+            .map(|it| Area::new(it, size))
+            .find(|it| self.is_free_between(it, ends) && is_seen(it))
     }
 
     /// The first free place for the name of a way: beside one of these parts of it, and farther
