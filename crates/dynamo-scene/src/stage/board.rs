@@ -72,15 +72,15 @@ impl Board {
         }
         room.reserve_ways();
 
+        if let Some(tile) = tiles.iter().find(|it| endpoint(it) == quorum.as_ref().map(|it| it.at))
+        {
+            labels::paint_coordinator(scene, tile, &mut room, labels);
+        }
         held::paint(scene, &mut room, labels);
         overlap::paint_labels(scene, tiles, &mut room, labels);
         let mut line = plan.line.unwrap_or_default();
         *button = heal(scene, &mut room, &mut line);
         *key = headline::paint(scene, line, labels);
-        let coordinator = tiles.iter().find(|it| endpoint(it) == quorum.as_ref().map(|it| it.at));
-        coordinator
-            .into_iter()
-            .for_each(|it| labels::paint_coordinator(scene, it, &mut room, labels));
         paths::paint_names(scene, trail, &mut room, labels);
         *other_keys = keys::paint_labels(scene, marker.at, &mut room, labels);
         labels::paint(scene, &mut room, labels);

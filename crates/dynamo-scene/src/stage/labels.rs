@@ -34,7 +34,8 @@ pub(super) fn paint_coordinator(
     }
     let size = |text: &str| (text_width(text, SMALLEST * 0.95) + 8.0, 17.0);
     let (x, y) = (tile.area.at.x - scene.plan.centre.x, tile.area.at.y - scene.plan.centre.y);
-    let near = [say::card::COORDINATOR, "coord."].into_iter().find_map(|text| {
+    let words = [say::card::COORDINATOR, "coord."];
+    let near = words.into_iter().find_map(|text| {
         let [below, above, right, left] = beside(tile.area, size(text), 2.5);
         let [outer, inner] = if x > 0.0 { [right, left] } else { [left, right] };
         let [far, near] = if y > 0.0 { [below, above] } else { [above, below] };
@@ -45,8 +46,8 @@ pub(super) fn paint_coordinator(
         Some((text.into(), room.take([outer, far].into_iter().chain(shifted).chain([inner]))?))
     });
     let label = near.or_else(|| {
-        let text = format!("{} {}", say::card::COORDINATOR, tile.content.name);
-        room.take(edges(scene.plan, size(&text))).map(|area| (text, area))
+        let mut texts = words.into_iter().map(|it| format!("{it} {}", tile.content.name));
+        texts.find_map(|text| room.take(edges(scene.plan, size(&text))).map(|area| (text, area)))
     });
     if let Some((text, area)) = label {
         items.push(Item::new("coordinator", "gather tag", area.shape(6.0)));
