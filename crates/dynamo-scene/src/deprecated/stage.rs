@@ -57,7 +57,7 @@ impl Layout {
     /// A way from rim to rim; none if one of them is not on the stage.
     pub fn way(&self, from: Endpoint, to: Endpoint) -> Option<Way> {
         let area = |it| self.rim(it).map(|(at, radius)| Area::new(at, (radius, radius)));
-        Way::between(area(from)?, area(to)?, CENTRE, way::bends(from, to).next()?)
+        Way::between(area(from)?, area(to)?, CENTRE, way::bends(from, to)[0])
     }
 }
 

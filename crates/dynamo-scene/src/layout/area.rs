@@ -79,7 +79,10 @@ impl Area {
         let corner = |it: &Area| (it.width.min(it.height) / 2.0).min(9.0);
         let (corners, (x, y)) = (corner(self) + corner(other), self.gaps(other));
         let (x, y) = (x + corners, y + corners);
-        (if x > 0.0 && y > 0.0 { libm::sqrt(x * x + y * y) } else { x.max(y) }) - corners
+        // Up to 2% short of the exact distance. A square root would be most of the time of routing.
+        let (far, near) = if x > y { (x, y) } else { (y, x) };
+        (if near > 0.0 { far.max(0.92 * far + 0.38 * near).max(0.707 * (far + near)) } else { far })
+            - corners
     }
 
     /// The same for a point.

@@ -79,13 +79,19 @@ pub(super) fn move_to_own_sides(view: &View, plan: &mut Plan) -> Option<usize> {
             continue;
         }
         plan.clients.remove(&client);
-        let levels = LEVELS.into_iter().filter(|it| *it >= old.detail);
-        let places = levels.flat_map(|detail| along_edges(plan, detail));
-        let places = places.filter(|it| is_free(plan, &it.area) && is_home(plan, it));
-        let mut places = places.map(|it| Place { lane: lane(plan, &it), ..it }).peekable();
-        let first = places.peek().copied();
-        let place = places.find(|it| it.lane.is_some() || old.lane.is_none()).or(first);
-        drop(places);
+        let mut place = None;
+        'search: for detail in LEVELS.into_iter().filter(|it| *it >= old.detail) {
+            for found in
+                along_edges(plan, detail).filter(|it| is_free(plan, &it.area) && is_home(plan, it))
+            {
+                let found = Place { lane: lane(plan, &found), ..found };
+                if found.lane.is_some() || old.lane.is_none() {
+                    place = Some(found);
+                    break 'search;
+                }
+                place.get_or_insert(found);
+            }
+        }
         narrow = narrow.or(sides.first().copied().filter(|_| place.is_none()));
         plan.clients.insert(client, place.unwrap_or(old));
     }
@@ -159,13 +165,11 @@ fn grid(plan: &Plan, detail: Detail) -> impl Iterator<Item = Place> {
     let (half, tall) = (near.min(plan.size.width / 2.0 - edge), plan.size.height - 2.0 * edge);
     let (columns, rows) = (half / (width + GAP), ((tall + GAP) / (height + GAP)) as usize);
     let step = (tall - height) / (rows.max(2) - 1) as f64;
-    (0..columns as usize).flat_map(move |column| {
-        let x = half - width / 2.0 - column as f64 * (width + GAP);
-        (0..rows).flat_map(move |index| {
-            let row = if index % 2 == 0 { index / 2 } else { rows - 1 - index / 2 };
-            let top = edge + step * row as f64;
-            [x, -x].map(|x| cell(plan, plan.centre.x + x - width / 2.0, top, detail))
-        })
+    (0..2 * rows * columns as usize).map(move |index| {
+        let (column, rank) = (index / 2 / rows, index / 2 % rows);
+        let x = (half - width / 2.0 - column as f64 * (width + GAP)) * [1.0, -1.0][index % 2];
+        let row = if rank % 2 == 0 { rank / 2 } else { rows - 1 - rank / 2 };
+        cell(plan, plan.centre.x + x - width / 2.0, edge + step * row as f64, detail)
     })
 }
 
@@ -174,7 +178,9 @@ fn along_edges(plan: &Plan, detail: Detail) -> impl Iterator<Item = Place> {
     const STEPS: u8 = 30;
     let Area { width, height, .. } = cell(plan, 0.0, 0.0, detail).area;
     let room = (plan.size.width - width - 2.0 * MARGIN, plan.size.height - height - 2.0 * MARGIN);
-    let parts = (0..=STEPS).map(|step| f64::from(step) / f64::from(STEPS));
-    let points = parts.flat_map(|it| [(it, 0.0), (it, 1.0), (0.0, it), (1.0, it)]);
-    points.map(move |(x, y)| cell(plan, MARGIN + x * room.0, MARGIN + y * room.1, detail))
+    (0..4 * (STEPS + 1)).map(move |index| {
+        let part = f64::from(index / 4) / f64::from(STEPS);
+        let (x, y) = [(part, 0.0), (part, 1.0), (0.0, part), (1.0, part)][usize::from(index % 4)];
+        cell(plan, MARGIN + x * room.0, MARGIN + y * room.1, detail)
+    })
 }

@@ -16,6 +16,8 @@ use crate::shape::Point;
 
 /// The angles by which a boundary may bend at the ring, in order of preference.
 const TURNS: [f64; 9] = [0.0, 0.3, -0.3, 0.55, -0.55, 0.8, -0.8, 1.05, -1.05];
+/// The number of points inside the ring at which it may bend.
+const INSIDE: usize = 14;
 /// With more regions or clients than this, boundaries stay straight.
 const MOST_BENT: usize = 6;
 /// The number of lines that approximate an arc of the ring.
@@ -30,9 +32,10 @@ const STRAIGHT: Bend = (1.0, 0.0);
 fn bends(angle: f64) -> impl Iterator<Item = Bend> {
     let upright = turn(angle, if libm::cos(angle) > 0.0 { 0.0 } else { TAU / 2.0 });
     let level = turn(angle, if libm::sin(angle) > 0.0 { TAU / 4.0 } else { -TAU / 4.0 });
-    let from_inside = |turn| (0..14).map(move |step| (1.0 - 0.03 * f64::from(step), turn));
-    let inside = [upright, level].into_iter().flat_map(from_inside);
-    TURNS.into_iter().map(|it| (1.0, it)).chain(inside)
+    (0..TURNS.len() + 2 * INSIDE).map(move |index| match index.checked_sub(TURNS.len()) {
+        None => (1.0, TURNS[index]),
+        Some(it) => (1.0 - 0.03 * (it % INSIDE) as f64, [upright, level][it / INSIDE]),
+    })
 }
 
 /// The regions clockwise; none if all nodes are on one side. Their boundaries bend around the

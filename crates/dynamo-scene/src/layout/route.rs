@@ -4,7 +4,6 @@
 use alloc::vec::Vec;
 
 use dynamo_core::Endpoint;
-use dynamo_core::collections::sorted;
 
 use super::area::Area;
 use super::plan::Plan;
@@ -41,38 +40,46 @@ impl Plan {
     fn choose(&self, from: Endpoint, to: Endpoint) -> Option<Way> {
         let (start, end) = (self.port(from)?, self.port(to)?);
         let is_key = self.size.mode == Mode::Key;
+        let bends = way::bends(from, to);
         let bent = |bend| Way::between(start, end, self.centre, bend);
-        let straight = (!is_key).then_some(way::STRAIGHT);
-        let mut usual = straight.into_iter().chain(way::bends(from, to)).filter_map(bent);
         if !self.is_routed {
-            return usual.next();
+            return bent(if is_key { bends[0] } else { way::STRAIGHT });
         }
-        let nodes = self.nodes.keys().map(|node| Endpoint::from(*node));
-        let clients = self.clients.iter().filter(|it| !it.1.is_hidden).map(|it| (*it.0).into());
-        let others = nodes.chain(clients).filter(|it| *it != from && *it != to);
-        let others: Vec<Area> = others.filter_map(|it| self.port(it)).chain(self.line).collect();
-        let gated = core::iter::once_with(|| match (from, to) {
+        let mut tiles = Vec::new();
+        tiles.extend(self.line);
+        for node in self.nodes.keys() {
+            tiles.extend(self.port((*node).into()));
+        }
+        for (client, place) in &self.clients {
+            tiles.extend(self.port((*client).into()).filter(|_| !place.is_hidden));
+        }
+        tiles.retain(|it| *it != start && *it != end);
+        let (mut best, mut least, mut handicap) = (None, f64::MAX, 0.0);
+        // Returns whether no later way can be better. A detour must be clearly better to be taken.
+        let mut is_settled = |way: Option<Way>| {
+            if let Some(way) = way {
+                let length = way.length();
+                let shortness = if is_key { (SHORTEST - length).max(0.0) * 2.0 } else { 0.0 };
+                let detour = (length - start.gap(&end) - SHORTEST).max(0.0) / 20.0;
+                let cost =
+                    self.cost(&way, [start, end], &tiles, handicap + shortness + detour, least);
+                if cost < least {
+                    (best, least) = (Some(way), cost);
+                }
+            }
+            handicap += 1.0 / 3.0;
+            handicap >= least
+        };
+        let gated = || match (from, to) {
             (Endpoint::Client(_), _) => self.through_gates(start, end, false),
             (_, Endpoint::Client(_)) => self.through_gates(end, start, true),
             _ => Vec::new(),
-        });
-        let ways = usual.chain(gated.flatten()).chain(way::wide_bends().filter_map(bent));
-        let mut best: Option<(f64, Way)> = None;
-        for (rank, way) in ways.enumerate() {
-            // A detour must be clearly better than a simpler curve.
-            let (least, handicap) = (best.map_or(f64::MAX, |it| it.0), rank as f64 / 3.0);
-            if handicap >= least {
-                break;
-            }
-            let length = way.length();
-            let shortness = if is_key { (SHORTEST - length).max(0.0) * 2.0 } else { 0.0 };
-            let detour = (length - start.gap(&end) - SHORTEST).max(0.0) / 20.0;
-            let cost = self.cost(&way, [start, end], &others, handicap + shortness + detour, least);
-            if cost < least {
-                best = Some((cost, way));
-            }
-        }
-        best.map(|it| it.1)
+        };
+        let _ = !is_key && is_settled(bent(way::STRAIGHT))
+            || bends.iter().any(|it| is_settled(bent(*it)))
+            || gated().iter().any(|it| is_settled(Some(*it)))
+            || (0..way::WIDE_BENDS).any(|it| is_settled(bent(way::wide_bend(it))));
+        best
     }
 
     /// Adds what a way touches to a cost, until that reaches a limit.
@@ -102,7 +109,7 @@ impl Plan {
     /// The ways between a client and a node that enter the ring between two other nodes.
     fn through_gates(&self, client: Area, node: Area, is_response: bool) -> Vec<Way> {
         let mut ways = Vec::new();
-        let gates = self.gates_near(client.at).into_iter().take(3);
+        let gates = self.gates_near(client.at).into_iter();
         for (one, other) in gates.filter(|(one, other)| one.at != node.at && other.at != node.at) {
             let (x, y) = (other.at.x - one.at.x, other.at.y - one.at.y);
             let shift = (one.reach(x, y) - other.reach(x, y)) / one.at.distance(other.at).max(1.0);
@@ -122,12 +129,15 @@ impl Plan {
         ways
     }
 
-    /// The tiles of each two neighbouring nodes, those nearest to a point first.
-    pub(super) fn gates_near(&self, at: Point) -> Vec<(Area, Area)> {
+    /// The three pairs of neighbouring nodes that are nearest to a point.
+    pub(super) fn gates_near(&self, at: Point) -> [(Area, Area); 3] {
         let tiles: Vec<Area> = self.order.iter().filter_map(|it| self.port(it.1.into())).collect();
         let pair = |index: usize| (tiles[index], tiles[(index + 1) % tiles.len()]);
-        let distance = |(one, other): (Area, Area)| mix(one.at, other.at, 0.5).distance(at);
-        let ranked = (0..tiles.len()).map(|index| (distance(pair(index)) as usize, index));
-        sorted(ranked.collect()).into_iter().map(|it| pair(it.1)).collect()
+        let distance = |index: usize| mix(pair(index).0.at, pair(index).1.at, 0.5).distance(at);
+        let nearest = (0..tiles.len()).min_by_key(|it| distance(*it).to_bits()).unwrap_or(0);
+        let [before, after] = [tiles.len() - 1, 1].map(|it| (nearest + it) % tiles.len());
+        let [second, third] =
+            if distance(before) < distance(after) { [before, after] } else { [after, before] };
+        [nearest, second, third].map(pair)
     }
 }

@@ -21,18 +21,22 @@ pub(crate) type Bend = (f64, f64);
 pub(super) const STRAIGHT: Bend = (0.0, 0.0);
 
 /// The usual bends of a way, in order of preference.
-pub(crate) fn bends(from: Endpoint, to: Endpoint) -> impl Iterator<Item = Bend> {
-    let pulls = match (from, to) {
-        (Endpoint::Node(_), Endpoint::Node(_)) => &[0.45, 0.7, 1.0, 1.3, 0.15][..],
-        _ => &[0.0, 0.5, 1.0],
-    };
-    pulls.iter().map(|pull| (*pull, SIDE))
+pub(crate) fn bends(from: Endpoint, to: Endpoint) -> &'static [Bend] {
+    match (from, to) {
+        (Endpoint::Node(_), Endpoint::Node(_)) => {
+            &[(0.45, SIDE), (0.7, SIDE), (1.0, SIDE), (1.3, SIDE), (0.15, SIDE)]
+        }
+        _ => &[(0.0, SIDE), (0.5, SIDE), (1.0, SIDE)],
+    }
 }
 
-/// The bends that pass a tile on the direct line, or lengthen the way between close neighbours.
-pub(super) fn wide_bends() -> impl Iterator<Item = Bend> {
-    let sides = (1..=7).map(|it| f64::from(it) * 40.0).flat_map(|side| [side, -side]);
-    sides.flat_map(|side| [0.0, 0.5].map(|pull| (pull, side)))
+pub(super) const WIDE_BENDS: u8 = 28;
+
+/// One of the bends that pass a tile on the direct line, or lengthen the way between close
+/// neighbours: ever wider, to the right and to the left.
+pub(super) fn wide_bend(index: u8) -> Bend {
+    let side = 40.0 * f64::from(index / 4 + 1);
+    (0.5 * f64::from(index % 2), if index % 4 < 2 { side } else { -side })
 }
 
 /// The way of a message: a curve that bends to the right, so that an answer does not meet its

@@ -50,8 +50,8 @@ pub(super) struct Chip {
     pub fields: Option<excerpt::Fields>,
     pub is_superseded: bool,
     pub is_unflushed: bool,
-    /// Whether its name has no space around it, so that more chips fit in a row.
-    pub is_narrow: bool,
+    /// The space around its name in a row of chips that is too long for the usual one.
+    pub padding: Option<f64>,
     /// Whether no later version was written. If it is superseded anyway, it is lost and not old.
     pub is_newest: bool,
 }
@@ -68,7 +68,7 @@ impl Chip {
             fields: None,
             is_superseded: false,
             is_unflushed: false,
-            is_narrow: false,
+            padding: None,
             is_newest: false,
         }
     }
@@ -100,8 +100,13 @@ impl Chip {
 
     /// The width without its value.
     pub fn short_width(&self) -> f64 {
-        let width = text_width(&self.name, SMALLEST) + 4.0;
-        if self.is_narrow { width } else { width.max(20.0) }
+        let width = text_width(&self.name, SMALLEST);
+        self.padding.map_or((width + 4.0).max(20.0), |it| width + it)
+    }
+
+    /// The space after it in a row.
+    fn gap(&self) -> f64 {
+        self.padding.map_or(GAP, |it| it / 2.0)
     }
 
     fn plate(&self, id: &str, area: Area) -> Item {
@@ -171,21 +176,24 @@ impl Chip {
 
 /// The width of chips without values, side by side.
 pub(super) fn row_width(chips: &[Chip]) -> f64 {
-    chips.iter().map(|it| it.short_width() + GAP).sum::<f64>() - GAP
+    chips.iter().map(|it| it.short_width() + it.gap()).sum::<f64>()
+        - chips.last().map_or(GAP, Chip::gap)
 }
 
 /// The chips that fit side by side. If some do not, the last one says how many.
 pub(super) fn shortened_row(chips: &[Chip], width: f64) -> Vec<Chip> {
-    let first = |(count, is_narrow): (usize, bool)| {
+    for count in (0..=chips.len().min(8)).rev() {
         let mut row = chips[..count].to_vec();
         row.extend((count < chips.len()).then(|| Chip::plain(format!("+{}", chips.len() - count))));
-        row.iter_mut().for_each(|it| it.is_narrow = is_narrow);
-        row
-    };
-    let counts = (1..=chips.len().min(8)).rev();
-    let rows = counts.flat_map(|count| [(count, false), (count, true)]).chain([(0, true)]);
-    let more = || Vec::from([Chip { is_narrow: true, ..Chip::plain("+".into()) }]);
-    rows.map(first).find(|row| row_width(row) <= width).unwrap_or_else(more)
+        for padding in [None, Some(4.0), Some(1.0)] {
+            row.iter_mut().for_each(|it| it.padding = padding);
+            if row_width(&row) <= width {
+                return row;
+            }
+        }
+    }
+    let more = Chip { padding: Some(4.0), ..Chip::plain("+".into()) };
+    if chips.is_empty() { Vec::new() } else { Vec::from([more]) }
 }
 
 /// Chips without values from a point at their left, each with its two items.
@@ -195,7 +203,7 @@ pub(super) fn row_items(id: &str, chips: &[Chip], left: Point, height: f64) -> V
         let width = chip.short_width();
         let area = Area::new(left.shifted(x + width / 2.0, 0.0), (width, height));
         items.extend(chip.short_items(&format!("{id}{index}"), area));
-        x += width + GAP;
+        x += width + chip.gap();
     }
     items
 }

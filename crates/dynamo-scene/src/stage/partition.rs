@@ -94,12 +94,15 @@ pub(super) fn blocked<'a>(scene: &'a Scene<'_>) -> impl Iterator<Item = (Endpoin
 /// Places on the first blocked links, next to their crosses.
 pub(super) fn on_links(scene: &Scene<'_>, size: (f64, f64)) -> Vec<Area> {
     let ways = blocked(scene).take(4).filter_map(|(from, to)| scene.plan.way(from, to));
-    let places = ways.flat_map(|way| {
+    let mut places = Vec::new();
+    for way in ways {
         let cross = mark(scene, &way);
-        let parts = [0.0, 0.12, -0.12, 0.25, -0.25].into_iter();
-        parts.flat_map(move |it| [8.0, 16.0].map(|gap| way.beside(cross + it, size, gap))).flatten()
-    });
-    places.collect()
+        for shift in [0.0, 0.12, -0.12, 0.25, -0.25] {
+            places.extend(way.beside(cross + shift, size, 8.0));
+            places.extend(way.beside(cross + shift, size, 16.0));
+        }
+    }
+    places
 }
 
 /// Draws each blocked link as a line with a cross. One that is blocked in one direction is an arrow

@@ -73,10 +73,8 @@ impl<'a> Room<'a> {
 
     /// The nearest free place for a message that has no room on its way, in sight of a point on it.
     pub fn near(&self, at: Point, size: (f64, f64), ends: [Endpoint; 2]) -> Option<Area> {
-        let radii = (1..=16).map(|step| 9.0 * f64::from(step));
-        let points = radii.flat_map(|radius| {
-            (0..16).map(move |it| around(at, TAU * f64::from(it) / 16.0, radius))
-        });
+        let point = |it: u16| around(at, TAU * f64::from(it) / 16.0, 9.0 * f64::from(it / 16 + 1));
+        let points = (0..256).map(point);
         let is_seen = |area: &Area| {
             let mut tiles = self.taken.areas.iter().filter(|it| it.distance(at) > 0.0);
             !tiles.any(|it| it.is_crossed_by(&[at, area.at]))
@@ -90,13 +88,15 @@ impl<'a> Room<'a> {
     /// from the ways of other nodes.
     pub fn beside_way(&self, ends: [Endpoint; 2], parts: &[f64], size: (f64, f64)) -> Option<Area> {
         let way = self.plan.way(ends[0], ends[1])?;
-        let sides = [0, 1].into_iter().flat_map(|side| parts.iter().map(move |it| (side, *it)));
-        let places = sides.flat_map(|(side, part)| {
-            [1.0, 7.0].map(|it| way.beside(part, size, OFF_LINE + it)[side])
-        });
-        places
-            .into_iter()
-            .find(|it| self.is_open(it) && self.is_apart(it, CLEAR, 1.8 * OFF_LINE, &ends))
+        for side in [0, 1] {
+            for (index, gap) in (0..2 * parts.len()).map(|it| (it / 2, [1.0, 7.0][it % 2])) {
+                let area = way.beside(parts[index], size, OFF_LINE + gap)[side];
+                if self.is_open(&area) && self.is_apart(&area, CLEAR, 1.8 * OFF_LINE, &ends) {
+                    return Some(area);
+                }
+            }
+        }
+        None
     }
 
     /// Whether an area is free, and leaves the boundaries of a partition visible.
@@ -124,21 +124,34 @@ impl<'a> Room<'a> {
 
     /// Takes the first place that is free.
     pub fn take(&mut self, places: impl IntoIterator<Item = Area>) -> Option<Area> {
-        let area = places.into_iter().find(|it| self.is_free(it))?;
+        self.take_first(&mut places.into_iter(), &|_| true)
+    }
+
+    /// One compiled instance serves every list of places.
+    fn take_first(
+        &mut self,
+        places: &mut dyn Iterator<Item = Area>,
+        is_good: &dyn Fn(&Area) -> bool,
+    ) -> Option<Area> {
+        let area = places.filter(is_good).find(|it| self.is_free(it))?;
         self.reserve(area);
         Some(area)
     }
 
     /// The same for bare text, which must not lie on the ring or on a boundary either.
     pub fn take_clear(&mut self, places: impl IntoIterator<Item = Area>) -> Option<Area> {
+        self.take_off_ring(&mut places.into_iter())
+    }
+
+    fn take_off_ring(&mut self, places: &mut dyn Iterator<Item = Area>) -> Option<Area> {
         let plan = self.plan;
         let outer = plan.walk().max(plan.band + plan.half);
-        self.take(places.into_iter().filter(|area| {
+        self.take_first(places, &|area| {
             let farthest =
                 area.corners().map(|it| it.distance(plan.centre)).into_iter().fold(0.0, f64::max);
             (area.distance(plan.centre) > outer + 1.0 || farthest < plan.band - plan.half - 1.0)
                 && !plan.regions.iter().any(|it| area.grown(3.0).is_crossed_by(&it.boundary))
-        }))
+        })
     }
 }
 

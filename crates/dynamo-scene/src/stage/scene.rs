@@ -142,7 +142,7 @@ impl<'a> Scene<'a> {
                 // A tombstone that was garbage-collected is gone, but nothing has replaced it.
                 && (value.is_some() || self.letters.versions(&self.latest).last() > stored.as_ref()),
             is_unflushed: false,
-            is_narrow: false,
+            padding: None,
             is_newest: self.focus.and_then(|key| self.view.minted.get(key)?.last()) == Some(&put),
         }
     }

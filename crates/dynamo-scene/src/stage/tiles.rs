@@ -61,9 +61,8 @@ fn larger(plan: &Plan, tile: &Tile, seat: Area) -> impl Iterator<Item = Area> + 
     let widths = if tile.has_long_value() { &WIDER[..] } else { &[0.0] };
     let inward = |at: f64, centre: f64| if is_client { 0.5_f64.copysign(centre - at) } else { 0.0 };
     let (x, y) = (inward(seat.at.x, plan.centre.x), inward(seat.at.y, plan.centre.y));
-    let extras = [2.0, 1.0, 0.0]
-        .into_iter()
-        .flat_map(move |it| widths.iter().map(move |wider| (*wider, it * row)));
+    let extra = move |it: usize| (widths[it % widths.len()], (2 - it / widths.len()) as f64 * row);
+    let extras = (0..3 * widths.len()).map(extra);
     extras.filter(|it| *it != (0.0, 0.0)).map(move |(wider, higher)| {
         Area::new(
             seat.at.shifted(x * wider, y * higher),
