@@ -74,6 +74,22 @@ impl Area {
         x < 0.0 && y < 0.0
     }
 
+    /// The distance to another area if both have round corners, as tiles do; negative if they overlap.
+    pub fn gap(&self, other: &Area) -> f64 {
+        let corner = |it: &Area| (it.width.min(it.height) / 2.0).min(9.0);
+        let (corners, (x, y)) = (corner(self) + corner(other), self.gaps(other));
+        let (x, y) = (x + corners, y + corners);
+        // Up to 2% short of the exact distance. A square root would be most of the time of routing.
+        let (far, near) = if x > y { (x, y) } else { (y, x) };
+        (if near > 0.0 { far.max(0.92 * far + 0.38 * near).max(0.707 * (far + near)) } else { far })
+            - corners
+    }
+
+    /// The same for a point.
+    pub fn clearance(&self, at: Point) -> f64 {
+        self.gap(&Area::new(at, (0.0, 0.0)))
+    }
+
     /// Its point that is nearest to another.
     pub fn nearest(&self, to: Point) -> Point {
         let within = |offset: f64, size: f64| offset.min(size / 2.0).max(-size / 2.0);

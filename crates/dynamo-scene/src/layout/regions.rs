@@ -16,6 +16,8 @@ use crate::shape::Point;
 
 /// The angles by which a boundary may bend at the ring, in order of preference.
 const TURNS: [f64; 9] = [0.0, 0.3, -0.3, 0.55, -0.55, 0.8, -0.8, 1.05, -1.05];
+/// The number of points inside the ring at which it may bend.
+const INSIDE: usize = 14;
 /// With more regions or clients than this, boundaries stay straight.
 const MOST_BENT: usize = 6;
 /// The number of lines that approximate an arc of the ring.
@@ -25,16 +27,20 @@ const ARC_STEPS: u8 = 32;
 type Bend = (f64, f64);
 const STRAIGHT: Bend = (1.0, 0.0);
 
-/// The bends of a boundary at an angle. The last ones lead straight up or down from inside the ring,
-/// where only a narrow gap is left between a client and a node.
+/// The bends of a boundary at an angle. The last ones lead straight up, down or sideways from
+/// inside the ring, where only a narrow gap is left between a client and a node.
 fn bends(angle: f64) -> impl Iterator<Item = Bend> {
     let upright = turn(angle, if libm::cos(angle) > 0.0 { 0.0 } else { TAU / 2.0 });
-    let inside = (0..12).map(move |step| (1.0 - 0.035 * f64::from(step), upright));
-    TURNS.into_iter().map(|it| (1.0, it)).chain(inside)
+    let level = turn(angle, if libm::sin(angle) > 0.0 { TAU / 4.0 } else { -TAU / 4.0 });
+    (0..TURNS.len() + 2 * INSIDE).map(move |index| match index.checked_sub(TURNS.len()) {
+        None => (1.0, TURNS[index]),
+        Some(it) => (1.0 - 0.03 * (it % INSIDE) as f64, [upright, level][it / INSIDE]),
+    })
 }
 
-/// The regions clockwise; none if all nodes are on one side.
-pub(super) fn place(view: &View, plan: &Plan) -> Vec<Region> {
+/// The regions clockwise; none if all nodes are on one side. Their boundaries bend around the
+/// clients, or else as far away from one side as they can.
+pub(super) fn place(view: &View, plan: &Plan, widest: Option<usize>) -> Vec<Region> {
     let (order, count) = (&plan.order, plan.order.len());
     let side = |index: usize| plan.sides.side(order[index % count].1);
     let starts: Vec<(f64, usize)> = (0..count)
@@ -49,21 +55,28 @@ pub(super) fn place(view: &View, plan: &Plan) -> Vec<Region> {
         let reached: Vec<_> =
             plan.clients.keys().map(|it| plan.sides.reached_by(view, *it)).collect();
         for index in 0..starts.len() {
-            let astray = |bend: &Bend| {
-                chosen[index] = *bend;
+            let (angle, side) = starts[index];
+            let mut best = (i32::MAX, STRAIGHT);
+            for bend in bends(angle) {
+                chosen[index] = bend;
                 let regions = regions(plan, &starts, &chosen);
                 let is_astray = |(place, sides): &(&Place, &Vec<usize>)| {
-                    let side = side_of(&regions, &place.usual());
+                    let side = side_of(&regions, &place.area);
                     side.is_none_or(|it| !sides.is_empty() && !sides.contains(&it))
                 };
-                let clients = plan.clients.values().zip(&reached).filter(is_astray).count();
-                if *bend == STRAIGHT || is_clear(plan, &regions, index) {
-                    clients
-                } else {
-                    usize::MAX
+                let shift = || 100.0 * turn(angle, plan.bearing(regions[index].boundary[3]));
+                let cost = match widest {
+                    Some(widest) => (if side == widest { shift() } else { -shift() }) as i32,
+                    None => plan.clients.values().zip(&reached).filter(is_astray).count() as i32,
+                };
+                if cost < best.0 && (bend == STRAIGHT || is_clear(plan, &regions, index)) {
+                    best = (cost, bend);
                 }
-            };
-            chosen[index] = bends(starts[index].0).min_by_key(astray).unwrap_or(STRAIGHT);
+                if widest.is_none() && best.0 == 0 {
+                    break;
+                }
+            }
+            chosen[index] = best.1;
         }
     }
     regions(plan, &starts, &chosen)
