@@ -171,6 +171,8 @@ pub(crate) struct Clocks<'a> {
     actors: Vec<Actor>,
     /// The clocks of dotted siblings, which are costly and the same on every replica.
     siblings: RefCell<Map<Dot, Clock>>,
+    /// Every dot of every put, if some put has several. A view records only the last one.
+    pub(super) births: Vec<(RequestId, Dot)>,
 }
 
 impl<'a> Clocks<'a> {
@@ -181,7 +183,7 @@ impl<'a> Clocks<'a> {
             puts.push(&**put);
             actors.extend(put.dot.map(|dot| dot.actor).filter(|it| !actors.contains(it)));
         }
-        Clocks { view, puts, actors, siblings: RefCell::default() }
+        Clocks { view, puts, actors, siblings: RefCell::default(), births: Vec::new() }
     }
 
     pub fn clock(&self, versions: &Versions, dot: &Dot) -> Clock {
@@ -207,12 +209,13 @@ impl<'a> Clocks<'a> {
             versions.siblings().map(|(it, _)| *it).filter(|it| it != dot).collect();
         for put in self.puts.iter().rev() {
             match &put.started.access {
-                Access::Put { replaces, .. } if open.remove(&put.started.request) => {
+                Access::Put { replaces, .. } if open.contains(&put.started.request) => {
                     open.extend(replaces.iter().copied());
                 }
                 _ => unseen.extend(put.dot),
             }
         }
+        unseen.extend(self.births.iter().filter(|(put, _)| !open.contains(put)).map(|it| it.1));
         unseen
     }
 

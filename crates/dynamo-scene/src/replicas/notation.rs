@@ -38,7 +38,12 @@ impl<'a> Notation<'a> {
     pub fn of(trace: &Trace, view: &'a View, key: &Key) -> Self {
         let mut notation = Notation::stored(view, key);
         let mut writes: Vec<Write<'_>> = Vec::new();
-        for event in view.dot_events.get(key).into_iter().flat_map(|events| events.iter()) {
+        let events = || view.dot_events.get(key).into_iter().flat_map(|events| events.iter());
+        if events().count() > view.minted.get(key).map_or(0, |puts| puts.len()) {
+            let births = events().filter_map(|event| born(trace, *event));
+            notation.clocks.births = births.map(|(put, birth, _)| (put, birth.dot)).collect();
+        }
+        for event in events() {
             let Some((put, _, Past::Context(seen, dot))) = born(trace, *event) else { continue };
             if writes.iter().any(|it| it.dot == dot) {
                 continue;

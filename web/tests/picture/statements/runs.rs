@@ -18,7 +18,7 @@ const MOST_DRAWN: usize = 10;
 const BYSTANDERS: [u16; 2] = [60, 61];
 
 /// Runs in which the page once stated something false.
-const CASES: [(&str, &str); 14] = [
+const CASES: [(&str, &str); 15] = [
     (
         "clients write on both sides of a partition",
         "nodes=5 positions=even; at 0s c1 put basket milk; at 100ms c2 get basket; \
@@ -30,6 +30,12 @@ const CASES: [(&str, &str); 14] = [
         "nodes=5 seed=54 positions=even gossip-every=200ms; at 500ms crash n1; at 500ms remove n1; \
          at 900ms c2.3 put basket v3; at 900ms delay taken c2.3 n4 n5 by 3600s; \
          at 903ms cut c1 n1 n2 from c2 n3 n4 n5",
+    ),
+    (
+        "a put without a context follows one that has two dots",
+        "nodes=4 n=1 r=1 w=1 seed=1053 latency=constant-28.8ms; \
+         at 38ms c2.1 put basket a mode=strict via n3; at 63ms c1.1 put basket b via n3; \
+         at 363ms c2.2 put basket c via n3 context of c1.1; at 2s c3.1 put basket d via n1",
     ),
     (
         "a forwarded put has one acknowledgement",

@@ -94,10 +94,7 @@ fn judge_relation(text: &str, facts: &Facts<'_>, verdicts: &mut Verdicts) {
         verdicts.judge(kind, text, !others.is_empty() && others.iter().copied().all(test));
     };
     if claim.contains("descends from") {
-        // Not judged for a put that two nodes coordinated, whose versions can have different fates.
-        judge("versions: descends", &|other| {
-            facts.descends(own, other) || facts.births(other).count() > 1
-        });
+        judge("versions: descends", &|other| facts.descends(own, other));
     } else if claim.contains("overwrites") {
         judge("versions: overwrites", &|other| {
             facts.scheme() == Versioning::Clocks && !facts.descends(own, other)
