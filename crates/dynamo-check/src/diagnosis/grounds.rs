@@ -6,6 +6,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use dynamo_core::{Change, Duration, NodeId, Outcome, Replica, RequestId, Strictness};
+use dynamo_sim::trace::DiskFault;
 use dynamo_sim::{Command, EventId, Record, TraceEvent};
 use dynamo_words::root_cause as say;
 
@@ -141,6 +142,20 @@ impl Inquiry<'_> {
         }
     }
 
+    fn is_buffer_loss(&self, at: EventId) -> bool {
+        let event = self.run.trace().get(at).map(|record| &record.event);
+        matches!(event, Some(TraceEvent::DiskChanged { fault: DiskFault::BufferLost, .. }))
+    }
+
+    /// How a record took a put from a node. A crash empties the write buffer of a healthy disk.
+    pub(super) fn removal(&self, put: RequestId, node: NodeId, at: EventId) -> String {
+        let (name, version) = (self.view.name(node), (self.version)(put));
+        match self.is_buffer_loss(at) {
+            true => format!("{name} crashed before it flushed version {version} to its disk."),
+            false => say::disk_lost(name, version),
+        }
+    }
+
     fn gap(&self, put: RequestId, get: RequestId, gap: Gap, source: Source) -> Option<Ground> {
         let (oracle, requests) = (&self.known.oracle, &self.known.requests);
         let (write, read) = (oracle.operation(put)?, oracle.operation(get)?);
@@ -206,14 +221,14 @@ impl Inquiry<'_> {
                     version(*put)
                 )
             }
-            Ground::DiskLost { put, node, is_last: true, .. } => {
+            Ground::DiskLost { put, node, at, is_last: true, .. } if !self.is_buffer_loss(*at) => {
                 format!(
                     "A disk fault destroyed the last copy of version {}, on {}.",
                     version(*put),
                     name(node)
                 )
             }
-            Ground::DiskLost { put, node, .. } => say::disk_lost(name(node), version(*put)),
+            Ground::DiskLost { put, node, at, .. } => self.removal(*put, *node, *at),
             Ground::SuccessorLost { put, node, .. } => {
                 format!("{} lost the version that had replaced {}.", name(node), version(*put))
             }

@@ -166,8 +166,10 @@ impl<'a> Inquiry<'a> {
         self.fallbacks(put, Some(node));
         let (name, version) = (self.view.name(node), (self.version)(put));
         let mut flights = self.known.io.flights.values().map(|it| &it.name);
-        if self.blame_disks(put, Some(node)) {
-            self.note(say::disk_lost(name, version));
+        let losses = self.known.losses.taken(put, &self.known.oracle);
+        if let Some(at) = losses.iter().filter(|(_, it)| it.node == node).map(|it| it.1.at).max() {
+            self.blame_disks(put, Some(node));
+            self.note(self.removal(put, node, at));
         } else if flights.any(|it| it.subject == Subject::Request(put) && it.to == node.into()) {
             self.note(say::in_flight(version, name));
         } else if self.contacts(put).iter().all(|it| it.hint() != Some(node)) {

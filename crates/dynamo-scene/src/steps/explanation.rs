@@ -235,25 +235,29 @@ impl Case<'_> {
 
     /// Faults of one kind share a step, and so do the earliest if there is no room for more.
     fn faults(&self, room: usize) -> Vec<Reason> {
-        let mut all: Vec<(Fault, Reason)> = Vec::new();
+        let mut all: Vec<(Fault, Reason, Vec<usize>)> = Vec::new();
         for told in self.told.iter().filter(|it| self.diagnosis.faults.contains(&it.id)) {
             let Some(record) = self.run.trace().get(told.id) else { continue };
             let (fault, moment) = (Fault::of(&record.event), record.moment);
-            match all.last_mut().filter(|(last, it)| *last == fault || it.moment == moment) {
-                Some((_, last)) => last.moment = moment,
-                None => all.push((fault, Reason { moment, ..Reason::default() })),
+            match all.last_mut().filter(|(last, it, _)| *last == fault || it.moment == moment) {
+                Some((_, last, _)) => last.moment = moment,
+                None => all.push((fault, Reason { moment, ..Reason::default() }, Vec::new())),
             }
-            all.last_mut().into_iter().for_each(|(_, it)| it.text.push(told.text.clone()));
+            if let Some((kind, reason, own)) = all.last_mut() {
+                // What is said about the kind does not apply to other faults of the same moment.
+                own.extend((*kind == fault).then_some(reason.text.len()));
+                reason.text.push(told.text.clone());
+            }
         }
         while all.len() > room {
-            let (_, first) = all.remove(0);
+            let (_, first, _) = all.remove(0);
             all[0].0 = Fault::Several;
             all[0].1.text.splice(..0, first.text);
         }
-        let reasons = all.into_iter().map(|(fault, mut reason)| {
-            reason.title = fault.title(reason.text.len()).into();
-            if let Some(last) = reason.text.last_mut().filter(|_| fault == Fault::Crash) {
-                last.push_str(" Other nodes can detect this only by timeout.");
+        let reasons = all.into_iter().map(|(fault, mut reason, own)| {
+            reason.title = fault.title(own.len()).into();
+            if let Some(last) = own.last().filter(|_| fault == Fault::Crash) {
+                reason.text[*last].push_str(" Other nodes can detect this only by timeout.");
             }
             reason
         });

@@ -137,7 +137,8 @@ impl RoundTrips {
     }
 
     fn warnings(self) -> Vec<String> {
-        let RoundTrips { settings, mut replicas, mut clients, .. } = self;
+        // The round trips of one request say nothing about those of others.
+        let RoundTrips { settings, only, mut replicas, mut clients, .. } = self;
         let (ms, deadline) = (Duration::millis, settings.config.deadline);
         let of_replicas = replicas.typical().map(|trip| {
             let (first, second) =
@@ -147,11 +148,25 @@ impl RoundTrips {
                 _ if deadline < ms(trip) => say::both(first, second),
                 _ => first,
             };
-            say::replica_timeout(short, ms(trip), ms(2 * trip), ms(5 * trip))
+            let (trip, timeout, deadline) = (ms(trip), ms(2 * trip), ms(5 * trip));
+            match only {
+                None => say::replica_timeout(short, trip, timeout, deadline),
+                Some(_) => format!(
+                    "Most of this request’s round trips to replicas take longer than {short} (about \
+                     {trip}). Try replica-timeout={timeout} deadline={deadline}."
+                ),
+            }
         });
-        let of_clients = clients
-            .typical()
-            .map(|trip| say::client_timeout(clients.timeout, ms(trip), ms(3 * trip)));
+        let of_clients = clients.typical().map(|trip| {
+            let (short, trip, better) = (clients.timeout, ms(trip), ms(3 * trip));
+            match only {
+                None => say::client_timeout(short, trip, better),
+                Some(_) => format!(
+                    "This request takes longer than client-timeout={short} (about {trip}). Try \
+                     client-timeout={better}."
+                ),
+            }
+        });
         of_replicas.into_iter().chain(of_clients).collect()
     }
 }

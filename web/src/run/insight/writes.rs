@@ -183,9 +183,18 @@ fn hinted(scene: &Scene<'_>, put: &RequestView) -> Option<Insight> {
     // There may be fewer fallbacks than replicas that are down.
     let mut absent = scene.view.primaries(scene.key);
     absent.retain(|it| owners.contains(it) || scene.down().contains(it) && !scene.has(*it, id));
+    // A replica can have a hint elsewhere and still count, as when two nodes coordinate the put.
+    let account = scene.account(put)?;
+    let counted = account.quorum(account.success()?);
+    absent.retain(|node| counted.iter().all(|it| it.node != *node));
+    absent.first()?;
     let (nodes, verb) = (scene.names(&holders), form(&holders, "stands", "stand"));
+    let rule = match put.started.strictness {
+        Strictness::Sloppy => " In this sloppy quorum, a fallback counts toward W like a replica.",
+        _ => "",
+    };
     let text = format!(
-        "Further along the preference list, {nodes} {verb} in as {}. In this sloppy quorum, a fallback counts toward W like a replica.",
+        "Further along the preference list, {nodes} {verb} in as {}.{rule}",
         form(&holders, "a fallback", "fallbacks"),
     );
     let insight = Insight::new(format!("The put succeeded without {}", scene.names(&absent)), text);

@@ -75,7 +75,7 @@ macro_rules! case {
 /// A script, and what the places say about its last request. `!` marks what none of them may say.
 type Case = (&'static str, &'static str, &'static [(&'static str, &'static str)]);
 
-pub const CASES: [Case; 8] = [
+pub const CASES: [Case; 13] = [
     case!("a-full-disk",
         "caption": "n1’s disk was full: n4 stores A as a hint for n1.",
         "card": "Acknowledged by n2, n3. n1’s disk was full, so n4 became n1’s fallback.",
@@ -122,6 +122,27 @@ pub const CASES: [Case; 8] = [
         "caption": "n2 and n3 were still suspected after restarting",
         "card": "n2 and n3 were still suspected after restarting",
         "why": "n1 did not ask n2, which had restarted: a suspicion lasts until the node replies.",
+    ),
+    case!("a-hint-for-a-replica-that-counted",
+        "card": "Acknowledged by n1, n2.",
+        "why": "n4 stores A as a hint for n1",
+        "!": "without n1",
+    ),
+    case!("a-hint-in-a-local-quorum",
+        "tour": "stands in as a fallback.",
+        "!": "a fallback counts toward W",
+    ),
+    case!("a-paused-coordinator",
+        "why": "This request takes longer than client-timeout=250ms",
+        "!": "Most requests",
+    ),
+    case!("a-lost-write-buffer",
+        "why": "n1 crashed before it flushed version A to its disk.",
+        "!": "disk fault",
+    ),
+    case!("a-crash-and-a-pause",
+        "why": "A node crashed: n2 crashes. Other nodes can detect this only by timeout. n3 is paused.",
+        "!": "Nodes crashed",
     ),
 ];
 
