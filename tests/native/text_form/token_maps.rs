@@ -83,10 +83,10 @@ fn the_ring_shows_the_numbers_as_given() {
         let items = items.iter().filter(|item| is_wanted(&item.id));
         items.filter_map(|item| item.shape.text()).collect::<Vec<_>>().join(", ")
     };
-    assert_eq!(texts(EXAM, "key.name"), "-7, -6, -3, -1, 1, 5, key: row at 7");
+    assert_eq!(texts(EXAM, "key.name"), "-7, -6, -3, -1, 1, 5, row at 7");
     let single = r#"nodes=2 n=1 positions="A: -40, B: 25" key-positions="row: -3""#;
-    assert_eq!(texts(single, "subtitle"), "key: row at -3, -40, 25");
-    assert_eq!(texts(MURMUR3, "subtitle"), "key: row at 9.2e18, -9.2e18, -3.0e18, 3.0e18");
+    assert_eq!(texts(single, "subtitle"), "row at -3, -40, 25");
+    assert_eq!(texts(MURMUR3, "subtitle"), "row at 9.2e18, -9.2e18, -3.0e18, 3.0e18");
 }
 
 proptest! {

@@ -149,13 +149,12 @@ pub(super) fn paint_labels(
     if let Some(key) = scene.focus {
         let name = isolated(key.as_str());
         let texts = match view.ring.is_key_placed(key) {
-            true => [with_position(view, key, name.clone()), name, "key".into()],
-            false => {
-                [format!("MD5({name}) = {}…", hash(key)), format!("MD5({name})"), "key".into()]
-            }
+            true => Vec::from([with_position(view, key, name.clone()), name, "key".into()]),
+            false => Vec::from([format!("MD5({name})"), "key".into()]),
         };
         let is_roomy = plan.band > 140.0 && key.as_str().len() <= 24;
-        let label = place(marker, &texts[if is_roomy { 0 } else { 2 }..], SMALLEST * REGULAR);
+        let label =
+            place(marker, &texts[if is_roomy { 0 } else { texts.len() - 1 }..], SMALLEST * REGULAR);
         items.extend(label.map(|(_, text)| Item::new("key.hash", "note plain", text)));
     }
     let is_named = |key: &&Key| view.minted.len() <= LABELLED || view.ring.is_key_placed(key);

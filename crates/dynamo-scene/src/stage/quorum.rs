@@ -16,7 +16,6 @@ use dynamo_words::ring_label as say;
 
 use super::trail::Trail;
 use crate::phrases::listed;
-use crate::pick::Pick;
 
 /// The state of one request at its coordinator.
 pub(super) struct Quorum {
