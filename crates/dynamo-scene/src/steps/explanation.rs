@@ -327,7 +327,14 @@ fn hints(run: &Run, view: &View, put: RequestId) -> Vec<String> {
     let mut all = Vec::new();
     for (node, state) in &view.nodes {
         for (owner, key, _) in state.hints().filter(|it| it.2.dot_of(put).is_some()) {
-            all.push(handoff::kept(narrator, (*node).into(), &version(view, key, put), owner));
+            let rule = view.requests.get(&put).and_then(|it| handoff::rule(it.started.strictness));
+            all.push(handoff::stored(
+                narrator,
+                rule,
+                (*node).into(),
+                &version(view, key, put),
+                owner,
+            ));
         }
     }
     all

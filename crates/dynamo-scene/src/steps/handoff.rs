@@ -5,7 +5,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use dynamo_core::message::Write;
-use dynamo_core::{Endpoint, Fact, Key, Message, NodeId, Operation, Outcome, TaskKind};
+use dynamo_core::{Endpoint, Fact, Key, Message, NodeId, Operation, Outcome, Strictness, TaskKind};
 use dynamo_sim::account::{Account, Words};
 use dynamo_sim::trace::Record;
 use dynamo_sim::{EventId, Trace, TraceEvent};
@@ -118,9 +118,29 @@ pub(super) fn hinted(it: &Narrator<'_>, by: Endpoint, owner: NodeId, key: &Key) 
 
 /// A stored hint, in the words of the log and the result card.
 pub(super) fn kept(it: &Narrator<'_>, by: Endpoint, what: &str, owner: NodeId) -> String {
-    let (by, name) = (it.names.endpoint(by), it.names.node(owner));
-    let stores = dynamo_words::decision::hint_kept(what, &name);
-    format!("{}: {by} {stores}.", reason(it, owner).unwrap_or_else(|| "Sloppy quorum".into()))
+    let rule = || {
+        let account = it.view.and_then(|view| Account::behind(it.trace, view, it.id));
+        rule(account.map_or(Strictness::Sloppy, |account| account.started.strictness))
+    };
+    stored(it, reason(it, owner).or_else(rule), by, what, owner)
+}
+
+/// Why a request has hints. A local quorum has them too, but they do not count.
+pub(super) fn rule(strictness: Strictness) -> Option<String> {
+    (strictness != Strictness::Local).then(|| "Sloppy quorum".into())
+}
+
+/// A stored hint, after its reason.
+pub(super) fn stored(
+    it: &Narrator<'_>,
+    reason: Option<String>,
+    by: Endpoint,
+    what: &str,
+    owner: NodeId,
+) -> String {
+    let stores = dynamo_words::decision::hint_kept(what, &it.names.node(owner));
+    let reason = reason.map(|it| it + ": ").unwrap_or_default();
+    format!("{reason}{} {stores}.", it.names.endpoint(by))
 }
 
 pub(super) fn delivery(it: &Narrator<'_>, [from, to]: &[String; 2], write: &Write) -> String {

@@ -55,7 +55,7 @@ pub fn judge_reasons(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts) 
         }
         (
             _,
-            Some((_, Fact::StandsIn { missing: node, .. } | Fact::HintKept { owner: node, .. })),
+            Some((by, Fact::StandsIn { missing: node, .. } | Fact::HintKept { owner: node, .. })),
         ) => {
             let account = Account::behind(trace, view, caption.id);
             let reasons = account.iter().flat_map(|account| {
@@ -65,7 +65,10 @@ pub fn judge_reasons(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts) 
                     .filter(|it| it.node == *node)
                     .filter_map(|it| account.words(view).clause(&it.reason.claim))
             });
-            let plain = ["Sloppy quorum: ".into(), format!("{node} does not respond, ")];
+            let is_local =
+                account.iter().any(|it| it.started.strictness == dynamo_core::Strictness::Local);
+            let hint = if is_local { format!("{by} stores ") } else { "Sloppy quorum: ".into() };
+            let plain = [hint, format!("{node} does not respond, ")];
             let is_true =
                 reasons.map(Words::capitalized).chain(plain).any(|it| text.starts_with(&it));
             verdicts.judge("caption: fallback", text, is_true);

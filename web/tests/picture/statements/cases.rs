@@ -131,6 +131,7 @@ pub const CASES: [Case; 13] = [
     case!("a-hint-in-a-local-quorum",
         "tour": "stands in as a fallback.",
         "!": "a fallback counts toward W",
+        "!": "Sloppy quorum",
     ),
     case!("a-paused-coordinator",
         "why": "This request takes longer than client-timeout=250ms",
