@@ -132,3 +132,19 @@ fn the_button_that_heals_a_link_is_at_its_cross() {
         }
     }
 }
+
+#[test]
+fn nodes_that_have_only_a_colour_are_listed_with_their_versions() {
+    let script = "dynamo 1\nsetup nodes=12 positions=even key-positions=\"basket: 10\"\n\
+        at 0s crash n2\nat 1ms c1 put basket tea via n1\nuntil 1s\n";
+    let session = Session::default()
+        .reduce(Action::Open(Box::new(script.parse().expect("a script"))))
+        .reduce(Action::Seek(Moment::at(Time(500_000))));
+    let holders = |size: Size| {
+        let items = Picture::of(&session, size).items;
+        let lines = items.iter().filter(|it| it.id.starts_with("holders."));
+        lines.filter_map(|it| it.shape.text().map(String::from)).collect::<Vec<_>>()
+    };
+    assert_eq!(holders(Size::new(360.0, 263.0)), ["A: n3 n4", "hint A: n5"]);
+    assert!(holders(Size::new(1_000.0, 700.0)).is_empty());
+}

@@ -81,6 +81,9 @@ impl Board {
         let mut line = plan.line.unwrap_or_default();
         *button = heal(scene, &mut room, &mut line);
         *key = headline::paint(scene, line, labels);
+        if !scene.is_fast {
+            labels::paint_holders(tiles, &mut room, plan, labels);
+        }
         paths::paint_names(scene, trail, &mut room, labels);
         *other_keys = keys::paint_labels(scene, marker.at, &mut room, labels);
         labels::paint(scene, &mut room, labels);

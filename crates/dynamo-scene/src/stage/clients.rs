@@ -34,7 +34,7 @@ pub(super) fn content(scene: &Scene<'_>, trail: &Trail, client: ClientId) -> Con
         if is_past && tone == Tone::Bad.class() {
             tone = "new";
             tile.roles =
-                Vec::from([Note::new("action", "role", "failed earlier").or("earlier").or("✗")]);
+                Vec::from([Note::new("action", "role", "failed earlier").or("✗ earlier").or("✗")]);
         }
     } else {
         tile.roles.push(Note::new("action", "role", say::card::CLIENT));
@@ -93,7 +93,7 @@ fn describe(scene: &Scene<'_>, request: &RequestView, tile: &mut Content) {
         }
         Some(Tone::Good) => action("role", done).or("✓"),
         Some(Tone::Bad) => action("down-word", say::card::FAILED).or("✗"),
-        Some(Tone::Unknown) => action("stale", say::card::UNKNOWN).or("?"),
+        Some(Tone::Unknown) => action("stale", say::card::UNKNOWN).or("no ack").or("?"),
     });
     if let Some((at, ..)) = &request.ended {
         let latency = phrases::length(at.since(request.at));

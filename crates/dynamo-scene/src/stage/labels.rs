@@ -13,10 +13,11 @@ use super::scene::Scene;
 use super::text::{REGULAR, SMALLEST, centred, text_width};
 use super::tile::Tile;
 use super::{walk, zones};
+use crate::layout::Size;
 use crate::layout::area::Area;
 use crate::layout::detail::Detail;
-use crate::layout::plan::Form;
-use crate::shape::Item;
+use crate::layout::plan::{Form, Plan};
+use crate::shape::{Item, Point};
 
 fn size(text: &str, class: &str) -> (f64, f64) {
     (text_width(text, SMALLEST * if class == "note plain" { REGULAR } else { 1.0 }), 15.0)
@@ -52,6 +53,45 @@ pub(super) fn paint_coordinator(
     if let Some((text, area)) = label {
         items.push(Item::new("coordinator", "gather tag", area.shape(6.0)));
         items.push(Item::new("coordinator.word", "ack", centred(area.at, text, SMALLEST)));
+    }
+}
+
+/// Says who stores which versions, if the nodes are too small to show more than a colour.
+pub(super) fn paint_holders(
+    tiles: &[Tile],
+    room: &mut Room<'_>,
+    plan: &Plan,
+    items: &mut Vec<Item>,
+) {
+    let mut lines: Vec<(String, String)> = Vec::new();
+    for tile in tiles.iter().filter(|it| !it.detail.has_body() && !it.content.is_client()) {
+        for group in &tile.content.groups {
+            let letters: Vec<&str> = group.chips.iter().map(|it| it.name.as_str()).collect();
+            let kind = if group.holder.is_some() { "hint " } else { "" };
+            let versions = format!("{kind}{}:", letters.join(" "));
+            match lines.iter_mut().find(|it| it.0 == versions) {
+                Some((_, nodes)) => *nodes += &format!(" {}", tile.content.name),
+                None => lines.push((versions, tile.content.name.clone())),
+            }
+        }
+    }
+    let texts: Vec<String> = lines.iter().map(|it| format!("{} {}", it.0, it.1)).collect();
+    // A part of the list would say that the other nodes store nothing.
+    let mut trial = room.clone();
+    let place = |text: &String| {
+        let (size, Size { width, height, .. }) = (size(text, "note plain"), plan.size);
+        let point = |it: u16| Point::new(f64::from(it % 24) * width, f64::from(it / 24) * height);
+        let anywhere = (0..24 * 24).rev().map(point).map(|it| Point::new(it.x / 24.0, it.y / 24.0));
+        trial.take_clear(edges(plan, size).chain(anywhere.map(|it| Area::new(it, size))))
+    };
+    let Some(areas) = texts.iter().map(place).collect::<Option<Vec<Area>>>() else { return };
+    *room = trial;
+    for (index, (text, area)) in texts.into_iter().zip(areas).enumerate() {
+        items.push(Item::new(
+            format!("holders.{index}"),
+            "note plain",
+            centred(area.at, text, SMALLEST),
+        ));
     }
 }
 
