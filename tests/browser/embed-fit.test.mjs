@@ -77,6 +77,7 @@ async function walk([fragments, end]) {
         play.click();
         await check(`${name}, during step ${step}`);
         dynamo.seek(end);
+        await until(`${name}, step ${step}`, () => named("Next"));
         await check(`${name}, after step ${step}`);
       }
       (await until(`${name}, step ${step}`, () => named("Next"))).click();

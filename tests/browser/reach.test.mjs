@@ -1,5 +1,6 @@
 // The main actions are within reach on a phone and from the keyboard.
 import assert from "node:assert/strict";
+import { eventually } from "./expect.mjs";
 import { journey } from "./journey.mjs";
 import { answer, button, END, onRing, rested, seek, text, tool } from "./page.mjs";
 import { FREE } from "./views.mjs";
@@ -49,7 +50,7 @@ journey("a whole lesson is played without the focus leaving it", { hash: "#lesso
     await control.press("Enter");
     // Browsers drop the focus of a disabled control in the next frame.
     await page.evaluate(async () => { for (let frame = 0; frame < 3; frame += 1) await new Promise(requestAnimationFrame); });
-    assert.ok(await focused(page), `after “${name}”`);
+    await eventually(async () => assert.ok(await focused(page), `after “${name}”`));
   };
   while (await page.getByRole("heading", { name: "Review questions" }).count() === 0) {
     const prediction = page.getByRole("list", { name: "What do you think?" }).getByRole("button").first();
