@@ -138,7 +138,7 @@ pub(super) fn stored(
     what: &str,
     owner: NodeId,
 ) -> String {
-    let stores = dynamo_words::decision::hint_kept(what, &it.names.node(owner));
+    let stores = dynamo_words::decision::hint_kept(what, it.names.node(owner));
     let reason = reason.map(|it| it + ": ").unwrap_or_default();
     format!("{reason}{} {stores}.", it.names.endpoint(by))
 }
