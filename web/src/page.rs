@@ -30,7 +30,7 @@ use crate::kit::hooks::{find, focus_first, use_intersection, use_window_event};
 use crate::kit::prelude::*;
 use crate::run::session::Action;
 use crate::run::shown::use_shown;
-use crate::run::store::{Dispatch, use_session};
+use crate::run::storage::store::{Dispatch, use_session};
 use dialogs::Open;
 use embed::Embed;
 use full::Page;

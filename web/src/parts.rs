@@ -21,7 +21,7 @@ use crate::kit::tag;
 use crate::kit::text::text;
 use crate::run::session::Action;
 use crate::run::shown::Shown;
-use crate::run::store::Dispatch;
+use crate::run::storage::store::Dispatch;
 pub use term::Term;
 pub use value::{Chip, stored_value};
 

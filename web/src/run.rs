@@ -1,49 +1,13 @@
-//! The state of the page: a run, the current moment and the selection. `session` holds the state
-//! and its reducer, `store` makes both available to the components.
+//! The state of the page, in one folder for each subject. `session` holds the state and its reducer,
+//! and `storage::store` makes both available to the components. ARCHITECTURE.md describes the folders.
 
-pub mod activity;
-pub mod chapter;
-pub mod cluster;
-pub mod conflict;
-pub mod cover;
+pub mod commands;
+pub mod course;
 pub mod document;
-pub mod exercise;
-pub mod famous;
-pub mod findings;
-pub mod flags;
-pub mod forms;
-pub mod health;
-pub mod hold;
-pub mod index;
-pub mod insight;
-pub mod library;
-pub mod look;
-pub mod loose_notes;
 pub mod merge;
-pub mod offers;
-pub mod outline;
-pub mod pair;
-pub mod plan;
-pub mod player;
-pub mod presets;
-pub mod problems;
-pub mod proposal;
-pub mod replay;
-pub mod results;
-pub mod route;
 pub mod selection;
 pub mod session;
-pub mod shared;
 pub mod shown;
-pub mod sight;
-pub mod step_view;
-pub mod stops;
-pub mod store;
-pub mod study;
-pub mod suggestion;
-pub mod tab;
-pub mod task;
-pub mod timeouts;
-pub mod tool;
-pub mod why;
-pub mod workspace;
+pub mod storage;
+pub mod tour;
+pub mod trace;

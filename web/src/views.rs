@@ -22,10 +22,10 @@ use yew::prelude::*;
 use crate::kit::tabs::tab_row;
 use crate::parts::enlarge::size_button;
 use crate::run::selection::Mode;
+use crate::run::selection::tab::Tab;
 use crate::run::session::Action;
 use crate::run::shown::Shown;
-use crate::run::store::use_dispatch;
-use crate::run::tab::Tab;
+use crate::run::storage::store::use_dispatch;
 
 /// The props of [`Views`].
 #[derive(Clone, PartialEq, Properties)]

@@ -7,9 +7,9 @@ use dynamo_core::{Key, NodeId};
 use dynamo_scene::replicas::{Status, latest_request, rows};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Script, View};
-use dynamo_web::run::cluster;
-use dynamo_web::run::presets::Preset;
+use dynamo_web::run::commands::presets::Preset;
 use dynamo_web::run::session::{Action, Session};
+use dynamo_web::run::trace::cluster;
 
 const FRAME: Action = Action::Tick(1000.0 / 60.0);
 

@@ -5,13 +5,13 @@ use dynamo_core::{ClientId, NodeId};
 use dynamo_scene::overview::{share, share_range};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Moment, Time, View, hold};
-use dynamo_web::run::chapter::Chapter;
-use dynamo_web::run::insight::Insight;
-use dynamo_web::run::presets::Preset;
+use dynamo_web::run::commands::presets::Preset;
 use dynamo_web::run::selection::Mode;
 use dynamo_web::run::session::{Action, Session};
-use dynamo_web::run::sight::Sight;
-use dynamo_web::run::suggestion::Step;
+use dynamo_web::run::shown::sight::Sight;
+use dynamo_web::run::tour::chapter::Chapter;
+use dynamo_web::run::tour::insight::Insight;
+use dynamo_web::run::tour::suggestion::Step;
 use itertools::Itertools;
 
 use super::insights::assert_true;

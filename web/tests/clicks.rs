@@ -1,13 +1,15 @@
-//! In random states, the simulator accepts whatever `run/offers.rs` lets the page offer.
+//! In random states, the simulator accepts whatever `run/commands/offers.rs` lets the page offer.
 //! `tests/browser/clicks.test.mjs` presses the real controls.
 
 use dynamo_core::{Duration, Key};
 use dynamo_sim::script::COMMANDS;
 use dynamo_sim::trace::{Refused, TraceEvent};
 use dynamo_sim::{Command, Moment, Run, Seed, Time, View};
-use dynamo_web::run::offers::{is_offered, obstacle, quorum_limits, removable, slow_replica};
-use dynamo_web::run::presets::Preset;
-use dynamo_web::run::shared::SharedRun;
+use dynamo_web::run::commands::offers::{
+    is_offered, obstacle, quorum_limits, removable, slow_replica,
+};
+use dynamo_web::run::commands::presets::Preset;
+use dynamo_web::run::trace::shared::SharedRun;
 
 const RUNS: u64 = 4;
 const LENGTH: u32 = 30;

@@ -12,7 +12,7 @@ use dynamo_scene::words::Names;
 use dynamo_scene::{Pick, Shape};
 use dynamo_sim::{EventId, Moment, Script, Time, TraceEvent};
 use dynamo_web::run::session::{Action, Session};
-use dynamo_web::run::shared::SharedRun;
+use dynamo_web::run::trace::shared::SharedRun;
 
 const HANDOFF: &str = "dynamo 1\nsetup nodes=5 seed=7 positions=even latency=constant-4ms anti-entropy=off\n\
     at 100ms c1 put basket milk via n1\nat 200ms c2 put other x via n1\nat 500ms crash n3\n\

@@ -2,9 +2,9 @@
 
 use dynamo_lessons::practice::Set;
 use dynamo_sim::{Moment, Time};
-use dynamo_web::run::results::Results;
+use dynamo_web::run::course::results::Results;
+use dynamo_web::run::course::task::{Practice, Task};
 use dynamo_web::run::session::{Action, Reader, Session, Study};
-use dynamo_web::run::task::{Practice, Task};
 
 const LESSON: &str = "the-hint-that-comes-home";
 /// The lesson's exercise, from 0.

@@ -5,11 +5,11 @@ use dynamo_core::{ClientId, Fact, Key};
 use dynamo_scene::network::reaches;
 use dynamo_scene::steps::noted;
 use dynamo_sim::{Command, Moment, Run, Script, Setup, View};
-use dynamo_web::run::chapter::Chapter;
-use dynamo_web::run::famous::RUNS;
-use dynamo_web::run::presets::Preset;
-use dynamo_web::run::proposal;
+use dynamo_web::run::commands::presets::Preset;
+use dynamo_web::run::commands::proposal;
 use dynamo_web::run::session::{Action, Reader, Session, Study};
+use dynamo_web::run::tour::chapter::Chapter;
+use dynamo_web::run::tour::famous::RUNS;
 
 fn after(session: &Session, action: Action) -> Session {
     let mut session = session.reduce(action);

@@ -3,8 +3,8 @@
 
 use dynamo_core::Key;
 use dynamo_sim::{Moment, Run, Script, Time, transcript};
-use dynamo_web::run::index::RunIndex;
-use dynamo_web::run::shared::SharedRun;
+use dynamo_web::run::trace::index::RunIndex;
+use dynamo_web::run::trace::shared::SharedRun;
 
 const SCRIPT: &str = "dynamo 1
 setup nodes=5 n=3 r=2 w=2 seed=7 loss=0.1 copies=0.1

@@ -4,9 +4,9 @@
 
 use dynamo_core::{Key, NodeId};
 use dynamo_sim::trace::{Access, Ended};
-use dynamo_web::run::chapter::Chapter;
-use dynamo_web::run::insight::Insight;
 use dynamo_web::run::session::{Action, Session};
+use dynamo_web::run::tour::chapter::Chapter;
+use dynamo_web::run::tour::insight::Insight;
 
 /// The nodes that a text names.
 fn named(text: &str) -> Vec<NodeId> {
@@ -119,8 +119,8 @@ fn the_text_follows_a_detour_and_waits_for_a_result() {
 
     let race = start.reduce(Action::Chapter(Chapter::Quorums)).reduce(Action::Next).at_result();
     let view = race.document.run.get().view_at(race.playhead());
-    let release =
-        dynamo_sim::hold::held(&view).find_map(|(id, _)| dynamo_web::run::hold::release(&view, id));
+    let release = dynamo_sim::hold::held(&view)
+        .find_map(|(id, _)| dynamo_web::run::trace::hold::release(&view, id));
     let mut released = race.reduce(Action::Do(release.expect("a held write"))).at_result();
     if released.suggestion().is_some_and(|it| it.label == "let time pass") {
         released = released.reduce(Action::Next).at_result();

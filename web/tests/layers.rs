@@ -14,7 +14,21 @@ const LAYERS: [&[&str]; 6] = [
     &["page"],
 ];
 
-/// Collects the code of each module, without its tests, under names such as `run::index`.
+/// The folders of `run`. Each imports only those before it.
+const SUBJECTS: [&str; 10] = [
+    "trace",
+    "commands",
+    "merge",
+    "selection",
+    "tour",
+    "course",
+    "document",
+    "session",
+    "storage",
+    "shown",
+];
+
+/// Collects the code of each module, without its tests, under names such as `run::trace::index`.
 fn read(folder: &Path, prefix: &str, modules: &mut BTreeMap<String, String>) {
     for entry in fs::read_dir(folder).expect("a folder") {
         let path = entry.expect("an entry").path();
@@ -58,12 +72,28 @@ fn imports() -> BTreeMap<String, BTreeSet<String>> {
 #[test]
 fn imports_point_down() {
     let imports = imports();
-    assert!(imports["page"].contains("run::store"));
+    assert!(imports["page"].contains("run::storage::store"));
     let layer = |top| LAYERS.iter().position(|it| it.contains(&top)).expect("a listed module");
     for (module, used) in &imports {
         for other in used {
             let [from, to] = [module, other].map(|it| it.split("::").next().unwrap_or_default());
             assert!(from == to || layer(to) < layer(from), "{module} imports {other}");
+        }
+    }
+}
+
+#[test]
+fn the_folders_of_run_import_one_way() {
+    let place = |module: &str| {
+        let folder = module.strip_prefix("run::")?.split("::").next()?;
+        Some(SUBJECTS.iter().position(|it| *it == folder).expect("a listed folder"))
+    };
+    let imports = imports();
+    assert!(imports["run::session"].contains("run::document::player"));
+    for (module, used) in &imports {
+        let Some(own) = place(module) else { continue };
+        for other in used {
+            assert!(place(other) <= Some(own), "{module} imports {other}");
         }
     }
 }

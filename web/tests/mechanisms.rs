@@ -9,9 +9,9 @@ use dynamo_core::{Store, Subject, TaskKind, Timer};
 use dynamo_lessons::Act;
 use dynamo_sim::trace::Access;
 use dynamo_sim::{EventId, Moment, Record, Run, Setup, TraceEvent};
-use dynamo_web::run::famous::{Famous, MERKLE_REPAIR, RUNS, SLOPPY_AGAINST_STRICT};
-use dynamo_web::run::health::counts;
 use dynamo_web::run::session::{Action, Session, Study};
+use dynamo_web::run::shown::health::counts;
+use dynamo_web::run::tour::famous::{Famous, MERKLE_REPAIR, RUNS, SLOPPY_AGAINST_STRICT};
 use itertools::Itertools;
 
 /// What made a disk store something new.

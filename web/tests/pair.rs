@@ -6,8 +6,8 @@ use dynamo_sim::script::Setting;
 use dynamo_sim::until::Condition;
 use dynamo_sim::{Command, Moment, Place, Saved, Time, TraceEvent};
 use dynamo_web::run::document::Comparison;
-use dynamo_web::run::famous;
 use dynamo_web::run::session::{Action, Session, Way};
+use dynamo_web::run::tour::famous;
 
 fn page() -> Session {
     let saved: Saved = famous::RUNS[1].script().parse().expect("a script");

@@ -13,7 +13,7 @@ use dynamo_scene::layout::Size;
 use dynamo_scene::replicas::{latest_request, rows};
 use dynamo_scene::words::Names;
 use dynamo_sim::{Script, TraceEvent, View};
-use dynamo_web::run::presets::Preset;
+use dynamo_web::run::commands::presets::Preset;
 use dynamo_web::run::session::{Action, Session};
 
 use shapes::{Bounds, Picture, has};

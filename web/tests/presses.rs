@@ -5,9 +5,9 @@ use dynamo_lessons::Act;
 use dynamo_sim::chance::Chance;
 use dynamo_sim::script::Setting;
 use dynamo_sim::{Command, Moment, Seed};
-use dynamo_web::run::forms::{OperationForm, Verb};
-use dynamo_web::run::presets::Preset;
-use dynamo_web::run::proposal;
+use dynamo_web::run::commands::forms::{OperationForm, Verb};
+use dynamo_web::run::commands::presets::Preset;
+use dynamo_web::run::commands::proposal;
 use dynamo_web::run::session::{Action, Session, Study};
 
 const SEQUENCES: u64 = 6;

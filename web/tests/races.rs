@@ -8,11 +8,11 @@ use dynamo_scene::replicas::{Status, statuses};
 use dynamo_scene::stage::{GET_THROUGH, RELEASE};
 use dynamo_sim::script::Trigger;
 use dynamo_sim::{EventId, Moment, Time, View};
-use dynamo_web::run::hold;
-use dynamo_web::run::presets::Preset;
+use dynamo_web::run::commands::presets::Preset;
 use dynamo_web::run::selection::Mode;
 use dynamo_web::run::session::{Action, Session, Way};
-use dynamo_web::run::sight::{Frame, Sight};
+use dynamo_web::run::shown::sight::{Frame, Sight};
+use dynamo_web::run::trace::hold;
 use dynamo_web::stage::lagging::lagging;
 
 const FRAME: f64 = 1000.0 / 60.0;

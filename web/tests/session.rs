@@ -8,8 +8,8 @@ use dynamo_core::{Duration, NodeId};
 use dynamo_scene::Pick;
 use dynamo_sim::link::Link;
 use dynamo_sim::{Command, Moment, Place, Saved, Time};
-use dynamo_web::run::famous;
 use dynamo_web::run::session::{Action, Session, Study, Way};
+use dynamo_web::run::tour::famous;
 
 /// The page as a link to the first famous run opens it.
 fn page() -> Session {
@@ -118,7 +118,7 @@ fn what_no_longer_applies_behind_an_act_is_told_with_its_reason() {
         notice.text,
         "1 later action in this branch no longer applies: “restart n3”: n3 is up."
     );
-    assert_eq!(dynamo_web::run::problems::refusals(&page.document.run).len(), 1);
+    assert_eq!(dynamo_web::run::trace::problems::refusals(&page.document.run).len(), 1);
 }
 
 #[test]

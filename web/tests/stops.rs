@@ -5,9 +5,9 @@
 use std::fmt::Write;
 
 use dynamo_web::adapters::address::asked;
-use dynamo_web::run::chapter::Chapter;
-use dynamo_web::run::famous::RUNS;
 use dynamo_web::run::session::{Action, Reader, Session, Way};
+use dynamo_web::run::tour::chapter::Chapter;
+use dynamo_web::run::tour::famous::RUNS;
 
 /// Skips the motion of an action, but not its stops.
 fn after(session: &Session, action: Action) -> Session {

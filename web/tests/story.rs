@@ -7,12 +7,12 @@ use dynamo_core::{ClientId, Duration, Fact, Key, Message, NodeId, RequestId, Tim
 use dynamo_sim::trace::Ended;
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{Moment, Seed, Setup, Time, TraceEvent, View};
-use dynamo_web::run::chapter::Chapter;
-use dynamo_web::run::cluster::are_connected;
-use dynamo_web::run::presets::Preset;
-use dynamo_web::run::proposal;
+use dynamo_web::run::commands::presets::Preset;
+use dynamo_web::run::commands::proposal;
 use dynamo_web::run::session::{Action, Session};
-use dynamo_web::run::suggestion::{Mechanism, Step};
+use dynamo_web::run::tour::chapter::Chapter;
+use dynamo_web::run::tour::suggestion::{Mechanism, Step};
+use dynamo_web::run::trace::cluster::are_connected;
 use itertools::Itertools;
 
 use super::mechanisms::{Cause, Update, updates};
@@ -34,7 +34,7 @@ fn free_play(seed: u64, fields: &[(&'static str, &str)]) -> Session {
     let setup =
         Setup { seed: Seed(seed), ..Session::default().document.tree.trunk().setup.clone() };
     let fields = fields.iter().map(|(name, text)| (*name, text.to_string())).collect_vec();
-    let setup = dynamo_web::run::forms::setup(setup, &fields).expect("a setup");
+    let setup = dynamo_web::run::commands::forms::setup(setup, &fields).expect("a setup");
     Session::default()
         .begun_by(Action::NewRun(Box::new(setup)))
         .reduce(Action::Guide(Chapter::Handoff))

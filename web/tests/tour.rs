@@ -4,10 +4,10 @@
 use dynamo_sim::Saved;
 use dynamo_web::adapters::address::{asked, fragment};
 use dynamo_web::adapters::options::with_options;
-use dynamo_web::run::chapter::Chapter;
-use dynamo_web::run::famous::{RUNS, SLOPPY_AGAINST_STRICT};
 use dynamo_web::run::selection::Mode;
 use dynamo_web::run::session::{Action, Session, Way};
+use dynamo_web::run::tour::chapter::Chapter;
+use dynamo_web::run::tour::famous::{RUNS, SLOPPY_AGAINST_STRICT};
 
 fn after(session: &Session, action: Action) -> Session {
     let mut session = session.reduce(action);

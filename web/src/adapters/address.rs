@@ -8,10 +8,10 @@ use crate::adapters::options::{options, with_options};
 use crate::adapters::{files, library, package, practice_link, reload};
 use crate::platform::location::{base, hash, is_embedded, parameter};
 use crate::platform::progress;
-use crate::run::route::Route;
+use crate::run::document::route::Route;
+use crate::run::selection::step_view::StepView;
 use crate::run::session::{Action, Session, Study};
-use crate::run::step_view::StepView;
-use crate::run::workspace::Workspace;
+use crate::run::storage::workspace::Workspace;
 use crate::words;
 
 /// The action for a hash, or for what is packaged with the page. `None` stands for free play.

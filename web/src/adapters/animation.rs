@@ -8,9 +8,9 @@ use dynamo_scene::svg::Picture;
 use dynamo_sim::{Moment, Time};
 
 use crate::adapters::standalone::written_out;
-use crate::run::player::Speed;
+use crate::run::document::player::Speed;
 use crate::run::session::{Action, Session};
-use crate::run::sight::{Frame, Sight};
+use crate::run::shown::sight::{Frame, Sight};
 
 /// The milliseconds of one frame of playback, and the frames between two scenes.
 const FRAME: f64 = 20.0;

@@ -14,9 +14,9 @@ use crate::adapters::pictures::Trees;
 use crate::adapters::{animation, pictures};
 use crate::kit::prelude::*;
 use crate::platform::frame::object;
-use crate::run::famous;
 use crate::run::session::Action;
-use crate::run::store::Dispatch;
+use crate::run::storage::store::Dispatch;
+use crate::run::tour::famous;
 
 /// The page as scripts see it.
 #[wasm_bindgen]

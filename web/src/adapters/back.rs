@@ -6,7 +6,7 @@ use wasm_bindgen::prelude::*;
 use crate::kit::hooks::{WIDE, use_media};
 use crate::kit::prelude::*;
 use crate::run::session::Action;
-use crate::run::store::Dispatch;
+use crate::run::storage::store::Dispatch;
 
 #[wasm_bindgen]
 extern "C" {

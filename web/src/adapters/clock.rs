@@ -8,9 +8,9 @@ use gloo_timers::callback::Interval;
 
 use crate::kit::hooks::{REDUCED_MOTION, use_media};
 use crate::kit::prelude::*;
-use crate::run::player::STILL_FRAME;
+use crate::run::document::player::STILL_FRAME;
 use crate::run::session::Action;
-use crate::run::store::Dispatch;
+use crate::run::storage::store::Dispatch;
 
 /// Runs playback while `playing` is set: in frames, or in still pictures if the person prefers
 /// reduced motion.

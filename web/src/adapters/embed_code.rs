@@ -7,7 +7,7 @@ use dynamo_words as say;
 
 use crate::adapters::address;
 use crate::platform::location::base;
-use crate::run::outline;
+use crate::run::course::outline;
 use crate::run::session::Session;
 
 /// An iframe without `allow-same-origin` has no cache, so each one would download the module.

@@ -14,11 +14,11 @@ use web_sys::{Blob, DragEvent, Event, File, HtmlAnchorElement, HtmlInputElement,
 
 use crate::kit::hooks::use_window_event;
 use crate::kit::prelude::*;
-use crate::run::store::use_dispatch;
+use crate::run::storage::store::use_dispatch;
 
-use crate::run::library::Entry;
 use crate::run::session::{Action, Session, Study};
-use crate::run::store::Dispatch;
+use crate::run::storage::library::Entry;
+use crate::run::storage::store::Dispatch;
 use crate::words;
 
 /// Whether this page is in a sandbox. A browser may then ignore downloads without an error.

@@ -11,11 +11,11 @@ use crate::adapters::options::with_options;
 use crate::kit::hooks::use_window_event;
 use crate::kit::prelude::*;
 use crate::platform::location::{hash, is_embedded};
-use crate::run::activity::Activity;
-use crate::run::route::Route;
+use crate::run::document::activity::Activity;
+use crate::run::document::route::Route;
+use crate::run::selection::tool::Tool;
 use crate::run::session::{Action, Session};
-use crate::run::store::Dispatch;
-use crate::run::tool::Tool;
+use crate::run::storage::store::Dispatch;
 
 const FREE_PLAY: &str = "#free";
 /// Browsers keep about this many entries.

@@ -1,7 +1,7 @@
 //! The library of documents in the browser's storage.
 
 use crate::platform::storage::Area;
-use crate::run::library::{Library, Scope, Storage};
+use crate::run::storage::library::{Library, Scope, Storage};
 
 /// An event of the window when this tab changes the library. Only other tabs get `storage`.
 pub const CHANGED: &str = "dynamo:stored";

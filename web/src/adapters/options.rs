@@ -4,11 +4,11 @@ use dynamo_lab::health::variant::Variant;
 use dynamo_words as say;
 
 use crate::kit::text::text;
-use crate::run::chapter::Chapter;
-use crate::run::route::{part, unknown, variant_name};
+use crate::run::document::route::{part, unknown, variant_name};
 use crate::run::selection::Mode;
+use crate::run::selection::tab::Tab;
 use crate::run::session::{Action, Session};
-use crate::run::tab::Tab;
+use crate::run::tour::chapter::Chapter;
 
 /// The action that selects a live view by its name.
 pub fn view(name: &str) -> Action {

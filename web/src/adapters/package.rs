@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use crate::adapters::files;
 use crate::run::session::Action;
-use crate::run::store::Dispatch;
+use crate::run::storage::store::Dispatch;
 
 #[wasm_bindgen(js_namespace = dynamoPackage)]
 extern "C" {

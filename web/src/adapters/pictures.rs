@@ -14,11 +14,11 @@ use web_sys::{Blob, CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElemen
 pub use crate::adapters::animation::Draw;
 use crate::adapters::standalone::written_out;
 use crate::adapters::{animation, files};
-use crate::run::cover;
-use crate::run::health::counts;
 use crate::run::session::{Action, Session};
-use crate::run::sight::{Frame, Sight};
-use crate::run::store::Dispatch;
+use crate::run::shown::cover;
+use crate::run::shown::health::counts;
+use crate::run::shown::sight::{Frame, Sight};
+use crate::run::storage::store::Dispatch;
 
 /// Dots of a PNG for a unit of the stage.
 const FINENESS: f64 = 2.0;

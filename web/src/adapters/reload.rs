@@ -16,10 +16,10 @@ use crate::kit::hooks::use_window_event;
 use crate::kit::prelude::*;
 use crate::platform::{location, storage};
 use crate::run::merge::Draft;
+use crate::run::selection::tool::Tool;
 use crate::run::session::{Action, Merge, Session};
-use crate::run::store::Dispatch;
-use crate::run::tool::Tool;
-use crate::run::workspace::{Arrival, Workspace};
+use crate::run::storage::store::Dispatch;
+use crate::run::storage::workspace::{Arrival, Workspace};
 
 /// In storage: the mode of the stage, then the other options of an address.
 const MODE: &str = "mode";

@@ -9,7 +9,7 @@ use web_sys::{Document, Element};
 use yew::{hook, use_memo};
 
 use crate::adapters::reload;
-use crate::run::shared::SharedRun;
+use crate::run::trace::shared::SharedRun;
 
 thread_local! {
     static RUN_TEXT: RefCell<String> = const { RefCell::new(String::new()) };

@@ -10,10 +10,10 @@ use super::text::Text;
 use crate::adapters::practice_link;
 use crate::kit::tag;
 use crate::platform::{location, progress};
-use crate::run::results::Results;
+use crate::run::course::results::Results;
+use crate::run::course::task::{Task, TaskKind, letters, selected};
 use crate::run::session::{Action, Reader, Study};
-use crate::run::store::Dispatch;
-use crate::run::task::{Task, TaskKind, letters, selected};
+use crate::run::storage::store::Dispatch;
 
 /// The text and its buttons. Without `credit`, nothing mentions points.
 pub fn ending(

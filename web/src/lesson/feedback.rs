@@ -8,7 +8,7 @@ use yew::prelude::*;
 use super::text::Text;
 use crate::kit::tag;
 use crate::run::session::{Action, Reader, Session};
-use crate::run::store::Dispatch;
+use crate::run::storage::store::Dispatch;
 
 /// Why the attempt so far falls short, once the result of the last action is visible.
 pub fn feedback(session: &Session, dispatch: &Dispatch) -> Html {

@@ -6,7 +6,7 @@ use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::lesson::text::Text;
 use crate::run::session::{Action, Study};
-use crate::run::store::use_dispatch;
+use crate::run::storage::store::use_dispatch;
 
 /// All terms.
 #[component]

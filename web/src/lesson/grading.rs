@@ -15,10 +15,10 @@ use crate::adapters::practice_link::seed_of;
 use crate::kit::hooks::use_window_event;
 use crate::kit::prelude::*;
 use crate::platform::frame::{field, message_id, object, tell, use_messages};
-use crate::run::results::Results;
+use crate::run::course::results::Results;
+use crate::run::course::task::{Task, TaskKind};
 use crate::run::session::{Action, Reader, Session, Study};
-use crate::run::store::{Dispatch, use_dispatch};
-use crate::run::task::{Task, TaskKind};
+use crate::run::storage::store::{Dispatch, use_dispatch};
 
 /// The time between two requests for the stored state, in milliseconds.
 const RETRY: u32 = 5_000;

@@ -6,8 +6,8 @@ use dynamo_words as say;
 use super::text::{Text, inlines};
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::run::store::use_dispatch;
-use crate::run::task::right_options;
+use crate::run::course::task::right_options;
+use crate::run::storage::store::use_dispatch;
 
 /// The props of [`Options`].
 #[derive(Clone, PartialEq, Properties)]

@@ -7,7 +7,7 @@ use crate::kit::fields::on_choose;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::run::session::Action;
-use crate::run::store::use_dispatch;
+use crate::run::storage::store::use_dispatch;
 
 /// The props of [`PracticeForm`].
 #[derive(PartialEq, Properties)]

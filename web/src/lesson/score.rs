@@ -2,10 +2,10 @@
 
 use crate::kit::prelude::*;
 use crate::platform::{location, progress};
-use crate::run::results::{HINT_COST, Results};
+use crate::run::course::results::{HINT_COST, Results};
+use crate::run::course::task::TaskKind;
 use crate::run::session::{Action, Session, Study};
-use crate::run::store::use_dispatch;
-use crate::run::task::TaskKind;
+use crate::run::storage::store::use_dispatch;
 
 /// Who receives the score of a lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -15,10 +15,10 @@ use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::lesson::text::{Text, inlines};
 use crate::platform::{location, progress, skip};
-use crate::run::exercise::has_blind_write;
-use crate::run::results::Results;
+use crate::run::course::results::Results;
 use crate::run::session::{Action, Reader, Study};
-use crate::run::store::{Dispatch, use_dispatch};
+use crate::run::shown::exercise::has_blind_write;
+use crate::run::storage::store::{Dispatch, use_dispatch};
 
 /// The space between the text and its buttons, in pixels.
 const GAP: f64 = 16.0;

@@ -16,7 +16,7 @@ use crate::kit::tag;
 use crate::parts::{Chip, Term};
 use crate::run::session::{Action, Session};
 use crate::run::shown::written;
-use crate::run::store::{Dispatch, use_dispatch};
+use crate::run::storage::store::{Dispatch, use_dispatch};
 
 /// The props of [`Text`].
 #[derive(Clone, PartialEq, Properties)]

@@ -13,10 +13,10 @@ use crate::kit::tag;
 use crate::panels::explanation::Explanation;
 use crate::panels::inspector::Inspector;
 use crate::platform::shortcuts;
+use crate::run::selection::tool::Tool;
 use crate::run::session::Action;
 use crate::run::shown::Shown;
-use crate::run::store::{Dispatch, use_dispatch};
-use crate::run::tool::Tool;
+use crate::run::storage::store::{Dispatch, use_dispatch};
 
 /// The props of [`Card`].
 #[derive(Clone, PartialEq, Properties)]

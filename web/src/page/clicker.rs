@@ -10,7 +10,7 @@ use crate::platform::frame::{field, tell, use_messages};
 use crate::platform::location::parameter;
 use crate::platform::presentation;
 use crate::run::session::{Action, Way};
-use crate::run::store::Dispatch;
+use crate::run::storage::store::Dispatch;
 
 /// Whether the embed waits for the clicker instead of playing when its slide appears.
 pub fn is_on() -> bool {

@@ -15,7 +15,7 @@ use crate::panels::write::Write;
 use crate::run::selection::Mode;
 use crate::run::session::{Action, Session};
 use crate::run::shown::Shown;
-use crate::run::store::Dispatch;
+use crate::run::storage::store::Dispatch;
 
 /// In a compact window, the `views` and the totals follow the text or the request.
 pub fn desk(

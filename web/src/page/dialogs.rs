@@ -7,9 +7,9 @@ use super::paper::Preview;
 use crate::kit::prelude::*;
 use crate::panels::run_text::RunText;
 use crate::panels::share::{Share, SharePractice};
+use crate::run::selection::tool::Tool;
 use crate::run::session::{Action, Session};
-use crate::run::store::Dispatch;
-use crate::run::tool::Tool;
+use crate::run::storage::store::Dispatch;
 use crate::views::figure;
 
 /// A dialog.

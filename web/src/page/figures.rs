@@ -7,8 +7,8 @@ use dynamo_scene::layout::Size;
 use yew::prelude::*;
 
 use crate::run::session::{Action, Session};
+use crate::run::shown::sight::Sight;
 use crate::run::shown::{sides, use_shown};
-use crate::run::sight::Sight;
 use crate::stage::still;
 use crate::timeline::health::HealthPanel;
 use crate::views::Views;

@@ -7,9 +7,9 @@ use super::dialogs::Open;
 use crate::kit::icons::Icon;
 use crate::kit::tag;
 use crate::platform::{progress, skip};
+use crate::run::selection::tool::Tool;
 use crate::run::session::Action;
-use crate::run::store::use_dispatch;
-use crate::run::tool::Tool;
+use crate::run::storage::store::use_dispatch;
 
 pub const FREE_PLAY: &str = "Free play";
 

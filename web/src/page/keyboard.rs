@@ -14,7 +14,7 @@ use crate::kit::hooks::{find, use_window_event};
 use crate::kit::prelude::*;
 use crate::platform::{presentation, shortcuts};
 use crate::run::session::{Action, Way};
-use crate::run::store::Dispatch;
+use crate::run::storage::store::Dispatch;
 use crate::timeline::bar::present;
 
 /// The controls that keep only Space.

@@ -7,8 +7,8 @@ use crate::adapters::files;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::run::session::{Action, Notice};
-use crate::run::store::use_dispatch;
-use crate::run::workspace::UNSTORED;
+use crate::run::storage::store::use_dispatch;
+use crate::run::storage::workspace::UNSTORED;
 
 /// How long a notice stays if it reports no failure, in milliseconds.
 const FADES_AFTER: u32 = 5_000;

@@ -22,11 +22,11 @@ use crate::platform::location::hash;
 use crate::platform::manual;
 use crate::platform::theme::use_theme;
 use crate::run::selection::Selection;
+use crate::run::selection::step_view::StepView;
 use crate::run::session::{Action, Reader, Session, Study, first_key};
-use crate::run::shared::SharedRun;
-use crate::run::sight::Sight;
-use crate::run::step_view::StepView;
-use crate::run::store::{Dispatch, use_dispatch};
+use crate::run::shown::sight::Sight;
+use crate::run::storage::store::{Dispatch, use_dispatch};
+use crate::run::trace::shared::SharedRun;
 use crate::stage::still;
 
 /// The props of [`Paper`].

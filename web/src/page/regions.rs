@@ -3,10 +3,10 @@
 
 use dynamo_scene::Pick;
 
+use crate::run::selection::tab::Tab;
+use crate::run::selection::tool::Tool;
 use crate::run::session::Session;
 use crate::run::shown::Shown;
-use crate::run::tab::Tab;
-use crate::run::tool::Tool;
 
 /// Something that fills a region.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -10,9 +10,9 @@ use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::lesson::problem::statement;
 use crate::lesson::text::Text;
+use crate::run::course::task::Practice;
 use crate::run::session::Action;
-use crate::run::store::use_dispatch;
-use crate::run::task::Practice;
+use crate::run::storage::store::use_dispatch;
 
 #[derive(PartialEq, Properties)]
 pub struct SheetProps {

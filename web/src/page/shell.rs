@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use super::regions::{Desk, Part, Regions};
 use crate::kit::pane::pane;
-use crate::run::tool::Tool;
+use crate::run::selection::tool::Tool;
 
 /// The rendered parts, in the order of the document.
 #[derive(Default)]

@@ -5,11 +5,11 @@ use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::tag;
-use crate::run::famous::Famous;
-use crate::run::outline;
+use crate::run::course::outline;
 use crate::run::session::Action;
 use crate::run::shown::Shown;
-use crate::run::store::use_dispatch;
+use crate::run::storage::store::use_dispatch;
+use crate::run::tour::famous::Famous;
 
 /// The props of [`Story`].
 #[derive(Clone, PartialEq, Properties)]

@@ -11,9 +11,9 @@ use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::platform::theme::Theme;
 use crate::platform::{location, presentation};
+use crate::run::selection::tool::Tool;
 use crate::run::session::Action;
-use crate::run::store::use_dispatch;
-use crate::run::tool::Tool;
+use crate::run::storage::store::use_dispatch;
 
 /// The props of [`ToolList`].
 #[derive(Clone, PartialEq, Properties)]

@@ -18,9 +18,9 @@ use crate::kit::sort::InOrder;
 use crate::kit::text::{length, list, text, woven};
 use crate::panels::timeout_hint::TimeoutHint;
 use crate::parts::{chip, node, version, why};
-use crate::run::flags;
 use crate::run::shown::Shown;
-use crate::run::store::use_dispatch;
+use crate::run::storage::store::use_dispatch;
+use crate::run::trace::flags;
 
 /// The most lost writes that are listed.
 const MOST_LOST: usize = 2;

@@ -18,15 +18,15 @@ use super::ring::{RingProps, RingSettings};
 use crate::kit::fields::{NumberChoice, switch};
 use crate::kit::tag;
 use crate::panels::merge::CreateConflict;
-use crate::run::cluster::{is_changing, unreachable};
-use crate::run::index::FIRST_WORKLOAD_KEY;
-use crate::run::offers::{self, obstacle};
-use crate::run::presets::Preset;
+use crate::run::commands::offers::{self, obstacle};
+use crate::run::commands::presets::Preset;
 use crate::run::selection::Mode;
+use crate::run::selection::tool::Tool;
 use crate::run::session::Action;
 use crate::run::shown::Shown;
-use crate::run::store::use_dispatch;
-use crate::run::tool::Tool;
+use crate::run::storage::store::use_dispatch;
+use crate::run::trace::cluster::{is_changing, unreachable};
+use crate::run::trace::index::FIRST_WORKLOAD_KEY;
 use crate::words;
 
 /// How many keys one press adds.

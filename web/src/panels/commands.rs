@@ -1,7 +1,7 @@
 //! Forms made from the table of commands: a menu for one node, and a form for any command.
 
 use crate::kit::prelude::*;
-use crate::run::store::use_dispatch;
+use crate::run::storage::store::use_dispatch;
 use dynamo_core::NodeId;
 use dynamo_scene::words::command_help;
 use dynamo_sim::Command;
@@ -11,10 +11,10 @@ use dynamo_words as say;
 use crate::kit::fields::{Field, on_choose, on_submit, on_type};
 use crate::kit::text::text;
 use crate::parts::act_button;
-use crate::run::offers::is_offered;
+use crate::run::commands::offers::is_offered;
 use crate::run::session::{Action, Session};
 use crate::run::shown::Shown;
-use crate::run::store::Dispatch;
+use crate::run::storage::store::Dispatch;
 use crate::words::labels;
 
 /// A button that opens a menu with the commands for this node. One menu is open at a time.

@@ -9,10 +9,10 @@ use yew::prelude::*;
 use crate::kit::tag;
 use crate::kit::text::fact;
 use crate::parts::link;
-use crate::run::pair::{Beside, Count};
 use crate::run::session::Action;
+use crate::run::shown::pair::{Beside, Count};
 use crate::run::shown::{Shown, sides};
-use crate::run::store::Dispatch;
+use crate::run::storage::store::Dispatch;
 use crate::words::compare as said;
 
 /// How many differences are listed.

@@ -11,10 +11,10 @@ use super::answer::Answer;
 use super::merge;
 use crate::kit::fields::{on_type, switch, use_select};
 use crate::kit::prelude::*;
-use crate::run::exercise::{self, Control, Entries};
 use crate::run::session::{Action, Session};
 use crate::run::shown::Shown;
-use crate::run::store::use_dispatch;
+use crate::run::shown::exercise::{self, Control, Entries};
+use crate::run::storage::store::use_dispatch;
 
 /// The controls that the open exercise needs, and the result of the student's last request.
 pub fn controls(session: &Session, shown: &Shown) -> Html {

@@ -10,11 +10,11 @@ use crate::kit::dialog::focus;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::parts::step_number;
-use crate::run::replay::Replay;
+use crate::run::selection::why::Why;
 use crate::run::session::Action;
 use crate::run::shown::{PanelProps, Shown};
-use crate::run::store::{Dispatch, use_dispatch};
-use crate::run::why::Why;
+use crate::run::storage::store::{Dispatch, use_dispatch};
+use crate::run::trace::replay::Replay;
 use crate::words;
 
 /// The id of the heading.

@@ -5,8 +5,8 @@ use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::parts::{act_button, node, process_button};
 use crate::run::shown::PanelProps;
-use crate::run::store::Dispatch;
-use crate::run::store::use_dispatch;
+use crate::run::storage::store::Dispatch;
+use crate::run::storage::store::use_dispatch;
 use dynamo_core::{Change, Endpoint, NodeId};
 use dynamo_scene::members::standing;
 use dynamo_scene::{NoCut, Stops, cut_off};
@@ -16,10 +16,10 @@ use dynamo_words as say;
 
 use crate::panels::commands::{AnyCommand, node_menu};
 use crate::panels::link::LinkForm;
-use crate::run::index::clients;
-use crate::run::offers::{is_offered, zone_has};
+use crate::run::commands::offers::{is_offered, zone_has};
 use crate::run::session::Action;
 use crate::run::shown::Shown;
+use crate::run::trace::index::clients;
 
 /// The panel of faults.
 #[component]

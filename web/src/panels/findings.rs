@@ -11,13 +11,13 @@ use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::kit::text::woven;
 use crate::parts::{time, why};
-use crate::run::findings::Findings;
-use crate::run::problems;
 use crate::run::session::Action;
 use crate::run::shown::PanelProps;
 use crate::run::shown::Shown;
-use crate::run::store::Dispatch;
-use crate::run::store::use_dispatch;
+use crate::run::storage::store::Dispatch;
+use crate::run::storage::store::use_dispatch;
+use crate::run::trace::findings::Findings;
+use crate::run::trace::problems;
 use gloo_timers::callback::Interval;
 
 /// Milliseconds between the replays for two results.

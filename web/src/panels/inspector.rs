@@ -11,7 +11,7 @@ use dynamo_scene::badges::Origin;
 
 use crate::kit::prelude::*;
 use crate::run::shown::PanelProps;
-use crate::run::store::use_dispatch;
+use crate::run::storage::store::use_dispatch;
 
 /// The details of the selection.
 #[component]

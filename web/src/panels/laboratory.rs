@@ -27,7 +27,7 @@ use crate::kit::hooks::use_size;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::run::shown::{PanelProps, Shown};
-use crate::run::store::use_dispatch;
+use crate::run::storage::store::use_dispatch;
 use chart::{Frame, chart};
 use numbers::{numbers, published};
 use phase::Phase;

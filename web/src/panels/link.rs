@@ -3,7 +3,7 @@
 use crate::kit::fields::{Field, on_choose, on_submit, on_type};
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::run::store::use_dispatch;
+use crate::run::storage::store::use_dispatch;
 use dynamo_core::Endpoint;
 use dynamo_sim::Command;
 use dynamo_sim::script::{Cut, LinkCommand, ParseError};

@@ -4,7 +4,7 @@ use crate::kit::fields::{Field, on_submit, on_type};
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::run::shown::PanelProps;
-use crate::run::store::use_dispatch;
+use crate::run::storage::store::use_dispatch;
 use dynamo_sim::Command;
 use dynamo_sim::script::Workload;
 use dynamo_words as say;

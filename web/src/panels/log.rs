@@ -13,13 +13,13 @@ use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::kit::text::{text, woven};
 use crate::parts::{step_number, why};
-use crate::run::index::{LogRow, Look};
 use crate::run::session::Action;
-use crate::run::shared::SharedRun;
 use crate::run::shown::PanelProps;
 use crate::run::shown::Shown;
-use crate::run::store::Dispatch;
-use crate::run::store::use_dispatch;
+use crate::run::storage::store::Dispatch;
+use crate::run::storage::store::use_dispatch;
+use crate::run::trace::index::{LogRow, Look};
+use crate::run::trace::shared::SharedRun;
 use crate::words::who;
 
 /// How many rows are rendered. That is slightly more than a screen shows, because rendering rows

@@ -17,7 +17,7 @@ use yew::prelude::*;
 use crate::run::merge::unmerged;
 use crate::run::session::{Action, Merge};
 use crate::run::shown::Shown;
-use crate::run::store::Dispatch;
+use crate::run::storage::store::Dispatch;
 
 /// Whether all of these siblings are still stored somewhere.
 fn are_stored(shown: &Shown, key: &Key, siblings: &[Sibling]) -> bool {

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::run::selection::Mode;
 use crate::run::session::Action;
-use crate::run::store::use_dispatch;
+use crate::run::storage::store::use_dispatch;
 
 /// The props of [`Modes`].
 #[derive(PartialEq, Properties)]

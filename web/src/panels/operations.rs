@@ -18,7 +18,7 @@ use crate::kit::text::{text, woven};
 use crate::parts::{chip, request, time, version, why};
 use crate::run::session::Action;
 use crate::run::shown::Shown;
-use crate::run::store::Dispatch;
+use crate::run::storage::store::Dispatch;
 use crate::words;
 
 /// How many operations are listed.

@@ -11,8 +11,8 @@ use itertools::Itertools;
 use yew::prelude::*;
 
 use crate::parts::version;
-use crate::run::index::FIRST_WORKLOAD_KEY;
 use crate::run::shown::Shown;
+use crate::run::trace::index::FIRST_WORKLOAD_KEY;
 use meeting::{Meeting, Side};
 
 /// A node shows this many of its siblings.

@@ -4,9 +4,9 @@ use dynamo_core::{NodeId, Strategy};
 
 use crate::kit::fields::NumberChoice;
 use crate::kit::prelude::*;
-use crate::run::presets::Preset;
+use crate::run::commands::presets::Preset;
 use crate::run::session::Action;
-use crate::run::store::use_dispatch;
+use crate::run::storage::store::use_dispatch;
 
 const TOKENS: &[u8] = &[1, 2, 4, 8, 32, 128];
 const MOST_WEIGHT: u8 = 4;

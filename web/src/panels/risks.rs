@@ -15,14 +15,14 @@ use crate::kit::hooks::find;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::platform::location::is_embedded;
-use crate::run::insight::unbroken;
-use crate::run::plan::Plan;
+use crate::run::commands::plan::Plan;
 use crate::run::selection::Mode;
+use crate::run::selection::tool::Tool;
 use crate::run::session::Action;
-use crate::run::shared::SharedRun;
 use crate::run::shown::{PanelProps, Shown};
-use crate::run::store::{Dispatch, use_dispatch};
-use crate::run::tool::Tool;
+use crate::run::storage::store::{Dispatch, use_dispatch};
+use crate::run::tour::insight::unbroken;
+use crate::run::trace::shared::SharedRun;
 use wording::{Wording, heading, question, wording};
 
 const NOT_SHOWN: &str = "This could not be shown in the present run, so nothing was added. \

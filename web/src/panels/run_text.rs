@@ -6,10 +6,10 @@ use crate::kit::fields::{on_submit, on_type};
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::platform::location::is_embedded;
-use crate::run::library::Entry;
 use crate::run::session::{Action, Session};
-use crate::run::store::{Dispatch, use_dispatch};
-use crate::run::workspace::{UNSTORED, Workspace};
+use crate::run::storage::library::Entry;
+use crate::run::storage::store::{Dispatch, use_dispatch};
+use crate::run::storage::workspace::{UNSTORED, Workspace};
 use dynamo_words as say;
 use web_sys::HtmlTextAreaElement;
 

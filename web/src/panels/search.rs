@@ -17,8 +17,8 @@ use crate::kit::tag;
 use crate::run::session::Action;
 use crate::run::shown::PanelProps;
 use crate::run::shown::Shown;
-use crate::run::store::Dispatch;
-use crate::run::store::use_dispatch;
+use crate::run::storage::store::Dispatch;
+use crate::run::storage::store::use_dispatch;
 use crate::words::search as words;
 
 /// How many events a slice plays. That takes a few milliseconds.

@@ -6,7 +6,7 @@ use dynamo_words as say;
 
 use crate::kit::fields::{Field, on_type, use_select};
 use crate::kit::prelude::*;
-use crate::run::forms::{self, SetupError};
+use crate::run::commands::forms::{self, SetupError};
 use crate::words::{STRATEGIES, labels};
 
 /// Whether a command changes a setting: `set`, or `replicas` for N.

@@ -11,11 +11,11 @@ use crate::kit::tag;
 use crate::kit::text::length;
 use crate::panels::setting_fields::{Draft, grouped, is_live, use_draft};
 use crate::panels::strategy::StrategyForm;
-use crate::run::forms;
+use crate::run::commands::forms;
 use crate::run::session::Action;
 use crate::run::shown::PanelProps;
-use crate::run::store::{Dispatch, use_dispatch};
-use crate::run::timeouts::{Misfit, misfit};
+use crate::run::storage::store::{Dispatch, use_dispatch};
+use crate::run::trace::timeouts::{Misfit, misfit};
 
 const APPLY: &str = "Apply";
 

@@ -17,11 +17,11 @@ use crate::kit::fields::switch;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::platform::{clipboard, manual};
-use crate::run::activity::Activity;
+use crate::run::course::task::Practice;
+use crate::run::document::activity::Activity;
+use crate::run::selection::tool::Tool;
 use crate::run::session::Session;
-use crate::run::store::use_dispatch;
-use crate::run::task::Practice;
-use crate::run::tool::Tool;
+use crate::run::storage::store::use_dispatch;
 use builder::Builder;
 use copy::line;
 

@@ -8,11 +8,11 @@ use dynamo_words as say;
 
 use crate::kit::fields::{Choice, Field, on_submit, on_type};
 use crate::kit::prelude::*;
-use crate::run::offers::requested_strategy;
+use crate::run::commands::offers::requested_strategy;
 use crate::run::session::Action;
 use crate::run::shown::PanelProps;
 use crate::run::shown::Shown;
-use crate::run::store::use_dispatch;
+use crate::run::storage::store::use_dispatch;
 use crate::words::{self, STRATEGIES};
 
 /// The strategy, T and Q as typed. `None` is the value of the ring.

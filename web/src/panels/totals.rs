@@ -17,10 +17,10 @@ use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::kit::text::length;
 use crate::platform::theme;
-use crate::run::health::{ADDED, Report};
 use crate::run::session::Action;
-use crate::run::shared::SharedRun;
-use crate::run::store::{Dispatch, use_dispatch};
+use crate::run::shown::health::{ADDED, Report};
+use crate::run::storage::store::{Dispatch, use_dispatch};
+use crate::run::trace::shared::SharedRun;
 
 /// The percentiles of the tail, the highest first.
 const TAILS: [(u64, &str); 3] = [(999, "p99.9"), (990, "p99"), (900, "p90")];

@@ -6,12 +6,12 @@ use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::parts::{Term, chip, version};
 use crate::platform::{location, progress};
-use crate::run::chapter::Chapter;
-use crate::run::insight::{Insight, Piece, pieces, unbroken};
 use crate::run::session::Action;
 use crate::run::shown::Shown;
-use crate::run::store::use_dispatch;
-use crate::run::suggestion::Step;
+use crate::run::storage::store::use_dispatch;
+use crate::run::tour::chapter::Chapter;
+use crate::run::tour::insight::{Insight, Piece, pieces, unbroken};
+use crate::run::tour::suggestion::Step;
 
 /// The props of [`Tour`].
 #[derive(PartialEq, Properties)]

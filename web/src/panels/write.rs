@@ -17,14 +17,15 @@ use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::panels::answer::Answer;
 use crate::panels::merge;
-use crate::run::forms::{OperationErrors, OperationForm, Verb};
-use crate::run::index::FIRST_WORKLOAD_KEY;
+use crate::run::commands::forms::{OperationErrors, OperationForm, Verb};
+use crate::run::commands::proposal;
 use crate::run::selection::Mode;
 use crate::run::session::{Action, Session};
-use crate::run::shared::SharedRun;
 use crate::run::shown::Shown;
-use crate::run::store::use_dispatch;
-use crate::run::{problems, proposal};
+use crate::run::storage::store::use_dispatch;
+use crate::run::trace::index::FIRST_WORKLOAD_KEY;
+use crate::run::trace::problems;
+use crate::run::trace::shared::SharedRun;
 
 fn first_form(shown: &Shown) -> OperationForm {
     let key = shown.focus.as_ref().map_or(FIRST_WORKLOAD_KEY, |key| key.as_str()).to_string();

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::kit::icons::Icon;
 use crate::run::session::Action;
-use crate::run::store::Dispatch;
+use crate::run::storage::store::Dispatch;
 
 /// The button, for a view that has the stage or not.
 pub fn size_button(dispatch: &Dispatch, is_large: bool) -> Html {

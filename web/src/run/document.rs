@@ -1,8 +1,11 @@
 //! The document: the open script with its branches, and the lesson that it belongs to.
 //! [`Document::apply`] is the only way to change its script, so the runs always match the tree.
 
+pub mod activity;
 mod comparison;
 mod edit;
+pub mod player;
+pub mod route;
 mod shelved;
 
 use std::ops::Deref;
@@ -12,9 +15,9 @@ use dynamo_lab::health::variant::Variant;
 use dynamo_sim::{Place, Script, Time, Tree};
 use dynamo_words as say;
 
-use crate::run::activity::Activity;
-use crate::run::shared::SharedRun;
-use crate::run::study::Study;
+use crate::run::course::study::Study;
+use crate::run::document::activity::Activity;
+use crate::run::trace::shared::SharedRun;
 pub use comparison::Comparison;
 pub use edit::Edit;
 pub use shelved::Shelved;

@@ -1,5 +1,11 @@
 //! The selection: what the user is looking at.
 
+pub mod look;
+pub mod step_view;
+pub mod tab;
+pub mod tool;
+pub mod why;
+
 use std::rc::Rc;
 
 use dynamo_core::{Key, NodeId};
@@ -8,10 +14,10 @@ pub use dynamo_scene::overview::Mode;
 use dynamo_sim::Moment;
 use dynamo_sim::explain::Question;
 
-use crate::run::look::Look;
 use crate::run::merge::{Draft, Merging};
-use crate::run::tab::Tab;
-use crate::run::tool::Tool;
+use crate::run::selection::look::Look;
+use crate::run::selection::tab::Tab;
+use crate::run::selection::tool::Tool;
 
 /// What is selected, highlighted and open.
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -32,12 +32,12 @@ use std::rc::Rc;
 
 use dynamo_sim::{EventId, Moment, View};
 
+use crate::run::course::results::Results;
+pub use crate::run::course::study::{Reader, Study};
+use crate::run::document::player::Player;
 use crate::run::document::{Document, Edit, Handle};
-use crate::run::player::Player;
-use crate::run::problems;
-use crate::run::results::Results;
 use crate::run::selection::{Mode, Selection};
-pub use crate::run::study::{Reader, Study};
+use crate::run::trace::problems;
 pub use action::{Action, Way};
 pub use merge::Merge;
 pub use open::{default_mode, first_key};

@@ -1,5 +1,11 @@
 //! What the panels show: the run at the current moment.
 
+pub mod cover;
+pub mod exercise;
+pub mod health;
+pub mod pair;
+pub mod sight;
+
 use std::rc::Rc;
 
 use dynamo_core::{Key, NodeId, RequestId, Zone};
@@ -13,16 +19,16 @@ use dynamo_words as say;
 
 use crate::kit::prelude::*;
 use crate::kit::sort::InOrder;
-use crate::run::health::{Report, use_report};
 use crate::run::merge::Merging;
-use crate::run::pair::{Beside, use_beside};
 use crate::run::selection::Mode;
+use crate::run::selection::step_view::StepView;
+use crate::run::selection::tab::Tab;
+use crate::run::selection::why::{Why, use_why};
 use crate::run::session::Session;
-use crate::run::shared::SharedRun;
-use crate::run::step_view::StepView;
-pub use crate::run::store::Dispatch;
-use crate::run::tab::Tab;
-use crate::run::why::{Why, use_why};
+use crate::run::shown::health::{Report, use_report};
+use crate::run::shown::pair::{Beside, use_beside};
+pub use crate::run::storage::store::Dispatch;
+use crate::run::trace::shared::SharedRun;
 use crate::words;
 
 /// The run at the current moment, with the selection and the key in focus.

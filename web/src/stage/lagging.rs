@@ -7,12 +7,12 @@ use dynamo_sim::{Command, View};
 use yew::prelude::*;
 
 use crate::kit::tag;
-use crate::run::cluster::{are_connected, is_running};
-use crate::run::hold::get_through;
 use crate::run::selection::Mode;
 use crate::run::session::{Action, Session};
 use crate::run::shown::Shown;
-use crate::run::store::Dispatch;
+use crate::run::storage::store::Dispatch;
+use crate::run::trace::cluster::{are_connected, is_running};
+use crate::run::trace::hold::get_through;
 
 /// After this long, the caption of a request or a fault no longer explains the picture.
 const STALE_CAPTION: Duration = Duration::seconds(1);

@@ -12,7 +12,7 @@ use dynamo_sim::View;
 use crate::kit::prelude::*;
 use crate::kit::shapes::elements;
 use crate::run::selection::Mode;
-use crate::run::sight::{Frame, Sight};
+use crate::run::shown::sight::{Frame, Sight};
 
 /// The props of [`Layers`].
 #[derive(PartialEq, Properties)]

@@ -6,7 +6,7 @@ use yew::prelude::*;
 use crate::kit::tag;
 use crate::run::session::Action;
 use crate::run::shown::PanelProps;
-use crate::run::store::use_dispatch;
+use crate::run::storage::store::use_dispatch;
 use crate::words::inspect;
 
 /// The note, if one is needed.

@@ -10,12 +10,12 @@ use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::hooks::{REDUCED_MOTION, use_media};
-use crate::run::health::counts;
-use crate::run::pair::Beside;
 use crate::run::session::Action;
 use crate::run::shown::Shown;
+use crate::run::shown::health::counts;
+use crate::run::shown::pair::Beside;
 use crate::run::shown::{Side, sides};
-use crate::run::store::use_dispatch;
+use crate::run::storage::store::use_dispatch;
 use crate::stage::{Sight, Stage};
 
 /// The props of [`Rings`].

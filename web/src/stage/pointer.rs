@@ -8,7 +8,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, MouseEvent, PointerEvent};
 
 use crate::run::selection::Mode;
-use crate::run::sight::{Frame, Sight};
+use crate::run::shown::sight::{Frame, Sight};
 
 /// In a crowd of messages, a press selects the nearest one within this distance; in units of the
 /// scene.

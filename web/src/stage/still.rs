@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use crate::kit::hooks::use_size;
 use crate::kit::shapes::element;
-use crate::run::sight::{Frame, Sight};
+use crate::run::shown::sight::{Frame, Sight};
 
 /// The layers without the tab stops.
 const LAYERS: [Layer; 5] = [Layer::Ring, Layer::Waits, Layer::Nodes, Layer::Holds, Layer::Messages];

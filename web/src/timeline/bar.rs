@@ -19,10 +19,10 @@ use crate::kit::text::length;
 use crate::platform::location::{is_embedded, parameter};
 use crate::platform::presentation;
 use crate::run::selection::Mode;
+use crate::run::selection::tool::Tool;
 use crate::run::session::{Action, Session, Way};
-use crate::run::shared::SharedRun;
-use crate::run::store::{Dispatch, use_dispatch};
-use crate::run::tool::Tool;
+use crate::run::storage::store::{Dispatch, use_dispatch};
+use crate::run::trace::shared::SharedRun;
 
 /// The props of [`TimeBar`].
 #[derive(Clone, PartialEq, Properties)]

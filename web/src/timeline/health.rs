@@ -11,8 +11,8 @@ use web_sys::Element;
 use crate::kit::hooks::{find, use_media, use_size};
 use crate::kit::prelude::*;
 use crate::kit::shapes::element;
-use crate::run::health::Report;
-use crate::run::store::use_dispatch;
+use crate::run::shown::health::Report;
+use crate::run::storage::store::use_dispatch;
 
 /// Half the width of the slider's thumb, by which its axis is inset.
 const THUMB: f64 = 10.0;

@@ -11,8 +11,8 @@ use yew::prelude::*;
 
 use super::axis::Axis;
 use super::labels::Label;
-use crate::run::flags;
-use crate::run::shared::SharedRun;
+use crate::run::trace::flags;
+use crate::run::trace::shared::SharedRun;
 
 /// The props of [`Incidents`].
 #[derive(PartialEq, Properties)]

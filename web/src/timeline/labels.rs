@@ -9,8 +9,8 @@ use dynamo_scene::words::Names;
 use yew::prelude::*;
 
 use crate::parts::Chip;
-use crate::run::flags;
-use crate::run::shared::SharedRun;
+use crate::run::trace::flags;
+use crate::run::trace::shared::SharedRun;
 
 /// The name of a step.
 #[derive(Clone, Debug, PartialEq)]

@@ -3,9 +3,9 @@
 use yew::prelude::*;
 
 use crate::kit::tag;
-use crate::run::loose_notes::LooseNote;
-use crate::run::shared::SharedRun;
-use crate::run::store::Dispatch;
+use crate::run::course::loose_notes::LooseNote;
+use crate::run::storage::store::Dispatch;
+use crate::run::trace::shared::SharedRun;
 
 /// A warning for each of them, with a button that deletes it.
 pub fn notes(run: &SharedRun, dispatch: &Dispatch) -> Html {

@@ -4,9 +4,9 @@ use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::fields::use_select;
-use crate::run::player::Speed;
+use crate::run::document::player::Speed;
 use crate::run::session::Action;
-use crate::run::store::use_dispatch;
+use crate::run::storage::store::use_dispatch;
 
 /// The props of [`SpeedChoice`].
 #[derive(PartialEq, Properties)]

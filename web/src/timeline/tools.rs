@@ -7,7 +7,7 @@ use yew::prelude::*;
 use crate::kit::tag;
 use crate::run::session::{Action, Way};
 use crate::run::shown::Shown;
-use crate::run::store::Dispatch;
+use crate::run::storage::store::Dispatch;
 use crate::timeline::until::RunUntil;
 
 /// The time tool.

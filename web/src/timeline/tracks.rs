@@ -11,7 +11,7 @@ use web_sys::Element;
 
 use crate::kit::prelude::*;
 use crate::run::session::Action;
-use crate::run::store::Dispatch;
+use crate::run::storage::store::Dispatch;
 use crate::timeline::bar::per_cent;
 use crate::words;
 

@@ -13,7 +13,7 @@ use crate::kit::hooks::{find, use_size};
 use crate::kit::shapes::element;
 use crate::run::selection::Selection;
 use crate::run::shown::Shown;
-use crate::run::sight::Sight;
+use crate::run::shown::sight::Sight;
 
 /// A larger picture is magnified.
 const LARGEST: (f64, f64) = (780.0, 480.0);

@@ -11,7 +11,7 @@ use super::summary::{nothing, summary};
 use crate::kit::tag;
 use crate::parts::node;
 use crate::run::shown::Shown;
-use crate::run::store::Dispatch;
+use crate::run::storage::store::Dispatch;
 
 pub fn gossip(shown: &Shown, dispatch: &Dispatch) -> Html {
     let view = &*shown.view;

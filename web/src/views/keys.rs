@@ -12,7 +12,7 @@ use crate::kit::text::text;
 use crate::parts::{self, down};
 use crate::run::session::Action;
 use crate::run::shown::PanelProps;
-use crate::run::store::use_dispatch;
+use crate::run::storage::store::use_dispatch;
 
 /// How many keys are listed at first.
 const FIRST: usize = 25;

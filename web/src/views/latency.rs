@@ -12,7 +12,7 @@ use yew::prelude::*;
 use super::summary::{ID, nothing};
 use crate::kit::hooks::use_size;
 use crate::kit::shapes::element;
-use crate::run::health::Report;
+use crate::run::shown::health::Report;
 
 const BINS: usize = 40;
 /// The plot, in pixels. Above it is a row for the label of each percentile.

@@ -15,7 +15,7 @@ use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::parts::node;
 use crate::run::shown::PanelProps;
-use crate::run::store::{Dispatch, use_dispatch};
+use crate::run::storage::store::{Dispatch, use_dispatch};
 
 /// The most transfers that are listed.
 const MOST_FLOWS: usize = 12;

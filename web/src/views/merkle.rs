@@ -15,11 +15,11 @@ use dynamo_words as say;
 use super::figure::{button, figure, sight, use_figure};
 use super::summary::nothing;
 use crate::kit::prelude::*;
-use crate::run::famous::MERKLE_REPAIR;
 use crate::run::session::Action;
+use crate::run::shown::sight::Sight;
 use crate::run::shown::{PanelProps, Shown};
-use crate::run::sight::Sight;
-use crate::run::store::use_dispatch;
+use crate::run::storage::store::use_dispatch;
+use crate::run::tour::famous::MERKLE_REPAIR;
 use crate::words::inspect::against_copy;
 
 /// Two replicas of a key, and whether they differ in it.

@@ -14,11 +14,11 @@ use super::figure::{button, figure, sight, use_figure};
 use crate::kit::fields::Choice;
 use crate::kit::hooks::{find, focus_first};
 use crate::kit::prelude::*;
-use crate::run::flags;
 use crate::run::session::Action;
 use crate::run::shown::PanelProps;
-use crate::run::sight::Sight;
-use crate::run::store::use_dispatch;
+use crate::run::shown::sight::Sight;
+use crate::run::storage::store::use_dispatch;
+use crate::run::trace::flags;
 
 /// The trace is read in parts of this many records: five before the current one, and one after.
 const PART: usize = 4_000;

@@ -12,7 +12,7 @@ use crate::kit::fields::{NumberChoice, switch};
 use crate::kit::hooks::focus_first;
 use crate::kit::tag;
 use crate::run::session::Action;
-use crate::run::store::Dispatch;
+use crate::run::storage::store::Dispatch;
 
 const MODES: [Strictness; 2] = [Strictness::Sloppy, Strictness::Strict];
 

@@ -21,7 +21,7 @@ use crate::parts::{Chip, down, hint, node};
 use crate::run::selection::Mode;
 use crate::run::session::Action;
 use crate::run::shown::Shown;
-use crate::run::store::use_dispatch;
+use crate::run::storage::store::use_dispatch;
 
 /// How many versions of a node are listed at first. Only a workload makes more.
 const FIRST: usize = 12;

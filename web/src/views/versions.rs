@@ -21,9 +21,9 @@ use super::summary::{nothing, summary};
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::kit::text::text;
+use crate::run::selection::step_view::Scheme;
 use crate::run::shown::PanelProps;
-use crate::run::step_view::Scheme;
-use crate::run::store::use_dispatch;
+use crate::run::storage::store::use_dispatch;
 use graph::Graph;
 
 /// How many versions are shown at first.

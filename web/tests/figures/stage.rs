@@ -4,10 +4,10 @@ use dynamo_core::Duration;
 use dynamo_scene::layout::Size;
 use dynamo_scene::{Item, Pick, Touch};
 use dynamo_sim::{EventId, Script};
-use dynamo_web::run::chapter::Chapter;
 use dynamo_web::run::selection::Mode;
 use dynamo_web::run::session::{Action, Reader, Session, Study};
-use dynamo_web::run::sight::{Frame, Sight};
+use dynamo_web::run::shown::sight::{Frame, Sight};
+use dynamo_web::run::tour::chapter::Chapter;
 
 use super::{END, HANDOFF, messages};
 

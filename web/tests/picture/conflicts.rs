@@ -4,8 +4,8 @@ use dynamo_check::{Summary, report};
 use dynamo_scene::layout::Size;
 use dynamo_sim::explain::Question;
 use dynamo_sim::{Moment, Time, TraceEvent};
+use dynamo_web::run::selection::why;
 use dynamo_web::run::session::{Action, Session};
-use dynamo_web::run::why;
 
 use super::{Case, Dice, Picture, SIZES, action, cluster, played, view};
 use super::{check_quorum, check_reach, check_room, check_tiles};

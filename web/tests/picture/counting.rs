@@ -3,8 +3,8 @@
 use dynamo_core::{Quorum, Strictness};
 use dynamo_sim::trace::{Doubt, Ended};
 use dynamo_sim::{Run, Script, Seed};
-use dynamo_web::run::chapter::free_play;
 use dynamo_web::run::session::Session;
+use dynamo_web::run::tour::chapter::free_play;
 use itertools::{Itertools, iproduct};
 
 use super::{command, played, view};
@@ -67,14 +67,16 @@ fn count_nodes(seed: u64) {
 fn a_get_of_all_replicas_waits_for_a_slow_one_and_playback_rests_there() {
     let put = played(&Session::default(), command("c1 put basket milk"));
     let key = dynamo_core::Key::new("basket").expect("a key");
-    let slow =
-        dynamo_web::run::offers::slow_replica(&view(&put), &key).expect("a replica").to_string();
+    let slow = dynamo_web::run::commands::offers::slow_replica(&view(&put), &key)
+        .expect("a replica")
+        .to_string();
     let lines = [&slow, "c1 get basket", "set r=3", "c1 get basket"];
     let session = lines.into_iter().fold(put, |session, line| played(&session, command(line)));
     let picture = super::Picture::of(&session, super::SIZES[0]);
     let bar = picture.find("quorum.plate").and_then(|it| it.title.clone()).unwrap_or_default();
     assert!(bar.starts_with("R = 3") && bar.ends_with("n3 ✓"), "{bar}");
-    let caption = dynamo_web::run::sight::Sight::of(&session, session.playhead()).caption(None);
+    let caption =
+        dynamo_web::run::shown::sight::Sight::of(&session, session.playhead()).caption(None);
     assert_eq!(
         caption.as_deref(),
         Some("c1 gets A. n3’s reply was late, so n4 became n3’s fallback.")

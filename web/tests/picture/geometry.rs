@@ -10,9 +10,9 @@ use dynamo_scene::shape::{Anchor, Point};
 use dynamo_scene::stage::text_width;
 use dynamo_scene::{Item, Shape, svg};
 use dynamo_sim::{EventId, TraceEvent, View};
-use dynamo_web::run::presets::Preset;
+use dynamo_web::run::commands::presets::Preset;
 use dynamo_web::run::session::{Action, Session};
-use dynamo_web::run::sight::{Frame, Sight};
+use dynamo_web::run::shown::sight::{Frame, Sight};
 
 use super::shapes::{Bounds, Picture, has};
 use super::{Dice, command, open, played, view};

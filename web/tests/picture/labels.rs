@@ -3,9 +3,9 @@
 use dynamo_core::Key;
 use dynamo_scene::layout::Size;
 use dynamo_sim::{Moment, Time};
-use dynamo_web::run::chapter::Chapter;
 use dynamo_web::run::session::{Action, Session};
-use dynamo_web::run::sight::{Frame, Sight};
+use dynamo_web::run::shown::sight::{Frame, Sight};
+use dynamo_web::run::tour::chapter::Chapter;
 
 use super::shapes::{Bounds, Picture, has};
 use super::{SIZES, check_room, command, played};

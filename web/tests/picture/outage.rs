@@ -6,7 +6,7 @@ use dynamo_core::{ClientId, Duration, Key};
 use dynamo_scene::overview::{Placement, Prediction, Risk};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Moment, Run};
-use dynamo_web::run::shared::SharedRun;
+use dynamo_web::run::trace::shared::SharedRun;
 
 use super::Dice;
 

@@ -11,11 +11,11 @@ use dynamo_scene::replicas::{Role, Status, statuses};
 use dynamo_scene::shape::Point;
 use dynamo_scene::{Item, Pick, Shape};
 use dynamo_sim::{Moment, Time, TraceEvent, View};
-use dynamo_web::run::presets::Preset;
+use dynamo_web::run::commands::presets::Preset;
 use dynamo_web::run::selection::Mode;
 use dynamo_web::run::session::{Action, Session};
-use dynamo_web::run::shared::SharedRun;
-use dynamo_web::run::sight::{Frame, Sight};
+use dynamo_web::run::shown::sight::{Frame, Sight};
+use dynamo_web::run::trace::shared::SharedRun;
 
 use super::shapes::{Bounds, Picture, has};
 use super::{Case, Dice, SIZES, check_node_reach, check_room, command, open, played, view};

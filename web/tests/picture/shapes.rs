@@ -5,7 +5,7 @@ use dynamo_scene::layout::Size;
 use dynamo_scene::shape::{Anchor, Point};
 use dynamo_scene::{Item, Shape};
 use dynamo_web::run::session::Session;
-use dynamo_web::run::sight::{Frame, Sight};
+use dynamo_web::run::shown::sight::{Frame, Sight};
 
 pub fn has(item: &Item, class: &str) -> bool {
     item.class.split(' ').any(|it| it == class)

@@ -9,8 +9,8 @@ use std::rc::Rc;
 
 use dynamo_scene::overview::Mode;
 use dynamo_sim::{Moment, Place, Script, Tree};
-use dynamo_web::run::shared::SharedRun;
 use dynamo_web::run::shown::Shown;
+use dynamo_web::run::trace::shared::SharedRun;
 use yew::Html;
 
 use facts::Facts;

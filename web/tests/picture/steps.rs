@@ -10,10 +10,10 @@ use dynamo_scene::{Item, Pick};
 use dynamo_sim::View;
 use dynamo_sim::hold::is_held;
 use dynamo_sim::trace::Ended;
-use dynamo_web::run::famous::RUNS;
 use dynamo_web::run::selection::Mode;
 use dynamo_web::run::session::{Action, Session};
-use dynamo_web::run::sight::{Frame, Sight};
+use dynamo_web::run::shown::sight::{Frame, Sight};
+use dynamo_web::run::tour::famous::RUNS;
 
 use super::{ACTIONS, Dice, action, cluster, played, view};
 

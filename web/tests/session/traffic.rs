@@ -2,11 +2,11 @@
 
 use dynamo_lab::health::variant::Variant;
 use dynamo_sim::{Moment, Time};
-use dynamo_web::run::health::Report;
-use dynamo_web::run::presets::Preset;
+use dynamo_web::run::commands::presets::Preset;
 use dynamo_web::run::selection::Mode;
 use dynamo_web::run::session::{Action, Session};
-use dynamo_web::run::shared::SharedRun;
+use dynamo_web::run::shown::health::Report;
+use dynamo_web::run::trace::shared::SharedRun;
 
 fn act(session: &Session, command: &str) -> Session {
     session.reduce(Action::Do(command.parse().expect("a command")))

@@ -2,12 +2,12 @@
 
 use dynamo_sim::Seed;
 use dynamo_web::adapters::files::opening;
-use dynamo_web::run::look::Look;
-use dynamo_web::run::outline::{Outline, Role};
-use dynamo_web::run::presets::Preset;
+use dynamo_web::run::commands::presets::Preset;
+use dynamo_web::run::course::outline::{Outline, Role};
 use dynamo_web::run::selection::Mode;
+use dynamo_web::run::selection::look::Look;
+use dynamo_web::run::selection::tab::Tab;
 use dynamo_web::run::session::{Action, Reader, Session};
-use dynamo_web::run::tab::Tab;
 
 #[path = "goals.rs"]
 mod goals;

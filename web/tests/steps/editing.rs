@@ -1,10 +1,10 @@
 //! Steps keep their order when they are inserted, edited, moved and deleted.
 
 use dynamo_sim::{Command, Place, Seed};
-use dynamo_web::run::presets::Preset;
+use dynamo_web::run::commands::presets::Preset;
 use dynamo_web::run::selection::Mode;
+use dynamo_web::run::selection::tab::Tab;
 use dynamo_web::run::session::{Action, Session, Way};
-use dynamo_web::run::tab::Tab;
 
 use super::{Link, after, caption, labels, opened};
 

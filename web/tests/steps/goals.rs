@@ -2,10 +2,10 @@
 
 use dynamo_lessons::{Block, Step, plain};
 use dynamo_sim::Command;
-use dynamo_web::run::exercise::{Control, Entries, controls};
-use dynamo_web::run::outline::Role;
-use dynamo_web::run::presets::Preset;
+use dynamo_web::run::commands::presets::Preset;
+use dynamo_web::run::course::outline::Role;
 use dynamo_web::run::session::{Action, Reader, Session, Study};
+use dynamo_web::run::shown::exercise::{Control, Entries, controls};
 
 use super::{after, asked, command, labels, student};
 

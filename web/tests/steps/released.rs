@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use dynamo_web::run::look::Look;
-use dynamo_web::run::outline::Outline;
-use dynamo_web::run::shared::SharedRun;
+use dynamo_web::run::course::outline::Outline;
+use dynamo_web::run::selection::look::Look;
+use dynamo_web::run::trace::shared::SharedRun;
 
 const LESSONS: [&str; 4] = ["every-request", "every-fault", "every-message", "every-change"];
 

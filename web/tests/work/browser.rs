@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use dynamo_web::adapters::address::asked;
-use dynamo_web::run::library::{Library, Listed, Scope, Storage};
 use dynamo_web::run::session::{Action, Session};
-use dynamo_web::run::workspace::{Arrival, Workspace};
+use dynamo_web::run::storage::library::{Library, Listed, Scope, Storage};
+use dynamo_web::run::storage::workspace::{Arrival, Workspace};
 
 #[derive(Clone, Default)]
 pub struct Fake {

@@ -4,11 +4,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use dynamo_sim::{Place, Saved, Script, Seed, Tree};
-use dynamo_web::run::library::Status;
-use dynamo_web::run::outline::Role;
+use dynamo_web::run::course::outline::Role;
+use dynamo_web::run::selection::tool::Tool;
 use dynamo_web::run::session::{Action, Reader, Session, Study, Way};
-use dynamo_web::run::tool::Tool;
-use dynamo_web::run::workspace::Arrival;
+use dynamo_web::run::storage::library::Status;
+use dynamo_web::run::storage::workspace::Arrival;
 
 use super::browser::Tab;
 

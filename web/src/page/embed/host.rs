@@ -12,9 +12,9 @@ use crate::kit::scheduler;
 use crate::page::clicker;
 use crate::platform::frame::{field, number, tell, use_messages};
 use crate::platform::theme::Theme;
-use crate::run::cover;
 use crate::run::session::{Action, Reader, Session};
-use crate::run::store::Dispatch;
+use crate::run::shown::cover;
+use crate::run::storage::store::Dispatch;
 
 /// The ring asks for no more than this, in pixels, and its caption for the second.
 const HIGHEST_RING: i32 = 520;

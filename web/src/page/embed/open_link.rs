@@ -7,7 +7,7 @@ use yew::prelude::*;
 use crate::adapters::address::{self, Form};
 use crate::lesson::score::UNGRADED;
 use crate::run::session::Action;
-use crate::run::store::{Dispatch, use_dispatch};
+use crate::run::storage::store::{Dispatch, use_dispatch};
 
 #[derive(PartialEq, Properties)]
 pub struct OpenLinkProps {

@@ -6,9 +6,9 @@ use yew::prelude::*;
 
 use super::picture::{Picture, Subject};
 use crate::kit::tag;
-use crate::run::famous::{Famous, RUNS};
 use crate::run::session::Action;
-use crate::run::store::Dispatch;
+use crate::run::storage::store::Dispatch;
+use crate::run::tour::famous::{Famous, RUNS};
 
 /// A card for each example.
 pub fn examples(dispatch: &Dispatch) -> Html {

@@ -9,7 +9,7 @@ use crate::kit::tag;
 use crate::platform::location;
 use crate::platform::progress::{self, Progress};
 use crate::run::session::{Action, Study};
-use crate::run::store::{Dispatch, use_dispatch};
+use crate::run::storage::store::{Dispatch, use_dispatch};
 use crate::words;
 
 /// The props of [`Lessons`].

@@ -4,9 +4,9 @@ use gloo_timers::callback::Timeout;
 
 use crate::kit::hooks::use_intersection;
 use crate::kit::prelude::*;
-use crate::run::cover;
-use crate::run::famous::Famous;
-use crate::run::sight::Sight;
+use crate::run::shown::cover;
+use crate::run::shown::sight::Sight;
+use crate::run::tour::famous::Famous;
 use crate::stage::still::Still;
 
 /// How many records are simulated for one picture. Runs with a workload have far more.
@@ -61,9 +61,9 @@ mod tests {
     use dynamo_sim::View;
 
     use super::*;
-    use crate::run::cover::COVERS;
-    use crate::run::famous;
     use crate::run::selection::Mode;
+    use crate::run::shown::cover::COVERS;
+    use crate::run::tour::famous;
 
     fn view_of(subject: Subject) -> (std::rc::Rc<View>, Option<Key>) {
         let sight = subject.sight().expect("a script");

@@ -8,10 +8,10 @@ use crate::kit::hooks::use_window_event;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::platform::frame::object;
-use crate::run::library::{Kind, Listed, RECENT, Status};
+use crate::run::selection::tool::Tool;
 use crate::run::session::Action;
-use crate::run::store::{Dispatch, use_dispatch};
-use crate::run::tool::Tool;
+use crate::run::storage::library::{Kind, Listed, RECENT, Status};
+use crate::run::storage::store::{Dispatch, use_dispatch};
 
 /// The props of [`YourWork`].
 #[derive(PartialEq, Properties)]

@@ -7,7 +7,7 @@ use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::parts::act_button;
-use crate::run::store::Dispatch;
+use crate::run::storage::store::Dispatch;
 
 /// Nodes with their names.
 pub type Nodes = [(NodeId, String)];

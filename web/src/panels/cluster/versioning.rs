@@ -5,9 +5,9 @@ use dynamo_sim::{ParseError, Saved, Tree};
 use yew::prelude::*;
 
 use crate::kit::fields::switch;
-use crate::run::forms::sentence;
+use crate::run::commands::forms::sentence;
 use crate::run::session::Action;
-use crate::run::store::Dispatch;
+use crate::run::storage::store::Dispatch;
 
 /// The switch.
 pub fn last_write_wins(dispatch: &Dispatch, is_on: bool) -> Html {

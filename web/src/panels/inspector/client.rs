@@ -3,7 +3,7 @@
 use crate::kit::tag;
 use crate::kit::text::woven;
 use crate::parts::{chip, key, node, time};
-use crate::run::store::Dispatch;
+use crate::run::storage::store::Dispatch;
 use dynamo_core::ClientId;
 use dynamo_words as say;
 use yew::prelude::*;

@@ -3,7 +3,7 @@
 use crate::kit::tag;
 use crate::kit::text::{fact, list as commas, text, woven};
 use crate::parts::node;
-use crate::run::store::Dispatch;
+use crate::run::storage::store::Dispatch;
 use dynamo_core::Key;
 use dynamo_words as say;
 use yew::prelude::*;

@@ -3,7 +3,7 @@
 use crate::kit::tag;
 use crate::kit::text::{fact, woven};
 use crate::parts::{key, link, time};
-use crate::run::store::Dispatch;
+use crate::run::storage::store::Dispatch;
 use dynamo_core::{Duration, Endpoint, Message, MessageName, Shared, Subject};
 use dynamo_scene::steps::purpose;
 use dynamo_scene::{Pick, caption};
@@ -13,10 +13,10 @@ use dynamo_sim::{Command, EventId, Time, hold};
 use dynamo_words as say;
 use yew::prelude::*;
 
-use crate::run::hold::{overtaking_get, release};
-use crate::run::index::endpoint_pick;
 use crate::run::session::{Action, is_changeable};
 use crate::run::shown::Shown;
+use crate::run::trace::hold::{overtaking_get, release};
+use crate::run::trace::index::endpoint_pick;
 use crate::words;
 
 /// A message, read from the record that it was sent or copied.

@@ -5,7 +5,7 @@ use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::kit::text::{HOLE, fact, weave, woven};
 use crate::parts::{hint, key, node, request, time, versions};
-use crate::run::store::Dispatch;
+use crate::run::storage::store::Dispatch;
 use dynamo_core::{EngineKind, Key, NodeId, Operation, RequestId, Stage, Store, Strategy, Timer};
 use dynamo_sim::Command;
 use dynamo_sim::view::NodeView;
@@ -13,7 +13,7 @@ use dynamo_words as say;
 
 use crate::panels::commands::node_menu;
 use crate::parts::{act_button, process_button};
-use crate::run::forms;
+use crate::run::commands::forms;
 use crate::run::session::Action;
 use crate::run::shown::Shown;
 use crate::words::inspect;

@@ -3,7 +3,7 @@
 use crate::kit::tag;
 use crate::kit::text::{fact, text};
 use crate::parts::{chip, key, link, node, time};
-use crate::run::store::Dispatch;
+use crate::run::storage::store::Dispatch;
 use dynamo_core::{Replica, RequestId};
 use dynamo_scene::Pick;
 use dynamo_sim::account::{Account, Contact};

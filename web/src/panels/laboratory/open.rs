@@ -9,7 +9,7 @@ use dynamo_sim::{Bookmark, EventId, Run, Saved, Script, Seed, Time, TraceEvent};
 use dynamo_words as say;
 
 use crate::run::session::Action;
-use crate::run::store::Dispatch;
+use crate::run::storage::store::Dispatch;
 
 /// Opens the run of a script at an event, under a title.
 pub type Opener = Rc<dyn Fn(&str, Example, &str)>;

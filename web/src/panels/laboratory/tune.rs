@@ -21,7 +21,7 @@ use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::platform::{clipboard, location};
 use crate::run::shown::Shown;
-use crate::run::store::use_dispatch;
+use crate::run::storage::store::use_dispatch;
 use crate::words::search::thousands;
 use answer::Answer;
 

@@ -9,10 +9,10 @@ use crate::kit::fields::{Field, on_submit, on_type};
 use crate::kit::hooks::{WIDE, find, focus_first, use_media};
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::run::conflict::conflicting_values;
-use crate::run::presets::Preset;
+use crate::run::commands::conflict::conflicting_values;
+use crate::run::commands::presets::Preset;
 use crate::run::session::{Action, Merge};
-use crate::run::store::use_dispatch;
+use crate::run::storage::store::use_dispatch;
 
 /// On a phone, the button is far below the result of free play.
 fn show_result() {

@@ -21,7 +21,7 @@ use crate::parts::{Chip, Term};
 use crate::run::merge::{Cell, Draft, Merging, Start};
 use crate::run::session::{Action, Merge};
 use crate::run::shown::Shown;
-use crate::run::store::use_dispatch;
+use crate::run::storage::store::use_dispatch;
 
 /// The narrowest column, in pixels. Stacked rows are twice as high, so a low window accepts less.
 const COLUMN: f64 = 150.0;

@@ -8,11 +8,11 @@ use yew::prelude::*;
 
 use crate::kit::fields::{NumberChoice, switch};
 use crate::panels::quorums::key_of;
-use crate::run::offers::{obstacle, quorum_limits};
-use crate::run::presets::Preset;
+use crate::run::commands::offers::{obstacle, quorum_limits};
+use crate::run::commands::presets::Preset;
 use crate::run::session::Action;
 use crate::run::shown::Shown;
-use crate::run::store::Dispatch;
+use crate::run::storage::store::Dispatch;
 
 pub fn controls(dispatch: &Dispatch, shown: &Shown) -> Html {
     let (dispatch, view) = (dispatch.clone(), &shown.view);

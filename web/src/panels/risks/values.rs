@@ -4,8 +4,8 @@ use dynamo_core::{ClientId, Key, Value};
 use dynamo_scene::json::syntax_error;
 use dynamo_sim::View;
 
-use crate::run::conflict::conflicting_values;
-use crate::run::proposal;
+use crate::run::commands::conflict::conflicting_values;
+use crate::run::commands::proposal;
 use crate::run::shown::written;
 
 /// A value is new if this many of the key's last versions differ from it.

@@ -10,7 +10,7 @@ use crate::kit::hooks::find;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::run::selection::Mode;
-use crate::run::store::use_dispatch;
+use crate::run::storage::store::use_dispatch;
 
 const CODE: &str = "share-embed";
 /// The preview reloads once the options have not changed for this long, in milliseconds.

@@ -7,7 +7,7 @@ use dynamo_words as say;
 use super::{FormState, change};
 use crate::kit::fields::{Field, on_choose, on_type};
 use crate::kit::prelude::*;
-use crate::run::forms::{OperationErrors, OperationForm};
+use crate::run::commands::forms::{OperationErrors, OperationForm};
 
 /// Each node with its name in the list.
 pub fn node_labels(view: &View) -> Vec<(NodeId, String)> {

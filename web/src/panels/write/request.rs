@@ -9,11 +9,11 @@ use crate::kit::hooks::{find, use_media};
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::kit::text::text;
-use crate::run::forms::{OperationErrors, Verb};
-use crate::run::index::clients;
+use crate::run::commands::forms::{OperationErrors, Verb};
 use crate::run::session::Action;
-use crate::run::shared::SharedRun;
-use crate::run::store::use_dispatch;
+use crate::run::storage::store::use_dispatch;
+use crate::run::trace::index::clients;
+use crate::run::trace::shared::SharedRun;
 
 /// A field or a button of the form.
 #[derive(Clone, Copy, PartialEq)]

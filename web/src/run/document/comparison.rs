@@ -3,7 +3,7 @@
 use dynamo_lab::health::variant::Variant;
 use dynamo_sim::{Command, Moment, Place, Tree};
 
-use crate::run::shared::SharedRun;
+use crate::run::trace::shared::SharedRun;
 
 /// The second run of a comparison.
 #[derive(Clone, Debug, PartialEq)]

@@ -11,9 +11,9 @@ use dynamo_words as say;
 
 use super::comparison::Comparison;
 use super::{Contents, Document, simulate};
-use crate::run::activity::Activity;
-use crate::run::problems::{refusals, refused};
-use crate::run::shared::SharedRun;
+use crate::run::document::activity::Activity;
+use crate::run::trace::problems::{refusals, refused};
+use crate::run::trace::shared::SharedRun;
 use crate::words;
 
 /// More commands than this are simulated in one replay instead of one after the other.

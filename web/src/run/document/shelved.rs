@@ -7,7 +7,7 @@ use dynamo_sim::{Place, Time, Tree};
 
 use super::comparison::Comparison;
 use super::{Contents, Document, Identity, simulate};
-use crate::run::activity::Activity;
+use crate::run::document::activity::Activity;
 
 /// A document that is put aside.
 #[derive(Clone, Debug, PartialEq)]

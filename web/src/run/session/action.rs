@@ -12,19 +12,19 @@ use dynamo_sim::until::Condition;
 use dynamo_sim::{Command, EventId, Moment, Place, Saved, Setup};
 
 use super::{Merge, Session};
-use crate::run::activity::Activity;
-use crate::run::chapter::Chapter;
+use crate::run::commands::plan::Plan;
+use crate::run::commands::presets::Preset;
+use crate::run::course::results::Results;
+use crate::run::course::study::{Reader, Study};
+use crate::run::document::activity::Activity;
+use crate::run::document::player::Speed;
 use crate::run::document::{Edit, Handle};
-use crate::run::famous::Famous;
-use crate::run::plan::Plan;
-use crate::run::player::Speed;
-use crate::run::presets::Preset;
-use crate::run::replay::Replay;
-use crate::run::results::Results;
 use crate::run::selection::Mode;
-use crate::run::study::{Reader, Study};
-use crate::run::tab::Tab;
-use crate::run::tool::Tool;
+use crate::run::selection::tab::Tab;
+use crate::run::selection::tool::Tool;
+use crate::run::tour::chapter::Chapter;
+use crate::run::tour::famous::Famous;
+use crate::run::trace::replay::Replay;
 
 /// A direction in time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

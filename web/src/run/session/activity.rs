@@ -1,9 +1,9 @@
 //! Next and Back, as a presenter's clicker sends them, and the ways into and out of the tour.
 
 use super::{Session, Way};
-use crate::run::activity::Activity;
-use crate::run::chapter::Chapter;
 use crate::run::document::Edit;
+use crate::run::document::activity::Activity;
+use crate::run::tour::chapter::Chapter;
 
 impl Session {
     /// The open chapter of the tour.

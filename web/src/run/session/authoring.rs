@@ -5,9 +5,9 @@ use std::rc::Rc;
 use dynamo_sim::{Saved, Tree};
 
 use super::{Action, Session, Study};
-use crate::run::activity::Activity;
-use crate::run::outline::{Outline, Role};
-use crate::run::tool::Tool;
+use crate::run::course::outline::{Outline, Role};
+use crate::run::document::activity::Activity;
+use crate::run::selection::tool::Tool;
 
 /// Markdown omits the texts that a question's role does not use, so it cannot have changed them.
 fn keep_unused(new: &mut Outline, old: &Outline) {

@@ -5,13 +5,13 @@ use dynamo_sim::script::{Line, Trigger};
 use dynamo_sim::{Command, Moment};
 
 use super::Session;
+use crate::run::commands::presets::{Preset, partition};
 use crate::run::document::Edit;
-use crate::run::look::Look;
-use crate::run::player::Stages;
-use crate::run::presets::{Preset, partition};
+use crate::run::document::player::Stages;
 use crate::run::selection::Mode;
-use crate::run::stops::{self, Awaited, Stop};
-use crate::run::{cluster, hold, problems};
+use crate::run::selection::look::Look;
+use crate::run::trace::stops::{self, Awaited, Stop};
+use crate::run::trace::{cluster, hold, problems};
 
 impl Session {
     /// The state after a command, without any time passing.

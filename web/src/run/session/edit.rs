@@ -8,9 +8,9 @@ use dynamo_sim::{Command, Moment, Place, Script, Tree};
 use super::order::{boundaries, next_millisecond, start};
 use super::revise::BRANCHES_STAY;
 use super::{Session, Way};
+use crate::run::course::loose_notes::{Lifted, LooseNote};
 use crate::run::document::Edit;
-use crate::run::loose_notes::{Lifted, LooseNote};
-use crate::run::problems::{no_longer_apply, refusals, refused};
+use crate::run::trace::problems::{no_longer_apply, refusals, refused};
 
 impl Session {
     /// The commands of the step with this index.

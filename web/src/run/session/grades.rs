@@ -7,8 +7,8 @@ use dynamo_lessons::practice::Problem;
 use dynamo_sim::{Moment, Saved, Script};
 
 use super::Session;
-use crate::run::results::Results;
-use crate::run::study::Study;
+use crate::run::course::results::Results;
+use crate::run::course::study::Study;
 
 impl Session {
     /// The results of a lesson, which need not be open.

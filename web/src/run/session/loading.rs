@@ -8,7 +8,7 @@ use dynamo_sim::trace::EVENT_WORK;
 use dynamo_sim::world::{MAX_RECORDS, MAX_WORK};
 
 use super::{Notice, Session};
-use crate::run::shared::SharedRun;
+use crate::run::trace::shared::SharedRun;
 
 /// The work between two chances to handle input.
 const SLICE: u64 = 20_000 * EVENT_WORK;

@@ -8,10 +8,10 @@ use dynamo_scene::json::Matching;
 use dynamo_sim::View;
 
 use super::Session;
-use crate::run::activity::Activity;
+use crate::run::commands::presets;
+use crate::run::document::activity::Activity;
 use crate::run::merge::{Content, Draft, Merging, Rule, Start, put};
-use crate::run::presets;
-use crate::run::tab::Tab;
+use crate::run::selection::tab::Tab;
 
 /// What the user does about a conflict.
 #[derive(Clone, Debug)]

@@ -1,15 +1,15 @@
 //! Says what the tour's picture shows, offers the next step, and takes it.
 
 use super::{Merge, Session, Way};
-use crate::run::activity::Activity;
-use crate::run::chapter::Chapter;
-use crate::run::insight::Insight;
-use crate::run::look::Look;
+use crate::run::document::activity::Activity;
 use crate::run::selection::Mode;
-use crate::run::stops::Stop;
-use crate::run::suggestion::{Mechanism, Step, Suggestion, suggest};
-use crate::run::tab::Tab;
-use crate::run::tool::Tool;
+use crate::run::selection::look::Look;
+use crate::run::selection::tab::Tab;
+use crate::run::selection::tool::Tool;
+use crate::run::tour::chapter::Chapter;
+use crate::run::tour::insight::Insight;
+use crate::run::tour::suggestion::{Mechanism, Step, Suggestion, suggest};
+use crate::run::trace::stops::Stop;
 
 impl Session {
     /// The step that follows the result of the action that is playing.

@@ -5,9 +5,9 @@ use dynamo_sim::Script;
 use dynamo_sim::script::Line;
 
 use super::Session;
+use crate::run::course::outline::{self, Outline};
 use crate::run::document::Edit;
-use crate::run::look::Look;
-use crate::run::outline::{self, Outline};
+use crate::run::selection::look::Look;
 
 impl Session {
     /// The steps of the shown run with their notes.

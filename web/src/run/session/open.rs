@@ -10,15 +10,15 @@ use dynamo_sim::{Bookmark, Command, Moment, Saved, Script, Setup, Time, Tree};
 use dynamo_words as say;
 
 use super::{Action, Session};
-use crate::run::activity::Activity;
-use crate::run::chapter::{Chapter, free_play};
+use crate::run::document::activity::Activity;
+use crate::run::document::player::Player;
 use crate::run::document::{Document, Edit};
-use crate::run::famous::{self, Famous, Staging};
-use crate::run::index::{FIRST_WORKLOAD_KEY, has_workload};
-use crate::run::player::Player;
-use crate::run::problems;
 use crate::run::selection::{Mode, Selection};
-use crate::run::shared::SharedRun;
+use crate::run::tour::chapter::{Chapter, free_play};
+use crate::run::tour::famous::{self, Famous, Staging};
+use crate::run::trace::index::{FIRST_WORKLOAD_KEY, has_workload};
+use crate::run::trace::problems;
+use crate::run::trace::shared::SharedRun;
 use crate::words;
 
 /// The horizon of a new run.

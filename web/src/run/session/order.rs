@@ -7,8 +7,8 @@ use dynamo_sim::{Moment, Time, TraceEvent};
 
 use super::Session;
 use crate::run::document::Edit;
-use crate::run::shared::SharedRun;
-use crate::run::stops::{self, Awaited, Stop};
+use crate::run::trace::shared::SharedRun;
+use crate::run::trace::stops::{self, Awaited, Stop};
 
 pub(super) fn next_millisecond(time: Time) -> Time {
     Time((time.0 / 1_000 + 1) * 1_000)

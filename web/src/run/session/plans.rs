@@ -3,8 +3,8 @@
 use dynamo_sim::Moment;
 
 use super::Session;
-use crate::run::plan::Plan;
-use crate::run::stops::Stop;
+use crate::run::commands::plan::Plan;
+use crate::run::trace::stops::Stop;
 
 impl Session {
     /// The state after the last command of the run and its results, where a [`Plan`] begins.

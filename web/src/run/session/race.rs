@@ -6,11 +6,13 @@ use dynamo_sim::script::{Setting, Trigger};
 use dynamo_sim::{Command, EventId, Saved, Tree};
 
 use super::Session;
-use crate::run::activity::Activity;
-use crate::run::chapter::Chapter;
-use crate::run::stops::Stop;
-use crate::run::suggestion::Step;
-use crate::run::{hold, merge, proposal};
+use crate::run::commands::proposal;
+use crate::run::document::activity::Activity;
+use crate::run::merge;
+use crate::run::tour::chapter::Chapter;
+use crate::run::tour::suggestion::Step;
+use crate::run::trace::hold;
+use crate::run::trace::stops::Stop;
 
 impl Session {
     /// Sets R and W, and puts with a held write. If it `reads`, a get overtakes that write. The times

@@ -4,8 +4,8 @@ use dynamo_sim::script::Trigger;
 use dynamo_sim::{Command, Place, Saved, Script, Tree};
 
 use super::Session;
-use crate::run::activity::Activity;
 use crate::run::document::Edit;
+use crate::run::document::activity::Activity;
 
 const TIMES_DECIDE: &str = "Commands run in the order of their times, not of their lines. \
     Change the times, or move a step with Edit steps.";

@@ -9,8 +9,8 @@ use dynamo_sim::script::{Cut, OperationCommand, OperationKind};
 use dynamo_sim::{Command, View};
 
 use super::Session;
-use crate::run::cluster::is_running;
-use crate::run::proposal;
+use crate::run::commands::proposal;
+use crate::run::trace::cluster::is_running;
 
 impl Session {
     pub(super) fn submit_request(&mut self, mut request: OperationCommand) -> Result<(), String> {

@@ -5,9 +5,9 @@ use dynamo_sim::script::{ContextChoice, OperationCommand, OperationKind};
 use dynamo_sim::{Command, Moment, Place, Tree};
 
 use super::Session;
+use crate::run::commands::presets::Preset;
 use crate::run::document::Edit;
-use crate::run::presets::Preset;
-use crate::run::stops::{Awaited, Stop};
+use crate::run::trace::stops::{Awaited, Stop};
 
 /// The time between two puts of a batch. All at once would queue at the disks and time out.
 const PAUSE: Duration = Duration::millis(3);

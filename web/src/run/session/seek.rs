@@ -5,7 +5,7 @@ use dynamo_scene::Pick;
 use dynamo_sim::{EventId, Moment, Time};
 
 use super::{Session, Way};
-use crate::run::shared::SharedRun;
+use crate::run::trace::shared::SharedRun;
 
 impl Session {
     /// The state at exactly this moment, even if that is before the nodes have started.

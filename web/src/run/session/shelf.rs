@@ -7,8 +7,8 @@ use dynamo_sim::{Bookmark, Saved, Tree};
 
 use super::Session;
 use super::undo::Snapshot;
-use crate::run::activity::Activity;
 use crate::run::document::Handle;
+use crate::run::document::activity::Activity;
 use crate::run::selection::Selection;
 
 /// Browsers keep about half as many history entries.

@@ -6,7 +6,7 @@ use dynamo_sim::Moment;
 
 use super::{Session, Way};
 use crate::run::selection::Mode;
-use crate::run::stops::{self, Stop};
+use crate::run::trace::stops::{self, Stop};
 
 impl Session {
     pub(super) fn play_to(&mut self, moment: Moment) {

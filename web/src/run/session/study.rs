@@ -7,11 +7,11 @@ use dynamo_sim::script::{Line, Trigger};
 use dynamo_sim::{Command, Moment, Place, Saved, Script, Tree};
 
 use super::{Session, Way};
-use crate::run::activity::Activity;
+use crate::run::course::study::{Reader, Study};
 use crate::run::document::Edit;
-use crate::run::step_view::StepView;
-use crate::run::stops;
-use crate::run::study::{Reader, Study};
+use crate::run::document::activity::Activity;
+use crate::run::selection::step_view::StepView;
+use crate::run::trace::stops;
 
 impl Session {
     /// Whether the event of the lesson's step has happened, or its goal is reached.

@@ -8,10 +8,10 @@ use dynamo_words as say;
 
 use super::Session;
 use super::open::plain_mode;
+use crate::run::document::player::Player;
 use crate::run::document::{Handle, Shelved};
-use crate::run::index::FIRST_WORKLOAD_KEY;
-use crate::run::player::Player;
 use crate::run::selection::Selection;
+use crate::run::trace::index::FIRST_WORKLOAD_KEY;
 
 /// The maximum number of changes that can be undone.
 const UNDO_STEPS: usize = 100;

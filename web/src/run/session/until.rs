@@ -5,7 +5,7 @@ use dynamo_sim::Moment;
 use dynamo_sim::until::Condition;
 
 use super::Session;
-use crate::run::player::Search;
+use crate::run::document::player::Search;
 use crate::words::until as words;
 
 /// How far after the current moment a search ends. It goes on to the horizon if that is later.

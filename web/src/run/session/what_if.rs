@@ -9,7 +9,7 @@ use dynamo_sim::{Command, EventId, Moment, Run, TraceEvent, hold};
 
 use super::Session;
 use crate::run::selection::Mode;
-use crate::run::stops::Stop;
+use crate::run::trace::stops::Stop;
 
 /// Whether it would make a difference to drop, or else to delay, the message of a record. A delay
 /// can outlast a crash or a partition, and a duplicate has no name of its own.

@@ -5,9 +5,10 @@ use dynamo_sim::explain::Question;
 use dynamo_sim::{Moment, TraceEvent};
 
 use super::{Session, Way};
-use crate::run::replay::Replay;
+use crate::run::selection::why;
 use crate::run::selection::{BeforeWhy, Mode};
-use crate::run::{stops, why};
+use crate::run::trace::replay::Replay;
+use crate::run::trace::stops;
 
 impl Session {
     /// Opens an explanation at its moment.

@@ -9,9 +9,9 @@ use super::fields::Fields;
 use crate::kit::fields::{Choice, Field, on_submit, on_type};
 use crate::kit::hooks::focus_first;
 use crate::kit::tag;
-use crate::run::look::Look;
 use crate::run::selection::Mode;
-use crate::run::tab::Tab;
+use crate::run::selection::look::Look;
+use crate::run::selection::tab::Tab;
 
 #[derive(PartialEq, Properties)]
 pub struct ChangeProps {

@@ -6,9 +6,9 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::kit::fields::on_type;
-use crate::run::outline::one_line;
+use crate::run::course::outline::one_line;
 use crate::run::session::Session;
-use crate::run::store::Dispatch;
+use crate::run::storage::store::Dispatch;
 
 /// The length from which a field shows its limit.
 const COUNTED: usize = 120;

@@ -9,8 +9,8 @@ use super::slices::use_slices;
 use crate::kit::fields::use_select;
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::run::outline::Outline;
-use crate::run::shared::SharedRun;
+use crate::run::course::outline::Outline;
+use crate::run::trace::shared::SharedRun;
 use crate::words::capital;
 
 /// The checklist begins with this many conditions, besides those that are ticked.

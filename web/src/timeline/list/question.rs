@@ -8,8 +8,8 @@ use super::fields::Fields;
 use super::goal::Goal;
 use crate::kit::fields::{Field, use_select};
 use crate::kit::tag;
-use crate::run::outline::{Item, Outline, Role};
-use crate::run::shared::SharedRun;
+use crate::run::course::outline::{Item, Outline, Role};
+use crate::run::trace::shared::SharedRun;
 
 /// A prediction has at most so many options.
 const MOST_OPTIONS: usize = 8;

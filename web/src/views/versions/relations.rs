@@ -12,7 +12,7 @@ use crate::kit::tag;
 use crate::kit::text::{list, woven};
 use crate::parts::{node, request, time};
 use crate::run::session::Action;
-use crate::run::store::Dispatch;
+use crate::run::storage::store::Dispatch;
 use crate::words::inspect;
 
 /// Why the graph shows dots in place of vector clocks, if it does.

@@ -14,9 +14,9 @@ use crate::kit::fields::use_select;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::kit::text::{text, value};
-use crate::run::shared::SharedRun;
+use crate::run::selection::step_view::Scheme;
 use crate::run::shown::Shown;
-use crate::run::step_view::Scheme;
+use crate::run::trace::shared::SharedRun;
 
 /// The most versions of each run. Below that, the stored ones are shown, or else the last two.
 const MOST: usize = 6;

@@ -9,8 +9,8 @@ use dynamo_sim::trace::{Access, Ended};
 use dynamo_web::panels::answer::{Control, card};
 use dynamo_web::panels::inspector::request::responses;
 use dynamo_web::run::selection::Selection;
+use dynamo_web::run::selection::why;
 use dynamo_web::run::shown::Shown;
-use dynamo_web::run::why;
 use yew::Html;
 
 use super::facts::{Facts, key, nodes, number};

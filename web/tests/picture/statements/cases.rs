@@ -10,11 +10,11 @@ use dynamo_sim::explain::Question;
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{Moment, Script, Tree};
 use dynamo_web::panels::answer::{Control, card};
-use dynamo_web::run::chapter::Chapter;
-use dynamo_web::run::insight::Insight;
 use dynamo_web::run::selection::Selection;
-use dynamo_web::run::shared::SharedRun;
-use dynamo_web::run::why;
+use dynamo_web::run::selection::why;
+use dynamo_web::run::tour::chapter::Chapter;
+use dynamo_web::run::tour::insight::Insight;
+use dynamo_web::run::trace::shared::SharedRun;
 
 use super::{read, shown, stage};
 

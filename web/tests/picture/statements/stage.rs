@@ -10,7 +10,7 @@ use dynamo_scene::{Item, Layer, Pick, Touch};
 use dynamo_sim::trace::Ended;
 use dynamo_web::run::selection::Selection;
 use dynamo_web::run::shown::Shown;
-use dynamo_web::run::sight::{Frame, Sight};
+use dynamo_web::run::shown::sight::{Frame, Sight};
 
 use super::facts::{Facts, key, nodes, number, puts_in};
 use super::{Verdicts, parts};

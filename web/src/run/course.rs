@@ -1,0 +1,7 @@
+//! Lessons: how an author outlines one, and what a student has done in it.
+
+pub mod loose_notes;
+pub mod outline;
+pub mod results;
+pub mod study;
+pub mod task;

@@ -1,0 +1,5 @@
+//! Keeps documents in browser storage. Every state is stored before it is shown.
+
+pub mod library;
+pub mod store;
+pub mod workspace;

@@ -1,0 +1,6 @@
+//! The chapters of the tour, with their texts and next steps, and the ready-made examples.
+
+pub mod chapter;
+pub mod famous;
+pub mod insight;
+pub mod suggestion;
