@@ -284,7 +284,7 @@ impl<'a> Drawing<'a> {
         let is_followed = matches!(pick, Some(Pick::Request(_))) || !(is_fast || is_crowd(view));
         let trail = match self.trail.filter(|_| eyes.is_none()) {
             _ if !is_followed || scene.compares_quorums() => &Trail::default(),
-            Some(trail) if trail.is_overtaken(view) => &Trail::default(),
+            Some(trail) if trail.is_overtaken(view) => &trail.repairs(),
             Some(trail) => trail,
             None => &Trail::of_view(view, focus, pick, self.trail),
         };

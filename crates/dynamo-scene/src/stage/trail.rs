@@ -133,6 +133,12 @@ impl Trail {
         self.request.is_some() && self.in_flight.iter().any(can_arrive)
     }
 
+    /// What remains of an overtaken trail: the lines of repairs, which a caption may name.
+    pub(super) fn repairs(&self) -> Self {
+        let hops = self.hops.iter().filter(|hop| matches!(hop.name.subject, Subject::Task(_)));
+        Trail { hops: hops.cloned().collect(), ..Trail::default() }
+    }
+
     fn apply(&mut self, trace: &Trace, id: EventId, event: &TraceEvent, key: &Key, stays: bool) {
         let own = self.request;
         if let TraceEvent::DiskChanged { node, fault: DiskFault::Wiped, .. } = event {

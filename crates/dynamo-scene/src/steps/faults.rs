@@ -112,6 +112,13 @@ pub(super) fn see(line: &mut Timeline, at: &At<'_>, open: Option<(RequestId, boo
                     step.set_during(request, is_get);
                 }
             }
+            // A caption names versions by letter, so the ring must show their key.
+            let message = fault.as_ref().and_then(|it| at.trace.message(it.sent));
+            if let Some(step) = line.steps.last_mut().filter(|step| step.record == at.id)
+                && let Some(key) = message.and_then(|(_, message)| message.key())
+            {
+                step.key = Some(key.clone());
+            }
             // The command before a send has no caption, because its message is not drawn yet.
             if fault.is_some_and(|it| it.sent > at.id) {
                 return;

@@ -10,7 +10,7 @@ use dynamo_sim::hold::held;
 use dynamo_sim::trace::Access;
 use dynamo_web::run::shown::Shown;
 
-use super::facts::{Facts, key, nodes, puts_in};
+use super::facts::{Facts, nodes, puts_in};
 use super::{Verdicts, parts};
 
 pub const KINDS: &[&str] = &[
@@ -86,18 +86,20 @@ pub fn judge(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts) {
     };
     let text = &caption.text;
     let mut judge = |kind, is_true| verdicts.judge(kind, text, is_true);
+    // The ring shows the key of the step, so that is what its letters stand for.
+    let shown_key = || step.key.as_ref().unwrap_or_else(|| panic!("no key for {text}"));
     let has = |node: &str, test: &dyn Fn(&Versions) -> bool| {
         let disk = &view.nodes[nodes(node).first().expect("a node")].disk;
-        disk.iter().any(|(slot, versions)| slot.key == key() && test(versions))
+        disk.iter().any(|(slot, versions)| slot.key == *shown_key() && test(versions))
     };
     if let Some([from, to]) = parts(text, " from * to * is held") {
         let is_it = |ends: [Endpoint; 2]| ends.map(|end| end.to_string()) == [from, to];
         judge("caption: held", held(view).any(|(_, it)| is_it([it.name.from, it.name.to])));
     } else if let Some([sent, node]) = parts(text, "Released: * reaches * at last") {
-        let sent = facts.versions(sent);
+        let sent = facts.versions_of(shown_key(), sent);
         judge("caption: released", has(node, &|stored| !puts_in(stored).is_disjoint(&sent)));
     } else if let Some([node, sent]) = parts(text, "nothing changes: * has received * or a later") {
-        let sent = facts.versions(sent);
+        let sent = facts.versions_of(shown_key(), sent);
         judge(
             "caption: released",
             has(node, &|stored| sent.iter().all(|put| facts.covers(stored, *put))),

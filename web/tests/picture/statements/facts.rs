@@ -95,10 +95,14 @@ impl<'a> Facts<'a> {
 
     /// The puts whose versions a text names by their letters.
     pub fn versions(&self, text: &str) -> Puts {
+        self.versions_of(&key(), text)
+    }
+
+    pub fn versions_of(&self, key: &Key, text: &str) -> Puts {
         let letters = words(text).filter(|word| word.len() == 1).map(|word| word.as_bytes()[0]);
         let numbers =
             letters.filter(u8::is_ascii_uppercase).map(|letter| usize::from(letter - b'A'));
-        numbers.filter_map(|at| self.view.minted.get(&key())?.get(at).copied()).collect()
+        numbers.filter_map(|at| self.view.minted.get(key)?.get(at).copied()).collect()
     }
 
     /// The only one.

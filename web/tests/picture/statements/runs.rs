@@ -18,7 +18,7 @@ const MOST_DRAWN: usize = 10;
 const BYSTANDERS: [u16; 2] = [60, 61];
 
 /// Runs in which the page once stated something false.
-const CASES: [(&str, &str); 15] = [
+const CASES: [(&str, &str); 17] = [
     (
         "clients write on both sides of a partition",
         "nodes=5 positions=even; at 0s c1 put basket milk; at 100ms c2 get basket; \
@@ -98,6 +98,19 @@ const CASES: [(&str, &str); 15] = [
          at 1ms c5.1 put k2 y; at 100ms crash n1; at 500ms c2.2 put basket v2; \
          at 2s c2.3 get basket; at 2.8s pause n2; at 4.3s restart n1; \
          at 4.7s c1.7 put basket v7; at 4.703s c2.8 get basket; at 4.706s c2.9 put basket v9",
+    ),
+    (
+        "a write of another key is released",
+        "nodes=5 positions=even; at 0s c1 put basket milk; at 100ms delay write c2.1 n1 n4 by 3600s; \
+         at 100ms c2 put k1 x via n1; at 2s deliver write c2.1 n1 n4",
+    ),
+    (
+        "a handoff ends while another is in flight",
+        "nodes=4 w=3 seed=61230007 tokens=1 weights=\"n1: 3\" latency=constant-31.2ms loss=0.02 \
+         copies=0.25 exchange-every=never; at 2.749ms c2.1 put basket v1 context none; \
+         at 2.063905s+2 c2.2 put basket v4 context none mode=primaries-1; at 2.287997s c3.3 get basket; \
+         at 2.288886s c1.2 put basket v6; at 2.288886s fill n4; \
+         at 2.298886s c2.902 put basket full via n4",
     ),
 ];
 
