@@ -46,6 +46,20 @@ host("jupyter", {
   await grow(page, 560);
 });
 
+// Runs in the deck: `Reveal.initialize` waits for two idle periods, in the first of which embed.js looks for blocks.
+function startRevealAfterEmbedScript() {
+  const idle = () => new Promise((resolve) => requestIdleCallback(resolve));
+  const loaded = new Promise((resolve) => addEventListener("load", resolve)).then(idle).then(idle);
+  Object.defineProperty(window, "Reveal", {
+    configurable: true,
+    set(value) {
+      const { initialize } = value;
+      value.initialize = (options) => loaded.then(() => initialize(options));
+      Object.defineProperty(window, "Reveal", { value, writable: true });
+    },
+  });
+}
+
 // An iframe with `data-src` is blank at first and so has the deck's origin, which Chromium warns of.
 host("reveal.js", { build: [NODE], page: "index.html", noise: /can escape its sandboxing|language 'dynamo'|no-highlight mode/ }, async ({ page }) => {
   const next = () => page.evaluate(() => Reveal.next());
@@ -122,11 +136,13 @@ host("reveal.js", { build: [NODE], page: "index.html", noise: /can escape its sa
   });
   await speaker.close();
 
-  await page.goto(`${deck}?print-pdf`);
-  // reveal.js prints a page for each of the block's two highlights, unless embed.js has replaced it first.
-  const pages = page.locator(".pdf-page:has(pre)");
-  await pages.first().waitFor();
-  for (const it of await pages.all()) await isDrawnUnseen(it.locator("iframe[src*='#run=']"));
-  const isOnItsPage = (all) => all.map((it) => Boolean(it.src) && it.getBoundingClientRect().bottom <= it.closest(".pdf-page").getBoundingClientRect().bottom);
-  assert.deepEqual(await page.locator("iframe").evaluateAll(isOnItsPage), Array(4 + await pages.count()).fill(true));
+  // reveal.js prints a page for each of the block's two highlights, even if it starts long after embed.js.
+  for (const isLate of [false, true]) {
+    await page.goto("about:blank");
+    if (isLate) await page.addInitScript(startRevealAfterEmbedScript);
+    await page.goto(`${deck}?print-pdf`);
+    for (const index of [0, 1]) await isDrawnUnseen(page.locator(".pdf-page iframe[src*='#run=']").nth(index));
+    const isOnItsPage = (all) => all.map((it) => Boolean(it.src) && it.getBoundingClientRect().bottom <= it.closest(".pdf-page").getBoundingClientRect().bottom);
+    assert.deepEqual(await page.locator("iframe").evaluateAll(isOnItsPage), Array(6).fill(true));
+  }
 });

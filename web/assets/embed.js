@@ -99,6 +99,8 @@ if (globalThis.customElements && !customElements.get("dynamo-playground")) {
   const tried = new WeakSet();
   const replace = async (code) => {
     if (code.hidden || !code.isConnected || tried.has(code) || code.parentNode.closest(blocks)) return;
+    // reveal.js first lays out its printed pages, so that their number does not depend on who loads first.
+    if (/print-pdf/i.test(location.search) && code.closest(".reveal") && !code.closest(".pdf-page")) return;
     tried.add(code);
     // reveal.js copies a block for each step of its `data-line-numbers`.
     code.closest("pre")?.querySelectorAll("code ~ code.fragment").forEach((it) => it.remove());
