@@ -1,8 +1,11 @@
 //! The commands behind the forms and buttons of the page, and when they are offered.
 
+pub mod batch;
 pub mod conflict;
 pub mod forms;
+pub mod message_faults;
 pub mod offers;
 pub mod plan;
 pub mod presets;
 pub mod proposal;
+pub mod routing;

@@ -20,6 +20,7 @@ pub use ancestry::{Ancestry, Version};
 pub use comparison::Comparison;
 pub use draft::{Choice, Draft, Rule, Start};
 use dynamo_core::{ClientId, Key, RequestId, Sibling, Value};
+use dynamo_scene::json::Matching;
 use dynamo_sim::script::{ContextChoice, OperationCommand, OperationKind};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Command, View};
@@ -70,6 +71,16 @@ impl Merging {
         };
         unmerged(view, &self.key, self.read.client)
             .is_some_and(|(read, siblings)| read == self.read && siblings.iter().all(is_known))
+    }
+
+    /// The choices that the paper's cart would make, unless the user has begun to choose.
+    pub fn union(&self) -> Option<Draft> {
+        if self.draft.start.is_some() || !self.draft.rows.is_empty() {
+            return None;
+        }
+        let is_text = self.comparison().lists().iter().any(|it| it.content == Content::Text);
+        let draft = self.draft.starting(Start::Rule(Rule::Union));
+        Some(if is_text { draft.matching("", Matching::Whole) } else { draft })
     }
 
     /// The siblings side by side.

@@ -17,7 +17,6 @@ mod order;
 mod plans;
 mod race;
 mod revise;
-mod routing;
 mod scaling;
 mod seek;
 mod shelf;
@@ -37,12 +36,12 @@ pub use crate::run::course::study::{Reader, Study};
 use crate::run::document::player::Player;
 use crate::run::document::{Document, Edit, Handle};
 use crate::run::selection::{Mode, Selection};
+pub use crate::run::trace::order::Way;
 use crate::run::trace::problems;
-pub use action::{Action, Way};
+pub use action::Action;
 pub use merge::Merge;
 pub use open::{default_mode, first_key};
 use undo::{History, Snapshot};
-pub use what_if::is_changeable;
 
 /// The state of the page. Successive states share the parts that an action leaves unchanged, so a
 /// frame of playback copies neither the document nor the undo history.

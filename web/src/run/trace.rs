@@ -5,6 +5,7 @@ pub mod findings;
 pub mod flags;
 pub mod hold;
 pub mod index;
+pub mod order;
 pub mod problems;
 pub mod replay;
 pub mod shared;

@@ -13,7 +13,8 @@ use dynamo_sim::{Command, EventId, Time, hold};
 use dynamo_words as say;
 use yew::prelude::*;
 
-use crate::run::session::{Action, is_changeable};
+use crate::run::commands::message_faults::is_changeable;
+use crate::run::session::Action;
 use crate::run::shown::Shown;
 use crate::run::trace::hold::{overtaking_get, release};
 use crate::run::trace::index::endpoint_pick;

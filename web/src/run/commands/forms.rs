@@ -175,6 +175,18 @@ fn readable(expected: &str) -> String {
     expected.replace("n=", say::form::N_IS).replace("nodes=", say::form::N_IS_NODES)
 }
 
+/// A request keeps its number while it keeps its client, or else gets one that no branch uses.
+pub fn numbered(tree: &dynamo_sim::Tree, command: &Command, old: &Command) -> Command {
+    let mut command = command.clone();
+    if let Command::Operation(it) = &mut command {
+        let client = it.request.client;
+        let free = || tree.places().iter().map(|it| tree.script(it.0).next_operation(client)).max();
+        let kept = old.request().filter(|it| it.client == client).map(|it| it.operation);
+        it.request.operation = kept.or_else(free).unwrap_or(1);
+    }
+    command
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

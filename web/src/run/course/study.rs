@@ -61,6 +61,11 @@ pub enum Reader {
 }
 
 impl Study {
+    /// Whether the open step is an exercise.
+    pub fn is_at_exercise(&self) -> bool {
+        self.lesson.steps.get(self.step).is_some_and(|step| matches!(step.act, Act::Goal(_)))
+    }
+
     /// A lesson at its first step.
     pub fn new(name: Option<String>, lesson: Lesson) -> Self {
         let places = Rc::new(stops::lesson(&lesson));

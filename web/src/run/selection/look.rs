@@ -4,6 +4,7 @@ use dynamo_scene::overview::Mode;
 use dynamo_scene::steps::notes::Note;
 
 use crate::run::selection::tab::Tab;
+use crate::run::trace::shared::SharedRun;
 
 /// The mode of the stage and the view beside it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -25,6 +26,18 @@ impl Look {
     /// The same mode, with a view beside the stage.
     pub const fn with(self, view: Tab) -> Look {
         Look { view: Some(view), ..self }
+    }
+
+    /// What a step remembers. An automatic step otherwise looks like the one before it.
+    pub fn of_step(run: &SharedRun, index: usize, base: Look) -> Option<Look> {
+        let (played, steps) = (run.get(), run.index().steps.all());
+        for step in steps[..=index].iter().rev() {
+            let look = Look::noted(&Note::of(&played, steps, step), base);
+            if look.is_some() || !step.commands.is_empty() {
+                return look;
+            }
+        }
+        None
     }
 
     /// What a step's note asks for, if anything.

@@ -10,8 +10,8 @@ use dynamo_scene::ladder::Source;
 use dynamo_scene::steps::explanation::{Case, Reason};
 use dynamo_scene::why::{Told, numbered, told_named};
 use dynamo_scene::words::Names;
-use dynamo_sim::EventId;
 use dynamo_sim::explain::Question;
+use dynamo_sim::{EventId, TraceEvent};
 use dynamo_words::root_cause as say;
 use yew::prelude::*;
 
@@ -96,4 +96,13 @@ fn about(flag: &Flag, version: String) -> String {
         Anomaly::Resurrected(_) => say::why_resurrected(flag.request.client, version),
         _ => say::why_missed(flag.request.client, version),
     }
+}
+
+/// The key of a workload's request, if the question is about its response.
+pub fn workload_key(run: &SharedRun, question: &Question) -> Option<Key> {
+    let Question::Event(id) = question else { return None };
+    let TraceEvent::OperationEnded { request, .. } = run.get().trace().get(*id)?.event else {
+        return None;
+    };
+    run.index().key_of(request).filter(|_| !run.index().is_scripted(request)).cloned()
 }

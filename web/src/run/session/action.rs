@@ -24,16 +24,8 @@ use crate::run::selection::tab::Tab;
 use crate::run::selection::tool::Tool;
 use crate::run::tour::chapter::Chapter;
 use crate::run::tour::famous::Famous;
+use crate::run::trace::order::Way;
 use crate::run::trace::replay::Replay;
-
-/// A direction in time.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Way {
-    /// Later.
-    Forward,
-    /// Earlier.
-    Back,
-}
 
 /// A change of the session.
 #[derive(Clone, Debug)]

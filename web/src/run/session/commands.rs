@@ -1,17 +1,18 @@
 //! Applies the user's commands at the moment on screen, and plays them to their result.
 
 use dynamo_core::{Change, ClientId, Duration};
-use dynamo_sim::script::{Line, Trigger};
+use dynamo_sim::script::OperationCommand;
 use dynamo_sim::{Command, Moment};
 
 use super::Session;
 use crate::run::commands::presets::{Preset, partition};
+use crate::run::commands::routing;
 use crate::run::document::Edit;
 use crate::run::document::player::Stages;
 use crate::run::selection::Mode;
 use crate::run::selection::look::Look;
 use crate::run::trace::stops::{self, Awaited, Stop};
-use crate::run::trace::{cluster, hold, problems};
+use crate::run::trace::{cluster, hold, order, problems};
 
 impl Session {
     /// The state after a command, without any time passing.
@@ -52,11 +53,24 @@ impl Session {
         if let Some(request) = command.request() {
             self.wait_for_client(request.client);
         }
-        match self.given_now(&command) {
+        match order::just_given(&self.document.run, self.playhead(), &command) {
             Some(moment) => self.play_given(&command, moment),
             None => self.submit_all(vec![vec![command]])?,
         }
         Ok(())
+    }
+
+    pub(super) fn submit_request(&mut self, mut request: OperationCommand) -> Result<(), String> {
+        if self.document.is_lesson() {
+            return self.submit(Command::Operation(request));
+        }
+        self.wait_for_client(request.request.client);
+        let view = self.view();
+        if let Some(cut) = routing::confine(&view, request.request.client, request.via) {
+            return self.submit_all(vec![vec![cut, Command::Operation(request)]]);
+        }
+        request.via = request.via.or_else(|| routing::other_coordinator(&view, &request));
+        self.submit(Command::Operation(request))
     }
 
     /// Starts a one-click action.
@@ -120,24 +134,6 @@ impl Session {
         } else if let Some(response) = self.player.stop().map(|it| it.response) {
             self.player.skip_to(response);
         }
-    }
-
-    /// If the script has just given this command, the moment of its effects. Between two events the
-    /// picture may not show them yet, and with the keyboard a list may report one choice twice.
-    fn given_now(&self, command: &Command) -> Option<Moment> {
-        let (run, now) = (&self.document.run, self.playhead());
-        let (line, at) = {
-            let run = run.get();
-            let lines = run.script().lines.iter().enumerate();
-            let mut given = lines.filter_map(|(index, line)| match line.trigger {
-                Trigger::At(at) if at <= now => Some((index, at, &line.command)),
-                _ => None,
-            });
-            let (line, at, last) = given.next_back()?;
-            (at.time == now.time && last == command).then_some((line, at))?
-        };
-        let is_state = matches!(command, Command::Set(_) | Command::Crash(_) | Command::Restart(_));
-        is_state.then(|| stops::instant(run, line, at))
     }
 
     fn play_given(&mut self, command: &Command, moment: Moment) {
@@ -248,9 +244,7 @@ impl Session {
     /// restart of a node. The user has then done the same thing earlier.
     fn redundant_line(&self, before: &Session, at: Moment, command: &Command) -> Option<usize> {
         let (old, new) = (&before.document.run, &self.document.run);
-        let is_later = |it: &Line| matches!(it.trigger, Trigger::At(later) if later > at);
-        let line =
-            old.get().script().lines.iter().position(|it| is_later(it) && it.command == *command);
+        let line = order::later_line(old, at, command);
         let line = line.filter(|_| self.is_own() && self.document.comparison.is_none())?;
         let is_refused = problems::newly_refused(old, new).iter().any(|it| it.line == line + 1);
         (is_refused || hold::released(&before.view(), command).is_some()).then_some(line)

@@ -5,20 +5,18 @@ use dynamo_scene::steps::lines;
 use dynamo_sim::script::Trigger;
 use dynamo_sim::{Command, Moment, Place, Script, Tree};
 
-use super::order::{boundaries, next_millisecond, start};
 use super::revise::BRANCHES_STAY;
 use super::{Session, Way};
+use crate::run::commands::forms::numbered;
 use crate::run::course::loose_notes::{Lifted, LooseNote};
 use crate::run::document::Edit;
+use crate::run::trace::order::{self, boundaries, next_millisecond, start};
 use crate::run::trace::problems::{no_longer_apply, refusals, refused};
 
 impl Session {
     /// The commands of the step with this index.
     pub fn step_commands(&self, index: usize) -> Vec<Command> {
-        let run = self.document.run.get();
-        let step = self.document.run.index().steps.all().get(index);
-        let own = step.into_iter().flat_map(|it| lines(run.trace(), it));
-        own.map(|it| run.script().lines[it].command.clone()).collect()
+        order::commands(&self.document.run, index)
     }
 
     /// The state after a step has got other commands. Those that are missing at the end are deleted.
@@ -59,16 +57,9 @@ impl Session {
         Ok(next)
     }
 
-    /// The step that one would trade places with. Automatic steps follow their causes instead, and
-    /// of two overlapping steps, the one that ends first can be the later one.
+    /// The step that one would trade places with.
     pub fn neighbour(&self, index: usize, way: Way) -> Option<usize> {
-        let (run, steps) = (&self.document.run, self.document.run.index().steps.all());
-        let at = |index: usize| start(run, &steps[index]);
-        let own = start(run, steps.get(index)?)?;
-        match way {
-            Way::Back => (0..index).rev().find(|it| at(*it).is_some_and(|it| it <= own)),
-            Way::Forward => (index + 1..steps.len()).find(|it| at(*it).is_some_and(|it| it >= own)),
-        }
+        order::neighbour(&self.document.run, index, way)
     }
 
     /// The state after a step has traded places with its neighbour.
@@ -168,16 +159,4 @@ impl Session {
         }
         next.into_work()
     }
-}
-
-/// A request keeps its number while it keeps its client, or else gets one that no branch uses.
-fn numbered(tree: &Tree, command: &Command, old: &Command) -> Command {
-    let mut command = command.clone();
-    if let Command::Operation(it) = &mut command {
-        let client = it.request.client;
-        let free = || tree.places().iter().map(|it| tree.script(it.0).next_operation(client)).max();
-        let kept = old.request().filter(|it| it.client == client).map(|it| it.operation);
-        it.request.operation = kept.or_else(free).unwrap_or(1);
-    }
-    command
 }

@@ -3,14 +3,12 @@
 use std::rc::Rc;
 
 use dynamo_core::{Key, RequestId, Value};
-use dynamo_lessons::Act;
-use dynamo_scene::json::Matching;
 use dynamo_sim::View;
 
 use super::Session;
 use crate::run::commands::presets;
 use crate::run::document::activity::Activity;
-use crate::run::merge::{Content, Draft, Merging, Rule, Start, put};
+use crate::run::merge::{Draft, Merging, put};
 use crate::run::selection::tab::Tab;
 
 /// What the user does about a conflict.
@@ -71,22 +69,13 @@ impl Session {
     /// Opens the table as the paper's cart would fill it, unless the user has begun to.
     pub(super) fn open_union(&mut self, read: RequestId) -> Result<(), String> {
         self.open_merge(read);
-        let open = self.selection.merging.as_ref();
-        let Some(it) = open.filter(|it| it.draft.start.is_none() && it.draft.rows.is_empty())
-        else {
-            return Ok(());
-        };
-        let is_text = it.comparison().lists().iter().any(|it| it.content == Content::Text);
-        let mut draft = it.draft.starting(Start::Rule(Rule::Union));
-        if is_text {
-            draft = draft.matching("", Matching::Whole);
-        }
-        self.merge(Merge::Choose(Rc::new(draft)))
+        let union = self.selection.merging.as_ref().and_then(Merging::union);
+        union.map_or(Ok(()), |draft| self.merge(Merge::Choose(Rc::new(draft))))
     }
 
     fn open_merge(&mut self, read: RequestId) {
-        let is_exercise = matches!(&self.document.activity, Activity::Lesson(it)
-            if it.lesson.steps.get(it.step).is_some_and(|step| matches!(step.act, Act::Goal(_))));
+        let is_exercise =
+            matches!(&self.document.activity, Activity::Lesson(study) if study.is_at_exercise());
         let view = self.view();
         let Some(merging) = Merging::of(&view, read, &self.selection.draft, is_exercise) else {
             return;

@@ -58,16 +58,9 @@ impl Session {
         self.document.run.index().steps.current(self.playhead())
     }
 
-    /// What the current step remembers. An automatic step otherwise looks like the one before it.
+    /// What the current step remembers.
     pub fn step_look(&self) -> Option<Look> {
-        let (run, steps) = (self.document.run.get(), self.document.run.index().steps.all());
-        for step in steps[..=self.current_step()?].iter().rev() {
-            let look = Look::noted(&Note::of(&run, steps, step), self.base_look());
-            if look.is_some() || !step.commands.is_empty() {
-                return look;
-            }
-        }
-        None
+        Look::of_step(&self.document.run, self.current_step()?, self.base_look())
     }
 
     /// Between steps that look alike, the user's own choice stays.

@@ -1,55 +1,13 @@
 //! Keeps steps in order: each ends before the next begins, unless the user made them concurrent.
 
 use dynamo_core::Duration;
-use dynamo_scene::steps::{Kind, Step, lines};
-use dynamo_sim::script::Trigger;
-use dynamo_sim::{Moment, Time, TraceEvent};
+use dynamo_scene::steps::{Kind, Step};
+use dynamo_sim::{Moment, Time};
 
 use super::Session;
 use crate::run::document::Edit;
-use crate::run::trace::shared::SharedRun;
-use crate::run::trace::stops::{self, Awaited, Stop};
-
-pub(super) fn next_millisecond(time: Time) -> Time {
-    Time((time.0 / 1_000 + 1) * 1_000)
-}
-
-/// When the commands between two moments have had all their effects.
-fn result(run: &SharedRun, from: Moment, until: Moment) -> Moment {
-    let (mut awaited, mut last, mut view) = (Awaited::default(), from, None);
-    for id in &run.index().acts {
-        let run = run.get();
-        if let Some(record) = run.trace().get(*id).filter(|it| (from..until).contains(&it.moment))
-            && let TraceEvent::CommandApplied { command, .. } = &record.event
-        {
-            awaited.add(view.get_or_insert_with(|| run.view_at(record.moment)), command);
-            last = record.moment;
-        }
-    }
-    if awaited.is_empty() { last } else { Stop::result(&mut run.clone(), last, awaited).end }
-}
-
-/// The moment at which the script gives a step's first command.
-pub(super) fn start(run: &SharedRun, step: &Step) -> Option<Moment> {
-    let run = run.get();
-    let line = lines(run.trace(), step).next()?;
-    if let Trigger::At(moment) = run.script().lines[line].trigger { Some(moment) } else { None }
-}
-
-/// The start of the run, and of each step that waits for the results of those before it.
-pub(super) fn boundaries(run: &SharedRun) -> Vec<Moment> {
-    let (index, mut all) = (run.index(), vec![Moment::default()]);
-    for start in index.steps.all().iter().filter_map(|it| start(run, it)) {
-        let last = all[all.len() - 1];
-        if last.time < start.time
-            && index.loads.at(Moment::at(Time(start.time.0 - 1))).is_none()
-            && result(run, last, start) <= start
-        {
-            all.push(start);
-        }
-    }
-    all
-}
+use crate::run::trace::order::{boundaries, next_millisecond, overrun, start};
+use crate::run::trace::stops;
 
 impl Session {
     /// Lessons time their commands themselves, and under traffic everything is concurrent.
@@ -105,12 +63,9 @@ impl Session {
     pub(super) fn reflow(&mut self, mut boundaries: Vec<Moment>, after: Moment) {
         for index in 1..boundaries.len() {
             let (from, next) = (boundaries[index - 1], boundaries[index]);
-            if next > after && result(&self.document.run, from, next) > next {
-                // The later commands would change the result that they have to wait for.
-                let mut script = self.document.run.get().script().clone();
-                script.lines.retain(|it| !matches!(it.trigger, Trigger::At(at) if at >= next));
-                script.until = Some(next.time);
-                let end = result(&SharedRun::play(script), from, next);
+            if let Some(end) =
+                (next > after).then(|| overrun(&self.document.run, from, next)).flatten()
+            {
                 self.postpone(&mut boundaries, next, end.time);
             }
         }

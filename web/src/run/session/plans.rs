@@ -22,7 +22,7 @@ impl Session {
         let end = Stop::unfinished(&mut run, self.after_last_command()).end;
         self.extend(run);
         // On a millisecond of its own, the first command is a step of its own.
-        self.seek(Moment::at(super::order::next_millisecond(end.time)));
+        self.seek(Moment::at(crate::run::trace::order::next_millisecond(end.time)));
     }
 
     /// The current moment, or that of the script's last command if it is later.

@@ -5,6 +5,7 @@ use dynamo_scene::Pick;
 use dynamo_sim::{EventId, Moment, Time};
 
 use super::{Session, Way};
+use crate::run::trace::order::nearest_event;
 use crate::run::trace::shared::SharedRun;
 
 impl Session {
@@ -49,17 +50,8 @@ impl Session {
     /// Goes to the nearest event in either of the compared runs.
     pub(super) fn step(&mut self, way: Way) {
         let find = |session: &Session| {
-            let (run, now) = (&session.document.run, session.playhead());
-            let mut all = run.index().told.clone();
-            if let Some(other) =
-                session.document.comparison.as_ref().filter(|it| it.variant.is_none())
-            {
-                all.extend(&other.run.clone().known_to(run.known_until()).index().told);
-            }
-            match way {
-                Way::Forward => all.into_iter().filter(|stop| *stop > now).min(),
-                Way::Back => all.into_iter().filter(|stop| *stop < now).max(),
-            }
+            let other = session.document.comparison.as_ref().filter(|it| it.variant.is_none());
+            nearest_event(&session.document.run, other.map(|it| &it.run), session.playhead(), way)
         };
         let mut found = find(self);
         // Something may happen after the played part, such as the delivery of a hint.

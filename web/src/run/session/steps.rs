@@ -6,6 +6,7 @@ use dynamo_sim::Moment;
 
 use super::{Session, Way};
 use crate::run::selection::Mode;
+use crate::run::trace::order;
 use crate::run::trace::stops::{self, Stop};
 
 impl Session {
@@ -37,15 +38,10 @@ impl Session {
                 }
             }
             (Way::Forward, None) => self.pause_at(Moment::at(run.horizon()).max(now)),
-            (Way::Back, _) => {
-                let last = all[..over].last().map(|it| it.end);
-                let rests = steps.current(now) == over.checked_sub(1) && !self.player.is_playing();
-                let before = all[..over].iter().rposition(|it| !rests || Some(it.end) < last);
-                match before {
-                    Some(index) => self.go_to(index),
-                    None => self.pause_at(Moment::default()),
-                }
-            }
+            (Way::Back, _) => match order::previous(&run, now, self.player.is_playing()) {
+                Some(index) => self.go_to(index),
+                None => self.pause_at(Moment::default()),
+            },
         }
     }
 

@@ -1,8 +1,7 @@
 //! An explanation shows the moment that it speaks of: later, the ring may contradict it.
 
-use dynamo_core::Key;
+use dynamo_sim::Moment;
 use dynamo_sim::explain::Question;
-use dynamo_sim::{Moment, TraceEvent};
 
 use super::{Session, Way};
 use crate::run::selection::why;
@@ -20,7 +19,7 @@ impl Session {
         let before = BeforeWhy { moment: now, explained, mode: self.mode(), was_live };
         self.player.move_to(explained);
         self.player.set_playing(false);
-        let key = self.workload_key(&question);
+        let key = why::workload_key(&self.document.run, &question);
         let selection = self.selection_mut();
         // Only One key draws the messages of a request.
         selection.show_mode(Mode::Key);
@@ -68,14 +67,5 @@ impl Session {
         self.pause_at(replay.span[0]);
         self.play_to(replay.span[1]);
         Ok(())
-    }
-
-    /// The key of a workload's request, if the question is about its response.
-    fn workload_key(&self, question: &Question) -> Option<Key> {
-        let (Question::Event(id), run) = (question, &self.document.run) else { return None };
-        let TraceEvent::OperationEnded { request, .. } = run.get().trace().get(*id)?.event else {
-            return None;
-        };
-        run.index().key_of(request).filter(|_| !run.index().is_scripted(request)).cloned()
     }
 }

@@ -8,28 +8,12 @@ use dynamo_sim::reach::{are_all_open, are_partitioned};
 use dynamo_sim::script::{Cut, OperationCommand, OperationKind};
 use dynamo_sim::{Command, View};
 
-use super::Session;
 use crate::run::commands::proposal;
 use crate::run::trace::cluster::is_running;
 
-impl Session {
-    pub(super) fn submit_request(&mut self, mut request: OperationCommand) -> Result<(), String> {
-        if self.document.is_lesson() {
-            return self.submit(Command::Operation(request));
-        }
-        self.wait_for_client(request.request.client);
-        let view = self.view();
-        if let Some(cut) = confine(&view, request.request.client, request.via) {
-            return self.submit_all(vec![vec![cut, Command::Operation(request)]]);
-        }
-        request.via = request.via.or_else(|| other_coordinator(&view, &request));
-        self.submit(Command::Operation(request))
-    }
-}
-
 /// For a put that conflicts, a primary that coordinated none of the writes that its client has not
 /// seen. Two concurrent writes through one coordinator need dots, while others have plain clocks.
-fn other_coordinator(view: &View, request: &OperationCommand) -> Option<NodeId> {
+pub fn other_coordinator(view: &View, request: &OperationCommand) -> Option<NodeId> {
     let OperationCommand { key, kind: OperationKind::Put { .. }, .. } = request else {
         return None;
     };
@@ -47,7 +31,7 @@ fn other_coordinator(view: &View, request: &OperationCommand) -> Option<NodeId> 
 
 /// If a partition has put clients on its sides, the command that puts a new client on one, too: that
 /// of the node it asks, or else that of the corner where it is drawn.
-fn confine(view: &View, client: ClientId, via: Option<NodeId>) -> Option<Command> {
+pub fn confine(view: &View, client: ClientId, via: Option<NodeId>) -> Option<Command> {
     let (known, nodes) = (clients(view), || view.nodes.keys().copied());
     // A held link is no partition, so it confines nobody.
     let is_apart = |end: Endpoint, node: NodeId| are_partitioned(&view.links, end, node.into());
