@@ -101,8 +101,8 @@ const CASES: [(&str, &str); 17] = [
     ),
     (
         "a write of another key is released",
-        "nodes=5 positions=even; at 0s c1 put basket milk; at 100ms delay write c2.1 n1 n4 by 3600s; \
-         at 100ms c2 put k1 x via n1; at 2s deliver write c2.1 n1 n4",
+        "nodes=5 positions=even; at 0s delay write c60.1 n1 n4 by 3600s; at 0s c60 put k1 x via n1; \
+         at 0s c1 put basket milk; at 2s deliver write c60.1 n1 n4",
     ),
     (
         "a handoff ends while another is in flight",
