@@ -1,5 +1,6 @@
 //! A large run is simulated in slices, however the user comes to it.
 
+use dynamo_sim::script::{Line, Trigger};
 use dynamo_sim::{Moment, Time};
 use dynamo_web::run::session::{Action, Session};
 
@@ -28,4 +29,18 @@ fn the_playhead_waits_for_a_far_click_after_stop_and_for_undo() {
     assert!(!stopped.is_loading());
     let page = arrives(stopped.reduce(Action::Aim(Moment::at(LATE))));
     arrives(page.reduce(Action::Reset).reduce(Action::Undo));
+}
+
+#[test]
+fn a_command_waits_for_the_time_that_is_being_opened() {
+    let put = Action::Do("c1 put basket milk".parse().unwrap());
+    let mut page = opened().reduce(Action::Aim(Moment::at(LATE))).reduce(put);
+    assert!(page.document.run.known_until() < LATE);
+    assert!(page.notice.as_ref().unwrap().text.ends_with("Your action follows."));
+    assert_eq!(page.saved().bookmark.unwrap().moment.time, LATE, "a second reload keeps it");
+    while page.is_loading() {
+        page = page.reduce(Action::LoadOn);
+    }
+    let lines = page.document.tree.script(page.document.place).lines;
+    assert!(matches!(lines[..], [Line { trigger: Trigger::At(at), .. }] if at.time >= LATE));
 }

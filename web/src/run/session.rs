@@ -104,6 +104,10 @@ impl Session {
                 | Action::Act(_)
                 | Action::Merge(Merge::Create(_) | Merge::Put)
         );
+        let has_time = is_command || matches!(action, Action::AddKeys(_) | Action::Tokens(_));
+        if has_time && self.awaited().is_some() {
+            return self.with_waiting(action);
+        }
         let has_rewound = is_command && next.rewind_exercise();
         let opens = matches!(action, Action::Open(_) | Action::OpenLink(_));
         next.apply(action);

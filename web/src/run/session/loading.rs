@@ -7,14 +7,14 @@ use dynamo_sim::recorded::Recorded;
 use dynamo_sim::trace::EVENT_WORK;
 use dynamo_sim::world::{MAX_RECORDS, MAX_WORK};
 
-use super::{Notice, Session};
+use super::{Action, Notice, Session};
 use crate::run::trace::shared::SharedRun;
 
 /// The work between two chances to handle input.
 const SLICE: u64 = 20_000 * EVENT_WORK;
 
 /// A run that is being simulated, and what is left to do afterwards.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug)]
 pub(super) struct Loading {
     run: SharedRun,
     /// The number of the notice that shows the progress.
@@ -23,6 +23,15 @@ pub(super) struct Loading {
     from: Moment,
     bookmark: Option<Moment>,
     recorded: Option<Recorded>,
+    /// The commands that were given meanwhile, and are meant for the bookmark.
+    waiting: Vec<Action>,
+}
+
+// Actions cannot be compared, and every change makes a new value.
+impl PartialEq for Loading {
+    fn eq(&self, other: &Self) -> bool {
+        std::ptr::eq(self, other)
+    }
 }
 
 /// How near a run is to its horizon or to a limit, whichever is nearer.
@@ -33,7 +42,7 @@ fn percent(run: &SharedRun) -> u64 {
 }
 
 impl Session {
-    /// Whether [`Action::LoadOn`](super::Action::LoadOn) has work to do.
+    /// Whether [`Action::LoadOn`] has work to do.
     pub fn is_loading(&self) -> bool {
         self.loading.is_some()
     }
@@ -41,7 +50,24 @@ impl Session {
     pub(super) fn begin_loading(&mut self, bookmark: Option<Moment>, recorded: Option<Recorded>) {
         self.notices += 1;
         let (run, notice, from) = (self.document.run.clone(), self.notices, self.playhead());
-        self.loading = Some(Rc::new(Loading { run, notice, from, bookmark, recorded }));
+        let waiting = Vec::new();
+        self.loading = Some(Rc::new(Loading { run, notice, from, bookmark, recorded, waiting }));
+    }
+
+    /// The moment that the playhead goes to as soon as it has been simulated.
+    pub(super) fn awaited(&self) -> Option<Moment> {
+        let loading = self.loading.as_ref().filter(|it| it.from == self.playhead())?;
+        loading.bookmark.filter(|it| self.is_unloaded(*it))
+    }
+
+    /// The state in which a command waits for that moment.
+    pub(super) fn with_waiting(&self, action: Action) -> Session {
+        let mut next = Session { notice: None, ..self.clone() };
+        if let Some(loading) = &mut next.loading {
+            Rc::make_mut(loading).waiting.push(action);
+        }
+        next.follow_loading(self);
+        next
     }
 
     /// Whether a moment is in the part of a large run that has yet to be simulated.
@@ -74,7 +100,11 @@ impl Session {
         }
         self.notice.take_if(|it| it.percent.is_some());
         if let (Some(loading), None) = (&self.loading, &self.notice) {
-            let (text, percent) = ("Simulating a large run…".into(), Some(percent(&run)));
+            let (mut text, percent) =
+                (String::from("Simulating a large run…"), Some(percent(&run)));
+            if !loading.waiting.is_empty() && self.awaited().is_some() {
+                text += " Your action follows.";
+            }
             self.notice = Some(Notice { number: loading.notice, is_error: false, text, percent });
         }
     }
@@ -84,13 +114,17 @@ impl Session {
         let run = &self.document.run;
         self.extend(run.clone().towards(run.horizon(), SLICE));
         let is_due = |it: &Moment| self.playhead() == loading.from && !self.is_unloaded(*it);
-        if let Some(moment) = loading.bookmark.filter(is_due) {
+        let due = loading.bookmark.filter(is_due);
+        if let Some(moment) = due {
             self.pause_at(moment);
             self.loading = Some(Rc::new(Loading { bookmark: None, ..Loading::clone(&loading) }));
         }
         if !self.document.run.is_partial() {
             self.loading = None;
             self.report_problems(loading.recorded.as_ref());
+        }
+        for action in loading.waiting.iter().filter(|_| due.is_some()) {
+            *self = self.reduce(action.clone());
         }
     }
 

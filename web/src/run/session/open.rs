@@ -253,7 +253,7 @@ impl Session {
         // A run with a workload and no focused key opens in All keys.
         let is_whole = self.mode() == Mode::Keys && has_workload(self.document.run.get().script());
         Bookmark {
-            moment: self.playhead(),
+            moment: self.awaited().unwrap_or(self.playhead()),
             key: focus.clone().filter(|_| !is_whole),
             pick,
             eyes: *eyes,

@@ -42,8 +42,9 @@ impl Session {
             return self.at_result().autosave();
         }
         let (tree, place) = (&self.document.tree, self.document.place);
-        let moment = self.player.stop().map_or(self.playhead(), |it| it.end);
-        let bookmark = Some(Bookmark { moment, pick: None, ..self.bookmark() });
+        let now = self.bookmark();
+        let moment = self.player.stop().map_or(now.moment, |it| it.end);
+        let bookmark = Some(Bookmark { moment, pick: None, ..now });
         Saved { tree: Tree::clone(tree), shown: place, bookmark, recorded: None }
     }
 
