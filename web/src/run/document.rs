@@ -5,6 +5,7 @@ pub mod activity;
 mod comparison;
 mod edit;
 pub mod player;
+pub mod revision;
 pub mod route;
 mod shelved;
 
@@ -147,6 +148,11 @@ impl Document {
             Activity::Opened => self.tree.is_begun(),
             _ => false,
         }
+    }
+
+    /// Whether its script has a title, caption or question of the user's.
+    pub fn has_own_text(&self) -> bool {
+        !self.is_lesson() && self.activity.has_own_text(&self.tree)
     }
 
     /// The open lesson, even if its text is put aside.

@@ -1,6 +1,7 @@
 //! What is open. `session/activity.rs` moves through it, and `route.rs` gives it an address.
 
-use dynamo_sim::{Saved, Script};
+use dynamo_scene::steps::notes::Note;
+use dynamo_sim::{Saved, Script, Tree};
 
 use crate::run::course::study::Study;
 use crate::run::tour::chapter::Chapter;
@@ -43,6 +44,25 @@ impl Activity {
         if is_taken && !has_own_title(script) {
             script.about[0].insert(0, '#');
         }
+    }
+
+    /// Whether a run has a title, caption or question that does not come from the playground.
+    pub fn has_own_text(&self, tree: &Tree) -> bool {
+        let given = match (self, self.example()) {
+            (_, Some(example)) => example.script().into(),
+            (Activity::Chapter(chapter, _), _) => format!("# {}", chapter.title()),
+            (Activity::Sandbox(study), _) => study.lesson.script.to_string(),
+            _ => String::new(),
+        };
+        let is_look = |(_, note): (_, Note)| note.text.is_empty() && note.question.is_empty();
+        let trunk = tree.trunk();
+        let lines = tree.branches().iter().flat_map(|it| &it.lines).chain(&trunk.lines);
+        let notes =
+            lines.flat_map(|it| &it.comments).filter(|it| !Note::parse(it).is_some_and(is_look));
+        notes
+            .chain(&trunk.about)
+            .chain(&trunk.closing)
+            .any(|text| given.lines().all(|it| it != text))
     }
 
     /// The open chapter.

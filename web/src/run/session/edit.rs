@@ -6,10 +6,10 @@ use dynamo_sim::script::Trigger;
 use dynamo_sim::{Command, Moment, Place, Script, Tree};
 
 use super::order::{boundaries, next_millisecond, start};
-use super::revise::BRANCHES_STAY;
 use super::{Session, Way};
 use crate::run::course::loose_notes::{Lifted, LooseNote};
 use crate::run::document::Edit;
+use crate::run::document::revision::BRANCHES_STAY;
 use crate::run::trace::problems::{no_longer_apply, refusals, refused};
 
 impl Session {
@@ -150,7 +150,7 @@ impl Session {
             // All branches share the end, so it moves only if it must.
             let script = if until > end { Script { until, ..script } } else { script };
             next.document = whole;
-            let (tree, place) = next.with_branches(script).unwrap_or_else(|| {
+            let (tree, place) = next.document.with_branches(script).unwrap_or_else(|| {
                 next.detach();
                 told.push(BRANCHES_STAY.into());
                 (Tree::clone(&alone), Place::Trunk)
