@@ -1,5 +1,6 @@
 //! The URL and the line of HTML that embed a run, a lesson or a practice set in another page.
 
+use dynamo_lessons::{Block, plain};
 use dynamo_scene::steps::notes::Note;
 use dynamo_sim::link::MAX_CHARACTERS;
 use dynamo_sim::{Moment, Script, Time};
@@ -64,7 +65,11 @@ impl Embedding {
         let fragment = &address::fragment(session)?;
         let (document, trunk) = (&session.document, session.document.tree.trunk());
         if let Some(study) = document.shared_lesson() {
-            return Ok(Self::new(Kind::Lesson, fragment, &study.lesson.title));
+            let mut lesson = Self::new(Kind::Lesson, fragment, &study.lesson.title);
+            if let Some(Block::Paragraph(text)) = study.lesson.about.first() {
+                lesson.defaults.description = plain(text);
+            }
+            return Ok(lesson);
         }
         let beginning = document.activity.staging().map_or(Time::ZERO, |it| it.start);
         let title = session.chapter().map(|it| it.row().heading.into()).or(document.title());
@@ -128,7 +133,10 @@ impl Embedding {
         if self.title(options) != self.defaults.title {
             set("heading", self.title(options));
         }
-        set("description", options.description.trim());
+        // A lesson shows its own description.
+        if self.kind != Kind::Lesson || options.description.trim() != self.defaults.description {
+            set("description", options.description.trim());
+        }
         let fragment = parts.join("&");
         if fragment.len() > MAX_CHARACTERS.max(self.fragment.len()) {
             return Err("The embed's URL is too long. Shorten the title or the description.".into());
