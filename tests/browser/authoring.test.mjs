@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { unzipSync } from "fflate";
+import { expect } from "./expect.mjs";
 import { journey } from "./journey.mjs";
 import { END, answer, button, card, clean, more, notice, seek, step, tool, useSecondFallback } from "./page.mjs";
 import { hosted } from "./released.mjs";
@@ -11,6 +12,7 @@ import { BASE, opened } from "./support.mjs";
 import { FREE, perform } from "./views.mjs";
 
 const sample = (name) => readFileSync(new URL(`../../crates/dynamo-lessons/tests/cases/${name}.md`, import.meta.url), "utf8");
+const LOCAL = "work only on this computer";
 const editor = (page) => page.getByLabel("Lesson in Markdown");
 const lesson = (page) => page.locator(".lesson");
 
@@ -60,6 +62,12 @@ journey("the link, the iframe, the HTML file and the SCORM package each contain 
   await button(page, "Share").click();
   const [link, line] = await Promise.all(["#share-link", "#share-embed"].map((id) => page.locator(id).inputValue()));
   const html = await download(page, button(page, "HTML file"));
+  await expect(page.getByText(LOCAL)).toHaveCount(0);
+  await page.keyboard.press("Escape");
+  const chooser = page.waitForEvent("filechooser");
+  await tool(page, "Open a file");
+  await (await chooser).setFiles(html);
+  await notice(page).getByText(/it is a web page for students\. Double-click it/).waitFor();
   await page.goto("about:blank");
   await opened(page, link);
   await isWhole(page);
@@ -69,6 +77,8 @@ journey("the link, the iframe, the HTML file and the SCORM package each contain 
   await opened(offline, `file://${html}`);
   await isWhole(offline);
   await button(offline, "Share").click();
+  await offline.getByText(LOCAL).waitFor();
+  assert.match(await download(offline, button(offline, "Save a file to send")), /\.html$/);
   const zip = readFileSync(await download(offline, button(offline, "SCORM package")));
   await offline.context().close();
   await hosted(visit, platform(zip), async (host, frame) => {

@@ -6,6 +6,7 @@ import { hostJourney, journey } from "./journey.mjs";
 import { button, moment, seek, text } from "./page.mjs";
 import { hosted, json, lines, sample } from "./released.mjs";
 import { BASE, begun, opened } from "./support.mjs";
+import { openLatest } from "./work.mjs";
 
 const FREE = { hash: "#free", frame: FAST };
 const CAPTIONS = sample("045fec5/saved/captions.txt");
@@ -62,11 +63,12 @@ journey("the #chapter and #page links of 045fec5 open what they name", FREE, asy
   }
 });
 
-journey("a new tab resumes the user's own run that 045fec5 stored", FREE, async ({ context, origin }) => {
+journey("a new tab lists the user's captioned run that 045fec5 stored", FREE, async ({ context, origin }) => {
   const page = await context.newPage();
   await page.goto(`${origin}${BASE}licenses.txt`);
   await page.evaluate((local) => { Object.assign(localStorage, local); }, json("045fec5/browser/changed-example.json").local);
   await opened(page, `${origin}${BASE}#free`);
+  await openLatest(page);
   await hasFile(page, CAPTIONS);
 });
 

@@ -8,7 +8,7 @@ import { eachSeed, randomIntegers } from "./seeds.mjs";
 import { field, list, row } from "./step-list.mjs";
 import { begun, opened } from "./support.mjs";
 import { perform } from "./views.mjs";
-import { documents, yourWork } from "./work.mjs";
+import { documents, openLatest, yourWork } from "./work.mjs";
 
 const FREE = { hash: "#free", reducedMotion: "reduce" };
 
@@ -45,6 +45,52 @@ journey("a second lesson leaves the first in Your work, which opens, saves and d
   await page.keyboard.press("Enter");
   await button(older, "Open").click();
   assert.equal(await text(page), first);
+});
+
+journey("a lesson survives a later visit, a demonstration and its file", FREE, async ({ page, context, url }) => {
+  const editing = (tab) => tab.getByRole("banner").locator(".editing");
+  await perform(page, "Put");
+  await perform(page, "Get");
+  await page.evaluate(() => { dynamo.seek(0); dynamo.act("crash n5"); });
+  await expect(editing(page)).toHaveCount(0);
+  await showSteps(page, true);
+  await field(page, "Title").fill("Week 1");
+  await row(page, 2).click();
+  await list(page).getByRole("radio", { name: "Predict" }).check();
+  for (const name of ["Question", "Option 1", "Option 2"]) await field(page, name).fill(name);
+  await field(page, "Option 1 is correct").check();
+  const share = page.getByRole("dialog", { name: "Share" });
+  await button(list(page), "Share").click();
+  await share.getByLabel("Description").fill("Read it twice.");
+  await reload(page);
+  await expect(editing(page)).toHaveText("Editing Week 1");
+  const lesson = await text(page);
+
+  const later = await context.newPage();
+  await opened(later, url);
+  await notice(later).getByText("“Week 1” is in Examples, Your work.").waitFor();
+  await openLatest(later);
+  await showSteps(later, false);
+  await button(later, "What can go wrong?").click();
+  await later.getByRole("button", { name: /^Show me/ }).first().click();
+  await expect(editing(later)).toHaveCount(0);
+  await openLatest(later);
+  assert.equal(await text(later), lesson);
+  await later.close();
+
+  await button(list(page), "Share").click();
+  await expect(share.getByLabel("Description")).toHaveValue("Read it twice.");
+  const file = await saved(page, share);
+  const [forStudents] = await Promise.all([page.waitForEvent("download"), button(share, "Markdown file").click()]);
+  assert.equal(forStudents.suggestedFilename(), "week-1-for-students.md");
+  await page.keyboard.press("Escape");
+  await yourWork(page);
+  await button(documents(page), "Delete").click();
+  const [chooser] = await Promise.all([page.waitForEvent("filechooser"), button(page, "Open a file").click()]);
+  await chooser.setFiles({ name: "week-1.txt", mimeType: "text/plain", buffer: Buffer.from(file) });
+  await expect(field(page, "Title")).toHaveValue("Week 1");
+  await expect(editing(page)).toHaveText("Editing Week 1");
+  assert.deepEqual([await text(page), await branches(page)], [lesson, ["crash n5"]]);
 });
 
 journey("a full storage is reported with a file, and two tabs keep both versions", FREE, async ({ page, context, url }) => {

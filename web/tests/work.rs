@@ -1,7 +1,9 @@
 //! Whatever someone has written stays, unless they delete it or are told that it is not stored.
 #![cfg(not(target_arch = "wasm32"))]
 
+mod authored;
 mod browser;
+mod edits;
 mod random;
 
 use browser::{Fake, Tab};
@@ -61,6 +63,8 @@ fn ten_runs_without_a_text_stay_and_so_does_free_play() {
 fn two_tabs_keep_both_versions_and_say_so() {
     let mut one = branched();
     let (mut two, mut reader) = (one.title("Week").another(), one.another());
+    let id = &one.list()[0].id;
+    _ = (two.open(id), reader.open(id));
     one.command("crash n1");
     assert_eq!(titles(two.act(Action::Switch(Place::Trunk))), ["Week"]);
     assert!(two.command("crash n2").notice().contains("Both versions"));
@@ -81,7 +85,8 @@ fn a_full_storage_is_reported_and_catches_up_when_there_is_room() {
     let list = tab.list();
     assert_eq!(list[0].status, Status::Unstored);
     tab.storage.is_full.set(false);
-    assert_eq!(tab.delete(&list[1].id).another().session.document.tree.trunk().lines.len(), 3);
+    let mut later = tab.delete(&list[1].id).another();
+    assert_eq!(later.open(&list[0].id).session.document.tree.trunk().lines.len(), 3);
 }
 
 #[test]
@@ -175,8 +180,50 @@ fn a_script_that_cannot_be_a_revision_starts_a_new_document() {
     let pasted =
         Box::new("dynamo 1\n# Other\nsetup nodes=3\nat 1s c1 put basket milk\n".parse().unwrap());
     let mut tab = branched();
-    assert_eq!(titles(tab.act(Action::Edit(pasted))), ["Other", "put, crash n5, put, c1 get"]);
+    assert_eq!(
+        titles(tab.act(Action::Edit(pasted))),
+        ["Other", "put basket “milk”, crash n5, put “tea”, c1 get"]
+    );
     assert!(tab.notice().contains("new document"));
+}
+
+#[test]
+fn a_small_edit_revises_a_script_of_any_length() {
+    let script = |lines: &str| {
+        let text = format!("dynamo 1\nsetup nodes=5\n{lines}\n");
+        Action::Edit(Box::new(text.parse().expect(lines)))
+    };
+    let long: Vec<_> = (1..=20).map(|it| format!("at {it}s c1 put cart v{it}")).collect();
+    for short in [
+        "at 1s c1 put cart w#",
+        "at 1s c1 put cart w#\nat 2s c1 get cart",
+        "at 1s c1 put k# milk\nat 2s c1 get k#",
+        "at 1s crash n#",
+    ] {
+        let mut tab = Tab::first();
+        tab.act(script(&long.join("\n")));
+        (0..12).for_each(|it| _ = tab.act(script(&short.replace('#', &(it % 5 + 1).to_string()))));
+        assert_eq!(tab.list().len(), 2, "{short}");
+        assert_eq!(tab.act(script("at 1s c2 put shelf jam")).list().len(), 3, "{short}");
+    }
+    let mut tab = Tab::first();
+    assert_eq!(tab.title("Week 1").act(script("at 1s crash n1")).list().len(), 2);
+}
+
+#[test]
+fn runs_are_named_after_their_keys_and_values_and_copies_are_numbered() {
+    let mut tab = Tab::first();
+    tab.command(PUT).command("c1 get basket").command("c1 get cart").act(Action::Reset);
+    tab.command(&format!("c1 put cart {}", "x".repeat(500)));
+    let names = titles(&tab);
+    assert!(names[0].ends_with("xx…”") && names[0].len() < 60, "{}", names[0]);
+    assert_eq!(names[1], "put basket “milk”, c1 get, c1 get cart");
+    let link = tab.title("Week 1").session.link();
+    for name in ["Week 1 (your copy)", "Week 1 (your copy 2)"] {
+        tab.act(Action::OpenLink(Box::new(link.clone()))).command(PUT).act(Action::Undo);
+        assert_eq!(tab.command(PUT).editing(), Some(name));
+        assert_eq!(tab.list()[0].entry.name(), name);
+    }
 }
 
 #[test]

@@ -19,23 +19,29 @@ use crate::run::storage::store::use_dispatch;
 use crate::run::session::{Action, Session, Study};
 use crate::run::storage::library::Entry;
 use crate::run::storage::store::Dispatch;
+use crate::run::storage::workspace::{Workspace, file};
 use crate::words;
+
+/// Whether this page was opened as a file.
+pub fn is_from_disk() -> bool {
+    gloo_utils::window().location().protocol().is_ok_and(|protocol| protocol == "file:")
+}
 
 /// Whether this page is in a sandbox. A browser may then ignore downloads without an error.
 fn is_locked_in() -> bool {
-    let window = gloo_utils::window();
-    let is_from_disk = window.location().protocol().is_ok_and(|protocol| protocol == "file:");
-    window.origin() == "null" && !is_from_disk
+    gloo_utils::window().origin() == "null" && !is_from_disk()
 }
 
-/// Saves the run and its branches as a file, or the lesson that was brought along.
+/// Saves the whole document: the run with its branches, or a lesson that exists only as Markdown.
 pub fn save(session: &Session) -> Action {
+    let source = session.source();
+    let session = source.as_ref().unwrap_or(session);
     let lesson = session.document.custom_lesson();
     let name = match lesson {
         Some(study) => file_name(&study.lesson.title, "md"),
         None => file_name(session.document.tree.trunk().title().unwrap_or_default(), "txt"),
     };
-    match text(&session.text()).and_then(|blob| download(&name, &blob)) {
+    match text(&file::of_session(session)).and_then(|blob| download(&name, &blob)) {
         Ok(()) if is_locked_in() => Action::Fail(say::file::perhaps_saved(name)),
         Ok(()) if lesson.is_some() => Action::Say(say::file::saved(name)),
         Ok(()) => Action::Say(say::file::saved_with_branches(name)),
@@ -67,7 +73,7 @@ pub fn save_text(title: &str, ending: &str, content: &str) -> Action {
 /// Saves a document of the library as it is stored, even if it cannot be read.
 pub fn save_entry(entry: &Entry) -> Action {
     let ending = if dynamo_lessons::is_lesson(&entry.text) { "md" } else { "txt" };
-    save_text(&entry.title, ending, &entry.text)
+    save_text(&entry.title, ending, &file::of_entry(entry))
 }
 
 /// Saves a file under a name that is derived from a title.
@@ -143,27 +149,64 @@ pub fn opening(text: &str) -> Result<Action, Unreadable> {
     Ok(Action::Open(Box::new(text.parse().map_err(Unreadable::Run)?)))
 }
 
+/// In UTF-16, a text takes up to twice as many bytes.
+const MOST_BYTES: usize = 2 * MAX_TEXT_BYTES;
+
+/// What an export for students is, and how to open it. `package.js` writes these beginnings.
+fn export_kind(bytes: &[u8]) -> Option<&'static str> {
+    let head = String::from_utf8_lossy(&bytes[..bytes.len().min(1_000)]);
+    if head.starts_with("<!doctype html>") && head.contains("<meta name=\"lesson\"") {
+        Some(
+            "it is a web page for students. Double-click it to open it in a browser, where Share can save its lesson",
+        )
+    } else if head.starts_with("PK") && head.contains("imsmanifest.xml") {
+        Some("it is a SCORM package for students. Upload it to your learning platform")
+    } else {
+        None
+    }
+}
+
+/// The state in which a file of this size is open, of which `bytes` may be only the beginning.
+///
+/// # Errors
+///
+/// Why it cannot be opened.
+pub fn opened(
+    workspace: &mut Workspace,
+    session: &Session,
+    bytes: &[u8],
+    size: usize,
+) -> Result<Session, String> {
+    if let Some(kind) = export_kind(bytes) {
+        return Err(kind.into());
+    } else if size > MOST_BYTES {
+        return Err(say::file::too_large(size, MAX_TEXT_BYTES));
+    }
+    let text = decode(bytes).map_err(|wrong| wrong.to_string())?;
+    let editable = file::unmarked(&text);
+    let show = opening(editable.unwrap_or(&text)).map_err(|wrong| wrong.to_string())?;
+    Ok(match editable {
+        Some(text) => workspace.open_file(session, text, show),
+        None => session.reduce(show),
+    })
+}
+
 /// Opens a file once the browser has read it.
 fn read(file: File, dispatch: Dispatch) {
     spawn_local(async move {
-        let name = file.name();
-        let bytes = file.size() as usize;
-        // In UTF-16, a text takes up to twice as many bytes.
-        let text = if bytes > 2 * MAX_TEXT_BYTES {
-            Err(say::file::too_large(bytes, MAX_TEXT_BYTES))
-        } else {
-            let bytes = JsFuture::from(file.array_buffer()).await;
-            let bytes = bytes.map_err(|_| say::file::UNREADABLE.to_string());
-            bytes.and_then(|bytes| {
-                decode(&Uint8Array::new(&bytes).to_vec()).map_err(|wrong| wrong.to_string())
+        let head = file.slice_with_f64_and_f64(0.0, MOST_BYTES as f64);
+        let head = head.unwrap_or_else(|_| file.clone().into());
+        let bytes = JsFuture::from(head.array_buffer()).await;
+        let bytes = bytes.map(|it| Uint8Array::new(&it).to_vec());
+        dispatch.change(&|workspace, session| {
+            let next = match &bytes {
+                Ok(bytes) => opened(workspace, session, bytes, file.size() as usize),
+                Err(_) => Err(say::file::UNREADABLE.into()),
+            };
+            next.unwrap_or_else(|why| {
+                session.reduce(Action::Fail(say::file::not_opened(file.name(), why)))
             })
-        };
-        dispatch.dispatch(
-            match text.and_then(|text| opening(&text).map_err(|it| it.to_string())) {
-                Ok(action) => action,
-                Err(why) => Action::Fail(say::file::not_opened(name, why)),
-            },
-        );
+        });
     });
 }
 

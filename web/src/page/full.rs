@@ -87,11 +87,12 @@ pub fn Page(props: &PageProps) -> Html {
     let below_ring = notes.take_if(|_| regions.stage == Part::Ring).unwrap_or_default();
     // The Load view has the same counts as the middle of the ring.
     let is_counted = room == Room::Wide && view == Some(Tab::Load);
+    let editing = dispatch.workspace().editing(session.handle()).map(String::from);
     let parts = Parts {
         header: html! {
             <>
                 <Header skips={skips(&regions, wanted)} can_undo={session.can_undo()} can_redo={session.can_redo()} {is_free}
-                    is_tour={session.chapter().is_some()} is_own={session.is_own()} {tool} on_open={on_open.clone()} />
+                    is_tour={session.chapter().is_some()} is_own={session.is_own()} {editing} {tool} on_open={on_open.clone()} />
                 if let Some(title) = title { <h2 class="present-title">{ title }</h2> }
             </>
         },

@@ -26,6 +26,8 @@ pub struct HeaderProps {
     pub is_own: bool,
     /// Whether the tour is open.
     pub is_tour: bool,
+    /// The name of the document that is open for editing.
+    pub editing: Option<String>,
     /// The open tool.
     pub tool: Option<Tool>,
     /// Where the skip links lead.
@@ -50,7 +52,8 @@ pub fn use_free_play() -> Callback<MouseEvent> {
 /// The header. On a phone, the menu has the entries of class `is-wide`.
 #[component]
 pub fn Header(props: &HeaderProps) -> Html {
-    let HeaderProps { can_undo, can_redo, is_free, is_own, is_tour, tool, skips, on_open } = props;
+    let HeaderProps { can_undo, can_redo, is_free, is_own, is_tour, tool, skips, on_open, .. } =
+        props;
     let (dispatch, free_play) = (use_dispatch(), use_free_play());
     let section =
         tool.filter(|it| it.is_full_width()).or((!is_free && !is_tour).then_some(Tool::Lessons));
@@ -84,6 +87,9 @@ pub fn Header(props: &HeaderProps) -> Html {
                 </svg>
                 <span>{ name }<span class="is-wide">{ " " }{ rest }</span></span>
             </h1>
+            if let Some(name) = props.editing.clone().filter(|_| !tool.is_some_and(Tool::is_full_width)) {
+                <p class="editing" title={name.clone()}><span>{ "Editing" }</span>{ " " }<b>{ name }</b></p>
+            }
             if *is_free || *can_undo || *can_redo {
                 <div class="history">
                     { history(say::top::UNDO, Icon::Undo, say::keyboard::CTRL_Z, Action::Undo, *can_undo) }

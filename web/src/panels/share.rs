@@ -2,6 +2,7 @@
 
 mod builder;
 mod copy;
+mod local;
 
 use std::rc::Rc;
 
@@ -75,20 +76,28 @@ pub fn Share(props: &ShareProps) -> Html {
     use_effect_with((), {
         let (link, copied) = (link.clone(), copied.clone());
         move |()| {
-            if let Ok(link) = &link {
+            if let (Ok(link), false) = (&link, files::is_from_disk()) {
                 clipboard::copy(link, move |is_done| copied.set(Some((LINK, is_done))));
             }
         }
     });
     let save = {
         let dispatch = dispatch.clone();
-        let session = session.clone();
-        Callback::from(move |_: MouseEvent| dispatch.dispatch(files::save(&session)))
+        Callback::from(move |_: MouseEvent| dispatch.dispatch(files::save(&dispatch.session())))
     };
     let study = session.document.study();
     let lesson = study.and_then(|study| Some((&study.lesson.title, study.source()?)));
     let is_lesson = lesson.is_some() && session.document.shared_lesson().is_some();
-    let is_markdown = session.document.custom_lesson().is_some();
+    let is_authored = session.document.custom_lesson().is_some() || session.document.has_own_text();
+    let for_others = match lesson.filter(|_| is_lesson && unsolved.is_none()) {
+        Some((title, source)) => Package::Html.download(title, source, &dispatch),
+        None => save.clone(),
+    };
+    let markdown = |title: &str, source: &str| {
+        let (dispatch, name) = (dispatch.clone(), format!("{title} for students"));
+        let source = source.to_string();
+        Callback::from(move |_| dispatch.dispatch(files::save_text(&name, "md", &source)))
+    };
     let diagram = props.diagram;
     let export = |what: Export| {
         let (dispatch, session) = (dispatch.clone(), session.clone());
@@ -101,6 +110,7 @@ pub fn Share(props: &ShareProps) -> Html {
         <div class="share">
             <section>
                 { tag::heading(say::share::LINK) }
+                { local::warning(for_others) }
                 { tag::hint(if is_lesson { say::author::LINK_ABOUT } else { say::share::LINK_ABOUT }) }
                 { line(LINK, say::share::LINK_TO_THIS_RUN, link, &copied) }
                 if let Some(long) = link.as_ref().ok().map(String::len).filter(|it| *it > SAFE) {
@@ -111,12 +121,13 @@ pub fn Share(props: &ShareProps) -> Html {
             { manual::link("embedding.html#supported-hosts", "Manual: embedding in books, slides and learning platforms") }
             if let Some((title, source)) = lesson {
                 <section>
-                    { tag::heading(say::author::LESSON) }
+                    { tag::heading("Export for students") }
                     { tag::hint(unsolved.as_deref().unwrap_or(say::author::LESSON_ABOUT)) }
                     <div class="actions">
                         { for [
                             (say::author::HTML, Package::Html.download(title, source, &dispatch)),
                             (say::author::SCORM, Package::Scorm.download(title, source, &dispatch)),
+                            ("Markdown file", markdown(title, source)),
                             (say::author::EDIT, props.on_edit.clone()),
                         ].map(|(name, onclick)| html! {
                             <button type="button" class="button" disabled={unsolved.is_some() && name != say::author::EDIT} {onclick}>{ name }</button>
@@ -132,7 +143,7 @@ pub fn Share(props: &ShareProps) -> Html {
             }
             <section>
                 { tag::heading(say::share::FILE) }
-                { tag::hint(if is_markdown { say::author::SOURCE } else { say::share::FILE_ABOUT }) }
+                { tag::hint(if is_authored { WHOLE_DOCUMENT } else { say::share::FILE_ABOUT }) }
                 { tag::button("button", say::share::SAVE_AS_A_FILE, save) }
             </section>
             <section>
@@ -186,6 +197,7 @@ pub fn SharePractice(SharePracticeProps { practice, on_close }: &SharePracticePr
             </section>
             <section>
                 { tag::heading(say::share::LINK) }
+                { local::warning(Package::Html.download(TITLE, &format!("#{fragment}"), &dispatch)) }
                 { line(LINK, "Link to these problems", &Ok(address::with_fragment(Form::Page, &fragment)), &copied) }
             </section>
             <Builder {embedding} copied={copied.clone()} />
@@ -207,3 +219,5 @@ pub fn SharePractice(SharePracticeProps { practice, on_close }: &SharePracticePr
 /// Links up to this many characters open everywhere.
 const SAFE: usize = 2_000;
 const LINK: &str = "share-link";
+const WHOLE_DOCUMENT: &str =
+    "The whole document, with its questions and branches. Open it here to edit it again.";

@@ -4,10 +4,14 @@ use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use dynamo_core::{Key, Value};
+use dynamo_lab::risks::{Demonstration, Risk, demonstrate};
 use dynamo_web::adapters::address::asked;
+use dynamo_web::adapters::files;
+use dynamo_web::run::commands::plan::Plan;
 use dynamo_web::run::session::{Action, Session};
 use dynamo_web::run::storage::library::{Library, Listed, Scope, Storage};
-use dynamo_web::run::storage::workspace::{Arrival, Workspace};
+use dynamo_web::run::storage::workspace::{Arrival, Workspace, file};
 
 #[derive(Clone, Default)]
 pub struct Fake {
@@ -43,6 +47,15 @@ impl Storage for Fake {
     fn now(&self) -> u64 {
         self.clock.replace(self.clock.get() + 1) + 1
     }
+}
+
+/// What "Show me" does in "What can go wrong?".
+pub fn show_me(session: &Session, risk: Risk) -> Option<Action> {
+    let (end, key) = (session.at_end(), Key::new("basket").ok()?);
+    let values = [Value::new("jam").ok()?, Value::new("rye").ok()?];
+    let Demonstration { commands, end } =
+        demonstrate(&end.document.run.get(), end.playhead(), risk, &key, &values)?;
+    Some(Action::Perform(Rc::new(Plan { commands, end })))
 }
 
 pub struct Tab {
@@ -108,6 +121,21 @@ impl Tab {
     pub fn open(&mut self, id: &str) -> &mut Tab {
         let next = self.workspace.open(&self.session, id);
         self.change(|_| next)
+    }
+
+    /// What "Save as a file" saves.
+    pub fn save(&self) -> String {
+        file::of_session(self.session.source().as_ref().unwrap_or(&self.session))
+    }
+
+    pub fn open_file(&mut self, text: &str) -> &mut Tab {
+        let next = files::opened(&mut self.workspace, &self.session, text.as_bytes(), text.len());
+        self.change(|_| next.expect(text))
+    }
+
+    /// The name in the header.
+    pub fn editing(&self) -> Option<&str> {
+        self.workspace.editing(self.session.handle())
     }
 
     pub fn delete(&mut self, id: &str) -> &mut Tab {

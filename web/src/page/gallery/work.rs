@@ -8,8 +8,6 @@ use crate::kit::hooks::use_window_event;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::platform::frame::object;
-use crate::run::selection::tool::Tool;
-use crate::run::session::Action;
 use crate::run::storage::library::{Kind, Listed, RECENT, Status};
 use crate::run::storage::store::{Dispatch, use_dispatch};
 
@@ -61,15 +59,8 @@ pub fn YourWork(YourWorkProps { on_draft }: &YourWorkProps) -> Html {
     }
 }
 
-fn open(dispatch: &Dispatch, Listed { id, entry, .. }: &Listed) {
-    dispatch.change(&|workspace, session| {
-        let next = workspace.open(session, id);
-        let is_list = next.selection.tool.is_none()
-            && !next.document.is_lesson()
-            && entry.is_kept
-            && next.outline().has_questions();
-        if is_list { next.reduce(Action::Tool(Some(Tool::Steps))) } else { next }
-    });
+fn open(dispatch: &Dispatch, Listed { id, .. }: &Listed) {
+    dispatch.change(&|workspace, session| workspace.open(session, id).with_questions_shown());
 }
 
 fn save(dispatch: &Dispatch, Listed { entry, .. }: &Listed) {
@@ -88,10 +79,6 @@ fn delete_or_restore(dispatch: &Dispatch, Listed { id, status, .. }: &Listed) {
 
 fn row(listed: &Listed, dispatch: &Dispatch, on_draft: &Callback<()>) -> Html {
     let Listed { id, entry, status } = listed;
-    let title = match entry.remark.as_str() {
-        "" => entry.title.clone(),
-        remark => format!("{} ({remark})", entry.title),
-    };
     let (label, shared) =
         (format!("work-{id}"), std::rc::Rc::new((dispatch.clone(), listed.clone())));
     let button = |name: &'static str, then: fn(&Dispatch, &Listed), after: Option<Callback<()>>| {
@@ -106,8 +93,8 @@ fn row(listed: &Listed, dispatch: &Dispatch, on_draft: &Callback<()>) -> Html {
     html! {
         <li key={id.as_str()} class={classes!("work-row", is_deleted.then_some("is-deleted"))}>
             <div class="work-text">
-                <b id={label.clone()}>{ title }</b>
-                { tag::hint(if is_deleted { "Deleted".into() } else { entry.details.clone() + &date(entry.changed) }) }
+                <b id={label.clone()}>{ entry.name() }</b>
+                { tag::hint(if is_deleted { "Deleted".into() } else { entry.details.clone() + &date(entry.changed, !entry.is_kept) }) }
                 if *status == Status::Unstored {
                     <p class="error">{ "Not stored: this browser's storage is full or blocked. Save it as a file." }</p>
                 }
@@ -135,15 +122,12 @@ thread_local! {
     };
 }
 
-/// " · today, 14:05" or " · 3 December 2026".
-fn date(millis: u64) -> String {
+/// " · today, 14:05" or " · 3 December 2026, 14:05". Seconds tell apart runs with the same steps.
+fn date(millis: u64, has_seconds: bool) -> String {
     let then = Date::new(&(millis as f64).into());
     let day = |date: &Date| DAY.with(|it| it.call1(it, date).ok()?.as_string());
-    match day(&then).filter(|_| millis > 0) {
-        None => String::new(),
-        same if same == day(&Date::new_0()) => {
-            format!(" · today, {}:{:02}", then.get_hours(), then.get_minutes())
-        }
-        Some(day) => format!(" · {day}"),
-    }
+    let Some(name) = day(&then).filter(|_| millis > 0) else { return String::new() };
+    let name = if day(&Date::new_0()).as_ref() == Some(&name) { "today" } else { &name };
+    let seconds = if has_seconds { format!(":{:02}", then.get_seconds()) } else { String::new() };
+    format!(" · {name}, {}:{:02}{seconds}", then.get_hours(), then.get_minutes())
 }

@@ -34,6 +34,20 @@ impl Session {
         next.reduce(Action::Tool(Some(Tool::Steps)))
     }
 
+    /// The state in which a document that was just opened shows its list of steps, if it has questions.
+    pub fn with_questions_shown(self) -> Session {
+        let is_list = self.selection.tool.is_none()
+            && !self.document.is_lesson()
+            && self.outline().has_questions();
+        if is_list { self.reduce(Action::Tool(Some(Tool::Steps))) } else { self }
+    }
+
+    /// The state in which the whole document is open, if this one shows only what students get of it.
+    pub fn source(&self) -> Option<Session> {
+        let study = self.document.custom_lesson().filter(|_| !self.document.identity.is_work)?;
+        self.with_list(study.source()?)
+    }
+
     /// The lesson that the shown run makes, as Markdown.
     pub fn markdown(&self) -> String {
         self.outline().markdown(self.document.own_run())

@@ -4,7 +4,10 @@ use dynamo_sim::Moment;
 
 use super::Session;
 use crate::run::commands::plan::Plan;
+use crate::run::document::activity::Activity;
 use crate::run::trace::stops::Stop;
+
+const ON_A_COPY: &str = "This demonstration runs on a copy. Undo returns to your document.";
 
 impl Session {
     /// The state after the last command of the run and its results, where a [`Plan`] begins.
@@ -32,12 +35,23 @@ impl Session {
         self.playhead().max(last.unwrap_or_default())
     }
 
+    /// Plays a demonstration. It extends a plain run, but only a copy of a run with a text of the
+    /// user's. Like an example, that copy is not stored until the user edits it.
     pub(super) fn perform(&mut self, plan: &Plan) -> Result<(), String> {
         self.close_why();
         self.skip_to_result();
         self.checkpoint();
+        let is_copy = self.document.has_own_text();
+        if is_copy && self.document.identity.is_work {
+            self.detach();
+            if self.is_own() {
+                self.document_mut().set_activity(Activity::Opened);
+            }
+            self.say(ON_A_COPY.into(), false);
+        }
         self.go_to_end();
         self.add(plan.commands.clone())?;
+        self.document_mut().identity_mut().is_work &= !is_copy;
         self.simulate_to(plan.end.time);
         self.player.play_to(Stop::at(plan.end));
         self.present();

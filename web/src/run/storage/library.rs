@@ -2,6 +2,7 @@
 //! the list is derived from the entries, because two tabs would race on a shared index.
 
 mod entry;
+mod recent;
 mod summary;
 
 use std::cmp::Reverse;
@@ -149,6 +150,8 @@ impl Library {
         let old = self.get(&base.id);
         if let Some(old) = old.as_ref().filter(|it| it.title == entry.title) {
             entry.remark.clone_from(&old.remark);
+        } else if !entry.remark.is_empty() {
+            self.number(&base.id, &mut entry);
         }
         let is_stale = old.as_ref().is_some_and(|it| it.revision != base.revision);
         if is_stale && entry.revision == base.revision {
@@ -161,10 +164,25 @@ impl Library {
         let base = self.take_unstored(&base.id).unwrap_or(base);
         let (id, is_kept) = (base.id.clone(), entry.is_kept);
         let version = self.put(base, entry);
-        if !is_kept && (old.is_none() || version.id != id) {
-            self.evict();
+        if old.is_none_or(|it| it.is_kept && !is_kept) || version.id != id {
+            self.evict(&version.id);
         }
         version
+    }
+
+    /// Numbers a remark if another document has that name: "your copy 2". Each such name is stored
+    /// with its last holder, so that a click need not read all documents.
+    fn number(&self, id: &str, entry: &mut Entry) {
+        let remark = entry.remark.clone();
+        for number in 2_u32.. {
+            let key = format!("name.{}", revision(&entry.name()));
+            let holder = self.storage.read(Scope::Browser, &key).and_then(|it| self.get(&it));
+            if holder.is_none_or(|it| it.name() != entry.name()) {
+                self.storage.write(Scope::Browser, &key, id);
+                return;
+            }
+            entry.remark = format!("{remark} {number}");
+        }
     }
 
     /// The only writer of entries. It replaces no revision but that of `base`.
@@ -174,6 +192,7 @@ impl Library {
             .is_some_and(|it| ![base.revision, entry.revision].contains(&it.revision))
         {
             (base.id, entry.remark) = (self.new_id(), "second version".into());
+            self.number(&base.id, &mut entry);
         }
         let version = Version { id: base.id.clone(), revision: entry.revision };
         let (name, text) = (name(&base.id), entry.print());
@@ -195,17 +214,6 @@ impl Library {
         for (base, entry) in self.unstored.clone() {
             self.take_unstored(&base.id);
             self.put(base, entry);
-        }
-    }
-
-    fn evict(&mut self) {
-        let resumed = [Scope::Tab, Scope::Browser].map(|it| self.storage.read(it, FREE_PLAY));
-        let recent =
-            self.list().into_iter().filter(|it| !it.entry.is_kept && it.status == Status::Stored);
-        for Listed { id, entry, .. } in recent.skip(RECENT) {
-            if !resumed.iter().flatten().any(|it| *it == id) && entry.content().is_ok() {
-                self.storage.remove(Scope::Browser, &name(&id));
-            }
         }
     }
 
@@ -239,6 +247,7 @@ impl Library {
         let Listed { id, entry, .. } = self.deleted.remove(index);
         let id = if self.is_unstored(&id) { self.new_id() } else { id };
         self.put(Version { id, revision: entry.revision }, entry);
+        self.storage.remove(Scope::Browser, recent::EVICTABLE);
     }
 
     /// Adds what an earlier release has stored, unless it was added before. Returns its ID.

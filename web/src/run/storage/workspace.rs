@@ -1,7 +1,11 @@
 //! Connects one tab's session to the library. Every new state passes through [`Workspace::commit`]
 //! before it is shown, so no action has to save anything, and a panic finds nothing left to save.
+//!
+//! A stored document can be written only through its `Binding`. One with a text of the user's gets a
+//! binding only when the user opens it, writes that text, or reloads a tab that had the binding.
 
 mod draft;
+pub mod file;
 mod start;
 
 use std::rc::Rc;
@@ -17,6 +21,8 @@ pub use start::Arrival;
 
 /// In the tab's storage: whether free play is open, and the ID of the open document.
 const OPEN: &str = "open";
+/// In the tab's storage: which of these two documents were opened for editing.
+const EDITING: &str = "editing";
 
 /// The warning that comes with a button to save a file.
 pub const UNSTORED: &str =
@@ -47,6 +53,8 @@ struct Binding {
     version: Version,
     /// The content of that version, unless it was deleted.
     work: Option<Work>,
+    /// Its name, if it has a text of the user's.
+    name: Option<String>,
 }
 
 /// The library, and what one tab has open of it.
@@ -77,9 +85,15 @@ impl Workspace {
         self.bindings.iter().find(|it| it.handle == handle).map(|it| it.version.id.as_str())
     }
 
-    fn bind(&mut self, handle: Handle, version: Version, work: Option<Work>) {
+    /// The name of a document with a text of the user's, if changes to it are stored.
+    pub fn editing(&self, handle: Handle) -> Option<&str> {
+        self.bindings.iter().find(|it| it.handle == handle)?.name.as_deref()
+    }
+
+    fn bind(&mut self, handle: Handle, version: Version, work: Option<Work>, is_kept: bool) {
+        let name = is_kept.then(|| self.library.get(&version.id)).flatten().map(|it| it.name());
         self.bindings.retain(|it| it.handle != handle);
-        self.bindings.push(Binding { handle, version, work });
+        self.bindings.push(Binding { handle, version, work, name });
     }
 
     /// Handles the part of an action that concerns the library. True if nothing is left for the session.
@@ -112,12 +126,24 @@ impl Workspace {
                 self.library.withdraw(&binding.version);
                 self.bindings.retain(|it| it.handle != handle);
             }
-            (Some(Binding { version, work: stored, .. }), work) if stored == work => {
-                if self.library.get(&version.id).is_some_and(|it| it.revision != version.revision) {
+            (Some(Binding { version, work: stored, name, .. }), work) if stored == work => {
+                // A plain run that another tab has made a lesson of was not opened for editing here.
+                let latest =
+                    self.library.get(&version.id).filter(|it| name.is_some() || !it.is_kept);
+                if latest.is_some_and(|it| it.revision != version.revision) {
                     session = self.open(&session, &version.id).in_place_of(&session);
                 }
             }
-            (binding, _) => session = self.store(session, binding.map(|it| it.version), &before),
+            (binding, _) => {
+                let mut entry = Entry::of(&session);
+                let is_copy = binding.is_none() && entry.kind == Kind::Copy;
+                let titles =
+                    [before.tree.trunk().title(), before.study().map(|it| &*it.lesson.title)];
+                if is_copy && titles.contains(&Some(&entry.title)) {
+                    entry.remark = "your copy".into();
+                }
+                session = self.store(session, binding.map(|it| it.version), entry);
+            }
         }
         // Merely returning to free play must not displace the newer work of another tab.
         if own != session.own() || session.is_own() && !has_moved {
@@ -131,20 +157,16 @@ impl Workspace {
     /// Notes what a reload returns to.
     fn note(&mut self, session: &Session) {
         self.last = Some((session.document.clone(), session.own()));
-        let [own, open] =
-            [session.own(), session.handle()].map(|it| self.id(it).unwrap_or_default());
+        let handles = [session.own(), session.handle()];
+        let [own, open] = handles.map(|it| self.id(it).unwrap_or_default());
+        let editing = handles.map(|it| self.editing(it).and(self.id(it)).unwrap_or_default());
+        self.library.storage.write(Scope::Tab, EDITING, &editing.join(" "));
         self.library.storage.write(Scope::Tab, FREE_PLAY, own);
         self.library.storage.write(Scope::Tab, OPEN, &format!("{} {open}", session.is_own()));
     }
 
-    fn store(&mut self, mut session: Session, base: Option<Version>, before: &Document) -> Session {
-        let mut entry = Entry::of(&session);
-        if base.is_none()
-            && entry.kind == Kind::Copy
-            && before.tree.trunk().title() == Some(&entry.title)
-        {
-            entry.remark = "your copy".into();
-        }
+    fn store(&mut self, mut session: Session, base: Option<Version>, entry: Entry) -> Session {
+        let is_kept = entry.is_kept;
         let version = self.library.write(base.as_ref(), entry);
         if self.library.is_unstored(&version.id) {
             session = self.warn(session);
@@ -155,7 +177,7 @@ impl Workspace {
                 session.say(FORKED.into(), true);
             }
         }
-        self.bind(session.handle(), version, Work::of(&session.document));
+        self.bind(session.handle(), version, Work::of(&session.document), is_kept);
         session
     }
 
@@ -191,7 +213,7 @@ impl Workspace {
                 .into_work(),
             Err(why) => return session.reduce(unreadable(&why)),
         };
-        self.bind(next.handle(), version, Work::of(&next.document));
+        self.bind(next.handle(), version, Work::of(&next.document), entry.is_kept);
         next
     }
 
@@ -202,7 +224,7 @@ impl Workspace {
         let mut next = session.clone();
         for binding in self.bindings.iter_mut().filter(|it| it.version.id == id) {
             // Undo can still lead to an earlier state of it, which must not replace a restored one.
-            (binding.work, binding.version.revision) = (None, 0);
+            (binding.work, binding.name, binding.version.revision) = (None, None, 0);
             next = next.without(binding.handle);
         }
         if !self.id(next.handle()).is_some_and(|it| self.library.is_unstored(it)) {

@@ -100,6 +100,14 @@ impl Entry {
         )
     }
 
+    /// What the user knows it by.
+    pub fn name(&self) -> String {
+        match self.remark.as_str() {
+            "" => self.title.clone(),
+            remark => format!("{} ({remark})", self.title),
+        }
+    }
+
     /// Reads its file.
     ///
     /// # Errors

@@ -1,16 +1,21 @@
 //! Makes the entry of a document: what the list says about it, and whether it is kept for good.
 
 use dynamo_lessons::{Act, Lesson};
-use dynamo_scene::steps::notes::Note;
-use dynamo_sim::{Place, Saved, Tree};
+use dynamo_scene::stage::fitted;
+use dynamo_scene::steps::{Step, lines};
+use dynamo_sim::script::OperationKind;
+use dynamo_sim::{Command, Place, Saved};
 
 use super::{Content, Entry, Kind, revision};
 use crate::run::course::outline::Role;
 use crate::run::document::activity::Activity;
 use crate::run::session::Session;
+use crate::run::trace::shared::SharedRun;
 
 /// A run without a title is named after so many steps.
 const NAMING_STEPS: usize = 5;
+/// The width of a key or a value in such a name, in ems.
+const NAMING_WIDTH: f64 = 14.0;
 
 /// The counts that are not 0, as in "Lesson · 5 steps, 1 exercise".
 fn details(kind: &str, counts: &[(usize, &str)]) -> String {
@@ -23,22 +28,24 @@ fn details(kind: &str, counts: &[(usize, &str)]) -> String {
     text
 }
 
-/// Whether a run has a title, caption or question that does not come from the playground.
-fn has_own_text(tree: &Tree, activity: &Activity) -> bool {
-    let chapter = activity.chapter().map(|it| format!("# {}", it.title()));
-    let lesson = if let Activity::Sandbox(it) = activity {
-        Some(it.lesson.script.to_string())
-    } else {
-        None
+/// The names of the steps, with their values and each new key: `put cart “milk”`.
+fn labels(shared: &SharedRun) -> Vec<String> {
+    let (run, mut key) = (shared.get(), None);
+    let short = |text: &str| fitted(text, 1.0, NAMING_WIDTH);
+    let label = |step: &Step| {
+        let mut label = step.label.clone();
+        let first = lines(run.trace(), step).next().map(|it| &run.script().lines[it].command);
+        if let Some(Command::Operation(it)) = first {
+            if key.replace(it.key.clone()).as_ref() != Some(&it.key) {
+                label += &format!(" {}", short(it.key.as_str()));
+            }
+            if let OperationKind::Put { value: Some(value), .. } = &it.kind {
+                label += &format!(" “{}”", short(value.as_str()));
+            }
+        }
+        label
     };
-    let given =
-        activity.example().map(|it| it.script().into()).or(chapter).or(lesson).unwrap_or_default();
-    let is_look = |(_, note): (_, Note)| note.text.is_empty() && note.question.is_empty();
-    let trunk = tree.trunk();
-    let lines = tree.branches().iter().flat_map(|it| &it.lines).chain(&trunk.lines);
-    let notes =
-        lines.flat_map(|it| &it.comments).filter(|it| !Note::parse(it).is_some_and(is_look));
-    notes.chain(&trunk.about).chain(&trunk.closing).any(|text| given.lines().all(|it| it != text))
+    shared.index().steps.all().iter().take(NAMING_STEPS + 1).map(label).collect()
 }
 
 impl Entry {
@@ -49,7 +56,7 @@ impl Entry {
             return Entry::of_lesson(study.source().unwrap_or_default(), &study.lesson);
         }
         let steps = document.own_run().index().steps.all();
-        let mut labels = steps.iter().map(|it| it.label.to_string());
+        let mut labels = labels(document.own_run()).into_iter();
         let entry = Entry::of_run(session.autosave(), &document.activity, &mut labels);
         let items =
             if entry.text.contains(" part=") { session.outline().items } else { Vec::new() };
@@ -123,7 +130,7 @@ impl Entry {
             title,
             changed: 0,
             kind: if is_own { Kind::Own } else { Kind::Copy },
-            is_kept: has_own_text(&saved.tree, activity),
+            is_kept: activity.has_own_text(&saved.tree),
             is_begun: is_own || saved.tree.is_begun(),
             remark: String::new(),
             details: String::new(),

@@ -1,11 +1,11 @@
-//! What a tab begins with: the runs of earlier releases join the library, free play resumes, and a
-//! reload returns to what was open.
+//! What a tab begins with: the runs of earlier releases join the library, free play resumes a run
+//! without a text of the user's, and a reload returns to what was open.
 
 use std::rc::Rc;
 
 use dynamo_sim::{Saved, Tree};
 
-use super::{OPEN, Work, Workspace, unreadable};
+use super::{EDITING, OPEN, Work, Workspace, unreadable};
 use crate::run::document::activity::Activity;
 use crate::run::document::route::Route;
 use crate::run::session::{Action, Session, Study};
@@ -53,6 +53,12 @@ fn is_blank(saved: Saved) -> bool {
     let (text, blank) = (saved.tree.trunk().to_string(), Session::blank().to_string());
     let is_default = |word| blank.split_whitespace().any(|it| it == word);
     saved.tree.branches().is_empty() && text.split_whitespace().all(is_default)
+}
+
+/// Whether free play is all that the page shows, and has nothing in it.
+fn is_new_play(session: &Session) -> bool {
+    let is_empty = session.is_own() && session.document.tree.trunk().lines.is_empty();
+    is_empty && session.selection.tool.is_none() && session.notice.is_none()
 }
 
 impl Workspace {
@@ -109,6 +115,7 @@ impl Workspace {
         for (name, text) in [(OLD_SEEN, &seen), (SHOWN, &shown), (OPEN, &open)] {
             self.library.storage.write(Scope::Tab, name, text);
         }
+        self.library.storage.remove(Scope::Tab, EDITING);
         if !draft.is_empty() {
             self.type_draft("", draft);
         }
@@ -119,11 +126,23 @@ impl Workspace {
     pub fn start(&mut self, begun: Session, hash: &str, arrival: Arrival) -> (Session, bool) {
         self.import_all();
         let (shown, open) = (self.take(SHOWN), self.take(OPEN));
+        let is_known_tab = !open.is_empty() && arrival != Arrival::Visit;
         let (was_own, open) = open.split_once(' ').map_or((true, ""), |it| (it.0 == "true", it.1));
         let shown = shown.split_once('\n').filter(|it| it.0 == hash && arrival == Arrival::Reload);
         let returns = shown.is_some() || arrival == Arrival::Panic;
         let shared = self.read(Scope::Browser, FREE_PLAY);
         let mut own = self.read(Scope::Tab, FREE_PLAY).or(shared.clone()).unwrap_or_default();
+        // In earlier releases, whatever a tab had open was being edited.
+        let editing = self.read(Scope::Tab, EDITING).unwrap_or(format!("{own} {open}"));
+        // An unreadable document goes on to its error message, and is never written.
+        let is_closed = |id: &str, entry: &Entry| {
+            let is_editing = is_known_tab && editing.split(' ').any(|it| it == id);
+            entry.is_kept && !is_editing && entry.content().is_ok()
+        };
+        let closed = self.library.get(&own).filter(|it| is_closed(&own, it));
+        if closed.is_some() {
+            own.clear();
+        }
         let is_withheld =
             arrival == Arrival::SecondPanic && !(if was_own { &own } else { open }).is_empty();
         if is_withheld && was_own && Some(std::mem::take(&mut own)) == shared {
@@ -133,7 +152,9 @@ impl Workspace {
             self.resume_draft();
         }
 
-        let stored = |id: &str| Some((Some(id.to_string()), self.library.get(id)?));
+        let stored = |id: &str| {
+            Some((Some(id.to_string()), self.library.get(id).filter(|it| !is_closed(id, it))?))
+        };
         let mut first = stored(open).filter(|_| returns);
         if let Some(left) = shown.filter(|it| !it.1.is_empty()).map(|it| Entry::of_file(it.1)) {
             match &mut first {
@@ -174,11 +195,16 @@ impl Workspace {
                     session.handle(),
                     Version { id, revision: entry.revision },
                     Work::of(&session.document),
+                    entry.is_kept,
                 );
             }
         }
         if is_withheld {
             session.say(NOT_REOPENED.into(), true);
+        } else if let Some(entry) = closed.filter(|_| is_new_play(&session)) {
+            let text =
+                format!("This is a new cluster. “{}” is in Examples, Your work.", entry.name());
+            session.say(text, false);
         }
         self.note(&session);
         (session, shown.is_some())
@@ -190,7 +216,12 @@ impl Workspace {
         let Ok(Content::Run(saved)) = entry.content() else { return session };
         let work = Work::Run(Rc::new(saved.tree.clone()), saved.shown);
         let session = session.with_own(*saved);
-        self.bind(session.own(), Version { id, revision: entry.revision }, Some(work));
+        self.bind(
+            session.own(),
+            Version { id, revision: entry.revision },
+            Some(work),
+            entry.is_kept,
+        );
         session
     }
 }
