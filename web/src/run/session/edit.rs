@@ -5,11 +5,11 @@ use dynamo_scene::steps::lines;
 use dynamo_sim::script::Trigger;
 use dynamo_sim::{Command, Moment, Place, Script, Tree};
 
-use super::revise::BRANCHES_STAY;
 use super::{Session, Way};
 use crate::run::commands::forms::numbered;
 use crate::run::course::loose_notes::{Lifted, LooseNote};
 use crate::run::document::Edit;
+use crate::run::document::revision::BRANCHES_STAY;
 use crate::run::trace::order::{self, boundaries, next_millisecond, start};
 use crate::run::trace::problems::{no_longer_apply, refusals, refused};
 
@@ -141,7 +141,7 @@ impl Session {
             // All branches share the end, so it moves only if it must.
             let script = if until > end { Script { until, ..script } } else { script };
             next.document = whole;
-            let (tree, place) = next.with_branches(script).unwrap_or_else(|| {
+            let (tree, place) = next.document.with_branches(script).unwrap_or_else(|| {
                 next.detach();
                 told.push(BRANCHES_STAY.into());
                 (Tree::clone(&alone), Place::Trunk)
