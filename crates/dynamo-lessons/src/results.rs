@@ -2,6 +2,7 @@
 //! from the audit that also flags them on the ring.
 
 mod checklist;
+mod command_key;
 mod commands;
 mod find;
 mod kinds;
@@ -186,11 +187,11 @@ impl<'a> Span<'a> {
 
     /// The results that match a line, in order.
     pub fn results(&self, wanted: &Wanted) -> Vec<Found> {
-        let phrase = |command| wanted.kind.command_phrase(command, &self.run.script().setup);
+        let key = |command| wanted.kind.command_key(command);
         let mut found = self.find(wanted.kind, wanted.key());
         found.retain(|found| match &wanted.command {
             Some(command) => {
-                self.command(found.event).map(phrase) == Some(phrase(command))
+                self.command(found.event).map(key) == Some(key(command))
                     && wanted.key().is_none_or(|key| self.hits(found.event, key))
             }
             None => wanted.difference(found).is_none(),

@@ -5,6 +5,7 @@ use dynamo_sim::machine::MachineFault;
 use dynamo_sim::script::{Line, MessageFault, OperationCommand, OperationKind};
 use dynamo_sim::{Command, EventId, Moment, Run};
 
+use super::command_key::CommandKey;
 use super::kinds::{self, Found, KINDS, Kind};
 use super::{Span, commands, describe, distinct, replicas};
 
@@ -40,6 +41,8 @@ pub struct Condition {
     /// Its place if the most interesting condition comes first.
     pub rank: usize,
     kind: &'static str,
+    /// Present if it is about commands.
+    key: Option<CommandKey>,
     /// When it last happens.
     event: EventId,
 }
@@ -66,7 +69,7 @@ impl Clicks<'_> {
         if let (Some(put), None) = (of("put"), of("conflict")) {
             let variants = vec![(String::new(), vec![NO_CONFLICT.into()])];
             let (phrase, event) = ("no write creates a sibling".into(), put.event);
-            all.push(Condition { phrase, variants, rank: 0, kind: NO_CONFLICT, event });
+            all.push(Condition { phrase, variants, rank: 0, kind: NO_CONFLICT, key: None, event });
         }
         // The ring's power buttons are a shortcut to what most faults of the network do.
         let given = || self.solution.iter().map(|it| &it.command);
@@ -75,8 +78,14 @@ impl Clicks<'_> {
         {
             let variants = vec![(String::new(), vec![NO_CRASH.into()])];
             let phrase = describe(NO_CRASH, &self.run.script().setup).unwrap_or_default();
-            let condition =
-                Condition { phrase, variants, rank: 0, kind: NO_CRASH, event: EventId(u32::MAX) };
+            let condition = Condition {
+                phrase,
+                variants,
+                rank: 0,
+                kind: NO_CRASH,
+                key: None,
+                event: EventId(u32::MAX),
+            };
             all.insert(all.len().min(1), condition);
         }
         let mut ordered: Vec<Condition> = Vec::new();
@@ -222,7 +231,7 @@ impl Clicks<'_> {
             phrase = "the merge keeps what yours kept".into();
             variants.truncate(1);
         }
-        Some(Condition { phrase, variants, rank: 0, kind: kind.name, event: last.event })
+        Some(Condition { phrase, variants, rank: 0, kind: kind.name, key: None, event: last.event })
     }
 
     /// Adds a condition for each group of commands that differ only in their nodes.
@@ -234,18 +243,17 @@ impl Clicks<'_> {
         let given: Vec<_> =
             found.iter().filter_map(|it| Some((it, span.command(it.event)?))).collect();
         for &(first, command) in &given {
-            let (exact, general) =
-                (commands::phrase(command, setup), commands::general(command, setup));
+            let (exact, general) = (CommandKey::exact(command), CommandKey::general(command));
             let named = |it: &Command| format!("result command {}", commands::printed(it));
             // A command that the solution undoes can only be named.
-            let (kind, phrase) = match first.end {
-                Some(_) => (commands::NAME, exact.clone()),
-                None => (commands::LIKE, general.clone()),
+            let (kind, phrase, own) = match first.end {
+                Some(_) => (commands::NAME, commands::phrase(command, setup), &exact),
+                None => (commands::LIKE, commands::general(command, setup), &general),
             };
             let (mut variants, mut group) = (Vec::new(), vec![(first, command)]);
             if kind == commands::LIKE {
                 group.clone_from(&given);
-                group.retain(|it| it.0.end.is_none() && commands::general(it.1, setup) == general);
+                group.retain(|it| it.0.end.is_none() && CommandKey::general(it.1) == general);
                 let count = distinct(&mut group.iter().filter_map(|it| it.0.field("node")));
                 let different =
                     if count > 1 { format!("different={count} ") } else { String::new() };
@@ -277,8 +285,9 @@ impl Clicks<'_> {
                     group.iter().map(|it| named(it.1)).collect(),
                 ));
             }
-            if all.iter().all(|it| it.phrase != phrase) {
-                all.push(Condition { phrase, variants, rank: 0, kind, event: first.event });
+            let key = Some(own.clone());
+            if all.iter().all(|it| it.key != key) {
+                all.push(Condition { phrase, variants, rank: 0, kind, key, event: first.event });
             }
         }
     }

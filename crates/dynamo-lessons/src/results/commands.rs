@@ -1,6 +1,5 @@
-//! `result command crash n3`. A command counts if it has the same phrase, so whatever the phrase
-//! omits, such as the number of a request, is up to the student. The phrase of `command-like`
-//! omits the nodes, too.
+//! The commands of `result command crash n3` and `result command-like`: their phrases, where they
+//! apply, and what undoes them. `command_key.rs` decides which ones count as the same.
 
 use dynamo_core::{Change, Endpoint, NodeId};
 use dynamo_sim::machine::MachineFault;

@@ -5,6 +5,7 @@ use dynamo_core::{Change, Fact, Key, NodeId, RequestId};
 use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::{Command, EventId, Setup};
 
+use super::command_key::CommandKey;
 use super::commands;
 
 pub type Fields = Vec<(&'static str, String)>;
@@ -289,7 +290,14 @@ impl Kind {
         }
     }
 
-    /// Two commands are the same result if they have the same phrase.
+    /// Two commands are the same result if they have the same key.
+    pub fn command_key(&self, command: &Command) -> CommandKey {
+        match self.source {
+            Source::InEffect => CommandKey::general(command),
+            _ => CommandKey::exact(command),
+        }
+    }
+
     pub fn command_phrase(&self, command: &Command, setup: &Setup) -> String {
         match self.source {
             Source::InEffect => commands::general(command, setup),
