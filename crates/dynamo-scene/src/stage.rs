@@ -193,6 +193,8 @@ pub struct Drawing<'a> {
     pub is_typed: bool,
     /// Whether nodes have a button that crashes or restarts them.
     pub has_power: bool,
+    /// Whether a held write also offers a get through its receiver.
+    pub has_shortcuts: bool,
     /// Whether clients and puts show their contexts.
     pub has_contexts: bool,
 }
@@ -221,6 +223,7 @@ impl<'a> Drawing<'a> {
             is_animated: false,
             is_typed: false,
             has_power: false,
+            has_shortcuts: true,
             has_contexts: true,
         }
     }
@@ -275,6 +278,7 @@ impl<'a> Drawing<'a> {
             flags,
             puts,
             has_power,
+            has_shortcuts: has_power && self.has_shortcuts,
             has_contexts,
             is_fast,
             is_animated,

@@ -112,6 +112,7 @@ fn Ring(props: &RingProps) -> Html {
     let mut sight = Sight {
         is_animated,
         is_fast: is_animated && session.is_fast(),
+        has_shortcuts: session.has_shortcuts(),
         pick: lit(session, shown),
         quorums: shown.reason().map(|it| it.quorums.clone()).filter(|it| *it != Default::default()),
         focus: shown.why.as_ref().and_then(|it| it.key.clone()).or_else(|| shown.focus.clone()),

@@ -29,7 +29,7 @@ pub fn Explanation(props: &PanelProps) -> Html {
     // Moves the keyboard focus to the answer, so that screen readers go on there.
     use_effect_with(question.clone(), |_| focus(HEADING));
     // A comparison would be replaced, and a lesson has its own course.
-    let may_replay = shown.comparison.is_none() && dispatch.session().document.lesson().is_none();
+    let may_replay = shown.comparison.is_none() && dispatch.session().has_shortcuts();
     let replay =
         use_memo(question.filter(|_| may_replay), |it| Replay::find(&shown.run, it.as_ref()?));
     let Some(why) = &shown.why else { return html! {} };

@@ -55,7 +55,7 @@ pub fn lagging(view: &View, key: &Key) -> Option<(NodeId, String)> {
 /// heal, or any that is old.
 pub fn caption(session: &Session, shown: &Shown, dispatch: &Dispatch) -> Option<Html> {
     let (view, steps) = (&shown.view, &shown.run.index().steps);
-    let is_guided = session.chapter().is_some() || session.document.is_lesson();
+    let is_guided = session.chapter().is_some() || !session.has_shortcuts();
     let is_plain = shown.mode == Mode::Key && shown.why.is_none() && shown.report.is_none();
     let over =
         steps.over(view.moment).checked_sub(1).filter(|it| steps.current(view.moment) == Some(*it));

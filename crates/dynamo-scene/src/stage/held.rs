@@ -43,7 +43,7 @@ pub(super) fn paint(scene: &Scene<'_>, room: &mut Room<'_>, items: &mut Vec<Item
     for (id, flight) in hold::held(scene.view).filter(|_| !scene.compares_quorums()) {
         let Some(way) = scene.plan.way(flight.name.from, flight.name.to) else { continue };
         let title = scene.title(&flight.name, &flight.message, false);
-        let receiver = behind_held(scene.view, flight).filter(|_| scene.has_power);
+        let receiver = behind_held(scene.view, flight).filter(|_| scene.has_shortcuts);
         let get = receiver
             .map(|it| format!("Get through {}", fitted(&scene.view.name(it), SMALLEST, NAME)));
         let release = if scene.has_power { "held · Release" } else { "held" };

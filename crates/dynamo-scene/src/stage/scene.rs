@@ -53,6 +53,8 @@ pub(super) struct Scene<'a> {
     pub puts: &'a [RequestId],
     /// Whether nodes have a button that crashes or restarts them.
     pub has_power: bool,
+    /// Whether a held write offers a get through its receiver.
+    pub has_shortcuts: bool,
     /// Whether clients and puts show their contexts.
     pub has_contexts: bool,
     /// What All keys or Gossip is drawn from.
@@ -95,6 +97,7 @@ impl<'a> Scene<'a> {
             discards: &[],
             puts: &[],
             has_power: false,
+            has_shortcuts: false,
             has_contexts: false,
             overview: None,
             quorums: None,

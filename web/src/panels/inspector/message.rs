@@ -146,7 +146,7 @@ fn faults(shown: &Shown, dispatch: &Dispatch, id: EventId, name: &MessageName) -
     let mut actions = Vec::new();
     if let Some(release) = release(&shown.view, id) {
         actions.push(("Release".into(), Action::Do(release)));
-        let get = overtaking_get(&shown.view, id);
+        let get = overtaking_get(&shown.view, id).filter(|_| dispatch.session().has_shortcuts());
         actions.extend(get.map(|(node, get)| {
             (format!("Get through {}", shown.view.name(node)), Action::Do(get))
         }));

@@ -28,6 +28,17 @@ impl Session {
         self.is_asking() || study.is_some_and(|it| it.problem().is_none())
     }
 
+    /// Whether the page may offer a ready-made request or setting, which could be the solution of an
+    /// exercise. An exercise also earns its point while its text is put aside.
+    pub fn has_shortcuts(&self) -> bool {
+        self.document.study().is_none_or(|study| {
+            let step = study.lesson.steps.get(study.step);
+            let is_open = step.is_some_and(|it| matches!(it.act, Act::Goal(_)))
+                && !self.results(study).is_graded(study.step + 1);
+            !self.document.is_lesson() && !is_open
+        })
+    }
+
     /// Changes the results of the open lesson.
     pub(super) fn grade(&mut self, change: impl FnOnce(&mut Results)) {
         let Some(study) = self.document.study() else { return };

@@ -41,6 +41,8 @@ pub struct Sight {
     pub eyes: Option<NodeId>,
     /// The quorums that an explanation outlines.
     pub quorums: Option<Quorums>,
+    /// Whether it may offer a request, such as "Get through n3".
+    pub has_shortcuts: bool,
 }
 
 /// The room that a stage has, and whether its nodes can be crashed on it.
@@ -64,7 +66,8 @@ impl PartialEq for Sight {
 impl Sight {
     /// A session's run at a moment, with its selection.
     pub fn of(session: &Session, moment: Moment) -> Self {
-        Sight::at(&session.document.run, moment, &session.selection)
+        let has_shortcuts = session.has_shortcuts();
+        Sight { has_shortcuts, ..Sight::at(&session.document.run, moment, &session.selection) }
     }
 
     /// A run at a moment, with a selection.
@@ -88,6 +91,7 @@ impl Sight {
             client: selection.client,
             eyes: selection.eyes,
             quorums: None,
+            has_shortcuts: true,
         }
     }
 
@@ -114,6 +118,7 @@ impl Sight {
             && self.client == other.client
             && self.eyes == other.eyes
             && self.quorums == other.quorums
+            && self.has_shortcuts == other.has_shortcuts
     }
 
     /// Some layers. The trail is brought up to date if they need it.
@@ -159,6 +164,7 @@ impl Sight {
             is_animated: self.is_animated,
             is_typed: self.is_typed,
             has_power: frame.has_power,
+            has_shortcuts: self.has_shortcuts,
             has_contexts: Chapter::of(self.run.get().script()).is_none_or(Chapter::has_contexts),
         };
         let mut layers = wanted.map(|_| Vec::new());
