@@ -52,9 +52,11 @@ impl Step {
         let span = Span::new(run, &goal.solution, goal.from, until, audit);
         let results = results(&rules, &span);
         let now = Attempt { run, from: goal.from, at: until, event: None };
-        // No later action makes up for a forbidden one, so it is reported at once.
-        let forbidden = now.unmet(&rules, &results, |it| {
-            it.is_negated && matches!(it.condition, Condition::Action(_) | Condition::Result(_))
+        // What is forbidden is reported at once.
+        let forbidden = now.unmet(&rules, &results, Requirement::is_final).or_else(|| {
+            now.unmet(&rules, &results, |it| {
+                it.is_negated && matches!(it.condition, Condition::Result(_))
+            })
         });
         let unmet = forbidden.or_else(|| {
             attempts(goal, &rules, &results, run, until).last()?.unmet(&rules, &results, |_| true)
@@ -63,11 +65,22 @@ impl Step {
             goal.target == Target::RESULT && matches!(it.condition, Condition::Result(_))
         });
         let text = match (unmet, rules.missing, awaited) {
-            (Some(requirement), ..) | (_, None, Some(requirement)) => requirement.feedback(&span),
+            (Some(requirement), ..) | (_, None, Some(requirement)) => {
+                rules.feedback(requirement, &span)
+            }
             (_, Some(text), _) => text.into(),
             _ => missing(&goal.target),
         };
         blocks(&text).into_iter().map(|(_, block)| block).collect()
+    }
+
+    /// Whether something has happened by `until` that the goal forbids, and that nothing can undo.
+    #[doc(hidden)]
+    pub fn is_forfeited(&self, run: &Run, until: Moment, audit: Option<&Audit>) -> bool {
+        let Some((goal, rules)) = self.exercise(run) else { return false };
+        let results = results(&rules, &Span::new(run, &goal.solution, goal.from, until, audit));
+        let now = Attempt { run, from: goal.from, at: until, event: None };
+        now.unmet(&rules, &results, Requirement::is_final).is_some()
     }
 
     /// Until when waiting can complete an attempt whose last action is at this time.
@@ -201,7 +214,7 @@ impl Attempt<'_> {
         &self,
         rules: &'a Rules<'b>,
         results: &[Vec<Found>],
-        select: impl Fn(&Requirement) -> bool,
+        select: impl Fn(&Requirement<'b>) -> bool,
     ) -> Option<&'a Requirement<'b>> {
         let mut selected = rules.requirements.iter().zip(results).filter(|it| select(it.0));
         selected.find(|(it, ids)| self.holds(&it.condition, ids) == it.is_negated).map(|it| it.0)

@@ -18,6 +18,7 @@
 //! | results as goals, such as a stale read | `results.rs` |
 //! | comparing a merged value with the author's | `kept.rs` |
 //! | judging an attempt at a goal | `attempt.rs` |
+//! | whether an attempt has spoiled the solution | `dead_end.rs` |
 //! | trial attempts, which show what a goal accepts | `trials.rs` |
 //! | the view that a step selects | `live_view.rs` |
 //! | validating a lesson against its run | `check.rs` |
@@ -27,6 +28,7 @@
 
 mod attempt;
 mod check;
+mod dead_end;
 mod event;
 mod kept;
 mod live_view;

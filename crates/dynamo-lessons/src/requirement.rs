@@ -85,11 +85,39 @@ impl<'a> Rules<'a> {
         }
         Ok(())
     }
+
+    /// The feedback on an unmet requirement. That on a command would give the solution away, so it
+    /// waits until the student has reached the outcome in another way.
+    pub fn feedback(&self, unmet: &Requirement, span: &Span) -> String {
+        let is_revealing =
+            unmet.message.is_none() && unmet.result().is_some_and(Wanted::is_command);
+        let is_missing = |it: &Wanted| is_revealing && !it.is_command() && !span.has(it);
+        let outcome = self.requirements.iter().find(|it| it.result().is_some_and(is_missing));
+        outcome.unwrap_or(unmet).feedback(span)
+    }
 }
 
 impl Requirement<'_> {
+    /// Whether it stays unmet once it is, whatever the student does next.
+    pub fn is_final(&self) -> bool {
+        self.is_negated
+            && match &self.condition {
+                Condition::Action(_) => true,
+                Condition::Result(wanted) => !wanted.can_end(),
+                _ => false,
+            }
+    }
+
+    /// The result that it asks for.
+    fn result(&self) -> Option<&Wanted> {
+        match &self.condition {
+            Condition::Result(wanted) if !self.is_negated => Some(wanted),
+            _ => None,
+        }
+    }
+
     /// What a student is told if the requirement is unmet, in Markdown.
-    pub fn feedback(&self, span: &Span) -> String {
+    fn feedback(&self, span: &Span) -> String {
         if let Some(message) = self.message {
             return message.into();
         }

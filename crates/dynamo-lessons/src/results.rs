@@ -19,7 +19,7 @@ use dynamo_sim::{Command, EventId, Moment, Record, Run, Setup};
 use crate::syntax::node_named;
 pub use checklist::{Clicks, Condition};
 pub(crate) use kinds::Found;
-use kinds::{KINDS, Kind};
+use kinds::{KINDS, Kind, Source};
 
 /// A `result` line as a phrase, such as "c2 gets a stale read".
 pub fn describe(line: &str, setup: &Setup) -> Option<String> {
@@ -94,6 +94,16 @@ impl Wanted {
             phrase += " afterwards";
         }
         Ok(Wanted { kind, fields, phrase, command, different, follows: after_then.is_some() })
+    }
+
+    /// Whether it is a state, such as a node being down, and not an event.
+    pub fn can_end(&self) -> bool {
+        matches!(self.kind.source, Source::UpToDate | Source::InEffect)
+    }
+
+    /// Whether it is something that a student does, and not an outcome.
+    pub fn is_command(&self) -> bool {
+        matches!(self.kind.source, Source::Command(_) | Source::InEffect)
     }
 
     /// Whether it holds after so many records, given its results.
@@ -199,12 +209,18 @@ impl<'a> Span<'a> {
         found
     }
 
+    /// Whether a line holds at the end, whatever the lines above it.
+    pub fn has(&self, wanted: &Wanted) -> bool {
+        wanted.holds(&self.results(wanted), self.records.end)
+    }
+
     /// What a student is told while a line does not hold, in Markdown.
     pub fn feedback(&self, wanted: &Wanted, is_negated: bool) -> String {
         let Wanted { kind, phrase, .. } = wanted;
         let last = self.find(kind, wanted.key()).pop();
         let count = wanted.count(&self.results(wanted), self.records.end);
         let text = match last.as_ref().and_then(|it| wanted.difference(it)) {
+            _ if is_negated && wanted.can_end() => format!("It must not be true that {phrase}."),
             _ if is_negated => format!("It must not happen that {phrase}. Start over."),
             _ if kind.name == "complete-merge"
                 && let Some((_, Some(flaw))) = self.merges().pop() =>
@@ -238,7 +254,10 @@ impl<'a> Span<'a> {
                 };
                 format!("The goal is that {phrase}. It happened {instead} instead.")
             }
-            None => format!("The goal is that {phrase}. {}", kind.missing),
+            None => {
+                let why = self.caught_up(kind, wanted.key()).unwrap_or(kind.missing);
+                format!("The goal is that {phrase}. {why}")
+            }
         };
         // Keys and node names are text, not Markdown.
         let escape = |it: char| it.is_ascii_punctuation().then_some('\\').into_iter().chain([it]);

@@ -7,7 +7,18 @@ use dynamo_sim::View;
 use dynamo_sim::trace::TraceEvent;
 
 use super::Span;
-use super::kinds::Found;
+use super::kinds::{self, Found, Kind};
+
+/// The results that an outdated replica makes possible.
+const OF_OUTDATED: [&str; 7] = [
+    "stale-read",
+    "missed-own-write",
+    "missed-sibling",
+    "resurrected",
+    "read-repair",
+    "key-repaired",
+    "hint-delivered",
+];
 
 /// The first replica of a key that lacks one of its latest versions.
 pub fn lagging(view: &View, key: &Key) -> Option<NodeId> {
@@ -75,6 +86,22 @@ impl Span<'_> {
                 && flag.event.0 as usize >= self.records.start
                 && flag.applies_after(records)
                 && only.is_none_or(|it| it == flag.key.as_str())
+        })
+    }
+
+    /// What a student may have overlooked: the outdated replica of the start is no longer outdated.
+    pub(super) fn caught_up(&self, kind: &Kind, only: Option<&str>) -> Option<&'static str> {
+        if !OF_OUTDATED.contains(&kind.name)
+            || outdated(&self.run.view_at(self.from), only).is_empty()
+        {
+            return None;
+        }
+        let since = self.up_to_date(only).pop().filter(|it| it.end.is_none())?.event;
+        let is_repair =
+            |it: &Found| it.event < since && only.is_none_or(|_| it.field("key") == only);
+        Some(match self.find(kinds::named("read-repair")?, only).iter().any(is_repair) {
+            true => "But after read repair, every replica is up to date.",
+            false => "But every replica is now up to date.",
         })
     }
 

@@ -3,7 +3,7 @@
 use dynamo_core::Duration;
 use dynamo_lessons::trials::Trials;
 use dynamo_lessons::{Act, Block, Lesson, obstacles, plain, unsolved};
-use dynamo_sim::{Moment, Run, Time};
+use dynamo_sim::{Moment, Run, Script, Time};
 
 use crate::{all_lessons, folder, lesson, run_with};
 
@@ -34,6 +34,35 @@ fn every_goal_rejects_wrong_attempts_and_accepts_other_solutions() {
     }
     assert!(failures.is_empty(), "\n{}\n", failures.join("\n"));
     assert_eq!(tried, file.lines().filter(|line| line.starts_with(['+', '-'])).count());
+}
+
+#[test]
+fn no_step_of_an_accepted_attempt_is_called_a_dead_end() {
+    let file =
+        std::fs::read_to_string(folder().join("../tests/lessons/attempts.txt")).expect("attempts");
+    let mut wrong = Vec::new();
+    for section in file.split("\n\n").skip(1) {
+        let (heading, attempts) = section.split_once('\n').expect(section);
+        let (name, number) = heading.split_once(' ').expect(heading);
+        let lesson = lesson(name);
+        let step = &lesson.steps[number.parse::<usize>().expect(heading) - 1];
+        for attempt in attempts.lines().filter_map(|it| it.strip_prefix("+ ")) {
+            for (end, _) in attempt.match_indices(';') {
+                let run = run_with(&lesson.script, &attempt[..end]);
+                let time = attempt[end + 1..].split_whitespace().next().expect(attempt);
+                let next =
+                    format!("dynamo 1\nuntil {time}").parse::<Script>().expect(time).horizon();
+                // The next command could begin at this time.
+                let now = Moment::end_of(Time(next.0 - 1));
+                if step.is_forfeited(&run, now, None)
+                    || step.is_solution_spoiled(&lesson.script, &run, now)
+                {
+                    wrong.push(format!("{heading}: {}", &attempt[..end]));
+                }
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "\n{}\n", wrong.join("\n"));
 }
 
 #[test]

@@ -265,10 +265,17 @@ fn feedback_names_the_result_and_how_an_attempt_differs() {
             "result merge\nnot result stale-read",
             "It must not happen that a client gets a stale read. Start over.",
         ),
+        // Heal undoes this one.
+        (
+            "result merge\nnot result command-like cut n1 from n2 n3",
+            "It must not be true that the network is partitioned.",
+        ),
         ("result merge\nelse Merge them.", "Merge them."),
     ] {
         let (lesson, run) = attempt("", requirements, STALE);
         assert_eq!(feedback(&lesson, &run, at(3_000)), expected);
+        let is_forfeited = lesson.steps[0].is_forfeited(&run, at(3_000), None);
+        assert_eq!(is_forfeited, expected.ends_with("Start over."), "{requirements}");
     }
 }
 
