@@ -14,6 +14,7 @@
   const SUCCESSORS = {
     ".merge": ["#merge-put", ".next", "#merge-open", ".write .is-main"],
     ".cluster-down": [".cluster-down button", ".cluster-actions button"],
+    ".goal-advice": [".goal :checked"],
     ".views": [".views .view-size"],
     ".lesson, .lesson-feedback": [".lesson-actions > .is-main", ".lesson-body > h2", ".lesson-back", ".desk"],
     ".tour": [".next", ".desk"],

@@ -92,6 +92,14 @@ impl Trials {
         &self.all
     }
 
+    /// Whether the solution begins with a request that it is not known to do without.
+    pub fn needs_first_request(&self) -> bool {
+        let solution = &self.goal.solution;
+        let skips = |it: &Trial| it.solves == Some(true) && solution[1..].ends_with(&it.commands);
+        solution.first().is_some_and(|it| it.command.request().is_some())
+            && !self.all.iter().any(skips)
+    }
+
     /// Simulates about this many records. False if all verdicts were known already.
     pub fn advance(&mut self, records: usize) -> bool {
         let Some(index) = self.all.iter().position(|it| it.solves.is_none()) else { return false };

@@ -2,8 +2,8 @@
 
 use dynamo_core::{Change, Duration};
 use dynamo_sim::machine::MachineFault;
-use dynamo_sim::script::{Line, MessageFault, OperationCommand, OperationKind};
-use dynamo_sim::{Command, EventId, Moment, Run};
+use dynamo_sim::script::{Cut, Line, MessageFault, OperationCommand, OperationKind};
+use dynamo_sim::{Command, EventId, Moment, Run, TraceEvent};
 
 use super::command_key::CommandKey;
 use super::kinds::{self, Found, KINDS, Kind};
@@ -15,6 +15,7 @@ const MOST_NAMED: usize = 3;
 const ORDINARY: [&str; 4] = ["put", "delete", "fresh-read", "get"];
 const REPAIRS: [&str; 3] = ["hint-delivered", "read-repair", "key-repaired"];
 pub const NO_CRASH: &str = "not action crash";
+const PARTITION: &str = "partition";
 const NO_CONFLICT: &str = "not result conflict";
 
 /// The solution of an exercise in its author's run.
@@ -40,6 +41,8 @@ pub struct Condition {
     pub variants: Vec<(String, Vec<String>)>,
     /// Its place if the most interesting condition comes first.
     pub rank: usize,
+    /// Whether a goal with it requires the first command of the solution.
+    pub is_first: bool,
     kind: &'static str,
     /// Present if it is about commands.
     key: Option<CommandKey>,
@@ -55,7 +58,9 @@ impl Clicks<'_> {
         for kind in &KINDS {
             let mut found = span.find(kind, None);
             match kind.name {
-                commands::NAME | "partition" => {}
+                commands::NAME => {}
+                // While a partition lasts, `command-like` has it.
+                PARTITION if !all.iter().any(is_healed_partition) => {}
                 commands::LIKE => self.commands(&span, &found, &mut all),
                 "get" if all.iter().any(|it| it.kind == "fresh-read") => {}
                 name if ORDINARY.contains(&name) && !self.requests().any(|it| is_of(it, name)) => {}
@@ -69,7 +74,15 @@ impl Clicks<'_> {
         if let (Some(put), None) = (of("put"), of("conflict")) {
             let variants = vec![(String::new(), vec![NO_CONFLICT.into()])];
             let (phrase, event) = ("no write creates a sibling".into(), put.event);
-            all.push(Condition { phrase, variants, rank: 0, kind: NO_CONFLICT, key: None, event });
+            all.push(Condition {
+                phrase,
+                variants,
+                rank: 0,
+                is_first: false,
+                kind: NO_CONFLICT,
+                key: None,
+                event,
+            });
         }
         // The ring's power buttons are a shortcut to what most faults of the network do.
         let given = || self.solution.iter().map(|it| &it.command);
@@ -82,6 +95,7 @@ impl Clicks<'_> {
                 phrase,
                 variants,
                 rank: 0,
+                is_first: false,
                 kind: NO_CRASH,
                 key: None,
                 event: EventId(u32::MAX),
@@ -105,7 +119,7 @@ impl Clicks<'_> {
         let is_own = |it: &Condition| it.event.0 as usize >= own;
         let outcomes = all.iter().filter(|it| {
             !ORDINARY.contains(&it.kind)
-                && ![commands::NAME, commands::LIKE, NO_CONFLICT, NO_CRASH, "up-to-date"]
+                && ![commands::NAME, commands::LIKE, NO_CONFLICT, NO_CRASH, PARTITION, "up-to-date"]
                     .contains(&it.kind)
         });
         let outcome = outcomes.min_by_key(|it| (!is_own(it), it.rank));
@@ -231,7 +245,31 @@ impl Clicks<'_> {
             phrase = "the merge keeps what yours kept".into();
             variants.truncate(1);
         }
-        Some(Condition { phrase, variants, rank: 0, kind: kind.name, key: None, event: last.event })
+        let is_first = self.needs_first_command(kind, found);
+        Some(Condition {
+            phrase,
+            variants,
+            rank: 0,
+            is_first,
+            kind: kind.name,
+            key: None,
+            event: last.event,
+        })
+    }
+
+    /// Whether the first command of the solution is the only source of these results.
+    fn needs_first_command(&self, kind: &Kind, found: &[Found]) -> bool {
+        let event = |it: &Found| self.run.trace().get(it.event).map(|it| &it.event);
+        match self.solution.first().map(|it| &it.command) {
+            Some(Command::Operation(first)) => found.iter().all(|it| {
+                matches!(event(it), Some(TraceEvent::OperationEnded { request, .. }) if *request == first.request)
+            }),
+            Some(Command::Cut(Cut::Groups(_))) => kind.name == PARTITION,
+            Some(Command::Membership { change, .. }) => {
+                kind.name == if change.joiner().is_some() { "joined" } else { "left" }
+            }
+            _ => false,
+        }
     }
 
     /// Adds a condition for each group of commands that differ only in their nodes.
@@ -287,10 +325,24 @@ impl Clicks<'_> {
             }
             let key = Some(own.clone());
             if all.iter().all(|it| it.key != key) {
-                all.push(Condition { phrase, variants, rank: 0, kind, key, event: first.event });
+                let taken_over = self.solution.first().map(|it| CommandKey::exact(&it.command));
+                let is_first = taken_over == Some(exact.clone());
+                all.push(Condition {
+                    phrase,
+                    variants,
+                    rank: 0,
+                    is_first,
+                    kind,
+                    key,
+                    event: first.event,
+                });
             }
         }
     }
+}
+
+fn is_healed_partition(condition: &Condition) -> bool {
+    matches!(condition.key, Some(CommandKey::Partition(_)))
 }
 
 fn request(line: &Line) -> Option<&OperationCommand> {

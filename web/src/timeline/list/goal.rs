@@ -62,6 +62,16 @@ pub fn Goal(GoalProps { outline, run, index, on_change }: &GoalProps) -> Html {
             <Condition key={number} phrase={entry.phrase.clone()} labels={labels.collect::<Vec<_>>()} chosen={entry.chosen} {on_choose} />
         });
     }
+    let unrequired = trials.borrow().as_ref().and_then(|it| checklist.unrequired(it));
+    let advice = unrequired.map(|entry| {
+        let (phrase, goal) = (&checklist.entries[entry].phrase, checklist.goal_with(entry, Some(0)));
+        html! {
+            <div class="goal-advice" data-say="text">
+                <p>{ format!("The goal does not require that {phrase}, so any other way counts too.") }</p>
+                { tag::button("button", "Require it", on_change.reform(move |_: MouseEvent| goal.clone())) }
+            </div>
+        }
+    });
     let more = if *is_long { "Fewer conditions" } else { "More conditions" };
     html! {
         <>
@@ -76,6 +86,7 @@ pub fn Goal(GoalProps { outline, run, index, on_change }: &GoalProps) -> Html {
                     <tbody>{ for attempts.into_iter().map(attempt) }</tbody>
                 </table>
             }
+            { advice }
         </>
     }
 }

@@ -1,6 +1,7 @@
 //! The goal of an exercise: a checklist of the conditions that its author's clicks meet.
 
-use dynamo_lessons::results::{Clicks, describe};
+use dynamo_lessons::results::{Clicks, Condition, describe};
+use dynamo_lessons::trials::Trials;
 use dynamo_sim::script::{Line, Trigger};
 
 use super::{Outline, Role};
@@ -24,6 +25,8 @@ pub struct Entry {
     pub chosen: Option<usize>,
     /// Its place if the most interesting condition comes first.
     pub rank: usize,
+    /// Whether it requires the action at which students take over.
+    is_first: bool,
 }
 
 impl Checklist {
@@ -35,6 +38,15 @@ impl Checklist {
         });
         lines.collect::<Vec<_>>().join("\n")
     }
+
+    /// The mildest entry that would require the action at which students take over, if the goal
+    /// does not. Students have more faults than a trial can try, so only a request is tried out.
+    pub fn unrequired(&self, trials: &Trials) -> Option<usize> {
+        let entries = self.entries.iter().enumerate().filter(|it| it.1.is_first);
+        let is_required =
+            entries.clone().any(|it| it.1.chosen.is_some()) || trials.needs_first_request();
+        entries.max_by_key(|it| it.1.rank).map(|it| it.0).filter(|_| !is_required)
+    }
 }
 
 impl Outline {
@@ -43,17 +55,18 @@ impl Outline {
         let mut lines: Vec<&str> = self.items[exercise].question.goal.lines().collect();
         let mut entries = Vec::new();
         for condition in self.with_clicks(exercise, run, |it| it.conditions()) {
-            let (phrase, variants, rank) = (condition.phrase, condition.variants, condition.rank);
+            let Condition { phrase, variants, rank, is_first, .. } = condition;
             let chosen =
                 variants.iter().position(|it| it.1.iter().all(|line| lines.contains(&&**line)));
             lines.retain(|line| chosen.is_none_or(|at| variants[at].1.iter().all(|it| it != line)));
-            entries.push(Entry { phrase, variants, chosen, rank });
+            entries.push(Entry { phrase, variants, chosen, rank, is_first });
         }
         entries.extend(lines.into_iter().map(|line| Entry {
             phrase: describe(line, &run.get().script().setup).unwrap_or_else(|| line.into()),
             variants: vec![(String::new(), vec![line.into()])],
             chosen: Some(0),
             rank: 0,
+            is_first: false,
         }));
         Checklist { entries }
     }
