@@ -44,8 +44,8 @@ export async function teach(page, stage = async () => {}) {
   await stage("exercise");
 }
 
-// Plays that lesson as a student, until its goal is reached.
-export async function solve(page) {
+// Plays that lesson as a student, up to its exercise.
+export async function reachExercise(page) {
   while (!await page.getByText("Read the basket without tea.").isVisible()) {
     const option = page.getByRole("button", { name: /No, two replicas/ });
     if (await option.count() > 0) await option.click();
@@ -53,6 +53,11 @@ export async function solve(page) {
     await button(page, "Next").click();
     await rendered(page);
   }
+}
+
+// Plays it until its goal is reached.
+export async function solve(page) {
+  await reachExercise(page);
   // The teacher has read as c2.
   await page.getByLabel("Client", { exact: true }).selectOption("c1");
   await page.getByLabel("Send to", { exact: true }).selectOption("n3");

@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { expect } from "./expect.mjs";
 import { journey } from "./journey.mjs";
-import { button, clean, fits, rested, seek, text, tool } from "./page.mjs";
+import { button, card, clean, fits, onRing, rested, seek, text, tool } from "./page.mjs";
 import { hosted } from "./released.mjs";
-import { field, list, row, solve, teach } from "./step-list.mjs";
+import { field, list, reachExercise, row, solve, teach } from "./step-list.mjs";
 import { opened } from "./support.mjs";
 import { FREE, openAt, perform } from "./views.mjs";
 
@@ -23,6 +23,17 @@ journey("clicks become a lesson that a student solves in an iframe", FREE, async
   await clean(page, "the list", { part: ".tool" });
 
   await button(page, "Try as a student").click();
+  await reachExercise(page);
+  await onRing(page, "Held").press("Enter");
+  await expect(button(card(page), "Release")).toBeVisible();
+  await expect(page.getByRole("button", { name: /^Get through/ })).toHaveCount(0);
+  await button(card(page), "Close").click();
+  for (const [node, verdict] of [["n1", "Goal not reached yet."], ["n2", "The intended solution no longer works."]]) {
+    await page.getByLabel("Send to", { exact: true }).selectOption(node);
+    await perform(page, "Get");
+    await expect(page.locator(".lesson-feedback")).toContainText(verdict);
+  }
+  await button(page, "Start over").click();
   await solve(page);
   await button(page, "Back to the steps").click();
   await page.reload();
@@ -34,6 +45,20 @@ journey("clicks become a lesson that a student solves in an iframe", FREE, async
     await solve(frame);
     await frame.getByText("You earned 1 of 1 point.").waitFor();
   });
+});
+
+journey("one key requires the action at which students take over", FREE, async ({ page }) => {
+  await openAt(page, "setup mode=strict positions=even\nat 0s crash n2\nat 0s crash n3\nat 1s set r=1\nat 2s c1 get basket via n1", 2_500_000);
+  await button(page, "Edit steps").click();
+  await list(page).getByRole("button", { name: /^\d c1 get/ }).click();
+  await list(page).getByRole("radio", { name: "Do it themselves" }).check();
+  const first = field(page, "Students take over at");
+  await first.selectOption(await first.getByRole("option", { name: /set R/ }).getAttribute("value"));
+  await expect(list(page).getByText("The goal does not require that R is set to 1")).toBeVisible();
+  await button(page, "Require it").press("Enter");
+  await expect(field(page, "R is set to 1")).toBeChecked();
+  await expect(button(page, "Require it")).toHaveCount(0);
+  await expect(field(page, "R is set to 1")).toBeFocused();
 });
 
 journey("Markdown returns to the list if that can show it, and an unfinished lesson is not shared", FREE, async ({ page }) => {

@@ -1,11 +1,14 @@
 //! The default goal of an exercise accepts right attempts and rejects wrong ones.
 
 use dynamo_lessons::{Block, Step, plain};
-use dynamo_sim::Command;
+use dynamo_scene::layout::Size;
+use dynamo_scene::stage::{GET_THROUGH, POWER, RELEASE};
+use dynamo_sim::{Command, Moment, Time};
 use dynamo_web::run::commands::presets::Preset;
 use dynamo_web::run::course::outline::Role;
 use dynamo_web::run::session::{Action, Reader, Session, Study};
 use dynamo_web::run::shown::exercise::{Control, Entries, controls};
+use dynamo_web::run::shown::sight::{Frame, Sight};
 
 use super::{after, asked, command, labels, student};
 
@@ -97,6 +100,14 @@ fn text(blocks: &[Block]) -> String {
         .collect()
 }
 
+/// Whether the feedback leads to Start over.
+fn is_dead_end(session: &Session) -> bool {
+    let (step, run, now) = (step(session), session.document.run.get(), session.playhead());
+    !session.is_step_over()
+        && (step.is_forfeited(&run, now, None)
+            || step.is_solution_spoiled(session.document.tree.trunk(), &run, now))
+}
+
 #[test]
 fn default_goals_judge_attempts_as_their_tasks_do() {
     let mut wrong = Vec::new();
@@ -114,7 +125,11 @@ fn default_goals_judge_attempts_as_their_tasks_do() {
             let end = attempt(&start, presses);
             let study = end.document.study().unwrap();
             let said = text(&step(&end).feedback(&end.document.run.get(), end.playhead()));
+            let mut earlier =
+                presses.match_indices("; ").map(|it| attempt(&start, &presses[..it.0]));
             if (end.results(study).score(study) == 1.0) != line.starts_with('+')
+                || is_dead_end(&end) != line.starts_with('!')
+                || line.starts_with('+') && earlier.any(|it| is_dead_end(&it))
                 || !said.contains(expected)
             {
                 let goal = &list.outline().items[index].question.goal;
@@ -123,6 +138,100 @@ fn default_goals_judge_attempts_as_their_tasks_do() {
         }
     }
     assert!(wrong.is_empty(), "\n{}", wrong.join("\n"));
+}
+
+const GUIDE: &str = "c1 put basket milk; set r=1; c1 put basket tea; Hold n3; c2 get basket via n3";
+
+#[test]
+fn an_open_exercise_has_power_buttons_but_no_shortcut() {
+    let buttons = |session: &Session| {
+        let frame = Frame { size: Size::new(775.0, 600.0), has_power: true };
+        let items = Sight::of(session, session.playhead()).items(frame);
+        [POWER, RELEASE, GET_THROUGH].map(|id| items.iter().any(|it| it.id.starts_with(id)))
+    };
+    let list = teach(GUIDE, "get .. get", "Read milk.").0;
+    let aside = |it: &Session| it.reduce(Action::Read(Reader::PlaysFreely(true)));
+    let start = begin(&list);
+    assert_eq!(buttons(&list), [true; 3]);
+    assert_eq!([buttons(&start), buttons(&aside(&start))], [[true, true, false]; 2]);
+    assert!(!start.reduce(Action::Read(Reader::Turns(3))).has_shortcuts());
+    assert!(aside(&attempt(&start, "Send to=n3; Get")).has_shortcuts());
+}
+
+#[test]
+fn starting_over_leaves_a_dead_end() {
+    let start = begin(&teach(GUIDE, "get .. get", "Read milk.").0);
+    // Time alone spoils it too: a fallback node hands the write off.
+    let waited = attempt(&start, "Power n5").reduce(Action::Seek(Moment::at(Time(5_000_000))));
+    for stuck in [attempt(&start, "Send to=n1; Get; Send to=n2; Get; Send to=n3; Get"), waited] {
+        assert!(is_dead_end(&stuck));
+        let again = stuck.reduce(Action::Read(Reader::StartsOver));
+        assert!(attempt(&again, "Send to=n3; Get").is_step_over());
+    }
+}
+
+#[test]
+fn an_author_can_require_the_action_at_which_students_take_over() {
+    const STRICT: &str = "set mode=strict; c1 put basket milk; crash n2; crash n3; \
+        c1 get basket; set r=1; c1 get basket";
+    const SPLIT: &str = "c1 put k milk; Partition; c1 put k tea; c2 put k jam; heal; c1 get k";
+    let unrequired = |list: &Session, index| {
+        let (outline, run) = (list.outline(), &list.document.run);
+        let (checklist, mut trials) = (outline.checklist(index, run), outline.trials(index, run)?);
+        while trials.advance(usize::MAX) {}
+        let entry = checklist.unrequired(&trials)?;
+        Some((checklist.entries[entry].phrase.clone(), checklist.goal_with(entry, Some(0))))
+    };
+    for (clicks, steps, default, phrase, without, with) in [
+        (
+            STRICT,
+            "set R .. get",
+            "result then fresh-read",
+            "R is set to 1",
+            "Power n2; Get",
+            "R=1; Get",
+        ),
+        (
+            "c1 put basket milk; c1 get basket; crash n3; c1 put basket tea",
+            "2 .. hint",
+            "result hint-stored",
+            "a client gets the latest version",
+            "Power n3; Put",
+            "Get; Power n3; Put",
+        ),
+        (
+            SPLIT,
+            "partition .. siblings",
+            "result siblings",
+            "the network is partitioned in any way",
+            "Client=c2; Put; Get",
+            "Partition; Put; Client=c2; Put; Heal; Get",
+        ),
+    ] {
+        let (list, index) = teach(clicks, steps, "Do it.");
+        assert_eq!(list.outline().items[index].question.goal, default);
+        assert!(attempt(&begin(&list), without).is_step_over(), "{phrase}");
+        let (said, goal) = unrequired(&list, index).expect(phrase);
+        assert_eq!(said, phrase);
+        let list = list.with_outline(&|it| it.items[index].question.goal.clone_from(&goal), false);
+        assert_eq!(unrequired(&list, index), None);
+        assert_eq!(list.with_list(&list.markdown()).expect(phrase).outline(), list.outline());
+        let start = begin(&list);
+        assert_eq!(
+            [without, with].map(|it| attempt(&start, it).is_step_over()),
+            [false, true],
+            "{goal}"
+        );
+    }
+    for (clicks, steps) in [
+        (GUIDE, "get .. get"),
+        (MERGE, "3 .. 4"),
+        ("c1 put basket milk; Add node", "add n6 .. add n6"),
+        ("c1 put basket milk; crash n3; c1 put basket tea", "crash n3 .. put"),
+    ] {
+        let (list, index) = teach(clicks, steps, "Do it.");
+        assert_eq!(unrequired(&list, index), None, "{clicks}");
+    }
 }
 
 const MERGE: &str = "c1 put k tea; c2 put k jam; c3 get k; c3 put k \"tea, jam\"";
