@@ -2,9 +2,10 @@
 
 use dynamo_core::{Change, Duration};
 use dynamo_sim::machine::MachineFault;
-use dynamo_sim::script::{Line, MessageFault, OperationCommand, OperationKind};
-use dynamo_sim::{Command, EventId, Moment, Run};
+use dynamo_sim::script::{Cut, Line, MessageFault, OperationCommand, OperationKind};
+use dynamo_sim::{Command, EventId, Moment, Run, TraceEvent};
 
+use super::command_key::CommandKey;
 use super::kinds::{self, Found, KINDS, Kind};
 use super::{Span, commands, describe, distinct, replicas};
 
@@ -14,6 +15,7 @@ const MOST_NAMED: usize = 3;
 const ORDINARY: [&str; 4] = ["put", "delete", "fresh-read", "get"];
 const REPAIRS: [&str; 3] = ["hint-delivered", "read-repair", "key-repaired"];
 pub const NO_CRASH: &str = "not action crash";
+const PARTITION: &str = "partition";
 const NO_CONFLICT: &str = "not result conflict";
 
 /// The solution of an exercise in its author's run.
@@ -39,7 +41,11 @@ pub struct Condition {
     pub variants: Vec<(String, Vec<String>)>,
     /// Its place if the most interesting condition comes first.
     pub rank: usize,
+    /// Whether a goal with it requires the first command of the solution.
+    pub is_first: bool,
     kind: &'static str,
+    /// Present if it is about commands.
+    key: Option<CommandKey>,
     /// When it last happens.
     event: EventId,
 }
@@ -52,7 +58,9 @@ impl Clicks<'_> {
         for kind in &KINDS {
             let mut found = span.find(kind, None);
             match kind.name {
-                commands::NAME | "partition" => {}
+                commands::NAME => {}
+                // While a partition lasts, `command-like` has it.
+                PARTITION if !all.iter().any(is_healed_partition) => {}
                 commands::LIKE => self.commands(&span, &found, &mut all),
                 "get" if all.iter().any(|it| it.kind == "fresh-read") => {}
                 name if ORDINARY.contains(&name) && !self.requests().any(|it| is_of(it, name)) => {}
@@ -66,7 +74,15 @@ impl Clicks<'_> {
         if let (Some(put), None) = (of("put"), of("conflict")) {
             let variants = vec![(String::new(), vec![NO_CONFLICT.into()])];
             let (phrase, event) = ("no write creates a sibling".into(), put.event);
-            all.push(Condition { phrase, variants, rank: 0, kind: NO_CONFLICT, event });
+            all.push(Condition {
+                phrase,
+                variants,
+                rank: 0,
+                is_first: false,
+                kind: NO_CONFLICT,
+                key: None,
+                event,
+            });
         }
         // The ring's power buttons are a shortcut to what most faults of the network do.
         let given = || self.solution.iter().map(|it| &it.command);
@@ -75,8 +91,15 @@ impl Clicks<'_> {
         {
             let variants = vec![(String::new(), vec![NO_CRASH.into()])];
             let phrase = describe(NO_CRASH, &self.run.script().setup).unwrap_or_default();
-            let condition =
-                Condition { phrase, variants, rank: 0, kind: NO_CRASH, event: EventId(u32::MAX) };
+            let condition = Condition {
+                phrase,
+                variants,
+                rank: 0,
+                is_first: false,
+                kind: NO_CRASH,
+                key: None,
+                event: EventId(u32::MAX),
+            };
             all.insert(all.len().min(1), condition);
         }
         let mut ordered: Vec<Condition> = Vec::new();
@@ -96,7 +119,7 @@ impl Clicks<'_> {
         let is_own = |it: &Condition| it.event.0 as usize >= own;
         let outcomes = all.iter().filter(|it| {
             !ORDINARY.contains(&it.kind)
-                && ![commands::NAME, commands::LIKE, NO_CONFLICT, NO_CRASH, "up-to-date"]
+                && ![commands::NAME, commands::LIKE, NO_CONFLICT, NO_CRASH, PARTITION, "up-to-date"]
                     .contains(&it.kind)
         });
         let outcome = outcomes.min_by_key(|it| (!is_own(it), it.rank));
@@ -222,7 +245,31 @@ impl Clicks<'_> {
             phrase = "the merge keeps what yours kept".into();
             variants.truncate(1);
         }
-        Some(Condition { phrase, variants, rank: 0, kind: kind.name, event: last.event })
+        let is_first = self.needs_first_command(kind, found);
+        Some(Condition {
+            phrase,
+            variants,
+            rank: 0,
+            is_first,
+            kind: kind.name,
+            key: None,
+            event: last.event,
+        })
+    }
+
+    /// Whether the first command of the solution is the only source of these results.
+    fn needs_first_command(&self, kind: &Kind, found: &[Found]) -> bool {
+        let event = |it: &Found| self.run.trace().get(it.event).map(|it| &it.event);
+        match self.solution.first().map(|it| &it.command) {
+            Some(Command::Operation(first)) => found.iter().all(|it| {
+                matches!(event(it), Some(TraceEvent::OperationEnded { request, .. }) if *request == first.request)
+            }),
+            Some(Command::Cut(Cut::Groups(_))) => kind.name == PARTITION,
+            Some(Command::Membership { change, .. }) => {
+                kind.name == if change.joiner().is_some() { "joined" } else { "left" }
+            }
+            _ => false,
+        }
     }
 
     /// Adds a condition for each group of commands that differ only in their nodes.
@@ -234,18 +281,17 @@ impl Clicks<'_> {
         let given: Vec<_> =
             found.iter().filter_map(|it| Some((it, span.command(it.event)?))).collect();
         for &(first, command) in &given {
-            let (exact, general) =
-                (commands::phrase(command, setup), commands::general(command, setup));
+            let (exact, general) = (CommandKey::exact(command), CommandKey::general(command));
             let named = |it: &Command| format!("result command {}", commands::printed(it));
             // A command that the solution undoes can only be named.
-            let (kind, phrase) = match first.end {
-                Some(_) => (commands::NAME, exact.clone()),
-                None => (commands::LIKE, general.clone()),
+            let (kind, phrase, own) = match first.end {
+                Some(_) => (commands::NAME, commands::phrase(command, setup), &exact),
+                None => (commands::LIKE, commands::general(command, setup), &general),
             };
             let (mut variants, mut group) = (Vec::new(), vec![(first, command)]);
             if kind == commands::LIKE {
                 group.clone_from(&given);
-                group.retain(|it| it.0.end.is_none() && commands::general(it.1, setup) == general);
+                group.retain(|it| it.0.end.is_none() && CommandKey::general(it.1) == general);
                 let count = distinct(&mut group.iter().filter_map(|it| it.0.field("node")));
                 let different =
                     if count > 1 { format!("different={count} ") } else { String::new() };
@@ -277,11 +323,26 @@ impl Clicks<'_> {
                     group.iter().map(|it| named(it.1)).collect(),
                 ));
             }
-            if all.iter().all(|it| it.phrase != phrase) {
-                all.push(Condition { phrase, variants, rank: 0, kind, event: first.event });
+            let key = Some(own.clone());
+            if all.iter().all(|it| it.key != key) {
+                let taken_over = self.solution.first().map(|it| CommandKey::exact(&it.command));
+                let is_first = taken_over == Some(exact.clone());
+                all.push(Condition {
+                    phrase,
+                    variants,
+                    rank: 0,
+                    is_first,
+                    kind,
+                    key,
+                    event: first.event,
+                });
             }
         }
     }
+}
+
+fn is_healed_partition(condition: &Condition) -> bool {
+    matches!(condition.key, Some(CommandKey::Partition(_)))
 }
 
 fn request(line: &Line) -> Option<&OperationCommand> {
