@@ -107,7 +107,7 @@ journey("a load of clients fills the run, and a wrong field is named", { frame: 
   await page.getByLabel("Duration").fill("10s");
   await page.getByRole("button", { name: "Start", exact: true }).click();
   await page.getByRole("alert").waitFor({ state: "detached" });
-  assert.match(await text(page), /workload clients=3 rate=50 reads=0.8 keys=20 skew=0 length=10s/);
+  assert.match(await text(page), /workload clients=2 rate=50 reads=0.8 keys=20 skew=0 length=10s/);
   await seek(page, 15_500_000);
   const begun = (await trace(page)).filter(({ event }) => event.OperationStarted);
   assert.ok(begun.length > 400, `${begun.length} operations`);

@@ -98,12 +98,12 @@ journey("with the keyboard alone: settings, a load of clients, and a new run fro
   await openTool(page, "Traffic");
   await type(page, "Operations per second", "50");
   await type(page, "Duration", "2s", { enter: true });
-  assert.match(await text(page), /workload clients=3 rate=50 .* length=2s/);
+  assert.match(await text(page), /workload clients=2 rate=50 .* length=2s/);
   await openTool(page, "Settings");
   await choose(page, "Storage engine", "Append-only");
   await choose(page, "Reconciliation", "Last write");
   await push(page, "button", "Replay the same actions");
-  assert.match(await text(page), /^dynamo 1\n[^]*\nsetup .*engine=log versions=lww\n[^]*workload clients=3/);
+  assert.match(await text(page), /^dynamo 1\n[^]*\nsetup .*engine=log versions=lww\n[^]*workload clients=2/);
 });
 
 journey("with the keyboard alone: time, branches and two runs", { frame: 0 }, async ({ page }) => {

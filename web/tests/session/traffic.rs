@@ -1,6 +1,7 @@
 //! Live traffic, its report, and the same run with another setting.
 
 use dynamo_lab::health::variant::Variant;
+use dynamo_scene::replicas::merged;
 use dynamo_sim::{Moment, Time};
 use dynamo_web::run::commands::presets::Preset;
 use dynamo_web::run::selection::Mode;
@@ -64,6 +65,23 @@ fn traffic_plays_in_real_time_and_no_action_stops_it() {
 
     let stopped = watched(act(&session, "workload off"), 30);
     assert!(!stopped.is_live() && !stopped.player.is_playing());
+}
+
+#[test]
+fn default_traffic_has_few_siblings_until_a_partition() {
+    // The keys with siblings at each of the last ten seconds, out of 200.
+    let conflicts = |session: &Session| -> usize {
+        let (run, now) = (&session.document.run, session.playhead().time.as_micros());
+        let at = |back: u64| {
+            let view = run.get().view_at(Moment::at(Time(now - back * 1_000_000)));
+            run.index().keys.iter().filter(|key| merged(&view, key).siblings().count() > 1).count()
+        };
+        (0..10).map(at).sum()
+    };
+    let healthy = watched(switched_on(), 20);
+    let parted = watched(healthy.reduce(Action::Preset(Preset::Partition)), 20);
+    let counts = [conflicts(&healthy), conflicts(&parted)];
+    assert!(counts[0] <= 40 && counts[1] >= 100, "{counts:?}");
 }
 
 #[test]

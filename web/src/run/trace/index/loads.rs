@@ -1,6 +1,6 @@
 //! When workloads run.
 
-use dynamo_sim::script::Workload;
+use dynamo_sim::script::{Rate, Workload};
 use dynamo_sim::trace::{Record, TraceEvent};
 use dynamo_sim::{Command, Moment, Script};
 
@@ -61,12 +61,19 @@ impl Loads {
     }
 
     /// The traffic that the switch starts: the last one, or else a load that a run can keep up for
-    /// more than five minutes.
+    /// more than five minutes. It mostly reads, so that a healthy cluster has few siblings.
     pub fn next_traffic(&self, now: Moment) -> Workload {
         let last = self.0.iter().rfind(|(start, _, it)| *start <= now && it.is_unlimited());
-        let length = Workload::UNLIMITED;
-        last.map_or(Workload { rate: 50, keys: 20, skew: 0, length, ..Workload::default() }, |it| {
-            it.2
-        })
+        let (length, reads) = (Workload::UNLIMITED, Rate::share("0.9").unwrap_or_default());
+        let usual = Workload {
+            clients: 2,
+            rate: 50,
+            reads,
+            keys: 20,
+            skew: 0,
+            length,
+            ..Workload::default()
+        };
+        last.map_or(usual, |it| it.2)
     }
 }
