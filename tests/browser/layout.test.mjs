@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { expect } from "./expect.mjs";
 import { journey } from "./journey.mjs";
-import { button, conflict, END, onRing, seek, settled, tool, until } from "./page.mjs";
+import { button, conflict, END, seek, settled, tool, until } from "./page.mjs";
 import { opened } from "./support.mjs";
 import { FREE, mode, view } from "./views.mjs";
 
@@ -111,8 +111,10 @@ journey("a gallery has the full width, and draws only the pictures in view", FRE
   await pictures.last().locator("svg").first().waitFor();
 
   await button(page, "Examples").click();
-  await page.getByRole("button", { name: /^Two halves of a cluster/ }).click();
-  await onRing(page, "n1").waitFor();
+  await page.locator(".famous").first().click();
+  await page.locator(".twin-rings").waitFor();
+  // It plays, because every example starts with an empty ring.
+  await page.waitForFunction(() => dynamo.moment().micros > 1e6);
 });
 
 journey("a value in a lesson's text is drawn as its version", { hash: "#lesson=a-write-while-a-node-is-dead" }, async ({ page }) => {

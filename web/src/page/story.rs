@@ -1,6 +1,6 @@
 //! The title and the story of the open run, and buttons for its variations and the next example.
 
-use dynamo_sim::{Place, Saved};
+use dynamo_sim::Place;
 use dynamo_words as say;
 use yew::prelude::*;
 
@@ -33,17 +33,8 @@ pub fn Story(props: &StoryProps) -> Html {
     let example =
         activity.example().filter(|_| shown.place == Place::Trunk && activity.chapter().is_none());
     let (alternatives, next) = example.map(|it| (it.alternatives(), it.next())).unwrap_or_default();
-    let button = |label: &str, run: Famous, plays: bool| {
-        let dispatch = dispatch.clone();
-        let onclick = Callback::from(move |_| {
-            // Cannot fail: a test parses every example.
-            let Ok(saved) = run.script().parse::<Saved>() else { return };
-            dispatch.dispatch(Action::Open(Box::new(saved)));
-            if plays {
-                dispatch.dispatch(Action::Toggle);
-            }
-        });
-        tag::button("button", label, onclick)
+    let button = |label: &str, run: Famous| {
+        tag::button("button", label, dispatch.callback::<MouseEvent>(Action::PlayExample(run)))
     };
     html! {
         <section class="story" data-say="text">
@@ -52,9 +43,9 @@ pub fn Story(props: &StoryProps) -> Html {
                 if *is_over { { tag::heading(say::watch::SEEN) } }
                 <p>{ about }</p>
             }
-            { for alternatives.iter().map(|(label, run)| button(label, *run, true)) }
+            { for alternatives.iter().map(|(label, run)| button(label, *run)) }
             if let Some(next) = next.filter(|_| *is_over) {
-                { button(&say::watch::next(next.title()), next, false) }
+                { button(&say::watch::next(next.title()), next) }
             }
         </section>
     }

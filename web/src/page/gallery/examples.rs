@@ -1,6 +1,5 @@
 //! The gallery of examples.
 
-use dynamo_sim::Saved;
 use dynamo_words as say;
 use yew::prelude::*;
 
@@ -22,13 +21,7 @@ pub fn examples(dispatch: &Dispatch) -> Html {
 
 fn card(dispatch: &Dispatch, run: Famous) -> Html {
     let is_shown = dispatch.session().document.activity.example() == Some(run);
-    let dispatch = dispatch.clone();
-    let onclick = Callback::from(move |_| {
-        // Cannot fail: a test parses every run of the gallery.
-        if let Ok(saved) = run.script().parse::<Saved>() {
-            dispatch.dispatch(Action::Open(Box::new(saved)));
-        }
-    });
+    let onclick = dispatch.callback::<MouseEvent>(Action::PlayExample(run));
     html! {
         <li key={run.name}>
             <button type="button" class="gallery-card famous" aria-current={is_shown.then_some("true")} {onclick}>

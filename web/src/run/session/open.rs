@@ -202,6 +202,7 @@ impl Session {
 
     pub(super) fn play_example(&mut self, example: Famous) -> Result<(), String> {
         let saved = example.script().parse::<Saved>().map_err(|it| it.to_string())?;
+        self.selection_mut().tool.take_if(|tool| tool.is_gallery());
         self.open(saved, Activity::Example(example));
         self.toggle();
         Ok(())
