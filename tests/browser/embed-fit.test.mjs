@@ -156,7 +156,7 @@ journey("on a phone, one row puts, crashes, partitions and merges JSON, and the 
   await press("Heal");
   await press("Get");
   await press("Crash a replica");
-  await expect(row.getByRole("button")).toHaveText(["Put", "Get", /^Restart n\d$/, "Partition", "Merge", "More"], { useInnerText: true });
+  await expect(row.getByRole("button")).toHaveText(["Put", "Get", "Crash", "Partition", "Merge", "More"], { useInnerText: true });
   await button(page, "Merge siblings").click();
   await page.locator(".merge").getByRole("radio", { name: "team" }).check();
   await press("Put merged value");

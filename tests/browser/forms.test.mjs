@@ -38,9 +38,10 @@ journey("arrow keys in the list of weights make one change, and the list stays w
   assert.deepEqual(await page.evaluate(() => [...globalThis.names].filter((name) => name !== "Weight of n5")), []);
 });
 
-journey("a node that is down is the one to remove, and is offered nothing that needs a process", FREE, async ({ page }) => {
+journey("a node that is down can be removed when a change waits for it, and is offered nothing that needs a process", FREE, async ({ page }) => {
   await mode(page, "All keys");
   await perform(page, "Crash a replica");
+  await button(page, "Remove n5").click();
   await button(page, "Remove n3").waitFor();
   await tool(page, "Faults and partitions");
   await button(page, "More for n3").click();

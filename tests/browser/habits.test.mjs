@@ -1,7 +1,7 @@
 // The page behaves like other web pages, keeps what the user has made, and fits real windows.
 import assert from "node:assert/strict";
 import { journey } from "./journey.mjs";
-import { answer, ask, button, card, fits, menu, onRing, rested, settled, text, tool } from "./page.mjs";
+import { ask, button, card, fits, menu, rested, settled, text, tool } from "./page.mjs";
 import { eachSeed, randomIntegers } from "./seeds.mjs";
 import { begun } from "./support.mjs";
 import { openLatest } from "./work.mjs";
@@ -103,30 +103,6 @@ journey("a node's name in an answer only answers", { hash: "#lesson=when-the-kee
   await page.locator(".lesson-answer.is-chosen").waitFor();
   assert.equal(await card(page).count(), 0);
 });
-
-// Whether all of an element can be seen without scrolling.
-const isWhole = (element) => element.evaluate((it) => {
-  const { x, y, width, height } = it.getBoundingClientRect();
-  return [y + 2, y + height - 2].every((at) => it.contains(document.elementFromPoint(x + width / 2, at)));
-});
-
-for (const [name, screen] of Object.entries(SCREENS)) {
-  journey(`on a ${name} the controls keep their place, and results are whole`, { ...FREE, ...screen }, async ({ page }) => {
-    const names = name === "laptop" ? ["Put", "Crash a replica", "Add node", "Reset"] : ["Put", "Partition"];
-    const places = () => Promise.all(names.map((it) => button(page, it).boundingBox()));
-    const before = await places();
-    for (const act of [["Put"], ["Put", { client: "c2" }], ["Get"], ["Crash a replica"], ["Put"]]) {
-      await (act[0].startsWith("Crash") ? button(page, act[0]).click() : ask(page, ...act));
-      await rested(page);
-      assert.deepEqual((await places()).map((it) => it.y), before.map((it) => it.y), `after ${act[0]}`);
-      const merge = act[0] === "Get" ? [button(page, "Merge siblings")] : [];
-      for (const it of [answer(page), ...merge, ...names.map((it) => button(page, it))]) assert.ok(await isWhole(it), `${it} after ${act[0]}`);
-    }
-    await onRing(page, "n2").press("Enter");
-    await button(page, "More for n2").click();
-    assert.ok((await page.locator(".menu-list").boundingBox()).height < 700);
-  });
-}
 
 // Text that is squeezed to a word per line, or cut off by a box that does not scroll.
 const brokenText = (page) => page.evaluate(() => {

@@ -19,7 +19,7 @@ for (const [width, height] of [[390, 844], [360, 740]]) {
   const phone = { viewport: { width, height }, hasTouch: true, isMobile: true };
 
   journey(`at ${width} px requests, faults and the result need no scrolling`, { ...FREE, ...phone }, async ({ page }) => {
-    for (const action of ["Put", "Crash a replica", "Put", "Restart n3", "Partition", "Put", "Get", "Heal"]) {
+    for (const action of ["Put", "Crash a replica", "Put", "Partition", "Put", "Get", "Heal"]) {
       const network = page.getByRole("group", { name: "Faults" }).getByRole("button", { name: /^(Partition|Heal)$/ });
       const control = action === "Heal" ? network : button(page, action);
       for (const it of [control, network, button(page, "Put"), button(page, "Get")]) {
@@ -35,7 +35,7 @@ for (const [width, height] of [[390, 844], [360, 740]]) {
   });
 
   journey(`at ${width} px an example's story does not push the controls out of view`, phone, async ({ page }) => {
-    for (const name of ["Put", "Get", "Restart n3", "Partition"]) assert.ok(await isInView(button(page, name)), name);
+    for (const name of ["Put", "Get", "Crash a replica", "Partition"]) assert.ok(await isInView(button(page, name)), name);
   });
 }
 

@@ -4,6 +4,7 @@ mod actions;
 mod chapters;
 mod clicks;
 mod figures;
+mod free_play;
 mod grades;
 mod habits;
 mod index;

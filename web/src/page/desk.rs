@@ -17,7 +17,7 @@ use crate::run::session::{Action, Session};
 use crate::run::shown::Shown;
 use crate::run::storage::store::Dispatch;
 
-/// In a compact window, the `views` and the totals follow the text or the request.
+/// In a compact window, the `views` and the totals follow the text or the controls.
 pub fn desk(
     session: &Session,
     shown: &Shown,
@@ -77,8 +77,8 @@ fn controls(
             { totals.unwrap_or_default() }
             <Write shown={shown.clone()} {faults} />
             { story.unwrap_or_default() }
-            { after }
             { cluster(if is_wide { Part::All } else { Part::Rest }) }
+            if !is_wide { { after } }
         </>
     };
     pane(if is_wide { "controls is-column" } else { "controls is-compact" }, body, Html::default())

@@ -205,7 +205,7 @@ fn answer(
                 { for other_client }{ other_key }{ said }if !is_stored { { " " }{ why.clone() }{ edit } }
             </p>
             if is_stored { <p>{ chip(shown, key, request) }{ " " }{ why }{ places(shown, control, account) }</p> }
-            else if !siblings.is_empty() { <p>{ got }</p> }
+            else if !siblings.is_empty() { <p class="returned">{ got }</p> }
             { concurrent(shown, asked) }
             if let Some(reason) = reason(shown, account, failure.as_ref()) { <p class="stored-on">{ reason }</p> }
             if matches!(ended, Ended::Failed(_) | Ended::Unknown(_)) {
@@ -294,16 +294,18 @@ fn places(shown: &Shown, control: Controls<'_>, put: &Account) -> Html {
         hints.find(|hint| (hint.0, hint.1) == (owner, key))?.2.dot_of(id)?;
         Some(format!(" {} {}.", view.name(fallback.node), hint_kept("it", view.name(owner))))
     });
-    // A line may break after a button, which would leave the full stop on the next one.
-    let sentence = |mut nodes: Vec<Html>| {
-        let last = nodes.pop().map(|it| html! { <span class="sentence-end">{ it }{ "." }</span> });
-        nodes.extend(last);
-        list(nodes)
+    // A line may break after a button, which would leave its comma or full stop on the next one.
+    let sentence = |nodes: Vec<Html>| -> Html {
+        let count = nodes.len();
+        let item = |(node, number): (Html, usize)| {
+            html! { <>{ " " }<span class="sentence-end">{ node }{ if number < count { "," } else { "." } }</span></> }
+        };
+        nodes.into_iter().zip(1..).map(item).collect()
     };
     html! {
         <span class="stored-on">
-            if !nodes.is_empty() { { " Acknowledged by " }{ sentence(nodes) } }
-            if !later.is_empty() { { " Later also by " }{ sentence(later) } }
+            if !nodes.is_empty() { { " Acknowledged by" }{ sentence(nodes) } }
+            if !later.is_empty() { { " Later also by" }{ sentence(later) } }
             { hints.collect::<String>() }
         </span>
     }

@@ -2,13 +2,15 @@
 
 mod options;
 mod request;
+mod target;
 
 use dynamo_core::{ClientId, Key, RequestId};
 use dynamo_scene::replicas::latest_request;
 use dynamo_sim::Command;
 use dynamo_words as say;
 use options::{Options, node_labels};
-use request::{Piece, Request, RequestProps};
+use request::{Request, RequestProps};
+use target::Known;
 
 use crate::kit::fields::on_submit;
 use crate::kit::hooks::{find, focus_first};
@@ -46,6 +48,22 @@ pub struct WriteProps {
     /// In an embed the form is one row, and the rest is under More.
     #[prop_or_default]
     pub row: Option<Row>,
+}
+
+/// A field or a button of the form.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Piece {
+    Client,
+    Key,
+    Value,
+    Put,
+    Get,
+    Delete,
+}
+
+impl Piece {
+    const ALL: &[Piece] =
+        &[Piece::Client, Piece::Key, Piece::Value, Piece::Put, Piece::Get, Piece::Delete];
 }
 
 /// The state of the row of actions.
@@ -190,14 +208,14 @@ pub fn Write(props: &WriteProps) -> Html {
         on_submit(move || ask.emit(Verb::Put))
     };
     let options = html! {
-        <details class="more" open={*was_wrong.borrow()}>
-            <summary>{ say::play::MORE }</summary>
-            <Options quorum={shown.view.settings.quorum}
-                nodes={node_labels(&shown.view)} form={form.clone()} errors={errors.clone()} />
-        </details>
+        <Options is_open={*was_wrong.borrow()} quorum={shown.view.settings.quorum}
+            nodes={node_labels(&shown.view)} form={form.clone()} errors={errors.clone()} />
     };
-    let (run, id, pieces) = (shown.run.clone(), *client, Piece::ALL);
-    let all = RequestProps { pieces, run, client, form, value, on_value, errors, ask };
+    let known = use_memo(shown.run.clone(), Known::of);
+    // The list that the page proposes gets longer with each put, which must not move the buttons.
+    let grows = typed.is_some() || !proposal::is_shopping_list(&value);
+    let (id, pieces) = (*client, Piece::ALL);
+    let all = RequestProps { pieces, known, client, form, value, grows, on_value, errors, ask };
     let request = |pieces| html! { <Request {pieces} ..all.clone() /> };
     let merge = merge::offer(shown, &dispatch, id, select_client).filter(|_| !is_unread);
     let faults = props.faults.clone().unwrap_or_default();
@@ -209,7 +227,7 @@ pub fn Write(props: &WriteProps) -> Html {
     let body = match &props.row {
         None => {
             let result = pane("write-result", result, merge.unwrap_or_default());
-            html! { <><form class="form" onsubmit={submit}>{ request(pieces) }{ options }</form>{ faults }{ result }</> }
+            html! { <><h2>{ "Request" }</h2><form class="form" onsubmit={submit}>{ request(pieces) }{ options }</form>{ faults }{ result }</> }
         }
         Some(row) => {
             let ([first, rest], more, is_open) = (row.pieces(), row.is_open.clone(), *row.is_open);
@@ -224,7 +242,7 @@ pub fn Write(props: &WriteProps) -> Html {
             let panel = html! {
                 <div id="more-panel" class="pane"><div class="pane-body more-panel">
                     <div class="form">{ request(rest) }{ options }</div>
-                    <div class="write-result">{ result }</div>
+                    { pane("write-result", result, Html::default()) }
                     { props.children.clone() }
                 </div></div>
             };

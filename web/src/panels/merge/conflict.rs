@@ -8,7 +8,6 @@ use crate::kit::dialog::Dialog;
 use crate::kit::fields::{Field, on_submit, on_type};
 use crate::kit::hooks::{WIDE, find, focus_first, use_media};
 use crate::kit::prelude::*;
-use crate::kit::tag;
 use crate::run::commands::conflict::conflicting_values;
 use crate::run::commands::presets::Preset;
 use crate::run::session::{Action, Merge};
@@ -79,5 +78,5 @@ pub fn CreateConflict() -> Html {
             </Dialog>
         }
     });
-    html! { <>{ tag::button("button", say::controls::CONFLICT, open) }{ dialog.unwrap_or_default() }</> }
+    html! { <><button type="button" class="button" aria-label={say::controls::CONFLICT} title={say::controls::CONFLICT} onclick={open}>{ "Conflict" }</button>{ dialog.unwrap_or_default() }</> }
 }

@@ -18,6 +18,7 @@ pub fn node_labels(view: &View) -> Vec<(NodeId, String)> {
 /// The props of [`Options`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct OptionsProps {
+    pub is_open: bool,
     pub quorum: Quorum,
     pub nodes: Vec<(NodeId, String)>,
     pub form: FormState,
@@ -27,7 +28,7 @@ pub struct OptionsProps {
 /// The node to ask, R and W, and whether to write without the context.
 #[component]
 pub fn Options(props: &OptionsProps) -> Html {
-    let OptionsProps { quorum, nodes, form, errors } = props;
+    let OptionsProps { is_open, quorum, nodes, form, errors } = props;
     // The list shows "any node" once the chosen one is gone, and the form must agree.
     let is_gone = !form.via.is_empty() && nodes.iter().all(|it| it.0.to_string() != form.via);
     use_effect({
@@ -55,7 +56,8 @@ pub fn Options(props: &OptionsProps) -> Html {
         })
     };
     html! {
-        <>
+        <details class="more" open={*is_open}>
+            <summary title={say::play::MORE}><span>{ say::play::MORE }</span></summary>
             <div class="row">
                 { Field { id: "put-via", label: say::client::VIA, ..Field::default() }.around(html! {
                     <select id="put-via" class="input" onchange={on_choose(change(form, |form, text| form.via = text))}>
@@ -75,6 +77,6 @@ pub fn Options(props: &OptionsProps) -> Html {
                 <input type="checkbox" checked={form.forgets} onchange={forgets} />
                 <span>{ say::client::BLIND_WRITE }<span class="hint">{ say::client::BLIND_WRITE_ABOUT }</span></span>
             </label>
-        </>
+        </details>
     }
 }

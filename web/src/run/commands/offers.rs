@@ -10,8 +10,8 @@ use dynamo_sim::{Command, Setup, View, transcript};
 use dynamo_words as say;
 
 use crate::run::commands::forms::sentence;
-use crate::run::commands::presets::Preset;
-use crate::run::trace::cluster::{check_quorum, is_running, unreachable};
+use crate::run::commands::presets::{Preset, conflict};
+use crate::run::trace::cluster::{check_quorum, unreachable};
 use crate::run::trace::shared::SharedRun;
 
 /// How many times slower "Slow a replica" makes a node.
@@ -70,7 +70,8 @@ pub fn obstacle(run: &SharedRun, view: &View, key: &Key, preset: Preset) -> Opti
     let stages = match preset {
         // Choosing the sides lays out the ring, which is too slow for every event.
         Preset::Partition => return (view.nodes.len() < 2).then(|| say::controls::ONE_NODE.into()),
-
+        // The proposed values take long to find, and decide nothing.
+        Preset::Conflict => return conflict(view, key, [None, None]).err(),
         _ => match preset.stages(view, key) {
             Ok(stages) => stages,
             Err(why) => return Some(why),
@@ -86,12 +87,10 @@ pub fn obstacle(run: &SharedRun, view: &View, key: &Key, preset: Preset) -> Opti
     })
 }
 
-/// The member that "Remove" applies to: the selected one, or else one that is down, because every
-/// other change waits for that one, or else the newest.
+/// The member that "Remove" applies to: the selected one, or else the newest.
 pub fn removable(view: &View, selected: Option<NodeId>) -> Option<NodeId> {
     let members = || view.ring.members().iter().map(|member| member.node);
-    let down = || members().find(|id| !is_running(view, *id) && stays(view, *id));
-    members().find(|id| Some(*id) == selected).or_else(down).or_else(|| members().next_back())
+    members().find(|id| Some(*id) == selected).or_else(|| members().next_back())
 }
 
 /// The command that slows the last primary replica of a key that runs at normal speed.

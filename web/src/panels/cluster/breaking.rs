@@ -1,0 +1,107 @@
+//! The group of faults, membership changes and traffic. Each button has a fixed place.
+
+use dynamo_core::Key;
+use dynamo_scene::Pick;
+use dynamo_sim::Command;
+use dynamo_sim::script::Workload;
+use dynamo_words as say;
+
+use super::ailing::{Ailing, AilingProps};
+use super::offer::{Offer, Press};
+use super::{ClusterProps, Part, group};
+use crate::kit::prelude::*;
+use crate::kit::tag;
+use crate::run::commands::offers::{self, obstacle};
+use crate::run::commands::presets::Preset;
+use crate::run::selection::Mode;
+use crate::run::selection::tool::Tool;
+use crate::run::session::Action;
+use crate::run::storage::store::Dispatch;
+
+#[derive(PartialEq)]
+pub struct Breaking {
+    offers: Vec<Offer>,
+    ailing: AilingProps,
+    /// The running workload, and the one that the switch would start.
+    traffic: Option<Workload>,
+    next_traffic: Workload,
+    can_reset: bool,
+}
+
+impl Breaking {
+    pub fn of(props: &ClusterProps, key: &Key) -> Breaking {
+        let ClusterProps { shown, can_reset, part } = props;
+        let (view, loads) = (&shown.view, &shown.run.index().loads);
+        let preset = |name: &str, preset| {
+            let obstacle = obstacle(&shown.run, view, key, preset);
+            Offer::new(name, obstacle.map_or(Press::Preset(preset), Press::Blocked))
+        };
+        let selected = if let Some(Pick::Node(node)) = shown.pick { Some(node) } else { None };
+        let removable = offers::removable(view, selected).filter(|_| shown.mode != Mode::Key);
+        let has_faults = matches!(part, Part::All | Part::Faults);
+        let mut all = Vec::new();
+        if has_faults {
+            all.push(preset(say::controls::CRASH, Preset::CrashReplica).shortened("Crash"));
+        }
+        if *can_reset && props.is_grouped() {
+            let none =
+                || Press::Blocked("Every primary replica of this key is slow or down.".into());
+            let slow = offers::slow_replica(view, key).map_or_else(none, Press::Do);
+            all.push(Offer::new("Slow a replica", slow).shortened("Slow"));
+        }
+        if has_faults {
+            all.push(match view.links.cuts.is_empty() {
+                true => preset(say::controls::PARTITION, Preset::Partition),
+                false => Offer::new(say::controls::HEAL, Press::Do(Command::Heal)),
+            });
+        }
+        if *part == Part::Members && shown.mode == Mode::Keys {
+            all.push(Offer::add_keys());
+        }
+        if props.has_members() {
+            all.push(match removable {
+                Some(id) => preset(&format!("Remove {}", view.name(id)), Preset::RemoveNode(id)),
+                None => preset(say::controls::CONFLICT, Preset::Conflict).shortened("Conflict"),
+            });
+            all.push(preset(say::controls::ADD_NODE, Preset::AddNode));
+        }
+        Breaking {
+            offers: all,
+            ailing: AilingProps::of(shown, key, removable),
+            traffic: loads.at(view.moment),
+            next_traffic: loads.next_traffic(view.moment),
+            can_reset: *can_reset,
+        }
+    }
+
+    pub fn buttons(&self, dispatch: &Dispatch) -> Html {
+        self.offers.iter().map(|it| it.html(dispatch)).collect()
+    }
+
+    pub fn html(&self, dispatch: &Dispatch) -> Html {
+        let link = |text: String, title: &'static str, action| {
+            html! { <button type="button" class="link" {title} onclick={dispatch.callback::<MouseEvent>(action)}>{ text }</button> }
+        };
+        let reset = html! {
+            if self.can_reset { { link(say::controls::RESET.into(), "Start again with a new cluster", Action::Reset) } }
+        };
+        let other = if self.traffic.is_some() { Workload::off() } else { self.next_traffic };
+        let toggle = dispatch.callback::<MouseEvent>(Action::Do(Command::Workload(other)));
+        let rate = self.traffic.map(|it| say::traffic::rate(it.rate, say::number::keys(it.keys)));
+        let rate = rate.map(|text| match self.can_reset {
+            true => link(text, say::traffic::CHANGE, Action::Tool(Some(Tool::Load))),
+            false => tag::hint(text),
+        });
+        let body = html! {
+            <>
+                <div class="cluster-actions">
+                    { self.buttons(dispatch) }
+                    <button type="button" class="button" role="switch" aria-checked={self.traffic.is_some().to_string()}
+                        title={say::traffic::ABOUT} onclick={toggle}>{ say::traffic::NAME }</button>
+                </div>
+                <div class="cluster-state"><Ailing ..self.ailing.clone() />{ rate }</div>
+            </>
+        };
+        group("Break it", reset, body)
+    }
+}

@@ -1,0 +1,110 @@
+//! The client and the key of a request. A put changes neither, so they are not rendered again.
+
+use std::rc::Rc;
+
+use dynamo_core::{ClientId, Key};
+use dynamo_words as say;
+
+use super::{FormState, Piece, change};
+use crate::kit::fields::{Field, on_type, use_select};
+use crate::kit::hooks::{find, use_media};
+use crate::kit::prelude::*;
+use crate::kit::text::text;
+use crate::run::session::Action;
+use crate::run::storage::store::use_dispatch;
+use crate::run::trace::index::clients;
+use crate::run::trace::shared::SharedRun;
+
+/// The characters that fit into a field with a line of its own.
+pub const LINE: usize = 26;
+/// With more clients than this, they are chosen from a list.
+const MOST_SEGMENTS: usize = 4;
+/// Matches if Value has room for a row of its own, which leaves room for a button for each client.
+const ROOMY: &str = "(width >= 64rem) and (height >= 42rem)";
+
+/// The clients and the keys of a run.
+#[derive(PartialEq, Eq)]
+pub struct Known {
+    clients: Vec<ClientId>,
+    keys: Vec<Key>,
+}
+
+impl Known {
+    pub fn of(run: &SharedRun) -> Known {
+        Known { clients: clients(&run.get()), keys: run.index().keys.clone() }
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub struct TargetProps {
+    pub(crate) pieces: &'static [Piece],
+    pub known: Rc<Known>,
+    pub client: UseStateHandle<ClientId>,
+    pub form: FormState,
+    /// What is wrong with the key.
+    pub error: Option<String>,
+}
+
+#[component]
+pub fn Target(TargetProps { pieces, known, client, form, error }: &TargetProps) -> Html {
+    let choose = {
+        let (client, known) = (client.clone(), known.clone());
+        Callback::from(move |name: String| {
+            let chosen = known.clients.iter().find(|it| it.to_string() == name);
+            client.set(chosen.copied().unwrap_or(ClientId(1)));
+        })
+    };
+    let (node, onchange) = use_select(client.to_string(), choose);
+    let has_segments =
+        use_media(ROOMY) && *pieces == Piece::ALL && known.clients.len() <= MOST_SEGMENTS;
+    let (dispatch, set_key) = (use_dispatch(), change(form, |form, text| form.key = text));
+    let on_key = move |text: String| {
+        // A reload restores the field too, but the run has its own focused key.
+        let is_typed = !text.is_empty() && find("#put-key:focus").is_some();
+        let key = Key::new(text.as_str()).ok().filter(|_| is_typed);
+        set_key(text);
+        key.into_iter().for_each(|it| dispatch.dispatch(Action::Type(it)));
+    };
+    // Only an `input` can suggest keys, and it cannot wrap.
+    let is_cut = form.key.chars().count() > LINE && Key::new(form.key.as_str()).is_ok();
+    let whole_key = if is_cut { text(&form.key) } else { String::new() };
+    let key = Field {
+        id: "put-key",
+        label: say::common::KEY,
+        error: error.as_deref(),
+        hint: &whole_key,
+        ..Field::default()
+    };
+    html! {
+        <>
+            if has_segments {
+                <div class="segments" role="radiogroup" aria-label={say::play::CLIENT}>
+                    <span aria-hidden="true">{ say::play::CLIENT }</span>
+                    { for known.clients.iter().map(|id| html! {
+                        <label>
+                            <input type="radio" name="client" value={id.to_string()} checked={*id == **client} onchange={onchange.clone()} />
+                            { id.to_string() }
+                        </label>
+                    }) }
+                </div>
+            } else if pieces.contains(&Piece::Client) {
+                <div class="entry is-client">
+                    <label for="put-client">{ say::play::CLIENT }</label>
+                    <select ref={node} id="put-client" class="input" onchange={onchange.clone()}>
+                        { for known.clients.iter().map(|id| html! {
+                            <option key={id.0} value={id.to_string()} selected={*id == **client}>{ id.to_string() }</option>
+                        }) }
+                    </select>
+                </div>
+            }
+            if pieces.contains(&Piece::Key) { { key.around(html! { <>
+                <input id="put-key" class="input" list="known-keys" autocomplete="off" spellcheck="false"
+                    autocapitalize="none" aria-describedby="put-key-more" value={form.key.clone()}
+                    oninput={on_type(on_key)} />
+                <datalist id="known-keys">
+                    { for known.keys.iter().map(|key| html! { <option key={key.as_str()} value={key.as_str().to_string()} /> }) }
+                </datalist>
+            </> }) } }
+        </>
+    }
+}
