@@ -36,11 +36,15 @@ pub fn HealthPanel(HealthProps { report, now }: &HealthProps) -> Html {
     let (room, _) = use_size(&node);
     use_effect_with((room, node.clone()), {
         let axis = axis.setter();
-        move |(_, node)| {
-            if let Some((own, slider)) = node.cast::<Element>().zip(find(".timebar .range")) {
+        move |(room, node)| {
+            let slider = find(".timebar .range").filter(|it| it.client_width() > 0);
+            if let Some((own, slider)) = node.cast::<Element>().zip(slider) {
                 let (own, slider) =
                     (own.get_bounding_client_rect(), slider.get_bounding_client_rect());
                 axis.set((slider.left() - own.left() + THUMB, slider.width() - 2.0 * THUMB));
+            } else {
+                // A slide or a printed figure has no slider to align with.
+                axis.set((2.0 * THUMB, room - 4.0 * THUMB));
             }
         }
     });
