@@ -128,7 +128,7 @@ journey("in a presented lesson Space and the arrows stop at a question", lesson(
     ["ArrowLeft", /^A node crashes/, 1], ["Space", /succeed\?$/, 1], ["ArrowDown", /succeed\?$/, 2]]) {
     await keys(page, key);
     await rested(page);
-    await expect(page.locator("[data-presenting] .lesson-body > h2")).toHaveText(heading);
+    await expect(page.locator("[data-presenting] h1:visible")).toHaveText(heading);
     assert.equal(await puts(), ended, key);
   }
 });

@@ -8,5 +8,6 @@ mod options;
 pub mod practice;
 pub mod problem;
 pub mod score;
+pub mod slide;
 pub mod step;
 pub mod text;

@@ -9,6 +9,7 @@ mod embed;
 mod figures;
 mod full;
 mod gallery;
+mod handout;
 mod header;
 mod help;
 mod keyboard;
@@ -55,6 +56,7 @@ pub fn App() -> Html {
     reload::use_reload(&session, &dispatch);
     api::use_scripts(&dispatch, crate::views::merkle::draw);
     use_early_press(&dispatch);
+    clicker::use_lecture(&session, &dispatch);
     let narration = access::use_access(&session, &shown);
     let body = match form {
         Form::Page => html! { <Page session={session.clone()} shown={shown.clone()} {open} /> },

@@ -111,7 +111,7 @@ pub const KEYS: [(&str, &str); 16] = [
     ("→", say::keyboard::NEXT),
     ("←", say::keyboard::BEFORE),
     ("PageDown, PageUp", "Next, previous step of a run, a lesson or an explanation"),
-    ("P", "Present: show only the stage and its caption"),
+    ("P", "Present the run or the lesson"),
     (say::keyboard::HOME, say::keyboard::TO_START),
     (say::keyboard::BRACKETS, say::keyboard::TO_BRANCH),
     ("F", say::keyboard::FORK),

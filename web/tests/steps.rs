@@ -3,6 +3,7 @@
 
 mod authoring;
 mod editing;
+mod lecture;
 mod released;
 
 use dynamo_lessons::Act;

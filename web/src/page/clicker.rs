@@ -1,15 +1,16 @@
-//! Shares a presenter's clicker between an embed and its slide deck; see `web/assets/slides.js`.
+//! A presenter's clicker: what it may show of a lesson, and how an embed shares it with its slide
+//! deck; see `web/assets/slides.js`.
 
 use wasm_bindgen::JsCast;
 use web_sys::KeyboardEvent;
-use yew::prelude::*;
 
 use crate::kit::fields::is_within;
 use crate::kit::hooks::use_window_event;
+use crate::kit::prelude::*;
 use crate::platform::frame::{field, tell, use_messages};
-use crate::platform::location::parameter;
+use crate::platform::location::{is_embedded, parameter};
 use crate::platform::presentation;
-use crate::run::session::{Action, Way};
+use crate::run::session::{Action, Presenter, Session, Way};
 use crate::run::storage::store::Dispatch;
 
 /// Whether the embed waits for the clicker instead of playing when its slide appears.
@@ -17,9 +18,38 @@ pub fn is_on() -> bool {
     parameter("clicker").is_some()
 }
 
+/// An embed may be graded, unless it is on a slide.
+fn presenter() -> Presenter {
+    if is_embedded() && !is_on() { Presenter::Student } else { Presenter::Teacher }
+}
+
+/// Whether a step would take a student past an open exercise, and so to its solution.
+pub fn skips_exercise(session: &Session, way: Way) -> bool {
+    way == Way::Forward
+        && presenter() == Presenter::Student
+        && session.selection.why.is_none()
+        && session.is_before_solution()
+}
+
+/// Presents the open lesson for as long as the page is in the view for presenting.
+#[hook]
+pub fn use_lecture(session: &Session, dispatch: &Dispatch) {
+    let is_wanted = presentation::use_presenting() && session.chapter().is_none();
+    let dispatch = dispatch.clone();
+    use_effect_with(
+        (is_wanted, session.is_lecture(), session.handle()),
+        move |&(is_wanted, is, _)| {
+            if is_wanted != is {
+                dispatch.dispatch(Action::Present(is_wanted.then(presenter)));
+            }
+        },
+    );
+}
+
 /// Takes a step, or tells the deck that there is none.
 fn step(dispatch: &Dispatch, way: Way) {
-    if dispatch.session().has_step(way) {
+    let session = dispatch.session();
+    if session.has_step(way) && !skips_exercise(&session, way) {
         return dispatch.dispatch(Action::Page(way));
     }
     if presentation::is_on() {

@@ -4,6 +4,7 @@ use crate::kit::pane::pane;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::lesson::score::Credit;
+use crate::lesson::slide::presented;
 use crate::lesson::step::LessonStep;
 use crate::page::story::Story;
 use crate::panels::cluster::{ClusterControls, Part, is_scaling};
@@ -25,6 +26,9 @@ pub fn desk(
     is_wide: bool,
     views: Html,
 ) -> Html {
+    if let Some(slide) = presented(session) {
+        return slide;
+    }
     let (is_playing, is_lesson) = (session.player.is_playing(), session.document.is_lesson());
     let is_free = !is_lesson && session.chapter().is_none();
     let mut totals = totals(shown).filter(|_| !is_wide);

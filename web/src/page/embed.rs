@@ -31,6 +31,7 @@ use crate::kit::tag;
 use crate::lesson::feedback::feedback;
 use crate::lesson::grading::use_grading;
 use crate::lesson::score::Credit;
+use crate::lesson::slide::presented;
 use crate::lesson::step::LessonStep;
 use crate::panels::cluster::{ClusterControls, Part};
 use crate::panels::exercise;
@@ -94,7 +95,7 @@ pub fn Embed(props: &EmbedProps) -> Html {
     // The review questions need the whole frame.
     let is_review =
         study.is_some_and(|it| it.step == it.lesson.steps.len() && !it.lesson.questions.is_empty());
-    let is_text_only = session.is_text_only() || is_review;
+    let is_text_only = session.is_text_only() || is_review && !session.is_lecture();
     let is_merging = shown.merging.is_some() && !is_text_only;
     let is_unplayed = is_unplayed(session);
 
@@ -207,7 +208,9 @@ pub fn Embed(props: &EmbedProps) -> Html {
         },
         desk: html! {
             <>
-                if let Some(study) = study.cloned() {
+                if let Some(slide) = presented(session) {
+                    { slide }
+                } else if let Some(study) = study.cloned() {
                     <LessonStep results={session.results(&study)} is_over={session.is_step_over()} {is_playing} {credit} {study} is_aside={!session.document.is_lesson()} />
                 }
                 if let Some(chapter) = chapter { <Tour shown={shown.clone()} {chapter} {is_playing} /> }

@@ -20,10 +20,13 @@ const MOST: usize = 100;
 pub struct FigureProps {
     /// The session at the end of the step.
     pub session: Rc<Session>,
+    /// An author's text, in place of the run's caption.
+    #[prop_or_default]
+    pub caption: Option<Html>,
 }
 
 #[component]
-pub fn Figure(FigureProps { session }: &FigureProps) -> Html {
+pub fn Figure(FigureProps { session, caption }: &FigureProps) -> Html {
     let shown = use_shown(session);
     if let Some(beside) = &shown.comparison {
         let rings = sides(&shown, beside).map(|side| {
@@ -42,6 +45,7 @@ pub fn Figure(FigureProps { session }: &FigureProps) -> Html {
     let mut sight = Sight::new(&shown.run, shown.view.clone(), shown.events, &session.selection);
     sight.pick = sight.overlapped().map(Pick::Request);
     let view = shown.tab(session.selection.view);
+    let caption = caption.clone().or_else(|| sight.caption(session.caption()).map(Html::from));
     let is_wide = session.selection.enlarged.unwrap_or(shown.step_view.takes_stage);
     html! {
         <figure class={classes!("paper-picture", is_wide.then_some("is-wide"))}>
@@ -50,7 +54,7 @@ pub fn Figure(FigureProps { session }: &FigureProps) -> Html {
             if let Some(report) = shown.report.clone() {
                 <div class="paper-health" inert=true><HealthPanel {report} now={shown.view.moment.time} /></div>
             }
-            <figcaption>{ for sight.caption(None) }</figcaption>
+            <figcaption>{ caption }</figcaption>
         </figure>
     }
 }

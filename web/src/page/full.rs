@@ -92,7 +92,7 @@ pub fn Page(props: &PageProps) -> Html {
             <>
                 <Header skips={skips(&regions, wanted)} can_undo={session.can_undo()} can_redo={session.can_redo()} {is_free}
                     is_tour={session.chapter().is_some()} is_own={session.is_own()} {tool} on_open={on_open.clone()} />
-                if let Some(title) = title { <h2 class="present-title">{ title }</h2> }
+                if let Some(title) = title { <h1 class="present-title">{ title }</h1> }
             </>
         },
         desk: desk(session, shown, &dispatch, is_wide, views_in_desk),

@@ -7,7 +7,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
 
 use super::dialogs::Open;
-use super::embed;
+use super::{clicker, embed};
 use crate::adapters::address::Form;
 use crate::kit::fields::{is_within, keeps_all_keys};
 use crate::kit::hooks::{find, use_window_event};
@@ -67,8 +67,10 @@ fn asked(event: &KeyboardEvent) -> Option<Asked> {
     // Some clickers send arrows or Space.
     let presents = !is_modified && presentation::is_on() && !keeps_all_keys(event);
     match key.as_str() {
-        " " | "ArrowRight" | "ArrowDown" if presents => return act(Action::Page(Way::Forward)),
-        "ArrowLeft" | "ArrowUp" if presents => return act(Action::Page(Way::Back)),
+        " " | "ArrowRight" | "ArrowDown" | "PageDown" if presents => {
+            return act(Action::Page(Way::Forward));
+        }
+        "ArrowLeft" | "ArrowUp" | "PageUp" if presents => return act(Action::Page(Way::Back)),
         "PageDown" if turns => return Some(page(event, Way::Forward)),
         "PageUp" if turns => return Some(page(event, Way::Back)),
         "Escape" if presentation::is_on() => return Some(Asked::Present(false)),
@@ -119,6 +121,11 @@ pub fn use_keys(dispatch: &Dispatch, open: UseStateSetter<Option<Open>>, form: F
             Some(Asked::Act(Action::Close)) if form == Form::Embed => embed::let_go(),
             // A frame has no room for a comparison or the help.
             Some(Asked::Act(Action::Fork) | Asked::Help) if form == Form::Embed => {}
+            Some(Asked::Act(Action::Page(way)))
+                if clicker::skips_exercise(&dispatch.session(), way) =>
+            {
+                event.prevent_default();
+            }
             Some(Asked::Act(action)) => {
                 event.prevent_default();
                 dispatch.dispatch(action);

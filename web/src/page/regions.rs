@@ -33,6 +33,10 @@ pub enum Desk {
     Lesson,
     /// A step of a lesson whose prediction is unanswered.
     Question,
+    /// A presented lesson.
+    Slide,
+    /// The same at a question that has no run.
+    TextSlide,
 }
 
 impl Desk {
@@ -40,6 +44,9 @@ impl Desk {
         let Some(study) = session.document.study().filter(|_| session.document.is_lesson()) else {
             return if session.chapter().is_some() { Desk::Tour } else { Desk::Controls };
         };
+        if session.is_lecture() {
+            return if session.is_text_slide() { Desk::TextSlide } else { Desk::Slide };
+        }
         let asks = study.lesson.steps.get(study.step).is_some_and(|it| !it.prediction.is_empty());
         let is_open = asks && study.prediction.is_none() && !session.player.is_playing();
         if is_open { Desk::Question } else { Desk::Lesson }

@@ -10,7 +10,7 @@ use crate::kit::prelude::*;
 const ATTRIBUTE: &str = "data-presenting";
 const EVENT: &str = "dynamo:presenting";
 
-/// Whether the page shows only the stage and its caption.
+/// Whether the page shows only the stage, its caption and a lesson's slide.
 pub fn is_on() -> bool {
     document_element().has_attribute(ATTRIBUTE)
 }

@@ -1,7 +1,9 @@
 //! Lessons: how an author outlines one, and what a student has done in it.
 
+pub mod handout;
 pub mod loose_notes;
 pub mod outline;
 pub mod results;
+pub mod slide;
 pub mod study;
 pub mod task;

@@ -8,6 +8,7 @@ mod branches;
 mod commands;
 mod edit;
 mod grades;
+mod lecture;
 mod loading;
 mod merge;
 mod next;
@@ -39,6 +40,7 @@ use crate::run::document::{Document, Edit, Handle};
 use crate::run::selection::{Mode, Selection};
 use crate::run::trace::problems;
 pub use action::{Action, Way};
+pub use lecture::Presenter;
 pub use merge::Merge;
 pub use open::{default_mode, first_key};
 use undo::{History, Snapshot};
@@ -71,6 +73,7 @@ pub struct Session {
     opened: u32,
     /// The results of each lesson, by its ID.
     grades: Rc<dynamo_core::collections::Map<Rc<str>, Rc<Results>>>,
+    lecture: Option<Rc<lecture::Lecture>>,
 }
 
 /// A short message to the user.
@@ -106,7 +109,13 @@ impl Session {
         );
         let has_rewound = is_command && next.rewind_exercise();
         let opens = matches!(action, Action::Open(_) | Action::OpenLink(_));
+        let is_presented = self.is_lecture() && !matches!(action, Action::Present(_));
+        let again = is_presented.then(|| action.clone());
         next.apply(action);
+        // The lesson is put aside as its reader has left it, without the presented solution.
+        if let Some(action) = again.filter(|_| next.has_left_lecture(self)) {
+            return self.reduce(Action::Present(None)).reduce(action);
+        }
         if opens {
             next.follow_look(None);
         } else if next.document.run.is_same_run(&self.document.run)

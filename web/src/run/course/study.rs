@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use dynamo_core::{Key, wire};
 use dynamo_lessons::practice::Problem;
-use dynamo_lessons::{Act, Block, Event, Inline, Lesson, Step, Target};
+use dynamo_lessons::{Act, Block, Event, Inline, Lesson, Step, Target, plain};
 use dynamo_sim::script::{Line, Trigger};
 use dynamo_sim::{Command, EventId, Moment, Script, Setup, Time};
 
@@ -35,6 +35,14 @@ pub struct Study {
     pub prediction: Option<Vec<usize>>,
     /// How many tips are shown.
     pub hints: usize,
+    /// The review question that is presented.
+    pub question: usize,
+    /// Whether a presenter has asked for the run or the answer.
+    pub is_revealed: bool,
+    /// Whether a presentation has led to the step, which is then not the reader's progress.
+    pub is_skipped_to: bool,
+    /// The steps whose text is the run's own caption.
+    captioned: Rc<[usize]>,
 }
 
 /// What the reader does in a lesson.
@@ -75,14 +83,20 @@ impl Study {
             step: 0,
             prediction: None,
             hints: 0,
+            question: 0,
+            is_revealed: false,
+            is_skipped_to: false,
+            captioned: Rc::default(),
         }
     }
 
     /// A lesson that exists only as this text.
     pub fn custom(text: &str, mut lesson: Lesson) -> Self {
-        add_captions(&mut lesson);
+        let (captioned, tasks) =
+            (add_captions(&mut lesson).into(), Task::of_lesson(&lesson).into());
+        lesson.steps.iter_mut().for_each(improve_heading);
         let id = format!("md={}", wire::hash(text).0).into();
-        Study { id, text: Some(text.into()), ..Study::new(None, lesson) }
+        Study { id, text: Some(text.into()), captioned, tasks, ..Study::new(None, lesson) }
     }
 
     /// A practice set, as a lesson about an empty cluster with one step for each problem.
@@ -116,6 +130,11 @@ impl Study {
     /// The step's problem, in a practice set.
     pub fn problem(&self) -> Option<&Problem> {
         Some(&self.practice.as_ref()?.problems.get(self.step)?.1)
+    }
+
+    /// Whether the text of a step is the run's own caption.
+    pub(super) fn has_automatic_text(&self, step: usize) -> bool {
+        self.captioned.contains(&step)
     }
 
     /// Its Markdown. A term of the glossary has none.
@@ -174,10 +193,11 @@ impl Study {
     }
 }
 
-/// Gives the run's own caption to each step that plays to a time and has no text.
-fn add_captions(lesson: &mut Lesson) {
-    let mut run = None;
-    for step in &mut lesson.steps {
+/// Gives the run's own caption to each step that plays to a time and has no text, and returns
+/// those steps.
+fn add_captions(lesson: &mut Lesson) -> Vec<usize> {
+    let (mut run, mut captioned) = (None, Vec::new());
+    for (index, step) in lesson.steps.iter_mut().enumerate() {
         let is_blank = step.text.iter().chain(&step.after).all(|it| matches!(it, Block::Code(..)));
         let is_watched = matches!(step.act, Act::Until(_)) && step.prediction.is_empty();
         let Some(stop) = step.stop().filter(|_| is_blank && is_watched) else { continue };
@@ -187,5 +207,42 @@ fn add_captions(lesson: &mut Lesson) {
         let record = ending.max_by_key(|it| step.title.ends_with(&it.label)).map(|it| it.record);
         let caption = run.caption(&run.get().view_at(stop), record);
         step.text.extend(caption.map(|it| Block::Paragraph(vec![Inline::Text(it.text)])));
+        captioned.push(index);
     }
+    captioned
+}
+
+/// A longer question or task stays below its heading.
+const LONGEST_HEADING: usize = 90;
+
+/// Replaces a heading that the list of steps has generated. The Markdown keeps it, because results
+/// are stored under its hash.
+fn improve_heading(step: &mut Step) {
+    let Some((word, rest)) = step.title.split_once(' ').filter(|_| step.stop().is_some()) else {
+        return;
+    };
+    let prompt = match step.text.first() {
+        Some(Block::Paragraph(text)) if text.iter().all(|it| matches!(it, Inline::Text(_))) => {
+            Some(plain(text)).filter(|it| it.chars().count() <= LONGEST_HEADING)
+        }
+        _ => None,
+    };
+    step.title = match (word, prompt) {
+        ("Watch:", _) => capitalized(rest),
+        _ if rest.parse::<u8>().is_err() => return,
+        ("Prediction", None) => format!("Question {rest}"),
+        ("Prediction" | "Exercise", Some(prompt)) => {
+            step.text.remove(0);
+            if word == "Exercise" { format!("Your turn: {prompt}") } else { prompt }
+        }
+        _ => return,
+    };
+}
+
+/// A text as the start of a sentence. A name such as `n3` keeps its spelling.
+pub(super) fn capitalized(text: &str) -> String {
+    let mut text = text.to_string();
+    let is_name = text.as_bytes().get(1).is_some_and(u8::is_ascii_digit);
+    text.get_mut(..1).filter(|_| !is_name).into_iter().for_each(str::make_ascii_uppercase);
+    text
 }

@@ -11,7 +11,7 @@ use dynamo_sim::script::OperationCommand;
 use dynamo_sim::until::Condition;
 use dynamo_sim::{Command, EventId, Moment, Place, Saved, Setup};
 
-use super::{Merge, Session};
+use super::{Merge, Presenter, Session};
 use crate::run::commands::plan::Plan;
 use crate::run::commands::presets::Preset;
 use crate::run::course::results::Results;
@@ -180,6 +180,8 @@ pub enum Action {
     EndTrial,
     /// Applies what the reader does in the lesson.
     Read(Reader),
+    /// Begins to present the open lesson, or ends that.
+    Present(Option<Presenter>),
     /// Merges stored results into those of the lesson with this ID.
     Restore(Rc<str>, Box<Results>),
     /// Forgets the results of all lessons.
@@ -298,6 +300,8 @@ impl Session {
             Action::Study(study, step) => self.open_lesson(*study, step),
             Action::EndTrial => self.end_trial(),
             Action::Read(reader) => self.read(reader),
+            Action::Present(Some(presenter)) => self.begin_lecture(presenter),
+            Action::Present(None) => self.end_lecture(),
             Action::Restore(id, stored) => self.restore_results(id, *stored),
             Action::ForgetResults => self.forget_results(),
         }

@@ -16,6 +16,7 @@ impl Session {
         let (run, now) = (&self.document.run, self.playhead());
         match (&self.document.activity, way) {
             _ if self.selection.why.is_some() => true,
+            (Activity::Lesson(study), _) if self.is_lecture() => self.has_slide(study, way),
             (Activity::Lesson(study), Way::Forward) => study.step < study.lesson.steps.len(),
             (Activity::Lesson(study), Way::Back) => study.step > 0,
             (Activity::Chapter(_, None), Way::Forward) => {

@@ -25,12 +25,12 @@ impl Session {
     /// Whether a practice set is open at a step that has no run to show.
     pub fn is_text_only(&self) -> bool {
         let study = self.document.study().filter(|it| it.practice.is_some());
-        self.is_asking() || study.is_some_and(|it| it.problem().is_none())
+        !self.is_lecture() && (self.is_asking() || study.is_some_and(|it| it.problem().is_none()))
     }
 
-    /// Changes the results of the open lesson.
+    /// Changes the results of the open lesson, unless it is being presented.
     pub(super) fn grade(&mut self, change: impl FnOnce(&mut Results)) {
-        let Some(study) = self.document.study() else { return };
+        let Some(study) = self.document.study().filter(|_| !self.is_lecture()) else { return };
         let old = self.results(study);
         let mut new = Results::clone(&old);
         change(&mut new);
@@ -44,11 +44,14 @@ impl Session {
         let Some(study) = self.document.study() else { return };
         let (number, step) = (study.step + 1, study.lesson.steps.get(study.step));
         let is_done = step.is_none();
+        let is_read = !study.is_skipped_to;
         let is_solved = step.is_some_and(|it| matches!(it.act, Act::Goal(_)))
             && !self.results(study).is_graded(number)
             && self.is_step_over();
         self.grade(|results| {
-            (results.step, results.is_done) = (number, results.is_done || is_done);
+            if is_read || is_solved {
+                (results.step, results.is_done) = (number, results.is_done || is_done);
+            }
             if is_solved {
                 results.note(number, true, None);
             }

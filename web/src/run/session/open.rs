@@ -68,6 +68,7 @@ impl Session {
             asked: None,
             opened,
             grades: Rc::default(),
+            lecture: None,
         };
         session.pause_at(if session.is_unloaded(moment) { Moment::default() } else { moment });
         session

@@ -67,10 +67,11 @@ impl Session {
         }
     }
 
-    fn turn_to(&mut self, step: usize) {
+    pub(super) fn turn_to(&mut self, step: usize) {
         let Some(mut study) = self.document.study().cloned() else { return };
         study.hints = self.results(&study).hints.get(&step.saturating_add(1)).copied().unwrap_or(0);
         (study.step, study.prediction) = (step.min(study.lesson.steps.len()), None);
+        (study.question, study.is_revealed, study.is_skipped_to) = (0, false, false);
         self.document_mut().set_activity(Activity::Lesson(study.clone()));
         if study.practice.is_some() {
             return self.load_problem();
@@ -117,7 +118,10 @@ impl Session {
     pub(super) fn play_step(&mut self) -> bool {
         let document = self.document.clone();
         let Some(study) = document.lesson() else { return false };
-        if study.practice.is_some() {
+        if self.is_lecture() {
+            self.turn_slide(study, Way::Forward);
+            return true;
+        } else if study.practice.is_some() {
             let is_at_end = self.playhead().time >= document.run.horizon();
             if is_at_end {
                 self.play_problem();
@@ -140,9 +144,12 @@ impl Session {
         true
     }
 
-    /// What a presenter's key does in a lesson: it plays the step, and then turns to the next. It
+    /// What PageDown does for a reader: it plays the step, and then turns to the next. It
     /// passes over exercises, because showing a solution would cost their points.
     pub(super) fn turn_lesson(&mut self, study: &Study, way: Way) {
+        if self.is_lecture() {
+            return self.turn_slide(study, way);
+        }
         let steps = &study.lesson.steps;
         let plays = |step: usize| steps.get(step).is_some_and(|it| matches!(it.act, Act::Until(_)));
         match way {
@@ -256,6 +263,7 @@ impl Session {
         let run = &self.document.run;
         let reached = step.goal_reached(&run.get(), Moment::end_of(run.horizon()));
         let reached = reached.unwrap_or(self.playhead());
-        stops::solution(run, reached)
+        // The next step continues from the author's own end.
+        step.stop().map_or_else(|| stops::solution(run, reached), |it| it.max(reached))
     }
 }

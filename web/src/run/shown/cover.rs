@@ -2,6 +2,7 @@
 
 use dynamo_core::Key;
 use dynamo_core::collections::Set;
+use dynamo_lessons::Act;
 use dynamo_scene::steps::Subject;
 use dynamo_sim::script::Trigger;
 use dynamo_sim::{Moment, Run, Script, Time, View};
@@ -9,7 +10,7 @@ use dynamo_sim::{Moment, Run, Script, Time, View};
 use crate::run::selection::step_view::StepView;
 use crate::run::selection::tab::Tab;
 use crate::run::selection::{Mode, Selection};
-use crate::run::session::{Action, Session, Study, default_mode, first_key};
+use crate::run::session::{Action, Reader, Session, Study, default_mode, first_key};
 use crate::run::shown::sight::Sight;
 use crate::run::trace::cluster::is_changing;
 use crate::run::trace::shared::SharedRun;
@@ -65,6 +66,17 @@ pub fn of_session(session: &Session) -> Session {
             Action::Seek(of_script(script, PRINTED_RECORDS).view.moment)
         }
     })
+}
+
+/// The open lesson at the end of a step, or of the solution of an exercise.
+pub fn of_step(session: &Session, step: usize) -> Session {
+    let start = session.reduce(Action::Read(Reader::Turns(step)));
+    let Some(study) = session.document.study() else { return start };
+    if !matches!(study.lesson.steps[step].act, Act::Goal(_)) {
+        return start.reduce(Action::Seek(study.ends(step)));
+    }
+    let solved = start.reduce(Action::Read(Reader::GivesUp));
+    solved.reduce(Action::Seek(solved.player.stop().map_or(solved.playhead(), |it| it.end)))
 }
 
 /// How much there is to see: faults, hints, and versions of the key that differ.

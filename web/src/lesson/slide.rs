@@ -1,0 +1,86 @@
+//! A presented lesson's text: a heading, numbered options, and then the answer.
+
+use dynamo_lessons::Answer;
+use web_sys::HtmlElement;
+
+use super::problem::statement;
+use super::text::{Text, inlines};
+use crate::kit::hooks::use_size;
+use crate::kit::prelude::*;
+use crate::kit::tag;
+use crate::run::course::slide::Slide;
+use crate::run::session::Session;
+use crate::run::storage::store::use_dispatch;
+
+/// The slide of a lesson that is being presented.
+pub fn presented(session: &Session) -> Option<Html> {
+    let (slide, study) = (session.slide()?, session.document.study()?);
+    let (title, is_wide) = (study.lesson.title.clone(), session.is_text_slide());
+    Some(html! {
+        <Projected {slide} {title} {is_wide} place={(study.step, study.question)}>
+            { study.problem().map(statement) }
+            if session.is_withheld() { { tag::hint("This task is graded. Exit to do it.") } }
+        </Projected>
+    })
+}
+
+/// The parts of a solution, in order.
+pub fn solution(slide: &Slide) -> Html {
+    html! {
+        if !slide.solution.is_empty() {
+            <div class="solution"><b>{ "Solution" }</b><ol>{ for slide.solution.iter().map(|it| html! { <li>{ it }</li> }) }</ol></div>
+        }
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct ProjectedProps {
+    slide: Slide,
+    title: String,
+    /// Without a ring there is room to explain the wrong options, too.
+    is_wide: bool,
+    place: (usize, usize),
+    children: Html,
+}
+
+#[component]
+fn Projected(props: &ProjectedProps) -> Html {
+    let ProjectedProps { slide, title, is_wide, place, children } = props;
+    let (dispatch, node) = (use_dispatch(), use_node_ref());
+    let size = use_size(&node);
+    use_effect_with((slide.clone(), *place, size), {
+        let node = node.clone();
+        move |_| node.cast::<HtmlElement>().iter().for_each(shrink_to_fit)
+    });
+    let option = |(number, option): (usize, &Answer)| {
+        html! {
+            <li class={option.is_right.then_some("is-right")}>
+                <b>{ number }{ " " }</b>
+                <span>{ inlines(&dispatch, &option.text) }</span>
+                if option.is_right { <b role="img" aria-label="Correct" data-say="result" data-say-as={format!("Option {number} is correct")}>{ "✓" }</b> }
+                if option.is_right || *is_wide { <Text blocks={option.why.clone()} /> }
+            </li>
+        }
+    };
+    html! {
+        <article class={classes!("slide", slide.is_answered.then_some("is-answered"))} ref={node} data-say="text" data-say-id={format!("{place:?}")}>
+            <p class="slide-label">{ title }if !slide.label.is_empty() { { " · " }<span>{ &slide.label }</span> }</p>
+            <h1>{ inlines(&dispatch, &slide.heading) }</h1>
+            <Text blocks={slide.text.clone()} />
+            { children.clone() }
+            if !slide.options.is_empty() { <ol class="slide-options">{ for (1..).zip(&slide.options).map(option) }</ol> }
+            { solution(slide) }
+            <Text blocks={slide.after.clone()} />
+        </article>
+    }
+}
+
+/// A clicker cannot scroll, so a long text gets smaller, down to the limit in `present.css`.
+fn shrink_to_fit(slide: &HtmlElement) {
+    for percent in (40..=100).rev().step_by(5) {
+        let _ = slide.style().set_property("--percent", &percent.to_string());
+        if slide.scroll_height() <= slide.client_height() {
+            break;
+        }
+    }
+}

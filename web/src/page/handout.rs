@@ -1,0 +1,103 @@
+//! A lesson on paper: its steps and questions, and then the key.
+
+use std::rc::Rc;
+
+use dynamo_lessons::{Act, Answer, Question};
+use dynamo_scene::layout::Size;
+use dynamo_sim::Run;
+use dynamo_words as say;
+
+use super::figures::Figure;
+use crate::kit::prelude::*;
+use crate::kit::tag;
+use crate::lesson::slide::solution;
+use crate::lesson::text::{Text, inlines};
+use crate::run::course::handout::{Section, sections};
+use crate::run::selection::Selection;
+use crate::run::selection::step_view::StepView;
+use crate::run::session::{Study, first_key};
+use crate::run::shown::cover;
+use crate::run::shown::sight::Sight;
+use crate::run::storage::store::{Dispatch, use_dispatch};
+use crate::run::trace::shared::SharedRun;
+use crate::stage::still;
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct HandoutProps {
+    pub study: Study,
+    /// Views and solved exercises need the lesson to be open, which the editor's draft is not.
+    pub is_open: bool,
+}
+
+#[component]
+pub fn Handout(HandoutProps { study, is_open }: &HandoutProps) -> Html {
+    let (dispatch, lesson) = (use_dispatch(), &study.lesson);
+    let run = use_memo(lesson.script.clone(), |script| SharedRun::new(Run::new(script.clone())));
+    let figure = |step: usize, caption: Option<Html>| match lesson.steps[step].act {
+        _ if *is_open => {
+            html! { <Figure session={Rc::new(cover::of_step(&dispatch.session(), step))} {caption} /> }
+        }
+        Act::Goal(_) => caption.unwrap_or_default(),
+        _ => {
+            let mode = StepView::of(lesson, step).mode;
+            let selection = Selection::of(mode, first_key(&lesson.script));
+            let sight = Sight::at(&run, study.ends(step), &selection);
+            let caption = caption.or_else(|| sight.caption(None).map(Html::from));
+            html! { <figure class="paper-picture">{ still::picture(&sight, Size::new(400.0, 400.0)) }<figcaption>{ caption }</figcaption></figure> }
+        }
+    };
+    let section = |tag: &'static str, Section { step, mut slide, has_figure }: Section| {
+        // The list of steps writes an author's caption as the only text beside the result.
+        let is_captioned = has_figure && lesson.steps[step].stop().is_some();
+        let caption = if slide.after.is_empty() { &mut slide.text } else { &mut slide.after };
+        let caption = (is_captioned && caption.len() == 1).then(|| std::mem::take(caption));
+        html! {
+            <section class="paper-step">
+                <@{tag}>if !slide.label.is_empty() { <small>{ &slide.label }{ " " }</small> }{ inlines(&dispatch, &slide.heading) }</@>
+                <Text blocks={slide.text.clone()} />
+                { choices(&dispatch, &slide.options, slide.is_answered) }
+                { solution(&slide) }
+                if has_figure { { figure(step, caption.map(|blocks| html! { <Text {blocks} /> })) } }
+                <Text blocks={slide.after} />
+            </section>
+        }
+    };
+    let questions = |is_solution: bool| {
+        let question = |it: &Question| {
+            let blocks = if is_solution { it.answer.clone() } else { it.prompt() };
+            html! { <li><Text {blocks} />{ choices(&dispatch, &it.options(), is_solution) }</li> }
+        };
+        html! { <ol>{ for lesson.questions.iter().map(question) }</ol> }
+    };
+    let ([front, key], has_questions) = (sections(study), !lesson.questions.is_empty());
+    html! {
+        <article>
+            <h1>{ &lesson.title }</h1>
+            <Text blocks={lesson.about.clone()} />
+            { for front.into_iter().map(|it| section("h2", it)) }
+            if has_questions { <h2>{ say::lesson::QUESTIONS }</h2>{ questions(false) } }
+            if has_questions || !key.is_empty() {
+                <section class="paper-answers">
+                    <h2>{ say::paper::ANSWERS }</h2>
+                    { for key.into_iter().map(|it| section("h3", it)) }
+                    if has_questions { { tag::heading(say::lesson::QUESTIONS) }{ questions(true) } }
+                </section>
+            }
+        </article>
+    }
+}
+
+/// The answers to choose from: boxes to tick, or the solution.
+pub fn choices(dispatch: &Dispatch, options: &[Answer], is_solution: bool) -> Html {
+    let choice = |answer: &Answer| {
+        html! {
+            <li>
+                { if is_solution && answer.is_right { "☒ " } else { "☐ " } }{ inlines(dispatch, &answer.text) }
+                if is_solution { <Text blocks={answer.why.clone()} /> }
+            </li>
+        }
+    };
+    html! {
+        if !options.is_empty() { <ul class="plain">{ for options.iter().map(choice) }</ul> }
+    }
+}
