@@ -73,7 +73,7 @@ fn repairs_say_what_they_are() {
         at 2s c1 get basket via n5\nat 3s crash n3\nat 3s c1 put basket tea via n1\n\
         at 4s restart n3\n");
     let page = draw(&run, None, &[]);
-    for label in ["read repair", "hint", "handoff"] {
+    for label in ["wiped", "read repair", "down", "hint", "handoff"] {
         assert!(texts(&page).contains(&label), "{label} is not in {:?}", texts(&page));
     }
 }

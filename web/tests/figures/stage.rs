@@ -140,7 +140,7 @@ fn a_right_to_left_value_has_its_own_direction() {
 }
 
 #[test]
-fn a_failure_stops_standing_out_when_the_replicas_restart() {
+fn a_failure_stops_standing_out_when_the_replicas_restart_but_stays_marked() {
     let is_red = |it: &Session| {
         items(it, Size::default()).iter().any(|it| it.class.starts_with("client bad"))
     };
@@ -156,6 +156,11 @@ fn a_failure_stops_standing_out_when_the_replicas_restart() {
     while session.player.is_playing() {
         session = session.reduce(Action::Still);
         assert!(!is_red(&session));
+    }
+    for size in [Size::default(), Size::new(390.0, 340.0)] {
+        let mut marks =
+            items(&session, size).into_iter().filter(|it| it.class.contains("down-word"));
+        assert!(marks.any(|it| it.shape.text().is_some_and(|it| it.starts_with("failed"))));
     }
 }
 

@@ -8,6 +8,7 @@ use core::mem::{discriminant, take};
 
 use dynamo_core::{Endpoint, Key, NodeId, RequestId, Store};
 use dynamo_sim::View;
+use dynamo_sim::trace::{DiskFault, TraceEvent};
 
 use super::read::{Event, Kind};
 use super::{Source, Thing};
@@ -194,6 +195,15 @@ impl Painter<'_> {
         }
     }
 
+    /// Whether a crash is part of wiping the node's disk.
+    fn is_wiped(&self, crash: &Event) -> bool {
+        let later = self.context.source.trace.iter_from(crash.id.0 as usize);
+        later.take_while(|(_, it)| it.moment.time == crash.time).any(|(_, it)| {
+            matches!(it.event, TraceEvent::DiskChanged { node, fault: DiskFault::Wiped, .. }
+                if crash.ends[0] == node.into())
+        })
+    }
+
     /// Draws a line with its states. Returns the earlier events whose versions it begins with.
     fn lifeline(&mut self, end: Endpoint) -> Vec<usize> {
         let (frame, events, mut inherited) = (self.frame, self.events, Vec::new());
@@ -202,6 +212,7 @@ impl Painter<'_> {
         self.canvas.line("lifeline", ends[0], ends[1]).id = format!("line.{end}");
         for (index, it) in events.iter().enumerate().filter(|it| it.1.ends[0] == end) {
             let (class, label) = match &it.kind {
+                Kind::Down(true) if self.is_wiped(it) => ("fault", "wiped".into()),
                 Kind::Down(true) => ("fault", "down".into()),
                 Kind::Slow(factor @ 2..) => ("fault", format!("{factor}× slower")),
                 Kind::Store(_, versions) if versions.is_empty() => continue,

@@ -249,7 +249,7 @@ pub(super) fn paint_notes(
     let plain = |id, text: &str| Line::new(id, "note plain", text.into());
     let [key, replica] = match spokes.are_ranges() {
         true => [plain("arc", "arc: keys"), plain("lane", "lane: a replica")],
-        false => [plain("spoke", "spoke: a key"), plain("dot", "dot: a replica")],
+        false => [plain("spoke", "spoke: a key"), plain("dot", "circle: a replica")],
     };
     lines.clear();
     if let Some(outage) = outage {

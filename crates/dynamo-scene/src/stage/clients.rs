@@ -30,11 +30,12 @@ pub(super) fn content(scene: &Scene<'_>, trail: &Trail, client: ClientId) -> Con
         tone = request.ended.as_ref().map_or("waits", |(_, ended, _)| phrases::tone(ended).class());
         describe(scene, request, &mut tile);
         let is_past = trail.is_cleared || trail.is_overtaken(scene.view);
-        // Once the ring shows something later, an earlier failure must not look like its result.
+        // Once the ring shows something later, only a word still marks an earlier failure.
         if is_past && tone == Tone::Bad.class() {
             tone = "new";
-            tile.roles =
-                Vec::from([Note::new("action", "role", "failed earlier").or("✗ earlier").or("✗")]);
+            tile.roles = Vec::from([Note::new("action", "down-word", "failed earlier")
+                .or("failed")
+                .or("✗")]);
         }
     } else {
         tile.roles.push(Note::new("action", "role", say::card::CLIENT));

@@ -45,7 +45,7 @@ impl Walk {
         let (ring, position) = (&view.ring, view.ring.position(key));
         let list = ring.preference(key, view.founding.n());
         let n = list.primaries().len();
-        let fallbacks = fallbacks(view, key, &list, request);
+        let fallbacks = fallbacks(view, key, &list, request, is_selected);
         let is_shown = |node: &NodeId| {
             fallbacks.iter().any(|(it, _)| it == node)
                 || is_selected && list.others().iter().take(OTHERS).any(|it| it == node)
@@ -79,13 +79,14 @@ impl Walk {
     }
 }
 
-/// Fallbacks with the primaries that they replace: those in use, then those that the next request
-/// would need.
+/// Fallbacks with the primaries that they replace: those in use, and while the key is selected also
+/// those that the next request would need.
 fn fallbacks(
     view: &View,
     key: &Key,
     list: &PreferenceList,
     request: Option<&RequestView>,
+    is_selected: bool,
 ) -> Vec<(NodeId, NodeId)> {
     let used = view.nodes.iter().filter_map(|(node, state)| {
         match replicas::role(*node, state, key, list, request)? {
@@ -98,7 +99,8 @@ fn fallbacks(
         request.map(|it| it.started.strictness).filter(|it| *it == dynamo_core::Strictness::Strict);
     let needed =
         list.replicas(strict.unwrap_or(view.settings.strictness), |node| is_down(view, node));
-    used.chain(needed.iter().filter_map(|it| Some((it.node, it.hint()?)))).collect()
+    let needed = needed.iter().filter(|_| is_selected);
+    used.chain(needed.filter_map(|it| Some((it.node, it.hint()?)))).collect()
 }
 
 pub(super) fn is_down(view: &View, node: NodeId) -> bool {
