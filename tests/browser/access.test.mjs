@@ -41,7 +41,8 @@ journey("each action of free play is announced once, in whole sentences", FREE, 
   await says("Put merged value", /^Put succeeded/);
   await expect(page).toHaveTitle("Free play · Dynamo Playground");
   await says("Tour", /Next: Crash n2 and n3\.$/);
-  await says("Crash n2 and n3", /^n2 and n3 crash\..* Next: Put as c1\.$/);
+  await says("Crash n2 and n3", /^n2 and n3 crash\..* Next: it succeeds, or it fails\.$/);
+  await says("It fails", /Not as you predicted: it succeeds\..* Next: Put with a strict quorum\.$/);
 });
 
 journey("the end of an action is not announced before its render has finished", FREE, async ({ page }) => {

@@ -50,7 +50,7 @@ for (const [screen, options] of Object.entries(SCREENS)) {
     };
 
     const watched = await animated(page, async () => {
-      for (const label of ["Crash n2 and n3", "Put as c1", "Put with a strict quorum", "Restart n2 and n3"]) {
+      for (const label of ["Crash n2 and n3", "It succeeds", "Put with a strict quorum", "Restart n2 and n3"]) {
         await rested(page);
         await press(button(page, label));
       }

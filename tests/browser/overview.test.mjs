@@ -145,7 +145,7 @@ journey("every mode, view and chapter can be chosen by a link, and exports show 
 journey("on a phone, Next leads through the last two chapters to the end", { ...FREE, ...PHONE, hash: "" }, async ({ page }) => {
   await page.getByRole("button", { name: /The cluster grows/ }).tap();
   const next = page.locator(".next");
-  await next.getByText("add a node").waitFor();
+  await next.getByText("a few").waitFor();
   for (let presses = 0; !(await next.textContent()).startsWith("Open the lessons"); presses += 1) {
     assert.ok(presses < 20, await next.textContent());
     const [box, bar] = await Promise.all([next, page.locator(".timebar")].map((it) => it.boundingBox()));

@@ -75,23 +75,26 @@ journey("before the module runs, the caption says that the put has succeeded onl
   await expect(caption).toHaveText(/^Put succeeded/);
 });
 
-journey("while the module loads, the first chapter answers, and the module continues at its step", FIRST_VISIT, async ({ context, page, url }) => {
-  await forget(page);
-  const comes = await visitBefore(context, page, url);
-  // A later press of the tour's button replaces this choice.
-  await button(page, "Examples").press("Enter");
-  await button(page, "Crash n2 and n3").press("Enter");
-  await page.locator(".caption").getByText("n2 and n3 crash").waitFor();
-  await page.keyboard.press("Enter");
-  await button(page, "Put with a strict quorum").waitFor();
-  const labels = async () => (await page.locator(".stage-room").locator(".stage:not(.for-phone, .for-wide) text, .caption").allTextContents()).sort();
-  const before = [await labels(), await words(page)];
-  assert.ok(before[0].includes("hint for n3"));
-  comes();
-  await begun(page);
-  await eventually(async () => assert.deepEqual([await labels(), await words(page)], before));
-  assert.equal(await page.evaluate(() => document.activeElement.textContent), "Put with a strict quorum");
-});
+for (const [keys, verdict] of [[["Enter"], "As"], [["Tab", "Enter"], "Not as"]]) {
+  journey(`while the module loads, the first chapter answers “${verdict} you predicted”, and the module continues there`, FIRST_VISIT, async ({ context, page, url }) => {
+    await forget(page);
+    const comes = await visitBefore(context, page, url);
+    // A later press of the tour's button replaces this choice.
+    await button(page, "Examples").press("Enter");
+    await button(page, "Crash n2 and n3").press("Enter");
+    await page.locator(".caption").getByText("n2 and n3 crash").waitFor();
+    for (const key of keys) await page.keyboard.press(key);
+    await button(page, "Put with a strict quorum").waitFor();
+    await expect(page.locator(".tour-verdict")).toHaveText([`${verdict} you predicted: it succeeds.`]);
+    const labels = async () => (await page.locator(".stage-room").locator(".stage:not(.for-phone, .for-wide) text, .caption").allTextContents()).sort();
+    const before = [await labels(), await words(page)];
+    assert.ok(before[0].includes("hint for n3"));
+    comes();
+    await begun(page);
+    await eventually(async () => assert.deepEqual([await labels(), await words(page)], before));
+    assert.equal(await page.evaluate(() => document.activeElement.textContent), "Put with a strict quorum");
+  });
+}
 
 journey("the ring takes clicks while the static picture dissolves", FIRST_VISIT, async ({ context, page, url }) => {
   await forget(page);

@@ -9,16 +9,16 @@ import { FREE, rendered } from "./views.mjs";
 
 const PHONE = { viewport: { width: 360, height: 640 }, hasTouch: true, isMobile: true };
 
-// The label of each step, and its last caption where the test waits for it. Otherwise the next
+// The label of each step or of its first answer, and its last caption where the test waits for it. Otherwise the next
 // step interrupts it.
 const STEPS = [
   ["crash n2 and n3"],
-  ["put as c1"],
+  ["it succeeds"],
   ["put with a strict quorum"],
   ["restart n2 and n3"],
   ["chapter 2"],
   ["put with R = 1 and W = 1"],
-  ["get through n3", /^Stale read/],
+  ["the new one", /^Stale read/],
   ["repeat with R = 2 and W = 2", /^c2 gets B/],
   ["start over with n3 down", /2 of 3/],
   ["get as c2", /^c2 gets B/],
@@ -27,7 +27,7 @@ const STEPS = [
   ["add jam as c1"],
   ["remove tea as c2"],
   ["get as c1", /^Stale read/],
-  ["heal the network"],
+  ["earlier"],
   ["get as c1", /siblings/],
   ["merge B and C"],
   ["Put merged value", /D replaces B and C on every replica/],

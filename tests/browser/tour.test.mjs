@@ -7,7 +7,7 @@ import { button, rested, text, tool } from "./page.mjs";
 import { begun } from "./support.mjs";
 
 journey("a chapter continues after a reload at its last step, and after a lesson", { hash: "#chapter=repair", frame: FAST }, async ({ page }) => {
-  for (const label of ["Wipe", "Get", "Find"]) {
+  for (const label of ["Wipe", "Nothing", "Find"]) {
     await expect(page.locator(".next")).toContainText(label);
     await page.keyboard.press("PageDown");
   }
@@ -29,6 +29,21 @@ journey("a clicker takes the steps of an embedded chapter, also in Present", { h
   await button(page, "Present").click();
   await page.keyboard.press("PageDown");
   await page.getByRole("button", { name: "Put with a strict quorum" }).waitFor();
+});
+
+journey("answers replace the button and play the step, and presenting skips them", { hash: "#chapter=handoff" }, async ({ page }) => {
+  for (const [node, left] of [["n2", 1], ["n3", 0]]) {
+    await page.locator(`.power.marked[data-id="power.${node}"]`).click();
+    await expect(page.locator(".power.marked")).toHaveCount(left);
+  }
+  const buttons = page.locator(".tour-answers button");
+  await expect(buttons).toHaveText(["It succeeds", "It fails"]);
+  await page.keyboard.press("p");
+  await expect(buttons).toHaveText(["Put as c1"]);
+  await page.keyboard.press("p");
+  await button(page, "It fails").press("Enter");
+  await expect(page.locator(".tour-verdict")).toHaveText("Not as you predicted: it succeeds.");
+  await expect(button(page, "Put with a strict quorum")).toBeFocused();
 });
 
 journey("the laboratory keeps its inputs while a practice set is open", { hash: "#page=laboratory" }, async ({ page }) => {

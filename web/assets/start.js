@@ -84,6 +84,10 @@
     if (!step) return false;
     document.querySelector(".is-drawn")?.remove();
     step.outerHTML = step.textContent;
+    // The step after the prediction has a verdict for each answer.
+    for (const verdict of document.querySelectorAll(".tour-verdict")) {
+      if (verdict.dataset.for !== root.dataset.answer) verdict.remove();
+    }
     followFilm();
     return true;
   };
@@ -137,8 +141,12 @@
     bubble.style.top = `${y < 160 ? y + 32 : y - height - 32}px`;
   };
 
-  /** The module repeats these presses. */
-  const pressNext = async () => {
+  /**
+   * The module repeats these presses, with the answer to the chapter's prediction.
+   * @param {string} [answer] its number
+   */
+  const pressNext = async (answer) => {
+    if (answer) root.dataset.answer ??= answer;
     if (chosen) say("Loading the simulator …");
     choose();
     root.dataset.presses = String(Number(root.dataset.presses ?? 0) + 1);
@@ -156,7 +164,7 @@
     if (!control || control.matches("a") && (click.ctrlKey || click.metaKey || click.shiftKey)) return;
     click.preventDefault();
     document.querySelector(".loading-note")?.remove();
-    if (control.matches(".next:not([aria-disabled])")) return pressNext();
+    if (control.matches(".tour-answers > :not([aria-disabled])")) return pressNext(control.dataset.answer);
     // The module has failed, and a notice says so.
     if (!document.querySelector(".loading")) return;
     if (control.dataset.group) {

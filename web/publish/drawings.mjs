@@ -6,11 +6,13 @@ import { DIST, launch, opened, openTab, serve } from "./browser.mjs";
 import { FAST, fixFrames } from "./frame-clock.mjs";
 
 // The page as HTML whose controls start.js answers. shell.css fits it to the window.
-function drawn({ films, opening }) {
+function drawn({ films, opening, verdicts }) {
   const page = document.querySelector(".page").cloneNode(true);
   page.classList.add("is-drawn");
   // The module starts with nothing to undo.
   page.querySelector(".history")?.remove();
+  const verdict = page.querySelector(".tour-verdict");
+  if (verdict) verdict.outerHTML = verdicts.join("");
   page.querySelector(".stage-field").innerHTML = films.join("");
   page.querySelector(".stage-field").setAttribute("translate", "no");
   if (opening) {
@@ -27,7 +29,7 @@ function drawn({ films, opening }) {
   for (const group of [".nav-item", ".tour-chapters button", ".tour-lessons a", ".tour-leave"]) {
     for (const link of page.querySelectorAll(group)) link.dataset.group = group;
   }
-  for (const control of page.querySelectorAll(":is(button, a, summary):not(.next, [data-group])")) control.setAttribute("aria-disabled", "true");
+  for (const control of page.querySelectorAll(":is(button, a, summary):not(.tour-answers > *, [data-group])")) control.setAttribute("aria-disabled", "true");
   for (const control of page.querySelectorAll("input, select, textarea")) {
     // What a field holds is no part of its text.
     control.toggleAttribute("checked", Boolean(control.checked));
@@ -58,12 +60,37 @@ async function press({ isOpening, stages }) {
   return { films, opening: isOpening ? document.querySelector(".caption").textContent : "" };
 }
 
+/** @param {import("playwright-core").Page} page */
+async function rested(page) {
+  await page.evaluate(() => new Promise((rendered) => setTimeout(rendered, 20)));
+  await page.getByRole("button", { name: "Play", exact: true }).waitFor();
+  await page.locator("[data-late]").first().waitFor({ state: "detached" });
+}
+
+/**
+ * Plays the first chapter once for each answer to its prediction, and returns the verdicts as HTML.
+ * @param {import("playwright-core").Page} page
+ */
+async function allVerdicts(page) {
+  const [verdicts, answers] = [[], page.locator("button[data-answer]")];
+  /** @param {import("playwright-core").Locator} button */
+  const take = (button) => button.dispatchEvent("click").then(() => rested(page));
+  for (let count = 1; verdicts.length < count;) {
+    await take(page.locator(".tour-chapters button").first());
+    while ((count = await answers.count()) === 0) await take(page.locator(".next"));
+    await take(answers.nth(verdicts.length));
+    const html = await page.locator(".tour-verdict").evaluate((it) => it.outerHTML);
+    verdicts.push(html.replace(" ", ` data-for="${verdicts.length}" `));
+  }
+  return verdicts;
+}
+
 /**
  * The steps of the first chapter as inert text, so that a browser parses only those that are shown.
  * @param {import("playwright-core").Page} page
  */
 async function firstChapter(page) {
-  const [stages, steps] = [[], []];
+  const [stages, steps, verdicts] = [[], [], await allVerdicts(page)];
   for (const [screen, width, height] of [["for-phone", 390, 664], ["for-tall", 1100, 768], ["for-wide", 1366, 641]]) {
     await page.setViewportSize({ width, height });
     await page.evaluate(() => new Promise((laidOut) => setTimeout(laidOut, 100)));
@@ -71,10 +98,8 @@ async function firstChapter(page) {
   }
   while (await page.locator(".tour-lessons").count() === 0) {
     const step = await page.evaluate(press, { isOpening: steps.length === 0, stages });
-    await page.evaluate(() => new Promise((rendered) => setTimeout(rendered, 20)));
-    await page.getByRole("button", { name: "Play", exact: true }).waitFor();
-    await page.locator("[data-late]").first().waitFor({ state: "detached" });
-    steps.push(await page.evaluate(drawn, step));
+    await rested(page);
+    steps.push(await page.evaluate(drawn, { ...step, verdicts }));
   }
   return steps.map((html) => `<script type="text/html" class="tour-step">${html}</script>`).join("");
 }

@@ -58,7 +58,7 @@ fn enter(chapter: Chapter) -> Session {
 
 /// `tour.txt` has every stop as a visitor reads it, and `UPDATE_STOPS=1` rewrites it.
 #[test]
-fn the_button_alone_tells_the_story_in_at_most_34_presses_and_six_minutes() {
+fn the_button_alone_tells_the_story_in_at_most_36_presses_and_six_minutes() {
     let (mut session, mut chapters, mut seconds) = (enter(Chapter::Handoff), Vec::new(), 0.0);
     let (mut told, mut words, mut watching) = (String::new(), 0, 0.0);
     loop {
@@ -75,15 +75,15 @@ fn the_button_alone_tells_the_story_in_at_most_34_presses_and_six_minutes() {
         let caption = Sight::of(&session, session.playhead()).caption(session.caption());
         let caption = caption.unwrap_or_default();
         assert!(!insight.text.is_empty() && !insight.text.contains(&caption), "{insight:?}");
-        let Insight { heading, mut text, terms, .. } = insight;
-        text.extend(terms.iter().map(|(term, meaning)| format!("\n{term}: {meaning}")));
-        told +=
-            &format!("({caption})\n# {heading}\n{text}\n{} [{}]\n\n", next.question, next.label);
+        let Insight { heading, text, verdict, .. } = insight;
+        assert_eq!(verdict, None, "the question was skipped");
+        let buttons = next.prediction.map_or(next.label, |it| it.answers().join(" | "));
+        told += &format!("({caption})\n# {heading}\n{text}\n{} [{buttons}]\n\n", next.question);
         chapters.push(next.chapter);
         if next.step == Step::End {
             break;
         }
-        assert!(chapters.len() < 34, "{told}");
+        assert!(chapters.len() <= 36, "{told}");
         // Two seconds to read the button and press it.
         (session, seconds) = (session.reduce(Action::Next), seconds + 2.0);
     }
@@ -165,23 +165,28 @@ fn assert_terms_are_defined_where_they_first_appear(told: &str) {
     let stops =
         told.trim().split("\n\n").filter_map(|it| Some(it.rsplit_once('\n')?.0)).collect_vec();
     for (term, definition) in [
-        ("replica", "three nodes, its replicas"),
-        ("coordinator", "coordinator: "),
-        ("preference list", "preference list: "),
-        ("fallback", "stand in as fallbacks"),
-        ("hint", "hint: "),
+        ("replica", "three nodes, its *replicas*"),
+        ("coordinator", "*coordinator*, which handles"),
+        ("preference list", "*preference list*, which runs"),
+        ("fallback", "stand in as *fallbacks*"),
+        ("hint", "as a *hint*"),
         ("primaries", "primaries, the key’s own replicas"),
-        ("suspect", "suspect: "),
-        ("stale", "this is a stale read: "),
-        ("context", "a context, a record"),
-        ("sibling", "keeps them as siblings"),
-        ("vector clock", "vector clock: "),
-        ("read repair", "read repair: "),
-        ("last write wins", "last write wins: "),
-        ("token", "called tokens"),
-        ("gossip", "called gossip"),
+        ("suspect", "down: they missed a reply"),
+        ("stale", "this *stale read* missed"),
+        ("context", "a *context*, a record"),
+        ("sibling", "both, as *siblings*"),
+        ("vector clock", "a *vector clock* counts"),
+        ("read repair", "this *read repair*"),
+        ("last write wins", "under *last write wins*"),
+        ("token", "called *tokens*"),
+        ("gossip", "called *gossip*"),
     ] {
         let first = stops.iter().find(|it| it.contains(term)).expect(term);
         assert!(first.contains(definition), "{term} in {first}");
     }
+    // Readers have misunderstood these, and nothing times out before the second chapter.
+    for words in ["hint:", "unread", "on paper", "dot"] {
+        assert!(!told.contains(words), "{words}");
+    }
+    assert!(!told[..told.find("chapter 2").expect("a button")].contains("timeout"));
 }

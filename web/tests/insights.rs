@@ -6,7 +6,7 @@ use dynamo_core::{Key, NodeId};
 use dynamo_sim::trace::{Access, Ended};
 use dynamo_web::run::session::{Action, Session};
 use dynamo_web::run::tour::chapter::Chapter;
-use dynamo_web::run::tour::insight::Insight;
+use dynamo_web::run::tour::insight::{Insight, Piece, pieces};
 
 /// The nodes that a text names.
 fn named(text: &str) -> Vec<NodeId> {
@@ -21,7 +21,13 @@ pub fn assert_true(session: &Session) -> Insight {
     let run = session.document.run.get();
     let (view, heading) = (run.view_at(session.playhead()), insight.heading.as_str());
     let context = format!("{insight:?} at {}\n{}", view.moment, run.script());
-    assert!(insight.text.matches(". ").count() <= 1 && !heading.is_empty(), "{context}");
+    let all = format!("{} {}", insight.verdict.as_ref().map_or("", |it| &it.text), insight.text);
+    let words = all.split_whitespace().filter(|it| it.contains(char::is_alphanumeric)).count();
+    assert!(words <= 40 && !heading.is_empty(), "{words} words: {context}");
+    for piece in pieces(&insight.text) {
+        let is_unknown = matches!(piece, Piece::Term(it) if dynamo_lessons::term(it).is_none());
+        assert!(!is_unknown, "{piece:?} is not in the glossary");
+    }
 
     let down: Vec<NodeId> = view.nodes.iter().filter(|it| !it.1.is_up()).map(|it| *it.0).collect();
     let has = |node: &NodeId, put| {
@@ -43,6 +49,11 @@ pub fn assert_true(session: &Session) -> Insight {
     let (n, r, w) = view.settings.quorum.into();
     let is_true = match heading {
         "Every node is down" => down.len() == view.nodes.len(),
+        "Only one replica is left" => {
+            let mut up = view.primaries(&key);
+            up.retain(|it| !down.contains(it));
+            up == named(&insight.text)[..1] && view.nodes[&up[0]].suspects.is_empty()
+        }
         "The network has split" => !view.links.cuts.is_empty() && down.is_empty(),
         "The network is whole again" => view.links.cuts.is_empty() && down.is_empty(),
         "A strict quorum refuses the put" => {

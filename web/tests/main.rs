@@ -15,6 +15,7 @@ mod merge;
 mod narration;
 mod pair;
 mod picture;
+mod predictions;
 mod presses;
 mod races;
 mod released;

@@ -69,7 +69,7 @@ fn press(session: &Session) -> Session {
         Some(Step::Enter(chapter)) => return session.reduce(Action::Guide(chapter)),
         _ => {}
     }
-    let pressed = session.reduce(Action::Next);
+    let pressed = session.reduce(Action::Predict(1));
     if pressed.selection.merging.is_some() { pressed.reduce(Action::Next) } else { pressed }
 }
 
@@ -129,7 +129,7 @@ fn has_acted(mechanism: Mechanism, before: &Session, now: &Session) -> bool {
                 && !changes.is_empty()
         }
         Mechanism::AntiEntropy => only(Cause::AntiEntropy),
-        Mechanism::Overlap => unreachable!("`chapters.rs` follows the chapter on quorums"),
+        Mechanism::Overlap | Mechanism::Summary => unreachable!("`chapters.rs` follows those"),
     }
 }
 

@@ -81,12 +81,15 @@ pub fn session() -> (Session, Workspace) {
 /// The tour at the step that the static page has reached; see `start.js`.
 fn caught_up(mut session: Session) -> Session {
     let root = gloo_utils::document_element();
-    let number = |name| root.get_attribute(name).and_then(|it| it.parse::<u32>().ok()).unwrap_or(0);
-    let presses = number("data-presses");
+    let number = |name| root.get_attribute(name).and_then(|it| it.parse::<u32>().ok());
+    let presses = number("data-presses").unwrap_or(0);
+    // The first chapter has one prediction, and its other steps ignore the answer.
+    let press = number("data-answer").map_or(Action::Next, |it| Action::Predict(it as usize));
     for _ in 0..presses {
-        session = session.begun_by(Action::Next);
+        session = session.begun_by(press.clone());
     }
-    let mut frames = 0..if presses > 0 { u32::MAX } else { number("data-played") / 20 };
+    let mut frames =
+        0..if presses > 0 { u32::MAX } else { number("data-played").unwrap_or(0) / 20 };
     while session.player.is_playing() && frames.next().is_some() {
         session = session.reduce(if presses > 0 { Action::Still } else { Action::Tick(20.0) });
     }

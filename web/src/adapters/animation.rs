@@ -46,6 +46,7 @@ pub(super) fn with_view(
     for scene in 0..MOST_SCENES {
         let mut sight = Sight::of(&session, session.playhead());
         sight.is_animated = session.player.is_playing();
+        sight.marked = session.marked_nodes();
         let line = sight.caption(session.caption());
         let seconds = (scene * FRAMES) as f64 * FRAME / 1_000.0;
         if let (Some(draw), Some((below, _))) = (&draw, &mut film.below) {

@@ -113,6 +113,7 @@ fn Ring(props: &RingProps) -> Html {
         is_animated,
         is_fast: is_animated && session.is_fast(),
         pick: lit(session, shown),
+        marked: session.marked_nodes(),
         quorums: shown.reason().map(|it| it.quorums.clone()).filter(|it| *it != Default::default()),
         focus: shown.why.as_ref().and_then(|it| it.key.clone()).or_else(|| shown.focus.clone()),
         ..Sight::new(&shown.run, shown.view.clone(), shown.events, &session.selection)

@@ -1,16 +1,18 @@
-//! The tour: what the picture shows, the question that follows, its button, and the chapters.
+//! The tour: what the picture shows, the next question with its button or answers, and the chapters.
 
 use super::quorums;
 use crate::kit::pane::{pane, rewind};
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::parts::{Term, chip, version};
+use crate::platform::presentation::use_presenting;
 use crate::platform::{location, progress};
 use crate::run::session::Action;
 use crate::run::shown::Shown;
 use crate::run::storage::store::use_dispatch;
 use crate::run::tour::chapter::Chapter;
 use crate::run::tour::insight::{Insight, Piece, pieces, unbroken};
+use crate::run::tour::prediction::Prediction;
 use crate::run::tour::suggestion::Step;
 
 /// The props of [`Tour`].
@@ -37,6 +39,7 @@ pub fn Tour(TourProps { shown, chapter, is_playing, after }: &TourProps) -> Html
     let inputs = (shown.run.clone(), shown.run.events_at(until), shown.focus.clone(), *chapter);
     let suggestion = use_memo(inputs, |_| session.suggestion());
     let lessons = use_memo(*chapter, |it| lessons(*it));
+    let is_presenting = use_presenting();
     let (node, insight) = (use_node_ref(), session.insight());
     let stop = (*chapter, insight.as_ref().map(|it| it.heading.clone()));
     use_effect_with((node.clone(), stop), |(node, _)| rewind(node));
@@ -44,17 +47,25 @@ pub fn Tour(TourProps { shown, chapter, is_playing, after }: &TourProps) -> Html
         return Html::default();
     };
     let is_opening = insight == Insight::opening();
-    let insight =
-        if it.step == Step::End && !is_playing { insight.with_summary() } else { insight };
     let is_merging = shown.merging.as_ref().is_some_and(|open| it.step == Step::Merge(open.read));
-    let (mut label, question) = match is_merging {
-        true => ("accept this merge".into(), "What becomes of the removed item?"),
-        false => (it.label.clone(), it.question),
+    let (label, question) = match is_merging {
+        true => ("accept this merge", "Which vector clock does the merge get?"),
+        false => (&*it.label, it.question),
     };
-    label.get_mut(..1).into_iter().for_each(str::make_ascii_uppercase);
     // The next question would give the result away.
     let is_watching = *is_playing && !is_opening;
-    let onclick = dispatch.callback::<MouseEvent>(Action::Next);
+    let answers = it.prediction.filter(|_| !is_watching && !is_presenting).map(Prediction::answers);
+    // The first answer is the element that the button was, so it keeps the focus.
+    let button = |(index, label): (usize, &&str)| {
+        let (answer, is_first) = (answers.map(|_| index), index == 0);
+        let spoken = is_first.then(|| answers.unwrap_or_default().join(", or "));
+        let onclick = dispatch.callback::<MouseEvent>(answer.map_or(Action::Next, Action::Predict));
+        let mut label = unbroken(label);
+        label.get_mut(..1).into_iter().for_each(str::make_ascii_uppercase);
+        html! {
+            <button key={index} type="button" class={classes!("button", "is-main", is_first.then_some("next"))} data-next={spoken} data-answer={answer.map(|it| it.to_string())} {onclick}>{ label }</button>
+        }
+    };
     let leave =
         dispatch.callback::<()>(Action::LeaveTour).reform(|_: MouseEvent| progress::leave());
     let entry = |it: Chapter| {
@@ -71,17 +82,17 @@ pub fn Tour(TourProps { shown, chapter, is_playing, after }: &TourProps) -> Html
             { tag::button("link tour-leave", "Show all controls", leave) }
         }
     };
-    let mut linked = Vec::new();
-    let mut prose = |text: &str| marked_up(shown, text, &mut linked);
     let body = html! {
         <>
             <div class="tour-text" data-say="text">
                 <h2 tabindex="-1" data-focus="tour">{ unbroken(&insight.heading) }</h2>
-                <p>{ prose(&insight.text) }</p>
+                <p>
+                    if let Some(verdict) = &insight.verdict {
+                        <b class={classes!("tour-verdict", verdict.is_right.then_some("is-right"))}>{ format!("{} ", verdict.text) }</b>
+                    }
+                    { marked_up(shown, &insight.text) }
+                </p>
                 if insight.has_quorums { { quorums::drawing(shown, false) } }
-                <div class="tour-notes">
-                    { for insight.terms.iter().map(|(term, meaning)| html! { <p><b>{ *term }{ ": " }</b>{ prose(meaning) }</p> }) }
-                </div>
             </div>
             if it.step.ends_chapter() && !is_watching { { Html::clone(&lessons) } }
             { exits.clone() }
@@ -91,18 +102,20 @@ pub fn Tour(TourProps { shown, chapter, is_playing, after }: &TourProps) -> Html
     let footer = html! {
         <div class="tour-next">
             <p class="tour-question" data-say="text">{ unbroken(if is_watching { "" } else { question }) }</p>
-            <button type="button" class="button is-main next" data-next="" {onclick}>{ unbroken(&label) }</button>
+            <div class="tour-answers" role={answers.map(|_| "group")} aria-label={answers.map(|_| question)}>
+                { for answers.unwrap_or(&[label]).iter().enumerate().map(button) }
+            </div>
         </div>
     };
     html! {
-        <article ref={node} class={classes!("tour", is_opening.then_some("is-opening"), insight.has_quorums.then_some("has-drawing"))}>
+        <article ref={node} class={classes!("tour", is_opening.then_some("is-opening"), insight.has_quorums.then_some("has-drawing"), answers.map(|_| "is-asking"))}>
             { pane("tour-body", body, footer) }{ exits }
         </article>
     }
 }
 
-/// A text with chips for its versions, and links for the terms that are not `linked` yet.
-fn marked_up(shown: &Shown, text: &str, linked: &mut Vec<&'static str>) -> Html {
+/// A text with chips for its versions, and links for its terms.
+fn marked_up(shown: &Shown, text: &str) -> Html {
     let text = unbroken(text);
     let drawn = |name: &str, has_value: bool| {
         let key = shown.focus.as_ref()?;
@@ -117,7 +130,7 @@ fn marked_up(shown: &Shown, text: &str, linked: &mut Vec<&'static str>) -> Html 
             <span class="unbroken">{ drawn(name, has_value).unwrap_or_else(|| name.into()) }{ attached }</span>
         },
     };
-    pieces(&text, linked).into_iter().map(piece).collect()
+    pieces(&text).into_iter().map(piece).collect()
 }
 
 /// Links to the lessons of a chapter. An embed opens them in a new tab.

@@ -67,6 +67,8 @@ pub struct Session {
     tour: Option<Handle>,
     /// The question that the playing step of the tour answers.
     asked: Option<&'static str>,
+    /// The reader's answer before the last step of the tour.
+    guess: Option<Rc<next::Guess>>,
     /// The number of runs that have been opened.
     opened: u32,
     /// The results of each lesson, by its ID.
@@ -104,6 +106,7 @@ impl Session {
                 | Action::Act(_)
                 | Action::Merge(Merge::Create(_) | Merge::Put)
         );
+        next.guess.take_if(|_| is_command);
         let has_rewound = is_command && next.rewind_exercise();
         let opens = matches!(action, Action::Open(_) | Action::OpenLink(_));
         next.apply(action);

@@ -3,4 +3,5 @@
 pub mod chapter;
 pub mod famous;
 pub mod insight;
+pub mod prediction;
 pub mod suggestion;

@@ -49,6 +49,8 @@ pub enum Action {
     Perform(Rc<Plan>),
     /// Takes the suggested next step of the tour.
     Next,
+    /// Takes it with this answer to its prediction, if it has one.
+    Predict(usize),
     /// Starts a chapter of the tour.
     Chapter(Chapter),
     /// Continues the open run as a chapter.
@@ -201,6 +203,7 @@ impl Session {
             Action::Request(request) => self.attempt(|it| it.submit_request(request)),
             Action::Perform(plan) => self.attempt(|it| it.perform(&plan)),
             Action::Next => self.attempt(Session::follow_suggestion),
+            Action::Predict(answer) => self.attempt(|it| it.follow_with(Some(answer))),
             Action::Chapter(chapter) => self.enter(chapter),
             Action::Guide(chapter) => self.guide(chapter),
             Action::Tour => self.return_to_tour(),

@@ -1,5 +1,10 @@
 //! Says what the tour's picture shows, offers the next step, and takes it.
 
+use std::rc::Rc;
+
+use dynamo_core::NodeId;
+use dynamo_sim::{Moment, View};
+
 use super::{Merge, Session, Way};
 use crate::run::document::activity::Activity;
 use crate::run::selection::Mode;
@@ -8,8 +13,28 @@ use crate::run::selection::tab::Tab;
 use crate::run::selection::tool::Tool;
 use crate::run::tour::chapter::Chapter;
 use crate::run::tour::insight::Insight;
+use crate::run::tour::prediction::{Prediction, Verdict};
 use crate::run::tour::suggestion::{Mechanism, Step, Suggestion, suggest};
+use crate::run::trace::shared::SharedRun;
 use crate::run::trace::stops::Stop;
+
+/// The verdict on an answer, and the result that it is about.
+#[derive(Debug, PartialEq)]
+pub(super) struct Guess {
+    verdict: Verdict,
+    run: SharedRun,
+    end: Moment,
+}
+
+impl Guess {
+    /// The verdict, while that result is the last one on screen.
+    fn at(&self, run: &SharedRun, now: Moment) -> Option<Verdict> {
+        let steps = &run.index().steps;
+        let is_shown = steps.over(now) == steps.over(self.end)
+            && run.get().script().lines == self.run.get().script().lines;
+        is_shown.then(|| self.verdict.clone())
+    }
+}
 
 impl Session {
     /// The step that follows the result of the action that is playing.
@@ -20,6 +45,12 @@ impl Session {
         let run = &result.document.run;
         let view = run.get().view_at(result.playhead());
         Some(suggest(run, &view, result.selection.focus.as_ref()?, chapter, example.is_some()))
+    }
+
+    /// The nodes whose power buttons take the next step of the tour.
+    pub fn marked_nodes(&self) -> Vec<NodeId> {
+        let next = (!self.player.is_playing()).then(|| self.suggestion()).flatten();
+        next.map(|it| it.step.switched()).unwrap_or_default()
     }
 
     /// Whether the tour has done no more than its opening put.
@@ -41,20 +72,39 @@ impl Session {
         } else if self.selection.merging.as_ref().is_some_and(|it| self.is_merging(it.read)) {
             Insight::merging()
         } else {
-            Insight::of(run, &self.view(), self.selection.focus.as_ref()?, chapter)
+            let verdict = self.guess.as_ref().and_then(|it| it.at(run, self.playhead()));
+            let key = self.selection.focus.as_ref()?;
+            Insight { verdict, ..Insight::of(run, &self.view(), key, chapter) }
         })
     }
 
     pub(super) fn follow_suggestion(&mut self) -> Result<(), String> {
+        self.follow_with(None)
+    }
+
+    /// Takes the next step. Without an answer, its prediction is skipped.
+    pub(super) fn follow_with(&mut self, answer: Option<usize>) -> Result<(), String> {
         self.skip_to_result();
         let Some(suggestion) = self.suggestion() else { return Ok(()) };
         // Time may have been running freely, but a step ends at its result.
         self.player.set_playing(false);
         let look = look_for(&suggestion, self.selection.look());
         self.selection_mut().show(look);
+        let asked = suggestion.prediction.zip(answer).map(|it| (it, self.view()));
+        // These only complete a step that was paused or rewound.
+        self.guess.take_if(|_| !matches!(suggestion.step, Step::Resume | Step::Advance));
         self.take(suggestion.step, suggestion.chapter)?;
         self.asked = Some(suggestion.question);
+        if let Some(((prediction, answer), before)) = asked {
+            self.guess = self.judge(prediction, answer, &before).map(Rc::new);
+        }
         Ok(())
+    }
+
+    fn judge(&self, prediction: Prediction, answer: usize, before: &View) -> Option<Guess> {
+        let (result, key) = (self.at_result(), self.selection.focus.as_ref()?);
+        let verdict = prediction.verdict(answer, before, &result.view(), key);
+        Some(Guess { verdict, run: result.document.run.clone(), end: result.playhead() })
     }
 
     fn take(&mut self, step: Step, chapter: Chapter) -> Result<(), String> {
@@ -95,11 +145,11 @@ fn look_for(suggestion: &Suggestion, before: Look) -> Look {
         Some(suggestion.chapter.row().mode).filter(|it| *it != Mode::Key).unwrap_or(before.mode);
     let same = Look { mode, view: before.view.map(|it| it.in_mode(mode)), ..before };
     match suggestion.mechanism {
-        // Read repair is about the order of messages, which the ring does not show.
-        Some(Mechanism::ReadRepair) => same.with(Tab::Messages).enlarged(),
+        Some(Mechanism::Summary) => Look::of(Mode::Key),
         Some(Mechanism::Siblings) => same.with(Tab::Versions),
-        _ if suggestion.step == Step::Timestamps => Look::of(mode),
-        _ if same.view == Some(Tab::Messages) || suggestion.step.ends_chapter() => Look::of(mode),
+        _ if suggestion.step == Step::Timestamps || suggestion.step.ends_chapter() => {
+            Look::of(mode)
+        }
         _ => same,
     }
 }

@@ -66,6 +66,7 @@ impl Session {
             own: opened,
             tour: None,
             asked: None,
+            guess: None,
             opened,
             grades: Rc::default(),
         };

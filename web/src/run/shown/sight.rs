@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use dynamo_core::{Key, NodeId, RequestId};
 use dynamo_scene::layout::Size;
-use dynamo_scene::stage::{Drawing, Geometry, Quorums, Trail};
+use dynamo_scene::stage::{Drawing, Geometry, POWER, Quorums, Trail};
 use dynamo_scene::{Item, LAYERS, Layer, Pick, Touch};
 use dynamo_sim::{EventId, Moment, View};
 
@@ -41,6 +41,8 @@ pub struct Sight {
     pub eyes: Option<NodeId>,
     /// The quorums that an explanation outlines.
     pub quorums: Option<Quorums>,
+    /// The nodes whose power buttons are marked.
+    pub marked: Vec<NodeId>,
 }
 
 /// The room that a stage has, and whether its nodes can be crashed on it.
@@ -88,6 +90,7 @@ impl Sight {
             client: selection.client,
             eyes: selection.eyes,
             quorums: None,
+            marked: Vec::new(),
         }
     }
 
@@ -114,6 +117,7 @@ impl Sight {
             && self.client == other.client
             && self.eyes == other.eyes
             && self.quorums == other.quorums
+            && self.marked == other.marked
     }
 
     /// Some layers. The trail is brought up to date if they need it.
@@ -165,6 +169,10 @@ impl Sight {
         self.run.with_overview(self.mode, view, pick, self.client, &mut |overview| {
             layers = Drawing { overview, ..drawing }.next_layers(wanted, last);
         });
+        for id in self.marked.iter().map(|node| format!("{POWER}{node}")) {
+            let button = layers.iter_mut().flatten().find(|it| it.id == id);
+            button.into_iter().for_each(|it| it.class = format!("{} marked", it.class));
+        }
         layers
     }
 

@@ -8,6 +8,7 @@ mod reads;
 mod writes;
 
 use dynamo_core::{Key, NodeId, RequestId, Versioning};
+use dynamo_scene::replicas::{Notation, merged};
 use dynamo_scene::steps::{Kind, Step, Subject, versions};
 use dynamo_sim::View;
 use dynamo_sim::account::{Account, Statement, Words};
@@ -15,20 +16,21 @@ use dynamo_sim::view::RequestView;
 
 use crate::run::selection::Mode;
 use crate::run::tour::chapter::Chapter;
+use crate::run::tour::prediction::Verdict;
 use crate::run::trace::shared::SharedRun;
 
 pub use markup::{Piece, pieces, unbroken};
 use markup::{VALUE, VERSION};
 
-/// A heading and at most two sentences.
+/// One idea: a heading and at most 40 words, including those of the verdict.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Insight {
     /// The result.
     pub heading: String,
     /// Its reason.
     pub text: String,
-    /// Terms in the picture, and their meanings.
-    pub terms: Vec<(&'static str, String)>,
+    /// Whether the reader has predicted it.
+    pub verdict: Option<Verdict>,
     /// Whether the drawing of the quorums belongs to it.
     pub has_quorums: bool,
 }
@@ -46,11 +48,6 @@ impl Insight {
         Insight { heading: heading.into(), text: text.into(), ..Insight::default() }
     }
 
-    fn term(mut self, term: &'static str, meaning: impl Into<String>) -> Self {
-        self.terms.push((term, meaning.into()));
-        self
-    }
-
     fn with_quorums(self) -> Self {
         Insight { has_quorums: true, ..self }
     }
@@ -58,30 +55,16 @@ impl Insight {
     /// The first screen.
     pub fn opening() -> Self {
         let text = "A shop must accept every addition to a cart, even while machines fail. So Amazon’s \
-            Dynamo, simulated here, stores your basket on three nodes, its replicas.";
+            Dynamo, simulated here, stores your basket on three nodes, its *replicas*.";
         Insight::new("A database that you are meant to break", text)
-            .term(
-                "Put",
-                "a client’s write, here version A. A quorum of W\u{a0}=\u{a0}2 replicas must confirm it.",
-            )
-            .term("Preference list", "the nodes clockwise from the key’s hash (▲). The first three are its replicas.")
-.term("Coordinator", "the node that handles a request.")
     }
 
     /// While the merge table is open.
     pub fn merging() -> Self {
-        let text = "Dynamo cannot know what a basket means, so the client must merge the siblings. A real \
-            client gets no common ancestor with them, so it takes every item of both: their union.";
-        Insight::new("The client has to decide", text).term(
-            "Reconciliation",
-            "semantic if the client merges, and syntactic if vector clocks decide.",
-        )
-    }
-
-    /// The same, with what the whole tour has shown.
-    pub fn with_summary(self) -> Self {
-        self.term("Amazon gained", "a store that accepts writes during failures, responds quickly and grows one node at a time.")
-            .term("It paid", "with stale reads, and with conflicts that applications must merge.")
+        let text = "Dynamo cannot know what a basket means, so the client merges the siblings: \
+            *semantic reconciliation*. A real client gets no common ancestor with them, so it takes \
+            every item of both, their union.";
+        Insight::new("The client has to decide", text)
     }
 
     /// The insight at the moment of a view.
@@ -174,6 +157,17 @@ impl Scene<'_> {
             "{VERSION}{}{VALUE}{VERSION}",
             versions(self.view, self.key, &mut [put].into_iter())
         )
+    }
+
+    /// Versions with their vector clocks, unless those are too long for a sentence.
+    fn clocks(&self, puts: &[RequestId]) -> Option<String> {
+        let (latest, run) = (merged(self.view, self.key), self.run.get());
+        let (notation, mut all) = (Notation::of(run.trace(), self.view, self.key), Vec::new());
+        for put in puts {
+            let clock = notation.text(&latest, &latest.dot_of(*put)?);
+            all.push(format!("{} {clock}", self.versions(&[*put])).replace(' ', "\u{a0}"));
+        }
+        Some(all.join(", ")).filter(|it| it.split_whitespace().count() <= 5)
     }
 
     /// Whether a node's own replica has a version.

@@ -30,6 +30,7 @@ use crate::run::merge::unmerged;
 use crate::run::selection::Mode;
 use crate::run::tour::chapter::Chapter;
 use crate::run::tour::famous::{Famous, MERKLE_REPAIR};
+use crate::run::tour::prediction::Prediction;
 use crate::run::trace::cluster::is_running;
 use crate::run::trace::shared::SharedRun;
 use facts::Facts;
@@ -59,6 +60,8 @@ pub enum Mechanism {
     AntiEntropy,
     /// A get sees the last acknowledged put, although one replica lacks it.
     Overlap,
+    /// A last get returns to the picture of the first screen.
+    Summary,
 }
 
 /// What a step does.
@@ -97,6 +100,16 @@ impl Step {
     pub fn ends_chapter(&self) -> bool {
         matches!(self, Step::Enter(_) | Step::End)
     }
+
+    /// The nodes whose power buttons together do the same.
+    pub fn switched(&self) -> Vec<NodeId> {
+        let Step::Do(stages) = self else { return Vec::new() };
+        let nodes = stages.iter().flatten().map(|it| match it {
+            Command::Crash(node) | Command::Restart(node) => Some(*node),
+            _ => None,
+        });
+        nodes.collect::<Option<_>>().unwrap_or_default()
+    }
 }
 
 /// A suggested step.
@@ -106,6 +119,8 @@ pub struct Suggestion {
     pub label: String,
     /// What it answers.
     pub question: &'static str,
+    /// What the reader is asked to predict. Each answer takes the step.
+    pub prediction: Option<Prediction>,
     /// What it promises to show. A step that only prepares another one promises nothing.
     pub mechanism: Option<Mechanism>,
     /// What it does.
@@ -119,6 +134,7 @@ impl Suggestion {
         Suggestion {
             label: label.into(),
             question,
+            prediction: None,
             mechanism: None,
             step,
             chapter: Chapter::Handoff,
@@ -131,6 +147,14 @@ impl Suggestion {
 
     fn showing(self, mechanism: Mechanism) -> Self {
         Suggestion { mechanism: Some(mechanism), ..self }
+    }
+
+    fn asking(self, prediction: Option<Prediction>) -> Self {
+        Suggestion {
+            prediction,
+            question: prediction.map_or(self.question, Prediction::question),
+            ..self
+        }
     }
 }
 
@@ -282,7 +306,8 @@ fn heal(facts: &Facts) -> Suggestion {
         "heal the network",
         "What happens when the two sides meet again?",
         Command::Heal,
-    );
+    )
+    .asking(conflicts::survivor(facts));
     let runs = |node| is_running(facts.view, node);
     // Links that hold messages back deliver the write itself.
     let only_drops = facts.view.links.are_only_cut();
@@ -320,11 +345,15 @@ fn outage(facts: &Facts) -> Option<Suggestion> {
     let node = *down.first()?;
     let is_new = facts.is_handoff_due() && facts.can_serve(C1) && facts.uses_fallback(C1);
     if is_new && facts.missed_hints().next().is_none() && !facts.has_written_since_crash() {
-        return Some(put_showing(
-            facts,
-            "Can you still add to the basket?",
-            Mechanism::SloppyQuorum,
-        ));
+        // The power buttons crash the replicas one by one.
+        let rest = victims(facts).filter(|all| down.iter().all(|it| all.contains(it)));
+        let rest: Vec<NodeId> =
+            rest.into_iter().flatten().copied().filter(|it| !down.contains(it)).collect();
+        if !rest.is_empty() {
+            return Some(crash_all(facts, &rest, "What if another replica fails?"));
+        }
+        let put = put_showing(facts, "Can you still add to the basket?", Mechanism::SloppyQuorum);
+        return Some(put.asking(facts.is_informed(C1).then_some(Prediction::Put)));
     }
     if is_new && facts.would_refuse_strict_put(C1) && facts.is_informed(C1) {
         let mut command = write(facts, C1, Some(proposal::value(facts.view, facts.key, C1)));
@@ -371,7 +400,8 @@ fn divergence(facts: &Facts) -> Option<Suggestion> {
         let mut informed = CLIENTS.into_iter().filter(|it| facts.is_informed(*it));
         let Some((read, _)) = informed.find_map(|it| unmerged(view, facts.key, it)) else {
             return Some(
-                get(facts, C1, "Which version does a get return?").showing(Mechanism::Siblings),
+                get(facts, C1, "How does Dynamo know that they conflict?")
+                    .showing(Mechanism::Siblings),
             );
         };
         let names = versions(view, facts.key, &mut latest.iter().copied());
@@ -390,8 +420,12 @@ fn divergence(facts: &Facts) -> Option<Suggestion> {
                 .showing(Mechanism::AntiEntropy),
         );
     }
+    let is_empty = view.nodes[&stale].replica(facts.key).is_none();
     Some(
         get(facts, C1, "Does anybody notice that a replica is behind?")
+            .asking(
+                (is_empty && facts.chapter == Chapter::Repair).then_some(Prediction::Repair(stale)),
+            )
             .showing(Mechanism::ReadRepair),
     )
 }
@@ -408,13 +442,24 @@ fn sloppy_quorum(facts: &Facts) -> Option<Suggestion> {
     })
 }
 
-/// So many replicas crash that a put needs a fallback, if the cluster can still serve it then.
 fn crash(facts: &Facts) -> Option<Suggestion> {
-    let (view, n) = (facts.view, facts.primaries.len());
-    let has_fallback = view.ring.members().len() > n;
+    let view = facts.view;
+    let has_fallback = view.ring.members().len() > facts.primaries.len();
     if !facts.is_handoff_due() || !has_fallback || !view.settings.config.hinted_handoff {
         return None;
     }
+    sloppy_quorum(facts)
+        .or_else(|| Some(crash_all(facts, victims(facts)?, "What if replicas fail?")))
+}
+
+fn crash_all(facts: &Facts, nodes: &[NodeId], question: &'static str) -> Suggestion {
+    let step = Step::Do(vec![nodes.iter().copied().map(Command::Crash).collect()]);
+    Suggestion::with(format!("crash {}", names(facts, nodes)), question, step)
+}
+
+/// So many replicas that a put needs a fallback without them, if the cluster can still serve it.
+fn victims<'a>(facts: &'a Facts) -> Option<&'a [NodeId]> {
+    let (view, n) = (facts.view, facts.primaries.len());
     let walk = partition::Walk::of(view, facts.key);
     let is_possible = |down: &&[NodeId]| {
         let is_up = |it| !down.contains(&it);
@@ -422,11 +467,7 @@ fn crash(facts: &Facts) -> Option<Suggestion> {
     };
     // One replica stays up to coordinate, unless there is only one.
     let kept = [usize::from(view.settings.quorum.w()).max(2) - 1, n - 1].map(|it| it.min(n - 1));
-    let crash = kept.map(|it| &facts.primaries[it..]).into_iter().find(is_possible).map(|down| {
-        let step = Step::Do(vec![down.iter().copied().map(Command::Crash).collect()]);
-        Suggestion::with(format!("crash {}", names(facts, down)), "What if replicas fail?", step)
-    });
-    sloppy_quorum(facts).or(crash)
+    kept.map(|it| &facts.primaries[it..]).into_iter().find(is_possible)
 }
 
 /// A replica loses its data, for which no hint exists.

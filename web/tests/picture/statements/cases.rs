@@ -129,7 +129,7 @@ pub const CASES: [Case; 13] = [
         "!": "without n1",
     ),
     case!("a-hint-in-a-local-quorum",
-        "tour": "stands in as a fallback.",
+        "tour": "stands in as a *fallback*.",
         "!": "a fallback counts toward W",
         "!": "Sloppy quorum",
     ),

@@ -2,6 +2,7 @@
 
 use dynamo_core::{NodeId, Strategy};
 use dynamo_scene::steps::{Kind, Step, Subject};
+use dynamo_sim::Command;
 
 use super::{Insight, Scene, form};
 use crate::run::tour::chapter::Chapter;
@@ -25,12 +26,11 @@ fn scaling(scene: &Scene<'_>, step: &Step) -> Option<Insight> {
     Some(match (step.subject, is_plain) {
         (Subject::Puts, true) => Insight::new(
             "A key belongs to the next node clockwise",
-            "Keys and nodes are hashed to positions on one ring. With one random position each, the nodes get uneven shares.",
-        )
-        .term("Dot", "a replica, in the colour of its node. Here each key has only one."),
+            "Keys and nodes are hashed to positions on one *ring*. With one random position each, the nodes get uneven shares. Here a key has only one replica, a small circle in the colour of its node.",
+        ),
         (Subject::Join, true) => Insight::new(
             "Only one neighbour gave up keys",
-            "A new node takes over just the stretch before its position, which is called consistent hashing. With a hash modulo the number of nodes, most keys would move.",
+            "A new node takes over just the stretch before its position, which is called *consistent hashing*. With a hash modulo the number of nodes, most keys would move.",
         ),
         (Subject::Leave, true) => Insight::new(
             "One neighbour inherited everything",
@@ -38,7 +38,9 @@ fn scaling(scene: &Scene<'_>, step: &Step) -> Option<Insight> {
         ),
         (Subject::Tokens, _) if tokens > 1 => Insight::new(
             "Many positions even out the shares",
-            format!("Each node now has {tokens} positions, called tokens or virtual nodes. Its long and short stretches of the ring average out."),
+            format!(
+                "Each node now has {tokens} positions, called *tokens* or *virtual nodes*. Its long and short stretches of the ring average out."
+            ),
         ),
         (Subject::Leave, _) if tokens > 1 => Insight::new(
             "Several nodes share the inheritance",
@@ -46,6 +48,10 @@ fn scaling(scene: &Scene<'_>, step: &Step) -> Option<Insight> {
         ),
         _ => return None,
     })
+}
+
+fn has_restarted(scene: &Scene<'_>) -> bool {
+    scene.run.get().script().lines.iter().any(|it| matches!(it.command, Command::Restart(_)))
 }
 
 fn gossip(scene: &Scene<'_>, step: &Step) -> Option<Insight> {
@@ -57,7 +63,7 @@ fn gossip(scene: &Scene<'_>, step: &Step) -> Option<Insight> {
         (Subject::Join, [], _) => Insight::new(
             "Everybody knows, and nobody is in charge",
             format!(
-                "Only one node was told that {} joins. Each regularly exchanges its list of members with a random other, which is called gossip.",
+                "Only one node was told that {} joins. Each regularly exchanges its list of members with a random other, which is called *gossip*.",
                 scene.names(&step.nodes)
             ),
         ),
@@ -67,11 +73,15 @@ fn gossip(scene: &Scene<'_>, step: &Step) -> Option<Insight> {
         ),
         (_, [_, ..], [node]) if step.kind == Kind::Request => Insight::new(
             format!("Only {} has noticed", view.name(*node)),
-            "It coordinated the request, and waited in vain for a reply. Each node decides for itself whom to avoid, from its own timeouts.",
+            "It coordinated the request, and waited in vain for a reply. *Failure detection* is local: each node decides from its own timeouts whom to avoid.",
         ),
         (Subject::Restart, [], []) => Insight::new(
             format!("{} {} back in use", scene.names(&step.nodes), form(&step.nodes, "is", "are")),
             "A node pings those that it suspects, and one reply ends the suspicion.",
+        ),
+        (Subject::Get(_), [], []) if has_restarted(scene) => Insight::new(
+            "What Amazon gained, and what it paid",
+            "Dynamo accepts writes during failures, responds quickly and grows one node at a time. The price is *eventual consistency*: reads can be stale, and applications must merge conflicts.",
         ),
         _ => return None,
     })

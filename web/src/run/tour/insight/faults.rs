@@ -33,7 +33,7 @@ pub(super) fn of(scene: &Scene<'_>, step: &Step) -> Option<Insight> {
                 true => "The slow message is released",
                 false => "The slow message has arrived",
             },
-            "A message can take any time. Replicas agree once all have arrived, which is called eventual consistency.",
+            "A message can take any time. Replicas agree once all have arrived, which is called *eventual consistency*.",
         )),
         Subject::Heal if scene.down().is_empty() => {
             Some(Insight::new("The network is whole again", "Every node can reach every other."))
@@ -46,11 +46,13 @@ pub(super) fn of(scene: &Scene<'_>, step: &Step) -> Option<Insight> {
 pub(super) fn state(scene: &Scene<'_>) -> Option<Insight> {
     let (view, down) = (scene.view, scene.down());
     if down.is_empty() {
-        let text = "In this network partition, every node still runs, but no message gets across. To each side, the other seems to have crashed.";
+        let text = "In this *network partition*, every node still runs, but no message gets across. To each side, the other seems to have crashed.";
         return (!view.links.cuts.is_empty()).then(|| Insight::new("The network has split", text));
     }
     let (replicas, w) = (view.primaries(scene.key), usize::from(view.settings.quorum.w()));
     let (all, left) = (replicas.len(), replicas.iter().filter(|it| !down.contains(it)).count());
+    let who = if down.len() > 3 { format!("{} nodes", down.len()) } else { scene.names(&down) };
+    let heading = format!("{who} {} down", form(&down, "is", "are"));
     let text = match left {
         _ if !view.minted.contains_key(scene.key) => {
             "A node that is down keeps what is on its disk.".into()
@@ -60,13 +62,17 @@ pub(super) fn state(scene: &Scene<'_>) -> Option<Insight> {
         }
         0 => "No replica of the basket is left. Their disks keep it, but no read can reach them."
             .into(),
-        _ if left < w => format!(
-            "That leaves {left} of the basket’s {all} replicas, and a put needs W = {w} confirmations."
-        ),
-        _ => format!(
-            "That leaves {left} of the basket’s {all} replicas, enough for W = {w} confirmations."
-        ),
+        _ => {
+            let rule = format!(
+                "A write, called a put, succeeds when W = {w} nodes confirm it. That is its *quorum*."
+            );
+            let up = replicas.iter().find(|it| !down.contains(it))?;
+            if left == 1 && view.nodes.get(up)?.suspects.is_empty() {
+                let text = format!("{rule} Nobody has told {} that {heading}.", view.name(*up));
+                return Some(Insight::new("Only one replica is left", text));
+            }
+            format!("That leaves {left} of the basket’s {all} replicas. {rule}")
+        }
     };
-    let who = if down.len() > 3 { format!("{} nodes", down.len()) } else { scene.names(&down) };
-    Some(Insight::new(format!("{who} {} down", form(&down, "is", "are")), text))
+    Some(Insight::new(heading, text))
 }

@@ -5,11 +5,8 @@ pub(super) const VERSION: char = '`';
 /// Follows that name if the value is shown too.
 pub(super) const VALUE: char = '…';
 
-/// The terms that are linked. A longer one comes before those that it contains.
-const TERMS: &str = "sloppy quorum,strict quorum,quorum,hinted handoff,hint,coordinator,\
-    preference list,replica,fallback,context,sibling,vector clock,last write wins,stale read,\
-    network partition,read repair,anti-entropy,merkle tree,consistent hashing,virtual node,token,\
-    gossip,eventual consistency";
+/// Encloses a term of the glossary. A text marks only the terms that it introduces.
+const TERM: char = '*';
 
 /// A part of a text.
 #[derive(Debug, PartialEq)]
@@ -29,42 +26,23 @@ pub fn unbroken(text: &str) -> String {
     })
 }
 
-/// The parts of a text. Each term is linked once, so `linked` collects those of a whole stop.
-pub fn pieces<'a>(mut text: &'a str, linked: &mut Vec<&'static str>) -> Vec<Piece<'a>> {
-    let (mut all, mut at) = (Vec::new(), 0);
-    while at < text.len() {
-        let rest = &text[at..];
-        let (piece, after) = if let Some((name, after)) =
-            rest.strip_prefix(VERSION).and_then(|it| it.split_once(VERSION))
-        {
+/// The parts of a text.
+pub fn pieces(mut text: &str) -> Vec<Piece<'_>> {
+    let mut all = Vec::new();
+    while let Some(at) = text.find([TERM, VERSION]) {
+        let mark = &text[at..=at];
+        let Some((name, after)) = text[at + 1..].split_once(mark) else { break };
+        let (piece, after) = if mark.starts_with(TERM) {
+            (Piece::Term(name), after)
+        } else {
             let (attached, after) = after.split_at(after.find(' ').unwrap_or(after.len()));
             (Piece::Version(name.trim_end_matches(VALUE), name.ends_with(VALUE), attached), after)
-        } else if let Some((term, length)) = term(rest) {
-            if linked.contains(&term) {
-                at += length;
-                continue;
-            }
-            linked.push(term);
-            (Piece::Term(&rest[..length]), &rest[length..])
-        } else {
-            at += rest.find(' ').map_or(rest.len(), |space| space + 1);
-            continue;
         };
         all.extend([Piece::Words(&text[..at]), piece]);
-        (text, at) = (after, 0);
+        text = after;
     }
     all.push(Piece::Words(text));
     all
-}
-
-/// The term with which a text begins, and its length there.
-fn term(text: &str) -> Option<(&'static str, usize)> {
-    TERMS.split(',').find_map(|term| {
-        let (start, rest) = text.split_at_checked(term.len())?;
-        let rest = rest.strip_prefix('s').unwrap_or(rest);
-        (start.eq_ignore_ascii_case(term) && !rest.starts_with(char::is_alphabetic))
-            .then_some((term, text.len() - rest.len()))
-    })
 }
 
 #[cfg(test)]
@@ -73,18 +51,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn whole_terms_are_linked_once_and_a_version_keeps_its_clock() {
+    fn marked_terms_are_linked_and_a_version_keeps_its_clock() {
         assert_eq!(
-            pieces("Hints, a hint, replication: `B…`\u{a0}[n1:2] é", &mut Vec::new()),
+            pieces("*Hints*, a hint: `B…`\u{a0}[n1:2] é*"),
             [
                 Words(""),
                 Term("Hints"),
-                Words(", a hint, replication: "),
+                Words(", a hint: "),
                 Version("B", true, "\u{a0}[n1:2]"),
-                Words(" é")
+                Words(" é*")
             ]
         );
         assert_eq!(unbroken("if R + W > N holds").split(' ').count(), 3);
-        TERMS.split(',').for_each(|it| assert!(dynamo_lessons::term(it).is_some(), "{it}"));
     }
 }

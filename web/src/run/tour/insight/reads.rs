@@ -2,15 +2,13 @@
 
 use dynamo_check::audit::Anomaly;
 use dynamo_core::RequestId;
-use dynamo_scene::replicas::{Notation, merged};
 use dynamo_scene::stage::counted;
 use dynamo_scene::steps::{Step, Subject};
 use dynamo_sim::hold;
 use dynamo_sim::trace::Ended;
 use dynamo_sim::view::RequestView;
-use itertools::Itertools;
 
-use super::writes::fallbacks;
+use super::writes::{fallbacks, resurrected};
 use super::{Insight, Scene};
 
 pub(super) fn get(scene: &Scene<'_>, get: &RequestView) -> Option<Insight> {
@@ -39,7 +37,8 @@ pub(super) fn get(scene: &Scene<'_>, get: &RequestView) -> Option<Insight> {
     match (missed, &found[..]) {
         (Some(missed), _) => stale(scene, get, scene.view.requests.get(&missed)?),
         (None, []) => None,
-        (None, [put]) => Some(fresh(scene, get, scene.view.requests.get(put)?)),
+        (None, [put]) => resurrected(scene, *put)
+            .or_else(|| Some(fresh(scene, get, scene.view.requests.get(put)?))),
         (None, _) => Some(concurrent(scene, &found)),
     }
 }
@@ -58,19 +57,19 @@ fn stale(scene: &Scene<'_>, get: &RequestView, put: &RequestView) -> Option<Insi
     let is_intact = scene.down().is_empty() && view.links.cuts.is_empty();
     let insight = match r + w > n {
         false => Insight::new(
+            match is_intact {
+                true => "Old data, yet nothing is broken".into(),
+                false => format!("{client} got an old basket"),
+            },
             format!(
-                "{client} got an old basket{}",
-                if is_intact { ", and nothing is broken" } else { "" }
-            ),
-            format!(
-                "This is a stale read: it missed {version}, which was confirmed. With R + W ≤ N, the put and the get can wait for different replicas."
+                "This *stale read* missed {version}. With R + W ≤ N, put and get can wait for different replicas."
             ),
         ),
         true if standing.is_empty() => return None,
         true => Insight::new(
             "A stale read, although R + W > N",
             format!(
-                "Fallback {} counted, but is not one of the N replicas. So the quorums met only on paper, and {client} missed {version}.",
+                "Fallback {} counted, but is not one of the N replicas. So put and get shared no node.",
                 scene.view.name(standing[0])
             ),
         ),
@@ -94,27 +93,26 @@ fn fresh(scene: &Scene<'_>, get: &RequestView, put: &RequestView) -> Insight {
         [get, put].map(|it| counted(scene.run.get().trace(), view, it.started.request));
     let hint = view.nodes.iter().find_map(|(holder, node)| Some((*holder, node.hints().next()?.0)));
     let hint = hint.map(|(holder, owner)| {
-        ("Hint", format!("{} keeps one for {}.", view.name(holder), view.name(owner)))
+        format!(" Meanwhile {} keeps a hint for {}.", view.name(holder), view.name(owner))
     });
     let shared = read.iter().find(|it| written.contains(it));
     match shared.filter(|_| r + w > n && hold::held(view).next().is_some()) {
-        Some(node) => Insight {
-            terms: hint.into_iter().collect(),
-            has_quorums: true,
-            ..Insight::new(
-                "With R + W > N, the get meets the put",
-                format!(
-                    "{r} + {w} > {n}, so some replica is in both groups, here {}, and it has {version}. The price is time: every request waits for more replicas.",
-                    view.name(*node)
-                ),
-            )
-        },
+        Some(node) => Insight::new(
+            "With R + W > N, the get meets the put",
+            format!(
+                "{r} + {w} > {n}, so some replica is in both groups: {}, which has {version}. The price is waiting for more replicas.{}",
+                view.name(*node),
+                hint.unwrap_or_default()
+            ),
+        )
+        .with_quorums(),
         None if reader != writer && scene.has_contexts() => Insight::new(
-"Two clients share one basket",
-format!("{writer} wrote {}, and {reader} has read it. Each got back a context, a record of the versions that it has seen.", scene.valued(put.started.request)),
-).term("Put(key, context, value)", "a put sends the context back unread, and replaces only those versions.")
-.term("Blind write", "a put without a context. It replaces nothing."),
-None if reader != writer => Insight::new(
+            "Two clients share one basket",
+            format!(
+                "{writer} wrote {version}, and {reader} read it. Each got a *context*, a record of the versions that it has seen. Its next put sends that back unchanged, and replaces only those. A *blind write*, without one, replaces nothing."
+            ),
+        ),
+        None if reader != writer => Insight::new(
             "Two clients share one basket",
             format!(
                 "{writer} wrote {version}, and {reader} has read it. Either may change it next."
@@ -129,38 +127,23 @@ None if reader != writer => Insight::new(
 
 fn concurrent(scene: &Scene<'_>, puts: &[RequestId]) -> Insight {
     let text = format!(
-        "One version replaces another only if its vector clock is at least as high in every entry. {} are each ahead somewhere, so they conflict, and Dynamo keeps them as siblings.",
-        scene.versions(puts),
-    );
-    let (latest, run) = (merged(scene.view, scene.key), scene.run.get());
-    let notation = Notation::of(run.trace(), scene.view, scene.key);
-    let clocks = puts.iter().filter_map(|put| {
-        Some(format!(
-            "{}\u{a0}{}",
-            scene.versions(&[*put]),
-            notation.text(&latest, &latest.dot_of(*put)?).replace(' ', "\u{a0}")
-        ))
-    });
-    let meaning = format!(
-        "how many writes a version has seen from each coordinator; 0 if missing. The coordinator takes it from the put’s context, and raises its own entry. {}",
-        { clocks }.join(" ")
+        "A *vector clock* counts a version’s writes per coordinator{}. One replaces another only if it is at least as high in every entry. Each is ahead somewhere, so the get returns {}.",
+        scene.clocks(puts).map(|it| format!(": {it}")).unwrap_or_default(),
+        if puts.len() == 2 { "both" } else { "all" },
     );
     Insight::new("Neither version is the newer one", text)
-        .term("Vector clock", meaning)
-        .term("Read repair", "a get also updates a replica whose reply lacked a version.")
 }
 
 pub(super) fn repair(scene: &Scene<'_>, step: &Step) -> Option<Insight> {
     Some(match step.subject {
         Subject::ReadRepair => Insight::new(
             format!("A get repaired {}", scene.names(&step.nodes)),
-            "The coordinator of a get compares all replies, and sends the latest version to any replica that lacks it. This read repair reaches only keys that somebody reads.",
+            "The coordinator of a get compares all replies, and sends the latest version to any replica that lacks it. This *read repair* reaches only keys that somebody reads.",
         ),
         Subject::TreesDiffer | Subject::AntiEntropy => Insight::new(
             "Replicas find differences by themselves",
-            "They compare hashes from the root down, and follow only those that differ. This anti-entropy runs in the background, so it also reaches keys that nobody reads.",
-        )
-        .term("Merkle tree", "each hash, a short fingerprint of data, covers all keys below it."),
+            "In a *Merkle tree*, each hash is a fingerprint of all keys below it. Replicas compare hashes from the root down, following only those that differ. This *anti-entropy* runs in the background, even for keys that nobody reads.",
+        ),
         _ => return None,
     })
 }

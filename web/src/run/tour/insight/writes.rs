@@ -67,17 +67,29 @@ pub(super) fn put(scene: &Scene<'_>, put: &RequestView) -> Option<Insight> {
         _ if let Some(text) = scene.failure(put, is_unusual) => {
             Some(Insight::new(format!("{} has no confirmation", id.client), text))
         }
-        Ended::Failed(Refusal::TooFewReachable { .. }) if put.started.strictness == Strictness::Strict => Some(Insight::new(
-            "A strict quorum refuses the put",
-            "It counts only primaries, the key’s own replicas, and the coordinator already suspects too many of them. So it asks nobody and stores nothing.").term("Suspect", "to assume that a node is down, because it missed a reply.").term("Timeout", "a put that does ask may wait in vain. What it has stored by then is not rolled back.")),
-Ended::Unknown(_) if !holders.is_empty() => Some(Insight::new(
-"The put timed out, and is not rolled back",
-format!("{}’s {}put was tried, but it waited in vain for W = {w} confirmations. Yet {} already stored {}, and nothing undoes that.", id.client,
- if put.started.strictness == Strictness::Strict { "strict " } else { "" }, scene.names(&holders), scene.valued(id)),
-)),
+        Ended::Failed(Refusal::TooFewReachable { .. })
+            if put.started.strictness == Strictness::Strict =>
+        {
+            Some(Insight::new(
+                "A strict quorum refuses the put",
+                "A *strict quorum* counts only primaries, the key’s own replicas. The *coordinator*, which handles the request, suspects that too many are down: they missed a reply. So it asks nobody and stores nothing.",
+            ))
+        }
+        Ended::Unknown(_) if !holders.is_empty() => Some(Insight::new(
+            "The put timed out, and is not rolled back",
+            format!(
+                "{}’s {}put waited in vain for W = {w} confirmations, so its outcome is unknown. Yet {} already stored {}, and nothing undoes that.",
+                id.client,
+                if put.started.strictness == Strictness::Strict { "strict " } else { "" },
+                scene.names(&holders),
+                scene.valued(id)
+            ),
+        )),
         _ => Some(Insight::new(
             format!("{} has no confirmation", id.client),
-            scene.failure(put, |_| true).unwrap_or_else(|| format!("No response told it that W = {w} nodes have the write.")),
+            scene.failure(put, |_| true).unwrap_or_else(|| {
+                format!("No response told it that W = {w} nodes have the write.")
+            }),
         )),
     }
 }
@@ -97,6 +109,10 @@ fn replicated(scene: &Scene<'_>, put: &RequestView) -> Option<Insight> {
             format!("N = {n} replicas store the basket. A put waits until W = {w} of them confirm it, and a read, called a get, until R = {r} of them reply."),
         )
         .with_quorums(),
+        Chapter::Repair if is_everywhere => Insight::new(
+            "The replicas agree",
+            format!("{nodes} {} {version} on disk. Replicas are the first nodes of a key’s *preference list*, which runs clockwise from its hash (▲). Any of them can coordinate a request.", form(&holders, "has", "have")),
+        ),
         _ => Insight::new(
             if is_everywhere { "The replicas agree" } else { "The put reached some replicas" },
             format!("{nodes} {} {version} on disk.", form(&holders, "has", "have")),
@@ -121,7 +137,7 @@ fn held(scene: &Scene<'_>, put: &RequestView) -> Option<Insight> {
         before.map(|it| format!(" instead of {it}")).unwrap_or_default()
     );
     let text = format!(
-        "With W = {w}, the put waits for only {w} of the replicas. {} is still on its way to {}: that slow message is held, so that you can see it.",
+        "With W = {w}, the put waits for only {w} of the replicas. {} is still on its way to {}, and held so that you can see it.",
         scene.versions(&[id]),
         scene.view.name(slow),
     );
@@ -150,7 +166,9 @@ fn one_sided(scene: &Scene<'_>, put: &RequestView) -> Option<Insight> {
         _ if !scene.has_contexts() => format!("It wrote {version}"),
         ("", _) => format!("Its put carried no context, so {version} replaces nothing"),
         (_, []) => {
-            format!("Its put carried the context {context}, so {version} replaces {context}")
+            format!(
+                "Its put carried the context {context}, so Dynamo itself replaces {context} with {version}: *syntactic reconciliation*"
+            )
         }
         _ => format!(
             "Its context was {context}, so {version} replaces {context} but not {}, which {} has never seen",
@@ -190,40 +208,40 @@ fn hinted(scene: &Scene<'_>, put: &RequestView) -> Option<Insight> {
     absent.first()?;
     let (nodes, verb) = (scene.names(&holders), form(&holders, "stands", "stand"));
     let rule = match put.started.strictness {
-        Strictness::Sloppy => " In this sloppy quorum, a fallback counts toward W like a replica.",
+        Strictness::Sloppy => " In this *sloppy quorum*, a fallback counts toward W.",
         _ => "",
     };
     let text = format!(
-        "Further along the preference list, {nodes} {verb} in as {}.{rule}",
-        form(&holders, "a fallback", "fallbacks"),
+        "Further clockwise, {nodes} {verb} in as {}. {} the write apart from its own data, as a *hint*.{rule}",
+        form(&holders, "a *fallback*", "*fallbacks*"),
+        form(&holders, "It keeps", "Each keeps"),
     );
-    let insight = Insight::new(format!("The put succeeded without {}", scene.names(&absent)), text);
-    Some(insight.term(
-        "Hint",
-        "a write that a fallback keeps apart from its own data, to deliver it later.",
-    ))
+    Some(Insight::new(format!("The put succeeded without {}", scene.names(&absent)), text))
 }
 
 fn merge(scene: &Scene<'_>, put: RequestId) -> Insight {
-    let (siblings, own) = (parents(scene, put), items(scene, put));
-    let returned = siblings.iter().find_map(|sibling| {
-        removed(scene, *sibling).filter(|it| own.contains(it)).map(|item| (item, sibling.client))
+    let clock = scene.clocks(&[put]).filter(|_| scene.has_contexts()).map(|it| {
+        format!(" Its coordinator took the highest of each entry in their clocks, and raised its own: {it}.")
     });
-    match returned {
-        Some((item, client)) => Insight::new(
-            format!("The {item} is back, although {client} removed it"),
-            "A union cannot tell an item that one client removed from one that the other added. Amazon accepted that, because a union never loses an addition.",
-).term("Context", format!("the merge carried {}, so {} replaces them.", scene.versions(siblings), scene.valued(put))),
-        None => Insight::new(
-            "The conflict is resolved",
-            format!(
-                "{} had read {} when it wrote {}, so that version descends from them.",
-                put.client,
-                scene.versions(siblings),
-                scene.versions(&[put])
-            ),
-        ),
-    }
+    let text = format!(
+        "The merge carried the context {}, so {} replaces them.{}",
+        scene.versions(parents(scene, put)),
+        scene.versions(&[put]),
+        clock.unwrap_or_default()
+    );
+    Insight::new("The conflict is resolved", text)
+}
+
+/// An item that one sibling had removed, and that their merge has again.
+pub(super) fn resurrected(scene: &Scene<'_>, put: RequestId) -> Option<Insight> {
+    let (siblings, own) = (parents(scene, put), items(scene, put));
+    let (item, client) = siblings.iter().filter(|_| siblings.len() > 1).find_map(|sibling| {
+        removed(scene, *sibling).filter(|it| own.contains(it)).map(|item| (item, sibling.client))
+    })?;
+    Some(Insight::new(
+        format!("The {item} is back, although {client} removed it"),
+        "A union cannot tell an item that one client removed from one that the other added. Amazon accepted that, because a union never loses an addition.",
+    ))
 }
 
 /// A confirmed write that last write wins has removed from every disk, in favour of the latest put.
@@ -239,15 +257,12 @@ pub(super) fn discarded(scene: &Scene<'_>) -> Option<Insight> {
     let item = items(scene, lost).into_iter().rfind(|it| !items(scene, kept).contains(it));
     let heading = format!("With timestamps, {}’s {} is lost", lost.client, item.unwrap_or("write"));
     let text = format!(
-        "{} is later, so it overwrote the confirmed {}, and nobody is told. Even with exact times, a timestamp cannot say that {} had never seen it.",
-        scene.valued(kept),
-        scene.valued(lost),
+        "Under *last write wins*, replicas keep only the latest timestamp. {} overwrote the confirmed {}, and nobody is told. Even exact times cannot show that {} had never seen it.",
+        scene.versions(&[kept]),
+        scene.versions(&[lost]),
         kept.client
     );
-    Some(Insight::new(heading, text).term(
-        "Last write wins",
-        "replicas ignore the context, and keep only the version with the latest timestamp.",
-    ))
+    Some(Insight::new(heading, text))
 }
 
 pub(super) fn handoff(scene: &Scene<'_>, step: &Step) -> Option<Insight> {
@@ -261,11 +276,11 @@ pub(super) fn handoff(scene: &Scene<'_>, step: &Step) -> Option<Insight> {
     Some(match latest.len() {
         ..=1 => Insight::new(
             format!("{} {} caught up", scene.names(&owners), form(&owners, "has", "have")),
-            "A fallback keeps trying to reach the replica that it stands in for, and then delivers its hint. This is called hinted handoff.",
+            "A fallback keeps trying to reach the replica that it stands in for. Then it delivers its hint and deletes it. This is called *hinted handoff*.",
         ),
         _ => Insight::new(
             "The two writes have met",
-            format!("Fallbacks delivered them as hints. Neither put had the other in its context, so {} now {} both.", scene.names(&owners), form(&owners, "keeps", "keep")),
+            format!("Fallbacks delivered them as hints. Neither put had the other in its context, so they conflict: {} now {} both, as *siblings*.", scene.names(&owners), form(&owners, "keeps", "keep")),
         ),
     })
     .filter(|_| latest.len() <= 2)

@@ -5,8 +5,9 @@ use dynamo_core::{Change, NodeId, Strategy};
 use dynamo_sim::Command;
 
 use super::facts::Facts;
-use super::{C1, Step, Suggestion, put, restart};
+use super::{C1, Mechanism, Step, Suggestion, get, put, restart};
 use crate::run::commands::presets::Preset;
+use crate::run::tour::prediction::Prediction;
 
 /// Enough keys for a node's count to follow its share of the ring.
 const KEYS: u16 = 96;
@@ -42,7 +43,7 @@ pub(super) fn scaling(facts: &Facts) -> Option<Suggestion> {
             Step::AddKeys(KEYS),
         )),
         _ if changes(facts, |it| matches!(it, Change::Join(_))) == 0 => {
-            preset("add a node", "How many keys have to move to a new node?", Preset::AddNode)
+            Some(preset("add a node", "", Preset::AddNode)?.asking(Some(Prediction::Moved)))
         }
         Some(node) if departures == 0 => remove(node, "When a node leaves, who inherits its keys?"),
         _ if changes(facts, |it| matches!(it, Change::Strategy(Strategy::RandomRanges { .. })))
@@ -56,14 +57,14 @@ pub(super) fn scaling(facts: &Facts) -> Option<Suggestion> {
     }
 }
 
-/// A join spreads. Then a node crashes, and only the coordinator of a put notices.
+/// A join spreads. Then a node crashes, and only the coordinator of a put notices. A last get sums up.
 pub(super) fn gossip(facts: &Facts) -> Option<Suggestion> {
     if let Some(node) = facts.down().first() {
         let is_noticed = facts.view.nodes.values().any(|it| it.suspects.contains_key(node));
         let is_asked = facts.primaries.contains(node) && facts.can_serve(C1);
         let step = restart(facts, *node);
         return Some(match is_asked && !is_noticed && !facts.has_written_since_crash() {
-            true => put(facts, C1, "What happens when a put needs that node?"),
+            true => put(facts, C1, "").asking(Some(Prediction::Noticed)),
             false if is_noticed => {
                 Suggestion { question: "How does a suspicion end?", mechanism: None, ..step }
             }
@@ -73,8 +74,15 @@ pub(super) fn gossip(facts: &Facts) -> Option<Suggestion> {
     if changes(facts, |_| true) == 0 {
         return preset("add a node", "How does everybody learn of a new node?", Preset::AddNode);
     }
-    let has_crashed = facts.commands(&|it| matches!(it, Command::Crash(_))) > 0;
-    let node = *facts.primaries.last().filter(|_| !has_crashed)?;
+    if facts.commands(&|it| matches!(it, Command::Crash(_))) > 0 {
+        let step = Suggestion {
+            label: "read the basket once more".into(),
+            ..get(facts, C1, "So what is all this good for?")
+        };
+        return (!facts.has_read_since(facts.last_crash()))
+            .then(|| step.showing(Mechanism::Summary));
+    }
+    let node = *facts.primaries.last()?;
     let label = format!("crash {}", facts.view.name(node));
     Some(Suggestion::new(label, "Who notices a crash?", Command::Crash(node)))
 }

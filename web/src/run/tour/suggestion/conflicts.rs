@@ -9,6 +9,8 @@ use super::facts::Facts;
 use super::{C1, Mechanism, Step, Suggestion, get, put, request, sloppy_quorum, write};
 use crate::run::commands::presets::partition::{self, CLIENTS};
 use crate::run::commands::proposal;
+use crate::run::tour::chapter::Chapter;
+use crate::run::tour::prediction::Prediction;
 
 /// The basket at the start. It has an item that can be removed.
 const BASKET: &str = "milk, tea";
@@ -27,6 +29,9 @@ pub(super) fn opening(facts: &Facts) -> Option<Suggestion> {
 /// Both clients have the same version, and the network splits between them.
 pub(super) fn split(facts: &Facts) -> Option<Suggestion> {
     if facts.has_seen_conflict() {
+        if facts.last_merge().is_some_and(|it| !facts.has_read_since(it)) {
+            return Some(get(facts, CLIENTS[1], "Is that the basket that c2 wanted?"));
+        }
         let question = "Why not simply keep the later write?";
         let step = Suggestion::with("replay with timestamps", question, Step::Timestamps);
         return (facts.view.settings.config.versions != Versioning::Newest).then_some(step);
@@ -74,6 +79,15 @@ pub(super) fn while_partitioned(facts: &Facts) -> Option<Suggestion> {
     let question = "Does a get now see both confirmed writes?";
     (is_due && facts.failures(since) < 2)
         .then(|| get(facts, reader, question).showing(Mechanism::StaleRead))
+}
+
+/// The question before the partition heals, if both clients have written during it.
+pub(super) fn survivor(facts: &Facts) -> Option<Prediction> {
+    let is_due = facts.chapter == Chapter::Conflicts && facts.last_merge().is_none();
+    let since = facts.usable_partition().filter(|_| is_due)?;
+    let [one, other] = CLIENTS.map(|client| facts.last_write(client, since));
+    let puts = if one?.event < other?.event { [one?, other?] } else { [other?, one?] };
+    Some(Prediction::Survivor(puts.map(|it| it.started.request)))
 }
 
 /// Adds an item, or removes one if the `other` side has written a longer basket.

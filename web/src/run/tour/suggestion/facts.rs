@@ -206,7 +206,7 @@ impl<'a> Facts<'a> {
         trusted < self.view.settings.quorum.w().into() && self.failures(self.last_crash()) == 0
     }
 
-    fn last_crash(&self) -> EventId {
+    pub fn last_crash(&self) -> EventId {
         let run = self.run.get();
         let is_crash = |id: &EventId| {
             run.trace()
@@ -285,12 +285,22 @@ impl<'a> Facts<'a> {
         })
     }
 
+    /// The start of the last confirmed put that replaced siblings.
+    pub fn last_merge(&self) -> Option<EventId> {
+        let is_merge = |it: &RequestView| matches!(&it.started.access, Access::Put { replaces, .. } if replaces.len() > 1);
+        self.view
+            .requests
+            .values()
+            .filter(|it| is_merge(it) && is_stored(it))
+            .map(|it| it.event)
+            .max()
+    }
+
     /// Whether there has been a stale read and, unless the last write wins, a merge.
     pub fn has_seen_conflict(&self) -> bool {
-        let is_merge = |it: &RequestView| matches!(&it.started.access, Access::Put { replaces, .. } if replaces.len() > 1);
-        let has_merged = self.view.requests.values().any(|it| is_merge(it) && is_stored(it));
         self.has_stale_read(EventId(0))
-            && (has_merged || self.view.settings.config.versions == Versioning::Newest)
+            && (self.last_merge().is_some()
+                || self.view.settings.config.versions == Versioning::Newest)
     }
 
     pub fn has_seen_data_loss(&self) -> bool {

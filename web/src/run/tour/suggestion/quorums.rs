@@ -7,6 +7,7 @@ use dynamo_sim::{Command, EventId, hold};
 
 use super::facts::Facts;
 use super::{CLIENTS, Mechanism, Step, Suggestion, request};
+use crate::run::tour::prediction::Prediction;
 use crate::run::trace::hold::overtaking_get;
 
 /// The next step, unless the chapter is over.
@@ -16,14 +17,14 @@ pub(super) fn scene(facts: &Facts) -> Option<Suggestion> {
     let held = hold::held(view).find_map(|(id, _)| Some((id, overtaking_get(view, id)?)));
     if let Some((_, (node, get))) = held.filter(|(id, _)| !facts.has_read_since(*id)) {
         let label = format!("get through {}", view.name(node));
-        return Some(Suggestion::new(label, "What does a get see if it asks that replica?", get));
+        return Some(Suggestion::new(label, "", get).asking(Some(Prediction::Get)));
     }
     if facts.commands(&|it| matches!(it, Command::Set(Setting::W(_)))) == 0 {
         let question = "How much faster is a put that waits for only one?";
         return Some(Suggestion::with("put with R = 1 and W = 1", question, Step::Race));
     }
     Some(if r + w <= n {
-        let question = "What if the put and the get each wait for two of the three?";
+        let question = "What if put and get each wait for two?";
         Suggestion::with("repeat with R = 2 and W = 2", question, Step::Repeat)
             .showing(Mechanism::Overlap)
     } else {
