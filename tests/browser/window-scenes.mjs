@@ -26,7 +26,7 @@ async function tour(page, look) {
       await page.locator(NEXT).click();
     }
     await rested(page);
-    await look(chapter, chapter === "repair" ? undefined : NEXT);
+    await look(chapter, ".tour-answers > :last-child");
   }
 }
 
