@@ -16,6 +16,7 @@ mod merge;
 mod narration;
 mod pair;
 mod picture;
+mod predictions;
 mod presses;
 mod races;
 mod released;

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use dynamo_core::{Key, NodeId, RequestId};
 use dynamo_scene::layout::Size;
-use dynamo_scene::stage::{Drawing, Geometry, Quorums, Trail};
+use dynamo_scene::stage::{Drawing, Geometry, POWER, Quorums, Trail};
 use dynamo_scene::{Item, LAYERS, Layer, Pick, Touch};
 use dynamo_sim::{EventId, Moment, View};
 
@@ -43,6 +43,8 @@ pub struct Sight {
     pub quorums: Option<Quorums>,
     /// Whether it may offer a request, such as "Get through n3".
     pub has_shortcuts: bool,
+    /// The nodes whose power buttons are marked.
+    pub marked: Vec<NodeId>,
 }
 
 /// The room that a stage has, and whether its nodes can be crashed on it.
@@ -92,6 +94,7 @@ impl Sight {
             eyes: selection.eyes,
             quorums: None,
             has_shortcuts: true,
+            marked: Vec::new(),
         }
     }
 
@@ -119,6 +122,7 @@ impl Sight {
             && self.eyes == other.eyes
             && self.quorums == other.quorums
             && self.has_shortcuts == other.has_shortcuts
+            && self.marked == other.marked
     }
 
     /// Some layers. The trail is brought up to date if they need it.
@@ -171,6 +175,10 @@ impl Sight {
         self.run.with_overview(self.mode, view, pick, self.client, &mut |overview| {
             layers = Drawing { overview, ..drawing }.next_layers(wanted, last);
         });
+        for id in self.marked.iter().map(|node| format!("{POWER}{node}")) {
+            let button = layers.iter_mut().flatten().find(|it| it.id == id);
+            button.into_iter().for_each(|it| it.class = format!("{} marked", it.class));
+        }
         layers
     }
 
