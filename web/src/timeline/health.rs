@@ -8,7 +8,7 @@ use dynamo_sim::Time;
 use dynamo_words::health as say;
 use web_sys::Element;
 
-use crate::kit::hooks::{find, use_media, use_size};
+use crate::kit::hooks::{WIDE, find, use_media, use_size};
 use crate::kit::prelude::*;
 use crate::kit::shapes::element;
 use crate::run::shown::health::Report;
@@ -45,8 +45,9 @@ pub fn HealthPanel(HealthProps { report, now }: &HealthProps) -> Html {
         }
     });
     let (left, width) = *axis;
+    let low = if use_media(WIDE) { 28.0 } else { 22.0 };
     let lane =
-        if use_media(ROOMY) { 38.0 } else { 22.0 } * if report.runs.len() > 1 { 0.8 } else { 1.0 };
+        if use_media(ROOMY) { 42.0 } else { low } * if report.runs.len() > 1 { 0.8 } else { 1.0 };
     let x = left + (now.as_micros() as f64 / report.end.as_micros() as f64).min(1.0) * width;
     // Not a style attribute, which the page's security policy forbids.
     let line = use_node_ref();
@@ -57,8 +58,8 @@ pub fn HealthPanel(HealthProps { report, now }: &HealthProps) -> Html {
     });
     html! {
         <section class="health" aria-label={say::NAME} ref={node}>
-            <Plot report={report.clone()} {left} {width} {lane} />
             <div class="health-now" ref={line} />
+            <Plot report={report.clone()} {left} {width} {lane} />
         </section>
     }
 }

@@ -24,6 +24,8 @@ const MEASURE: f64 = FONT * 0.9;
 const ROW: f64 = 15.0;
 /// The space that keeps the data of a lane clear of the legends around it.
 const GAP: f64 = 4.0;
+/// The height of a lane that has no space to spare.
+const LOW_LANE: f64 = 22.0;
 /// The height of the time axis.
 const AXIS: f64 = 17.0;
 /// The rows for the labels of bands.
@@ -85,6 +87,11 @@ impl HealthChart<'_> {
         BAND_ROWS as f64 * ROW + lane as f64 * (ROW + self.lane)
     }
 
+    /// The height of the data in a lane. A tall lane leaves space above its legend.
+    fn data_height(&self) -> f64 {
+        self.lane - GAP - ((self.lane - LOW_LANE) / 1.5).clamp(0.0, 2.0 * GAP)
+    }
+
     fn x(&self, time: Time) -> f64 {
         let axis = Scale { to: self.end.as_micros() as f64, ..Scale::default() };
         axis.part(time.as_micros() as f64) * self.width
@@ -100,7 +107,7 @@ impl HealthChart<'_> {
 
     fn axes<'a>(&self, lane: usize, x: &'a Scale, y: &'a Scale) -> Axes<'a> {
         let floor = self.top(lane + 1);
-        Axes { x, y, left: 0.0, right: self.width, top: floor - self.lane + GAP, floor }
+        Axes { x, y, left: 0.0, right: self.width, top: floor - self.data_height(), floor }
     }
 
     fn intervals(&self) -> impl Iterator<Item = (&Timeline, &Interval)> {
@@ -165,7 +172,8 @@ impl HealthChart<'_> {
         legend: &[(&str, String)],
         items: &mut Vec<Item>,
     ) -> f64 {
-        let (y, floor) = (self.top(lane) + ROW + GAP - FONT * 0.75, self.top(lane + 1));
+        let floor = self.top(lane + 1);
+        let y = floor - self.data_height() - FONT * 0.75;
         write(items, "health-title", (0.0, y), title, Anchor::Start);
         let mut x = text_width(title, FONT) + 8.0;
         // The scale is labelled at the end of this row. It gives way to the first two entries only.
@@ -198,7 +206,7 @@ impl HealthChart<'_> {
             let width = (self.x(interval.end) - left) * 0.88;
             // What went wrong is at the bottom, where heights are easiest to compare.
             for (bars, count) in bars.iter_mut().zip(interval.counts).rev().filter(|it| it.1 > 0) {
-                let height = (scale.part(rate(count, run)) * (self.lane - GAP)).max(LEAST_BAR);
+                let height = (scale.part(rate(count, run)) * self.data_height()).max(LEAST_BAR);
                 y -= height;
                 bars.push_str(&rectangle(left, y, width, height));
             }
@@ -237,7 +245,7 @@ impl HealthChart<'_> {
             for (class, (.., value)) in classes.iter().zip(curves) {
                 let (mut d, mut is_drawing) = (String::new(), false);
                 for interval in &run.intervals {
-                    let y = value(interval).map(|it| floor - scale.part(it) * (self.lane - GAP));
+                    let y = value(interval).map(|it| floor - scale.part(it) * self.data_height());
                     if let Some(y) = y {
                         let at = place(Point::new(self.x(interval.end), y));
                         // A value between two gaps is a dot.
