@@ -26,6 +26,10 @@ journey("Share embeds a run at its beginning with its description, and previews 
   const first = await preview(page);
   await first.getByText(story).waitFor();
   assert.equal((await moment(first)).micros, 0);
+  for (const action of [page.locator("#share-link"), page.locator("#share-embed"), button(page, "Transcript")]) {
+    const { y, height } = await action.boundingBox();
+    assert.ok(y + height < page.viewportSize().height * 0.8, "each way to share is in view at once");
+  }
   const entries = await page.evaluate(() => history.length);
 
   const [title, description] = ['Week 3: "hints" & <b>more</b> #1', "Größe 100%\n&open=figure-2"];

@@ -56,6 +56,8 @@ journey("a message says what became of it, and can be lost or delivered at once"
 journey("the log tells what happened up to this moment; a row leads to its own", async ({ page }) => {
   await seek(page, 8_000_000);
   await tool(page, "Log");
+  const looks = await page.locator(".log-row").evaluateAll((all) => all.map((it) => [it.matches(".look-good"), getComputedStyle(it).backgroundColor]));
+  assert.ok(looks.some(([isResult]) => isResult) && looks.every(([isResult, colour]) => !isResult || colour !== "rgba(0, 0, 0, 0)"), "results stand out");
   const kept = page.locator(".log-row", { hasText: "stores basket as a hint for n3" });
   assert.equal(await kept.count(), 0);
   await page.getByRole("button", { name: "Earlier" }).click();

@@ -39,6 +39,12 @@ journey("the first screen advises on N, R and W for the current cluster", SLOW, 
   const advice = await room(page).locator(".advice").innerText();
   assert.match(advice, /^Choose N=3 R=2 W=2 strict/, "a fault in the run is no requirement");
   assert.deepEqual([...new Set(advice.match(/\bp\d+(\.\d)?/g))], ["p99"]);
+  assert.doesNotMatch(advice, /allow_mult/);
+  await room(page).getByText("Conditions and method").click();
+  assert.match(await room(page).locator(".advice").innerText(), /Conditions\. .*allow_mult.*Where the model differs\. .*3 nodes, one-way/s);
+  await page.setViewportSize({ width: 390, height: 664 });
+  const [verdict, form] = await Promise.all([".advice-reason", ".tune"].map((it) => room(page).locator(it).boundingBox()));
+  assert.ok(verdict.y + verdict.height <= form.y, "on a phone the answer comes before the form");
 });
 
 journey("the advice follows its inputs, and leads to runs and to all configurations", SLOW, async ({ page }) => {
@@ -93,11 +99,12 @@ journey("the inputs of the advice are checked, and travel in a link", { hash: "#
   const other = await context.newPage();
   await opened(other, link);
   await finished(other);
-  await room(other).getByText(/^2 nodes, .* as fitted to the measured requests/).waitFor();
+  await room(other).getByText("Conditions and method").click();
+  await room(other).getByText(/\. 2 nodes, .* as fitted to the measured requests/).waitFor();
   await room(other).getByText("Your requirements conflict.").waitFor();
   assert.deepEqual(await picks(other).locator("small").allInnerTexts(), ["Safety first", "Service first"]);
   await other.evaluate(() => (location.hash = "tune&nodes=1"));
-  await room(other).getByText(/^1 node, /).waitFor(SLOW);
+  await room(other).getByText(/\. 1 node, /).waitFor({ state: "attached", ...SLOW });
   await other.evaluate(() => (location.hash = "tune&p99=1"));
   await notice(other).getByText("cannot be below the median").waitFor();
   await notice(other).getByRole("button").click();

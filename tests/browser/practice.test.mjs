@@ -55,6 +55,7 @@ journey("every kind fits a phone, and a bad clock or link says what to enter", {
 /** @param {import("playwright-core").Page} page */
 async function assign(page) {
   await tool(page, "Practice");
+  assert.equal(await page.locator(".practice-form :is(button, select)").first().textContent(), "Start");
   for (const [index, count] of ["0", "0", "2", "0", "0"].entries()) await page.locator(".practice-form select").nth(index).selectOption(count);
   await button(page, "Assign to a class").click();
 }

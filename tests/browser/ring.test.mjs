@@ -99,7 +99,9 @@ for (const [hash, width, height] of [["#free", 390, 664], ["?embed#free", 360, 5
 
 journey("the legend shows a symbol for everything that it describes", async ({ page }) => {
   await page.keyboard.press("?");
-  await page.locator(".badges").waitFor();
+  await page.getByText("More symbols").waitFor();
+  assert.equal(await page.locator(".badges > li").filter({ visible: true }).count(), 9);
+  await page.getByText("More symbols").click();
   const widths = await page.locator(".badges > li").evaluateAll((all) => all.map((it) => it.querySelector("svg").getBBox().width));
   assert.ok(widths.length > 20 && widths.every((width) => width > 15), String(widths));
 });

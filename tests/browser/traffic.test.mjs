@@ -74,7 +74,7 @@ journey("the same run with a strict quorum shows what each mode costs", { hash: 
   await totals(page).getByRole("columnheader", { name: "strict quorum" }).waitFor();
   assert.match((await cells(page, "Stale reads")).join(), /^[78](\.\d)?\s?% \(\d+\),none$/);
   assert.match((await cells(page, "Failed requests")).join(), /,12\s?% \(\d+\)$/);
-  await button(page, "Chart as a table").click();
+  await button(page, "More about the chart").click();
   await totals(page).getByText("partition from 10 s to 15 s").waitFor();
   await clean(page);
   await totals(page).getByRole("table", { name: "strict quorum" }).getByRole("button", { name: /failed from 12 s: why\?$/ }).click();
@@ -98,6 +98,9 @@ for (const [screen, options] of [["a wide screen", {}], ["a phone", PHONE]]) {
 
 journey("the chart exports as SVG and as CSV with the same totals", { hash: "#free" }, async ({ page }) => {
   await open(page, OUTAGE);
+  assert.deepEqual((await totals(page).getByRole("rowheader").allTextContents()).slice(0, 3), ["Failed requests", "Stale reads", "Lost writes"]);
+  assert.equal(await button(page, "Save CSV").count(), 0);
+  await button(page, "More about the chart").click();
   const save = async (name) => {
     const [download] = await Promise.all([page.waitForEvent("download"), button(page, name).click()]);
     return readFileSync(await download.path(), "utf8");

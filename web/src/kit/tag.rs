@@ -23,6 +23,12 @@ pub fn hint(text: impl Into<Html>) -> Html {
     html! { <p class="hint">{ text.into() }</p> }
 }
 
+/// Details that stay folded until they are asked for.
+#[inline(never)]
+pub fn fold(name: &'static str, details: Html) -> Html {
+    html! { <details class="fold"><summary>{ name }</summary>{ details }</details> }
+}
+
 /// The heading of a section.
 #[inline(never)]
 pub fn heading(text: impl Into<Html>) -> Html {

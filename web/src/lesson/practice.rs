@@ -23,8 +23,8 @@ pub fn PracticeForm(props: &PracticeFormProps) -> Html {
     let row = |&kind: &Kind| {
         let (set, now) = (set.clone(), set.count(kind));
         html! {
-            <label class="labelled">
-                { kind.title() }
+            <label>
+                <span><b>{ kind.title() }</b>{ " " }<span class="hint">{ question(kind) }</span></span>
                 <select class="input" onchange={on_choose(move |it| set.set(set.with(kind, it.parse().unwrap_or(0))))}>
                     { for (0..=MAX_PER_KIND).map(|it| html! { <option selected={it == now}>{ it }</option> }) }
                 </select>
@@ -40,13 +40,30 @@ pub fn PracticeForm(props: &PracticeFormProps) -> Html {
         html! { <button type="button" {class} disabled={set.entries().next().is_none()} {onclick}>{ name }</button> }
     };
     html! {
-        <div class="form practice-form">
-            { tag::hint("Exam-style problems, newly generated each time. Choose how many of each kind.") }
-            { for Kind::ALL.iter().map(row) }
-            <p class="actions">
-                { button("Start", "button is-main", Callback::noop()) }
-                { button("Assign to a class", "button", props.on_share.clone()) }
-            </p>
+        <div class="practice-form">
+            <div class="practice-lead">
+                { tag::heading("Exam-style problems") }
+                <p>{ "They are newly generated each time, and a run explains each answer." }</p>
+                <p class="actions">
+                    { button("Start", "button is-main", Callback::noop()) }
+                    { button("Assign to a class", "button", props.on_share.clone()) }
+                </p>
+            </div>
+            <fieldset>
+                <legend>{ "How many of each kind" }</legend>
+                { for Kind::ALL.iter().map(row) }
+            </fieldset>
         </div>
+    }
+}
+
+fn question(kind: Kind) -> &'static str {
+    match kind {
+        Kind::PreferenceList => "Which nodes store a key while one is down?",
+        Kind::Membership => "Where do keys go when a node joins or leaves?",
+        Kind::Clocks => "Does one version descend from the other?",
+        Kind::Quorum => "Which strict and sloppy requests succeed?",
+        Kind::History => "Which values remain after five puts?",
+        _ => "",
     }
 }

@@ -162,7 +162,6 @@ pub fn Laboratory(props: &PanelProps) -> Html {
             <Tune shown={props.shown.clone()} is_shown={is_tuning} on_link={choose.reform(|()| TUNE.into())} />
             <form class="form" hidden={is_tuning} onsubmit={on_submit(press)}>
                 if !is_tuning {
-                    { tag::hint(say::lab::ABOUT) }
                     if question(&form.question).is_some_and(Question::fits_any_cluster) {
                         { switch(say::tune::USE_CLUSTER, form.own_cluster, ask.reform(move |_| toggled.clone())) }
                     }
@@ -177,10 +176,14 @@ pub fn Laboratory(props: &PanelProps) -> Html {
                     }
                     <div class="actions">{ phase.button(say::lab::START) }{ phase.progress("") }</div>
                 }
-                <div ref={room}>
-                    if let Some(running) = &*running.borrow() { { results(running, shows(&form), &frame) } }
-                </div>
             </form>
+            <div class="lab-results" hidden={is_tuning} ref={room}>
+                if let Some(running) = &*running.borrow() {
+                    { results(running, shows(&form), &frame) }
+                } else if !is_tuning {
+                    { tag::hint(say::lab::ABOUT) }
+                }
+            </div>
         </div>
     }
 }
@@ -240,18 +243,20 @@ fn results(running: &Running, shows: Shows, frame: &Frame) -> Html {
         let (picture, results) = (picture.clone(), results.to_vec());
         move || csv::points(shows, &picture, &results)
     };
+    let method = [running.about, Some(say::lab::BAND)].into_iter().flatten().map(tag::hint);
     html! {
         <>
-            if let Some(failed) = &picture.failed { <p>{ failed }</p> }
             { chart(frame, &picture, &runs, &running.title) }
-            { tag::hint(say::lab::BAND) }
+            <div>
+                if let Some(failed) = &picture.failed { <p>{ failed }</p> }
+                { tag::hint(say::lab::ABOUT) }
+            </div>
+            { published(results, theirs) }
             <div class="actions" role="group" aria-label={say::lab::DOWNLOAD}>
                 { download(say::lab::SAVE_SVG, "svg", Box::new(svg)) }
                 { download(say::lab::SAVE_CSV, "csv", Box::new(csv)) }
             </div>
-            { published(results, theirs) }
-            if let Some(about) = running.about { { tag::hint(about) } }
-            { numbers(&picture) }
+            { tag::fold("Method and data table", method.chain([numbers(&picture)]).collect()) }
         </>
     }
 }

@@ -107,8 +107,6 @@ pub fn Share(props: &ShareProps) -> Html {
                     { tag::hint(say::share::long_link(long)) }
                 }
             </section>
-            <Builder embedding={embedding.clone()} copied={copied.clone()} is_run={props.session.document.study().is_none() && props.session.chapter().is_none()} />
-            { manual::link("embedding.html#supported-hosts", "Manual: embedding in books, slides and learning platforms") }
             if let Some((title, source)) = lesson {
                 <section>
                     { tag::heading(say::author::LESSON) }
@@ -145,6 +143,8 @@ pub fn Share(props: &ShareProps) -> Html {
                     }
                 </div>
             </section>
+            <Builder embedding={embedding.clone()} copied={copied.clone()} is_run={props.session.document.study().is_none() && props.session.chapter().is_none()} />
+            { manual::link("embedding.html#supported-hosts", "Manual: embedding in books, slides and learning platforms") }
         </div>
         </Dialog>
     }
@@ -188,8 +188,6 @@ pub fn SharePractice(SharePracticeProps { practice, on_close }: &SharePracticePr
                 { tag::heading(say::share::LINK) }
                 { line(LINK, "Link to these problems", &Ok(address::with_fragment(Form::Page, &fragment)), &copied) }
             </section>
-            <Builder {embedding} copied={copied.clone()} />
-            { manual::link("grades.html#practice-problems", "Manual: assigning and grading practice problems") }
             <section>
                 { tag::heading("Files and paper") }
                 { tag::hint("The SCORM package reports each answer and the score to your platform; links and HTML files report nothing. A determined student can look up the answers, so use paper for exams.") }
@@ -199,6 +197,8 @@ pub fn SharePractice(SharePracticeProps { practice, on_close }: &SharePracticePr
                     <a class="button" href={address::with_fragment(Form::Paper, &practice.fragment())} target="_blank" rel="noopener">{ "Printable sheet and key" }</a>
                 </div>
             </section>
+            <Builder {embedding} copied={copied.clone()} />
+            { manual::link("grades.html#practice-problems", "Manual: assigning and grading practice problems") }
         </div>
         </Dialog>
     }

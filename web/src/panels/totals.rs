@@ -55,7 +55,7 @@ pub fn Totals(TotalsProps { report }: &TotalsProps) -> Html {
             let title = dispatch.session().document.title().map_or(say::NAME.into(), say::of);
             dispatch.dispatch(files::save_text(&title, ending, &text(&report, &title)));
         });
-        tag::button("link", name, onclick)
+        tag::button("button is-small", name, onclick)
     };
     let session = dispatch.session();
     let is_free = !session.document.is_lesson() && !report.is_added;
@@ -67,7 +67,6 @@ pub fn Totals(TotalsProps { report }: &TotalsProps) -> Html {
     html! {
         <section class="totals" aria-label={say::TOTALS}>
             { totals(report) }
-            if let Some(why) = siblings { <p class="hint totals-siblings">{ why }</p> }
             if report.is_added {
                 { tag::hint(ADDED) }
             } else {
@@ -78,14 +77,19 @@ pub fn Totals(TotalsProps { report }: &TotalsProps) -> Html {
                         { for report.variants.iter().map(|it| html! { <option value={it.name()}>{ it.name() }</option> }) }
                     </select>
                 </label>
-                { tag::hint(say::SELECT) }
             }
-            <div class="totals-links">
-                <button type="button" class="link" aria-expanded={is_open.to_string()} onclick={toggle}>{ say::TABLE }</button>
-                { save(say::SVG, "svg", |report, title| chart::svg(&report.runs, title, &theme::colour)) }
-                { save(say::CSV, "csv", |report, _| as_csv(report)) }
+            { siblings.map(tag::hint) }
+            <div class="totals-more">
+                <button type="button" class="fold-button" aria-expanded={is_open.to_string()} onclick={toggle}>{ "More about the chart" }</button>
+                if *is_open {
+                    if !report.is_added { { tag::hint(say::SELECT) } }
+                    <div class="actions">
+                        { save(say::SVG, "svg", |report, title| chart::svg(&report.runs, title, &theme::colour)) }
+                        { save(say::CSV, "csv", |report, _| as_csv(report)) }
+                    </div>
+                    { for (0..report.runs.len()).map(|run| intervals(report, run, &dispatch)) }
+                }
             </div>
-            if *is_open { { for (0..report.runs.len()).map(|run| intervals(report, run, &dispatch)) } }
         </section>
     }
 }
@@ -141,7 +145,7 @@ fn as_csv(report: &Report) -> String {
 }
 
 fn totals(report: &Report) -> Html {
-    let row = |name: &str, cell: &dyn Fn(&Timeline) -> (String, Option<&'static str>)| {
+    let row = |name: &str, cell: &dyn Fn(&Timeline) -> (Html, Option<&'static str>)| {
         let cells = report.runs.iter().map(|(_, run)| cell(run));
         html! {
             <tr>
@@ -151,29 +155,30 @@ fn totals(report: &Report) -> Html {
         }
     };
     let latency = |run: &Timeline, thousandths| {
-        (run.total.percentile(thousandths).map_or(say::TOO_FEW.into(), |it| time(it as f64)), None)
+        let micros = run.total.percentile(thousandths);
+        (micros.map_or(say::TOO_FEW.into(), |it| time(it as f64).into()), None)
     };
     let has_samples =
         |it: &(u64, &str)| report.runs.iter().all(|(_, run)| run.total.percentile(it.0).is_some());
     let (tail, tail_name) = TAILS.into_iter().find(has_samples).unwrap_or(TAILS[2]);
     let share = |share: String, count: u64, class| match count {
         0 => (say::NONE.into(), None),
-        _ => (say::share(share, count), Some(class)),
+        _ => (html! { <>{ share }<small>{ format!(" ({count})") }</small></> }, Some(class)),
     };
     html! {
-        <table class="table totals-table">
+        <table class={classes!("totals-table", if report.runs.len() > 1 { "table" } else { "is-single" })}>
             <caption>{ say::totals(if report.until() == Time::ZERO { "0 s".into() } else { length(report.until().since(Time::ZERO)) }) }</caption>
             if report.runs.len() > 1 {
                 <thead><tr><td />{ for report.runs.iter().map(|(name, _)| html! { <th scope="col">{ name }</th> }) }</tr></thead>
             }
             <tbody>
-                { row(say::TOTAL_REQUESTS, &|run| (run.total.requests().to_string(), None)) }
                 { row(say::FAILED_REQUESTS, &|run| share(run.total.failed_share(), run.total.counts[2], "is-failed")) }
                 { row(say::STALE_READS, &|run| share(run.total.stale_share(), run.total.counts[1], "is-stale")) }
                 { row(say::LOST_WRITES, &|run| match run.lost_writes {
                     0 => (say::NONE.into(), None),
-                    count => (count.to_string(), Some("is-failed")),
+                    count => (count.to_string().into(), Some("is-failed")),
                 }) }
+                { row(say::TOTAL_REQUESTS, &|run| (run.total.requests().to_string().into(), None)) }
                 { row(say::MEDIAN_LATENCY, &|run| latency(run, 500)) }
                 { row(&say::percentile(tail_name), &|run| latency(run, tail)) }
             </tbody>

@@ -12,21 +12,18 @@ use crate::kit::tag;
 /// Every point with what stands there.
 pub fn numbers(picture: &Picture) -> Html {
     html! {
-        <details>
-            <summary>{ say::lab::NUMBERS }</summary>
-            <table class="table">
-                <caption class="hidden">{ say::lab::NUMBERS }</caption>
-                <thead><tr><th scope="col">{ say::lab::LINE }</th><th scope="col">{ say::lab::POINT }</th></tr></thead>
-                <tbody>
-                    { for picture.chart.lines.iter().flat_map(|line| line.marks.iter().map(|mark| html! {
-                        <tr>
-                            <th scope="row">{ &line.name }</th>
-                            <td>{ &mark.title }</td>
-                        </tr>
-                    })) }
-                </tbody>
-            </table>
-        </details>
+        <table class="table">
+            <caption class="hidden">{ say::lab::NUMBERS }</caption>
+            <thead><tr><th scope="col">{ say::lab::LINE }</th><th scope="col">{ say::lab::POINT }</th></tr></thead>
+            <tbody>
+                { for picture.chart.lines.iter().flat_map(|line| line.marks.iter().map(|mark| html! {
+                    <tr>
+                        <th scope="row">{ &line.name }</th>
+                        <td>{ &mark.title }</td>
+                    </tr>
+                })) }
+            </tbody>
+        </table>
     }
 }
 

@@ -26,7 +26,8 @@ impl Phase<'_> {
             Phase::Stopped(study, seeds) if study.borrow().seeds() >= seeds => say::lab::MORE,
             Phase::Stopped(..) => say::lab::GO_ON,
         };
-        html! { <button type="submit" class="button is-main">{ label }</button> }
+        let class = if matches!(self, Phase::Ready) { "button is-main" } else { "button" };
+        html! { <button type="submit" {class}>{ label }</button> }
     }
 
     /// A screen reader is told when it stops, not at every update. `ready` is the status before.

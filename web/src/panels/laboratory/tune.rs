@@ -25,7 +25,7 @@ use crate::run::storage::store::use_dispatch;
 use crate::words::search::thousands;
 use answer::Answer;
 
-/// From this width on, the form stands beside the answer, as in `web/styles/advice.css`.
+/// From this width on, the form stands beside the answer, as in `web/styles/panels.css`.
 const WIDE: i32 = 896;
 
 /// The props of [`Tune`].

@@ -26,7 +26,7 @@ pub struct BuilderProps {
     pub is_run: bool,
 }
 
-/// Two sections of the dialog: the form with the code, and the preview.
+/// The code, its options and the preview.
 #[component]
 pub fn Builder(BuilderProps { embedding, copied, is_run }: &BuilderProps) -> Html {
     let (dispatch, has_typed) = (use_dispatch(), use_mut_ref(|| false));
@@ -109,19 +109,17 @@ pub fn Builder(BuilderProps { embedding, copied, is_run }: &BuilderProps) -> Htm
     // The policy of the single file allows no iframe.
     let is_hosted = find("meta[name=program][data-wasm$=wasm]").is_some();
     html! {
-        <>
-            <section>
-                { tag::heading(say::share::EMBED) }
-                <div class="embed-options">{ for fields }</div>
-                { line(CODE, say::share::LINE_OF_HTML, &code, copied) }
-            </section>
+        <section class="share-embed">
+            { tag::heading(say::share::EMBED) }
+            { line(CODE, say::share::LINE_OF_HTML, &code, copied) }
+            <div class="embed-options">{ for fields }</div>
             if let Some(url) = (*previewed).clone().filter(|_| is_hosted) {
-                <section class="embed-preview">
-                    { tag::heading("Preview") }
+                <div class="embed-preview">
+                    <small>{ "Preview" }</small>
                     // The key replaces the iframe, because a new `src` would add to the history.
                     <iframe key={url.clone()} src={url.clone()} title="Preview of the embed" />
-                </section>
+                </div>
             }
-        </>
+        </section>
     }
 }

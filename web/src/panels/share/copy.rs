@@ -38,7 +38,7 @@ pub fn line(
         <>
             <div class="with-button">
                 <input {id} class="input mono" readonly=true aria-label={label} value={text} onfocus={select} />
-                { tag::button("button", say::share::COPY, copy) }
+                { tag::button(if id == super::LINK { "button is-main" } else { "button" }, say::share::COPY, copy) }
             </div>
             <p class="hint" role="status">{ match told {
                 Some(true) => say::share::COPIED,

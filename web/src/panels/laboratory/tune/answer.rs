@@ -57,26 +57,44 @@ pub fn Answer(props: &AnswerProps) -> Html {
     let advice = tuning.advice();
     html! {
         <>
-            <div class="advice-picks">
-                if let Some(advice) = &advice { { picks(advice) } } else { <p class="advice-pick nothing">{ "Simulating the candidates…" }</p> }
+            { verdict(advice.as_ref()) }
+            <div class="advice-details">
+                <div class="advice-picks">{ advice.as_ref().map(picks) }</div>
+                { advice.as_ref().map(|advice| grid(advice, &props.tuning, &opener)) }
+                <div ref={room} class="advice-plot chart">{ plot(&props.tuning, &frame, &opener) }</div>
+                if let Some(advice) = &advice {
+                    <div class="advice-more">
+                        { tag::fold("Conditions and method", html! {
+                            <>
+                                { note("Conditions. ", &advice.conditions) }
+                                { note("Where the model differs. ", &advice.differences) }
+                                { note("What was simulated. ", &[&tuning.description()]) }
+                            </>
+                        }) }
+                        <button type="button" class="fold-button" aria-expanded={props.has_all.to_string()} onclick={&props.on_all}>{ "All configurations" }</button>
+                    </div>
+                    if props.has_all { { table(&tuning, &order, &opener) } }
+                }
             </div>
-            { advice.as_ref().map(|advice| grid(advice, &props.tuning, &opener)) }
-            <div ref={room} class="advice-plot chart">{ plot(&props.tuning, &frame, &opener) }</div>
-            if let Some(advice) = &advice {
-                { note("Where the model differs. ", &advice.differences) }
-                <div class="advice-more">
-                    <button type="button" class="button" aria-expanded={props.has_all.to_string()} onclick={&props.on_all}>{ "All configurations" }</button>
-                    { tag::hint(tuning.description()) }
-                </div>
-                if props.has_all { { table(&tuning, &order, &opener) } }
-            }
         </>
     }
 }
 
+fn verdict(advice: Option<&Advice>) -> Html {
+    let is_open = advice.is_some_and(|it| it.picks[0].role != Role::Recommended || it.is_tie);
+    html! {
+        <p class={classes!("advice-reason", is_open.then_some("is-open"))}>
+            if let Some(advice) = advice {
+                <b>{ &advice.headline }{ ". " }</b>{ &advice.reason }
+            } else {
+                { "Simulating the candidates…" }
+            }
+        </p>
+    }
+}
+
 fn note(title: &'static str, sentences: &[&str]) -> Option<Html> {
-    (!sentences.is_empty())
-        .then(|| html! { <p class="advice-model hint"><b>{ title }</b>{ sentences.join(" ") }</p> })
+    (!sentences.is_empty()).then(|| html! { <p><b>{ title }</b>{ sentences.join(" ") }</p> })
 }
 
 /// The marker of a pick in the plot.
@@ -87,29 +105,20 @@ fn marker(index: usize) -> Html {
 }
 
 fn picks(advice: &Advice) -> Html {
-    let has_winner = advice.picks[0].role == Role::Recommended;
     let card = |(index, pick): (usize, &Pick)| {
         let is_winner = pick.role == Role::Recommended;
         html! {
             <article class={classes!("advice-pick", is_winner.then_some("is-best"))}>
                 <h3><small>{ marker(index) }{ pick.role.title() }</small>{ " " }{ pick.configuration.to_string() }</h3>
                 <p class="mono">{ &pick.terms }</p>
-                <p>{ &pick.latency }</p>
+                <p class="advice-latency">{ &pick.latency }</p>
                 <ul class="plain">
                     { for pick.weaknesses.iter().map(|(text, breaks)| html! { <li class={breaks.then_some("is-unmet")}>{ text }</li> }) }
                 </ul>
             </article>
         }
     };
-    html! {
-        <>
-            <p class={classes!("advice-reason", (!has_winner || advice.is_tie).then_some("is-open"))}>
-                <b>{ &advice.headline }{ ". " }</b>{ &advice.reason }
-            </p>
-            <div>{ for advice.picks.iter().enumerate().map(card) }</div>
-            { note("Conditions. ", &advice.conditions) }
-        </>
-    }
+    advice.picks.iter().enumerate().map(card).collect()
 }
 
 fn grid(advice: &Advice, tuning: &Rc<RefCell<Tuning>>, opener: &Opener) -> Html {
