@@ -128,5 +128,13 @@ export const SCENES = [
     await look("the list");
     await tools(names)(page, look);
   }],
-  ["each section", EXAMPLE, tools(["Lessons", "Practice", "Glossary", "Examples", "Laboratory", "Share"])],
+  ["each section", EXAMPLE, tools(["Lessons", "Practice", "Glossary", "Examples", "Share"])],
+  ["the laboratory", "#tune&nodes=3&percentile=95", async (page, look) => {
+    await page.locator(".advice-grid").waitFor();
+    await page.getByText("Conditions and method").click();
+    await look("the advice");
+    await page.getByLabel("Question").selectOption({ label: "How long does a read take?" });
+    await page.getByText("Based on 300 runs.").waitFor();
+    await look("a chart");
+  }],
 ];

@@ -1,4 +1,4 @@
-// The layout holds in any window.
+// The layout and the type scale hold in any window.
 import assert from "node:assert/strict";
 import { expect } from "./expect.mjs";
 import { layoutFaults } from "./geometry.mjs";
@@ -6,6 +6,7 @@ import { journey } from "./journey.mjs";
 import { settled } from "./page.mjs";
 import { eachSeed } from "./seeds.mjs";
 import { SCENES } from "./window-scenes.mjs";
+import { typeFaults } from "./window-type.mjs";
 import { resizer, windows } from "./windows.mjs";
 
 const COUNT = 3;
@@ -20,6 +21,7 @@ for (const [name, hash, scene] of SCENES) {
       for (const window of windows(seed, name + state, COUNT, name === "the tour" && state === "first screen")) {
         await resize(window);
         const found = await page.evaluate(layoutFaults, action && hasRoom(window) ? [".stage-field", action] : []);
+        found.push(...await page.evaluate(typeFaults));
         const { width, height, font, size, touch } = window;
         faults.push(...found.map((it) => `${state}, ${width}×${height} ${font} ${size} px${touch ? " touch" : ""}: ${it}`));
       }
