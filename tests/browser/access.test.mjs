@@ -42,7 +42,7 @@ journey("each action of free play is announced once, in whole sentences", FREE, 
   await expect(page).toHaveTitle("Free play · Dynamo Playground");
   await says("Tour", /Next: Crash n2 and n3\.$/);
   await says("Crash n2 and n3", /^n2 and n3 crash\..* Next: it succeeds, or it fails\.$/);
-  await says("It fails", /Not as you predicted: it succeeds\. /);
+  await says("It fails", /The run says otherwise: it succeeds\. /);
 });
 
 journey("the end of an action is not announced before its render has finished", FREE, async ({ page }) => {

@@ -42,7 +42,7 @@ journey("answers replace the button and play the step, and presenting skips them
   await expect(buttons).toHaveText(["Put as c1"]);
   await page.keyboard.press("p");
   await button(page, "It fails").press("Enter");
-  await expect(page.locator(".tour-verdict")).toHaveText("Not as you predicted: it succeeds.");
+  await expect(page.locator(".tour-verdict")).toHaveText("The run says otherwise: it succeeds.");
   await expect(button(page, "Put with a strict quorum")).toBeFocused();
 });
 

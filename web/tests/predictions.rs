@@ -66,7 +66,7 @@ fn right_answer(session: &Session) -> Option<&'static str> {
     for (answer, verdict) in answers.iter().zip(verdicts) {
         let expected = match right {
             Some(right) if right == *answer => format!("As you predicted: {right}."),
-            Some(right) => format!("Not as you predicted: {right}."),
+            Some(right) => format!("The run says otherwise: {right}."),
             None => "No answer came true.".into(),
         };
         assert_eq!(verdict.text, expected);

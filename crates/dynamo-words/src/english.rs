@@ -27,7 +27,7 @@ mod window;
 pub use authoring::*;
 pub use basics::*;
 #[allow(deprecated, reason = "released paths")]
-pub use deprecated::{document, famous, help, nodes};
+pub use deprecated::{document, famous, help, next, nodes};
 pub use examples_texts::*;
 pub use findings::*;
 pub use first_minute::*;

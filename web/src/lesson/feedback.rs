@@ -54,7 +54,7 @@ fn Feedback(props: &FeedbackProps) -> Html {
         } else {
             let is_spoiled =
                 !is_playing && step.is_solution_spoiled(tree.trunk(), &run.get(), *now);
-            is_spoiled.then_some("The intended solution no longer works.")
+            is_spoiled.then_some("After these steps, the intended solution no longer works.")
         }
     });
     let class = if dead_end.is_some() { "button is-main" } else { "button" };

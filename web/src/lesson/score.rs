@@ -62,7 +62,9 @@ pub fn points(study: &Study, results: &Results) -> Html {
             "Worth 1 point, or none after “Show me”.".into()
         }
         TaskKind::Exercise => {
-            format!("Worth {worth} of 1 point. Each tip costs {HINT_COST}, and “Show me” the rest.")
+            format!(
+                "Worth {worth} of 1 point. Each tip costs {HINT_COST}, and seeing the solution costs it all."
+            )
         }
         _ => "Worth 1 point if all parts are right. You can submit once.".into(),
     };

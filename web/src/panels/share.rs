@@ -126,9 +126,8 @@ pub fn Share(props: &ShareProps) -> Html {
                             (say::author::HTML, Package::Html.download(title, source, &dispatch)),
                             (say::author::SCORM, Package::Scorm.download(title, source, &dispatch)),
                             ("Markdown file", markdown(title, source)),
-                            (say::author::EDIT, props.on_edit.clone()),
                         ].map(|(name, onclick)| html! {
-                            <button type="button" class="button" disabled={unsolved.is_some() && name != say::author::EDIT} {onclick}>{ name }</button>
+                            <button type="button" class="button" disabled={unsolved.is_some()} {onclick}>{ name }</button>
                         }) }
                     </div>
                 </section>
@@ -142,7 +141,10 @@ pub fn Share(props: &ShareProps) -> Html {
             <section>
                 { tag::heading(say::share::FILE) }
                 { tag::hint(if is_authored { WHOLE_DOCUMENT } else { say::share::FILE_ABOUT }) }
-                { tag::button("button", say::share::SAVE_AS_A_FILE, save) }
+                <div class="actions">
+                    { tag::button("button", say::share::SAVE_AS_A_FILE, save) }
+                    if lesson.is_some() { { tag::button("button", say::author::EDIT, props.on_edit.clone()) } }
+                </div>
             </section>
             <section>
                 { tag::heading(say::share::PICTURES_AND_LOGS) }

@@ -273,7 +273,7 @@ impl Words<'_> {
                 rings.iter().find(|ring| ring.is_met)?;
                 let lacking = match &short.missing[..] {
                     [] => String::new(),
-                    nodes => format!(", which lacked {}", self.nodes(nodes)),
+                    nodes => format!(", where {} did not count", self.nodes(nodes)),
                 };
                 format!("{letter} = {needed} was also needed on {}{lacking}", self.ring(short))
             }

@@ -56,9 +56,11 @@ texts! {
 }
 
 texts! {
+    /// What to try next.
     #[deprecated = "The page no longer shows this text."]
     mod next;
 
+    restart(node) = "Restart {node}";
     write(copies) = "Press Put: the key will be replicated on {copies} of these nodes.";
     take_away(node) = "Now crash a replica: select {node} on the ring, then press Crash.";
     write_again(node) = "{node} is down. Put again: does the write still succeed?";

@@ -32,13 +32,6 @@ texts! {
 }
 
 texts! {
-    /// What to try next.
-    mod next + deprecated;
-
-    restart(node) = "Restart {node}";
-}
-
-texts! {
     /// A run that tells a story.
     mod watch;
 

@@ -37,7 +37,7 @@ impl Prediction {
     pub fn question(self) -> &'static str {
         match self {
             Prediction::Put => "c1 adds an item. What happens to its put?",
-            Prediction::Get => "Which basket does a get see there?",
+            Prediction::Get => "Which basket does that replica return?",
             Prediction::Survivor(_) => "The network heals. Which write survives?",
             Prediction::Repair(_) => "c1 reads the basket. What happens to the empty replica?",
             Prediction::Moved => "A node joins. How many of the keys have to move?",
@@ -63,7 +63,7 @@ impl Prediction {
         let is_right = outcome == Some(answer);
         let text = match outcome.map(|it| self.answers()[it]) {
             Some(it) if is_right => format!("As you predicted: {it}."),
-            Some(it) => format!("Not as you predicted: {it}."),
+            Some(it) => format!("The run says otherwise: {it}."),
             None => "No answer came true.".into(),
         };
         Verdict { is_right, text }
