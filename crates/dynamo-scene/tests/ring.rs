@@ -133,6 +133,11 @@ proptest! {
             let target = tokens.iter().find(|(at, _)| turn(start, *at) > sweep - 1e-3).unwrap();
             prop_assert_eq!(target.1, *node);
         }
+        let selected = stage(&view, Some(&key), Some(&dynamo_scene::Pick::Key(key.clone())));
+        let is_fallback = |items: &[Item], node: NodeId| {
+            let role = find(items, &format!("node.{node}.role")).and_then(|it| it.shape.text());
+            role.is_some_and(|role| role.starts_with("fallback") || role.starts_with("for "))
+        };
         let (mut primaries, mut fallbacks) = (Vec::new(), Vec::new());
         for node in &met {
             let tile = find(&items, &format!("node.{node}")).unwrap();
@@ -143,7 +148,9 @@ proptest! {
                 primaries.push(*node);
                 prop_assert!(!role.starts_with(|c: char| c.is_ascii_digit()) || role.starts_with(&primaries.len().to_string()));
             }
-            fallbacks.extend((role.starts_with("fallback") || role.starts_with("for ")).then_some(*node));
+            // Before a request uses a fallback, only the selected key names it.
+            prop_assert!(!is_fallback(&items, *node));
+            fallbacks.extend(is_fallback(&selected, *node).then_some(*node));
         }
         prop_assert_eq!(&primaries, list.primaries());
         prop_assert!(has_zones || met.starts_with(&primaries));
