@@ -89,7 +89,7 @@ impl Label {
         let end = (self.width() - 12.0) / 2.0 - chip.unwrap_or(0.0) - 6.0;
         html! {
             <g key={index} {class} transform={format!("translate({middle:.1})")}>
-                <rect x={px(left + 1.0 - middle)} y="-40" width={px((right - left - 2.0).max(0.0))} height="42" rx="7" />
+                if is_current { <rect x={px(left + 1.0 - middle)} y="-40" width={px((right - left - 2.0).max(0.0))} height="42" rx="7" /> }
                 <text x={px(if chip.is_some() { end } else { 0.0 })} y="-16" text-anchor={if chip.is_some() { "end" } else { "middle" }}>{ &self.text }</text>
                 if let Some(((name, hue), width)) = self.version.as_ref().zip(chip) {
                     <g class={classes!("time-chip", *hue)}>
