@@ -75,8 +75,8 @@ journey("before the module runs, the caption says that the put has succeeded onl
   await expect(caption).toHaveText(/^Put succeeded/);
 });
 
-for (const [keys, verdict] of [[["Enter"], "As"], [["Tab", "Enter"], "Not as"]]) {
-  journey(`while the module loads, the first chapter answers “${verdict} you predicted”, and the module continues there`, FIRST_VISIT, async ({ context, page, url }) => {
+for (const [keys, verdict] of [[["Enter"], "As you predicted"], [["Tab", "Enter"], "The run says otherwise"]]) {
+  journey(`while the module loads, the first chapter answers “${verdict}”, and the module continues there`, FIRST_VISIT, async ({ context, page, url }) => {
     await forget(page);
     const comes = await visitBefore(context, page, url);
     // A later press of the tour's button replaces this choice.
@@ -85,7 +85,7 @@ for (const [keys, verdict] of [[["Enter"], "As"], [["Tab", "Enter"], "Not as"]])
     await page.locator(".caption").getByText("n2 and n3 crash").waitFor();
     for (const key of keys) await page.keyboard.press(key);
     await button(page, "Put with a strict quorum").waitFor();
-    await expect(page.locator(".tour-verdict")).toHaveText([`${verdict} you predicted: it succeeds.`]);
+    await expect(page.locator(".tour-verdict")).toHaveText([`${verdict}: it succeeds.`]);
     const labels = async () => (await page.locator(".stage-room").locator(".stage:not(.for-phone, .for-wide) text, .caption").allTextContents()).sort();
     const before = [await labels(), await words(page)];
     assert.ok(before[0].includes("hint for n3"));

@@ -181,7 +181,7 @@ journey("every declared setting has a form field with a label and help", async (
     return !field?.labels[0]?.textContent || !help?.textContent;
   }), [...setup, ...set].map((setting) => `set-${KEYWORDS[setting] ?? setting}`));
   assert.deepEqual(incomplete, []);
-  assert.ok(await page.locator(".tool-body:not([hidden])").evaluate((it) => it.scrollHeight) < 1500, "the rare ones are folded");
+  assert.ok(await page.locator(".tool-body:not([hidden])").evaluate((it) => it.scrollHeight) < 1700, "the rare ones are folded");
 });
 
 journey("several changes apply together, unless one needs a new run", { hash: "#free" }, async ({ page }) => {

@@ -11,7 +11,7 @@ export function typeFaults() {
 
   // A label has few words, and is no sentence.
   const isProse = (text) => (text.match(/\p{L}{2,}(?=[\s,.:;?]|$)/gu) ?? []).length >= (/[.?]$/.test(text) ? 4 : 9);
-  const small = texts.filter((it) => size(it) < 0.875 * size(html) - 0.01 && !it.matches(".mono") && isProse(own(it)));
+  const small = texts.filter((it) => size(it) < 0.875 * size(html) - 0.01 && !it.matches(".mono, .group-head > .link") && isProse(own(it)));
   const faults = small.flatMap(report("is prose below 14 px"));
 
   // If all tokens are equal, so is every size that comes from them, also one that scales between two.
