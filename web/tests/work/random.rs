@@ -199,3 +199,8 @@ fn walk(seed: u64) {
 fn no_sequence_loses_a_text_or_a_command() {
     dynamo_seeds::seeds(40).for_each(walk);
 }
+
+#[test]
+fn deleting_the_open_document_closes_it_although_free_play_was_deleted_before() {
+    walk(77_310_026);
+}

@@ -81,7 +81,8 @@ impl Session {
     /// The state after a document was deleted. Only Undo leads back to it.
     pub fn without(&self, handle: Handle) -> Session {
         let mut next = self.clone();
-        if handle == self.own {
+        // After Undo, free play can refer to a document that was deleted earlier.
+        if handle == self.own || !self.has(self.own) {
             next.reset_own();
         }
         next.revisit(if handle == self.handle() { next.own } else { self.handle() });
