@@ -37,6 +37,8 @@ struct Model {
     stored: BTreeMap<Version, usize>,
     /// For each tab, the versions of the documents that it has opened for editing in this visit.
     opened: [BTreeSet<Version>; 2],
+    /// Every version that has been a tab's work.
+    known: BTreeSet<Version>,
 }
 
 impl Model {
@@ -87,6 +89,7 @@ fn walk(seed: u64) {
     let mut deleted = BTreeMap::new();
     let (mut tabs, mut model, mut active) = ([first.another(), first], Model::default(), 0);
     model.opened[1].insert(seen(&tabs[1].session));
+    model.known.insert(seen(&tabs[1].session));
     let (mut history, fills) = ([vec![], vec![]], seed % 4 == 3);
     for time in 0..60 {
         active ^= usize::from(below(6) == 0);
@@ -188,8 +191,15 @@ fn walk(seed: u64) {
             }
         }
         let tab = &tabs[active];
-        if tab.session.document.identity.is_work && is_authored(&seen(&tab.session)) {
-            assert!(tab.editing().is_some(), "its name is not shown");
+        let (document, version) = (&tab.session.document, seen(&tab.session));
+        if document.identity.is_work && is_authored(&version) {
+            // A run that continues a lesson has only that lesson's texts.
+            let is_borrowed = document.study().is_some() && !document.is_lesson();
+            assert!(is_borrowed || tab.editing().is_some(), "its name is not shown");
+            // Whoever makes a new document, as by leaving the tour, has it open.
+            if model.known.insert(version.clone()) {
+                model.opened[active].insert(version);
+            }
         }
         model.assert_stored(&tabs, time, fills);
     }
