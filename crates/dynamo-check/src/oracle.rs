@@ -149,7 +149,10 @@ impl Oracle {
                     self.open_reads.insert(started.request, self.acks(&started.key).len());
                 }
             }
-            TraceEvent::OperationEnded { request, ended: Ended::Stored } => {
+            // Without checksums, a flipped bit can turn the reply to a get into that of a put.
+            TraceEvent::OperationEnded { request, ended: Ended::Stored }
+                if !self.open_reads.contains_key(request) =>
+            {
                 self.puts.acknowledge(id, *request);
                 if let Some(started) = self.operations.get(request) {
                     let is_delete = matches!(started.access, Access::Put { value: None, .. });

@@ -143,8 +143,10 @@ fn kind(value: &dyn std::fmt::Debug) -> String {
 #[test]
 fn every_claim_is_proved_by_the_trace_and_nearly_every_failure_has_a_cause() {
     let mut audited = Audited::default();
-    let random =
-        dynamo_seeds::seeds(SEEDS).map(|seed| (format!("script {seed}"), runs::random(seed)));
+    // In this script, a corrupted reply confirms a get as if it were a put.
+    let random = dynamo_seeds::seeds(SEEDS)
+        .chain([88_123_844])
+        .map(|seed| (format!("script {seed}"), runs::random(seed)));
     for (name, script) in runs::cases().chain(random) {
         audited.verdicts.place = name;
         audited.run(&Run::new(script));
