@@ -20,7 +20,14 @@ export const fixFrames = (context, step) => context.addInitScript((step) => {
     isRequested = false;
     for (let part = 0; part < parts && waiting.size > 0; part += 1) {
       page.frameClock += step / parts;
-      for (const [id, callback] of [...waiting]) if (waiting.delete(id)) callback(page.frameClock);
+      for (const [id, callback] of [...waiting]) {
+        // As in a browser, an error is reported and does not keep the other callbacks waiting.
+        try {
+          if (waiting.delete(id)) callback(page.frameClock);
+        } catch (error) {
+          reportError(error);
+        }
+      }
     }
   };
   globalThis.cancelAnimationFrame = (id) => waiting.delete(id);
