@@ -152,8 +152,10 @@ pub(super) fn moves(view: &View, it: &Rebalance) -> String {
             let keys = dynamo_words::number::keys(it.orphans);
             format!("{}. {keys} had to move, but {holder} has a copy.", news(view, &it.change))
         }
-        // The cluster cannot know what only the dead node stores.
-        _ if it.moved() == 0 && it.change.dead_node().is_some() => {
+        // The cluster cannot know what only a dead node stores, and a giver may lack a key.
+        _ if it.moved() == 0
+            && (it.change.dead_node().is_some() || has_new_owner(view, old, new)) =>
+        {
             format!("{}. Nothing was copied.", news(view, &it.change))
         }
         _ if it.moved() == 0 => "The ring has changed, and no stored key had to move.".into(),
@@ -194,4 +196,12 @@ pub(super) fn spread(view: &View, spread: &Spread, tellings: &[Telling]) -> Stri
         }
         Some(from) => format!("{} gossips with {name}, which now knows too.", view.name(from)),
     }
+}
+
+/// Whether a key that was written has a replica that it did not have on the old ring.
+fn has_new_owner(view: &View, old: &dynamo_core::Ring, new: &dynamo_core::Ring) -> bool {
+    view.minted.keys().any(|key| {
+        let [old, new] = [old, new].map(|ring| ring.preference(key, view.founding.n()));
+        new.primaries().iter().any(|node| !old.primaries().contains(node))
+    })
 }

@@ -102,6 +102,9 @@ impl Fault {
             let (data, to) =
                 (it.data(&write.slot.key, Some(&write.versions)), it.names.endpoint(name.to));
             return Some(match has_changed {
+                true if write.versions.siblings().len() > 1 => {
+                    format!("Released: the write of {data} reaches {to} at last.")
+                }
                 true => format!("Released: {data} reaches {to} at last."),
                 false => format!(
                     "Released, but nothing changes: {to} has received {data} or a later version by another way."

@@ -10,7 +10,7 @@ use dynamo_sim::hold::held;
 use dynamo_sim::trace::Access;
 use dynamo_web::run::shown::Shown;
 
-use super::facts::{Facts, nodes, puts_in};
+use super::facts::{Facts, nodes, number, puts_in};
 use super::{Verdicts, parts};
 
 pub const KINDS: &[&str] = &[
@@ -96,7 +96,20 @@ pub fn judge(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts) {
         let is_it = |ends: [Endpoint; 2]| ends.map(|end| end.to_string()) == [from, to];
         judge("caption: held", held(view).any(|(_, it)| is_it([it.name.from, it.name.to])));
     } else if let Some([sent, node]) = parts(text, "Released: * reaches * at last") {
-        let sent = facts.versions_of(shown_key(), sent);
+        // Many versions are only counted, so the message says which they are.
+        let message = dynamo_scene::steps::lines(facts.trace, step).next().and_then(|line| {
+            match shown.run.get().script().lines[line].command {
+                dynamo_sim::Command::Message(message, _) => Some(message),
+                _ => None,
+            }
+        });
+        let carried = facts.trace.iter().filter_map(|(id, _)| facts.trace.message(id));
+        let carried = carried.filter(|it| dynamo_sim::hold::reference(it.0) == message);
+        let mut carried = carried.filter_map(|it| Some(puts_in(&it.1.as_write()?.versions)));
+        let sent = match sent.contains(" versions") {
+            true => carried.find(|puts| puts.len() == number(sent)).unwrap_or_default(),
+            false => facts.versions_of(shown_key(), sent),
+        };
         judge("caption: released", has(node, &|stored| !puts_in(stored).is_disjoint(&sent)));
     } else if let Some([node, sent]) = parts(text, "nothing changes: * has received * or a later") {
         let sent = facts.versions_of(shown_key(), sent);
