@@ -105,15 +105,15 @@ function describeBrowser([name, [[program, ...args], capabilities]]) {
       await find(By.css(".is-embed"));
     };
 
-    async function mainJob(toConflict = []) {
+    async function mainJob(toRestart = []) {
       await click("Put");
       await shows("Acknowledged by n1, n2. Later also by n3.");
       await click("Crash a replica");
       await (await find(By.id("put-value"))).sendKeys(Key.END, ", tea", Key.ENTER);
       await shows("n4 stores it as a hint for n3.");
-      await click("Restart n3");
+      for (const label of [...toRestart, "Restart n3"]) await click(label);
       await shows("Handoff complete");
-      for (const label of [...toConflict, "Create a conflict", "Put both"]) await click(label);
+      for (const label of ["Create a conflict", "Put both"]) await click(label);
       await shows("Get returned 2 siblings");
       await click("Merge siblings");
       await (await find(By.xpath("//button[span = 'Union']"))).click();
