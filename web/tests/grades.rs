@@ -3,8 +3,9 @@
 use dynamo_lessons::practice::Set;
 use dynamo_sim::{Moment, Time};
 use dynamo_web::run::course::results::Results;
+use dynamo_web::run::course::study::{Reader, Study};
 use dynamo_web::run::course::task::{Practice, Task};
-use dynamo_web::run::session::{Action, Reader, Session, Study};
+use dynamo_web::run::session::{Action, Session};
 
 const LESSON: &str = "the-hint-that-comes-home";
 /// The lesson's exercise, from 0.

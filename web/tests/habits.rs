@@ -7,7 +7,8 @@ use dynamo_scene::steps::noted;
 use dynamo_sim::{Command, Moment, Run, Script, Setup, View};
 use dynamo_web::run::commands::presets::Preset;
 use dynamo_web::run::commands::proposal;
-use dynamo_web::run::session::{Action, Reader, Session, Study};
+use dynamo_web::run::course::study::{Reader, Study};
+use dynamo_web::run::session::{Action, Session};
 use dynamo_web::run::tour::chapter::Chapter;
 use dynamo_web::run::tour::famous::RUNS;
 

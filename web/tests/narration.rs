@@ -7,8 +7,9 @@ use dynamo_sim::script::SETTINGS;
 use dynamo_sim::{EventId, Script, Time, TraceEvent, View};
 use dynamo_web::run::commands::presets::Preset;
 use dynamo_web::run::document::player::Speed;
-use dynamo_web::run::session::{Action, Session, Way};
+use dynamo_web::run::session::{Action, Session};
 use dynamo_web::run::tour::famous::RUNS;
+use dynamo_web::run::trace::order::Way;
 use dynamo_web::run::trace::shared::SharedRun;
 
 const FRAME: f64 = 1000.0 / 60.0;

@@ -6,8 +6,9 @@ use dynamo_sim::script::Setting;
 use dynamo_sim::until::Condition;
 use dynamo_sim::{Command, Moment, Place, Saved, Time, TraceEvent};
 use dynamo_web::run::document::Comparison;
-use dynamo_web::run::session::{Action, Session, Way};
+use dynamo_web::run::session::{Action, Session};
 use dynamo_web::run::tour::famous;
+use dynamo_web::run::trace::order::Way;
 
 fn page() -> Session {
     let saved: Saved = famous::RUNS[1].script().parse().expect("a script");

@@ -5,10 +5,11 @@ use dynamo_scene::Item;
 use dynamo_scene::layout::Size;
 use dynamo_sim::{Moment, Time};
 use dynamo_web::run::selection::Mode;
-use dynamo_web::run::session::{Action, Session, Way};
+use dynamo_web::run::session::{Action, Session};
 use dynamo_web::run::shown::sight::{Frame, Sight};
 use dynamo_web::run::tour::chapter::Chapter;
 use dynamo_web::run::tour::prediction::Prediction;
+use dynamo_web::run::trace::order::Way;
 
 use super::insights::assert_true;
 

@@ -8,7 +8,8 @@ use dynamo_sim::{Command, Moment, Seed};
 use dynamo_web::run::commands::forms::{OperationForm, Verb};
 use dynamo_web::run::commands::presets::Preset;
 use dynamo_web::run::commands::proposal;
-use dynamo_web::run::session::{Action, Session, Study};
+use dynamo_web::run::course::study::Study;
+use dynamo_web::run::session::{Action, Session};
 
 const SEQUENCES: u64 = 6;
 const LENGTH: usize = 8;

@@ -10,9 +10,10 @@ use dynamo_sim::script::Trigger;
 use dynamo_sim::{EventId, Moment, Time, View};
 use dynamo_web::run::commands::presets::Preset;
 use dynamo_web::run::selection::Mode;
-use dynamo_web::run::session::{Action, Session, Way};
+use dynamo_web::run::session::{Action, Session};
 use dynamo_web::run::shown::sight::{Frame, Sight};
 use dynamo_web::run::trace::hold;
+use dynamo_web::run::trace::order::Way;
 use dynamo_web::stage::lagging::lagging;
 
 const FRAME: f64 = 1000.0 / 60.0;

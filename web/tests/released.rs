@@ -10,8 +10,9 @@ use dynamo_web::adapters::address::asked;
 use dynamo_web::adapters::options::with_options;
 use dynamo_web::adapters::practice_link::seed_of;
 use dynamo_web::run::course::results::Results;
+use dynamo_web::run::course::study::Study;
 use dynamo_web::run::selection::tab::Tab;
-use dynamo_web::run::session::{Action, Session, Study};
+use dynamo_web::run::session::{Action, Session};
 use dynamo_web::run::tour::famous;
 
 const NAMES: &str = include_str!("../../tests/released/43bc9ec/famous-runs.txt");

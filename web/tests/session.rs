@@ -8,8 +8,10 @@ use dynamo_core::{Duration, NodeId};
 use dynamo_scene::Pick;
 use dynamo_sim::link::Link;
 use dynamo_sim::{Command, Moment, Place, Saved, Time};
-use dynamo_web::run::session::{Action, Session, Study, Way};
+use dynamo_web::run::course::study::Study;
+use dynamo_web::run::session::{Action, Session};
 use dynamo_web::run::tour::famous;
+use dynamo_web::run::trace::order::Way;
 
 /// The page as a link to the first famous run opens it.
 fn page() -> Session {

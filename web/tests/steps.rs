@@ -12,11 +12,13 @@ use dynamo_sim::explain::Question;
 use dynamo_sim::link::Link;
 use dynamo_sim::{Run, Saved, Seed, TraceEvent};
 use dynamo_web::run::commands::presets::Preset;
+use dynamo_web::run::course::study::{Reader, Study};
 use dynamo_web::run::selection::Mode;
 use dynamo_web::run::selection::why;
-use dynamo_web::run::session::{Action, Reader, Session, Study, Way};
+use dynamo_web::run::session::{Action, Session};
 use dynamo_web::run::shown::sight::Sight;
 use dynamo_web::run::tour::famous::{self, RUNS};
+use dynamo_web::run::trace::order::Way;
 use dynamo_web::run::trace::replay::Replay;
 
 fn opened(script: &str) -> Session {

@@ -5,9 +5,11 @@
 use std::fmt::Write;
 
 use dynamo_web::adapters::address::asked;
-use dynamo_web::run::session::{Action, Reader, Session, Way};
+use dynamo_web::run::course::study::Reader;
+use dynamo_web::run::session::{Action, Session};
 use dynamo_web::run::tour::chapter::Chapter;
 use dynamo_web::run::tour::famous::RUNS;
+use dynamo_web::run::trace::order::Way;
 
 /// Skips the motion of an action, but not its stops.
 fn after(session: &Session, action: Action) -> Session {

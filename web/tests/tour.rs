@@ -5,9 +5,10 @@ use dynamo_sim::Saved;
 use dynamo_web::adapters::address::{asked, fragment};
 use dynamo_web::adapters::options::with_options;
 use dynamo_web::run::selection::Mode;
-use dynamo_web::run::session::{Action, Session, Way};
+use dynamo_web::run::session::{Action, Session};
 use dynamo_web::run::tour::chapter::Chapter;
 use dynamo_web::run::tour::famous::{RUNS, SLOPPY_AGAINST_STRICT};
+use dynamo_web::run::trace::order::Way;
 
 fn after(session: &Session, action: Action) -> Session {
     let mut session = session.reduce(action);

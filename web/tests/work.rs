@@ -10,13 +10,15 @@ use browser::{Fake, Tab};
 use dynamo_sim::{Place, Saved};
 use dynamo_web::run::course::loose_notes::LooseNote;
 use dynamo_web::run::course::outline::Role;
+use dynamo_web::run::course::study::Reader;
 use dynamo_web::run::document::activity::Activity;
 use dynamo_web::run::selection::tool::Tool;
-use dynamo_web::run::session::{Action, Reader, Session, Way};
+use dynamo_web::run::session::{Action, Session};
 use dynamo_web::run::storage::library::{Scope, Status, Storage};
 use dynamo_web::run::storage::workspace::{Arrival, UNSTORED};
 use dynamo_web::run::tour::chapter::Chapter;
 use dynamo_web::run::tour::famous::SLOPPY_AGAINST_STRICT;
+use dynamo_web::run::trace::order::Way;
 
 const PUT: &str = "c1 put basket milk";
 const EXAMPLE: &str = "#open=the-write-that-survives";

@@ -8,9 +8,10 @@ use crate::adapters::options::{options, with_options};
 use crate::adapters::{files, library, package, practice_link, reload};
 use crate::platform::location::{base, hash, is_embedded, parameter};
 use crate::platform::progress;
+use crate::run::course::study::Study;
 use crate::run::document::route::Route;
 use crate::run::selection::step_view::StepView;
-use crate::run::session::{Action, Session, Study};
+use crate::run::session::{Action, Session};
 use crate::run::storage::workspace::Workspace;
 use crate::words;
 

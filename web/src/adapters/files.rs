@@ -14,9 +14,10 @@ use web_sys::{Blob, DragEvent, Event, File, HtmlAnchorElement, HtmlInputElement,
 
 use crate::kit::hooks::use_window_event;
 use crate::kit::prelude::*;
+use crate::run::course::study::Study;
 use crate::run::storage::store::use_dispatch;
 
-use crate::run::session::{Action, Session, Study};
+use crate::run::session::{Action, Session};
 use crate::run::storage::library::Entry;
 use crate::run::storage::store::Dispatch;
 use crate::run::storage::workspace::{Workspace, file};

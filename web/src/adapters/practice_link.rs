@@ -3,9 +3,9 @@
 use dynamo_core::wire;
 use dynamo_lessons::practice::Set;
 
+use crate::run::course::study::Study;
 use crate::run::course::task::Practice;
 use crate::run::document::route::part;
-use crate::run::session::Study;
 
 /// New problems, which are replaced by the student's own once a host says who that is.
 pub fn fresh(set: Set, salt: u32) -> Study {

@@ -11,8 +11,9 @@ use crate::adapters::practice_link;
 use crate::kit::tag;
 use crate::platform::{location, progress};
 use crate::run::course::results::Results;
+use crate::run::course::study::{Reader, Study};
 use crate::run::course::task::{Task, TaskKind, letters, selected};
-use crate::run::session::{Action, Reader, Study};
+use crate::run::session::Action;
 use crate::run::storage::store::Dispatch;
 
 /// The text and its buttons. Without `credit`, nothing mentions points.

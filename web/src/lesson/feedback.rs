@@ -9,7 +9,8 @@ use dynamo_words as say;
 use super::text::Text;
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::run::session::{Action, Reader, Session};
+use crate::run::course::study::Reader;
+use crate::run::session::{Action, Session};
 use crate::run::storage::store::Dispatch;
 use crate::run::trace::shared::SharedRun;
 

@@ -5,7 +5,8 @@ use dynamo_words as say;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::lesson::text::Text;
-use crate::run::session::{Action, Study};
+use crate::run::course::study::Study;
+use crate::run::session::Action;
 use crate::run::storage::store::use_dispatch;
 
 /// All terms.

@@ -16,8 +16,9 @@ use crate::kit::hooks::use_window_event;
 use crate::kit::prelude::*;
 use crate::platform::frame::{field, message_id, object, tell, use_messages};
 use crate::run::course::results::Results;
+use crate::run::course::study::{Reader, Study};
 use crate::run::course::task::{Task, TaskKind};
-use crate::run::session::{Action, Reader, Session, Study};
+use crate::run::session::{Action, Session};
 use crate::run::storage::store::{Dispatch, use_dispatch};
 
 /// The time between two requests for the stored state, in milliseconds.

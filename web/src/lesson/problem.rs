@@ -10,8 +10,9 @@ use super::text::Text;
 use crate::kit::fields::{on_submit, on_type};
 use crate::kit::hooks::focus_first;
 use crate::kit::prelude::*;
+use crate::run::course::study::Reader;
 use crate::run::course::task::{Practice, SEPARATOR};
-use crate::run::session::{Action, Reader};
+use crate::run::session::Action;
 use crate::run::storage::store::use_dispatch;
 
 /// The statement with its figure. It is the same on the screen and on paper.

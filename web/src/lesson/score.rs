@@ -3,8 +3,9 @@
 use crate::kit::prelude::*;
 use crate::platform::{location, progress};
 use crate::run::course::results::{HINT_COST, Results};
+use crate::run::course::study::Study;
 use crate::run::course::task::TaskKind;
-use crate::run::session::{Action, Session, Study};
+use crate::run::session::{Action, Session};
 use crate::run::storage::store::use_dispatch;
 
 /// Who receives the score of a lesson.

@@ -16,7 +16,8 @@ use crate::kit::tag;
 use crate::lesson::text::{Text, inlines};
 use crate::platform::{location, progress, skip};
 use crate::run::course::results::Results;
-use crate::run::session::{Action, Reader, Study};
+use crate::run::course::study::{Reader, Study};
+use crate::run::session::Action;
 use crate::run::shown::exercise::has_blind_write;
 use crate::run::storage::store::{Dispatch, use_dispatch};
 

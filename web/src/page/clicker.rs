@@ -10,8 +10,10 @@ use crate::kit::prelude::*;
 use crate::platform::frame::{field, tell, use_messages};
 use crate::platform::location::{is_embedded, parameter};
 use crate::platform::presentation;
-use crate::run::session::{Action, Presenter, Session, Way};
+use crate::run::course::lecture::Presenter;
+use crate::run::session::{Action, Session};
 use crate::run::storage::store::Dispatch;
+use crate::run::trace::order::Way;
 
 /// Whether the embed waits for the clicker instead of playing when its slide appears.
 pub fn is_on() -> bool {

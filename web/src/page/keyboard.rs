@@ -13,8 +13,9 @@ use crate::kit::fields::{is_within, keeps_all_keys};
 use crate::kit::hooks::{find, use_window_event};
 use crate::kit::prelude::*;
 use crate::platform::{presentation, shortcuts};
-use crate::run::session::{Action, Way};
+use crate::run::session::Action;
 use crate::run::storage::store::Dispatch;
+use crate::run::trace::order::Way;
 use crate::timeline::bar::present;
 
 /// The controls that keep only Space.

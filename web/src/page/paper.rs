@@ -19,7 +19,8 @@ use crate::lesson::text::Text;
 use crate::platform::location::hash;
 use crate::platform::manual;
 use crate::platform::theme::use_theme;
-use crate::run::session::{Action, Session, Study};
+use crate::run::course::study::Study;
+use crate::run::session::{Action, Session};
 use crate::run::storage::store::{Dispatch, use_dispatch};
 
 /// The props of [`Paper`].

@@ -1,8 +1,12 @@
 //! Lessons: how an author outlines one, and what a student has done in it.
 
+pub mod exercise;
+pub mod gradebook;
 pub mod handout;
+pub mod lecture;
 pub mod loose_notes;
 pub mod outline;
+pub mod paging;
 pub mod results;
 pub mod slide;
 pub mod study;

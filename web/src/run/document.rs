@@ -16,6 +16,7 @@ use dynamo_lab::health::variant::Variant;
 use dynamo_sim::{Place, Script, Time, Tree};
 use dynamo_words as say;
 
+use crate::run::course::exercise::Exercise;
 use crate::run::course::study::Study;
 use crate::run::document::activity::Activity;
 use crate::run::trace::shared::SharedRun;
@@ -121,9 +122,16 @@ impl Document {
         Some(Document(Contents { comparison: Some(comparison), ..self.0.clone() }))
     }
 
-    /// Makes the run part of something else, or records the progress in a lesson.
+    /// Makes the run part of something else.
     pub(super) fn set_activity(&mut self, activity: Activity) {
         self.0.activity = activity;
+    }
+
+    /// Records the progress in the open lesson.
+    pub(super) fn change_study(&mut self, change: &dyn Fn(&mut Study)) {
+        if let Activity::Lesson(study) | Activity::Sandbox(study) = &mut self.0.activity {
+            change(study);
+        }
     }
 
     pub(super) fn identity_mut(&mut self) -> &mut Identity {
@@ -168,14 +176,24 @@ impl Document {
         matches!(self.activity, Activity::Lesson(_))
     }
 
+    /// That lesson, also while an attempt or a solution is shown.
+    pub fn followed_lesson(&self) -> Option<&Study> {
+        self.study().filter(|_| self.is_lesson())
+    }
+
+    /// Its open step, if that is an exercise.
+    pub(super) fn exercise(&self) -> Option<Exercise<'_>> {
+        self.followed_lesson().and_then(|study| Exercise::at(study, study.step))
+    }
+
     /// The open lesson, unless the reader is in free play or on a branch.
     pub fn lesson(&self) -> Option<&Study> {
-        self.study().filter(|_| self.is_lesson() && self.place == Place::Trunk)
+        self.followed_lesson().filter(|_| self.place == Place::Trunk)
     }
 
     /// The open lesson if it exists only as text, which must not be lost on a branch either.
     pub fn custom_lesson(&self) -> Option<&Study> {
-        self.study().filter(|study| self.is_lesson() && study.text.is_some())
+        self.followed_lesson().filter(|study| study.text.is_some())
     }
 
     /// The lesson that a link opens in place of the run.

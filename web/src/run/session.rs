@@ -32,15 +32,12 @@ use std::rc::Rc;
 
 use dynamo_sim::{EventId, Moment, View};
 
-use crate::run::course::results::Results;
-pub use crate::run::course::study::{Reader, Study};
+use crate::run::course::gradebook::Gradebook;
 use crate::run::document::player::Player;
 use crate::run::document::{Document, Edit, Handle};
 use crate::run::selection::{Mode, Selection};
-pub use crate::run::trace::order::Way;
 use crate::run::trace::problems;
 pub use action::Action;
-pub use lecture::Presenter;
 pub use merge::Merge;
 pub use open::{default_mode, first_key};
 use undo::{History, Snapshot};
@@ -72,8 +69,7 @@ pub struct Session {
     guess: Option<Rc<next::Guess>>,
     /// The number of runs that have been opened.
     opened: u32,
-    /// The results of each lesson, by its ID.
-    grades: Rc<dynamo_core::collections::Map<Rc<str>, Rc<Results>>>,
+    grades: Gradebook,
     lecture: Option<Rc<lecture::Lecture>>,
 }
 

@@ -20,8 +20,9 @@ use crate::platform::location::{is_embedded, parameter};
 use crate::platform::presentation;
 use crate::run::selection::Mode;
 use crate::run::selection::tool::Tool;
-use crate::run::session::{Action, Session, Way};
+use crate::run::session::{Action, Session};
 use crate::run::storage::store::{Dispatch, use_dispatch};
+use crate::run::trace::order::Way;
 use crate::run::trace::shared::SharedRun;
 
 /// The props of [`TimeBar`].

@@ -5,9 +5,10 @@ use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::tag;
-use crate::run::session::{Action, Way};
+use crate::run::session::Action;
 use crate::run::shown::Shown;
 use crate::run::storage::store::Dispatch;
+use crate::run::trace::order::Way;
 use crate::timeline::until::RunUntil;
 
 /// The time tool.

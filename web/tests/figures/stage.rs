@@ -4,8 +4,9 @@ use dynamo_core::Duration;
 use dynamo_scene::layout::Size;
 use dynamo_scene::{Item, Pick, Touch};
 use dynamo_sim::{EventId, Script};
+use dynamo_web::run::course::study::{Reader, Study};
 use dynamo_web::run::selection::Mode;
-use dynamo_web::run::session::{Action, Reader, Session, Study};
+use dynamo_web::run::session::{Action, Session};
 use dynamo_web::run::shown::sight::{Frame, Sight};
 use dynamo_web::run::tour::chapter::Chapter;
 

@@ -4,10 +4,11 @@ use dynamo_sim::Seed;
 use dynamo_web::adapters::files::opening;
 use dynamo_web::run::commands::presets::Preset;
 use dynamo_web::run::course::outline::{Outline, Role};
+use dynamo_web::run::course::study::Reader;
 use dynamo_web::run::selection::Mode;
 use dynamo_web::run::selection::look::Look;
 use dynamo_web::run::selection::tab::Tab;
-use dynamo_web::run::session::{Action, Reader, Session};
+use dynamo_web::run::session::{Action, Session};
 
 #[path = "goals.rs"]
 mod goals;

@@ -4,7 +4,8 @@ use dynamo_sim::{Command, Place, Seed};
 use dynamo_web::run::commands::presets::Preset;
 use dynamo_web::run::selection::Mode;
 use dynamo_web::run::selection::tab::Tab;
-use dynamo_web::run::session::{Action, Session, Way};
+use dynamo_web::run::session::{Action, Session};
+use dynamo_web::run::trace::order::Way;
 
 use super::{Link, after, caption, labels, opened};
 

@@ -6,7 +6,8 @@ use dynamo_scene::stage::{GET_THROUGH, POWER, RELEASE};
 use dynamo_sim::{Command, Moment, Time};
 use dynamo_web::run::commands::presets::Preset;
 use dynamo_web::run::course::outline::Role;
-use dynamo_web::run::session::{Action, Reader, Session, Study};
+use dynamo_web::run::course::study::{Reader, Study};
+use dynamo_web::run::session::{Action, Session};
 use dynamo_web::run::shown::exercise::{Control, Entries, controls};
 use dynamo_web::run::shown::sight::{Frame, Sight};
 

@@ -5,11 +5,14 @@ use dynamo_lessons::{Act, Block, plain};
 use dynamo_sim::Place;
 use dynamo_web::adapters::files::opening;
 use dynamo_web::run::course::handout::{Section, sections};
+use dynamo_web::run::course::lecture::Presenter;
 use dynamo_web::run::course::outline::{Outline, Role};
 use dynamo_web::run::course::slide::{Slide, kind};
+use dynamo_web::run::course::study::{Reader, Study};
 use dynamo_web::run::course::task::Practice;
-use dynamo_web::run::session::{Action, Presenter, Reader, Session, Study, Way};
+use dynamo_web::run::session::{Action, Session};
 use dynamo_web::run::shown::cover;
+use dynamo_web::run::trace::order::Way;
 
 use super::editing::{captioned, clicked, command};
 use super::{after, labels, lessons};

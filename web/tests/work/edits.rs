@@ -4,8 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use dynamo_sim::{Place, Saved, Script, Tree};
 use dynamo_web::run::course::outline::Role;
+use dynamo_web::run::course::study::Study;
 use dynamo_web::run::selection::tool::Tool;
-use dynamo_web::run::session::{Action, Session, Study, Way};
+use dynamo_web::run::session::{Action, Session};
+use dynamo_web::run::trace::order::Way;
 
 /// The text of each branch, by its name.
 pub type Version = BTreeMap<String, String>;

@@ -12,7 +12,8 @@ use crate::kit::scheduler;
 use crate::page::clicker;
 use crate::platform::frame::{field, number, tell, use_messages};
 use crate::platform::theme::Theme;
-use crate::run::session::{Action, Reader, Session};
+use crate::run::course::study::Reader;
+use crate::run::session::{Action, Session};
 use crate::run::shown::cover;
 use crate::run::storage::store::Dispatch;
 

@@ -8,7 +8,8 @@ use super::picture::{Picture, Subject};
 use crate::kit::tag;
 use crate::platform::location;
 use crate::platform::progress::{self, Progress};
-use crate::run::session::{Action, Study};
+use crate::run::course::study::Study;
+use crate::run::session::Action;
 use crate::run::storage::store::{Dispatch, use_dispatch};
 use crate::words;
 

@@ -76,6 +76,23 @@ impl Outline {
         script
     }
 
+    /// Markdown omits the texts that a question's role does not use, so it cannot have changed them.
+    pub fn keep_unused(&mut self, old: &Outline) {
+        for (new, old) in self.items.iter_mut().zip(&old.items) {
+            let (new, old) = (&mut new.question, old.question.clone());
+            let roles = [new.role, old.role];
+            if roles == [Role::Watch; 2] {
+                new.prompt = old.prompt;
+            }
+            if !roles.contains(&Role::Predict) {
+                new.options = old.options;
+            }
+            if !roles.contains(&Role::Exercise) {
+                new.hint = old.hint;
+            }
+        }
+    }
+
     /// Whether a step is a question, which makes the run a lesson.
     pub fn has_questions(&self) -> bool {
         self.items.iter().any(|it| it.question.role != Role::Watch)

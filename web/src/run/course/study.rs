@@ -74,6 +74,32 @@ impl Study {
         self.lesson.steps.get(self.step).is_some_and(|step| matches!(step.act, Act::Goal(_)))
     }
 
+    /// Whether the steps are over, and the review questions are open.
+    pub fn is_at_review(&self) -> bool {
+        self.step == self.lesson.steps.len()
+    }
+
+    /// Whether a step plays a part of the run.
+    pub(super) fn plays(&self, step: usize) -> bool {
+        self.lesson.steps.get(step).is_some_and(|step| matches!(step.act, Act::Until(_)))
+    }
+
+    /// Whether it does so without asking for a prediction first.
+    pub(super) fn is_watched(&self, step: usize) -> bool {
+        self.plays(step) && self.lesson.steps[step].prediction.is_empty()
+    }
+
+    /// Opens a step with so many of its tips shown.
+    pub(in crate::run) fn turn_to(&mut self, step: usize, hints: usize) {
+        (self.step, self.hints, self.prediction) = (step.min(self.lesson.steps.len()), hints, None);
+        (self.question, self.is_revealed, self.is_skipped_to) = (0, false, false);
+    }
+
+    /// Whether it is an edited version of another lesson.
+    pub(in crate::run) fn revises(&self, old: &Study) -> bool {
+        self.lesson.title == old.lesson.title || self.lesson.script == old.lesson.script
+    }
+
     /// A lesson at its first step.
     pub fn new(name: Option<String>, lesson: Lesson) -> Self {
         let places = Rc::new(stops::lesson(&lesson));

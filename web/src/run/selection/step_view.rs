@@ -71,6 +71,11 @@ impl StepView {
         Look { mode: self.mode, view, ..own }
     }
 
+    /// The view beside a presented step. The ring shows the replicas too, and the text needs room.
+    pub fn tab_on_slide(&self) -> Option<Tab> {
+        self.tab.filter(|it| self.takes_stage || *it != Tab::Replicas)
+    }
+
     /// The options at a step of a lesson, whose parser has checked them.
     pub fn of(lesson: &Lesson, step: usize) -> Self {
         let script = |line: String| format!("dynamo 1\n{line}\n").parse::<Script>().ok();

@@ -11,9 +11,10 @@ use dynamo_sim::script::OperationCommand;
 use dynamo_sim::until::Condition;
 use dynamo_sim::{Command, EventId, Moment, Place, Saved, Setup};
 
-use super::{Merge, Presenter, Session};
+use super::{Merge, Session};
 use crate::run::commands::plan::Plan;
 use crate::run::commands::presets::Preset;
+use crate::run::course::lecture::Presenter;
 use crate::run::course::results::Results;
 use crate::run::course::study::{Reader, Study};
 use crate::run::document::activity::Activity;

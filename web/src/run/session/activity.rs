@@ -1,9 +1,10 @@
 //! Next and Back, as a presenter's clicker sends them, and the ways into and out of the tour.
 
-use super::{Session, Way};
+use super::Session;
 use crate::run::document::Edit;
 use crate::run::document::activity::Activity;
 use crate::run::tour::chapter::Chapter;
+use crate::run::trace::order::Way;
 
 impl Session {
     /// The open chapter of the tour.
@@ -16,7 +17,7 @@ impl Session {
         let (run, now) = (&self.document.run, self.playhead());
         match (&self.document.activity, way) {
             _ if self.selection.why.is_some() => true,
-            (Activity::Lesson(study), _) if self.is_lecture() => self.has_slide(study, way),
+            (Activity::Lesson(_), _) if let Some(deck) = self.deck() => deck.click(way).is_some(),
             (Activity::Lesson(study), Way::Forward) => study.step < study.lesson.steps.len(),
             (Activity::Lesson(study), Way::Back) => study.step > 0,
             (Activity::Chapter(_, None), Way::Forward) => {

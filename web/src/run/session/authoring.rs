@@ -1,30 +1,12 @@
 //! The ways between a list of steps and its lesson.
 
-use std::rc::Rc;
-
 use dynamo_sim::{Saved, Tree};
 
-use super::{Action, Session, Study};
-use crate::run::course::outline::{Outline, Role};
+use super::{Action, Session};
+use crate::run::course::outline::Outline;
+use crate::run::course::study::Study;
 use crate::run::document::activity::Activity;
 use crate::run::selection::tool::Tool;
-
-/// Markdown omits the texts that a question's role does not use, so it cannot have changed them.
-fn keep_unused(new: &mut Outline, old: &Outline) {
-    for (new, old) in new.items.iter_mut().zip(&old.items) {
-        let (new, old) = (&mut new.question, old.question.clone());
-        let roles = [new.role, old.role];
-        if roles == [Role::Watch; 2] {
-            new.prompt = old.prompt;
-        }
-        if !roles.contains(&Role::Predict) {
-            new.options = old.options;
-        }
-        if !roles.contains(&Role::Exercise) {
-            new.hint = old.hint;
-        }
-    }
-}
 
 impl Session {
     /// The state in which a new document is open as a list of steps.
@@ -63,7 +45,7 @@ impl Session {
         let text = self.markdown();
         let study = Study::custom(&text, text.parse().map_err(|it| (None, format!("{it}")))?);
         let mut next = self.clone();
-        Rc::make_mut(&mut next.grades).remove(&study.id);
+        next.grades.forget(&study);
         next = next.reduce(Action::Study(Box::new(study), 0));
         next.document_mut().identity_mut().trial_of = Some(self.handle());
         Ok(next)
@@ -92,7 +74,7 @@ impl Session {
         let is_edit = self.selection.tool == Some(Tool::Steps) && !self.document.is_lesson();
         if is_edit {
             next.edit(saved);
-            next = next.with_outline(&|new| keep_unused(new, &self.outline()), true);
+            next = next.with_outline(&|new| new.keep_unused(&self.outline()), true);
         } else {
             next.open(saved, Activity::Opened);
         }
@@ -111,9 +93,7 @@ impl Session {
         } else if let Some(list) = has_list.then(|| self.with_list(&text)).flatten() {
             return list;
         }
-        let is_revision = self.document.custom_lesson().is_some_and(|old| {
-            old.lesson.title == study.lesson.title || old.lesson.script == study.lesson.script
-        });
+        let is_revision = self.document.custom_lesson().is_some_and(|old| study.revises(old));
         let mut next = self.reduce(Action::Study(Box::new(study), 0)).into_work();
         if is_revision && self.document.identity.is_work {
             *next.document_mut().identity_mut() = self.document.identity;

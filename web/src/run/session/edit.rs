@@ -5,12 +5,12 @@ use dynamo_scene::steps::lines;
 use dynamo_sim::script::Trigger;
 use dynamo_sim::{Command, Moment, Place, Script, Tree};
 
-use super::{Session, Way};
+use super::Session;
 use crate::run::commands::forms::numbered;
 use crate::run::course::loose_notes::{Lifted, LooseNote};
 use crate::run::document::Edit;
 use crate::run::document::revision::BRANCHES_STAY;
-use crate::run::trace::order::{self, boundaries, next_millisecond, start};
+use crate::run::trace::order::{self, Way, boundaries, next_millisecond, start};
 use crate::run::trace::problems::{no_longer_apply, refusals, refused};
 
 impl Session {

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use dynamo_core::NodeId;
 use dynamo_sim::{Moment, View};
 
-use super::{Merge, Session, Way};
+use super::{Merge, Session};
 use crate::run::document::activity::Activity;
 use crate::run::selection::Mode;
 use crate::run::selection::look::Look;
@@ -15,6 +15,7 @@ use crate::run::tour::chapter::Chapter;
 use crate::run::tour::insight::Insight;
 use crate::run::tour::prediction::{Prediction, Verdict};
 use crate::run::tour::suggestion::{Mechanism, Step, Suggestion, suggest};
+use crate::run::trace::order::Way;
 use crate::run::trace::shared::SharedRun;
 use crate::run::trace::stops::Stop;
 

@@ -10,6 +10,7 @@ use dynamo_sim::{Bookmark, Command, Moment, Saved, Script, Setup, Time, Tree};
 use dynamo_words as say;
 
 use super::{Action, Session};
+use crate::run::course::gradebook::Gradebook;
 use crate::run::document::activity::Activity;
 use crate::run::document::player::Player;
 use crate::run::document::{Document, Edit};
@@ -68,7 +69,7 @@ impl Session {
             asked: None,
             guess: None,
             opened,
-            grades: Rc::default(),
+            grades: Gradebook::default(),
             lecture: None,
         };
         session.pause_at(if session.is_unloaded(moment) { Moment::default() } else { moment });

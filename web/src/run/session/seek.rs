@@ -4,8 +4,8 @@ use dynamo_core::Duration;
 use dynamo_scene::Pick;
 use dynamo_sim::{EventId, Moment, Time};
 
-use super::{Session, Way};
-use crate::run::trace::order::nearest_event;
+use super::Session;
+use crate::run::trace::order::{Way, nearest_event};
 use crate::run::trace::shared::SharedRun;
 
 impl Session {

@@ -4,9 +4,10 @@ use dynamo_core::Duration;
 use dynamo_scene::steps::Step;
 use dynamo_sim::Moment;
 
-use super::{Session, Way};
+use super::Session;
 use crate::run::selection::Mode;
 use crate::run::trace::order;
+use crate::run::trace::order::Way;
 use crate::run::trace::stops::{self, Stop};
 
 impl Session {

@@ -1,17 +1,15 @@
 //! Plays a lesson.
 
-use std::cmp::Ordering;
+use dynamo_sim::{Moment, Place, Saved, Script, Tree};
 
-use dynamo_lessons::{Act, Goal, Step};
-use dynamo_sim::script::{Line, Trigger};
-use dynamo_sim::{Command, Moment, Place, Saved, Script, Tree};
-
-use super::{Session, Way};
+use super::Session;
+use crate::run::course::exercise::{self, Exercise};
+use crate::run::course::paging::{self, Phase, Turn};
 use crate::run::course::study::{Reader, Study};
 use crate::run::document::Edit;
 use crate::run::document::activity::Activity;
 use crate::run::selection::step_view::StepView;
-use crate::run::trace::stops;
+use crate::run::trace::order::Way;
 
 impl Session {
     /// Whether the event of the lesson's step has happened, or its goal is reached.
@@ -28,50 +26,34 @@ impl Session {
         self.turn_to(step);
     }
 
-    /// Returns to the start of an exercise if a command now could not count toward it: the playhead
-    /// is before the start, or the student has only watched and the opportunity has passed.
+    /// Returns to the start of an exercise if a command now could not count toward it.
     pub(super) fn rewind_exercise(&mut self) -> bool {
-        let (document, now) = (self.document.clone(), self.playhead());
-        let Activity::Lesson(study) = &document.activity else { return false };
-        let Some(step @ Step { act: Act::Goal(_), .. }) = study.lesson.steps.get(study.step) else {
-            return false;
-        };
-        let start = study.begins(study.step);
-        let is_late = || {
-            let is_solvable = |at: Moment| step.is_solvable_at(document.tree.trunk(), at.time);
-            document.place == Place::Trunk && !is_solvable(now) && is_solvable(start)
-        };
-        let rewinds = now.time < start.time || (now.time > start.time && is_late());
-        if rewinds {
-            self.pause_at(start);
-        }
-        rewinds
+        let (document, now) = (&self.document, self.playhead());
+        let watched = (document.place == Place::Trunk).then(|| document.tree.trunk());
+        let missed = document.exercise().filter(|it| it.is_out_of_time(now, watched));
+        let Some(Exercise { start, .. }) = missed else { return false };
+        self.pause_at(start);
+        true
     }
 
     /// Plays on if waiting completes the student's attempt, so that it is never called wrong.
     pub(super) fn play_to_verdict(&mut self) {
-        let (document, now) = (self.document.clone(), self.playhead());
-        let Activity::Lesson(study) = &document.activity else { return };
-        let step = study.lesson.steps.get(study.step);
-        let Some(step @ Step { act: Act::Goal(_), .. }) = step else { return };
-        if self.player.is_playing() || document.place == Place::Trunk || self.is_step_over() {
+        let Some(exercise) = self.document.exercise() else { return };
+        if self.player.is_playing() || self.document.place == Place::Trunk || self.is_step_over() {
             return;
         }
-        let end = step.deadline(&document.run.get(), now.time);
-        self.simulate_to(end.time);
-        let run = self.document.run.clone();
-        let reached = step.goal_reached_with(&run.get(), end, Some(&run.audit()));
-        if let Some(reached) = reached.filter(|it| *it > now) {
-            self.play_to(stops::solution(&run, reached).max(reached));
+        let mut run = self.document.run.clone();
+        let end = exercise.completion(&mut run, self.playhead());
+        self.extend(run);
+        if let Some(end) = end {
+            self.play_to(end);
             self.player.set_deadline();
         }
     }
 
     pub(super) fn turn_to(&mut self, step: usize) {
         let Some(mut study) = self.document.study().cloned() else { return };
-        study.hints = self.results(&study).hints.get(&step.saturating_add(1)).copied().unwrap_or(0);
-        (study.step, study.prediction) = (step.min(study.lesson.steps.len()), None);
-        (study.question, study.is_revealed, study.is_skipped_to) = (0, false, false);
+        study.turn_to(step, self.grades.hints(&study, step));
         self.document_mut().set_activity(Activity::Lesson(study.clone()));
         if study.practice.is_some() {
             return self.load_problem();
@@ -81,12 +63,10 @@ impl Session {
         self.continue_with(study.lesson.script_at(study.step));
         self.switch(Place::Trunk);
         self.pause_at(moment);
-        if let Some(step @ Step { act: Act::Goal(goal), .. }) =
-            view.solution.map(|it| &study.lesson.steps[it])
-        {
+        if let Some(exercise) = view.solution.and_then(|it| Exercise::at(&study, it)) {
             // Turning a page is nothing to undo.
             let history = self.history.clone();
-            let end = self.solve(step, goal);
+            let end = self.solve(&exercise);
             self.pause_at(end);
             self.history = history;
         }
@@ -102,98 +82,60 @@ impl Session {
         if script.lines == trunk.lines {
             return;
         }
-        let (known, has_acted) = (trunk.lines.len(), self.document.place != Place::Trunk);
-        let is_own = |(own, line): (&Line, &Line)| own.command == line.command;
-        if has_acted
-            && script.lines.len() > known
-            && !old.get().script().lines.iter().zip(&script.lines).all(is_own)
-        {
+        let has_acted = self.document.place != Place::Trunk;
+        if has_acted && exercise::replaces_attempt(&script, trunk, old.get().script()) {
             self.say("The lesson continues from its author's solution.".into(), false);
         }
         self.change(Edit::Replace(Tree::new(script), Place::Trunk));
     }
 
-    /// What Play does in a lesson: it plays to the end of the step, and then through the next one,
-    /// unless that asks a question. False in an exercise, or if the reader has left the step.
+    /// Applies Play to the lesson. False if it is an ordinary Play.
     pub(super) fn play_step(&mut self) -> bool {
-        let document = self.document.clone();
+        let (document, now) = (self.document.clone(), self.playhead());
         let Some(study) = document.lesson() else { return false };
-        if self.is_lecture() {
-            self.turn_slide(study, Way::Forward);
-            return true;
-        } else if study.practice.is_some() {
-            let is_at_end = self.playhead().time >= document.run.horizon();
-            if is_at_end {
-                self.play_problem();
-            }
-            return is_at_end;
-        }
-        let steps = &study.lesson.steps;
-        let act = steps.get(study.step).map(|step| &step.act);
-        match (act, self.playhead().cmp(&study.ends(study.step))) {
-            (Some(Act::Until(_)), Ordering::Less) => self.read(Reader::GoesOn),
-            (Some(Act::Until(_) | Act::Read), Ordering::Equal) => {
-                self.turn_to(study.step + 1);
-                let plays = |it: &Step| matches!(it.act, Act::Until(_)) && it.prediction.is_empty();
-                if steps.get(study.step + 1).is_some_and(plays) {
-                    self.read(Reader::GoesOn);
-                }
-            }
+        match study.practice {
+            _ if self.is_lecture() => self.turn_slide(Way::Forward),
+            Some(_) if now.time >= document.run.horizon() => self.play_problem(),
+            None if let Some(turn) = paging::play(study, now) => self.turn(study, turn),
             _ => return false,
         }
         true
     }
 
-    /// What PageDown does for a reader: it plays the step, and then turns to the next. It
-    /// passes over exercises, because showing a solution would cost their points.
     pub(super) fn turn_lesson(&mut self, study: &Study, way: Way) {
         if self.is_lecture() {
-            return self.turn_slide(study, way);
+            return self.turn_slide(way);
         }
-        let steps = &study.lesson.steps;
-        let plays = |step: usize| steps.get(step).is_some_and(|it| matches!(it.act, Act::Until(_)));
-        match way {
-            Way::Back => {
-                let before = study.step.saturating_sub(1);
-                self.turn_to(before);
-                if plays(before) && before < study.step {
-                    self.pause_at(study.ends(before));
-                }
-            }
-            Way::Forward if plays(study.step) && !self.is_step_over() => {
-                match self.player.is_playing() {
-                    true => self.pause_at(study.ends(study.step)),
-                    false => self.read(Reader::GoesOn),
-                }
-            }
-            Way::Forward => {
-                self.turn_to(study.step + 1);
-                if plays(study.step + 1) && steps[study.step + 1].prediction.is_empty() {
-                    self.read(Reader::GoesOn);
-                }
-            }
+        self.turn(study, paging::page(study, way, self.playhead(), self.player.is_playing()));
+    }
+
+    fn turn(&mut self, study: &Study, Turn { step, phase }: Turn) {
+        if let Some(step) = step {
+            self.turn_to(step);
+        }
+        match phase {
+            Phase::Start => {}
+            Phase::Playing => self.read(Reader::GoesOn),
+            Phase::End => self.pause_at(study.ends(step.unwrap_or(study.step))),
         }
     }
 
     pub(super) fn read(&mut self, reader: Reader) {
-        let Some(mut study) = self.document.study().cloned() else { return };
-        let (step, end, lesson) = (study.step, study.ends(study.step), study.lesson.clone());
+        let Some(study) = self.document.study().cloned() else { return };
+        let (step, end) = (study.step, study.ends(study.step));
         match reader {
             Reader::Predicts(options) => {
-                study.prediction = Some(options);
-                self.note_progress(study);
+                self.document_mut().change_study(&|it| it.prediction = Some(options.clone()));
             }
             Reader::Answers(number, response) => {
                 let Some(task) = study.tasks.iter().find(|it| it.number == number) else { return };
                 let is_right = response == task.solution;
-                self.grade(|results| results.note(number, is_right, Some(response)));
+                self.grade(&|results| results.note(number, is_right, Some(response.clone())));
                 self.play_problem();
             }
             Reader::AsksForHint => {
-                study.hints += 1;
-                let count = study.hints;
-                self.note_progress(study);
-                self.grade(|results| results.note_hints(step + 1, count));
+                self.document_mut().change_study(&|it| it.hints += 1);
+                self.grade(&|results| results.note_hints(step + 1, study.hints + 1));
             }
             Reader::GoesOn if study.practice.is_some() => self.play_problem(),
             Reader::Turns(step) => self.turn_to(step),
@@ -215,19 +157,14 @@ impl Session {
                 self.play_to(end);
             }
             Reader::GivesUp => {
-                if let Some(Act::Goal(goal)) = lesson.steps.get(step).map(|it| &it.act) {
-                    self.grade(|results| results.note(step + 1, false, None));
-                    let end = self.solve(&lesson.steps[step], goal);
-                    self.pause_at(goal.from);
+                if let Some(exercise) = Exercise::at(&study, step) {
+                    self.grade(&|results| results.note(step + 1, false, None));
+                    let end = self.solve(&exercise);
+                    self.pause_at(exercise.goal.from);
                     self.play_to(end);
                 }
             }
         }
-    }
-
-    fn note_progress(&mut self, study: Study) {
-        let same = if self.document.is_lesson() { Activity::Lesson } else { Activity::Sandbox };
-        self.document_mut().set_activity(same(study));
     }
 
     /// Plays the run of an answered problem.
@@ -241,29 +178,16 @@ impl Session {
     }
 
     /// Applies the solution of an exercise, and returns the moment of its result.
-    fn solve(&mut self, step: &Step, goal: &Goal) -> Moment {
+    fn solve(&mut self, exercise: &Exercise<'_>) -> Moment {
         self.switch(Place::Trunk);
-        for line in &goal.solution {
-            if let Trigger::At(at) = line.trigger {
-                self.seek(at);
-                let mut command = line.command.clone();
-                if let Command::Operation(operation) = &mut command {
-                    let (run, request) = (self.document.run.get(), &mut operation.request);
-                    // A request without a number gets the next one of its client.
-                    if run.script().lines.iter().any(|it| it.command.request() == Some(*request)) {
-                        request.operation = run.script().next_operation(request.client);
-                    }
-                }
-                // Being rejected may be the point of a command.
-                if let Ok(next) = self.with_command(command) {
-                    *self = next;
-                }
+        for (at, command) in exercise.solution() {
+            self.seek(at);
+            let command = exercise::renumbered(command, self.document.run.get().script());
+            // Being rejected may be the point of a command.
+            if let Ok(next) = self.with_command(command) {
+                *self = next;
             }
         }
-        let run = &self.document.run;
-        let reached = step.goal_reached(&run.get(), Moment::end_of(run.horizon()));
-        let reached = reached.unwrap_or(self.playhead());
-        // The next step continues from the author's own end.
-        step.stop().map_or_else(|| stops::solution(run, reached), |it| it.max(reached))
+        exercise.end_of_solution(&self.document.run, self.playhead())
     }
 }

@@ -3,9 +3,10 @@
 use dynamo_sim::Moment;
 use dynamo_sim::explain::Question;
 
-use super::{Session, Way};
+use super::Session;
 use crate::run::selection::why;
 use crate::run::selection::{BeforeWhy, Mode};
+use crate::run::trace::order::Way;
 use crate::run::trace::replay::Replay;
 use crate::run::trace::stops;
 

@@ -7,10 +7,11 @@ use dynamo_scene::steps::Subject;
 use dynamo_sim::script::Trigger;
 use dynamo_sim::{Moment, Run, Script, Time, View};
 
+use crate::run::course::study::{Reader, Study};
 use crate::run::selection::step_view::StepView;
 use crate::run::selection::tab::Tab;
 use crate::run::selection::{Mode, Selection};
-use crate::run::session::{Action, Reader, Session, Study, default_mode, first_key};
+use crate::run::session::{Action, Session, default_mode, first_key};
 use crate::run::shown::sight::Sight;
 use crate::run::trace::cluster::is_changing;
 use crate::run::trace::shared::SharedRun;

@@ -12,9 +12,10 @@ use std::rc::Rc;
 
 use dynamo_sim::{Place, Tree};
 
+use crate::run::course::study::Study;
 use crate::run::document::{Document, Handle};
 use crate::run::selection::tool::Tool;
-use crate::run::session::{Action, Notice, Session, Study};
+use crate::run::session::{Action, Notice, Session};
 use crate::run::storage::library::{Content, Entry, FREE_PLAY, Kind, Library, Scope, Version};
 pub use draft::Draft;
 pub use start::Arrival;

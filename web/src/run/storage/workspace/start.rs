@@ -6,9 +6,10 @@ use std::rc::Rc;
 use dynamo_sim::{Saved, Tree};
 
 use super::{EDITING, OPEN, Work, Workspace, unreadable};
+use crate::run::course::study::Study;
 use crate::run::document::activity::Activity;
 use crate::run::document::route::Route;
-use crate::run::session::{Action, Session, Study};
+use crate::run::session::{Action, Session};
 use crate::run::storage::library::{Content, Entry, FREE_PLAY, Scope, Version, revision};
 
 /// In the tab's storage: the hash of the address when the page closed, then the file of what it
