@@ -4,7 +4,11 @@
 pub mod activity;
 mod comparison;
 mod edit;
+pub mod file;
+pub(super) mod history;
+mod order;
 pub mod player;
+pub mod rearrange;
 pub mod revision;
 pub mod route;
 mod shelved;

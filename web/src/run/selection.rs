@@ -1,6 +1,7 @@
 //! The selection: what the user is looking at.
 
 pub mod look;
+pub mod opening;
 pub mod step_view;
 pub mod tab;
 pub mod tool;

@@ -14,7 +14,6 @@ mod merge;
 mod next;
 mod notes;
 mod open;
-mod order;
 mod plans;
 mod race;
 mod revise;
@@ -33,14 +32,13 @@ use std::rc::Rc;
 use dynamo_sim::{EventId, Moment, View};
 
 use crate::run::course::gradebook::Gradebook;
+use crate::run::document::history::{History, Shelf};
 use crate::run::document::player::Player;
 use crate::run::document::{Document, Edit, Handle};
 use crate::run::selection::{Mode, Selection};
 use crate::run::trace::problems;
 pub use action::Action;
 pub use merge::Merge;
-pub use open::{default_mode, first_key};
-use undo::{History, Snapshot};
 
 /// The state of the page. Successive states share the parts that an action leaves unchanged, so a
 /// frame of playback copies neither the document nor the undo history.
@@ -57,8 +55,7 @@ pub struct Session {
     notices: u32,
     loading: Option<Rc<loading::Loading>>,
     history: Rc<History>,
-    /// The documents that were open, each as it was left.
-    shelf: Rc<Vec<Rc<Snapshot>>>,
+    shelf: Shelf,
     /// The document of free play.
     own: Handle,
     /// The chapter of the tour that was left last.
@@ -177,17 +174,24 @@ impl Session {
         self.document.run.get().view_at(self.playhead())
     }
 
-    /// Applies an edit that is not expected to fail. Event IDs are valid in one run only.
+    /// Applies an edit that is not expected to fail.
     fn change(&mut self, edit: Edit) {
         if matches!(edit, Edit::Annotate(_)) {
             self.leave_text();
         }
-        let old = self.document.run.clone();
-        if let Err(why) = self.document_mut().apply(edit) {
+        if let Err(why) = self.rewrite(|it| it.apply(edit)) {
             self.say(why, true);
-        } else if !self.document.run.is_same_run(&old) {
+        }
+    }
+
+    /// Changes the document in a way that may replace its run. Event IDs are valid in one run only.
+    fn rewrite<T>(&mut self, change: impl FnOnce(&mut Document) -> T) -> T {
+        let old = self.document.run.clone();
+        let result = change(self.document_mut());
+        if !self.document.run.is_same_run(&old) {
             self.selection_mut().forget_events();
         }
+        result
     }
 
     fn document_mut(&mut self) -> &mut Document {

@@ -8,6 +8,7 @@ pub mod index;
 pub mod order;
 pub mod problems;
 pub mod replay;
+pub mod search;
 pub mod shared;
 pub mod stops;
 pub mod timeouts;

@@ -25,7 +25,7 @@ use crate::run::course::outline::{self, Outline, Role};
 use crate::run::selection::tool::Tool;
 use crate::run::session::{Action, Session};
 use crate::run::storage::store::{Dispatch, use_dispatch};
-use crate::run::trace::order::Way;
+use crate::run::trace::order::{Way, neighbour};
 use crate::run::trace::problems::refusals;
 use crate::run::trace::shared::SharedRun;
 use change::Change;
@@ -69,7 +69,7 @@ pub fn StepList(props: &StepListProps) -> Html {
     let dispatch = use_dispatch();
     let fields = (*use_memo((), |()| Fields::new(dispatch.clone()))).clone();
     let (session, steps) = (dispatch.session(), run.index().steps.all());
-    let outline = Rc::new(Outline::of(run, session.base_look()));
+    let outline = Rc::new(Outline::of(run, session.document.activity.base_look()));
     // Steps that end together have one picture, so the playhead cannot tell them apart.
     let chosen = use_state_eq(|| 0);
     let end = |index: usize| steps.get(index).map(|it| it.end);
@@ -185,7 +185,7 @@ fn arrange(fields: &Fields, session: &Session, index: usize) -> Html {
             session.with_move(index, way).unwrap_or_else(|| session.clone())
         }));
         html! {
-            <button type="button" class="button is-icon" aria-label={name} title={name} disabled={session.neighbour(index, way).is_none()} {onclick}>{ icon.html() }</button>
+            <button type="button" class="button is-icon" aria-label={name} title={name} disabled={neighbour(&session.document.run, index, way).is_none()} {onclick}>{ icon.html() }</button>
         }
     };
     let delete = fields.focusing(".is-open > .step-row,.steps-add").button(

@@ -9,9 +9,9 @@ use dynamo_words as say;
 use crate::kit::fields::{on_choose, on_submit};
 use crate::kit::prelude::*;
 use crate::parts::node_name;
-use crate::run::document::player::Search;
 use crate::run::session::Action;
 use crate::run::storage::store::use_dispatch;
+use crate::run::trace::search::Search;
 use crate::words::until as said;
 
 /// The condition that is chosen at first.

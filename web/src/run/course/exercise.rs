@@ -1,7 +1,6 @@
 //! The timing of an exercise: when a command can count, and where an attempt or the solution ends.
 
 use dynamo_lessons::{Act, Goal, Step};
-use dynamo_sim::script::Trigger;
 use dynamo_sim::{Command, Moment, Script};
 
 use super::study::Study;
@@ -43,14 +42,6 @@ impl<'a> Exercise<'a> {
         (reached > now).then(|| stops::solution(run, reached).max(reached))
     }
 
-    /// The commands of the author's solution.
-    pub fn solution(&self) -> impl Iterator<Item = (Moment, &Command)> {
-        self.goal.solution.iter().filter_map(|line| match line.trigger {
-            Trigger::At(at) => Some((at, &line.command)),
-            Trigger::When(_) => None,
-        })
-    }
-
     /// The moment of the result in a run that has the solution, whose last command is at `last`.
     pub fn end_of_solution(&self, run: &SharedRun, last: Moment) -> Moment {
         let reached = self.step.goal_reached(&run.get(), Moment::end_of(run.horizon()));
@@ -61,8 +52,7 @@ impl<'a> Exercise<'a> {
 }
 
 /// A command of a solution. If the script has its request's number already, it gets the next one.
-pub fn renumbered(command: &Command, script: &Script) -> Command {
-    let mut command = command.clone();
+pub fn renumbered(mut command: Command, script: &Script) -> Command {
     if let Command::Operation(operation) = &mut command
         && script.lines.iter().any(|it| it.command.request() == Some(operation.request))
     {

@@ -4,6 +4,7 @@ use dynamo_scene::steps::notes::Note;
 use dynamo_sim::{Saved, Script, Tree};
 
 use crate::run::course::study::Study;
+use crate::run::selection::look::Look;
 use crate::run::tour::chapter::Chapter;
 use crate::run::tour::famous::{self, Famous, Staging, has_own_title};
 
@@ -81,5 +82,11 @@ impl Activity {
     /// How that example is presented.
     pub fn staging(&self) -> Option<Staging> {
         self.example()?.staging
+    }
+
+    /// The look of the steps that remember none.
+    pub fn base_look(&self) -> Look {
+        let chapter = self.chapter().map(|it| it.row().mode);
+        Look::of(self.staging().map(|it| it.look.mode).or(chapter).unwrap_or_default())
     }
 }

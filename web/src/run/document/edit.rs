@@ -3,8 +3,9 @@
 use std::mem::swap;
 use std::rc::Rc;
 
-use dynamo_core::Duration;
+use dynamo_core::{Duration, Strategy};
 use dynamo_lab::health::variant::Variant;
+use dynamo_scene::steps::notes::Note;
 use dynamo_sim::script::{Line, Trigger};
 use dynamo_sim::{BranchError, Command, Moment, Place, Script, Time, Tree};
 use dynamo_words as say;
@@ -12,6 +13,7 @@ use dynamo_words as say;
 use super::comparison::Comparison;
 use super::{Contents, Document, simulate};
 use crate::run::document::activity::Activity;
+use crate::run::selection::look::Look;
 use crate::run::trace::problems::{refusals, refused};
 use crate::run::trace::shared::SharedRun;
 use crate::words;
@@ -121,6 +123,36 @@ impl Document {
     /// The index of a branch in the list of all.
     pub fn row(&self, place: Place) -> Option<usize> {
         self.tree.places().iter().position(|(other, _)| *other == place)
+    }
+
+    /// Whether choosing so many tokens replays the run. No membership change turns an evenly spaced
+    /// token into a hashed one.
+    pub fn must_rehash(&self, tokens: u16, now: Moment) -> bool {
+        self.tree.trunk().setup.layout.even
+            && tokens == 1
+            && self.run.get().view_at(now).ring.strategy() == (Strategy::RandomRanges { tokens })
+            && self.tree.branches().is_empty()
+            && self.study().is_none()
+            && self.comparison.is_none()
+    }
+
+    /// The change that replays it with hashed tokens.
+    pub fn rehashing(&self) -> Edit {
+        let mut script = self.tree.trunk().clone();
+        script.setup.layout.even = false;
+        Edit::Replace(Tree::begin(script), Place::Trunk)
+    }
+
+    /// The change that notes a mode and a view on the step that has just begun, if it needs one.
+    pub fn noting(&self, look: Look, now: Moment) -> Option<Edit> {
+        if self.is_lesson() || (look.mode, look.view) == (self.activity.base_look().mode, None) {
+            return None;
+        }
+        let mut note = Note::default();
+        look.note(&mut note);
+        let has_begun = |line: &Line| matches!(line.trigger, Trigger::At(at) if at <= now);
+        let line = self.run.get().script().lines.iter().rposition(has_begun)?;
+        Some(Edit::Comment(line, note.comments(None)))
     }
 
     fn add(&mut self, commands: &[(Moment, Command)]) -> Result<(), String> {

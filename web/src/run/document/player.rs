@@ -9,9 +9,9 @@ use std::collections::VecDeque;
 use std::mem::{replace, take};
 
 use dynamo_core::RequestId;
-use dynamo_sim::until::Condition;
-use dynamo_sim::{Command, Moment, Time};
+use dynamo_sim::{Command, Moment};
 
+use crate::run::trace::search::Search;
 use crate::run::trace::stops::Stop;
 use captions::Reading;
 pub use speed::{Rate, STILL_FRAME, Speed};
@@ -56,19 +56,6 @@ struct Course {
 
 /// The later stages of a compound action. Each starts once the previous one has had all its effects.
 pub type Stages = VecDeque<Vec<Command>>;
-
-/// A search for the next event that fulfils a condition.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Search {
-    /// The condition.
-    pub condition: Condition,
-    /// The time at which the search began.
-    pub from: Time,
-    /// The time at which it ends without a result.
-    pub bound: Time,
-    /// How many records have been searched.
-    pub(in crate::run) read: usize,
-}
 
 impl Player {
     /// Paused at a moment.

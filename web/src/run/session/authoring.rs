@@ -1,11 +1,10 @@
 //! The ways between a list of steps and its lesson.
 
-use dynamo_sim::{Saved, Tree};
-
 use super::{Action, Session};
 use crate::run::course::outline::Outline;
 use crate::run::course::study::Study;
 use crate::run::document::activity::Activity;
+use crate::run::document::file::extensible;
 use crate::run::selection::tool::Tool;
 
 impl Session {
@@ -70,7 +69,7 @@ impl Session {
             return Some(self.reduce(Action::EndTrial));
         }
         let (mut next, script) = (self.clone(), Outline::script_of(text)?);
-        let saved = Saved { tree: Tree::begin(script.clone()), ..script.into() };
+        let saved = extensible(script);
         let is_edit = self.selection.tool == Some(Tool::Steps) && !self.document.is_lesson();
         if is_edit {
             next.edit(saved);

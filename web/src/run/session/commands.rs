@@ -154,6 +154,20 @@ impl Session {
         }
     }
 
+    /// Skips to the end of what is going on, where an action of several stages can begin.
+    pub(super) fn finish_step(&mut self) {
+        self.skip_to_result();
+        self.player.move_to(self.document.after_requests(self.playhead()));
+    }
+
+    /// Goes to a free time between two steps, and returns the boundaries of the steps.
+    pub(super) fn make_room(&mut self, span: Duration) -> Result<Vec<Moment>, String> {
+        let now = self.playhead();
+        let (free, boundaries) = self.rewrite(|it| it.make_room(now, span))?;
+        self.player.move_to(free);
+        Ok(boundaries)
+    }
+
     /// Starts the next stage when it is due, or pauses at the result.
     pub(super) fn settle(&mut self) {
         let Some(stop) = self.player.stop().filter(|it| it.end <= self.playhead()) else { return };
@@ -178,7 +192,7 @@ impl Session {
             Some(command @ Command::Message(..)) => hold::released(&self.view(), command).is_some(),
             _ => true,
         };
-        let later = if is_step { self.make_room(Duration::ZERO) } else { Vec::new() };
+        let later = if is_step { self.make_room(Duration::ZERO)? } else { Vec::new() };
         let (is_inserted, has_commands) = (!later.is_empty(), !commands.is_empty());
         for mut command in commands {
             if let Command::Operation(it) = &mut command {
@@ -203,7 +217,7 @@ impl Session {
             self.remember_look();
         }
         let now = self.playhead();
-        self.reflow(later, now);
+        self.rewrite(|it| it.reflow(later, now))?;
         self.player.set_playing(plays);
         if runs_freely && queue.is_empty() {
             self.player.clear_stop();
@@ -226,7 +240,7 @@ impl Session {
         let at = self.playhead();
         let before = self.clone();
         self.add(vec![(at, command.clone())])?;
-        if let Some(line) = self.redundant_line(&before, at, &command) {
+        if let Some(line) = self.document.redundant_line(&before.document.run, at, &command) {
             *self = before;
             self.document_mut().apply(Edit::Advance(line, at))?;
             self.selection_mut().forget_events();
@@ -238,16 +252,6 @@ impl Session {
             self.selection_mut().focus = Some(operation.key);
         }
         Ok(())
-    }
-
-    /// In the user's own run, the later line that a new command has done the work of, such as the
-    /// restart of a node. The user has then done the same thing earlier.
-    fn redundant_line(&self, before: &Session, at: Moment, command: &Command) -> Option<usize> {
-        let (old, new) = (&before.document.run, &self.document.run);
-        let line = order::later_line(old, at, command);
-        let line = line.filter(|_| self.is_own() && self.document.comparison.is_none())?;
-        let is_refused = problems::newly_refused(old, new).iter().any(|it| it.line == line + 1);
-        (is_refused || hold::released(&before.view(), command).is_some()).then_some(line)
     }
 
     /// Adds commands to the script, and reports later ones that they make impossible.

@@ -5,7 +5,6 @@ use std::rc::Rc;
 use dynamo_sim::Moment;
 use dynamo_sim::recorded::Recorded;
 use dynamo_sim::trace::EVENT_WORK;
-use dynamo_sim::world::{MAX_RECORDS, MAX_WORK};
 
 use super::{Action, Notice, Session};
 use crate::run::trace::shared::SharedRun;
@@ -32,13 +31,6 @@ impl PartialEq for Loading {
     fn eq(&self, other: &Self) -> bool {
         std::ptr::eq(self, other)
     }
-}
-
-/// How near a run is to its horizon or to a limit, whichever is nearer.
-fn percent(run: &SharedRun) -> u64 {
-    let time = 100 * run.known_until().as_micros() / run.horizon().as_micros().max(1);
-    let records = 100 * run.index().records() as u64 / u64::from(MAX_RECORDS);
-    time.max(records).max(100 * run.get().work() / MAX_WORK)
 }
 
 impl Session {
@@ -101,7 +93,7 @@ impl Session {
         self.notice.take_if(|it| it.percent.is_some());
         if let (Some(loading), None) = (&self.loading, &self.notice) {
             let (mut text, percent) =
-                (String::from("Simulating a large run…"), Some(percent(&run)));
+                (String::from("Simulating a large run…"), Some(run.percent()));
             if !loading.waiting.is_empty() && self.awaited().is_some() {
                 text += " Your action follows.";
             }

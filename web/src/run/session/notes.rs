@@ -1,8 +1,6 @@
 //! The title of a run and the notes of its steps: captions, questions, modes and views.
 
-use dynamo_scene::steps::notes::Note;
 use dynamo_sim::Script;
-use dynamo_sim::script::Line;
 
 use super::Session;
 use crate::run::course::outline::{self, Outline};
@@ -12,7 +10,7 @@ use crate::run::selection::look::Look;
 impl Session {
     /// The steps of the shown run with their notes.
     pub fn outline(&self) -> Outline {
-        Outline::of(self.document.own_run(), self.base_look())
+        Outline::of(self.document.own_run(), self.document.activity.base_look())
     }
 
     /// The state after the texts, questions or looks of the outline have changed. If it `continues`
@@ -47,45 +45,31 @@ impl Session {
         self.change(Edit::Annotate(Box::new(script)));
     }
 
-    /// The look of the steps that remember none.
-    pub fn base_look(&self) -> Look {
-        let activity = &self.document.activity;
-        let chapter = activity.chapter().map(|it| it.row().mode);
-        Look::of(activity.staging().map(|it| it.look.mode).or(chapter).unwrap_or_default())
-    }
-
     pub(super) fn current_step(&self) -> Option<usize> {
         self.document.run.index().steps.current(self.playhead())
     }
 
     /// What the current step remembers.
     pub fn step_look(&self) -> Option<Look> {
-        Look::of_step(&self.document.run, self.current_step()?, self.base_look())
+        Look::of_step(&self.document.run, self.current_step()?, self.document.activity.base_look())
     }
 
     /// Between steps that look alike, the user's own choice stays.
     pub(super) fn follow_look(&mut self, before: Option<Look>) {
         let look = self.step_look();
         if look != before && !self.document.is_lesson() && self.selection.why.is_none() {
-            let look =
-                Look { enlarged: self.selection.enlarged, ..look.unwrap_or(self.base_look()) };
+            let look = Look {
+                enlarged: self.selection.enlarged,
+                ..look.unwrap_or(self.document.activity.base_look())
+            };
             self.selection_mut().show(look);
         }
     }
 
     /// Notes the mode and the view on the step that the user has just begun.
     pub(super) fn remember_look(&mut self) {
-        let (mode, view, now) = (self.mode(), self.selection.view, self.playhead());
-        if self.document.is_lesson() || (mode, view) == (self.base_look().mode, None) {
-            return;
-        }
-        let mut note = Note::default();
-        Look { view, ..Look::of(mode) }.note(&mut note);
-        let is_new =
-            |it: &Line| matches!(it.trigger, dynamo_sim::script::Trigger::At(at) if at <= now);
-        let index = self.document.run.get().script().lines.iter().rposition(is_new);
-        if let Some(index) = index {
-            self.change(Edit::Comment(index, note.comments(None)));
+        if let Some(edit) = self.document.noting(self.selection.look(), self.playhead()) {
+            self.change(edit);
         }
     }
 }

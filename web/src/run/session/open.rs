@@ -3,36 +3,23 @@
 use std::rc::Rc;
 
 use dynamo_core::Key;
-use dynamo_scene::Pick;
 use dynamo_sim::link::Link;
 use dynamo_sim::recorded::Recorded;
-use dynamo_sim::{Bookmark, Command, Moment, Saved, Script, Setup, Time, Tree};
+use dynamo_sim::{Bookmark, Moment, Saved, Script, Setup};
 use dynamo_words as say;
 
 use super::{Action, Session};
 use crate::run::course::gradebook::Gradebook;
 use crate::run::document::activity::Activity;
+use crate::run::document::file::{default_mode, extensible, fresh};
+use crate::run::document::history::Shelf;
 use crate::run::document::player::Player;
 use crate::run::document::{Document, Edit};
 use crate::run::selection::{Mode, Selection};
 use crate::run::tour::chapter::{Chapter, free_play};
-use crate::run::tour::famous::{self, Famous, Staging};
-use crate::run::trace::index::{FIRST_WORKLOAD_KEY, has_workload};
+use crate::run::tour::famous::{Famous, Staging};
+use crate::run::trace::index::FIRST_WORKLOAD_KEY;
 use crate::run::trace::problems;
-use crate::run::trace::shared::SharedRun;
-use crate::words;
-
-/// The horizon of a new run.
-const FRESH_RUN: Time = Time(10_000_000);
-
-/// The focused key of a new cluster.
-const FIRST_KEY: &str = "basket";
-
-/// A run without commands. Later commands are added to it instead of making branches.
-fn fresh(setup: Setup) -> Saved {
-    let script = Script { until: Some(FRESH_RUN), ..Script::new(setup) };
-    Saved { tree: Tree::begin(script.clone()), ..script.into() }
-}
 
 impl Default for Session {
     /// A healthy, empty cluster.
@@ -44,26 +31,19 @@ impl Default for Session {
 impl Session {
     fn of(saved: Saved, activity: Activity, opened: u32) -> Self {
         let Saved { tree, shown: place, bookmark, .. } = saved;
-        let Bookmark { moment, key, pick, eyes } = bookmark.unwrap_or_default();
-        let document = Document::open(tree, place, activity, opened);
-        let (run, activity) = (&document.run, &document.activity);
-        let (first, is_loaded) =
-            (key.or_else(|| first_key(run.get().script())), has_workload(run.get().script()));
-        let mode = activity
-            .chapter()
-            .map_or_else(|| plain_mode(run.get().script(), first.is_some()), |it| it.row().mode);
-        let focus =
-            first.or_else(|| Key::new(if is_loaded { FIRST_WORKLOAD_KEY } else { FIRST_KEY }).ok());
-        let pick = pick.and_then(|name| Pick::named(&name, focus.as_ref()));
+        let (bookmark, mode) =
+            (bookmark.unwrap_or_default(), activity.chapter().map(|it| it.row().mode));
+        let (document, moment) = (Document::open(tree, place, activity, opened), bookmark.moment);
+        let selection = Selection::opening(document.run.get().script(), bookmark, mode);
         let mut session = Session {
             document: Rc::new(document),
             player: Player::default(),
-            selection: Rc::new(Selection { mode, focus, pick, eyes, ..Selection::default() }),
+            selection: Rc::new(selection),
             notice: None,
             notices: 0,
             loading: None,
             history: Rc::default(),
-            shelf: Rc::default(),
+            shelf: Shelf::default(),
             own: opened,
             tour: None,
             asked: None,
@@ -149,9 +129,7 @@ impl Session {
             next.own = self.own;
         }
         next.player.keep_habits(&self.player);
-        let selection = next.selection_mut();
-        let view = self.selection.view.filter(|it| it.mode(selection.mode) == selection.mode);
-        (selection.tool, selection.view) = (self.selection.tool, view);
+        next.selection_mut().keep_panels(&self.selection);
         let (history, grades) = (self.history.clone(), self.grades.clone());
         *self = Session { history, grades, tour: self.tour, notices: self.notices, ..next };
         if let Some(staging) = self.document.activity.staging() {
@@ -165,13 +143,7 @@ impl Session {
 
     /// Says if a run was cut short, differs from its recording, or has lines that do nothing.
     pub(super) fn report_problems(&mut self, recorded: Option<&Recorded>) {
-        let run = &self.document.run;
-        // The author of a recorded run has seen which lines do nothing.
-        let notice = match recorded {
-            None => problems::did_nothing(run).map(|text| (text, true)),
-            Some(it) => it.difference(&run.get()).map(|it| (words::differs(&it), false)),
-        };
-        if let Some((text, is_error)) = problems::cut_short(run).map(|it| (it, true)).or(notice) {
+        if let Some((text, is_error)) = problems::on_opening(&self.document.run, recorded) {
             self.say(text, is_error);
         }
     }
@@ -182,10 +154,7 @@ impl Session {
             about: vec![format!("# {}", chapter.title())],
             ..fresh((chapter.row().setup)()).script()
         };
-        self.open(
-            Saved { tree: Tree::begin(script.clone()), ..script.into() },
-            Activity::Chapter(chapter, None),
-        );
+        self.open(extensible(script), Activity::Chapter(chapter, None));
         let selection = self.selection_mut();
         (selection.tool, selection.view) = (None, None);
         // The opening step is part of the chapter, and not something to undo.
@@ -230,9 +199,7 @@ impl Session {
 
     /// What a saved file contains.
     pub fn saved(&self) -> Saved {
-        let (tree, place) = (&self.document.tree, self.document.place);
-        let recorded = recording(self.document.own_run());
-        Saved { tree: Tree::clone(tree), shown: place, bookmark: Some(self.bookmark()), recorded }
+        self.document.saved(self.bookmark())
     }
 
     /// The text to save: that of a custom lesson, or else the script with its branches.
@@ -243,50 +210,11 @@ impl Session {
 
     /// What a link contains: only the shown run.
     pub fn link(&self) -> Link {
-        let run = self.document.run.get();
-        let mut script = run.script().clone();
-        if let Some(title) = self.document.title().filter(|_| !self.document.is_as_described()) {
-            script.about = vec![format!("# {title}")];
-        }
-        Link { script, bookmark: Some(self.bookmark()), recorded: recording(&self.document.run) }
+        self.document.link(self.bookmark())
     }
 
     pub(super) fn bookmark(&self) -> Bookmark {
-        let Selection { focus, pick, eyes, .. } = &*self.selection;
-        let pick = pick.as_ref().and_then(|pick| pick.name(focus.as_ref()));
-        // A run with a workload and no focused key opens in All keys.
-        let is_whole = self.mode() == Mode::Keys && has_workload(self.document.run.get().script());
-        Bookmark {
-            moment: self.awaited().unwrap_or(self.playhead()),
-            key: focus.clone().filter(|_| !is_whole),
-            pick,
-            eyes: *eyes,
-        }
+        let moment = self.awaited().unwrap_or(self.playhead());
+        self.selection.bookmark(self.document.run.get().script(), moment)
     }
-}
-
-/// The recording of a partial run would differ from its replay.
-fn recording(run: &SharedRun) -> Option<Recorded> {
-    (!run.is_partial()).then(|| Recorded::of(&run.get()))
-}
-
-/// The mode in which a script opens.
-pub fn default_mode(script: &Script, has_key: bool) -> Mode {
-    famous::of(script)
-        .and_then(|it| it.staging)
-        .map_or(plain_mode(script, has_key), |it| it.look.mode)
-}
-
-/// A run is about a key, unless it has only a workload.
-pub(super) fn plain_mode(script: &Script, has_key: bool) -> Mode {
-    let is_whole = !has_key && first_key(script).is_none() && has_workload(script);
-    if is_whole { Mode::Keys } else { Mode::Key }
-}
-
-/// The key that the script reads or writes first.
-pub fn first_key(script: &Script) -> Option<Key> {
-    script.lines.iter().find_map(|line| match &line.command {
-        Command::Operation(operation) => Some(operation.key.clone()),
-        _ => None,
-    })
 }

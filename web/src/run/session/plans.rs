@@ -5,6 +5,7 @@ use dynamo_sim::Moment;
 use super::Session;
 use crate::run::commands::plan::Plan;
 use crate::run::document::activity::Activity;
+use crate::run::trace::order;
 use crate::run::trace::stops::Stop;
 
 const ON_A_COPY: &str = "This demonstration runs on a copy. Undo returns to your document.";
@@ -25,14 +26,12 @@ impl Session {
         let end = Stop::unfinished(&mut run, self.after_last_command()).end;
         self.extend(run);
         // On a millisecond of its own, the first command is a step of its own.
-        self.seek(Moment::at(crate::run::trace::order::next_millisecond(end.time)));
+        self.seek(Moment::at(order::next_millisecond(end.time)));
     }
 
     /// The current moment, or that of the script's last command if it is later.
     pub(super) fn after_last_command(&self) -> Moment {
-        let run = &self.document.run;
-        let last = run.index().acts.last().and_then(|id| Some(run.get().trace().get(*id)?.moment));
-        self.playhead().max(last.unwrap_or_default())
+        self.playhead().max(order::last_command(&self.document.run))
     }
 
     /// Plays a demonstration. It extends a plain run, but only a copy of a run with a text of the

@@ -3,11 +3,12 @@
 
 use dynamo_core::{ClientId, Strictness, Value, Versioning};
 use dynamo_sim::script::{Setting, Trigger};
-use dynamo_sim::{Command, EventId, Saved, Tree};
+use dynamo_sim::{Command, EventId};
 
 use super::Session;
 use crate::run::commands::proposal;
 use crate::run::document::activity::Activity;
+use crate::run::document::file::extensible;
 use crate::run::merge;
 use crate::run::tour::chapter::Chapter;
 use crate::run::tour::suggestion::Step;
@@ -97,10 +98,7 @@ impl Session {
         trial.skip_to_result();
         let mut script = trial.document.run.get().script().clone();
         script.setup.config.versions = Versioning::Newest;
-        self.open(
-            Saved { tree: Tree::begin(script.clone()), ..script.into() },
-            Activity::Chapter(Chapter::Conflicts, None),
-        );
+        self.open(extensible(script), Activity::Chapter(Chapter::Conflicts, None));
         self.simulate_to(trial.playhead().time);
         self.pause_at(start);
         self.player.play_to(Stop::at(trial.playhead()));

@@ -1,18 +1,13 @@
 //! The documents that have been open in this tab, each in its latest state. Free play, the tour, a
 //! trial and the browser's history hold only a handle, so none of them can bring back an older one.
 
-use std::rc::Rc;
-
-use dynamo_sim::{Bookmark, Saved, Tree};
+use dynamo_sim::{Bookmark, Saved};
 
 use super::Session;
-use super::undo::Snapshot;
 use crate::run::document::Handle;
 use crate::run::document::activity::Activity;
+use crate::run::document::history::Snapshot;
 use crate::run::selection::Selection;
-
-/// Browsers keep about half as many history entries.
-const MOST_SHELVED: usize = 100;
 
 impl Session {
     /// The open document.
@@ -32,7 +27,7 @@ impl Session {
 
     /// Whether a document can be returned to.
     pub fn has(&self, handle: Handle) -> bool {
-        handle == self.handle() || self.shelved(handle).is_some()
+        handle == self.handle() || self.shelf.get(handle).is_some()
     }
 
     /// The run at the result of the last action, with all of its stages. Unlike [`Session::saved`], it
@@ -41,11 +36,9 @@ impl Session {
         if self.player.has_stages() {
             return self.at_result().autosave();
         }
-        let (tree, place) = (&self.document.tree, self.document.place);
         let now = self.bookmark();
         let moment = self.player.stop().map_or(now.moment, |it| it.end);
-        let bookmark = Some(Bookmark { moment, pick: None, ..now });
-        Saved { tree: Tree::clone(tree), shown: place, bookmark, recorded: None }
+        self.document.unrecorded(Bookmark { moment, pick: None, ..now })
     }
 
     /// The same state, in which the open document is the user's work.
@@ -58,7 +51,7 @@ impl Session {
     pub fn with_own(mut self, saved: Saved) -> Session {
         self.opened += 1;
         self.own = self.opened;
-        Rc::make_mut(&mut self.shelf).push(Rc::new(Snapshot::of(saved, self.opened)));
+        self.shelf.put(Snapshot::of(saved, self.opened), [Some(self.own), self.tour]);
         self
     }
 
@@ -86,34 +79,22 @@ impl Session {
             next.reset_own();
         }
         next.revisit(if handle == self.handle() { next.own } else { self.handle() });
-        Rc::make_mut(&mut next.shelf).retain(|it| it.document.identity.handle != handle);
+        next.shelf.remove(handle);
         next.tour.take_if(|it| *it == handle);
         next.in_place_of(self)
     }
 
     /// Whether a run with commands waits in free play.
     pub(super) fn has_run_aside(&self) -> bool {
-        !self.is_own() && self.shelved(self.own).is_some_and(|it| it.document.has_commands())
-    }
-
-    fn shelved(&self, handle: Handle) -> Option<Rc<Snapshot>> {
-        self.shelf.iter().find(|it| it.document.identity.handle == handle).cloned()
+        !self.is_own() && self.shelf.get(self.own).is_some_and(|it| it.document.has_commands())
     }
 
     /// Records the state of the open document, before another one takes its place.
     pub(super) fn shelve(&mut self) {
-        let (open, snapshot) = (self.handle(), Rc::new(self.snapshot()));
         if self.chapter().is_some() {
-            self.tour = Some(open);
+            self.tour = Some(self.handle());
         }
-        let shelf = Rc::make_mut(&mut self.shelf);
-        let mut ages = (0..shelf.len()).rev();
-        shelf.retain(|it| {
-            let (handle, is_recent) =
-                (it.document.identity.handle, ages.next() < Some(MOST_SHELVED));
-            handle != open && (is_recent || handle == self.own || Some(handle) == self.tour)
-        });
-        shelf.push(snapshot);
+        self.shelf.put(self.snapshot(), [Some(self.own), self.tour]);
     }
 
     /// Continues the open run as a new document, and leaves the old one as it is.
@@ -167,7 +148,7 @@ impl Session {
     /// Restores a document with its view. An action that was interrupted plays on to its result.
     pub(super) fn revisit(&mut self, handle: Handle) {
         self.selection_mut().tool = None;
-        let Some(snapshot) = self.shelved(handle).filter(|_| handle != self.handle()) else {
+        let Some(snapshot) = self.shelf.get(handle).filter(|_| handle != self.handle()) else {
             return;
         };
         self.checkpoint();

@@ -9,7 +9,7 @@ use crate::run::course::study::{Reader, Study};
 use crate::run::document::Edit;
 use crate::run::document::activity::Activity;
 use crate::run::selection::step_view::StepView;
-use crate::run::trace::order::Way;
+use crate::run::trace::order::{self, Way};
 
 impl Session {
     /// Whether the event of the lesson's step has happened, or its goal is reached.
@@ -180,7 +180,7 @@ impl Session {
     /// Applies the solution of an exercise, and returns the moment of its result.
     fn solve(&mut self, exercise: &Exercise<'_>) -> Moment {
         self.switch(Place::Trunk);
-        for (at, command) in exercise.solution() {
+        for (at, command) in exercise.goal.solution.iter().filter_map(order::timed) {
             self.seek(at);
             let command = exercise::renumbered(command, self.document.run.get().script());
             // Being rejected may be the point of a command.

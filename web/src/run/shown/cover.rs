@@ -8,10 +8,12 @@ use dynamo_sim::script::Trigger;
 use dynamo_sim::{Moment, Run, Script, Time, View};
 
 use crate::run::course::study::{Reader, Study};
+use crate::run::document::file::default_mode;
+use crate::run::selection::opening::first_key;
 use crate::run::selection::step_view::StepView;
 use crate::run::selection::tab::Tab;
 use crate::run::selection::{Mode, Selection};
-use crate::run::session::{Action, Session, default_mode, first_key};
+use crate::run::session::{Action, Session};
 use crate::run::shown::sight::Sight;
 use crate::run::trace::cluster::is_changing;
 use crate::run::trace::shared::SharedRun;

@@ -1,6 +1,6 @@
 //! The order of a run's commands, steps and events.
 
-use dynamo_scene::steps::{Step, lines};
+use dynamo_scene::steps::{Kind, Step, lines};
 use dynamo_sim::script::{Line, Trigger};
 use dynamo_sim::{Command, Moment, Time, TraceEvent};
 
@@ -41,6 +41,23 @@ pub fn start(run: &SharedRun, step: &Step) -> Option<Moment> {
     let run = run.get();
     let line = lines(run.trace(), step).next()?;
     if let Trigger::At(moment) = run.script().lines[line].trigger { Some(moment) } else { None }
+}
+
+/// The moment and the command of a line, unless it waits for an event.
+pub fn timed(line: &Line) -> Option<(Moment, Command)> {
+    if let Trigger::At(at) = line.trigger { Some((at, line.command.clone())) } else { None }
+}
+
+/// The moment of the script's last command.
+pub fn last_command(run: &SharedRun) -> Moment {
+    let last = run.index().acts.last().and_then(|id| Some(run.get().trace().get(*id)?.moment));
+    last.unwrap_or_default()
+}
+
+/// Of the requests that are going on at a moment, the step that ends last.
+pub fn open_request(run: &SharedRun, now: Moment) -> Option<&Step> {
+    let steps = &run.index().steps;
+    steps.all()[steps.over(now)..].iter().rfind(|it| it.kind == Kind::Request && it.start <= now)
 }
 
 /// The start of the run, and of each step that waits for the results of those before it.

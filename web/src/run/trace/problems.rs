@@ -1,5 +1,6 @@
 //! What goes wrong with a script, for notices: rejected commands, lines without effect, limits.
 
+use dynamo_sim::recorded::Recorded;
 use dynamo_sim::script::MAX_TIME;
 use dynamo_sim::timeline::MAX_BYTES;
 use dynamo_sim::trace::Refused;
@@ -9,7 +10,7 @@ use dynamo_words as say;
 
 use crate::kit::text::text;
 use crate::run::trace::shared::SharedRun;
-use crate::words::search;
+use crate::words::{differs, search};
 
 /// A line of a script that was refused.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -88,6 +89,15 @@ pub fn cut_short(run: &SharedRun) -> Option<String> {
         false => {
             say::page::run_cut_short(stopped, end, search::thousands(MAX_RECORDS), MAX_BYTES >> 20)
         }
+    })
+}
+
+/// The notice for a run that has just been opened, and whether it is an error.
+pub fn on_opening(run: &SharedRun, recorded: Option<&Recorded>) -> Option<(String, bool)> {
+    // The author of a recorded run has seen which lines do nothing.
+    cut_short(run).map(|text| (text, true)).or_else(|| match recorded {
+        None => did_nothing(run).map(|text| (text, true)),
+        Some(recorded) => recorded.difference(&run.get()).map(|it| (differs(&it), false)),
     })
 }
 

@@ -11,6 +11,7 @@ use dynamo_scene::overview::{Mode, Overview, Placement, Rumour};
 use dynamo_scene::steps::{self, Caption, Kind};
 use dynamo_sim::history::admission::Admission;
 use dynamo_sim::trace::{EVENT_WORK, Refused};
+use dynamo_sim::world::{MAX_RECORDS, MAX_WORK};
 use dynamo_sim::{Command, EventId, Moment, Run, Script, Time, View, script::MAX_TIME};
 
 use crate::run::trace::index::{LogRow, RunIndex};
@@ -129,6 +130,13 @@ impl SharedRun {
     /// Whether it has yet to be played up to its horizon.
     pub fn is_partial(&self) -> bool {
         self.known_until() < self.horizon().min(self.limit())
+    }
+
+    /// How near it is to its horizon or to a limit, whichever is nearer.
+    pub fn percent(&self) -> u64 {
+        let time = 100 * self.known_until().as_micros() / self.horizon().as_micros().max(1);
+        let records = 100 * self.index().records() as u64 / u64::from(MAX_RECORDS);
+        time.max(records).max(100 * self.get().work() / MAX_WORK)
     }
 
     /// Plays on towards a time, by about this much work at most.
