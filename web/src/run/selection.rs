@@ -12,6 +12,7 @@ use std::rc::Rc;
 use dynamo_core::{Key, NodeId};
 use dynamo_scene::Pick;
 pub use dynamo_scene::overview::Mode;
+use dynamo_scene::steps::Step;
 use dynamo_sim::Moment;
 use dynamo_sim::explain::Question;
 
@@ -19,6 +20,7 @@ use crate::run::merge::{Draft, Merging};
 use crate::run::selection::look::Look;
 use crate::run::selection::tab::Tab;
 use crate::run::selection::tool::Tool;
+use crate::run::trace::shared::SharedRun;
 
 /// What is selected, highlighted and open.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -83,6 +85,45 @@ impl Selection {
     pub(super) fn follow(&mut self, key: Key) {
         self.show_mode(Mode::Key);
         self.focus = Some(key);
+    }
+
+    /// Focuses a key as it is typed, in any mode.
+    pub(super) fn type_key(&mut self, key: Key) {
+        self.pick.take_if(|it| matches!(it, Pick::Key(_)));
+        (self.focus, self.is_typed) = (Some(key), true);
+    }
+
+    /// Focuses the key of a step. One key draws only that key, and All keys highlights it.
+    pub(super) fn follow_step(&mut self, step: &Step) {
+        if self.mode != Mode::Gossip && step.key.is_some() && step.key != self.focus {
+            (self.focus, self.is_typed) = (step.key.clone(), false);
+        }
+    }
+
+    /// Shows the local view of a node, or the actual state.
+    pub(super) fn view_from(&mut self, node: Option<NodeId>) {
+        self.show_mode(if node.is_some() { Mode::Key } else { self.mode });
+        self.eyes = node;
+    }
+
+    /// Opens the merge table, and closes what would cover it.
+    pub(super) fn open_merge(&mut self, merging: Merging) {
+        self.follow(merging.key.clone());
+        self.view = self.view.map(|_| Tab::Versions);
+        (self.tool, self.pick, self.why, self.merging) = (None, None, None, Some(merging));
+    }
+
+    /// Replaces the choices in that table.
+    pub(super) fn choose(&mut self, draft: Rc<Draft>) {
+        self.merging.iter_mut().for_each(|it| it.draft = draft.clone());
+        self.draft = draft;
+    }
+
+    /// Opens an explanation in One key, the only mode that draws the messages of a request.
+    pub(super) fn ask_why(&mut self, run: &SharedRun, question: Question, before: BeforeWhy) {
+        self.show_mode(Mode::Key);
+        self.focus = why::workload_key(run, &question).or(self.focus.take());
+        (self.why, self.before_why) = (Some(question), before);
     }
 
     /// How the run is shown.

@@ -15,7 +15,6 @@ mod next;
 mod notes;
 mod open;
 mod plans;
-mod race;
 mod revise;
 mod scaling;
 mod seek;
@@ -36,6 +35,7 @@ use crate::run::document::history::{History, Shelf};
 use crate::run::document::player::Player;
 use crate::run::document::{Document, Edit, Handle};
 use crate::run::selection::{Mode, Selection};
+use crate::run::tour::prediction::Guess;
 use crate::run::trace::problems;
 pub use action::Action;
 pub use merge::Merge;
@@ -63,7 +63,7 @@ pub struct Session {
     /// The question that the playing step of the tour answers.
     asked: Option<&'static str>,
     /// The reader's answer before the last step of the tour.
-    guess: Option<Rc<next::Guess>>,
+    guess: Option<Rc<Guess>>,
     /// The number of runs that have been opened.
     opened: u32,
     grades: Gradebook,

@@ -4,4 +4,5 @@ pub mod chapter;
 pub mod famous;
 pub mod insight;
 pub mod prediction;
+pub(super) mod staged;
 pub mod suggestion;

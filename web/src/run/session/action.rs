@@ -267,18 +267,10 @@ impl Session {
             Action::Explain(moment) => self.explain(moment),
             Action::Replay(replay) => self.attempt(|it| it.replay(&replay)),
             Action::Focus(key) => self.selection_mut().follow(key),
-            Action::Type(key) => {
-                let selection = self.selection_mut();
-                selection.pick.take_if(|it| matches!(it, Pick::Key(_)));
-                (selection.focus, selection.is_typed) = (Some(key), true);
-            }
+            Action::Type(key) => self.selection_mut().type_key(key),
             Action::Client(client) => self.selection_mut().client = Some(client),
             Action::Mode(mode) => self.selection_mut().show_mode(mode),
-            Action::Eyes(eyes) => {
-                let mode = if eyes.is_some() { Mode::Key } else { self.mode() };
-                self.selection_mut().show_mode(mode);
-                self.selection_mut().eyes = eyes;
-            }
+            Action::Eyes(node) => self.selection_mut().view_from(node),
             Action::Light(lit) => self.selection_mut().lit = lit,
             Action::Tool(tool) => {
                 if tool.is_some_and(Tool::is_gallery) {

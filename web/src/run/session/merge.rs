@@ -7,9 +7,7 @@ use dynamo_sim::View;
 
 use super::Session;
 use crate::run::commands::presets;
-use crate::run::document::activity::Activity;
 use crate::run::merge::{Draft, Merging, put};
-use crate::run::selection::tab::Tab;
 
 /// What the user does about a conflict.
 #[derive(Clone, Debug)]
@@ -36,11 +34,7 @@ impl Session {
                 self.submit_all(presets::conflict(&view, &key, values.map(Some))?)?;
             }
             Merge::Open(read) => self.open_merge(read),
-            Merge::Choose(draft) => {
-                let selection = self.selection_mut();
-                selection.merging.iter_mut().for_each(|it| it.draft = draft.clone());
-                selection.draft = draft;
-            }
+            Merge::Choose(draft) => self.selection_mut().choose(draft),
             Merge::Put => {
                 let Some(it) = self.selection_mut().merging.take() else { return Ok(()) };
                 self.submit(put(it.read.client, &it.key, it.comparison().value(&it.draft)?))?;
@@ -74,18 +68,13 @@ impl Session {
     }
 
     fn open_merge(&mut self, read: RequestId) {
-        let is_exercise =
-            matches!(&self.document.activity, Activity::Lesson(study) if study.is_at_exercise());
+        let is_exercise = self.document.exercise().is_some();
         let view = self.view();
         let Some(merging) = Merging::of(&view, read, &self.selection.draft, is_exercise) else {
             return;
         };
         // The table shows the outcome of a put at the current time. Traffic is left running.
         self.player.set_playing(self.player.is_playing() && self.is_live());
-        let selection = self.selection_mut();
-        selection.follow(merging.key.clone());
-        selection.view = selection.view.map(|_| Tab::Versions);
-        (selection.tool, selection.pick, selection.why) = (None, None, None);
-        selection.merging = Some(merging);
+        self.selection_mut().open_merge(merging);
     }
 }

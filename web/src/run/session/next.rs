@@ -3,39 +3,20 @@
 use std::rc::Rc;
 
 use dynamo_core::NodeId;
-use dynamo_sim::{Moment, View};
+use dynamo_sim::{Command, EventId, Moment, View};
 
 use super::{Merge, Session};
 use crate::run::document::activity::Activity;
-use crate::run::selection::Mode;
-use crate::run::selection::look::Look;
-use crate::run::selection::tab::Tab;
+use crate::run::document::file::extensible;
 use crate::run::selection::tool::Tool;
 use crate::run::tour::chapter::Chapter;
 use crate::run::tour::insight::Insight;
-use crate::run::tour::prediction::{Prediction, Verdict};
-use crate::run::tour::suggestion::{Mechanism, Step, Suggestion, suggest};
+use crate::run::tour::prediction::{Guess, Prediction};
+use crate::run::tour::staged::{self, Rehearsal};
+use crate::run::tour::suggestion::{Step, Suggestion, suggest};
 use crate::run::trace::order::Way;
 use crate::run::trace::shared::SharedRun;
 use crate::run::trace::stops::Stop;
-
-/// The verdict on an answer, and the result that it is about.
-#[derive(Debug, PartialEq)]
-pub(super) struct Guess {
-    verdict: Verdict,
-    run: SharedRun,
-    end: Moment,
-}
-
-impl Guess {
-    /// The verdict, while that result is the last one on screen.
-    fn at(&self, run: &SharedRun, now: Moment) -> Option<Verdict> {
-        let steps = &run.index().steps;
-        let is_shown = steps.over(now) == steps.over(self.end)
-            && run.get().script().lines == self.run.get().script().lines;
-        is_shown.then(|| self.verdict.clone())
-    }
-}
 
 impl Session {
     /// The step that follows the result of the action that is playing.
@@ -89,7 +70,7 @@ impl Session {
         let Some(suggestion) = self.suggestion() else { return Ok(()) };
         // Time may have been running freely, but a step ends at its result.
         self.player.set_playing(false);
-        let look = look_for(&suggestion, self.selection.look());
+        let look = suggestion.look(self.selection.look());
         self.selection_mut().show(look);
         let asked = suggestion.prediction.zip(answer).map(|it| (it, self.view()));
         // These only complete a step that was paused or rewound.
@@ -112,8 +93,9 @@ impl Session {
         match step {
             Step::Do(stages) => return self.submit_all(stages),
             Step::Race => return self.race(1, false),
-            Step::Repeat => return self.repeat_race(),
-            Step::TimeOut => return self.time_out(),
+            Step::Repeat => return self.enter_with(Chapter::Quorums, |it| it.race(2, true)),
+            // In a new run, the coordinator suspects nobody and tries the put.
+            Step::TimeOut => return self.enter_with(Chapter::Quorums, Session::time_out),
             Step::Timestamps => return self.replay_with_timestamps(),
             Step::Merge(read) if self.is_merging(read) => return self.merge(Merge::Put),
             Step::Merge(read) => return self.open_union(read),
@@ -137,20 +119,73 @@ impl Session {
         self.player.play_to(Stop::resumed(&mut run, self.playhead()));
         self.extend(run);
     }
+
+    /// Begins a chapter again with one more step, and makes that a single change to undo.
+    fn enter_with(
+        &mut self,
+        chapter: Chapter,
+        step: fn(&mut Session) -> Result<(), String>,
+    ) -> Result<(), String> {
+        self.enter(chapter);
+        self.skip_to_result();
+        let history = self.history.clone();
+        step(self)?;
+        self.history = history;
+        Ok(())
+    }
+
+    fn race(&mut self, quorum: u8, reads: bool) -> Result<(), String> {
+        let Some(key) = self.preset_key() else { return Ok(()) };
+        let plan = staged::race(self.clone(), &key, quorum, reads)?;
+        self.checkpoint();
+        self.add(plan.commands)?;
+        self.play_to(plan.end);
+        self.present();
+        Ok(())
+    }
+
+    fn time_out(&mut self) -> Result<(), String> {
+        let Some(key) = self.preset_key() else { return Ok(()) };
+        self.submit_all(vec![staged::timeout(&self.view(), &key)])
+    }
+
+    /// Detours are left out, because they may have no conflict.
+    fn replay_with_timestamps(&mut self) -> Result<(), String> {
+        let mut rehearsal = self.clone();
+        rehearsal.enter(Chapter::Conflicts);
+        let (script, [start, end]) = staged::with_timestamps(rehearsal)?;
+        self.open(extensible(script), Activity::Chapter(Chapter::Conflicts, None));
+        self.simulate_to(end.time);
+        self.pause_at(start);
+        self.play_to(end);
+        self.present();
+        Ok(())
+    }
 }
 
-/// How a step of the tour is shown, given how the one before it was.
-fn look_for(suggestion: &Suggestion, before: Look) -> Look {
-    // The later chapters make sense in their own mode only.
-    let mode =
-        Some(suggestion.chapter.row().mode).filter(|it| *it != Mode::Key).unwrap_or(before.mode);
-    let same = Look { mode, view: before.view.map(|it| it.in_mode(mode)), ..before };
-    match suggestion.mechanism {
-        Some(Mechanism::Summary) => Look::of(Mode::Key),
-        Some(Mechanism::Siblings) => same.with(Tab::Versions),
-        _ if suggestion.step == Step::Timestamps || suggestion.step.ends_chapter() => {
-            Look::of(mode)
-        }
-        _ => same,
+impl Rehearsal for Session {
+    fn position(&self) -> (&SharedRun, Moment) {
+        (&self.document.run, self.playhead())
+    }
+
+    fn next_step(&self) -> Option<Step> {
+        self.suggestion().map(|it| it.step)
+    }
+
+    fn give(&mut self, stages: Vec<Vec<Command>>) -> Result<(), String> {
+        self.submit_all(stages)
+    }
+
+    fn request(&mut self, request: Command) -> Result<(), String> {
+        self.submit(request)
+    }
+
+    fn hold_message(&mut self, sent: EventId) -> Result<(), String> {
+        self.hold(sent)
+    }
+
+    fn finish(&mut self) -> Moment {
+        self.skip_to_result();
+        self.playhead()
     }
 }

@@ -1,11 +1,9 @@
 //! Moves through a run step by step.
 
 use dynamo_core::Duration;
-use dynamo_scene::steps::Step;
 use dynamo_sim::Moment;
 
 use super::Session;
-use crate::run::selection::Mode;
 use crate::run::trace::order;
 use crate::run::trace::order::Way;
 use crate::run::trace::stops::{self, Stop};
@@ -30,7 +28,7 @@ impl Session {
         match (way, all.get(over)) {
             (Way::Forward, Some(step)) => {
                 // Of several steps that end together, only the last one can be seen.
-                self.follow_key(&all[steps.over(step.end) - 1]);
+                self.selection_mut().follow_step(&all[steps.over(step.end) - 1]);
                 self.pause_at(step.start.max(now));
                 let end = stops::step(&run, step);
                 if self.playhead() < end {
@@ -50,16 +48,8 @@ impl Session {
         let run = self.document.run.clone();
         let Some(step) = run.index().steps.all().get(index) else { return };
         self.selection_mut().why = None;
-        self.follow_key(step);
+        self.selection_mut().follow_step(step);
         self.pause_at(stops::step(&run, step));
         self.follow_look(None);
-    }
-
-    /// One key draws only the focused key, and All keys highlights it.
-    fn follow_key(&mut self, step: &Step) {
-        if self.mode() != Mode::Gossip && step.key.is_some() && step.key != self.selection.focus {
-            let selection = self.selection_mut();
-            (selection.focus, selection.is_typed) = (step.key.clone(), false);
-        }
     }
 }

@@ -1,5 +1,7 @@
 //! An explanation shows the moment that it speaks of: later, the ring may contradict it.
 
+use std::rc::Rc;
+
 use dynamo_sim::Moment;
 use dynamo_sim::explain::Question;
 
@@ -20,12 +22,7 @@ impl Session {
         let before = BeforeWhy { moment: now, explained, mode: self.mode(), was_live };
         self.player.move_to(explained);
         self.player.set_playing(false);
-        let key = why::workload_key(&self.document.run, &question);
-        let selection = self.selection_mut();
-        // Only One key draws the messages of a request.
-        selection.show_mode(Mode::Key);
-        selection.focus = key.or(selection.focus.take());
-        (selection.why, selection.before_why) = (Some(question), before);
+        Rc::make_mut(&mut self.selection).ask_why(&self.document.run, question, before);
     }
 
     /// Closes the explanation. Unless the user has moved the playhead, it returns to where it was,

@@ -3,8 +3,10 @@
 
 use dynamo_core::{Key, NodeId, RequestId};
 use dynamo_scene::replicas::merged;
-use dynamo_sim::View;
 use dynamo_sim::trace::Ended;
+use dynamo_sim::{Moment, View};
+
+use crate::run::trace::shared::SharedRun;
 
 /// What the reader is asked to predict.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -30,6 +32,24 @@ pub struct Verdict {
     pub is_right: bool,
     /// That, and the answer that did.
     pub text: String,
+}
+
+/// The verdict on an answer, and the result that it is about.
+#[derive(Debug, PartialEq)]
+pub(in crate::run) struct Guess {
+    pub verdict: Verdict,
+    pub run: SharedRun,
+    pub end: Moment,
+}
+
+impl Guess {
+    /// The verdict, while that result is the last one on screen.
+    pub fn at(&self, run: &SharedRun, now: Moment) -> Option<Verdict> {
+        let steps = &run.index().steps;
+        let is_shown = steps.over(now) == steps.over(self.end)
+            && run.get().script().lines == self.run.get().script().lines;
+        is_shown.then(|| self.verdict.clone())
+    }
 }
 
 impl Prediction {

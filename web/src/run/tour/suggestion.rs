@@ -28,6 +28,8 @@ use crate::run::commands::presets::partition::{self, CLIENTS};
 use crate::run::commands::proposal;
 use crate::run::merge::unmerged;
 use crate::run::selection::Mode;
+use crate::run::selection::look::Look;
+use crate::run::selection::tab::Tab;
 use crate::run::tour::chapter::Chapter;
 use crate::run::tour::famous::{Famous, MERKLE_REPAIR};
 use crate::run::tour::prediction::Prediction;
@@ -147,6 +149,20 @@ impl Suggestion {
 
     fn showing(self, mechanism: Mechanism) -> Self {
         Suggestion { mechanism: Some(mechanism), ..self }
+    }
+
+    /// How it is shown, given how the step before it was.
+    pub fn look(&self, before: Look) -> Look {
+        // The later chapters make sense in their own mode only.
+        let mode =
+            Some(self.chapter.row().mode).filter(|it| *it != Mode::Key).unwrap_or(before.mode);
+        let same = Look { mode, view: before.view.map(|it| it.in_mode(mode)), ..before };
+        match self.mechanism {
+            Some(Mechanism::Summary) => Look::of(Mode::Key),
+            Some(Mechanism::Siblings) => same.with(Tab::Versions),
+            _ if self.step == Step::Timestamps || self.step.ends_chapter() => Look::of(mode),
+            _ => same,
+        }
     }
 
     fn asking(self, prediction: Option<Prediction>) -> Self {
