@@ -1,8 +1,11 @@
 //! Next and Back, as a presenter's clicker sends them, and the ways into and out of the tour.
 
+use dynamo_sim::Script;
+
 use super::Session;
 use crate::run::document::Edit;
 use crate::run::document::activity::Activity;
+use crate::run::document::file::{extensible, fresh};
 use crate::run::tour::chapter::Chapter;
 use crate::run::trace::order::Way;
 
@@ -63,6 +66,30 @@ impl Session {
             let view = self.document.activity.staging().and_then(|it| it.look.view);
             (self.selection_mut().view, self.selection_mut().enlarged) = (view, view.map(|_| true));
         }
+    }
+
+    /// Starts a chapter of the tour on a cluster of its own.
+    pub(super) fn enter(&mut self, chapter: Chapter) {
+        let script = Script {
+            about: vec![format!("# {}", chapter.title())],
+            ..fresh((chapter.row().setup)()).script()
+        };
+        self.open(extensible(script), Activity::Chapter(chapter, None));
+        let selection = self.selection_mut();
+        (selection.tool, selection.view) = (None, None);
+        // The opening step is part of the chapter, and not something to undo.
+        let history = self.history.clone();
+        self.attempt(Session::follow_suggestion);
+        self.history = history;
+    }
+
+    /// Continues the open run as a chapter.
+    pub(super) fn guide(&mut self, chapter: Chapter) {
+        if self.is_own() {
+            self.detach();
+        }
+        let example = self.document.activity.example();
+        self.document_mut().set_activity(Activity::Chapter(chapter, example));
     }
 
     pub(super) fn return_to_tour(&mut self) {

@@ -96,6 +96,21 @@ impl Session {
         Ok(())
     }
 
+    /// Gives every node so many tokens.
+    pub(super) fn set_tokens(&mut self, tokens: u16) -> Result<(), String> {
+        if !self.document.must_rehash(tokens, self.playhead()) {
+            return self.submit_preset(Preset::Tokens(tokens));
+        }
+        self.skip_to_result();
+        self.checkpoint();
+        self.change(self.document.rehashing());
+        self.say(
+            "The run now starts from hashed tokens, as in Dynamo. They were evenly spaced.".into(),
+            false,
+        );
+        Ok(())
+    }
+
     /// Starts stages of commands, which are undone as a whole.
     pub(super) fn submit_all(&mut self, stages: Vec<Vec<Command>>) -> Result<(), String> {
         self.checkpoint();

@@ -1,4 +1,4 @@
-//! Opens and saves documents.
+//! Opens, revises and saves documents.
 
 use std::rc::Rc;
 
@@ -11,12 +11,13 @@ use dynamo_words as say;
 use super::{Action, Session};
 use crate::run::course::gradebook::Gradebook;
 use crate::run::document::activity::Activity;
-use crate::run::document::file::{default_mode, extensible, fresh};
+use crate::run::document::file::{default_mode, fresh};
 use crate::run::document::history::Shelf;
 use crate::run::document::player::Player;
+use crate::run::document::revision::Revised;
 use crate::run::document::{Document, Edit};
 use crate::run::selection::{Mode, Selection};
-use crate::run::tour::chapter::{Chapter, free_play};
+use crate::run::tour::chapter::free_play;
 use crate::run::tour::famous::{Famous, Staging};
 use crate::run::trace::index::FIRST_WORKLOAD_KEY;
 use crate::run::trace::problems;
@@ -148,30 +149,6 @@ impl Session {
         }
     }
 
-    /// Starts a chapter of the tour on a cluster of its own.
-    pub(super) fn enter(&mut self, chapter: Chapter) {
-        let script = Script {
-            about: vec![format!("# {}", chapter.title())],
-            ..fresh((chapter.row().setup)()).script()
-        };
-        self.open(extensible(script), Activity::Chapter(chapter, None));
-        let selection = self.selection_mut();
-        (selection.tool, selection.view) = (None, None);
-        // The opening step is part of the chapter, and not something to undo.
-        let history = self.history.clone();
-        self.attempt(Session::follow_suggestion);
-        self.history = history;
-    }
-
-    /// Continues the open run as a chapter.
-    pub(super) fn guide(&mut self, chapter: Chapter) {
-        if self.is_own() {
-            self.detach();
-        }
-        let example = self.document.activity.example();
-        self.document_mut().set_activity(Activity::Chapter(chapter, example));
-    }
-
     pub(super) fn play_example(&mut self, example: Famous) -> Result<(), String> {
         let saved = example.script().parse::<Saved>().map_err(|it| it.to_string())?;
         self.selection_mut().tool.take_if(|tool| tool.is_gallery());
@@ -216,5 +193,30 @@ impl Session {
     pub(super) fn bookmark(&self) -> Bookmark {
         let moment = self.awaited().unwrap_or(self.playhead());
         self.selection.bookmark(self.document.run.get().script(), moment)
+    }
+
+    /// Replaces the script of the shown run, or all runs if it comes with branches.
+    pub(super) fn edit(&mut self, saved: Saved) {
+        let handle = self.handle();
+        let Revised { saved, activity, is_same, notice } = self.document.revised(saved);
+        self.open_work(saved, activity);
+        if is_same {
+            self.document_mut().identity_mut().handle = handle;
+            self.note_own();
+        }
+        if let (None, Some(text)) = (&self.notice, notice) {
+            self.say(text.into(), false);
+        }
+    }
+
+    /// Starts a new document with a run that the user has made.
+    pub(super) fn open_as_new(&mut self, saved: Saved) {
+        self.open_work(saved, if self.is_own() { Activity::Own } else { Activity::Opened });
+    }
+
+    fn open_work(&mut self, saved: Saved, activity: Activity) {
+        self.open(saved, activity.clone());
+        self.change(Edit::Adopt(activity, self.opened));
+        self.document_mut().identity_mut().is_work = true;
     }
 }
