@@ -268,6 +268,19 @@ fn f12_a_paused_process_hears_everything_late_and_in_order() {
 }
 
 #[test]
+fn f12_a_released_message_waits_for_a_paused_receiver() {
+    for hold in ["", "at 0s delay put c1.1 c1 n1 by 3600s\n"] {
+        let lines = "at 100ms pause n1\nat 200ms c1.1 put k a via n1\n\
+            at 250ms deliver put c1.1 c1 n1\nat 300ms resume n1\nuntil 2s\n";
+        let run = play("nodes=1 n=1 r=1 w=1 seed=7", &format!("{hold}{lines}"));
+        assert_eq!(arrivals(&run, 100_000, 300_000), 0);
+        assert_eq!(dynamo_sim::hold::held(&view(&run, 260_000)).count(), 0);
+        assert_eq!(ends(&run)[0].1, Ended::Stored);
+        assert_safe(&run);
+    }
+}
+
+#[test]
 fn f12_timers_of_a_paused_process_fire_late_and_a_crash_ends_the_pause() {
     let run = play(
         USUAL,

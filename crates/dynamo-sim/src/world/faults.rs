@@ -262,6 +262,7 @@ impl<A: Actor> World<A> {
         let Some(id) = self.flights.find(is_meant).first().copied() else {
             return self.network.fault_next(message, fault);
         };
+        let must_wait = self.paused_host(&QueuedEvent::Arrival(id)).is_some();
         let Some(flight) = self.flights.get_mut(id) else { return };
         match fault {
             MessageFault::Lose => {
@@ -274,6 +275,17 @@ impl<A: Actor> World<A> {
                 flight.queued = self.queue.schedule(due, event);
                 let event = TraceEvent::MessageDelayed { sent: id.sent, due };
                 self.record(Some(cause), event, recorder);
+            }
+            // Like any other message, it waits until the receiver can take it.
+            MessageFault::Deliver if must_wait => {
+                let Some(_) = self.queue.cancel(flight.queued) else { return };
+                let due = self.moment.time;
+                flight.queued = self.queue.schedule(due, QueuedEvent::Arrival(id));
+                self.record(
+                    Some(cause),
+                    TraceEvent::MessageDelayed { sent: id.sent, due },
+                    recorder,
+                );
             }
             MessageFault::Deliver => {
                 self.queue.cancel(flight.queued);
