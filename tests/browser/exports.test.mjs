@@ -61,6 +61,11 @@ journey("a run is an animation that plays in an image, and stands still for redu
   assert.match(await visible(0), /3rd replica\|A\|milk/);
 });
 
+journey("the first screen of the tour is an animation too", { hash: "#chapter=handoff", timeout: 120_000 }, async ({ page }) => {
+  await page.getByRole("button", { name: "Share" }).click();
+  assert.match((await exported(page, "Animation (SVG)")).bytes.toString(), /Put succeeded/);
+});
+
 journey("a picture has the message diagram below the ring while that is open", async ({ page }) => {
   await seek(page, 140_000);
   await page.getByRole("button", { name: "Share" }).click();

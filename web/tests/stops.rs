@@ -4,12 +4,14 @@
 
 use std::fmt::Write;
 
+use dynamo_sim::Moment;
 use dynamo_web::adapters::address::asked;
 use dynamo_web::run::course::study::Reader;
 use dynamo_web::run::session::{Action, Session};
 use dynamo_web::run::tour::chapter::Chapter;
 use dynamo_web::run::tour::famous::RUNS;
 use dynamo_web::run::trace::order::Way;
+use dynamo_web::run::trace::stops::Stop;
 
 /// Skips the motion of an action, but not its stops.
 fn after(session: &Session, action: Action) -> Session {
@@ -57,4 +59,12 @@ fn examples_lessons_and_chapters_stop_where_they_did() {
         assert_eq!(found, recorded);
     }
     assert_eq!(found.lines().count(), recorded.lines().count());
+}
+
+#[test]
+fn the_search_for_a_result_ends_while_the_run_is_borrowed() {
+    let session = Session::default();
+    let (run, end) = (&session.document.run, Moment::at(session.document.run.known_until()));
+    let _borrowed = run.get();
+    assert_eq!(Stop::unfinished(&mut run.clone(), end).end, end);
 }

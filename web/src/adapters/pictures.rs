@@ -59,16 +59,17 @@ pub struct Figure {
 /// Makes it and hands it to the browser as a file.
 pub fn take_along(session: &Session, what: Export, view: Option<&Figure>, dispatch: &Dispatch) {
     let diagram = view.map(|it| &it.picture);
-    let run = session.document.run.get();
-    let until = run.script().horizon().max(session.playhead().time).min(run.known_until());
+    // Not borrowed here, because an animation simulates further.
+    let run = &session.document.run;
+    let until = run.horizon().max(session.playhead().time).min(run.known_until());
     let (ending, text) = match what {
         Export::Png => return png(session.clone(), diagram, dispatch.clone()),
         Export::Svg => ("svg", picture(session, diagram)),
         Export::Animation => {
             ("animated.svg", animation::with_view(session, None, view.map(|it| &*it.draw)))
         }
-        Export::Transcript => ("transcript.txt", dynamo_check::report(&run)),
-        Export::ShiViz => ("log", shiviz(run.trace(), until)),
+        Export::Transcript => ("transcript.txt", dynamo_check::report(&run.get())),
+        Export::ShiViz => ("log", shiviz(run.get().trace(), until)),
     };
     dispatch.dispatch(match files::text(&text) {
         Ok(content) => files::export(session, ending, &content),

@@ -84,10 +84,13 @@ pub fn follow_requests(
         read = trace.len();
         drop(simulated);
         let known = run.known_until();
-        if known >= run.limit() || is_over(known, open, busy) {
+        if known < run.limit() && !is_over(known, open, busy) {
+            *run = run.clone().known_to(known + Duration::micros(1));
+        }
+        // A run that a caller has borrowed gets no further either.
+        if run.known_until() == known {
             return (response, end);
         }
-        *run = run.clone().known_to(known + Duration::micros(1));
     }
 }
 
