@@ -298,10 +298,8 @@ impl Node {
     pub(super) fn on_put_failed(&mut self, from: Endpoint, reply: PutReply, effects: &mut Effects) {
         let request = reply.request;
         let stored_nothing = matches!(reply.outcome, PutOutcome::Failed(_));
-        if let (PutOutcome::Unknown { answers, .. }, Some(forwarded)) =
-            (&reply.outcome, self.forwarded.get_mut(&request))
-        {
-            forwarded.acks = forwarded.acks.max(*answers);
+        if let PutOutcome::Unknown { answers, .. } = reply.outcome {
+            self.note_acks(request, answers);
         }
         let Some(Forwarded { request: Request::Put(put), acks, .. }) =
             self.fail_over(request, from, stored_nothing, effects)
@@ -346,15 +344,25 @@ impl Node {
                     && self.is_member()
                     && let Err(why) = self.plan_put(&put, &to) =>
             {
-                effects.note(Fact::Refuses { request: id, why });
-                Self::reply_put(id, put.key, unknown((0, put.needed), acks), Hop::Direct, effects);
+                Self::give_up_put(put, why, acks, effects);
             }
             Request::Put(put) => self.begin_put(put, Attempt::Again, &to, effects),
         }
-        if let Some(forwarded) = self.forwarded.get_mut(&id) {
-            forwarded.acks = acks;
-        } else if let Some(writing) = self.writes.get_mut(&id) {
-            writing.earlier_acks = acks;
+        self.note_acks(id, acks);
+    }
+
+    /// Keeps the acknowledgements of an earlier attempt with the one that is under way.
+    pub(super) fn note_acks(&mut self, request: RequestId, acks: u8) {
+        if let Some(forwarded) = self.forwarded.get_mut(&request) {
+            forwarded.acks = forwarded.acks.max(acks);
+        } else if let Some(writing) = self.writes.get_mut(&request) {
+            writing.earlier_acks = writing.earlier_acks.max(acks);
         }
+    }
+
+    /// No further attempt is possible, but an earlier one has stored the put.
+    pub(super) fn give_up_put(put: Put, why: Refusal, acks: u8, effects: &mut Effects) {
+        effects.note(Fact::Refuses { request: put.request, why });
+        Self::reply_put(put.request, put.key, unknown((0, put.needed), acks), Hop::Direct, effects);
     }
 }

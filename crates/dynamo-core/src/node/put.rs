@@ -216,13 +216,19 @@ impl Node {
                     _ => return,
                 };
                 effects.disarm(Timer::Deadline(request));
-                let Some(Writing { put, attempt, mut tried, .. }) = self.writes.remove(&request)
+                let Some(Writing { put, attempt, mut tried, earlier_acks, .. }) =
+                    self.writes.remove(&request)
                 else {
                     return;
                 };
                 if why == Refusal::NoRoom && put.hop == Hop::Direct {
                     tried.push(me);
-                    return self.begin_put(put, attempt, &tried, effects);
+                    if earlier_acks > 0 && self.is_member() && self.plan_put(&put, &tried).is_err()
+                    {
+                        return Self::give_up_put(put, why, earlier_acks, effects);
+                    }
+                    self.begin_put(put, attempt, &tried, effects);
+                    return self.note_acks(request, earlier_acks);
                 }
                 return Self::refuse_put(put, why, attempt, effects);
             }
