@@ -141,9 +141,16 @@ fn is_newer(version: &[Past<'_>], other: &[Past<'_>]) -> bool {
 /// What was born in an event, and what that knew.
 pub(crate) fn born(trace: &Trace, event: EventId) -> Option<(RequestId, Birth, Past<'_>)> {
     let record = trace.get(event)?;
-    let TraceEvent::DiskCompleted { asked, node, outcome } = &record.event else { return None };
-    let Outcome::Updated { dot, versions } = outcome else { return None };
-    let Some(Operation::Update { context, request, .. }) = trace.operation(*asked) else {
+    let (node, (asked, dot, versions)) = match &record.event {
+        TraceEvent::DiskCompleted { asked, node, outcome: Outcome::Updated { dot, versions } } => {
+            (node, (*asked, dot, versions))
+        }
+        TraceEvent::DiskChanged { node, slots, .. } => {
+            (node, interrupted(trace, event, *node, slots.first()?.1.as_ref()?)?)
+        }
+        _ => return None,
+    };
+    let Some(Operation::Update { context, request, .. }) = trace.operation(asked) else {
         return None;
     };
     let past = match versions.mark(dot) {
@@ -154,6 +161,24 @@ pub(crate) fn born(trace: &Trace, event: EventId) -> Option<(RequestId, Birth, P
     let birth =
         Birth { event, at: record.moment.time, node: *node, dot: *dot, versions: versions.clone() };
     Some((*request, birth, past))
+}
+
+/// The write that left these versions although its node crashed: where it was asked for, and its dot.
+fn interrupted<'a>(
+    trace: &Trace,
+    end: EventId,
+    by: NodeId,
+    versions: &'a Versions,
+) -> Option<(EventId, &'a Dot, &'a Versions)> {
+    (0..end.0).rev().map(EventId).find_map(|id| match trace.get(id)?.event {
+        TraceEvent::DiskAsked { node, operation: Operation::Update { request, .. }, .. }
+            if node == by =>
+        {
+            let (dot, _) = versions.siblings().find(|(_, it)| it.request == request)?;
+            Some((id, dot, versions))
+        }
+        _ => None,
+    })
 }
 
 /// As they were stored, but none before one that it is newer than: a clock that is wrong can make

@@ -5,8 +5,8 @@ use alloc::vec::Vec;
 use dynamo_core::collections::Set;
 use dynamo_core::storage::Content;
 use dynamo_core::{
-    ClientId, Endpoint, EngineKind, Fact, Message, NodeId, Operation, Outcome, Removal, Replica,
-    RequestId, Role, Shared, Subject, Timer,
+    ClientId, Dot, Endpoint, EngineKind, Fact, Key, Message, NodeId, Operation, Outcome, Removal,
+    Replica, RequestId, Role, Shared, Subject, Timer, Versions,
 };
 
 use super::{Flight, LATELY, LostFlight, RequestView, View};
@@ -98,6 +98,9 @@ impl View {
                 }
             }
             TraceEvent::DiskChanged { node, fault, slots } => {
+                if *fault == DiskFault::Finished {
+                    self.finish_append(id, *node, slots);
+                }
                 self.disk_changed(*node, *fault, slots)
             }
             TraceEvent::DiskRecovered { node, found } => {
@@ -119,6 +122,32 @@ impl View {
             node.slices = None;
             node.timers.clear();
             node.unflushed.clear();
+        }
+    }
+
+    /// A coordinator's append can survive its crash. That makes a version, although no process knows.
+    fn finish_append(&mut self, id: EventId, node: NodeId, slots: &[Content]) {
+        for (slot, versions) in slots {
+            let old = self.nodes.get(&node).and_then(|it| it.disk.get(slot));
+            let new = versions.iter().flat_map(Versions::siblings).find(|(dot, sibling)| {
+                dot.actor.node() == node
+                    && old.is_none_or(|it| it.dot_of(sibling.request).is_none())
+                    && self.requests.get(&sibling.request).is_some_and(|it| it.dot != Some(**dot))
+            });
+            if let Some((dot, sibling)) = new {
+                self.add_version(id, slot.key.clone(), sibling.request, *dot);
+            }
+        }
+    }
+
+    fn add_version(&mut self, id: EventId, key: Key, put: RequestId, dot: Dot) {
+        let minted = Shared::make_mut(self.minted.entry(key.clone()).or_default());
+        if !minted.contains(&put) {
+            minted.push(put);
+        }
+        Shared::make_mut(self.dot_events.entry(key).or_default()).push(id);
+        if let Some(request) = self.requests.get_mut(&put).map(Shared::make_mut) {
+            request.dot = Some(dot);
         }
     }
 
@@ -213,14 +242,10 @@ impl View {
         let engine = self.engine;
         match (operation, outcome) {
             (Operation::Update { slot, request, .. }, Outcome::Updated { dot, versions }) => {
-                let minted = Shared::make_mut(self.minted.entry(slot.key.clone()).or_default());
-                if !minted.contains(&request) {
-                    minted.push(request);
-                }
-                Shared::make_mut(self.dot_events.entry(slot.key.clone()).or_default()).push(id);
+                let key = slot.key.clone();
                 view.store(slot, versions, engine);
+                self.add_version(id, key, request, *dot);
                 if let Some(request) = self.requests.get_mut(&request).map(Shared::make_mut) {
-                    request.dot = Some(*dot);
                     request.answered.insert(node);
                 }
             }
