@@ -52,7 +52,11 @@ impl Puts {
 }
 
 /// The acknowledged versions of a key. A subset of them is a mask with a bit for each sibling.
-pub(super) struct Acknowledged(Versions);
+pub(super) struct Acknowledged<'a> {
+    versions: Versions,
+    /// What each attempt left, if any put of the key had several coordinators.
+    attempts: Vec<(RequestId, &'a Versions)>,
+}
 
 /// A place outside the cluster's disks from which a write can return.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -67,11 +71,13 @@ fn is_acknowledged(view: &View, put: RequestId) -> bool {
     view.requests.get(&put).is_some_and(|it| matches!(it.ended, Some((_, Ended::Stored, _))))
 }
 
-impl Acknowledged {
+impl<'a> Acknowledged<'a> {
     /// Collects them from the latest puts. `stored` is the merge of all disks.
-    pub fn of(trace: &Trace, puts: &Puts, view: &View, key: &Key, stored: &Versions) -> Self {
-        let (mut all, mut count) = (Versions::default(), 0);
-        for id in view.dot_events.get(key).map_or(&[][..], |it| it).iter().rev() {
+    pub fn of(trace: &'a Trace, puts: &'a Puts, view: &View, key: &Key, stored: &Versions) -> Self {
+        let (mut all, mut count, mut attempts) = (Versions::default(), 0, Vec::new());
+        let writes = view.dot_events.get(key).map_or(&[][..], |it| it);
+        let has_repeats = view.minted.get(key).is_some_and(|puts| puts.len() < writes.len());
+        for id in writes.iter().rev() {
             let Some((request, versions)) = puts.get(trace, *id) else { continue };
             // A tombstone that has been garbage-collected is no loss, nor is what it deleted.
             let is_delete =
@@ -81,37 +87,48 @@ impl Acknowledged {
             }
             if is_acknowledged(view, request) {
                 all.merge(versions);
+                attempts.extend(has_repeats.then_some((request, versions)));
                 count += 1;
             }
         }
-        Acknowledged(all)
+        Acknowledged { versions: all, attempts }
     }
 
     /// Adds a replica that only has acknowledged versions, however old they are.
     pub fn include(&mut self, view: &View, replica: &Versions) {
         if replica.siblings().all(|it| is_acknowledged(view, it.1.request)) {
-            self.0.merge(replica);
+            self.versions.merge(replica);
         }
     }
 
     /// Those that a replica neither stores nor has superseded. An empty one lacks no tombstone.
     pub fn lacked_by(&self, view: &View, replica: &Versions) -> u32 {
-        if replica.includes(&self.0) {
+        if replica.includes(&self.versions) {
             return 0;
         }
         let (mut merged, mut mask) = (replica.clone(), 0);
-        merged.merge(&self.0);
-        for (index, (_, it)) in self.0.siblings().enumerate() {
+        merged.merge(&self.versions);
+        for (index, (_, it)) in self.versions.siblings().enumerate() {
             let is_new =
                 merged.dot_of(it.request).is_some() && replica.dot_of(it.request).is_none();
             if is_new
                 && (it.value.is_some() || !replica.is_empty())
                 && is_acknowledged(view, it.request)
+                && !self.is_replaced(it.request, replica)
             {
                 mask |= 1 << (index % 32);
             }
         }
         mask
+    }
+
+    /// Whether a replica has superseded any attempt at a put. The others are only duplicates.
+    fn is_replaced(&self, put: RequestId, replica: &Versions) -> bool {
+        self.attempts.iter().filter(|(request, _)| *request == put).any(|(_, written)| {
+            let mut merged = replica.clone();
+            merged.merge(written);
+            merged.dot_of(put).is_none()
+        })
     }
 
     /// Where these versions of a key survive, which no disk of the cluster has, if they all do.
@@ -160,7 +177,7 @@ mod tests {
         let siblings = |trace| {
             let key = view.minted.keys().next().unwrap();
             let all = Acknowledged::of(trace, &chronicle.puts, &view, key, &Versions::default());
-            all.0.siblings().len()
+            all.versions.siblings().len()
         };
         let empty = Trace::default();
         assert_eq!([&empty, run.trace()].map(siblings), [FEW_SIBLINGS + 1, FEW_SIBLINGS + 2]);
