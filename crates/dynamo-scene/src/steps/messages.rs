@@ -95,8 +95,11 @@ impl Fault {
 
     pub fn sentence(&self, it: &Narrator<'_>) -> Option<String> {
         let (name, message) = it.trace.message(self.sent)?;
+        // Another step can end this one before the disk has the write.
+        let is_shown =
+            |id| it.step.zip(it.trace.get(id)).is_none_or(|(step, write)| write.moment <= step.end);
         let written = (self.tampering == Tampering::Release)
-            .then(|| stored(it.trace, it.id, self.sent))
+            .then(|| stored(it.trace, it.id, self.sent).filter(|(id, _)| is_shown(*id)))
             .flatten();
         if let Some((write, (_, has_changed))) = message.as_write().zip(written) {
             let (data, to) =
@@ -127,7 +130,9 @@ pub(super) fn see(line: &mut Timeline, at: &At<'_>) {
     match &at.record.event {
         TraceEvent::MessageSent { due, .. } if hold::is_held(*due) => line.held.push(at.id),
         TraceEvent::MessageDelayed { sent, due } if hold::is_held(*due) => line.held.push(*sent),
-        TraceEvent::MessageArrived { sent } | TraceEvent::MessageLost { sent, .. } => {
+        TraceEvent::MessageDelayed { sent, .. }
+        | TraceEvent::MessageArrived { sent }
+        | TraceEvent::MessageLost { sent, .. } => {
             line.held.retain(|it| it != sent);
         }
         TraceEvent::DiskCompleted { .. } => {
