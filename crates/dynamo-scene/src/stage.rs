@@ -285,7 +285,8 @@ impl<'a> Drawing<'a> {
             ..plain
         };
         // In a crowd requests change too often to follow, unless one is selected.
-        let is_followed = matches!(pick, Some(Pick::Request(_))) || !(is_fast || is_crowd(view));
+        let is_followed =
+            matches!(pick, Some(Pick::Request(_))) || !(is_fast || crowd::is_busy(view));
         let trail = match self.trail.filter(|_| eyes.is_none()) {
             _ if !is_followed || scene.compares_quorums() => &Trail::default(),
             Some(trail) if trail.is_overtaken(view) => &trail.repairs(),

@@ -36,6 +36,11 @@ pub fn is_crowd(view: &View) -> bool {
     view.flights.len() > MOST_WAYS
 }
 
+/// Whether that is so even without heartbeats and other periodic messages.
+pub(super) fn is_busy(view: &View) -> bool {
+    view.flights.values().filter(|it| !it.message.is_background()).nth(MOST_WAYS).is_some()
+}
+
 /// Whether there are so many that not even dots can be told apart.
 pub(super) fn is_countless(view: &View) -> bool {
     view.flights.len() > MOST_FLIGHTS

@@ -100,6 +100,12 @@ impl Trail {
         }
     }
 
+    /// Whether the picture of a view has the lines of this request.
+    #[doc(hidden)]
+    pub fn shows(&self, view: &View, request: RequestId) -> bool {
+        self.request == Some(request) && !self.is_overtaken(view)
+    }
+
     /// What a view alone tells: the lost messages. Who has responded is known only from a `full` one.
     pub(super) fn of_view(
         view: &View,

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use dynamo_core::{Key, NodeId, RequestId};
 use dynamo_scene::layout::Size;
 use dynamo_scene::stage::{Drawing, Geometry, POWER, Quorums, Trail};
+use dynamo_scene::steps::Kind;
 use dynamo_scene::{Item, LAYERS, Layer, Pick, Touch};
 use dynamo_sim::{EventId, Moment, View};
 
@@ -103,14 +104,21 @@ impl Sight {
         self.run.caption_in(self.mode, &self.view, self.pick.as_ref(), self.client, held)
     }
 
-    /// The request of the step that has just ended, if One key would draw a later one instead.
+    /// The request of the step that has just ended, if One key would draw something later instead.
     pub fn overlapped(&self) -> Option<RequestId> {
         let (steps, view) = (&self.run.index().steps, &self.view);
         let step = steps.resting(view.moment).filter(|_| self.mode == Mode::Key)?;
         let request = *step.requests.first().filter(|_| step.requests.len() == 1)?;
         let began = view.requests.get(&request)?.event;
         let mut others = view.clients.keys().filter_map(|it| view.requests.last_of(*it));
-        others.any(|it| it.1.event > began).then_some(request)
+        // The caption of a read repair names its messages, which a fault or a handoff would erase.
+        let is_erased = || {
+            let mut trail = Trail::default();
+            trail.follow(self.run.get().trace(), view, step.key.as_ref(), None);
+            !trail.shows(view, request)
+        };
+        (others.any(|it| it.1.event > began) || step.kind == Kind::ReadRepair && is_erased())
+            .then_some(request)
     }
 
     /// Whether both have the same mode, key in focus, selection and local view.
