@@ -1,5 +1,6 @@
 //! Two versions compared: vector clocks entry by entry, dotted versions by dot and context (4.4).
 
+use dynamo_core::Versioning;
 use dynamo_scene::history::Version;
 use dynamo_scene::replicas::{Clock, Dotted, Entry};
 use dynamo_words as say;
@@ -12,15 +13,25 @@ use crate::kit::tag;
 /// Two versions of a graph, in its notation.
 pub fn of_versions(graph: &Graph<'_>, versions: [&Version; 2]) -> Html {
     let [Some(a), Some(b)] = versions.map(|it| it.births.first()) else { return html! {} };
-    let names = versions.map(|it| graph.name(it));
-    match [a, b].map(|it| graph.notation.dotted(&it.versions, &it.dot)) {
-        [Some(left), Some(right)] => dots(&names, &[left, right]),
-        _ => {
-            let clocks = [a, b].map(|it| graph.notation.clock(&it.versions, &it.dot));
-            let [a, b] = versions;
-            table(&names, &clocks, [graph.seen.has(a, b), graph.seen.has(b, a)])
-        }
+    if let Some(twins) = versions.iter().find_map(|it| with_same_dot(graph, it)) {
+        let text =
+            format!("{} have the same dot, so clocks cannot tell them apart.", graph.names(&twins));
+        return html! { <section class="clock-comparison" aria-label={say::views::COMPARISON}><p>{ text }</p></section> };
     }
+    let (names, [one, other]) = (versions.map(|it| graph.name(it)), versions);
+    let has_seen = [graph.seen.has(one, other), graph.seen.has(other, one)];
+    match [a, b].map(|it| graph.notation.dotted(&it.versions, &it.dot)) {
+        [Some(left), Some(right)] => dots(&names, &[left, right], has_seen),
+        _ => table(&names, &[a, b].map(|it| graph.notation.clock(&it.versions, &it.dot)), has_seen),
+    }
+}
+
+/// The versions that share a dot with this one, including itself. `reuse` can cause that.
+fn with_same_dot<'a>(graph: &'a Graph<'_>, version: &Version) -> Option<Vec<&'a Version>> {
+    let dot = version.births.first()?.dot;
+    let has_it = |other: &&Version| other.births.iter().any(|it| it.dot == dot);
+    let all = graph.history.versions.iter().filter(has_it).collect_vec();
+    (graph.view.settings.config.versions == Versioning::Dotted && all.len() > 1).then_some(all)
 }
 
 /// Whether one entry includes another. A missing entry counts as zero.
@@ -113,12 +124,18 @@ fn notation<'a>(mut entries: impl Iterator<Item = &'a Entry> + Clone, has_prime:
 }
 
 /// The dots and contexts of two versions. One replaces the other if its context covers that dot.
-fn dots([a, b]: &[String; 2], versions: &[Dotted; 2]) -> Html {
+fn dots([a, b]: &[String; 2], versions: &[Dotted; 2], has_read: [bool; 2]) -> Html {
     let [left, right] = versions;
     let seen = [left.has_seen(right), right.has_seen(left)];
+    let replaces = |new, old, dot, has_read| match has_read {
+        true => say::narration::dot_is_covered(new, old, dot),
+        false => format!(
+            "{new} overwrites {old}: its context covers {old}’s dot {dot}, although its client had not read {old}."
+        ),
+    };
     let verdict = match seen {
-        [true, _] => say::narration::dot_is_covered(a, b, &right.name),
-        [_, true] => say::narration::dot_is_covered(b, a, &left.name),
+        [true, _] => replaces(a, b, &right.name, has_read[0]),
+        [_, true] => replaces(b, a, &left.name, has_read[1]),
         _ => say::narration::dots_are_concurrent(a, b, &left.name, &right.name),
     };
     let row = |name: &'static str, cells: [String; 2]| {
