@@ -104,8 +104,8 @@ struct Transit {
     sent: EventId,
     original: EventId,
     name: MessageName,
-    /// When it is due, and the record that says so.
-    due: (Time, EventId),
+    /// Each time at which it has been due, and the record that says so.
+    dues: Vec<(Time, EventId)>,
     /// The record of its arrival or loss.
     end: Option<(EventId, Option<Loss>)>,
     /// The record in which a flipped bit changed it, without a checksum to reveal that.

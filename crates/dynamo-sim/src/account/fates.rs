@@ -52,7 +52,8 @@ impl Past<'_> {
 
     /// What keeps a message that is in flight from arriving.
     fn obstacle(self, transit: &Transit, at: EventId) -> (Obstacle, EventId) {
-        let (MessageName { from, to, .. }, (due, due_record)) = (&transit.name, transit.due);
+        let Transit { name: MessageName { from, to, .. }, dues, .. } = transit;
+        let (due, due_record) = *dues.iter().rfind(|(_, record)| *record < at).unwrap_or(&dues[0]);
         let (link, is_due) = ((*from, *to), due <= self.time(at));
         let with = |obstacle: Obstacle| move |proof| (obstacle, proof);
         let down = node(*to).filter(|to| self.started(*to, at).is_none());
@@ -63,7 +64,7 @@ impl Past<'_> {
             pause.or_else(|| self.fetching(*to, at)).or_else(stall)
         };
         let mut ends = [*from, *to].into_iter().filter_map(node);
-        (is_held(due) && due_record < at)
+        is_held(due)
             .then_some((Obstacle::Held, due_record))
             .or_else(|| is_due.then(waiting)?)
             .or_else(|| self.crash(down?, at).map(with(Obstacle::Down)))

@@ -63,12 +63,12 @@ impl Fold<'_> {
             TraceEvent::MessageSent { name, due, .. }
                 if name.subject == Subject::Request(request) =>
             {
-                let (name, due) = (name.clone(), (*due, id));
+                let (name, dues) = (name.clone(), Vec::from([(*due, id)]));
                 messages.push(Transit {
                     sent: id,
                     original: id,
                     name,
-                    due,
+                    dues,
                     end: None,
                     altered: None,
                 });
@@ -77,7 +77,7 @@ impl Fold<'_> {
                 let original = messages[find(original)?].clone();
                 messages.push(Transit {
                     sent: id,
-                    due: (*due, id),
+                    dues: Vec::from([(*due, id)]),
                     end: None,
                     altered: None,
                     ..original
@@ -85,7 +85,7 @@ impl Fold<'_> {
             }
             TraceEvent::MessageDelayed { sent, due } => {
                 let index = find(sent)?;
-                messages[index].due = (*due, id);
+                messages[index].dues.push((*due, id));
             }
             TraceEvent::MessageLost { sent, why } => {
                 let index = find(sent)?;
