@@ -60,7 +60,8 @@ fn size(lines: &[Line<'_>]) -> (f64, f64) {
 
 fn in_corner(plan: &Plan, lines: &[Line<'_>], corner: Corner) -> Area {
     let (size, margin) = (size(lines), ((plan.size.width - 300.0) / 30.0).clamp(3.0, 12.0));
-    let spare = [plan.size.width - size.0, plan.size.height - size.1];
+    // A browser may round a scaled font up, and a line grows to the right.
+    let spare = [plan.size.width - 1.04 * size.0, plan.size.height - size.1];
     let [x, y] = [0, 1].map(|it| margin + corner[it] * (spare[it] - 2.0 * margin));
     Area::from_corner(x, y, size)
 }
