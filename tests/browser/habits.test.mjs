@@ -128,7 +128,7 @@ const brokenText = (page) => page.evaluate(() => {
 });
 
 // Everything that opens or closes something, and nothing that changes a run.
-const MENUS = ".nav-item, .tool-list button, .tool-head button, [role=tab], .gallery-card, summary, .menu, .why, .is-close, .dialog-head button";
+const MENUS = ".nav-item, .tool-list button, .tool-head button, [role=tab], .gallery-card, summary, .menu, .why, .is-close, .dialog-head button, .present-exit";
 const STEPS = 30;
 
 for (const [name, screen] of Object.entries(SCREENS)) {
