@@ -228,20 +228,28 @@ impl RunIndex {
         }
     }
 
+    fn add_version(&mut self, key: &Key, put: RequestId) {
+        let at = self.minted.binary_search_by(|(other, _)| other.cmp(key)).unwrap_or_else(|at| {
+            self.minted.insert(at, (key.clone(), Vec::new()));
+            at
+        });
+        let puts = &mut self.minted[at].1;
+        if !puts.contains(&put) {
+            puts.push(put);
+        }
+    }
+
     fn see(&mut self, trace: &Trace, record: &Record) {
         if let TraceEvent::DiskCompleted { asked, outcome: Outcome::Updated { .. }, .. } =
             &record.event
             && let Some(Operation::Update { slot, request, .. }) = trace.operation(*asked)
         {
-            let at = self.minted.binary_search_by(|(key, _)| key.cmp(&slot.key));
-            let at = at.unwrap_or_else(|at| {
-                self.minted.insert(at, (slot.key.clone(), Vec::new()));
-                at
-            });
-            let puts = &mut self.minted[at].1;
-            if !puts.contains(request) {
-                puts.push(*request);
-            }
+            self.add_version(&slot.key, *request);
+        } else if let TraceEvent::DiskChanged { fault: DiskFault::Finished, slots, .. } =
+            &record.event
+            && let [(slot, Some(versions))] = &slots[..]
+        {
+            versions.siblings().for_each(|(_, it)| self.add_version(&slot.key, it.request));
         }
     }
 

@@ -14,7 +14,7 @@ use dynamo_core::{
 use super::unfinished::Unfinished;
 use crate::script::{Command, Setup};
 use crate::time::{Time, millis};
-use crate::trace::{Record, Trace, TraceEvent};
+use crate::trace::{DiskFault, Record, Trace, TraceEvent};
 
 /// Short names for dots: `n1:2` is the second write of the key that n1 coordinated. A node that has
 /// written the key as another actor before (an earlier process, an earlier creation) gets a number:
@@ -45,6 +45,11 @@ impl DotNames {
             && let Some(Operation::Update { slot, .. }) = trace.operation(*asked)
         {
             self.learn(&slot.key, dot);
+        } else if let TraceEvent::DiskChanged { fault: DiskFault::Finished, slots, .. } =
+            &record.event
+            && let [(slot, Some(versions))] = &slots[..]
+        {
+            versions.siblings().for_each(|(dot, _)| self.learn(&slot.key, dot));
         }
     }
 
